@@ -304,7 +304,7 @@ int main(int argc, char **argv)
     struct error err;
     int first;
     (void)signal(SIGPIPE, SIG_IGN); /* A node or a browser may close its connection. */
-    argv[0] = program; /* getopt_long() begins its sentences with it. */
+    argv[0] = program;              /* getopt_long() begins its sentences with it. */
     if (option_rows_read(&rows, argc - literal_operands(argc, argv), argv, &first, &err) !=
         STATUS_OK) {
         return fail(&err);

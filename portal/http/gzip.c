@@ -1,10 +1,10 @@
 #include "portal/http/gzip.h"
 
 #include <libdeflate.h>
-
 #include <string.h>
 
-/* The portal's one loop packs each answer. Higher levels take twice the time, and save few bytes. */
+/* The portal's one loop packs each answer. Higher levels take twice the time, and save few bytes.
+ */
 enum { LEVEL = 1 };
 
 /* The weight 0, as in "gzip;q=0.0", refuses it (RFC 9110, 12.4.2). */

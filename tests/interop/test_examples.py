@@ -15,6 +15,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import types
 
 import grpc
 
@@ -172,6 +173,10 @@ def wrong_use(program, nodes):
     program.expect("--help names the commands", "receipt [ENTRY]" in program.run([], "--help")[0])
     program.run([], "record", "only a topic", code=2)
     program.expect("it names a missing variable", "set ZHURNAL_ENDPOINTS" in program.run([], "show", code=1)[1])
+    with open(program.dir / "huge", "wb") as huge:
+        huge.truncate(1 << 40)
+    errors = program.run(nodes, "record", "Тема", "5", "huge", code=1)[1]
+    program.expect("it does not read a huge file", errors.endswith("Choose another\n"), errors)
     wrong = nodes[0].mark(5, entry_id=bytes([program.teacher]).rjust(16, b"\0"))
     wrong.draft.events[0].lesson_held.page = 99
     (program.outbox / f"{wrong.draft.entry_id.hex()}.request").write_bytes(wrong.SerializeToString())
@@ -277,6 +282,29 @@ def record_comment(count, node):
     return request, answer
 
 
+def damaged_outbox(program, nodes):
+    """In a copy of the outbox. A link to nothing is as an answer that another program takes away after the listing."""
+    outbox = shutil.copytree(program.outbox, program.dir / "damaged" / program.outbox.name)
+    answers = {file: file.read_bytes() for file in outbox.glob("*.answer")}
+    first, second, *_ = answers
+    (outbox / "00.answer").symlink_to("nothing")
+    for damage in {first: b"junk", second: b""}, {outbox / "epoch": b"junk", first: answers[second]}:
+        for file, data in damage.items():
+            file.write_bytes(data)
+        program.run(nodes, "show", folder="damaged")
+        program.expect(f"it asks again after damage to {[file.name[-6:] for file in damage]}", all(
+            journal_pb2.AppendResponse.FromString(file.read_bytes()).index
+            == journal_pb2.AppendResponse.FromString(data).index for file, data in answers.items()))
+    (outbox / "cluster").write_text("ab" * 16)
+    errors = program.run(nodes, "show", folder="damaged", code=1)[1]
+    program.expect("it refuses the outbox of another cluster", "another cluster" in errors, errors)
+
+
+def past_stopped_node(program):
+    errors = program.late.communicate(timeout=PATIENCE_S)[1]
+    program.expect("it ends, although a stopped node holds its connection", program.late.returncode == 0, errors)
+
+
 def before_restore(program, nodes):
     _, index = program.record(nodes, "Четвёртый")
     program.run(nodes, "correct", "4")
@@ -315,6 +343,8 @@ def main():
             (program.dir / "muted").mkdir()
             program.feed = program.follow(nodes, "feed", ".")
             program.muted_feed = program.follow([muted, *nodes], "muted feed", "muted")
+            (program.dir / "late").mkdir()
+            program.late = program.start([stopped, *nodes], "show", folder="late")
 
         leader = await_leader(nodes)
         add_page(leader, 17)
@@ -322,6 +352,8 @@ def main():
         await_proofs(nodes)
         first, second = (node for node in nodes if node is not leader)
         muted = Muted(leader)
+        never_accepts = stack.enter_context(socket.create_server(("127.0.0.1", 0)))
+        stopped = types.SimpleNamespace(port=never_accepts.getsockname()[1])
         both(start_feeds, [first, second, leader])
         muted.is_silent = True
         wires.cut(first)
@@ -338,6 +370,8 @@ def main():
         await_proofs(nodes)
         Witness(here, "region", nodes).run()
         both(receipts, nodes)
+        both(damaged_outbox, nodes)
+        both(past_stopped_node)
 
         backup = save(nodes[0], here / "backup")
         both(before_restore, nodes)

@@ -6,6 +6,8 @@
 //     ID.1.upload  a file that it names, as a PutFileRequest
 //     ID.answer    its AppendResponse, once it is recorded
 //     ID.refused   the reason, if it will never be recorded
+//
+// The files `cluster` and `epoch` say in which log the indexes of the answers count. Several programs may share an outbox.
 import {randomBytes} from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -99,14 +101,38 @@ export class Frontend {
     this.outbox = outbox;
     this.who = {school, actor};
     fs.mkdirSync(outbox, {mode: 0o700, recursive: true});
-    this.epoch = fs.existsSync(this.file('epoch')) ? fs.readFileSync(this.file('epoch'), 'utf8') : '0';
+    this.cluster = this.recall('cluster', /^[0-9a-f]{32}$/);
+    this.epoch = this.recall('epoch', /^\d{1,19}$/) || '0';
     for (const done of this.names(/\.(answer|refused)$/)) {
-      if (fs.statSync(this.file(done)).mtimeMs > Date.now() - KEEP_DAYS * 864e5) continue;
+      const status = fs.statSync(this.file(done), {throwIfNoEntry: false});
+      if (!status || status.mtimeMs > Date.now() - KEEP_DAYS * 864e5) continue;
       const [entry] = done.split('.');
       for (const name of [`${entry}.request`, ...this.names(`^${entry}`)]) fs.rmSync(this.file(name), {force: true});
     }
     // The highest index so far. No node may show an older journal.
-    this.seen = this.entries('answer').reduce((most, entry) => Math.max(most, this.answer(entry).index), 0);
+    this.seen = this.entries('answer').reduce((most, entry) => Math.max(most, this.indexOf(entry)), 0);
+  }
+
+  /** The text of a file of the outbox. Empty if it is missing or damaged. @param {string} name @param {RegExp} form */
+  recall(name, form) {
+    const text = fs.existsSync(this.file(name)) ? fs.readFileSync(this.file(name), 'utf8').trim() : '';
+    return form.test(text) ? text : '';
+  }
+
+  /**
+   * 0 if another program has taken the answer away. A damaged one is deleted: the node will give it again.
+   * @param {string} entry
+   */
+  indexOf(entry) {
+    try {
+      const index = Number(decode('AppendResponse', fs.readFileSync(this.file(`${entry}.answer`))).index);
+      if (index) return index;
+    } catch (/** @type {any} */ error) {
+      if (error.code === 'ENOENT') return 0;
+      if (error.syscall) throw error;
+    }
+    fs.rmSync(this.file(`${entry}.answer`), {force: true});
+    return 0;
   }
 
   /** @param {string} name */
@@ -220,7 +246,7 @@ export class Frontend {
     try {
       const request = fs.readFileSync(this.file(`${entry}.request`));
       save(this.file(`${entry}.answer`), await this.call('JournalService/Append', request));
-      this.seen = Math.max(this.seen, this.answer(entry).index);
+      this.seen = Math.max(this.seen, this.indexOf(entry));
     } catch (/** @type {any} */ error) {
       // The outcome is unknown, so the entry waits.
       if (!details(error, 'Verdict').length && error.code !== grpc.status.INVALID_ARGUMENT) throw error;
@@ -231,19 +257,28 @@ export class Frontend {
 
   /** After a restore, the entries that it may have lost wait again. */
   async checkEpoch() {
-    let {epoch} = decode('StatusResponse', await this.call('ClusterService/Status', Buffer.of()));
-    if (epoch === this.epoch) return;
+    const status = decode('StatusResponse', await this.call('ClusterService/Status', Buffer.of()));
+    if (!this.cluster) {
+      this.cluster = status.cluster.toString('hex');
+      save(this.file('cluster'), this.cluster);
+    }
+    if (this.cluster !== status.cluster.toString('hex')) {
+      throw new Failure(`${this.outbox} is of another cluster. Name the nodes of that one, or move the folder away`);
+    }
+    if (status.epoch === this.epoch) return;
+    let [epoch, certainIndex] = [status.epoch, this.epoch === '0' ? 0 : this.seen];
     try {
       // A watch in the old epoch fails, and says how much is certain.
       if (this.epoch !== '0') for await ({epoch} of this.watch(0, this.epoch)) break;
     } catch (error) {
       const [changed] = details(error, 'EpochChanged');
       if (!changed) throw error;
-      for (const entry of this.entries('answer')) {
-        if (this.answer(entry).index > Number(changed.certainIndex)) fs.rmSync(this.file(`${entry}.answer`), {force: true});
-      }
-      [epoch, this.seen] = [changed.epoch, Math.min(this.seen, changed.certainIndex)];
+      [epoch, certainIndex] = [changed.epoch, Number(changed.certainIndex)];
     }
+    for (const entry of this.entries('answer')) {
+      if (this.indexOf(entry) > certainIndex) fs.rmSync(this.file(`${entry}.answer`), {force: true});
+    }
+    this.seen = Math.min(this.seen, certainIndex);
     save(this.file('epoch'), epoch);
     this.epoch = epoch;
   }

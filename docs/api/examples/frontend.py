@@ -6,10 +6,14 @@ The outbox is a folder. The names of an entry's files begin with its id:
     ID.1.upload  a file that it names, as a PutFileRequest
     ID.answer    its AppendResponse, once it is recorded
     ID.refused   the reason, if it will never be recorded
+
+The files `cluster` and `epoch` say in which log the indexes of the answers count. Several programs may share an outbox.
 """
+import contextlib
 import logging
 import os
 import pathlib
+import re
 import secrets
 import threading
 import time
@@ -19,6 +23,7 @@ from typing import Any, TypeVar
 try:
     import grpc
     from google.protobuf import symbol_database
+    from google.protobuf.message import DecodeError
     from google.rpc import error_details_pb2, status_pb2  # noqa: F401
     from zhurnal.v1 import cluster_pb2, file_pb2, journal_pb2, log_pb2  # noqa: F401
 except ImportError as lack:
@@ -84,13 +89,31 @@ class Frontend:
         self.channel = self.connect()
         self.outbox, self.who = outbox, {"school": school, "actor": actor}
         outbox.mkdir(mode=0o700, exist_ok=True)
-        self.epoch = int((outbox / "epoch").read_text()) if (outbox / "epoch").exists() else 0
+        self.cluster, self.epoch = self.recall("cluster", "[0-9a-f]{32}"), int(self.recall("epoch", "[0-9]{1,19}") or 0)
         for done in [*outbox.glob("*.answer"), *outbox.glob("*.refused")]:
-            if done.stat().st_mtime < time.time() - KEEP_DAYS * 86400:
-                for file in [done.with_suffix(".request"), *outbox.glob(f"{done.stem}.*")]:
-                    file.unlink(missing_ok=True)
+            with contextlib.suppress(FileNotFoundError):
+                if done.stat().st_mtime < time.time() - KEEP_DAYS * 86400:
+                    for file in [done.with_suffix(".request"), *outbox.glob(f"{done.stem}.*")]:
+                        file.unlink(missing_ok=True)
         # The highest index so far. No node may show an older journal.
-        self.seen = max((self.answer(file.stem).index for file in outbox.glob("*.answer")), default=0)
+        self.seen = max(map(self.index_of, outbox.glob("*.answer")), default=0)
+
+    def recall(self, name: str, form: str) -> str:
+        """The text of a file of the outbox. Empty if it is missing or damaged."""
+        text = (self.outbox / name).read_text(errors="replace").strip() if (self.outbox / name).exists() else ""
+        return text if re.fullmatch(form, text) else ""
+
+    def index_of(self, answer: pathlib.Path) -> int:
+        """0 if another program has taken the answer away. A damaged one is deleted: the node will give it again."""
+        try:
+            if index := kind("AppendResponse").FromString(answer.read_bytes()).index:
+                return int(index)
+        except FileNotFoundError:
+            return 0
+        except DecodeError:
+            pass
+        answer.unlink(missing_ok=True)
+        return 0
 
     def connect(self) -> Any:
         """A new channel connects at once. An old one may have a dead connection, or pause for up to two minutes."""
@@ -172,7 +195,7 @@ class Frontend:
     def append(self, request: pathlib.Path) -> None:
         try:
             save(request.with_suffix(".answer"), self.call("JournalService/Append", request.read_bytes()))
-            self.seen = max(self.seen, self.answer(request.stem).index)
+            self.seen = max(self.seen, self.index_of(request.with_suffix(".answer")))
         except grpc.RpcError as error:
             if not details(error, "Verdict") and error.code().name != "INVALID_ARGUMENT":
                 raise  # The outcome is unknown, so the entry waits.
@@ -181,9 +204,15 @@ class Frontend:
 
     def check_epoch(self) -> None:
         """After a restore, the entries that it may have lost wait again."""
-        epoch = kind("StatusResponse").FromString(self.call("ClusterService/Status", b"")).epoch
-        if epoch == self.epoch:
+        status = kind("StatusResponse").FromString(self.call("ClusterService/Status", b""))
+        if not self.cluster:
+            self.cluster = status.cluster.hex()
+            save(self.outbox / "cluster", self.cluster.encode())
+        if self.cluster != status.cluster.hex():
+            raise Failure(f"{self.outbox} is of another cluster. Name the nodes of that one, or move the folder away")
+        if status.epoch == self.epoch:
             return
+        epoch, certain_index = status.epoch, self.seen if self.epoch else 0
         try:
             if self.epoch:  # A watch in the old epoch fails, and says how much is certain.
                 epoch = next(self.watch(0, self.epoch)).epoch
@@ -191,10 +220,11 @@ class Frontend:
             if not details(error, "EpochChanged"):
                 raise
             changed = details(error, "EpochChanged")[0]
-            for file in self.outbox.glob("*.answer"):
-                if self.answer(file.stem).index > changed.certain_index:
-                    file.unlink(missing_ok=True)
-            epoch, self.seen = changed.epoch, min(self.seen, changed.certain_index)
+            epoch, certain_index = changed.epoch, changed.certain_index
+        for file in self.outbox.glob("*.answer"):
+            if self.index_of(file) > certain_index:
+                file.unlink(missing_ok=True)
+        self.seen = min(self.seen, certain_index)
         save(self.outbox / "epoch", str(epoch).encode())
         self.epoch = epoch
 

@@ -45,10 +45,9 @@ async function readToday(frontend) {
 
 /** @param {Frontend} frontend @param {string} topic @param {string} mark */
 async function record(frontend, topic, mark, file = '') {
+  const size = file ? fs.statSync(file).size : 0;
+  if (file && (size === 0 || size > FILE_MAX)) throw new Failure('a file has from 1 byte to 10 MiB. Choose another');
   const files = file ? [fs.readFileSync(file)] : [];
-  if (!files.every((data) => data.length > 0 && data.length <= FILE_MAX)) {
-    throw new Failure('a file has from 1 byte to 10 MiB. Choose another');
-  }
   const [day, page] = await readToday(frontend);
   const days = (Date.parse(String(day).replace(/(....)(..)/, '$1-$2-')) - Date.parse('2020-01-01')) / 864e5;
   const lesson = days * 2 ** 38 + randomInt(2 ** 38);
@@ -134,3 +133,5 @@ async function main(name = '', ...words) {
 }
 
 process.exitCode = await main(...process.argv.slice(2));
+// grpc-js does not close a connection whose TLS handshake a stopped node never answers, so Node.js would wait for it.
+process.stdout.write('', () => process.stderr.write('', () => process.exit()));

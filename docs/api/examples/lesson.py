@@ -51,9 +51,9 @@ def read_today(frontend: Frontend) -> tuple[int, Any]:
 
 
 def record(frontend: Frontend, topic: str, mark: str, file: str = "") -> None:
-    files = [pathlib.Path(file).read_bytes()] if file else []
-    if not all(0 < len(data) <= FILE_MAX for data in files):
+    if file and not 0 < os.path.getsize(file) <= FILE_MAX:
         raise Failure("a file has from 1 byte to 10 MiB. Choose another")
+    files = [pathlib.Path(file).read_bytes()] if file else []
     day, page = read_today(frontend)
     days = (datetime.datetime.strptime(str(day), "%Y%m%d") - datetime.datetime(2020, 1, 1)).days
     lesson = days << 38 | secrets.randbits(38)
