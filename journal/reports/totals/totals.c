@@ -214,8 +214,9 @@ static int count_school(
     kept->is_filling = status == STATUS_OK && !is_done;
     kept->has_discarded = kept->is_filling && call->query.has_discarded;
     if (!kept->is_filling) {
+        static const struct school_counts unknown = {0};
         kept->has_failed = status != STATUS_OK;
-        kept->counts = kept->has_failed ? (struct school_counts){0} : counts;
+        kept->counts = kept->has_failed ? unknown : counts;
         kept->entries = listed->entries;
         kept->counted_ms = reader->now_ms;
         call->failed_school = kept->has_failed ? listed->school : 0;
