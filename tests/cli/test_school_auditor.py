@@ -20,7 +20,7 @@ OURS, ALSO_OURS, THEIRS = 71, 72, 0x1F2E3D4C5B6A79
 SECRET = "secret"  # It stands in each text of the other school.
 # These name no school. All others must, and are refused without one.
 FOR_ALL = {"Status", "ListSchools"}
-ENDLESS = {"WatchChanges"}
+ENDLESS = {"WatchChanges", "WatchSchool"}
 
 
 def found(node, here, school, name):
