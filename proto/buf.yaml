@@ -2,6 +2,13 @@ version: v1
 lint:
   use:
     - STANDARD
+  # WatchSchool sends the messages of WatchChanges, so that a client follows both streams with the same code.
+  ignore_only:
+    RPC_REQUEST_RESPONSE_UNIQUE:
+      - zhurnal/v1/journal.proto
+      - zhurnal/v1/watch.proto
+    RPC_RESPONSE_STANDARD_NAME:
+      - zhurnal/v1/watch.proto
 breaking:
   use:
     - WIRE_JSON
