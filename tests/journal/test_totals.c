@@ -598,6 +598,20 @@ static void the_rows_are_the_open_schools_by_name(void **state)
     assert_int_equal(table->n_rows, 3);
 }
 
+static void a_full_official_name_is_abbreviated(void **state)
+{
+    (void)state;
+    TELL(0, 0, SET_UP_DAY, "{'school_registered': {'school': %d, 'name': '%s'}}", DEPARTMENT + 1,
+        "Муниципальное бюджетное общеобразовательное учреждение "
+        "«Ахтынская средняя общеобразовательная школа № 5»");
+    (void)ask_for(0);
+    size_t i = 0;
+    while (i + 1 < table->n_rows && table->rows[i]->school != DEPARTMENT + 1) {
+        i++;
+    }
+    assert_string_equal(table->rows[i]->name, "МБОУ «Ахтынская СОШ № 5»");
+}
+
 #define TRY(...) try_totals(&(struct asking){.steps_max = 1, __VA_ARGS__})
 
 static void only_the_department_and_auditors_of_all_schools_ask(void **state)
@@ -648,6 +662,7 @@ int main(void)
         TEST(rows_come_one_by_one_and_a_failure_spoils_only_its_own),
         TEST(counts_are_kept_for_some_minutes_or_until_something_changes),
         TEST(the_rows_are_the_open_schools_by_name),
+        TEST(a_full_official_name_is_abbreviated),
         TEST(only_the_department_and_auditors_of_all_schools_ask),
         TEST(the_department_never_has_pupils),
     };

@@ -4,6 +4,7 @@
 #include "base/time/time_units.h"
 #include "journal/department/department.h"
 #include "journal/entry/kind.h"
+#include "journal/reports/totals/school_name.h"
 #include "journal/reports/totals/totals_reply.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
@@ -112,10 +113,15 @@ static bool list_school(struct district *district, const struct totals_call *cal
         return true;
     }
     schools_read(reader->views, reader->journal->schools.table, &row);
-    const struct listed listed = {
-        .school = id, .entries = row.tree.size, .day = day, .name = source_school_name(&source)};
+    const char *full_name = source_school_name(&source);
+    char *name = full_name != NULL ? source_copy(&source, full_name) : NULL;
+    if (name == NULL) {
+        return false;
+    }
+    school_name_abbreviate(name);
+    const struct listed listed = {.school = id, .entries = row.tree.size, .day = day, .name = name};
     struct listed *copy = (void *)arena_copy(call->arena, &listed, sizeof listed);
-    return listed.name != NULL && SOURCE_ADD(&district->source, district, schools, copy);
+    return SOURCE_ADD(&district->source, district, schools, copy);
 }
 
 static bool make_room(struct totals *totals, size_t schools)
