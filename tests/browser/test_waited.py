@@ -9,7 +9,7 @@ from alone import Node
 from test_import import enrol, two_years
 from test_portal import Portal
 
-TEACHER, SUBSTITUTE, CLASS, PAGE = 201, 202, 51, 511
+TEACHER, SUBSTITUTE, PUPIL, CLASS, PAGE = 201, 202, 151, 51, 511
 TUESDAY = 20261110
 
 
@@ -39,7 +39,7 @@ def main():
             node.stop()
         set_clock(AUTUMN)
         with Node(f"{directory}/data", empty=True) as node, Portal(node, directory) as portal:
-            return run("waited.js", directory, portal, teacher=TEACHER, substitute=SUBSTITUTE, **deputy)
+            return run("waited.js", directory, portal, teacher=TEACHER, substitute=SUBSTITUTE, pupil=PUPIL, **deputy)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 // node waited.js OUTPUT: what has waited in a browser arrives. It is Monday, 16 November 2026. PICTURES=DIR saves screens.
 const assert = require('node:assert/strict');
 const {open, run, checkScreen, settled, PHONE} = require('./lib.js');
+const {installHelpers, until} = require('./network.js');
 
 const [TODAY, TUESDAY] = [20261116, 20261110];
 const PAGE = '511';
@@ -166,6 +167,42 @@ async function look(p, name) {
 					return [(await read({})).pupils.length, await read(api.BACKGROUND).catch(e => [e.code, e.offline]), api.link.state];
 				}, PAGE);
 				assert.deepEqual([pupilCount, refusal, state, refusals], [pupils.length, [8, false], '', {screen: 3, background: 1}]);
+			},
+			'requests fail'
+		],
+		[
+			'an open diary keeps what it shows while its reads in the background are refused, and repeats them by itself',
+			async () => {
+				const p = await school.windows.open(PHONE),
+					cases = [['home', '7000992', 2], ['week', '7000993', 3]];
+				for (const [, lesson, slot] of cases) await record(teacher, TEACHER, {lessonHeld: {lesson, page: PAGE, slot}});
+				await p.addInitScript(installHelpers);
+				await p.goto(school.address);
+				await p.check('.own input');
+				await school.signIn(p, 'pupil');
+				await until(p, async () => (await window.lib('ahead')).fetched.person !== '');
+				const pupil = await school.person(p);
+				await p.clock.install({time: new Date(await p.evaluate(() => Date.now()))});
+				for (const [place, lesson, number] of cases) {
+					await go(p, place);
+					await settled(p);
+					const before = await p.innerText('body'),
+						asked = [];
+					await p.route(/GetDiary|ListMessages|ListAbsences/, route => {
+						const request = route.request();
+						asked.push([request.url().split('/').pop(), request.headers().background]);
+						return route.fulfill({status: 429, json: {code: 8, ru: 'Журнал сейчас перегружен.', overloaded: true, retryMs: 1}});
+					});
+					const refusal = () => p.waitForResponse(r => r.status() === 429 && r.url().endsWith('/GetDiary'));
+					await Promise.all([refusal(), record(teacher, TEACHER, {markSet: {lesson, pupil, slot: 1, mark: mark(number)}})]);
+					await settled(p);
+					await Promise.all([refusal(), p.clock.fastForward(30000)]);
+					await settled(p);
+					assert.deepEqual([await p.innerText('body'), asked], [before, Array(2).fill(['GetDiary', '1'])]);
+					await p.unrouteAll();
+					await p.clock.fastForward(30000);
+					await p.waitForSelector(`.diary :is(.cell, .got) >> text=${number}`);
+				}
 			},
 			'requests fail'
 		]

@@ -38,22 +38,3 @@ export function redraw(box, ...content) {
 	fill(box, content);
 	if (id) document.getElementById(id)?.focus({preventScroll: true});
 }
-
-/**
- * Makes a function that runs load() now, or once more after the run that is under way. So answers are drawn in their order.
- * @param {() => Promise<unknown>} load
- */
-export function inTurn(load) {
-	let isRunning = false,
-		isWanted = false;
-	return async () => {
-		isWanted = true;
-		if (isRunning) return;
-		isRunning = true;
-		while (isWanted) {
-			isWanted = false;
-			await load().catch(() => {});
-		}
-		isRunning = false;
-	};
-}

@@ -4,6 +4,7 @@ import {answerOf, call, freshOrStored, onRestore, showsNewest} from '../lib/api.
 import {addDays} from '../lib/dates.js';
 import * as device from '../lib/device.js';
 import {me, school} from '../lib/me.js';
+import {orElse} from './renew.js';
 
 /**
  * @typedef {import('./hours.js').Diary} Diary
@@ -46,6 +47,9 @@ function weekOf(pupil, monday, diary) {
 /** @param {string} pupil @param {number} monday @param {import('./hours.js').Read} read */
 export const readWeek = async (pupil, monday, read = call) => weekOf(pupil, monday, await read('GetDiary', requestFor(pupil, monday)));
 
+/** @param {object} [more] headers @returns {(method: string, request?: object) => Promise<any>} */
+export const readerWith = more => (method, request) => call(method, request, undefined, more);
+
 /** newestMs() of a week. It is read unless this window has just done so. @param {string} pupil @param {number} monday */
 export async function newestMsOfWeek(pupil, monday) {
 	const known = recent.get(recentKey(pupil, monday));
@@ -68,12 +72,12 @@ function cutWeek(diary, monday) {
 	};
 }
 
-/** @param {string} pupil @param {number[]} mondays in a row @param {number} needed @returns {Promise<Week[]>} */
-async function readTogether(pupil, mondays, needed) {
+/** @param {string} pupil @param {number[]} mondays in a row @param {number} needed @param {object} [more] @returns {Promise<Week[]>} */
+async function readTogether(pupil, mondays, needed, more) {
 	async function askSchool() {
-		const {body, asOf} = await answerOf('GetDiary', requestFor(pupil, mondays[0], mondays.at(-1)));
+		const {body, asOf} = await answerOf('GetDiary', requestFor(pupil, mondays[0], mondays.at(-1)), undefined, more);
 		// It has become too large for one answer.
-		if (body.nextDay && mondays.length > 1) return {weeks: await Promise.all(mondays.map(monday => readWeek(pupil, monday)))};
+		if (body.nextDay && mondays.length > 1) return {weeks: await Promise.all(mondays.map(monday => readWeek(pupil, monday, readerWith(more))))};
 		const parts = mondays.map(monday => cutWeek(body, monday));
 		await Promise.all(parts.map((part, i) => device.keepAnswer('GetDiary', requestFor(pupil, mondays[i]), part, asOf)));
 		return {weeks: parts.map((part, i) => weekOf(pupil, mondays[i], part))};
@@ -84,7 +88,7 @@ async function readTogether(pupil, mondays, needed) {
 			isEnough = mondays.includes(needed) ? copies[mondays.indexOf(needed)] : weeks.length > 0;
 		return isEnough && {weeks, storedAtMs: Math.min(...weeks.map(week => week.storedAtMs || 0))};
 	}
-	return (await freshOrStored('GetDiary', askSchool, stored)).weeks;
+	return (await freshOrStored('GetDiary', askSchool, stored, more)).weeks;
 }
 
 /** An answer has the periods of one grade, so only weeks of one school year are read together. @param {number[]} mondays */
@@ -101,10 +105,13 @@ function inRows(mondays) {
 
 /**
  * It fails without the needed week. Others may be missing, as when there is no network.
- * @param {string} pupil @param {number[]} mondays in their order @param {number} needed one of them
+ * @param {string} pupil @param {number[]} mondays in their order @param {number} needed one of them @param {object} [more] headers
  * @returns {Promise<Week[]>}
  */
-export async function readWeeks(pupil, mondays, needed) {
-	const rows = inRows(mondays).map(row => readTogether(pupil, row, needed).catch(error => (row.includes(needed) ? Promise.reject(error) : [])));
+export async function readWeeks(pupil, mondays, needed, more) {
+	const rows = inRows(mondays).map(row => {
+		const reading = readTogether(pupil, row, needed, more);
+		return row.includes(needed) ? reading : reading.catch(orElse([], more));
+	});
 	return (await Promise.all(rows)).flat();
 }

@@ -284,11 +284,12 @@ export async function fresh(method, request = {}, role = undefined, signal = und
 	return body;
 }
 // call('GetPage', {page}) reads; role narrows what a person of several roles asks as.
-export const call = (method, request = {}, role = undefined) =>
-	freshOrStored(method, () => fresh(method, request, role), () => device.findAnswer(method, withRole(request, role)));
+export const call = (method, request = {}, role = undefined, more = {}) =>
+	freshOrStored(method, () => fresh(method, request, role, undefined, more), () => device.findAnswer(method, withRole(request, role)), more);
 // What askSchool() gives. On an own device stored() answers if the network fails or hangs: a copy with its time as storedAtMs.
-export async function freshOrStored(method, askSchool, stored) {
-	if (!device.stores(method)) return askSchool();
+// In the background nobody waits, and the screen shows something better than a copy.
+export async function freshOrStored(method, askSchool, stored, more = {}) {
+	if (more === BACKGROUND || !device.stores(method)) return askSchool();
 	let copy = link.state && (await stored());
 	if (!copy || !link.state) {
 		const asking = askSchool(),
@@ -336,7 +337,8 @@ export function readAnew() {
 const ASK_MS = 25000;
 // The portal ends a watch when it is cut off, or after a restore. Only a read tells.
 const checkLink = () => fresh('GetAccess', {}, undefined, undefined, BACKGROUND).catch(() => {});
-// Calls f(index) when what the request names has changed, and f(0) when it is time to read anew. Returns how to stop.
+// Calls f(index, changes) when what the request names has changed, and f(0) when it is time to read anew. Returns how to stop.
+// A poll tells of one change without a kind, and its index may be 0.
 // Browsers keep few connections to a server, so only the visible tab has this one.
 export function watch(request, f) {
 	let stopped = false,
@@ -376,7 +378,7 @@ export function watch(request, f) {
 			request.afterIndex = change.index;
 			if (!change.changes || stopped) continue;
 			knows(change.index);
-			f(+change.index);
+			f(+change.index, change.changes);
 		}
 	}
 	// The portal has no connection for this page. So the page asks, until there is one.
@@ -390,13 +392,13 @@ export function watch(request, f) {
 				.catch(error => ({error}));
 			if (stopped || isLost || said.error?.code === 16) return;
 			// An older portal knows no such question.
-			if (said.error?.code === 12) return void f(0);
+			if (said.error?.code === 12) return void f(0, [{}]);
 			if (said.error?.offline) checkLink();
 			if (said.error) continue;
 			const isNewer = +said.index > +request.afterIndex;
 			request.afterIndex = said.index;
 			if (isNewer) knows(said.index);
-			if (said.changed) f(isNewer ? +said.index : 0);
+			if (said.changed) f(isNewer ? +said.index : 0, [{}]);
 			if (said.mayWatch) return;
 		}
 	}

@@ -3,7 +3,7 @@
 //
 // It is asked for with each screen, and again when somebody is at work. There is no timer: that would keep the session of an
 // abandoned computer from ending.
-import {fresh, link} from './api.js';
+import {BACKGROUND, fresh, link} from './api.js';
 import {grantsOf, holds, me} from './me.js';
 import {addDays, today} from './dates.js';
 import {entries} from './store.js';
@@ -54,24 +54,27 @@ export function drawBadges() {
 /** The first day of a month, so that one stored copy serves for weeks. */
 export const reportsFrom = (day = today()) => Math.floor(addDays(day, -28) / 100) * 100 + 1;
 
-async function countReported() {
+/** @param {object} [more] */
+async function countReported(more) {
 	/** @type {any} */
 	const own = me.level >= 11 && grantsOf('ROLE_CLASS_TEACHER').find((/** @type {any} */ grant) => holds(grant)),
-		{reports = []} = own ? await fresh('ListAbsences', {classId: own.classId, fromDay: reportsFrom()}) : {};
+		{reports = []} = own ? await fresh('ListAbsences', {classId: own.classId, fromDay: reportsFrom()}, undefined, undefined, more) : {};
 	return reports.filter((/** @type {{answer?: object}} */ report) => !report.answer).length;
 }
 
-/** Asks the school, and draws the badges. Without an answer they stay as they are. @returns {Promise<void>} */
-export async function lookForUnread() {
+/**
+ * Asks the school, and draws the badges. Without an answer they stay as they are.
+ * @param {object} [more] headers. With BACKGROUND it fails without an answer, so that its caller can repeat it.
+ * @returns {Promise<void>}
+ */
+export async function lookForUnread(more) {
 	const {person} = me,
 		mine = ++turn;
 	askedMs = Date.now();
 	drawBadges();
-	if (link.state) return;
-	const [answer, count] = await Promise.all([
-		fresh('ListMessages', {unreadOnly: true, limit: MOST + 1}).catch(() => null),
-		countReported().catch(() => 0)
-	]);
+	if (link.state && more !== BACKGROUND) return;
+	const reads = [fresh('ListMessages', {unreadOnly: true, limit: MOST + 1}, undefined, undefined, more), countReported(more)],
+		[answer, count = 0] = await Promise.all(more === BACKGROUND ? reads : reads.map(read => read.catch(() => {})));
 	if (!answer || person !== me.person || (mine !== turn && whose === person)) return;
 	known = answer.messages || [];
 	reported = count;

@@ -1,5 +1,5 @@
 // The family's first screen: what is new, and then the day to prepare for.
-import {watch, whole} from '../lib/api.js';
+import {BACKGROUND, watch, whole} from '../lib/api.js';
 import {addDays, clock, daysBetween, dayText, monday, now, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
 import {children, choose, dot, lastSeen, noteVisit, visitOf} from '../lib/family.js';
 import {hasLessons} from '../lib/limits.js';
@@ -9,12 +9,13 @@ import {button, fill, h} from '../lib/ui.js';
 import {lookForUnread, unread} from '../lib/unread.js';
 import {daysAhead, hoursOn, lastBell, spanOf, tasksOf, testsOf} from '../diary/hours.js';
 import {illnessPart, readReports} from '../diary/illness.js';
-import {inTurn, kids, redraw} from '../diary/kids.js';
+import {kids, redraw} from '../diary/kids.js';
 import {hasTick, isParentOf, lessonList, startText} from '../diary/lesson.js';
 import {diaryNews, messageNews, newsLine} from '../diary/news.js';
 import {periodRequest} from '../diary/period.js';
+import {inTurn, orElse} from '../diary/renew.js';
 import {isDone} from '../diary/ticks.js';
-import {readWeek, readWeeks} from '../diary/weeks.js';
+import {readerWith, readWeek, readWeeks} from '../diary/weeks.js';
 import {retakesOf} from '../year/later.js';
 
 /**
@@ -29,6 +30,8 @@ const WEEKS_BACK = [-14, -7],
 	// More days without a lesson are holidays, and not a long weekend or a short timetable.
 	HOLIDAY_DAYS = 7,
 	SUMMER_DAYS = 120,
+	// The kinds of a lesson, its roll call, homework, works and marks. They change no message and no report of an absence.
+	ONLY_IN_DIARY = [123, 126, 129, 130, 131, 132],
 	ON_DAY = ['В воскресенье', 'В понедельник', 'Во вторник', 'В среду', 'В четверг', 'В пятницу', 'В субботу'];
 
 /** By the school's calendar, which may not be that of the pupil's class. */
@@ -43,21 +46,21 @@ function nextSchoolDay() {
 /**
  * The weeks around today, and after holidays the first week of school. Without a network some may be missing.
  * @param {string} pupil
- * @param {import('../diary/hours.js').Read} [read] reads them one by one
+ * @param {{read?: import('../diary/hours.js').Read, more?: object}} [how] read: reads them one by one. more: headers.
  * @returns {Promise<Week[]>}
  */
-async function weeksAround(pupil, read) {
+async function weeksAround(pupil, {read, more} = {}) {
 	const first = monday(today()),
 		usual = [...WEEKS_BACK, 0, 7].map(days => addDays(first, days)),
 		// Only the answer says when the pupil's lessons go on. A guess saves waiting for it.
 		guess = monday(nextSchoolDay()),
 		mondays = guess > addDays(first, 7) ? [...usual, guess] : usual,
-		all = await (read ? Promise.all(usual.map(day => readWeek(pupil, day, read))) : readWeeks(pupil, mondays, first)),
+		all = await (read ? Promise.all(usual.map(day => readWeek(pupil, day, read))) : readWeeks(pupil, mondays, first, more)),
 		weeks = all.filter(week => usual.includes(week.monday)),
 		hours = weeks.flatMap(week => week.hours),
 		next = weeks.at(-1)?.nextSchoolDay;
 	if (!next || daysAhead(hours).some(day => hoursOn(hours, day).some(hour => hour.slot))) return weeks;
-	const later = all.find(week => week.monday === monday(next)) || (await readWeek(pupil, monday(next), read).catch(() => null));
+	const later = all.find(week => week.monday === monday(next)) || (await readWeek(pupil, monday(next), read || readerWith(more)).catch(orElse(null, more)));
 	return later ? [...weeks, later] : weeks;
 }
 
@@ -73,7 +76,7 @@ export async function ahead(read, {days, periodsOf}) {
 		await whole('GetDiary', request, read);
 		for (const period of periodsOf(grade)) await whole('GetDiary', periodRequest(child, period.firstDay).request, read);
 		for (const day of days) await readWeek(child.id, monday(addDays(day, 7)), read);
-		await weeksAround(child.id, read);
+		await weeksAround(child.id, {read});
 		for (const day of days) await readReports(child.id, read, day);
 	}
 }
@@ -174,10 +177,12 @@ export default async function home(root, id, part, sentAtMs) {
 		illnessOffer = h('div');
 	const messages = lookForUnread();
 	/** @type {import('../lib/reported.js').Report[]} */
-	let reports = [];
+	let reports = [],
+		isLeft = false;
 	// The lessons do not wait for these, and without an answer they stay as they are.
-	const loadReports = inTurn(async () => {
-		reports = await readReports(pupil);
+	const loadReports = inTurn(async more => {
+		if (isLeft) return;
+		reports = await readReports(pupil, readerWith(more));
 		if (box.isConnected) drawIllness();
 	});
 	const opening = Promise.all([children(), weeksAround(pupil)]);
@@ -189,7 +194,6 @@ export default async function home(root, id, part, sentAtMs) {
 	let weeks = opened,
 		readMs = now(),
 		isUnfolded = false,
-		isLeft = false,
 		timer = 0;
 	/** @type {string[]} */
 	const withNews = [];
@@ -251,22 +255,35 @@ export default async function home(root, id, part, sentAtMs) {
 		if (days[0] === today() && !isLeft)
 			timer = window.setTimeout(draw, lastBell(days[0], hoursOn(hours, days[0])) - now() + 1000);
 	}
-	async function lookAtOthers() {
+	const lookAtOthers = inTurn(async more => {
 		for (const {id: other} of all.filter(c => c !== child && !withNews.includes(c.id))) {
-			const theirs = isLeft ? [] : await weeksAround(other).catch(() => []),
+			const theirs = isLeft ? [] : await weeksAround(other, {more}).catch(orElse([], more)),
 				seen = lastSeen(other);
 			if (diaryNews(other, theirs, (_, ms = 0) => +ms > seen && +ms <= now() + 1000).length) withNews.push(other);
 		}
 		box.querySelector('.kids')?.replaceWith(kids(all, child, c => `#/home/${c.id}`, {withNews}).querySelector('.kids'));
-	}
-	const load = inTurn(async () => {
+	});
+	const loadWeeks = inTurn(async more => {
 		if (isLeft) return;
-		loadReports();
-		[weeks] = await Promise.all([weeksAround(pupil), lookForUnread()]);
+		weeks = await weeksAround(pupil, {more});
 		readMs = now();
 		draw();
-		await lookAtOthers();
+		lookAtOthers(more);
 	});
+	const loadMessages = inTurn(async more => {
+		if (isLeft) return;
+		const before = JSON.stringify(unread());
+		await lookForUnread(more);
+		if (JSON.stringify(unread()) !== before) draw();
+	});
+	/** @param {{kind?: number}[]} [changes] what the watch has told. Without them somebody waits. */
+	function load(changes) {
+		const more = changes && BACKGROUND;
+		loadWeeks(more);
+		if (changes?.every(({kind = 0}) => ONLY_IN_DIARY.includes(kind))) return;
+		loadReports(more);
+		loadMessages(more);
+	}
 	// An installed app stays open for days.
 	const onReturn = () =>
 		document.hidden || (visitOf(pupil).began === visit.began ? load() : dispatchEvent(new HashChangeEvent('hashchange')));
@@ -279,7 +296,8 @@ export default async function home(root, id, part, sentAtMs) {
 	messages.then(() => unread().length === told || draw());
 	lookAtOthers();
 	document.addEventListener('visibilitychange', onReturn);
-	const stop = watch({actor: {role: me.role}, afterIndex: Math.min(...weeks.map(week => +week.index))}, load);
+	const afterIndex = Math.min(...weeks.map(week => +week.index)),
+		stop = watch({actor: {role: me.role}, afterIndex}, (/** @type {number} */ _, /** @type {{kind?: number}[]} */ changes) => load(changes));
 	return () => {
 		isLeft = true;
 		clearTimeout(timer);

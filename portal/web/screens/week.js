@@ -1,14 +1,15 @@
 // The diary of a week: homework stands at the lesson it is due for, the mark at the right edge.
 import {go, h, weeks} from '../lib/ui.js';
 import {addDays, dayText, monday, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
-import {watch} from '../lib/api.js';
+import {BACKGROUND, watch} from '../lib/api.js';
 import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {daysAhead, hoursOn, spanOf} from '../diary/hours.js';
-import {inTurn, kids, redraw} from '../diary/kids.js';
+import {kids, redraw} from '../diary/kids.js';
 import {isParentOf, lessonList, startText} from '../diary/lesson.js';
-import {newestMs, newestMsOfWeek, readWeek} from '../diary/weeks.js';
+import {inTurn} from '../diary/renew.js';
+import {newestMs, newestMsOfWeek, readerWith, readWeek} from '../diary/weeks.js';
 
 // Without a day in its address it opens at today, or else at the next school day.
 async function firstWeek(pupil, day) {
@@ -92,9 +93,9 @@ export default async function week(root, id, day, part) {
 		box
 			.querySelectorAll('.strip [aria-label]')
 			.forEach((arrow, i) => around[i] > since && arrow.append(dot('Есть новое')));
-	async function load() {
+	async function load(more) {
 		if (isLeft) return;
-		diary = await readWeek(pupil, first);
+		diary = await readWeek(pupil, first, readerWith(more));
 		draw();
 	}
 	// The parent's signature is an entry of the journal, like all else.
@@ -110,7 +111,7 @@ export default async function week(root, id, day, part) {
 				? h('p.signed', `Неделя подписана: ${when(+signed)}`)
 				: today() < last
 					? h('p.dim', `Можно подписать с ${dayText(last)}`)
-					: form({build, then: load, go: 'Неделя просмотрена'})
+					: form({build, then: () => load(), go: 'Неделя просмотрена'})
 		);
 	}
 
@@ -124,7 +125,7 @@ export default async function week(root, id, day, part) {
 		markArrows();
 	});
 	const reload = inTurn(load),
-		stop = watch({pupils: [pupil], afterIndex: diary.index}, seen => (!seen || seen > +diary.index) && reload());
+		stop = watch({pupils: [pupil], afterIndex: diary.index}, (seen, changes) => (!seen || seen > +diary.index) && reload(changes && BACKGROUND));
 	return () => {
 		isLeft = true;
 		stop();

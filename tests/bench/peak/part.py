@@ -15,7 +15,7 @@ DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "1
 NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "cold")
 AT_ONCE_S, SOON_S = 2, 30
 TIMED = (screens.FAMILY, screens.DIARY, screens.SAVE, screens.AFTER_SAVE, screens.SCHOOL_TODAY)
-KINDS = {"background": "prefetches and polls", "screen": "reads of screens", "sign-in": "sign-ins", "save": "saves"}
+KINDS = {"background": "reads in the background", "screen": "reads of screens", "sign-in": "sign-ins", "save": "saves"}
 
 
 def is_load(name):

@@ -15,8 +15,9 @@ If = collections.namedtuple("If", "value plan")
 # `shown` is what the person waits for, and nobody waits for `then`. `tab` stays open. `follows` has the seconds until
 # the same person opens another screen, and that screen.
 Screen = collections.namedtuple("Screen", "name shown then tab follows", defaults=((), None, None))
-# `watch` names what a tab follows, and `reads` is its plan after a change.
-Tab = collections.namedtuple("Tab", "watch reads")
+# `watch` names what a tab follows, and `reads` is its request after a change. Unless that is known to be of a lesson,
+# `more_reads` go beside it.
+Tab = collections.namedtuple("Tab", "watch reads more_reads", defaults=((),))
 
 
 def request(method, path, body="", kind="screen", index=False, status=200):
@@ -58,7 +59,7 @@ WEEK = call("GetDiary", pupil="$pupil", fromDay=20261228, toDay=20270103, withHo
 MARKS = call("GetDiary", pupil="$pupil", **PERIOD)
 ABSENCES = call("ListAbsences", pupil="$pupil", fromDay=20261201)
 
-FAMILY_TAB = Tab({"actor": GUARDIAN}, (MESSAGES, ABSENCES, WEEKS))
+FAMILY_TAB = Tab({"actor": GUARDIAN}, *background(WEEKS), background(MESSAGES, ABSENCES))
 FAMILY = Screen("A family's first screen", [START, (MESSAGES, call("GetPerson", person="$pupil"), ABSENCES, WEEKS)],
                 then=(PROOF, on_own_device(NEWS, MARKS, call("ListMessages", limit=50))), tab=FAMILY_TAB)
 DIARY = Screen("A diary", (MESSAGES, WEEK), tab=FAMILY_TAB)

@@ -6,19 +6,53 @@ from peak.screens import request
 
 POLL_S = 25
 PAUSE_MAX_S = 30
+AGAIN_S = (10, 30)
+OF_LESSON = {123, 126, 129, 130, 131, 132}  # ONLY_IN_DIARY of portal/web/screens/home.js
 ACCESS = request("POST", "api/JournalService/GetAccess", {"minIndex": "$index"}, "background")
+
+
+class Renewal:
+    """One read at a time, as inTurn() of portal/web/diary/renew.js does. One in the background is repeated until it
+    has worked. `shown` has the time and the index of each that has."""
+
+    def __init__(self, tab, plan):
+        self.tab, self.plan, self.shown = tab, plan, []
+        self.is_reading, self.is_stale, self.starts = False, False, 0
+
+    def start(self):
+        self.is_stale = self.is_reading
+        if self.tab.is_open and not self.is_reading:
+            self.is_reading = True
+            self.starts += 1
+            values = self.tab.visit.values
+            values["index"] = values["after"]
+            self.tab.visit.play(self.plan, self.end)
+
+    def end(self, is_whole):
+        self.is_reading = False
+        if is_whole:
+            self.shown.append((now(), int(self.tab.visit.values["index"])))
+        if self.is_stale:
+            self.start()
+        elif not is_whole and self.plan.kind == "background":
+            self.tab.client.at(now() + self.tab.crowd.pauses.uniform(*AGAIN_S), self.repeat, self.starts)
+
+    def repeat(self, starts):
+        if starts == self.starts:
+            self.start()
 
 
 class OpenTab:
     """With `reads` it reads anew after a change. `shown` then has the time and the index of each such read."""
 
     def __init__(self, crowd, visit, tab, reads=True):
-        self.crowd, self.client, self.visit, self.plan = crowd, crowd.client, visit, tab.reads if reads else ()
+        self.crowd, self.client, self.visit = crowd, crowd.client, visit
+        self.main = Renewal(self, tab.reads if reads else ())
+        self.others = [Renewal(self, each) for each in tab.more_reads if reads]
         asked = tab.watch | {"afterIndex": "$after", "epoch": "$epoch"}
         self.watch = request("POST", "api/JournalService/WatchChanges", asked, "watch")
         self.poll = request("POST", "api/changes", asked, "background")
-        self.is_open, self.is_reading, self.is_stale = True, False, False
-        self.exchange, self.pause_s, self.shown = None, 1, []
+        self.is_open, self.exchange, self.pause_s, self.shown = True, None, 1, self.main.shown
         visit.values["after"] = visit.values["index"] or crowd.newest
         self.listen()
 
@@ -41,7 +75,7 @@ class OpenTab:
         change = json.loads(line)
         self.visit.values["after"] = change["index"]
         if "changes" in change:
-            self.read_anew()
+            self.read_anew(all(each.get("kind") in OF_LESSON for each in change["changes"]))
 
     def end_watch(self, exchange):
         self.crowd.count(self.watch, exchange)
@@ -73,17 +107,7 @@ class OpenTab:
         else:
             self.client.at(now() + POLL_S, self.ask)
 
-    def read_anew(self):
-        """One read at a time."""
-        self.is_stale = self.is_reading
-        if self.is_open and not self.is_reading:
-            self.is_reading = True
-            self.visit.values["index"] = self.visit.values["after"]
-            self.visit.play(self.plan, self.end_read)
-
-    def end_read(self, is_whole):
-        self.is_reading = False
-        if is_whole:
-            self.shown.append((now(), int(self.visit.values["index"])))
-        if self.is_stale:
-            self.read_anew()
+    def read_anew(self, is_of_lesson=False):
+        self.main.start()
+        for each in () if is_of_lesson else self.others:
+            each.start()
