@@ -112,6 +112,8 @@ static void turn(struct http *http)
     unsigned runs = 0;
     do {
         http->has_accepted = false;
+        /* Its requests may be newer than the loop's time. */
+        uv_update_time(http->timer.loop);
         (void)MHD_run(http->daemon);
     } while (http->has_accepted && ++runs < RUNS_IN_TURN);
     if (MHD_get_timeout(http->daemon, &wait_ms) == MHD_YES) {
