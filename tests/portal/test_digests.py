@@ -13,6 +13,7 @@ import uuid
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import BEGAN, FIRST_DAY, PUPIL, SECOND_PUPIL, SECRETARY, Count, Node, append_surely, day_in  # noqa: E402
 from alone import entry_pb2, lesson_pb2, school_pb2  # noqa: E402
+import grpc  # noqa: E402
 from portals import clock_library  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
 from test_notices import ADDRESS, EMAIL, NUMBER, SMS, await_rest, events_of, is_taken_over  # noqa: E402
@@ -91,7 +92,9 @@ def spooled(here):
 
 def await_digests(node, here, days):
     """Until those of that day are taken over, and sent. A portal that has lost the race records a refused entry."""
-    wait_for(lambda: len({progress.from_index for progress in events_of(node, "digest_progress")}) >= days)
+    # A jump of the clock makes the node end a handshake that is under way.
+    wait_for(lambda: len({progress.from_index for progress in events_of(node, "digest_progress")}) >= days,
+             ignoring=grpc.RpcError)
     wait_for(lambda: not spooled(here))
 
 
