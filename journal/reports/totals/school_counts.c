@@ -104,10 +104,10 @@ static void take(
                 add_note(c->counts, id, FEW_PUPILS);
             }
         } else if (values[i]->value_case == ZHURNAL__V1__VALUE__VALUE_NUMBER) {
-            totals_count_add(&c->counts->at[id],
-                is_hidden && column->kind == TOTALS_OF_PUPILS
-                    ? (struct totals_count){.state = TOTALS_HIDDEN}
-                    : (struct totals_count){TOTALS_KNOWN, values[i]->number});
+            const struct totals_count hidden = {.state = TOTALS_HIDDEN};
+            const struct totals_count known = {TOTALS_KNOWN, values[i]->number};
+            totals_count_add(
+                &c->counts->at[id], is_hidden && column->kind == TOTALS_OF_PUPILS ? hidden : known);
         }
     }
 }
