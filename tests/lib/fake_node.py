@@ -1,12 +1,12 @@
 """zhurnalctl against faulty nodes: standard gRPC servers that answer as a test wants, with certificates from
 zhurnalctl. Finds zhurnalctl in PATH."""
-import concurrent.futures
 import pathlib
 import subprocess
 import tempfile
 
 import grpc
 from ports import free_port
+from relay import stand_in
 
 WAIT_S = 60
 SCHOOL = 77
@@ -62,7 +62,7 @@ class Fake:
         read = lambda name: (tls / name).read_bytes()
         credentials = grpc.ssl_server_credentials(
             [(read("node.key"), read("node.pem"))], read("ca.pem"), require_client_auth=True)
-        self.server = grpc.server(concurrent.futures.ThreadPoolExecutor(8))
+        self.server = stand_in(8)
         self.server.add_generic_rpc_handlers((
             self.service("JournalService", Append=grpc.unary_unary_rpc_method_handler(
                 lambda *call: self.keep(self.append, *call)),

@@ -9,9 +9,9 @@ import grpc
 from waits import PATIENCE_S, wait_for
 
 
-def stand_in(handler, threads):
+def stand_in(threads, *handlers):
     """A server in a node's place. A portal measures round trips by pings, for which gRPC would close the connection."""
-    return grpc.server(concurrent.futures.ThreadPoolExecutor(threads), handlers=[handler],
+    return grpc.server(concurrent.futures.ThreadPoolExecutor(threads), handlers=handlers,
                        options=[("grpc.http2.max_ping_strikes", 0)])
 
 
@@ -25,7 +25,7 @@ class Relay(grpc.GenericRpcHandler):
         self.asked, self.lock = collections.Counter(), threading.Lock()
         self.last_append, self.is_holding, self.overtakers = None, False, {}
         self.connect()
-        self.server = stand_in(self, 32)
+        self.server = stand_in(32, self)
         credentials = grpc.ssl_server_credentials([((own / "node.key").read_bytes(), (own / "node.pem").read_bytes())])
         self.port = self.server.add_secure_port("127.0.0.1:0", credentials)
         self.server.start()

@@ -56,7 +56,7 @@ class Broken(grpc.GenericRpcHandler):
     def __init__(self, node):
         self.reads, self.leader = 0, node.channel("frontend")
         tls = node.data / "tls"
-        self.server = stand_in(self, 8)
+        self.server = stand_in(8, self)
         self.port = self.server.add_secure_port("127.0.0.1:0", grpc.ssl_server_credentials(
             [((tls / "node.key").read_bytes(), (tls / "node.pem").read_bytes())]))
         self.server.start()

@@ -110,7 +110,7 @@ class Unsure(grpc.GenericRpcHandler):
         self.node, self.faults, self.records = node.channel("frontend"), [], False
         self.data, self.school, self.tls = node.data, node.school, node.tls
         tls = node.data / "tls"
-        self.server = stand_in(self, 8)
+        self.server = stand_in(8, self)
         self.port = self.server.add_secure_port("127.0.0.1:0", grpc.ssl_server_credentials(
             [((tls / "node.key").read_bytes(), (tls / "node.pem").read_bytes())]))
         self.server.start()
