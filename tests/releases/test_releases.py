@@ -14,7 +14,7 @@ import tempfile
 
 from differences import ALWAYS, NEW_CLUSTER, ONLY_SO, ORDER, RAISED, RECORDED_ANEW, RESTORED, TIME, VALUE
 from release import HERE, WAIT_S, Contract, Node, Programs, clocks, folders, found, number_of
-from release import portal_configuration, start_portal
+from release import portal_configuration, start_portal, wait_for
 
 sys.path.insert(0, str(HERE.parent / "portal"))
 sys.path.insert(0, str(HERE.parent / "lib"))
@@ -124,8 +124,11 @@ class Release:
         portal = start_portal(self.programs, config, port)
         browser = Browser(port)
         browser.headers_sent = {"X-Forwarded-For": "127.0.0.1"}
+        before = int(node.group()["lastIndex"])
         answers = [browser.sign_in(account["login"], account["password"]), browser.call("JournalService/GetAccess")]
         self.expect("a password of that time signs in to the portal", [each[0] for each in answers] == [200, 200], answers)
+        # The portal answers before its entry is stored. That entry must not come later, when the log is compared.
+        wait_for(lambda: int(node.group()["appliedIndex"]) > before, "the sign-in is not recorded")
         portal.kill()
         portal.wait()
 
