@@ -1,5 +1,5 @@
 // «Школы»: one table of all schools. The address may name the section and the day: #/district/results/20270210.
-import {BACKGROUND, file, post, read} from '../lib/api.js';
+import {BACKGROUND, file, send} from '../lib/api.js';
 import {dayInput, dayOf, dayText, today, when} from '../lib/dates.js';
 import {me, school} from '../lib/me.js';
 import {save} from '../lib/table.js';
@@ -110,7 +110,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 		if (!totals) fill(state, 'Считается…');
 		try {
 			/** @type {Totals} */
-			const answer = await read(await post('api/ReportService/GetTotals', JSON.stringify({...request(), askedAtMs}), 'POST', undefined, headers));
+			const answer = await send('ReportService/GetTotals', {...request(), askedAtMs}, headers);
 			if (mine !== turn) return;
 			totals = answer;
 			fill(failure);

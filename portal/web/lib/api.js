@@ -156,10 +156,10 @@ export async function read(answer) {
 	throw new Failure({...said, code: answer.status === 401 ? 16 : said.code}, !body || UNKNOWN.has(said.code));
 }
 
-// body: an object, or the text of one, which is sent as it stands.
-const ask = async (method, path, body, signal) =>
-	read(await post(`api/${path}`, typeof body === 'object' ? JSON.stringify(body) : body, method, signal));
-export const send = (path, body) => ask('POST', path, body);
+// body: an object, or the text of one, which is sent as it stands. more: headers.
+const ask = async (method, path, body, signal, more) =>
+	read(await post(`api/${path}`, typeof body === 'object' ? JSON.stringify(body) : body, method, signal, more));
+export const send = (path, body, more = {}) => ask('POST', path, body, undefined, more);
 // An answer that is a file. A whole school may take minutes, so its caller says when to give up.
 export async function file(path, body, signal) {
 	const answer = await post(`api/${path}`, JSON.stringify(body), 'POST', signal);
@@ -447,8 +447,7 @@ const reportRequest = (role, name, args) => ({
 export const reportBook = (role, name, args) => file('export/report', reportRequest(role, name, args));
 // {columns: titles, rows: objects by these titles}
 export async function runReport(role, name, args, more = {}) {
-	const text = JSON.stringify(reportRequest(role, name, args)),
-		{columns = [], rows = []} = await read(await post('api/ReportService/RunReport', text, 'POST', undefined, more));
+	const {columns = [], rows = []} = await send('ReportService/RunReport', reportRequest(role, name, args), more);
 	const value = ({text, decimal, number = null} = {}) => text ?? (decimal ? decimal / 100 : number && +number);
 	return {columns, rows: rows.map(r => Object.fromEntries(columns.map((title, i) => [title, value(r.values?.[i])])))};
 }
