@@ -45,12 +45,23 @@ function replacePushService({endpoint, keys: own}) {
 		const [body, authorization] = JSON.parse((await lines.next()).value);
 		return readPush(Buffer.from(body, 'base64'), authorization);
 	}
-	// Gives the titles of all notifications, once one has this title.
+	// Gives the titles of all notifications, once one has this title. Chromium may forget a notification if it is asked for the list
+	// while it is about to show that one. So the list is read only after the worker's call has ended.
 	async function deliver(data, title) {
 		const devtools = await parent.context().newCDPSession(parent),
-			known = new Promise(done => devtools.on('ServiceWorker.workerRegistrationUpdated', ({registrations: [one]}) => one && done(one)));
+			known = new Promise(done => devtools.on('ServiceWorker.workerRegistrationUpdated', ({registrations: [one]}) => one && done(one))),
+			[worker] = parent.context().serviceWorkers();
+		await worker.evaluate(() => {
+			const {registration} = self;
+			self.hasShown = false;
+			registration.showNotification = async (...given) => {
+				await Object.getPrototypeOf(registration).showNotification.apply(registration, given);
+				self.hasShown = true;
+			};
+		});
 		await devtools.send('ServiceWorker.enable');
 		await devtools.send('ServiceWorker.deliverPushMessage', {origin: new URL(school.address).origin, registrationId: (await known).registrationId, data});
+		await until(() => worker.evaluate(() => self.hasShown), 'the worker to show the push');
 		return until(async () => {
 			const titles = await parent.evaluate(async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(one => one.title));
 			return titles.includes(title) && titles;
