@@ -9,6 +9,7 @@
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <sys/time.h>
@@ -107,7 +108,9 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         if (rows[i].kind == kind) {
             const struct recorded *named = random_school_choose(s, rows[i].named);
-            *(void **)field_of(body, rows[i].field) = rules_ref(s->f->ledger.draft, &named->ref);
+            void **reference = field_of(body, rows[i].field);
+            assert(reference != NULL);
+            *reference = rules_ref(s->f->ledger.draft, &named->ref);
         }
     }
 }
