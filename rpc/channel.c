@@ -15,6 +15,7 @@ enum {
     KEEPALIVE_TIMEOUT_MS = 10000,
     PAUSE_MIN_MS = 100,
     PAUSE_MAX_MS = 5000,
+    BRIEF_MS = 1000, /* A connection that ends so soon counts as a failed attempt. */
     PORT_TEXT_SIZE = 8,
 };
 
@@ -236,6 +237,7 @@ void channel_on_ready(struct http2_connection *http2)
     uv_timer_stop(&channel->timer);
     forget_addresses(channel);
     channel->failures = 0;
+    channel->ready_ms = uv_now(channel->loop);
     channel->untrusted = false;
     set_state(channel, RPC_CHANNEL_READY, NULL);
     struct rpc_stream *stream;
@@ -245,6 +247,16 @@ void channel_on_ready(struct http2_connection *http2)
     }
 }
 
+/* The handshake has reset the pause. But only after it does a node refuse a revoked caller, or a
+ * proxy close a connection that it does not like. */
+static void rest_after_connection(struct rpc_channel *channel, const char *why)
+{
+    const bool was_brief = uv_now(channel->loop) < channel->ready_ms + BRIEF_MS;
+    channel->refusals = channel->untrusted || was_brief ? channel->refusals + 1 : 0;
+    channel->failures = channel->refusals;
+    rest(channel, why);
+}
+
 /* The server is shutting down. Open calls continue; new ones need another connection. */
 void channel_on_goaway(struct http2_connection *http2)
 {
@@ -252,7 +264,7 @@ void channel_on_goaway(struct http2_connection *http2)
     struct rpc_channel *channel = connection->channel;
     if (channel->current == connection && !channel->closing) {
         channel->current = NULL;
-        rest(channel, "the server is shutting down");
+        rest_after_connection(channel, "the server is shutting down");
     }
 }
 
@@ -272,10 +284,7 @@ void channel_on_ended(struct http2_connection *http2, const char *why)
     } else if (current && channel->state == RPC_CHANNEL_CONNECTING) {
         try_next(channel, why);
     } else if (current) {
-        /* A node refuses a revoked caller only after the handshake, which has reset the pause. */
-        channel->refusals = channel->untrusted ? channel->refusals + 1 : 0;
-        channel->failures = channel->refusals;
-        rest(channel, why);
+        rest_after_connection(channel, why);
     }
 }
 

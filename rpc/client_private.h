@@ -33,7 +33,8 @@ struct rpc_channel {
     struct addrinfo *addresses, *next_address;
     uv_timer_t timer; /* Limits an attempt, or the pause between two. */
     unsigned failures;
-    unsigned refusals; /* Connections in a row that were ready, and then refused. */
+    unsigned refusals; /* Connections in a row that were ready, and then refused or soon closed. */
+    uint64_t ready_ms; /* When the last one became ready, by uv_now(). */
     struct channel_connection *current; /* NULL: none. */
     LIST_HEAD(, channel_connection) connections;
     TAILQ_HEAD(, rpc_stream) waiting; /* Streams that wait for a connection. */

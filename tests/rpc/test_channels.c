@@ -32,6 +32,24 @@ static void a_lost_server_is_unavailable_and_found_again(void **state)
     assert_int_equal(o.code, GRPC_OK);
 }
 
+static void the_pause_grows_while_each_new_connection_ends_at_once(void **state)
+{
+    struct fixture *f = *state;
+    for (unsigned ended = 0; ended <= 3; ended++) {
+        while (rpc_channel_state(f->channel) != RPC_CHANNEL_READY && !f->late) {
+            uv_run(&f->loop, UV_RUN_ONCE);
+        }
+        /* The last connection has lived long, and the others have no age on any machine. */
+        f->channel->ready_ms = ended < 3 ? UINT64_MAX / 2 : 0;
+        http2_connection_close(f->channel->current->http2, "too many pings");
+        while (rpc_channel_state(f->channel) != RPC_CHANNEL_WAITING && !f->late) {
+            uv_run(&f->loop, UV_RUN_ONCE);
+        }
+        assert_false(f->late);
+        assert_int_equal(f->channel->failures, ended < 3 ? ended + 2 : 1);
+    }
+}
+
 static void a_server_that_stops_lets_calls_finish(void **state)
 {
     struct fixture *f = *state;
@@ -184,6 +202,7 @@ int main(void)
     (void)signal(SIGPIPE, SIG_IGN);
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(a_lost_server_is_unavailable_and_found_again),
+        TEST_WITH_FIXTURE(the_pause_grows_while_each_new_connection_ends_at_once),
         TEST_WITH_FIXTURE(a_server_that_stops_lets_calls_finish),
         TEST_WITH_FIXTURE(one_call_after_another_needs_no_callbacks),
         TEST_WITH_FIXTURE(closing_a_channel_ends_its_calls),
