@@ -11,6 +11,7 @@
 static struct {
     struct cli_session session;
     uint64_t school;
+    bool is_cosigned;
     const char *keys_file;
     struct note_keys keys;
 } job;
@@ -54,7 +55,7 @@ static int get(const struct context *context, const char *index)
     struct rpc_answer answer;
     struct checkpoint checkpoint;
     request.school = job.school;
-    request.with_cosignatures = true;
+    request.with_cosignatures = job.is_cosigned;
     if (option_rows_number("index", index, 1, 0, &request.receipt_of, NULL) != STATUS_OK) {
         say("the index of an entry is a number from 1 on, not '%s'", index);
         return EXIT_WRONG_USE;
@@ -217,7 +218,8 @@ static int verify(const struct context *context, const char *file)
 
 static int run(const struct context *context, int argc, char **argv)
 {
-    const bool verifies = argc == 2 && strcmp(argv[0], "verify") == 0 && job.school == 0;
+    const bool verifies =
+        argc == 2 && strcmp(argv[0], "verify") == 0 && job.school == 0 && !job.is_cosigned;
     if (!verifies && (argc != 1 || job.school == 0)) {
         say("receipt --school ID INDEX, or receipt verify FILE? see 'zhurnalctl receipt --help'");
         return EXIT_WRONG_USE;
@@ -228,6 +230,7 @@ static int run(const struct context *context, int argc, char **argv)
 
 static const struct option_row options[] = {
     {"school", .number = &job.school, .low = 1},
+    {"cosigned", .flag = &job.is_cosigned},
     {"keys", .text = &job.keys_file},
     {0},
 };
@@ -235,12 +238,14 @@ static const struct option_row options[] = {
 const struct command receipt_command = {
     .name = "receipt",
     .summary = "proves that an entry is in the journal",
-    .help = "zhurnalctl receipt --school ID INDEX\n"
+    .help = "zhurnalctl receipt --school ID [--cosigned] INDEX\n"
             "    Prints the receipt of the entry at this index of the log, as append and\n"
             "    replay name it. It is a C2SP tlog-proof, and holds only hashes.\n"
             "zhurnalctl receipt verify FILE [--endpoint HOST:PORT]\n"
             "    Checks its proof and its signature, without a call. With --endpoint on the\n"
             "    command line it also asks whether the journal still has that entry.\n"
+            "  --cosigned   takes the checkpoint that most witnesses have signed, if any\n"
+            "               have seen the entry. Otherwise it is the newest one\n"
             "  --keys FILE  the public keys of the cluster; else log.pub of --tls DIR\n",
     .options = options,
     .operands_max = 2,

@@ -119,8 +119,10 @@ def receipts(count, nodes, region, parents, college):
     college.run()
     count.expect("  and the largest of equal ones", signers(first.index) == (size, ["college"]))
     parents.run("--school", 77)
-    said = run("--tls", nodes[0].tls, "--endpoint", endpoints_of(nodes), "receipt", "--school", 77, first.index)[1]
-    count.expect("zhurnalctl asks for them", "— parents " in said, said)
+    command = ["--tls", nodes[0].tls, "--endpoint", endpoints_of(nodes), "receipt", "--school", 77, first.index]
+    said = [run(*command, *more)[1] for more in (["--cosigned"], [])]
+    count.expect("zhurnalctl asks for them with --cosigned alone",
+                 "— parents " in said[0] and said[1].count("\n— ") == 1, said)
 
 
 def certificate(count, nodes, region, parents):
