@@ -140,13 +140,19 @@ static bool print_section(
     const Zhurnal__V1__GetTotalsResponse *table, const Zhurnal__V1__TotalsSection *section)
 {
     struct cli_table lines = {0};
+    const char *group = "";
     bool has_memory = true;
     (void)putchar('\n');
     print_text(section->title);
     for (size_t i = 0; i < section->n_columns; i++) {
-        const char *heading = table->columns[section->columns[i]]->heading;
-        printf("  (%zu) ", i + 1);
-        print_text(heading);
+        const Zhurnal__V1__TotalsColumn *column = table->columns[section->columns[i]];
+        if (column->group[0] != '\0' && strcmp(column->group, group) != 0) {
+            (void)fputs("  ", stdout);
+            print_text(column->group);
+        }
+        group = column->group;
+        printf("  %s(%zu) ", group[0] != '\0' ? "  " : "", i + 1);
+        print_text(column->heading);
     }
     for (size_t i = 0; i < table->n_rows + 2 && has_memory; i++) {
         char *text = make_line(table, section, i);

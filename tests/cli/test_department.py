@@ -64,6 +64,7 @@ def read_table(district, browser):
                  ill == {None: (25, False), "1": (25, False), "2": (None, False), "3": (None, True)}, ill)
     shown = district("department", "table")
     count.says("the terminal has all sections", shown, 0, NAME, "Готовность к году", "25,0", "скрыто", "=1+1  [31m<b>")
+    count.says("  and the headings above groups of columns", shown, 0, "За 30 дней", "Последний законченный период")
     book = openpyxl.load_workbook(io.BytesIO(subprocess.check_output(
         ["zhurnalctl", "--tls", district.path, "department", "table", "-o", "xlsx"])))
     head, *rows = book["Сегодня"].values
