@@ -16,6 +16,7 @@ from peak.department import Table, found_department
 from peak.machines import FILL_S
 
 CALM = 0.4  # Times the usual peak, without open tabs and without the office.
+CALM_S = 120  # With fewer screens, one slow flush would be their p99.
 SAVES_A_SECOND, TABS_OF_SAVES = 25, 1200
 LEARN_S = 45  # A tab that takes longer counts as one that never learns.
 FIRST_SIGN_INS = (5, 20)  # A second.
@@ -111,7 +112,7 @@ class Runs:
 
     def calm(self):
         self.open_tabs(0)
-        return self.measure(30, self.arrivals(screens.GROWING, CALM))
+        return self.measure(CALM_S, self.arrivals(screens.GROWING, CALM))
 
     def load(self, times):
         """The usual peak also has an archive and a backup, if it takes its whole minute."""
