@@ -5,6 +5,7 @@ import http.client
 import json
 import pathlib
 import random
+import re
 import sys
 import tempfile
 import urllib.request
@@ -207,25 +208,41 @@ def before_older_nodes(node, directory):
 
 
 def node_dies(nodes, relays, browsers):
-    """Pages that ask have kept the school's watch open. Only the relay stops: a long election would end all watches."""
+    """Pages that ask have kept the school's watch open. The other nodes refuse it, as while they elect a leader."""
     wait_for(lambda: agree(nodes))
     page = Page(browsers[TEACHER])
+    Counting.refusals = 4
     max(relays, key=lambda relay: relay.watched).server.stop(None)
+    wait_for(lambda: Counting.refusals == 0)
     index = mark(await_leader(nodes))
     heard = next(page)
     count.expect("when the node of the watch dies, a page goes on and misses nothing", heard.index == index, heard)
 
 
 class Counting(Relay):
-    watches, watched = 0, 0
+    watches, watched, refusals = 0, 0, 0
 
     def pass_on(self, method, request, context):
         if method.endswith("/WatchSchool"):
+            if Counting.refusals > 0:
+                Counting.refusals -= 1
+                context.abort(grpc.StatusCode.UNAVAILABLE, "there is no leader")
             self.watched = Counting.watches = Counting.watches + 1
         return super().pass_on(method, request, context)
 
 
+def kinds_by_number():
+    """A change names its kind by number, so the first screen and its copy in the benchmark have numbers."""
+    root = pathlib.Path(__file__).resolve().parents[2]
+    names = "lesson_held attendance_taken homework_set work_set written_work_checked mark_set".split()
+    numbers = [entry_pb2.Event.DESCRIPTOR.fields_by_name[name].number for name in names]
+    for path, name in (("portal/web/screens/home.js", "ONLY_IN_DIARY"), ("tests/bench/peak/tabs.py", "OF_LESSON")):
+        listed = re.search(name + r" = .([\d, ]+)", (root / path).read_text())[1]
+        count.expect(f"{name} has the kinds of a lesson", json.loads(f"[{listed}]") == numbers, listed)
+
+
 def main():
+    kinds_by_number()
     with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
         nodes = found(pathlib.Path(directory))
         stack.callback(kill_all, nodes)

@@ -10,7 +10,9 @@ enum {
     TURN_MS = 100,        /* Entries that come faster share a call. */
     CALL_LISTENERS = 500, /* With all their ids they fit into the request of a read. */
     CATCH_UPS_MAX = 16,   /* Calls for newcomers, at one time. */
-    FAILURES_MAX = 3,     /* Of the school's watch, in a row. */
+    TRIES_OF_NEWCOMER = 3,
+    /* Of the school's watch, in a row. Their pauses add up to 10 s, which outlast an election. */
+    FAILURES_MAX = 15,
     STEADY_MS = 10000,    /* A watch that has lived so long ends such a row. */
     OLD_NODES_MS = 60000, /* After so long the portal looks whether they were upgraded. */
 };
@@ -118,6 +120,17 @@ static void end_all(struct listeners *school, enum listener_end why)
 {
     while (!TAILQ_EMPTY(&school->all)) {
         end_listener(TAILQ_FIRST(&school->all), why);
+    }
+}
+
+static void end_some(struct listeners *school, bool are_admitted, enum listener_end why)
+{
+    struct listener *next;
+    for (struct listener *each = TAILQ_FIRST(&school->all); each != NULL; each = next) {
+        next = TAILQ_NEXT(each, link);
+        if (each->is_admitted == are_admitted) {
+            end_listener(each, why);
+        }
     }
 }
 
@@ -308,13 +321,7 @@ static void on_newest(void *arg, const ProtobufCMessage *message)
     struct listeners *school = arg;
     const Zhurnal__V1__WatchChangesResponse *news = (const void *)message;
     if (news->epoch != school->epoch) { /* Their indexes name other entries now. */
-        struct listener *next;
-        for (struct listener *each = TAILQ_FIRST(&school->all); each != NULL; each = next) {
-            next = TAILQ_NEXT(each, link);
-            if (each->is_admitted) {
-                end_listener(each, LISTENER_LOST);
-            }
-        }
+        end_some(school, true, LISTENER_LOST);
         school->epoch = news->epoch;
         school->newest = 0;
     }
@@ -334,8 +341,12 @@ static void on_watch_end(void *arg, const struct nodes_answer *answer)
     if (school->failures >= FAILURES_MAX || answer->code == GRPC_UNIMPLEMENTED) {
         school->failures = 0;
         end_all(school, note_failure(school, answer->code));
+    } else if (school->failures >= TRIES_OF_NEWCOMER) { /* They wait for their first answer. */
+        end_some(school, false, note_failure(school, answer->code));
     }
-    plan_turn(school);
+    if (!school->is_closed) {
+        (void)uv_timer_start(&school->turn, on_turn, (uint64_t)school->failures * TURN_MS, 0);
+    }
 }
 
 static void begin_watch(struct listeners *school)
@@ -356,6 +367,7 @@ static void on_turn(uv_timer_t *timer)
 {
     struct listeners *school = timer->data;
     if (TAILQ_EMPTY(&school->all)) {
+        school->failures = 0;
         if (school->watch != NULL && !school->is_dropped) {
             school->is_dropped = true;
             nodes_watch_cancel(school->watch);
