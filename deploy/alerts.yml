@@ -102,6 +102,11 @@ groups:
           summary: >-
             The portal {{ $labels.instance }} cannot send notices by {{ $labels.channel }}:
             zhurnalctl check says what to do
+      - alert: ZhurnalPortalOverloaded
+        expr: increase(zhurnal_portal_overload_refusals_total{kind="screen"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The portal {{ $labels.instance }} keeps refusing screens: look at the processors"}
       - alert: ZhurnalNeedsAttention
         expr: max(zhurnal_needs_attention) == 1
         for: 10m

@@ -23,18 +23,21 @@ bool admit_is_background(const struct http_request *request)
     return said != NULL && strcmp(said, "1") == 0;
 }
 
-static void log_refusals(struct portal_admission *admission)
+/* At the first refusal, and then once a minute until the log has told of all. */
+static void log_refusals(uv_timer_t *timer)
 {
-    const uint64_t now_ms = uv_now(admission->timer.loop);
-    if (admission->logged_ms == 0 || now_ms - admission->logged_ms >= MS_IN_MINUTE) {
-        admission->logged_ms = now_ms;
+    struct portal_admission *admission = timer->data;
+    const uint64_t in_background = admission->queue.refusals[READ_IN_BACKGROUND];
+    const uint64_t of_screens = admission->queue.refusals[READ_OF_SCREEN];
+    if (in_background + of_screens > admission->logged) {
+        admission->logged = in_background + of_screens;
         (void)fprintf(stderr,
             "zhurnal-portal: overload: since the start %" PRIu64
             " reads in the background and %" PRIu64
             " of screens were refused. If the second number grows, look at the processors of the "
             "portal and the nodes\n",
-            admission->queue.refusals[READ_IN_BACKGROUND],
-            admission->queue.refusals[READ_OF_SCREEN]);
+            in_background, of_screens);
+        (void)uv_timer_start(timer, log_refusals, MS_IN_MINUTE, 0);
     }
 }
 
@@ -43,7 +46,9 @@ static void follow_turn(struct portal_admission *admission, const struct admitte
     if (admitted->turn.state == READ_RUNS) {
         admitted->then(admitted->portal, admitted->request);
     } else if (admitted->turn.state == READ_IS_REFUSED) {
-        log_refusals(admission);
+        if (!uv_is_active((uv_handle_t *)&admission->log_timer)) {
+            log_refusals(&admission->log_timer);
+        }
         answer_overload(admitted->request,
             admitted->turn.kind == READ_IN_BACKGROUND ? BACKGROUND_RETRY_S : ANSWER_OVERLOAD_S);
     }
@@ -99,9 +104,11 @@ void admit_request(struct portal *portal, struct http_request *request,
 
 void admit_open(struct portal_admission *admission, uv_loop_t *loop)
 {
-    *admission = (struct portal_admission){.timer = {.data = admission}};
+    *admission =
+        (struct portal_admission){.timer = {.data = admission}, .log_timer = {.data = admission}};
     read_queue_init(&admission->queue);
     (void)uv_timer_init(loop, &admission->timer);
+    (void)uv_timer_init(loop, &admission->log_timer);
 }
 
 void admit_close(struct portal_admission *admission)
@@ -112,5 +119,7 @@ void admit_close(struct portal_admission *admission)
         answer_error(
             ((struct admitted *)turn)->request, &(struct answer_error){.code = GRPC_UNAVAILABLE});
     }
+    log_refusals(&admission->log_timer);
     uv_close((uv_handle_t *)&admission->timer, NULL);
+    uv_close((uv_handle_t *)&admission->log_timer, NULL);
 }

@@ -9,9 +9,9 @@
 struct portal_admission {
     struct read_queue queue;
     /* Private. */
-    uv_timer_t timer;
+    uv_timer_t timer, log_timer;
     bool is_closed;
-    uint64_t logged_ms; /* When the log last told of refusals. 0: never. */
+    uint64_t logged; /* The refusals that the log has told of. */
 };
 
 void admit_open(struct portal_admission *admission, uv_loop_t *loop);

@@ -189,3 +189,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, channel: e-mail}
             exp_annotations: {summary: "The portal a cannot send notices by e-mail: zhurnalctl check says what to do"}
+
+  - name: one portal refuses screens for long, another for a moment, and a third only reads in the background
+    interval: 1m
+    input_series:
+      - {series: 'zhurnal_portal_overload_refusals_total{instance="a", kind="screen"}', values: 0+5x20}
+      - {series: 'zhurnal_portal_overload_refusals_total{instance="b", kind="screen"}', values: 0 900x19}
+      - {series: 'zhurnal_portal_overload_refusals_total{instance="c", kind="background"}', values: 0+5x20}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: ZhurnalPortalOverloaded}
+      - eval_time: 12m
+        alertname: ZhurnalPortalOverloaded
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, kind: screen}
+            exp_annotations: {summary: "The portal a keeps refusing screens: look at the processors"}
