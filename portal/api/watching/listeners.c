@@ -10,9 +10,8 @@ enum {
     TURN_MS = 100,        /* Entries that come faster share a call. */
     CALL_LISTENERS = 500, /* With all their ids they fit into the request of a read. */
     CATCH_UPS_MAX = 16,   /* Calls for newcomers, at one time. */
-    TRIES_OF_NEWCOMER = 3,
-    /* Of the school's watch, in a row. Their pauses add up to 10 s, which outlast an election. */
-    FAILURES_MAX = 15,
+    FAILURES_MAX = 3,     /* Of the school's watch, in a row. Then newcomers wait no longer. */
+    LOST_MS = 10000,      /* The others wait so long after the first one, to outlast an election. */
     STEADY_MS = 10000,    /* A watch that has lived so long ends such a row. */
     OLD_NODES_MS = 60000, /* After so long the portal looks whether they were upgraded. */
 };
@@ -27,7 +26,7 @@ struct listeners {
     bool is_closed;
     uint64_t newest, epoch; /* Of the school's newest entry. */
     unsigned failures, catch_ups;
-    uint64_t watched_ms, turned_ms, old_until_ms; /* By uv_now(). */
+    uint64_t watched_ms, failed_ms, turned_ms, old_until_ms; /* By uv_now(). */
     uv_timer_t turn;
 };
 
@@ -338,10 +337,13 @@ static void on_watch_end(void *arg, const struct nodes_answer *answer)
     school->failures = school->is_dropped ? 0 : was_steady ? 1 : school->failures + 1;
     school->watch = NULL;
     school->is_live = school->is_dropped = false;
-    if (school->failures >= FAILURES_MAX || answer->code == GRPC_UNIMPLEMENTED) {
+    school->failed_ms = school->failures == 1 ? now_ms(school) : school->failed_ms;
+    const bool keeps_failing = school->failures >= FAILURES_MAX;
+    if ((keeps_failing && now_ms(school) - school->failed_ms >= LOST_MS) ||
+        answer->code == GRPC_UNIMPLEMENTED) {
         school->failures = 0;
         end_all(school, note_failure(school, answer->code));
-    } else if (school->failures >= TRIES_OF_NEWCOMER) { /* They wait for their first answer. */
+    } else if (keeps_failing) {
         end_some(school, false, note_failure(school, answer->code));
     }
     if (!school->is_closed) {
