@@ -66,19 +66,25 @@ const namesLately = text =>
 			}
 		],
 		[
-			'when the nodes are back the line says so, and goes with the old data',
+			'when the nodes are back a screen that watches reads anew, and on others the line goes with the old data',
 			async () => {
 				needs('a page that is open');
-				const parent = await visit('parent', PHONE);
+				const parent = await visit('parent', PHONE),
+					head = await visit('head');
+				await go(parent, 'subjects');
+				await go(head, 'people');
+				const reading = teacher.waitForResponse(r => r.url().endsWith('/GetPage') && r.ok() && !r.headers()['data-as-of']);
 				console.log('return');
+				await reading;
+				await teacher.waitForSelector('.old', {state: 'hidden'});
 				await says(parent, 'Связь с журналом восстановлена');
 				await picture(parent, 'cut-off-over');
 				await go(parent, 'messages');
 				assert.equal(await parent.isVisible('.old'), false);
-				await says(teacher, 'Связь с журналом восстановлена');
-				await Promise.all([teacher.waitForEvent('load'), teacher.click('.old button')]);
-				await school.ready(teacher);
-				assert.equal(await teacher.isVisible('.old'), false);
+				await says(head, 'Связь с журналом восстановлена');
+				await Promise.all([head.waitForEvent('load'), head.click('.old button')]);
+				await school.ready(head);
+				assert.equal(await head.isVisible('.old'), false);
 			}
 		]
 	];

@@ -1,7 +1,7 @@
 // The line that says how old the data is, while the portal has no contact with a majority of the journal's nodes.
 import {h, fill, small} from './ui.js';
 import {when} from './dates.js';
-import {BACKGROUND, fresh} from './api.js';
+import {BACKGROUND, fresh, readAnew} from './api.js';
 import {refresh} from './me.js';
 
 const ASK_MS = 4000;
@@ -17,8 +17,14 @@ function draw() {
 	const time = `Данные на ${when(asOf).replace('сегодня, ', '')}`,
 		text = `${isCutOff ? 'Нет связи с журналом' : 'Связь с журналом восстановлена'}. ${time}`;
 	line.hidden = false;
-	// A screen reader says each change. And nothing is drawn anew by itself: somebody may be typing.
+	// A screen reader says each change. Only a screen that watches is drawn anew by itself: on others somebody may be typing.
 	if (line.firstChild?.textContent !== text) fill(line, h('span', text), !isCutOff && small('Обновить', () => location.reload()));
+}
+
+/** @returns {void} */
+function forgetOldData() {
+	line.hidden = true;
+	asOf = Infinity;
 }
 
 /** Asks until an answer is fresh, or the session has ended. @returns {Promise<void>} */
@@ -31,7 +37,8 @@ async function ask() {
 	isCutOff = !isAnswered || notes !== before;
 	if (isCutOff) setTimeout(ask, ASK_MS);
 	else await refresh().catch(() => {});
-	draw();
+	if (!isCutOff && readAnew()) forgetOldData();
+	else draw();
 }
 
 /**
@@ -48,8 +55,4 @@ export default function note(ms) {
 }
 
 // The next screen reads anew.
-addEventListener('hashchange', () => {
-	if (isCutOff) return;
-	line.hidden = true;
-	asOf = Infinity;
-});
+addEventListener('hashchange', () => isCutOff || forgetOldData());
