@@ -171,6 +171,27 @@ async function look(p, name) {
 			'requests fail'
 		],
 		[
+			'a watch ends its long pause when the portal answers again',
+			async () => {
+				const p = await visit('teacher');
+				await p.evaluate(installHelpers);
+				await p.evaluate(async () => {
+					const api = await window.lib('api'),
+						{fetch: ask, setTimeout: later} = window;
+					// So the first pause has 750 ms, and it never ends.
+					Math.random = () => 0.25;
+					window.setTimeout = (act, ms) => ms === 750 || later(act, ms);
+					window.tries = 0;
+					window.fetch = (path, options) =>
+						options?.body?.includes?.('"404"') ? Promise.reject(new TypeError(`try ${++window.tries}`)) : ask(path, options);
+					api.watch({pages: ['404']}, () => {});
+				});
+				await until(p, () => window.tries > 1);
+				await p.context().close();
+			},
+			'requests fail'
+		],
+		[
 			'an open diary keeps what it shows while its reads in the background are refused, and repeats them by itself',
 			async () => {
 				const p = await school.windows.open(PHONE),

@@ -334,7 +334,8 @@ export function readAnew() {
 	screens.forEach(f => f(0));
 	return screens.size > 0;
 }
-const ASK_MS = 25000;
+const ASK_MS = 25000,
+	RETURN_MS = 4000;
 // The portal ends a watch when it is cut off, or after a restore. Only a read tells.
 const checkLink = () => fresh('GetAccess', {}, undefined, undefined, BACKGROUND).catch(() => {});
 // Calls f(index, changes) when what the request names has changed, and f(0) when it is time to read anew. Returns how to stop.
@@ -343,6 +344,7 @@ const checkLink = () => fresh('GetAccess', {}, undefined, undefined, BACKGROUND)
 export function watch(request, f) {
 	let stopped = false,
 		listening = null,
+		hasHurried = false,
 		isLost = false;
 	const lose = () => {
 		isLost = true;
@@ -356,9 +358,16 @@ export function watch(request, f) {
 	const hide = () => {
 		if (document.hidden && listening) listening.abort();
 	};
+	// When the link is back the page looks current, so the pause ends soon. But only once: a filter may stop watches alone.
 	const pause = ms =>
 		new Promise(done => {
-			setTimeout(done, ms);
+			const hurry = isBack => {
+				if (!isBack || hasHurried) return;
+				hasHurried = true;
+				after(RETURN_MS * Math.random()).then(done);
+			};
+			onLink(hurry);
+			after(ms).then(() => done(linkWatchers.delete(hurry)));
 		});
 	const text = () => JSON.stringify({...request, epoch: epoch || 0});
 	async function listen() {
@@ -409,7 +418,7 @@ export function watch(request, f) {
 			const error = await listen().catch(x => x);
 			if (stopped || error?.code === 16) return;
 			if (!error) checkLink();
-			if (Date.now() - began > 60000) wait = 1000;
+			if (Date.now() - began > 60000) [wait, hasHurried] = [1000, false];
 			// All pages lose a portal at the same moment, and must not come back together.
 			if (error?.code === 8) await askInTurns();
 			else if (!document.hidden) await pause(wait * (0.5 + Math.random()));
