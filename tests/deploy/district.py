@@ -175,6 +175,7 @@ def nightly_scrub(trial):
                 f"before=$({pid}) && systemctl start zhurnal-scrub && test $before = $({pid})")
     only_hourly_scrubs_wait(trial, a)
     erase_a_name(trial, surname, move)
+    wait_for("the node to find the act", lambda: "actIndex" in a.run("zhurnalctl call Status -o json").stdout)
     trial.check(a, "after an act, the name is still in the node's files", search)
     trial.check(a, "the timer's service takes it out", f"systemctl start zhurnal-scrub && ! {search}")
 

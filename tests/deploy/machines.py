@@ -2,6 +2,7 @@
 
 All of this needs root. The machines share one image, which mmdebstrap makes from the Debian mirror of this machine.
 Their apt finds in its cache all that the package and caddy need, but nothing of it is installed."""
+import fcntl
 import hashlib
 import os
 import pathlib
@@ -40,14 +41,16 @@ def make_image(deb):
     needs = run("dpkg-deb", "--field", deb, "Depends", "Recommends")
     images = pathlib.Path(os.environ["ZHURNAL_BUILD"]).parent / "machines"
     image = images / hashlib.sha256(f"{sources}{needs}".encode()).hexdigest()[:16]
-    if not image.exists():
-        shutil.rmtree(images, ignore_errors=True)
-        images.mkdir()
-        fetch = f'APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq -y --download-only --install-recommends install "{deb}"'
-        run("mmdebstrap", "--quiet", "--mode=root", "--variant=minbase", "--skip=cleanup/apt",
-            "--include=systemd,systemd-sysv,ca-certificates", f"--customize-hook={fetch} caddy",
-            run("sh", "-c", ". /etc/os-release && echo $VERSION_CODENAME"), images / "new", *sources)
-        (images / "new").rename(image)
+    fetch = f'APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq -y --download-only --install-recommends install "{deb}"'
+    with images.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # The trials start together, and the first one makes it.
+        if not image.exists():
+            shutil.rmtree(images, ignore_errors=True)
+            images.mkdir()
+            run("mmdebstrap", "--quiet", "--mode=root", "--variant=minbase", "--skip=cleanup/apt",
+                "--include=systemd,systemd-sysv,ca-certificates", f"--customize-hook={fetch} caddy",
+                run("sh", "-c", ". /etc/os-release && echo $VERSION_CODENAME"), images / "new", *sources)
+            (images / "new").rename(image)
     return image
 
 
