@@ -5,6 +5,7 @@
 #include "base/time/wall_clock.h"
 
 #include <stdarg.h>
+#include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,12 +21,12 @@ static const char *const names[] = {
     [LOGLINE_ERROR] = "error",
 };
 
-static enum logline_level threshold = LOGLINE_INFO;
+static _Atomic enum logline_level threshold = LOGLINE_INFO;
 
-/* Counts the lines of the present second. */
+/* Counts the lines of the present second. It has no lock, so no thread waits for another's line. */
 static struct {
-    int64_t second;
-    unsigned written, left_out;
+    _Atomic int64_t second;
+    atomic_uint written, left_out;
 } burst;
 
 /* sd-daemon(3) */
@@ -97,14 +98,14 @@ static void put_line(enum logline_level level, int64_t now_ms, const char *sente
 
 static bool may_write(enum logline_level level, int64_t now_ms)
 {
-    if (now_ms / MS_IN_S != burst.second) {
+    if (atomic_exchange(&burst.second, now_ms / MS_IN_S) != now_ms / MS_IN_S) {
         char sentence[64];
-        if (burst.left_out > 0) {
-            snprintf(sentence, sizeof sentence, "log lines were skipped: count=%u", burst.left_out);
+        const unsigned left_out = atomic_exchange(&burst.left_out, 0);
+        burst.written = 0;
+        if (left_out > 0) {
+            snprintf(sentence, sizeof sentence, "log lines were skipped: count=%u", left_out);
             put_line(LOGLINE_WARN, now_ms, sentence);
         }
-        burst.second = now_ms / MS_IN_S;
-        burst.written = burst.left_out = 0;
     }
     if (level < LOGLINE_ERROR && burst.written >= LOGLINE_BURST) {
         burst.left_out++;

@@ -10,7 +10,7 @@
  * Strangers must not be able to fill the disk: above LOGLINE_BURST lines a second, lines below
  * error are skipped and counted.
  *
- * Threads: the loop. */
+ * Threads: any. */
 #ifndef NODE_COMMON_LOGLINE_H
 #define NODE_COMMON_LOGLINE_H
 
