@@ -154,7 +154,8 @@ nodes_are_alike() {
 }
 
 # compare_nodes FILE: compares the entries in FILE, from append --acknowledged, with the log of each node, and the
-# logs with each other. Prints a table. Sets $wrong to the number of differences.
+# logs with each other. A leader also records entries by itself, so they are compared as far as the first one went.
+# Prints a table. Sets $wrong to the number of differences.
 compare_nodes() {
     local node at missing doubled
     cut -d ' ' -f 1,2 "$1" | sort -u >"$home/wanted"
@@ -165,6 +166,7 @@ compare_nodes() {
         zhurnalctl "${at[@]}" replay --ids | awk '$4 == "accepted" { print $1, $2 }' |
             sort >"$home/$node/found"
         zhurnalctl "${at[@]}" replay --kind all --raw "$home/$node/log.raw"
+        truncate --size "<$(stat -c %s "$home/${nodes[0]}/log.raw")" "$home/$node/log.raw"
         missing=$(comm -23 "$home/wanted" <(sort -u "$home/$node/found") | wc -l)
         doubled=$(uniq -d "$home/$node/found" | wc -l)
         wrong=$((wrong + missing + doubled))
