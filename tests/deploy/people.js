@@ -125,6 +125,8 @@ async function keepWaitingMark(browser) {
 	await teacher.goto(address);
 	const recorded = teacher.waitForResponse(answer => answer.url().endsWith('/Append') && answer.status() === 200);
 	await signIn(teacher, 'teacher');
+	// A shared computer asks before it sends what an earlier session has left.
+	await teacher.click('text=Это моё, отправить');
 	await recorded;
 	await teacher.waitForSelector('.state >> text=Всё записано');
 	console.log(JSON.stringify({marks: (await countMarks(teacher, page)) - before}));
