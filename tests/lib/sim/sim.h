@@ -344,6 +344,8 @@ void sim_heal(struct sim *sim);
 /* Runs until a new write is applied on all nodes. It is a violation if that takes longer than ten
  * election time-outs. */
 void sim_await_progress(struct sim *sim);
+/* What the disks have damaged must be read again soon. */
+void sim_await_mended(struct sim *sim);
 
 /* ---- sim_node.c ---- */
 struct sim_node *sim_node(struct sim *sim, uint64_t id);

@@ -422,9 +422,13 @@ static void on_check(void *arg, struct sim *sim)
         if (!sim_has_all(sim, i)) {
             continue;
         }
-        driver_note_commit(node->driver);
-        sim_crash_keeping(node, sim_disk_queued(node));
-        sim_start(node);
+        /* LMDB may go back by one transaction. If that was a mend, the scrub waits for another. */
+        do {
+            sim_await_mended(sim);
+            driver_note_commit(node->driver);
+            sim_crash_keeping(node, sim_disk_queued(node));
+            sim_start(node);
+        } while (sim_find_damage(node) > 0 && sim->violation[0] == '\0');
         if (log_scrubbed(&node->log) != e->newest_act) {
             sim_violation(sim,
                 "node %u has the mark %" PRIu64 " at the end, and the act is at %" PRIu64, i + 1,

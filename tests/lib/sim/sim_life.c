@@ -564,8 +564,7 @@ void sim_await_progress(struct sim *sim)
     sim_violation(sim, "no progress without faults:%s", nodes);
 }
 
-/* What the disks have damaged must be read again soon. */
-static void await_mended(struct sim *sim)
+void sim_await_mended(struct sim *sim)
 {
     uint64_t end_ms = faults_end_ms(sim) + MENDED_MS;
     for (unsigned i = 0; i < sim->options.nodes; i++) {
@@ -621,7 +620,7 @@ bool sim_live(
     }
     if (sim->violation[0] == '\0') {
         sim_heal(sim);
-        await_mended(sim);
+        sim_await_mended(sim);
     }
     if (sim->violation[0] == '\0' && sim->options.sectors && stays_stopped(sim)) {
         sim_end(sim);
