@@ -149,6 +149,7 @@ def erase_a_name(trial, surname, move):
     record("textsErased", {"blocked": block, "actNumber": "1"})
     move("+0")
     wait_for("the right time", lambda: office.run(f"{CTL} clock reset --why 'a trial'").returncode == 0)
+    wait_for("a node to find the act", lambda: "actIndex" in office.run(f"{CTL} call Status -o json").stdout)
 
 
 def only_hourly_scrubs_wait(trial, machine):
@@ -175,7 +176,6 @@ def nightly_scrub(trial):
                 f"before=$({pid}) && systemctl start zhurnal-scrub && test $before = $({pid})")
     only_hourly_scrubs_wait(trial, a)
     erase_a_name(trial, surname, move)
-    wait_for("the node to find the act", lambda: "actIndex" in a.run("zhurnalctl call Status -o json").stdout)
     trial.check(a, "after an act, the name is still in the node's files", search)
     trial.check(a, "the timer's service takes it out", f"systemctl start zhurnal-scrub && ! {search}")
 
