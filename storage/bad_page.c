@@ -201,7 +201,9 @@ static void be_the_first(void)
     is_first = true;
 }
 
-static _Noreturn void end_at(const void *address)
+/* Returns if no file is mapped there, and the crash can be blamed: a wild pointer has met one of
+ * the kernel's own pages. */
+static void end_at(const void *address)
 {
     static char path[PATH_MAX];
     be_the_first();
@@ -209,7 +211,9 @@ static _Noreturn void end_at(const void *address)
     if (ends_with(path, "/lock.mdb")) {
         end_in_lock_file(path);
     }
-    end_unread(path);
+    if (path[0] != 0 || !heals || blamed == NULL) {
+        end_unread(path);
+    }
 }
 
 /* The cause may also be a fault of this program. So the calls are named, for a report. */
@@ -247,7 +251,7 @@ static void on_signal(int number, siginfo_t *info, void *context)
         (void)pthread_sigmask(SIG_SETMASK, &interrupted->uc_sigmask, NULL);
         siglongjmp(*way_out, 1);
     }
-    /* A wild pointer may give SIGBUS too, but without an address. */
+    /* A wild pointer may give SIGBUS too, mostly without an address. */
     if (is_fault && number == SIGBUS && info->si_addr != NULL && !is_first) {
         end_at(info->si_addr);
     }

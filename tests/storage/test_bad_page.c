@@ -13,6 +13,7 @@
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -161,6 +162,14 @@ static void touch_nothing(void)
     (void)map[0];
 }
 
+/* The kernel says so of a wild pointer into [vvar], whose pages differ between its versions. */
+static void get_sigbus_without_a_file(void)
+{
+    siginfo_t info = {.si_signo = SIGBUS, .si_code = BUS_ADRERR};
+    info.si_addr = mmap(NULL, PAGE, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    (void)syscall(SYS_rt_tgsigqueueinfo, getpid(), gettid(), SIGBUS, &info);
+}
+
 static void crash_in(const char *path)
 {
     static struct env env;
@@ -181,10 +190,11 @@ static void a_crash_inside_a_write_transaction_blames_its_file(void **state)
 {
     struct tmpdir dir;
     char said[SAID];
+    void (*const crashes[])(void) = {touch_nothing, abort, get_sigbus_without_a_file};
     (void)state;
-    for (int i = 0; i < 2; i++) {
+    for (size_t i = 0; i < sizeof crashes / sizeof *crashes; i++) {
         crash.when = WRITING;
-        crash.happen = i == 0 ? touch_nothing : abort;
+        crash.happen = crashes[i];
         tmpdir_make(&dir);
         assert_int_equal(run_child(crash_in, tmpdir_path(&dir, "log"), true, said), BAD_PAGE_AGAIN);
         assert_says(said, "/log/data.mdb: the file may be damaged");
