@@ -86,7 +86,8 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
 
 bool rounds_step(struct report_rounds *rounds, const struct journal_reader *reader, bool is_night)
 {
-    if (!rounds->is_filling && !take_next(rounds, reader, is_night)) {
+    if (!views_are_calm(&reader->journal->views) ||
+        (!rounds->is_filling && !take_next(rounds, reader, is_night))) {
         return false;
     }
     table_file_set_busy(reader->journal->views.path, rounds->school, true);

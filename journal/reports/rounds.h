@@ -4,6 +4,9 @@
  * At night the oldest tables are deleted and filled anew. A page whose newest write the disk has
  * lost has a valid checksum, so only that ends its wrong answers.
  *
+ * Both wait while the views are busy. Under such a load they would take the processor from writes,
+ * and would not catch up with the log.
+ *
  * Threads: one at a time, over read transactions. */
 #ifndef JOURNAL_REPORTS_ROUNDS_H
 #define JOURNAL_REPORTS_ROUNDS_H

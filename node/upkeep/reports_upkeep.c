@@ -27,7 +27,7 @@ static void run(struct pool_job *job)
                    &upkeep->rounds, &reader, night_is_at(reader.now_ms, upkeep->zone_minutes))) {
         upkeep->pause_ms = rounds_pause_ms(&upkeep->rounds, steady_clock_ms() - began_ms + 1);
     } else {
-        upkeep->pause_ms = IDLE_PAUSE_MS;
+        upkeep->pause_ms = upkeep->rounds.is_first_done ? IDLE_PAUSE_MS : START_PAUSE_MS;
     }
     (void)log_reader_close(&log);
     txn_abort(&views);

@@ -371,7 +371,7 @@ static void the_longest_unused_tables_go_first(void **state)
 
 /* Works at that time of the school until nothing is left, but so many steps at most. Returns the
  * steps. */
-static unsigned go_round(
+static unsigned take_steps(
     struct rules_fixture *f, struct report_rounds *rounds, uint32_t day, int64_t ms, unsigned most)
 {
     struct txn views;
@@ -389,6 +389,14 @@ static unsigned go_round(
     assert_int_equal(log_reader_close(&log), STATUS_OK);
     txn_abort(&views);
     return steps;
+}
+
+/* The same in a node that has no heavy load. */
+static unsigned go_round(
+    struct rules_fixture *f, struct report_rounds *rounds, uint32_t day, int64_t ms, unsigned most)
+{
+    assert_int_equal(views_calm(&f->journal.views), STATUS_OK);
+    return take_steps(f, rounds, day, ms, most);
 }
 
 static void register_school(struct rules_fixture *f, uint64_t school, int32_t offset_minutes)
@@ -417,6 +425,20 @@ static void the_first_round_replaces_only_the_tables_of_another_build(void **sta
     (void)go_round(f, &(struct report_rounds){0}, MONDAY, AT(11, 0), 9);
     assert_false(are_kept(f));
     assert_int_equal(ask(f, "SELECT derived FROM filled"), f->ledger.last);
+}
+
+static void a_round_waits_for_the_end_of_a_heavy_load(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct report_rounds rounds = {0};
+    register_school(f, LEDGER_SCHOOL + 1, 180);
+    assert_int_equal(go_round(f, &rounds, MONDAY, AT(10, 0), 1), 1);
+    views_hurry(&f->journal.views);
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    assert_int_equal(take_steps(f, &rounds, MONDAY, AT(10, 1), 9), 0);
+    assert_false(table_file_exists(f->journal.views.path, LEDGER_SCHOOL + 1));
+    assert_int_equal(go_round(f, &rounds, MONDAY, AT(10, 2), 9), 1);
+    assert_true(table_file_exists(f->journal.views.path, LEDGER_SCHOOL + 1));
 }
 
 static void a_start_does_not_repeat_a_fill_that_has_crashed(void **state)
@@ -546,6 +568,7 @@ int main(void)
         TEST(tables_outlive_a_power_cut_during_a_fill),
         TEST(the_longest_unused_tables_go_first),
         TEST(the_first_round_replaces_only_the_tables_of_another_build),
+        TEST(a_round_waits_for_the_end_of_a_heavy_load),
         TEST(a_start_does_not_repeat_a_fill_that_has_crashed),
         TEST(rounds_add_no_tables_beyond_the_budget),
         TEST(each_night_goes_on_with_the_oldest_tables),
