@@ -50,9 +50,12 @@ def run(*command, **options):
 
 
 def size_of(directory):
-    """Returns how many bytes its files take on the disk."""
+    """Returns how many bytes its files take on the disk. The tables of reports do not count: a node fills them when it
+    has time."""
     blocks = 0
     for path in directory.rglob("*"):
+        if path.name.startswith("reports-"):
+            continue
         with contextlib.suppress(FileNotFoundError):  # A running node renames some files.
             blocks += path.stat().st_blocks
     return blocks * 512

@@ -37,12 +37,12 @@ def measure(bench):
     names = [REPORTS[number % len(REPORTS)] for number in range(min(bench.rounds, 2 * len(REPORTS)))]
     try:
         with District(home, YEARS, SCHOOLS) as district:
-            entries = district.node.metric(district.applied)
+            entries, school = district.node.metric(district.applied), district.schools[0]
             first = report(district, REPORTS[0])
             bench.say(f"    the tables are filled in {first[0]:.0f} s")
             started = [(name, after_start(district, name)) for name in names]
             again = [report(district, name) for name in names]
-            size = sum(path.stat().st_size for path in district.node.data.glob("views/*/reports-*"))
+            size = sum(path.stat().st_size for path in district.node.data.glob(f"views/*/reports-{school.id}*"))
     finally:
         shutil.rmtree(home, ignore_errors=True)
     return {"title": "A report of one month, after ten years", "lines": [

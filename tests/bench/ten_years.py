@@ -14,7 +14,7 @@ import statistics
 import subprocess
 import time
 
-from clusters import Failure, free_port, run, size_of, wait_for
+from clusters import Failure, Node, free_port, run, size_of, wait_for
 from daily_backup import await_idle, daily_backup
 from districts import LAST_DAY, REBUILD_S, SCHOOLS, District
 from power_cut import cut_power
@@ -24,6 +24,17 @@ MONTH = (f"from={LAST_DAY // 100}01", f"to={LAST_DAY}")
 MONDAYS = (20260202, 20260209, 20260216, 20260302, 20260316, 20260323, 20260406, 20260413, 20260420)
 PASSWORD = "a password of the benchmark"
 IDLE_S = 10
+ROUND_PAUSE_S = 12  # A node begins to fill the tables of reports so long after it has checked its views.
+FILLING_SHARE = 0.25  # Of a core. A fill takes half.
+
+
+class FewTables(District):
+    """The tables of reports for ten years of all schools would take an hour to fill, and 18 GB."""
+
+    def configure(self, node: Node) -> None:
+        super().configure(node)
+        with open(f"{node.data}.conf", "a", encoding="utf-8") as config:
+            config.write("[limits]\nreports_gib = 1\n")
 
 
 def seconds_of(work, *arguments):
@@ -40,6 +51,11 @@ def cpu_share(node, seconds):
     before = node.cpu_us()
     time.sleep(seconds)
     return (node.cpu_us() - before) / 1e6 / seconds
+
+
+def await_tables(node: Node) -> None:
+    time.sleep(ROUND_PAUSE_S)
+    wait_for("the tables of reports are filled", lambda: cpu_share(node, 3) < FILLING_SHARE, REBUILD_S)
 
 
 # ---- starts ----
@@ -72,6 +88,7 @@ def report(district, name):
 
 def usual_start(district):
     report(district, "attendance")  # Fills the tables of the school, unless an earlier run has.
+    await_tables(district.node)
     district.stop()
     figures = {"start": until_served(district)[1], "report": seconds_of(report, district, "attendance")}
     await_idle(district.node)
@@ -160,7 +177,9 @@ def school_day(district, rounds):
     await_idle(node)
     look(district)
     figures = usual_start(district)
-    figures |= {"checks": node.cpu_us() / 1e6, "idle": 100 * cpu_share(node, IDLE_S)}
+    figures["checks"] = node.cpu_us() / 1e6
+    await_tables(node)
+    figures["idle"] = 100 * cpu_share(node, IDLE_S)
     figures |= writes(district) | family(district, rounds) | commands(district, rounds)
     figures |= {"witness": look(district), "memory": node.memory_kib() / 1024,
                 "entries": node.metric(district.applied) / 1e6}
@@ -193,7 +212,7 @@ def measure(district, rounds):
 ROWS = (
     ("entries", "Entries", "{:.1f} million"),
     ("log", "Log on the disk", "{:.1f} GB"),
-    ("views", "Views on the disk, with the tables of one school's reports", "{:.1f} GB"),
+    ("views", "Views on the disk, without the tables of reports", "{:.1f} GB"),
     ("backups", "A chain of backups", "{:.1f} GB"),
     ("memory", "Memory of the node, without the page cache", "{:.0f} MiB"),
     ("cut read", "A start after a power cut, with an empty page cache, until a diary is read", "{:.2f} s"),
@@ -219,7 +238,7 @@ def ten_years(bench):
     results = []
     for years in YEARS:
         bench.say(f"    {years} × {SCHOOLS} school years")
-        results.append(measure(District(folder / f"years-{years}", years), bench.rounds))
+        results.append(measure(FewTables(folder / f"years-{years}", years), bench.rounds))
         bench.say(f"    {results[-1]}")
     short, long = results
     return {"title": "One year of a district, and ten", "lines": [
@@ -227,4 +246,5 @@ def ten_years(bench):
         *(f"| {label} | {form.format(short[key])} | {form.format(long[key])} | **{long[key] / short[key]:.1f}** |"
           for key, label, form in ROWS), "",
         f"One node without other members holds {SCHOOLS} schools, up to the end of April. Each member of a cluster "
-        "does this work by itself. The times of commands include their start and their TLS handshake."]}
+        "does this work by itself. The times of commands include their start and their TLS handshake. "
+        "With `reports_gib = 1` the node keeps the tables of only some schools."]}
