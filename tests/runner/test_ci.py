@@ -12,6 +12,8 @@ from paired import Count  # noqa: E402
 
 MAKE = """goal=${!#}
 [ "$CI" = true ] || exit 2
+case $2 in VARIANT=*) sleep 0.2; echo "$*" >>built; exit 2 ;; esac
+[ "$1" != O=build/later ] || cat built
 if [ $goal = lint-c ]; then echo "$*"; else echo $goal >>goals; fi
 case $goal:$FAULT in
 test:test) printf 'FAILED a/test_b: the sum\\n1 passed, 2 failed\\n'; exit 2 ;;
@@ -38,10 +40,14 @@ for fault, code, steps, last in (
         ("none", 0, 6, ["12 passed, 0 failed"]),
         ("lint-quick", 1, 1, ["== FAILED: make -k lint-quick", "a.c:1: error: wrong", "0 passed, 1 failed"]),
         ("test", 1, 2, ["== FAILED: make test", "FAILED a/test_b: the sum", "1 passed, 2 failed"]),
-        ("sanitize", 1, 4, ["== FAILED: make sanitize", "a.c:1: error: wrong", "6 passed, 1 failed"])):
+        ("sanitize", 1, 4, ["== FAILED: make O=build/later sanitize", "a.c:1: error: wrong", "6 passed, 1 failed"])):
     got, goals, lines = run_ci(fault)
     count.expect(f"the steps and the last lines with the fault {fault}",
                  (got, goals, lines[-len(last):]) == (code, GOALS[:steps], last), got, goals, lines)
+lines = run_ci("none")[2]
+BUILT = ["O=build/later VARIANT=asan test-programs", "O=build/later VARIANT=release all"]
+count.expect("two steps use what was built beside the tests, and wait for it",
+             [line for line in lines if "VARIANT=" in line] == 2 * BUILT, lines)
 got, goals, lines = run_ci("lint-c")
 count.expect("a fault of the analyzers fails the run",
              got == 1 and lines[-3:-1] == ["== FAILED: make lint-cppcheck lint-c", "a.c:1: error: wrong"], lines)
