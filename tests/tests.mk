@@ -97,11 +97,12 @@ test: $(call needed_by,$(CHOSEN))
 	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
 	$(Q)V=$(or $(V),$(if $(T),1)) $(call run_tests,$(CHOSEN))
 
-# The C test programs under AddressSanitizer and UndefinedBehaviorSanitizer, with a tenth of the simulated lives.
+# The C test programs under AddressSanitizer and UndefinedBehaviorSanitizer, with fewer simulated lives.
 # `make asan` runs all tests so.
 test-programs: $(TESTS)
 sanitize:
-	$(Q)ZHURNAL_SIM_LIVES=125 $(MAKE) --no-print-directory VARIANT=asan V=$(V) sanitize-here
+	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 \
+	    $(MAKE) --no-print-directory VARIANT=asan V=$(V) sanitize-here
 .PHONY: sanitize-here
 sanitize-here: $(TESTS)
 	$(Q)tests/run $(B) $(TESTS)
