@@ -116,7 +116,7 @@ test-upgrade: all $(PRELOADS) deps-test
 # What CI has no time for. It must pass before a release, and needs root. A failed step does not stop the others.
 .PHONY: test-release
 NEEDED += $(call goal,test-release,lint libpq node browser package machines fuzz)
-RELEASE_STEPS := lint 'VARIANT=release bench-programs bench-small' test-upgrade test-district tsan 'fuzz SECONDS=10' sim-plants
+RELEASE_STEPS := lint 'VARIANT=release bench-small' test-upgrade test-district tsan 'fuzz SECONDS=10' sim-plants
 test-release: deps
 	$(Q)failed=; for step in $(RELEASE_STEPS); do echo "== make $$step"; \
 	    CI=true $(MAKE) --no-print-directory $$step || failed="$$failed, make $$step"; done; \
@@ -247,11 +247,11 @@ bench-programs: all $(TOOLS) $(BENCH) $(B)/bench_insert $(B)/zhurnald-without-tr
                 $(B)/own_clock.so
 bench-here: bench-programs
 	$(Q)$(WITH_BUILD) exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench $(ROUNDS) $(ONLY)
-# All runs of the worst hour, so small that they only show whether the benchmark still works.
+# All runs of the worst hour, and the nodes that lack a part. They are so small that they only show what still works.
 .PHONY: bench-small
-bench-small: all $(B)/district $(B)/school_day $(B)/own_clock.so deps-test
+bench-small: bench-programs deps-test
 	$(Q)$(WITH_BUILD) ZHURNAL_PEAK_SCHOOLS=2 ZHURNAL_PEAK_FIRST_DAY=20261221 ZHURNAL_PEAK_SECONDS=2 ZHURNAL_PEAK_TABS=200 \
-	    ZHURNAL_PEAK_WATCHES=150 exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench-small 1 peak
+	    ZHURNAL_PEAK_WATCHES=150 exec /usr/bin/python3 -B tests/bench/bench.py $(O)/bench-small 1 peak trees record
 
 # Measures a year's instructions, writes and a rebuild beside the last release, which is built from the git history.
 LAST_FORMAT := $(lastword $(sort $(patsubst tests/releases/format-%,%,$(wildcard tests/releases/format-*))))

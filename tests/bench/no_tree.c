@@ -1,6 +1,9 @@
 /* Takes the place of the schools' trees in zhurnald-without-tree, so that the benchmark can tell
  * what they cost. The linker takes these functions, and leaves those of the product out. The node
- * still counts the entries of each school. It cannot answer GetProof, or erase texts. */
+ * still counts the entries of each school. It cannot answer GetProof, erase texts, compare its log
+ * with the hashes, or fill the tables of reports. */
+#include "journal/hash_check.h"
+#include "journal/reports/rounds.h"
 #include "journal/tree.h"
 #include "proto/proof/tree_leaf.h"
 
@@ -26,6 +29,27 @@ void tree_add(const struct tree *tree, uint64_t index, const uint8_t leaf[SHA256
 bool tree_leaf_is_bare(struct bytes payload)
 {
     return true;
+}
+
+bool hash_check_record(
+    struct hash_check *check, struct txn *txn, struct journal *journal, const struct record *record)
+{
+    return true;
+}
+
+bool hash_check_end(const struct hash_check *check, struct txn *txn, struct journal *journal)
+{
+    return true;
+}
+
+bool rounds_step(struct report_rounds *rounds, const struct journal_reader *reader, bool is_night)
+{
+    return false;
+}
+
+uint64_t rounds_pause_ms(const struct report_rounds *rounds, uint64_t took_ms)
+{
+    abort();
 }
 
 struct merkle_tree tree_merkle(struct tree *tree)
