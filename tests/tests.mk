@@ -40,7 +40,7 @@ $(TOOLS) $(BENCH): $(SCHOOL) $(call archives,$(USES_node))
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(LIBS)
 
 # Loads PostgreSQL. Nothing else needs libpq, but lint checks this file too.
-NEEDED += $(call goal,bench-here bench-programs lint lint-c,libpq)
+NEEDED += $(call goal,bench-here bench-small bench-programs lint lint-c,libpq)
 $(B)/bench_insert: $(patsubst %,$(B)/tests/bench/%.o,insert supply tally) $(SCHOOL) $(call archives,$(USES_node))
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS) -lpq
 
