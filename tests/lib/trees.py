@@ -14,10 +14,11 @@ def sha(data):
 
 
 def bare(payload):
-    """A node writes the fields of an entry in order, as protobuf does."""
+    """A node writes the fields of an entry in order, as protobuf does. Only an erasure puts its hash last."""
     entry = entry_pb2.Entry.FromString(payload)
-    assert entry.SerializeToString() == payload
+    trailer = entry_pb2.Entry(first_hash=entry.first_hash).SerializeToString()
     entry.ClearField("first_hash")
+    assert entry.SerializeToString() + trailer == payload
     for part in entry.sealed:
         if part.alg == 0:
             part.sealed = sha(part.sealed[:16] + struct.pack(">QB", part.subject, part.basis) + part.sealed[16:])
