@@ -113,7 +113,7 @@ static void the_examples_of_today_and_of_each_release_are_read(void **state)
     (void)state;
     static const char *const paths[] = {"tests/releases/format-1/zhurnald.conf",
         "tests/releases/format-2/zhurnald.conf", "tests/releases/format-3/zhurnald.conf",
-        "deploy/zhurnald.conf"};
+        "tests/releases/format-4/zhurnald.conf", "deploy/zhurnald.conf"};
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         read_file(config_fixture_name(&f, paths[i]));
         assert_string_equal(config_fixture_said(&f), "");
@@ -121,7 +121,8 @@ static void the_examples_of_today_and_of_each_release_are_read(void **state)
         assert_int_equal(config.listen_count, 1);
         assert_string_equal(config.key, "/etc/zhurnal/tls/node.key");
         assert_string_equal(config.backup.directory, i > 0 ? "/var/lib/zhurnal-backup" : "");
-        assert_int_equal(config.backup.sealed, i == 1 || i == 2);
+        /* record.py has given a recipient to each released example with backups. */
+        assert_int_equal(config.backup.sealed, i > 0 && strstr(paths[i], "releases/") != NULL);
         assert_int_equal(config.backup.full_every_ms != 0, i >= 2);
     }
 }

@@ -11,11 +11,13 @@ PAGE = r"(GetPage\.messages|zhurnalctl page\.lines)"
 
 ALWAYS = [
     # A read says how far the node has applied its log, and the node adds a record at each start.
-    Difference([], VALUE, r"((Get|List|Count|RunReport)[^.]*\.messages|zhurnalctl page\.lines)\.index"),
+    Difference([], VALUE, r"((Get|List|Count|Preview|RunReport)[^.]*\.messages|zhurnalctl page\.lines)\.index"),
     # A stream says how many milliseconds old its data are.
     Difference([], VALUE, r"(Replay|RunReport [^.]*)\.messages\.ageMs"),
     # An act says when it was printed.
     Difference([], TIME, r"GetAct\.messages\.sheets\.rows\.label"),
+    # These answers say what the node's clock shows, and when the node has counted.
+    Difference([], VALUE, r"ListSubscriptions\.messages\.schoolTimeMs|zhurnalctl department\.lines\.asOfMs"),
     # The marks of one lesson have no promised order, and format 2 gave them another one.
     Difference([1], ORDER, PAGE + r"\.lessons\.marks"),
 
@@ -28,6 +30,8 @@ ALWAYS = [
 
 # A restore records that it was made, and this command prints the log to its end. It also begins an epoch.
 RESTORED = [Difference([], VALUE, r"zhurnalctl replay\.lines|Replay\.messages\.epoch")]
+# After a restore each card skips 20 numbers, which the lost entries may have drawn.
+RESTORED_READS = [Difference([], VALUE, r".*\.card\.codesLeft")]
 
 RAISED = [Difference([], VALUE, r"GetAccess\.messages\.level")]
 
@@ -45,7 +49,13 @@ NEW_CLUSTER = RECORDED_ANEW + [
     # From level 2 on a page counts its lessons. The front end had numbered them from a September that it did not send.
     Difference([1], VALUE, PAGE + r"\.lessons\.number"),
     # From level 7 on a correction stands in the place of the mark that it corrects.
-    Difference([2, 3], ORDER, PAGE + r"\.lessons\.marks"),
+    Difference([2, 3, 4], ORDER, PAGE + r"\.lessons\.marks"),
+    # These are the times and indexes of entries too.
+    Difference([4], VALUE, r".*\.(card\.issuedAtMs|readAtMs|acknowledgedAtMs)"),
+    Difference([4], TIME, r"RunReport documents\.messages\.rows\.values\.text"),
+    Difference([4], VALUE, r"RunReport documents\.messages\.rows\.values\.number"),
+    # The report has a row for the code that the portal has given.
+    Difference([4], VALUE, r"RunReport access\.messages\.rows"),
 ]
 
 # Corrected results that may differ in one way only: the path, and what must hold of the old and the new value.

@@ -15,7 +15,9 @@ import subprocess
 import sys
 import tempfile
 
-from release import HERE, Contract, Node, Programs, delimited, found, portal_configuration, start_portal, wait_for
+from record_level_11 import Level11
+from release import APPEND, HERE, Contract, Node, Programs, delimited, entry_id, found, portal_configuration
+from release import start_portal, wait_for
 
 sys.path.insert(0, str(HERE.parent / "portal"))
 from test_portal import PASSWORD, Browser  # noqa: E402
@@ -25,7 +27,6 @@ from test_portal import PASSWORD, Browser  # noqa: E402
 MOMENT = datetime.datetime(2023, 12, 22, 14, tzinfo=datetime.timezone.utc)
 TODAY, FIRST_DAY = 20231222, 20230901
 SCHOOL = ["--seed", 7, "--date", TODAY, "--grades", "7-8", "--parallels", 1, "--fill", 6]
-APPEND = "JournalService/Append"
 LOGIN = "teacher"
 
 
@@ -48,13 +49,16 @@ class Recorder:
         return self.send(who, method, self.contract.encode(method, request)).get("messages", [])
 
     def write(self, who, request):
+        """Returns whether the entry is accepted."""
         draft = self.contract.request(APPEND, request)["draft"]
-        if self.send(who, APPEND, request)["status"] == "OK":
+        is_accepted = self.send(who, APPEND, request)["status"] == "OK"
+        if is_accepted:
             for number, event in enumerate(draft["events"], 1):
                 for kind, fields in event.items():
                     if isinstance(fields, dict):
                         ref = {"entryId": draft["entryId"], "event": number}
                         self.events[kind].append({**fields, "ref": ref, "day": event["day"], "actor": draft.get("actor")})
+        return is_accepted
 
     def command(self, *arguments):
         arguments = list(map(str, arguments))
@@ -68,10 +72,6 @@ class Recorder:
             return self.contract.method(method)
         except KeyError:
             return None
-
-
-def entry_id(number):
-    return base64.b64encode(number.to_bytes(16, "big")).decode()
 
 
 def write_refused(recorder, request):
@@ -213,6 +213,9 @@ def record(source, folder, files):
         node.stop()
     with node:  # What is written from here on stands in the write-ahead file alone, if the release has one.
         write_days(recorder, days[:cut])
+        level_11 = Level11(recorder, school, TODAY) if newest_level(node) >= 11 else None
+        if level_11:
+            level_11.write()
         if (tls / "orders").exists():  # Otherwise the node would record the certificates later, in the middle of a test.
             assert node.command("--as", "operator", "cert", "list")["exit"] == 0
             wait_for(lambda: "order_recorded" in str(node.command("--as", "auditor", "replay")), "the log has no orders")
@@ -226,6 +229,8 @@ def record(source, folder, files):
         read_pages(recorder, school)
         read_school(recorder, school)
         read_reports(recorder, school)
+        if level_11:
+            level_11.read()
         recorder.command("--as", "auditor", "page", "--school", school, "--page", page, "-o", "json")
         recorder.part = "log"
         recorder.ask("auditor", "LogService/Replay", limit=recorded["index"],

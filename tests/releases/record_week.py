@@ -16,16 +16,19 @@ import subprocess
 import sys
 import tempfile
 
-from record import APPEND, MOMENT, PASSWORD, TODAY, Recorder, copy, entry_id, issue, read_pages
-from release import HERE, Contract, Node, Programs, delimited, found, wait_for
+from record import MOMENT, PASSWORD, TODAY, Recorder, copy, issue, read_pages
+from record_level_11 import SYSTEM, about
+from release import APPEND, HERE, Contract, Node, Programs, delimited, entry_id, found, wait_for
 from week import DAY_S, PREFIX, await_backup, await_complete_act, backups_directory, list_backups, open_browser
-from week import run_witness, running_portal, week_configuration
+from week import mail_lines, pull_copy, run_witness, running_portal, week_configuration
 from byte_search import all_found, search
+from post_office import MailServer
 from zhurnal.v1 import entry_pb2
 
 SCHOOL = ["--seed", 7, "--date", TODAY - 7, "--grades", "7-7", "--parallels", 1, "--fill", 4]
 ERASED_TEXT, KEPT_TEXT = "Забыл дома тетрадь и циркуль", "Помог соседу решить задачу"
 SALT_SIZE = 16
+EMAIL, ADDRESS = "NOTICE_CHANNEL_EMAIL", "parent@example.org"
 
 
 class Week:
@@ -38,12 +41,15 @@ class Week:
         self.school = self.school_part("show").decode().split()[0]
         self.people = dict(map(str.split, self.school_part("people").decode().splitlines()))
         self.head = {"person": self.people["head"], "role": "ROLE_HEAD"}
+        self.guardian = {"person": self.people["guardian"], "role": "ROLE_GUARDIAN"}
+        self.mail = MailServer()
         self.recorded = {"moment": int(MOMENT.timestamp()), "school": self.school, "head": self.head, "files": {}}
 
-    def begin_day(self, days_left):
+    def begin_day(self, days_left, hours_earlier=0):
         """Each day begins ten minutes later than the one before, so that the daily backup is due at the start."""
         self.day = TODAY - days_left
-        self.node.programs = Programs(self.built, MOMENT.timestamp() - days_left * (DAY_S + 600))
+        earlier_s = days_left * (DAY_S + 600) + hours_earlier * 3600
+        self.node.programs = Programs(self.built, MOMENT.timestamp() - earlier_s)
 
     def school_part(self, name):
         return self.node.programs.run("school_day", "--part", name, *SCHOOL).stdout
@@ -74,6 +80,16 @@ class Week:
         self.ctl("operator", "cert", "issue", "--auditor", "former", "--name", "revoked")
         self.ctl("revoked", "replay", "--ids")
         self.ctl("operator", "cert", "revoke", "auditor", "former", "--why", "the key was lost")
+        self.ctl("operator", "copy", "add", "town", "--out", self.files / "copy")
+
+    def set_settings(self):
+        """Two of them are sealed under the key of the portals."""
+        self.node.programs.run("zhurnal-portal", "init", self.tls / "portal.key")
+        lines = self.files.with_name("mail")
+        lines.write_text(mail_lines(self.mail))
+        for setting in (["quota_mib", 8000, "--why", "a larger disk"], ["prefer", "a1"], ["mail", "--from", lines],
+                        ["admin", "admin@school.example"]):
+            self.ctl("operator", "set", *setting)
 
     def give_homework(self, name):
         """With a file. Returns the index of the entry."""
@@ -86,19 +102,28 @@ class Week:
         homework = {"lesson": lesson["lesson"], "text": "§ 13", "attachments": [attachment]}
         return self.append_event(lesson["actor"], {"day": lesson["day"], "homeworkSet": homework})[1]
 
-    def add_comment(self, pupil, text):
+    def add_text(self, actor, event, pupil, text):
         """Returns its salt and its text, as the log has them."""
-        lesson = self.recorder.events["lessonHeld"][0]
-        comment = {"pupil": pupil, "lesson": lesson["lesson"], "textPart": 1}
-        personal = {"subject": pupil, "basis": "BASIS_LAW", "text": text}
-        _, index = self.append_event(lesson["actor"], {"commentAdded": comment}, personal)
+        _, index = self.append_event(actor, event, about(pupil, text))
         (record,) = self.node.ask("auditor", "LogService/Replay", fromIndex=index, limit=1)
         sealed = entry_pb2.Entry.FromString(base64.b64decode(record["entry"])).sealed[0].sealed
         return {sealed[:SALT_SIZE], text.encode()}
 
+    def add_comment(self, pupil, text):
+        lesson = self.recorder.events["lessonHeld"][0]
+        comment = {"pupil": pupil, "lesson": lesson["lesson"], "textPart": 1}
+        return self.add_text(lesson["actor"], {"commentAdded": comment}, pupil, text)
+
+    def report_absence(self, pupil, text):
+        guardian = next(each["guardian"] for each in self.recorder.events["guardianLinked"] if each["pupil"] == pupil)
+        reported = {"pupil": pupil, "fromDay": self.day, "toDay": TODAY, "absenceReason": "ABSENCE_REASON_ILLNESS",
+                    "textPart": 1}
+        return self.add_text({**self.guardian, "person": guardian}, {"absenceReported": reported}, pupil, text)
+
     def block_texts(self):
         self.pupil, other = (each["pupil"] for each in self.recorder.events["pupilEnrolled"][:2])
         self.erased, kept = self.add_comment(self.pupil, ERASED_TEXT), self.add_comment(other, KEPT_TEXT)
+        self.erased |= self.report_absence(self.pupil, "Болит горло, остаётся дома")
         self.recorded.update(erased=sorted(map(bytes.hex, self.erased)), kept=sorted(map(bytes.hex, kept)))
         asked = {"person": self.pupil, "requestKind": "REQUEST_KIND_ERASE"}
         request, _ = self.append_event(self.head, {"dataRequested": asked})
@@ -114,6 +139,8 @@ class Week:
         """The start has scrubbed the log, and its backup begins the chain that is recorded."""
         for backup in list_backups(self.node)[:-1]:
             backup.unlink()
+        done = pull_copy(self.node, self.files / "copy")
+        assert done.returncode == 0, done
         await_complete_act(self.node)
 
     def add_witness(self):
@@ -129,15 +156,14 @@ class Week:
         return {"cookie": browser.cookie, "session": session}
 
     def portal(self):
-        return running_portal(self.node, self.folder, self.school, self.files / "portal")
+        return running_portal(self.node, self.folder, self.school, self.files / "portal", self.mail)
 
     def open_accounts(self):
         """The guardian stays signed in on one device, and signs out on another."""
         run = self.node.programs.run
-        run("zhurnal-portal", "init", self.tls / "portal.key")
         (self.files / "portal").mkdir(mode=0o700)
         with self.portal() as port:
-            for login in ("teacher", "guardian"):
+            for login in ("head", "teacher", "guardian"):
                 code = run("zhurnal-portal", "code", "--config", self.files.with_name("portal.conf"),
                            self.people[login], login).stdout.decode().strip()
                 browser = open_browser(port)
@@ -146,10 +172,79 @@ class Week:
             self.recorded["sessions"] = [self.sign_in(port, "guardian", stay=True)]
             ended = self.recorded["ended_cookie"] = self.sign_in(port, "guardian", stay=True)["cookie"]
             assert open_browser(port, ended).ask("DELETE", "/api/session")[0] == 200
-            wait_for(lambda: "session_ended" in str(self.ctl("auditor", "replay")), "the sign-out is not recorded")
+            self.await_event("session_ended")
+            self.subscribe(open_browser(port, self.recorded["sessions"][0]["cookie"]))
+
+    def await_event(self, kind):
+        wait_for(lambda: kind in str(self.ctl("auditor", "replay")), f"the log has no {kind}")
+
+    def subscribe(self, browser):
+        """The guardian hears of letters at once, and of homework in a digest. The child has a calendar."""
+        asked = {"channel": EMAIL, "address": ADDRESS, "password": PASSWORD}
+        assert browser.ask("POST", "/api/notices", asked)[0] == 200
+        wish = {"channel": EMAIL, "addressPart": 1, "code": re.search(r"\d{6}", self.mail.messages.pop().text)[0],
+                "topics": ["NOTICE_TOPIC_MESSAGE"], "digestTopics": ["NOTICE_TOPIC_HOMEWORK"], "digestHour": 16}
+        self.append_event(self.guardian, {"subscriptionSet": wish},
+                          about(self.guardian["person"], ADDRESS, "BASIS_CONSENT"))
+        child = self.people["pupil"]
+        _, index = self.append_event(self.guardian, {"calendarAddressSet": {"pupil": child}})
+        self.recorded["calendar"] = "/" + browser.call("calendar", pupil=child, minIndex=index)[1]["path"].lstrip("/")
+        self.recorded["notices"] = browser.ask("GET", "/api/notices")[1]
+
+    def rest_address(self):
+        """That of the pupil, who has no account."""
+        pupil = self.people["pupil"]
+        wish = {"channel": EMAIL, "addressPart": 1, "code": "482193", "topics": ["NOTICE_TOPIC_MARK"]}
+        _, index = self.append_event({"person": pupil, "role": "ROLE_PUPIL"}, {"subscriptionSet": wish},
+                                     about(pupil, "nobody@example.org", "BASIS_CONSENT"))
+        self.append_event(SYSTEM, {"addressRested": {"person": pupil, "channel": EMAIL, "subscriptionIndex": index,
+                                                     "code": 550}})
+
+    def write_letter(self, text):
+        self.append_event(self.head, {"messageSent": {"guardians": [self.guardian["person"]], "textPart": 1}},
+                          about(self.guardian["person"], text))
+
+    def send_notices(self):
+        self.write_letter("Зайдите, пожалуйста, в школу")
+        with self.portal():
+            self.await_event("digest_progress")
+            self.mail.wait_for(2)
+        self.recorded["unsubscribe"] = re.search(r"/unsubscribe/[^\s>]+", self.mail.messages[0].text)[0]
+
+    def leave_notice(self):
+        """The portal takes it over, and the mail server asks it to come again. So it stays in the spool."""
+        refused = []
+
+        def refuse(command, _):
+            if command == "RCPT":
+                refused.append(command)
+                return "450 4.2.0 greylisted"
+            return None
+        self.mail.answer = refuse
+        self.write_letter("Справка готова")
+        with self.portal():
+            wait_for(lambda: refused, "the portal does not send the notice")
+
+    def protect(self, port):
+        """The head prints cards and switches the protection on. The teacher confirms a session on her own device."""
+        def post(browser, path, **body):
+            status, answer = browser.ask("POST", f"/api/{path}", body)
+            assert status == 200, (path, answer)
+            return answer
+        head, teacher = open_browser(port), open_browser(port)
+        post(head, "session", login="head", password=PASSWORD)
+        cards = post(head, "cards", persons=[self.people["head"], self.people["teacher"]])["cards"]
+        of_head, of_teacher = (card["codes"] for card in cards)
+        post(head, "cards/protection", on=True, code=of_head[post(head, "cards/number")["number"] - 1])
+        number = post(teacher, "session", login="teacher", password=PASSWORD)["card"]["number"]
+        session = post(teacher, "session/card", code=of_teacher[number - 1], own=True)
+        cookies = {line.split("=")[0]: line.split(";")[0] for line in teacher.headers.get_all("Set-Cookie")}
+        self.recorded["sessions"].append({"cookie": cookies["session"], "session": session})
+        self.recorded["card"] = {"next_number": number + 1, "next_code": of_teacher[number],
+                                 "device": cookies["device"], "token": session["token"], "password": PASSWORD}
 
     def save_proofs(self, index):
-        receipt = self.ctl("auditor", "receipt", "--school", self.school, index)
+        receipt = self.ctl("auditor", "receipt", "--school", self.school, "--cosigned", index)
         (self.files / "receipt.tlog-proof").write_text("\n".join(receipt) + "\n", encoding="utf-8")
         said = self.ctl("auditor", "archive", "--school", self.school, "--year", 2023, self.files / "archive")
         self.recorded["fingerprint"] = re.search(r"Fingerprint\W+([0-9a-f]{64})", "\n".join(said))[1]
@@ -166,8 +261,13 @@ class Week:
         ask("JournalService/ListWitnesses")
         ask("JournalService/GetPerson", person=self.pupil)
         ask("JournalService/CountTexts", blocked=self.block)
+        ask("JournalService/ListAbsences")
+        ask("JournalService/ListSessions")
+        for person in (self.people["guardian"], self.people["pupil"]):
+            assert self.recorder.ask("frontend", "NoticeService/ListSubscriptions", school=self.school, person=person)
         self.recorder.part = "beside"  # These answers depend on more than the log, so a restore changes them.
         ask("JournalService/GetProof")
+        self.recorder.command("--as", "operator", "set", "-o", "json")
         ask("ActService/GetAct", act=self.act)
         ask("ReadsService/ListReads", pupil=self.pupil, toMs=(self.recorded["moment"] - DAY_S // 2) * 1000)
         group = self.node.group()
@@ -192,6 +292,7 @@ class Week:
         with self.running_node(days_left=7):
             self.found_school()
             self.sign_orders()
+            self.set_settings()
             self.give_homework("задачи.pdf")
             self.block_texts()
         with self.running_node(days_left=3):
@@ -200,11 +301,18 @@ class Week:
             self.complete_act()
             self.open_accounts()
         with self.running_node(days_left=1):
+            index = self.give_homework("карта.png")
+            self.send_notices()
+            self.rest_address()
             self.add_witness()
-            self.save_proofs(self.give_homework("карта.png"))
-        with self.running_node(days_left=0):
+            self.save_proofs(index)
+        self.begin_day(days_left=0, hours_earlier=6)  # No backup is due yet, so the last one has all entries.
+        with self.node:
             with self.portal() as port:
-                self.recorded["sessions"].append(self.sign_in(port, "teacher"))
+                self.protect(port)
+            self.leave_notice()
+            self.node.stop()
+        with self.running_node(days_left=0):
             await_complete_act(self.node)
             self.read_school()
         assert [".increment" in path.name for path in list_backups(self.node)] == [False, True, True]

@@ -1,6 +1,7 @@
 """What record.py, test_releases.py and upgrade.py share: the programs and the contract of a release, and a node that
 lives at a day of the past."""
 import atexit
+import base64
 import contextlib
 import json
 import os
@@ -22,12 +23,17 @@ sys.path.append(str(HERE.parent / "lib"))
 import clocks  # noqa: E402
 from ports import free_port  # noqa: E402
 
+APPEND = "JournalService/Append"
 WAIT_S = 120
 X509_V_FLAG_NO_CHECK_TIME = 0x200000
 
 
 def number_of(folder):
     return int(folder.name.split("-")[1])
+
+
+def entry_id(number):
+    return base64.b64encode(number.to_bytes(16, "big")).decode()
 
 
 def folders():

@@ -12,7 +12,7 @@ import sys
 import tarfile
 import tempfile
 
-from differences import ALWAYS, NEW_CLUSTER, ONLY_SO, ORDER, RAISED, RECORDED_ANEW, RESTORED, TIME, VALUE
+from differences import ALWAYS, NEW_CLUSTER, ONLY_SO, ORDER, RAISED, RECORDED_ANEW, RESTORED, RESTORED_READS, TIME, VALUE
 from release import HERE, WAIT_S, Contract, Node, Programs, clocks, folders, found, number_of
 from release import portal_configuration, start_portal, wait_for
 
@@ -203,7 +203,7 @@ class Release:
         if (self.here / "clear.backup").exists():
             with self.node("clear") as node:
                 self.compare("restored: the log has the same records and verdicts", node, "log", RESTORED)
-                self.compare("restored: pages and reports are the same", node, "reads")
+                self.compare("restored: pages and reports are the same", node, "reads", RESTORED_READS)
 
     def works_on_a_new_cluster(self):
         found(self.programs, self.here / "new", self.tls)

@@ -1,5 +1,6 @@
 """Today's programs go on with what a week under a release has left: files, backups, orders, sessions, an erasure, a
-witness, a receipt and an archive. record_week.py has made them."""
+witness, a receipt and an archive; since format 4 also settings, cards, notices and a copy. record_week.py has
+made them."""
 import json
 import pathlib
 import re
@@ -9,18 +10,20 @@ import tempfile
 
 from differences import RESTORED
 from release import Node, Programs, clocks, folders, number_of
-from test_releases import LATER_S, Count, Release
+from test_releases import LATER_S, Count, Release, differences
 from week import DAY_S, PREFIX, await_backup, await_complete_act, backups_directory, list_backups, open_browser
-from week import run_witness, running_portal, week_configuration
+from week import pull_copy, run_witness, running_portal, week_configuration
 from byte_search import all_found, search
+from post_office import MailServer
 
 FIRST_FORMAT = 3  # Older releases had none of these things.
+FORMAT_OF_CARDS = 4  # It has also brought settings, digests, and the copy in another building.
 
 
 class Week(Release):
     def __init__(self, count, folder, here):
         super().__init__(count, folder, here, PREFIX)
-        self.school = self.recorded["school"]
+        self.school, self.has_cards = self.recorded["school"], number_of(folder) >= FORMAT_OF_CARDS
         # A command may bring the orders of this directory to the node. The node and the backups must have their own.
         self.authority = shutil.copytree(self.tls, here / "authority")
         (self.tls / "orders").unlink()
@@ -89,16 +92,63 @@ class Week(Release):
         self.expect("the authority issues no certificate for the revoked name",
                     result.returncode == 1 and b"revoked" in result.stderr, result)
 
-    def portal_keeps_sessions(self, node):
-        with running_portal(node, self.folder, self.school, self.here / "portal") as port:
-            for kept in self.recorded["sessions"]:
-                browser = open_browser(port, kept["cookie"])
-                status, session = browser.call("JournalService/GetAccess")[0], browser.ask("GET", "/api/session")[1]
-                # A session has the key with which the browser has encrypted what it keeps without a network.
-                self.expect(f"the cookie of the {kept['session']['login']} signs in to the same session",
-                            status == 200 and kept["session"].items() <= session.items(), status, session)
-            answer = open_browser(port, self.recorded["ended_cookie"]).call("JournalService/GetAccess")
-            self.expect("the cookie of a session that has ended does not", answer[0] == 401, answer)
+    def portal_keeps_sessions(self, port):
+        for kept in self.recorded["sessions"]:
+            browser = open_browser(port, kept["cookie"])
+            status, session = browser.call("JournalService/GetAccess")[0], browser.ask("GET", "/api/session")[1]
+            # A session has the key with which the browser has encrypted what it keeps without a network.
+            self.expect(f"the cookie of the {kept['session']['login']} signs in to the same session",
+                        status == 200 and kept["session"].items() <= session.items(), status, session)
+        answer = open_browser(port, self.recorded["ended_cookie"]).call("JournalService/GetAccess")
+        self.expect("the cookie of a session that has ended does not", answer[0] == 401, answer)
+
+    def portal_takes_card(self, port):
+        card, browser = self.recorded["card"], open_browser(port)
+        asked = browser.sign_in("teacher", card["password"])[1]
+        status, session = browser.ask("POST", "/api/session/card", {"code": card["next_code"]})
+        self.expect("the portal asks for the next number of the printed card, and takes its code",
+                    asked.get("card") == {"number": card["next_number"]} and status == 200 and "key" in session,
+                    asked, session)
+        session = open_browser(port, card["device"]).sign_in("teacher", card["password"])[1]
+        self.expect("the teacher's own device needs no code",
+                    session.get("isKnownDevice") and "key" in session, session)
+        kept = {"token": card["token"], "blockedIndex": self.recorded["index"], "isOfStaff": True}
+        answer = open_browser(port).ask("POST", "/api/session/pages", kept)
+        self.expect("  and its stored pages may stay", answer == (200, {"mayStay": True}), answer)
+
+    def portal_keeps_subscriptions(self, port, mail):
+        guardian, stranger = open_browser(port, self.recorded["sessions"][0]["cookie"]), open_browser(port)
+        then, now = self.recorded["notices"], guardian.ask("GET", "/api/notices")[1]
+        wrong = list(differences(then, now, "notices", may_gain=True))
+        self.expect("the subscription and the key for pushes are the same", not wrong, wrong)
+        mail.wait_for(1)
+        self.expect("the notice that has waited in the spool is sent",
+                    mail.messages[0].to == then["subscriptions"][0]["address"], mail.messages[0])
+        answer = stranger.ask("GET", self.recorded["calendar"])
+        self.expect("the address of the calendar works", answer[0] == 200 and b"BEGIN:VEVENT" in answer[1], answer)
+        answer = stranger.ask("POST", self.recorded["unsubscribe"], {})
+        now = guardian.ask("GET", "/api/notices")[1]
+        self.expect("the link in an old e-mail ends the subscription",
+                    answer[0] == 200 and now["subscriptions"] == [], answer, now)
+
+    def portal_goes_on(self, node):
+        mail = MailServer()
+        with running_portal(node, self.folder, self.school, self.here / "portal", mail) as port:
+            self.portal_keeps_sessions(port)
+            if self.has_cards:
+                self.portal_takes_card(port)
+                self.portal_keeps_subscriptions(port, mail)
+        mail.close()
+
+    def copy_goes_on(self, node):
+        backups = self.here / "copy/backups"
+        known = set(backups.glob("*.backup"))
+        result = pull_copy(node, self.here / "copy")
+        added = [path.name for path in set(backups.glob("*.backup")) - known]
+        self.expect("the copy in another building adds an increment to its chain",
+                    result.returncode == 0 and [".increment" in name for name in added] == [True], result, added)
+        self.expect_done("  and that chain is restored", self.ctl(
+            "backup", "restore", backups, "--data", self.here / "from-copy", "--node", "a1", "--by", "test"))
 
     def witness_goes_on(self, node):
         result = run_witness(node, shutil.copytree(self.here / "witness", self.here / "witness-today"))
@@ -117,8 +167,10 @@ class Week(Release):
             self.expect("the act is complete, with the same backups", list_backups(node) == chain, list_backups(node))
             self.compare("the printed act, the signed checkpoints and the record of reads are the same", node, "beside")
             self.serves_school("stopped", node)
-            self.portal_keeps_sessions(node)
+            self.portal_goes_on(node)
             self.witness_goes_on(node)
+            if self.has_cards:
+                self.copy_goes_on(node)
             node.stop()
 
     def chain_goes_on(self, node, chain):

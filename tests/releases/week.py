@@ -43,11 +43,23 @@ def run_witness(node, directory):
     return node.programs.run("zhurnalctl", "witness", directory, "-o", "json", check=False)
 
 
+def pull_copy(node, directory):
+    """With --endpoint the copy does not follow the members' addresses, at which nobody listens."""
+    return node.programs.run("zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "copy", "pull", directory,
+                             check=False)
+
+
+def mail_lines(mail):
+    return f"smtp = smtp://127.0.0.1:{mail.port}\nsender = journal@school.example\npush = mailto:admin@school.example\n"
+
+
 @contextlib.contextmanager
-def running_portal(node, folder, school, state):
-    """Yields its port. state: the directory that its systemd unit would give it."""
+def running_portal(node, folder, school, state, mail):
+    """Yields its port. state: the directory that its systemd unit would give it. mail: a server of post_office.py."""
     config = node.data.with_name("portal.conf")
     shipped = (folder / "zhurnal-portal.conf").read_text(encoding="utf-8")
+    shipped = shipped.replace("[portal]\n", "[portal]\naddress = https://journal.example\n")
+    shipped = shipped.replace("[notices]\n", f"[notices]\nspool = {state}\n{mail_lines(mail)}")
     port = portal_configuration(shipped, config, [node.port], node.tls, school)
     programs = copy.deepcopy(node.programs)
     programs.environment["STATE_DIRECTORY"] = str(state)
