@@ -45,6 +45,15 @@ async function leftBehind(isOwn) {
 	return {world, tab: next, pupils: () => journal.page().lessons[0].marks.map(m => m.pupil)};
 }
 
+/** A tab without a network, over the rows that the scripts of release 0.3.0 have stored. */
+async function leftByRelease(name) {
+	const {world, tab, ...rest} = await offline();
+	world.close(tab);
+	for (const row of require('./queue_release_d136e7ea.json')[name])
+		world.rows.set(row.id, {...row, data: new TextEncoder().encode(JSON.stringify(row.data))});
+	return {...rest, tab: await world.open()};
+}
+
 const cases = {
 	async 'at a shared computer the teacher notices what another session has queued, before it is sent'() {
 		const {world, tab, pupils} = await leftBehind(false);
@@ -180,6 +189,18 @@ const cases = {
 				{numbers, attendance, topic} = await arrive();
 			assert.deepEqual([numbers, attendance.length, topic, next.says()], [['a:4', 'b:5'], 1, 'Дроби', 'Всё записано']);
 		}
+	},
+	async 'what release d136e7ea has left waiting arrives and joins, with its personal text'() {
+		const {tab, journal, arrive} = await leftByRelease('waiting');
+		journal.record(held('2', 'Дроби'));
+		const {numbers, attendance, topic, comments} = await arrive();
+		assert.deepEqual([numbers, attendance.length, topic, comments[0].text], [['a:4', 'b:5'], 1, 'Дроби', 'Молодец']);
+		assert.equal(tab.says(), 'Всё записано');
+	},
+	async 'a conflict that release d136e7ea has left is still asked about, and is not sent'() {
+		const {tab, journal, arrive} = await leftByRelease('conflict');
+		journal.record(held('2', 'Дроби'), mark('2', 'a', 3));
+		assert.deepEqual([(await arrive()).numbers, questions(tab)], [['a:3'], ['3 / 4']]);
 	}
 };
 
