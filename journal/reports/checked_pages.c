@@ -49,18 +49,34 @@ static uint32_t sum_of(const void *page, sqlite3_int64 offset)
     return crc32c(crc32c(0, place, sizeof place), page, SUM_AT);
 }
 
-static int on_read(sqlite3_file *file, void *bytes, int size, sqlite3_int64 offset)
+static int read_page(sqlite3_file *file, uint8_t *page, sqlite3_int64 offset)
 {
-    int result = system_of(file)->xRead(file, bytes, size, offset);
-    if (offset + size <= HEADER_SIZE) {
-        return result;
-    }
+    int result = system_of(file)->xRead(file, page, CHECKED_PAGE_SIZE, offset);
     if (result == SQLITE_IOERR_SHORT_READ) {
         return offset == 0 ? result : SQLITE_CORRUPT; /* A new file has no first page yet. */
     }
-    bool is_whole = size == CHECKED_PAGE_SIZE &&
-        get_u32_le((const uint8_t *)bytes + SUM_AT) == sum_of(bytes, offset);
+    bool is_whole = get_u32_le(page + SUM_AT) == sum_of(page, offset);
     return result != SQLITE_OK || is_whole ? result : SQLITE_CORRUPT;
+}
+
+/* SQLite may ask for a part of a page: version 3.45 and later read the pages of a long row without
+ * their reserved bytes. The whole page is checked then too. */
+static int on_read(sqlite3_file *file, void *bytes, int size, sqlite3_int64 offset)
+{
+    const sqlite3_int64 within = offset % CHECKED_PAGE_SIZE;
+    if (offset + size <= HEADER_SIZE) {
+        return system_of(file)->xRead(file, bytes, size, offset);
+    }
+    if (within + size > CHECKED_PAGE_SIZE) {
+        return SQLITE_CORRUPT; /* The header names another size of pages. */
+    }
+    if (size == CHECKED_PAGE_SIZE) {
+        return read_page(file, bytes, offset);
+    }
+    uint8_t page[CHECKED_PAGE_SIZE] = {0};
+    int result = read_page(file, page, offset - within);
+    memcpy(bytes, page + within, (size_t)size);
+    return result;
 }
 
 static size_t overlay_offset(void)
