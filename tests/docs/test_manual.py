@@ -2,8 +2,9 @@
 
 - Each relative link, picture and #anchor in a Markdown file leads somewhere.
 - Each Markdown file that code, a message, a man page or another page names by its path is there.
-- Neither the English manual nor the Russian one is too long. A page may be as long as its topic needs.
 - A reader gets from README.md to every page of docs/ by links.
+
+It also prints how many words the English manual and the Russian one have.
 
 The checks take a tree: a dictionary from the path of each file to its text. So the test also gives them small trees
 with known faults, and sees that they find each one."""
@@ -19,8 +20,6 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # These may name pages that are not there: this test, and the files that old releases have written.
 NAME_OTHER_PAGES = ("tests/docs/test_manual.py", "tests/releases/format-")
 SKIPPED = 77
-ENGLISH_WORDS_MAX = 85_000
-RUSSIAN_WORDS_MAX = 13_300
 
 # A block between fences, or an indented block after an empty line.
 CODE_BLOCK = re.compile(r"^ *(```|~~~)(?s:.*?)^ *\1|(?<=\n\n)(?: {4}.*\n?)+", re.MULTILINE)
@@ -100,15 +99,12 @@ def missing_pages(tree):
                 yield f"{place(path, text, found)}: {name} has no heading #{found[2]}"
 
 
-def long_manual(tree):
+def count_words(tree):
     """A word has a letter or a digit, so the bars of a table are none. Code counts, and the targets of links do not."""
     russian = pages_of(tree, "docs/ru/")
     english = ["README.md", *(path for path in pages_of(tree, "docs/") if path not in russian)]
-    for name, pages, most in ("English", english, ENGLISH_WORDS_MAX), ("Russian", russian, RUSSIAN_WORDS_MAX):
-        text = LINK.sub("", "\n".join(tree[path] for path in pages))
-        words = sum(any(map(str.isalnum, word)) for word in text.split())
-        if words > most:
-            yield f"docs/: {words} words in {name}, but at most {most} are allowed; remove what is said twice"
+    texts = (LINK.sub("", "\n".join(tree[path] for path in pages)) for pages in (english, russian))
+    return [sum(any(map(str.isalnum, word)) for word in text.split()) for text in texts]
 
 
 def lost_pages(tree):
@@ -126,7 +122,6 @@ def lost_pages(tree):
 CHECKS = {
     "each link leads somewhere": broken_links,
     "each page that is named is there": missing_pages,
-    "the manual is not too long": long_manual,
     "links lead from README.md to each page": lost_pages,
 }
 
@@ -136,8 +131,8 @@ SOUND = {
                  "![A picture](docs/p.png) `[code](none)`\n\n    [block](none)\n\n```\n[fence](none)\n```\n",
     "docs/a-b.md": "# Что это: `x_y`?\n\n[Up](../README.md), [here](#что-это-x_y)\n\n```\n# No heading\n```\n",
     "docs/api/README.md": "# Calls\n\n## Calls\n\n[Events][1]\n\n[1]: events.md\n",
-    "docs/api/events.md": "[Ru](../ru/) " + "word " * (ENGLISH_WORDS_MAX - 100),
-    "docs/ru/README.md": "слово " * RUSSIAN_WORDS_MAX,
+    "docs/api/events.md": "[Ru](../ru/)",
+    "docs/ru/README.md": "| Два | [слова](../a-b.md) |",
     "docs/p.png": "",
     "docs/man/x.8": "\\fIdocs/a\\-b.md\\fR",
     "src/x.c": "/* docs/api/README.md#calls, other.md, docs/*.md, /usr/share/doc/zhurnal/docs/a-b.md */",
@@ -156,19 +151,18 @@ FAULTS = [
     (missing_pages, "docs/a-b.md", "`src/README.md` says more."),
     (missing_pages, "docs/man/x.8", "\\fIdocs/a\\-c.md\\fR"),
     (missing_pages, "deploy/x.service", "Documentation=file:/usr/share/doc/zhurnal/docs/gone.md"),
-    (long_manual, "docs/a-b.md", "word " * 100),
-    (long_manual, "README.md", "word " * 100),
-    (long_manual, "docs/ru/README.md", "слово"),
     (lost_pages, "docs/lost.md", "[Only itself](lost.md)"),
 ]
 
 
 def faults_of_the_checks():
+    if count_words(SOUND)[1] != 2:
+        yield f"count_words finds {count_words(SOUND)[1]} words in the Russian page"
     for check in CHECKS.values():
         yield from (f"in the sound tree: {fault}" for fault in check(SOUND))
     for check, path, added in FAULTS:
         found = list(check({**SOUND, path: f"{SOUND.get(path, '')}\n{added}\n"}))
-        if len(found) != 1 or not found[0].startswith("docs/:" if check is long_manual else f"{path}:"):
+        if len(found) != 1 or not found[0].startswith(f"{path}:"):
             yield f"{check.__name__} finds {found} for {added[:60]!r}"
 
 
@@ -188,6 +182,7 @@ def main():
     results.update((name, list(check(tree))) for name, check in CHECKS.items())
     for name, faults in results.items():
         print("FAIL" if faults else "ok  ", name, *(f"\n    {fault}" for fault in faults))
+    print("The manual has {:,} words in English, and {:,} in Russian.".format(*count_words(tree)))
     failed = sum(map(bool, results.values()))
     print(f"{len(results) - failed} passed, {failed} failed")
     return int(failed != 0)

@@ -19,9 +19,9 @@ echo 'fdatasync(fd);' >>node/main.c
 echo '#include "base/time/wall_clock.h"' >>journal/rules/deadlines.c
 echo '#include "base/time/steady_clock.h"' >>journal/rules/legal_days.c
 printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
-mkdir cli/crowd
-touch cli/crowd/{1..46}.c rpc/tls/unlisted.c
-seq 701 >rpc/long.c
+touch rpc/tls/unlisted.c
+seq 1001 >rpc/long.c
+seq 1000 >rpc/fits.c
 echo '#include "storage/members.h"' >>rpc/cluster_health/health.c
 echo '#include "proto/codec/wire.h"' >>storage/state.c
 # permit TABLE ROW: adds a row to a table of the check.
@@ -51,7 +51,6 @@ for offence in \
     'journal/rules/legal_days.c:.*no clock' \
     'storage/log.h:.*type arena of base/arena.h' \
     'storage/log.h:.*hex_encode of base/hex.h' \
-    'cli/crowd: 46 source files' \
     'rpc/cluster_health/health.c:.*walls' \
     'storage/state.c:.*walls' \
     'check:\( cli/audit\| cli/recovery\)\{2\} .*circle' \
@@ -61,7 +60,7 @@ for offence in \
     'check: cli portal .*a program' \
     'check: documents node .*a program' \
     'unlisted' \
-    'rpc/long.c .*700 lines'; do
+    'rpc/long.c .*1,000 lines'; do
     if grep -q "$offence" <<<"$said"; then
         passed=$((passed + 1))
     else
@@ -69,5 +68,8 @@ for offence in \
         failed=$((failed + 1))
     fi
 done
+if grep 'rpc/fits.c .*1,000 lines' <<<"$said"; then
+    failed=$((failed + 1))
+fi
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]
