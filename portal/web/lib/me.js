@@ -34,7 +34,7 @@ export const ROLE = {
 export const holds = (g, day = today()) => (!g.fromDay || g.fromDay <= day) && (!g.toDay || day <= g.toDay);
 export const grantsOf = (...roles) => me.grants.filter(g => roles.includes(g.role));
 
-// A long session has only the roles of a family, and so has one without a code from the card. me.lacksRoles: she has others.
+// A long session has only the roles of a family, and so has one without a code from the card. me.lacksRoles: the person has come to work in the school since.
 let isFamilyOnly = false,
 	isLong = false;
 export const isStaying = () => isLong;

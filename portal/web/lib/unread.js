@@ -51,7 +51,7 @@ export function drawBadges() {
 	if (document.querySelector('.bar .more .unread')) draw('.me summary', length + waiting, ' не прочитано');
 }
 
-/** The first day of a month, so that one stored copy serves for weeks. */
+/** Reports of absences are read from the first day of a month, so that one stored copy serves for weeks. */
 export const reportsFrom = (day = today()) => Math.floor(addDays(day, -28) / 100) * 100 + 1;
 
 /** @param {object} [more] */
