@@ -20,7 +20,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 enum {
     LIVES = 2000,
@@ -567,9 +566,7 @@ static void the_lives_fail_without_any_one_rule(void **state)
 static int set_up(void **state)
 {
     (void)state;
-    if (access("/dev/shm", W_OK) == 0) {
-        (void)setenv("TMPDIR", "/dev/shm", 1); // NOLINT(concurrency-mt-unsafe): one thread
-    }
+    tmpdir_use_memory();
     ledger_ahead_size = 1 << 20;
     ledger_open(&world.ledger);
     (void)ledger_open_journal(&world.ledger, &world.journal, "views");

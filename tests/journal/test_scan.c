@@ -83,9 +83,7 @@ static int make_views(void **state)
         .seed = 1, .parallels = 1, .fill = 12, .day = 20260901, .utc_offset_minutes = 180};
     struct journal *j = &f.journal;
     (void)state;
-    if (access("/dev/shm", W_OK) == 0) {       /* Each start that drops the views flushes. */
-        (void)setenv("TMPDIR", "/dev/shm", 1); // NOLINT(concurrency-mt-unsafe): one thread
-    }
+    tmpdir_use_memory(); /* Each start that drops the views flushes. */
     year_write(&f.year, &options, JOURNAL_LEVEL_MAX);
     (void)open_journal();
     assert_int_equal(ledger_apply(&f.year.ledger, j, EARLIER, BATCH), STATUS_OK);

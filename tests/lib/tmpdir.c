@@ -5,7 +5,23 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
+
+void tmpdir_use_memory(void)
+{
+    /* A container often has only 64 MiB there. */
+    enum { ROOM_NEEDED = 1 << 30 };
+    struct statvfs about;
+    // NOLINTBEGIN(concurrency-mt-unsafe): the caller has one thread
+    const char *memory = getenv("ZHURNAL_MEMORY");
+    memory = memory != NULL ? memory : "/dev/shm";
+    if (access(memory, W_OK) == 0 && statvfs(memory, &about) == 0 &&
+        about.f_bavail * about.f_frsize >= ROOM_NEEDED) {
+        (void)setenv("TMPDIR", memory, 1);
+    }
+    // NOLINTEND(concurrency-mt-unsafe)
+}
 
 void tmpdir_make(struct tmpdir *dir)
 {

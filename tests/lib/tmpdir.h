@@ -9,6 +9,10 @@ struct tmpdir {
     char joined[TMPDIR_SIZE + 256]; /* Holds the result of tmpdir_path(). */
 };
 
+/* Puts all later directories of this process into memory, if the machine has room there. It
+ * is for tests that flush very often, and do not test the real disk. Call it before any thread. */
+void tmpdir_use_memory(void);
+
 void tmpdir_make(struct tmpdir *dir);
 
 /* Removes the directory and everything in it. */

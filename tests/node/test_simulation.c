@@ -216,11 +216,7 @@ static unsigned violations_of(
     uint64_t first = one > 0 ? one : from_environment("ZHURNAL_SIM_FIRST", 1);
     uint64_t count = one > 0 ? 1 : from_environment("ZHURNAL_SIM_LIVES", LIVES);
     *lives = (struct lives){.nodes = nodes, .live = each, .from = first, .to = first + count - 1};
-    if (access("/dev/shm", W_OK) == 0) {
-        /* In memory, because only simulated disks are tested here. */
-        // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-        (void)setenv("TMPDIR", "/dev/shm", 0);
-    }
+    tmpdir_use_memory(); /* Only simulated disks are tested here. */
     tmpdir_make(&dir);
     if (one > 0) {
         lives->live(lives, dir.path); /* In this process, for a debugger. */

@@ -109,9 +109,7 @@ static void lengthen_the_list(void)
 static void make_log(bool is_long)
 {
     f = (struct fixture){0};
-    if (access("/dev/shm", W_OK) == 0) {       /* The files are put back a thousand times. */
-        (void)setenv("TMPDIR", "/dev/shm", 1); // NOLINT(concurrency-mt-unsafe): one thread
-    }
+    tmpdir_use_memory(); /* The files are put back a thousand times. */
     tmpdir_make(&f.dir);
     (void)snprintf(f.path, sizeof f.path, "%s", tmpdir_path(&f.dir, "log"));
     assert_int_equal(open_files(), STATUS_OK);

@@ -11,7 +11,6 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 enum {
     GROUP = 1,
@@ -204,10 +203,7 @@ static void what_is_acknowledged_survives_any_crash(void **state)
 {
     (void)state;
     static struct life l;
-    if (access("/dev/shm", W_OK) == 0) {
-        // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-        (void)setenv("TMPDIR", "/dev/shm", 0);
-    }
+    tmpdir_use_memory();
     uint64_t first = from_environment("ZHURNAL_LOG_FIRST", 1);
     uint64_t lives = from_environment("ZHURNAL_LOG_LIVES", LIVES);
     for (l.seed = first; l.seed < first + lives; l.seed++) {

@@ -462,11 +462,7 @@ static void kills_at_any_step_lose_nothing(void **state)
 
 int main(void)
 {
-    if (access("/dev/shm", W_OK) == 0) {
-        /* In memory, because a kill loses nothing that was written, and flushes take long. */
-        // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-        (void)setenv("TMPDIR", "/dev/shm", 0);
-    }
+    tmpdir_use_memory(); /* A kill loses nothing that was written, and flushes take long. */
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(the_secrets_leave_all_files_and_the_rest_stays),
         TEST_WITH_FIXTURE(a_scrubbed_log_takes_writes_and_keeps_its_scrubbed_index),

@@ -2,17 +2,13 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 enum { ELECTIONS_MAX = 100 };
 
 int set_up(void **state)
 {
     static struct fixture fixture;
-    if (access("/dev/shm", W_OK) == 0) {
-        // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
-        (void)setenv("TMPDIR", "/dev/shm", 0);
-    }
+    tmpdir_use_memory();
     tmpdir_make(&fixture.dir);
     sim_open(&fixture.sim, fixture.dir.path);
     *state = &fixture;
