@@ -23,6 +23,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import alone  # noqa: E402
 from alone import ROOT, Count, append_surely, call, entry_pb2, journal_pb2, refused  # noqa: E402
 from cluster import SCHOOL, Member, await_leader, kill_all, wait_for  # noqa: E402
+from npm import skip_without_package  # noqa: E402
 from partition import wired_school  # noqa: E402
 from relay import Relay  # noqa: E402
 from restores import command, restore, save  # noqa: E402
@@ -328,6 +329,7 @@ def after_restore(program, nodes):
 
 
 def main():
+    skip_without_package("@grpc/grpc-js")
     count = Count()
     count.lock = threading.Lock()
     Member.registration = register_elsewhere

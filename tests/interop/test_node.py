@@ -1,17 +1,14 @@
 """Runs client.js, a standard gRPC client for Node.js, against a single zhurnald."""
 import pathlib
-import shutil
 import subprocess
 import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import ROOT, Node
+from npm import skip_without_package  # noqa: E402
 
-if shutil.which("node") is None:
-    sys.exit("Node.js is missing. Install it with: deploy/deps node")
-if subprocess.run(["node", "-e", "require('@grpc/grpc-js')"], stderr=subprocess.DEVNULL).returncode != 0:
-    sys.exit("the npm package @grpc/grpc-js is missing. To see why, run: make build/npm/installed")
+skip_without_package("@grpc/grpc-js")
 
 with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as alone:
     client = pathlib.Path(__file__).with_name("client.js")

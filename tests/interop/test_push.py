@@ -13,6 +13,7 @@ import uuid
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib"), str(here.parent / "portal")]
 from alone import FIRST_DAY, Count, Node, append_surely  # noqa: E402
+from npm import skip_without_package  # noqa: E402
 from post_office import PushService  # noqa: E402
 from test_notices import await_rest, events_of, mark  # noqa: E402
 from test_portal import GUARDIAN, PASSWORD, Browser, Portal, register_guardian  # noqa: E402
@@ -127,6 +128,7 @@ def many_devices(count, portal, service):
 
 
 def main():
+    skip_without_package("http_ece")
     count, service, unlisted = Count(), PushService(), PushService()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
         register_guardian(node)

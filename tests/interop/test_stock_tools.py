@@ -14,6 +14,7 @@ from google.protobuf import descriptor_pb2, descriptor_pool
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import APPEND, ROOT, STATUS, WAIT_S, Count, Node, journal_pb2, refused  # noqa: E402
+from npm import skip_without_package  # noqa: E402
 
 BUF = pathlib.Path(os.environ.get("NODE_PATH", "")) / ".bin" / "buf"
 SENTENCE = "It speaks only gRPC over HTTP/2"
@@ -149,8 +150,7 @@ def keys(count, node):
 
 
 def main():
-    if not BUF.exists():
-        sys.exit("the npm package @bufbuild/buf is missing. To see why, run: make build/npm/installed")
+    skip_without_package("@bufbuild/buf")
     count = Count()
     with tempfile.TemporaryDirectory() as here, Node(pathlib.Path(here) / "node") as node:
         by_buf(count, node)
