@@ -11,7 +11,8 @@ from paired import Count  # noqa: E402
 
 FILES = {"a/deep.def": "deep", "a/near.h": '#include "a/deep.def"', "a/user.c": '#include "a/near.h"',
          "a/other.c": "other", "a/table.c": "#include <event_kinds.def>",
-         "a/call.h": "#include <a/b.pb-c.h>", "a/caller.c": '#include "a/call.h"'}
+         "a/call.h": "#include <a/b.pb-c.h>", "a/caller.c": '#include "a/call.h"',
+         "Makefile": "SEEN_CFLAGS = -I. $(MORE)\nW = -Wall"}
 COMMIT = "git add -A && git -c user.name=test -c user.email=test@example.org commit -qm change"
 ALL = None
 
@@ -39,7 +40,10 @@ for change, wanted in (("touch README.md", ["table"]),
                        ("mv a/near.h a/moved.h", ["table", "user"]),
                        ("touch a/c.proto", ["caller", "table"]),
                        ("echo 0123abcd >.ci/analyzed", ALL),
-                       *((f"touch {file}", ALL) for file in ("Makefile", ".ci/lint.mk", ".clang-tidy"))):
+                       ("echo 'other: ; true' >>Makefile", ["table"]),
+                       *((f"echo '{line}' >>Makefile", ALL)
+                         for line in ("W += -Wextra", "MORE = -DX", "a.ok: SEEN_CFLAGS += -DX")),
+                       *((f"touch {file}", ALL) for file in (".ci/lint.mk", ".clang-tidy"))):
     got = [choose_files(change), choose_files(f"{change} && {COMMIT}")]
     count.expect(f"the files after `{change}`, also if it is committed", got == [wanted, wanted], got)
 sys.exit(count.end())
