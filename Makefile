@@ -1,5 +1,6 @@
 # make            builds the three programs                 make demo     shows a cluster that survives kill -9
-# make test       runs all tests but those in a browser     make run      runs three nodes and a portal to play with
+# make test       runs the quick tier of the tests          make run      runs three nodes and a portal to play with
+# make test-system, make test-long   run the later tiers    make test-all runs every tier
 # make test T=NAME [CASE=PATTERN]   runs one test           make test-X   runs the tests of the folder tests/X
 # make lint       checks format, style and layers           make format   formats the C files
 # make compile_commands.json   is for editors               make install [DESTDIR=] [PREFIX=/usr/local]
@@ -107,8 +108,8 @@ all: $(PROGRAMS)
 # One call of deploy/deps installs all that the goals need. Without root it names all of it at once.
 goal   = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
 NEEDED = build $(call goal,test test-% sanitize campaign lint lint-c,test) $(call goal,format lint lint-%,lint) \
-          $(call goal,test-browser pictures first-pages,browser node) $(call goal,bench-here,bench)
-LATER  = $(call goal,test test-interop lint lint-quick lint-proto lint-scripts,node) $(call goal,fuzz,test fuzz)
+          $(call goal,pictures first-pages,browser node) $(call goal,bench-here,bench)
+LATER  = $(call goal,lint lint-quick lint-proto lint-scripts,node) $(call goal,fuzz,test fuzz)
 deps:
 ifneq ($(DEPS),none)
 	$(Q)deploy/deps $(NEEDED) -- $(LATER)

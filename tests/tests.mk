@@ -55,7 +55,9 @@ $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(ca
 # Loaded into the nodes of a test: a disk that forgets what was not flushed, a crash inside LMDB, and clocks that stand
 # still. Loaded into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
 PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock)
-$(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk
+# tests/run loads this one into every script, if it is there. A sanitizer must be loaded first, and would refuse it.
+PRELOADS += $(if $(filter asan tsan,$(VARIANT)),,$(B)/cheap_hash.so)
+$(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk | deps
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<
 
@@ -68,37 +70,67 @@ NPM := $(O)/npm/installed
 tests_in  = $(wildcard $(foreach ending,c sh py,tests/$(1).$(ending)))
 runnable  = $(patsubst %.c,$(B)/%,$(1))
 needed_by = $(call runnable,$(filter %.c,$(1))) deps-test $(if $(filter-out %.c,$(1)),all $(TOOLS) $(PRELOADS)) \
-            $(if $(filter tests/interop/% tests/browser/%,$(1)),try-npm)
-run_tests = ZHURNAL_CASE='$(CASE)' NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(B) $(call runnable,$(1))
+            $(if $(filter node,$(call groups_for,$(1))),try-npm)
+run_tests = ZHURNAL_CASE='$(CASE)' NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(2) $(B) $(call runnable,$(1))
+
+# The files of the tests in a tier. tests/runner/tiers.txt names those that are not in their usual tier.
+listed_in   = $(wildcard $(shell awk '/^[a-z].* $(1)/ { print "tests/" $$1, "tests/" $$1 ".c" }' tests/runner/tiers.txt))
+UNLISTED    := $(filter-out $(call listed_in,),$(call tests_in,*/test_*))
+TIER_quick  := $(call listed_in,quick) $(filter %.c,$(UNLISTED))
+TIER_system := $(call listed_in,system) $(filter-out %.c,$(UNLISTED))
+TIER_long   := $(call listed_in,long)
+
+# The groups of deploy/deps that some tests need beside the group test. The quick tier needs none.
+WITH_NODE  := tests/browser/% tests/interop/% tests/portal/%
+groups_for  = $(if $(filter $(WITH_NODE),$(filter-out %.c $(TIER_quick),$(1))),node) \
+              $(if $(filter tests/browser/%,$(1)),browser) $(if $(filter %/test_sumdb.py,$(1)),go)
 
 define test_dir
 $(call runnable,$(wildcard tests/$(1)/test_*.c)): $(B)/%: $(B)/%.o $(CHOOSER) $(B)/libtests.a \
     $(call archives,$(or $(USES_$(1)),$(USES_lib)))
 	$(Q)$$(CC) $$(ALL_LDFLAGS) -o $$@ $$^ $$(LIBS) $$(TEST_LIBS)
 .PHONY: test-$(1)
+NEEDED += $(call goal,test-$(1),$(call groups_for,$(call tests_in,$(1)/test_*)))
 test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 	$(Q)V=$(or $(V),$(if $(filter browser,$(1)),,1)) $(call run_tests,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
 # A browser computes more than it waits, and so does a node under a sanitizer. So fewer of these tests run at a time.
-test-browser asan tsan: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
+test-browser test-system test-long test-all asan tsan: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
 
 # T names tests by their files, as journal/test_rules_finals. The folder and the ending may be left out, and tests/ may
-# stand before it. Without T all tests run but those in a browser, which take minutes: make test-browser.
-stem   = $(if $(findstring /,$(1)),,*/)$(patsubst tests/%,%,$(basename $(1)))
-named  = $(or $(filter %$(suffix $(1)),$(call tests_in,$(call stem,$(1)))), \
-             $(error There is no test $(1). T takes the name of a file tests/*/test_*, as in T=journal/test_rules_finals))
-CHOSEN := $(if $(T),$(sort $(foreach name,$(T),$(call named,$(name)))), \
-              $(filter-out tests/browser/%,$(call tests_in,*/test_*)))
+# stand before it. Without T the tests of TIERS run, but not those that match LEFT_OUT.
+TIERS  := quick
+stem    = $(if $(findstring /,$(1)),,*/)$(patsubst tests/%,%,$(basename $(1)))
+named   = $(or $(filter %$(suffix $(1)),$(call tests_in,$(call stem,$(1)))), \
+              $(error There is no test $(1). T takes the name of a file tests/*/test_*, as in T=journal/test_rules_finals))
+tier    = $(or $(TIER_$(1)),$(error There is no tier $(1). TIERS takes quick, system and long))
 # The simulation runs on one thread, where ThreadSanitizer finds nothing.
-CHOSEN := $(filter-out $(if $(T),,$(if $(filter tsan,$(VARIANT)),tests/node/test_simulation.c)),$(CHOSEN))
-NEEDED += $(if $(filter tests/browser/%,$(CHOSEN)),browser node)
+override LEFT_OUT += $(if $(filter tsan,$(VARIANT)),tests/node/test_simulation.c)
+CHOSEN := $(sort $(if $(T),$(foreach name,$(T),$(call named,$(name))), \
+              $(filter-out $(LEFT_OUT),$(foreach name,$(TIERS),$(call tier,$(name))))))
+IS_QUICK := $(if $(T)$(filter-out quick,$(TIERS)),,yes)
+NEEDED += $(call goal,test,$(call groups_for,$(CHOSEN)))
 test: $(call needed_by,$(CHOSEN))
 	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
-	$(Q)V=$(or $(V),$(if $(T),1)) $(call run_tests,$(CHOSEN))
+	$(Q)V=$(or $(V),$(if $(T),1)) $(if $(IS_QUICK),ZHURNAL_SIM_LIVES=$(or $(ZHURNAL_SIM_LIVES),25)) \
+	    $(call run_tests,$(CHOSEN),$(if $(IS_QUICK),--quick))
+
+# The later tiers. Each step is one call of make. All packages are installed before the first step.
+.PHONY: test-system test-long test-all
+NEEDED += $(call goal,test-system test-long test-all test-release,node browser go) \
+          $(call goal,test-long test-all test-release,libpq package machines)
+LONG_STEPS := 'test TIERS=long' bench-programs test-packages
+ALL_STEPS  := test test-system sanitize $(LONG_STEPS)
+test-system: deps
+	$(Q)$(MAKE) --no-print-directory test TIERS=system
+test-long: deps
+	+$(Q)tests/run-steps $(LONG_STEPS)
+test-all: deps
+	+$(Q)tests/run-steps $(ALL_STEPS)
 
 # The C test programs under AddressSanitizer and UndefinedBehaviorSanitizer, with fewer simulated lives.
-# `make asan` runs all tests so.
+# `make asan` runs all tests so, but those in a browser.
 test-programs: $(TESTS)
 sanitize:
 	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 \
@@ -113,14 +145,12 @@ test-upgrade: all $(PRELOADS) deps-test
 	$(Q)tests/releases/build.sh $(O)/releases
 	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py
 
-# What CI has no time for. It must pass before a release, and needs root. A failed step does not stop the others.
+# What CI has no time for. It must pass before a release, and needs root.
 .PHONY: test-release
-NEEDED += $(call goal,test-release,lint libpq node browser package machines fuzz)
-RELEASE_STEPS := lint 'VARIANT=release bench-small' test-upgrade test-district tsan 'fuzz SECONDS=10' sim-plants
+NEEDED += $(call goal,test-release,lint fuzz)
 test-release: deps
-	$(Q)failed=; for step in $(RELEASE_STEPS); do echo "== make $$step"; \
-	    CI=true $(MAKE) --no-print-directory $$step || failed="$$failed, make $$step"; done; \
-	    [ -z "$$failed" ] || { echo "FAILED:$${failed#,}"; exit 1; }; echo "== all steps passed"
+	+$(Q)CI=true tests/run-steps lint $(LONG_STEPS) 'VARIANT=release bench-small' test-upgrade test-district tsan \
+	    'fuzz SECONDS=10' sim-plants
 
 # Takes long: LIVES random runs of the simulated cluster, then KILLS kills and CUTS power cuts of real nodes. SEED=n
 # sets the first seed; without it, each campaign uses new ones. Before them come
@@ -195,7 +225,7 @@ $(PROGRAMS) $(TESTS) $(TOOLS) $(BENCH): $(B)/tests/process/tsan_maps.o
 LDFLAGS_tsan += -Wl,--wrap=mdb_env_open
 endif
 asan tsan coverage:
-	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test
+	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test TIERS='quick system long' LEFT_OUT=tests/browser/%
 
 # ---- fuzzing: clang's libFuzzer, so the project is built once more. Corpora are kept in $(O)/fuzz ----
 FUZZERS := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/fuzz_*.c))
@@ -222,9 +252,9 @@ $(Q)cd $(@D) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 endef
 $(NPM): tests/interop/package.json tests/interop/package-lock.json | deps-node
 	$(install_npm)
-# Without these packages only one test fails, so the others still run.
+# The tests that need these packages are skipped without them, and the others still run.
 try-npm: | deps
-	$(Q)$(MAKE) --no-print-directory $(NPM) || echo "npm brought nothing: what Node.js calls is not tested" >&2
+	$(Q)$(MAKE) --no-print-directory $(NPM) || echo "npm could not install its packages, so the tests that need them are skipped" >&2
 
 # ---- demo and benchmarks ----
 demo: $(B)/forge

@@ -8,6 +8,8 @@ import pathlib
 BUILD = os.environ.get("ZHURNAL_BUILD", pathlib.Path(__file__).resolve().parents[2] / "build/debug")
 # The value for LD_PRELOAD, or nothing without the package faketime. It does not go with a sanitizer.
 PRELOAD = "".join(f"{BUILD}/own_clock.so:{path}" for path in glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[:1])
+if PRELOAD and os.environ.get("LD_PRELOAD", "").endswith("/cheap_hash.so"):
+    PRELOAD += f":{BUILD}/cheap_hash.so"
 
 
 def moved(offset):

@@ -19,6 +19,7 @@ import time
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import CLASS, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, append_surely  # noqa: E402
 from alone import Count, Node, append, entry_pb2, school_pb2  # noqa: E402
+from passwords import use_real_password_cost  # noqa: E402
 from ports import free_port  # noqa: E402
 from waits import wait_for  # noqa: E402
 
@@ -499,6 +500,7 @@ def views_are_rebuilt(count, directory):
 
 
 def main():
+    use_real_password_cost()
     count = Count()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
         register_guardian(node)

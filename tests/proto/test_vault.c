@@ -53,6 +53,7 @@ static void a_hash_opens_only_for_its_person_and_under_its_key(void **state)
     const struct keys_owner boris = {.school = 77, .person = 42};
     const struct keys_owner elsewhere = {.school = 78, .person = 41};
     assert_true(keys_hash("тайна", hash));
+    assert_ptr_equal(strstr(hash, "$argon2id$v=19$m=32768,t=3,p=1$"), hash);
     keys_seal(&f->keys, &anna, hash, sealed);
     assert_null(strstr(sealed, "argon"));
     assert_true(keys_unseal(&f->keys, &anna, sealed, opened));

@@ -19,10 +19,12 @@ SANITIZERS = {
 }
 NOT_INHERITED = (
     "MAKEFLAGS", "MAKELEVEL",  # A test calls make as a user does.
+    "T", "TIERS", "LEFT_OUT",  # They would choose the tests of that make.
     "PREFIX", "DESTDIR", "SYSTEMD",  # `make install` would write outside the test's own directories.
     "ZHURNAL_ENDPOINTS", "ZHURNAL_TLS", "ZHURNAL_AS",  # They may name a real cluster.
     "JOURNAL_STREAM", "NOTIFY_SOCKET", "STATE_DIRECTORY",  # They belong to the service that runs the tests.
 )
+MEMORY = "/dev/shm"
 # Above the ports that browsers refuse, and below those that the kernel gives away.
 PORT_RANGES = range(12000, 32000, 500)
 ranges_in_turn = itertools.cycle(PORT_RANGES)
@@ -49,10 +51,13 @@ class Job:
     def start(self, reservation: socket.socket) -> int:
         """Returns the id of the process."""
         self.reservation, self.directory, self.log = reservation, tempfile.mkdtemp(), tempfile.TemporaryFile()
+        self.memory = tempfile.mkdtemp(dir=MEMORY if os.access(MEMORY, os.W_OK) else None)
         first = reservation.getsockname()[1]
         environment = {**SANITIZERS, **os.environ, "LC_ALL": "C.UTF-8", "TMPDIR": self.directory,
                        "PATH": f"{self.build}:{os.environ['PATH']}", "ZHURNAL_BUILD": str(self.build),
-                       "ZHURNAL_PORTS": f"{first + 1}-{first + PORT_RANGES.step - 1}"}
+                       "ZHURNAL_PORTS": f"{first + 1}-{first + PORT_RANGES.step - 1}", "ZHURNAL_MEMORY": self.memory}
+        if self.is_script and (cheap_hash := self.build / "cheap_hash.so").exists():
+            environment["LD_PRELOAD"] = str(cheap_hash)
         for variable in NOT_INHERITED:
             environment.pop(variable, None)
         self.began = time.monotonic()
@@ -73,4 +78,4 @@ class Job:
         with self.log, self.reservation:
             self.log.seek(0)
             self.output = self.log.read().decode(errors="replace")
-        subprocess.run(["rm", "-rf", "--one-file-system", self.directory], check=False)
+        subprocess.run(["rm", "-rf", "--one-file-system", self.directory, self.memory], check=False)

@@ -22,7 +22,7 @@ def choose_job(waiting: list[Job], running: list[Job], slots: int) -> Job:
 
 
 def run_jobs(jobs: list[Job], slots: int, on_end: Callable[[Job], None]) -> None:
-    ranks = {name: rank for rank, name in enumerate(read_list("slow.txt"))}
+    ranks = {row.split()[0]: rank for rank, row in enumerate(read_list("tiers.txt"))}
     # The checksum mixes the folders. Otherwise all tests of storage would wait for the disk at the same time.
     waiting = sorted(jobs, key=lambda job: (ranks.get(job.name, len(ranks)), zlib.crc32(job.name.encode())))
     running: dict[int, Job] = {}

@@ -1,4 +1,4 @@
-"""What make would install and print in a clean clone, and how many jobs it runs."""
+"""What make would install and print in a clean clone, which tests it chooses, and how many jobs it runs."""
 import os
 import pathlib
 import re
@@ -16,14 +16,42 @@ def run_make(*words):
                                    env={"PATH": os.environ["PATH"]})
 
 
+def groups_in(commands):
+    return set(" ".join(re.findall(r"^deploy/deps(.*)", commands, re.M)).split()) - {"--"}
+
+
+def tests_in(commands):
+    """As folder/name, without an ending."""
+    return set(re.findall(r"tests/(\w+/test_\w+)", re.search(r"tests/run .*", commands)[0]))
+
+
 count = Count()
 for goal in "demo", "run":
     commands = run_make("--dry-run", goal)
-    groups = set(" ".join(re.findall(r"^deploy/deps(.*)", commands, re.M)).split()) - {"--"}
+    groups = groups_in(commands)
     count.expect(f"make {goal} installs only what the programs need", groups == {"build"}, groups)
     lines = re.findall(r"^printf '  %.*", commands, re.M)
     count.expect("it prints a line for each library and program, and no other",
                  lines and all(re.search(r"/(lib\w+\.a|zhurnal[\w-]+)$", line) for line in lines), lines)
+
+EVERY_TEST = {f"{path.parent.name}/{path.stem}" for path in ROOT.glob("tests/*/test_*")}
+quick, system, long = (run_make("--dry-run", "test", *words) for words in ([], ["TIERS=system"], ["TIERS=long"]))
+count.expect("make test needs neither npm nor Go", groups_in(quick) == {"build", "test"} and "npm ci" not in quick)
+count.expect("the tier system installs them, and a browser", groups_in(system) >= {"node", "go", "browser"})
+tiers = [tests_in(commands) for commands in (quick, system, long)]
+count.expect("each test is in a tier", set().union(*tiers) == EVERY_TEST, set().union(*tiers) ^ EVERY_TEST)
+twice = {name for name in EVERY_TEST if sum(name in tier for tier in tiers) > 1}
+count.expect("only the simulation is in two, and the long tier has all its lives", twice == {"node/test_simulation"} and
+             "ZHURNAL_SIM_LIVES" in quick and "ZHURNAL_SIM_LIVES" not in long, twice)
+chosen = run_make("--dry-run", "test", "T=test_simulation process/test_memory")
+count.expect("T reaches a later tier, at full size", "ZHURNAL_SIM_LIVES" not in chosen and
+             tests_in(chosen) == {"node/test_simulation", "process/test_memory"}, tests_in(chosen))
+sanitized = tests_in(run_make("--dry-run", "asan"))
+count.expect("make asan runs every tier without a browser",
+             sanitized == {name for name in EVERY_TEST if not name.startswith("browser/")})
+steps = run_make("--eval=steps: ; @echo $(ALL_STEPS)", "steps")
+count.expect("make test-all takes every tier", steps.startswith("test test-system sanitize test TIERS=long "), steps)
+
 cores = len(os.sched_getaffinity(0))
 for words, jobs in ([], cores), (["-j1"], 1), (["clean"], 1):
     flags = run_make("--dry-run", "--eval=flags: ; echo $(filter -j%,$(MAKEFLAGS))", *words, "flags")

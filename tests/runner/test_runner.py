@@ -1,6 +1,7 @@
 """tests/run, with small scripts as its tests."""
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -15,13 +16,13 @@ count = Count()
 here = pathlib.Path(tempfile.mkdtemp())
 
 
-def start(scripts, **variables):
+def start(scripts, *options, **variables):
     for name, text in scripts.items():
         (here / name).parent.mkdir(exist_ok=True)
         (here / name).write_text(f"#!/bin/bash\n{text}\n")
         (here / name).chmod(0o755)
     environment = {**os.environ, "CI": "", "V": "", "JOBS": "", "ZHURNAL_CASE": "", "SECONDS_EACH": "120", **variables}
-    return subprocess.Popen([TESTS / "run", ".", *scripts], cwd=here, env=environment, text=True,
+    return subprocess.Popen([TESTS / "run", *options, ".", *scripts], cwd=here, env=environment, text=True,
                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
 
@@ -108,12 +109,26 @@ def check_environment():
              0, "1 passed, 0 failed")
 
 
+def check_memory():
+    start({"a/leaves.sh": "echo $ZHURNAL_MEMORY >memory; touch $ZHURNAL_MEMORY/file"}).communicate()
+    memory = pathlib.Path((here / "memory").read_text().strip())
+    count.expect("what a test leaves in memory is removed", memory.is_absolute() and not memory.exists(), memory)
+
+
+def check_quick_tier():
+    lines = start({"a/one.sh": ""}, "--quick").communicate()[0].splitlines()
+    count.expect("the last lines of the quick tier name the others", lines[-1] == "1 passed, 0 failed" and
+                 re.findall(r"make (test-\w+)", str(lines[-6:])) == ["test-system", "test-long", "test-all"], lines)
+
+
 def check_lists():
-    names = read_list("slow.txt") + [line.split()[0].partition("/")[2] for line in read_list("skips.txt")]
+    names = [line.split()[0] for line in read_list("tiers.txt")]
+    names += [line.split()[0].partition("/")[2] for line in read_list("skips.txt")]
     lost = [name for name in names if not [*TESTS.glob(name), *TESTS.glob(name + ".c")]]
     count.expect("the lists name tests that are there", not lost, lost)
 
 
-for check in check_counts, check_skips, check_queue, check_stops, check_environment, check_lists:
+for check in (check_counts, check_skips, check_queue, check_stops, check_environment, check_memory, check_quick_tier,
+              check_lists):
     check()
 sys.exit(count.end())
