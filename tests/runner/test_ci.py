@@ -1,4 +1,4 @@
-""".ci/run, with a make that only notes its goals, and fails where the test says."""
+""".ci/run and tests/run-steps, with a make that only notes its goals, and fails where the test says."""
 import os
 import pathlib
 import shutil
@@ -22,25 +22,27 @@ test* | sanitize:*) echo '3 passed, 0 failed' ;;
 esac"""
 
 
-def run_ci(fault, choice="exit 1"):
+def run_ci(fault, choice="exit 1", command=(".ci/run",)):
     here = pathlib.Path(tempfile.mkdtemp())
-    for name, text in ("bin/make", MAKE), ("bin/chrt", ""), ("deploy/deps", ""), (".ci/to-analyze", choice):
+    for name, text in (("bin/make", MAKE), ("bin/chrt", ""), ("deploy/deps", ""), (".ci/to-analyze", choice),
+                       (".ci/debian13", "make test-on-13")):
         (here / name).parent.mkdir(exist_ok=True)
         (here / name).write_text(f"#!/bin/bash\n{text}\n")
         (here / name).chmod(0o755)
     shutil.copy(ROOT / ".ci/run", here / ".ci/run")
-    ended = subprocess.run([here / ".ci/run"], text=True, stdout=subprocess.PIPE,
+    ended = subprocess.run(command, cwd=here, text=True, stdout=subprocess.PIPE,
                            env={"PATH": f"{here}/bin:{os.environ['PATH']}", "FAULT": fault, "TMPDIR": here})
     return ended.returncode, (here / "goals").read_text().split(), ended.stdout.splitlines()
 
 
 count = Count()
-GOALS = ["lint-quick", "test", "test-browser", "sanitize", "bench-programs", "test-packages"]
+GOALS = ["lint-quick", "test", "test-system", "test-on-13", "sanitize", "bench-programs", "test-packages"]
 for fault, code, steps, last in (
-        ("none", 0, 6, ["12 passed, 0 failed"]),
+        ("none", 0, 7, ["15 passed, 0 failed"]),
         ("lint-quick", 1, 1, ["== FAILED: make -k lint-quick", "a.c:1: error: wrong", "0 passed, 1 failed"]),
         ("test", 1, 2, ["== FAILED: make test", "FAILED a/test_b: the sum", "1 passed, 2 failed"]),
-        ("sanitize", 1, 4, ["== FAILED: make O=build/later sanitize", "a.c:1: error: wrong", "6 passed, 1 failed"])):
+        ("test-on-13", 1, 4, ["== FAILED: .ci/debian13", "a.c:1: error: wrong", "6 passed, 1 failed"]),
+        ("sanitize", 1, 5, ["== FAILED: make O=build/later sanitize", "a.c:1: error: wrong", "9 passed, 1 failed"])):
     got, goals, lines = run_ci(fault)
     count.expect(f"the steps and the last lines with the fault {fault}",
                  (got, goals, lines[-len(last):]) == (code, GOALS[:steps], last), got, goals, lines)
@@ -56,4 +58,11 @@ for choice, limit in (("echo a.c; echo b/c.c", "LINTED=build/beside/lint/a.ok bu
     lines = run_ci("none", choice)[2]
     count.expect(f"the analyzers get {limit or 'all files if the choice fails'}",
                  f"O=build/beside {limit}lint-cppcheck lint-c" in lines, lines)
+STEPS = ["env", "CI=true", ROOT / "tests/run-steps", "X=1 test", "lint", "sanitize"]
+for fault, code, last in (("none", 0, ["6 passed, 0 failed"]),
+                          ("test", 1, ["== FAILED: make X=1 test", "FAILED a/test_b: the sum", "4 passed, 2 failed"]),
+                          ("lint", 1, ["== FAILED: make lint", "6 passed, 1 failed"])):
+    got, goals, lines = run_ci(fault, command=STEPS)
+    count.expect(f"tests/run-steps takes all steps, and adds them up with the fault {fault}",
+                 (got, goals, lines[-len(last):]) == (code, ["test", "lint", "sanitize"], last), got, goals, lines)
 sys.exit(count.end())
