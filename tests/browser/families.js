@@ -1,6 +1,6 @@
 // node families.js OUTPUT: what passes between school and home. It is Monday, 16 November 2026, in the second quarter.
 const assert = require('node:assert/strict');
-const {open, flaws, run, needs} = require('./lib.js');
+const {open, flaws, checkScreen, run, needs} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -111,6 +111,53 @@ const {open, flaws, run, needs} = require('./lib.js');
 				await guardian.waitForSelector('.msg p >> text=Придём в десять');
 				await go(teacher, 'messages');
 				assert.match(await title(teacher, 'Придём в десять'), /: 5[АБ], \S+/);
+			}
+		],
+		[
+			'two families answer one announcement, and each answer of the teacher reaches only the family that it is for',
+			async () => {
+				const first = {p: guardian, name: 'Дадаева Петимат Алиевна', got: []},
+					second = {p: await visit('neighbour'), name: 'Воскресенская Александра Константиновна', got: []},
+					thread = (p, text) => p.locator('.msg', {hasText: text});
+				// Presses «Ответить» below this text. Gives the label of the form.
+				async function answer(p, below, text) {
+					await go(p, 'messages');
+					await thread(p, below).locator('text=Ответить').click();
+					const label = await thread(p, below).locator('textarea').evaluate(field => field.labels[0].textContent);
+					await p.fill('main textarea', text);
+					await school.sends(p, () => p.click('text="Отправить"'));
+					return plain(label);
+				}
+				async function answerFamily(family, below, text) {
+					const label = await answer(teacher, below, `Ответ: ${text}`);
+					family.got.unshift(`Ответ: ${text}`);
+					for (const {p, name, got} of [first, second]) {
+						const texts = (await ask(p, 'ListMessages', {})).body.messages.map(m => m.text);
+						assert.deepEqual(texts.filter(x => x.startsWith('Ответ: ')), got, name);
+					}
+					assert.equal(label, `Ответить: ${family.name}`);
+				}
+				await write(teacher, '5А', 'Завтра экскурсия');
+				await answer(first.p, 'экскурсия', 'Ислам заболел');
+				await answer(second.p, 'экскурсия', 'Спасибо');
+				await answerFamily(first, 'заболел', 'выздоравливайте');
+				await answerFamily(first, 'заболел', 'нужна справка');
+				await answerFamily(second, 'Спасибо', 'пожалуйста');
+				// Now they write in the other order.
+				await answer(second.p, 'экскурсия', 'Сколько стоит?');
+				await answer(first.p, 'экскурсия', 'Справку принесём');
+				await answerFamily(second, 'Сколько', 'бесплатно');
+				await answerFamily(first, 'принесём', 'жду');
+
+				await go(teacher, 'messages');
+				const said = await thread(teacher, 'экскурсия').evaluateAll(all =>
+					all.map(el => [...el.querySelectorAll(':scope > p')].map(p => p.textContent.slice(p.firstChild.textContent.length)).join(' / '))
+				);
+				assert.deepEqual(said.map(plain), [
+					'Завтра экскурсия / Ислам заболел / Ответ: выздоравливайте / Ответ: нужна справка / Справку принесём / Ответ: жду',
+					'Завтра экскурсия / Спасибо / Ответ: пожалуйста / Сколько стоит? / Ответ: бесплатно'
+				]);
+				await checkScreen(teacher, 'two threads');
 			}
 		],
 		[

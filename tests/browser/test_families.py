@@ -16,10 +16,15 @@ def main():
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
         school, _ = two_years(AUTUMN.year)
         enrol(school, "52", 201, role="teacher")  # She leads both classes.
+        school["users"] += [
+            {"sourcedId": "301", "role": "guardian", "familyName": "Воскресенская", "givenName": "Александра",
+             "middleName": "Константиновна"},
+            {"sourcedId": "107", "role": "student", "familyName": "Воскресенский", "agentSourcedIds": ["301"]}]
+        enrol(school, "51", 107)
         bring_in(node, directory, school)
-        guardian = facts(node, "guardianLinked")[0]["guardian"]
+        guardian = next(link["guardian"] for link in facts(node, "guardianLinked") if link["pupil"] == "101")
         with Portal(node, directory) as portal:
-            return run("families.js", directory, portal, teacher=201, english=202, guardian=guardian,
+            return run("families.js", directory, portal, teacher=201, english=202, guardian=guardian, neighbour=301,
                        **office(node, "head", "secretary"))
 
 

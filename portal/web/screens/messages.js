@@ -46,6 +46,34 @@ function showWaiting(box, arrived) {
 	});
 }
 
+/**
+ * A thread has one other person, so that an answer cannot reach another family. A message to which several people have
+ * answered begins the thread of each.
+ * @param {any[]} all the messages, the newest first
+ * @returns {any[][]} the threads, the newest first; in each the oldest message first
+ */
+function threadsOf(all) {
+	const above = m => m.replyTo && all.find(x => isSame(x.ref, m.replyTo)),
+		// One text for several classes is shown once.
+		rootOf = m => (above(m) ? rootOf(above(m)) : all.find(x => x.ref.entryId === m.ref.entryId)),
+		// An answer goes to the author of the message above it.
+		otherOf = m => (m.author === me.person && above(m) ? otherOf(above(m)) : m.author),
+		threads = new Map(),
+		answered = new Set();
+	for (const m of [...all].reverse()) {
+		const root = rootOf(m),
+			key = `${root.ref.entryId}/${otherOf(m)}`;
+		if (m === root) threads.set(key, [m]);
+		else if (m.replyTo) {
+			threads.set(key, [...(threads.get(key) || [root]), m]);
+			answered.add(root);
+		}
+	}
+	// Her own message needs no thread for itself if it begins another.
+	const isRepeated = ([root, next]) => !next && root.author === me.person && answered.has(root);
+	return [...threads.values()].filter(said => !isRepeated(said)).sort((a, b) => b.at(-1).recordedAtMs - a.at(-1).recordedAtMs);
+}
+
 // day: of the absence that a parent explains. subject: to whose teacher a parent writes.
 export default async function messages(root, child, day, subject) {
 	const {role} = me,
@@ -63,19 +91,9 @@ export default async function messages(root, child, day, subject) {
 				names[id] ||= await call('GetPerson', {person: id}).then(({person}) => nameOf(person), () => '');
 			})
 		);
-		const rootOf = m => {
-			const up = m.replyTo && all.find(x => isSame(x.ref, m.replyTo));
-			// One text for several classes is shown once.
-			return up ? rootOf(up) : all.find(x => x.ref.entryId === m.ref.entryId);
-		};
-		const threads = new Map();
-		for (const m of [...all].reverse())
-			if (m.replyTo || m === rootOf(m)) threads.set(rootOf(m), [...(threads.get(rootOf(m)) || []), m]);
 		fill(
 			list,
-			threads.size
-				? [...threads.values()].sort((a, b) => b.at(-1).recordedAtMs - a.at(-1).recordedAtMs).map(thread)
-				: h('p', 'Сообщений пока нет.'),
+			all.length ? threadsOf(all).map(thread) : h('p', 'Сообщений пока нет.'),
 			answer.nextToken && h('p.dim', `Показаны последние ${all.length} сообщений.`)
 		);
 		if (!answer.storedAtMs) read(all.filter(m => m.author !== me.person && !+m.readAtMs));
@@ -219,7 +237,7 @@ export default async function messages(root, child, day, subject) {
 					richText(m.text)
 				)
 			),
-			last && !/SECRETARY|SUBSTITUTE/.test(role) && letter('Ответить', {replyTo: last.ref}, load)
+			last && !/SECRETARY|SUBSTITUTE/.test(role) && letter(join(['Ответить', last.authorName], ': '), {replyTo: last.ref}, load)
 		);
 	}
 	column(root, 'Сообщения', await begin(), unsent, list);
