@@ -469,6 +469,15 @@ static bool is_idle_row(const struct marks_reading *r, size_t row, bool is_last)
             (words == 1 && person_name_words(sheet_spread(r->sheet, row - 1, corner)) == 1));
 }
 
+/* In «Четверть: | 2» and «5Б класс | 25» the number belongs to the label, and is no mark. */
+static bool is_label(const struct marks_reading *r, size_t row, const char *name)
+{
+    const struct title title =
+        title_read(finder_row_text(r->sheet, row, r->notes), r->options->subjects, r->notes);
+    return title_has_facts(&title.facts) &&
+        (strchr(name, ':') != NULL || (title.unknown == NULL && title.facts.person == NULL));
+}
+
 /* is_last: a header follows. */
 static enum table_row_kind kind_of(const struct marks_reading *r, size_t row, bool is_last)
 {
@@ -489,11 +498,18 @@ static enum table_row_kind kind_of(const struct marks_reading *r, size_t row, bo
         (name[0] == '\0' && is_marked)) {
         return TABLE_OTHER;
     }
-    const bool is_name = name[0] != '\0' &&
+    /* Beside marks, a remark in brackets may say anything: «Сомов Лев (обучение на дому)». */
+    const char *bare =
+        is_marked ? notes_format(r->notes, "%.*s", (int)strcspn(name, "("), name) : name;
+    const bool is_name = bare[0] != '\0' &&
         (r->header.of[MARKS_NAME] == SHEET_WHOLE && is_marked ? strchr(name, ':') == NULL
-                                                              : !people_is_sentence(name)) &&
+                                                              : !people_is_sentence(bare)) &&
         !value_begins(name, "учитель|подпись|классный|директор");
-    return is_name && (is_marked || is_idle_row(r, row, is_last)) ? TABLE_DATA : TABLE_HEADING;
+    if (is_marked) {
+        /* A heading would lose the marks in silence. Any other row is named as not read. */
+        return is_name ? TABLE_DATA : is_label(r, row, name) ? TABLE_HEADING : TABLE_OTHER;
+    }
+    return is_name && is_idle_row(r, row, is_last) ? TABLE_DATA : TABLE_HEADING;
 }
 
 /* A caption that says nothing is named too: the finder only keeps what it says. */

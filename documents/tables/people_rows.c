@@ -58,12 +58,29 @@ bool people_names_group(const char *text)
         value_has(text, "1|2|3|4|i|ii|iii|первая|вторая|третья");
 }
 
+/* A preposition stands before a word that is no part of a name. So «Сомов В. И.», «Сомов В И»,
+ * «В Сомов» and «Ли На» have none. */
+static bool has_preposition(const char *text)
+{
+    char word[VALUE_WORD_SIZE];
+    char next[VALUE_WORD_SIZE];
+    while (value_next_word(&text, word)) {
+        const char *rest = text;
+        if (value_is(word, "на|в|по") && *text == ' ' && value_next_word(&rest, next) &&
+            (strlen(next) > strlen("И") || isdigit((unsigned char)next[0])) &&
+            !people_has_sign_of_name(next)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool people_is_sentence(const char *text)
 {
-    return strchr(text, ':') != NULL ||
+    return strchr(text, ':') != NULL || has_preposition(text) ||
         value_has(text,
             "список|класс|класса|классов|учащихся|обучающихся|учеников|учебный|года|год|мбоу|маоу|"
-            "гбоу|мкоу|сош|школы|на|в|по|list|of|группа|подгруппа|обучение|образование|смена|"
+            "гбоу|мкоу|сош|школы|list|of|группа|подгруппа|обучение|образование|смена|"
             "профиль|комитет|экстернат|прибывшие");
 }
 

@@ -301,6 +301,28 @@ static enum person_name_result judge(const struct person_name *name, bool is_odd
                                   : PERSON_NAME_OK;
 }
 
+/* «Сомов ВИ» has two initials. «Ким ЯН» has a given name, and «СОМОВ ВИ» may have one. */
+static void split_initials(const char *text, struct name_words *words)
+{
+    enum { LETTER = sizeof "В" - 1 };
+    const char *last = strrchr(text, ' ');
+    size_t capitals = 0;
+    bool has_small = false;
+    if (words->count != 2 || last == NULL || strcspn(last + 1, ".") != 2 * (size_t)LETTER) {
+        return;
+    }
+    for (const char *at = text; *at != '\0'; at++) {
+        int32_t c;
+        const utf8proc_ssize_t size = utf8proc_iterate((const uint8_t *)at, -1, &c);
+        capitals += at > last && size == LETTER && utf8proc_isupper(c);
+        has_small = has_small || begins_small(at);
+    }
+    if (capitals == 2 && has_small && !person_name_is_given(words->at[1])) {
+        (void)snprintf(words->at[1], WORD_SIZE, "%.*s.", LETTER, last + 1);
+        (void)snprintf(words->at[words->count++], WORD_SIZE, "%.*s.", LETTER, last + 1 + LETTER);
+    }
+}
+
 enum person_name_result person_name_split(
     struct arena *arena, const char *text, struct person_name *name)
 {
@@ -308,6 +330,7 @@ enum person_name_result person_name_split(
     size_t begins[WORDS_MAX + 1];
     *name = (struct person_name){"", "", ""};
     read_words(skip_number(text), &words);
+    split_initials(text, &words);
     size_t count = words.is_too_long || value_is_none(text) ? 0 : group_words(&words, begins);
     if (count == 0) {
         return PERSON_NAME_NONE;

@@ -86,6 +86,20 @@ def a_table(count, node):
     count.expect("a load of marks is listed", "Зуева" in school.run("--loads").stdout.splitlines()[1])
 
 
+def lost_rows(count, node):
+    """Release 0.3.0 left out the rows with the initial «В.». A school gets them by importing the same table again."""
+    school = School(node, changed(users=("Матвей,Олегович", "Виктор,Васильевич")))
+    school.load(HISTORY, **FROM_DECEMBER)
+    result = school.load(HISTORY.replace("2;Ежикова", "2;Соколов В. В.;2;н;5/3;;3\n3;Ежикова"))
+    expected = sorted(MARKS + ["Соколов 20250902 2", "Соколов 20250909 absent", "Соколов 20250916 5",
+                               "Соколов 20250916 3", "Соколов final 3"])
+    count.expect("a second import adds the lost row, and no mark twice", marks(school) == expected, result,
+                 marks(school))
+    for name in "Соколов В. В.", "Соколов В.", "Соколов ВВ":
+        result = school.load(HISTORY + f"3;{name};2;н;5/3;;3\n")
+        count.expect(f"  and a third, with {name}, records nothing", result.recorded == 0 and not result.open, result)
+
+
 def taken_back(count, node):
     school = School(node, BASE)
     school.load(HISTORY, **FROM_DECEMBER)
@@ -239,7 +253,7 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (a_table, taken_back, left_out, questions, oneroster, many):
+        for check in (a_table, lost_rows, taken_back, left_out, questions, oneroster, many):
             check(count, node)
     return count.end()
 

@@ -38,6 +38,15 @@ static inline int tear_down(void **state)
 
 #define TEXT(...) notes_format(&notes, __VA_ARGS__)
 
+/* As initials, some letters are also words: «В», «С», «К». */
+static const char CAPITALS[] = "АБВГДЕЁЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯ";
+enum { CAPITAL_SIZE = sizeof "А" - 1, CAPITAL_COUNT = (sizeof CAPITALS - 1) / CAPITAL_SIZE };
+
+static inline const char *capital(size_t i)
+{
+    return TEXT("%.*s", CAPITAL_SIZE, CAPITALS + i * CAPITAL_SIZE);
+}
+
 static inline struct bytes bytes_of_text(const char *text)
 {
     return bytes_of(text, strlen(text));

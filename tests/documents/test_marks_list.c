@@ -32,7 +32,9 @@ static const char *marks(const char *file, const char *text)
     const char *all = "";
     found = (struct found_tables){0};
     assert_int_equal(read_bytes(file, bytes_of_text(text)), STATUS_OK);
-    assert_true(marks_list_fits(&book.sheets[0], &notes));
+    if (!marks_list_fits(&book.sheets[0], &notes)) {
+        fail_msg("this is not taken for a table of marks:\n%s", text);
+    }
     marks_list_find(&found, &book.sheets[0], &options, &notes);
     for (size_t i = 0; i < found.count; i++) {
         struct marks_table table = {&found.at[i], 20260901, .month = found.at[i].facts.month};
@@ -228,6 +230,81 @@ static void tables_of_other_journals(void **state)
     }
 }
 
+/* The pupil stands in the first row, between others, or without marks. */
+static void assert_keeps_marks(const char *name, const char *initials)
+{
+    const char *const cases[][2] = {
+        {TEXT("№;Ученик;08.09\n1;Ким Ян;3\n2;%s;4\n3;Ли Ада;5\n", name), "20260908#0"},
+        {TEXT("ФИО;1 четверть\nКим Ян;3\n%s;4\nЛи Ада;5\n", name), "QUARTER-1"},
+        {TEXT("Ученик;Дата;Оценка\nКим Ян;08.09;3\n%s;08.09;4\nЛи Ада;08.09;5\n", name),
+            "20260908#0"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *when = cases[i][1];
+        const char *all = marks("5А Труд.csv", cases[i][0]);
+        assert_string_equal(TEXT("%s: %s%s", name, all, said(NOTE_NOT_READ)),
+            TEXT("%s: Ким 5А Труд %s 3\nСомов 5А Труд %s 4\nЛи 5А Труд %s 5\n", name, when, when,
+                when));
+    }
+    const char *first = marks("5А Труд.csv", TEXT(";08.09\n%s;4\n", name));
+    assert_string_equal(
+        TEXT("%s: %s", name, first), TEXT("%s: Сомов 5А Труд 20260908#0 4\n", name));
+    struct marks_table table = {.found = &found.at[0], .year_begins = 20260901};
+    marks_table_read(&table, &options, &notes);
+    const struct person_name *read = &table.at[0].pupil->name;
+    if (!value_is(TEXT("%s%s", read->given, read->patronymic), initials) ||
+        strlen(read->given) > strlen("В.")) {
+        fail_msg("'%s' is read as '%s'", name, person_name_text(&notes, read));
+    }
+    const char *below = marks("5А Труд.csv", TEXT("ФИО;08.09\nКим Ян;3\n%s\nЛи Ада;5\n", name));
+    assert_string_equal(TEXT("%s: %s", name, below),
+        TEXT("%s: Ким 5А Труд 20260908#0 3\nЛи 5А Труд 20260908#0 5\n", name));
+}
+
+static void every_letter_may_be_an_initial(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < CAPITAL_COUNT; i++) {
+        begin_anew();
+        const char *x = capital(i);
+        const char *const one[] = {
+            TEXT("Сомов %s.", x), TEXT("Сомов %s", x), TEXT("%s. Сомов", x), TEXT("%s Сомов", x)};
+        for (size_t k = 0; k < sizeof one / sizeof *one; k++) {
+            assert_keeps_marks(one[k], x);
+        }
+        for (size_t turn = 0; turn < 2; turn++) {
+            const char *a = turn == 0 ? x : "Л";
+            const char *b = turn == 0 ? "Л" : x;
+            const char *const two[] = {TEXT("Сомов %s. %s.", a, b), TEXT("Сомов %s.%s.", a, b),
+                TEXT("Сомов %s.%s", a, b), TEXT("Сомов %s %s", a, b), TEXT("Сомов %s%s", a, b),
+                TEXT("СОМОВ %s %s", a, b), TEXT("%s.%s.Сомов", a, b), TEXT("%s %s Сомов", a, b)};
+            for (size_t k = 0; k < sizeof two / sizeof *two; k++) {
+                assert_keeps_marks(two[k], TEXT("%s%s", a, b));
+            }
+        }
+    }
+    assert_keeps_marks("Сомов НА", "НА");
+    assert_keeps_marks("Сомов ПО", "ПО");
+    assert_string_equal(
+        marks("5А Труд.csv", "ФИО;08.09\nсомов в. в.;4\n"), "Сомов 5А Труд 20260908#0 4\n");
+}
+
+static void a_row_with_marks_is_no_heading(void **state)
+{
+    (void)state;
+    assert_string_equal(marks("5А Труд.csv",
+                            "ФИО;08.09\nСомов Лев (обучение на дому);4\nЛи На;3\n"
+                            "Юн Лев Ильич переведён в 5Б;2\nКим Ян;5\n"),
+        "Сомов 5А Труд 20260908#0 4\nЛи 5А Труд 20260908#0 3\nКим 5А Труд 20260908#0 5\n");
+    assert_said(NOTE_NOT_READ, "csv:4: the row is not read");
+    /* These numbers belong to their labels, although they stand below the marks. */
+    assert_string_equal(
+        marks("5А Труд.csv", "1 четверть\nФИО;Итог\nКим Ян;4\nЧетверть:;2\nФИО;Итог\nКим Ян;5\n"),
+        "Ким 5А Труд QUARTER-1 4\nКим 5А Труд QUARTER-2 5\n");
+    assert_string_equal(marks("Труд.csv", "5А класс\nФИО;08.09\nКим Ян;4\n5Б класс;25\nЛи Ада;5\n"),
+        "Ким 5А Труд 20260908#0 4\nЛи 5Б Труд 20260908#0 5\n");
+}
+
 static void a_list_of_people_is_no_table_of_marks(void **state)
 {
     static const char *const lists[] = {
@@ -254,6 +331,8 @@ int main(void)
         TEST_WITH_FIXTURE(a_heading_may_stand_above_the_middle_of_its_columns),
         TEST_WITH_FIXTURE(weights_stand_above_the_header_or_below_the_pupils),
         TEST_WITH_FIXTURE(tables_of_other_journals),
+        TEST_WITH_FIXTURE(every_letter_may_be_an_initial),
+        TEST_WITH_FIXTURE(a_row_with_marks_is_no_heading),
         TEST_WITH_FIXTURE(a_list_of_people_is_no_table_of_marks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -98,6 +98,21 @@ static void a_workbook_with_pupils_and_staff(void **state)
     assert_string_equal(people_list_shown(&list.tables[0], 5, 2, &options, &notes), "01.06.2015");
 }
 
+static void every_letter_may_be_an_initial(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < CAPITAL_COUNT; i++) {
+        const char *x = capital(i);
+        const char *names = TEXT("Ким Ян\nСомов %s. Л.\nОрлова Л.%s.\nЦой %s\nЛи Ада\n", x, x, x);
+        const char *expected = TEXT(
+            "Ким|Ян| 5А\nСомов|%s.|Л. 5А\nОрлова|Л.|%s. 5А\nЦой|%s| 5А\nЛи|Ада| 5А\n", x, x, x);
+        assert_people(TEXT("5А\n%s", names), expected);
+        assert_people(TEXT("5А\nФИО\n%s", names), expected);
+        assert_people(TEXT("Класс;ФИО\n5А;Сомов %s. Л.\n", x), TEXT("Сомов|%s.|Л. 5А\n", x));
+    }
+    assert_people("5А\nКим ЯН\nЛи На\nЕдут В Лагерь\n", "Ким|Ян| 5А\nЛи|На| 5А\n");
+}
+
 static void classes_between_the_rows(void **state)
 {
     (void)state;
@@ -448,6 +463,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(pasted_tables),
         TEST_WITH_FIXTURE(a_workbook_with_pupils_and_staff),
+        TEST_WITH_FIXTURE(every_letter_may_be_an_initial),
         TEST_WITH_FIXTURE(classes_between_the_rows),
         TEST_WITH_FIXTURE(lists_side_by_side_or_stacked),
         TEST_WITH_FIXTURE(parents),

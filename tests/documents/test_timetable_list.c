@@ -602,10 +602,30 @@ static void test_bells_keep_their_shift_and_number_in_any_layout(void **state)
     }
 }
 
+/* As initials, some letters are also words: «В», and «К» for a room. */
+static void test_every_letter_may_be_an_initial(void **state)
+{
+    (void)state;
+    for (const char *at = "АБВГДЕЁЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯ"; *at != '\0'; at += 2) {
+        arena_reset(&arena);
+        const char *const names[] = {notes_format(&notes, "Сомов %.2s.", at),
+            notes_format(&notes, "Сомов %.2s. Л.", at), notes_format(&notes, "Сомов Л.%.2s.", at)};
+        for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+            const char *expected = notes_format(&notes, "5А 1.1.0|Химия|%s|12|\n", names[i]);
+            const char *grid = notes_format(&notes, "День;Урок;5А\nПн;1;Химия %s 12\n", names[i]);
+            const char *rows = notes_format(
+                &notes, "Учитель;Класс;День;Урок;Предмет;Кабинет\n%s;5А;Пн;1;Химия;12\n", names[i]);
+            assert_string_equal(read_file(grid), expected);
+            assert_string_equal(read_file(rows), expected);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(test_what_a_cell_says),
+        TEST_WITH_FIXTURE(test_every_letter_may_be_an_initial),
         TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
         TEST_WITH_FIXTURE(test_no_lesson_inherits_across_an_unknown_title),
         TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
