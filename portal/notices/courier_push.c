@@ -95,11 +95,12 @@ static const char *token_for(struct courier_push *courier, const char *origin)
     return is_made ? token->text : NULL;
 }
 
-/* By the topic a service replaces a push that still waits for its device. */
+/* There is no header Topic, because Apple's service refuses pushes with it. Pushes that have waited
+ * for a device still become one notification there, by the tag that sw.js gives them. */
 static bool add_headers(struct transfer *transfer, const char *token)
 {
     char authorization[LINE_SIZE], life[LINE_SIZE];
-    const char *const lines[] = {authorization, life, "Topic: diary", "Content-Encoding: aes128gcm",
+    const char *const lines[] = {authorization, life, "Content-Encoding: aes128gcm",
         "Content-Type: application/octet-stream"};
     (void)snprintf(authorization, sizeof authorization, "Authorization: %s", token);
     (void)snprintf(life, sizeof life, "TTL: %d", COURIER_PUSH_TTL_S);
@@ -198,7 +199,8 @@ static void judge(const struct transfer *transfer, CURLcode result, struct couri
             : code < MOVED                                         ? COURIER_SENT
                                                                    : COURIER_REFUSED,
         .code = (unsigned)code,
-        .is_gone = code == NOT_FOUND || code == GONE};
+        .is_gone = code == NOT_FOUND || code == GONE,
+        .failure = "the service refused it"};
     if (wait_s > 0) {
         pushed->wait_ms =
             (uint64_t)(wait_s < COURIER_PUSH_TTL_S ? wait_s : COURIER_PUSH_TTL_S) * MS_IN_S;
@@ -293,7 +295,7 @@ void courier_push_send(const struct portal_config *config, const uint8_t key[PUS
     const struct courier_message *message, struct courier_answer *answer)
 {
     struct push_address address;
-    struct courier_pushed pushed = {.outcome = COURIER_LATER};
+    struct courier_pushed pushed = {.outcome = COURIER_LATER, .failure = "it could not be begun"};
     struct courier_push *courier = courier_push_open(config, key);
     if (courier != NULL && push_address_read(&address, message->address, config->push_hosts) &&
         courier_push_begin(courier, &address, message->text) != 0) {
@@ -303,6 +305,7 @@ void courier_push_send(const struct portal_config *config, const uint8_t key[PUS
     const bool is_down = pushed.outcome == COURIER_LATER;
     *answer = (struct courier_answer){.outcome = is_down ? COURIER_DOWN : pushed.outcome,
         .code = pushed.code,
+        .reason = pushed.outcome == COURIER_SENT ? NULL : pushed.failure,
         .russian = is_down
             ? "Служба уведомлений этого браузера сейчас недоступна. Попробуйте позже."
             : "Служба уведомлений не знает это устройство. Выключите уведомления и "

@@ -20,7 +20,7 @@ struct courier_pushed {
     unsigned code;                /* The service's answer. 0: there was none. */
     bool is_gone;                 /* The browser's subscription has ended. */
     uint64_t wait_ms;             /* What the service asks for. 0: nothing. */
-    const char *failure;          /* Why there was no answer; static. Otherwise NULL. */
+    const char *failure;          /* Why it was not sent, if so; static. */
     char origin[PUSH_ORIGIN_SIZE];
 };
 

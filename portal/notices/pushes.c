@@ -77,8 +77,8 @@ static void log_failure(struct pushes *pushes, const struct courier_pushed *push
         (void)fprintf(stderr,
             "zhurnal-portal: school %" PRIu64 ": a push to %s %s: %s (answer %u)\n",
             pushes->unsent->config->school, pushed->origin,
-            pushed->outcome == COURIER_LATER ? "waits" : "is given up",
-            pushed->failure != NULL ? pushed->failure : "the service refused it", pushed->code);
+            pushed->outcome == COURIER_LATER ? "waits" : "is given up", pushed->failure,
+            pushed->code);
     }
 }
 

@@ -15,8 +15,9 @@
 
 enum { HOST_SIZE = 254 };
 
-static const char USUAL_HOSTS[] =
-    "fcm.googleapis.com *.push.apple.com updates.push.services.mozilla.com *.notify.windows.com";
+/* Chromium, and Chrome outside its stable channel, use jmt17.google.com. */
+static const char USUAL_HOSTS[] = "fcm.googleapis.com jmt17.google.com *.push.apple.com "
+                                  "updates.push.services.mozilla.com *.notify.windows.com";
 
 /* ---- hosts ---- */
 

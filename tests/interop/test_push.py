@@ -65,14 +65,25 @@ def arriving(count, node, portal, service):
     count.expect("the token is for this service, and for less than a day",
                  claims["aud"] == f"http://{service.host}" and claims["sub"] == "mailto:admin@district.example" and
                  0 < claims["exp"] - time.time() < 86400, claims)
-    headers = [request.headers[name] for name in ("TTL", "Topic", "Content-Encoding")]
-    count.expect("it has the headers of RFC 8030", headers == ["86400", "diary", "aes128gcm"])
+    headers = [request.headers[name] for name in ("TTL", "Content-Encoding")]
+    count.expect("it has the headers of RFC 8030", headers == ["86400", "aes128gcm"])
+    count.expect("a service that refuses a Topic, as Apple does, accepts it", not events_of(node, "notice_failed"))
     answer = phone.ask("GET", "/api/notices")[1]
     count.expect("a released page is told of no new channel", answer["channels"] == answer["subscriptions"] == [])
     status, _ = phone.ask("POST", "/api/notices/push", {"address": f"http://{service.host}/a {KEYS}", "trial": True})
     count.expect("a trial arrives", status == 200 and "работают" in read(service.requests[1])["text"])
     count.expect("each push has its own salt and key", request.body[:16] != service.requests[1].body[:16] and
                  request.body[21:86] != service.requests[1].body[21:86])
+
+
+def refused_trial(count, portal, service):
+    browser = Browser(portal.port)
+    browser.sign_in("parent", PASSWORD)
+    service.answer = lambda path: (403, {})
+    status, _ = browser.ask("POST", "/api/notices/push", {"address": f"http://{service.host}/a {KEYS}", "trial": True})
+    log = pathlib.Path(f"{portal.config}.log").read_text(encoding="utf-8")
+    count.expect("the log says why a trial has failed",
+                 status == 400 and "the service refused it (answer 403)" in log, log)
 
 
 def guards(count, node, portal, service, unlisted):
@@ -139,6 +150,7 @@ def main():
         with Portal(node, directory, settings + service.setting) as portal:
             wait_for(lambda: events_of(node, "notice_progress"))
             arriving(count, node, portal, service)
+            refused_trial(count, portal, service)
             guards(count, node, portal, service, unlisted)
             ending(count, node, portal, service)
             waiting(count, node, portal, service)

@@ -155,7 +155,8 @@ class SmsGateway:
 
 
 class PushService:
-    """answer(path) gives the status and the headers of the answer. Each request stands in .requests, before it is answered."""
+    """answer(path) gives the status and the headers of the answer. Each request stands in .requests, before it is
+    answered. A request with the header Topic is refused, as Apple's service does."""
 
     def __init__(self):
         self.requests, self.answer = [], lambda path: (201, {})
@@ -165,11 +166,13 @@ class PushService:
             def do_POST(self):
                 self.body = self.rfile.read(int(self.headers["Content-Length"]))
                 service.requests.append(self)
-                status, headers = service.answer(self.path)
+                refusal = b'{"reason":"BadWebPushTopic"}' if "Topic" in self.headers else b""
+                status, headers = (400, {}) if refusal else service.answer(self.path)
                 self.send_response(status)
-                for name, value in {"Content-Length": "0", **headers}.items():
+                for name, value in {"Content-Length": str(len(refusal)), **headers}.items():
                     self.send_header(name, value)
                 self.end_headers()
+                self.wfile.write(refusal)
 
             def log_message(self, *_):
                 pass

@@ -69,6 +69,8 @@ static void the_services_of_four_browsers_are_the_default(void **state)
     assert_string_equal(origin_of("https://fcm.googleapis.com/fcm/send/d1:APA-9_b", ""),
         "https://fcm.googleapis.com");
     assert_string_equal(
+        origin_of("https://jmt17.google.com/fcm/send/d1:APA-9_b", ""), "https://jmt17.google.com");
+    assert_string_equal(
         origin_of("https://web.push.apple.com:443/QG", ""), "https://web.push.apple.com");
     assert_string_not_equal(
         origin_of("https://updates.push.services.mozilla.com/wpush/v2/gA", ""), "");
