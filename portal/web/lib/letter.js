@@ -15,7 +15,8 @@ import {me} from './me.js';
  */
 export function letter(title, to, then = () => {}, value = '', more = {}) {
 	const box = h('div.write'),
-		key = `message/${title}/${to.call ? '' : JSON.stringify(to)}`,
+		// The recipient's name after a colon is left out, so that a draft opens again when that name has changed.
+		key = `message/${title.split(':')[0]}/${to.call ? '' : JSON.stringify(to)}`,
 		close = () => fill(box, button(title, open));
 	function open() {
 		const [before = value, ...chosen] = drafts.get(key)?.value || [],
