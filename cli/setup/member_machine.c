@@ -193,6 +193,7 @@ static int change_members(struct district_directory *district, struct newcomer *
     int code = newcomers_reach(district, machine, 1);
     code = code == EXIT_OK ? district_complete(district) : code;
     code = code == EXIT_OK ? district_connect(district) : code;
+    code = code == EXIT_OK ? newcomers_refuse_clones(district, machine, 1) : code;
     code = code == EXIT_OK ? member_admit_machine(district, machine, replaced, why) : code;
     if (code == EXIT_OK) {
         report(district, machine, replaced);

@@ -75,6 +75,19 @@ int newcomer_certify_portal(struct district_directory *district, const char *nam
 
 /* ---- newcomer_enrol.c: they need district_connect() ---- */
 
+/* Refuses a machine that holds the data of a member at another address: its pairing would revoke
+ * that member's portal. Each command that pairs calls this before it signs. Without a connection
+ * the directory decides, so call it that way only if no node answers. */
+int newcomers_refuse_clones(
+    const struct district_directory *district, const struct newcomer *newcomers, size_t count);
+/* Says so, and what to do. original is the member's address. */
+int newcomer_refuse_clone(const struct newcomer *newcomer, const char *original);
+
+/* Whether the machine runs the only member, which still has the address that the restore has given
+ * it. Pairing moves no other node. */
+bool newcomer_is_restored(
+    const struct district_directory *district, const struct newcomer *newcomer);
+
 /* Refuses a machine that could not become a member, while its code still holds. */
 int newcomer_check(
     struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces);

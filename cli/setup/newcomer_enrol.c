@@ -1,6 +1,8 @@
-/* Makes a paired machine a member, and revokes machines that are gone. */
+/* Checks that a machine may become a member, makes it one, and revokes machines that are gone. */
+#include "base/time/time_units.h"
 #include "cli/setup/member.h"
 #include "cli/setup/newcomer.h"
+#include "storage/members.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -37,6 +39,96 @@ int district_revoke_machine(struct district_directory *district, uint64_t node, 
         }
     }
     return code;
+}
+
+/* ---- clones ---- */
+
+int newcomer_refuse_clone(const struct newcomer *newcomer, const char *original)
+{
+    const char *typed = newcomer->has_port ? newcomer->address : "";
+    const char *via = newcomer->via[0] != '\0' ? newcomer->via : typed;
+    say("%s holds the data of the member at %s. Use an empty machine.", newcomer->name, original);
+    say("to empty a clone, stop zhurnald and zhurnal-portal there. Move away /etc/zhurnal, and all "
+        "that is in /var/lib/zhurnal and /var/lib/zhurnal-portal. Then run zhurnalctl join again");
+    say("if it is that member itself, name it as %s=CODE%s%s. If it has moved, run zhurnalctl "
+        "member move first",
+        original, via[0] != '\0' ? "@" : "", via);
+    return EXIT_REFUSED;
+}
+
+bool newcomer_is_restored(
+    const struct district_directory *district, const struct newcomer *newcomer)
+{
+    const struct leader_search *cluster = &district->cluster;
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    if (group == NULL || group->n_members != 1 ||
+        strcmp(group->members[0]->address, newcomer->address) == 0) {
+        return false;
+    }
+    if (newcomer->offer == NULL) {
+        return newcomer->record->node == group->members[0]->node &&
+            newcomer->record->state != MACHINE_MEMBER;
+    }
+    /* The only member may have a clone too. Then the cluster answers at another address. */
+    return newcomer->offer->node == group->members[0]->node &&
+        strcmp(cluster->context.endpoints[cluster->leader], newcomer->address) == 0;
+}
+
+/* The address of the member whose data the machine holds. NULL: there is none elsewhere. */
+static const char *original_in_cluster(
+    const struct district_directory *district, const struct newcomer *newcomer)
+{
+    const Zhurnal__V1__MemberStatus *member =
+        leader_member(&district->cluster, newcomer->offer->node);
+    return member != NULL && !newcomer_is_restored(district, newcomer) ? member->address : NULL;
+}
+
+/* A restore may use the id of an old node again, but it begins an epoch after all its pairings. */
+static bool is_certified_in_epoch(
+    const struct orders *orders, const Zhurnal__Pairing__V1__Offer *offer)
+{
+    const int64_t epoch_s = (int64_t)(offer->epoch >> MEMBERS_EPOCH_RANDOM_BITS) / MS_IN_S;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        const struct certificate *certificate = &order->certificate;
+        if (order->kind == ORDER_CERTIFICATE && certificate->identity.node == offer->node &&
+            certificate->not_before_s + CERTIFICATE_EARLY_S > epoch_s) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The same if no node answers. */
+static const char *original_in_directory(
+    const struct district_directory *district, const struct newcomer *newcomer)
+{
+    for (size_t i = district->inventory.machine_count; i-- > 0;) {
+        const struct paired_machine *machine = &district->inventory.machines[i];
+        if (machine->node == newcomer->offer->node) {
+            return machine->state == MACHINE_MEMBER &&
+                    is_certified_in_epoch(district->orders.orders, newcomer->offer)
+                ? machine->address
+                : NULL;
+        }
+    }
+    return NULL;
+}
+
+int newcomers_refuse_clones(
+    const struct district_directory *district, const struct newcomer *newcomers, size_t count)
+{
+    for (const struct newcomer *newcomer = newcomers; newcomer < newcomers + count; newcomer++) {
+        if (newcomer->offer == NULL || newcomer->offer->node == 0) {
+            continue;
+        }
+        const char *original = district->is_connected ? original_in_cluster(district, newcomer)
+                                                      : original_in_directory(district, newcomer);
+        if (original != NULL && strcmp(original, newcomer->address) != 0) {
+            return newcomer_refuse_clone(newcomer, original);
+        }
+    }
+    return EXIT_OK;
 }
 
 /* ---- before pairing ---- */
@@ -135,8 +227,7 @@ int newcomer_enrol(struct district_directory *district, struct newcomer *newcome
     }
     if (member == NULL) {
         code = change(district, ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_ADD, record, why);
-    } else if (strcmp(member->address, record->address) != 0 && record->state != MACHINE_MEMBER) {
-        /* A restored node still has the address of the machine that has burned. */
+    } else if (newcomer_is_restored(district, newcomer)) {
         code = change(district, ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_MOVE, record, why);
     }
     if (code == EXIT_OK) {

@@ -63,6 +63,7 @@ static int add(void)
     int code = newcomers_reach(district, &portal.machine, 1);
     code = code == EXIT_OK ? district_complete(district) : code;
     code = code == EXIT_OK ? district_connect(district) : code;
+    code = code == EXIT_OK ? newcomers_refuse_clones(district, &portal.machine, 1) : code;
     code = code == EXIT_OK ? choose_site() : code;
     code = code == EXIT_OK ? check_school() : code;
     code = code == EXIT_OK ? shared_name_admit(district, &portal.machine, &plan) : code;

@@ -257,7 +257,8 @@ static int resume(void)
         return EXIT_OK;
     }
     setup.first = restored;
-    int code = district_encrypt(&setup.district, false);
+    int code = newcomers_refuse_clones(&setup.district, setup.machines, setup.count);
+    code = code == EXIT_OK ? district_encrypt(&setup.district, false) : code;
     code = code == EXIT_OK ? set_links() : code;
     if (code == EXIT_OK) {
         code = district_begin_at(&setup.district, restored->address);
@@ -267,7 +268,7 @@ static int resume(void)
 
 /* ---- the others ---- */
 
-static int connect_and_encrypt(void)
+static int connect_and_check(void)
 {
     struct district_directory *district = &setup.district;
     int code = district_connect(district);
@@ -279,20 +280,32 @@ static int connect_and_encrypt(void)
     if (code == EXIT_UNREACHABLE && setup.first == NULL && setup.lost != NULL) {
         say("if most nodes are lost for good, first run zhurnalctl recover on one that is left");
     }
-    /* A new backup.key would not open the backups of nodes that name a recipient themselves. */
-    return code == EXIT_OK ? district_encrypt(district, !district->cluster.status->backup_encrypted)
-                           : code;
+    code = code == EXIT_OK ? newcomers_refuse_clones(district, setup.machines, setup.count) : code;
+    return code == EXIT_OK ? check_name() : code;
+}
+
+/* The restored node may still have the address of another new machine, and it moves only while it
+ * is the only member. An earlier command may have paired it. */
+static int enrol_first(void)
+{
+    struct district_directory *district = &setup.district;
+    int code = EXIT_OK;
+    for (size_t i = 0; i < setup.count && setup.first == NULL; i++) {
+        if (newcomer_is_restored(district, &setup.machines[i])) {
+            setup.first = &setup.machines[i];
+            code = newcomer_check(district, setup.first, 0);
+            code = code == EXIT_OK ? pair(setup.first, false) : code;
+        }
+    }
+    return code == EXIT_OK && setup.first != NULL ? newcomer_enrol(district, setup.first, "setup")
+                                                  : code;
 }
 
 static int add_others(void)
 {
     struct district_directory *district = &setup.district;
     struct newcomer *const end = setup.machines + setup.count;
-    int code = EXIT_OK;
-    for (struct newcomer *machine = setup.machines; machine < end && code == EXIT_OK; machine++) {
-        /* The restored node may still have the address of another new machine. */
-        code = machine == setup.first ? newcomer_enrol(district, machine, "setup") : EXIT_OK;
-    }
+    int code = enrol_first();
     for (struct newcomer *machine = setup.machines; machine < end && code == EXIT_OK; machine++) {
         code = machine != setup.first ? newcomer_check(district, machine, 0) : EXIT_OK;
     }
@@ -396,8 +409,11 @@ static int set_up(void)
     if (code == EXIT_OK && setup.first == NULL) {
         code = district->inventory.may_found ? found() : resume();
     }
-    code = code == EXIT_OK ? connect_and_encrypt() : code;
-    code = code == EXIT_OK ? check_name() : code;
+    code = code == EXIT_OK ? connect_and_check() : code;
+    if (code == EXIT_OK) {
+        /* A new backup.key would not open the backups of nodes that name a recipient themselves. */
+        code = district_encrypt(district, !district->cluster.status->backup_encrypted);
+    }
     code = code == EXIT_OK ? set_links() : code;
     if (code == EXIT_OK && setup.lost != NULL) {
         code = lost_machines_replace(district, setup.lost, setup.machines, setup.count);

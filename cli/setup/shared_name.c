@@ -163,27 +163,15 @@ static int check_join(const struct newcomer *machine)
     return EXIT_OK;
 }
 
-static int check_machine(
-    const struct district_directory *district, const char *name, const struct newcomer *machine)
+static int check_machine(const char *name, const struct newcomer *machine)
 {
-    const Zhurnal__Pairing__V1__Offer *offer = machine->offer;
-    if (offer == NULL) {
+    if (machine->offer == NULL) {
         if (machine->record->letter != '\0' && strcmp(machine->record->site, name) == 0) {
             return EXIT_OK;
         }
         say("%s: this code was used already, and not for --name %s. Run zhurnalctl join there "
             "again",
             machine->name, name);
-        return EXIT_REFUSED;
-    }
-    const Zhurnal__V1__MemberStatus *member = district->is_connected && offer->node_runs
-        ? leader_member(&district->cluster, offer->node)
-        : NULL;
-    /* setup would move the member to an address for which it has no certificate. */
-    if (member != NULL && strcmp(member->address, machine->address) != 0) {
-        say("%s runs the member at %s. Name it by that address. If join waits at another one, add "
-            "it after the code, as @HOST:PORT",
-            machine->name, member->address);
         return EXIT_REFUSED;
     }
     return check_join(machine);
@@ -202,7 +190,7 @@ int shared_name_check(const struct district_directory *district, const char *nam
 {
     int code = EXIT_OK;
     for (size_t i = 0; i < count && code == EXIT_OK; i++) {
-        code = check_machine(district, name, &machines[i]);
+        code = check_machine(name, &machines[i]);
     }
     const char *present = district->is_connected ? shared_name(district) : NULL;
     if (district->is_connected && count == 0 && (present == NULL || strcmp(present, name) != 0)) {

@@ -124,9 +124,7 @@ static int check_member(const struct newcomer *machine, const struct newcomer *w
         if (holdings->n_members == 1 || strcmp(member->address, machine->address) == 0) {
             return EXIT_OK;
         }
-        say("the cluster knows %s as %s: name it as %s=CODE@%s", machine->name, member->address,
-            member->address, machine->via[0] != '\0' ? machine->via : machine->address);
-        return EXIT_REFUSED;
+        return newcomer_refuse_clone(machine, member->address);
     }
     say("%s holds the data of node %" PRIx64 ", which %s does not know as a member. Leave out the "
         "one with the older data, and stop its node",

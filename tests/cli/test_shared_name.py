@@ -70,7 +70,7 @@ def share_the_name(district, machines):
     before = unchanged()
     command = ["setup", *map(join_beside, machines), "--name", HOST]
     count.says("a member is not moved by a slip", district("setup", f"{b.called_at}={b.code}", "--name", HOST), 1,
-               f"runs the member at {b.address}")
+               f"holds the data of the member at {b.address}", f"name it as {b.address}=CODE@{b.called_at}")
     done = district(*command)
     count.says("a running district comes to share its name", done, 0, f"The portal is https://{HOST}/",
                *(f"{letter}.{HOST}  A  127.0.0.1\n" for letter in "abc"))

@@ -56,6 +56,10 @@ def run(*command, **more):
                                  **more))
 
 
+def files_of(path):
+    return {file: file.read_bytes() for file in path.rglob("*") if file.is_file()}
+
+
 class District:
     def __init__(self, path):
         self.path = path
