@@ -360,6 +360,8 @@ static int report(const struct backup_head *head)
     new_epoch_explain(&restore.alone);
     puts("Copy the directory to a new machine, as /var/lib/zhurnal. Run zhurnalctl join\n"
          "there and on two empty machines, and give their codes to zhurnalctl setup.\n"
+         "Name the lost machines by --lost, which revokes them. In a rehearsal leave that\n"
+         "out, and use a copy of the district's directory, which you delete afterwards.\n"
          "Without pairing, start the node, and add the others by zhurnalctl member add.");
     restored_orders_advise(&restore.orders, stdout);
     return EXIT_OK;

@@ -225,7 +225,7 @@ static int report(
         puts("");
         new_epoch_explain(alone);
         printf("Node %" PRIx64 " is the only member now. Start it. Then name new machines to "
-               "zhurnalctl setup, which also revokes the lost ones.\n",
+               "zhurnalctl setup, and the lost ones by --lost, which revokes them.\n",
             node);
     }
     return EXIT_OK;

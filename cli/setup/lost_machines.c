@@ -1,50 +1,33 @@
 #include "cli/setup/lost_machines.h"
 
 #include "base/endpoint.h"
+#include "cli/common/text_buffer.h"
 #include "cli/setup/member.h"
 #include "storage/members.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-/* Which member each machine replaces. */
-struct succession {
-    struct leader_search *cluster;
-    const struct newcomer *machines;
-    size_t count;
-    uint64_t replaces[NEWCOMERS_MAX];
-};
+/* ---- whom the list names ---- */
 
 static bool is_empty(const struct newcomer *machine)
 {
     return machine->offer != NULL && machine->offer->node == 0;
 }
 
-/* A new machine may have the address of a lost one. */
-static bool is_of_machine(const struct succession *succession, uint64_t node)
-{
-    for (size_t i = 0; i < succession->count; i++) {
-        const struct newcomer *machine = &succession->machines[i];
-        if ((machine->record != NULL && machine->record->node == node) ||
-            (machine->offer != NULL && machine->offer->node == node)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Returns how many members have this id, address or host, and sets one of them. */
+/* Returns how many members have this id, address or host, and sets one of them. A new machine may
+ * have the address of a lost one. */
 static unsigned find_members(
-    const struct succession *succession, const char *name, const Zhurnal__V1__MemberStatus **found)
+    const struct former_search *search, const char *name, const Zhurnal__V1__MemberStatus **found)
 {
-    const Zhurnal__V1__GroupStatus *group = leader_group(succession->cluster);
+    const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
     unsigned count = 0;
     uint64_t id;
-    for (size_t i = 0; i < group->n_members; i++) {
+    for (size_t i = 0; group != NULL && i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         if ((member_is_at(member->address, name) ||
                 (hex_parse_id(name, &id) && id == member->node)) &&
-            !is_of_machine(succession, member->node)) {
+            !former_search_pairs(search, member->node)) {
             *found = member;
             count++;
         }
@@ -53,43 +36,44 @@ static unsigned find_members(
 }
 
 /* The machine with the member's address is best, because no other could have that address later. */
-static bool choose_successor(struct succession *succession, const Zhurnal__V1__MemberStatus *lost)
+static bool choose_successor(struct lost_machines *lost, const Zhurnal__V1__MemberStatus *member)
 {
-    const Zhurnal__V1__GroupStatus *group = leader_group(succession->cluster);
-    size_t chosen = succession->count;
-    for (size_t i = succession->count; i-- > 0;) {
-        const struct newcomer *machine = &succession->machines[i];
-        bool is_open = succession->replaces[i] == 0 && is_empty(machine);
-        if (succession->replaces[i] == lost->node) {
+    const struct former_search *search = &lost->search;
+    const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
+    size_t chosen = search->count;
+    for (size_t i = search->count; i-- > 0;) {
+        const struct newcomer *machine = &search->machines[i];
+        bool is_open = lost->replaces[i] == 0 && is_empty(machine);
+        if (lost->replaces[i] == member->node) {
             return true;
         }
         for (size_t k = 0; is_open && k < group->n_members; k++) {
-            is_open = group->members[k] == lost || !group->members[k]->voter ||
+            is_open = group->members[k] == member || !group->members[k]->voter ||
                 strcmp(group->members[k]->address, machine->address) != 0;
         }
         if (is_open &&
-            (chosen == succession->count ||
-                strcmp(succession->machines[chosen].address, lost->address) != 0)) {
+            (chosen == search->count ||
+                strcmp(search->machines[chosen].address, member->address) != 0)) {
             chosen = i;
         }
     }
-    if (chosen < succession->count) {
-        succession->replaces[chosen] = lost->node;
+    if (chosen < search->count) {
+        lost->replaces[chosen] = member->node;
     }
-    return chosen < succession->count;
+    return chosen < search->count;
 }
 
-/* A name of no member is right after a recovery or a restore, and when the command is repeated.
- * Otherwise it is mistyped, and the new machine would come beside the lost one. */
-static bool may_be_gone(const struct succession *succession)
+/* The name of a former member is right after a recovery or a restore, and when the command is
+ * repeated. Otherwise it is a slip, and the new machine would come beside the lost one. */
+static bool may_be_gone(const struct former_search *search)
 {
-    const Zhurnal__V1__GroupStatus *group = leader_group(succession->cluster);
+    const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
     bool has_unpaired = false;
-    for (size_t i = 0; i < succession->count; i++) {
-        has_unpaired = has_unpaired ||
-            (is_empty(&succession->machines[i]) && succession->machines[i].record == NULL);
+    for (size_t i = 0; i < search->count; i++) {
+        has_unpaired =
+            has_unpaired || (is_empty(&search->machines[i]) && search->machines[i].record == NULL);
     }
-    return group->n_members < MEMBERS_VOTERS_MIN || !has_unpaired;
+    return group == NULL || group->n_members < MEMBERS_VOTERS_MIN || !has_unpaired;
 }
 
 /* A new machine may answer at the member's address. */
@@ -102,20 +86,62 @@ static bool answers(struct leader_search *cluster, const Zhurnal__V1__MemberStat
     return is_there;
 }
 
-static int plan_one(struct succession *succession, const char *name)
+static void list_names(const struct former_search *search)
 {
-    const Zhurnal__V1__MemberStatus *lost = NULL;
-    const unsigned count = find_members(succession, name, &lost);
+    const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
+    struct former_members trusted = {0};
+    char address[ENDPOINT_SIZE];
+    size_t listed = 0;
+    if (may_be_gone(search)) {
+        former_members_trusted(search, &trusted);
+    }
+    for (size_t i = 0; group != NULL && i < group->n_members; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        if (!former_search_pairs(search, member->node)) {
+            say("  the member %" PRIx64 " at %s", member->node, member->address);
+            listed++;
+        }
+    }
+    for (size_t i = 0; i < trusted.count; i++) {
+        say("  the former member %" PRIx64 " at %s", trusted.nodes[i],
+            former_member_address(search->district, trusted.nodes[i], address));
+    }
+    say(listed + trusted.count > 0
+            ? "--lost takes the id, the host or the address of one of these. The codes still hold"
+            : "no machine is known that --lost could name: leave it out. The codes still hold");
+}
+
+static int plan_former(struct lost_machines *lost, const char *name)
+{
+    const enum former_match match = may_be_gone(&lost->search)
+        ? former_members_find(&lost->search, name, &lost->former)
+        : FORMER_NONE;
+    if (match == FORMER_FOUND) {
+        return EXIT_OK;
+    }
+    say(match == FORMER_NONE
+            ? "no lost machine is called '%s'"
+            : "this directory does not know which former member was at '%s': name it by its id",
+        name);
+    list_names(&lost->search);
+    return EXIT_WRONG_USE;
+}
+
+static int plan_one(struct lost_machines *lost, const char *name)
+{
+    const Zhurnal__V1__MemberStatus *member = NULL;
+    const unsigned count = find_members(&lost->search, name, &member);
+    if (count == 0) {
+        return plan_former(lost, name);
+    }
     if (count > 1) {
         say("several members are at '%s': name one by its id, as member list shows it", name);
-    } else if (count == 0 && !may_be_gone(succession)) {
-        say("no member is called '%s': zhurnalctl member list shows their ids and addresses", name);
-    } else if (count == 1 && answers(succession->cluster, lost)) {
+    } else if (answers(&lost->search.district->cluster, member)) {
         /* With a slip of one letter, a healthy machine would be revoked for good. */
         say("%s is not lost: its node answers. zhurnalctl member list shows which one does not. To "
             "replace a machine that runs: zhurnalctl member replace %s --with HOST=CODE",
             name, name);
-    } else if (count == 1 && !choose_successor(succession, lost)) {
+    } else if (!choose_successor(lost, member)) {
         say("which machine comes in place of %s? Run zhurnalctl join on an empty one, and name it "
             "as HOST=CODE",
             name);
@@ -125,48 +151,62 @@ static int plan_one(struct succession *succession, const char *name)
     return EXIT_WRONG_USE;
 }
 
-int lost_machines_replace(
-    struct district_directory *district, const char *list, struct newcomer *machines, size_t count)
+int lost_machines_plan(struct lost_machines *lost)
 {
-    struct succession succession = {
-        .cluster = &district->cluster, .machines = machines, .count = count};
+    const struct former_search *search = &lost->search;
+    const char *list = lost->list;
     char name[ENDPOINT_SIZE];
-    int code = district_await_leader(district);
-    for (size_t i = 0; i < count; i++) {
-        succession.replaces[i] = machines[i].record != NULL ? machines[i].record->replaces : 0;
+    if (list == NULL) {
+        return EXIT_OK;
+    }
+    int code = search->district->is_connected ? district_await_leader(search->district) : EXIT_OK;
+    lost->former.count = 0;
+    for (size_t i = 0; i < search->count; i++) {
+        const struct paired_machine *record = search->machines[i].record;
+        lost->replaces[i] = record != NULL ? record->replaces : 0;
     }
     for (list += strspn(list, ", "); *list != '\0' && code == EXIT_OK; list += strspn(list, ", ")) {
         const size_t size = strcspn(list, ", ");
         (void)snprintf(name, sizeof name, "%.*s", (int)size, list);
-        code = plan_one(&succession, name);
+        code = plan_one(lost, name);
         list += size;
     }
-    for (size_t i = 0; i < count && code == EXIT_OK; i++) {
-        if (succession.replaces[i] != 0) {
-            code = member_admit_machine(district, &machines[i],
-                hex_id(succession.replaces[i], name), "its machine is lost");
-            newcomer_close(&machines[i]);
+    return code;
+}
+
+/* ---- ending them ---- */
+
+int lost_machines_replace(struct lost_machines *lost)
+{
+    char id[HEX_ID_SIZE];
+    int code = EXIT_OK;
+    for (size_t i = 0; i < lost->search.count && code == EXIT_OK; i++) {
+        struct newcomer *machine = &lost->search.machines[i];
+        if (lost->replaces[i] == 0) {
+            continue;
         }
-        if (succession.replaces[i] != 0 && code == EXIT_OK) {
+        code = member_admit_machine(
+            lost->search.district, machine, hex_id(lost->replaces[i], id), "its machine is lost");
+        newcomer_close(machine);
+        if (code == EXIT_OK) {
             say("%s has taken the place of node %" PRIx64 ". That and its portal are revoked",
-                machines[i].name, succession.replaces[i]);
+                machine->name, lost->replaces[i]);
         }
     }
     return code;
 }
 
-int lost_machines_revoke(struct district_directory *district)
+int lost_machines_revoke(struct lost_machines *lost)
 {
+    struct district_directory *district = lost->search.district;
     int code = district_share(district);
-    code = code == EXIT_OK ? district_await_leader(district) : code;
-    const Zhurnal__V1__OrdersStatus *orders =
-        code == EXIT_OK ? district->cluster.status->orders : NULL;
-    for (size_t i = 0; orders != NULL && i < orders->n_removed && code == EXIT_OK; i++) {
-        const Zhurnal__V1__Principal *principal = orders->removed[i]->principal;
-        uint64_t node;
-        if (principal != NULL && hex_parse_id(principal->name, &node) &&
-            leader_member(&district->cluster, node) == NULL) {
-            code = district_revoke_machine(district, node, "it is no member any more");
+    for (size_t i = 0; i < lost->former.count && code == EXIT_OK; i++) {
+        const uint64_t node = lost->former.nodes[i];
+        if (!former_member_is_trusted(district, node)) {
+            continue;
+        }
+        code = district_revoke_machine(district, node, "its machine is lost");
+        if (code == EXIT_OK) {
             say("the old node %" PRIx64 " is no member any more. It and its portal are revoked",
                 node);
         }
@@ -174,9 +214,59 @@ int lost_machines_revoke(struct district_directory *district)
     return code;
 }
 
+/* ---- advice ---- */
+
+/* Adds a word as a shell reads it. */
+static void add_word(struct buffer *line, const char *word)
+{
+    static const char PLAIN[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/.,:_-";
+    const char *quote = word[strspn(word, PLAIN)] == '\0' ? "" : "'";
+    text_buffer_add(line, "%s", quote);
+    for (; *word != '\0'; word++) {
+        text_buffer_add(line, *word == '\'' ? "'\\'%c" : "%c", *word);
+    }
+    text_buffer_add(line, "%s", quote);
+}
+
+/* `cert revoke node` would miss a portal that was paired before the node of its machine. */
+static void print_revoking(const struct context *context, uint64_t node)
+{
+    char id[HEX_ID_SIZE];
+    struct buffer line = {0};
+    add_word(&line, context->tls);
+    for (unsigned i = 0; context->own_endpoints && i < context->endpoint_count; i++) {
+        text_buffer_add(&line, i == 0 ? " --endpoint " : ",");
+        add_word(&line, context->endpoints[i]);
+    }
+    (void)fprintf(stderr, "    zhurnalctl --tls %.*s setup --lost %s\n", (int)line.size,
+        (const char *)line.bytes, hex_id(node, id));
+    buffer_deinit(&line);
+}
+
+/* The leader names those of which check warns. */
+static void advise_on_former(const struct district_directory *district)
+{
+    const Zhurnal__V1__OrdersStatus *orders = district->cluster.status->orders;
+    char address[ENDPOINT_SIZE];
+    for (size_t i = 0; orders != NULL && i < orders->n_removed; i++) {
+        const Zhurnal__V1__Principal *principal = orders->removed[i]->principal;
+        uint64_t node;
+        if (principal != NULL && hex_parse_id(principal->name, &node) &&
+            former_member_is_trusted(district, node)) {
+            say("the former member %" PRIx64 " at %s is still trusted. Unless this is a "
+                "rehearsal, revoke it and its portal:",
+                node, former_member_address(district, node, address));
+            print_revoking(&district->context, node);
+        }
+    }
+}
+
 void lost_machines_advise(struct district_directory *district)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
+    (void)fflush(stdout);
+    advise_on_former(district);
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         /* The leader may not have tried a member again that has just come. */

@@ -1,21 +1,34 @@
-/* What setup does about machines that are lost for good.
+/* What setup does about machines that are lost for good. It ends only those that --lost names:
+ * after the restore of a rehearsal, the others are the district's living machines.
  *
  * Functions return an exit code, and have said what is wrong. Threads: one. */
 #ifndef CLI_SETUP_LOST_MACHINES_H
 #define CLI_SETUP_LOST_MACHINES_H
 
-#include "cli/setup/newcomer.h"
+#include "cli/setup/former_members.h"
 
-/* list has hosts or ids, with commas between them. One of the machines takes the place of each that
- * is still a member. After a recovery or a restore none is. */
-int lost_machines_replace(
-    struct district_directory *district, const char *list, struct newcomer *machines, size_t count);
+struct lost_machines {
+    const char *list; /* Hosts, addresses or ids, with commas between them. NULL: none. */
+    struct former_search search;
 
-/* Revokes the machines that are no members any more, because their disks may be found. The leader
- * names them, so the inventory may be old. */
-int lost_machines_revoke(struct district_directory *district);
+    /* What lost_machines_plan() has found. */
+    uint64_t replaces[NEWCOMERS_MAX]; /* The member whose place each machine takes. 0: none. */
+    struct former_members former;
+};
 
-/* Names each member that is off. It counts among the voters, so all would look well. */
+/* Finds whom the list names, and refuses a name that matches nobody. It changes nothing. Without a
+ * connection the directory decides; call it again when there is one. */
+int lost_machines_plan(struct lost_machines *lost);
+
+/* One of the machines takes the place of each that is still a member. After a recovery or a restore
+ * none is. */
+int lost_machines_replace(struct lost_machines *lost);
+
+/* Revokes the former members that the list names, because their disks may be found. */
+int lost_machines_revoke(struct lost_machines *lost);
+
+/* Names each member that is off: it counts among the voters, so all would look well. Prints the
+ * command that revokes each former member that is still trusted. */
 void lost_machines_advise(struct district_directory *district);
 
 #endif

@@ -190,7 +190,8 @@ static int change(struct district_directory *district, Zhurnal__V1__MemberChange
     return code;
 }
 
-/* An earlier run of join on this machine may have got an id whose node never came to vote. */
+/* An earlier run of join on this machine may have got an id whose node never came to vote. One that
+ * has voted may be alive, while a rehearsal uses its address. */
 static int drop_earlier(struct district_directory *district, const struct paired_machine *record)
 {
     static const char WHY[] = "its machine was paired anew";
@@ -198,8 +199,9 @@ static int drop_earlier(struct district_directory *district, const struct paired
     for (const struct paired_machine *old = district->inventory.machines;
          old < record && code == EXIT_OK; old++) {
         const Zhurnal__V1__MemberStatus *member = leader_member(&district->cluster, old->node);
+        const bool has_voted = member != NULL ? member->voter : old->state == MACHINE_MEMBER;
         if (old->state == MACHINE_GONE || old->node == 0 || old->node == record->node ||
-            strcmp(old->address, record->address) != 0 || (member != NULL && member->voter)) {
+            strcmp(old->address, record->address) != 0 || has_voted) {
             continue;
         }
         if (member != NULL) {

@@ -2,6 +2,7 @@
 #include "base/links.h"
 #include "cli/common/text.h"
 #include "cli/pairing/sub_name.h"
+#include "cli/setup/former_members.h"
 #include "cli/setup/newcomer.h"
 #include "proto/codec/guard.h"
 #include "rpc/orders/settings.h"
@@ -392,6 +393,10 @@ static int retire_portal(struct district_directory *district, struct paired_mach
     }
     /* Portals behind NAT may share an address, but no nodes do. */
     if (!is_there && (node == 0 || new->node == 0)) {
+        return EXIT_OK;
+    }
+    /* The portal of another node ends with that node. A rehearsal may only use its address. */
+    if (!is_there && node != new->node &&former_member_is_trusted(district, node)) {
         return EXIT_OK;
     }
     if (orders_revoke(district_orders_signer(&district->orders, "its machine was paired anew"),

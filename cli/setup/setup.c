@@ -15,13 +15,14 @@
 enum { WORDS_MAX = NEWCOMERS_MAX * (PAIRING_CODE_DIGITS + 1), VOTERS_WANTED = 3 };
 
 static struct setup {
-    const char *portal, *name, *links, *lost, *admin;
+    const char *portal, *name, *links, *admin;
     char site[ASSIGNMENT_NAME_SIZE];
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
     size_t count;
     struct newcomer *first; /* It was paired before the cluster could be called. NULL: none. */
     struct takeover takeover;
+    struct lost_machines lost;
 } setup;
 
 /* ---- the command line ---- */
@@ -90,6 +91,15 @@ static int read_machines(const char *const *words, size_t count)
     return code == EXIT_OK && setup.portal != NULL && !newcomer_site(setup.portal, setup.site)
         ? EXIT_WRONG_USE
         : code;
+}
+
+static int plan_lost(void)
+{
+    setup.lost.search = (struct former_search){.district = &setup.district,
+        .former_orders = setup.takeover.former,
+        .machines = setup.machines,
+        .count = setup.count};
+    return lost_machines_plan(&setup.lost);
 }
 
 /* ---- the first node ---- */
@@ -258,6 +268,7 @@ static int resume(void)
     }
     setup.first = restored;
     int code = newcomers_refuse_clones(&setup.district, setup.machines, setup.count);
+    code = code == EXIT_OK ? plan_lost() : code;
     code = code == EXIT_OK ? district_encrypt(&setup.district, false) : code;
     code = code == EXIT_OK ? set_links() : code;
     if (code == EXIT_OK) {
@@ -277,11 +288,12 @@ static int connect_and_check(void)
             "configuration, run join there again, and repeat this command with the new code",
             setup.first->name);
     }
-    if (code == EXIT_UNREACHABLE && setup.first == NULL && setup.lost != NULL) {
+    if (code == EXIT_UNREACHABLE && setup.first == NULL && setup.lost.list != NULL) {
         say("if most nodes are lost for good, first run zhurnalctl recover on one that is left");
     }
     code = code == EXIT_OK ? newcomers_refuse_clones(district, setup.machines, setup.count) : code;
-    return code == EXIT_OK ? check_name() : code;
+    code = code == EXIT_OK ? check_name() : code;
+    return code == EXIT_OK ? plan_lost() : code;
 }
 
 /* The restored node may still have the address of another new machine, and it moves only while it
@@ -402,6 +414,10 @@ static int set_up(void)
     if (code == EXIT_OK) {
         code = takeover_begin(&setup.takeover, district, setup.machines, setup.count);
     }
+    if (code == EXIT_OK && (is_new || setup.takeover.has_begun)) {
+        code = plan_lost(); /* These sign before the cluster can be asked. */
+    }
+    code = code == EXIT_OK ? takeover_sign(&setup.takeover) : code;
     code = code == EXIT_OK ? check_name() : code;
     code = code == EXIT_OK ? district_make(district) : code;
     code = code == EXIT_OK ? district_complete(district) : code;
@@ -415,12 +431,10 @@ static int set_up(void)
         code = district_encrypt(district, !district->cluster.status->backup_encrypted);
     }
     code = code == EXIT_OK ? set_links() : code;
-    if (code == EXIT_OK && setup.lost != NULL) {
-        code = lost_machines_replace(district, setup.lost, setup.machines, setup.count);
-    }
+    code = code == EXIT_OK ? lost_machines_replace(&setup.lost) : code;
     code = code == EXIT_OK ? add_others() : code;
     code = code == EXIT_OK ? takeover_end(&setup.takeover) : code;
-    code = code == EXIT_OK ? lost_machines_revoke(district) : code;
+    code = code == EXIT_OK ? lost_machines_revoke(&setup.lost) : code;
     if (code == EXIT_OK && setup.admin != NULL) {
         code =
             sealed_settings_set_admin(district_orders_signer(&district->orders, "zhurnalctl setup"),
@@ -458,7 +472,7 @@ static int run(const struct context *context, int argc, char **argv)
 static const struct option_row options[] = {
     {"name", .text = &setup.name},
     {"portal", .text = &setup.portal},
-    {"lost", .text = &setup.lost},
+    {"lost", .text = &setup.lost.list},
     {"links", .text = &setup.links},
     {"admin", .text = &setup.admin},
     {"stolen", .flag = &setup.takeover.is_stolen},
@@ -478,8 +492,10 @@ const struct command setup_command = {
             "    nodes call for other settings.\n"
             "    After a loss, name a new machine for each lost one. If most are lost, run\n"
             "    recover on one that is left. If all are, give one new machine the data of\n"
-            "    backup restore. setup then revokes the lost machines.\n"
-            "  --lost HOST,... the machines that are lost for good\n"
+            "    backup restore. Name the lost machines by --lost.\n"
+            "  --lost HOST,... the machines that are lost for good, by host, address or id.\n"
+            "                  Only these are revoked, with their portals. For each other\n"
+            "                  former member, setup prints the command that revokes it\n"
             "  --name NAME     every machine serves https://NAME/, so any one may fail.\n"
             "                  setup prints the records for DNS, and checks them. Also for\n"
             "                  machines that run already: start join on each\n"

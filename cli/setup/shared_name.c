@@ -1,6 +1,7 @@
 #include "cli/setup/shared_name.h"
 
 #include "cli/pairing/sub_name.h"
+#include "cli/setup/former_members.h"
 
 #include <stdio.h>
 
@@ -12,11 +13,8 @@
 /* `member remove` revokes a node and leaves its portal. A restore or a recovery revokes nobody. */
 static bool is_lost(const struct district_directory *district, const struct paired_machine *portal)
 {
-    char id[HEX_ID_SIZE];
-    const struct orders *orders = district->orders.orders;
     const uint64_t node = machine_node(portal);
-    return node != 0 && orders_certify(orders, IDENTITY_NODE, hex_id(node, id)) &&
-        orders_revocation(orders, IDENTITY_NODE, id) == NULL &&
+    return node != 0 && former_member_is_trusted(district, node) &&
         (!district->is_connected || leader_member(&district->cluster, node) == NULL);
 }
 

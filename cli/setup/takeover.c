@@ -211,15 +211,22 @@ int takeover_begin(struct takeover *t, struct district_directory *district,
         code = has_fingerprint(&machines[i]) ? ask(t, i) : EXIT_OK;
     }
     code = code == EXIT_OK ? check_cluster(t) : code;
-    code = code == EXIT_OK ? takeover_fill_directory(t) : code;
+    t->has_begun = true;
+    return code == EXIT_OK ? takeover_keep_former(t) : code;
+}
+
+int takeover_sign(struct takeover *t)
+{
+    struct newcomer *machines = t->machines;
+    int code = t->has_begun ? takeover_fill_directory(t) : EXIT_OK;
     /* join takes one message in each connection. */
-    for (size_t i = 0; i < count && code == EXIT_OK; i++) {
+    for (size_t i = 0; i < t->count && code == EXIT_OK; i++) {
         const Zhurnal__Pairing__V1__Holdings *holdings = t->holdings[i];
         if (holdings != NULL) {
             machines[i].has_only_portal =
                 holdings->portal != NULL && !holdings->was_node && machines[i].offer->node == 0;
             newcomer_close(&machines[i]);
-            code = newcomers_reach(district, &machines[i], 1);
+            code = newcomers_reach(t->district, &machines[i], 1);
         }
     }
     return code;

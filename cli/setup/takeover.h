@@ -1,7 +1,7 @@
 /* setup with a new authority, which takes over a cluster whose directory is lost or stolen.
  *
- *     takeover_begin()    asks each machine what it holds, and fills the directory. No machine
- *                         changes, and the codes hold on
+ *     takeover_begin()    asks each machine what it holds. Nothing is signed
+ *     takeover_sign()     fills the directory. No machine changes, and the codes hold on
  *     takeover_plan()     lets a machine stay what it was, when setup pairs it
  *     takeover_end()      removes the other members, and says what is left to do
  *
@@ -21,6 +21,7 @@
 /* Zeroed at first, but for the options. Call takeover_close() in every case. */
 struct takeover {
     bool is_stolen, has_new_portal_key; /* The options. */
+    bool has_begun;                     /* This command brings machines under the new authority. */
     struct district_directory *district;
     struct newcomer *machines;
     size_t count;
@@ -37,6 +38,7 @@ struct takeover {
 /* Comes after newcomers_reach(). */
 int takeover_begin(struct takeover *takeover, struct district_directory *district,
     struct newcomer *machines, size_t count);
+int takeover_sign(struct takeover *takeover);
 /* Whether the machine waits to bring its node's data under the new authority. */
 bool takeover_has_data(const struct newcomer *machine);
 void takeover_plan(
@@ -47,6 +49,8 @@ void takeover_close(struct takeover *takeover);
 
 /* Puts the holdings into the directory, and signs the takeover and a new recipient of backups. */
 int takeover_fill_directory(struct takeover *takeover);
+/* Saves the orders of the former authority that the machines hold, and sets `former`. */
+int takeover_keep_former(struct takeover *takeover);
 /* Sets `former`, if the directory has it. */
 int takeover_read_former(struct takeover *takeover);
 

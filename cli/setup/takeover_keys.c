@@ -41,7 +41,7 @@ int takeover_read_former(struct takeover *t)
     return exit_code_of(status, &err);
 }
 
-static int keep_former(struct takeover *t)
+int takeover_keep_former(struct takeover *t)
 {
     char path[CLI_PATH_SIZE];
     struct error err;
@@ -282,13 +282,13 @@ int takeover_fill_directory(struct takeover *t)
     const struct order *before = orders_takeover(district->orders.orders);
     char path[CLI_PATH_SIZE];
     struct error err;
-    int code = keep_former(t);
-    if (code == EXIT_OK && !(before != NULL ? before->has_new_portal_key : t->has_new_portal_key)) {
+    int code = EXIT_OK;
+    if (!(before != NULL ? before->has_new_portal_key : t->has_new_portal_key)) {
         /* The key of a school needs a file only if it is not derived from the district's. */
         code = take_portal_keys(t, false);
         code = code == EXIT_OK ? take_portal_keys(t, true) : code;
         code = code == EXIT_OK ? check_portal_keys(t) : code;
-    } else if (code == EXIT_OK && before == NULL) {
+    } else if (before == NULL) {
         code = drop_portal_keys(t);
     }
     code = code == EXIT_OK ? take_log_keys(t, before == NULL) : code;

@@ -8,6 +8,9 @@
 
 #include <mbedtls/pem.h>
 
+#include <arpa/inet.h>
+#include <stdio.h>
+
 /* Returns their number. */
 static unsigned hash_hosts(const mbedtls_x509_crt *crt, uint8_t hash[SHA256_SIZE])
 {
@@ -112,6 +115,31 @@ int certificate_to_pem(struct bytes der, struct buffer *out, struct error *err)
     }
     buffer_commit(out, size - 1); /* Without the NUL. */
     return STATUS_OK;
+}
+
+static bool read_host(const mbedtls_x509_buf *name, char *host, size_t size)
+{
+    if (name->tag == CERTIFICATE_DNS) {
+        return name->len < size && !identity_is_host(bytes_of(name->p, name->len)) &&
+            snprintf(host, size, "%.*s", (int)name->len, (const char *)name->p) > 0;
+    }
+    const bool is_ipv4 = name->len == sizeof(struct in_addr);
+    return name->tag == CERTIFICATE_IP && (is_ipv4 || name->len == sizeof(struct in6_addr)) &&
+        inet_ntop(is_ipv4 ? AF_INET : AF_INET6, name->p, host, (socklen_t)size) != NULL;
+}
+
+bool certificate_host(struct bytes der, unsigned position, char *host, size_t size)
+{
+    unsigned count = 0;
+    mbedtls_x509_crt crt;
+    mbedtls_x509_crt_init(&crt);
+    const mbedtls_x509_sequence *name =
+        mbed_parse_der(&crt, der, NULL) == STATUS_OK ? &crt.subject_alt_names : NULL;
+    for (; name != NULL && name->buf.p != NULL && count <= position; name = name->next) {
+        count += read_host(&name->buf, host, size) ? 1 : 0;
+    }
+    mbedtls_x509_crt_free(&crt);
+    return count > position;
 }
 
 bool certificate_can_replace(const struct certificate *a, const struct certificate *b)

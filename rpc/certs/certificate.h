@@ -31,6 +31,10 @@ int certificate_parse_der(struct bytes der, struct certificate *certificate, str
 int certificate_to_der(struct bytes pem, struct buffer *out, struct error *err);
 int certificate_to_pem(struct bytes der, struct buffer *out, struct error *err);
 
+/* Copies a DNS name or an address of the certificate, as text. The name that each node has from its
+ * id does not count. False: there is none at this position. */
+bool certificate_host(struct bytes der, unsigned position, char *host, size_t size);
+
 /* True if both have the same key and identity, and a has the hosts of b or more hosts. A key gets
  * more hosts only by authority_certify_host(), which keeps the earlier ones. */
 bool certificate_can_replace(const struct certificate *a, const struct certificate *b);

@@ -11,7 +11,8 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from health import is_check_well  # noqa: E402
-from paired import PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, free_port, is_port_free, run  # noqa: E402
+from paired import (PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, files_of, free_port,  # noqa: E402
+                    is_port_free, run)
 from waits import wait_for  # noqa: E402
 
 count = Count()
@@ -235,9 +236,13 @@ def burned(here, first, second, cluster, machine):
     shutil.copy(second.path / "backup.key", new.path)
     count.says("under a new authority, restore says what follows", restore(new, "second.backup", machine.path / "data"),
                0, f"join --new-authority {fingerprint}")
-    command = ["setup", machine.join("--new-authority", fingerprint), "--portal", "journal.example"]
+    command = ["setup", machine.join("--new-authority", fingerprint), "--portal", "journal.example", "--lost",
+               "127.0.0.1"]
     count.says("setup does not end the passwords unasked", new(*command), 1, "--new-portal-key")
     (new.path / "portal.key").write_text(OLDER_KEY)
+    before = files_of(new.path)
+    count.says("  refuses a lost machine that nobody knows", new(*command[:-1], "x.example"), 2, "x.example")
+    count.expect("  before it signs", machine.waits() and files_of(new.path) == before)
     count.says("  and notices a wrong portal.key", new(*command), 1, "opens no password of school 77", "log.pub")
     machine.kill("zhurnal-portal")
     for place in new.path, machine.path / "portal":

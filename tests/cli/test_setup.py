@@ -263,7 +263,8 @@ def fire(here, district, burned):
     count.says("the backup is restored",
                district("backup", "restore", here / "journal.backup", "--data", machines[1].path / "data",
                         "--node", "a1", "--address", "127.0.0.1:1"), 0, "set mail --confirm", "[notices]")
-    command = ["setup", *(machine.join() for machine in machines), "--portal", "journal.example", "--links", "slow"]
+    command = ["setup", *(machine.join() for machine in machines), "--portal", "journal.example", "--links", "slow",
+               "--lost", ",".join(machine.address for machine in burned)]
     count.says("a restored node does not start beside the old cluster", district(*command), 1, "still runs")
     for machine in burned:
         machine.power_off()

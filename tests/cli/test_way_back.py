@@ -67,7 +67,8 @@ def move(district, machine):
 def lose_one(here, district, a, b, c):
     a.power_off()
     d = Machine(here / "d")
-    count.says("a mistyped machine is named", district("setup", d, *NAME, "--lost", "x.example"), 2, "x.example")
+    count.says("a mistyped machine is named", district("setup", d, *NAME, "--lost", "x.example"), 2, "x.example",
+               a.address)
     count.says("a machine that runs is not taken for lost", district("setup", d, *NAME, "--lost", b.address), 2,
                f"{b.address} is not lost")
     count.expect("setup does not hide a member that is off",
@@ -90,16 +91,20 @@ def lose_two(here, stale, b, c, d):
     b.kill("zhurnald")
     asked = run("zhurnalctl", "recover", "--data", b.path / "data", input="").out
     count.says("the node that is left is recovered",
-               run("zhurnalctl", "recover", "--data", b.path / "data", "--yes", asked.split(", ")[-1][:8]), 0, "setup")
+               run("zhurnalctl", "recover", "--data", b.path / "data", "--yes", asked.split(", ")[-1][:8]), 0, "setup",
+               "--lost")
     b.start("zhurnald", "zhurnald.conf")
     count.expect("  check warns that the lost ones are still trusted",
                  wait_for(lambda: stale("status").said.count("its certificate still holds") == 2), stale("status"))
+    count.says("  a mistyped machine is refused", stale(*command[:-1], "x.example"), 2, "x.example", c.address)
     count.says("two machines are lost", stale(*command), 0, "3 of 3 nodes vote")
     expect_whole(stale, [b, *new])
     return new
 
 
 def lose_all(here, district, stale, burned):
+    """The copy of the directory knows only the first of the burned machines. The others share a host."""
+    nodes = district.members()
     count.says("a backup is saved", district("backup", "save", here / "journal.backup"), 0)
     for machine in burned:
         machine.power_off()
@@ -107,8 +112,12 @@ def lose_all(here, district, stale, burned):
     new[0].path.mkdir()
     count.says("it is restored", stale("backup", "restore", here / "journal.backup", "--data", new[0].path / "data",
                                        "--node", "a1", "--address", new[0].address), 0)
-    count.says("all machines are lost", stale("setup", *(machine.join() for machine in new), *NAME, "--lost",
-                                              ",".join(machine.address for machine in burned)), 0, "3 of 3 nodes vote")
+    command = ["setup", *(machine.join() for machine in new), *NAME, "--lost"]
+    unknown = [nodes[machine.address] for machine in burned[1:]]
+    count.says("an address that may be of two former members is refused", stale(*command, burned[1].address), 2,
+               "by its id", *(f"{node} at 127.0.0.1\n" for node in unknown))
+    count.says("all machines are lost", stale(*command, ",".join([burned[0].address, *unknown])), 0,
+               "3 of 3 nodes vote")
     expect_whole(stale, new)
     for machine in new:
         machine.power_off()

@@ -403,6 +403,16 @@ static void a_moved_node_takes_one_more_host_and_gains_no_time(void **state)
             STATUS_EXISTS);
         buffer_deinit(&pem);
     }
+    char host[32];
+    unsigned found = 0;
+    unsigned count = 0;
+    for (; certificate_host(order_der(last), count, host, sizeof host); count++) {
+        for (unsigned i = 0; i < sizeof hosts / sizeof *hosts; i++) {
+            found |= strcmp(host, hosts[i]) == 0 ? 1U << i : 0;
+        }
+    }
+    assert_int_equal(count, 3);
+    assert_int_equal(found, 7);
     const struct order *renewed = renew(f, &last->certificate, f->now_s);
     assert_ptr_equal(orders_longest(f->orders, &own, f->now_s), renewed);
 }

@@ -1,0 +1,171 @@
+#include "cli/setup/former_members.h"
+
+#include "base/endpoint.h"
+#include "cli/setup/member.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <strings.h>
+
+/* How a name fits a node. */
+enum fit { FITS_NOT, FITS_WITHOUT_PORT, FITS };
+
+static void add(struct former_members *set, uint64_t node)
+{
+    for (size_t i = 0; i < set->count; i++) {
+        if (set->nodes[i] == node) {
+            return;
+        }
+    }
+    assert(set->count < sizeof set->nodes / sizeof *set->nodes);
+    set->nodes[set->count++] = node;
+}
+
+/* 0: the order is no certificate of a node. */
+static uint64_t node_of(const struct order *order)
+{
+    const struct identity *identity = &order->certificate.identity;
+    return order->kind == ORDER_CERTIFICATE && identity->kind == IDENTITY_NODE ? identity->node : 0;
+}
+
+bool former_search_pairs(const struct former_search *search, uint64_t node)
+{
+    for (size_t i = 0; i < search->count; i++) {
+        const struct newcomer *machine = &search->machines[i];
+        if ((machine->record != NULL && machine->record->node == node) ||
+            (machine->offer != NULL && machine->offer->node == node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_former(const struct former_search *search, uint64_t node)
+{
+    const struct district_directory *district = search->district;
+    return node != 0 && !former_search_pairs(search, node) &&
+        (!district->is_connected || leader_member(&district->cluster, node) == NULL);
+}
+
+bool former_member_is_trusted(const struct district_directory *district, uint64_t node)
+{
+    char id[HEX_ID_SIZE];
+    const struct orders *orders = district->orders.orders;
+    return orders_certify(orders, IDENTITY_NODE, hex_id(node, id)) &&
+        orders_revocation(orders, IDENTITY_NODE, id) == NULL;
+}
+
+void former_members_trusted(const struct former_search *search, struct former_members *found)
+{
+    const struct orders *orders = search->district->orders.orders;
+    for (size_t i = 0; orders != NULL && i < orders_count(orders); i++) {
+        const uint64_t node = node_of(orders_at(orders, i));
+        if (is_former(search, node) && former_member_is_trusted(search->district, node)) {
+            add(found, node);
+        }
+    }
+}
+
+/* ---- names ---- */
+
+static bool is_noted_at(const struct inventory *inventory, uint64_t node, const char *name)
+{
+    for (size_t i = 0; i < inventory->machine_count; i++) {
+        const struct paired_machine *machine = &inventory->machines[i];
+        if (machine_node(machine) == node && member_is_at(machine->address, name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_certified_at(const struct order *order, const char *host)
+{
+    char named[ENDPOINT_SIZE];
+    for (unsigned i = 0; certificate_host(order_der(order), i, named, sizeof named); i++) {
+        if (strcasecmp(named, host) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Only the inventory has ports. It lacks the machines that another copy of the directory has
+ * paired, and the new address of a member that has moved. */
+static enum fit fit_of(
+    const struct inventory *inventory, const struct order *order, const char *name)
+{
+    const uint64_t node = node_of(order);
+    char host[ENDPOINT_SIZE];
+    int port;
+    uint64_t id;
+    if ((hex_parse_id(name, &id) && id == node) || is_noted_at(inventory, node, name) ||
+        is_certified_at(order, name)) {
+        return FITS;
+    }
+    return endpoint_split(name, host, sizeof host, &port) && !is_noted_at(inventory, node, host) &&
+            is_certified_at(order, host)
+        ? FITS_WITHOUT_PORT
+        : FITS_NOT;
+}
+
+/* Returns whether there is one. */
+static bool add_fitting(const struct former_search *search, const char *name, enum fit fit,
+    struct former_members *found)
+{
+    const struct orders *const sets[] = {search->district->orders.orders, search->former_orders};
+    bool has_any = false;
+    for (size_t k = 0; k < sizeof sets / sizeof(void *); k++) {
+        for (size_t i = 0; sets[k] != NULL && i < orders_count(sets[k]); i++) {
+            const struct order *order = orders_at(sets[k], i);
+            if (is_former(search, node_of(order)) &&
+                fit_of(&search->district->inventory, order, name) == fit) {
+                add(found, node_of(order));
+                has_any = true;
+            }
+        }
+    }
+    return has_any;
+}
+
+enum former_match former_members_find(
+    const struct former_search *search, const char *name, struct former_members *found)
+{
+    if (add_fitting(search, name, FITS, found)) {
+        return FORMER_FOUND;
+    }
+    struct former_members at_host = {0};
+    if (!add_fitting(search, name, FITS_WITHOUT_PORT, &at_host)) {
+        return FORMER_NONE;
+    }
+    if (at_host.count == 1) {
+        add(found, at_host.nodes[0]);
+        return FORMER_FOUND;
+    }
+    for (size_t i = 0; i < at_host.count; i++) {
+        if (former_member_is_trusted(search->district, at_host.nodes[i])) {
+            return FORMER_UNCLEAR;
+        }
+    }
+    return FORMER_FOUND; /* None of them is left to revoke. */
+}
+
+const char *former_member_address(
+    const struct district_directory *district, uint64_t node, char out[ENDPOINT_SIZE])
+{
+    const struct orders *orders = district->orders.orders;
+    for (size_t i = district->inventory.machine_count; i-- > 0;) {
+        if (district->inventory.machines[i].node == node) {
+            (void)snprintf(out, ENDPOINT_SIZE, "%s", district->inventory.machines[i].address);
+            return out;
+        }
+    }
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        if (node_of(order) == node && certificate_host(order_der(order), 0, out, ENDPOINT_SIZE)) {
+            return out;
+        }
+    }
+    (void)snprintf(out, ENDPOINT_SIZE, "an unknown address");
+    return out;
+}

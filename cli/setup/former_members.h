@@ -1,0 +1,49 @@
+/* The machines that are no members any more, as after a recovery or a restore. They are known by
+ * their certificates among the orders, so the inventory may be old.
+ *
+ * Threads: one. */
+#ifndef CLI_SETUP_FORMER_MEMBERS_H
+#define CLI_SETUP_FORMER_MEMBERS_H
+
+#include "cli/setup/newcomer.h"
+
+/* A set of ids. */
+struct former_members {
+    uint64_t nodes[2 * ORDERS_CERTIFICATES_MAX];
+    size_t count;
+};
+
+/* Where to look. Without a connection, each node counts as a former member but those of the
+ * machines. */
+struct former_search {
+    struct district_directory *district;
+    const struct orders *former_orders; /* Those of the former authority. NULL: there is none. */
+    struct newcomer *machines;          /* Those that the command pairs. */
+    size_t count;
+};
+
+enum former_match {
+    FORMER_NONE,
+    FORMER_FOUND,
+    FORMER_UNCLEAR, /* Several have had this host, and their ports are not known. */
+};
+
+/* Adds the former members that have this id, address or host. Revoked ones count too, so that a
+ * command can be repeated. */
+enum former_match former_members_find(
+    const struct former_search *search, const char *name, struct former_members *found);
+
+/* Adds those that are not revoked. */
+void former_members_trusted(const struct former_search *search, struct former_members *found);
+
+/* Whether the node has a certificate of this authority, and is not revoked. */
+bool former_member_is_trusted(const struct district_directory *district, uint64_t node);
+
+/* Whether one of the machines that the command pairs has this node. */
+bool former_search_pairs(const struct former_search *search, uint64_t node);
+
+/* The node's address, or else a host that its certificate names. Returns out. */
+const char *former_member_address(
+    const struct district_directory *district, uint64_t node, char out[ENDPOINT_SIZE]);
+
+#endif
