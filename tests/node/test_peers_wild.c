@@ -56,6 +56,7 @@ static void the_reason_of_a_lost_connection_is_logged(void **state)
     f->silent = true;
     run_until_reached(f, &f->notes, 2);
     assert_string_equal(f->note[1], "is not reachable: the peer gives no sign of life");
+    run_until_reached(f, &f->disconnects, 1); /* A newer libuv ends the stream one turn later. */
     const struct peers_standing standing = peers_standing(f->peers, THEIRS);
     assert_string_equal(standing.refused_by_member, "");
     assert_string_equal(standing.unreachable, "the peer gives no sign of life");
