@@ -355,6 +355,5 @@ int main(void)
         TEST_WITH_FIXTURE(an_answer_has_a_limit_of_leaves),
         TEST_WITH_FIXTURE(lost_rows_are_damage_and_give_no_root),
     };
-    ledger_ahead_size = 4 << 20;
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

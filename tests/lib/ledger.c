@@ -31,7 +31,7 @@ const Zhurnal__V1__Principal ledger_auditor = PRINCIPAL(AUDITOR, auditor_name, 0
 const Zhurnal__V1__Principal ledger_operator = PRINCIPAL(OPERATOR, operator_name, 0, NULL);
 const Zhurnal__V1__Principal ledger_node = PRINCIPAL(NODE, node_name, 0, NULL);
 
-uint64_t ledger_ahead_size = 32 << 20;
+uint64_t ledger_ahead_size = 4 << 20;
 
 void ledger_open(struct ledger *ledger)
 {
