@@ -38,10 +38,11 @@ function devicesLine(what, sessions) {
 function ownLines(sessions) {
 	const browser = sessions.find(s => s.session === me.session)?.browser,
 		isHere = (/** @type {Json} */ s) => browser && s.browser === browser,
-		// Before her first session, her own entries named none either: the portal or the cluster was older.
+		// Before her first session, her own entries named none either: the portal or the cluster was older. Nor does the entry of
+		// her first code, which the administrator's command records in her name.
 		firstMs = Math.min(...sessions.filter(s => s.session).map(s => +(s.beganAtMs || s.firstAtMs) || Infinity)),
-		others = sessions.filter(s => s.session !== me.session && newsMs(s)).sort((a, b) => newsMs(b) - newsMs(a)),
-		news = others.filter(s => isUnseen(s) && (s.session || newsMs(s) > firstMs) && (!isHere(s) || s.unfinished || s.disowned));
+		others = sessions.filter(s => s.session !== me.session && newsMs(s) > (s.session ? 0 : firstMs)).sort((a, b) => newsMs(b) - newsMs(a)),
+		news = others.filter(s => isUnseen(s) && (!isHere(s) || s.unfinished || s.disowned));
 	if (news.length)
 		return [
 			devicesLine('Кто-то ввёл ваш пароль, но не ввёл код с карточки', news.filter(s => s.unfinished && !isHere(s))),
