@@ -1,9 +1,9 @@
 // «Школа сегодня»: how many pupils each class lacks, and whose absence nobody has explained.
 import {button, dialog, h, initials, join, many, region, fullName} from '../lib/ui.js';
-import {addDays, dayInput, dayText, parseDay, today} from '../lib/dates.js';
+import {addDays, dayInput, dayText, moment, now, parseDay, today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
 import {hasLessons} from '../lib/limits.js';
-import {holds} from '../lib/me.js';
+import {holds, school} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {bars} from './charts.js';
 import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from './parts.js';
@@ -123,18 +123,28 @@ function table(rows, day, absent, teachers) {
 	];
 }
 
-// On a day without lessons the section shows the last day that had some.
+/** Until the first lesson is over, no roll call is late. */
+function isEarly() {
+	const ends = school.of('bellScheduleSet').flatMap(set => (set.bells || []).map((/** @type {any} */ bell) => bell.toMinute));
+	return ends.length > 0 && now() < moment(today(), Math.min(...ends));
+}
+
+// On a day without lessons, and early in the morning, the section shows the last day that had some.
 export default () =>
 	lateSection('Кого из учеников нет', async () => {
-		const [rows, teachers, ofToday] = await Promise.all([
+		const [all, teachers, ofToday] = await Promise.all([
 				rowsOf('attendance', {from: addDays(today(), -13), to: today()}),
 				persons({role: 'ROLE_CLASS_TEACHER'}),
 				hasLessons(today()) && rowsOf('absent', {day: today()})
 			]),
+			total = all.at(-1),
+			isAwaited = total?.День === dayInput(today()) && total.Нет === null && isEarly(),
+			rows = isAwaited ? all.filter(row => row.День !== total.День) : all,
+			reason = isAwaited ? 'Перекличек сегодня ещё нет' : 'Сегодня уроков нет',
 			day = parseDay(rows.at(-1)?.День || '');
-		if (!day) return [caption('Кого из учеников нет'), h('p', 'За последние две недели уроков не было.')];
+		if (!day) return [caption('Кого из учеников нет'), h('p', isAwaited ? `${reason}.` : 'За последние две недели уроков не было.')];
 		return [
-			day !== today() && h('p.lead', `Сегодня уроков нет. Вот последний учебный день, ${dayText(day)}.`),
+			day !== today() && h('p.lead', `${reason}. Вот последний учебный день, ${dayText(day)}.`),
 			table(rows, day, (day === today() && ofToday) || (await rowsOf('absent', {day})), teachers)
 		];
 	});
