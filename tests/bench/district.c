@@ -9,20 +9,17 @@
  * and his guardian, as they are on LAST_DAY.
  *
  * Exit: 0 done, 1 failed, 2 wrong use. */
-#include "base/integer.h"
-#include "journal/entry/entry.h"
-#include "journal/rules/decide.h"
 #include "proto/codec/wire.h"
 #include "storage/founding.h"
-#include "tests/lib/random.h"
 #include "tests/lib/school/school.h"
 #include "tests/lib/school/school_calendar.h"
+#include "tests/lib/school/school_log.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { SCHOOLS_MAX = 64, BATCH = 4000, NODE = 0xa1, MOSCOW_MINUTES = 180, WEEK_DAYS = 5 };
+enum { SCHOOLS_MAX = 64, MOSCOW_MINUTES = 180, WEEK_DAYS = 5 };
 enum { FIRST_SEED = 1001, LARGE_EVERY = 6, FILL = 24 };
 
 struct district {
@@ -30,12 +27,7 @@ struct district {
     struct school *schools[SCHOOLS_MAX];
     struct school_entry next[SCHOOLS_MAX]; /* Of each school. */
     struct log log;
-    struct log_bounds bounds; /* With the records that wait. */
-    struct record records[BATCH];
-    uint8_t *payloads[BATCH];
-    size_t waiting;
-    struct random_stream salts;
-    struct arena arena;
+    struct school_log writer;
 };
 
 /* ---- the schools ---- */
@@ -85,83 +77,16 @@ static void name_people(const struct district *district)
 
 /* ---- the log ---- */
 
-static int write_batch(struct district *district)
-{
-    const struct log_write write = {.records = district->records,
-        .count = district->waiting,
-        .committed = district->bounds.last_index,
-        .last_stamp_ms = district->bounds.last_stamp_ms};
-    int status = log_write(&district->log, &write);
-    while (district->waiting > 0) {
-        free(district->payloads[--district->waiting]);
-    }
-    return status;
-}
-
-static int encode(
-    struct district *district, const struct school_entry *entry, uint8_t **payload, size_t *size)
-{
-    char founder[] = "district", portal[] = "portal";
-    uint8_t certificate[SHA256_SIZE] = {0};
-    uint64_t school = entry->school;
-    bool is_founder = entry->sender == SCHOOL_SENDER_FOUNDER;
-    Zhurnal__V1__Principal principal = ZHURNAL__V1__PRINCIPAL__INIT;
-    principal.kind = is_founder ? ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER
-                                : ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FRONTEND;
-    principal.name = is_founder ? founder : portal;
-    principal.schools = &school;
-    principal.n_schools = is_founder ? 0 : 1;
-    principal.certificate_sha256 = (ProtobufCBinaryData){sizeof certificate, certificate};
-    struct entry_stamp stamp = {.recorded_at_ms = district->bounds.last_stamp_ms,
-        .principal = &principal,
-        .received_by = NODE,
-        .leader = NODE,
-        .level = JOURNAL_LEVEL_MAX};
-    for (size_t at = 0; at < sizeof stamp.salt_key; at += sizeof(uint64_t)) {
-        put_u64_le(stamp.salt_key + at, random_next(&district->salts));
-    }
-    struct submission submission;
-    struct error err;
-    int status = submission_decode(entry->request, &district->arena, &submission, &err);
-    if (status == STATUS_OK) {
-        status = entry_encode(&submission, &stamp, payload, size);
-    } else {
-        (void)fprintf(
-            stderr, "district: %" PRIu32 ", %s: %s\n", entry->day, entry->label, err.text);
-    }
-    arena_reuse(&district->arena);
-    return status;
-}
-
-static int record(struct district *district, const struct school_entry *entry)
-{
-    struct log_bounds *bounds = &district->bounds;
-    uint8_t **payload = &district->payloads[district->waiting];
-    size_t size = 0;
-    if (entry->at_ms > bounds->last_stamp_ms) {
-        bounds->last_stamp_ms = entry->at_ms;
-    }
-    int status = encode(district, entry, payload, &size);
-    if (status != STATUS_OK) {
-        return status;
-    }
-    district->records[district->waiting++] = (struct record){.kind = RECORD_COMMAND,
-        .index = ++bounds->last_index,
-        .term = bounds->last_term,
-        .payload = bytes_of(*payload, size)};
-    return district->waiting == BATCH ? write_batch(district) : STATUS_OK;
-}
-
 static int record_until(struct district *district, uint32_t last_day)
 {
-    int status = log_flushed(&district->log, &district->bounds);
+    int status = school_log_begin(&district->writer, &district->log);
     size_t i = earliest(district);
     while (status == STATUS_OK && sent_on(&district->next[i]) <= last_day) {
-        status = record(district, &district->next[i]);
+        status = school_log_add(&district->writer, &district->next[i], 0);
         school_next(district->schools[i], &district->next[i]);
         i = earliest(district);
     }
-    return status == STATUS_OK && district->waiting > 0 ? write_batch(district) : status;
+    return school_log_end(&district->writer, status);
 }
 
 /* ---- the days that follow ---- */
@@ -236,13 +161,11 @@ int main(int argc, char **argv)
             SCHOOLS_MAX);
         return 2;
     }
-    arena_init(&district.arena, SUBMISSION_ARENA_LIMIT);
     int status = open_schools(&district, (uint32_t)strtoul(argv[3], NULL, 10))
         ? make(&district, argv[1], (uint32_t)strtoul(argv[4], NULL, 10), argv[5])
         : STATUS_NO_MEMORY;
     for (size_t i = 0; i < district.count; i++) {
         school_destroy(district.schools[i]);
     }
-    arena_reset(&district.arena);
     return status != STATUS_OK;
 }
