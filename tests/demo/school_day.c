@@ -4,6 +4,8 @@
  *     school_day --part roster|plans|founding|setup|finals|day|show|people|next|statistics
  *                [--seed N] [--date YYYYMMDD] [--last-year]
  *                [--schools N] [--grades A-B] [--parallels N] [--fill N] [--days N] [--edges]
+ *     school_day --part history --in-good-order [--since SECONDS] [--until SECONDS]
+ *                [--subscribe PORTAL_KEY] [--seed N] [--date YYYYMMDD] [--parallels N] [--fill N]
  *
  * roster prints the school as a file for zhurnalctl import, and plans has the teachers' plans of
  * topics, to send after it. The parts founding and setup are both of them as entries: send
@@ -22,15 +24,24 @@
  * marks, and so has day. people also names the teacher who leaves. The part decisions prints what
  * the council has decided, as a file for zhurnalctl import.
  *
+ * --in-good-order takes the school of `make run`. Its part history has the plans and days of the
+ * year of --date and of the year before, as far as they are sent after --since and up to --until.
+ * These are seconds since 1970; without --until it is now. With --subscribe, the guardian
+ * subscribes to digests so early that one is due.
+ *
  * --edges takes the school of tests/lib/school/school_edges.h instead, with rare and extreme cases.
  * The last entry of its day is refused.
  *
- * Exit: 0 done, 1 output or memory failed, 2 wrong arguments. */
+ * Exit: 0 done, 1 output, memory or the key failed, 2 wrong arguments. */
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
+#include "proto/credentials/keys.h"
 #include "tests/lib/school/school.h"
 #include "tests/lib/school/school_calendar.h"
 #include "tests/lib/school/school_edges.h"
 #include "tests/lib/school/school_roster.h"
 #include "tests/lib/school/school_statistics.h"
+#include <zhurnal/v1/notice.pb-c.h>
 
 #include <errno.h>
 #include <getopt.h>
@@ -53,6 +64,7 @@ enum part {
     PART_SHOW,
     PART_PEOPLE,
     PART_NEXT,
+    PART_HISTORY,
     PART_STATISTICS
 };
 
@@ -61,6 +73,8 @@ struct arguments {
     uint64_t schools;
     uint64_t days;
     bool edges;
+    uint64_t since_s, until_s;
+    const char *portal_key;
     struct school_options options;
 };
 
@@ -71,7 +85,9 @@ static void usage(void)
         "statistics\n"
         "                  [--seed N] [--date YYYYMMDD] [--schools N] [--grades A-B] "
         "[--parallels N]\n"
-        "                  [--fill N] [--days N] [--edges] [--last-year [--part decisions]]\n",
+        "                  [--fill N] [--days N] [--edges] [--last-year [--part decisions]]\n"
+        "       school_day --part history --in-good-order [--since SECONDS] [--until SECONDS]\n"
+        "                  [--subscribe PORTAL_KEY], and the options of the school\n",
         stderr);
 }
 
@@ -106,6 +122,7 @@ static bool parse_part(const char *text, enum part *part)
         [PART_SHOW] = "show",
         [PART_PEOPLE] = "people",
         [PART_NEXT] = "next",
+        [PART_HISTORY] = "history",
         [PART_STATISTICS] = "statistics",
     };
     for (unsigned i = PART_ROSTER; i <= PART_STATISTICS; i++) {
@@ -168,6 +185,16 @@ static bool parse_option(int option, const char *text, struct arguments *argumen
     case 'e':
         arguments->edges = true;
         return true;
+    case 'o':
+        options->in_good_order = true;
+        return true;
+    case 'S':
+        return parse_number(text, 0, UINT32_MAX, &arguments->since_s);
+    case 'U':
+        return parse_number(text, 0, UINT32_MAX, &arguments->until_s);
+    case 'k':
+        arguments->portal_key = text;
+        return true;
     default:
         return false;
     }
@@ -186,6 +213,10 @@ static bool parse_arguments(int argc, char **argv, struct arguments *arguments)
         {"days", required_argument, NULL, 'D'},
         {"edges", no_argument, NULL, 'e'},
         {"last-year", no_argument, NULL, 'l'},
+        {"in-good-order", no_argument, NULL, 'o'},
+        {"since", required_argument, NULL, 'S'},
+        {"until", required_argument, NULL, 'U'},
+        {"subscribe", required_argument, NULL, 'k'},
         {0},
     };
     for (int i = 0; i < argc; i++) {
@@ -201,6 +232,10 @@ static bool parse_arguments(int argc, char **argv, struct arguments *arguments)
     struct school_options *school = &arguments->options;
     if (school->is_last_year) {
         school->day = calendar_last_day(calendar_school_year(school->day) - 1, WEEK_DAYS);
+    }
+    bool has_all_grades = school->grade_from <= 1 && school->grade_to % SCHOOL_GRADE_MAX == 0;
+    if (school->in_good_order ? !has_all_grades : arguments->part == PART_HISTORY) {
+        return false;
     }
     return optind == argc && arguments->part != PART_NONE &&
         (school->is_last_year ? arguments->part != PART_STATISTICS
@@ -274,6 +309,105 @@ static void write_finals(struct school *school, const struct arguments *argument
     }
 }
 
+/* ---- the history of a school in good order ---- */
+
+struct history {
+    int64_t since_ms, until_ms;
+    struct school_entry subscription; /* Until it is written, its request is not empty. */
+};
+
+static void write_in_time(struct history *history, const struct school_entry *entry)
+{
+    if (entry->at_ms <= history->since_ms || entry->at_ms > history->until_ms) {
+        return;
+    }
+    if (history->subscription.request.size > 0 && history->subscription.at_ms < entry->at_ms) {
+        write_request(history->subscription.request);
+        history->subscription.request.size = 0;
+    }
+    write_request(entry->request);
+}
+
+static int64_t midnight_ms(uint32_t day)
+{
+    return (int64_t)calendar_ordinal(day) * MS_IN_DAY - (int64_t)MOSCOW_MINUTES * MS_IN_MINUTE;
+}
+
+/* Returns false without memory. */
+static bool write_year(struct history *history, struct school_options options, unsigned year)
+{
+    struct school_entry entry;
+    uint32_t last = calendar_last_day(year, WEEK_DAYS);
+    options.day = calendar_first_day(year, WEEK_DAYS);
+    if (history->since_ms >= midnight_ms(calendar_first_day(year + 1, WEEK_DAYS))) {
+        return true;
+    }
+    struct school *school = school_create(&options);
+    if (school == NULL) {
+        return false;
+    }
+    while (school_set_up_next(school, &entry)) {
+        if (entry.is_plan) {
+            write_in_time(history, &entry);
+        }
+    }
+    /* What is sent in the holidays comes with the day after them, so there is one day more. */
+    for (uint32_t day = options.day, before = 0;
+         day <= last && (before == 0 || midnight_ms(before) <= history->until_ms);
+         before = day, day = school_day_after(day, WEEK_DAYS)) {
+        school_day_begin(school, day);
+        while (school_day_next(school, &entry)) {
+            write_in_time(history, &entry);
+        }
+    }
+    school_destroy(school);
+    return true;
+}
+
+/* At the start of the last school day whose digest is due, so that the first digest tells of it. */
+static bool subscribe(struct history *history, struct school *school, const char *portal_key)
+{
+    enum { DIGEST_HOUR = 18 };
+    char code[KEYS_ADDRESS_CODE_SIZE];
+    struct keys keys;
+    struct error err;
+    if (keys_open(&keys, portal_key, &err) != STATUS_OK) {
+        (void)fprintf(stderr, "school_day: %s\n", err.text);
+        return false;
+    }
+    int64_t due_ms = history->until_ms - midnight_ms(19700101) - (int64_t)DIGEST_HOUR * MS_IN_HOUR;
+    uint32_t due_day = calendar_day((int32_t)(due_ms / MS_IN_DAY));
+    int64_t at_ms = midnight_ms(school_day_on_or_before(due_day, WEEK_DAYS));
+    const struct school_subscription wish = {
+        .at_ms = at_ms > history->since_ms ? at_ms : history->since_ms,
+        .hour = DIGEST_HOUR,
+        .address = "parent@example.org",
+        .code = code};
+    const struct keys_owner owner = {.school = school_id(school),
+        .person = school_people(school, school_page_to_show(school, 0)).guardian};
+    keys_address_code(
+        &keys, &owner, ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL, wish.address, code);
+    school_subscribe(school, &wish, &history->subscription);
+    return true;
+}
+
+static bool write_history(const struct arguments *arguments)
+{
+    struct history history = {.since_ms = (int64_t)arguments->since_s * MS_IN_S,
+        .until_ms = (int64_t)arguments->until_s * MS_IN_S};
+    struct school_options before = arguments->options;
+    unsigned year = calendar_school_year(before.day);
+    before.is_last_year = true;
+    struct school *school = school_create(&arguments->options);
+    bool is_written = school != NULL &&
+        (arguments->portal_key == NULL || subscribe(&history, school, arguments->portal_key)) &&
+        write_year(&history, before, year - 1) && write_year(&history, arguments->options, year);
+    school_destroy(school);
+    return is_written;
+}
+
+/* ---- the parts that are text ---- */
+
 static void show(const struct school *school, size_t number, uint32_t day)
 {
     struct school_page_info page = school_page(school, number);
@@ -345,6 +479,9 @@ static bool write_school(const struct arguments *arguments, uint64_t number)
     if (arguments->part == PART_STATISTICS) {
         return show_statistics(&options);
     }
+    if (arguments->part == PART_HISTORY) {
+        return write_history(arguments);
+    }
     if (arguments->edges) {
         return write_edges(&options, arguments->part);
     }
@@ -384,6 +521,7 @@ int main(int argc, char **argv)
     struct arguments arguments = {
         .schools = 1,
         .days = 1,
+        .until_s = (uint64_t)(wall_clock_ms() / MS_IN_S),
         .options = {.seed = 1,
             .day = 20261123,
             .utc_offset_minutes = MOSCOW_MINUTES,
@@ -396,7 +534,7 @@ int main(int argc, char **argv)
     }
     for (uint64_t i = 0; i < arguments.schools; i++) {
         if (!write_school(&arguments, i)) {
-            (void)fputs("school_day: out of memory\n", stderr);
+            (void)fputs("school_day: the school could not be made\n", stderr);
             return EXIT_FAILURE;
         }
     }

@@ -58,6 +58,10 @@ struct school *school_create(const struct school_options *options)
     found(school);
     school->year = calendar_school_year(school->options.day) + options->is_last_year;
     school_form_year(school);
+    if (options->in_good_order) {
+        assert(options->whole_day);
+        school_form_family(school);
+    }
     if (options->is_last_year) {
         assert(options->whole_day);
         school_go_back_a_year(school);
@@ -212,6 +216,9 @@ size_t school_page_to_show(const struct school *school, uint32_t day)
 {
     size_t best = 0;
     unsigned best_worth = 0;
+    if (school->options.in_good_order) {
+        return school_family_page(school);
+    }
     for (size_t p = 0; p < school->page_count; p++) {
         struct school_expectation e;
         if (!school_expect(school, p, day, &e)) {

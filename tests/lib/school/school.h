@@ -42,6 +42,10 @@ struct school_options {
     /* The year before that of a school with the same options and a day in the next year. It ends
      * with debtors, a pupil who is kept, graduates, and a teacher who leaves. Needs whole_day. */
     bool is_last_year;
+    /* The school of `make run`. Teachers record each lesson while it lasts, everybody has enough
+     * marks, and final marks follow from them. One family has two children; only the roster's file
+     * registers it. Needs whole_day, all grades, and every day from the first of the year. */
+    bool in_good_order;
     /* The index in the log of the school's first entry, if all its entries follow one after
      * another. Who signs off a page names the index that he has seen. 0: nobody signs off pages. */
     uint64_t first_index;
@@ -131,7 +135,8 @@ size_t school_marked_pupils(const struct school *school, size_t number, uint64_t
 /* Returns false if the day is not one of the last 16. */
 bool school_expect(const struct school *school, size_t number, uint32_t day,
     struct school_expectation *expectation);
-/* Returns the page that shows most on that day: marks, absences and homework. */
+/* Returns the page that shows most on that day: marks, absences and homework. A school in good
+ * order has the same one on all days: a page of the family's elder child. */
 size_t school_page_to_show(const struct school *school, uint32_t day);
 
 /* People who have to do with this page, and no two of them the same if the school is large enough.
@@ -142,6 +147,16 @@ struct school_people {
     uint64_t pupil, guardian;
 };
 struct school_people school_people(const struct school *school, size_t number);
+
+/* That guardian subscribes to a daily digest. code is the one that a portal sends to the address.
+ */
+struct school_subscription {
+    int64_t at_ms;
+    unsigned hour;
+    const char *address, *code;
+};
+void school_subscribe(
+    struct school *school, const struct school_subscription *wish, struct school_entry *entry);
 
 /* A lesson of that pupil. substitute is a teacher who is free then, and none of those people. */
 struct school_hour {

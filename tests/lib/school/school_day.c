@@ -35,7 +35,7 @@ int64_t school_later(const struct school *school, int64_t at_ms, int64_t delay_m
     int64_t later = at_ms + delay_ms;
     int64_t end = school_local_ms(school, school->today, 24 * 60) - MINUTE_MS;
     if (school->options.whole_day && later > end) {
-        later = end;
+        later = school->options.in_good_order ? at_ms + delay_ms % (60L * MINUTE_MS) : end;
     }
     return later > at_ms ? later : at_ms + 1;
 }
@@ -125,21 +125,23 @@ static void live_until(struct school *school, uint32_t day)
     }
 }
 
-/* Decides who misses a lesson: the ill and 1.2 % of the others. 0.8 % are late. */
+/* Decides who misses a lesson: the ill and 1.2 % of the others. 0.8 % are late. In a school in
+ * good order only 0.2 % miss one without a reason. */
 static void draw_absence(const struct school *school, struct random_stream *stream,
     const struct school_page *page, struct school_action *action)
 {
     int32_t ordinal = calendar_ordinal(school->today);
     uint64_t members = school_page_members(school, page);
+    unsigned missing = school->options.in_good_order ? 2 : 12;
     for (unsigned i = 0; members >> i != 0; i++) {
         uint64_t bit = (uint64_t)1 << i;
         unsigned chance = draw_below(stream, 1000);
         if (!(members & bit)) {
             continue;
         }
-        if (school_page_pupil(school, page, i)->ill_until >= ordinal || chance < 12) {
+        if (school_page_pupil(school, page, i)->ill_until >= ordinal || chance < missing) {
             action->absent |= bit;
-        } else if (chance < 20) {
+        } else if (chance < missing + 8) {
             action->late |= bit;
         }
     }
@@ -198,6 +200,12 @@ static void plan_lesson(struct plan *plan, unsigned number, unsigned slot)
     };
     draw_absence(school, &plan->stream, page, &lesson);
     maybe_substitute(plan, &lesson);
+    if (school->options.in_good_order) {
+        unsigned begin = calendar_bell_begin(calendar_weekday(school->today), slot);
+        lesson.at_ms = school_local_ms(school, school->today, begin + 2) +
+            draw_below(&plan->stream, (slot == 1 ? 1 : 8) * MINUTE_MS);
+        lesson.split = false;
+    }
     queue_add(&school->queue, &lesson);
 }
 
@@ -229,7 +237,7 @@ static void plan_class(struct plan *plan, unsigned number)
             }
         }
     }
-    if (draw_chance(&plan->stream, 300)) {
+    if (!school->options.in_good_order && draw_chance(&plan->stream, 300)) {
         plan_message(plan, number);
     }
 }
@@ -274,6 +282,9 @@ static void plan_day(struct school *school)
     }
     plan_individual_pages(&plan);
     school_plan_terms(school, &plan.stream);
+    if (school->options.in_good_order) {
+        school_plan_letters(school, &plan.stream);
+    }
 }
 
 void school_day_begin(struct school *school, uint32_t day)

@@ -27,7 +27,8 @@ struct school_name school_draw_person(struct school *school)
 unsigned school_guardians(
     const struct school_pupil *pupil, struct school_guardian guardians[GUARDIANS_MAX])
 {
-    struct random_stream stream = draw_stream(pupil->id, STREAM_GUARDIANS);
+    uint64_t family = pupil->sibling != 0 ? pupil->sibling : pupil->id;
+    struct random_stream stream = draw_stream(family, STREAM_GUARDIANS);
     unsigned count = draw_chance(&stream, 600) ? 2 : 1;
     for (unsigned i = 0; i < count; i++) {
         guardians[i].id = draw_id(&stream);

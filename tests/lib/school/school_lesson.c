@@ -114,7 +114,7 @@ static void set_homework(struct writing *w)
 {
     const struct text_lesson lesson = writing_text_lesson(w);
     char text[TEXT_SIZE];
-    if (draw_below(&w->stream, LONGEST_EVERY) == 0) {
+    if (!w->school->options.in_good_order && draw_below(&w->stream, LONGEST_EVERY) == 0) {
         text_homework_longest(text);
     } else {
         text_homework(&w->stream, &lesson, text);
@@ -136,8 +136,8 @@ static bool gives_homework(const struct writing *w)
 
 static void write_entries(struct writing *w)
 {
-    bool is_rest = w->action->kind == ACTION_LESSON_REST;
-    if (gives_homework(w) && (is_rest || draw_chance(&w->stream, 880))) {
+    bool is_sure = w->action->kind == ACTION_LESSON_REST || w->school->options.in_good_order;
+    if (gives_homework(w) && (is_sure || draw_chance(&w->stream, 880))) {
         set_homework(w);
     }
     if (writing_has_work(w)) {

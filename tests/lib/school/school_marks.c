@@ -9,6 +9,9 @@
 
 bool writing_has_marks(const struct writing *w)
 {
+    if (w->school->options.in_good_order) {
+        return w->grade > 1 && w->action->day > w->page->unmarked_until;
+    }
     bool is_talk = calendar_weekday(w->action->day) == 0 && w->action->slot == 1;
     return w->grade > 1 && !is_talk;
 }
@@ -30,10 +33,32 @@ static unsigned draw_number(struct writing *w, const struct school_pupil *pupil)
     return drawn < 2 ? 2 : drawn > 5 ? 5 : (unsigned)drawn;
 }
 
+static bool must_fail(const struct writing *w, const struct school_pupil *pupil)
+{
+    return w->school->options.in_good_order && pupil->is_debtor &&
+        w->page->subject == SUBJECT_RUSSIAN;
+}
+
+/* In a school in good order the mean is below 2.5 for the debtors, and for nobody else. */
+static unsigned draw_fitting_number(struct writing *w, const struct school_pupil *pupil)
+{
+    const struct school_tally *tally =
+        &w->school->tallies[w->action->page][w->page->pupil == NOBODY ? pupil->number : 0];
+    unsigned number = draw_number(w, pupil);
+    if (must_fail(w, pupil)) {
+        return tally->marks > 3 && tally->sum * 10 < tally->weight * 22 ? 3 : 2;
+    }
+    return number == 2 && tally->sum < tally->weight * 3 + 2 ? 3 : number;
+}
+
 static Zhurnal__V1__Mark *draw_mark(struct writing *w, const struct school_pupil *pupil)
 {
     Zhurnal__V1__Mark *mark = draft_message(w->draft, &zhurnal__v1__mark__descriptor);
-    if (draw_chance(&w->stream, 10)) {
+    if (w->school->options.in_good_order) {
+        mark->mark_kind = w->subject->passed ? ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED
+                                             : ZHURNAL__V1__MARK_KIND__MARK_KIND_NUMBER;
+        mark->number = w->subject->passed ? 0 : draw_fitting_number(w, pupil);
+    } else if (draw_chance(&w->stream, 10)) {
         mark->mark_kind = ZHURNAL__V1__MARK_KIND__MARK_KIND_DEBT;
     } else if (w->subject->passed) {
         mark->mark_kind = draw_chance(&w->stream, 920) ? ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED
@@ -49,7 +74,8 @@ static void maybe_amend_mark(
     struct writing *w, unsigned pupil, unsigned slot, const Zhurnal__V1__Mark *mark)
 {
     unsigned chance = draw_below(&w->stream, 1000);
-    if (chance >= 16 || w->subject->passed || !writing_may_follow(w)) {
+    if (chance >= 16 || w->subject->passed || !writing_may_follow(w) ||
+        must_fail(w, writing_pupil(w, pupil))) {
         return;
     }
     enum action_kind kind = chance == 15 ? ACTION_VOID_MARK : ACTION_CORRECT_MARK;
@@ -110,11 +136,23 @@ static void set_mark(struct writing *w, unsigned number, unsigned slot)
     w->marks++;
     w->expected->marks++;
     w->expected->mark_sum += e->mark->number;
+    w->school->tallies[w->action->page][number].marks++;
     writing_tally(w, number, 0, e->mark->number);
     maybe_amend_mark(w, number, slot, e->mark);
     if (draw_chance(&w->stream, 60)) {
         add_comment(w, pupil);
     }
+}
+
+/* A final mark needs three marks. The fewer lessons are left, the likelier a pupil is asked. */
+static bool needs_mark(struct writing *w, unsigned number)
+{
+    enum { MARKS_LEAST = 3, WEEK = 7 };
+    unsigned marks = w->school->tallies[w->action->page][number].marks;
+    int32_t days = calendar_ordinal(school_period_end(w->school, w->grade)) -
+        calendar_ordinal(w->action->day) - 2 * WEEK;
+    unsigned lessons = days > 0 ? (unsigned)days * w->page->hours / WEEK : 0;
+    return marks < MARKS_LEAST && draw_below(&w->stream, lessons + 1) < MARKS_LEAST - marks;
 }
 
 /* A teacher asks about five pupils of a full class and fewer of a small one. Each pupil then gets
@@ -131,6 +169,11 @@ void writing_set_lesson_marks(struct writing *w)
         present[chosen] = present[i];
         present[i] = number;
         set_mark(w, number, 1);
+    }
+    for (unsigned i = wanted; w->school->options.in_good_order && i < here; i++) {
+        if (needs_mark(w, present[i])) {
+            set_mark(w, present[i], 1);
+        }
     }
 }
 

@@ -59,6 +59,7 @@ struct school_pupil {
     uint32_t born;
     int class_number; /* NOBODY: has left the school. */
     unsigned number;  /* Position in the list of the class. */
+    uint64_t sibling; /* Not 0: has the guardians of that pupil, who is earlier in the list. */
     /* These two only with is_last_year. */
     int next_class; /* NOBODY: leaves in summer. */
     bool is_debtor; /* Fails in Russian. */
@@ -99,11 +100,13 @@ struct school_page {
     unsigned lessons; /* Number of lessons in this school year. */
     unsigned
         work_phase; /* Spreads written works, so that not all pages have them in the same week. */
+    uint32_t unmarked_until; /* Its final marks are given, so it gets no marks up to this day. */
 };
 
 /* What a teacher goes by for a pupil's next final mark. */
 struct school_tally {
     unsigned sum, weight;          /* Of the marks since the last one. */
+    unsigned marks;                /* Their number, also of those that are words. */
     unsigned year_sum, year_count; /* Of the final marks of this year. */
 };
 
@@ -178,6 +181,12 @@ void school_join_class(struct school *school, unsigned number, unsigned pupil);
 /* school_last_year.c */
 void school_go_back_a_year(struct school *school);
 
+/* school_family.c: only for a school in good order. */
+void school_form_family(struct school *school);
+size_t school_family_page(const struct school *school);
+void school_plan_letters(struct school *school, struct random_stream *stream);
+void school_write_letter(struct school *school, const struct school_action *action, char *label);
+
 /* school_set_up.c */
 void school_set_up_begin(struct school *school);
 
@@ -188,6 +197,8 @@ void school_write_regroup(struct school *school, const struct school_action *act
 
 /* school_terms.c: what the school does beside its lessons, during a year. */
 struct calendar_days school_period_days(const struct school *school, unsigned period);
+/* The last day of today's quarter or half-year. */
+uint32_t school_period_end(const struct school *school, unsigned grade);
 /* On the last days of a quarter nobody moves: both classes would give a final mark. */
 bool school_gives_final_marks(const struct school *school);
 void school_plan_terms(struct school *school, struct random_stream *stream);

@@ -147,6 +147,14 @@ struct school_name name_draw_parent(
     return parent;
 }
 
+struct school_name name_draw_sibling(struct random_stream *stream, const struct school_name *child)
+{
+    struct school_name sibling = *child;
+    sibling.female = !child->female;
+    draw_given(stream, &sibling);
+    return sibling;
+}
+
 void name_surname(const struct school_name *name, char *out)
 {
     const char *ending = name->female ? "а" : "";

@@ -35,6 +35,9 @@ struct school_name name_draw(struct random_stream *stream, enum name_edge edge);
 struct school_name name_draw_parent(
     struct random_stream *stream, const struct school_name *child, bool mother);
 
+/* A brother for a girl, and a sister for a boy. */
+struct school_name name_draw_sibling(struct random_stream *stream, const struct school_name *child);
+
 /* `out` has NAME_TEXT_SIZE bytes. The patronymic may be empty. */
 void name_surname(const struct school_name *name, char *out);
 void name_given(const struct school_name *name, char *out);

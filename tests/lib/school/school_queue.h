@@ -13,6 +13,8 @@ enum action_kind {
     ACTION_CORRECT_HOMEWORK,
     ACTION_CORRECT_ATTENDANCE, /* A pupil was present after all. */
     ACTION_MESSAGE,
+    ACTION_LETTER, /* A message of school_family.c. */
+    ACTION_READ_LETTER,
     ACTION_MOVE, /* To another class, or out of the school. */
     /* Of school_terms.c. */
     ACTION_REGROUP, /* A pupil who has moved joins the groups of the new class. */

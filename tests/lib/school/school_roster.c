@@ -135,7 +135,9 @@ static void write_pupil(struct writer *w, const struct school_pupil *pupil)
     size_t used = (size_t)snprintf(rest, sizeof rest,
         ", \"birthDate\": \"%s\", \"agentSourcedIds\": [", date(pupil->born, born));
     for (unsigned i = 0; i < count; i++) {
-        write_user(w, guardians[i].id, "guardian", &guardians[i].name, "");
+        if (pupil->sibling == 0) {
+            write_user(w, guardians[i].id, "guardian", &guardians[i].name, "");
+        }
         used += (size_t)snprintf(
             rest + used, sizeof rest - used, "%s%" PRIu64, i > 0 ? ", " : "", guardians[i].id);
     }

@@ -37,18 +37,21 @@ static uint32_t day_before(const struct school *school, uint32_t day)
 
 /* ---- excuses ---- */
 
-/* Whoever comes back after an illness brings a certificate, which the class teacher records. */
+/* Whoever comes back after an illness brings a certificate, which the class teacher records. In a
+ * school in good order she knows of the illness on its first morning. */
 static void plan_excuses(struct school *school, struct random_stream *stream)
 {
     int32_t today = calendar_ordinal(school->today);
     int32_t before = calendar_ordinal(day_before(school, school->today));
     for (unsigned p = 0; p < school->pupil_count; p++) {
         const struct school_pupil *pupil = &school->pupils[p];
-        if (pupil->class_number != NOBODY && pupil->ill_until < today &&
-            pupil->ill_until >= before) {
+        bool is_early = school->options.in_good_order;
+        bool is_due = is_early ? pupil->ill_from == today
+                               : pupil->ill_until < today && pupil->ill_until >= before;
+        if (pupil->class_number != NOBODY && is_due) {
             plan(school, stream,
                 (struct school_action){.kind = ACTION_EXCUSE,
-                    .at_ms = at(school, 14, 4, stream),
+                    .at_ms = is_early ? at(school, 7, 1, stream) : at(school, 14, 4, stream),
                     .page = (unsigned)pupil->class_number,
                     .pupil = p});
         }
@@ -85,6 +88,16 @@ static bool is_period_of(unsigned period, unsigned grade)
     return period == PERIOD_YEAR || is_half_year == (grade >= 10);
 }
 
+uint32_t school_period_end(const struct school *school, unsigned grade)
+{
+    unsigned period = 0;
+    while (
+        !is_period_of(period, grade) || school_period_days(school, period).last < school->today) {
+        period++;
+    }
+    return school_period_days(school, period).last;
+}
+
 bool school_gives_final_marks(const struct school *school)
 {
     uint32_t day = school->today;
@@ -110,6 +123,7 @@ static void plan_final_marks(struct school *school, struct random_stream *stream
             int64_t at_ms = at(school, 15, 6, stream);
             bool is_late = i == 0 && draw_chance(stream, 100) && !school->options.whole_day;
             if (grade > 1 && is_period_of(period, grade)) {
+                school->pages[p].unmarked_until = school_period_days(school, period).last;
                 plan(school, stream,
                     (struct school_action){.kind = ACTION_FINAL_MARKS,
                         .at_ms = at_ms + (is_late ? CALENDAR_DAY_MS : 0),
@@ -125,10 +139,10 @@ static unsigned rounded(unsigned sum, unsigned count)
     return (sum * 2 + count) / (count * 2);
 }
 
-static void set_value(const struct school_page *page, unsigned mean, struct random_stream *stream,
-    Zhurnal__V1__Mark *mark)
+static void set_value(const struct school *school, const struct school_page *page, unsigned mean,
+    struct random_stream *stream, Zhurnal__V1__Mark *mark)
 {
-    if (draw_chance(stream, 5)) {
+    if (!school->options.in_good_order && draw_chance(stream, 5)) {
         mark->mark_kind = ZHURNAL__V1__MARK_KIND__MARK_KIND_NOT_ASSESSED;
     } else if (curriculum_subject(page->subject)->passed) {
         mark->mark_kind = ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED;
@@ -181,15 +195,16 @@ static void add_final_mark(struct school *school, const struct school_action *ac
     e->page = page->id;
     e->period = school->period_ids[action->period];
     e->mark = draft_message(draft, &zhurnal__v1__mark__descriptor);
-    if (*weight != 0 && !school->options.whole_day) {
+    bool knows_marks = !school->options.whole_day || school->options.in_good_order;
+    if (*weight != 0 && knows_marks) {
         e->mean = rounded(*sum * 100, *weight);
     }
-    set_value(page, school->options.whole_day ? likely_mean(school, page, number, stream) : e->mean,
+    set_value(school, page, knows_marks ? e->mean : likely_mean(school, page, number, stream),
         stream, e->mark);
     if (school->options.is_last_year) {
         fit_to_decision(school, action, number, e->mark);
     }
-    *sum = *weight = 0;
+    *sum = *weight = tally->marks = 0;
     if (action->period != PERIOD_YEAR && e->mark->number != 0) {
         tally->year_sum += e->mark->number;
         tally->year_count++;

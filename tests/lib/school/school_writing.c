@@ -167,6 +167,8 @@ void school_act(
     draft_begin(&school->draft, school->id, action->at_ms, action->seed ^ action->lesson);
     if (action->kind == ACTION_MESSAGE) {
         write_message(school, action, entry->label);
+    } else if (action->kind == ACTION_LETTER || action->kind == ACTION_READ_LETTER) {
+        school_write_letter(school, action, entry->label);
     } else if (action->kind == ACTION_MOVE) {
         school_write_move(school, action, entry->label);
     } else if (action->kind == ACTION_REGROUP) {

@@ -1,0 +1,207 @@
+/* The school of `make run`, through whole years whose days fall on each day of the week. */
+#include "journal/entry/kind.h"
+#include "tests/lib/school/school.h"
+#include "tests/lib/school/school_calendar.h"
+#include "tests/lib/test.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { WEEK_DAYS = 5, MINUTE_MS = 60000, SLOTS = 1 << 18, LETTERS_MAX = 256 };
+
+/* What is known of a lesson or a work, of a pupil on a page, or of a mark. */
+struct slot {
+    uint64_t key, page;
+    unsigned sum, weight, marks;
+    unsigned finals, final_sum;
+    uint32_t closed_until; /* The last day of the period of the newest final mark. */
+};
+
+struct year {
+    unsigned number;
+    int64_t last_ms;
+    unsigned finals, failed;
+    struct {
+        uint64_t class_id;
+        char *text;
+    } letters[LETTERS_MAX];
+    size_t letter_count;
+    struct slot slots[SLOTS];
+};
+
+static struct slot *slot_of(struct year *year, uint64_t key)
+{
+    size_t at = (size_t)(key * 0x9e3779b97f4a7c15 >> 40) % SLOTS;
+    while (year->slots[at].key != 0 && year->slots[at].key != key) {
+        at = (at + 1) % SLOTS;
+    }
+    year->slots[at].key = key;
+    return &year->slots[at];
+}
+
+static uint64_t pair(uint64_t a, uint64_t b)
+{
+    return a * 1000003 + b;
+}
+
+static void note_lesson(
+    struct year *year, const struct school_entry *entry, const Zhurnal__V1__Event *event)
+{
+    const Zhurnal__V1__LessonHeld *held = event->lesson_held;
+    unsigned weekday = calendar_weekday(event->day);
+    assert_int_equal(
+        (entry->at_ms + 180L * MINUTE_MS) / CALENDAR_DAY_MS, calendar_ordinal(event->day));
+    assert_in_range(entry->local_ms / MINUTE_MS, calendar_bell_begin(weekday, held->slot),
+        calendar_bell_end(weekday, held->slot));
+    slot_of(year, held->lesson)->page = held->page;
+}
+
+/* A mark's slot is found by its entry and event, and names the slot of its pupil on the page. */
+static struct slot *mark_of(struct year *year, const uint8_t *entry_id, size_t event)
+{
+    uint64_t id;
+    memcpy(&id, entry_id + SCHOOL_ENTRY_ID_SIZE - sizeof id, sizeof id);
+    return slot_of(year, pair(id, event));
+}
+
+static void take_back(struct year *year, const Zhurnal__V1__EventRef *ref)
+{
+    const struct slot *mark = mark_of(year, ref->entry_id.data, ref->event);
+    struct slot *pupil = slot_of(year, mark->page);
+    pupil->sum -= mark->sum;
+    pupil->weight -= mark->weight;
+    pupil->marks--;
+}
+
+static void note_mark(struct year *year, const Zhurnal__V1__Event *event, struct slot *mark)
+{
+    const Zhurnal__V1__MarkSet *set = event->mark_set;
+    bool is_for_work = set->given_for_case == ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK;
+    mark->page = pair(slot_of(year, is_for_work ? set->work : set->lesson)->page, set->pupil);
+    mark->weight = set->mark->number == 0 ? 0 : 1U + is_for_work;
+    mark->sum = mark->weight * set->mark->number;
+    struct slot *pupil = slot_of(year, mark->page);
+    assert_true(event->day > pupil->closed_until);
+    pupil->sum += mark->sum;
+    pupil->weight += mark->weight;
+    pupil->marks++;
+    if (event->replaces != NULL) {
+        take_back(year, event->replaces);
+    }
+}
+
+static void note_final(struct year *year, const Zhurnal__V1__Event *event)
+{
+    const Zhurnal__V1__FinalMarkSet *set = event->final_mark_set;
+    struct slot *pupil = slot_of(year, pair(set->page, set->pupil));
+    const bool is_for_year = event->day <= pupil->closed_until;
+    const int sum = (int)(is_for_year ? pupil->final_sum : pupil->sum);
+    const int weight = (int)(is_for_year ? pupil->finals : pupil->weight);
+    assert_true(is_for_year || pupil->marks > 0);
+    assert_int_equal(set->mark->number == 0, sum == 0);
+    assert_true(2 * abs((int)set->mark->number * weight - sum) <= weight);
+    for (unsigned quarter = 0; pupil->closed_until < event->day; quarter++) {
+        pupil->closed_until = calendar_quarter(year->number, quarter, WEEK_DAYS).last;
+    }
+    pupil->sum = pupil->weight = pupil->marks = 0;
+    pupil->final_sum += set->mark->number;
+    pupil->finals++;
+    year->finals++;
+    year->failed += set->mark->number == 2;
+}
+
+static void note_letter(struct year *year, const Zhurnal__V1__AppendRequest *request)
+{
+    uint64_t class_id = request->draft->events[0]->message_sent->class_id;
+    const char *text = request->personal[0]->text;
+    for (size_t i = 0; i < year->letter_count; i++) {
+        assert_false(
+            year->letters[i].class_id == class_id && strcmp(year->letters[i].text, text) == 0);
+    }
+    assert_true(year->letter_count < LETTERS_MAX);
+    year->letters[year->letter_count].class_id = class_id;
+    year->letters[year->letter_count++].text = strdup(text);
+}
+
+static void note_entry(struct year *year, const struct school_entry *entry)
+{
+    Zhurnal__V1__AppendRequest *request =
+        zhurnal__v1__append_request__unpack(NULL, entry->request.size, entry->request.data);
+    assert_non_null(request);
+    /* So whatever hour ends the history, each entry has all that it refers to. */
+    assert_true(entry->at_ms >= year->last_ms);
+    year->last_ms = entry->at_ms;
+    for (size_t i = 0; i < request->draft->n_events; i++) {
+        const Zhurnal__V1__Event *event = request->draft->events[i];
+        if (event->kind_case == KIND(LESSON_HELD)) {
+            note_lesson(year, entry, event);
+        } else if (event->kind_case == KIND(WORK_SET)) {
+            slot_of(year, event->work_set->work)->page =
+                slot_of(year, event->work_set->lesson)->page;
+        } else if (event->kind_case == KIND(MARK_SET)) {
+            note_mark(year, event, mark_of(year, entry->entry_id, i + 1));
+        } else if (event->kind_case == KIND(ENTRY_VOIDED)) {
+            take_back(year, event->entry_voided->ref);
+        } else if (event->kind_case == KIND(FINAL_MARK_SET)) {
+            note_final(year, event);
+        } else if (event->kind_case == KIND(MESSAGE_SENT)) {
+            note_letter(year, request);
+        }
+    }
+    zhurnal__v1__append_request__free_unpacked(request, NULL);
+}
+
+/* Seed and size are those of tests/demo/run.sh. */
+static void live_through(unsigned number, bool is_last_year)
+{
+    const struct school_options options = {.seed = 7,
+        .fill = 18,
+        .day = calendar_first_day(number, WEEK_DAYS),
+        .utc_offset_minutes = 180,
+        .whole_day = true,
+        .without_clashes = true,
+        .is_last_year = is_last_year,
+        .in_good_order = true};
+    struct school *school = school_create(&options);
+    struct year *year = calloc(1, sizeof *year);
+    struct school_entry entry;
+    assert_non_null(school);
+    assert_non_null(year);
+    year->number = number;
+    while (school_set_up_next(school, &entry)) {
+        year->last_ms = entry.at_ms;
+    }
+    for (uint32_t day = options.day; calendar_school_year(day) == number;
+         day = school_day_after(day, WEEK_DAYS)) {
+        school_day_begin(school, day);
+        while (school_day_next(school, &entry)) {
+            note_entry(year, &entry);
+        }
+    }
+    assert_true(year->finals > 5000 && year->letter_count > 20);
+    assert_int_equal(year->failed > 0, is_last_year);
+    while (year->letter_count > 0) {
+        free(year->letters[--year->letter_count].text);
+    }
+    free(year);
+    school_destroy(school);
+}
+
+static void lessons_have_their_times_and_final_marks_follow_from_marks(void **state)
+{
+    (void)state;
+    static const unsigned years[] = {2025, 2026, 2027, 2028, 2029, 2030, 2033};
+    for (size_t i = 0; i < sizeof years / sizeof *years; i++) {
+        live_through(years[i], false);
+        live_through(years[i], true);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(lessons_have_their_times_and_final_marks_follow_from_marks),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
