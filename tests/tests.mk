@@ -20,7 +20,9 @@ $(B)/libtests.a: $(TEST_LIB)
 # changes history in a node's files or a backup; district writes years of many schools into a log. They need no
 # package that only tests need.
 TOOLS := $(B)/school_day $(B)/long_log $(B)/erasable_log $(B)/bench_load $(B)/forge $(B)/district \
-         $(B)/compare_views
+         $(B)/compare_views $(B)/backdate $(B)/mail_folder
+$(B)/backdate: $(B)/tests/demo/backdate.o
+$(B)/mail_folder: $(B)/tests/demo/mail_folder.o
 $(B)/district: $(B)/tests/bench/district.o
 $(B)/school_day: $(B)/tests/demo/school_day.o
 $(B)/forge: $(B)/tests/demo/forge.o $(LEDGER)
@@ -54,7 +56,8 @@ $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(ca
 
 # Loaded into the nodes of a test: a disk that forgets what was not flushed, a crash inside LMDB, and clocks that stand
 # still. Loaded into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
-PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock)
+# For `make run`: a clock in the past.
+PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock past_clock)
 # tests/run loads this one into every script, if it is there. A sanitizer must be loaded first, and would refuse it.
 PRELOADS += $(if $(filter asan tsan,$(VARIANT)),,$(B)/cheap_hash.so)
 $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk | deps
@@ -258,6 +261,7 @@ try-npm: | deps
 
 # ---- demo and benchmarks ----
 demo: $(B)/forge
+run: $(B)/backdate $(B)/mail_folder $(B)/past_clock.so
 demo run: all $(B)/school_day
 	$(Q)$(WITH_BUILD) exec tests/demo/$@.sh
 

@@ -1,4 +1,4 @@
-// node corrections.js OUTPUT: a page of the journal on which something stands already. OUTPUT is what make run has printed.
+// node corrections.js OUTPUT: a page of the journal on which something stands already. OUTPUT is what lifelike.sh has printed.
 const assert = require('node:assert/strict');
 const {open, run, settled, hold} = require('./lib.js');
 

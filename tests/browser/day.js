@@ -1,4 +1,4 @@
-// node day.js OUTPUT: a school day of six people. OUTPUT is what make run has printed.
+// node day.js OUTPUT: a school day of six people. OUTPUT is what lifelike.sh has printed.
 const assert = require('node:assert/strict');
 const {execFileSync, execSync} = require('node:child_process');
 const {open, run, settled, elapse, PHONE} = require('./lib.js');

@@ -1,4 +1,4 @@
-// node first-pages.js OUTPUT: bytes and time of each role's first page. OUTPUT is what make run has printed.
+// node first-pages.js OUTPUT: bytes and time of each role's first page. OUTPUT is what lifelike.sh has printed.
 const {open} = require('./lib.js');
 
 (async () => {

@@ -24,7 +24,7 @@ async function adoptQueue(p) {
 async function open(output, launching) {
 	const text = readFileSync(output, 'utf8');
 	const address = /http:\/\/[\d.:]+\//.exec(text)[0];
-	const codes = new Map([...text.matchAll(/^ {2}(\S+) +(\d{4}-\d{4}-\d{4})$/gm)].map(m => [m[1], m[2]]));
+	const codes = new Map([...text.matchAll(/^ {2}(\S+) +(\d{4}-\d{4}-\d{4})\b/gm)].map(m => [m[1], m[2]]));
 	const people = [...codes.keys()];
 	const windows = await launch(launching);
 	const page = context => context.newPage();

@@ -1,4 +1,4 @@
-// node people.js OUTPUT: the people of the lifelike school at work. OUTPUT is what make run has printed.
+// node people.js OUTPUT: the people of the lifelike school at work. OUTPUT is what lifelike.sh has printed.
 const assert = require('node:assert/strict');
 const {open, bytes, flaws, run, settled, hold, PHONE} = require('./lib.js');
 

@@ -5,7 +5,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 . "$here/school.sh"
 TMPDIR=$(mktemp -d)
 # The manual also shows how a year has ended.
-[ "$1" != pictures ] || ZHURNAL_RUN_YEARS=2
+[ "$1" != pictures ] || export ZHURNAL_RUN_YEARS=2
 # The school stops when the subshell ends.
 (
     start_school

@@ -1,4 +1,4 @@
-# Starts the lifelike school with its portal, as make run does. The scripts in this folder source this file.
+# Starts the lifelike school with its portal, by lifelike.sh. The scripts in this folder source this file.
 
 if ! { command -v chromium && command -v faketime && command -v pdftotext && node -e 'require("playwright-core")'; } >/dev/null 2>&1; then
     echo "no browser, or no npm packages: make test-browser installs them"
@@ -9,18 +9,20 @@ fi
 # same offset, and the browser goes by the portal's clock.
 school_time="2026-12-17 11:00 UTC"
 
-# start_school: sets output, the file with the address and the codes. The school stops when the script ends. Whatever calls
+stop_school() { kill -TERM "$SCHOOL_PID" 2>/dev/null && wait "$SCHOOL_PID" || true; }
+
+# start_school [SCRIPT]: sets output, the file with the address and the codes. The school stops when the script ends. Whatever calls
 # its nodes starts by `env $SCHOOL_CLOCK`: by another clock their certificates may have expired.
 start_school() {
-    local demo offset
-    demo=$(dirname "${BASH_SOURCE[0]}")/../demo
+    local offset script=${1:-$(dirname "${BASH_SOURCE[0]}")/lifelike.sh}
     printf -v offset '%+d' $(($(date -d "$school_time" +%s) - $(date +%s)))
     export SCHOOL_CLOCK="LD_PRELOAD=$ZHURNAL_BUILD/own_clock.so:/usr/\$LIB/faketime/libfaketimeMT.so.1 FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 TZ=UTC"
-    export ZHURNAL_RUN=$TMPDIR/run ZHURNAL_RUN_YEARS=${ZHURNAL_RUN_YEARS:-1}
+    export ZHURNAL_RUN=$TMPDIR/run
     output=$TMPDIR/output
-    env $SCHOOL_CLOCK bash "$demo/run.sh" >"$output" 2>&1 &
+    rm -f "$output"
+    env $SCHOOL_CLOCK bash "$script" >"$output" 2>&1 &
     export SCHOOL_PID=$!
-    trap 'kill -TERM $SCHOOL_PID 2>/dev/null && wait $SCHOOL_PID || true' EXIT
+    trap stop_school EXIT
     for _ in $(seq 2400); do
         grep -qs 'Three nodes run' "$output" && return
         kill -0 $SCHOOL_PID 2>/dev/null || break

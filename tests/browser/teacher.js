@@ -1,4 +1,4 @@
-// node teacher.js OUTPUT: the teacher's week, and a lesson by keyboard and on a phone. OUTPUT is what make run has printed.
+// node teacher.js OUTPUT: the teacher's week, and a lesson by keyboard and on a phone. OUTPUT is what lifelike.sh has printed.
 const assert = require('node:assert/strict');
 const {open, checkScreen, run, settled, PHONE} = require('./lib.js');
 const fileTests = require('./teacher_files.js');

@@ -7,6 +7,7 @@
 nodes=(a1 a2 a3)
 declare -A pid=() port=()
 portal_pid=
+certificate_days=730
 
 say() { printf '\n\033[1m%s\033[0m\n' "$*"; }
 die() {
@@ -32,10 +33,12 @@ choose_port() {
     port[$1]=$candidate
 }
 
+issue_certificate() { zhurnalctl cert issue --tls "$home/ca" --days "$certificate_days" "$@"; }
+
 # Creates the certificate and the configuration of a node.
 configure_node() {
     mkdir -p "$home/$1/tls"
-    zhurnalctl cert issue --tls "$home/ca" --node "$1" --address 127.0.0.1 --address localhost --out "$home/$1/tls"
+    issue_certificate --node "$1" --address 127.0.0.1 --address localhost --out "$home/$1/tls"
     cat >"$home/$1/zhurnald.conf" <<EOF
 [node]
 data = $home/$1/data
@@ -61,9 +64,9 @@ found_cluster() {
         zhurnalctl init --data "$home/$node/data" --founding "$home/founding.ini" --node "$node"
         configure_node "$node"
     done
-    zhurnalctl cert issue --tls "$home/ca" --founder district
-    zhurnalctl cert issue --tls "$home/ca" --operator duty
-    zhurnalctl cert issue --tls "$home/ca" --auditor ministry
+    issue_certificate --founder district
+    issue_certificate --operator duty
+    issue_certificate --auditor ministry
 }
 
 # Reads the ports that found_cluster chose. Sets $endpoints.

@@ -1,129 +1,168 @@
 #!/usr/bin/env bash
-# make run: three nodes on loopback until Ctrl-C, with a realistic school and six weeks in their journal. The
-# data stays in the directory ZHURNAL_RUN, or build/run, and the next run uses it again. The school has a last year too,
-# unless ZHURNAL_RUN_YEARS is 1.
+# make run: three nodes and a portal on loopback until Ctrl-C. Their school is in good order, from 1 September of its last
+# year up to this minute. The data stays in the directory ZHURNAL_RUN, or build/run. The next run adds the days between.
+#
+# A node gives each entry the present time. So the lists of a year are imported under a clock that is set back, and lessons
+# are written into a log while the nodes are stopped.
 set -euo pipefail
 home=${ZHURNAL_RUN:-$(cd "$(dirname "$0")/../.." && pwd)/build/run}
-. "$(dirname "$0")/cluster.sh"
-. "$(dirname "$0")/next_day.sh"
-. "$(dirname "$0")/last_year.sh"
-trap stop_cluster EXIT
+# shellcheck source=tests/demo/school.sh
+. "$(dirname "$0")/school.sh"
+programs=$(dirname "$(command -v zhurnalctl)")
+mail_pid=
+trap 'stop_cluster; [ -z "$mail_pid" ] || kill "$mail_pid"' EXIT
 trap 'exit 0' INT TERM HUP
 
-if [ ! -e "$home/school" ]; then
+# The school has Moscow time, wherever this machine is.
+school_date() { TZ=MSK-3 date "$@"; }
+
+# The council meets on 27 May. From the next day on, the school has the classes of the coming year.
+year=$(school_date +%Y)
+[ "$(school_date +%-m%d)" -gt 527 ] || year=$((year - 1))
+school=(--in-good-order --seed 7 --date "${year}0915" --fill 18)
+founded_s=$(school_date -d "$((year - 1))-08-28 09:00" +%s)
+council_s=$(school_date -d "$year-05-27 10:00" +%s)
+# They are issued at the founding, and `check` warns months before their end.
+certificate_days=1500
+
+# in_past SECONDS COMMAND...: whatever the command starts has a clock that begins at that time.
+in_past() {
+    local -x PAST_CLOCK
+    PAST_CLOCK=$(($(LD_PRELOAD='' date +%s) - $1))
+    local -x LD_PRELOAD=$programs/past_clock.so ASAN_OPTIONS=${ASAN_OPTIONS:-}:verify_asan_link_order=0
+    "${@:2}"
+}
+
+# write_until SECONDS [OPTION...]: adds what the school has recorded since the last call. Sets $newest to the node that has
+# it. A signal must wait, or the next run would write some entries again.
+write_until() {
+    local logs=() node
+    for node in "${nodes[@]}"; do logs+=("$home/$node/data/log"); done
+    newest=$(
+        trap '' INT TERM HUP
+        since=$(<"$home/written_until")
+        school_day --part history "${school[@]}" --since "$since" --until "$@" | backdate "${logs[@]}" &&
+            echo $(($1 > since ? $1 : since)) >"$home/written_until"
+    ) || die "the lessons could not be written. To begin with a new school, remove $home"
+    newest=$(basename "${newest%/data/log}")
+}
+
+# The other two nodes could elect a leader without the new entries, so the last one starts after the election.
+start_nodes() {
+    local others
+    read -ra others <<<"${nodes[*]/$newest/}"
+    start_node "$newest"
+    start_node "${others[0]}"
+    await_leader
+    start_node "${others[1]}"
+    step status ctl status --wait 300
+}
+
+stop_nodes() {
+    kill -TERM "${pid[@]}"
+    wait "${pid[@]}"
+    pid=()
+}
+
+open_last_year() {
+    step founding found_all
+    newest=a1
+    start_nodes
+    step import import_roster "$home/last.json" --last-year
+    stop_nodes
+}
+
+open_this_year() {
+    start_nodes
+    step import import_roster "$home/school.json"
+    step council end_last_year
+    stop_nodes
+}
+
+configure_mail() {
+    choose_port mail
+    printf '%s\n' "${port[mail]}" >"$home/mail.port"
+    mkdir -m 0700 "$home/mail" "$home/spool"
+    printf '[notices]\nspool = %s\nsmtp = smtp://127.0.0.1:%s\nsender = journal@school.example\n' \
+        "$home/spool" "${port[mail]}" >>"$home/portal.conf"
+}
+
+start_mail() {
+    port[mail]=$(<"$home/mail.port")
+    setsid mail_folder "${port[mail]}" "$home/mail" >>"$home/mail.output" 2>&1 &
+    mail_pid=$!
+    await "the mail server: see $home/mail.output" is_listening "${port[mail]}"
+}
+
+begin_school() {
     rm -rf "$home"
     mkdir -p "$home"
-    found_cluster >"$home/founding.output"
-    printf '%s\n' "--seed 7 --date $(date +%Y%m%d) --grades 1-11 --parallels 2 --fill 24" >"$home/school.new"
-    read -ra school <"$home/school.new"
-    read -r school_id _ < <(school_day --part show "${school[@]}")
-    zhurnalctl cert issue --tls "$home/ca" --frontend portal --school "$school_id" >>"$home/founding.output"
-    mv "$home/school.new" "$home/school"
-fi
-read -ra school <"$home/school"
-read -r school_id page _ class subject < <(school_day --part show "${school[@]}")
-know_cluster
-# Without backups `check` warns, and the portal tells the head that the journal needs attention.
-if [ ! -e "$home/backups" ]; then
-    printf '[backup]\ndirectory = %s\nevery = 24 h\nkeep = 1\n' "$home/backups" >>"$home/a3/zhurnald.conf"
-    mkdir -m 0700 "$home/backups"
-fi
-for node in "${nodes[@]}"; do start_node "$node"; done
-ctl status --wait 60 >"$home/status.output" || die "$(cat "$home/status.output"); see also $home/*/output"
-
-# If this was interrupted, the next run continues: what is recorded already is not recorded again.
-if [ "${ZHURNAL_RUN_YEARS:-2}" != 1 ] && [ ! -e "$home/school.json" ]; then
-    printf 'Writing the last school year\n'
-    write_last_year "${school[@]}" >"$home/last.output" 2>&1 || die "see $home/last.output"
-fi
-if [ ! -e "$home/written" ]; then
-    printf 'Writing the school and its last six weeks\n'
-    write() {
-        school_day --part "$1" "${school[@]}" --days 30 |
-            ctl --as frontend append --delimited --in-flight 8 >"$home/$1.output" || die "see $home/$1.output"
-    }
-    school_day --part roster "${school[@]}" >"$home/school.json"
-    ctl --as founder import "$home/school.json" --found >"$home/import.output" || die "the school is not registered"
-    ctl --as frontend import "$home/school.json" >>"$home/import.output" 2>&1 || die "see $home/import.output"
-    [ ! -e "$home/last.json" ] || write_summer "$school_id" "${school[@]}" >"$home/last.output" 2>&1 || die "see $home/last.output"
-    write plans
-    write finals
-    write day
-    # The class teacher will be away from tomorrow on, and nobody takes the lessons yet.
-    tomorrow=$(date -d "${school[3]} + 1 day" +%Y%m%d)
-    read -r away deputy < <(school_day --part people "${school[@]}" | awk '/^class-/ { away = $2 } /^deputy/ { print away, $2 }')
-    ctl --as frontend append >"$home/away.output" <<EOF || die "see $home/away.output"
-{"draft": {"entryId": "00000000000000000000000000000001", "school": "$school_id",
- "actor": {"person": "$deputy", "role": "ROLE_DEPUTY"}, "events": [{"day": $tomorrow, "staffAway":
- {"person": "$away", "fromDay": $tomorrow, "toDay": $(date -d "$tomorrow + 3 days" +%Y%m%d)}}]}}
-EOF
-    change_next_day "$school_id" "$deputy" "$away" "${school[@]}" >"$home/next.output" || die "see $home/next.output"
+    echo "Founding a school in August $((year - 1))"
+    in_past "$founded_s" open_last_year
+    echo "Writing its school year $((year - 1))/${year:2}"
+    echo "$founded_s" >"$home/written_until"
+    write_until "$council_s"
+    in_past "$council_s" open_this_year
+    configure_backups
+    configure_mail
+    echo "Writing the days from May $year up to now"
+    write_until "$(date +%s)" --subscribe "$home/portal.key"
+    start_nodes
+    step witness add_witness "$(school_date +%Y%m%d)"
     touch "$home/written"
-fi
-ctl status --wait 60
+}
 
-# A witness, whom the head records. A real one runs each hour, on a machine outside the district.
-look() { zhurnalctl --tls "$home/witness" witness "$home/witness" >"$home/witness.output" 2>&1 || true; }
-if [ ! -e "$home/witnessed" ]; then
-    rm -rf "$home/witness"
-    zhurnalctl cert issue --tls "$home/ca" --endpoint "$endpoints" --witness college.example --out "$home/witness" >/dev/null
-    look
-    head=$(school_day --part people "${school[@]}" | awk '$1 == "head" { print $2 }')
-    ctl --as frontend append >"$home/witness.output" <<EOF || die "see $home/witness.output"
-{"draft": {"entryId": "$(od -An -N16 -tx1 /dev/urandom | tr -d ' ')", "school": "$school_id",
- "actor": {"person": "$head", "role": "ROLE_HEAD"}, "events": [{"day": ${school[3]}, "witnessRecorded":
- {"key": "$(<"$home/witness/witness.pub")", "title": "Педагогический колледж"}}]}}
-EOF
-    touch "$home/witnessed"
+if [ -e "$home/school" ]; then
+    know_cluster
+    for node in "${nodes[@]}"; do
+        ! is_listening "${port[$node]}" || die "port ${port[$node]} is in use. If make run or its node $node still runs, stop it"
+    done
+    port=()
 fi
-look
-
-# A request that waits for the head in «Запросы о данных».
-if [ ! -e "$home/requested" ]; then
-    read -r guardian pupil < <(school_day --part people "${school[@]}" | awk '$1 == "guardian" { id = $2 } $1 == "pupil" { print id, $2 }')
-    record_once 4 "$school_id" "$guardian" ROLE_GUARDIAN "{\"day\": ${school[3]}, \"dataRequested\":
-        {\"person\": \"$pupil\", \"requestKind\": \"REQUEST_KIND_SEE\"}}" >"$home/request.output" || die "see $home/request.output"
-    touch "$home/requested"
+if [ -e "$home/written" ] && [ "$(<"$home/school")" != "${school[*]}" ]; then
+    old=$home.until-$(date +%Y%m%d-%H%M%S)
+    echo "The school of the last run is of another year or version. Its data moves to $old"
+    mv "$home" "$old"
 fi
-
-# The portal, and a one-time code for one person of each kind.
-if [ ! -e "$home/portal.conf" ]; then
-    found_portal "$school_id"
-    printf 'orders = %s\n' "$home/portal.orders" >>"$home/portal.conf"
+know_school
+if [ -e "$home/written" ]; then
+    echo "Writing the days since the last run"
+    know_cluster
+    write_until "$(date +%s)"
+    start_nodes
+else
+    begin_school
 fi
+echo "Starting the portal"
+let_witness_look
+start_mail
 start_portal
-accounts=
-while read -r person id; do
-    if [ "$person" = teacher ]; then teacher=$id; fi
-    # Whoever has left the school since the last run gets no code, and the others still need theirs.
-    if ! code=$(zhurnal-portal code --config "$home/portal.conf" "$id" "$person" 2>"$home/code.output"); then
-        grep -q 'has no role' "$home/code.output" || die "$(cat "$home/code.output")"
-        code='has left the school'
-    fi
-    accounts+=$(printf '  %-15s %s' "$person" "$code")$'\n'
-done < <(school_day --part people "${school[@]}")
+codes=$(give_codes)
 
 cat <<EOF
 
-The journal in a browser: http://127.0.0.1:${port[portal]}/
+Three nodes run until Ctrl-C. Their data stays in $home. To try the commands, in another terminal:
 
-$accounts
-These are names and one-time codes. Whoever signs in chooses a password; the next make run gives new codes.
-
-The programs of docs/api/tutorial.md need the variables below, and: export ZHURNAL_SCHOOL=$school_id ZHURNAL_TEACHER=$teacher
-
-Three nodes run until Ctrl-C. Their data stays in $home. In another terminal:
-
-  export PATH=$(dirname "$(command -v zhurnalctl)"):\$PATH
+  export PATH=$programs:\$PATH
   export ZHURNAL_ENDPOINTS=$endpoints ZHURNAL_TLS=$home/ca
+  export ZHURNAL_SCHOOL=$school_id ZHURNAL_TEACHER=$(person teacher)      # for docs/api/tutorial.md
   zhurnalctl status
   zhurnalctl --as auditor page --school $school_id --page $page      # $class, $subject
   zhurnalctl --as auditor replay --follow
   zhurnalctl --as auditor department table      # what the district's department sees
   zhurnalctl --tls $home/witness witness $home/witness      # the witness looks again, for «Подлинность»
-  school_day --part day ${school[*]} --days 31 | zhurnalctl --as frontend append --delimited      # another day
+  school_day --part history ${school[*]} --since $(<"$home/written_until") | zhurnalctl --as frontend append --delimited      # the lessons since this start
   kill -9 ${pid[a1]}      # node a1; its output is in $home/a1/output
   zhurnald --config $home/a1/zhurnald.conf      # a1 starts again
+  zhurnal-portal code --config $home/portal.conf $(person head) head      # a new code, if the head's password is lost
 
+Sign in with a login and its code, and choose a password.
+The guardian has two children, and gets a digest at 18:00 Moscow time.
+
+  The journal     http://127.0.0.1:${port[portal]}/
+  Digests         $home/mail/
+
+  Login           One-time code
+$codes
 EOF
 wait

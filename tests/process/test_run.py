@@ -1,5 +1,6 @@
 """`make run`: the commands that it prints work unchanged, Ctrl-C stops every node with its data saved, and the next
-run continues with the same data and ports."""
+run continues with the same data and ports, and writes the days between. Each run has a clock of its own."""
+import datetime
 import json
 import os
 import pathlib
@@ -9,9 +10,12 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from clocks import BUILD
 from health import is_check_well, is_status_well
+from waits import wait_for
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[1] / "demo" / "run.sh"
 WAIT_S = 120
@@ -27,30 +31,36 @@ def check(name, good, *what):
 class Run:
     """A running `make run`. `with` waits until it is ready; the end of `with` sends Ctrl-C."""
 
-    def __init__(self, home):
-        self.home, self.commands, self.arguments = home, [], []
-        self.process = subprocess.Popen(["bash", SCRIPT], env={**os.environ, "ZHURNAL_RUN": str(home)},
+    def __init__(self, home, when):
+        self.home, self.commands, self.lines = home, [], []
+        behind = int(time.time() - datetime.datetime.fromisoformat(when).timestamp())
+        # The machine is eleven hours behind the school.
+        self.env = {**os.environ, "ZHURNAL_RUN": str(home), "TZ": "PST8", "PAST_CLOCK": str(behind),
+                    "LD_PRELOAD": f"{BUILD}/past_clock.so",
+                    "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
+        self.process = subprocess.Popen(["bash", SCRIPT], env=self.env,
                                         text=True, stdout=subprocess.PIPE, start_new_session=True)
 
     def __enter__(self):
         for line in self.process.stdout:
-            self.arguments = re.findall(r"=(\d+)", line) if "docs/api/tutorial.md" in line else self.arguments
+            self.lines.append(line.rstrip())
             self.commands += [line.strip()] if line.startswith("  ") else []
-            if "zhurnald --config" in line:
+            if line.startswith("  secretary "):
                 break
         self.exports = [command for command in self.commands if command.startswith("export ")]
+        self.arguments = re.findall(r"=(\d+)", self.find("docs/api/tutorial.md"))
         return self
 
     def __exit__(self, *_):
         """At a terminal, Ctrl-C goes to all processes of the run."""
         os.killpg(self.process.pid, signal.SIGINT)
-        self.process.stdout.read()
+        self.rest = self.process.stdout.read()
         self.code = self.process.wait(WAIT_S)
 
     def type(self, command):
         """Runs a command as in another terminal. Returns its exit code and its output."""
         result = subprocess.run(["bash", "-c", "\n".join(["set -o pipefail", *self.exports, command])], text=True,
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=WAIT_S)
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=self.env, timeout=WAIT_S)
         return result.returncode, result.stdout
 
     def find(self, words):
@@ -100,8 +110,57 @@ def its_commands_work(run):
     check("the variables for the programs of docs/api/tutorial.md are those of a teacher", code == 0 and "subjectName" in said, said)
     code, said = run.type(f"zhurnalctl --as frontend import {run.home}/school.json")
     check("the school came by import: its file has nothing new", code == 0 and said.splitlines()[-1].startswith("0 "), said)
-    code, said = run.type(run.find("school_day "))
-    check("another day can be written", code == 0 and " 0 refused" in said, said)
+    code, said = run.type(run.find("school_day ").replace(" |", " --until $(($(date +%s) + 3600)) |", 1))
+    check("more lessons can be written", code == 0 and " 0 refused" in said and not said.startswith("0 "), said)
+    code, said = run.type(run.find("zhurnal-portal code"))
+    check("the head can get a new code", code == 0 and re.search(r"\d{4}-\d{4}-\d{4}", said), said)
+
+
+def call(run, method, **request):
+    code, said = run.type(f"zhurnalctl --as auditor call -o json {method} "
+                          f"'{json.dumps({'school': run.arguments[0], **request})}'")
+    assert code == 0, said
+    return json.loads(said)
+
+
+def report(run, name, days):
+    code, said = run.type(f"zhurnalctl --as auditor report --school {run.arguments[0]} {name} {days} -o json")
+    assert code == 0, said
+    return [json.loads(line) for line in said.splitlines()]
+
+
+def its_journal_is_in_order(run, yesterday):
+    code, said = run.type("zhurnalctl --as auditor replay --ids")
+    # The lessons that the printed command has written come again.
+    refused = [line for line in said.splitlines() if line.split()[3] not in ("accepted", "duplicate")]
+    check("no entry of its past is refused", code == 0 and said.count("\n") > 10000 and not refused, refused[:5])
+    for name in "silent_days", "gaps":
+        rows = report(run, name, f"from=20260901 to={yesterday}")
+        check(f"the report {name} is empty", not rows, rows[:5])
+    code, said = run.type(run.find(" witness "))
+    check("the witness finds nothing changed", code == 0, said)
+
+
+def a_digest_lands(run, day):
+    folder = pathlib.Path(run.find("Digests ").split()[1])
+    text = wait_for(lambda: next((text for path in folder.glob("*.txt") if f"за {day}" in (text := path.read_text())), None))
+    check("a digest about both children lands in the folder that it names",
+          all(words in text for words in (f"Subject: Сводка за {day}.", "Бекхан", "Танзила", "домашнее задание")), text)
+
+
+def sign_in_teacher(run):
+    school, teacher = run.arguments
+    draft = {"school": school, "actor": {"role": "ROLE_SYSTEM"},
+             "events": [{"day": 20260917, "sessionBegun": {"person": teacher, "session": "77"}}]}
+    code, said = run.type(f"zhurnalctl --as frontend append <<<'{json.dumps({'draft': draft})}'")
+    assert code == 0, said
+
+
+def the_teacher_went_on(run):
+    # The entry of her new code stands alone, without a session.
+    sessions = [s for s in call(run, "ListSessions", person=run.arguments[1])["sessions"] if s.get("entries", 0) > 1]
+    newest = max(sessions, key=lambda s: int(s["lastIndex"]))
+    check("the days between are in the teacher's own session, so she gets no warning", newest.get("session") == "77", newest)
 
 
 def let_the_pupil_be_gone(folder):
@@ -125,23 +184,33 @@ def a_node_is_killed(run):
 
 with tempfile.TemporaryDirectory() as temporary:
     home = pathlib.Path(temporary) / "run"
-    with Run(home) as first:
+    with Run(home, "2026-09-17T10:20+03:00") as first:
+        a_digest_lands(first, "16 сентября")
         its_commands_work(first)
+        sign_in_teacher(first)
+    table = [line.split()[0] for line in first.lines[-11:] if line]
+    check("the addresses and logins come last", first.rest == "" and table == [
+        "The", "Digests", "Login", "teacher", "class-teacher", "guardian", "pupil", "deputy", "head", "secretary"], table)
     check("after Ctrl-C, the run ends with 0", first.code == 0, first.code)
     check("each node has stopped normally", all(o.endswith("the node has stopped\n") for o in outputs(home)))
     check("no node got a second signal", not any("at once" in o for o in outputs(home)))
     kept = journals(home)
     let_the_pupil_be_gone(pathlib.Path(temporary) / "bin")
-    with Run(home) as second:
+    with Run(home, "2026-09-27T02:00+03:00") as second:
         check("a run starts although its pupil has left", any("has left" in line for line in second.commands), second.commands)
         check("the second run has the ports of the first", second.exports == first.exports, second.exports)
+        its_journal_is_in_order(second, 20260926)
+        the_teacher_went_on(second)
+        a_digest_lands(second, "26 сентября")
+        code, said = second.type("zhurnalctl --as auditor verify --compare none")
+        check("verify finds no fault", code == 0, said)
         a_node_is_killed(second)
     # A node stores the commit index a little later, so it may be higher at the second start.
-    starts = [re.findall(r"the node starts: .* committed=(\d+)", output) for output in outputs(home)]
+    starts = [re.findall(r"the node starts: .* committed=(\d+)", output)[2:] for output in outputs(home)]
     check("the second run continues with the data of the first", kept == journals(home) and all(int(s[1]) >= int(s[0]) > 0 for s in starts), starts)
-    shutil.rmtree(home)
-    with Run(home) as third:
-        check("a new cluster in the same directory has the same ports", third.exports == first.exports, third.exports)
+    with Run(home, "2027-05-28T00:10+03:00") as third:
+        check("a new school year begins a new school, and the old data stays", len(list(home.parent.glob("run.until-*/a1"))) == 1)
+        check("a new cluster in the same directory has the same ports", third.exports[:2] == first.exports[:2], third.exports)
 
 print(f"{passed} passed, {failed} failed")
 sys.exit(failed != 0)

@@ -1,12 +1,6 @@
 # shellcheck shell=bash
-# What the demo's family sees on the next school day: a cancelled lesson, a substitute, and homework with lines, a link and a photo.
-# run.sh sources this file after cluster.sh.
-
-# record_once NUMBER SCHOOL PERSON ROLE EVENT: the same number is recorded once, also if the run is repeated.
-record_once() {
-    printf '{"draft": {"entryId": "%032x", "school": "%s", "actor": {"person": "%s", "role": "%s"}, "events": [%s]}}\n' \
-        "$((0xfa00 + $1))" "$2" "$3" "$4" "$5" | ctl --as frontend append --acknowledged "${home:?}/next.acknowledged"
-}
+# What the family of the lifelike school sees on the next school day: a cancelled lesson, a substitute, and homework with lines, a
+# link and a photo. lifelike.sh sources this file after tests/demo/school.sh.
 
 # last_lesson SCHOOL PAGE INDEX: prints the id and the day of the page's last lesson, once the node has that index.
 last_lesson() {
@@ -33,12 +27,12 @@ change_next_day() {
         \"substitute\": \"$free\", \"fromDay\": $day, \"toDay\": $day, \"page\": \"$page\", \"slot\": $slot}}" || return
 
     # In the first days of September a page may have no lesson yet.
-    index=$(awk 'END { print $3 }' "$home/next.acknowledged")
+    index=$(awk 'END { print $3 }' "${home:?}/acknowledged")
     while read -r day _ page teacher _; do
         read -r lesson given < <(last_lesson "$school" "$page" "$index")
         [ -n "$lesson" ] || continue
         text='1) Повторить главное по теме.\n2) Посмотреть видео и ответить на вопросы: https://example.org/urok/15'
-        file=$(ctl --as frontend files put "$(dirname "${BASH_SOURCE[0]}")/board.jpg" --school "$school" --person "$teacher") ||
+        file=$(ctl --as frontend files put "$(dirname "${BASH_SOURCE[0]}")/../demo/board.jpg" --school "$school" --person "$teacher") ||
             return
         record_once 3 "$school" "$teacher" ROLE_SUBJECT_TEACHER \
             "{\"day\": $given, \"homeworkSet\": {\"lesson\": \"$lesson\", \"dueDay\": $day, \"text\": \"$text\",

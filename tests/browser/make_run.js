@@ -1,0 +1,55 @@
+// node make_run.js OUTPUT WHEN: no first screen of make run has a false alarm or an empty main part. OUTPUT is what it has
+// printed, and WHEN is a key of SHOWN.
+const assert = require('node:assert/strict');
+const {open, run, settled} = require('./lib.js');
+
+// All that is drawn to warn.
+const ALARMS = '.due, .warn, .bad, .behind, .open, .refused, .traces p, .access-notes, .unusual-access, .late, [role=alert]';
+// Some pupils do owe a retake of last year.
+const TRUE_ALARM = /^Задолженности за 2025\/26 год: \d+ учеников\. К пересдачам$/;
+
+const CHILDREN = /Бекхан, \dА\s*Танзила, \dА/;
+const PEOPLE = [/ученик, \d+А/, /родитель/];
+const SUMMER_WEEK = [/Все мои журналы\s*\d+А /, /Журналы и планы 2026\/27 года/];
+const SUMMER_DESK = [/Все учителя на месте/, /За две недели пробелов нет/];
+const SUMMER_HOME = [/Каникулы\. В школу 1 сентября/, /Школа с 8:30/];
+const WEEK = [/пт 23, сегодня/, /✓ записан/];
+const DESK = [/Нет \d+ учени\S+ из \d+/, /За две недели пробелов нет/];
+const HOME = [/Новое за неделю/, /Сегодня, пятница/];
+// What the main part says, by login.
+const SHOWN = {
+	summer: {
+		teacher: SUMMER_WEEK,
+		'class-teacher': SUMMER_WEEK,
+		guardian: [CHILDREN, /Книга недели/, ...SUMMER_HOME],
+		pupil: SUMMER_HOME,
+		deputy: SUMMER_DESK,
+		head: SUMMER_DESK,
+		secretary: PEOPLE
+	},
+	// Only this screen could take the early hour for a fault.
+	dawn: {head: [/Перекличек сегодня ещё нет\. Вот последний учебный день, 1 сентября/, /За две недели пробелов нет/]},
+	lessons: {teacher: WEEK, 'class-teacher': WEEK, guardian: [CHILDREN, ...HOME], pupil: HOME, deputy: DESK, head: DESK, secretary: PEOPLE}
+};
+const plain = (/** @type {string} */ text) => text.replace(/[\u2060\u00ad]/g, '').replace(/\s+/g, ' ').trim();
+
+(async () => {
+	const [output, when] = process.argv.slice(2),
+		school = await open(output);
+	/** @param {string} login @param {RegExp[]} wanted */
+	async function look(login, wanted) {
+		const p = await school.visit(login);
+		await p.waitForLoadState();
+		await settled(p);
+		await p.locator('text=Считается…').first().waitFor({state: 'detached'});
+		await settled(p);
+		const alarms = (await p.locator(ALARMS).filter({visible: true}).allInnerTexts()).map(plain),
+			main = plain(await p.innerText('main'));
+		assert.deepEqual(alarms.filter(text => !TRUE_ALARM.test(text)), []);
+		for (const text of wanted) assert.match(main, text);
+	}
+	const tests = Object.entries(SHOWN[when]).map(([login, wanted]) => [`${when}: the first screen of the ${login}`, () => look(login, wanted)]);
+	const good = await run(tests, school.windows);
+	await school.close();
+	process.exit(good ? 0 : 1);
+})();
