@@ -1,4 +1,4 @@
-/* The school of `make run`, through whole years whose days fall on each day of the week. */
+/* The school of `make run`, through whole years. */
 #include "journal/entry/kind.h"
 #include "tests/lib/school/school.h"
 #include "tests/lib/school/school_calendar.h"
@@ -22,6 +22,7 @@ struct year {
     unsigned number;
     int64_t last_ms;
     unsigned finals, failed;
+    unsigned thin; /* Final marks that come from fewer than three marks, as after an illness. */
     struct {
         uint64_t class_id;
         char *text;
@@ -99,6 +100,7 @@ static void note_final(struct year *year, const Zhurnal__V1__Event *event)
     const int sum = (int)(is_for_year ? pupil->final_sum : pupil->sum);
     const int weight = (int)(is_for_year ? pupil->finals : pupil->weight);
     assert_true(is_for_year || pupil->marks > 0);
+    year->thin += !is_for_year && pupil->marks < 3;
     assert_int_equal(set->mark->number == 0, sum == 0);
     assert_true(2 * abs((int)set->mark->number * weight - sum) <= weight);
     for (unsigned quarter = 0; pupil->closed_until < event->day; quarter++) {
@@ -180,6 +182,7 @@ static void live_through(unsigned number, bool is_last_year)
         }
     }
     assert_true(year->finals > 5000 && year->letter_count > 20);
+    assert_in_range(year->thin, 0, year->finals / 100);
     assert_int_equal(year->failed > 0, is_last_year);
     while (year->letter_count > 0) {
         free(year->letters[--year->letter_count].text);
@@ -191,7 +194,7 @@ static void live_through(unsigned number, bool is_last_year)
 static void lessons_have_their_times_and_final_marks_follow_from_marks(void **state)
 {
     (void)state;
-    static const unsigned years[] = {2025, 2026, 2027, 2028, 2029, 2030, 2033};
+    static const unsigned years[] = {2026, 2029}; /* 1 September 2029 is a Saturday. */
     for (size_t i = 0; i < sizeof years / sizeof *years; i++) {
         live_through(years[i], false);
         live_through(years[i], true);

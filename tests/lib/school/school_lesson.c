@@ -119,6 +119,10 @@ static void set_homework(struct writing *w)
     } else {
         text_homework(&w->stream, &lesson, text);
     }
+    if (w->school->options.in_good_order &&
+        calendar_school_year(next_lesson_day(w)) != w->school->year) {
+        (void)snprintf(text, sizeof text, "Не задано"); /* As the portal's button records it. */
+    }
     writing_add_homework(w, text);
     w->homework = true;
     w->expected->homework++;
