@@ -8,19 +8,20 @@ fi
 # It is always a Thursday in December there, at 14:00 of the school: schools have no lessons in July. Every process gets the
 # same offset, and the browser goes by the portal's clock.
 school_time="2026-12-17 11:00 UTC"
+school_script=$(dirname "${BASH_SOURCE[0]}")/lifelike.sh
 
 stop_school() { kill -TERM "$SCHOOL_PID" 2>/dev/null && wait "$SCHOOL_PID" || true; }
 
-# start_school [SCRIPT]: sets output, the file with the address and the codes. The school stops when the script ends. Whatever calls
+# start_school: sets output, the file with the address and the codes. The school stops when the script ends. Whatever calls
 # its nodes starts by `env $SCHOOL_CLOCK`: by another clock their certificates may have expired.
 start_school() {
-    local offset script=${1:-$(dirname "${BASH_SOURCE[0]}")/lifelike.sh}
+    local offset
     printf -v offset '%+d' $(($(date -d "$school_time" +%s) - $(date +%s)))
     export SCHOOL_CLOCK="LD_PRELOAD=$ZHURNAL_BUILD/own_clock.so:/usr/\$LIB/faketime/libfaketimeMT.so.1 FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 TZ=UTC"
     export ZHURNAL_RUN=$TMPDIR/run
     output=$TMPDIR/output
     rm -f "$output"
-    env $SCHOOL_CLOCK bash "$script" >"$output" 2>&1 &
+    env $SCHOOL_CLOCK bash "$school_script" >"$output" 2>&1 &
     export SCHOOL_PID=$!
     trap stop_school EXIT
     for _ in $(seq 2400); do

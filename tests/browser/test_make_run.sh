@@ -5,11 +5,12 @@ set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/browser/school.sh
 . "$here/school.sh"
+school_script=$here/../demo/run.sh
 
 # look WHEN TIME
 look() {
     school_time=$2
-    start_school "$here/../demo/run.sh"
+    start_school
     node "$here/make_run.js" "$output" "$1"
     stop_school
 }
