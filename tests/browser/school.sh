@@ -17,7 +17,7 @@ stop_school() { kill -TERM "$SCHOOL_PID" 2>/dev/null && wait "$SCHOOL_PID" || tr
 start_school() {
     local offset
     printf -v offset '%+d' $(($(date -d "$school_time" +%s) - $(date +%s)))
-    export SCHOOL_CLOCK="LD_PRELOAD=$ZHURNAL_BUILD/own_clock.so:/usr/\$LIB/faketime/libfaketimeMT.so.1 FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 TZ=UTC"
+    export SCHOOL_CLOCK="LD_PRELOAD=$ZHURNAL_BUILD/own_clock.so:/usr/\$LIB/faketime/libfaketimeMT.so.1${LD_PRELOAD:+:$LD_PRELOAD} FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 TZ=UTC"
     export ZHURNAL_RUN=$TMPDIR/run
     output=$TMPDIR/output
     rm -f "$output"
