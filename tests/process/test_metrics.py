@@ -72,7 +72,7 @@ def is_known_to_prometheus(count, text):
     used = set(re.findall(r"zhurnal_(?!portal_)[a-z_]+", alerts.read_text(encoding="utf-8")))
     offered = set(re.findall(r"^(zhurnal_[a-z_]+)", text, re.MULTILINE))
     count.expect("the alerts use metrics of nodes that exist", used <= offered, used - offered)
-    unpacked = subprocess.run([ROOT / "tests/unpack", "prometheus"], stdout=subprocess.PIPE, text=True, check=False)
+    unpacked = subprocess.run([ROOT / "tests/unpack", "promtool|prometheus"], stdout=subprocess.PIPE, text=True, check=False)
     if unpacked.returncode == 77:
         print("skipped: the check by promtool, because apt cannot fetch prometheus")
         return
