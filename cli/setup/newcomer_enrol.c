@@ -48,9 +48,11 @@ int newcomer_refuse_clone(const struct newcomer *newcomer, const char *original)
     const char *typed = newcomer->has_port ? newcomer->address : "";
     const char *via = newcomer->via[0] != '\0' ? newcomer->via : typed;
     say("%s holds the data of the member at %s. Use an empty machine.", newcomer->name, original);
-    say("to empty a clone, stop zhurnald and zhurnal-portal there. Move away /etc/zhurnal, and all "
-        "that is in /var/lib/zhurnal and /var/lib/zhurnal-portal. Then run zhurnalctl join again");
-    say("if it is that member itself, name it as %s=CODE%s%s. If it has moved, run zhurnalctl "
+    say("to empty a clone, end the join that waits there, and stop zhurnald and zhurnal-portal. "
+        "Move away /etc/zhurnal, and all that is in /var/lib/zhurnal and /var/lib/zhurnal-portal. "
+        "Then run zhurnalctl join again, and use its new code");
+    say("if it is no clone, but the one machine of that member, name it as %s=CODE%s%s. If it has "
+        "moved, run zhurnalctl "
         "member move first",
         original, via[0] != '\0' ? "@" : "", via);
     return EXIT_REFUSED;
