@@ -5,8 +5,6 @@ const {open, run, settled} = require('./lib.js');
 
 // All that is drawn to warn.
 const ALARMS = '.due, .warn, .bad, .behind, .open, .refused, .traces p, .access-notes, .unusual-access, .late, [role=alert]';
-// Some pupils do owe a retake of last year.
-const TRUE_ALARM = /^Задолженности за 2025\/26 год: \d+ учеников\. К пересдачам$/;
 
 const CHILDREN = /Бекхан, \dА\s*Танзила, \dА/;
 const PEOPLE = [/ученик, \d+А/, /родитель/];
@@ -45,7 +43,7 @@ const plain = (/** @type {string} */ text) => text.replace(/[\u2060\u00ad]/g, ''
 		await settled(p);
 		const alarms = (await p.locator(ALARMS).filter({visible: true}).allInnerTexts()).map(plain),
 			main = plain(await p.innerText('main'));
-		assert.deepEqual(alarms.filter(text => !TRUE_ALARM.test(text)), []);
+		assert.deepEqual(alarms, []);
 		for (const text of wanted) assert.match(main, text);
 	}
 	const tests = Object.entries(SHOWN[when]).map(([login, wanted]) => [`${when}: the first screen of the ${login}`, () => look(login, wanted)]);

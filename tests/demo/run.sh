@@ -95,8 +95,7 @@ start_mail() {
 }
 
 begin_school() {
-    rm -rf "$home"
-    mkdir -p "$home"
+    find "$home" -mindepth 1 -maxdepth 1 ! -name make-run.lock -exec rm -rf {} +
     echo "Founding a school in August $((year - 1))"
     in_past "$founded_s" open_last_year
     echo "Writing its school year $((year - 1))/${year:2}"
@@ -112,6 +111,17 @@ begin_school() {
     touch "$home/written"
 }
 
+# An unfinished school is deleted, so the directory must be our own. The lock holds until this script and its nodes end.
+take_directory() {
+    mkdir -p "$home"
+    if [ ! -e "$home/make-run.lock" ] && [ ! -e "$home/founding.output" ] && [ -n "$(ls -A "$home")" ]; then
+        die "$home holds other files. Name an empty or a new directory in ZHURNAL_RUN"
+    fi
+    exec 9>>"$home/make-run.lock"
+    flock --nonblock 9 || die "another make run, or one of its nodes, still uses $home. Stop it, or set ZHURNAL_RUN"
+}
+
+take_directory
 if [ -e "$home/school" ]; then
     know_cluster
     for node in "${nodes[@]}"; do
@@ -123,6 +133,7 @@ if [ -e "$home/written" ] && [ "$(<"$home/school")" != "${school[*]}" ]; then
     old=$home.until-$(date +%Y%m%d-%H%M%S)
     echo "The school of the last run is of another year or version. Its data moves to $old"
     mv "$home" "$old"
+    take_directory
 fi
 know_school
 if [ -e "$home/written" ]; then
@@ -148,16 +159,16 @@ Three nodes run until Ctrl-C. Their data stays in $home. To try the commands, in
   export ZHURNAL_SCHOOL=$school_id ZHURNAL_TEACHER=$(person teacher)      # for docs/api/tutorial.md
   zhurnalctl status
   zhurnalctl --as auditor page --school $school_id --page $page      # $class, $subject
-  zhurnalctl --as auditor replay --follow
+  zhurnalctl --as auditor replay --follow      # the whole log, and then each new entry, until Ctrl-C
   zhurnalctl --as auditor department table      # what the district's department sees
   zhurnalctl --tls $home/witness witness $home/witness      # the witness looks again, for «Подлинность»
-  school_day --part history ${school[*]} --since $(<"$home/written_until") | zhurnalctl --as frontend append --delimited      # the lessons since this start
+  school_day --part history ${school[*]} --since $(<"$home/written_until") | zhurnalctl --as frontend append --delimited      # records the lessons since this start
   kill -9 ${pid[a1]}      # node a1; its output is in $home/a1/output
   zhurnald --config $home/a1/zhurnald.conf      # a1 starts again
   zhurnal-portal code --config $home/portal.conf $(person head) head      # a new code, if the head's password is lost
 
-Sign in with a login and its code, and choose a password.
-The guardian has two children, and gets a digest at 18:00 Moscow time.
+Sign in with a login and its code, and choose a password. It stays for later runs.
+The guardian has two children, and gets a digest at the start and at 18:00 Moscow time.
 
   The journal     http://127.0.0.1:${port[portal]}/
   Digests         $home/mail/
@@ -165,4 +176,4 @@ The guardian has two children, and gets a digest at 18:00 Moscow time.
   Login           One-time code
 $codes
 EOF
-wait
+wait 2>/dev/null # Otherwise bash prints its own command line when a node is killed.

@@ -88,9 +88,9 @@ def its_last_year_has_ended(run):
     school = json.loads((run.home / "last.json").read_text())
     asked = json.dumps({"school": run.arguments[0], "year": str(school["academicSessions"][0]["sourcedId"])})
     code, said = run.type(f"zhurnalctl --as auditor call -o json GetYearResults '{asked}'")
-    check("last year has debtors, a kept pupil and graduates, and nobody is left behind", code == 0
-          and all(word in said for word in ('"debts"', "CONDITIONAL", "KEPT", "GRADUATED"))
-          and "UNDECIDED" not in said and "WAITING" not in said, said[:2000])
+    check("last year has a kept pupil and graduates, and nobody is left behind or owes a retake", code == 0
+          and all(word in said for word in ('"debts"', "KEPT", "GRADUATED"))
+          and not any(word in said for word in ("UNDECIDED", "WAITING", "CONDITIONAL")), said[:2000])
 
 
 def its_commands_work(run):
@@ -102,7 +102,8 @@ def its_commands_work(run):
     check("check says OK, so the head is not told that the journal needs attention", is_check_well(code, said), said)
     code, said = run.type(run.find(" page "))
     check("the page has lessons and marks", code == 0 and "Учитель: " in said and "урок " in said, said)
-    code, said = run.type(run.find("replay --follow").replace("zhurnalctl", "timeout 5 zhurnalctl") + " | head -n 20")
+    code, said = run.type(run.find("replay --follow").split(" #")[0].replace("zhurnalctl", "timeout 5 zhurnalctl")
+                          + " | head -n 20")
     check("the log has entries", code == 0 and said.count("accepted") > 10, said)
     school, teacher = run.arguments
     code, said = run.type("zhurnalctl --as frontend call ListPages "
@@ -182,9 +183,21 @@ def a_node_is_killed(run):
     check("after a new start of the node, status reports that all is well", is_status_well(code, said), said)
 
 
+def is_refused(home, words):
+    ended = subprocess.run(["bash", SCRIPT], env={**os.environ, "ZHURNAL_RUN": str(home)}, text=True,
+                           capture_output=True, timeout=WAIT_S)
+    return ended.returncode == 1 and words in ended.stderr
+
+
 with tempfile.TemporaryDirectory() as temporary:
     home = pathlib.Path(temporary) / "run"
-    with Run(home, "2026-09-17T10:20+03:00") as first:
+    (own := home.with_name("notes.txt")).write_text("mine")
+    check("a directory with other files is refused, and left as it is",
+          is_refused(temporary, "holds other files") and list(own.parent.iterdir()) == [own])
+    first = Run(home, "2026-09-17T10:20+03:00")
+    first.process.stdout.readline()
+    check("a second run is refused while the first one starts", is_refused(home, "another make run"))
+    with first:
         a_digest_lands(first, "16 сентября")
         its_commands_work(first)
         sign_in_teacher(first)

@@ -44,9 +44,10 @@ static void move_pupils_back(struct school *school)
         if (former < 0 || school->classes[former].pupils == CLASS_PUPILS_MAX) {
             continue;
         }
-        /* Grade 1 has no marks, and nobody takes a debt into grade 5 or 10. */
+        /* Grade 1 has no marks, and nobody takes a debt into grade 5 or 10. A school in good order
+         * has no retakes waiting. */
         unsigned grade = school->classes[former].grade;
-        bool may_owe = grade != 1 && grade != 4 && grade != NINTH;
+        bool may_owe = !school->options.in_good_order && grade != 1 && grade != 4 && grade != NINTH;
         pupil.next_class = pupil.class_number;
         pupil.is_debtor = former == pupil.next_class || (may_owe && count % DEBTOR_EVERY == 0);
         school->pupils[count] = pupil;
