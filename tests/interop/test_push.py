@@ -28,7 +28,8 @@ def read(request):
 
 
 def listed(browser):
-    return browser.ask("GET", "/api/notices")[1]["push"]
+    """A portal that has just started offers pushes only when it has learned the cluster's level."""
+    return wait_for(lambda: browser.ask("GET", "/api/notices")[1].get("push"))
 
 
 def subscribe(portal, endpoint, **wish):
