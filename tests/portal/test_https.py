@@ -228,7 +228,9 @@ def behind_caddy(servers, school, portal):
     portal.stop()
     count.expect("caddy answers for a stopped portal", visitor.ask("GET", "/s/77/calendar/SECRET.ics")[0] == 502)
     count.expect("and logs no address of a calendar", "SECRET" not in (here / "caddy.log").read_text())
-    hosts = set(re.findall(r"https?://([^/:\"]+)", (here / "caddy.log").read_text()))
+    # The caddy of Debian 13 points to a page about the size of UDP buffers, and does not call it.
+    said = (here / "caddy.log").read_text().replace("See https://github.com/quic-go/quic-go/wiki/", "")
+    hosts = set(re.findall(r"https?://([^/:\"]+)", said))
     count.expect("caddy has named no other host", hosts <= {"127.0.0.1", HOST}, hosts)
 
 
