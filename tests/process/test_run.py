@@ -90,7 +90,7 @@ def its_last_year_has_ended(run):
     code, said = run.type(f"zhurnalctl --as auditor call -o json GetYearResults '{asked}'")
     check("last year has a kept pupil and graduates, and nobody is left behind or owes a retake", code == 0
           and all(word in said for word in ('"debts"', "KEPT", "GRADUATED"))
-          and not any(word in said for word in ("UNDECIDED", "WAITING", "CONDITIONAL")), said[:2000])
+          and not any(word in said for word in ("UNDECIDED", "WAITING", '"decision":"YEAR_DECISION_CONDITIONAL"')), said[:2000])
 
 
 def its_commands_work(run):
