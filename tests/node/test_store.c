@@ -58,7 +58,7 @@ static void the_directory_of_another_user_is_refused(void **state)
     struct error err;
     (void)state;
     const char *path = founded("node", 1);
-    if (chown(path, NOBODY, NOBODY) != 0) {
+    if (geteuid() == NOBODY || chown(path, NOBODY, NOBODY) != 0) {
         skip(); /* Only root can make such a directory. */
     }
     assert_int_equal(open_in(&store, path, &err), STATUS_DENIED);
