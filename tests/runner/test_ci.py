@@ -29,7 +29,9 @@ def run_ci(fault, choice="exit 1", command=(".ci/run",)):
         (here / name).parent.mkdir(exist_ok=True)
         (here / name).write_text(f"#!/bin/bash\n{text}\n")
         (here / name).chmod(0o755)
-    shutil.copy(ROOT / ".ci/run", here / ".ci/run")
+    for name in ".ci/run", "tests/runner/count.sh":
+        (here / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / name, here / name)
     ended = subprocess.run(command, cwd=here, text=True, stdout=subprocess.PIPE,
                            env={"PATH": f"{here}/bin:{os.environ['PATH']}", "FAULT": fault, "TMPDIR": here})
     return ended.returncode, (here / "goals").read_text().split(), ended.stdout.splitlines()
