@@ -35,9 +35,8 @@ def wait_for(what, condition, seconds=PATIENCE_S):
 
 def make_image(deb):
     """Without backports: the package must not need them. The image is kept until the package needs something else."""
-    targets = run("apt-get", "indextargets", "--format", "$(ORIGIN)|deb $(REPO_URI) $(RELEASE) $(COMPONENT)",
-                  "Created-By: Packages", "Component: main")
-    sources = sorted({line.split("|")[1] for line in targets.splitlines() if line.startswith("Debian|")})
+    codename = run("sh", "-c", ". /etc/os-release && echo $VERSION_CODENAME")
+    sources = run(pathlib.Path(__file__).with_name("debian-sources"), codename).splitlines()
     needs = run("dpkg-deb", "--field", deb, "Depends", "Recommends")
     images = pathlib.Path(os.environ["ZHURNAL_BUILD"]).parent / "machines"
     image = images / hashlib.sha256(f"{sources}{needs}".encode()).hexdigest()[:16]
@@ -49,7 +48,7 @@ def make_image(deb):
             images.mkdir()
             run("mmdebstrap", "--quiet", "--mode=root", "--variant=minbase", "--skip=cleanup/apt",
                 "--include=systemd,systemd-sysv,ca-certificates", f"--customize-hook={fetch} caddy",
-                run("sh", "-c", ". /etc/os-release && echo $VERSION_CODENAME"), images / "new", *sources)
+                codename, images / "new", *sources)
             (images / "new").rename(image)
     return image
 
