@@ -65,7 +65,8 @@ def check_skips():
                            ("echo '[==========] x'; echo '[  SKIPPED ] 1 test(s), listed below:';"
                             "echo '[  SKIPPED ] WORDS'; echo '[  PASSED  ] 2 test(s).'", 2)):
         listed = script.replace("WORDS", "turns_become_short")
-        ends("a skip passes outside CI", start({"a/skips.sh": script}), 0, f"{passed} passed, 0 failed")
+        ends("a skip passes outside CI, and the last lines name it", start({"a/skips.sh": script}), 0,
+             "1 skipped, in: a/skips.sh", f"{passed} passed, 0 failed")
         ends("in CI it fails", start({"node/test_pace": script}, CI="true"), 1,
              "FAILED node/test_pace: tests/runner/skips.txt does not allow this skip: WORDS",
              f"{passed} passed, 1 failed")
