@@ -13,8 +13,6 @@ school=(--seed 7 --date "$today" --grades 1-11 --parallels 2 --fill 24)
 trap stop_cluster EXIT
 trap 'exit 0' INT TERM HUP
 
-write() { school_day "${school[@]}" --part "$@" | ctl --as frontend append --delimited --in-flight 8; }
-
 mkdir -p "$home"
 know_school
 step founding found_all
@@ -22,14 +20,10 @@ configure_backups
 for node in "${nodes[@]}"; do start_node "$node"; done
 step status ctl status --wait 60
 
-if [ "${ZHURNAL_RUN_YEARS:-1}" = 2 ]; then
-    step import import_roster "$home/last.json" --last-year
-    step plans write plans --last-year
-    step day write day --last-year --days 3
-fi
+[ "${ZHURNAL_RUN_YEARS:-1}" != 2 ] || write_last_year
 step import import_roster "$home/school.json"
 [ ! -e "$home/last.json" ] || step council end_last_year
-for part in plans finals day; do step "$part" write "$part" --days 30; done
+for part in plans finals day; do step "$part" write_part "$part" --days 30; done
 
 # The class teacher will be away from tomorrow on, and nobody takes the lessons yet.
 tomorrow=$(date -d "$today + 1 day" +%Y%m%d)

@@ -47,10 +47,25 @@ record_once() {
         "$((0xfa00 + $1))" "$2" "$3" "$4" "$5" | ctl --as frontend append --acknowledged "$home/acknowledged"
 }
 
+# write_part PART [OPTION...]: records this part of school_day, all at the present time.
+write_part() { school_day "${school[@]}" --part "$@" | ctl --as frontend append --delimited --in-flight 8; }
+
+# Records the lists, plans, last days and final marks of the year before.
+write_last_year() {
+    step import import_roster "$home/last.json" --last-year
+    step plans write_part plans --last-year
+    step day write_part day --last-year --days 3
+}
+
+# Prints the id of the school year in last.json, and the calendar year in which it ends.
+last_year() {
+    sed -n 's/.*"sourcedId": \([0-9]*\), "type": "schoolYear".*"endDate": "\(....\).*/\1 \2/p' "$home/last.json"
+}
+
 # The council decides, graduates leave, and so does a teacher. Needs last.json, and the classes of the new year.
 end_last_year() {
     local id year
-    read -r id year < <(sed -n 's/.*"sourcedId": \([0-9]*\), "type": "schoolYear".*"endDate": "\(....\).*/\1 \2/p' "$home/last.json")
+    read -r id year < <(last_year)
     school_day --part decisions --last-year "${school[@]}" >"$home/decisions.csv" &&
         ctl --as frontend import "$home/decisions.csv" --school "$school_id" --answer kind=decisions --answer "year=$id" \
             --answer "protocol=7 от 27.05.$year" --answer "order=77 от 27.05.$year" --answer "day=$year-05-27" &&
