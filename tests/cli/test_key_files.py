@@ -9,9 +9,10 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from paired import Count  # noqa: E402
+from preloads import preload  # noqa: E402
 
 count = Count()
-DISK = {**os.environ, "LD_PRELOAD": f"{os.environ['ZHURNAL_BUILD']}/interrupt.so",
+DISK = {**os.environ, "LD_PRELOAD": preload("interrupt.so"),
         "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
 
 

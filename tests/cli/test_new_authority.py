@@ -1,23 +1,20 @@
 #!/usr/bin/env python3
 """A district loses its directory, then has the next one stolen, and at last has only a backup and its key."""
 import json
-import os
 import pathlib
 import re
 import shutil
-import signal
 import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from health import is_check_well  # noqa: E402
+from interrupts import insist  # noqa: E402
 from paired import (PASSWORD, SCHOOL_FILE, Browser, Count, District, Machine, files_of, free_port,  # noqa: E402
                     is_port_free, run)
 from waits import wait_for  # noqa: E402
 
 count = Count()
-KILLER = {**os.environ, "LD_PRELOAD": f"{os.environ['ZHURNAL_BUILD']}/interrupt.so"}
-STRIDE = int(os.environ.get("ZHURNAL_INTERRUPT_STRIDE", 13))  # With 1 no step is left out.
 OLDER_KEY = "ab" * 32 + "\n"
 CODE = r"\d{4}-\d{4}-\d{4}"
 
@@ -59,18 +56,6 @@ def becomes_well(district):
         return is_check_well(result.code, result.out)
 
     return wait_for(is_well, explain=lambda: district("check").said)
-
-
-def insist(district, *command):
-    """Kills the command at later and later steps, until it ends by itself."""
-    can_kill = run("zhurnalctl", "--version", env=KILLER).code == 0
-    step = 1
-    while True:
-        result = district(*command, env={**KILLER, "INTERRUPT_AT": str(step)} if can_kill else None)
-        # join may still be busy with the message of the run that was killed.
-        if result.code != -signal.SIGKILL and not (result.code == 3 and step < 500):
-            return result
-        step += STRIDE
 
 
 def found(here, a, b, c, own):

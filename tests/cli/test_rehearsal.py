@@ -1,21 +1,18 @@
 #!/usr/bin/env python3
 """After a restore, setup revokes only the machines that --lost names. So a rehearsal leaves the real ones alone."""
 import atexit
-import os
 import pathlib
 import re
 import shutil
-import signal
 import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from interrupts import insist  # noqa: E402
 from paired import Count, District, Machine, files_of, run  # noqa: E402
 from waits import wait_for  # noqa: E402
 
 count = Count()
-KILLER = {**os.environ, "LD_PRELOAD": f"{os.environ['ZHURNAL_BUILD']}/interrupt.so"}
-STRIDE = int(os.environ.get("ZHURNAL_INTERRUPT_STRIDE", 13))  # With 1 no step is left out.
 PORTAL = ["--portal", "journal.example"]
 
 
@@ -83,18 +80,6 @@ def rehearse(here, district, real):
     for machine in real:
         machine.power_off()
     return nodes
-
-
-def insist(district, *command):
-    """Kills the command at later and later steps, until it ends by itself."""
-    can_kill = run("zhurnalctl", "--version", env=KILLER).code == 0
-    step = 1
-    while True:
-        result = district(*command, env={**KILLER, "INTERRUPT_AT": str(step)} if can_kill else None)
-        # join may still be busy with the message of the run that was killed.
-        if result.code != -signal.SIGKILL and not (result.code == 3 and step < 500):
-            return result
-        step += STRIDE
 
 
 def burn(here, district, nodes, b):

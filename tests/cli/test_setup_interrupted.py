@@ -9,10 +9,10 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from health import is_status_well  # noqa: E402
+from interrupts import KILLER  # noqa: E402
 from paired import SCHOOL_FILE, Browser, Count, District, Machine, run  # noqa: E402
 
 count = Count()
-KILLER = {**os.environ, "LD_PRELOAD": f"{os.environ['ZHURNAL_BUILD']}/interrupt.so"}
 SKIPPED = 77
 STRIDE = int(os.environ.get("ZHURNAL_INTERRUPT_STRIDE", 5))  # With 1 no step is left out.
 

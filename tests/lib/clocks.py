@@ -2,14 +2,11 @@
 
 Tests never start the program `faketime`, and never load its library alone: tests/process/own_clock.c says why."""
 import glob
-import os
-import pathlib
 
-BUILD = os.environ.get("ZHURNAL_BUILD", pathlib.Path(__file__).resolve().parents[2] / "build/debug")
+from preloads import preload
+
 # The value for LD_PRELOAD, or nothing without the package faketime. It does not go with a sanitizer.
-PRELOAD = "".join(f"{BUILD}/own_clock.so:{path}" for path in glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[:1])
-if PRELOAD and os.environ.get("LD_PRELOAD", "").endswith("/cheap_hash.so"):
-    PRELOAD += f":{BUILD}/cheap_hash.so"
+PRELOAD = "".join(preload("own_clock.so", path) for path in glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[:1])
 
 
 def moved(offset):

@@ -4,6 +4,7 @@ import signal
 
 from cluster import wait_for
 from damaged import START_AGAIN
+from preloads import preload
 
 FATAL_ID = int.from_bytes(b"crash", "big")
 OVERFLOW = 0
@@ -11,7 +12,7 @@ OVERFLOW = 0
 
 def plant(node, number=signal.SIGABRT):
     """From the node's next start on."""
-    node.environment = dict(os.environ, LD_PRELOAD=f"{os.environ['ZHURNAL_BUILD']}/crash.so", ZHURNAL_CRASH_KEY="crash",
+    node.environment = dict(os.environ, LD_PRELOAD=preload("crash.so"), ZHURNAL_CRASH_KEY="crash",
                             ZHURNAL_CRASH=str(int(number)), ASAN_OPTIONS="verify_asan_link_order=0")
 
 

@@ -6,6 +6,7 @@ import struct
 import uuid
 
 from ahead import crc32c
+from preloads import preload
 
 SECTOR = 512
 HEAD = struct.Struct("=QQQ")
@@ -55,7 +56,7 @@ def start(node, at=0, refuse="", views=False):
             os.link(folder / name, disk / f"{inode}.data")
         lines = "".join(f"{inode} {name}\n" for name, inode in names.items())
         (disk / f"{folder.stat().st_ino}.names").write_text(lines, encoding="utf-8")
-    node.environment = {**os.environ, "LD_PRELOAD": f"{os.environ['ZHURNAL_BUILD']}/power_cut.so",
+    node.environment = {**os.environ, "LD_PRELOAD": preload("power_cut.so"),
                         "ASAN_OPTIONS": "verify_asan_link_order=0", "POWER_CUT_AT": str(at),
                         "POWER_CUT_REFUSE": refuse, "POWER_CUT_DATA": str(node.data.resolve()),
                         "POWER_CUT_DISK": str(disk.resolve()), **({"POWER_CUT_VIEWS": "1"} if views else {})}

@@ -14,6 +14,7 @@ from alone import PAGE as GET_PAGE  # noqa: E402
 from alone import PAGE_ID, TEACHER, WAIT_S, Count, Node, append, call, page_pb2, refused, school_pb2  # noqa: E402
 from cluster import agree, found, wait_for  # noqa: E402
 from damaged import START_AGAIN, Around, follower_of, restart  # noqa: E402
+from preloads import preload  # noqa: E402
 
 PAGE, MARKS = 4096, 300
 BRANCH, LEAF = 1, 2
@@ -192,7 +193,7 @@ def free_list_of_the_log(count, nodes, node):
 def crash_in_a_write(count, nodes, node):
     """tests/process/crash.c ends the node inside its first write transaction, which is one of the log."""
     mark, tried = (node.data / "log" / name for name in ("unreadable", "tried"))
-    crashing = dict(os.environ, LD_PRELOAD=f"{os.environ['ZHURNAL_BUILD']}/crash.so",
+    crashing = dict(os.environ, LD_PRELOAD=preload("crash.so"),
                     ASAN_OPTIONS="verify_asan_link_order=0")
 
     def crash(number):

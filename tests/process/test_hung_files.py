@@ -10,6 +10,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE, PAGE_ID, Count, append_surely, call, page_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from files import content, found_school, get, give, holds  # noqa: E402
+from preloads import preload  # noqa: E402
 from restores import command  # noqa: E402
 
 DOWNLOADS = 10  # More than a node has threads.
@@ -43,7 +44,7 @@ def main():
         nodes = found(pathlib.Path(here))
         with nodes[0] as node, nodes[1], nodes[2]:
             node.stop()
-            node.environment = dict(os.environ, LD_PRELOAD=f"{os.environ['ZHURNAL_BUILD']}/hang.so",
+            node.environment = dict(os.environ, LD_PRELOAD=preload("hang.so"),
                                     HANG_WHILE=str(sign), HANG_IN=str(node.data / "files"),
                                     ASAN_OPTIONS="verify_asan_link_order=0")
             node.start()

@@ -8,6 +8,7 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PUPIL, Count, append, append_surely, call, entry_pb2, page_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
+from preloads import preload  # noqa: E402
 
 DIARY = "/zhurnal.v1.JournalService/GetDiary"
 
@@ -36,7 +37,7 @@ def main():
     count = Count()
     with tempfile.TemporaryDirectory() as directory:
         still = pathlib.Path(directory) / "still"
-        os.environ.update(LD_PRELOAD=f"{os.environ['ZHURNAL_BUILD']}/still_clock.so", STILL_CLOCK=str(still),
+        os.environ.update(LD_PRELOAD=preload("still_clock.so"), STILL_CLOCK=str(still),
                           ASAN_OPTIONS="verify_asan_link_order=0")
         nodes = found(still.parent)
         try:

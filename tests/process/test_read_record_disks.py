@@ -10,10 +10,10 @@ import time
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import DEPUTY, PUPIL, SECOND_PUPIL, Count  # noqa: E402
 import auditing  # noqa: E402
-import clocks  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 import files  # noqa: E402
 from files import PARENT  # noqa: E402
+from preloads import preload  # noqa: E402
 from reading import ask, diary, lines, readers  # noqa: E402
 import restores  # noqa: E402
 
@@ -94,7 +94,7 @@ def a_disk_that_hangs(here):
     node = start(here)
     disk = here / "disk"
     disk.mkdir()
-    node.environment = {**os.environ, "LD_PRELOAD": f"{clocks.BUILD}/power_cut.so", "POWER_CUT_DATA": str(node.data),
+    node.environment = {**os.environ, "LD_PRELOAD": preload("power_cut.so"), "POWER_CUT_DATA": str(node.data),
                         "POWER_CUT_DISK": str(disk), "POWER_CUT_READS": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"}
     with node:
         restart(node)
