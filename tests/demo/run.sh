@@ -111,10 +111,13 @@ begin_school() {
     touch "$home/written"
 }
 
+# Version 0.3.0 made no lock file. Its finished school is moved aside, like that of another year.
+is_ours() { [ -e "$home/make-run.lock" ] || { [ -e "$home/written" ] && [ -e "$home/a1/zhurnald.conf" ]; }; }
+
 # An unfinished school is deleted, so the directory must be our own. The lock holds until this script and its nodes end.
 take_directory() {
     mkdir -p "$home"
-    if [ ! -e "$home/make-run.lock" ] && [ ! -e "$home/founding.output" ] && [ -n "$(ls -A "$home")" ]; then
+    if ! is_ours && [ -n "$(ls -A "$home")" ]; then
         die "$home holds other files. Name an empty or a new directory in ZHURNAL_RUN"
     fi
     exec 9>>"$home/make-run.lock"

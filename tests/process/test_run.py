@@ -13,8 +13,8 @@ import tempfile
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from clocks import BUILD
 from health import is_check_well, is_status_well
+from preloads import preload
 from waits import wait_for
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[1] / "demo" / "run.sh"
@@ -36,7 +36,7 @@ class Run:
         behind = int(time.time() - datetime.datetime.fromisoformat(when).timestamp())
         # The machine is eleven hours behind the school.
         self.env = {**os.environ, "ZHURNAL_RUN": str(home), "TZ": "PST8", "PAST_CLOCK": str(behind),
-                    "LD_PRELOAD": f"{BUILD}/past_clock.so",
+                    "LD_PRELOAD": preload("past_clock.so"),
                     "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
         self.process = subprocess.Popen(["bash", SCRIPT], env=self.env,
                                         text=True, stdout=subprocess.PIPE, start_new_session=True)
@@ -191,8 +191,8 @@ def is_refused(home, words):
 
 with tempfile.TemporaryDirectory() as temporary:
     home = pathlib.Path(temporary) / "run"
-    (own := home.with_name("notes.txt")).write_text("mine")
-    check("a directory with other files is refused, and left as it is",
+    (own := home.with_name("founding.output")).write_text("mine")
+    check("a directory with other files is refused and left as it is, also if they have a name like ours",
           is_refused(temporary, "holds other files") and list(own.parent.iterdir()) == [own])
     first = Run(home, "2026-09-17T10:20+03:00")
     first.process.stdout.readline()
