@@ -306,13 +306,16 @@ def two_nodes_die(nodes, a, b, phone):
     for node in nodes[1:]:
         node.start()
     await_leader(nodes)
+    wait_for(lambda: agree(nodes))
     for portal in (a, b):
         portal.await_health()
+    attempts = (pupil.writes, lambda: pupil.changes_password(OTHER_PASSWORD, PASSWORD),
+                lambda: pupil.api("POST", "codes", {})[0],
+                lambda: pupil.ask("POST", f"/paper/page/{PAGE_ID}/0/ROLE_SUBJECT_TEACHER/{'1' * 32}")[0])
+    # One late heartbeat on a busy machine turns the refusal into 503, "try again". Any other answer counts.
+    answers = [wait_for(lambda attempt=attempt: (status := attempt()) != 503 and status) for attempt in attempts]
     count.expect("reserve only reads: the pupil who has seen it records nothing when the majority is back",
-                 [pupil.writes(), pupil.changes_password(OTHER_PASSWORD, PASSWORD),
-                  pupil.api("POST", "codes", {})[0],
-                  pupil.ask("POST", f"/paper/page/{PAGE_ID}/0/ROLE_SUBJECT_TEACHER/{'1' * 32}")[0]] ==
-                 [401, 403, 401, 401])
+                 answers == [401, 403, 401, 401], answers)
     count.expect("reserve codes are apart: it is no numbered code",
                  pupil.begin(password=OTHER_PASSWORD).type(seen) == 400)
     reserve = teacher.copy()
