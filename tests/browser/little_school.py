@@ -25,7 +25,7 @@ AUTUMN = datetime.datetime(2026, 11, 16, 10, tzinfo=datetime.timezone.utc)
 
 def has_browser():
     has = shutil.which("chromium") and clocks.PRELOAD and subprocess.run(
-        ["node", "-e", 'require("playwright-core")'], capture_output=True, check=False).returncode == 0
+        ["node", "-e", 'require.resolve("playwright-core")'], capture_output=True, check=False).returncode == 0
     if not has:
         print("no browser, or no npm packages: make test-browser installs them")
     return has

@@ -1,6 +1,6 @@
 # Starts the lifelike school with its portal, by lifelike.sh. The scripts in this folder source this file.
 
-if ! { command -v chromium && command -v faketime && command -v pdftotext && node -e 'require("playwright-core")'; } >/dev/null 2>&1; then
+if ! { command -v chromium && command -v faketime && command -v pdftotext && node -e 'require.resolve("playwright-core")'; } >/dev/null 2>&1; then
     echo "no browser, or no npm packages: make test-browser installs them"
     exit 77
 fi

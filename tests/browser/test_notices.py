@@ -48,7 +48,8 @@ def browse(count, node, portal, directory, mail, provider):
 
 
 def main():
-    if not shutil.which("chromium") or subprocess.run(["node", "-e", 'require("playwright-core")'], capture_output=True).returncode:
+    packages = subprocess.run(["node", "-e", 'require.resolve("playwright-core")'], capture_output=True)
+    if not shutil.which("chromium") or packages.returncode:
         print("no browser, or no npm packages: make test-browser installs them")
         return SKIPPED
     count, mail, provider = Count(), MailServer(), Provider()

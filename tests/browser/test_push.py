@@ -37,7 +37,7 @@ def browse(count, node, output, service):
 
 
 def main():
-    packages = subprocess.run(["node", "-e", 'require("playwright-core")'], capture_output=True)
+    packages = subprocess.run(["node", "-e", 'require.resolve("playwright-core")'], capture_output=True)
     if not shutil.which("chromium") or packages.returncode:
         print("no browser, or no npm packages: make test-browser installs them")
         return SKIPPED
