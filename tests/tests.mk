@@ -68,12 +68,15 @@ $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk | deps
 CHOOSER := $(B)/tests/lib/choose_case.o
 $(filter-out $(SCHOOL) $(LEDGER),$(TEST_LIB)) $(CHOOSER) $(TESTS:%=%.o): | deps-test
 NPM := $(O)/npm/installed
+# There are hundreds of test programs, and mold links them much faster than the usual linker.
+mold_if_it_works = $(shell $(CC) -fuse-ld=mold -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=mold)
+TEST_LINKER = $(call once,TEST_LINKER,$(if $(filter debug asan,$(VARIANT)),$(mold_if_it_works)))
 
 # Of some files of tests: what tests/run is given, and what must be built for them.
 tests_in  = $(wildcard $(foreach ending,c sh py,tests/$(1).$(ending)))
 runnable  = $(patsubst %.c,$(B)/%,$(1))
 needed_by = $(call runnable,$(filter %.c,$(1))) deps-test $(if $(filter-out %.c,$(1)),all $(TOOLS) $(PRELOADS)) \
-            $(if $(filter node,$(call groups_for,$(1))),try-npm)
+            $(if $(filter $(WITH_NPM),$(call later_scripts,$(1))),try-npm)
 run_tests = ZHURNAL_CASE='$(CASE)' NODE_PATH=$(abspath $(O)/npm/node_modules) tests/run $(2) $(B) $(call runnable,$(1))
 
 # The files of the tests in a tier. tests/runner/tiers.txt names those that are not in their usual tier.
@@ -84,14 +87,16 @@ TIER_system := $(call listed_in,system) $(filter-out %.c,$(UNLISTED))
 TIER_long   := $(call listed_in,long)
 
 # The groups of deploy/deps that some tests need beside the group test. The quick tier needs none.
-WITH_NODE  := tests/browser/% tests/interop/% tests/portal/%
-groups_for  = $(if $(filter $(WITH_NODE),$(filter-out %.c $(TIER_quick),$(1))),node) \
+WITH_NPM   := tests/browser/% tests/interop/%
+WITH_NODE  := $(WITH_NPM) $(addprefix tests/portal/,test_browser_% test_queue.sh test_trend.py test_words.sh)
+later_scripts = $(filter-out %.c $(TIER_quick),$(1))
+groups_for  = $(if $(filter $(WITH_NODE),$(call later_scripts,$(1))),node) \
               $(if $(filter tests/browser/%,$(1)),browser) $(if $(filter %/test_sumdb.py,$(1)),go)
 
 define test_dir
 $(call runnable,$(wildcard tests/$(1)/test_*.c)): $(B)/%: $(B)/%.o $(CHOOSER) $(B)/libtests.a \
     $(call archives,$(or $(USES_$(1)),$(USES_lib)))
-	$(Q)$$(CC) $$(ALL_LDFLAGS) -o $$@ $$^ $$(LIBS) $$(TEST_LIBS)
+	$(Q)$$(CC) $$(ALL_LDFLAGS) $$(TEST_LINKER) -o $$@ $$^ $$(LIBS) $$(TEST_LIBS)
 .PHONY: test-$(1)
 NEEDED += $(call goal,test-$(1),$(call groups_for,$(call tests_in,$(1)/test_*)))
 test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))

@@ -38,6 +38,9 @@ EVERY_TEST = {f"{path.parent.name}/{path.stem}" for path in ROOT.glob("tests/*/t
 quick, system, long = (run_make("--dry-run", "test", *words) for words in ([], ["TIERS=system"], ["TIERS=long"]))
 count.expect("make test needs neither npm nor Go", groups_in(quick) == {"build", "test"} and "npm ci" not in quick)
 count.expect("the tier system installs them, and a browser", groups_in(system) >= {"node", "go", "browser"})
+for name, groups in ("portal/test_portal", {"build", "test"}), ("portal/test_queue", {"build", "test", "node"}):
+    commands = run_make("--dry-run", "test", f"T={name}")
+    count.expect(f"{name} installs only what it needs", groups_in(commands) == groups and "npm ci" not in commands)
 tiers = [tests_in(commands) for commands in (quick, system, long)]
 count.expect("each test is in a tier", set().union(*tiers) == EVERY_TEST, set().union(*tiers) ^ EVERY_TEST)
 twice = {name for name in EVERY_TEST if sum(name in tier for tier in tiers) > 1}
