@@ -152,23 +152,26 @@ let_witness_look
 start_mail
 start_portal
 codes=$(give_codes)
+# The commands must work as they are printed, also if a path has a space.
+printf -v typed_home %q "$home"
+printf -v typed_programs %q "$programs"
 
 cat <<EOF
 
 Three nodes run until Ctrl-C. Their data stays in $home. To try the commands, in another terminal:
 
-  export PATH=$programs:\$PATH
-  export ZHURNAL_ENDPOINTS=$endpoints ZHURNAL_TLS=$home/ca
+  export PATH=$typed_programs:\$PATH
+  export ZHURNAL_ENDPOINTS=$endpoints ZHURNAL_TLS=$typed_home/ca
   export ZHURNAL_SCHOOL=$school_id ZHURNAL_TEACHER=$(person teacher)      # for docs/api/tutorial.md
   zhurnalctl status
   zhurnalctl --as auditor page --school $school_id --page $page      # $class, $subject
   zhurnalctl --as auditor replay --follow      # the whole log, and then each new entry, until Ctrl-C
   zhurnalctl --as auditor department table      # what the district's department sees
-  zhurnalctl --tls $home/witness witness $home/witness      # the witness looks again, for «Подлинность»
+  zhurnalctl --tls $typed_home/witness witness $typed_home/witness      # the witness looks again, for «Подлинность»
   school_day --part history ${school[*]} --since $(<"$home/written_until") | zhurnalctl --as frontend append --delimited      # records the lessons since this start
   kill -9 ${pid[a1]}      # node a1; its output is in $home/a1/output
-  zhurnald --config $home/a1/zhurnald.conf      # a1 starts again
-  zhurnal-portal code --config $home/portal.conf $(person head) head      # a new code, if the head's password is lost
+  zhurnald --config $typed_home/a1/zhurnald.conf      # a1 starts again
+  zhurnal-portal code --config $typed_home/portal.conf $(person head) head      # a new code, if the head's password is lost
 
 Sign in with a login and its code, and choose a password. It stays for later runs.
 The guardian has two children, and gets a digest at the start and at 18:00 Moscow time.

@@ -109,7 +109,7 @@ def its_commands_work(run):
     code, said = run.type("zhurnalctl --as frontend call ListPages "
                           f"'{{\"school\": \"{school}\", \"actor\": {{\"person\": \"{teacher}\"}}}}'")
     check("the variables for the programs of docs/api/tutorial.md are those of a teacher", code == 0 and "subjectName" in said, said)
-    code, said = run.type(f"zhurnalctl --as frontend import {run.home}/school.json")
+    code, said = run.type(f"zhurnalctl --as frontend import '{run.home}/school.json'")
     check("the school came by import: its file has nothing new", code == 0 and said.splitlines()[-1].startswith("0 "), said)
     code, said = run.type(run.find("school_day ").replace(" |", " --until $(($(date +%s) + 3600)) |", 1))
     check("more lessons can be written", code == 0 and " 0 refused" in said and not said.startswith("0 "), said)
@@ -143,7 +143,7 @@ def its_journal_is_in_order(run, yesterday):
 
 
 def a_digest_lands(run, day):
-    folder = pathlib.Path(run.find("Digests ").split()[1])
+    folder = pathlib.Path(run.find("Digests ").split(maxsplit=1)[1])
     text = wait_for(lambda: next((text for path in folder.glob("*.txt") if f"за {day}" in (text := path.read_text())), None))
     check("a digest about both children lands in the folder that it names",
           all(words in text for words in (f"Subject: Сводка за {day}.", "Бекхан", "Танзила", "домашнее задание")), text)
@@ -178,7 +178,7 @@ def a_node_is_killed(run):
     check("a node can be killed", code == 0, said)
     code, said = run.type("zhurnalctl status")
     check("status reports the killed node", code == 1 and "2 of 3 nodes answer." in said, said)
-    code, said = run.type(f"{run.find('zhurnald --config').split(' #')[0]} &>>{run.home}/again &\n"
+    code, said = run.type(f"{run.find('zhurnald --config').split(' #')[0]} &>>'{run.home}/again' &\n"
                           "zhurnalctl status --wait 60\ncode=$?\nkill $!\nwait $!\nexit $code")
     check("after a new start of the node, status reports that all is well", is_status_well(code, said), said)
 
@@ -190,7 +190,7 @@ def is_refused(home, words):
 
 
 with tempfile.TemporaryDirectory() as temporary:
-    home = pathlib.Path(temporary) / "run"
+    home = pathlib.Path(temporary) / "my run"
     (own := home.with_name("founding.output")).write_text("mine")
     check("a directory with other files is refused and left as it is, also if they have a name like ours",
           is_refused(temporary, "holds other files") and list(own.parent.iterdir()) == [own])
@@ -222,7 +222,7 @@ with tempfile.TemporaryDirectory() as temporary:
     starts = [re.findall(r"the node starts: .* committed=(\d+)", output)[2:] for output in outputs(home)]
     check("the second run continues with the data of the first", kept == journals(home) and all(int(s[1]) >= int(s[0]) > 0 for s in starts), starts)
     with Run(home, "2027-05-28T00:10+03:00") as third:
-        check("a new school year begins a new school, and the old data stays", len(list(home.parent.glob("run.until-*/a1"))) == 1)
+        check("a new school year begins a new school, and the old data stays", len(list(home.parent.glob("my run.until-*/a1"))) == 1)
         check("a new cluster in the same directory has the same ports", third.exports[:2] == first.exports[:2], third.exports)
 
 print(f"{passed} passed, {failed} failed")
