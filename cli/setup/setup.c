@@ -259,7 +259,8 @@ static int resume(void)
     }
     if (epoch != 0 && epoch < restored->offer->epoch) {
         say("%s holds restored data, but the old node at %s still runs. Stop all old nodes first: "
-            "otherwise two clusters take writes",
+            "otherwise two clusters take writes. If this is a rehearsal, leave them running, and "
+            "rehearse on a network that does not reach them",
             restored->name, address);
         return EXIT_REFUSED;
     }

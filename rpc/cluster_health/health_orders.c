@@ -95,8 +95,8 @@ void health_judge_orders(struct health *health, const char *name, const struct h
         const Zhurnal__V1__Principal *removed = orders->removed[i]->principal;
         if (removed != NULL && is_long(orders->removed[i])) {
             warning(health,
-                "a node was removed, but its certificate still holds: zhurnalctl cert revoke node "
-                "%s",
+                "a node was removed, but its certificate still holds. Unless this is a rehearsal "
+                "of a restore, run: zhurnalctl cert revoke node %s",
                 removed->name);
         }
     }

@@ -23,7 +23,8 @@ def certified(district, revoked):
 
 
 def warned_of(district):
-    return set(re.findall(r"still holds: zhurnalctl cert revoke node 0*(\w+)", district("check").said))
+    advice = r"still holds\. Unless this is a rehearsal of a restore, run: zhurnalctl cert revoke node 0*(\w+)"
+    return set(re.findall(advice, district("check").said))
 
 
 def printed_commands(result):

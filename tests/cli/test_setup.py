@@ -265,7 +265,8 @@ def fire(here, district, burned):
                         "--node", "a1", "--address", "127.0.0.1:1"), 0, "set mail --confirm", "[notices]")
     command = ["setup", *(machine.join() for machine in machines), "--portal", "journal.example", "--links", "slow",
                "--lost", ",".join(machine.address for machine in burned)]
-    count.says("a restored node does not start beside the old cluster", district(*command), 1, "still runs")
+    count.says("a restored node does not start beside the old cluster", district(*command), 1, "still runs",
+               "If this is a rehearsal, leave them running")
     for machine in burned:
         machine.power_off()
     count.says("setup founds no second cluster", district("setup", machines[0], machines[2]), 3, "backup restore")
