@@ -71,8 +71,8 @@ FLAGS_debug    := -Og -g
 # Messages are filled through their descriptors, with other pointer types than they are read with: no strict aliasing.
 FLAGS_release  := -O3 -flto=auto -fno-strict-aliasing -fno-plt -g -D_FORTIFY_SOURCE=3 \
                   -fstack-protector-strong -fstack-clash-protection $(GUARD_$(CPU)) -fPIE
-# Reports need only the numbers of lines. With -O1 -g this build would take more than half as long again.
-FLAGS_asan     := -Og -g1 -fsanitize=address,undefined -fno-sanitize-recover=all \
+# Reports need only the numbers of lines, and -g1 compiles faster than -g.
+FLAGS_asan     := -O1 -g1 -fsanitize=address,undefined -fno-sanitize-recover=all \
                   -fno-omit-frame-pointer
 FLAGS_tsan     := -O1 -g -fsanitize=thread -fno-omit-frame-pointer
 FLAGS_coverage := -O0 -g3 --coverage
