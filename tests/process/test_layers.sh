@@ -8,11 +8,10 @@ cp -r "$project"/{.ci,base,proto,storage,rpc,journal,documents,node,portal,cli} 
 cd "$copy"
 git init --quiet
 
-echo '#include "journal/rules/judge.h"' >>journal/facts/days.c
+echo '#include "journal/rules/judge.h"' >>node/consensus/driver.c
 echo '#include "node/upkeep/memory.h"' >>node/members/join.c
-echo '#include "portal/portal.h"' >>portal/api/signin.c
+echo '#include "journal/journal.h"' >>portal/main.c
 echo '#include "proto/codec/wire.h"' >>base/hex.c
-echo "import '../screens/today.js';" >>portal/web/lib/dates.js
 echo '#include <lmdb.h>' >>cli/main.c
 echo 'fsync(fd);' >>portal/main.c
 echo 'fdatasync(fd);' >>node/main.c
@@ -27,23 +26,20 @@ echo '#include "proto/codec/wire.h"' >>storage/state.c
 # permit TABLE ROW: adds a row to a table of the check.
 permit() { sed -i "/^$1=\"\$/a $2" .ci/check; }
 permit walls 'rpc/cluster_health storage' # The table of top folders still forbids it.
-permit walls 'cli/recovery cli/audit'
-permit walls 'portal/web/page portal/web/desk'
-permit walls 'portal/web/desk portal/web/diary'
-permit walls 'portal/web/diary portal/web/page'
-permit walls 'base/config proto/words' # No row of the walls names the way back.
+permit walls 'node/group node/peers'
+permit walls 'node/peers node/common'
+permit walls 'node/common node/group'
 permit tops 'storage journal'
-permit walls 'cli/setup portal/auth'
+permit tops 'cli portal'
 permit tops 'documents node'
 
 said=$(.ci/check 2>&1) && { echo "the check has passed" && exit 1; }
 passed=0 failed=0
 for offence in \
-    'journal/facts/days.c:.*walls' \
+    'node/consensus/driver.c:.*walls' \
     'node/members/join.c:.*walls' \
-    'portal/api/signin.c:.*walls' \
+    'portal/main.c:.*walls' \
     'base/hex.c:.*walls' \
-    'portal/web/lib/dates.js:.*walls' \
     'cli/main.c:.*lmdb' \
     'portal/main.c:.*flush by' \
     'node/main.c:.*flush by' \
@@ -53,9 +49,7 @@ for offence in \
     'storage/log.h:.*hex_encode of base/hex.h' \
     'rpc/cluster_health/health.c:.*walls' \
     'storage/state.c:.*walls' \
-    'check:\( cli/audit\| cli/recovery\)\{2\} .*circle' \
-    'check:\( portal/web/\(page\|desk\|diary\)\)\{3\} .*circle' \
-    'check:\( base\| proto\)\{2\} .*circle' \
+    'check:\( node/\(group\|peers\|common\)\)\{3\} .*circle' \
     'check:\( storage\| journal\)\{2\} .*circle' \
     'check: cli portal .*a program' \
     'check: documents node .*a program' \
