@@ -28,6 +28,8 @@ static const char *const NEWS[] = {
             "      a secretary gives no code to a future member of the office;\n"
             "      a former teacher writes no letters, and two loads at once double nobody;\n"
             "      the council's decisions, retakes, dismissals, divisions and overall marks"),
+    [12] = ("a signature also holds against marks that are brought from another school;\n"
+            "      an erasure reaches every text on a pupil's own page"),
 };
 enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };
 static_assert((int)NEWS_COUNT > (int)JOURNAL_LEVEL_MAX, "each level says what it adds");

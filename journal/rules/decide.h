@@ -12,7 +12,7 @@
 #include "journal/rules/verdict.h"
 
 /* The highest feature level this software knows. */
-enum { JOURNAL_LEVEL_MAX = 11 };
+enum { JOURNAL_LEVEL_MAX = 12 };
 
 /* What decide() needs to know beside the entry itself. */
 struct decide_state {

@@ -47,6 +47,8 @@ enum { LEVEL_OF_PRESENCE = 9 };
 enum { LEVEL_OF_PROMISES = 10 };
 /* The level of release 0.3.0. docs/operating/upgrade.md lists what the levels below it lack. */
 enum { LEVEL_OF_SECOND_YEAR = 11 };
+/* The level of release 0.4.0. */
+enum { LEVEL_OF_SIGNATURES = 12 };
 
 struct judgement {
     struct facts *facts; /* Of the school; with the earlier events of this entry. */

@@ -119,7 +119,7 @@ def main():
                 count.expect("at level 10 nothing of a session is recorded, or refused",
                              not any("session" in each or "sessionBegun" in event for each, event in replay(cluster)))
                 ctl(*cluster, "level", "raise")
-                wait_for(lambda: old.api("POST", "JournalService/GetAccess", {})[1].get("level") == 11)
+                wait_for(lambda: old.api("POST", "JournalService/GetAccess", {})[1].get("level", 0) >= 11)
                 first.give_password(77, GUARDIAN, "parent")
                 a_seen_password(first, second)
                 log = replay(cluster)
