@@ -195,8 +195,8 @@ static struct fact_list stored(struct evolution *e, enum fact_row_kind kind, uin
 static void note_dropped_ids(struct evolution *e, struct fact fact)
 {
     struct merges_ids *ids = &e->replaced_ids;
-    uint64_t *fields[MERGES_FIELDS_MAX];
-    for (size_t i = merges_fields(&fact, fields); i > 0 && ids->count < MERGES_IDS_MAX; i--) {
+    uint64_t *fields[EVENT_PERSONS_MAX];
+    for (size_t i = event_table_persons(&fact, fields); i > 0 && ids->count < MERGES_IDS_MAX; i--) {
         if (merges_dropping(e->facts, *fields[i - 1]) != NULL) {
             ids->at[ids->count++] = *fields[i - 1];
         }
@@ -207,8 +207,8 @@ static void note_dropped_ids(struct evolution *e, struct fact fact)
  * same rows, and go back to the same person if the merge is voided. */
 static void keep_dropped_ids(struct evolution *e, struct fact *fact)
 {
-    uint64_t *fields[MERGES_FIELDS_MAX];
-    for (size_t i = merges_fields(fact, fields); i > 0; i--) {
+    uint64_t *fields[EVENT_PERSONS_MAX];
+    for (size_t i = event_table_persons(fact, fields); i > 0; i--) {
         for (size_t k = 0; k < e->replaced_ids.count; k++) {
             if (merges_kept(e->facts, e->replaced_ids.at[k]) == *fields[i - 1]) {
                 *fields[i - 1] = e->replaced_ids.at[k];

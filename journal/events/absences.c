@@ -73,6 +73,10 @@ const struct event_row event_absence_reported = {
     .level = LEVEL_OF_SECOND_YEAR,
     .by = BY_GUARDIAN,
     .flags = EVENT_IS_OF_LESSON | EVENT_IS_KEPT,
+    .persons = {PERSONS_RECORD, PERSON_AT(excuse.pupil), PERSON_AT(author)},
+    .texts = TEXTS_OF_PERSON,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "ListAbsences",
     .needs = "the own child",
     .meaning = "the child stays away (сообщение о болезни); an AbsenceExcused confirms it. "
                "A correction without days takes it back",

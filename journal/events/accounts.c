@@ -95,6 +95,10 @@ const struct event_row event_credential_set = {
     .level = 3,
     .by = BY_ALL_WHO_RECORD | BY_TECH | BY_FAMILY,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_SECRET_PARTS,
+    .persons = {PERSONS_UNMERGED},
+    .texts = TEXTS_OF_PERSON,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "",
     .needs = "",
     .meaning =
         "a person's password or one-time code (учётная запись) for front ends; the newest holds",

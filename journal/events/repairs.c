@@ -10,20 +10,13 @@
 /* Of both persons of a merge together. The time to join their classes grows fast with it. */
 enum { MOVES_MAX = 300 };
 
-static bool is_post(const struct fact *fact)
-{
-    return fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED) ||
-        fact->kind == KIND(TEACHING_ENDED) || fact->kind == KIND(CLASS_TEACHER_ENDED) ||
-        fact->kind == KIND(STAFF_AWAY) || fact->kind == KIND(STAFF_DISMISSED);
-}
-
-/* Whoever had such a role may have written anywhere, also if the role was voided since. Level 1
- * granted roles to pupils and guardians too. */
+/* Level 1 granted roles to pupils and guardians too. */
 static bool is_wide_role(const struct fact *fact)
 {
-    return (fact->kind == KIND(ROLE_GRANTED) && fact->role.role != ZHURNAL__V1__ROLE__ROLE_PUPIL &&
-               fact->role.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) ||
-        fact->kind == KIND(ACTING_HEAD_APPOINTED) || fact->kind == KIND(SUBSTITUTION_SET);
+    return event_table_tie(fact) == PERSONS_ROLE &&
+        (fact->kind != KIND(ROLE_GRANTED) ||
+            (fact->role.role != ZHURNAL__V1__ROLE__ROLE_PUPIL &&
+                fact->role.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN));
 }
 
 /* The journal must go on saying who wrote what. So an id can go only if its posts are voided, and
@@ -33,7 +26,8 @@ static bool check_no_posts(struct judgement *j, uint64_t person)
     const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (is_wide_role(fact) || (is_post(fact) && fact->gone_index == 0) ||
+        if (is_wide_role(fact) ||
+            (event_table_tie(fact) == PERSONS_POST && fact->gone_index == 0) ||
             (fact->kind == KIND(TEACHING_ASSIGNED) &&
                 records_has_written(j->facts, person, fact->post.of))) {
             return judge_refuse_about(j, RULE_HAS_POSTS, person);
@@ -74,10 +68,11 @@ static bool has_records(struct facts *facts, uint64_t person)
 static bool check_no_records_before(struct judgement *j)
 {
     for (size_t i = 0; i + 1 < j->number; i++) {
-        uint32_t kind = (uint32_t)j->entry->draft->events[i]->kind_case;
-        if ((event_table_find(kind)->flags & EVENT_IS_IMPORTED) != 0 ||
-            kind == KIND(ENTRY_CORRECTED) || kind == KIND(MESSAGE_SENT) ||
-            kind == KIND(ABSENCE_REPORTED)) {
+        const struct event_row *row =
+            event_table_find((uint32_t)j->entry->draft->events[i]->kind_case);
+        const bool is_record = row->persons.tie == PERSONS_RECORD &&
+            (j->level >= LEVEL_OF_SIGNATURES || (row->flags & EVENT_IS_LASTING) == 0);
+        if (is_record || (row->flags & EVENT_IS_IMPORTED) != 0) {
             return judge_refuse(j, RULE_NOT_MIXED);
         }
     }
@@ -114,6 +109,10 @@ const struct event_row event_person_removed = {
     .level = 10,
     .by = BY_OFFICE,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .persons = {PERSONS_UNMERGED},
+    .texts = TEXTS_OF_PERSON,
+    .after_signing = SIGNED_SHOWN,
+    .shown_by = "*",
     .needs = "the person, without posts and records",
     .meaning =
         "a person who was registered by mistake is removed (удаление), with enrolments, groups, "
@@ -217,6 +216,10 @@ const struct event_row event_persons_merged = {
     .level = 10,
     .by = BY_OFFICE,
     .flags = EVENT_IS_ACT,
+    .persons = {PERSONS_UNMERGED},
+    .texts = TEXTS_OF_PERSON,
+    .after_signing = SIGNED_SHOWN,
+    .shown_by = "*",
     .needs = "both persons; their signed pages unlocked",
     .meaning = "two ids are one person (объединение), who has the records of both. Only the head "
                "voids it",

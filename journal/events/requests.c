@@ -128,6 +128,10 @@ const struct event_row event_data_requested = {
     .level = 10,
     .by = BY_GUARDIAN | BY_HEAD,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .persons = {PERSONS_UNMERGED},
+    .texts = TEXTS_OF_PERSON,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "",
     .needs = "a guardian who is not restricted",
     .meaning = "a request (запрос) to see or to erase personal data; the head records one that "
                "came on paper",
@@ -188,6 +192,10 @@ const struct event_row event_request_answered = {
     .level = 10,
     .by = BY_HEAD,
     .flags = EVENT_IS_ACT | EVENT_ANY_WRITER_CORRECTS,
+    .persons = {PERSONS_UNMERGED},
+    .texts = TEXTS_OF_TARGET,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "",
     .needs = "the request, still open",
     .meaning = "the head's answer (ответ на запрос): done, or refused with a reason; a void opens "
                "the request again",

@@ -90,6 +90,10 @@ const struct event_row event_witness_recorded = {
     .level = 10,
     .by = BY_HEAD,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "",
     .needs = "",
     .meaning = "a witness outside the district (свидетель) checks the journal, and signs with "
                "this key",
@@ -119,6 +123,10 @@ const struct event_row event_witness_ended = {
     .level = 10,
     .by = BY_HEAD,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "",
     .needs = "the witness",
     .meaning = "a witness checks the journal no more (свидетель больше не следит); it stays in "
                "the list",
@@ -150,6 +158,10 @@ const struct event_row event_audit_recorded = {
     .level = 11,
     .by = BY_HEAD,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "*",
     .needs = "",
     .meaning = "an auditor outside the district has compared entries and pages on that day "
                "(внешняя проверка)",

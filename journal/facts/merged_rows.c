@@ -1,6 +1,7 @@
 /* The rows of a school in which persons were merged, as they are shown (merges.h). */
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
+#include "journal/rules/event_table.h"
 
 static struct fact_list list_of(const struct merges_list *list)
 {
@@ -17,8 +18,8 @@ static void append_all(struct facts *facts, struct merges_list *list, struct fac
 static bool names_a_merged_id(struct facts *facts, const struct fact *fact)
 {
     struct fact copy = *fact;
-    uint64_t *fields[MERGES_FIELDS_MAX];
-    for (size_t i = merges_fields(&copy, fields); i > 0; i--) {
+    uint64_t *fields[EVENT_PERSONS_MAX];
+    for (size_t i = event_table_persons(&copy, fields); i > 0; i--) {
         if (merges_name(facts, *fields[i - 1])) {
             return true;
         }
@@ -106,8 +107,8 @@ static void settle_links(struct facts *facts, struct merges_list *list, const st
 
 static void rename_once(struct fact *fact, const struct fact *merge)
 {
-    uint64_t *fields[MERGES_FIELDS_MAX];
-    for (size_t k = merges_fields(fact, fields); k > 0; k--) {
+    uint64_t *fields[EVENT_PERSONS_MAX];
+    for (size_t k = event_table_persons(fact, fields); k > 0; k--) {
         if (*fields[k - 1] == merge->merge.dropped) {
             *fields[k - 1] = merge->merge.person;
         }

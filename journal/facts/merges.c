@@ -3,6 +3,7 @@
 #include "journal/entry/costs.h"
 #include "journal/entry/form.h"
 #include "journal/entry/kind.h"
+#include "journal/rules/event_table.h"
 
 /* ---- ids ---- */
 
@@ -92,74 +93,12 @@ struct merges_ids merges_ids_of(struct facts *facts, uint64_t person)
 
 /* ---- facts ---- */
 
-static size_t one(uint64_t *fields[MERGES_FIELDS_MAX], uint64_t *field)
-{
-    fields[0] = field;
-    return 1;
-}
-
-/* Whoever has had a role or a post is never dropped, so their facts are not listed. */
-size_t merges_fields(struct fact *fact, uint64_t *fields[MERGES_FIELDS_MAX])
-{
-    switch (fact->kind) {
-    case KIND(PERSON_REGISTERED):
-    case KIND(PERSON_UPDATED):
-        return one(fields, &fact->person.person);
-    case KIND(PUPIL_ENROLLED):
-    case KIND(PUPIL_MOVED):
-    case KIND(PUPIL_LEFT):
-    case KIND(GROUP_JOINED):
-    case KIND(GROUP_LEFT):
-        return one(fields, &fact->move.pupil);
-    case KIND(INDIVIDUAL_PLAN_SET):
-    case KIND(EXEMPTION_SET):
-        return one(fields, &fact->plan.pupil);
-    case KIND(YEAR_DECIDED):
-        return one(fields, &fact->decided.pupil);
-    case KIND(PAGE_OPENED):
-        return fact->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL
-            ? one(fields, &fact->page.owner)
-            : 0;
-    case KIND(ATTENDANCE_TAKEN):
-        return one(fields, &fact->attendance.pupil);
-    case KIND(ABSENCE_EXCUSED):
-        return one(fields, &fact->excuse.pupil);
-    case KIND(ABSENCE_REPORTED):
-        fields[1] = &fact->author;
-        return 1 + one(fields, &fact->excuse.pupil);
-    case KIND(COMMENT_ADDED):
-        return one(fields, &fact->text.pupil);
-    case KIND(MARK_SET):
-        return one(fields, &fact->mark.pupil);
-    case KIND(FINAL_MARK_SET):
-    case KIND(MARKS_BROUGHT):
-        return one(fields, &fact->final.pupil);
-    case KIND(EARLIER_MARKS_COPIED):
-        return one(fields, &fact->earlier.pupil);
-    case KIND(PRINTOUT_REQUESTED):
-    case KIND(PRINTOUT_ENDED):
-    case KIND(PRINTOUT_ISSUED):
-        return one(fields, &fact->printout.pupil);
-    case KIND(GUARDIAN_LINKED):
-    case KIND(GUARDIAN_UNLINKED):
-        fields[1] = &fact->guardian.guardian;
-        return 1 + one(fields, &fact->guardian.pupil);
-    case KIND(MESSAGE_SENT):
-    case KIND(MESSAGE_READ):
-    case KIND(DIARY_ACKNOWLEDGED):
-        fields[1] = &fact->author;
-        return 1 + one(fields, &fact->message.of);
-    default:
-        return 0;
-    }
-}
-
 /* Whether it has changed the fact. */
 static bool rename_fact(struct facts *facts, struct fact *fact)
 {
-    uint64_t *fields[MERGES_FIELDS_MAX];
+    uint64_t *fields[EVENT_PERSONS_MAX];
     bool changed = false;
-    for (size_t i = merges_fields(fact, fields); i > 0; i--) {
+    for (size_t i = event_table_persons(fact, fields); i > 0; i--) {
         uint64_t kept = merges_kept(facts, *fields[i - 1]);
         changed = changed || kept != *fields[i - 1];
         *fields[i - 1] = kept;

@@ -34,9 +34,6 @@ struct merges_ids merges_ids_of(struct facts *facts, uint64_t person);
 
 /* ---- facts and events ---- */
 
-enum { MERGES_FIELDS_MAX = 2 };
-/* Where the fact names persons who can be dropped. Returns how many places there are. */
-size_t merges_fields(struct fact *fact, uint64_t *fields[MERGES_FIELDS_MAX]);
 /* The stored fact with the kept ids: itself, or a copy. NULL stays NULL. */
 const struct fact *merges_rename_fact(struct facts *facts, const struct fact *fact);
 /* The same for an event. *kept, if not NULL, gets one of the ids that were put in. */

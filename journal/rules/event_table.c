@@ -102,7 +102,27 @@ void event_table_derive(struct facts *facts, const struct fact *head,
     row->derive(&d);
 }
 
-/* A fact may come from the disk, so its kind is not trusted. */
+/* A fact may come from the disk, so these functions do not trust its kind. */
+enum event_tie event_table_tie(const struct fact *fact)
+{
+    const struct event_row *row = event_table_find(fact->kind);
+    return row != NULL ? row->persons.tie : PERSONS_NONE;
+}
+
+size_t event_table_persons(struct fact *fact, uint64_t *fields[EVENT_PERSONS_MAX])
+{
+    const struct event_row *row = event_table_find(fact->kind);
+    /* The first levels let a class have the id of a person. */
+    if (row == NULL || row->persons.first == 0 ||
+        (fact->kind == KIND(PAGE_OPENED) &&
+            fact->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL)) {
+        return 0;
+    }
+    fields[0] = (void *)((char *)fact + row->persons.first);
+    fields[1] = (void *)((char *)fact + row->persons.second);
+    return row->persons.second != 0 ? 2 : 1;
+}
+
 void event_table_rows(uint64_t school, const struct fact *fact, struct fact_rows *rows)
 {
     const struct event_row *row = event_table_find(fact->kind);

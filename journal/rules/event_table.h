@@ -69,6 +69,50 @@ enum event_flag {
     EVENT_HAS_SECRET_PARTS = 1 << 7,
     /* The office may record it too, for days before the journal is kept here (rules/imports.h). */
     EVENT_IS_IMPORTED = 1 << 8,
+    /* It follows most marks or each sign-in, and no screen follows it. WatchChanges is silent. */
+    EVENT_IS_UNWATCHED = 1 << 9,
+    /* It changes only the answers about its own page and day. So a browser keeps the others. */
+    EVENT_IS_AT_LESSON = 1 << 10,
+};
+
+/* What becomes of a fact when a person whom it names is merged into another one, or removed. */
+enum event_tie {
+    PERSONS_NONE = 1, /* It names no pupil or guardian, and gives nobody a post. */
+    PERSONS_NAMED,    /* A merge gives it to the id that is kept. */
+    PERSONS_ORDER,    /* The same, and a removal voids it: a name, an enrolment. */
+    PERSONS_RECORD,   /* The same, and its person cannot be removed: a mark, a letter. */
+    PERSONS_UNMERGED, /* It stays with the id that it names: a password, a block of texts. */
+    PERSONS_POST,     /* While it is in force, its person can be neither dropped nor removed. */
+    PERSONS_ROLE,     /* The same for ever, because its person may have written anywhere. */
+};
+
+enum { EVENT_PERSONS_MAX = 2 };
+#define PERSON_AT(field) offsetof(struct fact, field)
+
+struct event_persons {
+    uint8_t tie; /* enum event_tie. */
+    /* PERSON_AT() of the ids that a merge changes; 0: none. The first is whom the fact is about. */
+    uint8_t first, second;
+};
+
+/* Whose personal texts an event holds (journal/text_uses.h). The reason of its correction is such a
+ * text too. A note is always also about the subject that the client has given to its part. */
+enum event_texts {
+    TEXTS_OF_NOBODY = 1,
+    TEXTS_OF_PERSON, /* Its field `pupil` or `person`. Without one, as TEXTS_OF_PAGE. */
+    TEXTS_OF_NAME,   /* The same, and they are that person's name. */
+    TEXTS_OF_PAGE,   /* The pupil whose own page has its `page`, `lesson`, `work` or `remark`. */
+    TEXTS_OF_TARGET, /* Whom the event that it `refers_to` is about. */
+    TEXTS_OF_AUTHOR, /* Who records it. */
+    TEXTS_OF_RECIPIENTS, /* The families that a message is for. */
+};
+
+/* What the event, its correction and its void do to a page that is signed. */
+enum event_after_signing {
+    SIGNED_HARMLESS = 1, /* It changes nothing that was signed. */
+    SIGNED_REFUSED,      /* Its rule refuses it until the page is unlocked. */
+    SIGNED_SHOWN,        /* It is accepted, and a page that it changes says so. */
+    SIGNED_REGISTERED,   /* It changes a result beside the page, and stands in the register. */
 };
 
 /* What a fact is about. GetHistory and WatchChanges decide by it who may read the event
@@ -90,12 +134,18 @@ struct judgement;
 
 /* tests/journal/test_event_table.c says which field a row lacks. */
 struct event_row {
-    uint16_t kind;       /* Its field in zhurnal.v1.Event. */
-    uint16_t level;      /* The first feature level that knows it. */
-    uint16_t gap_until;  /* Levels above `level`, up to this one, refuse it. 0: none does. */
-    uint16_t by;         /* enum event_by. */
-    uint16_t flags;      /* enum event_flag. */
-    uint8_t limit;       /* enum event_limit. */
+    uint16_t kind;      /* Its field in zhurnal.v1.Event. */
+    uint16_t level;     /* The first feature level that knows it. */
+    uint16_t gap_until; /* Levels above `level`, up to this one, refuse it. 0: none does. */
+    uint16_t by;        /* enum event_by. */
+    uint16_t flags;     /* enum event_flag. */
+    uint8_t limit;      /* enum event_limit. */
+    struct event_persons persons;
+    uint8_t texts;         /* enum event_texts. */
+    uint8_t after_signing; /* enum event_after_signing. */
+    /* Which of the calls whose answers a browser stores may show it, such as "GetPage GetDiary".
+     * "*" is all of them, and "" none. The build reads this text, so it cannot be a macro. */
+    const char *shown_by;
     const char *needs;   /* What must stand in the journal first; "" for nothing. */
     const char *meaning; /* One sentence, with the Russian term. */
     const char *russian; /* What a refusal calls it in Russian. */
@@ -158,6 +208,11 @@ const char *event_table_name(uint32_t kind);
  * fact that do not depend on the kind: index, author, day and so on. */
 void event_table_derive(struct facts *facts, const struct fact *head,
     const Zhurnal__V1__Event *event, struct derive_target target, derive_cb add, void *arg);
+
+/* The `persons.tie` of the fact's kind. */
+enum event_tie event_table_tie(const struct fact *fact);
+/* Where the fact names persons whom a merge can drop. Returns how many places there are. */
+size_t event_table_persons(struct fact *fact, uint64_t *fields[EVENT_PERSONS_MAX]);
 
 /* Lists the rows in which the fact stands. There are none if its ids are 0. */
 void event_table_rows(uint64_t school, const struct fact *fact, struct fact_rows *rows);

@@ -88,9 +88,9 @@ static bool give_own(void *arg, const struct fact *fact)
 {
     const struct search *s = arg;
     struct fact copy = *fact;
-    uint64_t *fields[MERGES_FIELDS_MAX];
-    return fact->gone_index != 0 || merges_fields(&copy, fields) == 0 || *fields[0] != s->person ||
-        s->each(s->arg, fact);
+    uint64_t *fields[EVENT_PERSONS_MAX];
+    return fact->gone_index != 0 || event_table_persons(&copy, fields) == 0 ||
+        *fields[0] != s->person || s->each(s->arg, fact);
 }
 
 bool records_of_lessons(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg)
@@ -230,9 +230,12 @@ static bool was_ever_kept(struct facts *facts, uint64_t person)
 
 static bool has_own_records(struct fact_list own)
 {
-    return people_in_force(own, KIND(ABSENCE_EXCUSED)) != NULL ||
-        people_in_force(own, KIND(EARLIER_MARKS_COPIED)) != NULL ||
-        people_in_force(own, KIND(YEAR_DECIDED)) != NULL;
+    for (size_t i = 0; i < own.count; i++) {
+        if (own.at[i].gone_index == 0 && event_table_tie(&own.at[i]) == PERSONS_RECORD) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool records_keep_person(struct facts *facts, uint64_t person)

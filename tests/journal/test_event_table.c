@@ -31,6 +31,13 @@ static void check_description(const char *name, const struct event_row *row)
     demand(name, row->level >= 1 && row->level <= JOURNAL_LEVEL_MAX,
         "set .level to the feature level that is not released yet");
     demand(name, row->by != 0, "set .by to those who may record it");
+    demand(name, row->persons.tie != 0,
+        "set .persons to what a merge and a removal do to it, or to {PERSONS_NONE}");
+    demand(name, row->texts != 0, "set .texts to whose texts it holds, or to TEXTS_OF_NOBODY");
+    demand(name, row->after_signing != 0,
+        "set .after_signing to what it does to a signed page, or to SIGNED_HARMLESS");
+    demand(name, row->shown_by != NULL,
+        "set .shown_by to the stored calls that show it, or to \"*\" or \"\"");
     demand(name, row->needs != NULL, "set .needs to what must stand first, or to \"\"");
     demand(name, is_text(row->meaning), "set .meaning to one sentence, with the Russian term");
     demand(name, is_text(row->russian), "set .russian to what a refusal calls it");
