@@ -2,7 +2,7 @@
 
 #include "base/time/time_units.h"
 #include "cli/audit/replay_show.h"
-#include "cli/recovery/new_epoch.h"
+#include "cli/repair/new_epoch.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/leaf.h"
 

@@ -1,6 +1,6 @@
 #include "cli/audit/verify_copy.h"
 
-#include "cli/recovery/backup.h"
+#include "cli/repair/backup.h"
 #include "storage/disk/lock.h"
 #include "storage/log.h"
 #include "storage/state.h"

@@ -9,7 +9,7 @@
 #include "base/uuid.h"
 #include "cli/audit/compare/comparison.h"
 #include "cli/client/records.h"
-#include "cli/recovery/backup_find.h"
+#include "cli/repair/backup_find.h"
 
 struct verify_copy {
     const char *name;      /* HOST:PORT, the directory or the file. */

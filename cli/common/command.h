@@ -48,8 +48,8 @@ struct command {
     int (*run)(const struct context *context, int argc, char **argv);
 };
 
-/* To add a command, define a struct command NAME_command in a folder of cli/, and add its row. The
- * row names the group in which --help lists it. main.c has the groups. */
+/* To add a command, define a struct command NAME_command in the folder of its group, and add its
+ * row. The row names the group in which --help lists it. main.c has the groups. */
 #define COMMANDS(ROW)       \
     ROW(join, SET_UP)       \
     ROW(setup, SET_UP)      \

@@ -1,7 +1,7 @@
 /* The portals that the cluster knows, for an inventory that may be old. */
 #include "base/config/config_keys.h"
-#include "cli/pairing/sub_name.h"
 #include "cli/setup/district.h"
+#include "cli/setup/pairing/sub_name.h"
 
 #include <assert.h>
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #ifndef CLI_SETUP_DNS_RECORDS_H
 #define CLI_SETUP_DNS_RECORDS_H
 
-#include "cli/pairing/sub_name.h"
+#include "cli/setup/pairing/sub_name.h"
 
 #include <netinet/in.h>
 

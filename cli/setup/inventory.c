@@ -4,7 +4,7 @@
 #include "base/config/option_rows.h"
 #include "base/file.h"
 #include "cli/common/text_buffer.h"
-#include "cli/pairing/sub_name.h"
+#include "cli/setup/pairing/sub_name.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -6,8 +6,8 @@
 #ifndef CLI_SETUP_INVENTORY_H
 #define CLI_SETUP_INVENTORY_H
 
-#include "cli/pairing/assignment.h"
-#include "cli/pairing/pairing_code.h"
+#include "cli/setup/pairing/assignment.h"
+#include "cli/setup/pairing/pairing_code.h"
 #include "proto/credentials/keys.h"
 #include "storage/founding.h"
 
@@ -36,7 +36,7 @@ struct paired_machine {
     char old_portal[IDENTITY_NAME_SIZE]; /* The portal that the machine had before. */
     uint64_t school;                     /* The only one that the portal serves. 0: all. */
     /* If machines share the site: the letter of its sub-name, and the set of all that it knows
-     * (cli/pairing/sub_name.h). Otherwise 0. */
+     * (cli/setup/pairing/sub_name.h). Otherwise 0. */
     char letter;
     unsigned letters;
 };

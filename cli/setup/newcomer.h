@@ -10,8 +10,8 @@
 #ifndef CLI_SETUP_NEWCOMER_H
 #define CLI_SETUP_NEWCOMER_H
 
-#include "cli/pairing/pairing_wire.h"
 #include "cli/setup/district.h"
+#include "cli/setup/pairing/pairing_wire.h"
 
 enum { NEWCOMERS_MAX = ASSIGNMENT_MEMBERS_MAX - 1 };
 

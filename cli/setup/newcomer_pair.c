@@ -1,9 +1,9 @@
 /* Decides who a machine is, signs its keys, and sends it the one message. */
 #include "base/links.h"
 #include "cli/common/text.h"
-#include "cli/pairing/sub_name.h"
 #include "cli/setup/former_members.h"
 #include "cli/setup/newcomer.h"
+#include "cli/setup/pairing/sub_name.h"
 #include "proto/codec/guard.h"
 #include "rpc/orders/settings.h"
 

@@ -6,7 +6,7 @@
 #include "cli/common/moment.h"
 #include "cli/common/options.h"
 #include "cli/common/text.h"
-#include "cli/import/import.h"
+#include "cli/school/import/import.h"
 #include "cli/setup/newcomer.h"
 #include "cli/setup/time_zone.h"
 #include "proto/codec/guard.h"

@@ -1,8 +1,8 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
 #include "cli/client/sealed_settings.h"
 #include "cli/common/json_out.h"
-#include "cli/pairing/sub_name.h"
 #include "cli/setup/lost_machines.h"
+#include "cli/setup/pairing/sub_name.h"
 #include "cli/setup/shared_name.h"
 #include "cli/setup/takeover.h"
 #include "rpc/orders/settings.h"

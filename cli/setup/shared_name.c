@@ -1,7 +1,7 @@
 #include "cli/setup/shared_name.h"
 
-#include "cli/pairing/sub_name.h"
 #include "cli/setup/former_members.h"
+#include "cli/setup/pairing/sub_name.h"
 
 #include <stdio.h>
 

@@ -1,5 +1,6 @@
-/* A name that all machines serve, and which of them has which sub-name (cli/pairing/sub_name.h).
- * The facts are those of the inventory, which district_connect() brings up to the cluster's.
+/* A name that all machines serve, and which of them has which sub-name
+ * (cli/setup/pairing/sub_name.h). The facts are those of the inventory, which district_connect()
+ * brings up to the cluster's.
  *
  * Functions return an exit code, and have said what is wrong. Threads: one. */
 #ifndef CLI_SETUP_SHARED_NAME_H

@@ -1,6 +1,6 @@
 #include "cli/setup/takeover.h"
 
-#include "cli/pairing/holdings.h"
+#include "cli/setup/pairing/holdings.h"
 #include "proto/codec/guard.h"
 
 #include <inttypes.h>

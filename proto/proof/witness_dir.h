@@ -13,7 +13,7 @@
  *     cases/N/shown/    the same three as it was shown them
  *     cases/N/accepted  the time at which a person ended the alarm
  *
- * `zhurnalctl witness` keeps its own files in DIR itself: see cli/witness/home.h.
+ * `zhurnalctl witness` keeps its own files in DIR itself: see cli/audit/witness/home.h.
  *
  * `checkpoint` and `alarm` are written last, each in one step, and after all else is flushed. So a
  * crash leaves the state before or after, and a reader needs no lock. The caller keeps a second

@@ -1,5 +1,5 @@
 /* append sends requests as it read them, byte for byte. */
-#include "cli/calls/append_source.h"
+#include "cli/school/append_source.h"
 #include "journal/entry/submission.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"

@@ -1,8 +1,8 @@
 /* `archive verify` finds each forged table, and no honest one.
  *
  * ZHURNAL_SEED=n chooses the random schools and edits, and ZHURNAL_SCHOOLS=n is how many. */
-#include "cli/archive/archive_directory.h"
-#include "cli/archive/tables_check.h"
+#include "cli/audit/archive/archive_directory.h"
+#include "cli/audit/archive/tables_check.h"
 #include "documents/archive/archive_compare.h"
 #include "journal/entry/kind.h"
 #include "journal/rules/event_table.h"

@@ -1,7 +1,7 @@
 /* What a new machine accepts: the code as people retype it, and the one message. Also the time
  * zones of school add. */
-#include "cli/pairing/assignment.h"
-#include "cli/pairing/pairing_code.h"
+#include "cli/setup/pairing/assignment.h"
+#include "cli/setup/pairing/pairing_code.h"
 #include "cli/setup/time_zone.h"
 #include "proto/proof/checkpoint.h"
 #include "rpc/orders/orders_sign.h"

@@ -1,7 +1,7 @@
 /* Times as operators type them, and the record with which a restored journal ends. */
 #include "base/civil_day.h"
 #include "cli/common/moment.h"
-#include "cli/recovery/backup_until.h"
+#include "cli/repair/backup_until.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

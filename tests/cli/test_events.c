@@ -1,5 +1,5 @@
 /* docs/api/events.md is what zhurnalctl prints. Run from the project's root, as make does. */
-#include "cli/calls/events_table.h"
+#include "cli/other/events_table.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>
@@ -37,5 +37,5 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_document_is_the_table_of_the_judge),
     };
-    return cmocka_run_group_tests_name("cli/calls/events", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("cli/other/events", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* Who gets what a machine hands back, and the fingerprint that names him. */
-#include "cli/pairing/holdings.h"
+#include "cli/setup/pairing/holdings.h"
 #include "tests/lib/pairing_fixture.h"
 #include "tests/lib/test.h"
 

@@ -6,7 +6,7 @@
  * recovery the old cluster may live on, and witnesses may ask any node of either.
  *
  * ZHURNAL_HONEST_FIRST is the first seed, and ZHURNAL_HONEST_LIVES the number of lives. */
-#include "cli/recovery/new_epoch.h"
+#include "cli/repair/new_epoch.h"
 #include "journal/entry/entry.h"
 #include "journal/reads/get_proof.h"
 #include "proto/proof/comparison.h"

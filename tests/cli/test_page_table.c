@@ -1,5 +1,5 @@
 /* A page of the journal as a table. */
-#include "cli/audit/page_table.h"
+#include "cli/school/page_table.h"
 #include "proto/codec/json.h"
 #include "tests/lib/test.h"
 

@@ -1,5 +1,5 @@
 /* A report as CSV, JSON and a table. */
-#include "cli/audit/report_format.h"
+#include "cli/school/report_format.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>
@@ -82,5 +82,5 @@ int main(void)
         cmocka_unit_test(json_has_an_object_for_each_row),
         cmocka_unit_test(numbers_are_aligned_to_the_right),
     };
-    return cmocka_run_group_tests_name("cli/audit/report_format", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("cli/school/report_format", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* When `zhurnalctl scrub` may restart its node. */
-#include "cli/cluster/scrub_turn.h"
+#include "cli/repair/scrub_turn.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

@@ -1,9 +1,9 @@
 /* Pairing: a typed code, the frames of the connection, and the message on which root acts. The
  * first byte says what the rest is. A fuzzer cannot sign, so two of the kinds change a valid
  * message. */
-#include "cli/pairing/assignment.h"
-#include "cli/pairing/holdings.h"
-#include "cli/pairing/pairing_wire.h"
+#include "cli/setup/pairing/assignment.h"
+#include "cli/setup/pairing/holdings.h"
+#include "cli/setup/pairing/pairing_wire.h"
 #include "tests/fuzz/input.h"
 #include "tests/lib/pairing_fixture.h"
 

@@ -1,0 +1,222 @@
+#include "cli/audit/archive/tables_check.h"
+
+#include "base/civil_day.h"
+#include "base/time/time_units.h"
+#include "cli/audit/archive/redraw.h"
+#include "cli/common/command.h"
+#include "cli/common/text.h"
+#include "documents/archive/archive_cells.h"
+#include "documents/archive/archive_compare.h"
+#include "journal/levels.h"
+#include "proto/words/words.h"
+
+/* The nodes of this level answer every read as of one index, and its programs write `drawn`. */
+enum { LEVEL_OF_DRAWN = 11 };
+enum { PRINTED_MAX = 200 };
+
+static const char *const KINDS[] = {[ARCHIVE_CELL_DIFFERS] = "cell",
+    [ARCHIVE_ROW_MISSING] = "row_missing",
+    [ARCHIVE_ROW_ADDED] = "row_added",
+    [ARCHIVE_FILE_MISSING] = "file_missing",
+    [ARCHIVE_FILE_ADDED] = "file_added",
+    [ARCHIVE_MARKUP_DIFFERS] = "markup"};
+
+/* ---- deciding ---- */
+
+static json_t *text_or_sign(const char *text)
+{
+    json_t *string = json_string(text);
+    return string != NULL ? string : json_string("(no UTF-8)");
+}
+
+/* The outcome is set apart from the list, which may lack memory. */
+static void note_difference(void *arg, const struct archive_difference *d)
+{
+    struct tables_check *check = arg;
+    check->outcome = TABLES_DIFFER;
+    (void)json_array_append_new(check->differences,
+        json_pack("{ss so sI sI so so so so}", "kind", KINDS[d->kind], "file",
+            text_or_sign(d->file), "line", (json_int_t)d->line, "column", (json_int_t)d->column,
+            "row", text_or_sign(d->row), "heading", text_or_sign(d->heading), "shown",
+            text_or_sign(d->shown), "true", text_or_sign(d->truth)));
+}
+
+static int read_drawn(
+    struct bytes text, uint32_t level, struct archive_drawn *drawn, struct error *err)
+{
+    if (!archive_drawn_parse(text, drawn)) {
+        return error_set(err, STATUS_CORRUPT, "the file " ARCHIVE_DRAWN " is damaged");
+    }
+    if (drawn->format > ARCHIVE_FORMAT) {
+        return error_set(err, STATUS_UNIMPLEMENTED,
+            "it says that a later release has made its tables. Verify it with that release. If "
+            "there is none, it is forged");
+    }
+    return drawn->nodes_level < LEVEL_OF_DRAWN && level >= LEVEL_OF_DRAWN
+        ? error_set(err, STATUS_CORRUPT,
+              "the file " ARCHIVE_DRAWN " was changed: it names a node that is too old for these "
+              "entries")
+        : STATUS_OK;
+}
+
+/* A day more, for the time zone. Early days hide the absences of later periods. */
+static bool is_dated_early(const struct archive_drawn *drawn, int64_t last_ms)
+{
+    const int64_t day_ms = civil_day_number(drawn->day) * (int64_t)MS_IN_DAY;
+    return (day_ms < drawn->made_ms ? day_ms : drawn->made_ms) + 2 * (int64_t)MS_IN_DAY < last_ms;
+}
+
+/* Its first page names the school below the title. Nothing tells its first time zone: that is UTC.
+ */
+static int redraw_older(struct archive_files files, const struct archive_findings *found,
+    struct year_archive **made, struct error *err)
+{
+    const struct archive_file *index = archive_files_find(files, "index.html");
+    struct archive_cells page = {0};
+    struct archive_drawn drawn = {.format = ARCHIVE_FORMAT, .name = bytes_of("", 0)};
+    drawn.made_ms = found->last_ms > 0 && found->last_ms < ARCHIVE_MADE_MS_MAX ? found->last_ms : 0;
+    archive_cells_read_html(index != NULL ? index->bytes : drawn.name, &page);
+    if (archive_cells_row_count(&page) > 1 && archive_cells_row(&page, 1)->count > 0) {
+        drawn.name =
+            archive_cells_text(&page, archive_cells_of(&page, archive_cells_row(&page, 1)));
+    }
+    const int status = redraw_archive(files, found, drawn, made, err);
+    archive_cells_deinit(&page);
+    return status;
+}
+
+int tables_check_run(struct archive_files files, const struct archive_findings *found,
+    bool needs_truth, struct tables_check *check, struct error *err)
+{
+    const struct archive_file *label = archive_files_find(files, ARCHIVE_DRAWN);
+    const uint32_t level = redraw_entries_level(files);
+    *check = (struct tables_check){.outcome = TABLES_NOT_COMPARED, .differences = json_array()};
+    if (label == NULL) {
+        check->reason = level < LEVEL_OF_DRAWN
+            ? "it looks like an archive of an earlier release"
+            : "it looks like an archive of an earlier release, but its entries are of a later one";
+        return needs_truth ? redraw_older(files, found, &check->truth, err) : STATUS_OK;
+    }
+    int status = read_drawn(label->bytes, level, &check->drawn, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    if (redraw_archive(files, found, check->drawn, &check->truth, err) != STATUS_OK) {
+        return error_wrap(err, err->status, "its tables cannot be made again");
+    }
+    check->outcome = TABLES_AGREE;
+    check->is_dated_early = is_dated_early(&check->drawn, found->last_ms);
+    if (archive_compare(files, year_archive_files(check->truth), note_difference, check) !=
+        STATUS_OK) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    if (check->outcome == TABLES_DIFFER && check->drawn.nodes_level < LEVEL_OF_DRAWN) {
+        check->outcome = TABLES_NOT_COMPARED;
+        check->reason = "it says that a node of an earlier release gave them";
+    }
+    return STATUS_OK;
+}
+
+void tables_check_deinit(struct tables_check *check)
+{
+    json_decref(check->differences);
+    year_archive_free(check->truth);
+}
+
+/* ---- saying ---- */
+
+/* Prints nothing for an empty text, unless it stands in quotes. */
+static void print_part(
+    const json_t *difference, const char *before, const char *key, const char *after)
+{
+    const char *text = json_string_value(json_object_get(difference, key));
+    if (*text != '\0' || strstr(after, "»") != NULL) {
+        (void)fputs(before, stdout);
+        text_write(text, strlen(text), stdout);
+        (void)fputs(after, stdout);
+    }
+}
+
+static void print_number(const json_t *difference, const char *key)
+{
+    const json_int_t number = json_integer_value(json_object_get(difference, key));
+    if (number > 0) {
+        printf(", %s %" JSON_INTEGER_FORMAT, key, number);
+    }
+}
+
+static bool is_of_kind(const json_t *difference, enum archive_difference_kind kind)
+{
+    return strcmp(json_string_value(json_object_get(difference, "kind")), KINDS[kind]) == 0;
+}
+
+static void print_difference(const json_t *d)
+{
+    print_part(d, "", "file", "");
+    print_number(d, "line");
+    print_part(d, " (", "row", ")");
+    print_number(d, "column");
+    print_part(d, " (", "heading", ")");
+    if (is_of_kind(d, ARCHIVE_CELL_DIFFERS)) {
+        print_part(d, ": shown «", "shown", "»");
+        print_part(d, ", true «", "true", "»");
+    } else if (is_of_kind(d, ARCHIVE_ROW_MISSING)) {
+        print_part(d, ": a row is missing: «", "true", "»");
+    } else if (is_of_kind(d, ARCHIVE_ROW_ADDED)) {
+        print_part(d, ": a row was added: «", "shown", "»");
+    } else if (is_of_kind(d, ARCHIVE_MARKUP_DIFFERS)) {
+        print_part(d, ": ", "shown", "");
+    } else {
+        printf(": the file %s", is_of_kind(d, ARCHIVE_FILE_ADDED) ? "was added" : "is missing");
+    }
+    printf("\n");
+}
+
+void tables_check_print(const struct tables_check *check)
+{
+    const size_t count = json_array_size(check->differences);
+    char day[WORDS_SIZE];
+    for (size_t i = 0; i < count && i < PRINTED_MAX; i++) {
+        print_difference(json_array_get(check->differences, i));
+    }
+    if (count > PRINTED_MAX) {
+        printf("… and %zu more, which -o json lists\n", count - PRINTED_MAX);
+    }
+    if (check->outcome == TABLES_AGREE) {
+        printf("Tables agree with the entries. Their day is %s, and their school «",
+            words_date(check->drawn.day, day));
+        text_write((const char *)check->drawn.name.data, check->drawn.name.size, stdout);
+        printf("».\n");
+    } else if (check->outcome == TABLES_NOT_COMPARED) {
+        printf("Tables not compared: %s.\n", check->reason);
+    }
+}
+
+void tables_check_add_json(const struct tables_check *check, json_t *object)
+{
+    static const char *const outcomes[] = {[TABLES_AGREE] = "agree",
+        [TABLES_DIFFER] = "differ",
+        [TABLES_NOT_COMPARED] = "not_compared"};
+    (void)json_object_set_new(object, "tables", json_string(outcomes[check->outcome]));
+    (void)json_object_set(object, "differences", check->differences);
+}
+
+void tables_check_warn(const struct tables_check *check)
+{
+    if (check->outcome == TABLES_DIFFER) {
+        say("the archive does not verify: its tables are not those that its entries give. Do not "
+            "sign it. --redraw DIR writes the true tables. If nobody has edited the files, run "
+            "zhurnalctl verify on the cluster");
+        if (check->drawn.nodes_level > JOURNAL_LEVEL_MAX) {
+            say("it says that nodes of a later release gave its tables: verify it with that one "
+                "too");
+        }
+    } else if (check->outcome == TABLES_NOT_COMPARED) {
+        say("WARNING: the marks in journal/ and tables/ were NOT verified. A forger can make any "
+            "archive look like this one. Read the tables that --redraw DIR writes, or make the "
+            "archive again when all nodes and programs are upgraded");
+    } else if (check->is_dated_early) {
+        say("WARNING: the tables are dated before the last entry, so they may lack later absences "
+            "and posts. Either a clock was wrong, or the file " ARCHIVE_DRAWN " was changed");
+    }
+}

@@ -1,0 +1,35 @@
+/* Whether the tables of an archive are those that its entries give.
+ *
+ * Anybody can edit the file `drawn`. So no value in it makes false tables agree: at most it makes
+ * them "not compared", and only where an honest archive can look the same. Threads: one. */
+#ifndef CLI_AUDIT_ARCHIVE_TABLES_CHECK_H
+#define CLI_AUDIT_ARCHIVE_TABLES_CHECK_H
+
+#include "documents/archive/year_archive.h"
+
+#include <jansson.h>
+
+enum tables_outcome { TABLES_AGREE, TABLES_DIFFER, TABLES_NOT_COMPARED };
+
+struct tables_check {
+    enum tables_outcome outcome;
+    const char *reason;         /* Why they are not compared. */
+    struct archive_drawn drawn; /* It borrows from the files. */
+    bool is_dated_early;        /* Its day is before that of its last entry. */
+    json_t *differences;        /* As the command prints them. */
+    struct year_archive *truth; /* NULL: the tables were not made again. */
+};
+
+/* archive_check() has passed the files, and found this. With needs_truth, the tables are made again
+ * also where they cannot be compared. Call tables_check_deinit() in every case. */
+int tables_check_run(struct archive_files files, const struct archive_findings *found,
+    bool needs_truth, struct tables_check *check, struct error *err);
+void tables_check_deinit(struct tables_check *check);
+
+/* The differences, and a line with the outcome. */
+void tables_check_print(const struct tables_check *check);
+void tables_check_add_json(const struct tables_check *check, json_t *object);
+/* On the standard error: what the outcome means, and what to do. Nothing if all is well. */
+void tables_check_warn(const struct tables_check *check);
+
+#endif

@@ -1,0 +1,32 @@
+/* What a run of `zhurnalctl witness` has found. It is printed at the end, the gravest first, as
+ * `check` prints its own.
+ *
+ * Threads: one. */
+#ifndef CLI_AUDIT_WITNESS_FINDINGS_H
+#define CLI_AUDIT_WITNESS_FINDINGS_H
+
+#include "proto/proof/witness_look.h"
+
+#include <jansson.h>
+
+/* The exit codes that Nagios and similar monitoring systems expect of a plugin. */
+enum finding_level { FINDING_OK, FINDING_WARNING, FINDING_CRITICAL, FINDING_UNKNOWN };
+
+struct findings {
+    json_t *lines;   /* Objects with `level` and `text`. */
+    json_t *schools; /* An object for each school, for -o json. */
+    unsigned counts[FINDING_UNKNOWN + 1];
+};
+
+void findings_init(struct findings *findings);
+void findings_add(struct findings *findings, enum finding_level level, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Adds all that is to say about a school after the looks. `look` is NULL if no node was seen. */
+void findings_add_school(struct findings *findings, const char *dir, uint64_t school,
+    const struct witness_school *kept, const struct witness_finding *look);
+
+/* Prints and frees them. key is the witness's public key, or NULL. Returns the exit code. */
+int findings_end(struct findings *findings, bool json, const char *key);
+
+#endif

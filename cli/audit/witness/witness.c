@@ -1,0 +1,133 @@
+/* zhurnalctl witness: keeps the history of each school outside the district, and says if it
+ * changes. */
+#include "cli/audit/witness/compare.h"
+#include "cli/common/options.h"
+
+#include <stdio.h>
+
+static struct witness_wish wish;
+static const char *other;
+
+static void explain_key(const struct witness_home *home, const char *key, FILE *out)
+{
+    (void)fprintf(out,
+        "\nThis witness has made its key. The public key is in %s/witness.pub:\n"
+        "\n    %s\n\n"
+        "Give this line to the head of each school, and not through the district's\n"
+        "administrator. The head records it in the portal, under «Подлинность».\n"
+        "Until then the portal does not count this witness.\n",
+        home->dir, key);
+}
+
+static int watch(struct cli_session *session, const char *dir)
+{
+    static struct witness_home home;
+    const struct context *context = session->context;
+    const struct identity *own = tls_context_identity(session->tls);
+    char text[NOTE_KEY_TEXT_SIZE];
+    const char *key = NULL;
+    struct findings findings;
+    struct error err;
+    findings_init(&findings);
+    if (own->kind != IDENTITY_WITNESS) {
+        findings_add(&findings, FINDING_UNKNOWN,
+            "this is the certificate of the %s %s. A witness needs its own:\n"
+            "    zhurnalctl cert issue --tls DISTRICT --witness NAME --out DIR",
+            identity_kind_text(own->kind), own->name);
+    } else if (witness_home_open(&home, dir, own->name, context->tls, &err) != STATUS_OK) {
+        findings_add(&findings, FINDING_UNKNOWN, "%s", err.text);
+    } else {
+        key = note_key_text(&home.signer.key, text);
+        witness_round(session, &home, &wish, &findings);
+    }
+    if (session->warning[0] != '\0') {
+        findings_add(&findings, FINDING_WARNING, "%s", session->warning);
+    }
+    int code = findings_end(&findings, context->json, key);
+    if (key != NULL && home.is_new) {
+        explain_key(&home, key, context->json ? stderr : stdout);
+    }
+    witness_home_close(&home);
+    return code;
+}
+
+static int run(const struct context *given, int argc, char **argv)
+{
+    static struct context context;
+    static struct cli_session session;
+    if (argc == 0 || argv[0][0] == '\0') {
+        say("where does the witness keep what it has seen? give a directory: see 'zhurnalctl "
+            "witness --help'");
+        return FINDING_UNKNOWN;
+    }
+    if (other != NULL && wish.accept) {
+        say("--compare changes nothing, so it cannot be given with --accept");
+        return FINDING_UNKNOWN;
+    }
+    if (other != NULL) {
+        struct findings findings;
+        findings_init(&findings);
+        witness_compare(argv[0], other, &wish, &findings);
+        return findings_end(&findings, given->json, NULL);
+    }
+    context = *given;
+    if (context.tls == NULL && context.cert == NULL) {
+        context.tls = argv[0];
+    }
+    if (!options_from_directory(&context)) {
+        return FINDING_UNKNOWN;
+    }
+    if (context.endpoint_count == 0 && context.tls != NULL) {
+        say("which nodes? write each HOST:PORT on a line of %s/" ENDPOINTS_FILE
+            ", or give --endpoint",
+            context.tls);
+        return FINDING_UNKNOWN;
+    }
+    if (session_open(&session, &context) != EXIT_OK) {
+        return FINDING_UNKNOWN;
+    }
+    int code = watch(&session, argv[0]);
+    session_close(&session);
+    return code;
+}
+
+static bool take_school(void *arg, const char *text)
+{
+    (void)arg;
+    if (wish.school_count == WITNESS_SCHOOLS_MAX) {
+        say("a witness looks at no more than %d schools", WITNESS_SCHOOLS_MAX);
+        return false;
+    }
+    return options_number(
+        "school", text, 0, IDENTITY_SCHOOL_MAX, &wish.schools[wish.school_count++]);
+}
+
+static const struct option_row options[] = {
+    {"school", .take = take_school},
+    {"accept", .flag = &wish.accept},
+    {"compare", .text = &other},
+    {0},
+};
+
+const struct command witness_command = {
+    .name = "witness",
+    .summary = "watches from outside that no old entry is changed",
+    .help = "zhurnalctl witness DIR [--school ID]... [--accept]\n"
+            "    Compares the history of each school with the hashes that it keeps in DIR.\n"
+            "    Hands its cosignature, or its alarm, to each node. Run it every hour, on a\n"
+            "    machine that the district does not administer. DIR is what\n"
+            "    zhurnalctl cert issue --witness NAME --out DIR has made, unless --tls names\n"
+            "    that. The first run makes the witness's key, and prints it for the head.\n"
+            "    Exit 0 OK, 1 WARNING, 2 CRITICAL (an alarm), 3 UNKNOWN.\n"
+            "  --school ID    only this school. 0 is the cluster's own entries\n"
+            "  --accept       ends the alarms that earlier runs have printed, and goes on\n"
+            "                 from the history that the cluster shows. The case is kept\n"
+            "zhurnalctl witness DIR --compare OTHER [--school ID]...\n"
+            "    Checks that two witnesses were shown the same history. OTHER is a copy of\n"
+            "    the other one's directory; it needs no key files. This calls no node.\n",
+    .options = options,
+    .operands_max = 1,
+    .wrong_use = FINDING_UNKNOWN,
+    .usual_caller = "witness",
+    .run = run,
+};

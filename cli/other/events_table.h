@@ -1,0 +1,18 @@
+/* Prints all kinds of events, from the table that the judge reads. */
+#ifndef CLI_OTHER_EVENTS_TABLE_H
+#define CLI_OTHER_EVENTS_TABLE_H
+
+#include "base/status.h"
+
+#include <stdio.h>
+
+/* Each returns STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+
+/* For a terminal: who may record which event. */
+int events_table_write(FILE *out);
+/* One object a line. */
+int events_table_write_json(FILE *out);
+/* docs/api/events.md, as it is. */
+int events_table_write_markdown(FILE *out);
+
+#endif

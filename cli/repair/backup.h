@@ -1,0 +1,71 @@
+/* What the parts of zhurnalctl backup share.
+ *
+ * Threads: one. */
+#ifndef CLI_REPAIR_BACKUP_H
+#define CLI_REPAIR_BACKUP_H
+
+#include "cli/common/command.h"
+#include "cli/common/progress.h"
+#include "cli/repair/backup_files.h"
+#include "cli/repair/backup_find.h"
+#include "journal/verifier.h"
+#include "storage/backup_file.h"
+
+/* The options of zhurnalctl backup. */
+struct backup_options {
+    bool clear, look;
+    const char *key; /* The private key. NULL: backup.key in the directory of --tls. */
+    const char *after, *data, *until, *address, *by, *why;
+    uint64_t node;
+};
+
+int backup_save(
+    const struct context *context, const struct backup_options *options, const char *path);
+/* Writes an encrypted backup of this node into a file that was just created, and reads it back.
+ * `after` is the link that it should follow, or NULL. */
+int backup_receive(
+    struct cli_session *session, unsigned endpoint, const char *after, struct backup_file *file);
+int backup_verify(
+    const struct context *context, const struct backup_options *options, struct backup_paths paths);
+int backup_make_key(const char *path);
+int backup_restore(
+    const struct context *context, const struct backup_options *options, struct backup_paths paths);
+int backup_mend(
+    const struct context *context, const struct backup_options *options, struct backup_paths paths);
+/* text NULL: prints the recipient. */
+int backup_recipient(
+    const struct context *context, const struct backup_options *options, const char *text);
+
+/* Makes an encrypted backup readable. The private key is the file `key`, or if that is NULL
+ * backup.key in the directory of --tls. */
+int backup_make_readable(
+    struct backup_chain *chain, const struct context *context, const char *key, struct error *err);
+/* Says why a backup could not be read, and what to do. Returns the exit code. */
+int backup_say_failure(struct backup_chain *chain, const struct error *err);
+
+/* One passage through all records of a backup. */
+struct backup_pass {
+    struct progress progress;
+    /* Takes the records of each block. NULL: only the blocks are verified. */
+    int (*take)(void *arg, const struct record *records, size_t count, struct error *err);
+    void *arg;
+    struct backup_files *files; /* For backup_judge(), which fills its list. May be NULL. */
+    uint64_t compare_at;        /* For backup_judge(): the first index for backup_find_compare(). */
+    struct backup_others *others; /* Another history is noted here. NULL: it ends the judging. */
+};
+/* Reads a backup from its first record to its end. It must be readable if there is a taker. */
+int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct error *err);
+
+/* Judges all records anew, and compares the digest with that of each head. `also` takes them too,
+ * if it is not NULL. The tables that this needs are made in the empty directory `views`, and stay
+ * there for a node. NULL: in a temporary one. */
+int backup_judge(struct backup_chain *chain, const struct backup_pass *also, const char *views,
+    struct error *err);
+
+/* Prints what a backup holds, in one line or as JSON. `others` may be NULL. */
+int backup_print(const struct context *context, const struct backup_chain *chain,
+    const struct backup_files *files, const struct backup_others *others);
+/* Prints a line about the links of a chain, and nothing for a full backup. */
+void backup_print_links(const struct backup_chain *chain);
+
+#endif

@@ -1,0 +1,159 @@
+/* zhurnalctl backup mend: puts records back that the disk of a stopped node has damaged.
+ *
+ * The backup is read twice. First it is compared with the log: up to the last record that both
+ * have, they are the same journal. Then the damaged records before that are stored once more.
+ *
+ * If files of homework lie beside the backup, those that the node lacks are put back too. */
+#include "cli/repair/backup.h"
+#include "cli/repair/stopped.h"
+#include "proto/proof/erased.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static struct {
+    const char *data;
+    struct backup_chain chain;
+    struct stopped node;
+    uint64_t same_upto; /* The newest record that is the same in both. */
+} mend;
+
+/* ---- the two passages ---- */
+
+static bool equal(const struct record *a, const struct record *b)
+{
+    if (a->term != b->term) {
+        return false;
+    }
+    if (a->kind == b->kind && bytes_equal(a->payload, b->payload)) {
+        return true;
+    }
+    /* The log or the backup may be from before a scrub. */
+    return record_is_entry(a->kind) && record_is_entry(b->kind) &&
+        erased_are_same(a->payload, a->kind == RECORD_ERASED, b->payload, b->kind == RECORD_ERASED);
+}
+
+static int compare(void *arg, const struct record *records, size_t count, struct error *err)
+{
+    (void)arg;
+    for (size_t i = 0; i < count; i++) {
+        struct log_reader reader;
+        struct record own;
+        log_reader_open(&reader, &mend.node.log);
+        bool found = log_read(&reader, records[i].index, &own);
+        bool same = found && equal(&own, &records[i]);
+        (void)log_reader_close(&reader);
+        if (found && !same) {
+            return error_set(err, STATUS_PRECONDITION,
+                "%s is of another journal: it differs from the log at index %" PRIu64,
+                mend.chain.file.path, records[i].index);
+        }
+        mend.same_upto = same ? records[i].index : mend.same_upto;
+    }
+    return STATUS_OK;
+}
+
+static int put_back(void *arg, const struct record *records, size_t count, struct error *err)
+{
+    (void)arg;
+    while (count > 0 && records[count - 1].index > mend.same_upto) {
+        count--;
+    }
+    int status = count > 0 ? log_mend(&mend.node.log, records, count) : STATUS_OK;
+    return error_set(err, status, "%s cannot be written: %s", mend.data, status_text(status));
+}
+
+static int pass(
+    int (*take)(void *arg, const struct record *records, size_t count, struct error *err),
+    const char *what, struct error *err)
+{
+    struct backup_pass pass = {.take = take};
+    progress_begin(&pass.progress, what, mend.chain.last->head.last_index);
+    return backup_pass(&mend.chain, &pass, err);
+}
+
+static int mend_log(const struct context *context, const struct backup_options *options)
+{
+    struct error err;
+    int status = backup_make_readable(&mend.chain, context, options->key, &err);
+    status = status == STATUS_OK ? pass(compare, "comparing", &err) : status;
+    status = status == STATUS_OK ? pass(put_back, "putting back", &err) : status;
+    return status == STATUS_OK ? EXIT_OK : backup_say_failure(&mend.chain, &err);
+}
+
+/* ---- files ---- */
+
+/* Only the judged log says under which generation a copy must stand. The node removes what has been
+ * deleted since. */
+static int mend_files(const struct context *context, const struct backup_options *options)
+{
+    struct backup_chain *chain = &mend.chain;
+    struct error err;
+    if (!backup_files_are_beside(chain)) {
+        return EXIT_OK;
+    }
+    struct backup_files files = {.until = chain->last->head.last_index};
+    int status = backup_make_readable(chain, context, options->key, &err);
+    if (status == STATUS_OK) {
+        status = backup_judge(chain, &(struct backup_pass){.files = &files}, NULL, &err);
+    }
+    if (status == STATUS_OK) {
+        backup_files_restore(&files, chain, options->data);
+        backup_files_print(&files);
+        printf("Files that were put back: %zu\n", files.written);
+    }
+    free(files.list.at);
+    return status != STATUS_OK              ? backup_say_failure(chain, &err)
+        : backup_files_lacking(&files) == 0 ? EXIT_OK
+                                            : EXIT_REFUSED;
+}
+
+/* ---- the command ---- */
+
+static int report(uint64_t before)
+{
+    uint64_t left = before > 0 ? log_find_damaged(&mend.node.log) : 0;
+    if (left > 0) {
+        say("%s still has a damaged record at index %" PRIu64
+            ", and %s ends before it: take a newer "
+            "backup",
+            mend.data, left, mend.chain.last->path);
+        return EXIT_REFUSED;
+    }
+    puts(before > 0
+            ? "The damaged records are whole again. Start the node, and replace its disk soon"
+            : "No record is damaged");
+    return EXIT_OK;
+}
+
+static int mend_node(
+    const struct context *context, const struct backup_options *options, struct backup_paths paths)
+{
+    const uint64_t damaged = log_find_damaged(&mend.node.log);
+    int code = backup_find(&mend.chain, paths);
+    if (code != EXIT_OK && damaged == 0 && mend.chain.catalogue.count == 0) {
+        return report(0); /* The log needs no backup, and there is none that has files. */
+    }
+    code = code == EXIT_OK && damaged > 0 ? mend_log(context, options) : code;
+    code = code == EXIT_OK ? report(damaged) : code;
+    return code == EXIT_OK ? mend_files(context, options) : code;
+}
+
+int backup_mend(
+    const struct context *context, const struct backup_options *options, struct backup_paths paths)
+{
+    struct error err;
+    mend.data = options->data;
+    if (mend.data == NULL) {
+        say("which node? give --data DIR");
+        return EXIT_WRONG_USE;
+    }
+    int code = stopped_open(&mend.node, mend.data, &err) == STATUS_OK
+        ? mend_node(context, options, paths)
+        : say_error(&err);
+    backup_chain_close(&mend.chain);
+    stopped_close(&mend.node);
+    return code;
+}

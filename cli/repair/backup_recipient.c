@@ -1,0 +1,120 @@
+/* zhurnalctl backup recipient: an order that names the key for which backups are encrypted. */
+#include "cli/client/order_round.h"
+#include "cli/common/json_out.h"
+#include "cli/repair/backup.h"
+
+#include <assert.h>
+#include <unistd.h>
+
+enum { KEY_TEXT_SIZE = 2 * ORDER_RECIPIENT_SIZE + 1 };
+static_assert((int)ORDER_RECIPIENT_SIZE == (int)BACKUP_CIPHER_KEY_SIZE, "an order holds the key");
+
+/* The private key of the directory looks like a public one. As a recipient it would be published,
+ * and nobody could read the backups. */
+static int check_against_directory(const char *directory, const uint8_t key[ORDER_RECIPIENT_SIZE])
+{
+    char path[CLI_PATH_SIZE];
+    uint8_t private_key[BACKUP_CIPHER_KEY_SIZE];
+    struct error err;
+    (void)snprintf(path, sizeof path, "%s/backup.key", directory != NULL ? directory : "");
+    bool is_private = directory != NULL &&
+        backup_cipher_key_read(path, private_key, &err) == STATUS_OK &&
+        memcmp(private_key, key, sizeof private_key) == 0;
+    sodium_memzero(private_key, sizeof private_key);
+    if (is_private) {
+        say("this is the private key, which must stay secret. Give its file instead: %s", path);
+        return EXIT_WRONG_USE;
+    }
+    return EXIT_OK;
+}
+
+static int read_key(
+    const struct context *context, const char *text, uint8_t key[ORDER_RECIPIENT_SIZE])
+{
+    struct error err;
+    if (hex_decode(text, key, ORDER_RECIPIENT_SIZE)) {
+        if (!backup_cipher_is_recipient(key)) {
+            say("nobody can have the private key of this recipient: make one by zhurnalctl backup "
+                "key FILE");
+            return EXIT_WRONG_USE;
+        }
+        return check_against_directory(context->tls, key);
+    }
+    if (access(text, F_OK) != 0) {
+        say("a recipient is the 64 digits that zhurnalctl backup key has printed, or the file that "
+            "it has made, not '%s'",
+            text);
+        return EXIT_WRONG_USE;
+    }
+    say_if_key_is_open(text);
+    return backup_cipher_key_public(text, key, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
+}
+
+static bool is_key(ProtobufCBinaryData field, struct bytes key)
+{
+    return bytes_equal(bytes_of(field.data, field.len), key);
+}
+
+static void print_recipient(const struct order_round *round)
+{
+    char text[KEY_TEXT_SIZE];
+    const struct order *recipient = orders_recipient(round->district.orders);
+    const char *key =
+        recipient != NULL ? hex_encode(recipient->recipient, ORDER_RECIPIENT_SIZE, text) : NULL;
+    if (round->context.json) {
+        (void)json_out_print(json_pack("{ss ss?}", "order", "recipient", "key", key));
+    } else if (key != NULL) {
+        printf("Backups are encrypted for %s.\n", key);
+    } else {
+        (void)puts("The orders name no recipient of backups.");
+    }
+    for (unsigned i = 0; recipient != NULL && i < ENDPOINTS_MAX; i++) {
+        const Zhurnal__V1__StatusResponse *status = round->status[i];
+        /* The answer may be older than the order, so it is also compared with the node's orders. */
+        if (status != NULL && status->orders != NULL && status->backup_recipient.len > 0 &&
+            !is_key(
+                status->backup_recipient, bytes_of(recipient->recipient, ORDER_RECIPIENT_SIZE)) &&
+            !is_key(status->backup_recipient,
+                bytes_of(status->orders->recipient.data, status->orders->recipient.len))) {
+            say("the configuration of %s names another recipient, and wins. Remove recipient "
+                "there, "
+                "and reload the node",
+                round->context.endpoints[i]);
+        }
+    }
+}
+
+static int set_recipient(
+    struct order_round *round, const char *why, const uint8_t key[ORDER_RECIPIENT_SIZE])
+{
+    struct error err;
+    if (orders_set_recipient(district_orders_signer(&round->district, why), key, &err) !=
+        STATUS_OK) {
+        return say_error(&err);
+    }
+    int code = order_round_spread(round);
+    if (round->district.reached > 0) {
+        print_recipient(round);
+        order_round_print(round);
+    }
+    return code;
+}
+
+int backup_recipient(
+    const struct context *context, const struct backup_options *options, const char *text)
+{
+    static struct order_round round;
+    uint8_t key[ORDER_RECIPIENT_SIZE];
+    int code = text != NULL ? read_key(context, text, key) : EXIT_OK;
+    if (code != EXIT_OK) {
+        return code;
+    }
+    code = order_round_open(&round, context, text != NULL);
+    if (code == EXIT_OK && text != NULL) {
+        code = set_recipient(&round, options->why, key);
+    } else if (code == EXIT_OK) {
+        print_recipient(&round);
+    }
+    order_round_close(&round);
+    return code;
+}

@@ -1,0 +1,403 @@
+/* zhurnalctl backup restore: makes a data directory from a backup.
+ *
+ * The backup is read twice. First it is verified, and its orders and the end are found. Then its
+ * records are judged anew and written, in one passage. The node can start only if their digest is
+ * that of the backup.
+ */
+#include "base/file.h"
+#include "base/hex.h"
+#include "base/time/time_text.h"
+#include "base/time/wall_clock.h"
+#include "cli/common/json_out.h"
+#include "cli/common/moment.h"
+#include "cli/common/options.h"
+#include "cli/common/scratch.h"
+#include "cli/repair/backup.h"
+#include "cli/repair/backup_until.h"
+#include "cli/repair/new_epoch.h"
+#include "cli/repair/restored_orders.h"
+#include "journal/entry/entry.h"
+#include "rpc/orders/settings.h"
+#include "storage/disk/lock.h"
+#include "storage/founding.h"
+
+#include <jansson.h>
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+static struct {
+    const struct context *context;
+    const struct backup_options *options;
+    struct backup_chain chain;
+    uint64_t until; /* The last record to restore. */
+    uint64_t compare_at;
+    bool is_by_time;
+    struct backup_until by_time;
+    struct restored_orders orders;
+    struct backup_files files;
+    char views[CLI_PATH_SIZE];
+    struct founding_site site;
+    struct log_bounds bounds; /* Of what is written. */
+    struct new_epoch alone;
+    struct new_epoch_restore certainty;
+} restore;
+
+/* ---- the end ---- */
+
+static int look_at(void *arg, const struct record *records, size_t count, struct error *err)
+{
+    int status = STATUS_OK;
+    (void)arg;
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        if (restore.is_by_time) {
+            backup_until_look(&restore.by_time, &records[i]);
+        }
+        status = restored_orders_take(&restore.orders, &records[i], err);
+    }
+    return status;
+}
+
+static int choose_place(struct error *err)
+{
+    const struct backup_until *found = &restore.by_time;
+    char time[TIME_TEXT_SIZE];
+    if (found->count == 0) {
+        return error_set(err, STATUS_NOT_FOUND, "%s has no entry of %s or before",
+            restore.chain.last->path, restore.options->until);
+    }
+    if (found->count == 1) {
+        restore.until = found->places[0].index;
+        return STATUS_OK;
+    }
+    say("the clock was set back in this journal, so it came to %s more than once:",
+        restore.options->until);
+    for (unsigned i = 0; i < found->count; i++) {
+        say("  --until %-10" PRIu64 "  the newest entry is of %s", found->places[i].index,
+            time_text(found->places[i].time_ms, TIME_AS_SECOND_UTC, time));
+    }
+    return error_set(err, STATUS_INVALID, "choose one of these indexes");
+}
+
+static bool is_index(const char *text)
+{
+    return text[strspn(text, "0123456789")] == '\0';
+}
+
+/* Verifies the whole backup and sets restore.until. */
+static int find_end(const struct backup_head *head, struct error *err)
+{
+    const char *until = restore.options->until;
+    struct backup_pass pass = {.take = look_at};
+    restore.until = head->last_index;
+    bool by_time = until != NULL && !is_index(until);
+    if (by_time && !moment_parse(until, &restore.by_time.time_ms)) {
+        return error_set(err, STATUS_INVALID,
+            "--until is an index or a time such as 2026-12-17T14:03, not '%s'", until);
+    }
+    if (until != NULL && !by_time &&
+        !options_number("until", until, 1, head->last_index, &restore.until)) {
+        return error_set(err, STATUS_INVALID, "the backup ends there");
+    }
+    if (restored_orders_open(&restore.orders, restore.context, head) != EXIT_OK) {
+        return error_set(err, STATUS_PRECONDITION,
+            "nothing was restored. To go without the orders of that directory, leave out --tls and "
+            "give --backup-key FILE");
+    }
+    restore.is_by_time = by_time;
+    progress_begin(&pass.progress, "verifying", head->last_index);
+    int status = backup_pass(&restore.chain, &pass, err);
+    if (status == STATUS_OK && by_time) {
+        backup_until_end(&restore.by_time);
+        status = choose_place(err);
+    }
+    return status == STATUS_OK ? restored_orders_end(&restore.orders, restore.options->node, err)
+                               : status;
+}
+
+/* ---- the log ---- */
+
+static int check_terms(const struct record *records, size_t count, struct error *err)
+{
+    uint64_t term = restore.bounds.last_term;
+    for (size_t i = 0; i < count; i++) {
+        if (records[i].term < term || records[i].term == 0) {
+            return error_set(err, STATUS_CORRUPT, "%s, index %" PRIu64 ": the term is wrong",
+                restore.chain.file.path, records[i].index);
+        }
+        term = records[i].term;
+    }
+    return STATUS_OK;
+}
+
+static int write_records(void *arg, const struct record *records, size_t count, struct error *err)
+{
+    struct log_bounds *bounds = &restore.bounds;
+    (void)arg;
+    for (size_t i = 0; i < count; i++) {
+        new_epoch_restore_see(&restore.certainty, &records[i]);
+    }
+    while (count > 0 && records[count - 1].index > restore.until) {
+        count--;
+    }
+    int status = check_terms(records, count, err);
+    if (status != STATUS_OK || count == 0) {
+        return status;
+    }
+    for (size_t i = 0; i < count; i++) {
+        int64_t stamp_ms =
+            record_is_entry(records[i].kind) ? entry_recorded_at(records[i].payload) : 0;
+        bounds->last_stamp_ms = stamp_ms > bounds->last_stamp_ms ? stamp_ms : bounds->last_stamp_ms;
+        if (records[i].kind == RECORD_MEMBERSHIP) {
+            bounds->membership_index = records[i].index;
+        }
+    }
+    bounds->last_index = records[count - 1].index;
+    bounds->last_term = records[count - 1].term;
+    const struct log_write write = {.records = records,
+        .count = count,
+        .committed = bounds->last_index,
+        .membership_index = bounds->membership_index,
+        .last_stamp_ms = bounds->last_stamp_ms,
+        .write_term = bounds->last_term};
+    status = log_write(&restore.site.log, &write);
+    return error_set(
+        err, status, "%s cannot be written: %s", restore.options->data, status_text(status));
+}
+
+/* ---- the views ---- */
+
+/* Judging makes the views that the node needs. They are those of the whole backup. */
+static void remove_views(void)
+{
+    char views[CLI_PATH_SIZE];
+    scratch_remove(restore.views);
+    if (directory_join(views, restore.options->data, "views") == STATUS_OK) {
+        (void)rmdir(views);
+    }
+}
+
+static int judge_and_write(const struct backup_head *head, struct error *err)
+{
+    const struct backup_pass pass = {
+        .take = write_records, .files = &restore.files, .compare_at = restore.compare_at};
+    restore.files.until = restore.until;
+    int status = directory_make(restore.views, err);
+    if (status == STATUS_OK) {
+        status = backup_judge(&restore.chain, &pass, restore.views, err);
+    }
+    restore.alone.certain_index = new_epoch_certain_of_backup(&restore.certainty, head->epoch);
+    if (status == STATUS_OK) {
+        status = new_epoch_append(&restore.site.log, &restore.alone, err);
+    }
+    if (status != STATUS_OK || restore.until < head->last_index) {
+        remove_views();
+    }
+    return status;
+}
+
+/* ---- the directory ---- */
+
+/* A restore that was killed may have left the mark, so it is also removed. */
+static int mark_as_copy(bool is_copy, struct error *err)
+{
+    static const char TEXT[] =
+        "This is a copy for looking into an old state. It takes no writes.\n";
+    char path[DIRECTORY_PATH_SIZE];
+    if (directory_join(path, restore.options->data, FOUNDING_LOOK_FILE) != STATUS_OK) {
+        return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", restore.options->data);
+    }
+    if (is_copy) {
+        return file_replace(path, bytes_of(TEXT, sizeof TEXT - 1), FILE_OF_DIRECTORY_OWNER, err);
+    }
+    return unlink(path) == 0 || errno == ENOENT
+        ? STATUS_OK
+        : error_set(err, STATUS_IO, "cannot remove %s: %s", path, strerrordesc_np(errno));
+}
+
+static int make_site(const struct backup_head *head, struct error *err)
+{
+    static char why[2 * TIME_TEXT_SIZE + 64];
+    char made[TIME_TEXT_SIZE];
+    const struct backup_options *options = restore.options;
+    struct state_identity identity = {.epoch = new_epoch_number(head->epoch, wall_clock_ms()),
+        .node = options->node,
+        .group = head->group};
+    (void)snprintf(why, sizeof why, "restored from the backup of %s, up to index %" PRIu64,
+        time_text(head->made_at_ms, TIME_AS_SECOND_UTC, made), restore.until);
+    restore.alone = (struct new_epoch){.node = identity.node,
+        .epoch = identity.epoch,
+        .term = head->last_term + 1,
+        .address = options->address,
+        .who = options->by,
+        .why = options->why != NULL ? options->why : why};
+    restore.certainty = new_epoch_restore_until(restore.until);
+    memcpy(identity.cluster, head->cluster, UUID_SIZE);
+    int status =
+        founding_begin(&restore.site, options->data, &identity, restore.alone.term, 0, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    status = judge_and_write(head, err);
+    if (status == STATUS_OK) {
+        status = restored_orders_write(&restore.orders, options->data, err);
+    }
+    if (status == STATUS_OK) {
+        status = mark_as_copy(options->look, err);
+    }
+    if (status != STATUS_OK) {
+        founding_abandon(&restore.site);
+        return status;
+    }
+    backup_files_restore(&restore.files, &restore.chain, options->data);
+    return founding_end(&restore.site, err);
+}
+
+/* Checks before it locks, because the lock is a file: a refused directory must not change. */
+static int make_directory(const struct backup_head *head, struct error *err)
+{
+    struct file_lock lock;
+    const char *data = restore.options->data;
+    (void)snprintf(restore.views, sizeof restore.views, "%s/views/%" PRIu32, data, head->group);
+    int status = founding_check(data, "views", err); /* A killed restore may have left views. */
+    if (status == STATUS_OK) {
+        status = directory_make(data, err);
+    }
+    if (status == STATUS_OK) {
+        status = lock_take(&lock, data, err);
+    }
+    if (status != STATUS_OK) {
+        return status;
+    }
+    remove_views();
+    status = make_site(head, err);
+    lock_release(&lock);
+    return status;
+}
+
+/* ---- the command ---- */
+
+/* No backup knows what was erased after it, but the head of a later one beside it may tell. */
+static void warn_of_erasures(const struct backup_head *head)
+{
+    const struct backup_catalogue *catalogue = &restore.chain.catalogue;
+    char time[TIME_TEXT_SIZE];
+    uint64_t act = 0;
+    for (size_t i = 0; i < catalogue->count; i++) {
+        const struct backup_head *other = &catalogue->links[i].head;
+        if (memcmp(other->cluster, head->cluster, UUID_SIZE) == 0 && other->scrubbed_index > act) {
+            act = other->scrubbed_index;
+        }
+    }
+    FILE *out = restore.context->json ? stderr : stdout;
+    (void)fprintf(out,
+        "This undoes all blocks and erasures after %s.\n"
+        "Names, texts and passwords that they had taken may be back. Ask the heads to\n"
+        "repeat them, by their printed acts.\n",
+        time_text(restore.bounds.last_stamp_ms, TIME_AS_SECOND_UTC, time));
+    if (act > restore.until) {
+        (void)fprintf(out, "There was such an act of erasure, at index %" PRIu64 ".\n", act);
+    }
+}
+
+/* A backup holds no configuration file, so this cannot tell which portals have that section. */
+static void warn_of_notices(void)
+{
+    const struct orders *orders = restore.orders.district.orders;
+    FILE *out = restore.context->json ? stderr : stdout;
+    if (restore.options->look) {
+        return;
+    }
+    if (orders != NULL && settings_held(orders, SETTING_MAIL) != NULL) {
+        (void)fputs("Notices by the setting mail wait for zhurnalctl set mail --confirm.\n", out);
+    }
+    (void)fputs("A portal with [notices] in its file writes to real families at once. For a\n"
+                "rehearsal, remove that section first.\n",
+        out);
+}
+
+static int report(const struct backup_head *head)
+{
+    char id[HEX_ID_SIZE];
+    const char *data = restore.options->data;
+    uint64_t left_out = head->last_index - restore.until;
+    (void)snprintf(id, sizeof id, "%" PRIx64, restore.options->node);
+    if (restore.context->json) {
+        warn_of_erasures(head);
+        warn_of_notices();
+        restored_orders_advise(&restore.orders, stderr);
+        return json_out_print(json_pack("{ss sI sI so sI sb sI so so so}", "node", id, "records",
+            (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
+            json_out_decimal(restore.alone.epoch), "certain_index",
+            (json_int_t)restore.alone.certain_index, "look_only", restore.options->look, "links",
+            (json_int_t)restore.chain.count, "files", backup_files_json(&restore.files), "admits",
+            restored_orders_json(&restore.orders, false), "revoked",
+            restored_orders_json(&restore.orders, true)));
+    }
+    printf("%s: node %s has %" PRIu64 " records, and is the only member of its cluster.\n", data,
+        id, restore.until);
+    backup_print_links(&restore.chain);
+    if (left_out > 0) {
+        printf("%" PRIu64 " later records of the backup are left out.\n", left_out);
+    }
+    backup_files_print(&restore.files);
+    restored_orders_print(&restore.orders);
+    warn_of_erasures(head);
+    warn_of_notices();
+    if (restore.options->look) {
+        printf("It is a copy for looking, and takes no writes. Start it on a port of its own:\n"
+               "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 "
+               "--out %s/tls\n"
+               "    zhurnald --data %s --listen 127.0.0.1:PORT\n"
+               "DIR has ca.key. When you are done, stop the node and delete its directory.\n",
+            id, data, data);
+        return EXIT_OK;
+    }
+    new_epoch_explain(&restore.alone);
+    puts("Copy the directory to a new machine, as /var/lib/zhurnal. Run zhurnalctl join\n"
+         "there and on two empty machines, and give their codes to zhurnalctl setup.\n"
+         "Name the lost machines by --lost, which revokes them. In a rehearsal leave that\n"
+         "out, and use a copy of the district's directory, which you delete afterwards.\n"
+         "Without pairing, start the node, and add the others by zhurnalctl member add.");
+    restored_orders_advise(&restore.orders, stdout);
+    return EXIT_OK;
+}
+
+static int restore_chain(void)
+{
+    struct error err;
+    const struct backup_head *head = &restore.chain.last->head;
+    int status = backup_make_readable(&restore.chain, restore.context, restore.options->key, &err);
+    if (status == STATUS_OK) {
+        status = backup_find_compare(&restore.chain, &restore.compare_at, NULL, &err);
+    }
+    status = status == STATUS_OK ? find_end(head, &err) : status;
+    status = status == STATUS_OK ? make_directory(head, &err) : status;
+    int code = status == STATUS_OK ? report(head) : backup_say_failure(&restore.chain, &err);
+    /* The directory may be an old copy. If it cannot be written, the node gives the orders back. */
+    if (status == STATUS_OK && restore.orders.has_directory) {
+        (void)district_orders_save(&restore.orders.district);
+    }
+    restored_orders_close(&restore.orders);
+    free(restore.files.list.at);
+    return code;
+}
+
+int backup_restore(
+    const struct context *context, const struct backup_options *options, struct backup_paths paths)
+{
+    restore.context = context;
+    restore.options = options;
+    if (options->data == NULL || options->node == 0) {
+        say("where to, and as which node? give --data DIR and --node ID");
+        return EXIT_WRONG_USE;
+    }
+    int code = backup_find(&restore.chain, paths);
+    code = code == EXIT_OK ? restore_chain() : code;
+    backup_chain_close(&restore.chain);
+    return code;
+}

@@ -1,0 +1,32 @@
+/* Finds the record with which a restored journal ends: --until TIME or INDEX.
+ *
+ * Times of entries grow with the index, except where a ClockReset ended a wrong time. So one time
+ * may lie in several places of the log. Then the operator must choose an index.
+ *
+ * Threads: one. */
+#ifndef CLI_REPAIR_BACKUP_UNTIL_H
+#define CLI_REPAIR_BACKUP_UNTIL_H
+
+#include "storage/record.h"
+
+enum { UNTIL_PLACES_MAX = 64 };
+
+struct backup_until {
+    int64_t time_ms; /* The time to find. */
+    /* What was found: places where the journal has come to this time. */
+    struct {
+        uint64_t index;  /* The last record to keep. */
+        int64_t time_ms; /* When its newest entry was recorded. */
+    } places[UNTIL_PLACES_MAX];
+    unsigned count;
+    /* Private. */
+    uint64_t last;   /* The last record that was looked at. */
+    int64_t last_ms; /* When its newest entry was recorded. 0: there was none. */
+};
+
+/* Looks at the next record. */
+void backup_until_look(struct backup_until *until, const struct record *record);
+/* After the last record. */
+void backup_until_end(struct backup_until *until);
+
+#endif

@@ -1,0 +1,301 @@
+/* zhurnalctl copy: adds, lists and retires the copies of the backups in other buildings. */
+#include "cli/repair/copy.h"
+
+#include "base/directory.h"
+#include "base/file.h"
+#include "base/time/time_text.h"
+#include "cli/client/order_round.h"
+#include "cli/common/json_out.h"
+#include "cli/common/options.h"
+#include "cli/common/table.h"
+#include "rpc/certs/copy_identity.h"
+#include "rpc/cluster_health/health_copies.h"
+#include "rpc/orders/orders_file.h"
+
+#include <inttypes.h>
+#include <time.h>
+#include <unistd.h>
+
+#define HOME "/var/lib/zhurnal-copy"
+
+static const char *out;
+static struct order_round orders_round;
+
+static void find_copies(struct health_copies *copies)
+{
+    static struct health health;
+    struct health_node nodes[ENDPOINTS_MAX];
+    const unsigned count = orders_round.context.endpoint_count;
+    order_round_ask_again(&orders_round);
+    for (unsigned i = 0; i < count; i++) {
+        nodes[i] = (struct health_node){.endpoint = orders_round.context.endpoints[i],
+            .status = orders_round.status[i],
+            .error = ""};
+    }
+    health_judge(&health, nodes, count, 0, 0); /* It finds the nodes from before a recovery. */
+    health_find_copies(copies, nodes, count);
+}
+
+/* ---- copy add ---- */
+
+/* Paths of what is written. */
+struct copy_paths {
+    char authority[DIRECTORY_PATH_SIZE], certificate[DIRECTORY_PATH_SIZE];
+    char key[DIRECTORY_PATH_SIZE], orders[DIRECTORY_PATH_SIZE];
+};
+
+/* Whether an earlier call has issued this certificate into the directory. */
+static bool is_issued(const struct copy_paths *paths, const char *name)
+{
+    struct certificate there;
+    struct buffer pem = {0};
+    const bool is = certificate_describe(paths->certificate, &there, NULL) == STATUS_OK &&
+        identity_is_copy(&there.identity) && strcmp(there.identity.name, name) == 0 &&
+        file_read(paths->certificate, 2 * (size_t)IDENTITY_DER_MAX, &pem, NULL) == STATUS_OK &&
+        orders_add_pem(orders_round.district.orders, buffer_bytes(&pem), NULL) == STATUS_OK;
+    buffer_deinit(&pem);
+    return is;
+}
+
+static unsigned count_copies(const struct orders *orders)
+{
+    unsigned count = 0;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        count += order->kind == ORDER_CERTIFICATE &&
+            identity_is_copy(&order->certificate.identity) &&
+            !orders_revoked(orders, &order->certificate.identity);
+    }
+    return count;
+}
+
+static int issue(const struct copy_paths *paths, const char *name, struct error *err)
+{
+    struct district_orders *district = &orders_round.district;
+    const struct certificate_request request = {
+        .kind = IDENTITY_WITNESS, .name = name, .days = AUTHORITY_DAYS};
+    struct issued issued;
+    /* Of two machines with one name, the reports of one would hide the other. */
+    if (orders_certify(district->orders, IDENTITY_WITNESS, name)) {
+        return error_set(err, STATUS_EXISTS,
+            "there is a copy of this name: choose another name. If that copy is gone, or was never "
+            "set up, end it by zhurnalctl copy retire");
+    }
+    if (count_copies(district->orders) >= COPIES_MAX) {
+        return error_set(
+            err, STATUS_FULL, "a cluster has at most %d copies: retire one", COPIES_MAX);
+    }
+    if (access(paths->authority, F_OK) == 0 || access(paths->certificate, F_OK) == 0) {
+        return error_set(err, STATUS_EXISTS, "%s has other certificates: give another --out", out);
+    }
+    int status = authority_issue(district->authority, &request, (int64_t)time(NULL), &issued, err);
+    status = status == STATUS_OK ? directory_make_one(out, err) : status;
+    status =
+        status == STATUS_OK ? issued_save(&issued, paths->certificate, paths->key, err) : status;
+    if (status == STATUS_OK) {
+        status = orders_add_pem(district->orders, buffer_bytes(&issued.certificate), err);
+    }
+    issued_deinit(&issued);
+    return status;
+}
+
+static int equip(const char *name, struct error *err)
+{
+    static struct copy_paths paths;
+    const struct district_orders *district = &orders_round.district;
+    if (orders_revocation(district->orders, IDENTITY_WITNESS, name) != NULL) {
+        return error_set(err, STATUS_EXISTS, "this name is retired for good: choose another one");
+    }
+    if (directory_join(paths.authority, out, "ca.pem") != STATUS_OK ||
+        directory_join(paths.certificate, out, COPY_CERTIFICATE) != STATUS_OK ||
+        directory_join(paths.key, out, "copy.key") != STATUS_OK ||
+        directory_join(paths.orders, out, ORDERS_FILE) != STATUS_OK) {
+        return error_set(err, STATUS_TOO_LARGE, "the path is too long: %.60s", out);
+    }
+    int status = is_issued(&paths, name) ? STATUS_OK : issue(&paths, name, err);
+    if (status == STATUS_OK) {
+        status = file_replace_if_changed(
+            paths.authority, authority_certificate(district->authority), FILE_PRIVATE, err);
+    }
+    return status == STATUS_OK ? orders_save(district->orders, paths.orders, err) : status;
+}
+
+static int add(const char *name, const char *short_name)
+{
+    struct district_orders *district = &orders_round.district;
+    struct error err;
+    out = out != NULL ? out : short_name;
+    if (orders_round.context.endpoint_count == 0) {
+        say("which nodes does the copy call? give --endpoint HOST:PORT");
+        return EXIT_WRONG_USE;
+    }
+    int code = equip(name, &err) == STATUS_OK ? options_save_endpoints(out, &orders_round.context)
+                                              : say_error(&err);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    /* A node that does not answer learns of the certificate when the copy calls. */
+    code = orders_round.is_online ? district_orders_exchange(district, &orders_round.session)
+                                  : district_orders_save(district);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    if (orders_round.context.json) {
+        return json_out_print(
+            json_pack("{ss so}", "copy", short_name, "directory", json_out_text(out)));
+    }
+    printf("%s/" ENDPOINTS_FILE " must name the nodes as the copy reaches them.\n"
+           "Move %s to the machine in the other building, and run there as root:\n\n"
+           "    cp -rT %s " HOME "\n"
+           "    chown -R zhurnal-copy: " HOME "\n"
+           "    zhurnalctl copy pull " HOME "\n"
+           "    systemctl enable --now zhurnal-copy.timer\n\n"
+           "From now on an erasure is complete only when it has reached this copy.\n",
+        out, out, out);
+    return EXIT_OK;
+}
+
+/* ---- copy retire ---- */
+
+static int retire(const char *name, const char *short_name)
+{
+    struct district_orders *district = &orders_round.district;
+    struct health_copies copies = {0};
+    struct error err;
+    bool is_known = orders_certify(district->orders, IDENTITY_WITNESS, name) ||
+        orders_revocation(district->orders, IDENTITY_WITNESS, name) != NULL;
+    if (!is_known && orders_round.is_online) {
+        find_copies(&copies);
+    }
+    for (unsigned i = 0; i < copies.count; i++) {
+        is_known |= strcmp(copies.at[i].name, short_name) == 0;
+    }
+    if (!is_known) {
+        say("there is no copy %s: zhurnalctl copy list shows the names", short_name);
+        return EXIT_REFUSED;
+    }
+    if (orders_revoke(district_orders_signer(district, "the copy is retired"), IDENTITY_WITNESS,
+            name, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    const int code = order_round_spread(&orders_round);
+    if (district->reached > 0 && !orders_round.context.json) {
+        printf("The copy %s is retired. It gets no backups, and no erasure waits for it.\n"
+               "Its disk still has the journal, with texts that are erased later. Run there\n\n"
+               "    systemctl disable --now zhurnal-copy.timer\n\n"
+               "and wipe or destroy the disk of " HOME "/" COPY_BACKUPS ",\n"
+               "before a head signs the next act of erasure.\n",
+            short_name);
+    }
+    if (district->reached > 0) {
+        order_round_print(&orders_round);
+    }
+    return code;
+}
+
+/* ---- copy list ---- */
+
+static int print_json(const struct health_copy *copy)
+{
+    return json_out_print(json_pack("{so sI so so so so}", "copy", json_out_text(copy->name),
+        "saved_ms", (json_int_t)copy->saved_ms, "last_index", json_out_decimal(copy->last_index),
+        "clean_index", json_out_decimal(copy->clean_index), "failure",
+        json_out_text(copy->report != NULL ? copy->report->failure : ""), "left",
+        json_out_text(copy->report != NULL ? copy->report->left : "")));
+}
+
+static int print_table(const struct health_copies *copies)
+{
+    struct cli_table table;
+    table_init(&table, "copy\tnewest backup\t>index\tlast run");
+    for (unsigned i = 0; i < copies->count; i++) {
+        const struct health_copy *copy = &copies->at[i];
+        char time[TIME_TEXT_SIZE];
+        table_add(&table, "%s\t%s\t%" PRIu64 "\t%s", copy->name,
+            copy->saved_ms != 0 ? time_text(copy->saved_ms, TIME_AS_MINUTE_UTC, time) : "none",
+            copy->last_index,
+            copy->report == NULL                   ? "none"
+                : copy->report->failure[0] != '\0' ? "failed: see zhurnalctl check"
+                                                   : "good");
+    }
+    const int status = table_write(&table, stdout);
+    table_deinit(&table);
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static int list(void)
+{
+    struct health_copies copies;
+    int code = EXIT_OK;
+    if (orders_round.district.reached == 0) {
+        say("no node answers: give --tls DIR with an operator's certificate, and --endpoint");
+        return EXIT_UNREACHABLE;
+    }
+    find_copies(&copies);
+    if (!orders_round.context.json && copies.count == 0) {
+        puts("There is no copy in another building: zhurnalctl copy add");
+    } else if (!orders_round.context.json) {
+        code = print_table(&copies);
+    }
+    for (unsigned i = 0; orders_round.context.json && code == EXIT_OK && i < copies.count; i++) {
+        code = print_json(&copies.at[i]);
+    }
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    char name[2 * IDENTITY_NAME_SIZE];
+    const bool is_list = argc == 0 || (argc == 1 && strcmp(argv[0], "list") == 0);
+    const bool is_add = argc == 2 && strcmp(argv[0], "add") == 0;
+    if (out != NULL && !is_add) {
+        say("--out goes with copy add NAME");
+        return EXIT_WRONG_USE;
+    }
+    if (argc == 2 && strcmp(argv[0], "pull") == 0) {
+        return copy_pull(context, argv[1]);
+    }
+    if (!is_list && !is_add && (argc != 2 || strcmp(argv[0], "retire") != 0)) {
+        say("copy add NAME, pull DIR, list or retire NAME? see 'zhurnalctl copy --help'");
+        return EXIT_WRONG_USE;
+    }
+    (void)snprintf(name, sizeof name, COPY_PREFIX "%.64s", is_list ? "" : argv[1]);
+    if (!is_list && (argv[1][0] == '\0' || argv[1][0] == '.' || !identity_name_is_valid(name))) {
+        say("the name of a copy has 1 to %zu Latin letters, digits, '.', '_' or '-', and begins "
+            "with no dot",
+            IDENTITY_NAME_SIZE - sizeof COPY_PREFIX);
+        return EXIT_WRONG_USE;
+    }
+    int code = order_round_open(&orders_round, context, !is_list);
+    if (code == EXIT_OK) {
+        code = is_list ? list() : is_add ? add(name, argv[1]) : retire(name, argv[1]);
+    }
+    order_round_close(&orders_round);
+    return code;
+}
+
+static const struct option_row options[] = {
+    {"out", .text = &out},
+    {0},
+};
+
+const struct command copy_command = {
+    .name = "copy",
+    .summary = "keeps a copy of the backups in another building",
+    .help = "zhurnalctl copy add NAME --tls DIR [--out DIR]\n"
+            "    Makes the directory for a machine in another building, and says how to go\n"
+            "    on. Its certificate fetches encrypted backups, and lasts as long as the\n"
+            "    authority. --tls has ca.key. Without --out, the directory is NAME.\n"
+            "zhurnalctl copy pull DIR\n"
+            "    Saves what DIR/backups lacks, with the files of homework, and verifies it.\n"
+            "    Deletes old chains that the cluster continues, when newer ones are whole.\n"
+            "    Reports to the nodes. zhurnal-copy.timer runs it twice a day.\n"
+            "zhurnalctl copy list\n"
+            "    Prints each copy with its newest backup.\n"
+            "zhurnalctl copy retire NAME --tls DIR\n"
+            "    Revokes its certificate for good. check and erasures no longer wait for\n"
+            "    it, so wipe its disk.\n",
+    .options = options,
+    .operands_max = 2,
+    .run = run,
+};

@@ -1,0 +1,485 @@
+/* One run of a copy in another building. It deletes by the rules of a node
+ * (storage/chain/backup_retention.h), and asks the cluster what a node knows from its own log. No
+ * decision depends on the clock of this machine. */
+#include "base/file.h"
+#include "base/free_space.h"
+#include "base/time/time_units.h"
+#include "cli/repair/backup.h"
+#include "cli/repair/copy.h"
+#include "cli/repair/copy_chains.h"
+#include "proto/codec/name_text.h"
+#include "rpc/orders/orders.h"
+#include <zhurnal/v1/backup.pb-c.h>
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define INCOMING "incoming"
+
+enum {
+    COPY_KEEP = 2,
+    COPY_FULL_DAYS = 30,
+    GROWTH_PARTS = 8, /* A full backup may be larger than its chain by one. */
+    ASKS_MAX = 4,
+    MIB = 1 << 20,
+};
+
+struct running {
+    struct copy_run *run;
+    struct state_identity cluster;
+    struct copy_chains chains;
+    int64_t agreed_ms;         /* 0: the cluster has named none. */
+    struct error silence;      /* Why it confirms no history. */
+    struct own_chain *present; /* The chain of the new link. */
+};
+
+int copy_run_fail(struct copy_run *run, int code)
+{
+    if (run->failure[0] == '\0') {
+        name_text(run->failure, sizeof run->failure, say_last());
+    }
+    return code;
+}
+
+static const struct backup_link *last_of(const struct running *r, const struct own_chain *chain)
+{
+    return &r->chains.catalogue.links[chain->last];
+}
+
+/* A node that encrypts for a key of its own file makes no chain a former one. */
+static bool has_former_key(const struct copy_run *run, const struct backup_head *head)
+{
+    const struct bytes key = bytes_of(head->recipient, BACKUP_CIPHER_KEY_SIZE);
+    const ProtobufCBinaryData present = run->node->backup_recipient;
+    bool is_former = orders_takeover(run->orders) != NULL && head->sealed &&
+        !bytes_equal(key, bytes_of(present.data, present.len));
+    for (size_t i = 0; is_former && i < orders_count(run->orders); i++) {
+        const struct order *order = orders_at(run->orders, i);
+        is_former = order->kind != ORDER_RECIPIENT ||
+            !bytes_equal(key, bytes_of(order->recipient, ORDER_RECIPIENT_SIZE));
+    }
+    return is_former;
+}
+
+static int read_chains(struct running *r)
+{
+    struct error err;
+    if (copy_chains_read(&r->chains, r->run->directory, &r->cluster, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    for (size_t i = 0; i < r->chains.count; i++) {
+        struct own_chain *chain = &r->chains.at[i];
+        chain->has_former_key = has_former_key(r->run, &last_of(r, chain)->head);
+    }
+    return EXIT_OK;
+}
+
+/* ---- what the cluster confirms ---- */
+
+static enum chain_history ask_once(
+    struct running *r, const struct backup_head *head, struct error *why)
+{
+    Zhurnal__V1__CompareBackupRequest request = ZHURNAL__V1__COMPARE_BACKUP_REQUEST__INIT;
+    const struct rpc_stream_options call = {.path = "/zhurnal.v1.BackupService/CompareBackup",
+        .response = &zhurnal__v1__compare_backup_response__descriptor,
+        .timeout_ms = MS_IN_HOUR};
+    enum chain_history history = HISTORY_UNKNOWN;
+    struct rpc_answer answer;
+    request.cluster = (ProtobufCBinaryData){.data = (uint8_t *)head->cluster, .len = UUID_SIZE};
+    request.group = head->group;
+    request.last_index = head->last_index;
+    request.digest = (ProtobufCBinaryData){.data = (uint8_t *)head->digest, .len = SHA256_SIZE};
+    if (session_call_at(r->run->session, r->run->endpoint, &call, &request.base, &answer) ==
+        GRPC_OK) {
+        const Zhurnal__V1__CompareBackupResponse *response = (const void *)answer.message;
+        history = response->continues ? HISTORY_CONTINUED : HISTORY_OTHER;
+        r->agreed_ms = response->agreed_ms;
+    } else {
+        (void)error_set(why, STATUS_UNAVAILABLE, "%s", answer.sentence);
+    }
+    rpc_answer_deinit(&answer);
+    return history;
+}
+
+/* An election takes a moment, and the next run is half a day away. */
+static enum chain_history ask_history(struct running *r, const struct backup_head *head)
+{
+    struct error why;
+    for (unsigned tries = 1; r->silence.status == STATUS_OK; tries++) {
+        const enum chain_history history = ask_once(r, head, &why);
+        if (history != HISTORY_UNKNOWN) {
+            return history;
+        }
+        if (tries == ASKS_MAX) {
+            r->silence = why;
+        } else {
+            uv_sleep(MS_IN_S);
+        }
+    }
+    return HISTORY_UNKNOWN;
+}
+
+/* The node has compared each increment with the link before it, so the ends tell all. */
+static void find_history(struct running *r, struct own_chain *chain)
+{
+    chain->history = HISTORY_CONTINUED;
+    for (size_t i = 0; i < r->chains.catalogue.count && chain->history == HISTORY_CONTINUED; i++) {
+        if (&r->chains.at[r->chains.of_link[i]] == chain && copy_chains_is_end(&r->chains, i)) {
+            chain->history = ask_history(r, &r->chains.catalogue.links[i].head);
+        }
+    }
+}
+
+/* ---- reading back ---- */
+
+/* Says what is wrong. The caller closes the chain. */
+static bool has_whole_links(struct backup_chain *chain, const struct backup_link *last)
+{
+    struct backup_pass pass = {0};
+    struct error err;
+    progress_begin(&pass.progress, "verifying", last->head.last_index);
+    if (backup_chain_open(chain, last->path, &err) == STATUS_OK &&
+        backup_pass(chain, &pass, &err) == STATUS_OK) {
+        return true;
+    }
+    say("a chain is damaged, so check the disk: %s", err.text);
+    return false;
+}
+
+static bool is_whole(const struct backup_link *last)
+{
+    struct backup_chain chain = {0};
+    struct backup_files files = {0};
+    const bool whole =
+        has_whole_links(&chain, last) && backup_files_verify(&files, &chain) == EXIT_OK;
+    free(files.list.at);
+    backup_chain_close(&chain);
+    return whole;
+}
+
+static bool has_list(const struct backup_link *link)
+{
+    struct backup_copies copies;
+    struct stored_files files = {0};
+    const int status = backup_copies_init(&copies, link->path, &link->head, NULL) == STATUS_OK
+        ? backup_copies_read_list(&copies, &files)
+        : STATUS_TOO_LARGE;
+    free(files.at);
+    return status == STATUS_OK || status == STATUS_NOT_FOUND;
+}
+
+/* ---- a full backup or an increment ---- */
+
+static int save_files(const struct running *r, const struct backup_chain *chain)
+{
+    struct backup_files files = {0};
+    int code = backup_files_save(&files, chain, r->run->session, r->run->endpoint);
+    free(files.list.at);
+    if (code == EXIT_OK && files.is_purge_left) {
+        say("a file that a head has deleted cannot be removed from %s/" BACKUP_COPIES_NAME,
+            r->run->directory);
+        code = EXIT_REFUSED;
+    }
+    return code;
+}
+
+/* A run that was killed may have left the last link without its list. */
+static bool can_follow(const struct running *r, const struct backup_link *last)
+{
+    struct backup_chain chain = {0};
+    bool can = has_whole_links(&chain, last);
+    if (can && !has_list(last)) {
+        (void)save_files(r, &chain);
+    }
+    for (size_t i = 0; can && i < chain.count; i++) {
+        can = has_list(chain.links[i]);
+        if (!can) {
+            say("a chain is damaged, so check the disk: %s lacks its list of files",
+                chain.links[i]->path);
+        }
+    }
+    backup_chain_close(&chain);
+    return can;
+}
+
+/* A disk without room for a full backup may have enough for the increments of years. */
+static bool is_full_due(const struct running *r, const struct own_chain *chain)
+{
+    uint64_t bytes = 0;
+    if (r->agreed_ms == 0 ||
+        llabs(r->agreed_ms - backup_full_made_at_ms(&last_of(r, chain)->head)) <
+            COPY_FULL_DAYS * (int64_t)MS_IN_DAY) {
+        return false;
+    }
+    for (size_t i = 0; i < r->chains.catalogue.count; i++) {
+        bytes +=
+            &r->chains.at[r->chains.of_link[i]] == chain ? r->chains.catalogue.links[i].size : 0;
+    }
+    bytes += bytes / GROWTH_PARTS + BLOB_LEAVES;
+    if (free_space_at_path(r->run->directory) >= bytes) {
+        return true;
+    }
+    say("the disk of %s has no room for the next full backup, so only increments are saved: it "
+        "needs %" PRIu64 " MiB free",
+        r->run->directory, bytes / MIB + 1);
+    (void)copy_run_fail(r->run, EXIT_REFUSED);
+    return false;
+}
+
+/* The newest chain of this epoch, unless the cluster has left its history. NULL: there is none. */
+static struct own_chain *find_newest(struct running *r)
+{
+    for (size_t i = 0; i < r->chains.count; i++) {
+        struct own_chain *chain = &r->chains.at[i];
+        if (chain->is_ours && backup_is_of_epoch(&last_of(r, chain)->head, &r->cluster)) {
+            find_history(r, chain);
+            if (chain->history != HISTORY_OTHER) {
+                return chain;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* *after NULL: a full backup is wanted. */
+static int choose_link(struct running *r, const char **after)
+{
+    const Zhurnal__V1__StatusResponse *node = r->run->node;
+    const struct own_chain *chain = find_newest(r);
+    const struct backup_link *last = chain != NULL ? last_of(r, chain) : NULL;
+    *after = NULL;
+    if (last == NULL) {
+        return EXIT_OK;
+    }
+    /* Otherwise each run would add a full backup that has less than the chain. */
+    if (chain->history == HISTORY_UNKNOWN &&
+        node->groups[0]->applied_index < last->head.last_index) {
+        say("the node has fewer entries than this copy, and no majority confirms it: %s",
+            r->silence.text);
+        return EXIT_UNREACHABLE;
+    }
+    /* Erased texts are about to come back, and this run may never reach its report. */
+    if (node->erasure == NULL || node->erasure->log_index < chain->scrubbed) {
+        r->run->report_now(r->run);
+    }
+    if (!can_follow(r, last)) {
+        (void)copy_run_fail(r->run, EXIT_REFUSED);
+    } else if (!is_full_due(r, chain)) {
+        *after = last->path;
+    }
+    return EXIT_OK;
+}
+
+/* ---- saving ---- */
+
+/* Only the head tells the name. */
+static int install(const struct running *r, struct backup_file *file, struct error *err)
+{
+    char name[NAME_MAX + 1];
+    struct backup backup;
+    int status = backup_open(&backup, file->fresh, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    copy_chains_name(&backup.head, name);
+    backup_close(&backup);
+    return directory_join(file->path, r->run->directory, name) == STATUS_OK
+        ? backup_file_install(file, err)
+        : error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", r->run->directory);
+}
+
+static int receive(struct running *r, const char *after, char path[DIRECTORY_PATH_SIZE])
+{
+    static struct backup_file file;
+    struct error err;
+    (void)snprintf(path, DIRECTORY_PATH_SIZE, "%s/" INCOMING, r->run->directory);
+    int code = backup_file_create(&file, path, &err) == STATUS_OK
+        ? backup_receive(r->run->session, r->run->endpoint, after, &file)
+        : say_error(&err);
+    if (code == EXIT_OK && install(r, &file, &err) != STATUS_OK) {
+        code = say_error(&err);
+    }
+    (void)snprintf(path, DIRECTORY_PATH_SIZE, "%s", file.path);
+    backup_file_abandon(&file);
+    return code;
+}
+
+/* Sets r->present. */
+static int save(struct running *r, const char *after)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct backup_chain chain = {0};
+    struct error err;
+    r->present = NULL;
+    int code = receive(r, after, path);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    r->run->has_new_link = true;
+    code = backup_chain_open(&chain, path, &err) == STATUS_OK ? save_files(r, &chain)
+                                                              : say_error(&err);
+    backup_chain_close(&chain);
+    code = code == EXIT_OK ? read_chains(r) : code;
+    for (size_t i = 0; code == EXIT_OK && i < r->chains.count; i++) {
+        find_history(r, &r->chains.at[i]);
+        if (strcmp(last_of(r, &r->chains.at[i])->path, path) == 0) {
+            r->present = &r->chains.at[i];
+        }
+    }
+    if (code == EXIT_OK && r->present == NULL) {
+        say("%s is not the end of its chain, or cannot be read again", path);
+        return EXIT_REFUSED;
+    }
+    if (code == EXIT_OK && !r->run->session->context->json) {
+        printf("%s is saved, up to index %" PRIu64 "\n", path,
+            last_of(r, r->present)->head.last_index);
+    }
+    return code;
+}
+
+/* ---- deleting ---- */
+
+static struct backup_retention retention_of(const struct running *r)
+{
+    return (struct backup_retention){.keep = COPY_KEEP,
+        .makes_chains = true,
+        .chains = r->chains.at,
+        .count = r->chains.count,
+        .present = r->present,
+        .agreed_ms = r->agreed_ms};
+}
+
+static void read_back(const struct running *r)
+{
+    const struct backup_retention retention = retention_of(r);
+    for (struct own_chain *chain; (chain = backup_retention_to_read(&retention)) != NULL;) {
+        chain->is_read = is_whole(last_of(r, chain));
+        chain->is_damaged = !chain->is_read;
+    }
+}
+
+/* The newest links go first. So what a kill leaves of a chain can still be restored. */
+static int prune(struct running *r)
+{
+    const struct backup_retention retention = retention_of(r);
+    const struct backup_link *made = last_of(r, r->present);
+    struct backup_copies copies;
+    struct error err;
+    bool has_deleted = false;
+    for (size_t i = 0; i < r->chains.catalogue.count && r->agreed_ms != 0; i++) {
+        const char *path = r->chains.catalogue.links[i].path;
+        const char *why = backup_retention_goes(&retention, &r->chains.at[r->chains.of_link[i]]);
+        if (why != NULL && file_remove(path, &err) != STATUS_OK) {
+            return say_error(&err);
+        }
+        if (why != NULL) {
+            say("%s is deleted: %s", path, why);
+            has_deleted = true;
+        }
+    }
+    if (has_deleted && backup_copies_init(&copies, made->path, &made->head, NULL) == STATUS_OK) {
+        (void)backup_copies_clean(&copies);
+    }
+    return EXIT_OK;
+}
+
+/* ---- the report ---- */
+
+static void name_left(struct copy_run *run, const char *name, const char *why)
+{
+    char text[DIRECTORY_PATH_SIZE];
+    if (run->left[0] == '\0') {
+        (void)snprintf(text, sizeof text, "%.120s %s", name, why);
+        name_text(run->left, sizeof run->left, text);
+    }
+}
+
+/* The list of this run has emptied the files that the node had deleted before it. */
+static void conclude(const struct running *r)
+{
+    struct copy_run *run = r->run;
+    const struct backup_retention retention = retention_of(r);
+    uint64_t clean = run->node->erasure != NULL ? run->node->erasure->files_index : 0;
+    if (r->chains.unknown[0] != '\0') {
+        clean = 0;
+        name_left(run, r->chains.unknown, "cannot be read as a backup: delete it, or move it away");
+    }
+    for (size_t i = 0; i < r->chains.count; i++) {
+        const struct own_chain *chain = &r->chains.at[i];
+        const char *name = strrchr(last_of(r, chain)->path, '/') + 1;
+        if (r->agreed_ms != 0 && backup_retention_goes(&retention, chain) != NULL) {
+            continue;
+        }
+        const uint64_t mark = chain->history == HISTORY_CONTINUED ? chain->scrubbed : 0;
+        clean = mark < clean ? mark : clean;
+        if (chain->history == HISTORY_OTHER) {
+            name_left(run, name,
+                "has entries that the log lacks: delete its chain when nobody needs them");
+        } else if (chain->has_former_key) {
+            name_left(run, name,
+                "is unusable without the backup.key of the former authority: delete its chain when "
+                "nobody needs it");
+        } else if (!chain->is_ours) {
+            name_left(
+                run, name, "was saved or renamed by hand: delete its chain when nobody needs it");
+        }
+    }
+    /* Chains that have just gone are of the past. */
+    const int64_t goes_ms = backup_retention_next_ms(&retention);
+    run->report.goes_ms = goes_ms != INT64_MAX && goes_ms > r->agreed_ms ? goes_ms : 0;
+    run->report.clean_index = clean;
+}
+
+static int save_and_prune(struct running *r)
+{
+    const char *after = NULL;
+    int code = read_chains(r);
+    code = code == EXIT_OK ? choose_link(r, &after) : code;
+    code = code == EXIT_OK ? save(r, after) : code;
+    if (code != EXIT_OK) {
+        return code;
+    }
+    read_back(r);
+    /* A file that only an earlier link needs cannot be fetched again. */
+    if (r->present->is_damaged && backup_is_increment(&last_of(r, r->present)->head)) {
+        say("files of the last chain are missing or damaged, so check the disk");
+        (void)copy_run_fail(r->run, EXIT_REFUSED);
+        code = save(r, NULL);
+        if (code != EXIT_OK) {
+            return code;
+        }
+        read_back(r);
+    }
+    if (r->present->is_damaged) {
+        say("the new backup cannot be read back whole, so check the disk");
+        return EXIT_REFUSED;
+    }
+    r->run->report.saved_ms = last_of(r, r->present)->head.made_at_ms;
+    r->run->report.last_index = last_of(r, r->present)->head.last_index;
+    if (r->silence.status != STATUS_OK) {
+        say("nothing is deleted, because the cluster does not confirm its history: %s",
+            r->silence.text);
+        return EXIT_UNREACHABLE;
+    }
+    code = prune(r);
+    if (code == EXIT_OK) {
+        conclude(r);
+    }
+    return code;
+}
+
+int copy_run(struct copy_run *run)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct running r = {
+        .run = run, .cluster = {.epoch = run->node->epoch, .group = run->node->groups[0]->group}};
+    memcpy(r.cluster.cluster, tls_context_identity(run->session->tls)->cluster, UUID_SIZE);
+    run->report.epoch = run->node->epoch;
+    /* A run that was killed has left this. */
+    (void)snprintf(path, sizeof path, "%s/" INCOMING ".new", run->directory);
+    (void)file_remove(path, NULL);
+    const int code = save_and_prune(&r);
+    copy_chains_free(&r.chains);
+    return code;
+}

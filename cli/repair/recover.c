@@ -1,0 +1,313 @@
+/* zhurnalctl recover: lets one node go on alone after a majority was lost for good, or without
+ * the end of its log. */
+#include "base/directory.h"
+#include "base/hex.h"
+#include "base/time/time_text.h"
+#include "base/time/wall_clock.h"
+#include "base/uuid.h"
+#include "cli/common/command.h"
+#include "cli/common/json_out.h"
+#include "cli/repair/new_epoch.h"
+#include "cli/repair/stopped.h"
+#include "journal/entry/entry.h"
+#include "rpc/orders/orders_file.h"
+#include <zhurnal/peer/v1/peer.pb-c.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { CONFIRMED_DIGITS = 8, NODES_SIZE = 256 };
+
+static struct {
+    const char *data, *yes, *by, *why;
+    struct stopped node;
+} recover;
+
+/* ---- what is there ---- */
+
+struct found {
+    struct log_bounds bounds;
+    int64_t certain_ms, newest_ms; /* When the last entries were recorded. 0: there is none. */
+    char others[NODES_SIZE];       /* "a2, a3" */
+    unsigned other_voters;
+    uint64_t certain_index; /* See struct new_epoch. */
+};
+
+/* When the last entry up to this index was recorded. */
+static int64_t time_at(struct log_reader *reader, uint64_t index)
+{
+    struct record record;
+    for (; index > 0 && log_read(reader, index, &record); index--) {
+        if (record_is_entry(record.kind)) {
+            return entry_recorded_at(record.payload);
+        }
+    }
+    return 0;
+}
+
+static void name_others(const struct record *record, struct found *found)
+{
+    size_t used = 0;
+    Zhurnal__Peer__V1__Membership *membership =
+        zhurnal__peer__v1__membership__unpack(NULL, record->payload.size, record->payload.data);
+    for (size_t i = 0; membership != NULL && i < membership->n_members; i++) {
+        const Zhurnal__Peer__V1__Member *member = membership->members[i];
+        if (member->node == recover.node.state.identity.node ||
+            member->role != ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_VOTER) {
+            continue;
+        }
+        used += (size_t)snprintf(found->others + used, NODES_SIZE - used, "%s%" PRIx64,
+            found->other_voters > 0 ? ", " : "", member->node);
+        used = used < NODES_SIZE ? used : NODES_SIZE - 1;
+        found->other_voters++;
+    }
+    zhurnal__peer__v1__membership__free_unpacked(membership, NULL);
+}
+
+static int look(struct found *found, struct error *err)
+{
+    struct log_reader reader;
+    struct record membership;
+    *found = (struct found){0};
+    log_reader_open(&reader, &recover.node.log);
+    found->bounds = log_bounds(&reader);
+    found->certain_ms = time_at(&reader, found->bounds.committed);
+    found->newest_ms = time_at(&reader, found->bounds.last_index);
+    if (log_find_membership(&reader, &membership)) {
+        name_others(&membership, found);
+        found->certain_index = new_epoch_certain_of_log(
+            &membership, found->bounds.committed, recover.node.state.identity.epoch);
+    }
+    int status = log_reader_close(&reader);
+    return status == STATUS_OK ? STATUS_OK : log_explain(&recover.node.log, 0, status, err);
+}
+
+static bool note_revocation(void *arg, const struct order *order)
+{
+    const struct identity *revoked = &order->certificate.identity;
+    *(bool *)arg |= order->kind == ORDER_REVOCATION && revoked->kind == IDENTITY_NODE &&
+        revoked->node == recover.node.state.identity.node;
+    return false;
+}
+
+/* It only leads to a warning, so the signatures are not checked. directory may be NULL. */
+static bool is_revoked_in(const char *directory)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    bool is_revoked = false;
+    struct orders_loading loading = {.wants = note_revocation, .arg = &is_revoked};
+    if (directory != NULL && directory_join(path, directory, ORDERS_FILE) == STATUS_OK) {
+        (void)orders_load(NULL, path, &loading, NULL);
+    }
+    return is_revoked;
+}
+
+/* ---- the question ---- */
+
+/* A node that was off when it was replaced has never heard of that. */
+static void warn_of_revocation(const struct context *context, const struct found *found)
+{
+    const bool is_revoked = is_revoked_in(recover.data) || is_revoked_in(context->tls);
+    if (is_revoked || (found->other_voters > 0 && !context->json)) {
+        (void)fprintf(context->json ? stderr : stdout,
+            "\n%s, and zhurnalctl and portals\n"
+            "will refuse it. Take a later member or a backup then. If this data is the best that\n"
+            "is left: go on, and start the node with a directory under [backup]. Restore the\n"
+            "backup that it saves, with a new id: zhurnalctl backup restore FILE --node NEW\n",
+            is_revoked ? "Warning: this node is revoked"
+                       : "If this node was replaced or removed, it is revoked");
+    }
+}
+
+static void explain(const struct found *found)
+{
+    char certain[TIME_TEXT_SIZE];
+    char newest[TIME_TEXT_SIZE];
+    const struct log_bounds *bounds = &found->bounds;
+    printf("%s is the data of node %" PRIx64 ". ", recover.data, recover.node.state.identity.node);
+    if (found->other_voters > 0) {
+        printf("The other members that vote are %s.\n\n", found->others);
+    } else {
+        printf("No other member votes.\n\n");
+    }
+    printf("Certain:     records 1 to %" PRIu64 ". The last entry is of %s.\n", bounds->committed,
+        time_text(found->certain_ms, TIME_AS_SECOND_UTC, certain));
+    if (bounds->last_index > bounds->committed) {
+        printf("Kept too:    records %" PRIu64 " to %" PRIu64 ". The last entry is of %s.\n"
+               "             Nobody knows any more if they were confirmed to their writers.\n",
+            bounds->committed + 1, bounds->last_index,
+            time_text(found->newest_ms, TIME_AS_SECOND_UTC, newest));
+    }
+    if (stopped_in_doubt(&recover.node)) {
+        printf(
+            "In doubt:    the last write of this node, after record %" PRIu64 ", cannot be read.\n"
+            "             If the power failed during it, this node had not confirmed it. If the\n"
+            "             disk has destroyed it later, confirmed entries may be lost.\n",
+            bounds->last_index);
+    }
+    if (found->other_voters == 0) {
+        return;
+    }
+    printf("May be lost: what %s recorded later, without this node. If this node was up to\n"
+           "             date when they were lost, that is nothing.\n"
+           "\n"
+           "Do this only if a majority of the members is lost for good. If another one is left,\n"
+           "recover the one that has more records. Never start the others with their old data:\n"
+           "they are refused from now on.\n",
+        found->others);
+}
+
+/* The beginning of the cluster's id must be typed. */
+static bool is_confirmed(void)
+{
+    char cluster[2 * UUID_SIZE + 1];
+    char typed[2 * UUID_SIZE + 2] = "";
+    hex_encode(recover.node.state.identity.cluster, UUID_SIZE, cluster);
+    if (recover.yes == NULL) {
+        printf("\nTo go on, type the first eight digits of the cluster's id, %.8s: ", cluster);
+        (void)fflush(stdout);
+        if (fgets(typed, sizeof typed, stdin) == NULL) {
+            puts("");
+        }
+        typed[strcspn(typed, "\n")] = '\0';
+    } else {
+        (void)snprintf(typed, sizeof typed, "%s", recover.yes);
+    }
+    return strlen(typed) >= CONFIRMED_DIGITS && strncmp(typed, cluster, strlen(typed)) == 0;
+}
+
+/* ---- the command ---- */
+
+/* A node that had lost its terms and votes may have an older term than its log. */
+static struct new_epoch plan(const struct found *found)
+{
+    const struct state *state = &recover.node.state;
+    const struct log_bounds *bounds = &found->bounds;
+    uint64_t newest = bounds->last_term > state->term ? bounds->last_term : state->term;
+    return (struct new_epoch){.node = state->identity.node,
+        .epoch = new_epoch_number(state->identity.epoch, wall_clock_ms()),
+        .certain_index = found->certain_index,
+        .term = newest + 1,
+        .who = recover.by,
+        .why = recover.why != NULL ? recover.why : "recovered: a majority was lost for good"};
+}
+
+/* `state` goes first. If this is interrupted, the node has a new epoch and no majority: it can only
+ * be recovered again. The other way round it would lead alone in the old epoch. A doubt ends last,
+ * so that a node without other voters does not start in between either. */
+static int go_alone(const struct new_epoch *alone, struct error *err)
+{
+    struct state *state = &recover.node.state;
+    int status = state_begin_epoch(state, alone->epoch, alone->term);
+    if (status == STATUS_OK) {
+        status = new_epoch_append(&recover.node.log, alone, err);
+        if (status != STATUS_OK || !state->in_doubt) {
+            return status;
+        }
+        status = state_end_doubt(state);
+    }
+    return status == STATUS_OK ? STATUS_OK
+                               : error_set(err, status, "%s/state cannot be written: %s",
+                                     recover.data, status_text(status));
+}
+
+static int report(
+    const struct context *context, const struct found *found, const struct new_epoch *alone)
+{
+    uint64_t node = alone->node;
+    if (context->json) {
+        (void)json_out_print(json_pack("{so sI sI so sI}", "node", json_out_node(node), "certain",
+            (json_int_t)found->bounds.committed, "kept", (json_int_t)found->bounds.last_index,
+            "epoch", json_out_decimal(alone->epoch), "certain_index",
+            (json_int_t)alone->certain_index));
+    } else {
+        puts("");
+        new_epoch_explain(alone);
+        printf("Node %" PRIx64 " is the only member now. Start it. Then name new machines to "
+               "zhurnalctl setup, and the lost ones by --lost, which revokes them.\n",
+            node);
+    }
+    return EXIT_OK;
+}
+
+static int recover_data(const struct context *context)
+{
+    struct found found;
+    struct error err;
+    if (look(&found, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    bool in_doubt = stopped_in_doubt(&recover.node);
+    if (found.other_voters == 0 && !in_doubt) {
+        say("%" PRIx64 " is the only member that votes, so nothing is to be recovered: start it",
+            recover.node.state.identity.node);
+        return EXIT_REFUSED;
+    }
+    if (!context->json) {
+        explain(&found);
+    }
+    warn_of_revocation(context, &found);
+    if (!is_confirmed()) {
+        say("nothing was changed");
+        return EXIT_REFUSED;
+    }
+    if (in_doubt && stopped_accept_end(&recover.node, recover.data, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    const struct new_epoch alone = plan(&found);
+    if (go_alone(&alone, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    return report(context, &found, &alone);
+}
+
+static int refuse(const struct error *err)
+{
+    int code = say_error(err);
+    if (err->status == STATUS_CORRUPT) {
+        say("if no other member has the journal, restore a backup: zhurnalctl backup restore");
+    }
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    struct error err;
+    (void)argc, (void)argv;
+    if (recover.data == NULL) {
+        say("which node? give its data directory by --data DIR");
+        return EXIT_WRONG_USE;
+    }
+    if (context->json && recover.yes == NULL) {
+        say("with -o json nobody is asked: confirm by --yes CLUSTER");
+        return EXIT_WRONG_USE;
+    }
+    int code = stopped_open(&recover.node, recover.data, &err) == STATUS_OK ? recover_data(context)
+                                                                            : refuse(&err);
+    stopped_close(&recover.node);
+    return code;
+}
+
+static const struct option_row options[] = {
+    {"data", .text = &recover.data},
+    {"yes", .text = &recover.yes},
+    {"by", .text = &recover.by},
+    {"why", .text = &recover.why},
+    {0},
+};
+
+const struct command recover_command = {
+    .name = "recover",
+    .summary = "lets one node go on alone when a majority is lost for good",
+    .help = "zhurnalctl recover --data DIR [--yes CLUSTER] [--by NAME] [--why TEXT]\n"
+            "    For a node that is stopped. Says which entries are certainly there, and what\n"
+            "    may be lost. When you confirm, the node becomes the only member of its\n"
+            "    cluster, and the others are refused. Then start it, and add new members.\n"
+            "    It also lets a node without other voters go on if the end of its log is in\n"
+            "    doubt.\n"
+            "  --yes CLUSTER  confirms for a script: eight or more digits of the cluster's id\n"
+            "  --by NAME, --why TEXT  who recovers, and the reason, for the log\n",
+    .options = options,
+    .run = run,
+};

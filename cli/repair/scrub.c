@@ -1,0 +1,248 @@
+/* zhurnalctl scrub: restarts the node of this machine if its log is due for a scrub. The scrub
+ * itself is a part of the node's start (node/common/store_scrub.c). */
+#include "base/node_name.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
+#include "cli/common/json_out.h"
+#include "cli/repair/scrub_turn.h"
+#include "cli/watch/own_node.h"
+#include "cli/watch/survey.h"
+#include "journal/reads/shared/night.h"
+
+#include <inttypes.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { PAUSE_MS = 250, TURN_MAX_S = 3600, WAIT_MAX_S = 86400 };
+
+static struct {
+    const char *config, *restart;
+    uint64_t turn_s, wait_s;
+    bool no_wait, at_night;
+} given = {.config = OWN_NODE_CONFIG,
+    .restart = "systemctl try-restart zhurnald.service",
+    .turn_s = 60,
+    .wait_s = 1800};
+
+/* What the last look has found. */
+struct scene {
+    struct context context;
+    bool answers; /* The own node does. Otherwise only `why` is new. */
+    uint64_t node, act, scrubbed;
+    int64_t uptime_ms;
+    bool is_night;
+    struct error failure; /* Of the node's last scrub. */
+    struct error why;     /* Its status is that of scrub_turn_check(). */
+    int64_t next_turn_ms;
+};
+
+static void note(struct scene *scene, const struct scrub_look *look)
+{
+    const int64_t turn_ms = (int64_t)given.turn_s * MS_IN_S;
+    const Zhurnal__V1__StatusResponse *own = look->nodes[0].status;
+    scene->node = own->node;
+    scene->uptime_ms = own->uptime_ms;
+    scene->is_night = own->is_night;
+    scene->act = scrub_turn_act(look);
+    scene->scrubbed = own->erasure != NULL ? own->erasure->log_index : 0;
+    (void)error_set(
+        &scene->failure, STATUS_OK, "%s", own->erasure != NULL ? own->erasure->scrub_failure : "");
+    scene->why.status = scrub_turn_check(look, turn_ms, &scene->why);
+    scene->next_turn_ms = scrub_turn_next(look, turn_ms, look->ended_ms);
+}
+
+/* Returns EXIT_OK, or an exit code after it has said what is wrong. */
+static int look_around(struct scene *scene)
+{
+    static struct survey survey;
+    static const struct survey_patience patience;
+    const int64_t began_ms = wall_clock_ms();
+    int code = survey_take(&survey, &scene->context, given.config, &patience);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    const struct health_node *own = &survey.nodes[0];
+    scene->answers = own->status != NULL && own->status->n_groups > 0;
+    if (scene->answers) {
+        note(scene,
+            &(struct scrub_look){.nodes = survey.nodes,
+                .count = survey.context.endpoint_count,
+                .health = &survey.health,
+                .began_ms = began_ms,
+                .ended_ms = wall_clock_ms()});
+    } else {
+        (void)error_set(&scene->why, STATUS_UNAVAILABLE,
+            "the node of this machine does not answer: %s", own->error);
+    }
+    survey_end(&survey);
+    return EXIT_OK;
+}
+
+/* The timer comes each hour. A scrub that fails must cost only one restart in a night. */
+static bool waits_for_night(const struct scene *scene)
+{
+    return given.at_night && scene->act > scene->scrubbed &&
+        (!scene->is_night || (scene->failure.text[0] != '\0' && scene->uptime_ms < NIGHT_MS));
+}
+
+static bool is_due(const struct scene *scene)
+{
+    return scene->act > scene->scrubbed && !waits_for_night(scene);
+}
+
+/* Returns EXIT_OK if the node may be restarted now, or is not due. */
+static int await_turn(struct scene *scene)
+{
+    const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
+    struct error said = {0};
+    for (;;) {
+        int code = look_around(scene);
+        if (code != EXIT_OK) {
+            return code;
+        }
+        if (!scene->answers) {
+            say("%s. A node scrubs its log when it starts", scene->why.text);
+            return EXIT_UNREACHABLE;
+        }
+        if (!is_due(scene) || scene->why.status == STATUS_OK) {
+            return EXIT_OK;
+        }
+        const int64_t now_ms = wall_clock_ms();
+        const int64_t pause_ms = scene->next_turn_ms > now_ms ? scene->next_turn_ms - now_ms : 0;
+        if ((int64_t)steady_clock_ms() + pause_ms > end_ms) {
+            say("the node is due for a scrub, but is not restarted: %s. %s", scene->why.text,
+                scene->why.status == STATUS_BUSY ? "Give it more time with --wait"
+                                                 : "See zhurnalctl status");
+            return EXIT_REFUSED;
+        }
+        if (strcmp(said.text, scene->why.text) != 0) {
+            said = scene->why;
+            say("the node is due for a scrub, but %s. The next look is in %" PRId64 " s", said.text,
+                (pause_ms + MS_IN_S - 1) / MS_IN_S);
+        }
+        uv_sleep((unsigned)pause_ms + 1);
+    }
+}
+
+/* Its output goes to standard error, so that the result stands alone. */
+static bool run_restart(void)
+{
+    const char *argv[] = {"sh", "-c", given.restart, NULL};
+    posix_spawn_file_actions_t actions;
+    pid_t child;
+    int result = 0;
+    if (posix_spawn_file_actions_init(&actions) != 0) {
+        return false;
+    }
+    const bool has_run =
+        posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO) == 0 &&
+        posix_spawn(&child, "/bin/sh", &actions, NULL, (char *const *)argv, environ) == 0 &&
+        waitpid(child, &result, 0) == child;
+    (void)posix_spawn_file_actions_destroy(&actions);
+    return has_run && WIFEXITED(result) && WEXITSTATUS(result) == 0;
+}
+
+/* The command may return before the node has even stopped, so the node's uptime tells. */
+static int await_return(struct scene *scene, int64_t restarted_ms)
+{
+    const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
+    const uint64_t act = scene->act;
+    do {
+        int code = look_around(scene);
+        if (code != EXIT_OK || (scene->answers && scene->scrubbed >= act)) {
+            return code;
+        }
+        if (scene->answers && scene->failure.text[0] != '\0' &&
+            scene->uptime_ms < (int64_t)steady_clock_ms() - restarted_ms) {
+            say("the node runs again, but its log is not scrubbed: %s", scene->failure.text);
+            return EXIT_REFUSED;
+        }
+        uv_sleep(PAUSE_MS);
+    } while ((int64_t)steady_clock_ms() < end_ms);
+    say("the node has not come back with a scrubbed log: see journalctl -u zhurnald");
+    return scene->answers ? EXIT_REFUSED : EXIT_UNREACHABLE;
+}
+
+static int restart(struct scene *scene)
+{
+    const int64_t restarted_ms = (int64_t)steady_clock_ms();
+    say("the node is restarted, and scrubs its log. journalctl -fu zhurnald shows how far it is");
+    if (!run_restart()) {
+        say("the node cannot be restarted: '%s' has failed. Run this as root, or name another "
+            "command with --restart",
+            given.restart);
+        return EXIT_REFUSED;
+    }
+    return given.no_wait ? EXIT_OK : await_return(scene, restarted_ms);
+}
+
+static void show(const struct scene *scene, bool is_restarted)
+{
+    char name[NODE_NAME_SIZE];
+    if (scene->context.json) {
+        /* Programs count on a decimal "node", although other commands have it in hexadecimal. */
+        (void)json_out_print(json_pack("{so so so sb so}", "node", json_out_decimal(scene->node),
+            "actIndex", json_out_decimal(scene->act), "logIndex", json_out_decimal(scene->scrubbed),
+            "restarted", is_restarted, "nodeHex", json_out_node(scene->node)));
+    } else if (waits_for_night(scene)) {
+        printf("A scrub is due, and waits for the schools' next night.\n");
+    } else if (scene->act == 0) {
+        printf("Nothing is due: the journal has no act of erasure.\n");
+    } else if (!is_restarted || !given.no_wait) {
+        printf("%she log of %s is scrubbed up to the act at index %" PRIu64 ".\n",
+            is_restarted ? "T" : "Nothing is due: t", node_name(scene->node, name),
+            scene->scrubbed);
+    }
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct scene scene;
+    (void)argc, (void)argv;
+    if (context->own_endpoints) {
+        say("scrub restarts the node of this machine, and asks no other endpoint. Run it on the "
+            "node's machine");
+        return EXIT_WRONG_USE;
+    }
+    scene.context = (struct context){.json = context->json, .timeout_s = context->timeout_s};
+    int code = await_turn(&scene);
+    const bool restarts = code == EXIT_OK && is_due(&scene);
+    if (restarts) {
+        code = restart(&scene);
+    }
+    if (code == EXIT_OK) {
+        show(&scene, restarts);
+    }
+    return code;
+}
+
+static const struct option_row options[] = {{"config", .text = &given.config},
+    {"restart", .text = &given.restart}, {"no-wait", .flag = &given.no_wait},
+    {"at-night", .flag = &given.at_night}, {"wait", .number = &given.wait_s, .high = WAIT_MAX_S},
+    {"turn", .number = &given.turn_s, .low = 1, .high = TURN_MAX_S}, {0}};
+
+const struct command scrub_command = {
+    .name = "scrub",
+    .summary = "restarts this machine's node if its log holds erased texts",
+    .help = "zhurnalctl scrub\n"
+            "    A node takes erased texts out of its log when it starts. This restarts the\n"
+            "    node of this machine if that is due. It waits until all members are well\n"
+            "    and it is this node's turn, so two nodes are never off at once.\n"
+            "    zhurnal-scrub.timer runs it each night. Exit 0: the log is scrubbed, or\n"
+            "    nothing was due.\n"
+            "  --config FILE      the node's configuration\n"
+            "                     (default: " OWN_NODE_CONFIG ")\n"
+            "  --restart COMMAND  the shell command that restarts the node\n"
+            "                     (default: systemctl try-restart zhurnald.service)\n"
+            "  --at-night         does nothing unless the schools have 01:00 to 06:00\n"
+            "  --no-wait          ends after that command, and does not wait for the node\n"
+            "  --wait SECONDS     how long to wait for the turn, and again for the node\n"
+            "                     (default: 1800)\n"
+            "  --turn SECONDS     the length of each member's turn. It must be the same on\n"
+            "                     all machines (default: 60)\n",
+    .options = options,
+    .run = run,
+};

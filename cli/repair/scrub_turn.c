@@ -1,0 +1,121 @@
+#include "cli/repair/scrub_turn.h"
+
+#include "base/node_name.h"
+
+/* A decision falls within a third of a turn, and clocks differ by at most a sixth. So half a turn
+ * is left for the node to stop before the next member looks at it. */
+enum { DECISION_PARTS = 3, CLOCK_PARTS = 6 };
+
+static const Zhurnal__V1__GroupStatus *own_group(const struct scrub_look *look)
+{
+    return look->nodes[0].status->groups[0];
+}
+
+uint64_t scrub_turn_act(const struct scrub_look *look)
+{
+    uint64_t act = 0;
+    for (unsigned i = 0; i < look->count; i++) {
+        const Zhurnal__V1__StatusResponse *status = look->nodes[i].status;
+        if (status != NULL && status->erasure != NULL && !look->nodes[i].is_old) {
+            /* A node that has just started names its scrubbed index before it has looked for acts.
+             */
+            act = status->erasure->act_index > act ? status->erasure->act_index : act;
+            act = status->erasure->log_index > act ? status->erasure->log_index : act;
+        }
+    }
+    return act;
+}
+
+/* ---- turns ---- */
+
+static int64_t round_of(const struct scrub_look *look, int64_t turn_ms)
+{
+    const size_t members = own_group(look)->n_members;
+    return turn_ms * (int64_t)(members > 0 ? members : 1);
+}
+
+/* When the own node's turn began last, at or before at_ms. */
+static int64_t last_turn(const struct scrub_look *look, int64_t turn_ms, int64_t at_ms)
+{
+    const Zhurnal__V1__GroupStatus *group = own_group(look);
+    int64_t offset_ms = 0;
+    for (size_t i = 0; i < group->n_members; i++) {
+        offset_ms += group->members[i]->node < look->nodes[0].status->node ? turn_ms : 0;
+    }
+    return at_ms - (at_ms - offset_ms) % round_of(look, turn_ms);
+}
+
+int64_t scrub_turn_next(const struct scrub_look *look, int64_t turn_ms, int64_t now_ms)
+{
+    return last_turn(look, turn_ms, now_ms) + round_of(look, turn_ms);
+}
+
+/* ---- who is well ---- */
+
+static const Zhurnal__V1__StatusResponse *answer_of(const struct scrub_look *look, uint64_t node)
+{
+    for (unsigned i = 0; i < look->count; i++) {
+        const Zhurnal__V1__StatusResponse *status = look->nodes[i].status;
+        if (status != NULL && status->node == node && status->n_groups > 0 &&
+            !look->nodes[i].is_old) {
+            return status;
+        }
+    }
+    return NULL;
+}
+
+/* NULL: the member is well. Only what keeps it from carrying writes counts. A backup that fails, or
+ * a certificate that expires next month, must not hold up an erasure. */
+static const char *trouble_of(
+    const struct scrub_look *look, const Zhurnal__V1__StatusResponse *status, int64_t turn_ms)
+{
+    if (status == NULL) {
+        return "does not answer";
+    }
+    const Zhurnal__V1__GroupStatus *group = status->groups[0];
+    if (group->role == ZHURNAL__V1__NODE_ROLE__NODE_ROLE_UNAVAILABLE) {
+        return "is stopping or starting";
+    }
+    if (status->disk_full || group->parked[0] != '\0') {
+        return "takes no writes";
+    }
+    if (group->refill[0] != '\0' || group->doubt[0] != '\0' || group->damaged_index != 0) {
+        return "lacks a part of its log";
+    }
+    if (group->rebuilding || group->pulling_to_index != 0 ||
+        group->applied_index < scrub_turn_act(look)) {
+        return "is catching up";
+    }
+    if (group->membership_index != own_group(look)->membership_index) {
+        return "knows other members"; /* It would count the turns in another way. */
+    }
+    if (look->count > 1 &&
+        (status->machine_clock_ms < look->began_ms - turn_ms / CLOCK_PARTS ||
+            status->machine_clock_ms > look->ended_ms + turn_ms / CLOCK_PARTS)) {
+        return "has another time than this machine";
+    }
+    return NULL;
+}
+
+int scrub_turn_check(const struct scrub_look *look, int64_t turn_ms, struct error *err)
+{
+    const Zhurnal__V1__GroupStatus *group = own_group(look);
+    char name[NODE_NAME_SIZE];
+    for (size_t i = 0; i < group->n_members; i++) {
+        const uint64_t node = group->members[i]->node;
+        const char *trouble = trouble_of(look, answer_of(look, node), turn_ms);
+        if (trouble != NULL) {
+            return error_set(err, STATUS_UNAVAILABLE, "%s %s", node_name(node, name), trouble);
+        }
+    }
+    if (look->health->leader == 0 || group->n_members == 0) {
+        return error_set(err, STATUS_UNAVAILABLE, "the members name no common leader");
+    }
+    if (look->health->behind > 0) {
+        return error_set(err, STATUS_UNAVAILABLE, "a member lacks the newest entries");
+    }
+    const int64_t turn_began_ms = last_turn(look, turn_ms, look->began_ms);
+    return group->n_members == 1 || look->ended_ms < turn_began_ms + turn_ms / DECISION_PARTS
+        ? STATUS_OK
+        : error_set(err, STATUS_BUSY, "it is not the turn of this node");
+}

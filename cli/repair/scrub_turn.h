@@ -1,0 +1,31 @@
+/* When a node may be restarted for a scrub. The commands on different machines do not talk to each
+ * other. Instead, time is cut into turns, which go round the members in the order of their ids. A
+ * node is restarted only in the first third of its own turn, and only if all members are well then.
+ * So the next member finds it either off or well again.
+ *
+ * Pure. */
+#ifndef CLI_REPAIR_SCRUB_TURN_H
+#define CLI_REPAIR_SCRUB_TURN_H
+
+#include "base/status.h"
+#include "rpc/cluster_health/health.h"
+
+/* One round of answers to Status. */
+struct scrub_look {
+    const struct health_node *nodes; /* The first is the own node. It has answered, with a group. */
+    unsigned count;
+    const struct health *health;
+    int64_t began_ms, ended_ms; /* By the clock of this machine, since 1970 UTC. */
+};
+
+/* The newest act of erasure that any member has applied. 0: there is none. */
+uint64_t scrub_turn_act(const struct scrub_look *look);
+
+/* When the own node's next turn begins: after now_ms. */
+int64_t scrub_turn_next(const struct scrub_look *look, int64_t turn_ms, int64_t now_ms);
+
+/* STATUS_OK: the own node may be restarted at once. STATUS_BUSY: all is well, but the look was not
+ * within the first third of its turn. STATUS_UNAVAILABLE: err says which member is not well. */
+int scrub_turn_check(const struct scrub_look *look, int64_t turn_ms, struct error *err);
+
+#endif

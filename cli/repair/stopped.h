@@ -1,0 +1,30 @@
+/* The data directory of a node that does not run, for commands that change it.
+ *
+ * Threads: one. */
+#ifndef CLI_REPAIR_STOPPED_H
+#define CLI_REPAIR_STOPPED_H
+
+#include "storage/disk/lock.h"
+#include "storage/log.h"
+#include "storage/state.h"
+
+struct stopped {
+    struct file_lock lock;
+    struct state state;
+    struct log_files files;
+    struct log log;
+};
+
+/* STATUS_CORRUPT: the log is damaged, or the node had lost it. stopped_close() is due in any case.
+ */
+int stopped_open(struct stopped *stopped, const char *data, struct error *err);
+
+/* True if the log may have lost its end: it shows that, or the state has noted it. */
+bool stopped_in_doubt(const struct stopped *stopped);
+/* Makes a log in doubt ready for writes. The doubt stays noted until state_end_doubt(). The views
+ * are dropped, because they may have applied entries that the log has lost. */
+int stopped_accept_end(struct stopped *stopped, const char *data, struct error *err);
+
+void stopped_close(struct stopped *stopped);
+
+#endif

@@ -1,0 +1,405 @@
+/* zhurnalctl append: records entries. It sends an entry again until it gets an answer. The entry id
+ * makes sure that it is recorded once. */
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
+#include "cli/client/refusal.h"
+#include "cli/client/session.h"
+#include "cli/common/command.h"
+#include "cli/school/append_report.h"
+#include "cli/school/append_source.h"
+#include "proto/codec/guard.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { IN_FLIGHT_MAX = 1024, RETRY_S = 60, PAUSE_MS = 50, ATTEMPT_MS = 10000 };
+enum { RATE_MAX = 1000000, RETRY_MAX_S = 86400 };
+
+struct append;
+
+/* A request that was sent, or waits to be sent again. */
+struct flight {
+    struct append *append;
+    struct append_item item;
+    uint64_t number;   /* Of the entry in the source, from 1. */
+    unsigned endpoint; /* Where it was sent to. */
+    /* The last failure that a node reported. If none did: the first failure. */
+    enum grpc_code code;
+    char sentence[RPC_SENTENCE_MAX];
+    uint64_t begun_us;
+    uv_timer_t timer; /* The pause between two attempts. */
+    bool busy;
+    bool repeated; /* It was sent again. */
+    /* An attempt had an unknown outcome. Only a verdict says more about it, no later error. */
+    bool may_be_recorded;
+};
+
+struct append {
+    struct cli_session session;
+    struct append_source source;
+    struct append_report report;
+    struct flight *flights;
+    uint64_t in_flight; /* How many entries may be on their way. */
+    uint64_t busy;      /* How many are. */
+    /* How many of these were sent again. New ones wait for them, since they may refer to them. */
+    uint64_t repeated;
+    uint64_t retry_s;
+    uint64_t rate; /* Entries a second; 0: no limit. */
+    uint64_t taken, begun_us;
+    uv_timer_t pacer;
+    const char *acknowledged; /* The path of a file, or NULL. */
+    bool exhausted;           /* No more entries are taken from the source. */
+    bool filling;
+    int stopped; /* The exit code if the run ended before its source did. */
+};
+
+/* Set by Ctrl-C. The signal handler touches nothing else. */
+static volatile sig_atomic_t interrupted;
+static uv_async_t waker;
+
+static void fill(struct append *append);
+static void send_again(uv_timer_t *timer);
+
+/* ---- one request ---- */
+
+/* The entry that has been on its way for longest; NULL: none is. */
+static struct flight *first_of(struct append *append)
+{
+    struct flight *first = NULL;
+    for (uint64_t i = 0; i < append->in_flight; i++) {
+        struct flight *flight = &append->flights[i];
+        if (flight->busy && (first == NULL || flight->number < first->number)) {
+            first = flight;
+        }
+    }
+    return first;
+}
+
+/* Entries that are sent again keep their order, because one may refer to another. So each of them
+ * waits until it is the first. */
+static void wake_first(struct append *append)
+{
+    struct flight *first = append->repeated > 0 ? first_of(append) : NULL;
+    if (first != NULL && uv_is_active((uv_handle_t *)&first->timer)) {
+        uv_timer_start(&first->timer, send_again, 0, 0);
+    }
+}
+
+static void finish(struct flight *flight)
+{
+    free(flight->item.request);
+    flight->item.request = NULL;
+    flight->append->repeated -= flight->repeated;
+    flight->repeated = false;
+    flight->busy = false;
+    flight->append->busy--;
+    wake_first(flight->append);
+    fill(flight->append);
+}
+
+/* Whether to send the request again. RESOURCE_EXHAUSTED: the queue or the disk is full, which may
+ * pass, or the request is too large for ever. */
+static bool may_help(const struct append_item *item, enum grpc_code code)
+{
+    return outcome_is_left_open(code) || (code == GRPC_RESOURCE_EXHAUSTED && !item->too_large);
+}
+
+static void keep_failure(struct flight *flight, const struct rpc_result *result)
+{
+    flight->may_be_recorded |= !result->not_sent && outcome_is_left_open(result->code);
+    if (!result->not_sent || flight->code == GRPC_OK) {
+        flight->code = result->code;
+        snprintf(flight->sentence, sizeof flight->sentence, "%s", result->sentence);
+    }
+}
+
+static void give_up(struct flight *flight, struct bytes details)
+{
+    struct append_report *report = &flight->append->report;
+    struct verdict verdict = {0};
+    struct arena arena;
+    arena_init(&arena, guard_arena_limit(details.size));
+    bool judged = refusal_decode(details, &arena, &verdict);
+    if (!judged && (flight->may_be_recorded || outcome_is_left_open(flight->code))) {
+        append_report_unanswered(
+            report, &flight->item, flight->code, flight->sentence, flight->may_be_recorded);
+    } else {
+        append_report_refusal(
+            report, &flight->item, flight->code, flight->sentence, judged ? &verdict : NULL);
+    }
+    arena_reset(&arena);
+    finish(flight);
+}
+
+static bool has_time(const struct flight *flight)
+{
+    return !interrupted && steady_clock_us() - flight->begun_us < flight->append->retry_s * US_IN_S;
+}
+
+static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
+{
+    struct flight *flight = rpc_stream_user(stream);
+    struct append *append = flight->append;
+    if (result->code == GRPC_OK) {
+        finish(flight);
+        return;
+    }
+    keep_failure(flight, result);
+    bool untrusted = session_is_untrusted(&append->session);
+    bool again = !untrusted && has_time(flight);
+    if (untrusted) { /* The next entries would fail in the same way. */
+        append->exhausted = true;
+        append->stopped = EXIT_UNREACHABLE;
+    }
+    bool helps = may_help(&flight->item, result->code);
+    if (again && helps) {
+        if (flight->endpoint == append->session.current) {
+            session_next(&append->session);
+        }
+        append_report_retry(&append->report);
+        append->repeated += !flight->repeated;
+        flight->repeated = true;
+        uv_timer_start(&flight->timer, send_again, PAUSE_MS, 0);
+        return;
+    }
+    /* No node has answered this entry in time. The next entries would wait just as long, so the
+     * command takes no more of them. */
+    if (helps && !append->exhausted) {
+        append->exhausted = true;
+        append->stopped = EXIT_UNREACHABLE;
+    }
+    give_up(flight, result->details);
+}
+
+static void on_message(
+    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+{
+    (void)encoded;
+    struct flight *flight = rpc_stream_user(stream);
+    append_report_answer(&flight->append->report, &flight->item, (const void *)message,
+        steady_clock_us() - flight->begun_us);
+}
+
+static void send_one(struct flight *flight)
+{
+    struct append *append = flight->append;
+    const struct rpc_stream_options options = {.path = "/zhurnal.v1.JournalService/Append",
+        .response = &zhurnal__v1__append_response__descriptor,
+        .timeout_ms = ATTEMPT_MS,
+        .on_message = on_message,
+        .on_status = on_status,
+        .user = flight};
+    flight->endpoint = append->session.current;
+    struct rpc_channel *channel = session_channel(&append->session, flight->endpoint);
+    const struct bytes request = bytes_of(flight->item.request, flight->item.size);
+    if (channel == NULL || rpc_unary_start_encoded(channel, &options, request) == NULL) {
+        append_report_unanswered(&append->report, &flight->item, GRPC_UNAVAILABLE,
+            "the call cannot be made: out of memory, or no such address", flight->may_be_recorded);
+        finish(flight);
+    }
+}
+
+static void send_again(uv_timer_t *timer)
+{
+    struct flight *flight = timer->data;
+    if (flight == first_of(flight->append)) {
+        send_one(flight);
+    } else if (has_time(flight)) {
+        uv_timer_start(timer, send_again, PAUSE_MS, 0);
+    } else {
+        give_up(flight, bytes_of("", 0));
+    }
+}
+
+/* ---- the run ---- */
+
+static bool take_next(struct append *append, struct flight *flight)
+{
+    struct error err;
+    int status = append_source_next(&append->source, &flight->item, &err);
+    if (status == STATUS_OK) {
+        return true;
+    }
+    append->exhausted = true;
+    if (status != STATUS_NOT_FOUND && !interrupted) { /* Ctrl-C also ends a read. */
+        append->stopped = say_error(&err);
+    }
+    return false;
+}
+
+static void on_pacer(uv_timer_t *timer)
+{
+    fill(timer->data);
+}
+
+/* Returns false if --rate does not allow the next entry yet. The pacer then calls fill() again. */
+static bool is_due(struct append *append)
+{
+    if (append->rate == 0) {
+        return true;
+    }
+    uint64_t due_us = append->begun_us + append->taken * US_IN_S / append->rate;
+    uint64_t now = steady_clock_us();
+    if (now >= due_us) {
+        return true;
+    }
+    uv_timer_start(&append->pacer, on_pacer, (due_us - now) / US_IN_MS + 1, 0);
+    return false;
+}
+
+static bool may_take(struct append *append, const struct flight *flight)
+{
+    return !flight->busy && append->repeated == 0 && !append->exhausted && !interrupted &&
+        is_due(append);
+}
+
+/* Sends entries until enough are in flight. finish() calls it too: if it is already running, it
+ * continues in its own loop, so the stack does not grow. */
+static void fill(struct append *append)
+{
+    if (append->filling) {
+        return;
+    }
+    append->filling = true;
+    for (uint64_t i = 0; i < append->in_flight; i++) {
+        struct flight *flight = &append->flights[i];
+        while (may_take(append, flight) && take_next(append, flight)) {
+            flight->number = ++append->taken;
+            flight->busy = true;
+            append->busy++;
+            flight->begun_us = steady_clock_us();
+            flight->code = GRPC_OK;
+            flight->may_be_recorded = false;
+            send_one(flight);
+        }
+    }
+    append->filling = false;
+}
+
+static void on_interrupt(int signal)
+{
+    (void)signal;
+    interrupted = 1;
+    (void)uv_async_send(&waker);
+}
+
+/* Without SA_RESTART, Ctrl-C also ends a read. The second Ctrl-C ends the process. */
+static void catch_interrupt(struct append *append)
+{
+    const struct sigaction action = {.sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND};
+    (void)uv_async_init(&append->session.loop, &waker, NULL);
+    (void)sigaction(SIGINT, &action, NULL);
+}
+
+static int finish_all(struct append *append)
+{
+    int stopped = interrupted ? EXIT_REFUSED : append->stopped;
+    int code = append_report_end(&append->report, stopped != EXIT_OK);
+    if (stopped != EXIT_OK && append->taken == 0) {
+        say("stopped: no entry of %s was sent", append->source.name);
+    } else if (stopped != EXIT_OK) {
+        say("stopped after entry %" PRIu64 " of %s: the rest was not sent", append->taken,
+            append->source.name);
+    }
+    return code != EXIT_OK ? code : stopped;
+}
+
+static int append_all(struct append *append)
+{
+    append->flights = calloc(append->in_flight, sizeof *append->flights);
+    if (append->flights == NULL) {
+        say("out of memory");
+        return EXIT_REFUSED;
+    }
+    for (uint64_t i = 0; i < append->in_flight; i++) {
+        append->flights[i].append = append;
+        uv_timer_init(&append->session.loop, &append->flights[i].timer);
+        append->flights[i].timer.data = &append->flights[i];
+    }
+    uv_timer_init(&append->session.loop, &append->pacer);
+    append->pacer.data = append;
+    catch_interrupt(append);
+    append->begun_us = steady_clock_us();
+    fill(append);
+    while (append->busy > 0 || !(append->exhausted || interrupted)) {
+        uv_run(&append->session.loop, UV_RUN_ONCE);
+    }
+    uv_close((uv_handle_t *)&append->pacer, NULL);
+    uv_close((uv_handle_t *)&waker, NULL);
+    for (uint64_t i = 0; i < append->in_flight; i++) {
+        uv_close((uv_handle_t *)&append->flights[i].timer, NULL);
+    }
+    return finish_all(append);
+}
+
+static struct append append = {.in_flight = 1, .retry_s = RETRY_S};
+
+static int append_from(const struct context *context, const char *name)
+{
+    struct error err;
+    if (append_source_open(&append.source, name, &err) != STATUS_OK) {
+        return say_error(&err);
+    }
+    if (append_report_begin(&append.report, append.acknowledged, context->json, &err) !=
+        STATUS_OK) {
+        append_source_close(&append.source);
+        return say_error(&err);
+    }
+    int code = session_open(&append.session, context);
+    if (code == EXIT_OK) {
+        code = append_all(&append);
+        session_close(&append.session);
+        free(append.flights);
+    }
+    append_source_close(&append.source);
+    return append_report_deinit(&append.report) || code != EXIT_OK ? code : EXIT_REFUSED;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    append.source.check_only = append.report.check_only;
+    return append_from(context, argc > 0 ? argv[0] : "-");
+}
+
+static const struct option_row options[] = {
+    {"delimited", .flag = &append.source.delimited},
+    {"in-flight", .number = &append.in_flight, .low = 1, .high = IN_FLIGHT_MAX},
+    {"rate", .number = &append.rate, .low = 1, .high = RATE_MAX},
+    {"check-only", .flag = &append.report.check_only},
+    {"acknowledged", .text = &append.acknowledged},
+    {"progress", .flag = &append.report.progress},
+    {"retry", .number = &append.retry_s, .low = 1, .high = RETRY_MAX_S},
+    {0},
+};
+
+const struct command append_command = {
+    .name = "append",
+    .summary = "records entries",
+    .help = "zhurnalctl append [FILE] [--delimited] [--in-flight N] [--rate N]\n"
+            "                  [--check-only] [--acknowledged FILE] [--progress]\n"
+            "                  [--retry SECONDS]\n"
+            "    Reads AppendRequests from FILE. Without FILE, or with -, it reads standard\n"
+            "    input. They are proto3 JSON objects, one after another:\n"
+            "    {\"draft\": {\"school\": \"77\", \"actor\": {…}, \"events\": [{\"day\": 20261123, "
+            "…}]}}\n"
+            "    An entry id is base64, 32 hexadecimal digits or a UUID. Without one, append\n"
+            "    makes it. An entry without an answer is sent again, the same bytes, to the\n"
+            "    next endpoint. It is recorded once.\n"
+            "  --delimited          reads protobuf: each message after its length as a varint\n"
+            "  --in-flight N        sends N entries at a time. With 1, the default, they are\n"
+            "                       recorded in their order\n"
+            "  --rate N             sends no more than N entries a second\n"
+            "  --check-only         only asks for the verdicts: nothing is recorded\n"
+            "  --acknowledged FILE  adds a line for each recorded entry: school, id, index\n"
+            "  --progress           shows progress even if standard error is no terminal\n"
+            "  --retry SECONDS      ends if an entry gets no answer for so long (60)\n"
+            "    It ends with a summary. Exit 1 if an entry was refused, 3 if one got no\n"
+            "    answer. Ctrl-C waits for the entries that were sent; a second Ctrl-C does\n"
+            "    not.\n",
+    .options = options,
+    .operands_max = 1,
+    .run = run,
+};

@@ -1,0 +1,36 @@
+/* The requests that append sends, from a file or standard input: proto3 JSON objects one after
+ * another, or protobuf messages, each after its length as a varint. */
+#ifndef CLI_SCHOOL_APPEND_SOURCE_H
+#define CLI_SCHOOL_APPEND_SOURCE_H
+
+#include "base/bytes.h"
+#include "base/status.h"
+#include "proto/codec/json.h"
+
+struct append_source {
+    struct json_source json; /* json.file is the source in both forms. */
+    const char *name;
+    bool delimited;
+    bool check_only; /* Sets it in every request. */
+    uint64_t count;
+};
+
+/* One encoded request. */
+struct append_item {
+    uint8_t *request; /* The caller frees it. */
+    size_t size;
+    bool too_large;  /* No node will ever accept it. */
+    uint64_t number; /* Its place in the source, from 1. */
+    uint64_t school;
+    uint8_t entry_id[16];
+};
+
+/* "-" is standard input. */
+int append_source_open(struct append_source *source, const char *name, struct error *err);
+void append_source_close(struct append_source *source);
+
+/* Reads the next request. Makes an entry id if JSON has none. STATUS_NOT_FOUND: the source has
+ * ended. STATUS_IO: it cannot be read. Other errors name the request. */
+int append_source_next(struct append_source *source, struct append_item *item, struct error *err);
+
+#endif

@@ -1,0 +1,29 @@
+/* The import, for other commands. Functions return an exit code, and have said what is wrong. */
+#ifndef CLI_SCHOOL_IMPORT_IMPORT_H
+#define CLI_SCHOOL_IMPORT_IMPORT_H
+
+#include "cli/common/command.h"
+
+#include <stddef.h>
+
+enum { IMPORT_NAME_SIZE = 512 };
+
+struct import_request {
+    const char *path; /* NULL with undo and lists_loads. */
+    uint64_t school;  /* 0: that of the file. */
+    bool found, dry_run, large;
+    bool undo, lists_loads;
+    uint64_t load; /* To take back. 0: the newest. */
+    bool quiet;    /* It prints nothing on standard output. */
+    const char *const *answers;
+    size_t answer_count;
+    uint64_t *head_out; /* Optional. It gets the head's id. */
+};
+
+/* Reads the file without calling a node. *school is 0, and name is empty, if the file has none. */
+int import_peek(
+    const struct import_request *request, uint64_t *school, char name[IMPORT_NAME_SIZE]);
+
+int import_run(const struct context *context, const struct import_request *request);
+
+#endif

@@ -1,0 +1,215 @@
+/* zhurnalctl print: the journal on paper, for archives and for families without a computer. */
+#include "base/file.h"
+#include "base/time/wall_clock.h"
+#include "cli/client/document_fetch.h"
+#include "cli/client/names.h"
+#include "cli/common/options.h"
+#include "cli/common/text.h"
+#include "cli/school/pdf.h"
+#include "documents/paper/paper.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { DECIMAL = 10 };
+
+static struct {
+    struct paper_options options;
+    const char *output, *code;
+} asked;
+
+/* ---- the file ---- */
+
+static bool ends_with(const char *text, const char *end)
+{
+    size_t size = strlen(text);
+    return size >= strlen(end) && strcmp(text + size - strlen(end), end) == 0;
+}
+
+static int write_file(const char *path, struct bytes text)
+{
+    struct error err;
+    return file_write_unflushed(path, text, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
+}
+
+/* Without a browser there is HTML under the same name, which any browser prints. */
+static int write_pdf(const char *path, struct bytes html)
+{
+    char other[CLI_PATH_SIZE];
+    struct error err;
+    int status = pdf_write(html, path, &err);
+    if (status != STATUS_NOT_FOUND) {
+        return status == STATUS_OK ? EXIT_OK : say_error(&err);
+    }
+    size_t size = strlen(path) - (ends_with(path, ".pdf") ? strlen(".pdf") : 0);
+    snprintf(other, sizeof other, "%.*s.html", (int)size, path);
+    int code = write_file(other, html);
+    if (code == EXIT_OK) {
+        say("there is no browser here to make a PDF: open %s in one, and print it", other);
+    }
+    return code;
+}
+
+static int write_paper(const struct paper *paper)
+{
+    char *html = paper_html(paper, NULL);
+    int code = EXIT_REFUSED;
+    if (html == NULL) {
+        say("out of memory");
+    } else if (ends_with(asked.output, ".txt")) {
+        code = write_file(asked.output, paper_text(paper));
+    } else if (ends_with(asked.output, ".html")) {
+        code = write_file(asked.output, bytes_of(html, strlen(html)));
+    } else {
+        code = write_pdf(asked.output, bytes_of(html, strlen(html)));
+    }
+    free(html);
+    if (code == EXIT_OK && paper_index(paper) != 0) {
+        printf("registered at index %" PRIu64 "\n", paper_index(paper));
+    }
+    if (code == EXIT_OK && asked.code != NULL) {
+        struct paper_description about;
+        paper_describe(paper, &about);
+        char line[3 * WORDS_NAME_SIZE];
+        snprintf(line, sizeof line, "%s; %s; as of %s, index %" PRIu64, paper_title(paper),
+            about.period, about.moment, about.index);
+        text_write(line, strlen(line), stdout);
+        putchar('\n');
+    }
+    if (code == EXIT_OK && paper_awaits_level(paper)) {
+        say("the file is a working copy: raise the feature level to 11 to register such a paper");
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+/* ---- the command ---- */
+
+static bool read_order(char **argv)
+{
+    struct paper_options *options = &asked.options;
+    char *end;
+    options->now_ms = wall_clock_ms();
+    uuid7(options->now_ms, options->entry_id);
+    if (!paper_find_kind(argv[0], &options->kind)) {
+        say("there is no paper '%s': see zhurnalctl print --help", argv[0]);
+        return false;
+    }
+    options->id = strtoull(argv[1], &end, DECIMAL);
+    if (!paper_is_of_class(options->kind) && (*end != '\0' || options->id == 0)) {
+        say("'%s' is no id", argv[1]);
+        return false;
+    }
+    if (options->is_registered && options->person == 0) {
+        say("who registers it? give --person and --role");
+        return false;
+    }
+    return true;
+}
+
+static bool read_code(void)
+{
+    struct paper_options *options = &asked.options;
+    struct paper_name name;
+    if (options->period != 0 || options->day != 0 || options->is_of_year || options->as_of != 0 ||
+        options->is_registered) {
+        say("the code says which paper it is: give only --school and -o with it");
+        return false;
+    }
+    if (!paper_name_find(bytes_of(asked.code, strlen(asked.code)), &name)) {
+        say("this code names no paper: it must have paper=KIND.ID… For an older printout give its "
+            "kind and id, and the number of its entry by --as-of");
+        return false;
+    }
+    paper_options_of_name(options, &name);
+    return true;
+}
+
+static int find_class(struct cli_session *session, const char *name)
+{
+    Zhurnal__V1__GetSchoolRequest school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    actor.person = asked.options.person;
+    actor.role = asked.options.role;
+    school.actor = actor.person != 0 ? &actor : NULL;
+    school.school = asked.options.school;
+    return names_find(session, &school, NAMES_OF_CLASSES, name, &asked.options.id);
+}
+
+static int print(struct cli_session *session)
+{
+    struct paper *paper = paper_create(&asked.options);
+    int code =
+        paper != NULL ? document_fetch(session, paper_calls(paper), NULL, NULL) : EXIT_REFUSED;
+    code = code == EXIT_OK ? write_paper(paper) : code;
+    paper_free(paper);
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct cli_session session;
+    if (argc != (asked.code != NULL ? 0 : 2) || asked.options.school == 0 || asked.output == NULL) {
+        say("print what, and where to? give a kind, an id, --school ID and -o FILE");
+        return EXIT_WRONG_USE;
+    }
+    if (asked.code != NULL ? !read_code() : !read_order(argv)) {
+        return EXIT_WRONG_USE;
+    }
+    int code = session_open(&session, context);
+    if (code == EXIT_OK) {
+        code = argc > 0 && paper_is_of_class(asked.options.kind) ? find_class(&session, argv[1])
+                                                                 : EXIT_OK;
+        code = code == EXIT_OK ? print(&session) : code;
+        session_close(&session);
+    }
+    return code;
+}
+
+static const struct option_row options[] = {
+    {"school", .number = &asked.options.school, .low = 1},
+    {"period", .number = &asked.options.period, .low = 1},
+    {"year", .flag = &asked.options.is_of_year},
+    {"day", .day = &asked.options.day},
+    {"as-of", .number = &asked.options.as_of, .low = 1},
+    {"code", .text = &asked.code},
+    {"register", .flag = &asked.options.is_registered},
+    {"output", .text = &asked.output},
+    {"o", .text = &asked.output},
+    OPTIONS_ACTOR(asked.options),
+    {0},
+};
+
+const struct command print_command = {
+    .name = "print",
+    .summary = "prints pages, diaries and sheets to PDF",
+    .help = "zhurnalctl print KIND ID --school ID -o FILE [--year] [--day YYYYMMDD]\n"
+            "                 [--period ID] [--as-of INDEX] [--register]\n"
+            "                 [--person ID --role ROLE]\n"
+            "zhurnalctl print --code TEXT --school ID -o FILE\n"
+            "    KIND and whose ID, or a class's name, such as 7Б:\n"
+            "      page PAGE        marks, topics and homework of a period\n"
+            "      sheet CLASS      its final marks of a period\n"
+            "      journal CLASS    its list and all its pages, to be bound\n"
+            "      list CLASS       its pupils with their parents, today\n"
+            "      diary PUPIL      a week\n"
+            "      diaries CLASS    the same week of all its pupils\n"
+            "      asked SCHOOL     the same of all whose families want it on paper\n"
+            "      card PUPIL       the report card of a year\n"
+            "      cards CLASS      those of all its pupils\n"
+            "      leaver PUPIL     the same with current marks, for the next school\n"
+            "      council YEAR     the lists for the protocol of the teachers' council\n"
+            "    FILE is a PDF if chromium is installed, else HTML. A name that ends with\n"
+            "    .html or .txt always gives that. The footer has the SHA-256 of the text.\n"
+            "  --day, --year  the period or week of that day; its whole school year\n"
+            "  --register     enters the printout into the register of documents\n"
+            "  --as-of        the paper as it stood at that index: so a former printout\n"
+            "                 is made again, with the same SHA-256\n"
+            "  --code         the paper that the text of a QR code names, as it stood then\n",
+    .options = options,
+    .operands_max = 2,
+    .usual_caller = "auditor",
+    .run = run,
+};

@@ -1,0 +1,262 @@
+/* zhurnalctl report: what a head, a deputy or an inspector asks for now and then. */
+#include "cli/client/method.h"
+#include "cli/client/names.h"
+#include "cli/common/options.h"
+#include "cli/school/report_format.h"
+#include "cli/school/report_person.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { ARGUMENTS_MAX = 16, DECIMAL = 10 };
+
+static struct {
+    Zhurnal__V1__Actor actor;
+    uint64_t school, min_index;
+    struct max_age max_age;
+    enum report_format format;
+    bool is_html;
+} asked = {.actor = ZHURNAL__V1__ACTOR__INIT};
+
+static Zhurnal__V1__Actor *actor(void)
+{
+    return asked.actor.person != 0 || asked.actor.role != 0 ? &asked.actor : NULL;
+}
+
+/* ---- all reports ---- */
+
+static int show_list(void *arg, const ProtobufCMessage *message)
+{
+    const Zhurnal__V1__ListReportsResponse *list = (const void *)message;
+    struct cli_table table;
+    (void)arg;
+    table_init(&table, "name\targuments\ttitle");
+    for (size_t i = 0; i < list->n_reports; i++) {
+        const Zhurnal__V1__Report *report = list->reports[i];
+        char arguments[256] = "";
+        for (size_t k = 0, used = 0; k < report->n_parameters && used < sizeof arguments; k++) {
+            used += (size_t)snprintf(arguments + used, sizeof arguments - used, "%s%s=…",
+                k > 0 ? " " : "", report->parameters[k]->name);
+        }
+        table_add(&table, "%s\t%s\t%s", report->name, arguments, report->title);
+    }
+    int status = table_write(&table, stdout);
+    table_deinit(&table);
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static int list_reports(struct cli_session *session)
+{
+    Zhurnal__V1__ListReportsRequest request = ZHURNAL__V1__LIST_REPORTS_REQUEST__INIT;
+    const struct method_taker taker = {.take = show_list};
+    struct method method;
+    request.actor = actor();
+    request.school = asked.school;
+    request.min_index = asked.min_index;
+    return !method_find("ReportService/ListReports", &method) ? EXIT_REFUSED
+        : asked.format == REPORT_JSON ? method_call(session, &method, &request.base)
+                                      : method_call_with(session, &method, &request.base, &taker);
+}
+
+/* ---- one report ---- */
+
+static int show_part(void *arg, const ProtobufCMessage *message)
+{
+    int status = report_writer_add(arg, (const Zhurnal__V1__RunReportResponse *)message);
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static int find_name(struct cli_session *session, enum names_of of, const char *text,
+    Zhurnal__V1__Argument *argument)
+{
+    Zhurnal__V1__GetSchoolRequest school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
+    uint64_t id = 0;
+    school.actor = actor();
+    school.school = asked.school;
+    school.min_index = asked.min_index;
+    int code = names_find(session, &school, of, text, &id);
+    argument->value = (int64_t)id;
+    return code;
+}
+
+/* Cuts "from=20260901" in two. Returns the exit code, after it has said what is wrong. */
+static int take_argument(struct cli_session *session, char *text, Zhurnal__V1__Argument *argument)
+{
+    char *equals = strchr(text, '=');
+    char *end;
+    if (equals == NULL || equals == text) {
+        say("an argument is NAME=VALUE, as in from=20260901, not '%s'", text);
+        return EXIT_WRONG_USE;
+    }
+    *equals = '\0';
+    zhurnal__v1__argument__init(argument);
+    argument->name = text;
+    if (strcmp(text, "class") == 0) {
+        return find_name(session, NAMES_OF_CLASSES, equals + 1, argument);
+    }
+    if (strcmp(text, "period") == 0) {
+        return find_name(session, NAMES_OF_PERIODS, equals + 1, argument);
+    }
+    argument->value = strtoll(equals + 1, &end, DECIMAL);
+    const bool is_number = end != equals + 1 && *end == '\0';
+    if (!is_number && (strcmp(text, "person") == 0 || strcmp(text, "guardian") == 0)) {
+        say("%s is an id, not '%s': zhurnalctl call ListPersons shows the ids", text, equals + 1);
+        return EXIT_WRONG_USE;
+    }
+    if (!is_number) {
+        say("%s is a number, and a day is written 20261123, not '%s'. Without NAME, report lists "
+            "the arguments",
+            text, equals + 1);
+        return EXIT_WRONG_USE;
+    }
+    return EXIT_OK;
+}
+
+static int run_report(struct cli_session *session, int argc, char **argv)
+{
+    Zhurnal__V1__RunReportRequest request = ZHURNAL__V1__RUN_REPORT_REQUEST__INIT;
+    Zhurnal__V1__Argument arguments[ARGUMENTS_MAX];
+    Zhurnal__V1__Argument *list[ARGUMENTS_MAX];
+    struct report_writer writer;
+    struct method method;
+    const struct method_taker taker = {.take = show_part, .arg = &writer};
+    for (int i = 1; i < argc; i++) {
+        list[i - 1] = &arguments[i - 1];
+        int taken = take_argument(session, argv[i], &arguments[i - 1]);
+        if (taken != EXIT_OK) {
+            return taken;
+        }
+    }
+    request.actor = actor();
+    request.school = asked.school;
+    request.min_index = asked.min_index;
+    request.name = argv[0];
+    request.arguments = list;
+    request.n_arguments = (size_t)argc - 1;
+    report_writer_init(&writer, asked.format, stdout);
+    int code = method_find("ReportService/RunReport", &method)
+        ? method_call_with(session, &method, &request.base, &taker)
+        : EXIT_REFUSED;
+    if (code != EXIT_OK) {
+        report_book_deinit(&writer.book); /* A part of a workbook would look whole. */
+    }
+    int status = report_writer_end(&writer);
+    if (status != STATUS_OK && !reader_has_left()) {
+        say("the report cannot be written: %s", status_text(status));
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+/* The export about a person is a call of its own, because it can be longer than any report. */
+static int run_person(struct cli_session *session, int argc, char **argv)
+{
+    Zhurnal__V1__ExportPersonRequest request = ZHURNAL__V1__EXPORT_PERSON_REQUEST__INIT;
+    for (int i = 1; i < argc; i++) {
+        Zhurnal__V1__Argument argument;
+        int taken = take_argument(session, argv[i], &argument);
+        if (taken != EXIT_OK) {
+            return taken;
+        }
+        if (strcmp(argument.name, "person") == 0) {
+            request.person = (uint64_t)argument.value;
+        } else if (strcmp(argument.name, "guardian") == 0) {
+            request.guardian = (uint64_t)argument.value;
+        } else {
+            say("report person takes person=ID and guardian=ID, not '%s'", argument.name);
+            return EXIT_WRONG_USE;
+        }
+    }
+    if (request.person == 0) {
+        say("about whom? give person=ID; zhurnalctl call ListPersons shows the ids");
+        return EXIT_WRONG_USE;
+    }
+    request.actor = actor();
+    request.school = asked.school;
+    request.min_index = asked.min_index;
+    return report_person(session, &request, asked.format, asked.is_html);
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct cli_session session;
+    if (asked.school == 0) {
+        say("of which school? give --school ID");
+        return EXIT_WRONG_USE;
+    }
+    if (asked.format == REPORT_XLSX && (argc == 0 || isatty(STDOUT_FILENO))) {
+        say("a workbook needs a report and a file, as in: report NAME … -o xlsx > report.xlsx");
+        return EXIT_WRONG_USE;
+    }
+    bool is_person = argc > 0 && strcmp(argv[0], "person") == 0;
+    if (asked.is_html && !is_person) {
+        say("-o html is for the export about a person, as in: report person person=ID -o html");
+        return EXIT_WRONG_USE;
+    }
+    static struct context with_format; /* This command takes -o itself. */
+    with_format = *context;
+    with_format.json = argc == 0 && asked.format == REPORT_JSON;
+    int code = session_open(&session, &with_format);
+    if (code == EXIT_OK) {
+        session.max_age = asked.max_age;
+        code = argc == 0 ? list_reports(&session)
+            : is_person  ? run_person(&session, argc, argv)
+                         : run_report(&session, argc, argv);
+        session_close(&session);
+    }
+    return code;
+}
+
+static bool take_format(void *arg, const char *text)
+{
+    static const char *const names[] = {[REPORT_TABLE] = "table",
+        [REPORT_JSON] = "json",
+        [REPORT_CSV] = "csv",
+        [REPORT_XLSX] = "xlsx"};
+    asked.is_html = strcmp(text, "html") == 0;
+    for (unsigned i = 0; i < sizeof names / sizeof *names; i++) {
+        if (strcmp(text, names[i]) == 0) {
+            *(enum report_format *)arg = (enum report_format)i;
+            return true;
+        }
+    }
+    if (!asked.is_html) {
+        say("-o is table, json, csv or xlsx, not '%s'", text);
+    }
+    return asked.is_html;
+}
+
+static const struct option_row options[] = {
+    {"school", .number = &asked.school, .low = 1},
+    {"min-index", .number = &asked.min_index, .low = 1},
+    {"max-age", .take = session_take_max_age, .arg = &asked.max_age},
+    {"output", .take = take_format, .arg = &asked.format},
+    {"o", .take = take_format, .arg = &asked.format},
+    OPTIONS_ACTOR(asked.actor),
+    {0},
+};
+
+const struct command report_command = {
+    .name = "report",
+    .summary = "runs a report, or lists them",
+    .help = "zhurnalctl report --school ID [NAME [ARGUMENT=VALUE]...]\n"
+            "                  [-o table|json|csv|xlsx|html] [--min-index INDEX]\n"
+            "                  [--max-age TIME] [--person ID --role ROLE]\n"
+            "    Without NAME it lists the reports with their arguments. Days are written\n"
+            "    20261123, classes 7Б, and periods quarter-2, half-year-1 or year.\n"
+            "    zhurnalctl report --school 77 timeliness from=20260901 to=20261231\n"
+            "    zhurnalctl report --school 77 sheet class=7Б period=quarter-2\n"
+            "    `report person` gives all that the journal holds about one person. With\n"
+            "    guardian=ID it also has that guardian's own letters and requests about\n"
+            "    the pupil. Otherwise it has nothing of any guardian.\n"
+            "    zhurnalctl report --school 77 person person=41 guardian=31 -o html > a.html\n"
+            "  -o html         of `report person`: the file that a parent can read\n"
+            "  -o csv          for Excel: UTF-8, semicolons, decimal comma\n"
+            "  -o xlsx         a workbook, on standard output: add > report.xlsx\n"
+            "  --max-age TIME  refuses data that may be older, as in zhurnalctl page\n",
+    .options = options,
+    .operands_max = 1 + ARGUMENTS_MAX,
+    .usual_caller = "auditor",
+    .run = run,
+};

@@ -1,0 +1,35 @@
+/* The answer of a report as a table for a terminal, as JSON, as CSV, or as a workbook.
+ *
+ * CSV is what a Russian Excel opens as it is: UTF-8 with a byte order mark, semicolons, a decimal
+ * comma. A text that Excel would take for a formula gets an apostrophe before it. */
+#ifndef CLI_SCHOOL_REPORT_FORMAT_H
+#define CLI_SCHOOL_REPORT_FORMAT_H
+
+#include "cli/common/table.h"
+#include "documents/export/report_book.h"
+#include <zhurnal/v1/report.pb-c.h>
+
+#include <stdbool.h>
+
+struct json_t; /* jansson's. */
+
+enum report_format { REPORT_TABLE, REPORT_JSON, REPORT_CSV, REPORT_XLSX };
+
+struct report_writer {
+    enum report_format format;
+    FILE *out;
+    /* The first message has the names of the columns. */
+    struct json_t *columns, *former, *names; /* The keys of JSON. */
+    bool has_begun;
+    struct cli_table table;
+    struct report_book book;
+    int status; /* The first error. */
+};
+
+void report_writer_init(struct report_writer *writer, enum report_format format, FILE *out);
+/* Takes the messages of one answer in their order. Returns the status. */
+int report_writer_add(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part);
+/* Writes what is left, and frees all. STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+int report_writer_end(struct report_writer *writer);
+
+#endif

@@ -1,0 +1,441 @@
+/* zhurnalctl cert: the cluster's authority, and the certificates that it signs. */
+#include "cli/setup/cert/cert.h"
+
+#include "base/bytes.h"
+#include "base/directory.h"
+#include "base/file.h"
+#include "base/hex.h"
+#include "base/uuid.h"
+#include "cli/common/options.h"
+#include "rpc/certs/authority.h"
+#include "rpc/certs/log_key.h"
+#include "rpc/certs/pem_file.h"
+#include "rpc/orders/orders_file.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { DAYS_MAX = 3650 };
+
+static struct issue {
+    struct certificate_request request;
+    const char *hosts[CERTIFICATE_HOSTS_MAX];
+    uint64_t schools[IDENTITY_SCHOOLS_MAX];
+    uint64_t days;
+    const char *out, *name;
+} issue;
+
+static struct cert_revoking revoking;
+static bool is_new_key;
+static const char *cluster_id;
+
+/* ---- cert init ---- */
+
+static bool has_file(const char *dir, const char *name)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    return directory_join(path, dir, name) == STATUS_OK && access(path, F_OK) == 0;
+}
+
+/* The new authority has signed nothing yet. If it stayed, the command could not be repeated. */
+static int create_log_key_or_undo(
+    const char *dir, const uint8_t cluster[UUID_SIZE], struct error *err)
+{
+    const bool had_key = has_file(dir, LOG_KEY_FILE) || has_file(dir, LOG_KEY_PUBLIC_FILE);
+    int status = log_key_create(dir, cluster, err);
+    if (status != STATUS_OK) {
+        authority_remove(dir);
+        if (!had_key) {
+            log_key_remove(dir);
+        }
+    }
+    return status;
+}
+
+static int init(const struct context *context)
+{
+    uint8_t cluster[UUID_SIZE];
+    char hex[2 * UUID_SIZE + 1];
+    struct authority *authority;
+    struct error err;
+    random_bytes(cluster, sizeof cluster);
+    int status = authority_create(&authority, cluster, (int64_t)time(NULL), &err);
+    if (status == STATUS_OK) {
+        status = authority_save(authority, context->tls, &err);
+    }
+    if (status == STATUS_OK) {
+        status = create_log_key_or_undo(context->tls, cluster, &err);
+    }
+    authority_destroy(authority);
+    if (status != STATUS_OK) {
+        return say_error(&err);
+    }
+    printf("cluster %s: its authority is in %s\n", hex_encode(cluster, sizeof cluster, hex),
+        context->tls);
+    return EXIT_OK;
+}
+
+/* ---- cert issue ---- */
+
+/* Paths of what is written. */
+struct files {
+    char authority[CLI_PATH_SIZE], certificate[CLI_PATH_SIZE], key[CLI_PATH_SIZE];
+};
+
+static bool name_files(const char *out, struct files *files)
+{
+    const char *name = issue.name != NULL ? issue.name : identity_kind_text(issue.request.kind);
+    int sizes[] = {snprintf(files->authority, CLI_PATH_SIZE, "%s/ca.pem", out),
+        snprintf(files->certificate, CLI_PATH_SIZE, "%s/%s.pem", out, name),
+        snprintf(files->key, CLI_PATH_SIZE, "%s/%s.key", out, name)};
+    if (sizes[0] < CLI_PATH_SIZE && sizes[1] < CLI_PATH_SIZE && sizes[2] < CLI_PATH_SIZE) {
+        return true;
+    }
+    say("the path is too long: %.60s…", out);
+    return false;
+}
+
+static bool is_renewal_of(struct bytes newer, struct bytes older)
+{
+    struct certificate a;
+    struct certificate b;
+    return certificate_parse(newer, &a, NULL) == STATUS_OK &&
+        certificate_parse(older, &b, NULL) == STATUS_OK && certificate_can_replace(&a, &b);
+}
+
+/* The authority's certificate goes beside the new one, so that the directory serves as --tls. */
+static int put_authority(const struct authority *authority, const char *path, struct error *err)
+{
+    const struct bytes wanted = authority_certificate(authority);
+    struct buffer there;
+    int status = file_create(path, wanted, FILE_PRIVATE, err);
+    if (status != STATUS_EXISTS) {
+        return status;
+    }
+    buffer_init(&there);
+    status = pem_file_read(path, &there, err);
+    if (status == STATUS_OK && !bytes_equal(buffer_bytes(&there), wanted)) {
+        status = is_renewal_of(wanted, buffer_bytes(&there))
+            ? file_replace(path, wanted, FILE_OF_DIRECTORY_OWNER, err)
+            : error_set(err, STATUS_INVALID, "%s is another authority's: give another --out", path);
+    }
+    buffer_deinit(&there);
+    return status;
+}
+
+static int save(const struct authority *authority, const struct issued *issued,
+    const struct files *files, struct error *err)
+{
+    int status = put_authority(authority, files->authority, err);
+    if (status == STATUS_OK) {
+        status = issued_save(issued, files->certificate, files->key, err);
+    }
+    return status;
+}
+
+/* The other orders name the callers of other schools. */
+static int hand_on_orders_of_nodes(const struct orders *orders, const char *path, struct error *err)
+{
+    struct buffer text = {0};
+    int status = STATUS_OK;
+    for (size_t i = 0; i < orders_count(orders) && status == STATUS_OK; i++) {
+        const struct order *order = orders_at(orders, i);
+        if (order->kind == ORDER_AUTHORITY ||
+            (order->kind == ORDER_REVOCATION &&
+                order->certificate.identity.kind == IDENTITY_NODE)) {
+            status = error_set(err, orders_append_text(order, &text), "out of memory");
+        }
+    }
+    if (status == STATUS_OK && text.size > 0 && access(path, F_OK) != 0) {
+        status = file_replace(path, buffer_bytes(&text), FILE_OF_DIRECTORY_OWNER, err);
+    }
+    buffer_deinit(&text);
+    return status;
+}
+
+/* The new holder must know who is revoked, and a new node for whom to encrypt. Without revocations
+ * and a recipient there is nothing to tell. */
+static int hand_on_orders(struct orders *orders, const char *out, struct error *err)
+{
+    char path[CLI_PATH_SIZE];
+    bool has_statements = false;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        has_statements = has_statements || order_der(orders_at(orders, i)).size == 0;
+    }
+    (void)snprintf(path, sizeof path, "%s/" ORDERS_FILE, out);
+    if (issue.request.kind == IDENTITY_AUDITOR && issue.request.school_count > 0) {
+        return hand_on_orders_of_nodes(orders, path, err);
+    }
+    return has_statements ? orders_save(orders, path, err) : STATUS_OK;
+}
+
+/* The certificate is good also if it cannot be noted: the first node that sees it does that. */
+static void note(struct district_orders *district, const struct issued *issued, const char *out)
+{
+    struct error err;
+    if (orders_add_pem(district->orders, buffer_bytes(&issued->certificate), &err) != STATUS_OK ||
+        hand_on_orders(district->orders, out, &err) != STATUS_OK) {
+        (void)say_error(&err);
+    }
+    (void)district_orders_save(district);
+}
+
+static int sign(struct district_orders *district, const char *from, const char *out)
+{
+    const struct authority *authority = district->authority;
+    struct files files = {0};
+    struct issued issued;
+    struct error err;
+    if (!name_files(out, &files)) {
+        return EXIT_WRONG_USE;
+    }
+    int status = authority_issue(authority, &issue.request, (int64_t)time(NULL), &issued, &err);
+    if (status == STATUS_OK) {
+        status = directory_make_one(out, &err);
+    }
+    if (status == STATUS_OK) {
+        status = save(authority, &issued, &files, &err);
+    }
+    if (status == STATUS_OK) {
+        note(district, &issued, out);
+        cert_hand_on_log_key(
+            from, out, authority_cluster(authority), issue.request.kind == IDENTITY_NODE);
+    }
+    issued_deinit(&issued);
+    if (status == STATUS_EXISTS) {
+        say("%s: to renew it, give another --out or --name and then replace both files", err.text);
+        return EXIT_REFUSED;
+    }
+    if (status != STATUS_OK) {
+        return say_error(&err);
+    }
+    printf("%s, %s\n", files.certificate, files.key);
+    return EXIT_OK;
+}
+
+static bool is_revoked(const struct orders *orders)
+{
+    char id[HEX_ID_SIZE];
+    enum identity_kind kind = issue.request.kind;
+    const char *name = kind == IDENTITY_NODE ? hex_id(issue.request.node, id) : issue.request.name;
+    if (orders_revocation(orders, kind, name) == NULL) {
+        return false;
+    }
+    say("%s %s is revoked for good, and a new certificate would be refused too: choose another "
+        "name",
+        identity_kind_text(kind), name);
+    return true;
+}
+
+/* With the addresses, the directory is all that a caller needs. A file that is there may name the
+ * nodes as that caller reaches them, so only a witness's is written anew. */
+static int hand_on_endpoints(const struct context *context, const char *out)
+{
+    const bool is_witness = issue.request.kind == IDENTITY_WITNESS;
+    char path[CLI_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%s/" ENDPOINTS_FILE, out);
+    int code = context->endpoint_count > 0 && (is_witness || access(path, F_OK) != 0)
+        ? options_save_endpoints(out, context)
+        : EXIT_OK;
+    if (code == EXIT_OK && is_witness) {
+        printf("%s must name each node as the witness reaches it, one HOST:PORT on each line.\n"
+               "Then give the directory to the witness, who runs: zhurnalctl witness %s\n",
+            path, out);
+    }
+    return code;
+}
+
+static int issue_one(const struct context *context)
+{
+    static struct district_orders district;
+    struct authority *authority;
+    struct error err;
+    if (issue.request.kind == 0) {
+        say("for whom? give --node, --frontend, --operator, --auditor, --founder or --witness");
+        return EXIT_WRONG_USE;
+    }
+    if (issue.request.kind == IDENTITY_NODE && issue.request.host_count == 0) {
+        say("at which addresses is the node called? give --address HOST for each: its callers "
+            "accept no other");
+        return EXIT_WRONG_USE;
+    }
+    if (issue.request.kind == IDENTITY_FRONTEND && issue.request.school_count == 0) {
+        say("which schools does the front end serve? give --school ID for each");
+        return EXIT_WRONG_USE;
+    }
+    issue.request.hosts = issue.hosts;
+    issue.request.schools = issue.schools;
+    /* Nobody in the district looks after a witness, and its certificate opens no personal data. */
+    bool lasts_long = issue.days == 0 && issue.request.kind == IDENTITY_WITNESS;
+    issue.request.days = lasts_long ? DAYS_MAX : (int)issue.days;
+    if (authority_load(&authority, context->tls, &err) != STATUS_OK) {
+        say("%s: --tls names the directory that zhurnalctl cert init made", err.text);
+        return EXIT_REFUSED;
+    }
+    authority_destroy(authority);
+    int code = district_orders_open(&district, context, true);
+    if (code == EXIT_OK) {
+        /* `member replace` revokes a node by itself. A script of an earlier release may issue its
+         * certificate again, and so gets only the sentence. */
+        code = is_revoked(district.orders) && issue.request.kind != IDENTITY_NODE
+            ? EXIT_REFUSED
+            : sign(&district, context->tls, issue.out != NULL ? issue.out : context->tls);
+    }
+    district_orders_close(&district);
+    bool equips_caller = issue.request.kind != IDENTITY_NODE && issue.out != NULL &&
+        strcmp(issue.out, context->tls) != 0;
+    return code == EXIT_OK && equips_caller ? hand_on_endpoints(context, issue.out) : code;
+}
+
+/* ---- options ---- */
+
+/* arg is the kind of the certificate. */
+static bool take_who(void *arg, const char *text)
+{
+    enum identity_kind kind = *(const enum identity_kind *)arg;
+    if (issue.request.kind != 0) {
+        say("a certificate is for one caller: give --node, --frontend, --operator, --auditor, "
+            "--founder or --witness once");
+        return false;
+    }
+    issue.request.kind = kind;
+    issue.request.name = kind == IDENTITY_NODE ? NULL : text;
+    if (kind == IDENTITY_NODE && !hex_parse_id(text, &issue.request.node)) {
+        say("a node's id is 1 to 16 hexadecimal digits, not '%s'", text);
+        return false;
+    }
+    return true;
+}
+
+static bool take_address(void *arg, const char *text)
+{
+    (void)arg;
+    if (issue.request.host_count == CERTIFICATE_HOSTS_MAX) {
+        say("a certificate names at most %d addresses", CERTIFICATE_HOSTS_MAX);
+        return false;
+    }
+    issue.hosts[issue.request.host_count++] = text;
+    return true;
+}
+
+static bool take_school(void *arg, const char *text)
+{
+    (void)arg;
+    if (issue.request.school_count == IDENTITY_SCHOOLS_MAX) {
+        say("a certificate names at most %d schools", IDENTITY_SCHOOLS_MAX);
+        return false;
+    }
+    return options_number(
+        "school", text, 1, IDENTITY_SCHOOL_MAX, &issue.schools[issue.request.school_count++]);
+}
+
+static enum identity_kind kinds[] = {IDENTITY_NODE, IDENTITY_FRONTEND, IDENTITY_OPERATOR,
+    IDENTITY_AUDITOR, IDENTITY_FOUNDER, IDENTITY_WITNESS};
+
+static const struct option_row options[] = {
+    {"node", .take = take_who, .arg = &kinds[0]},
+    {"frontend", .take = take_who, .arg = &kinds[1]},
+    {"operator", .take = take_who, .arg = &kinds[2]},
+    {"auditor", .take = take_who, .arg = &kinds[3]},
+    {"founder", .take = take_who, .arg = &kinds[4]},
+    {"witness", .take = take_who, .arg = &kinds[5]},
+    {"address", .take = take_address},
+    {"school", .take = take_school},
+    {"out", .text = &issue.out},
+    {"name", .text = &issue.name},
+    {"days", .number = &issue.days, .low = 1, .high = DAYS_MAX},
+    {"why", .text = &revoking.why},
+    {"anyway", .flag = &revoking.anyway},
+    {"cluster", .text = &cluster_id},
+    {"new", .flag = &is_new_key},
+    {0},
+};
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    const char *what = argc > 0 ? argv[0] : "";
+    bool is_init = argc == 1 && strcmp(what, "init") == 0;
+    bool is_log_key = strcmp(what, "log-key") == 0;
+    if (argc == 1 && strcmp(what, "list") == 0) {
+        return cert_list(context);
+    }
+    if (argc == 1 && strcmp(what, "renew") == 0) {
+        return cert_renew(context);
+    }
+    if (argc == 3 && strcmp(what, "revoke") == 0) {
+        revoking.kind = argv[1];
+        revoking.name = argv[2];
+        return cert_revoke(context, &revoking);
+    }
+    if (strcmp(what, "revoke") == 0) {
+        say("whom? give a kind and a name, as in: zhurnalctl cert revoke operator duty");
+        return EXIT_WRONG_USE;
+    }
+    if (argc > 1) {
+        say("'%s' is not expected here: see 'zhurnalctl cert --help'", argv[1]);
+        return EXIT_WRONG_USE;
+    }
+    if (!is_init && !is_log_key && strcmp(what, "issue") != 0) {
+        say("cert init or cert issue, or cert list, renew, revoke or log-key? see 'zhurnalctl cert "
+            "--help'");
+        return EXIT_WRONG_USE;
+    }
+    if (context->tls == NULL) {
+        say("where is the authority? give --tls DIR");
+        return EXIT_WRONG_USE;
+    }
+    if (is_log_key) {
+        return cert_log_key(context, is_new_key);
+    }
+    if (is_init && cluster_id != NULL) {
+        return cert_init_successor(context, cluster_id);
+    }
+    return is_init ? init(context) : issue_one(context);
+}
+
+const struct command cert_command = {
+    .name = "cert",
+    .summary = "makes the cluster's authority; issues, lists, renews, revokes",
+    .help = "zhurnalctl cert init --tls DIR\n"
+            "    Makes the cluster's id and its authority. DIR/ca.pem is for everybody.\n"
+            "    DIR/ca.key signs certificates: keep it offline. DIR/log.key signs\n"
+            "    checkpoints, and DIR/log.pub is its public key.\n"
+            "  --cluster ID  a new authority for a cluster whose directory is lost or\n"
+            "                stolen. Prints the fingerprint that join needs\n"
+            "zhurnalctl cert issue --tls DIR WHO [--out DIR] [--name FILE] [--days N]\n"
+            "    Signs a certificate. Writes FILE.pem, FILE.key and ca.pem into the directory\n"
+            "    of --out, or else of --tls. log.pub goes there too, and for a node log.key.\n"
+            "    WHO is one of\n"
+            "      --node ID --address HOST...     a node, and the addresses it is called by\n"
+            "      --frontend NAME --school ID...  a front end of these schools\n"
+            "      --auditor NAME [--school ID]...  reads these schools, or else all\n"
+            "      --operator NAME, --founder NAME\n"
+            "      --witness NAME                  reads proofs and nothing else\n"
+            "    The ID of a node is 1 to 16 hexadecimal digits, that of a school is decimal.\n"
+            "    FILE is the kind, such as node or witness, unless --name is given.\n"
+            "    To renew a certificate, issue it into another --out. Then replace both\n"
+            "    files.\n"
+            "zhurnalctl cert list\n"
+            "    Exchanges the orders with all nodes. Prints each certificate with its end\n"
+            "    and its use, who is revoked, and the recipient of backups.\n"
+            "zhurnalctl cert renew --tls DIR\n"
+            "    Gives 30 years to the authority, and to the keys that nodes and portals\n"
+            "    show now. They fetch their new certificates themselves. Exit 1 if one of\n"
+            "    them is left out.\n"
+            "zhurnalctl cert revoke KIND NAME --tls DIR [--why TEXT] [--anyway]\n"
+            "    Ends all certificates of this name for good, and its open connections. KIND\n"
+            "    is node, frontend, operator, auditor, founder or witness. A node takes the\n"
+            "    portal of its machine with it.\n"
+            "  --anyway    also a name of which no certificate is known, or that the front\n"
+            "              ends of several schools share, or a node that is still a member\n"
+            "zhurnalctl cert log-key --tls DIR [--new]\n"
+            "    Gives DIR/log.key, which signs checkpoints, to all nodes that run. If the\n"
+            "    cluster has never had such a key, makes it first. You may repeat it. Exit 1\n"
+            "    if a node is left out, and 3 if none answers.\n"
+            "  --new       replaces a key that is lost or stolen. Its line stays in log.pub\n",
+    .options = options,
+    .operands_max = 3,
+    .run = run,
+};

@@ -1,0 +1,41 @@
+/* What the parts of zhurnalctl cert share. Each returns the exit code. Threads: one. */
+#ifndef CLI_SETUP_CERT_CERT_H
+#define CLI_SETUP_CERT_CERT_H
+
+#include "cli/client/order_round.h"
+#include "cli/common/text.h"
+
+enum { CERT_DATE_SIZE = 16 };
+
+struct cert_revoking {
+    const char *kind, *name;
+    const char *why; /* NULL: none is given. */
+    bool anyway;     /* Also a name of which no certificate is known. */
+};
+
+int cert_list(const struct context *context);
+int cert_renew(const struct context *context);
+int cert_revoke(const struct context *context, const struct cert_revoking *revoking);
+/* is_new: a key that exists is replaced. */
+int cert_log_key(const struct context *context, bool is_new);
+
+/* Copies log.pub to the directory of a new certificate, and log.key too for a node. What is missing
+ * is left out. It says what fails, and has no exit code, because the certificate is good anyway. */
+void cert_hand_on_log_key(
+    const char *from, const char *to, const uint8_t cluster[UUID_SIZE], bool is_node);
+
+/* What the nodes that answer have seen of a certificate. */
+struct cert_use {
+    bool is_shown;    /* A node has it as its own, or has a connection with it now. */
+    bool is_reported; /* A portal that fetches orders has used it. */
+    int64_t last_ms;  /* When a node last had a connection with it. 0: never. */
+};
+struct cert_use cert_use_of(const struct order_round *round, const struct order *certificate);
+
+/* "2026-12-17". Returns date. */
+const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE]);
+
+/* cert init --cluster ID. Returns the exit code. */
+int cert_init_successor(const struct context *context, const char *id);
+
+#endif

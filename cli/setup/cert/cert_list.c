@@ -1,0 +1,285 @@
+/* zhurnalctl cert list: the orders, and which certificates are in use. */
+#include "base/time/time_text.h"
+#include "base/time/time_units.h"
+#include "cli/common/json_out.h"
+#include "cli/common/table.h"
+#include "cli/common/text.h"
+#include "cli/setup/cert/cert.h"
+
+#include <jansson.h>
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <time.h>
+
+enum { KEY_SHOWN = 4, ROW_SCHOOLS_MAX = 256 };
+
+const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE])
+{
+    char moment[TIME_TEXT_SIZE];
+    (void)snprintf(date, CERT_DATE_SIZE, "%s", time_text_of_s(unix_s, TIME_AS_DAY, moment));
+    return date;
+}
+
+static bool is_order(ProtobufCBinaryData id, const struct order *order)
+{
+    return bytes_equal(bytes_of(id.data, id.len), bytes_of(order->id, ORDER_ID_SIZE));
+}
+
+struct cert_use cert_use_of(const struct order_round *round, const struct order *certificate)
+{
+    struct cert_use use = {0};
+    for (unsigned i = 0; i < ENDPOINTS_MAX; i++) {
+        const Zhurnal__V1__StatusResponse *status = round->status[i];
+        if (status == NULL || status->look_only) {
+            continue;
+        }
+        use.is_shown = use.is_shown || is_order(status->certificate_order, certificate);
+        for (size_t j = 0; j < status->n_callers; j++) {
+            const Zhurnal__V1__CallerStatus *caller = status->callers[j];
+            if (is_order(caller->order, certificate)) {
+                use.is_shown = use.is_shown || caller->connected;
+                use.is_reported = use.is_reported || caller->portal != NULL;
+                use.last_ms = caller->last_ms > use.last_ms ? caller->last_ms : use.last_ms;
+            }
+        }
+    }
+    return use;
+}
+
+/* Programs read these words, so they never change. */
+static const char *state_of(const struct order_round *round, const struct order *order)
+{
+    const struct orders *orders = round->district.orders;
+    int64_t now_s = (int64_t)time(NULL);
+    if (order->kind == ORDER_CERTIFICATE && orders_revoked(orders, &order->certificate.identity)) {
+        return "revoked";
+    }
+    if (cert_use_of(round, order).is_shown && order->certificate.not_after_s > now_s) {
+        return "in use";
+    }
+    if (orders_longest(orders, &order->certificate, now_s) != NULL) {
+        return "renewed";
+    }
+    return order->certificate.not_after_s > now_s ? "valid" : "expired";
+}
+
+static const char *kind_of(const struct order *order)
+{
+    return order->kind == ORDER_AUTHORITY ? "authority"
+                                          : identity_kind_text(order->certificate.identity.kind);
+}
+
+static int compare_numbers(uint64_t a, uint64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+/* The authority first, then the certificates by name, then the statements by their time. */
+static int compare_orders(const void *first, const void *second)
+{
+    const struct order *a = *(const struct order *const *)first;
+    const struct order *b = *(const struct order *const *)second;
+    const struct certificate *x = &a->certificate;
+    const struct certificate *y = &b->certificate;
+    const int steps[] = {compare_numbers(a->number, b->number),
+        (int)x->identity.kind - (int)y->identity.kind, strcmp(x->identity.name, y->identity.name),
+        compare_numbers((uint64_t)x->not_after_s, (uint64_t)y->not_after_s),
+        memcmp(x->key_sha256, y->key_sha256, SHA256_SIZE),
+        compare_numbers(x->identity.schools[0], y->identity.schools[0])};
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        if (steps[i] != 0) {
+            return steps[i];
+        }
+    }
+    return 0;
+}
+
+/* ---- for programs ---- */
+
+static json_t *certificate_to_json(const struct order_round *round, const struct order *order)
+{
+    const struct certificate *certificate = &order->certificate;
+    char key[2 * SHA256_SIZE + 1];
+    json_t *schools = json_array();
+    for (size_t i = 0; i < certificate->identity.school_count; i++) {
+        (void)json_array_append_new(
+            schools, json_integer((json_int_t)certificate->identity.schools[i]));
+    }
+    return json_pack("{ss ss ss so ss sI sI ss sI}", "order", "certificate", "kind", kind_of(order),
+        "name", certificate->identity.name, "schools", schools, "key",
+        hex_encode(certificate->key_sha256, SHA256_SIZE, key), "begins_ms",
+        (json_int_t)certificate->not_before_s * MS_IN_S, "ends_ms",
+        (json_int_t)certificate->not_after_s * MS_IN_S, "state", state_of(round, order), "seen_ms",
+        (json_int_t)cert_use_of(round, order).last_ms);
+}
+
+static json_t *order_to_json(const struct order_round *round, const struct order *order)
+{
+    char key[2 * ORDER_RECIPIENT_SIZE + 1];
+    switch (order->kind) {
+    case ORDER_CERTIFICATE:
+    case ORDER_AUTHORITY:
+        return certificate_to_json(round, order);
+    case ORDER_REVOCATION:
+        return json_pack("{ss ss ss sI so}", "order", "revocation", "kind", kind_of(order), "name",
+            order->certificate.identity.name, "number", (json_int_t)order->number, "why",
+            json_out_text(order->why));
+    case ORDER_RECIPIENT:
+        return json_pack("{ss ss sI so sb}", "order", "recipient", "key",
+            hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key), "number",
+            (json_int_t)order->number, "why", json_out_text(order->why), "holds",
+            order == orders_recipient(round->district.orders));
+    case ORDER_SETTING:
+        return json_pack("{ss ss sI so sb}", "order", "setting", "key", order->key, "number",
+            (json_int_t)order->number, "why", json_out_text(order->why), "holds",
+            order == orders_setting(round->district.orders, order->key));
+    case ORDER_TAKEOVER:
+        return json_pack("{ss ss sI sb sb}", "order", "takeover", "former_key",
+            hex_encode(order->former_key_sha256, SHA256_SIZE, key), "number",
+            (json_int_t)order->number, "stolen", order->is_stolen, "new_portal_key",
+            order->has_new_portal_key);
+    case ORDER_UNKNOWN:
+        break;
+    }
+    return json_pack("{ss sI}", "order", "unknown", "number", (json_int_t)order->number);
+}
+
+static int print_json(const struct order_round *round, const struct order **sorted, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (json_out_print(order_to_json(round, sorted[i])) != EXIT_OK) {
+            return EXIT_REFUSED;
+        }
+    }
+    return EXIT_OK;
+}
+
+/* ---- for people ---- */
+
+/* A portal has a certificate for each school. They share a row. */
+static bool share_row(const struct order_round *round, const struct order *a, const struct order *b)
+{
+    const struct certificate *x = &a->certificate;
+    const struct certificate *y = &b->certificate;
+    return a->kind == b->kind && x->identity.kind == y->identity.kind &&
+        strcmp(x->identity.name, y->identity.name) == 0 && x->not_after_s == y->not_after_s &&
+        memcmp(x->key_sha256, y->key_sha256, SHA256_SIZE) == 0 &&
+        strcmp(state_of(round, a), state_of(round, b)) == 0;
+}
+
+/* Returns how many certificates the row stands for. */
+static size_t add_row(struct cli_table *table, const struct order_round *round,
+    const struct order **sorted, size_t count)
+{
+    const struct certificate *certificate = &sorted[0]->certificate;
+    uint64_t schools[ROW_SCHOOLS_MAX];
+    size_t school_count = 0;
+    size_t taken = 0;
+    int64_t last_ms = 0;
+    for (; taken < count && (taken == 0 || share_row(round, sorted[0], sorted[taken])); taken++) {
+        const struct identity *identity = &sorted[taken]->certificate.identity;
+        for (size_t i = 0; i < identity->school_count && school_count < ROW_SCHOOLS_MAX; i++) {
+            schools[school_count++] = identity->schools[i];
+        }
+        int64_t seen_ms = cert_use_of(round, sorted[taken]).last_ms;
+        last_ms = seen_ms > last_ms ? seen_ms : last_ms;
+    }
+    char listed[TEXT_SCHOOLS_SIZE];
+    char key[2 * KEY_SHOWN + 1];
+    char until[CERT_DATE_SIZE];
+    char seen[CERT_DATE_SIZE];
+    const char *state = state_of(round, sorted[0]);
+    if (strcmp(state, "renewed") != 0) {
+        table_add(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s", kind_of(sorted[0]),
+            certificate->identity.name, text_schools(schools, school_count, listed),
+            hex_encode(certificate->key_sha256, KEY_SHOWN, key),
+            cert_date(certificate->not_after_s, until), state,
+            last_ms != 0 ? cert_date(last_ms / MS_IN_S, seen) : "");
+    }
+    return taken;
+}
+
+static void print_statement(const struct orders *orders, const struct order *order)
+{
+    const struct identity *identity = &order->certificate.identity;
+    char date[CERT_DATE_SIZE];
+    char key[2 * ORDER_RECIPIENT_SIZE + 1];
+    (void)cert_date((int64_t)(order->number / MS_IN_S), date);
+    if (order == orders_revocation(orders, identity->kind, identity->name)) {
+        printf("%s %s is revoked since %s", kind_of(order), identity->name, date);
+    } else if (order == orders_recipient(orders)) {
+        printf("The recipient of backups since %s is %s", date,
+            hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key));
+    } else if (order == orders_takeover(orders)) {
+        printf("This authority has replaced a %s one on %s", order->is_stolen ? "stolen" : "lost",
+            date);
+    } else {
+        return;
+    }
+    (void)fputs(order->why[0] != '\0' ? ": " : "", stdout);
+    text_write(order->why, strlen(order->why), stdout);
+    (void)putchar('\n');
+}
+
+static int print_table(const struct order_round *round, const struct order **sorted, size_t count)
+{
+    struct cli_table table;
+    size_t at = 0;
+    table_init(&table, "kind\tname\tschools\tkey\tuntil\tstate\tlast seen");
+    while (at < count && order_der(sorted[at]).size > 0) {
+        at += add_row(&table, round, sorted + at, count - at);
+    }
+    int status = table_write(&table, stdout);
+    table_deinit(&table);
+    for (; at < count; at++) {
+        print_statement(round->district.orders, sorted[at]);
+    }
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static int print_orders(const struct order_round *round)
+{
+    size_t count = orders_count(round->district.orders);
+    const struct order **sorted = calloc(count + 1, sizeof(const struct order *));
+    if (sorted == NULL) {
+        say("out of memory");
+        return EXIT_REFUSED;
+    }
+    for (size_t i = 0; i < count; i++) {
+        sorted[i] = orders_at(round->district.orders, i);
+    }
+    qsort((void *)sorted, count, sizeof(const struct order *), compare_orders);
+    int code = (round->context.json ? print_json : print_table)(round, sorted, count);
+    free((void *)sorted);
+    return code;
+}
+
+/* The list is printed in any case, but a script must learn that it may be old. */
+static int say_who_is_missing(const struct order_round *round)
+{
+    const struct district_orders *district = &round->district;
+    for (unsigned i = 0; round->is_online && i < round->context.endpoint_count; i++) {
+        if (!district->has_all[i]) {
+            say("%s gave no orders: %s", round->context.endpoints[i], district->why_not[i].text);
+        }
+    }
+    if (district->reached == 0) {
+        say("no node was asked or has answered, so this is only what the directory knows");
+    }
+    return district->reached == 0 && round->context.endpoint_count > 0 ? EXIT_UNREACHABLE : EXIT_OK;
+}
+
+int cert_list(const struct context *context)
+{
+    static struct order_round round;
+    int code = order_round_open(&round, context, false);
+    if (code == EXIT_OK) {
+        code = print_orders(&round);
+    }
+    if (code == EXIT_OK) {
+        code = say_who_is_missing(&round);
+    }
+    order_round_close(&round);
+    return code;
+}

@@ -1,0 +1,280 @@
+/* zhurnalctl cert renew: signs the authority and the present keys of nodes and portals again. They
+ * find their new certificates in the orders, so nothing is copied. */
+#include "base/file.h"
+#include "base/time/time_units.h"
+#include "cli/common/json_out.h"
+#include "cli/common/table.h"
+#include "cli/setup/cert/cert.h"
+#include "rpc/orders/orders_file.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+enum {
+    /* An authority that is younger is left as it is, so that the command can be repeated. */
+    FRESH_DAYS = 365,
+};
+
+struct renewal {
+    struct order_round round;
+    int64_t now_s;
+    int64_t ends_s; /* Of the authority. */
+    struct cli_table table;
+    unsigned left_out; /* Machines that need a longer certificate, and get none. */
+};
+
+static void add_row(struct renewal *renewal, const char *kind, const struct identity *identity,
+    int64_t ends_s, const char *result)
+{
+    char schools[TEXT_SCHOOLS_SIZE];
+    char until[CERT_DATE_SIZE];
+    if (renewal->round.context.json) {
+        (void)json_out_print(
+            json_pack("{ss so sI so}", "kind", kind, "name", json_out_text(identity->name),
+                "ends_ms", (json_int_t)ends_s * MS_IN_S, "result", json_out_text(result)));
+    } else {
+        table_add(&renewal->table, "%s\t%s\t%s\t%s\t%s", kind, identity->name,
+            text_schools(identity->schools, identity->school_count, schools),
+            cert_date(ends_s, until), result);
+    }
+}
+
+/* ---- the authority ---- */
+
+static int renew_authority(struct renewal *renewal, struct error *err)
+{
+    struct district_orders *district = &renewal->round.district;
+    struct certificate own;
+    char path[CLI_PATH_SIZE];
+    int status = certificate_parse(authority_certificate(district->authority), &own, err);
+    bool is_due =
+        own.not_after_s < renewal->now_s + (int64_t)(AUTHORITY_DAYS - FRESH_DAYS) * S_IN_DAY;
+    if (status == STATUS_OK && is_due) {
+        status = authority_renew(district->authority, renewal->now_s, err);
+    }
+    const struct bytes pem = authority_certificate(district->authority);
+    if (status == STATUS_OK) {
+        status = certificate_parse(pem, &own, err);
+    }
+    if (status == STATUS_OK) {
+        status = orders_add_pem(district->orders, pem, err);
+    }
+    if (status == STATUS_OK && !bytes_equal(pem, orders_authority_pem(district->orders))) {
+        (void)snprintf(path, sizeof path, "%s/ca.pem", renewal->round.context.tls);
+        status = file_replace(path, pem, FILE_OF_DIRECTORY_OWNER, err);
+    }
+    renewal->ends_s = own.not_after_s;
+    if (status == STATUS_OK) {
+        add_row(renewal, "authority", &own.identity, own.not_after_s, is_due ? "renewed" : "kept");
+    }
+    return status;
+}
+
+/* ---- the machines ---- */
+
+static bool has_key_of(const struct certificate *a, const struct certificate *b)
+{
+    return memcmp(a->key_sha256, b->key_sha256, SHA256_SIZE) == 0;
+}
+
+/* The portals of several schools may have one name, and a copy for looking may have the id of a
+ * node. So the name alone does not tell. */
+static bool is_for_same_job(const struct certificate *first, const struct certificate *second)
+{
+    const struct identity *a = &first->identity;
+    const struct identity *b = &second->identity;
+    bool same = a->school_count == 0 && b->school_count == 0;
+    for (size_t i = 0; i < a->school_count; i++) {
+        same = same || identity_names_school(b, a->schools[i]);
+    }
+    return same && a->kind == b->kind && strcmp(a->name, b->name) == 0 &&
+        memcmp(first->hosts_sha256, second->hosts_sha256, SHA256_SIZE) == 0;
+}
+
+/* When the key was first certified. A renewal does not make it any newer. */
+static int64_t first_certified_s(const struct orders *orders, const struct certificate *of)
+{
+    int64_t first_s = of->not_before_s;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct certificate *other = &orders_at(orders, i)->certificate;
+        if (has_key_of(other, of) && other->not_before_s < first_s) {
+            first_s = other->not_before_s;
+        }
+    }
+    return first_s;
+}
+
+/* A newer key for the same job means that this one was given up. Whoever shows it may have found it
+ * on an old disk. */
+static bool has_newest_key(const struct orders *orders, const struct certificate *shown)
+{
+    int64_t since_s = first_certified_s(orders, shown);
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct certificate *other = &orders_at(orders, i)->certificate;
+        if (orders_at(orders, i)->kind == ORDER_CERTIFICATE && !has_key_of(other, shown) &&
+            is_for_same_job(shown, other) && first_certified_s(orders, other) > since_s) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A portal reports with one certificate, and fetches all that are for its key. */
+static bool fetches_orders(const struct order_round *round, const struct certificate *shown)
+{
+    const struct orders *orders = round->district.orders;
+    bool fetches = shown->identity.kind == IDENTITY_NODE;
+    for (size_t i = 0; i < orders_count(orders) && !fetches; i++) {
+        const struct order *order = orders_at(orders, i);
+        fetches = has_key_of(&order->certificate, shown) && cert_use_of(round, order).is_reported;
+    }
+    return fetches;
+}
+
+static int certify_again(struct renewal *renewal, const struct order *shown, struct error *err)
+{
+    struct district_orders *district = &renewal->round.district;
+    struct buffer pem = {0};
+    int status =
+        authority_certify_again(district->authority, order_der(shown), renewal->now_s, &pem, err);
+    if (status == STATUS_OK) {
+        status = orders_add_pem(district->orders, buffer_bytes(&pem), err);
+    }
+    buffer_deinit(&pem);
+    return status;
+}
+
+/* Only a certificate that its holder shows now is renewed. The orders may lack a newer key, after a
+ * restore with an old copy of the directory. */
+static int renew_one(struct renewal *renewal, const struct order *order, struct error *err)
+{
+    const struct orders *orders = renewal->round.district.orders;
+    const struct certificate *certificate = &order->certificate;
+    const struct identity *identity = &certificate->identity;
+    const char *kind = identity_kind_text(identity->kind);
+    const struct cert_use use = cert_use_of(&renewal->round, order);
+    const struct order *longest = orders_longest(orders, certificate, renewal->now_s);
+    int64_t ends_s = (longest != NULL ? longest : order)->certificate.not_after_s;
+    bool fetches = use.is_shown && fetches_orders(&renewal->round, certificate);
+    const char *why_not = !use.is_shown        ? "not renewed: no node hears it now"
+        : !has_newest_key(orders, certificate) ? "not renewed: a newer key has this name"
+        : !fetches ? "not renewed: it fetches no orders. Upgrade it, or use cert issue"
+                   : NULL;
+    /* A key that was given up, or a front end that calls now and then, is nothing to report. */
+    bool is_expected = use.is_reported && longest == NULL && has_newest_key(orders, certificate);
+    if (!use.is_shown && (!is_expected || ends_s >= renewal->ends_s)) {
+        return STATUS_OK;
+    }
+    if (ends_s >= renewal->ends_s) {
+        add_row(renewal, kind, identity, ends_s, "kept");
+    } else if (why_not != NULL) {
+        add_row(renewal, kind, identity, ends_s, why_not);
+        renewal->left_out++;
+    } else if (certify_again(renewal, order, err) == STATUS_OK) {
+        add_row(renewal, kind, identity, renewal->ends_s, "renewed");
+    } else {
+        return err->status;
+    }
+    return STATUS_OK;
+}
+
+static int compare_names(const void *first, const void *second)
+{
+    const struct identity *a = &(*(const struct order *const *)first)->certificate.identity;
+    const struct identity *b = &(*(const struct order *const *)second)->certificate.identity;
+    int by_name = a->kind != b->kind ? (int)a->kind - (int)b->kind : strcmp(a->name, b->name);
+    return by_name != 0 ? by_name
+                        : (a->schools[0] > b->schools[0]) - (a->schools[0] < b->schools[0]);
+}
+
+/* A witness may not fetch orders, so only a new directory can bring it a longer certificate. */
+static void name_witnesses(struct renewal *renewal)
+{
+    const struct orders *orders = renewal->round.district.orders;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct certificate *certificate = &orders_at(orders, i)->certificate;
+        const struct identity *identity = &certificate->identity;
+        if (orders_at(orders, i)->kind == ORDER_CERTIFICATE && identity->kind == IDENTITY_WITNESS &&
+            !orders_revoked(orders, identity) && has_newest_key(orders, certificate)) {
+            add_row(renewal, identity_kind_text(identity->kind), identity, certificate->not_after_s,
+                "kept: only cert issue renews a witness");
+        }
+    }
+}
+
+static int renew_machines(struct renewal *renewal, struct error *err)
+{
+    const struct orders *orders = renewal->round.district.orders;
+    size_t count = 0;
+    /* The set grows meanwhile, so the certificates are listed first. */
+    const struct order **list = calloc(orders_count(orders) + 1, sizeof(const struct order *));
+    if (list == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        const struct identity *identity = &order->certificate.identity;
+        if (order->kind == ORDER_CERTIFICATE && !orders_revoked(orders, identity) &&
+            (identity->kind == IDENTITY_NODE || identity->kind == IDENTITY_FRONTEND)) {
+            list[count++] = order;
+        }
+    }
+    qsort((void *)list, count, sizeof(const struct order *), compare_names);
+    int status = STATUS_OK;
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        status = renew_one(renewal, list[i], err);
+    }
+    free((void *)list);
+    return status;
+}
+
+/* ---- the command ---- */
+
+static int renew(struct renewal *renewal)
+{
+    struct order_round *round = &renewal->round;
+    struct error err;
+    int status = renew_authority(renewal, &err);
+    if (status == STATUS_OK) {
+        status = renew_machines(renewal, &err);
+    }
+    if (status != STATUS_OK) {
+        (void)district_orders_save(&round->district);
+        return say_error(&err);
+    }
+    name_witnesses(renewal);
+    if (!round->context.json) {
+        (void)table_write(&renewal->table, stdout);
+    }
+    if (round->district.reached == 0) {
+        say("only the authority is renewed, because no node answers and tells which certificates "
+            "are "
+            "in use: run this again with --endpoint and an operator's certificate");
+        return district_orders_save(&round->district) == EXIT_OK ? EXIT_UNREACHABLE : EXIT_REFUSED;
+    }
+    for (unsigned i = 0; i < round->context.endpoint_count; i++) {
+        if (round->status[i] == NULL || round->status[i]->certificate_order.len == 0) {
+            say("the node at %s is not renewed: run this again when it %s",
+                round->context.endpoints[i], round->status[i] == NULL ? "answers" : "is upgraded");
+            renewal->left_out++;
+        }
+    }
+    int code = order_round_spread(round);
+    order_round_print(round);
+    return code == EXIT_OK && renewal->left_out > 0 ? EXIT_REFUSED : code;
+}
+
+int cert_renew(const struct context *context)
+{
+    static struct renewal renewal;
+    struct order_round *round = &renewal.round;
+    renewal.now_s = (int64_t)time(NULL);
+    table_init(&renewal.table, "kind\tname\tschools\tuntil\tresult");
+    int code = order_round_open(round, context, true);
+    if (code == EXIT_OK) {
+        code = renew(&renewal);
+    }
+    table_deinit(&renewal.table);
+    order_round_close(round);
+    return code;
+}

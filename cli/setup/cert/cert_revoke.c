@@ -1,0 +1,204 @@
+/* zhurnalctl cert revoke: ends all certificates of a name, for good. */
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
+#include "cli/common/json_out.h"
+#include "cli/setup/cert/cert.h"
+
+#include <stdio.h>
+#include <strings.h>
+
+static int read_name(const struct cert_revoking *revoking, struct identity *identity)
+{
+    if (!identity_kind_parse(revoking->kind, &identity->kind)) {
+        say("a certificate is of a node, frontend, operator, auditor, founder or witness, not of "
+            "'%s'",
+            revoking->kind);
+        return EXIT_WRONG_USE;
+    }
+    if (identity->kind == IDENTITY_NODE && !hex_parse_id(revoking->name, &identity->node)) {
+        say("a node's id is 1 to 16 hexadecimal digits, not '%s': zhurnalctl cert list shows them",
+            revoking->name);
+        return EXIT_WRONG_USE;
+    }
+    if (!identity_name_is_valid(revoking->name)) {
+        say("no certificate can have the name '%s': zhurnalctl cert list shows the names",
+            revoking->name);
+        return EXIT_WRONG_USE;
+    }
+    if (identity->kind == IDENTITY_NODE) {
+        (void)hex_id(identity->node, identity->name);
+    } else {
+        (void)snprintf(identity->name, sizeof identity->name, "%s", revoking->name);
+    }
+    return EXIT_OK;
+}
+
+/* A wrong name would leave the stolen certificate in force, and look like a success. */
+static int check_known(const struct orders *orders, const struct identity *named)
+{
+    if (orders_certify(orders, named->kind, named->name) || orders_revoked(orders, named)) {
+        return EXIT_OK;
+    }
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct identity *known = &orders_at(orders, i)->certificate.identity;
+        if (strcasecmp(known->name, named->name) == 0) {
+            say("no certificate of %s %s is known, but one of %s %s. Nothing was revoked",
+                identity_kind_text(named->kind), named->name, identity_kind_text(known->kind),
+                known->name);
+            return EXIT_REFUSED;
+        }
+    }
+    say("no certificate of %s %s is known: zhurnalctl cert list shows the names. If an earlier "
+        "version has issued it, add --anyway. Nothing was revoked",
+        identity_kind_text(named->kind), named->name);
+    return EXIT_REFUSED;
+}
+
+static int check_not_own(const struct order_round *round, const struct identity *named)
+{
+    const struct identity *own = round->is_online ? tls_context_identity(round->session.tls) : NULL;
+    if (own == NULL || own->kind != named->kind || strcmp(own->name, named->name) != 0) {
+        return EXIT_OK;
+    }
+    say("you call as %s %s, and would shut yourself out. Issue a certificate of another name by "
+        "zhurnalctl cert issue --operator NAME --name NAME, and add --as NAME. Nothing was revoked",
+        identity_kind_text(own->kind), own->name);
+    return EXIT_REFUSED;
+}
+
+/* A node takes the portal of its machine with it. That portal's name ends with the node's id. */
+static bool is_meant(const struct identity *revoked, const struct identity *named)
+{
+    const char *dash = strchr(revoked->name, '-');
+    return (revoked->kind == named->kind && strcmp(revoked->name, named->name) == 0) ||
+        (named->kind == IDENTITY_NODE && revoked->kind == IDENTITY_FRONTEND && dash != NULL &&
+            strcmp(dash + 1, named->name) == 0);
+}
+
+static void print_revoked(const struct order_round *round, const struct identity *named)
+{
+    const struct orders *orders = round->district.orders;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct identity *revoked = &orders_at(orders, i)->certificate.identity;
+        if (orders_at(orders, i) != orders_revocation(orders, revoked->kind, revoked->name) ||
+            !is_meant(revoked, named)) {
+            continue;
+        }
+        const char *kind = identity_kind_text(revoked->kind);
+        if (round->context.json) {
+            (void)json_out_print(json_pack("{ss ss so}", "order", "revocation", "kind", kind,
+                "name", json_out_text(revoked->name)));
+        } else {
+            printf("%s %s is revoked.\n", kind, revoked->name);
+        }
+    }
+}
+
+static bool share_a_school(const struct identity *a, const struct identity *b)
+{
+    for (size_t i = 0; i < a->school_count; i++) {
+        if (identity_names_school(b, a->schools[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A front end that gains a school gets a new key, and stays one holder. So certificates with a
+ * school in common count as two only while both are in use. */
+static bool are_of_two_holders(
+    const struct order_round *round, const struct order *a, const struct order *b)
+{
+    const struct certificate *one = &a->certificate;
+    const struct certificate *other = &b->certificate;
+    return !identity_equal(&one->identity, &other->identity) &&
+        memcmp(one->key_sha256, other->key_sha256, SHA256_SIZE) != 0 &&
+        (!share_a_school(&one->identity, &other->identity) ||
+            (cert_use_of(round, a).is_shown && cert_use_of(round, b).is_shown));
+}
+
+static bool is_valid_for(const struct order *order, const struct identity *named)
+{
+    return order->kind == ORDER_CERTIFICATE && is_meant(&order->certificate.identity, named) &&
+        order->certificate.not_after_s > wall_clock_ms() / MS_IN_S;
+}
+
+/* The portals of several schools may have one name, with a key each. */
+static int check_one_holder(const struct order_round *round, const struct identity *named)
+{
+    const struct orders *orders = round->district.orders;
+    if (named->kind != IDENTITY_FRONTEND || orders_revoked(orders, named)) {
+        return EXIT_OK;
+    }
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        for (size_t k = 0; k < i && is_valid_for(orders_at(orders, i), named); k++) {
+            if (is_valid_for(orders_at(orders, k), named) &&
+                are_of_two_holders(round, orders_at(orders, i), orders_at(orders, k))) {
+                say("front ends of several schools use the name %s, and all of them would stop. "
+                    "Give the others certificates of other names first, and then add --anyway. "
+                    "Nothing was revoked",
+                    named->name);
+                return EXIT_REFUSED;
+            }
+        }
+    }
+    return EXIT_OK;
+}
+
+static int sign_and_spread(
+    struct order_round *round, const struct cert_revoking *revoking, const struct identity *named)
+{
+    struct error err;
+    int code = check_not_own(round, named);
+    if (code == EXIT_OK && !revoking->anyway) {
+        code = check_known(round->district.orders, named);
+    }
+    if (code == EXIT_OK && !revoking->anyway) {
+        code = check_one_holder(round, named);
+    }
+    /* Once it is revoked, this tool cannot call it any more, even if it leads. */
+    if (code == EXIT_OK && !revoking->anyway && named->kind == IDENTITY_NODE &&
+        order_round_has_member(round, named->node) &&
+        !orders_revoked(round->district.orders, named)) {
+        say("this node is still a member. Replace or remove it first: zhurnalctl member replace "
+            "and member remove also revoke it. Nothing was revoked");
+        code = EXIT_REFUSED;
+    }
+    if (code != EXIT_OK) {
+        return code;
+    }
+    const struct orders_signer *signer = district_orders_signer(&round->district, revoking->why);
+    int status = named->kind == IDENTITY_NODE
+        ? orders_revoke_machine(signer, named->node, &err)
+        : orders_revoke(signer, named->kind, named->name, &err);
+    if (status != STATUS_OK) {
+        return say_error(&err);
+    }
+    code = order_round_spread(round);
+    if (round->district.reached > 0) {
+        print_revoked(round, named);
+        order_round_print(round);
+    }
+    if (named->kind == IDENTITY_NODE && order_round_has_member(round, named->node)) {
+        say("the node is still a member, and gets the whole journal until you remove it: "
+            "zhurnalctl "
+            "member replace, or member remove");
+    }
+    return code;
+}
+
+int cert_revoke(const struct context *context, const struct cert_revoking *revoking)
+{
+    static struct order_round round;
+    struct identity named = {0};
+    int code = read_name(revoking, &named);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    code = order_round_open(&round, context, true);
+    if (code == EXIT_OK) {
+        code = sign_and_spread(&round, revoking, &named);
+    }
+    order_round_close(&round);
+    return code;
+}

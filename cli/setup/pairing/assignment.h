@@ -1,0 +1,41 @@
+/* Reads the one message that a new machine gets, and checks all of it before root acts on it. Its
+ * sender knows the code, but may be a thief. It touches no file. Threads: one. */
+#ifndef CLI_SETUP_PAIRING_ASSIGNMENT_H
+#define CLI_SETUP_PAIRING_ASSIGNMENT_H
+
+#include "base/arena.h"
+#include "rpc/certs/log_key.h"
+#include "rpc/orders/orders.h"
+#include <zhurnal/pairing/v1/pairing.pb-c.h>
+
+enum {
+    ASSIGNMENT_MEMBERS_MAX = 8,
+    ASSIGNMENT_KEY_SIZE = 32, /* Of a portal's key. */
+    ASSIGNMENT_SCHOOL_KEYS_MAX = 64,
+    ASSIGNMENT_NAME_SIZE = 180,
+};
+
+/* It points into itself, so do not move it. */
+struct assignment {
+    const Zhurnal__Pairing__V1__Assignment *message;
+    struct orders *orders; /* Verified. They have the authority, and both certificates. */
+    uint8_t cluster[UUID_SIZE];
+    uint64_t node;   /* 0: the message has no node. */
+    uint64_t school; /* The only school of the portal. 0: it serves all, or there is none. */
+    struct log_keys log_keys; /* It may list no key. */
+    bool has_log_signer;
+    struct arena arena;
+};
+
+/* offer is what this machine has sent, and node_public_key the key of its handshake. Returns
+ * STATUS_OK, or a failure with a sentence for the administrator. Call assignment_deinit() in every
+ * case. */
+int assignment_read(struct assignment *assignment, struct bytes encoded,
+    const Zhurnal__Pairing__V1__Offer *offer, struct bytes node_public_key, struct error *err);
+void assignment_deinit(struct assignment *assignment);
+
+/* True for a host name or an IPv4 address, perhaps with a port. Nothing in it has a meaning for a
+ * configuration file. */
+bool assignment_name_is_valid(const char *name);
+
+#endif

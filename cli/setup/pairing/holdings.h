@@ -1,0 +1,45 @@
+/* What a machine hands back to a new authority: the keys of its portal, and what it knows of the
+ * cluster. The code alone must not win that. So the authority signs its request for this one run of
+ * join, and the answer is sealed for a key that the request names.
+ *
+ * It touches no file. Threads: one. */
+#ifndef CLI_SETUP_PAIRING_HOLDINGS_H
+#define CLI_SETUP_PAIRING_HOLDINGS_H
+
+#include "cli/common/fingerprint.h"
+#include "cli/setup/pairing/assignment.h"
+#include "proto/credentials/sealed_box.h"
+#include "rpc/certs/authority.h"
+
+/* ---- the administrator's side ---- */
+
+/* It points into itself, so do not move it. Call holdings_asking_deinit() in every case. */
+struct holdings_asking {
+    Zhurnal__Pairing__V1__Assignment message; /* To be sent. */
+    /* Private. */
+    Zhurnal__Pairing__V1__HoldingsRequest request;
+    struct buffer authority, signature;
+    struct sealed_box_keys box;
+};
+
+/* machine_key is the public key that the handshake has proved. */
+int holdings_ask(struct holdings_asking *asking, const struct authority *authority,
+    struct bytes machine_key, struct error *err);
+/* Opens and checks the answer. *holdings lies in the arena. */
+int holdings_open(const struct holdings_asking *asking, struct bytes sealed, struct arena *arena,
+    const Zhurnal__Pairing__V1__Holdings **holdings, struct error *err);
+void holdings_asking_deinit(struct holdings_asking *asking);
+
+/* ---- the machine's side ---- */
+
+/* STATUS_DENIED unless this certificate, in DER, has the fingerprint of the offer. */
+int holdings_check_authority(
+    struct bytes authority, const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
+/* The same for the authority of a request, which must also have signed it for this machine. */
+int holdings_check_request(const Zhurnal__Pairing__V1__Assignment *message,
+    const Zhurnal__Pairing__V1__Offer *offer, struct bytes machine_key, struct error *err);
+/* Appends the answer to a request that has passed that check. */
+int holdings_seal(const Zhurnal__Pairing__V1__Holdings *holdings,
+    const Zhurnal__Pairing__V1__HoldingsRequest *request, struct buffer *sealed, struct error *err);
+
+#endif

@@ -1,0 +1,40 @@
+/* zhurnalctl join --new-authority: the machine hands back what it holds, and leaves its authority.
+ * Its configurations and the file of its web server stay as they are. Threads: one. */
+#ifndef CLI_SETUP_PAIRING_JOIN_AUTHORITY_H
+#define CLI_SETUP_PAIRING_JOIN_AUTHORITY_H
+
+#include "cli/setup/pairing/holdings.h"
+#include "cli/setup/pairing/join_machine.h"
+
+/* ---- join_authority.c ---- */
+
+/* Sets `keeps_config` of both programs, and makes sure that these configurations will work with the
+ * files that join writes. */
+int join_authority_prepare(
+    struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
+/* In place of the question whose machine it is. */
+int join_authority_admit(const struct join_machine *machine,
+    const Zhurnal__Pairing__V1__Offer *offer, const struct assignment *assignment,
+    struct error *err);
+/* Comes before the new files are written. Wherever the power fails from here on, no node starts
+ * without the new recipient of backups. */
+int join_authority_leave(
+    struct join_machine *machine, const struct assignment *assignment, struct error *err);
+
+/* Reads the address and the only school from the portal's configuration. */
+int join_authority_site(const struct join_machine *machine, char site[ASSIGNMENT_NAME_SIZE],
+    uint64_t *school, struct error *err);
+/* The school whose key has this file name, portal-N.key. 0: it is another file. */
+uint64_t join_authority_school_of(const char *name);
+
+/* ---- join_holdings.c ---- */
+
+/* Appends the answer to a message that has a HoldingsRequest. It changes nothing, but a node that
+ * runs is stopped while its log is read. */
+int join_holdings(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
+    const Zhurnal__Pairing__V1__Assignment *message, struct buffer *sealed, struct error *err);
+
+/* Whether the file of orders says that this authority was replaced. */
+bool join_is_replaced(const struct join_machine *machine, const struct certificate *authority);
+
+#endif

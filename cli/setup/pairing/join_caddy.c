@@ -1,0 +1,182 @@
+/* HTTPS for the portal by Debian's caddy. Its file is replaced only if nobody has changed it. */
+#include "base/file.h"
+#include "cli/common/text_buffer.h"
+#include "cli/setup/pairing/caddyfile.h"
+#include "cli/setup/pairing/join_machine.h"
+#include "rpc/certs/pem_file.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define CADDYFILE "/etc/caddy/Caddyfile"
+#define OF_CADDY  "/etc/systemd/system/caddy.service.d"
+#define OF_PORTAL "/etc/systemd/system/zhurnal-portal.service.d"
+#define DROP_IN   "/zhurnal-join.conf"
+#define BINDING   "/share/zhurnal/caddy-with-portal.conf"
+/* The hash of the other lines follows it. */
+#define HEAD "# Written by zhurnalctl join, which replaces this file only while it is unchanged: "
+
+/* Without handle_errors, caddy logs the address of each failed request, and that of a calendar is a
+ * secret. A filter for the log would need global options, which cannot be added to any file. */
+#define SITE(margin, indent)                                         \
+    margin "%s {\n" margin indent "reverse_proxy %s\n" margin indent \
+           "handle_errors {\n" margin indent indent                  \
+           "respond \"\" {err.status_code}\n" margin indent "}\n" margin "}"
+
+enum { SUM_SIZE = 8, HEAD_SIZE = (int)sizeof HEAD + 2 * SUM_SIZE };
+
+static void add_head(struct buffer *text, struct bytes lines)
+{
+    uint8_t sum[SHA256_SIZE];
+    char digits[2 * SUM_SIZE + 1];
+    sha256_of(lines, sum);
+    text_buffer_add(text, HEAD "%s\n", hex_encode(sum, SUM_SIZE, digits));
+}
+
+static bool is_ours(struct bytes file)
+{
+    struct buffer head = {0};
+    if (file.size < HEAD_SIZE) {
+        return false;
+    }
+    add_head(&head, bytes_of(file.data + HEAD_SIZE, file.size - HEAD_SIZE));
+    bool same = bytes_equal(buffer_bytes(&head), bytes_of(file.data, HEAD_SIZE));
+    buffer_deinit(&head);
+    return same;
+}
+
+/* dpkg names the files of a package that differ from what it has installed. */
+static bool is_debians(void)
+{
+    struct buffer listed = {0};
+    struct buffer changed = {0};
+    bool same = join_run((const char *[]){"dpkg", "--listfiles", "caddy", NULL}, &listed) == 0 &&
+        join_run((const char *[]){"dpkg", "--verify", "caddy", NULL}, &changed) == 0;
+    const struct bytes all = buffer_bytes(&listed);
+    const struct bytes some = buffer_bytes(&changed);
+    same = same && all.size > 0 &&
+        memmem(all.data, all.size, CADDYFILE, strlen(CADDYFILE)) != NULL &&
+        (some.size == 0 || memmem(some.data, some.size, CADDYFILE, strlen(CADDYFILE)) == NULL);
+    buffer_deinit(&listed);
+    buffer_deinit(&changed);
+    return same;
+}
+
+/* Returns why the lines are not in caddy's file. NULL: they are. */
+static const char *install(struct bytes lines)
+{
+    struct buffer text = {0};
+    const char *why = NULL;
+    int status = pem_file_read(CADDYFILE, &text, NULL);
+    if (status == STATUS_NOT_FOUND) {
+        why = "caddy is not installed. Install it, and write these lines into " CADDYFILE;
+    } else if (status != STATUS_OK || (!is_ours(buffer_bytes(&text)) && !is_debians())) {
+        why = "somebody has changed " CADDYFILE ", so it stays. Add these lines to it";
+    } else {
+        buffer_clear(&text);
+        add_head(&text, lines);
+        text_buffer_add(&text, "%.*s", (int)lines.size, (const char *)lines.data);
+        if (file_replace_if_changed(CADDYFILE, buffer_bytes(&text), FILE_PUBLIC, NULL) !=
+            STATUS_OK) {
+            why = "join cannot write " CADDYFILE ". Write these lines into it";
+        }
+    }
+    buffer_deinit(&text);
+    return why;
+}
+
+/* ---- caddy's unit ---- */
+
+static bool make_public(const char *directory)
+{
+    const mode_t mode = S_IRWXU | S_IRGRP | S_IXGRP | S_IROTH | S_IXOTH;
+    return mkdir(directory, mode) == 0 ? chmod(directory, mode) == 0 : errno == EEXIST;
+}
+
+/* A link, because a unit that is bound to a missing one cannot start: it leads nowhere once zhurnal
+ * is removed. */
+static bool bind_to_portal(void)
+{
+    static const char *const PLACES[] = {"/usr" BINDING, "/usr/local" BINDING};
+    static const char WANTS[] = "# Written by zhurnalctl join.\n[Unit]\nWants=caddy.service\n";
+    for (size_t i = 0; i < sizeof PLACES / sizeof *PLACES; i++) {
+        if (access(PLACES[i], R_OK) == 0) {
+            return make_public(OF_CADDY) && make_public(OF_PORTAL) &&
+                file_replace_if_changed(OF_PORTAL DROP_IN, bytes_of(WANTS, strlen(WANTS)),
+                    FILE_PUBLIC, NULL) == STATUS_OK &&
+                file_remove(OF_CADDY DROP_IN, NULL) == STATUS_OK &&
+                symlink(PLACES[i], OF_CADDY DROP_IN) == 0;
+        }
+    }
+    return false;
+}
+
+/* Other sites of a changed file must not depend on the portal. */
+static void set_binding(struct join_machine *machine, bool is_bound)
+{
+    bool has_changed = is_bound;
+    if (is_bound && !bind_to_portal()) {
+        join_remark(machine,
+            "join cannot link " OF_CADDY DROP_IN " to /usr" BINDING
+            ". So caddy answers 502 while the portal is down, and first visits fail.");
+    } else if (!is_bound) {
+        has_changed = unlink(OF_CADDY DROP_IN) == 0;
+        has_changed = unlink(OF_PORTAL DROP_IN) == 0 || has_changed;
+    }
+    if (has_changed) {
+        (void)join_run((const char *[]){"systemctl", "daemon-reload", NULL}, NULL);
+    }
+}
+
+/* The portal may have begun to start caddy, with the old file. `start` waits for that. */
+static bool reload(void)
+{
+    (void)join_run((const char *[]){"systemctl", "start", "caddy", NULL}, NULL);
+    return join_run((const char *[]){"systemctl", "enable", "--quiet", "caddy", NULL}, NULL) == 0 &&
+        join_run((const char *[]){"systemctl", "reload-or-restart", "caddy", NULL}, NULL) == 0;
+}
+
+/* ---- all of it ---- */
+
+/* These lines are too many for a remark. */
+static void offer_file(struct join_machine *machine, struct bytes lines, const char *why)
+{
+    char path[CLI_PATH_SIZE];
+    struct error err;
+    (void)snprintf(path, sizeof path, "%s/Caddyfile", machine->home);
+    const bool is_written = file_replace_if_changed(path, lines, FILE_PUBLIC, &err) == STATUS_OK;
+    join_remark(machine, "The portal on %s has no HTTPS yet: %s, and reload caddy: %s",
+        machine->portal_listen, why, is_written ? path : err.text);
+}
+
+void join_caddy(struct join_machine *machine, const Zhurnal__Pairing__V1__PortalAssignment *portal)
+{
+    const bool is_shared = portal->n_sub_names > 0;
+    struct buffer lines = {0};
+    if (is_shared) {
+        caddyfile_add(&lines, portal, machine->portal_listen);
+    } else {
+        text_buffer_add(&lines, SITE("", "\t") "\n", portal->name, machine->portal_listen);
+    }
+    const char *why = machine->is_system
+        ? install(buffer_bytes(&lines))
+        : "with --dir, join leaves caddy alone. Give it these lines";
+    if (machine->has_systemd) {
+        set_binding(machine, is_shared && why == NULL);
+    }
+    if (why != NULL && is_shared) {
+        offer_file(machine, buffer_bytes(&lines), why);
+    } else if (why != NULL) {
+        join_remark(machine,
+            "The portal has no HTTPS yet: %s, and reload caddy:\n" SITE("    ", "    "), why,
+            portal->name, machine->portal_listen);
+    } else if (!machine->has_systemd || !machine->starts) {
+        join_remark(machine, CADDYFILE " is written. Start caddy, or reload it.");
+    } else if (!reload()) {
+        join_remark(machine,
+            "The portal has no HTTPS yet: caddy does not start. journalctl -u caddy says why.");
+    }
+    buffer_deinit(&lines);
+}

@@ -1,0 +1,30 @@
+/* The door of `zhurnalctl join`: a child process without rights, which alone reads from the
+ * network. It does the TLS, sends the Offer, and passes the bytes of an Assignment on to its
+ * parent. Then it passes the parent's Receipt back.
+ *
+ * Threads: none may run, because this forks. */
+#ifndef CLI_SETUP_PAIRING_JOIN_DOOR_H
+#define CLI_SETUP_PAIRING_JOIN_DOOR_H
+
+#include "cli/setup/pairing/pairing_wire.h"
+#include <zhurnal/pairing/v1/pairing.pb-c.h>
+
+#include <sys/types.h>
+
+struct join_door {
+    pid_t child;
+    struct pairing_wire wire; /* To the child. */
+};
+
+/* Listens on an IP address. An empty host: on all addresses, of IPv6 too if the machine has it.
+ * *port 0: any free one, which is then set. STATUS_LOCKED: another program has the port. */
+int join_door_listen(const char *host, int *port, int *listener, struct error *err);
+
+/* Starts the child. The listener stays the caller's too. */
+int join_door_open(struct join_door *door, int listener, struct tls_context *context,
+    const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
+
+/* Waits until the child has sent what it still has to send. */
+void join_door_close(struct join_door *door);
+
+#endif

@@ -1,0 +1,287 @@
+#include "cli/setup/pairing/join_machine.h"
+
+#include "base/endpoint.h"
+#include "cli/setup/pairing/join_authority.h"
+#include "cli/setup/pairing/join_door.h"
+#include "rpc/orders/orders_file.h"
+#include "storage/disk/lock.h"
+#include "storage/founding.h"
+
+#include <arpa/inet.h>
+#include <errno.h>
+#include <pwd.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { NAME_ROOM = 32, READABLE = 0755, PORTS_TRIED = 100 };
+
+void join_remark(struct join_machine *machine, const char *format, ...)
+{
+    if (machine->remark_count < JOIN_REMARKS_MAX) {
+        va_list arguments;
+        va_start(arguments, format);
+        (void)vsnprintf(
+            machine->remarks[machine->remark_count++], JOIN_REMARK_SIZE, format, arguments);
+        va_end(arguments);
+    }
+}
+
+static void place(char path[JOIN_PATH_SIZE], const char *directory, const char *name)
+{
+    (void)snprintf(path, JOIN_PATH_SIZE, "%s/%s", directory, name);
+}
+
+static int find_user(struct join_program *program, struct error *err)
+{
+    const struct passwd *user = getpwnam(program->user); // NOLINT(concurrency-mt-unsafe)
+    if (user == NULL) {
+        return error_set(err, STATUS_PRECONDITION,
+            "there is no user %s: install the package, or run systemd-sysusers after make install",
+            program->user);
+    }
+    program->uid = user->pw_uid;
+    program->gid = user->pw_gid;
+    return STATUS_OK;
+}
+
+static int find_system(struct join_machine *machine, struct error *err)
+{
+    if (geteuid() != 0) {
+        return error_set(err, STATUS_DENIED,
+            "join writes to /etc/zhurnal and starts services: run it as root. To try it without "
+            "root, give --dir DIR");
+    }
+    machine->is_system = true;
+    machine->has_systemd = access("/run/systemd/system", F_OK) == 0;
+    place(machine->home, "/etc", "zhurnal");
+    place(machine->logs, "/var", "log");
+    place(machine->backups, "/var/lib", "zhurnal-backup");
+    place(machine->node.state, "/var/lib", "zhurnal");
+    place(machine->portal.state, "/var/lib", "zhurnal-portal");
+    int status = find_user(&machine->node, err);
+    if (status == STATUS_OK) {
+        status = find_user(&machine->portal, err);
+    }
+    /* Both users read their configurations here, whatever the umask of root is. */
+    if (status == STATUS_OK && mkdir(machine->home, READABLE) == 0) {
+        (void)chmod(machine->home, READABLE);
+    }
+    return status;
+}
+
+static int find_directory(struct join_machine *machine, const char *dir, struct error *err)
+{
+    char whole[PATH_MAX];
+    int status = directory_make(dir, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    if (realpath(dir, whole) == NULL || strlen(whole) + NAME_ROOM >= JOIN_PATH_SIZE ||
+        strpbrk(whole, "\r\n#;") != NULL) {
+        return error_set(err, STATUS_INVALID,
+            "the path of --dir is too long, or has #, ; or a line break: name another one");
+    }
+    (void)snprintf(machine->home, JOIN_PATH_SIZE, "%s", whole);
+    (void)snprintf(machine->logs, JOIN_PATH_SIZE, "%s", whole);
+    place(machine->backups, whole, "backup");
+    place(machine->node.state, whole, "data");
+    place(machine->portal.state, whole, "portal-data");
+    return STATUS_OK;
+}
+
+int join_machine_find(struct join_machine *machine, const char *dir, struct error *err)
+{
+    machine->node.name = "zhurnald";
+    machine->node.user = "zhurnal";
+    machine->portal.name = machine->portal.user = "zhurnal-portal";
+    int status = dir != NULL ? find_directory(machine, dir, err) : find_system(machine, err);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    place(machine->node.config, machine->home, "zhurnald.conf");
+    place(machine->node.keys, machine->home, "tls");
+    place(machine->portal.config, machine->home, "portal.conf");
+    place(machine->portal.keys, machine->home, "portal");
+    return access(machine->home, W_OK) == 0 ? STATUS_OK
+                                            : error_set(err, STATUS_IO, "cannot write to %s: %s",
+                                                  machine->home, strerrordesc_np(errno));
+}
+
+/* It makes no lock file, which would belong to root. */
+static bool is_locked(const char *data)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct file_lock lock = {0};
+    if (directory_join(path, data, "lock") != STATUS_OK || access(path, F_OK) != 0) {
+        return false;
+    }
+    int status = lock_take(&lock, data, NULL);
+    if (status == STATUS_OK) {
+        lock_release(&lock);
+    }
+    return status == STATUS_LOCKED;
+}
+
+int join_machine_offer(
+    struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer, struct error *err)
+{
+    const char *data = machine->node.state;
+    char path[DIRECTORY_PATH_SIZE];
+    struct state_identity own;
+    if (directory_join(path, machine->portal.keys, "frontend.pem") == STATUS_OK &&
+        certificate_describe(path, &machine->old_portal, NULL) == STATUS_OK) {
+        offer->portal = machine->old_portal.identity.name;
+        (void)join_portal_has(
+            machine, "portal", "own_sub_name", machine->old_sub_name, sizeof machine->old_sub_name);
+        offer->own_sub_name = machine->old_sub_name;
+    }
+    offer->knows_sub_names = true;
+    if (!founding_stands(data)) {
+        /* A node that has waited to be added may have left the list of the members. */
+        return founding_check(data, "members.told", err) == STATUS_OK
+            ? STATUS_OK
+            : error_wrap(err, STATUS_EXISTS,
+                  "the data directory must be empty, or be itself a copy of what backup restore "
+                  "has made");
+    }
+    if (directory_join(path, data, "state") != STATUS_OK ||
+        state_identify(path, &own) != STATUS_OK) {
+        return error_set(err, STATUS_CORRUPT,
+            "%s holds the data of a node, but its file state cannot be read. Move that directory "
+            "away, and run join again",
+            data);
+    }
+    memcpy(machine->cluster, own.cluster, UUID_SIZE);
+    offer->cluster = (ProtobufCBinaryData){.data = machine->cluster, .len = UUID_SIZE};
+    offer->node = own.node;
+    offer->epoch = own.epoch;
+    offer->node_runs = is_locked(data);
+    return STATUS_OK;
+}
+
+/* ---- the portal's port ---- */
+
+/* With --no-start, somebody else starts the portal, so join cannot see whether it runs. */
+static bool is_own_port(const struct join_machine *machine, int port)
+{
+    char host[ENDPOINT_SIZE];
+    char listen[ENDPOINT_SIZE];
+    int own = 0;
+    if (join_portal_has(machine, "portal", "listen", listen, sizeof listen)) {
+        (void)endpoint_split(listen, host, sizeof host, &own);
+    }
+    return own == port && (!machine->starts || join_is_running(machine, &machine->portal));
+}
+
+static int check_portal_port(const struct join_machine *machine, struct error *err)
+{
+    char host[ENDPOINT_SIZE] = "";
+    int port = 0;
+    int listener;
+    (void)endpoint_split(machine->portal_listen, host, sizeof host, &port);
+    int status = join_door_listen(host, &port, &listener, NULL);
+    if (status == STATUS_OK) {
+        (void)close(listener);
+    } else if (status == STATUS_LOCKED && !is_own_port(machine, port)) {
+        return error_set(err, status,
+            "another program listens on %s, which the portal needs. Stop it, or end join and give "
+            "it another port by --portal-listen",
+            machine->portal_listen);
+    } else if (status != STATUS_LOCKED && machine->starts) {
+        return error_set(err, status,
+            "the portal cannot listen on %s. End join, and give it another address by "
+            "--portal-listen",
+            machine->portal_listen);
+    }
+    return STATUS_OK;
+}
+
+/* A portal keeps its port on loopback. With --dir, the portals of one name share a computer. */
+static void choose_portal_port(struct join_machine *machine)
+{
+    char *chosen = machine->chosen_listen;
+    char host[ENDPOINT_SIZE] = "";
+    struct in_addr address;
+    int first = 0;
+    machine->portal_listen = JOIN_PORTAL_LISTEN;
+    if (join_portal_has(machine, "portal", "listen", chosen, sizeof machine->chosen_listen) &&
+        endpoint_split(chosen, host, sizeof host, &first) &&
+        (strcmp(host, "::1") == 0 ||
+            (inet_pton(AF_INET, host, &address) == 1 &&
+                ntohl(address.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET))) {
+        machine->portal_listen = chosen;
+        return;
+    }
+    (void)endpoint_split(machine->portal_listen, host, sizeof host, &first);
+    for (int port = first; !machine->is_system && port < first + PORTS_TRIED; port++) {
+        int listener;
+        if (join_door_listen(host, &port, &listener, NULL) == STATUS_OK) {
+            (void)close(listener);
+            (void)snprintf(chosen, sizeof machine->chosen_listen, "%.15s:%d", host, port);
+            machine->portal_listen = chosen;
+            return;
+        }
+    }
+}
+
+/* ---- whose machine it is ---- */
+
+static bool has_authority(const struct join_program *program, const struct assignment *assignment)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct certificate own;
+    struct certificate given;
+    return directory_join(path, program->keys, "ca.pem") == STATUS_OK &&
+        certificate_describe(path, &own, NULL) == STATUS_OK &&
+        certificate_parse(orders_authority_pem(assignment->orders), &given, NULL) == STATUS_OK &&
+        memcmp(own.key_sha256, given.key_sha256, SHA256_SIZE) == 0;
+}
+
+/* Restored data comes without ca.pem, but with orders that only its authority can have signed. */
+static bool has_signed_data(const struct join_machine *machine, const struct assignment *assignment)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct orders *orders = NULL;
+    struct certificate given;
+    bool has = directory_join(path, machine->node.state, ORDERS_FILE) == STATUS_OK &&
+        certificate_parse(orders_authority_pem(assignment->orders), &given, NULL) == STATUS_OK &&
+        !join_is_replaced(machine, &given) &&
+        orders_create(&orders, orders_authority_pem(assignment->orders), NULL) == STATUS_OK &&
+        orders_load(orders, path, NULL, NULL) == STATUS_OK && orders_count(orders) > 0;
+    orders_destroy(orders);
+    return has;
+}
+
+int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
+    const struct assignment *assignment, struct error *err)
+{
+    if (offer->new_authority.len > 0) {
+        int status = join_authority_admit(machine, offer, assignment, err);
+        return status == STATUS_OK && assignment->message->portal != NULL &&
+                !machine->portal.keeps_config
+            ? check_portal_port(machine, err)
+            : status;
+    }
+    if (offer->node != 0 && !has_authority(&machine->node, assignment) &&
+        !has_signed_data(machine, assignment)) {
+        return error_set(err, STATUS_DENIED,
+            "nothing on the machine shows that its journal belongs to this authority. If it does, "
+            "copy the district's ca.pem to %s/ca.pem. If the authority has replaced the machine's, "
+            "give join --new-authority",
+            machine->node.keys);
+    }
+    if (offer->node == 0 && offer->portal[0] != '\0' &&
+        !has_authority(&machine->portal, assignment)) {
+        return error_set(err, STATUS_DENIED,
+            "the machine has a portal of another authority. To give it up, move %s away",
+            machine->portal.keys);
+    }
+    const Zhurnal__Pairing__V1__PortalAssignment *portal = assignment->message->portal;
+    if (portal != NULL && portal->n_sub_names > 0 && machine->chooses_portal_listen) {
+        choose_portal_port(machine);
+    }
+    return portal != NULL ? check_portal_port(machine, err) : STATUS_OK;
+}

@@ -1,0 +1,347 @@
+/* zhurnalctl set: lists and changes the settings that live in the cluster. */
+#include "base/file.h"
+#include "base/time/time_units.h"
+#include "base/time/wall_clock.h"
+#include "cli/client/order_round.h"
+#include "cli/client/sealed_settings.h"
+#include "cli/common/json_out.h"
+#include "cli/common/table.h"
+#include "cli/setup/cert/cert.h"
+#include "rpc/cluster_health/health.h"
+#include "rpc/orders/settings.h"
+
+#include <stdio.h>
+
+enum { MAIL_FILE_MAX = 16 << 10, SHOWN_SIZE = 80 };
+
+static struct {
+    const char *from, *why;
+    bool unset, confirm;
+    enum setting_id id; /* SETTING_COUNT: the command only lists. */
+    const char *value;
+    uint8_t sealed[MAIL_SETTING_SEALED_SIZE];
+    struct order_round round;
+} set;
+
+/* ---- the command line ---- */
+
+/* No message quotes an operand, because somebody may have typed a password there. */
+static int read_operands(int argc, char **argv)
+{
+    const int ways = (argc > 1) + (set.from != NULL) + set.unset + set.confirm;
+    set.id = argc > 0 ? 0 : SETTING_COUNT;
+    while (set.id < SETTING_COUNT && strcmp(settings[set.id].key, argv[0]) != 0) {
+        set.id++;
+    }
+    set.value = argc > 1 ? argv[1] : "";
+    if (argc == 0 && ways == 0 && set.why == NULL) {
+        return EXIT_OK;
+    }
+    if (set.id == SETTING_COUNT) {
+        say("which setting? They are links, prefer, quota_mib, mail and admin: see 'zhurnalctl set "
+            "--help'");
+    } else if (set.id == SETTING_MAIL && (ways != 1 || argc > 1)) {
+        say("mail has secrets, which must not stand in a command line: give one of --from FILE, "
+            "--confirm and --unset");
+    } else if (set.id != SETTING_MAIL && (ways != 1 || set.from != NULL || set.confirm)) {
+        say("use it like this: set %s VALUE, or set %s --unset", argv[0], argv[0]);
+    } else if (argc > 1 && set.id == SETTING_ADMIN) {
+        return sealed_settings_is_address(set.value) ? EXIT_OK : EXIT_WRONG_USE;
+    } else if (argc > 1 && !settings[set.id].is_valid(set.value)) {
+        say("%s needs %s", argv[0], settings[set.id].needs);
+    } else {
+        return EXIT_OK;
+    }
+    return EXIT_WRONG_USE;
+}
+
+/* A file replaces the whole setting, and portals give up the notices of a channel that is gone. */
+static int check_replacement(
+    const struct mail_setting *mail, const uint8_t key[KEYS_KEY_SIZE], struct error *err)
+{
+    const struct order *order = settings_held(set.round.district.orders, SETTING_MAIL);
+    struct mail_setting old = {0};
+    int status = order != NULL ? mail_setting_open(&old, key, order->sealed, NULL) : STATUS_OK;
+    const char *lost = old.smtp[0] != '\0' && mail->smtp[0] == '\0' ? "smtp"
+        : old.sms[0] != '\0' && mail->sms[0] == '\0'                ? "sms"
+        : old.app[0] != '\0' && mail->app[0] == '\0'                ? "app"
+        : old.push[0] != '\0' && mail->push[0] == '\0'              ? "push"
+                                                                    : NULL;
+    explicit_bzero(&old, sizeof old);
+    if (status == STATUS_DENIED) {
+        return error_set(err, status,
+            "today's mail is sealed under another portal.key than this directory's. Copy that of "
+            "the portals here. If they have got a new one, run set mail --unset first");
+    }
+    return lost == NULL
+        ? STATUS_OK
+        : error_set(err, STATUS_INVALID,
+              "the file replaces the whole setting, and has no %s, so those notices would be "
+              "given up. Add its lines, or run set mail --unset first",
+              lost);
+}
+
+static int seal(const char *directory, const struct mail_setting *mail)
+{
+    uint8_t key[KEYS_KEY_SIZE];
+    struct error err;
+    const int code = sealed_settings_key(directory, key);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    int status = check_replacement(mail, key, &err);
+    status = status == STATUS_OK ? mail_setting_seal(mail, key, set.sealed, &err) : status;
+    explicit_bzero(key, sizeof key);
+    return status == STATUS_OK ? EXIT_OK : say_error(&err);
+}
+
+static int read_mail(const char *directory)
+{
+    const bool is_input = strcmp(set.from, "-") == 0;
+    struct buffer text = {0};
+    struct mail_setting mail;
+    struct error err;
+    int code = EXIT_WRONG_USE;
+    if (file_read(is_input ? "/dev/stdin" : set.from, MAIL_FILE_MAX, &text, &err) != STATUS_OK) {
+        say("%s", err.text);
+    } else if (mail_setting_parse(&mail, buffer_bytes(&text), &err) != STATUS_OK) {
+        say("%s: %s", is_input ? "standard input" : set.from, err.text);
+    } else {
+        code = seal(directory, &mail);
+    }
+    buffer_wipe(&text);
+    explicit_bzero(&mail, sizeof mail);
+    return code;
+}
+
+/* ---- what the nodes say ---- */
+
+/* A node of an older epoch may still run, and a copy for looking is not the cluster. NULL: there is
+ * no other one. */
+static const Zhurnal__V1__StatusResponse *newest_status(void)
+{
+    const Zhurnal__V1__StatusResponse *newest = NULL;
+    for (unsigned i = 0; i < set.round.context.endpoint_count; i++) {
+        const Zhurnal__V1__StatusResponse *status = set.round.status[i];
+        if (status != NULL && !status->look_only && set.round.district.has_all[i] &&
+            (newest == NULL || status->epoch > newest->epoch)) {
+            newest = status;
+        }
+    }
+    return newest;
+}
+
+static void say_where_they_do_not_hold(void)
+{
+    static struct health health;
+    struct health_node nodes[ENDPOINTS_MAX];
+    const struct context *context = &set.round.context;
+    order_round_ask_again(&set.round);
+    for (unsigned i = 0; i < context->endpoint_count; i++) {
+        nodes[i] =
+            (struct health_node){.endpoint = context->endpoints[i], .status = set.round.status[i]};
+    }
+    health.now_ms = wall_clock_ms();
+    health_notice(&health, nodes, context->endpoint_count);
+    (void)fflush(stdout);
+    for (unsigned i = 0; i < health.notice_count; i++) {
+        if (health.notices[i].is_of_settings) {
+            say("%s", health.notices[i].text);
+        }
+    }
+}
+
+/* ---- listing ---- */
+
+static bool waits(enum setting_id id, uint64_t epoch)
+{
+    const struct orders *orders = set.round.district.orders;
+    return id == SETTING_MAIL && settings_held(orders, id) != NULL &&
+        !settings_confirm_mail(orders, epoch);
+}
+
+/* The keys of `mail` that name a server. NULL: this directory cannot open the setting. */
+static json_t *channels_of(enum setting_id id)
+{
+    struct mail_setting mail;
+    if (id != SETTING_MAIL ||
+        !sealed_settings_mail(set.round.district.orders, set.round.context.tls, &mail)) {
+        return NULL;
+    }
+    json_t *channels = json_pack("[s* s* s* s*]", mail.smtp[0] != '\0' ? "smtp" : NULL,
+        mail.sms[0] != '\0' ? "sms" : NULL, mail.app[0] != '\0' ? "app" : NULL,
+        mail.push[0] != '\0' ? "push" : NULL);
+    explicit_bzero(&mail, sizeof mail);
+    return channels;
+}
+
+static int print_json(enum setting_id id, uint64_t epoch)
+{
+    const struct order *order = settings_held(set.round.district.orders, id);
+    return json_out_print(
+        json_pack("{ss sb so sb sI so so?}", "key", settings[id].key, "set", order != NULL, "value",
+            json_out_text(order != NULL && !settings_is_sealed(id) ? order->value : NULL), "waits",
+            waits(id, epoch), "number", (json_int_t)(order != NULL ? order->number : 0), "why",
+            json_out_text(order != NULL ? order->why : ""), "channels", channels_of(id)));
+}
+
+static const char *sealed_text(enum setting_id id, uint64_t epoch, char text[SHOWN_SIZE])
+{
+    json_t *channels = channels_of(id);
+    size_t size = 0;
+    for (size_t i = 0; i < json_array_size(channels); i++) {
+        size += (size_t)snprintf(
+            text + size, SHOWN_SIZE - size, "%s ", json_string_value(json_array_get(channels, i)));
+    }
+    (void)snprintf(text + size, SHOWN_SIZE - size, "(sealed%s)",
+        waits(id, epoch) ? "; notices wait for --confirm" : "");
+    json_decref(channels);
+    return text;
+}
+
+static void add_row(struct cli_table *table, enum setting_id id, uint64_t epoch)
+{
+    const struct order *order = settings_held(set.round.district.orders, id);
+    char date[CERT_DATE_SIZE];
+    char sealed[SHOWN_SIZE];
+    if (order == NULL) {
+        table_add(table, "%s\t(not set)", settings[id].key);
+        return;
+    }
+    table_add(table, "%s\t%s\t%s\t%s", order->key,
+        settings_is_sealed(id) ? sealed_text(id, epoch, sealed) : order->value,
+        cert_date((int64_t)(order->number / MS_IN_S), date), order->why);
+}
+
+/* Shows the setting of the command line, or all of them. */
+static int show(uint64_t epoch)
+{
+    struct cli_table table;
+    int code = EXIT_OK;
+    table_init(&table, "key\tvalue\tsince\twhy");
+    for (enum setting_id id = 0; id < SETTING_COUNT && code == EXIT_OK; id++) {
+        if (set.id != SETTING_COUNT && set.id != id) {
+            continue;
+        }
+        if (set.round.context.json) {
+            code = print_json(id, epoch);
+        } else {
+            add_row(&table, id, epoch);
+        }
+    }
+    if (!set.round.context.json && table_write(&table, stdout) != STATUS_OK) {
+        code = EXIT_REFUSED;
+    }
+    table_deinit(&table);
+    return code;
+}
+
+/* ---- changing ---- */
+
+/* A node that has not answered may have a later order, so then nothing counts as holding. */
+static bool holds_already(void)
+{
+    const struct order *order = settings_held(set.round.district.orders, set.id);
+    return set.from == NULL && set.round.district.reached == order_round_count_nodes(&set.round) &&
+        (order == NULL ? set.unset : !set.unset && strcmp(order->value, set.value) == 0);
+}
+
+static int change(uint64_t epoch)
+{
+    struct error err;
+    const struct orders_signer *signer = district_orders_signer(&set.round.district, set.why);
+    uint64_t node;
+    if (set.id == SETTING_PREFER && !set.unset &&
+        !(hex_parse_id(set.value, &node) && order_round_has_member(&set.round, node))) {
+        say("%s is no member: zhurnalctl member list shows their ids", set.value);
+        return EXIT_REFUSED;
+    }
+    if (set.confirm && settings_held(signer->orders, SETTING_MAIL) == NULL) {
+        say("mail is not set, so there is nothing to confirm: zhurnalctl set mail --from FILE");
+        return EXIT_REFUSED;
+    }
+    if (set.id == SETTING_ADMIN && !set.unset) {
+        int code = sealed_settings_set_admin(signer, set.round.context.tls, set.value, true);
+        return code == EXIT_OK ? order_round_spread(&set.round) : code;
+    }
+    int status = set.confirm || holds_already()
+        ? STATUS_OK
+        : orders_set(signer, settings[set.id].key, set.value,
+              bytes_of(set.sealed, set.from != NULL ? sizeof set.sealed : 0), &err);
+    if (status == STATUS_OK && set.id == SETTING_MAIL && !set.unset) {
+        status = orders_confirm_mail(signer, epoch, &err);
+    }
+    return status == STATUS_OK ? order_round_spread(&set.round) : say_error(&err);
+}
+
+static int carry_out(void)
+{
+    const bool changes = set.id != SETTING_COUNT;
+    const Zhurnal__V1__StatusResponse *status = newest_status();
+    if (status == NULL) {
+        say("no node of the cluster tells its settings, and the directory may have old ones. "
+            "Nothing is changed: see zhurnalctl status");
+        return EXIT_UNREACHABLE;
+    }
+    const uint64_t epoch = status->epoch;
+    int code = changes ? change(epoch) : EXIT_OK;
+    code = code == EXIT_OK ? show(epoch) : code;
+    if (code == EXIT_OK && changes) {
+        order_round_print(&set.round);
+    }
+    if (code == EXIT_OK) {
+        say_where_they_do_not_hold();
+    }
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    int code = read_operands(argc, argv);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    code = order_round_open(&set.round, context, set.id != SETTING_COUNT);
+    if (code == EXIT_OK && set.from != NULL) {
+        code = read_mail(context->tls);
+    }
+    code = code == EXIT_OK ? carry_out() : code;
+    order_round_close(&set.round);
+    return code;
+}
+
+static const struct option_row options[] = {
+    {"from", .text = &set.from},
+    {"unset", .flag = &set.unset},
+    {"confirm", .flag = &set.confirm},
+    {"why", .text = &set.why},
+    {0},
+};
+
+const struct command set_command = {
+    .name = "set",
+    .summary = "lists and changes the settings that hold on all machines",
+    .help = "zhurnalctl set\n"
+            "    Lists the cluster's settings. They come back with a new machine and with a\n"
+            "    backup. A key in a configuration file wins; this command names such files.\n"
+            "zhurnalctl set KEY VALUE --tls DIR\n"
+            "    DIR has ca.key. The keys are:\n"
+            "    links      fast or slow. Then restart the nodes, one after another\n"
+            "    prefer     the id of the node that should lead\n"
+            "    quota_mib  MiB for the files of homework of each school\n"
+            "zhurnalctl set admin ADDRESS --tls DIR\n"
+            "    Gets an e-mail when the verdict of check changes, and a first one soon.\n"
+            "zhurnalctl set mail --from FILE --tls DIR\n"
+            "    Where notices and codes go. Only portals for all schools can read it.\n"
+            "  --from FILE  has lines KEY = VALUE: smtp, sender, login and password for\n"
+            "               e-mail; sms and app for providers. - is standard input.\n"
+            "               man zhurnal-portal explains push, daily_limit and sms_*\n"
+            "  --confirm    instead: after a restore, lets the notices to families go\n"
+            "  --unset      instead of a value: the default holds again\n"
+            "  --why TEXT   the reason. Every holder of a certificate can read it\n"
+            "  -o json      a line for each setting: key, set, value, waits, number, why,\n"
+            "               channels. After a change, a last line has nodes and reached\n",
+    .options = options,
+    .operands_max = 2,
+    .run = run,
+};

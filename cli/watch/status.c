@@ -1,0 +1,202 @@
+/* zhurnalctl status: shows the state of each node, and says what is wrong. */
+#include "base/bytes.h"
+#include "base/hex.h"
+#include "base/node_name.h"
+#include "cli/common/json_out.h"
+#include "cli/common/table.h"
+#include "cli/common/text.h"
+#include "cli/watch/survey.h"
+#include "proto/codec/json.h"
+
+#include <jansson.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { WAIT_MAX_S = 3600, DIGEST_SHOWN = 4 };
+
+static const char *role_text(Zhurnal__V1__NodeRole role)
+{
+    switch ((int)role) {
+    case ZHURNAL__V1__NODE_ROLE__NODE_ROLE_LEADER:
+        return "leader";
+    case ZHURNAL__V1__NODE_ROLE__NODE_ROLE_FOLLOWER:
+        return "follower";
+    case ZHURNAL__V1__NODE_ROLE__NODE_ROLE_CANDIDATE:
+        return "candidate";
+    default:
+        return "unavailable";
+    }
+}
+
+/* 0: the node knows none. */
+static uint64_t leader_of(const Zhurnal__V1__StatusResponse *status)
+{
+    return status->n_groups > 0 ? status->groups[0]->leader : 0;
+}
+
+/* ---- output ---- */
+
+static struct survey_patience patience;
+static const char *config;
+
+static int exit_code(const struct survey *survey)
+{
+    if (survey->health.answers == 0) {
+        return EXIT_UNREACHABLE;
+    }
+    bool good = patience.leader_s > 0 ? survey->health.leader != 0 : survey->health.problems == 0;
+    return good ? EXIT_OK : EXIT_REFUSED;
+}
+
+static void add_row(struct cli_table *table, const struct health_node *node)
+{
+    char name[NODE_NAME_SIZE];
+    char leader[NODE_NAME_SIZE];
+    char digest[2 * DIGEST_SHOWN + 1] = "";
+    if (node->status == NULL || node->status->n_groups == 0) {
+        table_add(table, "%s\t-\tno answer", node->endpoint);
+        return;
+    }
+    const Zhurnal__V1__GroupStatus *group = node->status->groups[0];
+    if (group->digest.len >= DIGEST_SHOWN) {
+        hex_encode(group->digest.data, DIGEST_SHOWN, digest);
+    }
+    table_add(table, "%s\t%s\t%s\t%" PRIu64 "\t%" PRIu64 "\t%" PRIu64 "\t%s\t%s", node->endpoint,
+        node_name(node->status->node, name), role_text(group->role), group->term, group->last_index,
+        group->applied_index, node_name(group->leader, leader), digest);
+}
+
+/* "No leader. 2 of 3 nodes answer." */
+static void summarize(const struct survey *survey, FILE *out)
+{
+    const struct health *health = &survey->health;
+    char name[NODE_NAME_SIZE];
+    uint64_t leader = health->leads != 0 ? health->leads : health->leader;
+    if (leader != 0) {
+        (void)fprintf(out, "%s leads. ", node_name(leader, name));
+    } else if (health->answers > 0) {
+        (void)fputs("No leader. ", out);
+    }
+    (void)fprintf(out, "%u of %u nodes answer.%s\n", health->answers,
+        survey->session.context->endpoint_count,
+        health->problems > 0         ? ""
+            : health->line_count > 0 ? " The journal works, but:"
+                                     : " All is well.");
+    for (unsigned i = 0; i < health->line_count; i++) {
+        text_write(health->lines[i], strlen(health->lines[i]), out);
+        (void)fputc('\n', out);
+    }
+}
+
+static int show_table(const struct survey *survey)
+{
+    struct cli_table table;
+    table_init(&table, "endpoint\tnode\trole\t>term\t>last\t>applied\tleader\tdigest");
+    for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {
+        add_row(&table, &survey->nodes[i]);
+    }
+    int status = table_write(&table, stdout);
+    table_deinit(&table);
+    summarize(survey, stdout);
+    for (unsigned i = 0; i < survey->health.notice_count; i++) {
+        const char *text = survey->health.notices[i].text;
+        (void)fputs("Notice: ", stdout);
+        text_write(text, strlen(text), stdout);
+        (void)fputc('\n', stdout);
+    }
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+/* Adds the ids in hexadecimal, as the other commands take them. In the message they are decimal. */
+static json_t *node_to_json(const struct health_node *node)
+{
+    const Zhurnal__V1__StatusResponse *status = node->status;
+    json_t *endpoint = json_out_text(node->endpoint);
+    if (status == NULL) {
+        return json_pack("{so so}", "endpoint", endpoint, "error", json_out_text(node->error));
+    }
+    return json_pack("{so so so so}", "endpoint", endpoint, "node", json_out_node(status->node),
+        "leader", leader_of(status) != 0 ? json_out_node(leader_of(status)) : json_null(), "status",
+        json_of(&status->base));
+}
+
+/* NULL: out of memory. */
+static json_t *notices_to_json(const struct health *health)
+{
+    json_t *notices = json_array();
+    for (unsigned i = 0; i < health->notice_count; i++) {
+        const struct health_notice *notice = &health->notices[i];
+        json_t *one =
+            json_pack("{ss so}", "kind", notice->kind, "text", json_out_text(notice->text));
+        if (json_array_append_new(notices, one) != 0) {
+            json_decref(notices);
+            return NULL;
+        }
+    }
+    return notices;
+}
+
+/* Programs count on one line for each endpoint, so each line has the notices of the whole cluster.
+ * They read standard output, so problems go to standard error. */
+static int show_json(const struct survey *survey)
+{
+    for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {
+        json_t *line = node_to_json(&survey->nodes[i]);
+        if (json_object_set_new(line, "notices", notices_to_json(&survey->health)) != 0) {
+            json_decref(line);
+            line = NULL;
+        }
+        if (json_out_print(line) != EXIT_OK) {
+            return EXIT_REFUSED;
+        }
+    }
+    if (exit_code(survey) != EXIT_OK) {
+        summarize(survey, stderr);
+    }
+    return EXIT_OK;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct survey survey;
+    (void)argc, (void)argv;
+    int code = survey_take(&survey, context, config, &patience);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    int shown = context->json ? show_json(&survey) : show_table(&survey);
+    code = exit_code(&survey);
+    survey_end(&survey);
+    return code != EXIT_OK ? code : shown;
+}
+
+static const struct option_row options[] = {
+    {"wait", .number = &patience.well_s, .low = 1, .high = WAIT_MAX_S},
+    {"wait-leader", .number = &patience.leader_s, .low = 1, .high = WAIT_MAX_S},
+    {"config", .text = &config},
+    {0},
+};
+
+const struct command status_command = {
+    .name = "status",
+    .summary = "shows how each node stands, and whether all is well",
+    .help = "zhurnalctl status [--wait SECONDS | --wait-leader SECONDS]\n"
+            "    Asks every endpoint, and says in words what is wrong. Exit 0 if it\n"
+            "    says \"All is well\" or \"The journal works, but:\"; 1 if anything else is\n"
+            "    wrong; 3 if no node answers. Notices, such as that the nodes run different\n"
+            "    versions, come last and change no exit code.\n"
+            "  --wait SECONDS         asks again until all is well\n"
+            "  --wait-leader SECONDS  asks again until all nodes that answer know one leader,\n"
+            "                         and then exits with 0 whatever else is wrong\n"
+            "  --config FILE          calls as the node of this configuration, and asks all\n"
+            "                         members. On a node that is the default, if no option\n"
+            "                         names a certificate\n"
+            "  -o json                a line for each endpoint: endpoint, node and leader\n"
+            "                         (hexadecimal ids) and status, the message as it came;\n"
+            "                         or endpoint and error. Each also has the notices\n",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,114 @@
+#include "cli/watch/survey.h"
+
+#include "base/links.h"
+#include "base/time/steady_clock.h"
+#include "base/time/time_units.h"
+#include "cli/watch/own_node.h"
+
+#include <time.h>
+
+enum { PAUSE_MS = 100 };
+
+static void forget_answers(struct survey *survey)
+{
+    for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {
+        rpc_answer_deinit(&survey->answers[i]);
+    }
+}
+
+static void ask_one(struct survey *survey, unsigned i)
+{
+    struct health_node *node = &survey->nodes[i];
+    node->endpoint = survey->session.context->endpoints[i];
+    node->status = session_status(&survey->session, i, &survey->answers[i]);
+    node->error = node->status == NULL ? survey->answers[i].sentence : "it has no journal";
+}
+
+static void ask_all(struct survey *survey)
+{
+    const struct cli_session *session = &survey->session;
+    unsigned hurried = 0; /* So many were asked before any node said that the links are slow. */
+    for (unsigned i = 0; i < session->context->endpoint_count; i++) {
+        hurried += !session->slow_links;
+        ask_one(survey, i);
+    }
+    for (unsigned i = 0; session->slow_links && i < hurried; i++) {
+        if (survey->nodes[i].status == NULL) {
+            rpc_answer_deinit(&survey->answers[i]);
+            ask_one(survey, i);
+        }
+    }
+}
+
+/* Whether to ask again. */
+static bool is_pending(
+    const struct survey *survey, const struct survey_patience *patience, uint64_t waited_ms)
+{
+    const struct health *health = &survey->health;
+    /* Under load, a node may lack the newest entries for so long. */
+    uint64_t behind_ms = 2 * (uint64_t)links_timers(survey->session.slow_links)->election_ms;
+    uint64_t limit_ms = health->behind > 0 ? behind_ms : 0;
+    if (patience->well_s > 0) {
+        limit_ms = patience->well_s * MS_IN_S;
+    } else if (health->leader == 0) {
+        limit_ms = patience->leader_s * MS_IN_S;
+    }
+    return health->problems > 0 && waited_ms < limit_ms;
+}
+
+/* Asks until all is well or the time is up. Every node must apply what was committed at the first
+ * round. */
+static void ask(struct survey *survey, const struct survey_patience *patience)
+{
+    unsigned count = survey->session.context->endpoint_count;
+    uint64_t begun_ms = steady_clock_ms();
+    uint64_t committed = 0;
+    for (bool first = true;; first = false) {
+        ask_all(survey);
+        committed = committed != 0 ? committed : health_committed(survey->nodes, count);
+        health_judge(
+            &survey->health, survey->nodes, count, committed, (int64_t)time(NULL) * MS_IN_S);
+        /* The first round may have waited long for a silent node, while the others went on. */
+        bool doubts = first && survey->health.behind > 0;
+        if (!doubts && !is_pending(survey, patience, steady_clock_ms() - begun_ms)) {
+            health_advise(&survey->health, survey->nodes, count);
+            health_notice(&survey->health, survey->nodes, count);
+            return;
+        }
+        forget_answers(survey);
+        uv_sleep(PAUSE_MS);
+    }
+}
+
+static void find_members(struct survey *survey)
+{
+    const Zhurnal__V1__StatusResponse *own =
+        session_status(&survey->session, 0, &survey->answers[0]);
+    session_add_members(&survey->context, &own, 1);
+    rpc_answer_deinit(&survey->answers[0]);
+}
+
+int survey_take(struct survey *survey, const struct context *context, const char *config,
+    const struct survey_patience *patience)
+{
+    survey->context = *context;
+    config = config == NULL && own_node_is_meant(context) ? OWN_NODE_CONFIG : config;
+    if (config != NULL && !own_node_read(&survey->context, config)) {
+        return EXIT_REFUSED;
+    }
+    int code = session_open(&survey->session, &survey->context);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    if (context->endpoint_count == 0) {
+        find_members(survey);
+    }
+    ask(survey, patience);
+    return EXIT_OK;
+}
+
+void survey_end(struct survey *survey)
+{
+    forget_answers(survey);
+    session_close(&survey->session);
+}

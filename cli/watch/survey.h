@@ -1,0 +1,31 @@
+/* Asks every endpoint for its status, and judges the cluster: for `status` and `check`. */
+#ifndef CLI_WATCH_SURVEY_H
+#define CLI_WATCH_SURVEY_H
+
+#include "cli/client/session.h"
+#include "rpc/cluster_health/health.h"
+
+struct survey {
+    struct context context; /* A copy. On a node it gets the addresses of all members. */
+    struct cli_session session;
+    struct rpc_answer answers[ENDPOINTS_MAX];
+    struct health_node nodes[ENDPOINTS_MAX];
+    struct health health;
+};
+
+/* For how long to ask again, in seconds: until all is well, or until there is a leader. With 0 for
+ * both a node may be behind for a moment. */
+struct survey_patience {
+    uint64_t well_s, leader_s;
+};
+
+/* config: the configuration of the node as which to call. NULL: that of this machine, if the
+ * context names no certificate.
+ *
+ * Returns EXIT_OK, or an exit code after it has said what is wrong. Then do not call survey_end().
+ */
+int survey_take(struct survey *survey, const struct context *context, const char *config,
+    const struct survey_patience *patience);
+void survey_end(struct survey *survey);
+
+#endif
