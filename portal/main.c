@@ -4,7 +4,7 @@
 #include "base/time/wall_clock.h"
 #include "base/uuid.h"
 #include "base/version.h"
-#include "portal/api/accounts.h"
+#include "portal/auth/accounts.h"
 #include "portal/check.h"
 #include "portal/notices/cluster_mail.h"
 #include "portal/notices/courier.h"

@@ -1,10 +1,10 @@
 #include "portal/portal.h"
 
 #include "base/directory.h"
+#include "portal/api/archiving.h"
 #include "portal/api/genuine.h"
-#include "portal/api/proof/archiving.h"
-#include "portal/api/sign_out.h"
-#include "portal/api/watching/listeners.h"
+#include "portal/api/listeners.h"
+#include "portal/auth/sign_out.h"
 #include "portal/notices/notices.h"
 
 #include <inttypes.h>

@@ -1,10 +1,10 @@
 #include "portal/api/calls.h"
 
 #include "portal/api/answer.h"
-#include "portal/api/family.h"
-#include "portal/api/signin.h"
 #include "portal/auth/card_proof.h"
-#include "portal/sign_ins/sign_in_entry.h"
+#include "portal/auth/family.h"
+#include "portal/auth/sign_in_entry.h"
+#include "portal/auth/signin.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include <zhurnal/v1/act.pb-c.h>

@@ -26,8 +26,8 @@ int calls_translate(const struct calls_method *method, struct bytes json,
     const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
     struct error *err);
 
-/* Takes places for the request until it is over (portal/auth/person_limits.h). False: the person
- * has none left, or has sent too much. The request then still needs its answer. */
+/* Takes places for the request until it is over (portal/admission/person_limits.h). False: the
+ * person has none left, or has sent too much. The request then still needs its answer. */
 bool calls_admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, unsigned count);
 

@@ -2,8 +2,8 @@
 #ifndef PORTAL_API_CONTEXT_H
 #define PORTAL_API_CONTEXT_H
 
+#include "portal/admission/person_limits.h"
 #include "portal/auth/login_limits.h"
-#include "portal/auth/person_limits.h"
 #include "portal/auth/sessions.h"
 #include "portal/common/config.h"
 #include "portal/common/nodes.h"

@@ -7,7 +7,7 @@
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/document_job.h"
-#include "portal/api/signin.h"
+#include "portal/auth/signin.h"
 #include "proto/codec/guard.h"
 
 #include <assert.h>

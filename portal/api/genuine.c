@@ -3,7 +3,7 @@
 #include "base/hex.h"
 #include "base/time/time_units.h"
 #include "portal/api/calls.h"
-#include "portal/api/signin.h"
+#include "portal/auth/signin.h"
 #include "portal/http/body.h"
 #include "portal/witness/look.h"
 #include "portal/witness/proof_reply.h"

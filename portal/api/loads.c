@@ -2,7 +2,7 @@
 
 #include "portal/api/answer.h"
 #include "portal/api/load_work.h"
-#include "portal/api/signin.h"
+#include "portal/auth/signin.h"
 #include "proto/codec/guard.h"
 
 #include <inttypes.h>

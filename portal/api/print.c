@@ -8,8 +8,8 @@
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/document_job.h"
-#include "portal/api/family.h"
-#include "portal/api/signin.h"
+#include "portal/auth/family.h"
+#include "portal/auth/signin.h"
 #include "portal/common/sub_names.h"
 
 #include <inttypes.h>

@@ -1,15 +1,15 @@
 #include "portal/api/subscriptions.h"
 
 #include "base/arena.h"
-#include "portal/api/accounts.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
-#include "portal/api/cookies.h"
 #include "portal/api/send_code.h"
-#include "portal/api/signin.h"
+#include "portal/auth/accounts.h"
+#include "portal/auth/cookies.h"
+#include "portal/auth/signin.h"
 #include "portal/http/body.h"
 #include "portal/notices/courier.h"
-#include "portal/push/push_address.h"
+#include "portal/notices/push_address.h"
 #include "proto/codec/guard.h"
 #include <zhurnal/v1/notice.pb-c.h>
 

@@ -6,7 +6,7 @@
 #include "base/time/time_units.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
-#include "portal/api/signin.h"
+#include "portal/auth/signin.h"
 #include "portal/calendar/ical.h"
 #include "portal/http/body.h"
 #include "proto/codec/guard.h"

@@ -5,7 +5,7 @@
 #define PORTAL_NOTICES_COURIER_PUSH_H
 
 #include "portal/notices/courier.h"
-#include "portal/push/push_address.h"
+#include "portal/notices/push_address.h"
 
 enum {
     COURIER_PUSHES_MAX = 32,

@@ -3,7 +3,7 @@
  * the address of a push. */
 #include "base/mail_address.h"
 #include "portal/notices/email.h"
-#include "portal/push/push_address.h"
+#include "portal/notices/push_address.h"
 #include "proto/credentials/mail_setting.h"
 #include "tests/fuzz/input.h"
 

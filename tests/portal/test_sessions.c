@@ -1,6 +1,6 @@
 /* Sessions and their end; limits for guessing, and for what one person may use. */
+#include "portal/admission/person_limits.h"
 #include "portal/auth/login_limits.h"
-#include "portal/auth/person_limits.h"
 #include "portal/auth/sessions.h"
 #include "tests/lib/test.h"
 

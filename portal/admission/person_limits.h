@@ -1,0 +1,54 @@
+/* What each person uses of the portal. All people's calls reach the nodes with the same
+ * certificate, so the nodes cannot tell who is greedy. The portal can, and keeps one person from
+ * delaying the others, or from filling the disks of the nodes.
+ *
+ * Memory: one share for each person who uses something now or has written lately. Threads: one. */
+#ifndef PORTAL_ADMISSION_PERSON_LIMITS_H
+#define PORTAL_ADMISSION_PERSON_LIMITS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+struct portal_session;
+
+enum {
+    /* Of all requests of a person that are open. A call takes one place. What takes more leaves
+     * half of them to calls. */
+    SHARE_PLACES = 100,
+    SHARE_OF_WATCH = 5,   /* It stays open for hours. */
+    SHARE_OF_PRINT = 25,  /* It needs much memory. */
+    SHARE_OF_LARGE = 10,  /* A large body waits in memory until it is complete. */
+    SHARE_OF_SECRET = 10, /* A password or a code is hashed, which takes the pool a while. */
+    /* Bytes that a person may send at once, and regains in a second. A full year's plan of a page
+     * has some 10 KB. */
+    SHARE_BYTES = 32 << 20,
+    SHARE_BYTES_PER_S = 1 << 10,
+};
+
+struct share {
+    uint64_t school, person;
+    bool lacks_code; /* Whoever knows only her password uses up another share than a teacher. */
+    unsigned places; /* That are taken. */
+    uint64_t bytes;  /* Sent and not regained yet, at sent_ms. */
+    uint64_t sent_ms;
+    LIST_ENTRY(share) link;
+};
+LIST_HEAD(person_limits, share);
+
+/* Places that one request has taken. */
+struct places {
+    struct share *share;
+    unsigned count;
+};
+
+/* Takes places for a request with this many bytes. NULL: the person has none left, or there is no
+ * memory. The session may end before they are given back. */
+struct places *person_limits_take(struct person_limits *person_limits,
+    const struct portal_session *session, unsigned count, size_t bytes, uint64_t now_ms);
+void places_give_back(struct places *places);
+
+void person_limits_deinit(struct person_limits *person_limits);
+
+#endif

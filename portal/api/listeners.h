@@ -1,0 +1,70 @@
+/* All open pages of a school share one WatchSchool, which is open while somebody listens. After new
+ * entries, ListChanges tells what each listener's own WatchChanges would have sent. The nodes keep
+ * nothing about listeners, so these go on at another node when one fails.
+ *
+ * Threads: the loop's. */
+#ifndef PORTAL_API_LISTENERS_H
+#define PORTAL_API_LISTENERS_H
+
+#include "portal/common/nodes.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+#include <sys/queue.h>
+
+enum { LISTENER_IDS_MAX = 8 };
+
+enum listener_end {
+    LISTENER_LOST,    /* No fresh node answers, the journal was restored, or the portal stops. */
+    LISTENER_NO_ROOM, /* The node has too many watches. */
+    /* Only a WatchChanges of its own can serve it: it is of another epoch, or the nodes are old. */
+    LISTENER_UNFIT,
+};
+
+/* What a listener wants to hear of, and as whom. */
+struct listener_wish {
+    uint64_t person, epoch;
+    Zhurnal__V1__Role role;
+    unsigned page_count, pupil_count;
+    uint64_t ids[LISTENER_IDS_MAX]; /* The pages, and then the pupils. */
+};
+
+struct listener;
+
+/* Inside these, no other listener may leave. */
+struct listener_events {
+    /* Once: it has heard what it had missed when it joined. */
+    void (*on_caught_up)(struct listener *listener);
+    void (*on_changes)(struct listener *listener, const Zhurnal__V1__WatchChangesResponse *message);
+    void (*on_end)(struct listener *listener, enum listener_end why); /* It has left. */
+};
+
+/* The memory is its owner's, who sets the first three fields. */
+struct listener {
+    const struct listener_events *events;
+    struct listener_wish wish;
+    uint64_t after; /* It has heard all up to this index. 0: it begins now. */
+    /* Private. */
+    struct listeners *school; /* NULL: it does not listen. */
+    uint64_t position;        /* At most `after`. Those with the same one share a call. */
+    struct listener **asked;  /* Its place in the call that is under way. NULL: there is none. */
+    bool is_admitted, is_caught_up;
+    TAILQ_ENTRY(listener) link;
+};
+
+/* NULL: out of memory. */
+struct listeners *listeners_open(uv_loop_t *loop, struct nodes *cluster, uint64_t school_id);
+/* Ends all listeners. Close the cluster, run the loop until it is empty, and then free them. Both
+ * take NULL. */
+void listeners_close(struct listeners *school);
+void listeners_free(struct listeners *school);
+
+/* False: the request names too many ids for a listener. */
+bool listener_wish_of(const Zhurnal__V1__WatchChangesRequest *request, struct listener_wish *wish);
+bool listener_wishes_equal(const struct listener_wish *a, const struct listener_wish *b);
+
+/* No event comes inside this. False: as LISTENER_UNFIT. */
+bool listener_join(struct listeners *school, struct listener *listener);
+/* No event comes afterwards. It need not listen. */
+void listener_leave(struct listener *listener);
+
+#endif

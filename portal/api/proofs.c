@@ -1,0 +1,167 @@
+#include "portal/api/proofs.h"
+
+#include "portal/api/calls.h"
+#include "portal/api/genuine.h"
+#include "portal/api/redrawing.h"
+#include "portal/auth/cookies.h"
+#include "portal/auth/signin.h"
+#include "portal/http/body.h"
+#include "portal/witness/printout.h"
+#include "proto/codec/guard.h"
+#include "proto/codec/json.h"
+
+#include <jansson.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { ARENA_LIMIT = 8 << 20, PASTED_MAX = 8000 };
+
+/* NULL: there is no answer of a node that is in contact with a majority. Old data would look like a
+ * journal that has lost its last entries. */
+static Zhurnal__V1__GetProofResponse *decode(const struct nodes_answer *answer, struct arena *arena)
+{
+    arena_init(arena, ARENA_LIMIT);
+    return answer->code != GRPC_OK || answer->as_of_ms != 0
+        ? NULL
+        : (void *)guard_decode(
+              &zhurnal__v1__get_proof_response__descriptor, answer->reply, arena, NULL);
+}
+
+/* ---- a printout ---- */
+
+struct check {
+    struct portal *portal;
+    struct http_request *request;
+    bool has_checkpoint, has_name;
+    struct printout printout;
+    struct paper_name name;
+    struct paper_options options;
+};
+
+/* A journal that contradicts the checkpoint is no measure for the paper. Without a checkpoint the
+ * paper is shown, because a phone's camera opens only the first line of a code. */
+static void end_check(struct check *check, const char *word)
+{
+    const struct checkpoint *printed = &check->printout.checkpoint;
+    json_t *answer = json_pack("{s:s}", "word", word);
+    if (check->has_checkpoint) {
+        (void)json_object_set_new(answer, "size", json_integer((json_int_t)printed->size));
+        check->name.epoch = printed->epoch;
+        check->name.size = printed->size;
+    }
+    if (check->has_name && (!check->has_checkpoint || strcmp(word, "same") == 0)) {
+        paper_options_of_name(&check->options, &check->name);
+        redrawing_answer(check->portal, check->request, &check->options, answer);
+    } else {
+        answer_json(check->request, answer);
+    }
+    free(check);
+}
+
+static void on_proof(void *arg, const struct nodes_answer *answer)
+{
+    struct check *check = arg;
+    struct arena arena;
+    const Zhurnal__V1__GetProofResponse *reply = decode(answer, &arena);
+    if (reply == NULL) {
+        answer_error(check->request,
+            &(struct answer_error){.code = GRPC_UNAVAILABLE,
+                .message = answer->sentence,
+                .russian = "Сейчас проверить нельзя: серверы журнала не выдают отпечатки. "
+                           "Попробуйте позже или скажите администратору."});
+        free(check);
+    } else {
+        struct note_keys keys = *genuine_log_keys(check->portal->genuine);
+        proof_reply_add_keys(reply, &keys);
+        end_check(check,
+            check->has_checkpoint ? printout_compare(&check->printout, &keys, reply)
+                                  : "unreadable");
+    }
+    arena_reset(&arena);
+}
+
+/* A node that is a moment behind the one that printed must not call the paper ahead of it. */
+static void on_newest(void *arg, uint64_t index)
+{
+    struct check *check = arg;
+    Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
+    request.school = check->portal->config.school;
+    request.old_size = check->has_checkpoint ? check->printout.checkpoint.size : 0;
+    request.min_index = check->options.min_index = index;
+    nodes_call(check->portal->cluster, PROOF_REPLY_PATH, &request.base, on_proof, check);
+}
+
+static void read_pasted(struct check *check)
+{
+    json_t *body = body_read(check->request);
+    const char *text = body_text(body, "text", PASTED_MAX);
+    if (text != NULL) {
+        check->has_checkpoint = printout_read(bytes_of(text, strlen(text)), &check->printout);
+        check->has_name = paper_name_find(bytes_of(text, strlen(text)), &check->name);
+    }
+    json_decref(body);
+}
+
+void proofs_take_printout(struct portal *portal, struct http_request *request)
+{
+    const struct portal_session *session = signin_session(portal, request);
+    if (session == NULL || session->needs_password) {
+        answer_error(request, &(struct answer_error){.code = GRPC_UNAUTHENTICATED});
+        return;
+    }
+    struct check *check = calloc(1, sizeof *check);
+    if (check != NULL) {
+        check->portal = portal;
+        check->request = request;
+        read_pasted(check);
+    }
+    if (check == NULL ||
+        !calls_admit(portal, request, session, check->has_name ? SHARE_OF_PRINT : 1)) {
+        answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
+        free(check);
+        return;
+    }
+    /* Without a role all the person's roles count. */
+    check->options = (struct paper_options){.now_ms = signin_now_ms(),
+        .school = session->school,
+        .person = session->person,
+        .role = (Zhurnal__V1__Role)session->family_role};
+    if (check->has_checkpoint || check->has_name) {
+        nodes_newest(portal->cluster, on_newest, check);
+    } else {
+        end_check(check, "unreadable");
+    }
+}
+
+/* ---- the browser's own check ---- */
+
+static void on_quiet_proof(void *request, const struct nodes_answer *answer)
+{
+    struct arena arena;
+    char *text = NULL;
+    Zhurnal__V1__GetProofResponse *reply = decode(answer, &arena);
+    if (reply != NULL) {
+        reply->n_keys = reply->n_witnesses = 0; /* A phone does not need them. */
+        (void)json_encode(&reply->base, &text, NULL);
+    }
+    answer_text(request, text != NULL ? text : "{}");
+    free(text);
+    arena_reset(&arena);
+}
+
+void proofs_take_quietly(struct portal *portal, struct http_request *request)
+{
+    const struct portal_session *session =
+        sessions_peek(&portal->sessions, cookies_get(portal, request, COOKIE_SESSION));
+    if (session == NULL || !session->is_confirmed || !calls_admit(portal, request, session, 1)) {
+        answer_text(request, "{}");
+        return;
+    }
+    json_t *body = body_read(request);
+    Zhurnal__V1__GetProofRequest asked = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
+    asked.school = portal->config.school;
+    asked.old_size = (uint64_t)json_integer_value(json_object_get(body, "oldSize"));
+    json_decref(body);
+    nodes_call(portal->cluster, PROOF_REPLY_PATH, &asked.base, on_quiet_proof, request);
+}

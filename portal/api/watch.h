@@ -1,0 +1,17 @@
+/* POST /api/JournalService/WatchChanges: an answer without an end, with a line of JSON for each
+ * change. An empty line now and then shows whether the browser is still there. Threads: the loop's.
+ */
+#ifndef PORTAL_API_WATCH_H
+#define PORTAL_API_WATCH_H
+
+#include "portal/api/context.h"
+
+#define WATCH_CALL "JournalService/WatchChanges"
+
+/* When the session has ended, so does the answer, within half a minute. */
+void watch_take(struct portal *portal, struct http_request *request);
+
+/* Each watch holds a connection, and most connections must stay for other requests. */
+bool watch_has_room(const struct portal *portal);
+
+#endif

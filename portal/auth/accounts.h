@@ -1,0 +1,84 @@
+/* Passwords and one-time codes in the journal: reading the one of a login, and setting a new one.
+ * Hashes are made on the pool. Threads: the loop's. */
+#ifndef PORTAL_AUTH_ACCOUNTS_H
+#define PORTAL_AUTH_ACCOUNTS_H
+
+#include "portal/api/context.h"
+
+/* The sentence with which accounts_set() refuses an actor without a role. */
+#define ACCOUNTS_NO_ROLE "the person has no role in this school today"
+/* And anybody, while too many hashes wait. */
+#define ACCOUNTS_BUSY "too many passwords are being set: try again"
+
+/* ---- checking a password ---- */
+
+/* What the journal knows of the person's printed card. */
+struct accounts_card {
+    bool is_protected; /* The school asks its staff for cards today. */
+    bool is_announced; /* It does so today, or from a later day on. */
+    uint64_t nonce;    /* 0: the person has no card. */
+    uint32_t today;    /* The school's. */
+    uint32_t drawn;    /* The number that the attempt's session has drawn last. 0: none. */
+    int64_t drawn_ms;
+};
+
+struct accounts_found {
+    enum grpc_code
+        code; /* GRPC_UNAUTHENTICATED: wrong login or wrong secret; nobody learns which. */
+    uint64_t person;
+    bool one_time;
+    uint8_t credential[SHA256_SIZE]; /* Another one after each change. */
+    bool by_mail;  /* The secret is the code of keys_mail_code(). The caller decides whether it
+                      counts. */
+    bool is_ended; /* The journal has a SessionEnded for the attempt's session or device. */
+    struct accounts_card card;
+    /* The cluster's. 0: the node is of an older version. */
+    uint64_t epoch;
+    uint32_t level;
+    unsigned wait_s;  /* Too many attempts have failed: so long none is made. Otherwise 0. */
+    int64_t as_of_ms; /* As in struct nodes_answer. */
+};
+typedef void (*accounts_found_cb)(void *arg, const struct accounts_found *found);
+
+struct accounts_attempt {
+    const char *login;
+    /* NULL: only finds the person and the present credential. For sessions, and for people whom a
+     * proxy has signed in. */
+    const char *secret;
+    const char *address; /* Where the attempt comes from; may be NULL without a secret. */
+    const char *mark;    /* Of keys_mark(), as the browser has it; may be NULL. */
+    uint64_t session;    /* The id of the session that is checked; 0: none. */
+    uint64_t device;     /* The id of an own device that needs no code; 0: none. */
+    uint64_t min_index;  /* 0: that of the last change at this portal. */
+    bool takes_mail_code;
+    bool may_be_expired; /* Nobody asks for the credential's own code. */
+};
+/* done is called once, perhaps at once. */
+void accounts_check(struct portal *portal, const struct accounts_attempt *attempt,
+    accounts_found_cb done, void *arg);
+
+/* Writes an address as limits count it, and returns its size. Of IPv6 that is the first half: a
+ * single customer has all of the other. */
+size_t accounts_origin(const char *address, uint8_t bytes[SESSION_ADDRESS_SIZE]);
+
+/* ---- a new password or code ---- */
+
+/* From now on accounts_check() waits for a node that has this entry. Returns its index, or 0 if the
+ * Append has failed. */
+uint64_t accounts_note_change(struct portal *portal, const struct nodes_answer *appended);
+
+struct accounts_change {
+    uint64_t actor;   /* The person who sets it. */
+    uint64_t session; /* The actor's. */
+    uint64_t person;  /* The person who signs in by it. */
+    const char *login, *secret;
+    bool one_time;
+    int64_t expires_ms; /* 0: never. */
+    /* Optional: gets what accounts_found.credential will be. Must live until done is called. */
+    uint8_t *credential;
+};
+/* answer: that of the call that failed, or of Append. */
+void accounts_set(
+    struct portal *portal, const struct accounts_change *change, nodes_cb done, void *arg);
+
+#endif

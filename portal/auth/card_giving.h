@@ -1,0 +1,18 @@
+/* /api/cards: the head prints cards, and switches the protection. Under the protection each of
+ * these costs her a fresh code, so a session that somebody finds open does neither. Threads: the
+ * loop's. */
+#ifndef PORTAL_AUTH_CARD_GIVING_H
+#define PORTAL_AUTH_CARD_GIVING_H
+
+#include "portal/api/context.h"
+
+enum { CARDS_AT_ONCE = 200 };
+
+/* POST /api/cards/number: draws the number of the fresh code. */
+void card_giving_take_draw(struct portal *portal, struct http_request *request);
+/* POST /api/cards */
+void card_giving_take_cards(struct portal *portal, struct http_request *request);
+/* POST /api/cards/protection */
+void card_giving_take_protection(struct portal *portal, struct http_request *request);
+
+#endif

@@ -1,0 +1,72 @@
+/* The cookies of a school, and the tickets in them (portal/auth/ticket.h).
+ * Threads: the loop's. */
+#ifndef PORTAL_AUTH_COOKIES_H
+#define PORTAL_AUTH_COOKIES_H
+
+#include "portal/api/context.h"
+#include "portal/auth/card_proof.h"
+#include "portal/auth/ticket.h"
+
+enum cookie_kind {
+    COOKIE_SESSION,
+    COOKIE_MARK,   /* It proves that somebody has signed in in this browser: keys_mark(). */
+    COOKIE_OWN,    /* The page sets it to the id of a session on the person's own device. */
+    COOKIE_DOMAIN, /* The others have Domain. A request does not show that otherwise. */
+    COOKIE_DEVICE, /* It replaces the code of the card: card_proof.h. */
+    COOKIE_KINDS,
+};
+
+/* NULL: the request has none. */
+const char *cookies_get(
+    const struct portal *portal, const struct http_request *request, enum cookie_kind kind);
+/* The answer sets it. age_s: -1 until the browser closes; 0 deletes it. */
+void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
+    const char *value, int64_t age_s);
+
+/* For a person who has just shown a password or a code. Gives the session a new end, signs its
+ * ticket into text, and lets the answer set it. False: out of memory, and nothing has changed. */
+bool cookies_issue(struct portal *portal, struct http_request *request,
+    struct portal_session *session, char text[TICKET_TEXT_SIZE]);
+/* The same on the strength of the old ticket, whose issuers the new one names. Does nothing if it
+ * cannot name them all. */
+void cookies_renew(
+    struct portal *portal, struct http_request *request, struct portal_session *session);
+
+/* Whether COOKIE_OWN names this session. */
+bool cookies_say_own(const struct portal *portal, const struct http_request *request,
+    const struct portal_session *session);
+/* Lets the answer set the request's ticket again, with the age that COOKIE_OWN asks for. */
+void cookies_repeat(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session);
+
+/* Sets the request's cookies again if they are from before the portal has got its sub-names, or has
+ * lost them. */
+void cookies_move(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session);
+
+/* Whether all portals that the session's ticket names may still sign people in at this school. */
+bool cookies_trust_issuers(const struct portal *portal, const struct portal_session *session);
+
+/* The session of the request's cookie. If only the ticket knows it, it is put into memory, and is
+ * not confirmed yet. Without a session, *why is GRPC_UNAUTHENTICATED, or another code if the portal
+ * cannot tell yet. why may be NULL. */
+struct portal_session *cookies_session(
+    struct portal *portal, const struct http_request *request, enum grpc_code *why);
+
+/* Reads COOKIE_DEVICE. False: the request has none that fits the session. */
+bool cookies_read_device(const struct portal *portal, const struct http_request *request,
+    const struct portal_session *session, struct card_device *device);
+void cookies_set_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const struct card_device *device);
+/* The device on which the password is changed keeps its cookie. session has the old credential. */
+void cookies_keep_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session, const uint8_t credential[SHA256_SIZE]);
+/* Lets the answer delete the cookie, if it is that of the session's person. */
+void cookies_forget_device(const struct portal *portal, struct http_request *request,
+    const struct portal_session *session);
+
+/* Sets the session's address and agent. */
+void cookies_describe_browser(const struct portal *portal, const struct http_request *request,
+    struct portal_session *session);
+
+#endif

@@ -1,0 +1,35 @@
+/* What the journal says about a person who wants to stay signed in, or a code by e-mail. Both are
+ * for families alone, and so is a session without a code of the card. Threads: the loop's. */
+#ifndef PORTAL_AUTH_FAMILY_H
+#define PORTAL_AUTH_FAMILY_H
+
+#include "portal/api/context.h"
+#include "portal/auth/accounts.h"
+#include "portal/notices/courier.h"
+
+struct family_found {
+    enum grpc_code code; /* Otherwise than GRPC_OK: the journal has not answered. */
+    uint8_t role;        /* ROLE_GUARDIAN, else ROLE_PUPIL, else 0. */
+    bool is_staff;       /* The person has another role than these. */
+    /* The confirmed e-mail address of a parent who has no role of the staff, unless the office has
+     * given a code since. Otherwise empty. */
+    char address[COURIER_ADDRESS_SIZE];
+};
+typedef void (*family_cb)(void *arg, const struct family_found *found);
+
+/* done is called once, perhaps at once. */
+void family_find(struct portal *portal, uint64_t person, family_cb done, void *arg);
+/* The same without the address. */
+void family_find_roles(struct portal *portal, uint64_t person, family_cb done, void *arg);
+
+/* Under the protection a card counts too: a new teacher may have it before her first page. */
+bool family_is_staff(const struct family_found *family, const struct accounts_card *card);
+/* Sets what the session may do, as portal/auth/card_proof.h says. family counts only under the
+ * protection, and only if the session has given no numbered code. */
+void family_limit_session(struct portal_session *session, const struct accounts_card *card,
+    const struct family_found *family);
+
+/* role: a zhurnal.v1.Role. */
+bool family_has_role(int role);
+
+#endif

@@ -1,0 +1,21 @@
+/* POST /api/session/code: a parent who has forgotten the password asks for a code by e-mail.
+ *
+ * The code follows from the school's key, the person's credential and the time (keys_mail_code()).
+ * So asking records nothing, every portal of the school takes the code, and a new password ends it.
+ * Threads: the loop's. */
+#ifndef PORTAL_AUTH_MAIL_CODE_H
+#define PORTAL_AUTH_MAIL_CODE_H
+
+#include "portal/api/context.h"
+
+enum {
+    MAIL_CODE_PAUSE_MS = 5 * 60 * 1000, /* A login gets at most one e-mail in each such period, */
+    MAIL_CODES_A_DAY = 5,               /* and so many in a day. */
+    MAIL_CODES_OF_ADDRESS = 20,         /* Requests in an hour, before an address must wait. */
+    MAIL_CODES_OPEN_MAX = 32,           /* Of one school, that are looked up or wait to be sent. */
+};
+
+/* The answer comes before the login is looked up, so neither it nor its time tells anything. */
+void mail_code_take(struct portal *portal, struct http_request *request);
+
+#endif

@@ -1,0 +1,27 @@
+/* Tells the journal that a member of the staff has signed in, so that she finds each session in
+ * her name at any portal. Only for feature level 11 and above. Threads: the loop's. */
+#ifndef PORTAL_AUTH_SIGN_IN_ENTRY_H
+#define PORTAL_AUTH_SIGN_IN_ENTRY_H
+
+#include "portal/auth/sessions.h"
+#include "portal/common/nodes.h"
+
+enum { SIGN_IN_ENTRY_LEVEL = 11, SIGN_IN_DEVICE_SIZE = 64 };
+
+/* If the session is_unrecorded, records its SessionBegun. Nobody waits for that.
+ * While the cluster takes no entry the session stays unrecorded, and a later call tries again. */
+void sign_in_entry_begin(
+    struct nodes *cluster, struct sessions *sessions, const struct portal_session *session);
+
+/* In its place: records a SessionBegun that draws a code of the card. done gets the answer of
+ * Append, perhaps at once. The session needs only school, person, id, agent and browser. */
+void sign_in_entry_draw(
+    struct nodes *cluster, const struct portal_session *session, nodes_cb done, void *arg);
+/* The session has given the code that it drew. Without this it is listed as unfinished. */
+void sign_in_entry_confirm(struct nodes *cluster, const struct portal_session *session);
+
+/* "Android, Chrome", or "" if the agent says neither. No word comes from the browser itself,
+ * because the log keeps it for ever. */
+void sign_in_entry_device(const char *agent, char device[SIGN_IN_DEVICE_SIZE]);
+
+#endif

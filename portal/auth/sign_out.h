@@ -1,0 +1,29 @@
+/* Sessions that were ended at this portal. Their cookies would still be valid, so each ending is
+ * recorded as SessionEnded, where all portals find it. While the cluster takes no entry, it waits
+ * in a file beside the orders. Threads: the loop's. */
+#ifndef PORTAL_AUTH_SIGN_OUT_H
+#define PORTAL_AUTH_SIGN_OUT_H
+
+#include "portal/api/context.h"
+
+enum {
+    SIGN_OUT_MAX = 4096, /* Of one school. Above that, the oldest recorded one is forgotten. */
+    SIGN_OUT_ANSWER_MS = 2000, /* So long a request waits for the record. */
+};
+
+/* Goes on with what the file holds. NULL: out of memory. */
+struct sign_outs *sign_out_open(struct portal *portal);
+/* Answers what waits. Close the school's nodes too, run the loop until it is empty, and free it.
+ * Both take NULL. */
+void sign_out_close(struct sign_outs *sign_outs);
+void sign_out_free(struct sign_outs *sign_outs);
+
+/* Ends the session, and frees it. A request that is not NULL is answered by {} when the ending is
+ * recorded, or else when it is in the file. */
+void sign_out_session(
+    struct sign_outs *sign_outs, struct portal_session *session, struct http_request *request);
+/* Ends the cookie that replaces the code on the session's device, if it has one. */
+void sign_out_device(struct sign_outs *sign_outs, const struct portal_session *session);
+bool sign_out_has_session(const struct sign_outs *sign_outs, const struct portal_session *session);
+
+#endif

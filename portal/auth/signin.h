@@ -1,0 +1,38 @@
+/* Who has signed in, and what a browser is told of that. The routes for signing in are in
+ * entrance.h. Threads: the loop's. */
+#ifndef PORTAL_AUTH_SIGNIN_H
+#define PORTAL_AUTH_SIGNIN_H
+
+#include "portal/api/answer.h"
+#include "portal/api/context.h"
+
+struct json_t; /* jansson's. */
+struct accounts_found;
+
+/* The browser's session; NULL: it has none. portal/routes.c has checked it before a route's
+ * function is called. */
+struct portal_session *signin_session(struct portal *portal, const struct http_request *request);
+
+/* The login of the person whom a proxy has signed in; NULL: none has. */
+const char *signin_login_by_proxy(const struct portal *portal, const struct http_request *request);
+
+/* GET /api/school: what the sign-in page and the frame need to know. */
+void signin_take_school(struct portal *portal, struct http_request *request);
+
+/* Says why a password was not taken. */
+void signin_keep_out(struct http_request *request, const struct accounts_found *found);
+/* Says that a session with the roles of a family alone may not do this. */
+void signin_refuse_family(struct http_request *request);
+/* Answers a session that only reads, so that its browser keeps what it wanted to send. */
+void signin_refuse_sending(const struct portal *portal, struct http_request *request);
+
+/* What a person may know of one of his sessions. The caller releases it. */
+struct json_t *signin_describe(const struct portal_session *session);
+/* The same for the session itself, with the key and the token for what its browser keeps. */
+struct json_t *signin_describe_own(
+    const struct portal *portal, const struct portal_session *session);
+
+/* Since 1970 UTC. */
+int64_t signin_now_ms(void);
+
+#endif

@@ -1,0 +1,116 @@
+#include "portal/auth/start.h"
+
+#include "base/arena.h"
+#include "portal/api/answer.h"
+#include "portal/api/calls.h"
+#include "proto/codec/guard.h"
+#include "proto/codec/json.h"
+
+#include <jansson.h>
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { START_READS = 3, START_BODY_SIZE = 48, START_ARENA_LIMIT = 1 << 20 };
+
+struct start_read {
+    struct start *start;
+    struct calls_method method;
+};
+
+struct start {
+    struct http_request *request;
+    struct places *places;
+    json_t *object, *answers;
+    unsigned awaited;
+    struct start_read reads[START_READS];
+};
+
+static void count_down(struct start *start)
+{
+    if (--start->awaited > 0) {
+        return;
+    }
+    places_give_back(start->places);
+    (void)json_object_set_new(start->object, "start", start->answers);
+    answer_json(start->request, start->object);
+    free(start);
+}
+
+/* A refusal and old data are left out. The browser then makes the call itself, and is told why, or
+ * how old the data is. */
+static void on_start_read(void *arg, const struct nodes_answer *answer)
+{
+    struct start_read *read = arg;
+    const ProtobufCMethodDescriptor *method = read->method.descriptor;
+    if (answer->code == GRPC_OK && answer->as_of_ms == 0) {
+        struct arena arena;
+        arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
+        const ProtobufCMessage *reply = guard_decode(method->output, answer->reply, &arena, NULL);
+        if (reply != NULL) {
+            (void)json_object_set_new(read->start->answers, method->name, json_of(reply));
+        }
+        arena_reset(&arena);
+    }
+    count_down(read->start);
+}
+
+/* Each request goes the way of a browser's own, so a session without its code gets no more here. */
+static void begin_reads(
+    struct start *start, struct nodes *cluster, const struct portal_session *session)
+{
+    char own[START_BODY_SIZE];
+    snprintf(own, sizeof own, "{\"person\": \"%" PRIu64 "\"}", session->person);
+    const struct {
+        const char *name, *body;
+    } asked[START_READS] = {{"JournalService/GetAccess", ""}, {"JournalService/GetSchool", ""},
+        {"JournalService/GetPerson", own}};
+    struct arena arena;
+    arena_init(&arena, START_ARENA_LIMIT);
+    for (size_t i = 0; i < START_READS; i++) {
+        struct start_read *read = &start->reads[i];
+        ProtobufCMessage *message;
+        struct error err;
+        read->start = start;
+        if (calls_find(asked[i].name, &read->method) &&
+            calls_translate(&read->method, bytes_of(asked[i].body, strlen(asked[i].body)), session,
+                &arena, &message, &err) == STATUS_OK) {
+            start->awaited++;
+            nodes_call(cluster, read->method.path, message, on_start_read, read);
+        }
+    }
+    arena_reset(&arena);
+}
+
+/* While no node is fresh, the session must not wait for reads that would be left out. */
+static bool is_worth_reading(const struct portal *portal, const struct http_request *request,
+    const struct portal_session *session)
+{
+    char why[NODES_WHY_SIZE];
+    return http_query_has(request, "start") && !session->needs_password &&
+        nodes_reach(portal->cluster, why) >= NODES_UNKNOWN;
+}
+
+void start_answer(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, json_t *object)
+{
+    struct start *start = is_worth_reading(portal, request, session) ? malloc(sizeof *start) : NULL;
+    struct places *places = start != NULL
+        ? person_limits_take(&portal->person_limits, session, START_READS, 0, uv_now(portal->loop))
+        : NULL;
+    if (places == NULL) {
+        free(start);
+        answer_json(request, object);
+        return;
+    }
+    /* One more is awaited until all have begun, because a call may end at once. */
+    *start = (struct start){.request = request,
+        .places = places,
+        .object = object,
+        .answers = json_object(),
+        .awaited = 1};
+    begin_reads(start, portal->cluster, session);
+    count_down(start);
+}

@@ -1,0 +1,17 @@
+/* The answer that tells a browser its session. With the query `?start` it also brings what the
+ * browser would read next in any case: GetAccess, GetSchool, and GetPerson of who has signed in.
+ * That saves a round trip. The journal judges and records these reads as it does any others.
+ * Threads: the loop's. */
+#ifndef PORTAL_AUTH_START_H
+#define PORTAL_AUTH_START_H
+
+#include "portal/api/context.h"
+
+struct json_t; /* jansson's. */
+
+/* Answers now or later, and releases the object. The session may end meanwhile.
+ * object: of signin_describe_own(). */
+void start_answer(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, struct json_t *object);
+
+#endif

@@ -1,0 +1,137 @@
+#include "portal/auth/stored_pages.h"
+
+#include "base/arena.h"
+#include "portal/api/answer.h"
+#include "portal/auth/accounts.h"
+#include "portal/auth/device_token.h"
+#include "portal/auth/family.h"
+#include "portal/auth/session_check.h"
+#include "portal/auth/sign_out.h"
+#include "portal/http/body.h"
+#include "proto/codec/guard.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+#include <jansson.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { ARENA_LIMIT = 16 << 20 };
+
+struct question {
+    struct portal *portal;
+    struct http_request *request;
+    struct portal_session of; /* As the token describes it. */
+    /* What the device has stored. It says so itself: it also deletes the pages itself. */
+    uint64_t blocked_index;
+    bool is_of_staff;
+};
+
+static void answer(struct question *question, bool may_stay)
+{
+    answer_json(question->request, json_pack("{s:b}", "mayStay", may_stay));
+    free(question);
+}
+
+/* A journal that is silent has not said no, so the device keeps its pages and asks again. */
+static void answer_failure(struct question *question, enum grpc_code code)
+{
+    if (code == GRPC_UNAUTHENTICATED || code == GRPC_PERMISSION_DENIED || code == GRPC_NOT_FOUND) {
+        answer(question, false);
+        return;
+    }
+    answer_error(question->request, &(struct answer_error){.code = code});
+    free(question);
+}
+
+static bool has_role(const Zhurnal__V1__GetAccessResponse *access, bool must_be_of_staff)
+{
+    bool has = false;
+    for (size_t i = 0; i < access->n_grants; i++) {
+        has |= !must_be_of_staff || !family_has_role((int)access->grants[i]->role);
+    }
+    return has;
+}
+
+static void on_access(void *arg, const struct nodes_answer *result)
+{
+    struct question *question = arg;
+    struct arena arena;
+    arena_init(&arena, ARENA_LIMIT);
+    const Zhurnal__V1__GetAccessResponse *access = result->code == GRPC_OK
+        ? (const void *)guard_decode(
+              &zhurnal__v1__get_access_response__descriptor, result->reply, &arena, NULL)
+        : NULL;
+    if (access != NULL) {
+        answer(question,
+            access->blocked_index <= question->blocked_index &&
+                has_role(access, question->is_of_staff));
+    } else {
+        answer_failure(question, result->code != GRPC_OK ? result->code : GRPC_INTERNAL);
+    }
+    arena_reset(&arena);
+}
+
+/* Below the level of SessionEnded, and after a restore, nobody knows whether it was closed. */
+static bool has_only_run_out(const struct question *question, const struct accounts_found *found)
+{
+    const struct portal_session *of = &question->of;
+    return found->person == of->person && found->epoch == of->epoch &&
+        memcmp(found->credential, of->credential, sizeof of->credential) == 0 &&
+        found->level >= PORTAL_LEVEL_OF_SESSIONS && !found->is_ended &&
+        !session_check_has_old_card(of, found) &&
+        !sign_out_has_session(question->portal->sign_outs, of);
+}
+
+static void on_account(void *arg, const struct accounts_found *found)
+{
+    struct question *question = arg;
+    Zhurnal__V1__GetAccessRequest request = ZHURNAL__V1__GET_ACCESS_REQUEST__INIT;
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    if (found->code != GRPC_OK) {
+        answer_failure(question, found->code);
+    } else if (!has_only_run_out(question, found)) {
+        answer(question, false);
+    } else {
+        actor.person = question->of.person;
+        request.actor = &actor;
+        request.school = question->of.school;
+        nodes_call(question->portal->cluster, "/zhurnal.v1.JournalService/GetAccess", &request.base,
+            on_access, question);
+    }
+}
+
+/* False: the body has no token of this school. */
+static bool read_question(struct question *question)
+{
+    const struct portal *portal = question->portal;
+    json_t *body = body_read(question->request);
+    const char *token = body_text(body, "token", TICKET_TEXT_SIZE - 1);
+    const json_int_t index = json_integer_value(json_object_get(body, "blockedIndex"));
+    const bool is_token = token != NULL && device_token_read(&portal->keys, token, &question->of) &&
+        question->of.school == portal->config.school;
+    question->blocked_index = index > 0 ? (uint64_t)index : 0;
+    question->is_of_staff = json_is_true(json_object_get(body, "isOfStaff"));
+    json_decref(body);
+    return is_token;
+}
+
+void stored_pages_take(struct portal *portal, struct http_request *request)
+{
+    struct question *question = malloc(sizeof *question);
+    if (question == NULL) {
+        answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
+        return;
+    }
+    *question = (struct question){.portal = portal, .request = request};
+    if (!read_question(question)) {
+        answer(question, false);
+        return;
+    }
+    /* Whom a proxy signs in has no password but a code, which may have expired. */
+    const struct accounts_attempt attempt = {.login = question->of.login,
+        .session = question->of.id,
+        .device = question->of.card.device,
+        .may_be_expired = true};
+    accounts_check(portal, &attempt, on_account, question);
+}
