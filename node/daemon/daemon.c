@@ -4,7 +4,7 @@
 #include "node/erasure/get_act.h"
 #include "node/members/join.h"
 #include "node/members/single_node.h"
-#include "node/totals/totals_service.h"
+#include "node/service/totals_service.h"
 #include "rpc/reflection.h"
 #include "storage/bad_page.h"
 #include "storage/crash_note.h"

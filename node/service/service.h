@@ -10,7 +10,7 @@
  *                      exchange_orders.c   ExchangeOrders
  *                      signing.c   SetLogKey
  *     ReportService    report.c    ListReports, RunReport, ExportPerson
- *                      node/totals GetTotals
+ *                      totals_service.c   GetTotals
  *     AccountService   account.c   GetCredential, SampleCredentials,
  *                                  and ListSchools of ClusterService
  *     NoticeService    account.c   ListNotices, ListSubscriptions

@@ -5,7 +5,7 @@
 #include "node/files/files.h"
 #include "node/peers/peers.h"
 #include "node/service/append.h"
-#include "node/totals/totals_service.h"
+#include "node/service/totals_service.h"
 #include "rpc/client.h"
 #include "rpc/health_service.h"
 #include "storage/backup_cipher.h"

@@ -1,4 +1,4 @@
-#include "node/totals/totals_service.h"
+#include "node/service/totals_service.h"
 
 #include "journal/reports/totals/totals.h"
 #include "node/common/logline.h"

@@ -3,8 +3,8 @@
  * TOTALS_TURN_MS a caller gets what there is, and the next one has his turn.
  *
  * Threads: the loop. */
-#ifndef NODE_TOTALS_TOTALS_SERVICE_H
-#define NODE_TOTALS_TOTALS_SERVICE_H
+#ifndef NODE_SERVICE_TOTALS_SERVICE_H
+#define NODE_SERVICE_TOTALS_SERVICE_H
 
 #include "node/service/service.h"
 
