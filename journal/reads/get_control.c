@@ -1,12 +1,15 @@
 /* GetControl: remarks with their answers, sign-offs and unlocks, page by page. */
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/results.h"
+#include "journal/reads/shared/signed_page.h"
 #include "journal/rules/locks.h"
 
 struct response {
     struct reading *reading;
     struct source *source;
+    const Zhurnal__V1__GetControlRequest *asked;
+    bool with_texts;                /* The actor may read remarks, and why a page was unlocked. */
     Zhurnal__V1__PageControl *page; /* The one that is being read. */
     uint32_t day;                   /* Whose teachers the pages name. */
 };
@@ -140,10 +143,56 @@ static bool unlock(struct response *r, const struct fact *fact)
     }
     const Zhurnal__V1__Event *event = source_event(r->source, fact);
     lock->open_to_day = fact->control.to_day;
-    if (event->kind_case == KIND(UNLOCK_GRANTED)) {
+    if (r->with_texts && event->kind_case == KIND(UNLOCK_GRANTED)) {
         lock->open_reason = source_part(r->source, fact, event->unlock_granted->reason_part);
     }
     return lock->open_reason != NULL;
+}
+
+/* ---- changes since the signing ---- */
+
+/* The period's last PageSignedOff, or else the YearClosed. So closing a year hides no change. */
+static const struct fact *find_signing(struct response *r, const struct fact *opened, uint64_t id)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_PAGE, opened->page.page, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        if (list.at[i - 1].kind == KIND(PAGE_SIGNED_OFF) && list.at[i - 1].control.period == id) {
+            return &list.at[i - 1];
+        }
+    }
+    return locks_find_closing(&r->source->facts, opened->page.year);
+}
+
+static bool lock_closed_year(struct response *r, const struct fact *opened)
+{
+    const struct day_span always = {0, READING_LAST_DAY};
+    struct period_list periods = {0};
+    bool ok = locks_find_closing(&r->source->facts, opened->page.year) == NULL ||
+        results_periods(
+            r->source, always, opened->page.year, (uint8_t)r->page->page->grade, &periods);
+    for (size_t i = 0; ok && i < periods.n_at; i++) {
+        const uint64_t id = periods.at[i]->period.period;
+        ok = find_lock(r, id) != NULL || sign_off(r, find_signing(r, opened, id), id);
+    }
+    return ok;
+}
+
+static bool add_changes(struct response *r, const struct fact *opened)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < r->page->n_locks; i++) {
+        Zhurnal__V1__PeriodLock *lock = r->page->locks[i];
+        const struct fact *signing = find_signing(r, opened, lock->period);
+        const struct fact *period = results_find_period(r->source, lock->period);
+        bool differs = false;
+        if (signing != NULL && period != NULL) {
+            ok = signed_page_differs(r->source, opened, period, signing->index, &differs);
+            lock->index = signing->index;
+            lock->changed = differs;
+            lock->by_closing = signing->kind == KIND(YEAR_CLOSED);
+        }
+    }
+    return ok;
 }
 
 /* ---- pages ---- */
@@ -152,7 +201,7 @@ static bool add_fact(struct response *r, const struct fact *fact)
 {
     switch (source_holds(r->source, fact) ? fact->kind : 0) {
     case KIND(INSPECTION_RECORDED):
-        return add_remark(r, fact);
+        return !r->with_texts || add_remark(r, fact);
     case KIND(PAGE_SIGNED_OFF):
         return sign_off(r, fact, fact->control.period);
     case KIND(UNLOCK_GRANTED):
@@ -186,17 +235,21 @@ static bool add_page(struct response *r, Zhurnal__V1__GetControlResponse *reply,
     for (size_t i = 0; ok && i < list.count; i++) {
         ok = add_fact(r, &list.at[i]);
     }
-    return ok;
+    ok = ok && (!r->asked->with_changes || lock_closed_year(r, opened));
+    if (r->asked->period != 0 && r->page->n_locks > 0) {
+        r->page->locks[0] = find_lock(r, r->asked->period);
+        r->page->n_locks = r->page->locks[0] != NULL;
+    }
+    return ok && (!r->asked->with_changes || add_changes(r, opened));
 }
 
-static int add_pages(
-    struct response *r, uint64_t asked_year, Zhurnal__V1__GetControlResponse *reply)
+static int add_pages(struct response *r, Zhurnal__V1__GetControlResponse *reply)
 {
     struct facts_walk walk;
     struct fact_row row;
     struct fact_list list;
     const struct fact *found;
-    int status = reading_find_year(r->reading, asked_year, &found);
+    int status = reading_find_year(r->reading, r->asked->year, &found);
     if (status != STATUS_OK) {
         return status;
     }
@@ -218,15 +271,19 @@ static int add_pages(
 int reads_get_control(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__GetControlRequest *asked = request;
-    struct response r = {
-        .reading = reading, .source = &reading->source, .day = reading->access.today};
+    struct response r = {.reading = reading,
+        .source = &reading->source,
+        .asked = asked,
+        .with_texts = asked->page == 0 || may_read(&reading->access, asked->page),
+        .day = reading->access.today};
     if (asked->page == 0) {
         return read_rights_to_anything(&reading->access, READ_RIGHTS_PAGE)
-            ? add_pages(&r, asked->year, reply)
+            ? add_pages(&r, reply)
             : reading_refuse(reading);
     }
     const struct fact *opened = pages_find(&reading->source, asked->page);
-    if (opened == NULL || !may_read(&reading->access, asked->page)) {
+    if (opened == NULL ||
+        !(r.with_texts || (asked->with_changes && read_rights_to_page(&reading->access, opened)))) {
         return reading_refuse(reading);
     }
     const struct fact_list list = facts_of(&reading->source.facts, ROW_PAGE, asked->page, 0);

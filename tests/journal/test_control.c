@@ -138,6 +138,97 @@ static void after_any_unlock_the_year_is_signed_off_again(void **state)
     assert_int_equal(read_as(f, HEAD)->pages[0]->n_locks, 2);
 }
 
+static const Zhurnal__V1__PeriodLock *compare(
+    struct rules_fixture *f, uint64_t person, uint64_t period, uint64_t as_of)
+{
+    Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
+    request.page = PAGE;
+    request.with_changes = true;
+    request.period = period;
+    request.as_of_index = as_of;
+    const Zhurnal__V1__GetControlResponse *control = views_read_as(f, person, 0, CONTROL, &request);
+    assert_int_equal(control->pages[0]->n_locks, 1);
+    assert_int_equal(control->pages[0]->locks[0]->period, period);
+    return control->pages[0]->locks[0];
+}
+
+static void a_late_order_shows_until_the_page_is_signed_anew(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, JANUARY, AT(9, 0));
+    sign_off(f, as_deputy(f, JANUARY), QUARTER);
+    const uint64_t signing = f->ledger.last;
+    rules_move_pupil(f, ANNA, CLASS, OTHER_CLASS, JANUARY);
+    assert_false(compare(f, HEAD, QUARTER, 0)->changed);
+    assert_int_equal(compare(f, HEAD, QUARTER, 0)->index, signing);
+
+    rules_move_pupil(f, BORIS, CLASS, OTHER_CLASS, MONDAY);
+    const uint64_t order = f->ledger.last;
+    assert_true(compare(f, HEAD, QUARTER, 0)->changed);
+    assert_false(compare(f, HEAD, QUARTER, order - 1)->changed);
+    assert_false(read_as(f, HEAD)->pages[0]->locks[0]->changed);
+
+    sign_off(f, as_deputy(f, JANUARY), QUARTER);
+    assert_false(compare(f, HEAD, QUARTER, 0)->changed);
+    assert_int_equal(compare(f, HEAD, QUARTER, 0)->index, f->ledger.last);
+    assert_true(compare(f, HEAD, QUARTER, order)->changed);
+}
+
+static void a_closed_year_hides_no_change_and_signs_the_other_periods(void **state)
+{
+    enum { WHOLE_YEAR = 102, FIRST_QUARTER, JUNE = 20270610 };
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, JUNE, AT(9, 0));
+    struct school_draft *draft = as_deputy(f, JUNE);
+    rules_define_period(
+        draft, WHOLE_YEAR, ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR, SET_UP_DAY, 20270526);
+    rules_define_period(
+        draft, FIRST_QUARTER, ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_QUARTER, SET_UP_DAY, 20261024);
+    assert_int_equal(rules_end(f), 0);
+    sign_off(f, as_deputy(f, JUNE), QUARTER);
+    rules_move_pupil(f, BORIS, CLASS, OTHER_CLASS, MONDAY);
+    draft = rules_begin(f, HEAD, ROLE(HEAD), JUNE);
+    for (uint64_t page = PAGE; page <= OTHER_PAGE; page++) {
+        Zhurnal__V1__PageSignedOff *off = DRAFT_ADD(draft, page_signed_off, PAGE_SIGNED_OFF);
+        off->page = page;
+        off->period = WHOLE_YEAR;
+        off->seen_index = f->ledger.last;
+    }
+    Zhurnal__V1__YearClosed *closed = DRAFT_ADD(draft, year_closed, YEAR_CLOSED);
+    closed->year = YEAR;
+    assert_int_equal(rules_end(f), 0);
+    assert_true(compare(f, HEAD, QUARTER, 0)->changed);
+    assert_false(compare(f, HEAD, QUARTER, 0)->by_closing);
+    assert_true(compare(f, HEAD, FIRST_QUARTER, 0)->by_closing);
+    assert_false(compare(f, HEAD, FIRST_QUARTER, 0)->changed);
+
+    rules_move_pupil(f, VERA, CLASS, OTHER_CLASS, 20261001);
+    assert_true(compare(f, HEAD, FIRST_QUARTER, 0)->changed);
+    sign_off(f, as_deputy(f, JUNE), FIRST_QUARTER);
+    assert_false(compare(f, HEAD, FIRST_QUARTER, 0)->changed);
+    assert_true(compare(f, HEAD, WHOLE_YEAR, 0)->changed);
+}
+
+static void a_class_teacher_learns_of_changes_and_of_no_text(void **state)
+{
+    struct rules_fixture *f = *state;
+    inspect(f);
+    rules_wait_until(f, JANUARY, AT(9, 0));
+    sign_off(f, as_deputy(f, JANUARY), QUARTER);
+    unlock_quarter(f);
+    assert_string_equal(compare(f, TEACHER, QUARTER, 0)->open_reason, "Пересдача");
+    assert_string_equal(compare(f, CLASS_TEACHER, QUARTER, 0)->open_reason, "");
+    Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
+    request.page = PAGE;
+    assert_int_equal(views_try_as(f, CLASS_TEACHER, 0, CONTROL, &request), STATUS_DENIED);
+    request.with_changes = true;
+    const Zhurnal__V1__GetControlResponse *control =
+        views_read_as(f, CLASS_TEACHER, 0, CONTROL, &request);
+    assert_int_equal(control->pages[0]->n_remarks, 0);
+    assert_int_equal(views_try_as(f, GUARDIAN, 0, CONTROL, &request), STATUS_DENIED);
+    assert_int_equal(views_try_as(f, OTHER_TEACHER, 0, CONTROL, &request), STATUS_DENIED);
+}
+
 static void families_read_no_control(void **state)
 {
     Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
@@ -156,6 +247,12 @@ int main(void)
             a_lock_says_who_signed_and_until_when_it_is_open, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             after_any_unlock_the_year_is_signed_off_again, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_late_order_shows_until_the_page_is_signed_anew, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(a_closed_year_hides_no_change_and_signs_the_other_periods,
+            rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_class_teacher_learns_of_changes_and_of_no_text, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(families_read_no_control, rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,189 @@
+#include "journal/reads/shared/signed_page.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/days.h"
+#include "journal/reads/shared/results.h"
+#include "journal/rules/event_table.h"
+
+#include <stdlib.h>
+
+/* One thing that a page says. Lines are compared by their bytes, so all fields have one size. */
+struct line {
+    uint64_t kind;
+    uint64_t pupil; /* 0: it is about nobody. */
+    uint64_t values[4];
+};
+enum {
+    LINE_FIRST_DAY,
+    LINE_LAST_DAY,
+    LINE_RECORDED,
+    LINE_RESULT,
+    LINE_FINAL_MARK,
+    LINE_BROUGHT_MARK
+};
+
+/* A page in one period, as of one index. The functions return false where there is no memory. */
+struct version {
+    struct source source;
+    const struct fact *opened, *period;
+    struct line *lines;
+    size_t count, room;
+};
+
+static bool add_line(struct version *v, struct line line)
+{
+    v->lines = arena_grow(v->source.arena, v->lines, v->count, sizeof line, &v->room);
+    if (v->lines != NULL) {
+        v->lines[v->count++] = line;
+    }
+    return v->lines != NULL;
+}
+
+static bool has_lessons(const struct fact *period)
+{
+    return period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
+}
+
+/* ---- lessons ---- */
+
+/* A fact never changes, but a merge can give it to another pupil. */
+static bool add_lesson(struct version *v, uint64_t lesson)
+{
+    const struct fact_list list = facts_of(&v->source.facts, ROW_LESSON, lesson, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        struct fact fact = list.at[i];
+        uint64_t *persons[EVENT_PERSONS_MAX];
+        const uint64_t pupil = event_table_persons(&fact, persons) > 0 ? *persons[0] : 0;
+        ok = !source_holds(&v->source, &fact) ||
+            add_line(v, (struct line){LINE_RECORDED, pupil, {fact.index, fact.event}});
+    }
+    return ok;
+}
+
+static bool add_lessons(struct version *v)
+{
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    bool ok = true;
+    days_open(&days, &v->source.facts, v->opened->page.page, v->period->period.first_day,
+        v->period->period.last_day);
+    while (ok && days_next(&days, &day, &list)) {
+        for (size_t i = 0; ok && i < list.count; i++) {
+            ok = list.at[i].kind != KIND(LESSON_HELD) || !source_holds(&v->source, &list.at[i]) ||
+                add_lesson(v, list.at[i].lesson.lesson);
+        }
+    }
+    days_close(&days);
+    return ok;
+}
+
+/* ---- pupils ---- */
+
+static bool add_result(struct version *v, const Zhurnal__V1__SubjectResult *result)
+{
+    const Zhurnal__V1__Mark *mark = result->final_mark;
+    const struct line sums = {
+        LINE_RESULT, result->pupil, {result->mean, result->marks, result->debts, result->absences}};
+    return add_line(v, sums) &&
+        (mark == NULL ||
+            add_line(
+                v, (struct line){LINE_FINAL_MARK, result->pupil, {mark->mark_kind, mark->number}}));
+}
+
+static bool add_results(struct version *v, uint64_t pupil)
+{
+    struct source *source = &v->source;
+    const struct period_list periods = {.at = &v->period, .n_at = 1};
+    struct page_list pages = {0};
+    struct result_list results = {0};
+    struct brought_list brought = {0};
+    bool ok = pages_of_marks(source, pupil, results_days(&periods), &pages) &&
+        results_add(source, pupil, v->opened->page.subject, &pages, &periods, &results) &&
+        results_brought(source, pupil, v->opened, &pages, &periods, &brought) &&
+        (results.n_at == 0 || add_result(v, results.at[0]));
+    for (size_t i = 0; ok && i < brought.n_at; i++) {
+        const Zhurnal__V1__BroughtMark *one = brought.at[i];
+        ok = add_line(v,
+            (struct line){LINE_BROUGHT_MARK, pupil,
+                {one->mark->mark_kind, one->mark->number, one->weight, one->day}});
+    }
+    return ok;
+}
+
+static bool is_there(const struct page_list *stays, uint32_t day)
+{
+    for (size_t i = 0; i < stays->n_at; i++) {
+        if (stays->at[i]->days.from <= day && day <= stays->at[i]->days.to) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Stays that follow each other are one: a pupil who changes his class stays in his group. */
+static bool add_pupil(struct version *v, uint64_t pupil, struct day_span days)
+{
+    struct page_list stays = {0};
+    bool ok = pages_add_stays(&v->source, v->opened, pupil, days, &stays);
+    for (size_t i = 0; ok && i < stays.n_at; i++) {
+        const struct day_span stay = stays.at[i]->days;
+        ok = (is_there(&stays, pages_day_beside(stay.from, -1)) ||
+                 add_line(v, (struct line){LINE_FIRST_DAY, pupil, {stay.from}})) &&
+            (is_there(&stays, pages_day_beside(stay.to, 1)) ||
+                add_line(v, (struct line){LINE_LAST_DAY, pupil, {stay.to}}));
+    }
+    return ok && (!is_there(&stays, days.to) || add_results(v, pupil));
+}
+
+/* Exams and overall marks have no days of their own, and graduates leave while they last. */
+static bool add_pupils(struct version *v)
+{
+    const uint32_t last_day = results_list_day(&v->source, v->period);
+    const struct day_span days = {
+        has_lessons(v->period) ? v->period->period.first_day : last_day, last_day};
+    struct pupil_ids ids;
+    bool ok = pages_pupils_ever(&v->source, v->opened, &ids);
+    for (size_t i = 0; ok && i < ids.count; i++) {
+        ok = add_pupil(v, ids.at[i], days);
+    }
+    return ok;
+}
+
+/* ---- the comparison ---- */
+
+static int by_bytes(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct line));
+}
+
+/* A page or a period may be younger than the closing of its year. Then it was empty. */
+static bool read_version(struct version *v, const struct fact *opened, const struct fact *period)
+{
+    const struct fact *own_page = pages_find(&v->source, opened->page.page);
+    const struct fact *own_period = results_find_period(&v->source, period->period.period);
+    v->opened = own_page != NULL ? own_page : opened;
+    v->period = own_period != NULL ? own_period : period;
+    const bool ok = add_pupils(v) && (!has_lessons(v->period) || add_lessons(v));
+    if (ok && v->count > 1) {
+        qsort(v->lines, v->count, sizeof *v->lines, by_bytes);
+    }
+    return ok;
+}
+
+bool signed_page_differs(const struct source *source, const struct fact *opened,
+    const struct fact *period, uint64_t index, bool *differs)
+{
+    struct arena arena;
+    struct version then = {0};
+    struct version now = {0};
+    arena_init(&arena, READING_ARENA_LIMIT);
+    source_init(&then.source, source->reader, source->facts.school, index, &arena);
+    source_init(&now.source, source->reader, source->facts.school, source->facts.as_of, &arena);
+    const bool ok = read_version(&then, opened, period) && read_version(&now, opened, period);
+    *differs = then.count != now.count ||
+        (ok && now.count > 0 && memcmp(then.lines, now.lines, now.count * sizeof *now.lines) != 0);
+    arena_reset(&arena);
+    return ok;
+}

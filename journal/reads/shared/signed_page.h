@@ -1,0 +1,20 @@
+/* What a signature is about, and whether it still holds.
+ *
+ * In a period a page says who was on it and on which of the period's days, what was recorded at
+ * its lessons, and the results of the pupils who stayed to the end. Names, teachers and the plan
+ * are no part of that. A text counts by the event that holds it, so an erasure changes nothing.
+ *
+ * The page is read twice and compared. So no event has to say what it changes, and logs of every
+ * feature level are covered. Threads: the source's. */
+#ifndef JOURNAL_READS_SHARED_SIGNED_PAGE_H
+#define JOURNAL_READS_SHARED_SIGNED_PAGE_H
+
+#include "journal/reads/shared/source.h"
+
+/* Whether the page says something else in the source than it did at that index. opened and period
+ * are the source's PageOpened and PeriodDefined. It takes nothing from the source's arena, so one
+ * answer can ask for all pages of a school. False: no memory. */
+bool signed_page_differs(const struct source *source, const struct fact *opened,
+    const struct fact *period, uint64_t index, bool *differs);
+
+#endif
