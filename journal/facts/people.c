@@ -29,7 +29,8 @@ static bool holds(const struct facts *facts, const struct fact *fact)
 
 /* An end that was recorded before feature level 8 has no first day: it ended all posts that had
  * been given, also those that begin later. */
-static bool ends(const struct facts *facts, const struct fact *fact, const struct fact *assigned)
+bool people_ends_post(
+    const struct facts *facts, const struct fact *fact, const struct fact *assigned)
 {
     uint16_t ended = assigned->kind == KIND(TEACHING_ASSIGNED) ? KIND(TEACHING_ENDED)
                                                                : KIND(CLASS_TEACHER_ENDED);
@@ -43,7 +44,7 @@ static bool has_ended(
     const struct facts *facts, struct fact_list list, const struct fact *assigned, uint32_t day)
 {
     for (const struct fact *fact = assigned; fact < list.at + list.count; fact++) {
-        if (ends(facts, fact, assigned) && fact->post.to_day < day) {
+        if (people_ends_post(facts, fact, assigned) && fact->post.to_day < day) {
             return true;
         }
     }
@@ -83,7 +84,7 @@ uint32_t people_post_end(struct facts *facts, struct fact_list list, const struc
 {
     uint32_t end = assigned->post.to_day;
     for (const struct fact *fact = assigned; fact < list.at + list.count; fact++) {
-        if (ends(facts, fact, assigned) && (end == 0 || fact->post.to_day < end)) {
+        if (people_ends_post(facts, fact, assigned) && (end == 0 || fact->post.to_day < end)) {
             end = fact->post.to_day;
         }
     }
@@ -184,7 +185,7 @@ const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t ro
 }
 
 /* At level 1 any role could be granted. */
-static enum people_rank rank_of_grant(const struct fact *grant)
+enum people_rank people_rank_of_grant(const struct fact *grant)
 {
     switch (grant->role.role) {
     case ZHURNAL__V1__ROLE__ROLE_HEAD:
@@ -206,8 +207,8 @@ enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t
         const struct fact *fact = &list.at[i];
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
         /* A dismissal lowers no rank: its void gives the role back to whoever has the account. */
-        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) > highest) {
-            highest = rank_of_grant(fact);
+        if (grants_role_on(facts, list, fact, first) && people_rank_of_grant(fact) > highest) {
+            highest = people_rank_of_grant(fact);
         }
     }
     return highest;
@@ -220,7 +221,8 @@ enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, ui
     for (size_t i = 0; i < list.count && highest != RANK_OF_HEAD; i++) {
         const struct fact *fact = &list.at[i];
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
-        if (grants_role_on(facts, list, fact, first) && rank_of_grant(fact) != RANK_OF_OTHERS) {
+        if (grants_role_on(facts, list, fact, first) &&
+            people_rank_of_grant(fact) != RANK_OF_OTHERS) {
             highest = fact->role.role == ZHURNAL__V1__ROLE__ROLE_HEAD && fact->author == 0
                 ? RANK_OF_HEAD
                 : RANK_OF_OFFICE;
@@ -254,8 +256,8 @@ bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)
             found = holds(facts, fact) && fact->substitution.substitute == person &&
                 people_post_is_near(fact->substitution.from_day, fact->substitution.to_day, today);
         } else {
-            found =
-                grants_role_on(facts, list, fact, today) && rank_of_grant(fact) != RANK_OF_OTHERS;
+            found = grants_role_on(facts, list, fact, today) &&
+                people_rank_of_grant(fact) != RANK_OF_OTHERS;
         }
         found = found && dismissals_allow(facts, fact, today);
     }
@@ -281,16 +283,16 @@ static bool is_class_move(const struct fact *fact)
         fact->kind == KIND(PUPIL_MOVED);
 }
 
-bool people_is_forestalled(
+const struct fact *people_forestalling(
     const struct facts *facts, struct fact_list list, const struct fact *move)
 {
     for (const struct fact *fact = move; fact < list.at + list.count; fact++) {
         if (fact->kind == KIND(PUPIL_LEFT) && fact->move.for_good && fact->day < move->day &&
             holds(facts, fact)) {
-            return true;
+            return fact;
         }
     }
-    return false;
+    return NULL;
 }
 
 const struct fact *people_enrolment(struct facts *facts, uint64_t pupil, uint32_t day)

@@ -18,6 +18,9 @@ const struct fact *people_teaching(
 /* The same of a class and its class teacher. */
 const struct fact *people_class_teacher(
     struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day);
+/* Whether a later fact of the same row is a TeachingEnded or ClassTeacherEnded of this post. */
+bool people_ends_post(
+    const struct facts *facts, const struct fact *fact, const struct fact *assigned);
 /* The last day of a post: its own, or that of a later TeachingEnded or ClassTeacherEnded, or of a
  * dismissal, which may be before the first day. 0: open. list is the row that the assignment stands
  * in. */
@@ -32,6 +35,8 @@ const struct fact *people_substitution(
  * day. */
 const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t role, uint32_t day);
 enum people_rank { RANK_OF_OTHERS, RANK_OF_OFFICE, RANK_OF_HEAD };
+/* The rank that a RoleGranted or an ActingHeadAppointed gives. */
+enum people_rank people_rank_of_grant(const struct fact *grant);
 /* The highest rank that the person has on that day, or is to get later. An acting head is of the
  * office. */
 enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t day);
@@ -46,10 +51,16 @@ bool people_post_is_near(uint32_t from_day, uint32_t to_day, uint32_t today);
 /* Whether the person has a role of the office today, or a post or substitution that is near. */
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today);
 
-/* Whether the pupil has left before the day for which this was recorded: a move to the class of the
- * next school year, for example. list: the pupil's row, with the move. */
-bool people_is_forestalled(
+/* The PupilLeft by which the pupil has left before the day for which this was recorded: a move to
+ * the class of the next school year, for example. NULL: there is none. list: the pupil's row, with
+ * the move. */
+const struct fact *people_forestalling(
     const struct facts *facts, struct fact_list list, const struct fact *move);
+static inline bool people_is_forestalled(
+    const struct facts *facts, struct fact_list list, const struct fact *move)
+{
+    return people_forestalling(facts, list, move) != NULL;
+}
 /* The enrolment or move by which the pupil is in a class on that day; NULL: in none. The class is
  * move.to. */
 const struct fact *people_enrolment(struct facts *facts, uint64_t pupil, uint32_t day);

@@ -4,6 +4,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
 #include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/spans.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -31,23 +32,36 @@ static struct day_span year_of(struct response *r)
         : (struct day_span){0, READING_LAST_DAY};
 }
 
+/* They tell why the pupil is away from the page of his class or group. */
+static bool add_plans(struct response *r, Zhurnal__V1__PagePupil *pupil, struct day_span year)
+{
+    const struct fact_list row = facts_of(&r->source->facts, ROW_PUPIL, pupil->person, 0);
+    struct span_list plans = {0};
+    bool ok = true;
+    for (const struct fact *fact = row.at; ok && fact < row.at + row.count; fact++) {
+        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) &&
+            fact->plan.subject == r->opened->page.subject && fact->plan.from_day <= year.to) {
+            const uint32_t end = people_plan_end(&r->source->facts, fact);
+            ok = (end != 0 && end < year.from) || spans_add_stay(r->source, row, fact, &plans);
+        }
+    }
+    pupil->plans = plans.at;
+    pupil->n_plans = plans.n_at;
+    return ok;
+}
+
 /* Only pupils who were on the page on one of the days asked for. A limit that lies outside the
  * school year is none. */
 static bool add_pupil(struct response *r, uint64_t id)
 {
-    struct page_list stays = {0};
-    const struct day_span always = {0, READING_LAST_DAY};
+    struct span_list stays = {0};
     const struct day_span year = year_of(r);
-    struct day_span days = {READING_LAST_DAY, 0}; /* From the first stay to the last. */
     bool is_there = false;
-    if (!pages_add_stays(r->source, r->opened, id, always, &stays)) {
+    if (!spans_on_page(r->source, r->opened, id, &stays)) {
         return false;
     }
-    for (size_t i = 0; i < stays.n_at; i++) {
-        const struct day_span stay = stays.at[i]->days;
-        is_there = is_there || (stay.from <= r->days.to && stay.to >= r->days.from);
-        days.from = stay.from < days.from ? stay.from : days.from;
-        days.to = stay.to > days.to ? stay.to : days.to;
+    for (size_t i = 0; i < stays.n_at && !is_there; i++) {
+        is_there = stays.at[i]->from_day <= r->days.to && stays.at[i]->to_day >= r->days.from;
     }
     if (!is_there) {
         return true;
@@ -56,11 +70,29 @@ static bool add_pupil(struct response *r, uint64_t id)
     if (!SOURCE_ADD(r->source, r->page, pupils, pupil)) {
         return false;
     }
-    pupil->from_day = days.from > year.from ? days.from : 0;
-    pupil->to_day = days.to < year.to ? days.to : 0;
+    Zhurnal__V1__Span *first = stays.at[0];
+    Zhurnal__V1__Span *last = stays.at[stays.n_at - 1];
+    pupil->from_day = first->from_day = first->from_day > year.from ? first->from_day : 0;
+    pupil->to_day = last->to_day = last->to_day < year.to ? last->to_day : 0;
+    pupil->stays = stays.at;
+    pupil->n_stays = stays.n_at;
     pupil->person = id;
     pupil->name = source_stated_name(r->source, id, &pupil->name_state);
-    return pupil->name != NULL;
+    return pupil->name != NULL && add_plans(r, pupil, year);
+}
+
+static bool add_posts(struct response *r, Zhurnal__V1__PageTeacher *teacher)
+{
+    const struct fact_list row = facts_of(&r->source->facts, ROW_PAGE, r->id, 0);
+    struct span_list posts = {0};
+    bool ok = true;
+    for (const struct fact *fact = row.at; ok && fact < row.at + row.count; fact++) {
+        ok = dismissals_holder(fact) != teacher->person ||
+            spans_add_post(r->source, row, fact, &posts);
+    }
+    teacher->posts = posts.at;
+    teacher->n_posts = posts.n_at;
+    return ok;
 }
 
 static int read_people(struct response *r)
@@ -69,6 +101,9 @@ static int read_people(struct response *r)
     bool ok = pages_teachers(r->source, r->opened, r->days, &teachers);
     r->page->teachers = teachers.at;
     r->page->n_teachers = teachers.n_at;
+    for (size_t i = 0; ok && i < teachers.n_at; i++) {
+        ok = add_posts(r, teachers.at[i]);
+    }
     struct pupil_ids ids = {0};
     ok = ok && pages_pupils_ever(r->source, r->opened, &ids);
     for (size_t i = 0; ok && i < ids.count; i++) {
@@ -104,6 +139,7 @@ static int read_head(struct response *r)
     Zhurnal__V1__GetPageResponse *page = r->page;
     page->school = r->source->facts.school;
     page->page = r->id;
+    page->level = source_level(r->source);
     page->subject = r->opened->page.subject;
     page->grade = pages_grade(r->source, r->opened);
     page->school_name = source_school_name(r->source);

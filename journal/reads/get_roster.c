@@ -7,6 +7,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/roster_marks.h"
 #include "journal/reads/shared/quote.h"
+#include "journal/reads/shared/spans.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/loads.h"
 #include "journal/rules/records.h"
@@ -58,6 +59,7 @@ struct roster_answer {
     uint32_t kept_from;
     uint64_t only_year;
     struct fact_list of_year; /* Its classes, groups and pages. */
+    struct span_list stays, posts;
 };
 
 /* ---- one year ---- */
@@ -195,6 +197,19 @@ static bool add_fact(struct roster_answer *a, const struct fact *fact)
     return SOURCE_ADD(source, a->out, facts, told);
 }
 
+static bool add_span(struct roster_answer *a, struct fact_list row, const struct fact *fact)
+{
+    const bool is_post = dismissals_holder(fact) != 0;
+    struct span_list *list = is_post ? &a->posts : &a->stays;
+    const size_t count = list->n_at;
+    const bool ok = is_post ? spans_add_post(a->source, row, fact, list)
+                            : spans_add_stay(a->source, row, fact, list);
+    if (ok && list->n_at > count) {
+        a->size += protobuf_c_message_get_packed_size(&list->at[count]->base);
+    }
+    return ok;
+}
+
 static bool add_person(struct roster_answer *a, uint64_t id)
 {
     struct source_name name;
@@ -253,7 +268,8 @@ static bool add_row(
     bool ok = a->only_year == 0 || source_find(a->source, list, KIND(PLAN_SET)) == NULL ||
         add_id(a->source, &a->out->planned_pages, &a->out->n_planned_pages, id);
     for (size_t i = 0; ok && i < list.count; i++) {
-        ok = !is_wanted(a, part, id, &list.at[i]) || add_fact(a, &list.at[i]);
+        ok = !is_wanted(a, part, id, &list.at[i]) ||
+            (add_fact(a, &list.at[i]) && add_span(a, list, &list.at[i]));
     }
     if (ok && part->row == ROW_PERSON && a->only_year == 0 &&
         source_find(a->source, list, KIND(PERSON_REGISTERED)) != NULL) {
@@ -465,5 +481,9 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
         const bool is_of_marks = parts[number].row == ROW_LESSON || parts[number].row == ROW_FINALS;
         ok = (is_of_marks && !a.with_old_marks) || add_part(&a, number, from);
     }
+    a.out->stays = a.stays.at;
+    a.out->n_stays = a.stays.n_at;
+    a.out->posts = a.posts.at;
+    a.out->n_posts = a.posts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);
 }

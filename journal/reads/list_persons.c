@@ -9,6 +9,7 @@
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/quote.h"
+#include "journal/reads/shared/spans.h"
 #include "proto/words/collate.h"
 #include "proto/words/fold.h"
 
@@ -208,6 +209,26 @@ static bool quote_person(struct reading *reading, uint64_t person, struct quote_
             quote_brought(source, person, facts));
 }
 
+static bool read_spans(struct source *source, uint64_t person, Zhurnal__V1__GetPersonResponse *out)
+{
+    const struct fact_list pupil = facts_of(&source->facts, ROW_PUPIL, person, 0);
+    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person, 0);
+    struct span_list stays = {0};
+    struct span_list posts = {0};
+    bool ok = true;
+    for (size_t i = 0; ok && i < pupil.count; i++) {
+        ok = spans_add_stay(source, pupil, &pupil.at[i], &stays);
+    }
+    for (size_t i = 0; ok && i < row.count; i++) {
+        ok = spans_add_post(source, row, &row.at[i], &posts);
+    }
+    out->stays = stays.at;
+    out->n_stays = stays.n_at;
+    out->posts = posts.at;
+    out->n_posts = posts.n_at;
+    return ok;
+}
+
 static bool is_removed(struct fact_list row)
 {
     return row.count > 0 && row.at[row.count - 1].kind == KIND(PERSON_REMOVED);
@@ -234,7 +255,9 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
     bool ok = out->person != NULL && read_own_facts(reading, out->person) &&
         read_grants(reading, out->person, reading->access.today) &&
         quote_person(reading, id, &facts) && access_notes_add(reading, out) &&
-        (!reading_may_read_private(reading, id) || quote_class_teacher(reading, id, &facts));
+        (!reading_may_read_private(reading, id) ||
+            (quote_class_teacher(reading, id, &facts) && read_spans(&reading->source, id, out)));
+    out->known_level = JOURNAL_LEVEL_MAX;
     out->facts = facts.at;
     out->n_facts = facts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);

@@ -149,20 +149,35 @@ static bool ends(const struct fact *fact, const struct fact *begin)
         (fact->move.to == begin->move.to || fact->move.from == begin->move.to);
 }
 
-/* From the move on, until the next one: PupilLeft and GroupLeft name the last day, all others the
- * first in another class. */
+const struct fact *pages_next_end(const struct source *source, struct fact_list person,
+    const struct fact *begin, const struct fact *after, uint32_t *to_day)
+{
+    for (const struct fact *fact = after != NULL ? after + 1 : person.at;
+         fact < person.at + person.count; fact++) {
+        if (fact->move.pupil != begin->move.pupil || !source_holds(source, fact) ||
+            !ends(fact, begin) || people_is_forestalled(&source->facts, person, fact)) {
+            continue;
+        }
+        /* PupilLeft and GroupLeft name the last day, all others the first in another class. */
+        const bool leaves = fact->move.to == 0;
+        const uint32_t last = leaves ? fact->day : pages_day_beside(fact->day, -1);
+        if (last < *to_day || (leaves && last == *to_day)) {
+            *to_day = last;
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+/* From the move on, until the next one. */
 static struct day_span days_from(
     const struct source *source, struct fact_list person, const struct fact *begin)
 {
     struct day_span days = {.from = begin->day, .to = READING_LAST_DAY};
-    for (size_t i = 0; i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
-        if (fact->move.pupil == begin->move.pupil && source_holds(source, fact) &&
-            ends(fact, begin) && !people_is_forestalled(&source->facts, person, fact)) {
-            uint32_t last = fact->move.to == 0 ? fact->day : pages_day_beside(fact->day, -1);
-            days.to = last < days.to ? last : days.to;
-        }
-    }
+    const struct fact *end = NULL;
+    do {
+        end = pages_next_end(source, person, begin, end, &days.to);
+    } while (end != NULL);
     return days;
 }
 

@@ -38,6 +38,10 @@ uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day);
 /* As PageSummary has it. */
 uint8_t pages_grade(struct source *source, const struct fact *opened);
 
+/* The next fact of the pupil's row that ends the stay in a class or group on *to_day or earlier,
+ * and then sets *to_day. Begin with after NULL and READING_LAST_DAY. NULL: there is none left. */
+const struct fact *pages_next_end(const struct source *source, struct fact_list person,
+    const struct fact *begin, const struct fact *after, uint32_t *to_day);
 /* The move into the pupil's next class on some of the days, and his stay there. *at begins as 0.
  * NULL: there is none left. */
 const struct fact *pages_next_class(
