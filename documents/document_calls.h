@@ -17,7 +17,6 @@
 #include <protobuf-c/protobuf-c.h>
 
 struct document_call {
-    const char *path;                /* "/zhurnal.v1.JournalService/GetPage" */
     const ProtobufCMessage *request; /* Valid until the answer is taken. NULL: all is read. */
     bool is_stream;                  /* The messages of its answer must be taken one by one. */
 };

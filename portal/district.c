@@ -291,10 +291,8 @@ static void on_exchanged(struct rpc_stream *stream, const struct rpc_result *res
 
 static void exchange(struct visited *visited)
 {
-    static const struct rpc_stream_options options = {.path = ORDER_EXCHANGE_PATH,
-        .response = &zhurnal__v1__exchange_orders_response__descriptor,
-        .on_message = on_orders,
-        .on_status = on_exchanged};
+    static const struct rpc_stream_options options = {
+        .on_message = on_orders, .on_status = on_exchanged};
     const struct district_events *events = &visited->district->events;
     zhurnal__v1__portal_report__init(&visited->report);
     events->report(events->arg, &visited->report);
@@ -408,10 +406,8 @@ static uint64_t round_ms(const struct district *district)
 /* While no node answers, each is asked every second. */
 static void on_time(uv_timer_t *timer)
 {
-    static const struct rpc_stream_options options = {.path = "/zhurnal.v1.ClusterService/Status",
-        .response = &zhurnal__v1__status_response__descriptor,
-        .on_message = on_standing,
-        .on_status = on_standing_end};
+    static const struct rpc_stream_options options = {
+        .on_message = on_standing, .on_status = on_standing_end};
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
     struct district *district = timer->data;
     char why[NODES_WHY_SIZE];

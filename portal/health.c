@@ -1,10 +1,8 @@
 #include "portal/health.h"
 
-#include "base/arena.h"
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/account.pb-c.h>
 
-enum { ARENA_LIMIT = 4 << 20, SAMPLE_EVERY_MS = 60000, SAMPLE_AGAIN_MS = 5000 };
+enum { SAMPLE_EVERY_MS = 60000, SAMPLE_AGAIN_MS = 5000 };
 
 static const struct {
     const char *word, *sentence, *advice;
@@ -89,19 +87,13 @@ static bool opens_one(
 static void on_sampled(void *arg, const struct nodes_answer *answer)
 {
     struct school_health *health = arg;
-    struct arena arena;
     health->is_sampling = false;
-    arena_init(&arena, ARENA_LIMIT);
-    const void *reply = answer->code == GRPC_OK
-        ? guard_decode(
-              &zhurnal__v1__sample_credentials_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+    const void *reply = answer->message;
     if (reply != NULL) {
         health->has_key = opens_one(health->portal, reply) ? HEALTH_YES : HEALTH_NO;
     } else if (answer->code == GRPC_UNIMPLEMENTED) { /* An older node cannot tell. */
         health->has_key = HEALTH_YES;
     }
-    arena_reset(&arena);
 }
 
 static void sample_if_due(struct school_health *health, struct portal *portal)
@@ -117,8 +109,7 @@ static void sample_if_due(struct school_health *health, struct portal *portal)
     health->sampled_ms = now_ms;
     health->is_sampling = true;
     request.school = portal->config.school;
-    nodes_call(portal->cluster, "/zhurnal.v1.AccountService/SampleCredentials", &request.base,
-        on_sampled, health);
+    nodes_call(portal->cluster, &request.base, on_sampled, health);
 }
 
 /* ---- the school ---- */

@@ -12,7 +12,6 @@
 #include "portal/notices/notices.h"
 #include "portal/portal.h"
 #include "portal/site_routes.h"
-#include "proto/codec/guard.h"
 #include "rpc/orders/settings.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -28,7 +27,6 @@ enum {
     /* A certificate in the orders may begin later than it comes, so the choice is made anew. */
     RENEW_EVERY_MS = 10 * 60 * 1000,
     METRICS_CONNECTIONS = 32,
-    ARENA_LIMIT = 16 << 20,
 };
 
 static void say_of_school(const struct site_school *school, const char *text, const char *advice)
@@ -292,12 +290,8 @@ static void on_listed(void *arg, const struct nodes_answer *answer)
 {
     struct site *site = arg;
     struct site_school *school;
-    struct arena arena;
     site->is_listing = false;
-    arena_init(&arena, ARENA_LIMIT);
-    const void *reply = answer->code == GRPC_OK && site->listed_ms != 0
-        ? guard_decode(&zhurnal__v1__list_schools_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+    const void *reply = site->listed_ms != 0 ? answer->message : NULL;
     TAILQ_FOREACH (school, &site->schools, link) {
         if (reply != NULL) {
             take_name(school, reply);
@@ -305,7 +299,6 @@ static void on_listed(void *arg, const struct nodes_answer *answer)
             school->health.is_registered = HEALTH_YES;
         }
     }
-    arena_reset(&arena);
 }
 
 static void list_if_due(struct site *site)
@@ -320,8 +313,7 @@ static void list_if_due(struct site *site)
         (site->listed_ms == 0 || uv_now(&site->loop) - site->listed_ms >= every_ms)) {
         site->is_listing = true;
         site->listed_ms = uv_now(&site->loop);
-        nodes_call(
-            district_nodes(site->district), NODES_LIST_SCHOOLS, &request.base, on_listed, site);
+        nodes_call(district_nodes(site->district), &request.base, on_listed, site);
     }
 }
 

@@ -105,9 +105,12 @@ struct rpc_result {
 };
 
 struct rpc_stream_options {
-    const char *path;                           /* "/package.Service/Method", copied. */
+    /* "/package.Service/Method", copied. NULL, for rpc_unary_start() and rpc_unary_sync(): the
+     * request is one of the API, and names the path and the response itself. */
+    const char *path;
     const ProtobufCMessageDescriptor *response; /* NULL: messages are not decoded. */
-    uint64_t timeout_ms;                        /* 0 means no deadline. */
+    bool stays_encoded;  /* Messages are not decoded, although the request names the response. */
+    uint64_t timeout_ms; /* 0 means no deadline. */
     /* true: the call waits for a connection until its deadline. false: the call ends with
      * UNAVAILABLE at once if an attempt to connect fails, or if the channel is in the pause after a
      * failure. */

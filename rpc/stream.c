@@ -1,4 +1,5 @@
 #include "base/base64.h"
+#include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "rpc/client_private.h"
 #include "rpc/metadata.h"
@@ -119,7 +120,14 @@ struct rpc_stream *rpc_stream_start(
 struct rpc_stream *rpc_unary_start(struct rpc_channel *channel,
     const struct rpc_stream_options *options, const ProtobufCMessage *request)
 {
-    struct rpc_stream *stream = rpc_stream_start(channel, options);
+    char path[API_PATH_SIZE];
+    struct rpc_stream_options named = *options;
+    if (named.path == NULL) {
+        const struct api_method method = api_method_of(request);
+        named.path = api_method_path(&method, path);
+        named.response = named.stays_encoded ? NULL : method.response;
+    }
+    struct rpc_stream *stream = rpc_stream_start(channel, &named);
     if (stream != NULL && rpc_stream_send(stream, request) == STATUS_OK) {
         rpc_stream_half_close(stream);
     }

@@ -1,4 +1,5 @@
 /* A call that blocks until it has ended, for programs such as the CLI. */
+#include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "rpc/client.h"
 
@@ -53,9 +54,13 @@ enum grpc_code rpc_unary_sync(struct rpc_channel *channel, const struct rpc_stre
     enum { ARENA_LIMIT = 64 << 20 };
     struct sync sync = {.answer = answer, .response = options->response};
     struct rpc_stream_options own = *options;
+    if (own.path == NULL && !own.stays_encoded) {
+        sync.response = api_method_of(request).response;
+    }
     *answer = (struct rpc_answer){.code = GRPC_RESOURCE_EXHAUSTED};
     arena_init(&answer->arena, ARENA_LIMIT);
     own.response = NULL;
+    own.stays_encoded = true;
     own.on_message = on_message;
     own.on_writable = NULL;
     own.on_status = on_status;

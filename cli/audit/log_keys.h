@@ -8,8 +8,6 @@
 #include "proto/proof/checkpoint.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
-#define GET_PROOF_PATH "/zhurnal.v1.JournalService/GetProof"
-
 /* Reads `file`, or if that is NULL log.pub in the directory of --tls. If there is no such file
  * either, keys->count is 0. Returns an exit code, after it has said what is wrong. */
 int log_keys_load(const struct context *context, const char *file, struct note_keys *keys);

@@ -20,9 +20,6 @@ static struct {
     Zhurnal__V1__Actor actor;
 } asked = {.actor = ZHURNAL__V1__ACTOR__INIT};
 
-static const struct rpc_stream_options list_reads = {.path = "/zhurnal.v1.ReadsService/ListReads",
-    .response = &zhurnal__v1__list_reads_response__descriptor};
-
 /* ---- whom ---- */
 
 static int choose_person(
@@ -52,8 +49,6 @@ static bool is_number(const char *text)
 static int find_person(struct cli_session *session, const Zhurnal__V1__ListReadsRequest *request,
     const char *text, uint64_t *id)
 {
-    static const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/ListPersons",
-        .response = &zhurnal__v1__list_persons_response__descriptor};
     Zhurnal__V1__ListPersonsRequest search = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
     struct rpc_answer answer;
     if (is_number(text)) {
@@ -69,7 +64,7 @@ static int find_person(struct cli_session *session, const Zhurnal__V1__ListReads
     search.school = request->school;
     search.surname = (char *)text;
     search.limit = NAMESAKES_MAX;
-    enum grpc_code status = session_call(session, &call, &search.base, &answer);
+    enum grpc_code status = session_call(session, &search.base, &answer);
     int code = status == GRPC_OK ? choose_person((const void *)answer.message, text, id)
                                  : say_failure(status, answer.sentence);
     rpc_answer_deinit(&answer);
@@ -119,7 +114,7 @@ static int set_period(struct cli_session *session, Zhurnal__V1__ListReadsRequest
         return EXIT_OK;
     }
     request->to_ms = 1;
-    enum grpc_code status = session_call(session, &list_reads, &request->base, &answer);
+    enum grpc_code status = session_call(session, &request->base, &answer);
     int code = status == GRPC_OK ? EXIT_OK : say_failure(status, answer.sentence);
     if (code == EXIT_OK) {
         const Zhurnal__V1__ListReadsResponse *reply = (const void *)answer.message;
@@ -155,7 +150,7 @@ static int ask(
         struct rpc_answer answer;
         request->limit = left < PAGE_LINES ? (uint32_t)left : PAGE_LINES;
         request->token = token;
-        enum grpc_code status = session_call(session, &list_reads, &request->base, &answer);
+        enum grpc_code status = session_call(session, &request->base, &answer);
         code = status == GRPC_OK ? EXIT_OK : say_failure(status, answer.sentence);
         if (code == EXIT_OK) {
             const Zhurnal__V1__ListReadsResponse *reply = (const void *)answer.message;

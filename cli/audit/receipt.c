@@ -20,9 +20,7 @@ static struct {
 static int get_proof(const Zhurnal__V1__GetProofRequest *request, struct rpc_answer *answer,
     struct checkpoint *checkpoint)
 {
-    const struct rpc_stream_options call = {
-        .path = GET_PROOF_PATH, .response = &zhurnal__v1__get_proof_response__descriptor};
-    return session_call(&job.session, &call, &request->base, answer) == GRPC_OK
+    return session_call(&job.session, &request->base, answer) == GRPC_OK
         ? log_keys_open(&job.keys, (const void *)answer->message, request->school, checkpoint)
         : say_failure(answer->code, answer->sentence);
 }

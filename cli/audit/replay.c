@@ -123,11 +123,8 @@ static bool start(struct replay *replay)
 {
     Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
     struct rpc_channel *channel = session_channel(&replay->session, replay->session.current);
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.LogService/Replay",
-        .response = &zhurnal__v1__replay_response__descriptor,
-        .on_message = on_message,
-        .on_status = on_status,
-        .user = replay};
+    const struct rpc_stream_options options = {
+        .on_message = on_message, .on_status = on_status, .user = replay};
     request.actor = replay->actor.person != 0 || replay->actor.role != 0 ? &replay->actor : NULL;
     request.from_index = replay->from;
     request.epoch = replay->epoch;

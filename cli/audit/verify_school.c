@@ -52,16 +52,13 @@ static int take_proof(
 /* The tree may grow meanwhile. The last answer has the checkpoint of all leaves. */
 static int fetch_leaves(const struct job *job, unsigned endpoint, struct evidence *tree)
 {
-    const struct rpc_stream_options call = {
-        .path = GET_PROOF_PATH, .response = &zhurnal__v1__get_proof_response__descriptor};
     Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
     int code = EXIT_OK;
     request.school = job->order->school;
     do {
         struct rpc_answer answer;
         request.leaves_from = tree->leaves.size / SHA256_SIZE + 1;
-        if (session_call_at(job->order->session, endpoint, &call, &request.base, &answer) !=
-            GRPC_OK) {
+        if (session_call_at(job->order->session, endpoint, &request.base, 0, &answer) != GRPC_OK) {
             say("%s cannot be verified", tree->file);
             code = say_failure(answer.code, answer.sentence);
         } else {

@@ -130,16 +130,13 @@ int district_orders_save(struct district_orders *district)
 static bool exchange_with(
     struct orders *orders, struct cli_session *session, unsigned endpoint, struct error *why)
 {
-    const struct rpc_stream_options call = {.path = ORDER_EXCHANGE_PATH,
-        .response = &zhurnal__v1__exchange_orders_response__descriptor,
-        .timeout_ms = CALL_TIMEOUT_MS};
     struct order_exchange exchange;
     int status;
     order_exchange_begin(&exchange, orders);
     do {
         struct rpc_answer answer;
         enum grpc_code code =
-            session_call_at(session, endpoint, &call, &exchange.request.base, &answer);
+            session_call_at(session, endpoint, &exchange.request.base, CALL_TIMEOUT_MS, &answer);
         if (code == GRPC_OK) {
             status = order_exchange_take(&exchange, (const void *)answer.message, why);
         } else if (code == GRPC_UNIMPLEMENTED) {

@@ -13,25 +13,12 @@ struct fetch {
     char sentence[RPC_SENTENCE_MAX];
 };
 
-static void on_message(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+static bool take(void *arg, const ProtobufCMessage *message, struct bytes encoded)
 {
-    struct fetch *fetch = rpc_stream_user(stream);
+    struct fetch *fetch = arg;
     (void)message;
-    if (fetch->status == STATUS_OK) {
-        fetch->status = fetch->calls->take(fetch->calls->arg, encoded, &fetch->err);
-        if (fetch->status != STATUS_OK) {
-            rpc_stream_cancel(stream);
-        }
-    }
-}
-
-static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
-{
-    struct fetch *fetch = rpc_stream_user(stream);
-    fetch->code = result->code;
-    (void)snprintf(fetch->sentence, sizeof fetch->sentence, "%s", result->sentence);
-    uv_stop(&fetch->session->loop);
+    fetch->status = fetch->calls->take(fetch->calls->arg, encoded, &fetch->err);
+    return fetch->status == STATUS_OK;
 }
 
 /* If a node fails, the next one goes on. */
@@ -39,23 +26,20 @@ static void call_stream(struct fetch *fetch)
 {
     struct cli_session *session = fetch->session;
     const struct document_calls *calls = fetch->calls;
-    const struct rpc_stream_options options = {.path = calls->next.path,
-        .timeout_ms = session->context->timeout_s * MS_IN_S,
-        .on_message = on_message,
-        .on_status = on_status,
-        .user = fetch};
-    fetch->code = GRPC_UNAVAILABLE;
-    for (unsigned tries = 0; fetch->code == GRPC_UNAVAILABLE && fetch->status == STATUS_OK &&
-         tries < session->context->endpoint_count;
-         tries++) {
-        if (tries > 0) {
-            session_next(session);
+    struct session_stream stream = {.take = take,
+        .arg = fetch,
+        .stays_encoded = true,
+        .timeout_ms = session->context->timeout_s * MS_IN_S};
+    for (unsigned tries = 1;; tries++) {
+        (void)session_stream(session, session->current, calls->next.request, &stream);
+        if (stream.code != GRPC_UNAVAILABLE || stream.is_cancelled ||
+            tries == session->context->endpoint_count) {
+            break;
         }
-        struct rpc_channel *channel = session_channel(session, session->current);
-        if (channel != NULL && rpc_unary_start(channel, &options, calls->next.request) != NULL) {
-            (void)uv_run(&session->loop, UV_RUN_DEFAULT); /* on_status() stops it. */
-        }
+        session_next(session);
     }
+    fetch->code = stream.code;
+    (void)snprintf(fetch->sentence, sizeof fetch->sentence, "%s", stream.sentence);
     if (fetch->code == GRPC_OK && fetch->status == STATUS_OK) {
         fetch->status = calls->end_stream(calls->arg, &fetch->err);
     }
@@ -64,9 +48,8 @@ static void call_stream(struct fetch *fetch)
 static void call_once(struct fetch *fetch)
 {
     const struct document_calls *calls = fetch->calls;
-    const struct rpc_stream_options options = {.path = calls->next.path};
     struct rpc_answer answer;
-    fetch->code = session_call(fetch->session, &options, calls->next.request, &answer);
+    fetch->code = session_call(fetch->session, calls->next.request, &answer);
     (void)snprintf(fetch->sentence, sizeof fetch->sentence, "%s", answer.sentence);
     if (fetch->code == GRPC_OK) {
         fetch->status = calls->take(calls->arg, answer.encoded, &fetch->err);

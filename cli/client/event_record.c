@@ -11,7 +11,5 @@ enum grpc_code event_record(
     draft_builder_init(&builder, 0);
     builder.event = *event;
     uuid7(wall_clock_ms(), builder.id);
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/Append",
-        .response = &zhurnal__v1__append_response__descriptor};
-    return session_call(session, &call, &builder.request.base, answer);
+    return session_call(session, &builder.request.base, answer);
 }

@@ -104,8 +104,6 @@ static int choose(
 int names_find(struct cli_session *session, const Zhurnal__V1__GetSchoolRequest *school,
     enum names_of of, const char *text, uint64_t *id)
 {
-    static const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetSchool",
-        .response = &zhurnal__v1__get_school_response__descriptor};
     char *end;
     errno = 0;
     *id = strtoull(text, &end, DECIMAL);
@@ -113,7 +111,7 @@ int names_find(struct cli_session *session, const Zhurnal__V1__GetSchoolRequest 
         return EXIT_OK;
     }
     struct rpc_answer answer;
-    enum grpc_code status = session_call(session, &call, &school->base, &answer);
+    enum grpc_code status = session_call(session, &school->base, &answer);
     int code = status == GRPC_OK ? choose((const void *)answer.message, of, text, id)
                                  : say_failure(status, answer.sentence);
     rpc_answer_deinit(&answer);

@@ -10,13 +10,9 @@ enum { RESPONSE_VERDICT = 4, VERDICT_ARENA = 16 << 20 };
 enum { TRIES = 10, PAUSE_MS = 100 };
 
 struct reading {
-    struct cli_session *session;
     const struct records_taker *taker;
     struct error *err;
     struct arena arena; /* Of one verdict. */
-    bool has_begun;     /* A record has come. */
-    enum grpc_code code;
-    char sentence[RPC_SENTENCE_MAX];
 };
 
 static int take(
@@ -47,23 +43,9 @@ static int take(
     return status;
 }
 
-static void on_message(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+static bool on_message(void *reading, const ProtobufCMessage *message, struct bytes encoded)
 {
-    struct reading *reading = rpc_stream_user(stream);
-    reading->has_begun = true;
-    if (reading->err->status == STATUS_OK &&
-        take(reading, (const Zhurnal__V1__ReplayResponse *)message, encoded) != STATUS_OK) {
-        rpc_stream_cancel(stream);
-    }
-}
-
-static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
-{
-    struct reading *reading = rpc_stream_user(stream);
-    reading->code = result->code;
-    snprintf(reading->sentence, sizeof reading->sentence, "%s", result->sentence);
-    uv_stop(&reading->session->loop);
+    return take(reading, (const Zhurnal__V1__ReplayResponse *)message, encoded) == STATUS_OK;
 }
 
 Zhurnal__V1__ReplayRequest records_request_all(uint64_t limit)
@@ -82,13 +64,8 @@ Zhurnal__V1__ReplayRequest records_request_all(uint64_t limit)
 int records_read(struct cli_session *session, unsigned endpoint,
     const Zhurnal__V1__ReplayRequest *request, const struct records_taker *taker, struct error *err)
 {
-    struct reading reading = {.session = session, .taker = taker, .err = err};
-    struct rpc_channel *channel = session_channel(session, endpoint);
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.LogService/Replay",
-        .response = &zhurnal__v1__replay_response__descriptor,
-        .on_message = on_message,
-        .on_status = on_status,
-        .user = &reading};
+    struct reading reading = {.taker = taker, .err = err};
+    struct session_stream stream = {.take = on_message, .arg = &reading};
     err->status = STATUS_OK;
     arena_init(&reading.arena, VERDICT_ARENA);
     /* The connection may have been lost while the caller was busy with another copy. A new one is
@@ -96,16 +73,15 @@ int records_read(struct cli_session *session, unsigned endpoint,
     unsigned tries = 0;
     do {
         uv_sleep(tries > 0 ? PAUSE_MS : 0);
-        if (channel == NULL || rpc_unary_start(channel, &options, &request->base) == NULL) {
-            say("the call cannot be made");
+        if (!session_stream(session, endpoint, &request->base, &stream)) {
+            say("%s", stream.sentence);
             return EXIT_REFUSED;
         }
-        (void)uv_run(&session->loop, UV_RUN_DEFAULT); /* on_status() stops it. */
         tries++;
-    } while (reading.code == GRPC_UNAVAILABLE && !reading.has_begun && tries < TRIES);
+    } while (stream.code == GRPC_UNAVAILABLE && !stream.has_begun && tries < TRIES);
     arena_reset(&reading.arena);
     if (err->status != STATUS_OK) {
         return EXIT_REFUSED;
     }
-    return reading.code == GRPC_OK ? EXIT_OK : say_failure(reading.code, reading.sentence);
+    return stream.code == GRPC_OK ? EXIT_OK : say_failure(stream.code, stream.sentence);
 }

@@ -142,20 +142,17 @@ bool session_is_untrusted(const struct cli_session *session)
 }
 
 enum grpc_code session_call_at(struct cli_session *session, unsigned endpoint,
-    const struct rpc_stream_options *call, const ProtobufCMessage *request,
-    struct rpc_answer *answer)
+    const ProtobufCMessage *request, uint64_t timeout_ms, struct rpc_answer *answer)
 {
     struct rpc_channel *channel = session_channel(session, endpoint);
-    struct rpc_stream_options options = *call;
+    const struct rpc_stream_options options = {
+        .timeout_ms = timeout_ms != 0 ? timeout_ms : session->context->timeout_s * MS_IN_S,
+        .has_max_age = session->max_age.is_set,
+        .max_age_ms = session->max_age.ms};
     if (channel == NULL) {
         *answer = (struct rpc_answer){.code = GRPC_UNAVAILABLE, .not_sent = true};
         arena_init(&answer->arena, 0);
         return answer->code;
-    }
-    options.has_max_age = session->max_age.is_set;
-    options.max_age_ms = session->max_age.ms;
-    if (options.timeout_ms == 0) {
-        options.timeout_ms = session->context->timeout_s * MS_IN_S;
     }
     return rpc_unary_sync(channel, &options, request, answer);
 }
@@ -174,10 +171,8 @@ const Zhurnal__V1__StatusResponse *session_status(
     struct cli_session *session, unsigned endpoint, struct rpc_answer *answer)
 {
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/Status",
-        .response = &zhurnal__v1__status_response__descriptor,
-        .timeout_ms = links_timers(session->slow_links)->call_ms};
-    enum grpc_code code = session_call_at(session, endpoint, &call, &request.base, answer);
+    const uint64_t timeout_ms = links_timers(session->slow_links)->call_ms;
+    enum grpc_code code = session_call_at(session, endpoint, &request.base, timeout_ms, answer);
     const Zhurnal__V1__StatusResponse *status =
         code == GRPC_OK ? (const void *)answer->message : NULL;
     if (status != NULL && status->slow_links) {
@@ -222,20 +217,19 @@ void session_find(struct cli_session *session)
     }
 }
 
-enum grpc_code session_call(struct cli_session *session, const struct rpc_stream_options *call,
-    const ProtobufCMessage *request, struct rpc_answer *answer)
+enum grpc_code session_call(
+    struct cli_session *session, const ProtobufCMessage *request, struct rpc_answer *answer)
 {
     struct outcome outcome = outcome_of(request);
-    return session_call_again(session, call, request, &outcome, answer);
+    return session_call_again(session, request, &outcome, answer);
 }
 
-enum grpc_code session_call_again(struct cli_session *session,
-    const struct rpc_stream_options *call, const ProtobufCMessage *request, struct outcome *outcome,
-    struct rpc_answer *answer)
+enum grpc_code session_call_again(struct cli_session *session, const ProtobufCMessage *request,
+    struct outcome *outcome, struct rpc_answer *answer)
 {
     char said[RPC_SENTENCE_MAX] = ""; /* The sentence of a node that was reached. */
     for (unsigned tries = 1;; tries++) {
-        (void)session_call_at(session, session->current, call, request, answer);
+        (void)session_call_at(session, session->current, request, 0, answer);
         outcome_note_answer(outcome, answer);
         if (answer->code != GRPC_UNAVAILABLE) {
             return answer->code;
@@ -253,4 +247,49 @@ enum grpc_code session_call_again(struct cli_session *session,
         snprintf(answer->sentence, sizeof answer->sentence, "%s", said);
     }
     return answer->code;
+}
+
+static void on_message(
+    struct rpc_stream *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    struct session_stream *stream = rpc_stream_user(call);
+    stream->has_begun = true;
+    if (!stream->is_cancelled && !stream->take(stream->arg, message, encoded)) {
+        stream->is_cancelled = true;
+        rpc_stream_cancel(call);
+    }
+}
+
+static void on_status(struct rpc_stream *call, const struct rpc_result *result)
+{
+    struct session_stream *stream = rpc_stream_user(call);
+    const struct rpc_result told =
+        stream->outcome != NULL ? outcome_note(stream->outcome, result) : *result;
+    stream->is_over = true;
+    stream->is_answered = result->answered;
+    stream->code = told.code;
+    (void)snprintf(stream->sentence, sizeof stream->sentence, "%s", told.sentence);
+}
+
+bool session_stream(struct cli_session *session, unsigned endpoint, const ProtobufCMessage *request,
+    struct session_stream *stream)
+{
+    struct rpc_channel *channel = session_channel(session, endpoint);
+    const struct rpc_stream_options options = {.stays_encoded = stream->stays_encoded,
+        .timeout_ms = stream->timeout_ms,
+        .has_max_age = session->max_age.is_set,
+        .max_age_ms = session->max_age.ms,
+        .on_message = on_message,
+        .on_status = on_status,
+        .user = stream};
+    stream->has_begun = stream->is_cancelled = stream->is_answered = stream->is_over = false;
+    if (channel == NULL || rpc_unary_start(channel, &options, request) == NULL) {
+        stream->code = GRPC_UNAVAILABLE;
+        (void)snprintf(stream->sentence, sizeof stream->sentence, "the call cannot be made");
+        return false;
+    }
+    while (!stream->is_over) {
+        (void)uv_run(&session->loop, UV_RUN_ONCE);
+    }
+    return true;
 }

@@ -50,22 +50,44 @@ void session_warn_of_crash(struct cli_session *session, unsigned endpoint);
 /* Every endpoint was tried, and each time one side refused the other's certificate. */
 bool session_is_untrusted(const struct cli_session *session);
 
-/* Calls one endpoint. Call rpc_answer_deinit() in every case. */
-enum grpc_code session_call_at(struct cli_session *session, unsigned endpoint,
-    const struct rpc_stream_options *call, const ProtobufCMessage *request,
-    struct rpc_answer *answer);
-/* Asks an endpoint for its status. The result is part of answer; NULL: answer says why. Call
- * rpc_answer_deinit() in every case. */
-const Zhurnal__V1__StatusResponse *session_status(
-    struct cli_session *session, unsigned endpoint, struct rpc_answer *answer);
+/* ---- Calls. The request names its method. Call rpc_answer_deinit() in every case. ---- */
+
 /* Calls the current endpoint, and if it does not answer the others. If none succeeds, answer has
  * the sentence of a node that was reached rather than "connection refused". A write whose outcome
- * is unknown ends as outcome_note() says. Call rpc_answer_deinit() in every case. */
-enum grpc_code session_call(struct cli_session *session, const struct rpc_stream_options *call,
-    const ProtobufCMessage *request, struct rpc_answer *answer);
+ * is unknown ends as outcome_note() says. */
+enum grpc_code session_call(
+    struct cli_session *session, const ProtobufCMessage *request, struct rpc_answer *answer);
 /* The same for a request that may have been sent before. */
-enum grpc_code session_call_again(struct cli_session *session,
-    const struct rpc_stream_options *call, const ProtobufCMessage *request, struct outcome *outcome,
-    struct rpc_answer *answer);
+enum grpc_code session_call_again(struct cli_session *session, const ProtobufCMessage *request,
+    struct outcome *outcome, struct rpc_answer *answer);
+/* Calls one endpoint. timeout_ms 0: as long as --timeout says. */
+enum grpc_code session_call_at(struct cli_session *session, unsigned endpoint,
+    const ProtobufCMessage *request, uint64_t timeout_ms, struct rpc_answer *answer);
+/* Asks an endpoint for its status. The result is part of answer; NULL: answer says why. */
+const Zhurnal__V1__StatusResponse *session_status(
+    struct cli_session *session, unsigned endpoint, struct rpc_answer *answer);
+
+/* ---- A call whose answer may have many messages ---- */
+
+/* The caller sets the first group of fields. */
+struct session_stream {
+    /* False cancels the call, and no further message comes. */
+    bool (*take)(void *arg, const ProtobufCMessage *message, struct bytes encoded);
+    void *arg;
+    bool stays_encoded;      /* `take` gets no decoded message. */
+    uint64_t timeout_ms;     /* 0: no deadline. */
+    struct outcome *outcome; /* For a request that may be a write. Otherwise NULL. */
+
+    bool has_begun;    /* A message has come. */
+    bool is_cancelled; /* By `take`. */
+    bool is_answered;  /* The node itself has sent the code. */
+    bool is_over;
+    enum grpc_code code;
+    char sentence[RPC_SENTENCE_MAX];
+};
+/* Calls one endpoint, and waits for the end. False: the call cannot be made. The code is then
+ * GRPC_UNAVAILABLE, and the sentence says so. */
+bool session_stream(struct cli_session *session, unsigned endpoint, const ProtobufCMessage *request,
+    struct session_stream *stream);
 
 #endif

@@ -1,6 +1,7 @@
 /* zhurnalctl call: any method of the API. */
 #include "base/arena.h"
 #include "cli/client/method.h"
+#include "proto/codec/api_method.h"
 #include "proto/codec/json.h"
 
 #include <errno.h>
@@ -24,27 +25,29 @@ static int read_request(const ProtobufCMessageDescriptor *type, const char *text
 static int run(const struct context *context, int argc, char **argv)
 {
     static struct cli_session session;
-    struct method method;
+    struct api_method method;
     struct arena arena;
     struct error err;
     ProtobufCMessage *request;
     if (argc == 0) {
-        method_list(stdout);
+        for (unsigned i = 0; api_method_at(i, &method); i++) {
+            printf("%s/%s\n", method.service->short_name, method.name);
+        }
         return EXIT_OK;
     }
-    if (!method_find(argv[0], &method)) {
+    if (!api_method_find(argv[0], &method)) {
         say("there is no method '%s': 'zhurnalctl call' lists them", argv[0]);
         return EXIT_WRONG_USE;
     }
     arena_init(&arena, ARENA_LIMIT);
     int code = EXIT_WRONG_USE;
-    if (read_request(method.descriptor->input, argc > 1 ? argv[1] : "{}", &arena, &request, &err) !=
+    if (read_request(method.request, argc > 1 ? argv[1] : "{}", &arena, &request, &err) !=
         STATUS_OK) {
-        say("the %s: %s", method.descriptor->input->short_name, err.text);
+        say("the %s: %s", method.request->short_name, err.text);
     } else {
         code = session_open(&session, context);
         if (code == EXIT_OK) {
-            code = method_call(&session, &method, request);
+            code = method_call(&session, request, NULL);
             session_close(&session);
         }
     }

@@ -19,36 +19,24 @@ struct pulling {
     /* Of the call that runs. */
     size_t most; /* Bytes that the copy may have. */
     struct buffer copy;
-    bool is_bad; /* The node has sent what it should not, or there was no memory for it. */
     bool is_lost;
-    enum grpc_code code;
-    char sentence[RPC_SENTENCE_MAX];
+    struct session_stream stream;
 };
 
-static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
+/* `take` fails if the node has sent what it should not, or if there is no memory for it. */
+static void call(struct pulling *p, const ProtobufCMessage *request,
+    bool (*take)(void *arg, const ProtobufCMessage *message, struct bytes encoded))
 {
-    struct pulling *p = rpc_stream_user(stream);
-    p->code = p->is_bad ? GRPC_INTERNAL : result->code;
-    p->is_lost = !p->is_bad && !result->answered;
-    (void)snprintf(p->sentence, sizeof p->sentence, "%s",
-        p->is_bad ? "the answer of the node cannot be used" : result->sentence);
-    uv_stop(&p->session->loop);
-}
-
-static void call(
-    struct pulling *p, struct rpc_stream_options options, const ProtobufCMessage *request)
-{
-    struct rpc_channel *channel = session_channel(p->session, p->endpoint);
-    options.on_status = on_status;
-    options.user = p;
-    p->is_bad = false;
-    if (channel != NULL && rpc_unary_start(channel, &options, request) != NULL) {
-        (void)uv_run(&p->session->loop, UV_RUN_DEFAULT); /* on_status() stops it. */
-        return;
+    p->stream = (struct session_stream){.take = take, .arg = p};
+    if (!session_stream(p->session, p->endpoint, request, &p->stream)) {
+        p->stream.code = GRPC_INTERNAL;
     }
-    p->code = GRPC_INTERNAL;
-    p->is_lost = true;
-    (void)snprintf(p->sentence, sizeof p->sentence, "the call cannot be made");
+    p->is_lost = !p->stream.is_cancelled && !p->stream.is_answered;
+    if (p->stream.is_cancelled) {
+        p->stream.code = GRPC_INTERNAL;
+        (void)snprintf(
+            p->stream.sentence, sizeof p->stream.sentence, "the answer of the node cannot be used");
+    }
 }
 
 /* ---- the list ---- */
@@ -66,18 +54,16 @@ static bool take_listed(struct pulling *p, const Zhurnal__V1__BackupFile *listed
     return listed->deleted_by_head || stored_files_add(&p->files->list, &file);
 }
 
-static void on_listed(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+static bool on_listed(void *p, const ProtobufCMessage *message, struct bytes encoded)
 {
-    struct pulling *p = rpc_stream_user(stream);
     const Zhurnal__V1__ListBackupFilesResponse *response = (const void *)message;
     (void)encoded;
-    for (size_t i = 0; i < response->n_files && !p->is_bad; i++) {
-        p->is_bad = !take_listed(p, response->files[i]);
+    for (size_t i = 0; i < response->n_files; i++) {
+        if (!take_listed(p, response->files[i])) {
+            return false;
+        }
     }
-    if (p->is_bad) {
-        rpc_stream_cancel(stream);
-    }
+    return true;
 }
 
 static bool is_same_directory(const char *one, const char *other)
@@ -134,31 +120,23 @@ static int pull_list(struct pulling *p)
     Zhurnal__V1__ListBackupFilesRequest request = ZHURNAL__V1__LIST_BACKUP_FILES_REQUEST__INIT;
     struct error err;
     request.min_index = p->head->last_index;
-    call(p,
-        (struct rpc_stream_options){.path = "/zhurnal.v1.BackupService/ListBackupFiles",
-            .response = &zhurnal__v1__list_backup_files_response__descriptor,
-            .on_message = on_listed},
-        &request.base);
-    if (p->code != GRPC_OK && p->code != GRPC_UNIMPLEMENTED) {
+    call(p, &request.base, on_listed);
+    if (p->stream.code != GRPC_OK && p->stream.code != GRPC_UNIMPLEMENTED) {
         say("the journal is saved, but its files of homework are not");
-        return say_failure(p->code, p->sentence);
+        return say_failure(p->stream.code, p->stream.sentence);
     }
     return write_list(p, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
 /* ---- the copies ---- */
 
-static void on_piece(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+static bool on_piece(void *arg, const ProtobufCMessage *message, struct bytes encoded)
 {
-    struct pulling *p = rpc_stream_user(stream);
+    struct pulling *p = arg;
     const ProtobufCBinaryData data = ((const Zhurnal__V1__SaveBackupFileResponse *)message)->data;
     (void)encoded;
-    p->is_bad = p->is_bad || data.len == 0 || data.len > p->most - p->copy.size ||
-        buffer_append(&p->copy, data.data, data.len) != STATUS_OK;
-    if (p->is_bad) {
-        rpc_stream_cancel(stream);
-    }
+    return data.len > 0 && data.len <= p->most - p->copy.size &&
+        buffer_append(&p->copy, data.data, data.len) == STATUS_OK;
 }
 
 /* *why: the reason, if the copy is missing. */
@@ -173,21 +151,17 @@ static enum backup_copy_state pull_copy(
     p->most = backup_copy_size(p->head->sealed, file->size);
     p->copy.size = 0;
     if (!p->is_lost) {
-        call(p,
-            (struct rpc_stream_options){.path = "/zhurnal.v1.BackupService/SaveBackupFile",
-                .response = &zhurnal__v1__save_backup_file_response__descriptor,
-                .on_message = on_piece},
-            &request.base);
+        call(p, &request.base, on_piece);
     }
-    if (p->code == GRPC_NOT_FOUND) {
+    if (p->stream.code == GRPC_NOT_FOUND) {
         bool is_noted =
             backup_copies_write(&p->copies, file, bytes_of(NULL, 0), 0, why) == STATUS_OK;
         return is_noted ? COPY_DELETED : COPY_MISSING;
     }
-    if (p->code != GRPC_OK ||
+    if (p->stream.code != GRPC_OK ||
         !backup_copy_is_whole(p->head->sealed, file, buffer_bytes(&p->copy))) {
         error_set(why, STATUS_UNAVAILABLE, "%s",
-            p->code != GRPC_OK ? p->sentence : "the node has sent a damaged copy");
+            p->stream.code != GRPC_OK ? p->stream.sentence : "the node has sent a damaged copy");
         return COPY_MISSING;
     }
     if (backup_copies_write(&p->copies, file, buffer_bytes(&p->copy), BLOB_LEAVES, why) !=

@@ -27,8 +27,6 @@ struct saving {
     uint64_t end;     /* So many records have come. */
     unsigned empty;   /* Blocks that brought none. */
     struct error err; /* Why the file could not be written, or why a received block is invalid. */
-    enum grpc_code code;
-    char sentence[RPC_SENTENCE_MAX];
 };
 
 /* It is said at once, because a full backup may take hours on a slow link. */
@@ -42,17 +40,13 @@ static void say_if_full(const struct saving *saving, struct bytes beginning, con
     }
 }
 
-static void on_message(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+static bool take_block(void *arg, const ProtobufCMessage *message, struct bytes encoded)
 {
-    struct saving *saving = rpc_stream_user(stream);
+    struct saving *saving = arg;
     const Zhurnal__V1__SaveBackupResponse *response = (const void *)message;
     const struct bytes block = bytes_of(response->block.data, response->block.len);
     (void)encoded;
     uint64_t end = backup_block_end(block);
-    if (saving->err.status != STATUS_OK) {
-        return; /* The call is being cancelled. */
-    }
     if (saving->end == 0 && end == 0) {
         say_if_full(saving, block, response->why_full);
     }
@@ -62,18 +56,8 @@ static void on_message(
         ? backup_file_add(saving->file, block, &saving->err)
         : error_set(&saving->err, STATUS_CORRUPT,
               "the node sends blocks without records: save the backup of another node");
-    if (status != STATUS_OK) {
-        rpc_stream_cancel(stream);
-    }
     progress_at(&saving->progress, end);
-}
-
-static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
-{
-    struct saving *saving = rpc_stream_user(stream);
-    saving->code = result->code;
-    snprintf(saving->sentence, sizeof saving->sentence, "%s", result->sentence);
-    uv_stop(&saving->session->loop);
+    return status == STATUS_OK;
 }
 
 /* The node that has applied most, of those that know a leader, if there are any: a node that has
@@ -110,26 +94,20 @@ static unsigned choose_node(struct saving *saving, uint64_t *records)
 static int receive(struct saving *saving, bool clear, uint64_t records)
 {
     Zhurnal__V1__SaveBackupRequest request = ZHURNAL__V1__SAVE_BACKUP_REQUEST__INIT;
-    struct rpc_channel *channel = session_channel(saving->session, saving->endpoint);
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.BackupService/SaveBackup",
-        .response = &zhurnal__v1__save_backup_response__descriptor,
-        .on_message = on_message,
-        .on_status = on_status,
-        .user = saving};
+    struct session_stream stream = {.take = take_block, .arg = saving};
     request.clear = clear;
     request.writes_list = true;
     request.after = (ProtobufCBinaryData){.data = saving->beginning, .len = saving->beginning_size};
     progress_begin(&saving->progress, "saving", records);
-    if (channel == NULL || rpc_unary_start(channel, &options, &request.base) == NULL) {
-        say("the call cannot be made");
+    if (!session_stream(saving->session, saving->endpoint, &request.base, &stream)) {
+        say("%s", stream.sentence);
         return EXIT_REFUSED;
     }
-    (void)uv_run(&saving->session->loop, UV_RUN_DEFAULT); /* on_status() stops it. */
     progress_end(&saving->progress);
     if (saving->err.status != STATUS_OK) {
         return say_error(&saving->err);
     }
-    return saving->code == GRPC_OK ? EXIT_OK : say_failure(saving->code, saving->sentence);
+    return stream.code == GRPC_OK ? EXIT_OK : say_failure(stream.code, stream.sentence);
 }
 
 /* ---- the link before ---- */

@@ -135,13 +135,11 @@ static int follow_members(const char *home, const Zhurnal__V1__GroupStatus *grou
 static void report(struct copy_run *run)
 {
     Zhurnal__V1__ReportCopyRequest request = ZHURNAL__V1__REPORT_COPY_REQUEST__INIT;
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.BackupService/ReportCopy",
-        .response = &zhurnal__v1__report_copy_response__descriptor};
     request.report = &run->report;
     own.reported = 0;
     for (unsigned i = 0; i < own.context.endpoint_count; i++) {
         struct rpc_answer answer;
-        own.reported += session_call_at(&own.session, i, &call, &request.base, &answer) == GRPC_OK;
+        own.reported += session_call_at(&own.session, i, &request.base, 0, &answer) == GRPC_OK;
         rpc_answer_deinit(&answer);
     }
 }

@@ -81,16 +81,13 @@ static enum chain_history ask_once(
     struct running *r, const struct backup_head *head, struct error *why)
 {
     Zhurnal__V1__CompareBackupRequest request = ZHURNAL__V1__COMPARE_BACKUP_REQUEST__INIT;
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.BackupService/CompareBackup",
-        .response = &zhurnal__v1__compare_backup_response__descriptor,
-        .timeout_ms = MS_IN_HOUR};
     enum chain_history history = HISTORY_UNKNOWN;
     struct rpc_answer answer;
     request.cluster = (ProtobufCBinaryData){.data = (uint8_t *)head->cluster, .len = UUID_SIZE};
     request.group = head->group;
     request.last_index = head->last_index;
     request.digest = (ProtobufCBinaryData){.data = (uint8_t *)head->digest, .len = SHA256_SIZE};
-    if (session_call_at(r->run->session, r->run->endpoint, &call, &request.base, &answer) ==
+    if (session_call_at(r->run->session, r->run->endpoint, &request.base, MS_IN_HOUR, &answer) ==
         GRPC_OK) {
         const Zhurnal__V1__CompareBackupResponse *response = (const void *)answer.message;
         history = response->continues ? HISTORY_CONTINUED : HISTORY_OTHER;

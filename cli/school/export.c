@@ -65,12 +65,10 @@ static int take_registration(const Zhurnal__V1__Fact *fact, struct error *err)
 /* An auditor of some schools may not read school 0, but GetSchool quotes the registration. */
 static int ask_registration(struct error *err)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetSchool",
-        .response = &zhurnal__v1__get_school_response__descriptor};
     Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
     struct rpc_answer answer;
     request.school = export.school;
-    int code = session_call(&export.session, &call, &request.base, &answer) == GRPC_OK
+    int code = session_call(&export.session, &request.base, &answer) == GRPC_OK
         ? EXIT_OK
         : say_failure(answer.code, answer.sentence);
     const Zhurnal__V1__GetSchoolResponse *school = (const void *)answer.message;

@@ -28,15 +28,13 @@ static Zhurnal__V1__Actor *actor(void)
 }
 
 /* Without a taker the answer is printed as it is. */
-static int call(const struct context *context, const char *name, const ProtobufCMessage *request,
+static int call(const struct context *context, const ProtobufCMessage *request,
     const struct method_taker *taker)
 {
     static struct cli_session session;
-    struct method method;
-    int code = method_find(name, &method) ? session_open(&session, context) : EXIT_REFUSED;
+    int code = session_open(&session, context);
     if (code == EXIT_OK) {
-        code = taker != NULL ? method_call_with(&session, &method, request, taker)
-                             : method_call(&session, &method, request);
+        code = method_call(&session, request, taker);
         session_close(&session);
     }
     return code;
@@ -77,7 +75,7 @@ static int show_use(const struct context *context)
     Zhurnal__V1__GetFileUseRequest request = ZHURNAL__V1__GET_FILE_USE_REQUEST__INIT;
     const struct method_taker taker = {.take = print_use};
     request.min_index = asked.min_index;
-    return call(context, "GetFileUse", &request.base, context->json ? NULL : &taker);
+    return call(context, &request.base, context->json ? NULL : &taker);
 }
 
 /* ---- list ---- */
@@ -117,7 +115,7 @@ static int list(const struct context *context)
     request.school = asked.school;
     request.min_index = asked.min_index;
     request.limit = LIST_LIMIT;
-    return call(context, "ListFiles", &request.base, context->json ? NULL : &taker);
+    return call(context, &request.base, context->json ? NULL : &taker);
 }
 
 /* ---- put ---- */
@@ -163,8 +161,7 @@ static int put(const struct context *context, char *path)
     request.size = contents.size;
     request.sha256 = (ProtobufCBinaryData){.data = sha256, .len = sizeof sha256};
     request.data = (ProtobufCBinaryData){.data = contents.bytes, .len = contents.size};
-    int code =
-        status == STATUS_OK ? call(context, "PutFile", &request.base, &taker) : say_error(&err);
+    int code = status == STATUS_OK ? call(context, &request.base, &taker) : say_error(&err);
     buffer_deinit(&contents);
     return code;
 }
@@ -233,7 +230,7 @@ static int get(const struct context *context, const char *hash, const char *path
     request.school = asked.school;
     request.min_index = asked.min_index;
     request.sha256 = (ProtobufCBinaryData){.data = file.sha256, .len = SHA256_SIZE};
-    int code = call(context, "GetFile", &request.base, &taker);
+    int code = call(context, &request.base, &taker);
     file.size = contents.size;
     code = code == EXIT_OK ? write_out(&file, buffer_bytes(&contents), path) : code;
     buffer_deinit(&contents);

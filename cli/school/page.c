@@ -76,12 +76,10 @@ static int go_on(struct page *page, uint32_t next_day)
 /* A long page comes in several answers. Each continues where the last one ended. */
 static int show_all(struct page *page)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetPage",
-        .response = &zhurnal__v1__get_page_response__descriptor};
     int code = EXIT_OK;
     do {
         struct rpc_answer answer;
-        enum grpc_code status = session_call(&page->session, &call, &page->request.base, &answer);
+        enum grpc_code status = session_call(&page->session, &page->request.base, &answer);
         const Zhurnal__V1__GetPageResponse *response = (const void *)answer.message;
         if (status == GRPC_OK) {
             code = show(page, response);
@@ -122,7 +120,6 @@ static int list_pages(void)
     Zhurnal__V1__GetSchoolRequest school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
     Zhurnal__V1__ListPagesRequest request = ZHURNAL__V1__LIST_PAGES_REQUEST__INIT;
     const struct method_taker taker = {.take = show_pages};
-    struct method method;
     request.actor = school.actor = page.request.actor;
     request.school = school.school = page.request.school;
     request.min_index = school.min_index = page.request.min_index;
@@ -130,10 +127,9 @@ static int list_pages(void)
     request.of_case = ZHURNAL__V1__LIST_PAGES_REQUEST__OF_CLASS_ID;
     int code =
         names_find(&page.session, &school, NAMES_OF_CLASSES, page.class_name, &request.class_id);
-    return code != EXIT_OK || !method_find("JournalService/ListPages", &method) ? code
-        : page.session.context->json
-        ? method_call(&page.session, &method, &request.base)
-        : method_call_with(&page.session, &method, &request.base, &taker);
+    return code != EXIT_OK
+        ? code
+        : method_call(&page.session, &request.base, page.session.context->json ? NULL : &taker);
 }
 
 /* ---- the command ---- */

@@ -50,13 +50,10 @@ static int list_reports(struct cli_session *session)
 {
     Zhurnal__V1__ListReportsRequest request = ZHURNAL__V1__LIST_REPORTS_REQUEST__INIT;
     const struct method_taker taker = {.take = show_list};
-    struct method method;
     request.actor = actor();
     request.school = asked.school;
     request.min_index = asked.min_index;
-    return !method_find("ReportService/ListReports", &method) ? EXIT_REFUSED
-        : asked.format == REPORT_JSON ? method_call(session, &method, &request.base)
-                                      : method_call_with(session, &method, &request.base, &taker);
+    return method_call(session, &request.base, asked.format == REPORT_JSON ? NULL : &taker);
 }
 
 /* ---- one report ---- */
@@ -119,7 +116,6 @@ static int run_report(struct cli_session *session, int argc, char **argv)
     Zhurnal__V1__Argument arguments[ARGUMENTS_MAX];
     Zhurnal__V1__Argument *list[ARGUMENTS_MAX];
     struct report_writer writer;
-    struct method method;
     const struct method_taker taker = {.take = show_part, .arg = &writer};
     for (int i = 1; i < argc; i++) {
         list[i - 1] = &arguments[i - 1];
@@ -135,9 +131,7 @@ static int run_report(struct cli_session *session, int argc, char **argv)
     request.arguments = list;
     request.n_arguments = (size_t)argc - 1;
     report_writer_init(&writer, asked.format, stdout);
-    int code = method_find("ReportService/RunReport", &method)
-        ? method_call_with(session, &method, &request.base, &taker)
-        : EXIT_REFUSED;
+    int code = method_call(session, &request.base, &taker);
     if (code != EXIT_OK) {
         report_book_deinit(&writer.book); /* A part of a workbook would look whole. */
     }

@@ -111,13 +111,12 @@ int report_person(struct cli_session *session, Zhurnal__V1__ExportPersonRequest 
 {
     struct taking taking = {.request = request, .is_html = is_html, .has_more = true};
     const struct method_taker taker = {.take = take_answer, .arg = &taking};
-    struct method method;
-    int code = method_find("ReportService/ExportPerson", &method) ? EXIT_OK : EXIT_REFUSED;
+    int code = EXIT_OK;
     person_file_init(&taking.file);
     progress_begin(&taking.progress, "reading", 0);
     report_writer_init(&taking.writer, is_html ? REPORT_TABLE : format, stdout);
     while (code == EXIT_OK && taking.has_more) {
-        code = method_call_with(session, &method, &request->base, &taker);
+        code = method_call(session, &request->base, &taker);
     }
     progress_end(&taking.progress);
     int status = report_writer_end(&taking.writer);

@@ -20,14 +20,6 @@ static bool is_done(
             leader_member(cluster, request->replaces) == NULL);
 }
 
-static enum grpc_code send_to_leader(struct leader_search *cluster,
-    const Zhurnal__V1__ChangeMemberRequest *request, struct rpc_answer *answer)
-{
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/ChangeMember",
-        .response = &zhurnal__v1__change_member_response__descriptor};
-    return session_call_at(&cluster->session, cluster->leader, &call, &request->base, answer);
-}
-
 /* ChangeMember has no verdict. But with these codes the leader has compared the change with the
  * newest membership, which an earlier attempt would have changed. */
 static bool is_judged(enum grpc_code code)
@@ -55,7 +47,8 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
         if (again && is_done(cluster, request)) {
             return EXIT_OK;
         }
-        enum grpc_code code = send_to_leader(cluster, request, &answer);
+        enum grpc_code code =
+            session_call_at(&cluster->session, cluster->leader, &request->base, 0, &answer);
         if ((code == GRPC_ALREADY_EXISTS || (outcome.is_unknown && is_judged(code))) &&
             leader_look(cluster)) {
             if (is_done(cluster, request)) {

@@ -34,11 +34,9 @@ struct census {
 static bool may_have_files(const struct leaving *l)
 {
     Zhurnal__V1__GetFileUseRequest request = ZHURNAL__V1__GET_FILE_USE_REQUEST__INIT;
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.FileService/GetFileUse",
-        .response = &zhurnal__v1__get_file_use_response__descriptor};
     struct rpc_answer answer;
     enum grpc_code code =
-        session_call_at(&l->cluster->session, l->cluster->leader, &call, &request.base, &answer);
+        session_call_at(&l->cluster->session, l->cluster->leader, &request.base, 0, &answer);
     const Zhurnal__V1__GetFileUseResponse *use = (const void *)answer.message;
     bool may = code == GRPC_OK ? use->n_schools > 0
                                : code != GRPC_UNIMPLEMENTED && code != GRPC_PERMISSION_DENIED;

@@ -35,8 +35,7 @@ bool school_has_name(const Zhurnal__V1__ListedSchool *listed, const char *name);
 /* Sends the same bytes until a node answers. The caller has the answer only with EXIT_OK, which it
  * also gets for the code `fine`. */
 int school_call(const struct district_directory *district, const char *caller,
-    const struct rpc_stream_options *call, const ProtobufCMessage *request, enum grpc_code fine,
-    struct rpc_answer *answer);
+    const ProtobufCMessage *request, enum grpc_code fine, struct rpc_answer *answer);
 int school_append(const struct district_directory *district, const char *caller,
     const Zhurnal__V1__AppendRequest *request, enum grpc_code fine);
 

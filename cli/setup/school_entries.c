@@ -20,8 +20,7 @@ const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE])
 }
 
 int school_call(const struct district_directory *district, const char *caller,
-    const struct rpc_stream_options *call, const ProtobufCMessage *request, enum grpc_code fine,
-    struct rpc_answer *answer)
+    const ProtobufCMessage *request, enum grpc_code fine, struct rpc_answer *answer)
 {
     struct context context = district->cluster.context;
     struct cli_session session;
@@ -33,7 +32,7 @@ int school_call(const struct district_directory *district, const char *caller,
         return code;
     }
     session.current = district->cluster.leader;
-    while (session_call_again(&session, call, request, &outcome, answer) == GRPC_UNAVAILABLE &&
+    while (session_call_again(&session, request, &outcome, answer) == GRPC_UNAVAILABLE &&
         steady_clock_ns() < until_ns) {
         rpc_answer_deinit(answer);
         uv_sleep(PAUSE_MS);
@@ -49,10 +48,8 @@ int school_call(const struct district_directory *district, const char *caller,
 int school_append(const struct district_directory *district, const char *caller,
     const Zhurnal__V1__AppendRequest *request, enum grpc_code fine)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/Append",
-        .response = &zhurnal__v1__append_response__descriptor};
     struct rpc_answer answer;
-    int code = school_call(district, caller, &call, &request->base, fine, &answer);
+    int code = school_call(district, caller, &request->base, fine, &answer);
     if (code == EXIT_OK) {
         rpc_answer_deinit(&answer);
     }
@@ -202,8 +199,6 @@ int school_give_card(
 static int get_credential(struct district_directory *district, uint64_t school,
     const struct keys *keys, const char *login, struct rpc_answer *answer)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.AccountService/GetCredential",
-        .response = &zhurnal__v1__get_credential_response__descriptor};
     Zhurnal__V1__GetCredentialRequest request = ZHURNAL__V1__GET_CREDENTIAL_REQUEST__INIT;
     char caller[DISTRICT_FILE_NAME_SIZE];
     uint8_t hmac[KEYS_LOGIN_SIZE];
@@ -212,7 +207,7 @@ static int get_credential(struct district_directory *district, uint64_t school,
     request.login_hmac = (ProtobufCBinaryData){.data = hmac, .len = sizeof hmac};
     request.min_index = leader_group(&district->cluster)->committed_index;
     return school_call(
-        district, school_caller(school, caller), &call, &request.base, GRPC_NOT_FOUND, answer);
+        district, school_caller(school, caller), &request.base, GRPC_NOT_FOUND, answer);
 }
 
 int school_login_holder(
@@ -233,8 +228,6 @@ int school_login_holder(
 
 int school_check_key(struct district_directory *district, uint64_t school, bool *fits)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.AccountService/SampleCredentials",
-        .response = &zhurnal__v1__sample_credentials_response__descriptor};
     Zhurnal__V1__SampleCredentialsRequest request = ZHURNAL__V1__SAMPLE_CREDENTIALS_REQUEST__INIT;
     char caller[DISTRICT_FILE_NAME_SIZE];
     char hash[KEYS_HASH_SIZE];
@@ -245,7 +238,7 @@ int school_check_key(struct district_directory *district, uint64_t school, bool 
     int code = open_keys(district, school, &keys);
     if (code == EXIT_OK) {
         code = school_call(
-            district, school_caller(school, caller), &call, &request.base, GRPC_NOT_FOUND, &answer);
+            district, school_caller(school, caller), &request.base, GRPC_NOT_FOUND, &answer);
     }
     if (code == EXIT_OK) {
         const Zhurnal__V1__SampleCredentialsResponse *found = (const void *)answer.message;

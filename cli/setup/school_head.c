@@ -35,22 +35,18 @@ struct handover {
 static int list_persons(
     const struct handover *h, Zhurnal__V1__ListPersonsRequest *request, struct rpc_answer *answer)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/ListPersons",
-        .response = &zhurnal__v1__list_persons_response__descriptor};
     request->school = h->school;
     request->min_index = h->min_index;
-    return school_call(h->district, "auditor", &call, &request->base, GRPC_OK, answer);
+    return school_call(h->district, "auditor", &request->base, GRPC_OK, answer);
 }
 
 static int get_person(const struct handover *h, uint64_t person, struct rpc_answer *answer)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetPerson",
-        .response = &zhurnal__v1__get_person_response__descriptor};
     Zhurnal__V1__GetPersonRequest request = ZHURNAL__V1__GET_PERSON_REQUEST__INIT;
     request.school = h->school;
     request.min_index = h->min_index;
     request.person = person;
-    return school_call(h->district, "auditor", &call, &request.base, GRPC_OK, answer);
+    return school_call(h->district, "auditor", &request.base, GRPC_OK, answer);
 }
 
 static bool is_same_word(const char *one, const char *other)
@@ -199,8 +195,6 @@ static struct head_role head_role_of(const Zhurnal__V1__RosterFact *held)
  * day: this machine may be in another time zone. */
 static int take_back_coming_roles(struct handover *h, struct new_head *head)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetRoster",
-        .response = &zhurnal__v1__get_roster_response__descriptor};
     Zhurnal__V1__GetRosterRequest request = ZHURNAL__V1__GET_ROSTER_REQUEST__INIT;
     char token[SCHOOL_TEXT_SIZE] = "";
     int code = EXIT_OK;
@@ -209,7 +203,7 @@ static int take_back_coming_roles(struct handover *h, struct new_head *head)
     request.token = token;
     do {
         struct rpc_answer answer;
-        code = school_call(h->district, "auditor", &call, &request.base, GRPC_OK, &answer);
+        code = school_call(h->district, "auditor", &request.base, GRPC_OK, &answer);
         if (code != EXIT_OK) {
             return code;
         }

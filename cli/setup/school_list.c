@@ -11,12 +11,10 @@
 int school_list_all(struct district_directory *district, struct rpc_answer *answer)
 {
     struct leader_search *cluster = &district->cluster;
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/ListSchools",
-        .response = &zhurnal__v1__list_schools_response__descriptor};
     Zhurnal__V1__ListSchoolsRequest request = ZHURNAL__V1__LIST_SCHOOLS_REQUEST__INIT;
     request.min_index = leader_group(cluster)->committed_index;
     cluster->session.current = cluster->leader;
-    if (session_call(&cluster->session, &call, &request.base, answer) != GRPC_OK) {
+    if (session_call(&cluster->session, &request.base, answer) != GRPC_OK) {
         int code = say_failure(answer->code, answer->sentence);
         rpc_answer_deinit(answer);
         return code;
@@ -41,14 +39,12 @@ const char *school_address(
 static int read_heads(
     const struct district_directory *district, uint64_t school, char names[SCHOOL_TEXT_SIZE])
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/ListPersons",
-        .response = &zhurnal__v1__list_persons_response__descriptor};
     Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
     struct rpc_answer answer;
     request.school = school;
     request.min_index = leader_group(&district->cluster)->committed_index;
     request.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
-    int code = school_call(district, "auditor", &call, &request.base, GRPC_OK, &answer);
+    int code = school_call(district, "auditor", &request.base, GRPC_OK, &answer);
     if (code != EXIT_OK) {
         return code;
     }

@@ -153,8 +153,6 @@ static int show_code(struct takeover *t, uint64_t id, const Zhurnal__V1__Person 
 
 static int settle_school(struct takeover *t, uint64_t id, bool has_new_key)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/ListPersons",
-        .response = &zhurnal__v1__list_persons_response__descriptor};
     Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
     struct rpc_answer answer;
     const bool is_noted = inventory_school(&t->district->inventory, id) != NULL;
@@ -164,7 +162,7 @@ static int settle_school(struct takeover *t, uint64_t id, bool has_new_key)
     request.school = id;
     request.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
     request.min_index = leader_group(&t->district->cluster)->committed_index;
-    int code = school_call(t->district, "auditor", &call, &request.base, GRPC_NOT_FOUND, &answer);
+    int code = school_call(t->district, "auditor", &request.base, GRPC_NOT_FOUND, &answer);
     if (code != EXIT_OK) {
         return code;
     }

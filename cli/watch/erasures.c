@@ -1,6 +1,5 @@
 /* zhurnalctl erasures: the blocks and acts, which members an act has not reached, and the act for
  * print. */
-#include "base/time/time_units.h"
 #include "cli/client/session.h"
 #include "cli/watch/erasures_show.h"
 #include "proto/codec/guard.h"
@@ -31,13 +30,10 @@ static int out_of_memory(void)
     return EXIT_REFUSED;
 }
 
-static int call(const char *path, const ProtobufCMessageDescriptor *type,
-    const ProtobufCMessage *request, const void **reply)
+static int call(const ProtobufCMessage *request, const void **reply)
 {
     struct rpc_answer answer;
-    const struct rpc_stream_options options = {
-        .path = path, .timeout_ms = own.context.timeout_s * MS_IN_S};
-    enum grpc_code code = session_call(&own.session, &options, request, &answer);
+    enum grpc_code code = session_call(&own.session, request, &answer);
     /* The node asks a front end to name a person, and this command has no option for that. */
     const bool is_frontend =
         code == GRPC_INVALID_ARGUMENT && strstr(answer.sentence, "actor.person") != NULL;
@@ -48,9 +44,9 @@ static int call(const char *path, const ProtobufCMessageDescriptor *type,
     *reply = NULL;
     if (result == EXIT_OK) {
         const char *copy = arena_copy(&own.arena, answer.encoded.data, answer.encoded.size);
-        *reply = copy != NULL
-            ? guard_decode(type, bytes_of(copy, answer.encoded.size), &own.arena, NULL)
-            : NULL;
+        *reply = copy != NULL ? guard_decode(answer.message->descriptor,
+                                    bytes_of(copy, answer.encoded.size), &own.arena, NULL)
+                              : NULL;
         result = *reply != NULL ? EXIT_OK : out_of_memory();
     }
     rpc_answer_deinit(&answer);
@@ -88,8 +84,7 @@ static int list_blocks(void)
     request.school = own.school;
     do {
         const void *reply;
-        int code = call("/zhurnal.v1.JournalService/ListErasures",
-            &zhurnal__v1__list_erasures_response__descriptor, &request.base, &reply);
+        int code = call(&request.base, &reply);
         const Zhurnal__V1__ListErasuresResponse *page = reply;
         if (page == NULL) {
             return code;
@@ -152,8 +147,7 @@ static int print_act(const Zhurnal__V1__Erasure *erasure)
     request.school = erasure->school;
     request.act = erasure->erased->ref;
     request.min_index = erasure->erased->index;
-    int code = call("/zhurnal.v1.ActService/GetAct", &zhurnal__v1__get_act_response__descriptor,
-        &request.base, &reply);
+    int code = call(&request.base, &reply);
     const Zhurnal__V1__GetActResponse *act = reply;
     if (act == NULL) {
         return code;

@@ -51,8 +51,7 @@ static void ask_entries(struct year_archive *a)
     a->replay.from_index = a->last_index + 1;
     a->replay.limit = YEAR_ARCHIVE_STREAM_MAX;
     a->streamed = 0;
-    a->calls.next = (struct document_call){
-        .path = "/zhurnal.v1.LogService/Replay", .request = &a->replay.base, .is_stream = true};
+    a->calls.next = (struct document_call){.request = &a->replay.base, .is_stream = true};
 }
 
 static int write_entry(struct year_archive *a, struct archive_entry entry)
@@ -170,8 +169,7 @@ static int take_day(struct year_archive *a, struct bytes message, struct error *
         return begin_entries(a);
     }
     a->get_proof.min_index = a->counts.index;
-    a->calls.next = (struct document_call){
-        .path = "/zhurnal.v1.JournalService/GetProof", .request = &a->get_proof.base};
+    a->calls.next = (struct document_call){.request = &a->get_proof.base};
     a->take = take_checkpoint;
     return STATUS_OK;
 }
@@ -185,8 +183,8 @@ int archive_proof_begin(struct year_archive *a)
     a->get_roster.actor = a->get_proof.actor;
     a->get_roster.school = a->options.school;
     a->get_roster.only_year = UINT64_MAX;
-    a->calls.next = (struct document_call){.path = "/zhurnal.v1.JournalService/GetRoster",
-        .request = a->options.redraw == NULL ? &a->get_roster.base : NULL};
+    a->calls.next =
+        (struct document_call){.request = a->options.redraw == NULL ? &a->get_roster.base : NULL};
     a->take = take_day;
     return STATUS_OK;
 }

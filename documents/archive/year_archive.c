@@ -16,10 +16,9 @@ enum { LASTING_MAX = 256 << 20, REPLY_MAX = 4 << 20, YEAR = 10000, CENTURY = 100
 enum { ATTEMPTS_MAX = 4 };
 enum { ANSWER_INDEX = 1, ROSTER_TODAY = 6, ROSTER_KNOWN_LEVEL = 165 }; /* Numbers of fields. */
 
-static int ask(
-    struct year_archive *a, const char *path, const ProtobufCMessage *request, archive_take take)
+static int ask(struct year_archive *a, const ProtobufCMessage *request, archive_take take)
 {
-    a->calls.next = (struct document_call){.path = path, .request = request};
+    a->calls.next = (struct document_call){.request = request};
     a->take = take;
     return STATUS_OK;
 }
@@ -111,7 +110,7 @@ static int take_school(struct year_archive *a, struct bytes message, struct erro
 
 static int ask_school(struct year_archive *a)
 {
-    return ask(a, "/zhurnal.v1.JournalService/GetSchool", &a->get_school.base, take_school);
+    return ask(a, &a->get_school.base, take_school);
 }
 
 /* A cluster without a key fails here, before the long work. */
@@ -124,7 +123,7 @@ static int take_proof(struct year_archive *a, struct bytes message, struct error
 
 static int ask_proof(struct year_archive *a)
 {
-    return ask(a, "/zhurnal.v1.JournalService/GetProof", &a->get_proof.base, take_proof);
+    return ask(a, &a->get_proof.base, take_proof);
 }
 
 static int take_access(struct year_archive *a, struct bytes message, struct error *err)
@@ -236,7 +235,7 @@ static void begin_attempt(struct year_archive *a)
         a->actor.person = options->person;
         a->actor.role = HEAD;
         a->get_access.actor = a->get_school.actor = a->get_proof.actor = &a->actor;
-        (void)ask(a, "/zhurnal.v1.JournalService/GetAccess", &a->get_access.base, take_access);
+        (void)ask(a, &a->get_access.base, take_access);
     }
 }
 

@@ -1,14 +1,12 @@
 /* The order of the calls: the roster, the pupils' documents, then the pages of each year. */
 #include "documents/export/export_job.h"
+#include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define CALL(method, message) \
-    ((struct document_call){"/zhurnal.v1.JournalService/" method, &(message)->base, false})
 
 enum { REPLY_MAX = 32 << 20, YEAR = 10000, CENTURY = 100 };
 
@@ -43,7 +41,7 @@ struct school_export *school_export_create(const struct school_export_options *o
     x->get_roster.actor = x->get_person.actor = x->get_page.actor = actor;
     x->get_roster.school = x->get_person.school = x->get_page.school = options->school;
     x->calls = (struct document_calls){
-        .next = CALL("GetRoster", &x->get_roster), .take = take_reply, .arg = x};
+        .next = {.request = &x->get_roster.base}, .take = take_reply, .arg = x};
     return x;
 }
 
@@ -149,7 +147,7 @@ static int ask_next_page(struct school_export *x, struct error *err)
         } else {
             x->get_page.page = x->pages[x->page_at]->opened->page;
             x->get_page.from_day = 0;
-            x->calls.next = CALL("GetPage", &x->get_page);
+            x->calls.next.request = &x->get_page.base;
         }
     }
     return status;
@@ -161,7 +159,7 @@ static int ask_next_pupil(struct school_export *x, struct error *err)
         const struct export_person *known = x->persons[x->person_at++];
         if (known->stays.count > 0) {
             x->get_person.person = known->person->person;
-            x->calls.next = CALL("GetPerson", &x->get_person);
+            x->calls.next.request = &x->get_person.base;
             return STATUS_OK;
         }
     }
@@ -222,10 +220,7 @@ static int take(struct school_export *x, struct bytes reply, struct error *err)
 {
     const bool is_roster = x->calls.next.request == &x->get_roster.base;
     const bool is_page = x->calls.next.request == &x->get_page.base;
-    const ProtobufCMessageDescriptor *type = is_roster
-        ? &zhurnal__v1__get_roster_response__descriptor
-        : is_page ? &zhurnal__v1__get_page_response__descriptor
-                  : &zhurnal__v1__get_person_response__descriptor;
+    const ProtobufCMessageDescriptor *type = api_method_of(x->calls.next.request).response;
     arena_reuse(&x->reply);
     const void *answer = guard_decode(type, reply, &x->reply, err);
     return answer == NULL ? err->status

@@ -39,10 +39,7 @@ static int take_table(void *arg, struct bytes message, struct error *err)
 void totals_book_init(struct totals_book *book, Zhurnal__V1__GetTotalsRequest *request)
 {
     *book = (struct totals_book){.request = request,
-        .calls = {
-            .next = {.path = "/zhurnal.v1.ReportService/GetTotals", .request = &request->base},
-            .take = take_table,
-            .arg = book}};
+        .calls = {.next = {.request = &request->base}, .take = take_table, .arg = book}};
     arena_init(&book->arena, ARENA_LIMIT);
 }
 

@@ -307,7 +307,7 @@ int card_ask(struct paper *paper, uint64_t pupil)
     } else if (paper->options.day != paper->today) {
         request->year = paper_school_year(paper, 0)->year;
     }
-    return job_call(paper, "GetReportCard", request, take_card);
+    return job_call(paper, request, take_card);
 }
 
 static int take_whose(struct paper *paper, const ProtobufCMessage *reply, struct error *err)

@@ -184,5 +184,5 @@ static int take_access(struct paper *paper, const ProtobufCMessage *reply, struc
 
 int council_ask(struct paper *paper)
 {
-    return job_call(paper, "GetAccess", JOB_NEW(paper, get_access_request), take_access);
+    return job_call(paper, JOB_NEW(paper, get_access_request), take_access);
 }

@@ -13,7 +13,7 @@ int decision_ask(
         request->class_id = class_id;
         request->pupil = pupil;
     }
-    return job_call(paper, "GetYearResults", request, take);
+    return job_call(paper, request, take);
 }
 
 const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupil)

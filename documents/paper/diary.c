@@ -358,7 +358,7 @@ static int take_short_diary(struct paper *paper, const ProtobufCMessage *reply, 
         request->from_day = w->from_day;
         request->to_day = w->to_day;
     }
-    return job_call(paper, "GetTimetable", request, take_timetable);
+    return job_call(paper, request, take_timetable);
 }
 
 static int ask_days(struct paper *paper, uint32_t to_day, bool with_hours, job_take take)
@@ -371,7 +371,7 @@ static int ask_days(struct paper *paper, uint32_t to_day, bool with_hours, job_t
         request->to_day = to_day;
         request->with_hours = with_hours;
     }
-    return job_call(paper, "GetDiary", request, take);
+    return job_call(paper, request, take);
 }
 
 static int take_diary(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
@@ -429,5 +429,5 @@ static int take_printouts(struct paper *paper, const ProtobufCMessage *reply, st
 
 int diary_ask_whose(struct paper *paper)
 {
-    return job_call(paper, "ListPrintouts", JOB_NEW(paper, list_printouts_request), take_printouts);
+    return job_call(paper, JOB_NEW(paper, list_printouts_request), take_printouts);
 }

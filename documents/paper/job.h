@@ -39,7 +39,6 @@ struct paper {
     struct arena replies; /* Of one page, diary or list. */
 
     struct document_calls calls;
-    const ProtobufCMessageDescriptor *reply;
     job_take take;
     /* Goes on if the actor may not make this call. NULL: the paper fails then. */
     int (*without)(struct paper *paper, struct error *err);
@@ -78,8 +77,8 @@ struct paper {
  * has it. request lies in an arena. */
 #define JOB_NEW(paper, type) ((void *)job_new((paper), &zhurnal__v1__##type##__descriptor))
 ProtobufCMessage *job_new(struct paper *paper, const ProtobufCMessageDescriptor *type);
-/* method: "GetPage" of JournalService. Returns a status. */
-int job_call(struct paper *paper, const char *method, void *request, job_take take);
+/* Returns a status. */
+int job_call(struct paper *paper, void *request, job_take take);
 
 /* Makes the first call of the paper itself. */
 int job_begin(struct paper *paper);

@@ -269,7 +269,7 @@ static int ask_persons(struct paper *paper)
         const uint32_t day = paper_school_class_day(paper);
         request->day = day != paper->today || paper->options.named.id != 0 ? day : 0;
     }
-    return job_call(paper, "ListPersons", request, take_persons);
+    return job_call(paper, request, take_persons);
 }
 
 static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
@@ -300,5 +300,5 @@ int list_ask(struct paper *paper, struct error *err)
         request->class_id = paper->options.id;
         request->period = paper->period->period;
     }
-    return status == STATUS_OK ? job_call(paper, "GetClass", request, take_class) : status;
+    return status == STATUS_OK ? job_call(paper, request, take_class) : status;
 }

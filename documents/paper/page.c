@@ -583,7 +583,7 @@ static int ask_correction(struct paper *paper, struct work *w, struct error *err
     if (request != NULL) {
         request->ref = w->corrections[w->next_correction].mark->ref;
     }
-    return job_call(paper, "GetHistory", request, take_correction);
+    return job_call(paper, request, take_correction);
 }
 
 static int find_corrections(struct paper *paper, struct work *w, struct error *err)
@@ -646,7 +646,7 @@ static int ask_days(struct paper *paper, struct work *w, uint32_t from_day)
         request->from_day = from_day;
         request->to_day = last_day(paper, from_day);
     }
-    return job_call(paper, "GetPage", request, take_page);
+    return job_call(paper, request, take_page);
 }
 
 int page_ask(struct paper *paper, uint64_t page, struct error *err)

@@ -1,6 +1,7 @@
 /* The order of the calls, and what stands around the documents. */
 #include "base/hex.h"
 #include "documents/paper/job.h"
+#include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/checkpoint.h"
 #include "proto/words/words.h"
@@ -62,19 +63,13 @@ static void *field_of(ProtobufCMessage *message, const char *name)
     return field != NULL ? (char *)message + field->offset : NULL;
 }
 
-int job_call(struct paper *paper, const char *method, void *request, job_take take)
+int job_call(struct paper *paper, void *request, job_take take)
 {
-    const ProtobufCServiceDescriptor *service = &zhurnal__v1__journal_service__descriptor;
-    const ProtobufCMethodDescriptor *found =
-        protobuf_c_service_descriptor_get_method_by_name(service, method);
-    enum { PATH_SIZE = 64 };
-    char *path = arena_alloc(&paper->lasting, PATH_SIZE);
-    assert(found != NULL);
-    if (path == NULL || request == NULL) {
+    const ProtobufCMessage *message = request;
+    if (message == NULL) {
         return STATUS_NO_MEMORY;
     }
-    snprintf(path, PATH_SIZE, "/%s/%s", service->name, method);
-    if (found->input != &zhurnal__v1__append_request__descriptor) {
+    if (message->descriptor != &zhurnal__v1__append_request__descriptor) {
         uint64_t *school = field_of(request, "school");
         uint64_t *as_of = field_of(request, "as_of_index");
         uint64_t *min_index = field_of(request, "min_index");
@@ -89,8 +84,7 @@ int job_call(struct paper *paper, const char *method, void *request, job_take ta
             *min_index = paper->options.min_index;
         }
     }
-    paper->calls.next = (struct document_call){.path = path, .request = request};
-    paper->reply = found->output;
+    paper->calls.next = (struct document_call){.request = request};
     paper->take = take;
     paper->without = NULL;
     return STATUS_OK;
@@ -172,7 +166,7 @@ static int finish(struct paper *paper)
     if (request != NULL) {
         request->min_index = paper->read_index;
     }
-    return job_call(paper, "GetProof", request, take_checkpoint);
+    return job_call(paper, request, take_checkpoint);
 }
 
 /* ---- the register ---- */
@@ -271,7 +265,7 @@ static int register_paper(struct paper *paper)
     request->draft = draft;
     request->session = paper->options.session;
     request->check_only = paper->options.kind == PAPER_SHEET && !paper->is_revision_known;
-    return job_call(paper, "Append", request, take_registered);
+    return job_call(paper, request, take_registered);
 }
 
 /* ---- documents ---- */
@@ -319,7 +313,7 @@ static int end_paper(struct paper *paper)
     }
     return paper->options.kind < PAPER_CARD
         ? register_paper(paper)
-        : job_call(paper, "GetAccess", JOB_NEW(paper, get_access_request), take_level);
+        : job_call(paper, JOB_NEW(paper, get_access_request), take_level);
 }
 
 /* Whether each pupil has a document of his own. */
@@ -482,7 +476,7 @@ static int ask_former(struct paper *paper)
     ref->entry_id = (ProtobufCBinaryData){UUID_SIZE, paper->options.entry_id};
     ref->event = (uint32_t)paper->id_count + 1;
     request->ref = ref;
-    return job_call(paper, "GetHistory", request, take_former);
+    return job_call(paper, request, take_former);
 }
 
 static int take_former(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
@@ -510,9 +504,10 @@ static int take_former(struct paper *paper, const ProtobufCMessage *reply, struc
 static int take_reply(void *arg, struct bytes reply, struct error *err)
 {
     struct paper *paper = arg;
-    bool is_school = paper->reply == &zhurnal__v1__get_school_response__descriptor;
+    const ProtobufCMessageDescriptor *type = api_method_of(paper->calls.next.request).response;
+    bool is_school = type == &zhurnal__v1__get_school_response__descriptor;
     ProtobufCMessage *message =
-        guard_decode(paper->reply, reply, is_school ? &paper->lasting : &paper->replies, err);
+        guard_decode(type, reply, is_school ? &paper->lasting : &paper->replies, err);
     if (message == NULL) {
         return err->status;
     }

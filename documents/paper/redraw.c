@@ -103,7 +103,7 @@ int redraw_begin(struct paper *paper)
     if (request != NULL) {
         request->old_size = paper->options.named.size;
     }
-    return job_call(paper, "GetProof", request, take_proof);
+    return job_call(paper, request, take_proof);
 }
 
 int redraw_refuse_old_node(struct error *err)

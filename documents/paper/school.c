@@ -96,7 +96,7 @@ static int ask_year(struct paper *paper, uint64_t year)
         request->year = year;
         request->with_time = paper->options.named.index != 0;
     }
-    return job_call(paper, "GetSchool", request, take_school);
+    return job_call(paper, request, take_school);
 }
 
 int paper_school_ask(struct paper *paper, int (*then)(struct paper *paper, struct error *err))

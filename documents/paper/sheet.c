@@ -295,7 +295,7 @@ static int ask_control(struct paper *paper, struct work *w, struct error *err)
     if (request != NULL) {
         request->page = w->class->pages[w->next_page]->page;
     }
-    int status = job_call(paper, "GetControl", request, take_control);
+    int status = job_call(paper, request, take_control);
     paper->without = paper->options.named.id != 0 ? write_unknown_control : NULL;
     return status;
 }
@@ -325,7 +325,7 @@ static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct
     add_subjects(paper, w, w->class);
     qsort(w->subjects, w->subject_count, sizeof *w->subjects, by_name);
     return paper->period->period_kind == PERIOD(YEAR)
-        ? job_call(paper, "GetAccess", JOB_NEW(paper, get_access_request), take_level)
+        ? job_call(paper, JOB_NEW(paper, get_access_request), take_level)
         : ask_control(paper, w, err);
 }
 
@@ -352,5 +352,5 @@ int sheet_ask(struct paper *paper, struct error *err)
         request->period = paper->period->period;
         request->all_periods = w->period_count > 1;
     }
-    return job_call(paper, "GetClass", request, take_class);
+    return job_call(paper, request, take_class);
 }

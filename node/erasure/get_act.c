@@ -253,7 +253,7 @@ static void ask_member(struct member_call *call, uint64_t node)
         return;
     }
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.ClusterService/Status",
+    const struct rpc_stream_options options = {.stays_encoded = true,
         .timeout_ms = links_timers(service->config->slow_links)->call_ms,
         .on_message = on_member_message,
         .on_status = on_member_end,

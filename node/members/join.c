@@ -162,9 +162,7 @@ static int take_answer(struct joining *joining, struct rpc_channel *channel,
 
 static int call_member(struct joining *joining, struct rpc_channel *channel, struct error *err)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/Status",
-        .response = &zhurnal__v1__status_response__descriptor,
-        .timeout_ms = patience_ms(joining)};
+    const struct rpc_stream_options call = {.timeout_ms = patience_ms(joining)};
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
     struct rpc_answer answer;
     int status;

@@ -165,7 +165,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
 }
 
 static const struct rpc_method methods[] = {
-    {.path = ORDER_EXCHANGE_PATH,
+    {.path = "/zhurnal.v1.ClusterService/ExchangeOrders",
         .kind = RPC_UNARY,
         .request_max = REQUEST_MAX,
         .time_max_ms = TIME_MAX_MS,

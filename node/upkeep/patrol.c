@@ -117,9 +117,8 @@ static void on_status_end(struct rpc_stream *stream, const struct rpc_result *re
 static void ask_status(struct patrol_visit *visit)
 {
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.ClusterService/Status",
-        .on_message = on_status_message,
-        .on_status = on_status_end};
+    const struct rpc_stream_options options = {
+        .stays_encoded = true, .on_message = on_status_message, .on_status = on_status_end};
     call(visit, options, &request.base);
 }
 
@@ -148,10 +147,8 @@ static void on_exchange_end(struct rpc_stream *stream, const struct rpc_result *
 
 static void exchange(struct patrol_visit *visit)
 {
-    const struct rpc_stream_options options = {.path = ORDER_EXCHANGE_PATH,
-        .response = &zhurnal__v1__exchange_orders_response__descriptor,
-        .on_message = on_orders,
-        .on_status = on_exchange_end};
+    const struct rpc_stream_options options = {
+        .on_message = on_orders, .on_status = on_exchange_end};
     visit->is_taken = false;
     order_exchange_tell(&visit->exchange, visit->patrol->service->config->configured);
     call(visit, options, &visit->exchange.request.base);

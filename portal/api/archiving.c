@@ -81,9 +81,7 @@ static void make_on_pool(uv_work_t *work)
     int status = STATUS_OK;
     while (status == STATUS_OK && calls->next.request != NULL) {
         const struct document_call call = calls->next;
-        status = ask(job,
-            (struct nodes_question){
-                .path = call.path, .request = call.request, .take = take_message});
+        status = ask(job, (struct nodes_question){.request = call.request, .take = take_message});
         if (status == STATUS_OK && call.is_stream) {
             status = calls->end_stream(calls->arg, &job->err);
         }

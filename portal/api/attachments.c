@@ -7,7 +7,6 @@
 #include "portal/auth/family.h"
 #include "portal/auth/signin.h"
 #include "portal/http/served_file.h"
-#include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "proto/codec/wire.h"
 #include "rpc/outcome.h"
@@ -24,7 +23,6 @@ enum {
     /* The limits of a person are made for entries. So many bytes of a file count as one. */
     BYTES_FOR_ONE = 8,
     HASH_DIGITS = 2 * SHA256_SIZE,
-    REPLY_ARENA = 1 << 16,
     RETRY_S = 30,
     DECIMAL = 10,
     HEADER_SIZE = 80,
@@ -170,12 +168,8 @@ struct upload {
 static void on_stored(void *arg, const struct nodes_answer *answer)
 {
     struct upload *upload = arg;
-    struct arena arena;
     char *text = NULL;
-    arena_init(&arena, REPLY_ARENA);
-    const ProtobufCMessage *reply = answer->code == GRPC_OK
-        ? guard_decode(&zhurnal__v1__put_file_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+    const ProtobufCMessage *reply = answer->message;
     if (reply != NULL && json_encode(reply, &text, NULL) == STATUS_OK) {
         answer_text(upload->request, text);
     } else {
@@ -185,7 +179,6 @@ static void on_stored(void *arg, const struct nodes_answer *answer)
                 .russian = why_not_stored(upload->shared, answer)});
     }
     free(text);
-    arena_reset(&arena);
     free(upload);
 }
 
@@ -211,7 +204,7 @@ void attachments_take_upload(struct portal *portal, struct http_request *request
     put.school = session->school;
     put.size = request->body.size;
     put.data = (ProtobufCBinaryData){request->body.size, (uint8_t *)(uintptr_t)request->body.data};
-    nodes_call(portal->cluster, NODES_PUT_FILE, &put.base, on_stored, upload);
+    nodes_call(portal->cluster, &put.base, on_stored, upload);
 }
 
 /* ---- fetches ---- */
@@ -323,5 +316,5 @@ void attachments_take_fetch(struct portal *portal, struct http_request *request)
     get.actor = &actor;
     get.school = session->school;
     get.sha256 = (ProtobufCBinaryData){sizeof sha256, sha256};
-    nodes_call(portal->cluster, NODES_GET_FILE, &get.base, on_fetched, transfer);
+    nodes_call_encoded(portal->cluster, &get.base, on_fetched, transfer);
 }

@@ -5,7 +5,6 @@
 #include "portal/auth/family.h"
 #include "portal/auth/sign_in_entry.h"
 #include "portal/auth/signin.h"
-#include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include <zhurnal/v1/act.pb-c.h>
 #include <zhurnal/v1/file.pb-c.h>
@@ -14,41 +13,25 @@
 #include <zhurnal/v1/report.pb-c.h>
 
 #include <assert.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 enum { ARENA_LIMIT = 64 << 20, RETRY_S = 30 };
 
-/* LogService stays closed: Replay would give anybody the whole school. So does AccountService. */
-static const ProtobufCServiceDescriptor *const services[] = {
-    &zhurnal__v1__journal_service__descriptor,
-    &zhurnal__v1__report_service__descriptor,
-    &zhurnal__v1__file_service__descriptor,
-    &zhurnal__v1__reads_service__descriptor,
-    &zhurnal__v1__act_service__descriptor,
-};
-
-/* The bytes of files have routes of their own (attachments.h), and GetFileUse is for operators. */
-static bool is_offered(const ProtobufCServiceDescriptor *service, const char *method)
+/* LogService stays closed: Replay would give anybody the whole school. So does AccountService. The
+ * bytes of files have routes of their own (attachments.h), and GetFileUse is for operators. */
+static bool is_offered(const struct api_method *method)
 {
-    return service != &zhurnal__v1__file_service__descriptor || strcmp(method, "ListFiles") == 0;
+    return method->service == &zhurnal__v1__journal_service__descriptor ||
+        method->service == &zhurnal__v1__report_service__descriptor ||
+        method->service == &zhurnal__v1__reads_service__descriptor ||
+        method->service == &zhurnal__v1__act_service__descriptor ||
+        method->request == &zhurnal__v1__list_files_request__descriptor;
 }
 
-bool calls_find(const char *name, struct calls_method *method)
+bool calls_find(const char *name, struct api_method *method)
 {
-    const char *slash = strchr(name, '/');
-    for (size_t i = 0; slash != NULL && i < sizeof services / sizeof *services; i++) {
-        const ProtobufCServiceDescriptor *service = services[i];
-        size_t size = (size_t)(slash - name);
-        if (strlen(service->short_name) == size && memcmp(service->short_name, name, size) == 0) {
-            method->descriptor =
-                protobuf_c_service_descriptor_get_method_by_name(service, slash + 1);
-            snprintf(method->path, sizeof method->path, "/%s%s", service->name, slash);
-            return method->descriptor != NULL && is_offered(service, slash + 1);
-        }
-    }
-    return false;
+    return strchr(name, '/') != NULL && api_method_find(name, method) && is_offered(method);
 }
 
 /* ---- requests ---- */
@@ -111,13 +94,12 @@ static const char *own_route_of(const Zhurnal__V1__Event *event)
     }
 }
 
-int calls_translate(const struct calls_method *method, struct bytes json,
+int calls_translate(const struct api_method *method, struct bytes json,
     const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
     struct error *err)
 {
-    int status =
-        json_decode(method->descriptor->input, json.size > 0 ? (const char *)json.data : "{}",
-            json.size > 0 ? json.size : 2, arena, request, err);
+    int status = json_decode(method->request, json.size > 0 ? (const char *)json.data : "{}",
+        json.size > 0 ? json.size : 2, arena, request, err);
     if (status != STATUS_OK) {
         return status;
     }
@@ -163,32 +145,19 @@ bool calls_admit(struct portal *portal, struct http_request *request,
     return places != NULL;
 }
 
-struct visit {
-    struct http_request *request;
-    const ProtobufCMessageDescriptor *reply;
-};
-
 static void on_answer(void *arg, const struct nodes_answer *answer)
 {
-    struct visit *visit = arg;
-    struct arena arena;
+    struct http_request *request = arg;
     char *text = NULL;
-    visit->request->as_of_ms = answer->as_of_ms;
+    request->as_of_ms = answer->as_of_ms;
     if (answer->code != GRPC_OK) {
-        answer_refusal(visit->request, answer);
-        free(visit);
-        return;
-    }
-    arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
-    const ProtobufCMessage *reply = guard_decode(visit->reply, answer->reply, &arena, NULL);
-    if (reply != NULL && json_encode(reply, &text, NULL) == STATUS_OK) {
-        answer_text(visit->request, text);
+        answer_refusal(request, answer);
+    } else if (json_encode(answer->message, &text, NULL) == STATUS_OK) {
+        answer_text(request, text);
     } else {
-        answer_error(visit->request, &(struct answer_error){.code = GRPC_INTERNAL});
+        answer_error(request, &(struct answer_error){.code = GRPC_INTERNAL});
     }
     free(text);
-    arena_reset(&arena);
-    free(visit);
 }
 
 /* After a restore the log may never come to the index that a browser has seen before. The answer's
@@ -205,18 +174,11 @@ static void drop_old_index(const struct http_request *request, ProtobufCMessage 
 }
 
 static void call(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, const struct calls_method *method,
-    ProtobufCMessage *message)
+    const struct portal_session *session, ProtobufCMessage *message)
 {
     (void)session;
-    struct visit *visit = malloc(sizeof *visit);
-    if (visit == NULL) {
-        answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
-        return;
-    }
-    *visit = (struct visit){.request = request, .reply = method->descriptor->output};
     drop_old_index(request, message);
-    nodes_call(portal->cluster, method->path, message, on_answer, visit);
+    nodes_call(portal->cluster, message, on_answer, request);
 }
 
 static bool records_as_staff(const ProtobufCMessage *message)
@@ -229,7 +191,7 @@ void calls_take_with(struct portal *portal, struct http_request *request, const 
     unsigned places, calls_taker take)
 {
     const struct portal_session *session = signin_session(portal, request);
-    struct calls_method method;
+    struct api_method method;
     struct arena arena;
     ProtobufCMessage *message;
     struct error err;
@@ -266,7 +228,7 @@ void calls_take_with(struct portal *portal, struct http_request *request, const 
     } else if (session->only_reads && records_as_staff(message)) {
         signin_refuse_sending(portal, request);
     } else {
-        take(portal, request, session, &method, message);
+        take(portal, request, session, message);
     }
     arena_reset(&arena);
 }

@@ -9,20 +9,14 @@
 
 #include "base/arena.h"
 #include "portal/api/context.h"
-
-enum { CALLS_PATH_SIZE = 128 };
-
-struct calls_method {
-    const ProtobufCMethodDescriptor *descriptor;
-    char path[CALLS_PATH_SIZE]; /* "/zhurnal.v1.JournalService/GetPage" */
-};
+#include "proto/codec/api_method.h"
 
 /* name: "JournalService/GetPage". False: there is no such call, or not for browsers. */
-bool calls_find(const char *name, struct calls_method *method);
+bool calls_find(const char *name, struct api_method *method);
 
 /* The request as it goes to the cluster, in the arena. STATUS_INVALID: err says what is wrong.
  * STATUS_UNAUTHENTICATED: the long session of a family names a role of the staff. */
-int calls_translate(const struct calls_method *method, struct bytes json,
+int calls_translate(const struct api_method *method, struct bytes json,
     const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
     struct error *err);
 
@@ -36,8 +30,7 @@ void calls_take(struct portal *portal, struct http_request *request);
 /* For routes that take the request of a call, and answer it in their own way. `take` gets it as
  * calls_translate() has made it, unless it is refused. It is valid until `take` returns. */
 typedef void (*calls_taker)(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, const struct calls_method *method,
-    ProtobufCMessage *message);
+    const struct portal_session *session, ProtobufCMessage *message);
 void calls_take_with(struct portal *portal, struct http_request *request, const char *name,
     unsigned places, calls_taker take);
 

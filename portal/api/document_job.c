@@ -55,7 +55,7 @@ void document_job_run(struct document_job *job)
     if (job->status != STATUS_OK || call->request == NULL) {
         job->done(job->arg, NULL);
     } else {
-        assert(!call->is_stream); /* nodes_call() joins the messages of an answer. */
-        nodes_call(job->portal->cluster, call->path, call->request, on_answer, job);
+        assert(!call->is_stream); /* The portal joins the messages of an answer. */
+        nodes_call_encoded(job->portal->cluster, call->request, on_answer, job);
     }
 }

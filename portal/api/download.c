@@ -31,7 +31,7 @@ struct download {
 
     /* Of the last three, whose call is the body of the browser's request. */
     struct document_calls calls;
-    struct calls_method method;
+    struct api_method method;
     struct arena arena; /* Holds `asked`. */
     ProtobufCMessage *asked;
 };
@@ -55,7 +55,7 @@ static int take_report(void *arg, struct bytes reply, struct error *err)
     struct download *download = arg;
     struct arena arena;
     arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
-    const void *report = guard_decode(download->method.descriptor->output, reply, &arena, err);
+    const void *report = guard_decode(download->method.response, reply, &arena, err);
     int status = report != NULL ? report_book_add(&download->report, report) : err->status;
     download->calls.next.request = NULL;
     arena_reset(&arena);
@@ -73,7 +73,7 @@ static int take_person(void *arg, struct bytes reply, struct error *err)
     struct download *download = arg;
     struct arena arena;
     arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
-    const void *answer = guard_decode(download->method.descriptor->output, reply, &arena, NULL);
+    const void *answer = guard_decode(download->method.response, reply, &arena, NULL);
     int status = answer != NULL ? person_file_add(&download->person, answer) : STATUS_MALFORMED;
     if (status == STATUS_OK && !person_file_ask_on((void *)download->asked, answer)) {
         download->calls.next.request = NULL;
@@ -184,10 +184,8 @@ static bool read_call(struct download *download, const struct portal_session *se
                 .code = (enum grpc_code)status_to_grpc(err.status), .sentence = err.text});
         return false;
     }
-    download->calls =
-        (struct document_calls){.next = {.path = download->method.path, .request = download->asked},
-            .take = take,
-            .arg = download};
+    download->calls = (struct document_calls){
+        .next = {.request = download->asked}, .take = take, .arg = download};
     download->job.calls = &download->calls;
     return true;
 }

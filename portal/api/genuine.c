@@ -7,7 +7,6 @@
 #include "portal/http/body.h"
 #include "portal/witness/look.h"
 #include "portal/witness/proof_reply.h"
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <jansson.h>
@@ -26,7 +25,6 @@ enum {
     LOOKS_MAX = 2,
     OUTCOME_MAX = 2000,
     WORD_SIZE = 16,
-    ARENA_LIMIT = 8 << 20,
     OPEN_FOLDERS = 8,
     DIRECTORY_SIZE = CONFIG_TEXT_SIZE + 64,
 };
@@ -206,19 +204,14 @@ const struct note_keys *genuine_log_keys(const struct genuine *genuine)
 
 /* ---- requests ---- */
 
-static bool may_ask(const struct reader *reader, const struct nodes_answer *answer)
+static bool may_ask(const struct reader *reader, const Zhurnal__V1__GetAccessResponse *access)
 {
-    struct arena arena;
     bool may = false;
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__GetAccessResponse *access = (const void *)guard_decode(
-        &zhurnal__v1__get_access_response__descriptor, answer->reply, &arena, NULL);
-    for (size_t i = 0; access != NULL && i < access->n_grants; i++) {
+    for (size_t i = 0; i < access->n_grants; i++) {
         Zhurnal__V1__Role role = access->grants[i]->role;
         may |= role == ZHURNAL__V1__ROLE__ROLE_HEAD ||
             (role == ZHURNAL__V1__ROLE__ROLE_DEPUTY && reader->outcome[0] == '\0');
     }
-    arena_reset(&arena);
     return may;
 }
 
@@ -228,7 +221,7 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     struct genuine *genuine = reader->genuine;
     if (answer->code != GRPC_OK) {
         answer_refusal(reader->request, answer);
-    } else if (genuine->is_closed || !may_ask(reader, answer)) {
+    } else if (genuine->is_closed || !may_ask(reader, answer->message)) {
         answer_error(reader->request,
             &(struct answer_error){
                 .code = genuine->is_closed ? GRPC_UNAVAILABLE : GRPC_PERMISSION_DENIED});
@@ -278,8 +271,7 @@ void genuine_take(struct portal *portal, struct http_request *request)
     actor.person = session->person;
     asked.actor = &actor;
     asked.school = session->school;
-    nodes_call(
-        portal->cluster, "/zhurnal.v1.JournalService/GetAccess", &asked.base, on_access, reader);
+    nodes_call(portal->cluster, &asked.base, on_access, reader);
 }
 
 /* ---- start and end ---- */

@@ -1,6 +1,5 @@
 #include "portal/api/listeners.h"
 
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/watch.pb-c.h>
 
 #include <stdlib.h>
@@ -182,13 +181,8 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
 {
     struct asking *asking = arg;
     struct listeners *school = asking->school;
-    struct arena arena;
-    arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
     /* Old data has old rights. */
-    const Zhurnal__V1__ListChangesResponse *reply = answer->code == GRPC_OK && answer->as_of_ms == 0
-        ? (const void *)guard_decode(
-              &zhurnal__v1__list_changes_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+    const Zhurnal__V1__ListChangesResponse *reply = answer->as_of_ms == 0 ? answer->message : NULL;
     if (reply != NULL) {
         route_changes(asking, reply, answer->age_ms);
     }
@@ -213,7 +207,6 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
     if (has_more) {
         plan_turn(school);
     }
-    arena_reset(&arena);
     free(asking);
 }
 
@@ -279,8 +272,7 @@ static void ask_for(struct listeners *school, struct listener *first)
     request.epoch = school->epoch;
     request.listeners = asked->list;
     request.n_listeners = asking->count;
-    nodes_call(
-        school->cluster, "/zhurnal.v1.WatchService/ListChanges", &request.base, on_answer, asking);
+    nodes_call(school->cluster, &request.base, on_answer, asking);
     free(asked);
 }
 
@@ -358,8 +350,7 @@ static void begin_watch(struct listeners *school)
         .on_message = on_newest, .on_end = on_watch_end, .arg = school};
     request.school = school->school;
     school->watched_ms = now_ms(school);
-    school->watch = nodes_watch(
-        school->cluster, "/zhurnal.v1.WatchService/WatchSchool", &request.base, &events);
+    school->watch = nodes_watch(school->cluster, &request.base, &events);
     if (school->watch == NULL) {
         end_all(school, LISTENER_NO_ROOM);
     }

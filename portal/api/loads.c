@@ -3,7 +3,6 @@
 #include "portal/api/answer.h"
 #include "portal/api/load_work.h"
 #include "portal/auth/signin.h"
-#include "proto/codec/guard.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -12,7 +11,7 @@
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-enum { RETRY_S = 2, ACCESS_ARENA_LIMIT = 8 << 20, INDEX_SIZE = 24 };
+enum { RETRY_S = 2, INDEX_SIZE = 24 };
 
 struct load {
     struct portal *portal;
@@ -118,12 +117,8 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
         end(load);
         return;
     }
-    struct arena arena;
-    arena_init(&arena, guard_arena_limit(answer->reply.size));
-    const Zhurnal__V1__AppendResponse *response = (const void *)guard_decode(
-        &zhurnal__v1__append_response__descriptor, answer->reply, &arena, NULL);
-    load->index = response != NULL ? response->index : load->index;
-    arena_reset(&arena);
+    const Zhurnal__V1__AppendResponse *response = answer->message;
+    load->index = response->index;
     load->recorded++;
     record_next(load);
 }
@@ -202,8 +197,7 @@ static void after_step(uv_work_t *on_pool, int status)
         if (work->next_read->min_index < load->index) {
             work->next_read->min_index = load->index;
         }
-        nodes_call(load->portal->cluster, "/zhurnal.v1.JournalService/GetRoster",
-            &work->next_read->base, on_roster, load);
+        nodes_call_encoded(load->portal->cluster, &work->next_read->base, on_roster, load);
     } else if (work->is_agreed && load->request->as_of_ms != 0) {
         /* What was compared with old data may be in the journal already. */
         fail(load, &(struct answer_error){.code = GRPC_UNAVAILABLE});
@@ -223,17 +217,12 @@ static void work_on_pool(struct load *load)
 
 /* ---- who may ---- */
 
-static bool has_role(const struct load *load, struct bytes reply)
+static bool has_role(const struct load *load, const Zhurnal__V1__GetAccessResponse *access)
 {
-    struct arena arena;
-    arena_init(&arena, ACCESS_ARENA_LIMIT);
-    const Zhurnal__V1__GetAccessResponse *access = (const void *)guard_decode(
-        &zhurnal__v1__get_access_response__descriptor, reply, &arena, NULL);
     bool has = false;
-    for (size_t i = 0; access != NULL && i < access->n_grants; i++) {
+    for (size_t i = 0; i < access->n_grants; i++) {
         has = has || access->grants[i]->role == load->work.options.role;
     }
-    arena_reset(&arena);
     return has;
 }
 
@@ -251,7 +240,7 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     if (is_refused(load, answer)) {
         return;
     }
-    if (!may_load(load->work.task, load->work.options.role) || !has_role(load, answer->reply)) {
+    if (!may_load(load->work.task, load->work.options.role) || !has_role(load, answer->message)) {
         fail(load, &(struct answer_error){.code = GRPC_PERMISSION_DENIED});
     } else if (!take_place(load)) {
         fail(load, &BUSY);
@@ -269,8 +258,7 @@ static void on_newest(void *arg, uint64_t index)
     request.actor = &actor;
     request.school = load->work.options.school;
     request.min_index = load->index = index;
-    nodes_call(load->portal->cluster, "/zhurnal.v1.JournalService/GetAccess", &request.base,
-        on_access, load);
+    nodes_call(load->portal->cluster, &request.base, on_access, load);
 }
 
 /* ---- the request ---- */

@@ -7,7 +7,6 @@
 #include "portal/auth/signin.h"
 #include "portal/http/body.h"
 #include "portal/witness/printout.h"
-#include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>
@@ -15,17 +14,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ARENA_LIMIT = 8 << 20, PASTED_MAX = 8000 };
+enum { PASTED_MAX = 8000 };
 
 /* NULL: there is no answer of a node that is in contact with a majority. Old data would look like a
  * journal that has lost its last entries. */
-static Zhurnal__V1__GetProofResponse *decode(const struct nodes_answer *answer, struct arena *arena)
+static const Zhurnal__V1__GetProofResponse *fresh_proof(const struct nodes_answer *answer)
 {
-    arena_init(arena, ARENA_LIMIT);
-    return answer->code != GRPC_OK || answer->as_of_ms != 0
-        ? NULL
-        : (void *)guard_decode(
-              &zhurnal__v1__get_proof_response__descriptor, answer->reply, arena, NULL);
+    return answer->as_of_ms == 0 ? answer->message : NULL;
 }
 
 /* ---- a printout ---- */
@@ -62,8 +57,7 @@ static void end_check(struct check *check, const char *word)
 static void on_proof(void *arg, const struct nodes_answer *answer)
 {
     struct check *check = arg;
-    struct arena arena;
-    const Zhurnal__V1__GetProofResponse *reply = decode(answer, &arena);
+    const Zhurnal__V1__GetProofResponse *reply = fresh_proof(answer);
     if (reply == NULL) {
         answer_error(check->request,
             &(struct answer_error){.code = GRPC_UNAVAILABLE,
@@ -78,7 +72,6 @@ static void on_proof(void *arg, const struct nodes_answer *answer)
             check->has_checkpoint ? printout_compare(&check->printout, &keys, reply)
                                   : "unreadable");
     }
-    arena_reset(&arena);
 }
 
 /* A node that is a moment behind the one that printed must not call the paper ahead of it. */
@@ -89,7 +82,7 @@ static void on_newest(void *arg, uint64_t index)
     request.school = check->portal->config.school;
     request.old_size = check->has_checkpoint ? check->printout.checkpoint.size : 0;
     request.min_index = check->options.min_index = index;
-    nodes_call(check->portal->cluster, PROOF_REPLY_PATH, &request.base, on_proof, check);
+    nodes_call(check->portal->cluster, &request.base, on_proof, check);
 }
 
 static void read_pasted(struct check *check)
@@ -138,16 +131,15 @@ void proofs_take_printout(struct portal *portal, struct http_request *request)
 
 static void on_quiet_proof(void *request, const struct nodes_answer *answer)
 {
-    struct arena arena;
     char *text = NULL;
-    Zhurnal__V1__GetProofResponse *reply = decode(answer, &arena);
+    const Zhurnal__V1__GetProofResponse *reply = fresh_proof(answer);
     if (reply != NULL) {
-        reply->n_keys = reply->n_witnesses = 0; /* A phone does not need them. */
-        (void)json_encode(&reply->base, &text, NULL);
+        Zhurnal__V1__GetProofResponse shown = *reply;
+        shown.n_keys = shown.n_witnesses = 0; /* A phone does not need them. */
+        (void)json_encode(&shown.base, &text, NULL);
     }
     answer_text(request, text != NULL ? text : "{}");
     free(text);
-    arena_reset(&arena);
 }
 
 void proofs_take_quietly(struct portal *portal, struct http_request *request)
@@ -163,5 +155,5 @@ void proofs_take_quietly(struct portal *portal, struct http_request *request)
     asked.school = portal->config.school;
     asked.old_size = (uint64_t)json_integer_value(json_object_get(body, "oldSize"));
     json_decref(body);
-    nodes_call(portal->cluster, PROOF_REPLY_PATH, &asked.base, on_quiet_proof, request);
+    nodes_call(portal->cluster, &asked.base, on_quiet_proof, request);
 }

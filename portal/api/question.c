@@ -141,12 +141,11 @@ static bool add_page(struct portal *portal, struct http_request *request,
 }
 
 static void take_question(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, const struct calls_method *method,
-    ProtobufCMessage *message)
+    const struct portal_session *session, ProtobufCMessage *message)
 {
     const Zhurnal__V1__WatchChangesRequest *asked = (const void *)message;
     struct listener_wish wish;
-    (void)session, (void)method;
+    (void)session;
     const bool fits = listener_wish_of(asked, &wish);
     struct asking_page *page = fits ? find_page(portal, &wish, asked->after_index) : NULL;
     if (page != NULL) {

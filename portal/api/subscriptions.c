@@ -1,6 +1,5 @@
 #include "portal/api/subscriptions.h"
 
-#include "base/arena.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/send_code.h"
@@ -10,7 +9,6 @@
 #include "portal/http/body.h"
 #include "portal/notices/courier.h"
 #include "portal/notices/push_address.h"
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
 #include <jansson.h>
@@ -20,7 +18,6 @@
 #include <string.h>
 
 enum {
-    ARENA_LIMIT = 4 << 20,
     CHANNEL_SIZE = 40,
     TEXT_SIZE = 400,
     DEVICES_MAX = 8, /* As SubscriptionSet.device says. */
@@ -122,13 +119,8 @@ static json_t *describe_pushes(
 static void on_list(void *arg, const struct nodes_answer *answer)
 {
     struct listing *listing = arg;
-    struct arena arena;
     listing->request->as_of_ms = answer->as_of_ms;
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__ListSubscriptionsResponse *reply = answer->code == GRPC_OK
-        ? (const void *)guard_decode(
-              &zhurnal__v1__list_subscriptions_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+    const Zhurnal__V1__ListSubscriptionsResponse *reply = answer->message;
     if (reply == NULL) {
         answer_refusal(listing->request, answer);
     } else {
@@ -146,7 +138,6 @@ static void on_list(void *arg, const struct nodes_answer *answer)
                 list, "push", describe_pushes(listing, reply), "smsQuiet",
                 config->of_sms.quiet[0] != '\0' ? config->of_sms.quiet : NULL));
     }
-    arena_reset(&arena);
     free(listing);
 }
 
@@ -164,8 +155,7 @@ static void list(
     asked.with_push = has_pushes(portal);
     asked.school = portal->config.school;
     asked.person = session->person;
-    nodes_call(portal->cluster, "/zhurnal.v1.NoticeService/ListSubscriptions", &asked.base, on_list,
-        listing);
+    nodes_call(portal->cluster, &asked.base, on_list, listing);
 }
 
 /* ---- the code ---- */

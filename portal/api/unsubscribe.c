@@ -7,13 +7,10 @@
 #include "portal/api/school_list.h"
 #include "portal/auth/family.h"
 #include "proto/codec/draft_builder.h"
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
 #include <stdlib.h>
 #include <string.h>
-
-enum { ARENA_LIMIT = 4 << 20 };
 
 /* ---- the pages ---- */
 
@@ -116,13 +113,8 @@ static bool has_address(
 static void on_subscriptions(void *arg, const struct nodes_answer *answer)
 {
     struct ending *ending = arg;
-    struct arena arena;
-    arena_init(&arena, ARENA_LIMIT);
     const Zhurnal__V1__ListSubscriptionsResponse *reply =
-        answer->code == GRPC_OK && answer->as_of_ms == 0
-        ? (const void *)guard_decode(
-              &zhurnal__v1__list_subscriptions_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+        answer->as_of_ms == 0 ? answer->message : NULL;
     if (reply != NULL && !has_address(ending, reply)) {
         end(ending, PAGE_NOTHING_TO_END);
     } else if (reply != NULL && !ending->has_tried) {
@@ -130,7 +122,6 @@ static void on_subscriptions(void *arg, const struct nodes_answer *answer)
     } else {
         end(ending, PAGE_FAILED);
     }
-    arena_reset(&arena);
 }
 
 /* A node that lags would not know of a newer subscription to another address. */
@@ -141,8 +132,7 @@ static void on_newest(void *arg, uint64_t index)
     request.school = ending->portal->config.school;
     request.person = ending->person;
     request.min_index = index;
-    nodes_call(ending->portal->cluster, "/zhurnal.v1.NoticeService/ListSubscriptions",
-        &request.base, on_subscriptions, ending);
+    nodes_call(ending->portal->cluster, &request.base, on_subscriptions, ending);
 }
 
 static void on_family(void *arg, const struct family_found *found)

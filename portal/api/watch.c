@@ -199,8 +199,7 @@ static void begin_stream(struct watch *watch, const ProtobufCMessage *request)
 {
     const struct nodes_watch_events events = {
         .on_begin = on_begin, .on_message = on_message, .on_end = on_end, .arg = watch};
-    watch->stream =
-        nodes_watch(watch->portal->cluster, "/zhurnal.v1." WATCH_CALL, request, &events);
+    watch->stream = nodes_watch(watch->portal->cluster, request, &events);
     if (watch->stream == NULL) {
         end_answer(watch, true);
     }
@@ -242,14 +241,12 @@ static void on_left(struct listener *listener, enum listener_end why)
 }
 
 static void take_watch(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, const struct calls_method *method,
-    ProtobufCMessage *message)
+    const struct portal_session *session, ProtobufCMessage *message)
 {
     static const struct listener_events events = {
         .on_caught_up = on_caught_up, .on_changes = on_changes, .on_end = on_left};
     const Zhurnal__V1__WatchChangesRequest *asked = (const void *)message;
     struct watch *watch = watch_has_room(portal) ? malloc(sizeof *watch) : NULL;
-    (void)method;
     if (watch == NULL) {
         answer_error(request, &too_many);
         return;

@@ -1,8 +1,6 @@
 #include "portal/auth/accounts.h"
 
-#include "base/arena.h"
 #include "base/time/wall_clock.h"
-#include "proto/codec/guard.h"
 #include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
@@ -15,12 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum {
-    ARENA_LIMIT = 16 << 20,
-    LAG_MS = 60000, /* No node is waited for that lags for longer. */
-};
-
-static const char UNREADABLE[] = "the answer of the cluster cannot be read";
+enum { LAG_MS = 60000 }; /* No node is waited for that lags for longer. */
 
 /* ---- hashing on the pool ---- */
 
@@ -254,23 +247,16 @@ static void on_credential(void *arg, const struct nodes_answer *answer)
 {
     struct check *check = arg;
     const struct accounts_found before = check->found;
-    struct arena arena;
     if (answer->code != GRPC_OK && answer->code != GRPC_NOT_FOUND) {
         end_check(check, answer->code);
         return;
     }
     check->found = (struct accounts_found){.as_of_ms = answer->as_of_ms};
     check->has_age = answer->has_age;
-    arena_init(&arena, ARENA_LIMIT);
-    const void *credential = answer->code == GRPC_OK
-        ? guard_decode(
-              &zhurnal__v1__get_credential_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
-    if (credential == NULL || !take_credential(check, credential)) {
+    if (answer->message == NULL || !take_credential(check, answer->message)) {
         /* An unknown login takes as long as a known one. */
         memcpy(check->hash, check->portal->keys.nobodys_hash, KEYS_HASH_SIZE);
     }
-    arena_reset(&arena);
     if ((!check->has_secret || check->found.by_mail) && check->found.person != 0) {
         end_check(check, GRPC_OK);
     } else if (!check->has_secret ||
@@ -291,7 +277,7 @@ static void ask(struct check *check, uint64_t min_index)
     request.login_hmac.len = sizeof check->login;
     request.min_index = min_index;
     request.session = check->session;
-    nodes_call(check->portal->cluster, NODES_GET_CREDENTIAL, &request.base, on_credential, check);
+    nodes_call(check->portal->cluster, &request.base, on_credential, check);
 }
 
 static void ask_again(void *arg, uint64_t index)
@@ -365,18 +351,12 @@ static void fail_change(struct change *change, enum grpc_code code, const char *
 
 uint64_t accounts_note_change(struct portal *portal, const struct nodes_answer *appended)
 {
-    struct arena arena;
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__AppendResponse *recorded = appended->code == GRPC_OK
-        ? (const void *)guard_decode(
-              &zhurnal__v1__append_response__descriptor, appended->reply, &arena, NULL)
-        : NULL;
+    const Zhurnal__V1__AppendResponse *recorded = appended->message;
     const uint64_t index = recorded != NULL ? recorded->index : 0;
     if (index != 0) {
         portal->changed_index = index;
         portal->changed_ms = uv_now(portal->loop);
     }
-    arena_reset(&arena);
     return index;
 }
 
@@ -430,19 +410,12 @@ static Zhurnal__V1__Role choose_role(const Zhurnal__V1__GetAccessResponse *acces
 static void on_access(void *arg, const struct nodes_answer *answer)
 {
     struct change *change = arg;
-    struct arena arena;
     if (answer->code != GRPC_OK) {
         end_change(change, answer);
         return;
     }
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__GetAccessResponse *access = (const void *)guard_decode(
-        &zhurnal__v1__get_access_response__descriptor, answer->reply, &arena, NULL);
-    change->credential.role = access != NULL ? choose_role(access) : 0;
-    arena_reset(&arena);
-    if (access == NULL) {
-        fail_change(change, GRPC_INTERNAL, UNREADABLE);
-    } else if (change->credential.role == 0) {
+    change->credential.role = choose_role(answer->message);
+    if (change->credential.role == 0) {
         fail_change(change, GRPC_PERMISSION_DENIED, ACCOUNTS_NO_ROLE);
     } else if (!queue_hash(change->portal, HASHES_MAX, &change->work, on_hash, on_hashed)) {
         fail_change(change, GRPC_RESOURCE_EXHAUSTED, ACCOUNTS_BUSY);
@@ -479,6 +452,5 @@ void accounts_set(
     actor.person = change->actor;
     request.actor = &actor;
     request.school = portal->config.school;
-    nodes_call(
-        portal->cluster, "/zhurnal.v1.JournalService/GetAccess", &request.base, on_access, own);
+    nodes_call(portal->cluster, &request.base, on_access, own);
 }

@@ -1,18 +1,14 @@
 #include "portal/auth/card_code.h"
 
-#include "base/arena.h"
 #include "base/time/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/auth/accounts.h"
 #include "portal/auth/card_proof.h"
 #include "portal/auth/sign_in_entry.h"
-#include "proto/codec/guard.h"
 #include "rpc/status_details.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdlib.h>
-
-enum { ARENA_LIMIT = 16 << 20 };
 
 /* ---- drawing ---- */
 
@@ -42,17 +38,11 @@ static void on_number(void *arg, const struct accounts_found *found)
 static void on_recorded(void *arg, const struct nodes_answer *answer)
 {
     struct draw *draw = arg;
-    struct arena arena;
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__AppendResponse *recorded = answer->code == GRPC_OK
-        ? (const void *)guard_decode(
-              &zhurnal__v1__append_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+    const Zhurnal__V1__AppendResponse *recorded = answer->message;
     const struct accounts_attempt attempt = {.login = draw->of.login,
         .session = draw->of.id,
         .min_index = recorded != NULL ? recorded->index : 0,
         .may_be_expired = draw->of.by_proxy};
-    arena_reset(&arena);
     if (attempt.min_index != 0) {
         accounts_check(draw->portal, &attempt, on_number, draw);
     } else {

@@ -1,16 +1,12 @@
 #include "portal/auth/family.h"
 
-#include "base/arena.h"
 #include "base/time/wall_clock.h"
 #include "portal/api/subscriptions.h"
 #include "portal/auth/card_proof.h"
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdio.h>
 #include <stdlib.h>
-
-enum { ARENA_LIMIT = 16 << 20 };
 
 struct search {
     struct portal *portal;
@@ -47,27 +43,12 @@ static void end(struct search *search, enum grpc_code code)
     free(search);
 }
 
-/* NULL: the search has ended with the error. */
-static const void *decode(struct search *search, const struct nodes_answer *answer,
-    const ProtobufCMessageDescriptor *type, struct arena *arena)
-{
-    arena_init(arena, ARENA_LIMIT);
-    const void *reply =
-        answer->code == GRPC_OK ? guard_decode(type, answer->reply, arena, NULL) : NULL;
-    if (reply == NULL) {
-        arena_reset(arena);
-        end(search, answer->code != GRPC_OK ? answer->code : GRPC_INTERNAL);
-    }
-    return reply;
-}
-
 static void on_subscriptions(void *arg, const struct nodes_answer *answer)
 {
     struct search *search = arg;
-    struct arena arena;
-    const Zhurnal__V1__ListSubscriptionsResponse *reply =
-        decode(search, answer, &zhurnal__v1__list_subscriptions_response__descriptor, &arena);
+    const Zhurnal__V1__ListSubscriptionsResponse *reply = answer->message;
     if (reply == NULL) {
+        end(search, answer->code);
         return;
     }
     for (size_t i = 0; i < reply->n_subscriptions; i++) {
@@ -78,17 +59,15 @@ static void on_subscriptions(void *arg, const struct nodes_answer *answer)
                 search->found.address, sizeof search->found.address, "%s", subscription->address);
         }
     }
-    arena_reset(&arena);
     end(search, GRPC_OK);
 }
 
 static void on_access(void *arg, const struct nodes_answer *answer)
 {
     struct search *search = arg;
-    struct arena arena;
-    const Zhurnal__V1__GetAccessResponse *access =
-        decode(search, answer, &zhurnal__v1__get_access_response__descriptor, &arena);
+    const Zhurnal__V1__GetAccessResponse *access = answer->message;
     if (access == NULL) {
+        end(search, answer->code);
         return;
     }
     for (size_t i = 0; i < access->n_grants; i++) {
@@ -103,13 +82,11 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     request.school = search->portal->config.school;
     request.person = search->person;
     request.min_index = access->index;
-    arena_reset(&arena);
     if (!search->needs_address || search->found.is_staff ||
         search->found.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
         end(search, GRPC_OK);
     } else {
-        nodes_call(search->portal->cluster, "/zhurnal.v1.NoticeService/ListSubscriptions",
-            &request.base, on_subscriptions, search);
+        nodes_call(search->portal->cluster, &request.base, on_subscriptions, search);
     }
 }
 
@@ -131,8 +108,7 @@ static void find(
     actor.person = person;
     request.actor = &actor;
     request.school = portal->config.school;
-    nodes_call(
-        portal->cluster, "/zhurnal.v1.JournalService/GetAccess", &request.base, on_access, search);
+    nodes_call(portal->cluster, &request.base, on_access, search);
 }
 
 void family_find(struct portal *portal, uint64_t person, family_cb done, void *arg)

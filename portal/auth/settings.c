@@ -11,7 +11,6 @@
 #include "portal/auth/signin.h"
 #include "portal/auth/weak_password.h"
 #include "portal/http/body.h"
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <jansson.h>
@@ -25,7 +24,6 @@ enum {
     PASSWORD_MIN = 10,
     DECIMAL = 10,
     CODE_DAYS = 30,
-    ARENA_LIMIT = 8 << 20,
 };
 
 /* ---- the own password ---- */
@@ -105,18 +103,12 @@ static void on_names(void *arg, const struct nodes_answer *answer)
 {
     static const Zhurnal__V1__Person nobody = ZHURNAL__V1__PERSON__INIT;
     struct renewal *renewal = arg;
-    struct arena arena;
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__GetPersonResponse *reply = answer->code == GRPC_OK
-        ? (const void *)guard_decode(
-              &zhurnal__v1__get_person_response__descriptor, answer->reply, &arena, NULL)
-        : NULL;
+    const Zhurnal__V1__GetPersonResponse *reply = answer->message;
     const Zhurnal__V1__Person *person =
         reply != NULL && reply->person != NULL ? reply->person : &nobody;
     const char *const known[] = {renewal->login, person->surname, person->given_name,
         person->patronymic, renewal->portal->name};
     renewal->is_weak = password_is_weak(renewal->secret, known, sizeof known / sizeof *known);
-    arena_reset(&arena);
     if (renewal->is_weak && renewal->must_be_strong) {
         answer_error(renewal->request,
             &(struct answer_error){.code = GRPC_INVALID_ARGUMENT,
@@ -137,8 +129,7 @@ static void ask_names(struct renewal *renewal)
     actor.person = request.person = renewal->of.person;
     request.actor = &actor;
     request.school = renewal->of.school;
-    nodes_call(renewal->portal->cluster, "/zhurnal.v1.JournalService/GetPerson", &request.base,
-        on_names, renewal);
+    nodes_call(renewal->portal->cluster, &request.base, on_names, renewal);
 }
 
 /* The old password was checked, or the code that opened the session: another one may have replaced

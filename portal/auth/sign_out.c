@@ -164,8 +164,7 @@ static void record_next(struct sign_outs *sign_outs)
     ended.person = ending->person;
     ended.session = ending->session;
     sign_outs->is_sending = true;
-    nodes_call(sign_outs->portal->cluster, "/zhurnal.v1.JournalService/Append",
-        &builder.request.base, on_recorded, sign_outs);
+    nodes_call(sign_outs->portal->cluster, &builder.request.base, on_recorded, sign_outs);
 }
 
 static void on_tick(uv_timer_t *timer)

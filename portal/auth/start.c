@@ -3,7 +3,6 @@
 #include "base/arena.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
-#include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>
@@ -17,7 +16,7 @@ enum { START_READS = 3, START_BODY_SIZE = 48, START_ARENA_LIMIT = 1 << 20 };
 
 struct start_read {
     struct start *start;
-    struct calls_method method;
+    struct api_method method;
 };
 
 struct start {
@@ -44,15 +43,9 @@ static void count_down(struct start *start)
 static void on_start_read(void *arg, const struct nodes_answer *answer)
 {
     struct start_read *read = arg;
-    const ProtobufCMethodDescriptor *method = read->method.descriptor;
     if (answer->code == GRPC_OK && answer->as_of_ms == 0) {
-        struct arena arena;
-        arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
-        const ProtobufCMessage *reply = guard_decode(method->output, answer->reply, &arena, NULL);
-        if (reply != NULL) {
-            (void)json_object_set_new(read->start->answers, method->name, json_of(reply));
-        }
-        arena_reset(&arena);
+        (void)json_object_set_new(
+            read->start->answers, read->method.name, json_of(answer->message));
     }
     count_down(read->start);
 }
@@ -78,7 +71,7 @@ static void begin_reads(
             calls_translate(&read->method, bytes_of(asked[i].body, strlen(asked[i].body)), session,
                 &arena, &message, &err) == STATUS_OK) {
             start->awaited++;
-            nodes_call(cluster, read->method.path, message, on_start_read, read);
+            nodes_call(cluster, message, on_start_read, read);
         }
     }
     arena_reset(&arena);

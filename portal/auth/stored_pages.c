@@ -1,6 +1,5 @@
 #include "portal/auth/stored_pages.h"
 
-#include "base/arena.h"
 #include "portal/api/answer.h"
 #include "portal/auth/accounts.h"
 #include "portal/auth/device_token.h"
@@ -8,15 +7,12 @@
 #include "portal/auth/session_check.h"
 #include "portal/auth/sign_out.h"
 #include "portal/http/body.h"
-#include "proto/codec/guard.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <jansson.h>
 
 #include <stdlib.h>
 #include <string.h>
-
-enum { ARENA_LIMIT = 16 << 20 };
 
 struct question {
     struct portal *portal;
@@ -56,20 +52,14 @@ static bool has_role(const Zhurnal__V1__GetAccessResponse *access, bool must_be_
 static void on_access(void *arg, const struct nodes_answer *result)
 {
     struct question *question = arg;
-    struct arena arena;
-    arena_init(&arena, ARENA_LIMIT);
-    const Zhurnal__V1__GetAccessResponse *access = result->code == GRPC_OK
-        ? (const void *)guard_decode(
-              &zhurnal__v1__get_access_response__descriptor, result->reply, &arena, NULL)
-        : NULL;
+    const Zhurnal__V1__GetAccessResponse *access = result->message;
     if (access != NULL) {
         answer(question,
             access->blocked_index <= question->blocked_index &&
                 has_role(access, question->is_of_staff));
     } else {
-        answer_failure(question, result->code != GRPC_OK ? result->code : GRPC_INTERNAL);
+        answer_failure(question, result->code);
     }
-    arena_reset(&arena);
 }
 
 /* Below the level of SessionEnded, and after a restore, nobody knows whether it was closed. */
@@ -96,8 +86,7 @@ static void on_account(void *arg, const struct accounts_found *found)
         actor.person = question->of.person;
         request.actor = &actor;
         request.school = question->of.school;
-        nodes_call(question->portal->cluster, "/zhurnal.v1.JournalService/GetAccess", &request.base,
-            on_access, question);
+        nodes_call(question->portal->cluster, &request.base, on_access, question);
     }
 }
 

@@ -9,7 +9,6 @@
 #include "portal/auth/signin.h"
 #include "portal/calendar/ical.h"
 #include "portal/http/body.h"
-#include "proto/codec/guard.h"
 
 #include <jansson.h>
 #include <sodium.h>
@@ -22,7 +21,6 @@
 enum {
     DAYS_BACK = 14,
     DAYS_AHEAD = 42,
-    ARENA_LIMIT = 64 << 20,
     NUMBER_DIGITS = 20,
     DECIMAL = 10,
     /* Person, pupil and time, then their HMAC. */
@@ -112,19 +110,7 @@ static void ask_diary(const struct feed *wanted, const struct asking *asking)
     request.to_day = civil_day_of_number(today + asking->days_ahead);
     request.min_index = asking->min_index;
     request.with_hours = true;
-    nodes_call(feed->portal->cluster, "/zhurnal.v1.JournalService/GetDiary", &request.base,
-        asking->done, feed);
-}
-
-/* NULL: the node has refused, or there is no memory. */
-static const Zhurnal__V1__GetDiaryResponse *decode(
-    const struct nodes_answer *answer, struct arena *arena)
-{
-    arena_init(arena, ARENA_LIMIT);
-    return answer->code == GRPC_OK
-        ? (const void *)guard_decode(
-              &zhurnal__v1__get_diary_response__descriptor, answer->reply, arena, NULL)
-        : NULL;
+    nodes_call(feed->portal->cluster, &request.base, asking->done, feed);
 }
 
 /* ---- the calendar ---- */
@@ -147,8 +133,7 @@ static void send_calendar(const struct feed *feed, const Zhurnal__V1__GetDiaryRe
 static void on_calendar(void *arg, const struct nodes_answer *answer)
 {
     struct feed *feed = arg;
-    struct arena arena;
-    const Zhurnal__V1__GetDiaryResponse *diary = decode(answer, &arena);
+    const Zhurnal__V1__GetDiaryResponse *diary = answer->message;
     bool is_refused = answer->code == GRPC_PERMISSION_DENIED || answer->code == GRPC_NOT_FOUND;
     if (answer->as_of_ms != 0 || (diary == NULL && !is_refused) ||
         (diary != NULL && diary->level == 0)) { /* A node of an older version has no hours. */
@@ -158,7 +143,6 @@ static void on_calendar(void *arg, const struct nodes_answer *answer)
     } else {
         send_calendar(feed, diary);
     }
-    arena_reset(&arena);
     free(feed);
 }
 
@@ -194,15 +178,12 @@ void calendar_feed_take(struct portal *portal, struct http_request *request)
 static void on_address(void *arg, const struct nodes_answer *answer)
 {
     struct feed *feed = arg;
-    struct arena arena;
     uint8_t secret[SECRET_SIZE];
     char digits[SECRET_DIGITS + 1];
-    const Zhurnal__V1__GetDiaryResponse *diary = decode(answer, &arena);
+    const Zhurnal__V1__GetDiaryResponse *diary = answer->message;
     feed->request->as_of_ms = answer->as_of_ms;
-    if (answer->code != GRPC_OK) {
+    if (diary == NULL) {
         answer_refusal(feed->request, answer);
-    } else if (diary == NULL) {
-        refuse(feed->request, GRPC_RESOURCE_EXHAUSTED);
     } else if (diary->calendar_made_at_ms == 0) {
         answer_json(feed->request, json_object());
     } else {
@@ -213,7 +194,6 @@ static void on_address(void *arg, const struct nodes_answer *answer)
                 hex_encode(secret, sizeof secret, digits), ENDING, "madeAtMs",
                 (json_int_t)feed->made_at_ms));
     }
-    arena_reset(&arena);
     free(feed);
 }
 

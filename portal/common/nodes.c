@@ -1,29 +1,35 @@
 /* One call: to which nodes it goes, and in which order. */
 #include "base/buffer.h"
 #include "portal/common/nodes_private.h"
+#include "proto/codec/api_method.h"
+#include "proto/codec/guard.h"
 #include "rpc/outcome.h"
+#include <zhurnal/v1/account.pb-c.h>
+#include <zhurnal/v1/act.pb-c.h>
 #include <zhurnal/v1/cluster.pb-c.h>
+#include <zhurnal/v1/file.pb-c.h>
+#include <zhurnal/v1/journal.pb-c.h>
+#include <zhurnal/v1/reads.pb-c.h>
+#include <zhurnal/v1/report.pb-c.h>
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 enum {
-    PATH_SIZE = 128,
     /* A leader whose process has died is replaced within the first pauses. Each is twice as long as
      * the one before. */
     PAUSE_FIRST_MS = 60,
     PAUSE_DOUBLINGS = 3,
 };
 
-static const char APPEND[] = "/zhurnal.v1.JournalService/Append";
-
 struct call {
     struct nodes *cluster;
     LIST_ENTRY(call) open;
     struct rpc_stream *stream; /* NULL between two attempts. */
     struct outcome outcome;
-    char path[PATH_SIZE];
+    struct api_method method;
+    bool stays_encoded;
     uint8_t *request;
     size_t request_size;
     struct buffer reply;
@@ -71,6 +77,20 @@ static void end(struct call *call, const struct nodes_answer *answer)
     uv_close((uv_handle_t *)&call->pause, on_closed);
 }
 
+static void end_decoded(struct call *call, struct nodes_answer *answer)
+{
+    struct arena_start start; /* So the short answer to a write needs no malloc(). */
+    struct arena arena;
+    arena_init_in(&arena, guard_arena_limit(NODES_REPLY_MAX), &start);
+    answer->message = guard_decode(call->method.response, answer->reply, &arena, NULL);
+    if (answer->message == NULL) {
+        answer->code = GRPC_INTERNAL;
+        answer->sentence = "the answer of the cluster cannot be read";
+    }
+    end(call, answer);
+    arena_reset(&arena);
+}
+
 static void on_message(
     struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -89,16 +109,16 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
  * for an act the node waits for its silent members. */
 static uint64_t patience_ms(const struct call *call)
 {
-    static const char reports[] = "/zhurnal.v1.ReportService/";
-    bool is_report = strncmp(call->path, reports, sizeof reports - 1) == 0 ||
-        strcmp(call->path, "/zhurnal.v1.ReadsService/ListReads") == 0 ||
-        strcmp(call->path, "/zhurnal.v1.ActService/GetAct") == 0;
+    const ProtobufCServiceDescriptor *service = call->method.service;
+    bool is_report = service == &zhurnal__v1__report_service__descriptor ||
+        service == &zhurnal__v1__reads_service__descriptor ||
+        service == &zhurnal__v1__act_service__descriptor;
     unsigned count = 0;
     for (unsigned i = 0; i < call->cluster->count; i++) {
         count += call->cluster->nodes[i].channel != NULL;
     }
-    bool is_file =
-        strcmp(call->path, NODES_PUT_FILE) == 0 || strcmp(call->path, NODES_GET_FILE) == 0;
+    bool is_file = call->method.request == &zhurnal__v1__put_file_request__descriptor ||
+        call->method.request == &zhurnal__v1__get_file_request__descriptor;
     uint64_t whole_ms = is_file ? NODES_FILE_MS : NODES_TIMEOUT_MS;
     uint64_t part_ms = is_report || count == 0 ? whole_ms : whole_ms / count;
     uint64_t least_ms = call->cluster->slow_links ? nodes_refusal_ms(call->cluster) : 0;
@@ -107,19 +127,21 @@ static uint64_t patience_ms(const struct call *call)
 
 static bool asks_for_newest(const struct call *call)
 {
-    return strcmp(call->path, NODES_GET_CREDENTIAL) == 0 ||
-        strcmp(call->path, NODES_LIST_SCHOOLS) == 0;
+    return call->method.request == &zhurnal__v1__get_credential_request__descriptor ||
+        call->method.request == &zhurnal__v1__list_schools_request__descriptor;
 }
 
 static bool asks_for_fresh(const struct call *call)
 {
-    return call->as_of_ms == 0 && strcmp(call->path, APPEND) != 0 &&
-        strcmp(call->path, NODES_PUT_FILE) != 0;
+    return call->as_of_ms == 0 &&
+        call->method.request != &zhurnal__v1__append_request__descriptor &&
+        call->method.request != &zhurnal__v1__put_file_request__descriptor;
 }
 
 static void try_node(struct call *call, unsigned node)
 {
-    const struct rpc_stream_options options = {.path = call->path,
+    char path[API_PATH_SIZE];
+    const struct rpc_stream_options options = {.path = api_method_path(&call->method, path),
         .timeout_ms = patience_ms(call),
         .has_max_age = asks_for_fresh(call),
         .max_age_ms = asks_for_newest(call) ? 0 : NODES_MAX_AGE_MS,
@@ -251,7 +273,11 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     } else if (has_failed && call->has_old && call->as_of_ms == 0) {
         answer = too_old;
     }
-    end(call, &answer);
+    if (answer.code == GRPC_OK && !call->stays_encoded) {
+        end_decoded(call, &answer);
+    } else {
+        end(call, &answer);
+    }
 }
 
 static uint64_t min_index_of(const ProtobufCMessage *request)
@@ -265,7 +291,7 @@ static uint64_t min_index_of(const ProtobufCMessage *request)
     return index;
 }
 
-static void begin(struct nodes *cluster, const char *path, const ProtobufCMessage *request,
+static void begin(struct nodes *cluster, const ProtobufCMessage *request, bool stays_encoded,
     uint64_t again_ms, nodes_cb done, void *arg)
 {
     struct call *call = cluster->is_closed ? NULL : calloc(1, sizeof *call);
@@ -282,7 +308,8 @@ static void begin(struct nodes *cluster, const char *path, const ProtobufCMessag
     call->pause.data = call;
     call->done = done;
     call->arg = arg;
-    snprintf(call->path, sizeof call->path, "%s", path);
+    call->method = api_method_of(request);
+    call->stays_encoded = stays_encoded;
     call->request_size = protobuf_c_message_get_packed_size(request);
     call->request = malloc(call->request_size + 1);
     if (call->request == NULL) {
@@ -295,15 +322,20 @@ static void begin(struct nodes *cluster, const char *path, const ProtobufCMessag
     }
 }
 
-void nodes_call(struct nodes *cluster, const char *path, const ProtobufCMessage *request,
-    nodes_cb done, void *arg)
+void nodes_call(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg)
 {
-    begin(cluster, path, request, 0, done, arg);
+    begin(cluster, request, false, 0, done, arg);
+}
+
+void nodes_call_encoded(
+    struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg)
+{
+    begin(cluster, request, true, 0, done, arg);
 }
 
 void nodes_append(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg)
 {
-    begin(cluster, APPEND, request, cluster->slow_links ? NODES_SLOW_APPEND_MS : NODES_APPEND_MS,
+    begin(cluster, request, false, cluster->slow_links ? NODES_SLOW_APPEND_MS : NODES_APPEND_MS,
         done, arg);
 }
 
@@ -391,8 +423,7 @@ void nodes_newest(struct nodes *cluster, nodes_newest_cb done, void *arg)
         return;
     }
     *survey = (struct survey){.open = 1, .done = done, .arg = arg};
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.ClusterService/Status",
-        .response = &zhurnal__v1__status_response__descriptor,
+    const struct rpc_stream_options options = {
         .timeout_ms = links_timers(cluster->slow_links)->election_ms,
         .on_message = on_node_status,
         .on_status = on_question_end,

@@ -27,11 +27,6 @@ enum {
     NODES_WHY_SIZE = 600,
 };
 
-#define NODES_GET_CREDENTIAL "/zhurnal.v1.AccountService/GetCredential"
-#define NODES_PUT_FILE       "/zhurnal.v1.FileService/PutFile"
-#define NODES_GET_FILE       "/zhurnal.v1.FileService/GetFile"
-#define NODES_LIST_SCHOOLS   "/zhurnal.v1.ClusterService/ListSchools"
-
 struct nodes;
 struct rpc_channel;
 
@@ -43,6 +38,7 @@ struct nodes_answer {
     /* If code is GRPC_OK. The messages of a stream follow each other: protobuf reads them as one,
      * with all their repeated fields. */
     struct bytes reply;
+    const void *message; /* The same, decoded. NULL unless code is GRPC_OK. */
     /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
      * outcome_note() in rpc/outcome.h. */
     bool is_unknown;
@@ -91,10 +87,12 @@ struct rpc_channel *nodes_channel(
 void nodes_close(struct nodes *cluster);
 void nodes_free(struct nodes *cluster);
 
-/* path: "/zhurnal.v1.JournalService/GetPage". done is called once: later, or at once where there is
- * no memory or the cluster was closed. */
-void nodes_call(struct nodes *cluster, const char *path, const ProtobufCMessage *request,
-    nodes_cb done, void *arg);
+/* The request names its method. done is called once: later, or at once where there is no memory or
+ * the cluster was closed. */
+void nodes_call(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
+/* The same for a caller that decodes the reply itself. The answer has no `message`. */
+void nodes_call_encoded(
+    struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
 /* Append, for callers that cannot send the same bytes again: while nobody knows whether the entry
  * was recorded, as after the death of a leader, this does so for NODES_APPEND_MS. */
 void nodes_append(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
@@ -120,8 +118,8 @@ struct nodes_watch_events {
 };
 /* It ends when its node is found to be cut off. NULL: there are too many. No function of events
  * runs inside this one. */
-struct nodes_watch *nodes_watch(struct nodes *cluster, const char *path,
-    const ProtobufCMessage *request, const struct nodes_watch_events *events);
+struct nodes_watch *nodes_watch(struct nodes *cluster, const ProtobufCMessage *request,
+    const struct nodes_watch_events *events);
 void nodes_watch_cancel(struct nodes_watch *watch); /* on_end still comes. */
 
 #endif

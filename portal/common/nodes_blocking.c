@@ -1,5 +1,6 @@
 #include "portal/common/nodes_blocking.h"
 
+#include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "rpc/client.h"
 #include "rpc/status_details.h"
@@ -82,14 +83,13 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
     }
 }
 
-enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const char *path,
-    const ProtobufCMessage *request, const ProtobufCMessageDescriptor *type, struct arena *arena,
-    const void **reply)
+enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const ProtobufCMessage *request,
+    struct arena *arena, const void **reply)
 {
-    struct call call = {.caller = caller, .type = type, .arena = arena};
+    struct call call = {.caller = caller, .type = api_method_of(request).response, .arena = arena};
     caller->sentence[0] = '\0';
     (void)nodes_follow(caller->cluster, NULL); /* The loop has not run since the last call. */
-    nodes_call(caller->cluster, path, request, on_answer, &call);
+    nodes_call_encoded(caller->cluster, request, on_answer, &call);
     while (!call.is_done) {
         if (atomic_load(&caller->is_stopped)) {
             nodes_close(caller->cluster); /* Ends the call. */
@@ -133,7 +133,7 @@ enum grpc_code nodes_blocking_ask(
     struct nodes_blocking *caller, unsigned place, const struct nodes_question *question)
 {
     struct asking asking = {.caller = caller, .question = question};
-    const struct rpc_stream_options options = {.path = question->path,
+    const struct rpc_stream_options options = {.stays_encoded = true,
         .timeout_ms = question->timeout_ms,
         .has_max_age = question->needs_newest,
         .on_message = on_message,

@@ -30,15 +30,13 @@ void nodes_blocking_stop(struct nodes_blocking *caller);
 /* False: the caller was stopped meanwhile. */
 bool nodes_blocking_wait(struct nodes_blocking *caller, uint64_t ms);
 
-/* The answer's code. *reply, of this type, lives in the arena. GRPC_CANCELLED: the caller was
+/* The answer's code. *reply lives in the arena. GRPC_CANCELLED: the caller was
  * stopped. */
-enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const char *path,
-    const ProtobufCMessage *request, const ProtobufCMessageDescriptor *type, struct arena *arena,
-    const void **reply);
+enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const ProtobufCMessage *request,
+    struct arena *arena, const void **reply);
 
 /* A call to one node. */
 struct nodes_question {
-    const char *path;
     const ProtobufCMessage *request;
     bool needs_newest; /* The node refuses unless it has all that is committed. */
     uint64_t timeout_ms;

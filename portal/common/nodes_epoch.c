@@ -49,9 +49,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
 void nodes_follow_epoch(struct nodes_link *node)
 {
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
-    const struct rpc_stream_options options = {.path = "/zhurnal.v1.ClusterService/Status",
-        .response = &zhurnal__v1__status_response__descriptor,
-        .timeout_ms = NODES_TIMEOUT_MS,
+    const struct rpc_stream_options options = {.timeout_ms = NODES_TIMEOUT_MS,
         .on_message = on_message,
         .on_status = on_status,
         .user = node};

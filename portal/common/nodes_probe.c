@@ -110,7 +110,7 @@ static void probe(struct nodes_link *node)
     Zhurnal__V1__GetCredentialRequest request = ZHURNAL__V1__GET_CREDENTIAL_REQUEST__INIT;
     request.school = node->cluster->school;
     request.login_hmac = (ProtobufCBinaryData){sizeof nobody, nobody};
-    const struct rpc_stream_options options = {.path = NODES_GET_CREDENTIAL,
+    const struct rpc_stream_options options = {.stays_encoded = true,
         .timeout_ms = nodes_refusal_ms(node->cluster),
         .has_max_age = true,
         .max_age_ms = links_timers(node->cluster->slow_links)->probe_ms,

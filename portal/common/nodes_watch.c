@@ -71,8 +71,8 @@ static struct nodes_link *choose_node(struct nodes *cluster)
     return chosen;
 }
 
-struct nodes_watch *nodes_watch(struct nodes *cluster, const char *path,
-    const ProtobufCMessage *request, const struct nodes_watch_events *events)
+struct nodes_watch *nodes_watch(
+    struct nodes *cluster, const ProtobufCMessage *request, const struct nodes_watch_events *events)
 {
     struct nodes_link *node = choose_node(cluster);
     const bool is_full = node == NULL || node->watch_count >= NODES_WATCHES_MAX;
@@ -81,9 +81,7 @@ struct nodes_watch *nodes_watch(struct nodes *cluster, const char *path,
         return NULL;
     }
     *watch = (struct nodes_watch){.node = node, .events = *events};
-    const struct rpc_stream_options options = {.path = path,
-        .response = &zhurnal__v1__watch_changes_response__descriptor,
-        .has_max_age = true,
+    const struct rpc_stream_options options = {.has_max_age = true,
         .max_age_ms = NODES_MAX_AGE_MS,
         .on_taken_up = on_watch_begin,
         .on_message = on_watch_message,

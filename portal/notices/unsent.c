@@ -71,8 +71,7 @@ static enum grpc_code record(struct unsent *unsent, const uint8_t entry_id[UUID_
         struct arena arena;
         const void *reply;
         arena_init(&arena, UNSENT_ARENA_LIMIT);
-        code = nodes_blocking_call(&unsent->caller, "/zhurnal.v1.JournalService/Append",
-            &builder.request.base, &zhurnal__v1__append_response__descriptor, &arena, &reply);
+        code = nodes_blocking_call(&unsent->caller, &builder.request.base, &arena, &reply);
         if (code == GRPC_OK) {
             *index = ((const Zhurnal__V1__AppendResponse *)reply)->index;
         }
@@ -248,9 +247,7 @@ static enum grpc_code list_notices(struct unsent *unsent, Zhurnal__V1__ListNotic
     request->min_index = unsent->min_index;
     request->with_all_topics = true;
     request->with_push = courier_has(unsent->config, COURIER_PUSH);
-    enum grpc_code code =
-        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.NoticeService/ListNotices",
-            &request->base, &zhurnal__v1__list_notices_response__descriptor, arena, reply);
+    enum grpc_code code = nodes_blocking_call(&unsent->caller, &request->base, arena, reply);
     const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
     if (answer != NULL && answer->school_time_ms > 0) {
         unsent->school_ahead_ms = answer->school_time_ms - wall_clock_ms();
@@ -281,9 +278,7 @@ static void read_school_name(struct unsent *unsent)
     struct arena arena;
     const void *message = NULL;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
-    enum grpc_code code =
-        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.ClusterService/ListSchools",
-            &request.base, &zhurnal__v1__list_schools_response__descriptor, &arena, &message);
+    enum grpc_code code = nodes_blocking_call(&unsent->caller, &request.base, &arena, &message);
     const Zhurnal__V1__ListSchoolsResponse *reply = message;
     for (size_t i = 0; code == GRPC_OK && i < reply->n_schools; i++) {
         const Zhurnal__V1__ListedSchool *listed = reply->schools[i];
@@ -341,9 +336,7 @@ static enum grpc_code check_subscription(
     request.with_push = notice->ref->device != 0;
     request.min_index = unsent->min_index;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
-    enum grpc_code code =
-        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.NoticeService/ListSubscriptions",
-            &request.base, &zhurnal__v1__list_subscriptions_response__descriptor, &arena, &message);
+    enum grpc_code code = nodes_blocking_call(&unsent->caller, &request.base, &arena, &message);
     const Zhurnal__V1__ListSubscriptionsResponse *reply = message;
     bool holds = false;
     for (size_t i = 0; code == GRPC_OK && i < reply->n_subscriptions && !holds; i++) {
@@ -369,9 +362,7 @@ static enum grpc_code check_access(struct unsent *unsent, const Zhurnal__V1__Not
     request.school = unsent->config->school;
     request.min_index = unsent->min_index;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
-    enum grpc_code code =
-        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.JournalService/GetAccess", &request.base,
-            &zhurnal__v1__get_access_response__descriptor, &arena, &message);
+    enum grpc_code code = nodes_blocking_call(&unsent->caller, &request.base, &arena, &message);
     const Zhurnal__V1__GetAccessResponse *reply = message;
     bool may = false;
     for (size_t i = 0; code == GRPC_OK && i < reply->n_grants && !may; i++) {

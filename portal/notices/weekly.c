@@ -66,8 +66,7 @@ bool weekly_text(int file, struct unsent *unsent, const Zhurnal__V1__NoticeRef *
     request.min_index = notice->index;
     arena_init(&arena, ARENA_LIMIT);
     const char *note =
-        nodes_blocking_call(&unsent->caller, "/zhurnal.v1.JournalService/GetProof", &request.base,
-            &zhurnal__v1__get_proof_response__descriptor, &arena, &reply) == GRPC_OK
+        nodes_blocking_call(&unsent->caller, &request.base, &arena, &reply) == GRPC_OK
         ? ((const Zhurnal__V1__GetProofResponse *)reply)->checkpoint
         : "";
     struct checkpoint checkpoint;

@@ -1,6 +1,7 @@
 #include "base/directory.h"
 #include "base/time/time_units.h"
 #include "portal/witness/look_job.h"
+#include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_look.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -30,10 +31,10 @@ static bool decode(void *arg, struct bytes message)
     return decoding->reply != NULL;
 }
 
-const void *look_ask(struct look *look, unsigned place, struct nodes_question question,
-    const ProtobufCMessageDescriptor *type)
+const void *look_ask(struct look *look, unsigned place, struct nodes_question question)
 {
-    struct decoding decoding = {.type = type, .arena = &look->reply};
+    struct decoding decoding = {
+        .type = api_method_of(question.request).response, .arena = &look->reply};
     arena_reset(&look->reply);
     question.timeout_ms = ASK_MS;
     question.take = decode;
@@ -49,10 +50,8 @@ const Zhurnal__V1__GetProofResponse *look_ask_proof(
     request.school = look->options->school;
     request.old_size = old_size;
     request.leaves_from = leaves_from;
-    return look_ask(look, place,
-        (struct nodes_question){
-            .path = PROOF_REPLY_PATH, .request = &request.base, .needs_newest = true},
-        &zhurnal__v1__get_proof_response__descriptor);
+    return look_ask(
+        look, place, (struct nodes_question){.request = &request.base, .needs_newest = true});
 }
 
 /* Also a node that lags or is cut off answers this. It may be the only one that holds an alarm. */
@@ -60,9 +59,7 @@ static const Zhurnal__V1__GetProofResponse *ask_at_any_age(struct look *look, un
 {
     Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
     request.school = look->options->school;
-    return look_ask(look, place,
-        (struct nodes_question){.path = PROOF_REPLY_PATH, .request = &request.base},
-        &zhurnal__v1__get_proof_response__descriptor);
+    return look_ask(look, place, (struct nodes_question){.request = &request.base});
 }
 
 static void note_failure(struct look *look, const struct error *err)
@@ -201,10 +198,7 @@ static json_t *ask_self_checks(struct look *look)
     for (unsigned place = 0; place < CONTACTS_NODES_MAX; place++) {
         const Zhurnal__V1__StatusResponse *status = !look->answers[place]
             ? NULL
-            : look_ask(look, place,
-                  (struct nodes_question){
-                      .path = "/zhurnal.v1.ClusterService/Status", .request = &request.base},
-                  &zhurnal__v1__status_response__descriptor);
+            : look_ask(look, place, (struct nodes_question){.request = &request.base});
         bool is_new = status != NULL && status->n_groups > 0;
         for (size_t i = 0; is_new && i < count; i++) {
             is_new = nodes[i] != status->node;

@@ -36,8 +36,7 @@ struct look {
 };
 
 /* Asks one node. The reply lives until the next call. NULL: the call failed. */
-const void *look_ask(struct look *look, unsigned place, struct nodes_question question,
-    const ProtobufCMessageDescriptor *type);
+const void *look_ask(struct look *look, unsigned place, struct nodes_question question);
 /* The same for GetProof, at a node that must be fresh. */
 const Zhurnal__V1__GetProofResponse *look_ask_proof(
     struct look *look, unsigned place, uint64_t old_size, uint64_t leaves_from);

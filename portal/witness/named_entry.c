@@ -26,9 +26,8 @@ static const Zhurnal__V1__ReplayResponse *entry_from(
     request.n_schools = 1;
     request.from_index = index;
     request.limit = 1;
-    const Zhurnal__V1__ReplayResponse *record = look_ask(look, place,
-        (struct nodes_question){.path = "/zhurnal.v1.LogService/Replay", .request = &request.base},
-        &zhurnal__v1__replay_response__descriptor);
+    const Zhurnal__V1__ReplayResponse *record =
+        look_ask(look, place, (struct nodes_question){.request = &request.base});
     return record != NULL && record->verdict != NULL ? record : NULL;
 }
 

@@ -5,8 +5,6 @@
 #include "proto/proof/checkpoint.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
-#define PROOF_REPLY_PATH "/zhurnal.v1.JournalService/GetProof"
-
 /* The checkpoint that the node serves. It checks no signature. False: there is none. */
 bool proof_reply_checkpoint(const Zhurnal__V1__GetProofResponse *reply, struct checkpoint *served);
 /* Whether the reply proves that `old` is the beginning of the tree that the node serves. */

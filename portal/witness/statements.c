@@ -58,11 +58,8 @@ bool statements_list_witnesses(struct look *look, unsigned place)
 {
     Zhurnal__V1__ListWitnessesRequest request = ZHURNAL__V1__LIST_WITNESSES_REQUEST__INIT;
     request.school = look->options->school;
-    const Zhurnal__V1__ListWitnessesResponse *reply = look_ask(look, place,
-        (struct nodes_question){.path = "/zhurnal.v1.JournalService/ListWitnesses",
-            .request = &request.base,
-            .needs_newest = true},
-        &zhurnal__v1__list_witnesses_response__descriptor);
+    const Zhurnal__V1__ListWitnessesResponse *reply = look_ask(
+        look, place, (struct nodes_question){.request = &request.base, .needs_newest = true});
     if (reply == NULL) {
         return false;
     }

@@ -3,7 +3,7 @@
  *     struct order_exchange exchange;
  *     order_exchange_begin(&exchange, orders);
  *     do {
- *         call ORDER_EXCHANGE_PATH with exchange.request;
+ *         call ExchangeOrders with exchange.request;
  *         status = order_exchange_take(&exchange, response, &err);
  *     } while (status == STATUS_OK && exchange.again);
  *
@@ -17,8 +17,6 @@
 
 #include "base/arena.h"
 #include "rpc/orders/orders.h"
-
-#define ORDER_EXCHANGE_PATH "/zhurnal.v1.ClusterService/ExchangeOrders"
 
 /* So many orders travel in one message, because the receiver's loop checks their signatures. */
 enum { ORDER_EXCHANGE_BATCH = 16 };

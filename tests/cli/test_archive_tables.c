@@ -491,7 +491,7 @@ static void it_agrees_in_a_school_with_every_kind_of_cell(void **state)
 /* Each of these acts once, before the call that x->arg names. */
 static void block_meanwhile(struct archive_fixture *x, const struct document_call *call)
 {
-    if (x->arg != NULL && strstr(call->path, x->arg) != NULL) {
+    if (x->arg != NULL && strstr(call->request->descriptor->short_name, x->arg) != NULL) {
         STORY(x->f, HEAD, MONDAY,
             "{'texts_blocked': {'person': 42, 'categories': [3], 'reason': 2}}");
         x->arg = NULL;
@@ -500,7 +500,7 @@ static void block_meanwhile(struct archive_fixture *x, const struct document_cal
 
 static void pass_midnight(struct archive_fixture *x, const struct document_call *call)
 {
-    if (x->arg != NULL && strstr(call->path, x->arg) != NULL) {
+    if (x->arg != NULL && strstr(call->request->descriptor->short_name, x->arg) != NULL) {
         rules_wait_until(x->f, TUESDAY, AT(0, 1));
         x->arg = NULL;
     }
@@ -523,7 +523,7 @@ static void it_begins_again_after_a_block_or_at_midnight(void **state)
 
 static void rename_meanwhile(struct archive_fixture *x, const struct document_call *call)
 {
-    if (x->arg != NULL && strstr(call->path, x->arg) != NULL) {
+    if (x->arg != NULL && strstr(call->request->descriptor->short_name, x->arg) != NULL) {
         STORY(x->f, SECRETARY, MONDAY, "{'person_updated': {'person': 41, 'surname_part': 1}}");
         x->arg = NULL;
     }

@@ -549,7 +549,7 @@ static void print_paper(
         .person = DEPUTY,
         .role = ZHURNAL__V1__ROLE__ROLE_DEPUTY});
     struct document_calls *calls = paper_calls(paper);
-    while (strstr(calls->next.path, "GetProof") == NULL) {
+    while (strstr(calls->next.request->descriptor->short_name, "GetProof") == NULL) {
         if (calls->take(calls->arg, answer(f, calls->next.request), &err) != STATUS_OK) {
             fail_msg("%s: %s", paper_kind_name(kind), err.text);
         }

@@ -4,6 +4,7 @@
 #include "base/hex.h"
 #include "base/sha256.h"
 #include "documents/paper/paper.h"
+#include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "tests/lib/test.h"
@@ -238,7 +239,7 @@ static bool record(struct nodes *nodes, const Zhurnal__V1__AppendRequest *reques
 static void take(struct nodes *nodes, const struct document_calls *calls)
 {
     const struct document_call *call = &calls->next;
-    const char *method = strrchr(call->path, '/') + 1;
+    const char *method = api_method_of(call->request).name;
     const char *json = answer_to(nodes, method);
     struct bytes answer = {0};
     struct error err = {0};

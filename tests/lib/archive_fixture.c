@@ -167,9 +167,10 @@ struct year_archive *archive_fixture_make(struct archive_fixture *x, uint64_t ye
         if (x->before_call != NULL) {
             x->before_call(x, &m.calls->next);
         }
-        status = m.calls->next.is_stream                     ? answer_replay(&m)
-            : strstr(m.calls->next.path, "GetProof") != NULL ? answer_proof(&m)
-                                                             : answer_read(&m);
+        status = m.calls->next.is_stream ? answer_replay(&m)
+            : strstr(m.calls->next.request->descriptor->short_name, "GetProof") != NULL
+            ? answer_proof(&m)
+            : answer_read(&m);
         arena_reuse(&m.arena);
     }
     arena_reset(&m.arena);

@@ -30,7 +30,7 @@ static int tear_down(void **state)
 
 static int translate(const char *name, const char *json, void *request)
 {
-    struct calls_method method;
+    struct api_method method;
     struct error err = {0};
     assert_true(calls_find(name, &method));
     return calls_translate(&method, bytes_of(json, strlen(json)), &anna, &arena, request, &err);
@@ -102,9 +102,9 @@ static void every_open_call_is_made_for_somebody(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof open / sizeof *open; i++) {
         for (unsigned k = 0; k < open[i]->n_methods; k++) {
-            char name[CALLS_PATH_SIZE];
+            char name[API_PATH_SIZE];
             void *request;
-            struct calls_method method;
+            struct api_method method;
             (void)snprintf(
                 name, sizeof name, "%s/%s", open[i]->short_name, open[i]->methods[k].name);
             if (calls_find(name, &method)) {
@@ -124,11 +124,11 @@ static void all_other_services_are_closed(void **state)
         &zhurnal__v1__cluster_service__descriptor};
     static const char *const others[] = {
         "", "/", "JournalService", "JournalService/", "JournalService/GetPage/", "/GetPage"};
-    struct calls_method method;
+    struct api_method method;
     (void)state;
     for (size_t i = 0; i < sizeof closed / sizeof *closed; i++) {
         for (unsigned k = 0; k < closed[i]->n_methods; k++) {
-            char name[CALLS_PATH_SIZE];
+            char name[API_PATH_SIZE];
             (void)snprintf(
                 name, sizeof name, "%s/%s", closed[i]->short_name, closed[i]->methods[k].name);
             assert_false(calls_find(name, &method));

@@ -171,8 +171,6 @@ static void show_progress(const void *archive, struct progress *progress)
 
 static int register_archive(const struct context *context)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/Append",
-        .response = &zhurnal__v1__append_response__descriptor};
     Zhurnal__V1__PrintoutIssued issued;
     struct draft_builder builder;
     struct rpc_answer answer;
@@ -181,7 +179,7 @@ static int register_archive(const struct context *context)
     draft_builder_set_actor(&builder, job.options.person, ZHURNAL__V1__ROLE__ROLE_HEAD);
     uuid7(wall_clock_ms(), builder.id);
     year_archive_fill_event(job.archive, &builder.event, &issued);
-    if (session_call(&job.session, &call, &builder.request.base, &answer) != GRPC_OK) {
+    if (session_call(&job.session, &builder.request.base, &answer) != GRPC_OK) {
         say("the archive is whole, but the journal has not confirmed its registration");
         code = say_failure(answer.code, answer.sentence);
     } else if (!context->json) {

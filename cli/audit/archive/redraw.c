@@ -135,7 +135,8 @@ static int answer(const struct journal_reader *reader, const struct document_cal
     size_t i = 0;
     while (READS[i].request != request->descriptor) {
         if (++i == sizeof READS / sizeof *READS) {
-            return error_set(err, STATUS_UNIMPLEMENTED, "%s needs a node", calls->next.path);
+            return error_set(
+                err, STATUS_UNIMPLEMENTED, "%s needs a node", request->descriptor->short_name);
         }
     }
     int status = reading_answer(reader, &READS[i].call, request, arena, &reply, err);

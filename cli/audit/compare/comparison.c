@@ -116,53 +116,36 @@ static void note_uncompared(
 struct fetch {
     struct asking *asking;
     struct asked_node *node;
-    enum grpc_code code;
-    bool is_unreadable;
 };
 
-static void on_message(
-    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
+static bool take_served(void *arg, const ProtobufCMessage *message, struct bytes encoded)
 {
-    struct fetch *fetch = rpc_stream_user(stream);
+    struct fetch *fetch = arg;
     struct asking *a = fetch->asking;
     (void)message;
-    if (!fetch->is_unreadable &&
-        question_answer_add(&a->served, &a->call, encoded, &fetch->node->why) != STATUS_OK) {
-        fetch->is_unreadable = true;
-        rpc_stream_cancel(stream);
-    }
-}
-
-static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
-{
-    struct fetch *fetch = rpc_stream_user(stream);
-    fetch->code = fetch->is_unreadable ? GRPC_INTERNAL : result->code;
-    if (!fetch->is_unreadable) {
-        (void)error_set(&fetch->node->why, STATUS_UNAVAILABLE, "%s", result->sentence);
-    }
-    uv_stop(&fetch->node->source.session->loop);
+    return question_answer_add(&a->served, &a->call, encoded, &fetch->node->why) == STATUS_OK;
 }
 
 static enum grpc_code fetch_answer(struct asking *a, struct asked_node *node)
 {
     struct cli_session *session = node->source.session;
-    struct rpc_channel *channel = session_channel(session, node->source.endpoint);
-    struct fetch fetch = {.asking = a, .node = node, .code = GRPC_UNAVAILABLE};
     const uint64_t timeout_ms = session->context->timeout_s * MS_IN_S;
+    struct fetch fetch = {.asking = a, .node = node};
+    struct session_stream stream = {.take = take_served,
+        .arg = &fetch,
+        .stays_encoded = true,
+        .timeout_ms = timeout_ms + (is_report(&a->question) ? REPORT_TIMEOUT_MS : 0)};
     question_answer_clear(&a->served);
     question_make_call(&a->question, rebuild_index(&a->comparison->rebuild), &a->call);
-    const struct rpc_stream_options options = {.path = a->call.path,
-        .timeout_ms = timeout_ms + (is_report(&a->question) ? REPORT_TIMEOUT_MS : 0),
-        .on_message = on_message,
-        .on_status = on_status,
-        .user = &fetch};
-    if (channel != NULL && rpc_unary_start(channel, &options, &a->call.request.base) != NULL) {
-        (void)uv_run(&session->loop, UV_RUN_DEFAULT); /* on_status() stops it. */
+    (void)session_stream(session, node->source.endpoint, &a->call.request.base, &stream);
+    if (!stream.is_cancelled) {
+        (void)error_set(&node->why, STATUS_UNAVAILABLE, "%s", stream.sentence);
     }
-    if (fetch.code != GRPC_OK) {
+    const enum grpc_code code = stream.is_cancelled ? GRPC_INTERNAL : stream.code;
+    if (code != GRPC_OK) {
         question_answer_clear(&a->served);
     }
-    return fetch.code == GRPC_OK && a->served.message == NULL ? GRPC_INTERNAL : fetch.code;
+    return code == GRPC_OK && a->served.message == NULL ? GRPC_INTERNAL : code;
 }
 
 /* Gets the node's answer, and brings the rebuild to its index. */

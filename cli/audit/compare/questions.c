@@ -293,7 +293,6 @@ static void make_report_call(const struct question *question, struct question_ca
 {
     Zhurnal__V1__RunReportRequest *request = &call->request.report;
     (void)catalogue_find(question->report, &call->report); /* The name comes from there. */
-    call->path = "/zhurnal.v1.ReportService/RunReport";
     call->local.reply = &zhurnal__v1__run_report_response__descriptor;
     zhurnal__v1__run_report_request__init(request);
     request->name = (char *)(uintptr_t)question->report; /* The message is only read. */
@@ -311,9 +310,8 @@ static void make_report_call(const struct question *question, struct question_ca
     }
 }
 
-#define BEGIN_CALL(call, method, name, member)                                                \
-    ((call)->path = "/zhurnal.v1.JournalService/" method,                                     \
-        (call)->local =                                                                       \
+#define BEGIN_CALL(call, name, member)                                                        \
+    ((call)->local =                                                                          \
             (struct reading_call){reads_##name, &zhurnal__v1__##name##_response__descriptor}, \
         zhurnal__v1__##name##_request__init(&(call)->request.member))
 
@@ -330,22 +328,22 @@ void question_make_call(
 {
     *call = (struct question_call){0};
     if (question->kind == QUESTION_CLASS) {
-        BEGIN_CALL(call, "GetClass", get_class, of_class);
+        BEGIN_CALL(call, get_class, of_class);
         call->request.of_class.class_id = question->class_id;
         call->request.of_class.period = question->period;
         call->request.of_class.all_periods = true;
     } else if (question->kind == QUESTION_PAGE) {
-        BEGIN_CALL(call, "GetPage", get_page, page);
+        BEGIN_CALL(call, get_page, page);
         call->request.page.page = question->page;
         call->request.page.from_day = question->days.from;
     } else if (question->kind == QUESTION_DIARY) {
-        BEGIN_CALL(call, "GetDiary", get_diary, diary);
+        BEGIN_CALL(call, get_diary, diary);
         call->request.diary.pupil = question->pupil;
         call->request.diary.from_day = question->days.from;
         call->request.diary.to_day = question->days.to;
         call->request.diary.with_hours = question->days.to != 0;
     } else if (question->kind == QUESTION_CARD) {
-        BEGIN_CALL(call, "GetReportCard", get_report_card, card);
+        BEGIN_CALL(call, get_report_card, card);
         call->request.card.pupil = question->pupil;
         call->request.card.year = question->year;
         call->request.card.for_next_school = true;

@@ -44,7 +44,6 @@ int questions_list(const struct journal_reader *reader, uint64_t school,
 
 /* A question as a call. It points into itself, so it may not move. */
 struct question_call {
-    const char *path;
     struct reading_call local; /* A report has no function here. */
     union {
         ProtobufCMessage base;

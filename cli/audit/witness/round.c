@@ -57,13 +57,11 @@ static void forget_answer(struct round *round)
 }
 
 /* The result is valid until the next call. A node that does not answer is not asked again. */
-static const void *call(struct round *round, const struct rpc_stream_options *options,
-    const ProtobufCMessage *request, struct error *err)
+static const void *call(struct round *round, const ProtobufCMessage *request, struct error *err)
 {
     forget_answer(round);
     round->has_answer = true;
-    enum grpc_code code =
-        session_call_at(round->session, round->at, options, request, &round->answer);
+    enum grpc_code code = session_call_at(round->session, round->at, request, 0, &round->answer);
     if (code == GRPC_OK) {
         return round->answer.message;
     }
@@ -77,12 +75,10 @@ static const void *call(struct round *round, const struct rpc_stream_options *op
 static const Zhurnal__V1__GetProofResponse *get_proof(
     struct round *round, uint64_t leaves_from, struct error *err)
 {
-    static const struct rpc_stream_options options = {.path = "/zhurnal.v1.JournalService/GetProof",
-        .response = &zhurnal__v1__get_proof_response__descriptor};
     Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
     request.school = round->school;
     request.leaves_from = leaves_from;
-    return call(round, &options, &request.base, err);
+    return call(round, &request.base, err);
 }
 
 static int ask(
@@ -310,9 +306,6 @@ static int look_at_nodes(struct round *round, struct witness_school *kept,
 
 static void hand_in(struct round *round, struct bytes note)
 {
-    static const struct rpc_stream_options options = {
-        .path = "/zhurnal.v1.WitnessService/PutStatement",
-        .response = &zhurnal__v1__put_statement_response__descriptor};
     char key[NOTE_KEY_TEXT_SIZE];
     Zhurnal__V1__PutStatementRequest request = ZHURNAL__V1__PUT_STATEMENT_REQUEST__INIT;
     request.key = note_key_text(&round->home->signer.key, key);
@@ -323,7 +316,7 @@ static void hand_in(struct round *round, struct bytes note)
             continue;
         }
         const Zhurnal__V1__PutStatementResponse *response =
-            request.note != NULL ? call(round, &options, &request.base, &err) : NULL;
+            request.note != NULL ? call(round, &request.base, &err) : NULL;
         if (response == NULL) {
             error_wrap(&err, err.status, "it has not taken what the witness has signed");
             note_failure(round, round->at, &err);

@@ -77,11 +77,8 @@ static int find_heads(
 /* Sets *is_denied, and says nothing, if the request's person may not read the roster. */
 static int read_page(struct cli_session *session, struct lists *lists, bool *is_denied)
 {
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/GetRoster",
-        .response = &zhurnal__v1__get_roster_response__descriptor};
     struct rpc_answer answer;
-    const enum grpc_code code =
-        session_call(session, &call, &lists_next_read(lists)->base, &answer);
+    const enum grpc_code code = session_call(session, &lists_next_read(lists)->base, &answer);
     int result = EXIT_REFUSED;
     if (is_denied != NULL) {
         *is_denied = code == GRPC_PERMISSION_DENIED;
@@ -140,21 +137,13 @@ int import_read_journal(struct cli_session *session, struct lists *lists, uint64
 
 /* ---- recording ---- */
 
-static enum grpc_code append(struct cli_session *session, const Zhurnal__V1__AppendRequest *request,
-    struct outcome *outcome, struct rpc_answer *answer)
-{
-    const struct rpc_stream_options call = {.path = "/zhurnal.v1.JournalService/Append",
-        .response = &zhurnal__v1__append_response__descriptor};
-    return session_call_again(session, &call, &request->base, outcome, answer);
-}
-
 bool import_stands(struct cli_session *session, const struct lists_entry *entry)
 {
     Zhurnal__V1__AppendRequest request = *entry->request;
     struct rpc_answer answer;
     request.check_only = true;
     struct outcome outcome = outcome_of(&request.base);
-    const enum grpc_code code = append(session, &request, &outcome, &answer);
+    const enum grpc_code code = session_call_again(session, &request.base, &outcome, &answer);
     rpc_answer_deinit(&answer);
     return code == GRPC_ALREADY_EXISTS;
 }
@@ -182,7 +171,7 @@ int import_record(
     int result = EXIT_OK;
     for (unsigned tries = 0; code == GRPC_UNAVAILABLE && tries < RETRIES; tries++) {
         uv_sleep(tries > 0 ? PAUSE_MS : 0);
-        code = append(session, entry->request, &outcome, &answer);
+        code = session_call_again(session, &entry->request->base, &outcome, &answer);
         if (draft->actor == NULL && code == GRPC_ALREADY_EXISTS) {
             code = GRPC_OK; /* The node that import_stands() has asked was behind. */
         }

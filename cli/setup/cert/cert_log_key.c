@@ -156,16 +156,13 @@ static int find_key(struct giving *giving, bool is_new)
 static void give(
     struct giving *giving, unsigned endpoint, const Zhurnal__V1__SetLogKeyRequest *request)
 {
-    static const struct rpc_stream_options call = {.path = "/zhurnal.v1.ClusterService/SetLogKey",
-        .response = &zhurnal__v1__set_log_key_response__descriptor};
     struct order_round *round = &giving->round;
     const Zhurnal__V1__StatusResponse *status = round->status[endpoint];
     const char *address = round->context.endpoints[endpoint];
     const char *result = "not reached";
     char name[NODE_NAME_SIZE];
     struct rpc_answer answer;
-    enum grpc_code code =
-        session_call_at(&round->session, endpoint, &call, &request->base, &answer);
+    enum grpc_code code = session_call_at(&round->session, endpoint, &request->base, 0, &answer);
     if (code == GRPC_OK) {
         const Zhurnal__V1__SetLogKeyResponse *response = (const void *)answer.message;
         result = response->changed ? "has the key now" : "had the key already";

@@ -1,0 +1,30 @@
+/* The methods of the API. No two take the same type of request, so a request names its method, and
+ * no caller spells out a path or the type of a response. The calls between nodes are not here.
+ *
+ * Pure; any thread. */
+#ifndef PROTO_CODEC_API_METHOD_H
+#define PROTO_CODEC_API_METHOD_H
+
+#include <protobuf-c/protobuf-c.h>
+
+#include <stdbool.h>
+
+enum { API_PATH_SIZE = 128 };
+
+struct api_method {
+    const ProtobufCServiceDescriptor *service;
+    const char *name; /* "GetPage" */
+    const ProtobufCMessageDescriptor *request, *response;
+};
+
+/* Methods are counted from 0. False: there are not so many. */
+bool api_method_at(unsigned number, struct api_method *method);
+/* name is "GetPage" or "JournalService/GetPage". False: there is none. */
+bool api_method_find(const char *name, struct api_method *method);
+/* The message must be the request of a method. */
+struct api_method api_method_of(const ProtobufCMessage *request);
+
+/* Returns path, which is then such as "/zhurnal.v1.JournalService/GetPage". */
+const char *api_method_path(const struct api_method *method, char path[API_PATH_SIZE]);
+
+#endif
