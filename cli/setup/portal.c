@@ -1,10 +1,337 @@
-/* zhurnalctl portal: its command line, and `add`, which pairs a machine that serves browsers. */
+/* zhurnalctl portal: pairs, lists and removes the machines that serve browsers. */
+#include "base/node_name.h"
+#include "base/time/duration.h"
+#include "base/time/wall_clock.h"
+#include "cli/client/order_round.h"
+#include "cli/client/session.h"
 #include "cli/common/json_out.h"
-#include "cli/setup/portal_known.h"
+#include "cli/common/table.h"
+#include "cli/common/text.h"
 #include "cli/setup/shared_name.h"
+#include "rpc/cluster_health/served.h"
+#include "rpc/orders/orders_sign.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
+
+/* ---- portal list and remove ---- */
+
+/* Both go by what the cluster knows, never by the
+ * inventory. Each returns the exit code. */
+
+enum { SCHOOLS_MAX = 1024 };
+
+/* A copy of a text from another machine. It outlives the answers, and fills one cell of a table. */
+struct shown {
+    char text[HEALTH_LINE_SIZE];
+};
+
+static struct order_round asked;
+static struct served served;
+
+static struct shown shown_of(const char *text)
+{
+    struct shown shown;
+    (void)snprintf(shown.text, sizeof shown.text, "%s", text);
+    for (char *at = shown.text; *at != '\0'; at++) {
+        *at = (char)(*at == '\t' ? ' ' : *at);
+    }
+    return shown;
+}
+
+static int compare(const void *left, const void *right)
+{
+    const struct served_portal *a = left, *b = right;
+    return served_has_ended(a) != served_has_ended(b) ? served_has_ended(a) - served_has_ended(b)
+                                                      : strcmp(a->name, b->name);
+}
+
+/* Call order_round_close() in every case. */
+static int ask(const struct context *context, bool must_sign)
+{
+    struct health_node nodes[ENDPOINTS_MAX];
+    bool is_told = false;
+    int code = order_round_open(&asked, context, must_sign);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    if (asked.is_online) {
+        order_round_ask_again(&asked); /* The directory may have brought them orders. */
+    }
+    for (unsigned i = 0; i < asked.context.endpoint_count; i++) {
+        nodes[i] = (struct health_node){.status = asked.status[i]};
+        is_told = is_told || (asked.status[i] != NULL && asked.status[i]->orders != NULL);
+    }
+    if (!is_told) {
+        say("no node tells of the portals: name one that runs by --endpoint, and call as an "
+            "operator");
+        return EXIT_UNREACHABLE;
+    }
+    served_find(&served, nodes, asked.context.endpoint_count, wall_clock_ms());
+    qsort(served.portals, served.count, sizeof *served.portals, compare);
+    return EXIT_OK;
+}
+
+/* ---- list ---- */
+
+static size_t list_schools(const struct served_portal *portal, uint64_t schools[SCHOOLS_MAX])
+{
+    size_t count = 0;
+    for (uint64_t id = 0; count < SCHOOLS_MAX && (id = served_next_school(portal, id)) != 0;) {
+        schools[count++] = id;
+    }
+    return count;
+}
+
+/* Programs read these words. */
+static const char *state_of(const struct served_portal *portal)
+{
+    static const char *const words[] = {[SERVED_REPORTS] = "ok",
+        [SERVED_AWAITED] = "awaited",
+        [SERVED_SILENT] = "silent",
+        [SERVED_REVOKED] = "revoked",
+        [SERVED_REMOVED] = "removed"};
+    if (portal->state == SERVED_REPORTS && served_address_fails(portal)) {
+        return "unreachable";
+    }
+    for (uint64_t id = 0;
+         portal->state == SERVED_REPORTS && (id = served_next_school(portal, id)) != 0;) {
+        if (!served_works(&served, portal, id)) {
+            return "faulty";
+        }
+    }
+    return words[portal->state];
+}
+
+/* Pairing calls a portal after the node on its machine, if there is one. 0: there is none. */
+static uint64_t node_of(const struct served_portal *portal)
+{
+    const char *dash = strchr(portal->name, '-');
+    char text[HEX_ID_SIZE];
+    uint64_t id = 0;
+    if (dash == NULL || !hex_parse_id(dash + 1, &id)) {
+        return 0;
+    }
+    if (orders_certify(asked.district.orders, IDENTITY_NODE, dash + 1)) {
+        return id;
+    }
+    /* A machine that was paired again has a count before the id. */
+    id = orders_portal_node(id);
+    return orders_certify(asked.district.orders, IDENTITY_NODE, hex_id(id, text)) ? id : 0;
+}
+
+static const Zhurnal__V1__PortalReport *report_of(const struct served_portal *portal)
+{
+    static const Zhurnal__V1__PortalReport none = ZHURNAL__V1__PORTAL_REPORT__INIT;
+    return portal->report != NULL ? portal->report : &none;
+}
+
+static json_t *text_or_null(const char *text)
+{
+    return json_out_text(text[0] != '\0' ? text : NULL);
+}
+
+static int print_json(const struct served_portal *portal)
+{
+    const Zhurnal__V1__PortalReport *report = report_of(portal);
+    json_t *schools = json_array();
+    for (uint64_t id = 0; (id = served_next_school(portal, id)) != 0;) {
+        (void)json_array_append_new(schools, json_out_decimal(id));
+    }
+    return json_out_print(json_pack("{so so so so so so so ss so}", "portal",
+        json_out_text(portal->name), "schools", schools, "address", text_or_null(report->address),
+        "subName", text_or_null(report->sub_name), "ip", text_or_null(served_ip(&served, portal)),
+        "node", node_of(portal) != 0 ? json_out_node(node_of(portal)) : json_null(), "version",
+        text_or_null(report->version), "state", state_of(portal), "reportedMs",
+        portal->report != NULL ? json_integer(portal->reported_ms) : json_null()));
+}
+
+static void add_row(struct cli_table *table, const struct served_portal *portal)
+{
+    const Zhurnal__V1__PortalReport *report = report_of(portal);
+    uint64_t schools[SCHOOLS_MAX];
+    char listed[TEXT_SCHOOLS_SIZE], node[NODE_NAME_SIZE], since[DURATION_SIZE];
+    table_add(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s%s", portal->name,
+        text_schools(schools, list_schools(portal, schools), listed),
+        shown_of(report->address).text, shown_of(report->sub_name).text,
+        node_name(node_of(portal), node), shown_of(report->version).text, state_of(portal),
+        portal->report != NULL ? duration_text(served.now_ms - portal->reported_ms, since) : "-",
+        portal->report != NULL ? " ago" : "");
+}
+
+static int portal_list(const struct context *context)
+{
+    struct cli_table table;
+    int code = ask(context, false);
+    table_init(&table, "PORTAL\tSCHOOLS\tADDRESS\tSUB-NAME\tNODE\tVERSION\tSTATE\tREPORTED");
+    for (size_t i = 0; code == EXIT_OK && i < served.count; i++) {
+        if (context->json) {
+            code = print_json(&served.portals[i]);
+        } else {
+            add_row(&table, &served.portals[i]);
+        }
+    }
+    if (code == EXIT_OK && !context->json && served.count == 0) {
+        printf("The cluster knows no portal. To pair one: zhurnalctl portal add HOST=CODE\n");
+    } else if (code == EXIT_OK && !context->json && table_write(&table, stdout) != STATUS_OK) {
+        code = EXIT_REFUSED;
+    }
+    table_deinit(&table);
+    order_round_close(&asked);
+    return code;
+}
+
+/* ---- remove ---- */
+
+static bool is_other(const struct served_portal *portal, const char *name)
+{
+    return strcmp(portal->name, name) != 0 && !served_has_ended(portal);
+}
+
+/* A portal that is out is no stand-in for one that works. */
+static bool is_last(const struct served_portal *portal, uint64_t school)
+{
+    for (size_t i = 0; i < served.count; i++) {
+        const struct served_portal *other = &served.portals[i];
+        if (is_other(other, portal->name) && served_next_school(other, school - 1) == school &&
+            (served_works(&served, other, school) || !served_works(&served, portal, school))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static int check_not_last(const struct served_portal *portal)
+{
+    uint64_t schools[SCHOOLS_MAX];
+    char listed[TEXT_SCHOOLS_SIZE];
+    size_t count = 0;
+    for (size_t i = 0, all = list_schools(portal, schools); i < all; i++) {
+        schools[count] = schools[i];
+        count += is_last(portal, schools[i]);
+    }
+    if (count == 0) {
+        return EXIT_OK;
+    }
+    say("no other portal serves %s %s. Add one first: zhurnalctl portal add. If nobody shall sign "
+        "in there, add --anyway. Nothing was removed",
+        count > 1 ? "the schools" : "school", text_schools(schools, count, listed));
+    return EXIT_REFUSED;
+}
+
+/* What is left of a portal. The sub-name is empty if a replacement has taken it over. */
+struct records {
+    char name[HEALTH_LINE_SIZE], sub_name[HEALTH_LINE_SIZE];
+    struct shown ip;
+    bool is_known;  /* The portal has told its address. */
+    bool is_shared; /* Other portals stay under the name. */
+    uint64_t waiting_notices;
+};
+
+static void find_records(const struct served_portal *portal, struct records *records)
+{
+    const Zhurnal__V1__PortalReport *report = report_of(portal);
+    char host[HEALTH_LINE_SIZE];
+    bool has_heir = false;
+    *records = (struct records){
+        .ip = shown_of(served_ip(&served, portal)), .is_known = report->address[0] != '\0'};
+    served_host(report->address, records->name);
+    served_host(report->sub_name, records->sub_name);
+    for (size_t i = 0; records->is_known && i < served.count; i++) {
+        const Zhurnal__V1__PortalReport *other = report_of(&served.portals[i]);
+        if (is_other(&served.portals[i], portal->name) &&
+            strcmp(served_host(other->address, host), records->name) == 0) {
+            records->is_shared = true;
+            has_heir = has_heir || strcmp(other->sub_name, report->sub_name) == 0;
+        }
+    }
+    if (has_heir) {
+        records->sub_name[0] = records->ip.text[0] = '\0';
+    }
+    for (size_t i = 0; i < report->n_schools; i++) {
+        records->waiting_notices += report->schools[i]->waiting_notices;
+    }
+}
+
+static void print_steps(const char *name, const struct records *records)
+{
+    char line[4 * HEALTH_LINE_SIZE];
+    printf("The portal %s is removed, and its certificates are revoked.\nOn its machine, run: "
+           "systemctl disable --now zhurnal-portal\nThere, also take it out of caddy or your "
+           "proxy, and delete /etc/zhurnal/portal, which has the key of the passwords.\n",
+        name);
+    if (records->sub_name[0] != '\0') {
+        (void)snprintf(line, sizeof line,
+            "In the DNS, remove the record of %s, and the record of %s with the same address%s%s. "
+            "On the other machines, remove its sub_name from portal.conf, and reload the portal.",
+            records->sub_name, records->name, records->ip.text[0] != '\0' ? ", " : "",
+            records->ip.text);
+    } else if (records->is_shared || !records->is_known) {
+        (void)snprintf(line, sizeof line,
+            "In the DNS, let %s lead only to machines that still have a portal.",
+            records->is_known ? records->name : "its name");
+    } else {
+        (void)snprintf(line, sizeof line, "In the DNS, remove the records of %s.", records->name);
+    }
+    text_write(line, strlen(line), stdout);
+    (void)putchar('\n');
+}
+
+static int remove_known(const char *name, const char *why, bool anyway)
+{
+    const bool is_repeated = orders_removal(asked.district.orders, name) != NULL;
+    struct records records = {0};
+    struct error err;
+    bool is_known = is_repeated;
+    for (size_t i = 0; i < served.count; i++) {
+        if (strcmp(served.portals[i].name, name) != 0) {
+            continue;
+        }
+        if (!anyway && !is_repeated && check_not_last(&served.portals[i]) != EXIT_OK) {
+            return EXIT_REFUSED;
+        }
+        is_known = true;
+        find_records(&served.portals[i], &records);
+    }
+    if (!is_known) {
+        say("no portal has the name '%s': zhurnalctl portal list shows the names", name);
+        return EXIT_REFUSED;
+    }
+    if (orders_remove_portal(district_orders_signer(&asked.district, why), name, &err) !=
+        STATUS_OK) {
+        return say_error(&err);
+    }
+    int code = order_round_spread(&asked);
+    if (asked.district.reached == 0) {
+        return code;
+    }
+    if (asked.context.json) {
+        (void)json_out_print(json_pack("{so ss so so so}", "portal", json_out_text(name), "state",
+            "removed", "name", text_or_null(records.name), "subName",
+            text_or_null(records.sub_name), "ip", text_or_null(records.ip.text)));
+    } else {
+        print_steps(name, &records);
+    }
+    order_round_print(&asked);
+    if (records.waiting_notices > 0) {
+        say("at its last report %" PRIu64 " notices waited there. No other portal sends them",
+            records.waiting_notices);
+    }
+    return code;
+}
+
+/* why may be NULL. anyway: also the last portal of a school. */
+static int portal_remove(
+    const struct context *context, const char *name, const char *why, bool anyway)
+{
+    int code = ask(context, true);
+    code = code == EXIT_OK ? remove_known(name, why, anyway) : code;
+    order_round_close(&asked);
+    return code;
+}
+
+/* ---- portal add, and the command line ---- */
 
 static struct {
     const char *name, *why;

@@ -1,14 +1,482 @@
 /* zhurnalctl erasures: the blocks and acts, which members an act has not reached, and the act for
  * print. */
+#include "base/hex.h"
+#include "base/time/time_text.h"
 #include "cli/client/session.h"
-#include "cli/watch/erasures_show.h"
+#include "cli/common/command.h"
+#include "cli/common/json_out.h"
+#include "cli/common/table.h"
+#include "cli/common/text.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
+#include "rpc/cluster_health/erasure.h"
+#include <zhurnal/v1/erasure_lists.pb-c.h>
+
+#include <jansson.h>
 
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+/* ---- printing: each function returns an exit code ---- */
+
+struct erasures {
+    const Zhurnal__V1__Erasure **at; /* The oldest block is first. */
+    size_t count;
+    struct health_node *nodes; /* The members' answers to Status. */
+    unsigned node_count;
+};
+
+enum { LINE_SIZE = 2048, CELL_SIZE = 128, PAPER_WIDTH = 80, INDENT = 4 };
+
+static const int64_t DUE_MS = (int64_t)ERASURE_DUE_DAYS * 24 * 60 * 60 * 1000;
+
+/* Paths and the school's own words may hold control characters. */
+__attribute__((format(printf, 1, 2))) static void print_line(const char *format, ...)
+{
+    char line[LINE_SIZE];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(line, sizeof line, format, arguments);
+    va_end(arguments);
+    text_write(line, strlen(line), stdout);
+    (void)putchar('\n');
+}
+
+static bool is_act(const Zhurnal__V1__Erasure *erasure)
+{
+    return erasure->erased != NULL && erasure->erased->index > 0;
+}
+
+static void judge(const struct erasures *erasures, const Zhurnal__V1__Erasure *act,
+    struct cluster_erasure *progress)
+{
+    erasure_judge(progress, erasures->nodes, erasures->node_count, act->erased->index);
+}
+
+/* ---- why a member is missing ---- */
+
+/* Gets each sentence. path is NULL unless it is about a file. */
+struct reasons {
+    void (*take)(void *arg, const char *kind, const char *path, const char *text);
+    void *arg;
+    int64_t due_ms; /* When the act must be complete. */
+};
+
+static const char *own_advice(
+    const Zhurnal__V1__KeptCopy *copy, int64_t due_ms, char text[LINE_SIZE])
+{
+    char time[TIME_TEXT_SIZE];
+    if (copy->goes_ms == 0) {
+        return "an unfinished backup of the node. The node finishes or deletes it by itself";
+    }
+    (void)snprintf(text, LINE_SIZE, "an older backup. The node deletes it about %.10s%s",
+        time_text(copy->goes_ms, TIME_AS_SECOND_UTC, time),
+        copy->goes_ms > due_ms ? ", which is too late: delete it when there is a newer one, or "
+                                 "lower keep under [backup]"
+                               : "");
+    return text;
+}
+
+static void explain_copy(const Zhurnal__V1__KeptCopy *copy, const struct reasons *reasons)
+{
+    char text[LINE_SIZE];
+    const char *kind = "unknown-file";
+    const char *advice = "the node cannot tell what this holds. Delete it if it is a copy of the "
+                         "journal, and move it elsewhere if it is not";
+    switch ((int)copy->kind) {
+    case ZHURNAL__V1__COPY_KIND__COPY_KIND_OWN_BACKUP:
+        kind = "own-backup";
+        advice = own_advice(copy, reasons->due_ms, text);
+        break;
+    case ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_BACKUP:
+        kind = "other-backup";
+        advice = "an older backup that the node does not delete. Delete it";
+        break;
+    case ZHURNAL__V1__COPY_KIND__COPY_KIND_OTHER_EPOCH:
+        kind = "other-epoch";
+        advice = "a backup from before a recovery or restore, or of another cluster. It may have "
+                 "entries that the journal lacks. Delete it when nobody needs them";
+        break;
+    case ZHURNAL__V1__COPY_KIND__COPY_KIND_ASIDE:
+        kind = "aside";
+        advice = "it may be a log that was put aside. If so, delete it when the node has all its "
+                 "entries again. If not, move it away";
+        break;
+    case ZHURNAL__V1__COPY_KIND__COPY_KIND_UNSEEN:
+        kind = "unseen";
+        (void)snprintf(text, sizeof text, "the node cannot look into it: %s", copy->failure);
+        advice = text;
+        break;
+    default:
+        break;
+    }
+    reasons->take(reasons->arg, kind, copy->path, advice);
+}
+
+static void explain_copies(
+    const Zhurnal__V1__ErasureStatus *erasure, uint64_t act_index, const struct reasons *reasons)
+{
+    char text[LINE_SIZE];
+    size_t named = 0;
+    for (size_t i = 0; i < erasure->n_copies; i++) {
+        if (erasure->copies[i]->mark < act_index) {
+            explain_copy(erasure->copies[i], reasons);
+            named++;
+        }
+    }
+    if (named == erasure->n_copies && erasure->more_copies > 0) {
+        (void)snprintf(text, sizeof text,
+            "it has up to %" PRIu32 " more such files, which are named when these are gone",
+            erasure->more_copies);
+        reasons->take(reasons->arg, "more-copies", NULL, text);
+    } else if (named == 0) {
+        reasons->take(reasons->arg, "copies", NULL,
+            erasure->act_index < act_index
+                ? "it has not looked at its backups since this act. Ask again in a moment"
+                : "it has older backups or other copies. An operator's certificate gets their "
+                  "names");
+    }
+}
+
+static void explain_log(const Zhurnal__V1__ErasureStatus *erasure, const struct reasons *reasons)
+{
+    char text[LINE_SIZE];
+    if (erasure->scrub_failure[0] != '\0') {
+        (void)snprintf(text, sizeof text, "its last start could not scrub the log: %s",
+            erasure->scrub_failure);
+        reasons->take(reasons->arg, "scrub-failed", NULL, text);
+        return;
+    }
+    reasons->take(reasons->arg, "log", NULL,
+        "its log is not scrubbed yet. Wait for its timer, or run zhurnalctl scrub on its machine");
+}
+
+static void explain(
+    const struct erasure_member *member, uint64_t act_index, const struct reasons *reasons)
+{
+    bool has_named_copies = false;
+    for (unsigned i = 0; i < member->obstacle_count; i++) {
+        switch ((int)member->obstacles[i]) {
+        case ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_SILENT:
+            reasons->take(reasons->arg, "silent", NULL,
+                "it does not answer. Start it. If it is gone for good, replace it by zhurnalctl "
+                "member, and wipe its disks");
+            break;
+        case ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_OLD_VERSION:
+            reasons->take(
+                reasons->arg, "old-version", NULL, "its version cannot erase. Upgrade it");
+            break;
+        case ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_LOG:
+            explain_log(member->status->erasure, reasons);
+            break;
+        case ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_FILES:
+            reasons->take(reasons->arg, "files", NULL,
+                "it has not deleted the files of homework yet. If this lasts, its log says why");
+            break;
+        default:
+            if (!has_named_copies) {
+                explain_copies(member->status->erasure, act_index, reasons);
+            }
+            has_named_copies = true;
+        }
+    }
+}
+
+static void explain_far_copy(
+    const struct cluster_erasure *progress, unsigned place, const struct reasons *reasons)
+{
+    char text[LINE_SIZE];
+    char time[TIME_TEXT_SIZE];
+    const struct health_copy *copy = &progress->copies.at[place];
+    const char *kind = "own-backup";
+    if (progress->copy_obstacles[place] == 0) {
+        return;
+    }
+    if (progress->copy_obstacles[place] == ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_SILENT) {
+        kind = "silent";
+        (void)snprintf(text, sizeof text,
+            "it does not report. Start zhurnal-copy on its machine. If it is gone for good: "
+            "zhurnalctl copy retire %s",
+            copy->name);
+    } else if (copy->report->failure[0] != '\0') {
+        kind = "unseen";
+        (void)snprintf(text, sizeof text, "its last run failed: %s", copy->report->failure);
+    } else if (copy->report->left[0] != '\0') {
+        kind = "other-backup";
+        (void)snprintf(text, sizeof text, "%s", copy->report->left);
+    } else if (copy->report->goes_ms != 0) {
+        (void)snprintf(text, sizeof text, "it has older backups, and deletes them about %s",
+            time_text(copy->report->goes_ms, TIME_AS_DAY, time));
+    } else {
+        (void)snprintf(text, sizeof text,
+            "it has no backup of a scrubbed log yet. Wait for the scrub, and then for its timer");
+    }
+    reasons->take(reasons->arg, kind, NULL, text);
+}
+
+/* ---- for people ---- */
+
+static const char *scope_text(const Zhurnal__V1__TextsBlocked *block, char text[CELL_SIZE])
+{
+    static const char *const names[] = {"?", "names", "contacts", "notes"};
+    FILE *out = fmemopen(text, CELL_SIZE, "w");
+    if (out == NULL) {
+        return "?";
+    }
+    for (size_t i = 0; i < block->n_categories; i++) {
+        size_t category = (size_t)block->categories[i];
+        (void)fprintf(out, "%s%s", i > 0 ? ", " : "",
+            names[category < sizeof names / sizeof *names ? category : 0]);
+    }
+    if (block->person != 0) {
+        (void)fprintf(out, " of person %" PRIu64, block->person);
+    }
+    if (block->entry_id.len > 0) {
+        (void)fputs(" in one entry", out);
+    }
+    if (block->before_index != 0) {
+        (void)fprintf(out, " before index %" PRIu64, block->before_index);
+    }
+    (void)fclose(out);
+    text[CELL_SIZE - 1] = '\0';
+    return text;
+}
+
+static const char *state_text(
+    const struct erasures *erasures, const Zhurnal__V1__Erasure *erasure, char text[CELL_SIZE])
+{
+    char time[TIME_TEXT_SIZE];
+    struct cluster_erasure progress;
+    if (erasure->state == ZHURNAL__V1__ERASURE_STATE__ERASURE_STATE_LIFTED) {
+        return "lifted";
+    }
+    if (!is_act(erasure)) {
+        (void)snprintf(text, CELL_SIZE, "blocked; may be erased from %.16s UTC",
+            time_text(erasure->erasable_at_ms, TIME_AS_SECOND_UTC, time));
+        return text;
+    }
+    judge(erasures, erasure, &progress);
+    if (progress.is_complete) {
+        return "complete";
+    }
+    (void)snprintf(text, CELL_SIZE, "not complete; erased %.10s",
+        time_text(erasure->erased->recorded_at_ms, TIME_AS_SECOND_UTC, time));
+    return text;
+}
+
+static int show_table(const struct erasures *erasures)
+{
+    struct cli_table table;
+    table_init(&table, ">school\t>block\tblocked\ttexts\t>act\tstate");
+    for (size_t i = 0; i < erasures->count; i++) {
+        const Zhurnal__V1__Erasure *erasure = erasures->at[i];
+        char time[TIME_TEXT_SIZE];
+        char scope[CELL_SIZE];
+        char state[CELL_SIZE];
+        char act[CELL_SIZE] = "-";
+        if (is_act(erasure)) {
+            (void)snprintf(act, sizeof act, "%" PRIu64, erasure->erased->index);
+        }
+        table_add(&table, "%" PRIu64 "\t%" PRIu64 "\t%.10s\t%s\t%s\t%s", erasure->school,
+            erasure->blocked->index,
+            time_text(erasure->blocked->recorded_at_ms, TIME_AS_SECOND_UTC, time),
+            scope_text(erasure->block, scope), act, state_text(erasures, erasure, state));
+    }
+    int status = table_write(&table, stdout);
+    table_deinit(&table);
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+static void print_reason(void *arg, const char *kind, const char *path, const char *text)
+{
+    (void)arg, (void)kind;
+    print_line("  %s%s%s", path != NULL ? path : "", path != NULL ? ": " : "", text);
+}
+
+/* What keeps an older act open keeps the newest one open too, so each reason is printed once. */
+static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Erasure *newest,
+    const Zhurnal__V1__Erasure *oldest)
+{
+    struct cluster_erasure progress;
+    const struct reasons reasons = {
+        .take = print_reason, .due_ms = oldest->erased->recorded_at_ms + DUE_MS};
+    judge(erasures, newest, &progress);
+    (void)putchar('\n');
+    for (unsigned i = 0; i < progress.count; i++) {
+        const struct erasure_member *member = &progress.members[i];
+        print_line("%" PRIx64 " at %s %s", member->node, member->address,
+            member->obstacle_count == 0 ? "is done." : "is not done:");
+        explain(member, newest->erased->index, &reasons);
+    }
+    for (unsigned i = 0; i < progress.copies.count; i++) {
+        print_line("The copy %s %s", progress.copies.at[i].name,
+            progress.copy_obstacles[i] == 0 ? "is done." : "is not done:");
+        explain_far_copy(&progress, i, &reasons);
+    }
+    if (progress.count == 0) {
+        puts("No member answers.");
+    }
+}
+
+/* A table, and then who is missing and what to do. */
+static int erasures_show(const struct erasures *erasures)
+{
+    const Zhurnal__V1__Erasure *newest = NULL;
+    const Zhurnal__V1__Erasure *oldest = NULL;
+    bool has_act = false;
+    if (erasures->count == 0) {
+        puts("Nothing was blocked or erased.");
+        return EXIT_OK;
+    }
+    int code = show_table(erasures);
+    for (size_t i = 0; i < erasures->count; i++) {
+        const Zhurnal__V1__Erasure *erasure = erasures->at[i];
+        struct cluster_erasure progress = {.is_complete = true};
+        if (is_act(erasure)) {
+            has_act = true;
+            judge(erasures, erasure, &progress);
+        }
+        if (!progress.is_complete) {
+            uint64_t index = erasure->erased->index;
+            newest = newest == NULL || index > newest->erased->index ? erasure : newest;
+            oldest = oldest == NULL || index < oldest->erased->index ? erasure : oldest;
+        }
+    }
+    if (newest != NULL && oldest != NULL) {
+        show_missing(erasures, newest, oldest);
+    } else if (has_act) {
+        puts("\nAll acts are complete. To print one: zhurnalctl erasures --act INDEX");
+    }
+    return code;
+}
+
+/* ---- for programs ---- */
+
+static void append_reason(void *arg, const char *kind, const char *path, const char *text)
+{
+    (void)json_array_append_new(
+        arg, json_pack("{ss ss* so}", "kind", kind, "path", path, "text", json_out_text(text)));
+}
+
+static json_t *missing_to_json(
+    const struct cluster_erasure *progress, const Zhurnal__V1__Recording *act)
+{
+    json_t *missing = json_array();
+    for (unsigned i = 0; missing != NULL && i < progress->count; i++) {
+        const struct erasure_member *member = &progress->members[i];
+        char name[HEX_ID_SIZE];
+        if (member->obstacle_count == 0) {
+            continue;
+        }
+        const struct reasons reasons = {
+            .take = append_reason, .arg = json_array(), .due_ms = act->recorded_at_ms + DUE_MS};
+        explain(member, act->index, &reasons);
+        (void)snprintf(name, sizeof name, "%" PRIx64, member->node);
+        if (json_array_append_new(missing,
+                json_pack("{ss ss so}", "node", name, "address", member->address, "reasons",
+                    reasons.arg)) != 0) {
+            json_decref(missing);
+            return NULL;
+        }
+    }
+    return missing;
+}
+
+static json_t *missing_copies_to_json(const struct cluster_erasure *progress)
+{
+    json_t *missing = json_array();
+    for (unsigned i = 0; missing != NULL && i < progress->copies.count; i++) {
+        if (progress->copy_obstacles[i] == 0) {
+            continue;
+        }
+        const struct reasons reasons = {.take = append_reason, .arg = json_array()};
+        explain_far_copy(progress, i, &reasons);
+        if (json_array_append_new(missing,
+                json_pack(
+                    "{ss so}", "copy", progress->copies.at[i].name, "reasons", reasons.arg)) != 0) {
+            json_decref(missing);
+            return NULL;
+        }
+    }
+    return missing;
+}
+
+/* A line for each block. */
+static int erasures_show_json(const struct erasures *erasures)
+{
+    for (size_t i = 0; i < erasures->count; i++) {
+        const Zhurnal__V1__Erasure *erasure = erasures->at[i];
+        struct cluster_erasure progress = {0};
+        if (is_act(erasure)) {
+            judge(erasures, erasure, &progress);
+        }
+        json_t *line = json_pack("{so sb so so}", "erasure", json_of(&erasure->base), "complete",
+            progress.is_complete, "missing", missing_to_json(&progress, erasure->erased),
+            "missing_copies", missing_copies_to_json(&progress));
+        if (json_out_print(line) != EXIT_OK) {
+            return EXIT_REFUSED;
+        }
+    }
+    return EXIT_OK;
+}
+
+/* ---- the act ---- */
+
+static void print_wrapped(int indent, const char *text, const char *end)
+{
+    char line[LINE_SIZE];
+    (void)snprintf(line, sizeof line, "%*s%s%s", indent, "", text, end);
+    text_wrap(line, strlen(line), (size_t)indent, PAPER_WIDTH, stdout);
+}
+
+static void print_paragraph(const char *text)
+{
+    if (text[0] != '\0') {
+        print_wrapped(0, text, "");
+        (void)putchar('\n');
+    }
+}
+
+static void print_sheet(const Zhurnal__V1__ActSheet *sheet)
+{
+    print_paragraph(sheet->draft);
+    print_paragraph(sheet->title);
+    print_paragraph(sheet->preamble);
+    for (size_t i = 0; i < sheet->n_rows; i++) {
+        const Zhurnal__V1__ActRow *row = sheet->rows[i];
+        print_wrapped(0, row->label, ":");
+        for (size_t j = 0; j < row->n_lines; j++) {
+            print_wrapped(INDENT, row->lines[j], "");
+        }
+        if (row->n_lines == 0) {
+            puts("    ________________________________________________________________________");
+        }
+    }
+    (void)putchar('\n');
+    for (size_t i = 0; i < sheet->n_signers; i++) {
+        print_wrapped(0, sheet->signers[i], ":");
+        puts("    ____________________  __________________________________  ______________\n"
+             "    должность             фамилия, имя, отчество              подпись\n");
+    }
+    print_wrapped(0, sheet->footer, "");
+}
+
+/* The act and its extract from the log, as plain text. */
+static int erasures_show_act(const Zhurnal__V1__GetActResponse *act)
+{
+    for (size_t i = 0; i < act->n_sheets; i++) {
+        if (i > 0) {
+            puts("\f"); /* A printer begins a new sheet. */
+        }
+        print_sheet(act->sheets[i]);
+    }
+    return EXIT_OK;
+}
+
+/* ---- what is asked ---- */
 
 enum { ARENA_LIMIT = 256 << 20 };
 

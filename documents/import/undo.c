@@ -1,12 +1,285 @@
 #include "documents/import/undo.h"
 
 #include "documents/import/marks/marks.h"
+#include "documents/import/model/holdings.h"
 #include "documents/import/model/load_id.h"
-#include "documents/import/undo_council.h"
-#include "documents/import/undo_voids.h"
+#include "documents/import/model/plan.h"
+#include "proto/words/promotion.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
+
+/* ---- the council's work ---- */
+
+/* What a load has recorded of the council's work, so that a deputy can tell such loads apart. The
+ * journal does not know from which table a load came: that follows from its facts. */
+
+/* If the facts of a load speak of several steps, the last of these names it, unless the table of
+ * that step cannot have them all. */
+enum council_step {
+    COUNCIL_NONE,
+    COUNCIL_MOVES,
+    COUNCIL_PROMOTION,
+    COUNCIL_ADMISSION,
+    COUNCIL_GRADUATION,
+    COUNCIL_TENTH,
+};
+
+/* It begins as zeros. */
+struct undo_council {
+    enum council_step step;
+    unsigned ruled_out;   /* Bits, 1 << step: their tables cannot have one of the facts. */
+    bool has_other_facts; /* No table of decisions records those. */
+    uint64_t year, pupil;
+    const char *protocol, *order;
+    struct lookup seen;
+    size_t pupils;
+};
+
+#define STEP(name) (1U << COUNCIL_##name)
+
+static void note(struct lists *l, struct undo_council *council, enum council_step step,
+    uint64_t year, uint64_t pupil, const char *order)
+{
+    const struct lookup_key key = LOOKUP_KEY(0, pupil, 0);
+    if (lookup_first(&council->seen, key) == NULL) {
+        lookup_add(l, &council->seen, key, council);
+        council->pupils++;
+    }
+    if (step > council->step) {
+        council->step = step;
+        council->year = year;
+        council->pupil = pupil;
+    }
+    council->order = order[0] != '\0' ? order : council->order;
+}
+
+static enum council_step step_of(const Zhurnal__V1__YearDecided *decided)
+{
+    switch ((int)decided->decision) {
+    case YEAR_DECISION(ADMITTED):
+    case YEAR_DECISION(NOT_ADMITTED):
+        return COUNCIL_ADMISSION;
+    case YEAR_DECISION(GRADUATED):
+        return decided->next_class[0] != '\0' ? COUNCIL_TENTH : COUNCIL_GRADUATION;
+    case YEAR_DECISION(EXAMS_IN_SEPTEMBER):
+        return COUNCIL_GRADUATION;
+    default:
+        return COUNCIL_PROMOTION;
+    }
+}
+
+/* A pupil of any grade may be kept, but only the results of the year promote one. */
+static unsigned steps_without(const Zhurnal__V1__YearDecided *decided)
+{
+    if (promotion_is_admission(decided->decision)) {
+        return ~STEP(ADMISSION);
+    }
+    return decided->decision == YEAR_DECISION(PROMOTED) ||
+            decided->decision == YEAR_DECISION(CONDITIONAL)
+        ? ~STEP(PROMOTION)
+        : STEP(ADMISSION);
+}
+
+static unsigned steps_without_move(const Zhurnal__V1__ClassFormed *from)
+{
+    return from->grade == PROMOTION_BASIC ? STEP(ADMISSION) : STEP(ADMISSION) | STEP(TENTH);
+}
+
+static void add_move(
+    struct lists *l, struct undo_council *council, const Zhurnal__V1__PupilMoved *e)
+{
+    const Zhurnal__V1__ClassFormed *from = holdings_class(l, e->from_class);
+    const Zhurnal__V1__ClassFormed *to = holdings_class(l, e->to_class);
+    if (from != NULL && to != NULL && from->year != to->year) {
+        note(l, council, COUNCIL_MOVES, from->year, e->pupil, e->order_number);
+        council->ruled_out |= steps_without_move(from);
+    }
+}
+
+/* Of all loads only a table of decisions says why a pupil leaves, and only from level 11 on. */
+static void add_leaving(
+    struct lists *l, struct undo_council *council, const Zhurnal__V1__PupilLeft *e)
+{
+    const Zhurnal__V1__ClassFormed *from = holdings_class(l, e->class_id);
+    if (from != NULL && (e->leaving_reason != 0 || !holdings_is_of_level_11(l))) {
+        note(l, council, from->grade == PROMOTION_BASIC ? COUNCIL_TENTH : COUNCIL_MOVES, from->year,
+            e->pupil, e->order_number);
+        council->ruled_out |= steps_without_move(from);
+    }
+}
+
+static void undo_council_add(struct lists *l, struct undo_council *council, const held_fact *fact)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    switch ((int)e->kind_case) {
+    case EVENT_KIND(YEAR_DECIDED):
+        note(l, council, step_of(e->year_decided), e->year_decided->year, e->year_decided->pupil,
+            e->year_decided->order_number);
+        council->ruled_out |= steps_without(e->year_decided);
+        council->protocol = e->year_decided->protocol_number;
+        break;
+    case EVENT_KIND(PUPIL_MOVED):
+        add_move(l, council, e->pupil_moved);
+        break;
+    case EVENT_KIND(PUPIL_LEFT):
+        add_leaving(l, council, e->pupil_left);
+        break;
+    case EVENT_KIND(PUPIL_ENROLLED):
+    case EVENT_KIND(CLASS_FORMED):
+    case EVENT_KIND(ENTRY_VOIDED):
+        break;
+    default:
+        council->has_other_facts = true;
+    }
+}
+
+static const char *step_name(const struct lists *l, const struct undo_council *council)
+{
+    if ((council->ruled_out & 1U << council->step) != 0) {
+        return SAY(l, "decisions of the council", "Решения педсовета");
+    }
+    switch ((int)council->step) {
+    case COUNCIL_PROMOTION:
+        return SAY(l, "results of the year", "Итоги года");
+    case COUNCIL_ADMISSION:
+        return SAY(l, "admission to exams", "Допуск к экзаменам");
+    case COUNCIL_GRADUATION:
+        return SAY(l, "graduation", "Выпуск");
+    case COUNCIL_TENTH:
+        return SAY(l, "admission to grade 10", "Приём в 10-й класс");
+    default:
+        return SAY(l, "moves and leaving", "Переводы и выбытие");
+    }
+}
+
+/* A new reference to the member `council` of a load. NULL: the load is of another kind. */
+static json_t *undo_council_json(struct lists *l, const struct undo_council *council)
+{
+    if (council->step == COUNCIL_NONE || (council->has_other_facts && council->protocol == NULL)) {
+        return NULL;
+    }
+    const char *year = job_format(l, "%" PRIu64, council->year);
+    const char *name = holdings_person_name(l, council->pupil);
+    json_t *object = json_pack("{s:s, s:s, s:s, s:s, s:I, s:s}", "year", year, "step",
+        step_name(l, council), "protocol", council->protocol != NULL ? council->protocol : "",
+        "order", council->order != NULL ? council->order : "", "pupils",
+        (json_int_t)council->pupils, "name", name);
+    if (object == NULL) {
+        longjmp(l->escape, 1);
+    }
+    return object;
+}
+
+/* ---- voided moves and groups ---- */
+
+/* Taking back a load that has voided moves or groups of pupils. No event undoes a void, so the
+ * facts are recorded anew. */
+
+static const uint32_t kinds[] = {EVENT_KIND(PUPIL_ENROLLED), EVENT_KIND(GROUP_JOINED)};
+enum { KINDS = sizeof kinds / sizeof *kinds };
+
+/* No load corrects a fact of these kinds, so one that is gone by a load was voided. */
+static uint64_t voided_by(const held_fact *fact)
+{
+    return held_is_in_force(fact) || fact->follows ? 0 : load_id_read(fact->gone_by).load;
+}
+
+static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
+{
+    switch ((int)e->kind_case) {
+    case EVENT_KIND(PUPIL_ENROLLED):
+        return holdings_class(l, e->pupil_enrolled->class_id) != NULL;
+    case EVENT_KIND(PUPIL_MOVED):
+        return holdings_class(l, e->pupil_moved->to_class) != NULL;
+    case EVENT_KIND(PUPIL_LEFT):
+        return true;
+    default:
+        return holdings_find(l, EVENT_KIND(GROUP_FORMED), holdings_key(l, e).b, 0) != NULL;
+    }
+}
+
+/* Whether the moves of this pupil that the load has voided still have their classes. */
+static bool undo_voids_can(struct lists *l, uint64_t load, uint64_t pupil)
+{
+    LOOKUP_EACH (at, holdings_all(l, kinds[0], pupil, 0)) {
+        if (voided_by(at->thing) == load && !has_its_place(l, held_event(at->thing))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
+{
+    const Zhurnal__V1__Event *e = held_event(fact);
+    const ProtobufCMessage *said = &e->mark_set->base; /* Whatever kind it is: a union. */
+    const bool is_group = holdings_key(l, e).kind == EVENT_KIND(GROUP_JOINED);
+    struct planned *item = plan_make(l, is_group ? THING_GROUPS : THING_PUPILS, NOWHERE, e->day,
+        said->descriptor, (uint32_t)e->kind_case);
+    const char *text = is_group
+        ? SAY(l, "the group holds again", "Возвращается в свою группу")
+        : SAY(l, "the former enrolment holds again", "Возвращается прежнее зачисление");
+    item->event->mark_set = job_copy(l, said);
+    if (e->kind_case == EVENT_KIND(PUPIL_LEFT)) {
+        item->event->pupil_left->destination_part =
+            plan_part(l, item, e->pupil_left->pupil, holdings_destination(fact));
+        text = SAY(l, "the former leaving holds again", "Возвращается прежнее выбытие");
+    } else if (e->kind_case == EVENT_KIND(PUPIL_MOVED)) {
+        text = job_format(l, SAY(l, "the move to %s holds again", "Возвращается перевод в %s"),
+            holdings_class_name(l, e->pupil_moved->to_class));
+    }
+    if (plan_add(l, item) && e->kind_case != EVENT_KIND(GROUP_LEFT)) {
+        struct job_note *note = job_note(l, SECTION_CHANGED, NOWHERE, "%s", text);
+        note->person = pupil;
+        note->name = holdings_person_name(l, pupil);
+    }
+}
+
+/* Plans them anew, and the groups that still exist. */
+static void undo_voids_plan(struct lists *l, uint64_t load, uint64_t pupil)
+{
+    for (size_t i = 0; i < KINDS; i++) {
+        LOOKUP_EACH (at, holdings_all(l, kinds[i], pupil, 0)) {
+            if (voided_by(at->thing) == load && has_its_place(l, held_event(at->thing))) {
+                plan_anew(l, at->thing, pupil);
+            }
+        }
+    }
+}
+
+/* The text of a leaving has another number in each entry. */
+static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b)
+{
+    return a->day == b->day && a->kind_case == b->kind_case &&
+        (a->kind_case == EVENT_KIND(PUPIL_LEFT)
+                ? a->pupil_left->leaving_reason == b->pupil_left->leaving_reason
+                : plan_says_same(l, a, b));
+}
+
+/* For a fact that was recorded anew in this way, the first one; otherwise the fact itself. So it
+ * keeps its load, and its place among the pupil's facts. */
+static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact)
+{
+    const held_fact *origin = fact;
+    if (!load_id_read(fact->fact->ref).takes_back) {
+        return fact;
+    }
+    const struct lookup_key key = holdings_key(l, held_event(fact));
+    for (const struct lookup_item *at = holdings_all(l, key.kind, key.a, key.b);
+         (key.kind == kinds[0] || key.kind == kinds[1] ||
+             key.kind == EVENT_KIND(TEACHING_ASSIGNED)) &&
+         at != NULL;
+         at = at->next) {
+        const held_fact *other = at->thing;
+        if (voided_by(other) != 0 && held_is_after(fact, other) &&
+            !load_id_read(other->fact->ref).takes_back &&
+            is_same(l, held_event(other), held_event(fact))) {
+            origin = other;
+        }
+    }
+    return origin;
+}
 
 /* ---- loads ---- */
 

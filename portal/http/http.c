@@ -1,7 +1,8 @@
 #include "portal/http/http.h"
 
 #include "base/buffer.h"
-#include "portal/http/https.h"
+#include "base/sha256.h"
+#include "base/time/time_units.h"
 
 #include <microhttpd.h>
 
@@ -9,6 +10,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <gnutls/abstract.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +19,125 @@
 #include <sys/queue.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+/* ---- the certificate of HTTPS ---- */
+
+/* libmicrohttpd can replace a certificate only through a
+ * function that GnuTLS calls at each handshake. That function gets no argument of ours, so the
+ * certificate is one for the process. */
+
+/* RFC 8996 forbids the versions before TLS 1.2. */
+#define HTTPS_PRIORITIES "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2"
+
+gnutls_certificate_retrieve_function2 https_give_certificate;
+
+enum { CHAIN_MAX = 16 };
+
+struct chain {
+    gnutls_pcert_st certificates[CHAIN_MAX];
+    unsigned count;
+    gnutls_privkey_t key;
+    uint8_t sha256[SHA256_SIZE]; /* Of the certificates' text. */
+    int64_t ends_ms;
+    /* The one that it has replaced. Open connections may still point to that, so it is kept. */
+    struct chain *before;
+};
+
+static struct chain *newest;
+
+static void release(struct chain *chain)
+{
+    for (unsigned i = 0; i < chain->count; i++) {
+        gnutls_pcert_deinit(&chain->certificates[i]);
+    }
+    gnutls_privkey_deinit(chain->key);
+    free(chain);
+}
+
+static gnutls_datum_t datum_of(const char *text)
+{
+    return (gnutls_datum_t){(unsigned char *)(uintptr_t)text, (unsigned)strlen(text)};
+}
+
+static bool read_chain(struct chain *chain, const char *certificate, const char *key)
+{
+    const gnutls_datum_t certificates = datum_of(certificate);
+    const gnutls_datum_t secret = datum_of(key);
+    gnutls_x509_crt_t first;
+    unsigned count = CHAIN_MAX;
+    if (gnutls_pcert_list_import_x509_raw(chain->certificates, &count, &certificates,
+            GNUTLS_X509_FMT_PEM, GNUTLS_X509_CRT_LIST_SORT) < 0) {
+        return false;
+    }
+    chain->count = count;
+    if (gnutls_privkey_init(&chain->key) < 0 ||
+        gnutls_privkey_import_x509_raw(chain->key, &secret, GNUTLS_X509_FMT_PEM, NULL, 0) < 0 ||
+        gnutls_pcert_export_x509(&chain->certificates[0], &first) < 0) {
+        return false;
+    }
+    chain->ends_ms = (int64_t)gnutls_x509_crt_get_expiration_time(first) * MS_IN_S;
+    gnutls_x509_crt_deinit(first);
+    return true;
+}
+
+/* Both are PEM text. False: they cannot be read, and the certificate stays as it was. */
+static bool https_use(const char *certificate, const char *key)
+{
+    uint8_t sha256[SHA256_SIZE];
+    sha256_of(bytes_of(certificate, strlen(certificate)), sha256);
+    if (newest != NULL && memcmp(newest->sha256, sha256, sizeof sha256) == 0) {
+        return true;
+    }
+    struct chain *chain = calloc(1, sizeof *chain);
+    if (chain == NULL) {
+        return false;
+    }
+    if (!read_chain(chain, certificate, key)) {
+        release(chain);
+        return false;
+    }
+    memcpy(chain->sha256, sha256, sizeof sha256);
+    chain->before = newest;
+    newest = chain;
+    return true;
+}
+
+/* Since 1970 UTC. */
+static int64_t https_ends_ms(void)
+{
+    return newest != NULL ? newest->ends_ms : 0;
+}
+
+/* After the server has stopped. */
+static void https_forget(void)
+{
+    while (newest != NULL) {
+        struct chain *chain = newest;
+        newest = chain->before;
+        release(chain);
+    }
+}
+
+/* NOLINTNEXTLINE(readability-function-size): GnuTLS gives it eight parameters. */
+int https_give_certificate(gnutls_session_t session, const gnutls_datum_t *authorities,
+    int authority_count, const gnutls_pk_algorithm_t *algorithms, int algorithm_count,
+    gnutls_pcert_st **certificates, unsigned *count, gnutls_privkey_t *key)
+{
+    (void)session;
+    (void)authorities;
+    (void)authority_count;
+    (void)algorithms;
+    (void)algorithm_count;
+    if (newest == NULL) {
+        return -1;
+    }
+    *certificates = newest->certificates;
+    *count = newest->count;
+    *key = newest->key;
+    return 0;
+}
+
+/* ---- what the server holds ---- */
 
 enum {
     /* It holds the headers, and the cookies once more. A proxy for OpenID Connect sets large ones.

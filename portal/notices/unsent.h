@@ -37,7 +37,7 @@ struct item {
         uint64_t number; /* Of the push that is under way. 0: none is. */
         uint64_t due_ms;
         unsigned failures;
-    } push; /* See pushes.h. */
+    } push; /* See the pushes in notices.c. */
 };
 
 struct batch {

@@ -1,16 +1,350 @@
 /* zhurnalctl import: loads a school's lists by documents/import/, or takes a load back. */
 #include "cli/school/import/import.h"
 
+#include "base/arena.h"
+#include "base/buffer.h"
+#include "base/file.h"
 #include "base/time/wall_clock.h"
+#include "cli/client/records.h"
+#include "cli/client/refusal.h"
+#include "cli/client/session.h"
+#include "cli/common/command.h"
 #include "cli/common/json_out.h"
-#include "cli/school/import/calls.h"
-#include "cli/school/import/files.h"
 #include "cli/school/import/show.h"
+#include "documents/import/lists.h"
+#include "documents/tables/workbook.h"
+#include "journal/entry/entry.h"
+#include "journal/entry/kind.h"
+#include "journal/journal.h"
 
+#include <dirent.h>
+#include <errno.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* ---- reading a file, or the files of a directory ---- */
+
+/* A zeroed struct has no files. */
+struct import_files {
+    struct lists_file *at;
+    struct buffer *buffers; /* The contents of each. */
+    size_t count;
+    struct arena arena;
+};
+
+enum { FILES_MAX = 1000, NAMES_SIZE_MAX = 16 << 20 };
+
+static int say_unreadable(const char *path)
+{
+    say("%s cannot be read: %s", path, strerrordesc_np(errno));
+    return EXIT_REFUSED;
+}
+
+/* Reads a little more than `most` bytes, by which the reader knows that the file is too large. It
+ * may be a pipe, so its size is not asked. */
+static int read_bytes(struct lists_file *file, struct buffer *buffer, size_t most)
+{
+    const int code = file_read_part(file->name, 0, most + 1, buffer, NULL) == STATUS_OK
+        ? EXIT_OK
+        : say_unreadable(file->name);
+    file->content = buffer_bytes(buffer);
+    return code;
+}
+
+static bool is_table(const char *path)
+{
+    static const char *const endings[] = {".csv", ".tsv", ".xlsx", ".xls", ".ods"};
+    const char *ending = strrchr(path, '.');
+    struct stat st;
+    for (size_t i = 0; ending != NULL && i < sizeof endings / sizeof *endings; i++) {
+        if (strcasecmp(ending, endings[i]) == 0) {
+            return stat(path, &st) != 0 || S_ISREG(st.st_mode);
+        }
+    }
+    return false;
+}
+
+/* Editors and file managers leave files such as .DS_Store and ~$list.xlsx. */
+static int is_shown(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.' && entry->d_name[0] != '~';
+}
+
+static int add_file(struct import_files *files, const char *directory, const char *name,
+    size_t factor, size_t *total)
+{
+    char path[CLI_PATH_SIZE + NAME_MAX + 2];
+    const bool has_slash = directory[strlen(directory) - 1] == '/';
+    (void)snprintf(path, sizeof path, "%s%s%s", directory, has_slash ? "" : "/", name);
+    struct buffer *buffer = &files->buffers[files->count];
+    struct lists_file *file = &files->at[files->count++];
+    file->name = arena_copy(&files->arena, path, strlen(path));
+    if (file->name == NULL) {
+        return say_unreadable(path);
+    }
+    const int code =
+        is_table(path) ? read_bytes(file, buffer, WORKBOOK_FILE_MAX * factor) : EXIT_OK;
+    *total += file->content.size;
+    if (code == EXIT_OK && *total > WORKBOOK_UNPACKED_MAX * factor) {
+        say("the files of %s have more than %zu MB: import fewer at a time, or use --large",
+            directory, (WORKBOOK_UNPACKED_MAX >> 20) * factor);
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+static int read_directory(struct import_files *files, const char *path, size_t factor)
+{
+    struct dirent **entries = NULL;
+    const int count = scandir(path, &entries, is_shown, alphasort);
+    if (count < 0) {
+        return say_unreadable(path);
+    }
+    int code = EXIT_OK;
+    size_t total = 0;
+    if (count > FILES_MAX) {
+        say("%s has more than %d files", path, (int)FILES_MAX);
+        code = EXIT_REFUSED;
+    }
+    for (int i = 0; i < count; i++) {
+        code = code == EXIT_OK ? add_file(files, path, entries[i]->d_name, factor, &total) : code;
+        free(entries[i]);
+    }
+    free(entries);
+    if (code == EXIT_OK && total == 0) {
+        say("%s has no orgs.csv, users.csv, classes.csv …, and no other table", path);
+        code = EXIT_REFUSED;
+    }
+    return code;
+}
+
+/* `path` is borrowed. Returns an exit code, after it has said what is wrong. Call
+ * import_files_free() in every case. */
+static int import_files_read(struct import_files *files, const char *path, bool is_large)
+{
+    const size_t factor = is_large ? WORKBOOK_LARGE_FACTOR : 1;
+    struct stat st;
+    arena_init(&files->arena, NAMES_SIZE_MAX);
+    files->at = arena_alloc(&files->arena, FILES_MAX * sizeof *files->at);
+    files->buffers = arena_alloc(&files->arena, FILES_MAX * sizeof *files->buffers);
+    if (files->at == NULL || files->buffers == NULL || stat(path, &st) != 0) {
+        return say_unreadable(path);
+    }
+    if (S_ISDIR(st.st_mode)) {
+        return read_directory(files, path, factor);
+    }
+    files->at[files->count++].name = path;
+    return read_bytes(files->at, files->buffers, WORKBOOK_FILE_MAX * factor);
+}
+
+static void import_files_free(struct import_files *files)
+{
+    for (size_t i = 0; i < files->count; i++) {
+        buffer_deinit(&files->buffers[i]);
+    }
+    arena_reset(&files->arena);
+    files->count = 0;
+}
+
+/* ---- the calls ---- */
+
+struct import_progress {
+    size_t entries, events; /* Recorded so far. */
+    size_t wanted;          /* Events. */
+};
+
+enum { RETRIES = 100, PAUSE_MS = 100, HEADS_MAX = 16 };
+
+/* Says why a function of lists.h has failed, if it has. */
+static int import_status(int status)
+{
+    if (status != STATUS_OK) {
+        say("%s",
+            status == STATUS_TOO_LARGE
+                ? "the import needs more memory than it may take: divide it, or use --large"
+                : status_text(status));
+    }
+    return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+}
+
+/* ---- reading ---- */
+
+/* The last ones who were appointed. */
+struct heads {
+    uint64_t at[HEADS_MAX];
+    size_t count;
+    bool wants_first; /* Most schools have had one head, whom their first entry names. */
+};
+
+static int note_heads(
+    void *arg, const struct record *record, const struct verdict *said, struct error *err)
+{
+    struct heads *heads = arg;
+    struct arena arena;
+    struct entry entry;
+    if (said == NULL || said->outcome != VERDICT_ACCEPTED) {
+        return STATUS_OK;
+    }
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    const int status = entry_decode(record->payload, &arena, &entry);
+    for (size_t i = 0; status == STATUS_OK && i < entry.draft->n_events; i++) {
+        const Zhurnal__V1__Event *e = entry.draft->events[i];
+        if (e->kind_case == KIND(ROLE_GRANTED) &&
+            e->role_granted->role == ZHURNAL__V1__ROLE__ROLE_HEAD) {
+            heads->at[heads->count++ % HEADS_MAX] = e->role_granted->person;
+        } else if (e->kind_case == KIND(ACTING_HEAD_APPOINTED)) {
+            heads->at[heads->count++ % HEADS_MAX] = e->acting_head_appointed->person;
+        }
+    }
+    arena_reset(&arena);
+    return heads->wants_first && heads->count > 0 ? error_set(err, STATUS_CANCELLED, "enough")
+                                                  : STATUS_OK;
+}
+
+static int find_heads(
+    struct cli_session *session, const Zhurnal__V1__GetRosterRequest *asked, struct heads *heads)
+{
+    const struct records_taker taker = {.take = note_heads, .arg = heads};
+    Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
+    uint64_t school = asked->school;
+    struct error err;
+    request.actor = asked->actor;
+    request.schools = &school;
+    request.n_schools = 1;
+    const int code = records_read(session, session->current, &request, &taker, &err);
+    if (code == EXIT_REFUSED && err.status != STATUS_OK) {
+        return err.status == STATUS_CANCELLED ? EXIT_OK : say_error(&err);
+    }
+    return code;
+}
+
+/* Sets *is_denied, and says nothing, if the request's person may not read the roster. */
+static int read_page(struct cli_session *session, struct lists *lists, bool *is_denied)
+{
+    struct rpc_answer answer;
+    const enum grpc_code code = session_call(session, &lists_next_read(lists)->base, &answer);
+    int result = EXIT_REFUSED;
+    if (is_denied != NULL) {
+        *is_denied = code == GRPC_PERMISSION_DENIED;
+    }
+    if (code == GRPC_OK) {
+        result = import_status(lists_take_read(lists, (const void *)answer.message));
+    } else if (code == GRPC_UNIMPLEMENTED) {
+        say("this import needs a newer zhurnald: upgrade the nodes first");
+    } else if (is_denied == NULL || !*is_denied) {
+        result = say_failure(code, answer.sentence);
+    }
+    rpc_answer_deinit(&answer);
+    return result;
+}
+
+static int read_first_page(struct cli_session *session, struct lists *lists, uint64_t head)
+{
+    Zhurnal__V1__GetRosterRequest *request = lists_next_read(lists);
+    bool is_denied = false;
+    request->actor->person = head;
+    int code = read_page(session, lists, &is_denied);
+    for (unsigned round = 0; is_denied && round < 2; round++) {
+        struct heads heads = {.wants_first = round == 0};
+        code = find_heads(session, request, &heads);
+        if (code != EXIT_OK) {
+            return code;
+        }
+        for (size_t i = 0; is_denied && i < heads.count && i < HEADS_MAX; i++) {
+            request->actor->person = heads.at[(heads.count - 1 - i) % HEADS_MAX];
+            code = read_page(session, lists, &is_denied);
+        }
+    }
+    if (is_denied) {
+        say("the journal has no school %" PRIu64 " with a head. The founder records both: "
+            "'zhurnalctl import --found', or 'zhurnalctl school add'",
+            request->school);
+    }
+    return is_denied ? EXIT_REFUSED : code;
+}
+
+/* Reads what the journal holds, in the name of `head`. If that person is not the school's head, it
+ * finds the head in the log. */
+static int import_read_journal(struct cli_session *session, struct lists *lists, uint64_t head)
+{
+    struct rpc_answer answer;
+    session_find(session);
+    const Zhurnal__V1__StatusResponse *status = session_status(session, session->current, &answer);
+    if (status != NULL && status->n_groups > 0) {
+        lists_next_read(lists)->min_index = status->groups[0]->committed_index;
+    }
+    rpc_answer_deinit(&answer);
+    int code = read_first_page(session, lists, head);
+    while (code == EXIT_OK && lists_next_read(lists) != NULL) {
+        code = read_page(session, lists, NULL);
+    }
+    return code;
+}
+
+/* ---- recording ---- */
+
+/* The founder may not read the journal, but may ask for a verdict: whether it has this already. */
+static bool import_stands(struct cli_session *session, const struct lists_entry *entry)
+{
+    Zhurnal__V1__AppendRequest request = *entry->request;
+    struct rpc_answer answer;
+    request.check_only = true;
+    struct outcome outcome = outcome_of(&request.base);
+    const enum grpc_code code = session_call_again(session, &request.base, &outcome, &answer);
+    rpc_answer_deinit(&answer);
+    return code == GRPC_ALREADY_EXISTS;
+}
+
+/* The verdict names the event at fault, if it is one. */
+static void say_place(const struct lists_entry *entry, bool is_unknown, struct rpc_answer *answer)
+{
+    struct verdict verdict = {0};
+    const bool is_known = refusal_decode(answer->details, &answer->arena, &verdict) &&
+        verdict.event > 0 && verdict.event <= entry->request->draft->n_events;
+    const char *place = entry->places[is_known ? verdict.event - 1 : 0];
+    say("%s%s%s%s:", place, is_known || place[0] == '\0' ? "" : " and what follows",
+        place[0] != '\0' ? ": " : "",
+        is_unknown ? "perhaps recorded. Import the same again, that adds only what is missing"
+                   : "not recorded");
+}
+
+/* Sends the same bytes until a node answers. */
+static int import_record(
+    struct cli_session *session, const struct lists_entry *entry, struct import_progress *progress)
+{
+    const Zhurnal__V1__Draft *draft = entry->request->draft;
+    struct rpc_answer answer;
+    struct outcome outcome = outcome_of(&entry->request->base);
+    enum grpc_code code = GRPC_UNAVAILABLE;
+    int result = EXIT_OK;
+    for (unsigned tries = 0; code == GRPC_UNAVAILABLE && tries < RETRIES; tries++) {
+        uv_sleep(tries > 0 ? PAUSE_MS : 0);
+        code = session_call_again(session, &entry->request->base, &outcome, &answer);
+        if (draft->actor == NULL && code == GRPC_ALREADY_EXISTS) {
+            code = GRPC_OK; /* The node that import_stands() has asked was behind. */
+        }
+        if (code != GRPC_OK && (code != GRPC_UNAVAILABLE || tries + 1 == RETRIES)) {
+            say_place(entry, outcome.is_unknown, &answer);
+            result = say_failure(code, answer.sentence);
+        }
+        rpc_answer_deinit(&answer);
+    }
+    progress->entries += code == GRPC_OK ? 1 : 0;
+    progress->events += code == GRPC_OK ? draft->n_events : 0;
+    if (isatty(STDERR_FILENO)) {
+        (void)fprintf(stderr, "\r%zu of %zu recorded%s", progress->events, progress->wanted,
+            progress->events == progress->wanted || result != EXIT_OK ? "\n" : "");
+    }
+    return result;
+}
+
+/* ---- what is asked ---- */
 
 enum { ANSWERS_MAX = 4096 };
 
