@@ -252,7 +252,9 @@ json_t *answer_describe(const struct nodes_answer *refusal)
 {
     struct arena arena;
     arena_init(&arena, STATUS_DETAILS_ARENA);
-    const char *russian = status_details_find_text(refusal->details, "ru", &arena);
+    const char *russian = refusal->russian != NULL
+        ? refusal->russian
+        : status_details_find_text(refusal->details, "ru", &arena);
     json_t *object = error_object(refusal->code, refusal->sentence,
         refusal->is_unknown ? "Неизвестно, записано ли это. Повторите запрос чуть позже."
                             : russian);

@@ -10,6 +10,7 @@
 #include "portal/auth/sign_out.h"
 #include "portal/auth/signin.h"
 #include "portal/auth/weak_password.h"
+#include "portal/common/request_limits.h"
 #include "portal/http/body.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -27,16 +28,6 @@ enum {
 };
 
 /* ---- the own password ---- */
-
-/* How many characters a text in UTF-8 has. */
-static size_t length_of(const char *text)
-{
-    size_t length = 0;
-    for (; *text != '\0'; text++) {
-        length += ((unsigned char)*text & 0xc0) != 0x80;
-    }
-    return length;
-}
 
 /* The session may end while the password is recorded, so it is found again by its id. */
 struct renewal {
@@ -163,7 +154,7 @@ void settings_take_password(struct portal *portal, struct http_request *request)
     json_t *body = body_read(request);
     const char *login = body_text(body, "login", SESSION_LOGIN_SIZE - 1);
     const char *old = body_text(body, "old", KEYS_SECRET_MAX);
-    const char *secret = body_text(body, "password", KEYS_SECRET_MAX);
+    const char *secret = body_text(body, "password", SIZE_MAX);
     struct renewal *renewal = calloc(1, sizeof *renewal);
     if (renewal == NULL || session == NULL) {
         answer_code(
@@ -174,8 +165,13 @@ void settings_take_password(struct portal *portal, struct http_request *request)
             "Чтобы сменить пароль, войдите с кодом с карточки или на своём устройстве. Если не "
             "получается, попросите в школе новый листок с кодом.");
         free(renewal);
-    } else if (secret == NULL || length_of(secret) < PASSWORD_MIN) {
+    } else if (secret == NULL ||
+        request_limits_letters(bytes_of(secret, strlen(secret))) < PASSWORD_MIN) {
         answer_code(request, GRPC_INVALID_ARGUMENT, "В пароле должно быть не меньше 10 знаков.");
+        free(renewal);
+    } else if (strlen(secret) > KEYS_SECRET_MAX) {
+        answer_code(request, GRPC_INVALID_ARGUMENT,
+            "Пароль слишком длинный. В нём может быть до 100 русских букв или до 200 латинских.");
         free(renewal);
     } else if (old == NULL && !session->needs_password) {
         answer_code(request, GRPC_INVALID_ARGUMENT, "Введите прежний пароль.");

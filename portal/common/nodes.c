@@ -1,6 +1,7 @@
 /* One call: to which nodes it goes, and in which order. */
 #include "base/buffer.h"
 #include "portal/common/nodes_private.h"
+#include "portal/common/request_limits.h"
 #include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "rpc/outcome.h"
@@ -317,8 +318,10 @@ static void begin(struct nodes *cluster, const ProtobufCMessage *request, bool s
         return;
     }
     (void)protobuf_c_message_pack(request, call->request);
-    if (!try_any(call)) {
-        end(call, &no_node);
+    const struct nodes_answer *refusal =
+        request_limits_refusal(request->descriptor, bytes_of(call->request, call->request_size));
+    if (refusal != NULL || !try_any(call)) {
+        end(call, refusal != NULL ? refusal : &no_node);
     }
 }
 

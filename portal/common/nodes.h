@@ -34,6 +34,7 @@ struct rpc_channel;
 struct nodes_answer {
     enum grpc_code code;
     const char *sentence;
+    const char *russian;  /* Only if the portal itself refuses the request: request_limits.h. */
     struct bytes details; /* A google.rpc.Status, or empty. */
     /* If code is GRPC_OK. The messages of a stream follow each other: protobuf reads them as one,
      * with all their repeated fields. */

@@ -123,6 +123,8 @@ def signing_in(count, portal):
     count.expect("nor does it bring the reads of a start", "start" not in browser.ask("GET", "/api/session?start")[1])
     status, _ = browser.ask("POST", "/api/session/password", {"password": "короткий"})
     count.expect("a short password is refused", status == 400)
+    status, error = browser.ask("POST", "/api/session/password", {"password": "я" * 100 + "!"})
+    count.expect("a password of 201 bytes is called too long", status == 400 and "слишком длинный" in error["ru"], error)
     status, session = browser.ask("POST", "/api/session/password", {"password": PASSWORD})
     count.expect("a password is chosen", status == 200 and not session["needsPassword"] and not session["isWeak"], session)
     count.expect("the code is used up", Browser(portal.port).sign_in("Соколов", code)[0] == 401)
@@ -196,6 +198,22 @@ def writing(count, portal):
     count.expect("an open session gives no code for the own account", status == 403 and "Вход и пароль" in error["ru"], error)
     teacher = portal.signed_in(TEACHER, "teacher")
     count.expect("a teacher gives nobody a code", teacher.call("codes", person=str(PUPIL), login="x")[0] == 403)
+
+
+def writing_too_much(count, portal):
+    head = portal.signed_in(HEAD, "head")
+
+    def name_subjects(*letters):
+        events = [{"day": FIRST_DAY, "subjectDefined": {"subject": str(9000 + i), "name": "я" * each, "scale": "SCALE_FIVE"}}
+                  for i, each in enumerate(letters)]
+        draft = {"entryId": "01890a5d-ac96-774b-bcce-b302099a8060", "actor": {"role": "ROLE_HEAD"}, "events": events}
+        return head.call("JournalService/Append", draft=draft, checkOnly=True)
+
+    count.expect("a text may have 20,000 letters", name_subjects(20000)[0] == 200)
+    status, error = name_subjects(20001)
+    count.expect("a longer text is called too long", status == 400 and "больше 20 000 знаков" in error["ru"], error)
+    for status, error in (name_subjects(*[20000] * 27), head.call("JournalService/ListPersons", surname="я" * 40000)):
+        count.expect("a request that is too large is no overload", status == 400 and "Слишком много" in error["ru"], error)
 
 
 def printing(count, portal):
@@ -505,7 +523,7 @@ def main():
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
         register_guardian(node)
         with Portal(node, directory) as portal:
-            for part in (signing_in, reading, writing, printing, guarding, hashing, filling, sharing):
+            for part in (signing_in, reading, writing, writing_too_much, printing, guarding, hashing, filling, sharing):
                 part(count, portal)
             watching(count, node, portal)
         with Portal(node, directory) as portal:

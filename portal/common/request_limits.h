@@ -1,0 +1,25 @@
+/* What the portal refuses to send to a node, because it is too large. A node refuses a request that
+ * is too large with the code of an overload, and then a browser would repeat it for ever.
+ *
+ * Threads: any. */
+#ifndef PORTAL_COMMON_REQUEST_LIMITS_H
+#define PORTAL_COMMON_REQUEST_LIMITS_H
+
+#include "portal/common/nodes.h"
+
+enum {
+    REQUEST_TEXT_LETTERS_MAX = 20000, /* Of each text in an entry. A node takes longer ones. */
+    /* These are the node's limits in bytes. A test compares them. */
+    REQUEST_ENTRY_MAX = 2 << 20,
+    REQUEST_DRAFT_MAX = 1 << 20,
+    REQUEST_QUERY_MAX = 64 << 10,
+};
+
+/* Returns the refusal of this encoded request, which is static. NULL: it may be sent. */
+const struct nodes_answer *request_limits_refusal(
+    const ProtobufCMessageDescriptor *type, struct bytes request);
+
+/* How many letters a text in UTF-8 has. */
+size_t request_limits_letters(struct bytes text);
+
+#endif
