@@ -110,11 +110,10 @@ static bool add_lines(struct diary *d, const struct page_list *pages)
 static int read_lines(struct diary *d)
 {
     struct reading_cut cut = {.reply = &d->reply->base};
-    int status = STATUS_OK;
     if (d->lines.n_at > 1) {
         qsort(d->lines.at, d->lines.n_at, sizeof *d->lines.at, by_time);
     }
-    for (size_t i = 0; i < d->lines.n_at && status == STATUS_OK && cut.next_day == 0; i++) {
+    for (size_t i = 0; i < d->lines.n_at && cut.next_day == 0; i++) {
         struct diary_line *line = d->lines.at[i];
         Zhurnal__V1__DiaryLesson *lesson = diary_cache_read_line(d->source, line, d->pupil);
         if (lesson == NULL) {
@@ -127,11 +126,11 @@ static int read_lines(struct diary *d)
             return reading_no_memory(d->reading);
         }
         d->lines.at[d->reply->n_lessons - 1] = line;
-        status = reading_cut_at(d->reading, &cut, line->day, &lesson->base, &d->reply->n_lessons);
+        reading_cut_at(d->reading, &cut, line->day, &lesson->base, &d->reply->n_lessons);
     }
     d->reply->next_day = cut.next_day;
     d->lines.n_at = d->reply->n_lessons;
-    return status;
+    return STATUS_OK;
 }
 
 /* ---- hours ---- */

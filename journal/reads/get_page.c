@@ -322,10 +322,9 @@ static int add_lesson(struct response *r, struct lessons *lessons, const struct 
     }
     note_extensions(r, held, lesson);
     lesson->number = lessons->number = number_of(held, lessons->number);
-    int status =
-        reading_cut_at(r->reading, &lessons->cut, held->day, &lesson->base, &r->page->n_lessons);
+    reading_cut_at(r->reading, &lessons->cut, held->day, &lesson->base, &r->page->n_lessons);
     r->page->next_day = lessons->cut.next_day;
-    return status;
+    return STATUS_OK;
 }
 
 /* The next lesson of the day by slot, whatever the order in which they were recorded; of one slot
@@ -390,13 +389,6 @@ static uint32_t number_before(struct response *r)
 static int read_lessons(struct response *r)
 {
     struct lessons lessons = {.number = number_before(r), .cut = {.reply = &r->page->base}};
-    if (r->source->arena->used > READING_REPLY_MAX &&
-        zhurnal__v1__get_page_response__get_packed_size(r->page) > READING_REPLY_MAX) {
-        return error_set(r->reading->err, STATUS_TOO_LARGE,
-            "the names on page %" PRIu64 " alone hold more than a message may: ask for fewer days, "
-            "or have the longest corrected",
-            r->id);
-    }
     struct days days;
     struct fact_list list;
     uint32_t day;

@@ -282,6 +282,10 @@ int reads_list_messages(struct reading *reading, const void *request, void *repl
     size_t end = list.n_at - start > limit ? start + limit : list.n_at;
     for (size_t i = start; ok && i < end; i++) {
         Zhurnal__V1__Message *message = read_message(reading, &list, list.at[i]);
+        if (message != NULL && !reading_has_room(reading, &message->base)) {
+            end = i;
+            break;
+        }
         ok = SOURCE_ADD(&reading->source, out, messages, message);
     }
     if (ok && end < list.n_at) {

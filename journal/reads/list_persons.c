@@ -411,6 +411,7 @@ static int put_answer(struct listing *l, Zhurnal__V1__ListPersonsResponse *out)
     size_t end = l->n_persons - start > limit ? start + limit : l->n_persons;
     for (size_t i = start; ok && i < end; i++) {
         ok = read_own_facts(l->reading, l->persons[i]);
+        end = ok && !reading_has_room(l->reading, &l->persons[i]->base) ? i : end;
     }
     out->persons = end > start ? l->persons + start : NULL;
     out->n_persons = end - start;

@@ -217,18 +217,25 @@ static bool name_read(struct source *source, Zhurnal__V1__RecordedRead *read)
     return read->reader_name != NULL && read->object_name != NULL;
 }
 
-int list_reads_name(const struct journal_reader *reader,
-    const Zhurnal__V1__ListReadsRequest *request, struct arena *arena,
-    Zhurnal__V1__ListReadsResponse *reply)
+struct naming {
+    uint64_t pupil;
+    struct arena *arena;
+    Zhurnal__V1__ListReadsResponse *reply;
+};
+
+static int name_reads(const struct journal_reader *reader, void *arg, size_t *size)
 {
+    const struct naming *naming = arg;
+    Zhurnal__V1__ListReadsResponse *reply = naming->reply;
+    struct arena *arena = naming->arena;
     struct source source;
     source_init(&source, reader, reply->school, 0, arena);
     reply->index = source_index(&source);
     if (is_operator(reader)) {
         return source_status(&source);
     }
-    if (request->pupil != 0) {
-        reply->pupil_name = source_person_name(&source, merges_kept(&source.facts, request->pupil));
+    if (naming->pupil != 0) {
+        reply->pupil_name = source_person_name(&source, merges_kept(&source.facts, naming->pupil));
     }
     bool ok = reply->pupil_name != NULL;
     for (size_t i = 0; ok && i < reply->n_reads; i++) {
@@ -237,5 +244,14 @@ int list_reads_name(const struct journal_reader *reader,
         }
         ok = name_read(&source, reply->reads[i]);
     }
+    *size = ok ? protobuf_c_message_get_packed_size(&reply->base) : 0;
     return ok ? source_status(&source) : STATUS_NO_MEMORY;
+}
+
+int list_reads_name(const struct journal_reader *reader,
+    const Zhurnal__V1__ListReadsRequest *request, struct arena *arena,
+    Zhurnal__V1__ListReadsResponse *reply)
+{
+    return reading_fit(
+        reader, arena, name_reads, &(struct naming){request->pupil, arena, reply}, NULL);
 }

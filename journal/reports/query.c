@@ -109,8 +109,8 @@ static bool read_value(struct run *run, int column, Zhurnal__V1__Value *value)
         return true;
     default:
         value->value_case = ZHURNAL__V1__VALUE__VALUE_TEXT;
-        value->text =
-            source_copy(run->source, (const char *)sqlite3_column_text(statement, column));
+        const uint8_t *text = sqlite3_column_text(statement, column);
+        value->text = source_text(run->source, bytes_of(text, strlen((const char *)text)));
         return value->text != NULL;
     }
 }

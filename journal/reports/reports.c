@@ -157,10 +157,38 @@ int reports_use_tables(struct reading *reading, struct query *query, reports_use
               "another node, or free some space");
 }
 
+struct querying {
+    const char *path;
+    struct reading *reading;
+    const struct query *query;
+    struct query_answer *answer;
+};
+
+/* The size is that of the largest part. But a portal joins the parts, and takes 8 full ones. */
+static int query_once(const struct journal_reader *reader, void *arg, size_t *size)
+{
+    enum { JOINED_PARTS = 8 };
+    const struct querying *q = arg;
+    const struct source *whole = &q->reading->source;
+    struct source source;
+    size_t all = 0;
+    source_init(&source, reader, whole->facts.school, whole->facts.as_of, whole->arena);
+    const int status = query_run(q->path, q->query, &source, q->answer, q->reading->err);
+    for (size_t i = 0; status == STATUS_OK && i < q->answer->count; i++) {
+        const size_t part = protobuf_c_message_get_packed_size(&q->answer->parts[i].base);
+        all += part;
+        *size = part > *size ? part : *size;
+    }
+    *size = all / JOINED_PARTS > *size ? all / JOINED_PARTS : *size;
+    return status;
+}
+
+/* Only the answer has shortened texts. The tables stay whole. */
 static int answer_query(
     void *answer, const char *path, struct reading *reading, struct query *query)
 {
-    return query_run(path, query, &reading->source, answer, reading->err);
+    return reading_fit(reading->source.reader, reading->source.arena, query_once,
+        &(struct querying){path, reading, query, answer}, reading->err);
 }
 
 static int run_query(struct reading *reading, const Zhurnal__V1__RunReportRequest *request,

@@ -114,8 +114,7 @@ static int make_reply(struct listing *listing, const struct journal_reader *read
     if (status == STATUS_OK && !encode_message(&reply.base, &read->arena, &listing->reply)) {
         status = STATUS_NO_MEMORY;
     }
-    return status == STATUS_OK && listing->reply.size > READING_REPLY_MAX ? refuse_size(&read->err)
-                                                                          : status;
+    return status == STATUS_TOO_LARGE ? refuse_size(&read->err) : status;
 }
 
 static int run(struct read *read, const struct journal_reader *reader)

@@ -103,20 +103,22 @@ static void a_page_that_is_too_large_is_cut_between_days(void **state)
     assert_int_equal(calls, 2);
 }
 
-static void a_single_day_that_is_too_large_is_an_error(void **state)
+static void a_single_day_that_is_too_large_has_its_texts_shortened(void **state)
 {
     struct class_fixture *f = *state;
     for (unsigned i = 0; i < LONG_LESSONS; i++) {
         write_long_lesson(f, i, DAY);
     }
-    assert_int_equal(class_read_days(f, 0, 0), STATUS_TOO_LARGE);
+    assert_int_equal(class_read_days(f, 0, 0), STATUS_OK);
+    assert_int_equal(f->page->n_lessons, LONG_LESSONS);
+    assert_int_equal(f->page->next_day, 0);
+    assert_string_equal(f->page->lessons[0]->topic + READING_TEXT_MAX / 4 - 1, "x…");
 }
 
-/* No choice of days helps, so none is proposed. */
-static void names_that_fill_a_message_are_an_error(void **state)
+static void names_that_overfill_a_message_are_shortened(void **state)
 {
     struct class_fixture *f = *state;
-    enum { NAME = 60000, PUPILS = 60 };
+    enum { NAME = 60000, PUPILS = 80 };
     for (unsigned i = 0; i < PUPILS; i++) {
         struct school_draft *draft = class_begin(f);
         char *name = draft_alloc(draft, NAME + 1);
@@ -126,7 +128,10 @@ static void names_that_fill_a_message_are_an_error(void **state)
     }
     class_add_lesson(class_begin(f), LESSON, 1, "Проценты");
     class_end(f);
-    assert_int_equal(class_read_days(f, 0, 0), STATUS_TOO_LARGE);
+    assert_int_equal(class_read_days(f, 0, 0), STATUS_OK);
+    assert_true(f->page->n_pupils >= PUPILS);
+    assert_in_range(protobuf_c_message_get_packed_size(&f->page->base), 1, READING_MESSAGE_MAX);
+    assert_string_equal(f->page->lessons[0]->topic, "Проценты");
 }
 
 int main(void)
@@ -134,8 +139,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(a_long_roll_call_is_corrected_many_times_in_one_entry),
         TEST_WITH_FIXTURE(a_page_that_is_too_large_is_cut_between_days),
-        TEST_WITH_FIXTURE(a_single_day_that_is_too_large_is_an_error),
-        TEST_WITH_FIXTURE(names_that_fill_a_message_are_an_error),
+        TEST_WITH_FIXTURE(a_single_day_that_is_too_large_has_its_texts_shortened),
+        TEST_WITH_FIXTURE(names_that_overfill_a_message_are_shortened),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

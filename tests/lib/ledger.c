@@ -32,6 +32,7 @@ const Zhurnal__V1__Principal ledger_operator = PRINCIPAL(OPERATOR, operator_name
 const Zhurnal__V1__Principal ledger_node = PRINCIPAL(NODE, node_name, 0, NULL);
 
 uint64_t ledger_ahead_size = 4 << 20;
+struct bytes (*ledger_rewrite)(struct bytes request);
 
 void ledger_open(struct ledger *ledger)
 {
@@ -78,6 +79,7 @@ uint64_t ledger_append(
     arena_init(&arena, SUBMISSION_ARENA_LIMIT);
     struct submission submission;
     struct error err;
+    request = ledger_rewrite != NULL ? ledger_rewrite(request) : request;
     int status = submission_decode(request, &arena, &submission, &err);
     assert(status == STATUS_OK);
     ledger->clock_ms += 1000;

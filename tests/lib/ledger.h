@@ -24,6 +24,8 @@ struct ledger {
 /* The size of the write-ahead file in ledgers that are opened from now on. It must hold eight of
  * the largest entries, and takes time to make. */
 extern uint64_t ledger_ahead_size;
+/* If it is set, all ledgers record what it returns in place of each request. */
+extern struct bytes (*ledger_rewrite)(struct bytes request);
 void ledger_open(struct ledger *ledger);
 void ledger_close(struct ledger *ledger);
 

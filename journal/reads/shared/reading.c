@@ -33,6 +33,7 @@ void reading_begin(struct reading *reading, const struct journal_reader *reader,
     Zhurnal__V1__Actor *const *actor = field_of(request, "actor");
     reading->err = err;
     reading->with_push = false;
+    reading->listed = 0;
     source_init(&reading->source, reader, school, as_of != NULL ? *as_of : 0, arena);
     struct facts *now = &reading->source.facts;
     if (now->as_of != 0) {
@@ -58,24 +59,71 @@ static int put_index(struct reading *reading, const ProtobufCMessage *reply)
                                    applied);
 }
 
-int reading_answer(const struct journal_reader *reader, const struct reading_call *call,
-    const ProtobufCMessage *request, struct arena *arena, const ProtobufCMessage **reply,
-    struct error *err)
+int reading_fit(const struct journal_reader *reader, struct arena *arena,
+    reading_attempt_cb attempt, void *arg, struct error *err)
 {
+    /* Encoding takes several times the size of its result. */
+    enum { TEXT_MIN = 64, SHORTER_BY = 4, ENCODING = 5 };
+    const struct arena_mark mark = arena_mark(arena);
+    struct journal_reader own = *reader;
+    for (size_t next = READING_TEXT_MAX;; next /= SHORTER_BY) {
+        size_t size = 0;
+        const int status = attempt(&own, arg, &size);
+        const bool is_too_large = size > READING_MESSAGE_MAX;
+        const bool lacks_room =
+            arena->status == STATUS_TOO_LARGE || !arena_allows(arena, ENCODING * size);
+        if (next < TEXT_MIN || (!is_too_large && !lacks_room)) {
+            return !is_too_large ? status
+                                 : error_set(err, STATUS_TOO_LARGE,
+                                       "the answer has too many items for a message: ask for less");
+        }
+        arena_return(arena, &mark);
+        if (reader->views->status == STATUS_TOO_LARGE) { /* That was the arena's. */
+            reader->views->status = STATUS_OK;
+        }
+        own.text_max = next;
+    }
+}
+
+struct answering {
+    const struct reading_call *call;
+    const ProtobufCMessage *request;
+    struct arena *arena;
+    const ProtobufCMessage **reply;
+    struct error *err;
+};
+
+static int answer_once(const struct journal_reader *reader, void *arg, size_t *size)
+{
+    const struct answering *a = arg;
     struct reading reading;
-    reading_begin(&reading, reader, request, arena, err);
-    ProtobufCMessage *message = source_new(&reading.source, call->reply);
+    reading_begin(&reading, reader, a->request, a->arena, a->err);
+    ProtobufCMessage *message = source_new(&reading.source, a->call->reply);
     if (message == NULL) {
         return reading_no_memory(&reading);
     }
     int status = put_index(&reading, message);
     if (status == STATUS_OK) {
-        status = call->reading(&reading, request, message);
+        status = a->call->reading(&reading, a->request, message);
     }
-    *reply = message;
+    *a->reply = message;
     /* What a transaction met explains everything else. */
     int failed = source_status(&reading.source);
-    return failed != STATUS_OK ? error_set(err, failed, "%s", status_text(failed)) : status;
+    if (failed != STATUS_OK) {
+        return error_set(a->err, failed, "%s", status_text(failed));
+    }
+    if (status == STATUS_OK && a->arena->status == STATUS_OK) {
+        *size = protobuf_c_message_get_packed_size(message);
+    }
+    return status;
+}
+
+int reading_answer(const struct journal_reader *reader, const struct reading_call *call,
+    const ProtobufCMessage *request, struct arena *arena, const ProtobufCMessage **reply,
+    struct error *err)
+{
+    struct answering answering = {call, request, arena, reply, err};
+    return reading_fit(reader, arena, answer_once, &answering, err);
 }
 
 int reading_refuse(struct reading *reading)
@@ -168,6 +216,13 @@ int reading_find_year(struct reading *reading, uint64_t id, const struct fact **
 /* Bytes of a repeated message's tag and length. */
 enum { MESSAGE_OVERHEAD = 1 + 5 };
 
+bool reading_has_room(struct reading *reading, const ProtobufCMessage *item)
+{
+    const bool is_first = reading->listed == 0;
+    reading->listed += protobuf_c_message_get_packed_size(item) + MESSAGE_OVERHEAD;
+    return is_first || reading->listed <= READING_REPLY_MAX;
+}
+
 /* What was encoded is never larger than the memory that it was made in. So most answers need not be
  * measured. */
 static void measure(
@@ -180,7 +235,7 @@ static void measure(
     }
 }
 
-int reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t day,
+void reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t day,
     const ProtobufCMessage *lesson, size_t *count)
 {
     if (day != cut->day) {
@@ -188,16 +243,8 @@ int reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t da
         cut->day_start = *count - 1;
     }
     measure(reading, cut, lesson);
-    if (cut->size <= READING_REPLY_MAX) {
-        return STATUS_OK;
+    if (cut->size > READING_REPLY_MAX && cut->day_start > 0) {
+        *count = cut->day_start;
+        cut->next_day = day;
     }
-    if (cut->day_start == 0) {
-        return error_set(reading->err, STATUS_TOO_LARGE,
-            "day %" PRIu32
-            " holds more than a message may: ask for the days before it, and for those after it",
-            day);
-    }
-    *count = cut->day_start;
-    cut->next_day = day;
-    return STATUS_OK;
 }

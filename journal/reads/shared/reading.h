@@ -14,7 +14,9 @@
 #include "journal/reads/shared/source.h"
 
 enum {
-    READING_REPLY_MAX = 3 << 20,    /* Encoded; below what stock clients take, 4 MiB. */
+    READING_REPLY_MAX = 3 << 20,         /* Encoded. An answer that has a continuation ends here. */
+    READING_MESSAGE_MAX = (4 << 20) - 1, /* No answer is larger: stock clients take no more. */
+    READING_TEXT_MAX = 80000,       /* Bytes of a text in an answer that was too large, at first. */
     READING_ARENA_LIMIT = 64 << 20, /* What an arena for one answer must have. */
     READING_LAST_DAY = 99990101,    /* Of days that are open; none is so late. */
 };
@@ -25,6 +27,7 @@ struct reading {
     struct read_rights access;
     struct error *err;
     bool with_push; /* The caller knows subscriptions by push (subscribers.h). */
+    size_t listed;  /* Private: the bytes that reading_has_room() has counted. */
 };
 
 typedef int (*reading_cb)(struct reading *reading, const void *request, void *reply);
@@ -43,6 +46,14 @@ struct reading_call {
 int reading_answer(const struct journal_reader *reader, const struct reading_call *call,
     const ProtobufCMessage *request, struct arena *arena, const ProtobufCMessage **reply,
     struct error *err);
+
+/* Makes an answer in the arena, and sets *size to its encoded size. */
+typedef int (*reading_attempt_cb)(const struct journal_reader *reader, void *arg, size_t *size);
+/* No stored text may close a call. So while the answer is too large for a message or for the arena,
+ * this makes it anew, each time with shorter texts. Returns the status of the last attempt, or
+ * STATUS_TOO_LARGE. reading_answer() does this by itself. */
+int reading_fit(const struct journal_reader *reader, struct arena *arena,
+    reading_attempt_cb attempt, void *arg, struct error *err);
 
 /* What reading_answer() begins with, for calls that answer in pieces: makes the source and the
  * rights for this request. */
@@ -80,6 +91,10 @@ bool reading_is_nearer(const struct reading *reading, struct day_span a, struct 
  * school that has none. */
 int reading_find_year(struct reading *reading, uint64_t id, const struct fact **year);
 
+/* For a list with a continuation: whether the answer has room for this item after those that were
+ * asked about before. The first one always has. */
+bool reading_has_room(struct reading *reading, const ProtobufCMessage *item);
+
 /* Ends an answer after a whole day where a message may hold no more. */
 struct reading_cut {
     const ProtobufCMessage *reply;
@@ -89,8 +104,8 @@ struct reading_cut {
     uint32_t day;
 };
 /* Lesson is the last of *count in the reply, and of this day. Takes away the whole day if it does
- * not fit. Lessons come by day. */
-int reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t day,
+ * not fit, unless it is the first. Lessons come by day. */
+void reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t day,
     const ProtobufCMessage *lesson, size_t *count);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "journal/entry/entry.h"
 #include "journal/facts/merges.h"
+#include "journal/reads/shared/long_texts.h"
 #include "journal/rules/deadlines.h"
 #include "proto/codec/wire.h"
 
@@ -25,21 +26,9 @@ char *recording_name(struct source *source, uint64_t person)
 
 char *recording_beginning(struct source *source, struct bytes text)
 {
-    enum { TEXT_MAX = 8000, CONTINUATION_MASK = 0xc0, CONTINUATION = 0x80 };
-    static const char more[] = "…";
-    if (text.size <= TEXT_MAX) {
-        return source_text(source, text);
-    }
-    size_t size = TEXT_MAX;
-    while (size > 0 && (text.data[size] & CONTINUATION_MASK) == CONTINUATION) {
-        size--;
-    }
-    char *cut = arena_alloc(source->arena, size + sizeof more);
-    if (cut != NULL) {
-        memcpy(cut, text.data, size);
-        memcpy(cut + size, more, sizeof more);
-    }
-    return cut;
+    enum { TEXT_MAX = 8000 };
+    const size_t most = source->reader->text_max;
+    return long_texts_shorten(source->arena, text, most != 0 && most < TEXT_MAX ? most : TEXT_MAX);
 }
 
 Zhurnal__V1__Recording *recording_of(struct source *source, const struct fact *fact)

@@ -14,8 +14,7 @@ bool recording_may_list(const struct reading *reading);
 /* The person's name, or "" for an operator. NULL: no memory. */
 char *recording_name(struct source *source, uint64_t person);
 
-/* A copy of the text, cut after 8,000 bytes, so that one long text cannot make a whole list too
- * large for a message. NULL: no memory. */
+/* A copy of the text, shortened to 8,000 bytes. NULL: no memory. */
 char *recording_beginning(struct source *source, struct bytes text);
 
 /* NULL: no memory. */

@@ -8,6 +8,7 @@
 #include "journal/facts/entries.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/restate.h"
+#include "journal/reads/shared/long_texts.h"
 #include "journal/verdicts.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
@@ -84,11 +85,12 @@ const struct fact *source_latest(
 
 /* ---- parts ---- */
 
-/* The cache holds the present. A read of the past shares only the parts that are the same for it.
- */
+/* The cache holds the present, with whole texts. A read of the past shares only the parts that are
+ * the same for it. */
 static bool uses_cache(const struct source *source, const struct cache_key *key)
 {
-    return source->facts.as_of == 0 || key->kind == CACHE_ENTRY_ID || key->kind == CACHE_TEXTS;
+    return source->reader->text_max == 0 &&
+        (source->facts.as_of == 0 || key->kind == CACHE_ENTRY_ID || key->kind == CACHE_TEXTS);
 }
 
 bool source_find_part(struct source *source, const struct cache_key *key, struct bytes *part)
@@ -193,8 +195,11 @@ static const Zhurnal__V1__Event *event_at(struct source *source, uint64_t index,
     if (!wire_next(&reader, &field) || field.type != WIRE_BYTES) {
         return &empty;
     }
-    const ProtobufCMessage *event =
-        guard_decode(&zhurnal__v1__event__descriptor, field.bytes, source->arena, NULL);
+    const ProtobufCMessageDescriptor *type = &zhurnal__v1__event__descriptor;
+    const size_t most = source->reader->text_max;
+    const ProtobufCMessage *event = most != 0
+        ? long_texts_decode(type, field.bytes, most, source->arena)
+        : guard_decode(type, field.bytes, source->arena, NULL);
     return event != NULL ? (const Zhurnal__V1__Event *)event : &empty;
 }
 
@@ -443,6 +448,10 @@ static struct part part_of(struct source *source, const struct fact *fact, uint3
     if (part.state == STATE(UNSPECIFIED)) {
         part.text = entry_text(text.sealed);
     }
+    const char *shortened = source->reader->text_max != 0 ? source_text(source, part.text) : NULL;
+    if (shortened != NULL) {
+        part.text = bytes_of(shortened, strlen(shortened));
+    }
     /* A recovery may have lost the block and the act that have erased the part. But Replay sends a
      * blocked part as if it were erased, so the word of a block holds. */
     if (part.state == STATE(UNSPECIFIED) && wire_scalar(text.sealed, SEALED_ALG, 0) != 0) {
@@ -533,7 +542,8 @@ void source_name_of(struct source *source, uint64_t person, struct source_name *
 
 char *source_text(struct source *source, struct bytes text)
 {
-    return arena_copy(source->arena, text.data, text.size);
+    const size_t most = source->reader->text_max;
+    return long_texts_shorten(source->arena, text, most != 0 ? most : text.size);
 }
 
 char *source_stated_name(struct source *source, uint64_t person, Zhurnal__V1__TextState *state)

@@ -24,6 +24,7 @@ struct journal_reader {
     const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
     int64_t now_ms;                       /* Since 1970 UTC. It decides which rights hold today. */
     uint64_t file_quota;                  /* Bytes of files that the node lets a school have. */
+    size_t text_max; /* Not 0: texts with more bytes are shortened. reading_fit() sets it. */
     /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.
      */
     bool (*read_record)(void *arg, uint64_t index, struct record *record);
@@ -135,6 +136,7 @@ struct source_name {
     Zhurnal__V1__TextState state; /* Of the surname. */
 };
 void source_name_of(struct source *source, uint64_t person, struct source_name *name);
+/* A copy of a stored text, shortened to the reader's text_max. */
 char *source_text(struct source *source, struct bytes text);
 /* «Абдулаев Ислам Русланович», or «Данные удалены, № 3». */
 char *source_person_name(struct source *source, uint64_t person);

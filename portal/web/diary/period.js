@@ -88,7 +88,7 @@ export const counted = marks =>
 export async function lessonsLeft(pupil, name, period) {
 	const fromDay = Math.max(addDays(monday(today()), -7), period.firstDay);
 	/** @type {Diary} */
-	const {hours = []} = await call('GetDiary', {pupil, fromDay, toDay: period.lastDay, withHours: true}).catch(() => ({}));
+	const {hours = []} = await whole('GetDiary', {pupil, fromDay, toDay: period.lastDay, withHours: true}).catch(() => ({}));
 	const own = hours.filter(hour => hour.subjectName === name && hour.slot && !hour.cancelled),
 		left = own.filter(hour => hour.day >= today() && !hour.line).length;
 	return hours.some(hour => hour.slot && !hour.line) || (own.length && today() >= addDays(period.lastDay, -2)) ? left : null;

@@ -1,6 +1,6 @@
 // Reads the weeks of a diary. Several are asked for at once, but an own device stores each as if it had been asked for alone.
 // So one copy serves all screens, and later days too.
-import {answerOf, call, freshOrStored, onRestore, showsNewest} from '../lib/api.js';
+import {answerOf, call, freshOrStored, onRestore, showsNewest, whole} from '../lib/api.js';
 import {addDays} from '../lib/dates.js';
 import * as device from '../lib/device.js';
 import {me, school} from '../lib/me.js';
@@ -45,7 +45,7 @@ function weekOf(pupil, monday, diary) {
 }
 
 /** @param {string} pupil @param {number} monday @param {import('./hours.js').Read} read */
-export const readWeek = async (pupil, monday, read = call) => weekOf(pupil, monday, await read('GetDiary', requestFor(pupil, monday)));
+export const readWeek = async (pupil, monday, read = call) => weekOf(pupil, monday, await whole('GetDiary', requestFor(pupil, monday), read));
 
 /** @param {object} [more] headers @returns {(method: string, request?: object) => Promise<any>} */
 export const readerWith = more => (method, request) => call(method, request, undefined, more);
@@ -77,7 +77,7 @@ async function readTogether(pupil, mondays, needed, more) {
 	async function askSchool() {
 		const {body, asOf} = await answerOf('GetDiary', requestFor(pupil, mondays[0], mondays.at(-1)), undefined, more);
 		// It has become too large for one answer.
-		if (body.nextDay && mondays.length > 1) return {weeks: await Promise.all(mondays.map(monday => readWeek(pupil, monday, readerWith(more))))};
+		if (body.nextDay) return {weeks: await Promise.all(mondays.map(monday => readWeek(pupil, monday, readerWith(more))))};
 		const parts = mondays.map(monday => cutWeek(body, monday));
 		await Promise.all(parts.map((part, i) => device.keepAnswer('GetDiary', requestFor(pupil, mondays[i]), part, asOf)));
 		return {weeks: parts.map((part, i) => weekOf(pupil, mondays[i], part))};

@@ -323,6 +323,10 @@ export async function whole(method, request, portion = call) {
 	const all = await portion(method, request);
 	for (let more = all; more.nextDay;) {
 		more = await portion(method, {...request, fromDay: more.nextDay});
+		// An hour names its lines by their numbers in its own portion.
+		const before = all.lessons.length;
+		all.hours?.push(...(more.hours || []).map(hour => ({...hour, line: hour.line && hour.line + before, dueLine: hour.dueLine && hour.dueLine + before})));
+		all.nextSchoolDay = more.nextSchoolDay;
 		all.lessons.push(...(more.lessons || []));
 	}
 	return all;

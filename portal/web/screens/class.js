@@ -70,7 +70,7 @@ export default async function overview(root, id, when) {
 			const read = pages.filter(p => p.subject === subject).map(({page}) => whole('GetPage', {page, ...days}));
 			return (await Promise.all(read)).flatMap(page => page.lessons || []).map(l => ({...l, marks: l.marks?.filter(m => m.pupil === pupil)}));
 		}
-		if (!diaries.has(pupil)) diaries.set(pupil, call('GetDiary', {pupil, ...days}));
+		if (!diaries.has(pupil)) diaries.set(pupil, whole('GetDiary', {pupil, ...days}));
 		return ((await diaries.get(pupil)).lessons || []).flatMap(l => (l.subjectName === name && l.lesson) || []);
 	}
 	async function show(o, [subject, name]) {

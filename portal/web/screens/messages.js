@@ -11,11 +11,21 @@ import {isSame} from '../lib/overlay.js';
 import {richText} from '../lib/text.js';
 import {drawBadges} from '../lib/unread.js';
 
+/** So many of the newest messages, if there are. Long texts may need several answers. */
+async function newest(request, read) {
+	const answer = {messages: [], ...(await read('ListMessages', request))};
+	while (answer.nextToken && answer.messages.length < request.limit) {
+		const limit = request.limit - answer.messages.length,
+			{messages: more = [], nextToken} = await read('ListMessages', {...request, limit, token: answer.nextToken});
+		Object.assign(answer, {messages: [...answer.messages, ...more], nextToken});
+	}
+	return answer;
+}
 /** The newest messages, and the older ones that are unread: the badge counts those too. */
 async function readMessages(limit, read = call) {
-	const answer = await read('ListMessages', {limit}),
-		{messages: older = []} = answer.nextToken ? await read('ListMessages', {unreadOnly: true, limit: 100}) : {},
-		all = answer.messages || [];
+	const answer = await newest({limit}, read),
+		{messages: older = []} = answer.nextToken ? await newest({unreadOnly: true, limit: 100}, read) : {},
+		all = answer.messages;
 	return {...answer, messages: [...all, ...older.filter(m => !all.some(x => isSame(x.ref, m.ref)))]};
 }
 // Of more pupils only the number is shown.
