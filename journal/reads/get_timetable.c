@@ -237,7 +237,13 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
         if (holder->is_away && read_rights_to_private(&t->reading->access, who->person)) {
             lesson->absent = who->person;
         }
-        plan_next(&page->plan, lesson->day, &lesson->plan_number, &lesson->plan_topic);
+        char *topic = lesson->plan_topic;
+        plan_next(&page->plan, lesson->day, &lesson->plan_number, &topic);
+        /* The topics of a pupil's own page are about that pupil. */
+        if (page->opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ||
+            read_rights_to_page(&t->reading->access, page->opened)) {
+            lesson->plan_topic = topic;
+        }
     }
     bool ok = !t->with_gaps || lesson_gaps_add(t->source, who, lesson);
     for (size_t i = 0; ok && i < found->n_changes; i++) {

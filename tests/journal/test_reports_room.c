@@ -70,6 +70,7 @@ static void a_long_year_is_planned_only_as_far_as_the_school_has_come(void **sta
 
     rules_wait_until(f, LATE_MONDAY + 7, AT(9, 0));
     STORY(f, SECRETARY, LATE_MONDAY + 7, STORY_PERSON, 5003);
+    STORY(f, SECRETARY, LATE_MONDAY, STORY_ENROL, 5003, 5001);
     assert_int_equal(report_count(report_run(f, &gaps), "6Я"), LESSONS);
     assert_in_range(bytes_of_tables(f), 1, 2 * MIB);
     report_check_export(f);

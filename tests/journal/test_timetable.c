@@ -1,4 +1,6 @@
 /* GetTimetable: what is planned, what changed it, and what was held. */
+#include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -416,6 +418,67 @@ static void the_end_of_checking_closes_the_gap_of_its_work(void **state)
     assert_int_equal(lesson->gaps[others]->work, LESSON + 2);
 }
 
+static const char *plan_topic_for(struct rules_fixture *f, uint64_t reader)
+{
+    Zhurnal__V1__GetTimetableRequest request = ZHURNAL__V1__GET_TIMETABLE_REQUEST__INIT;
+    request.of_case = ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_TEACHER;
+    request.teacher = TEACHER;
+    request.from_day = request.to_day = WEDNESDAY;
+    const Zhurnal__V1__GetTimetableResponse *day =
+        views_read_as(f, reader, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
+    assert_int_equal(day->n_lessons, 1);
+    return day->lessons[0]->plan_topic;
+}
+
+static void the_plan_of_a_pupils_own_page_is_for_its_readers(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'page_opened': {'page': 132, 'pupil': 42, 'subject': 121, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 21, 'page': 132, 'from_day': 20260901}},"
+        "{'timetable_set': {'page': 132, 'hours': [{'weekday': 3, 'slot': 1}]}}");
+    STORY(f, TEACHER, SET_UP_DAY,
+        "{'plan_set': {'page': 132, 'topics': [{'number': 1, 'topic': 'Коррекция речи'}]}}");
+    assert_string_equal(plan_topic_for(f, TEACHER), "Коррекция речи");
+    assert_string_equal(plan_topic_for(f, DEPUTY), "Коррекция речи");
+    assert_string_equal(plan_topic_for(f, OTHER_TEACHER), "");
+    assert_string_equal(plan_topic_for(f, SECRETARY), "");
+}
+
+static const char *report_of_monday(struct rules_fixture *f, const char *name)
+{
+    return report_run(
+        f, &(struct report_call){.name = name, .arguments = {{"from", MONDAY}, {"to", MONDAY}}});
+}
+
+static size_t gaps_of_other_teacher(struct rules_fixture *f)
+{
+    Zhurnal__V1__GetTimetableRequest request = ZHURNAL__V1__GET_TIMETABLE_REQUEST__INIT;
+    request.from_day = request.to_day = MONDAY;
+    request.with_gaps = true;
+    const Zhurnal__V1__GetTimetableResponse *day = views_read_as(
+        f, OTHER_TEACHER, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
+    return day->lessons[0]->n_gaps;
+}
+
+static void a_class_without_pupils_has_no_gaps(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'page_opened': {'page': 132, 'class_id': 111, 'subject': 120, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 22, 'page': 132, 'from_day': 20260901}}");
+    report_set_timetable(f, 132, SET_UP_DAY, 1);
+    rules_hold_lesson(f, LESSON, WEDNESDAY, 1);
+    assert_int_equal(gaps_of_other_teacher(f), 0);
+    assert_int_equal(report_count(report_of_monday(f, "gaps"), "урок не записан"), 1);
+    const unsigned teachers = report_count(report_of_monday(f, "timeliness"), " | ");
+
+    rules_move_pupil(f, VERA, CLASS, OTHER_CLASS, MONDAY);
+    assert_int_not_equal(gaps_of_other_teacher(f), 0);
+    assert_int_equal(report_count(report_of_monday(f, "gaps"), "урок не записан"), 2);
+    assert_int_equal(report_count(report_of_monday(f, "timeliness"), " | "), teachers + 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -432,6 +495,8 @@ int main(void)
         TEST(a_later_limit_for_one_teacher_is_hers),
         TEST(a_lesson_in_another_subject_is_recorded_there),
         TEST(a_lesson_can_be_moved_where_another_one_was),
+        TEST(the_plan_of_a_pupils_own_page_is_for_its_readers),
+        TEST(a_class_without_pupils_has_no_gaps),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

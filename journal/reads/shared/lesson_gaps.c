@@ -1,6 +1,8 @@
 #include "journal/reads/shared/lesson_gaps.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/work_checking.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
@@ -87,6 +89,17 @@ static bool has(const struct search *s, uint16_t kind)
     return source_find(s->source, s->facts, kind) != NULL;
 }
 
+static bool has_pupils(const struct search *s, const struct pupil_ids *ever)
+{
+    for (size_t i = 0; i < ever->count; i++) {
+        if (people_on_page(&s->source->facts, s->holder->page, ever->at[i], s->lesson->day) !=
+            NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool lesson_gaps_add(
     struct source *source, const struct schedule_holder *holder, Zhurnal__V1__PlannedLesson *lesson)
 {
@@ -99,10 +112,12 @@ bool lesson_gaps_add(
     if (event != NULL && event->kind_case == KIND(LESSON_HELD)) {
         lesson->topic = source_copy(source, event->lesson_held->topic);
     }
-    if (lesson->topic == NULL) {
+    struct pupil_ids ever = {0};
+    if (lesson->topic == NULL || !pages_pupils_ever(source, holder->page, &ever)) {
         return false;
     }
-    if (lesson->cancelled || lesson->day < imports_kept_from(&source->facts)) {
+    if (lesson->cancelled || lesson->day < imports_kept_from(&source->facts) ||
+        !has_pupils(&s, &ever)) {
         return true;
     }
     return (has(&s, KIND(ATTENDANCE_TAKEN)) ||

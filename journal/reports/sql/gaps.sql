@@ -78,4 +78,6 @@ found (day, slot, page, teacher, what, pupil) AS (
 SELECT date_text(f.day) AS "День", f.slot AS "Урок", ifnull(p.owner, name(p.pupil)) AS "Класс",
        p.subject_name AS "Предмет", name(f.teacher) AS "Учитель", f.what AS "Расхождение", name(f.pupil) AS "Ученик"
 FROM found f JOIN page p USING (page)
+WHERE f.pupil IS NOT NULL -- a page without pupils has no gaps
+   OR EXISTS (SELECT 1 FROM on_page r WHERE r.page = f.page AND f.day >= r.from_day AND f.day < r.until)
 ORDER BY f.day, f.slot, CAST(p.owner AS INTEGER), 3 COLLATE ru, 4 COLLATE ru, 7 COLLATE ru;

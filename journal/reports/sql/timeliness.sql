@@ -51,6 +51,7 @@ unrecorded AS MATERIALIZED (
     SELECT p.* FROM last CROSS JOIN planned p
     WHERE p.day BETWEEN :from AND min(:to, last.day) AND p.teacher IS NOT NULL
       AND NOT EXISTS (SELECT 1 FROM lesson_held l WHERE l.day = p.day AND l.slot = p.slot AND l.page = p.page)
+      AND EXISTS (SELECT 1 FROM on_page r WHERE r.page = p.page AND p.day >= r.from_day AND p.day < r.until)
       AND NOT EXISTS (SELECT 1 FROM staff_away a WHERE a.person = p.teacher AND p.day BETWEEN a.from_day AND a.to_day)),
 missing AS MATERIALIZED (
     SELECT p.teacher AS actor, count(*) AS lessons FROM last CROSS JOIN unrecorded p
