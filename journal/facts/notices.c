@@ -74,6 +74,24 @@ const struct fact *notices_printout(struct facts *facts, uint64_t pupil)
     return find(facts_of(facts, ROW_PRINTOUT, pupil, 0), KIND(PRINTOUT_REQUESTED));
 }
 
+/* As with a calendar, the request does not come back with a younger link. */
+bool notices_printout_has_ended(struct facts *facts, const struct fact *asked, uint32_t today)
+{
+    const uint64_t author = merges_kept(facts, asked->author);
+    const uint64_t pupil = merges_kept(facts, asked->printout.pupil);
+    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    bool is_of_guardian = false;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        is_of_guardian = is_of_guardian ||
+            (fact->kind == KIND(GUARDIAN_LINKED) && fact->guardian.guardian == author &&
+                fact_stood_at(fact, asked->index));
+    }
+    const struct fact *link = people_guardian(facts, author, pupil, today);
+    return is_of_guardian &&
+        (link == NULL || link->guardian.restricted || link->index > asked->index);
+}
+
 uint32_t notices_printed_to(struct facts *facts, uint64_t pupil)
 {
     const struct fact *last = find(facts_of(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
@@ -83,6 +101,8 @@ uint32_t notices_printed_to(struct facts *facts, uint64_t pupil)
 bool notices_may_print(struct facts *facts, uint64_t pupil, uint32_t today)
 {
     const struct fact *last = find(facts_of(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
-    return notices_printout(facts, pupil) != NULL ||
-        (last != NULL && civil_day_number(today) - civil_day_number(last->day) < AGAIN_DAYS);
+    const struct fact *asked = notices_printout(facts, pupil);
+    return asked != NULL
+        ? !notices_printout_has_ended(facts, asked, today)
+        : last != NULL && civil_day_number(today) - civil_day_number(last->day) < AGAIN_DAYS;
 }

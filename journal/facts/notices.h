@@ -43,6 +43,8 @@ const struct fact *notices_digests(struct facts *facts, uint32_t hour);
 uint64_t notices_digest_start(const struct fact *subscription, uint64_t through_index);
 /* The PrintoutRequested in force; NULL: nobody asks for this pupil's diary on paper. */
 const struct fact *notices_printout(struct facts *facts, uint64_t pupil);
+/* Whether a guardian has asked, and has lost the right to the diary since. No rule asks this. */
+bool notices_printout_has_ended(struct facts *facts, const struct fact *asked, uint32_t today);
 /* The last day of the diaries that were printed for whoever asked; 0: there is none. */
 uint32_t notices_printed_to(struct facts *facts, uint64_t pupil);
 /* Whether the family waits for it; or did, and it was printed less than a week ago: the paper may

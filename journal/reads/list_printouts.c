@@ -26,7 +26,8 @@ static bool add(
     struct source *source = &reading->source;
     uint64_t pupil = asked->printout.pupil;
     const struct fact *enrolled = people_enrolment(&source->facts, pupil, reading->access.today);
-    if (enrolled == NULL || !read_rights_to_person(&reading->access, READ_RIGHTS_DIARY, pupil)) {
+    if (enrolled == NULL || !read_rights_to_person(&reading->access, READ_RIGHTS_DIARY, pupil) ||
+        notices_printout_has_ended(&source->facts, asked, reading->access.today)) {
         return true;
     }
     Zhurnal__V1__Printout *printout = source_new(source, &zhurnal__v1__printout__descriptor);
@@ -38,8 +39,12 @@ static bool add(
     printout->class_name = source_class_name(source, enrolled->move.to);
     printout->weekly = asked->printout.weekly;
     printout->printed_to_day = notices_printed_to(&source->facts, pupil);
+    const uint64_t author = merges_kept(&source->facts, asked->author);
+    if (read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, author)) {
+        printout->author_name = source_person_name(source, author);
+    }
     return printout->name != NULL && printout->class_name != NULL &&
-        SOURCE_ADD(source, out, printouts, printout);
+        printout->author_name != NULL && SOURCE_ADD(source, out, printouts, printout);
 }
 
 static bool is_listed(const Zhurnal__V1__ListPrintoutsResponse *out, uint64_t pupil)

@@ -1,5 +1,7 @@
 /* Who sees that a family wants the diary on paper, and who may therefore read it: ListPrintouts. */
 #include "base/sha256.h"
+#include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -103,6 +105,34 @@ static void the_secretary_reads_only_diaries_that_were_asked_for(void **state)
     assert_int_equal(read_diary(f, ANNA), STATUS_DENIED);
 }
 
+static void a_guardians_request_ends_with_his_right(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    STORY(f, GUARDIAN, MONDAY, "{'printout_requested': {'pupil': 41, 'weekly': true}}");
+    print(f, ANNA, FRIDAY);
+    assert_string_equal(read_as(f, SECRETARY, 0)->printouts[0]->author_name, "Алиева");
+    STORY(f, SECRETARY, MONDAY, STORY_LINK, GUARDIAN, ANNA, "true");
+    assert_int_equal(read_as(f, SECRETARY, 0)->n_printouts, 0);
+    assert_int_equal(read_diary(f, ANNA), STATUS_DENIED);
+    ask(f, ANNA, true); /* The other parent has come to the school. */
+    assert_int_equal(read_as(f, SECRETARY, 0)->n_printouts, 1);
+    assert_int_equal(read_diary(f, ANNA), STATUS_OK);
+}
+
+static void the_head_notices_a_secretary_who_asks_for_a_diary_herself(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    STORY(f, GUARDIAN, MONDAY, "{'printout_requested': {'pupil': 41}}");
+    ask(f, BORIS, true);
+    STORY(f, SECRETARY, MONDAY, "{'printout_ended': {'pupil': 42}}");
+    const char *rows = report_run(f,
+        &(struct report_call){.name = "access", .arguments = {{"from", MONDAY}, {"to", MONDAY}}});
+    assert_int_equal(report_count(rows, "дневник открыт для печати"), 1);
+    assert_int_equal(report_count(rows, "каждую неделю"), 1);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
@@ -110,6 +140,8 @@ int main(void)
         TEST(who_prints_sees_who_waits),
         TEST(a_printed_week_is_settled_and_the_next_one_waits),
         TEST(the_secretary_reads_only_diaries_that_were_asked_for),
+        TEST(a_guardians_request_ends_with_his_right),
+        TEST(the_head_notices_a_secretary_who_asks_for_a_diary_herself),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -39,6 +39,8 @@ act (id, recorded, actor, what, person, other, note) AS (
     UNION ALL SELECT id, recorded, actor, 'карточка с кодами', person, NULL, NULL FROM card_issued_all
     UNION ALL SELECT id, recorded, actor, iif("on", 'защита входа включена', 'защита входа выключена'), 0, NULL,
            'с ' || date_text(iif(from_day = 0, recorded / 1000000, from_day)) FROM protection_set_all
+    UNION ALL SELECT id, recorded, actor, 'дневник открыт для печати', pupil, NULL, iif(weekly, 'каждую неделю', 'один раз')
+    FROM printout_requested_all WHERE acted_as = 'SECRETARY' -- she reads the diary by her own request
     UNION ALL SELECT id, recorded, actor, '«Это не я»', actor, NULL, NULL FROM entries_disowned_all),
 judged AS MATERIALIZED (
     SELECT *, id >> 10 AS entry, unusual_act(id, person) AS unusual FROM act

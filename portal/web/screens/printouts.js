@@ -27,6 +27,7 @@ export default async function printouts(root, day) {
 			{key: 'name', title: 'Ученик'},
 			{key: 'className', title: 'Класс'},
 			{key: 'how', title: 'Просили'},
+			{key: 'authorName', title: 'Кто просил'},
 			{key: 'state', title: 'Дневник'},
 			{key: 'x', title: '', show: p => paper('diary', p.pupil, first, 'Открыть')}
 		];
