@@ -137,7 +137,10 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
     const struct fact *closed = closing_find(facts);
     out->closed_day = closed != NULL ? closed->day : 0;
     out->department = department_find_naming(facts) != NULL;
-    out->index_ms = asked->with_time ? source_index_ms(r.source) : 0;
+    if (asked->with_time) {
+        out->index_ms = source_index_ms(r.source);
+        out->index_level = source_index_level(r.source);
+    }
     out->facts = r.facts.at;
     out->n_facts = r.facts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);

@@ -331,16 +331,21 @@ const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct
 }
 
 /* Only entries of the journal have a level, so Raft's own records are passed over. */
-uint32_t source_level(struct source *source)
+uint32_t source_index_level(struct source *source)
 {
-    if (source->facts.as_of == 0) {
-        return journal_progress(source->reader->views, source->reader->journal).level;
-    }
     uint32_t level = 0;
-    for (uint64_t i = source->facts.as_of; i > 0 && level == 0 && open_entry(source, i); i--) {
+    for (uint64_t i = source_index(source); i > 0 && level == 0 && open_entry(source, i); i--) {
         level = source->entry->payload.size > 0 ? entry_stamped_level(source->entry->payload) : 0;
     }
     return level != 0 ? level : 1;
+}
+
+/* A reader without a log has only one school's entries, so it may lack the one at the index. */
+uint32_t source_level(struct source *source)
+{
+    return source->facts.as_of == 0 || source->reader->log == NULL
+        ? journal_progress(source->reader->views, source->reader->journal).level
+        : source_index_level(source);
 }
 
 int64_t source_index_ms(struct source *source)

@@ -85,8 +85,10 @@ int source_status(const struct source *source);
 uint64_t source_index(const struct source *source);
 /* The feature level at that index. */
 uint32_t source_level(struct source *source);
-/* When the last entry up to source_index() was recorded. 0: there is none. */
+/* When the last entry up to source_index() was recorded, and at which level. 0 ms: there is none.
+ */
 int64_t source_index_ms(struct source *source);
+uint32_t source_index_level(struct source *source);
 
 /* Whether the fact belongs into the answer. */
 bool source_holds(const struct source *source, const struct fact *fact);
