@@ -249,7 +249,7 @@ async function show() {
 	// The family's first screen asks by itself, because it shows the messages.
 	import('./lib/unread.js').then(badge => mine === turn && (place === 'home' ? badge.drawBadges() : badge.lookForUnread())).catch(() => {});
 	if (me.notes && place === ROLES[role].places[0])
-		import('./access/notes.js').then(notes => mine === turn && notes.default(main, me.notes)).catch(() => {});
+		import('./lib/access_notes.js').then(notes => mine === turn && notes.default(main, me.notes)).catch(() => {});
 	if (roleOf('head')) import('./lib/attention.js').then(line => line.default()).catch(() => {});
 	else document.querySelector('.attention')?.setAttribute('hidden', '');
 	if (!SCREENS[place] || !has(role, place)) {

@@ -8,7 +8,7 @@ import {line, press} from '../lib/form.js';
 import {isClosed} from '../lib/years.js';
 import {retakesOf} from '../year/later.js';
 import away, {schoolDay, span} from './away.js';
-import unusualAccess from '../access/count.js';
+import unusualAccess from '../desk/unusual_access.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';
 import outageOffer from '../desk/outage.js';

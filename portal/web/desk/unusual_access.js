@@ -2,7 +2,7 @@
 import {addDays, today} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import {fill, h} from '../lib/ui.js';
-import {caption, grouped, rowsOf} from '../desk/parts.js';
+import {caption, grouped, rowsOf} from './parts.js';
 
 // Those concerned see the rows for as long.
 const DAYS_BACK = 30;
@@ -10,7 +10,7 @@ const DAYS_BACK = 30;
 export default function unusualAccess() {
 	const box = h('section.unusual-access', {hidden: true}),
 		days = {from: addDays(today(), -DAYS_BACK), to: today()};
-	/** @param {import('../desk/parts.js').Row[]} rows */
+	/** @param {import('./parts.js').Row[]} rows */
 	const draw = rows => {
 		const unusual = rows.filter(row => row.Необычное);
 		box.hidden = !unusual.length;

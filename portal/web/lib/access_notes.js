@@ -1,8 +1,8 @@
 // What was unusual about the person or her children in the last 30 days. It cannot be dismissed: whoever has taken the account
 // would do so first.
-import {when} from '../lib/dates.js';
-import {me} from '../lib/me.js';
-import {h} from '../lib/ui.js';
+import {when} from './dates.js';
+import {me} from './me.js';
+import {h} from './ui.js';
 
 /** @typedef {{act: string, recordedAtMs: string, person: string, personName?: string, otherName?: string, authorName?: string}} Note */
 
