@@ -76,6 +76,33 @@ const {open, flaws, checkScreen, run, needs} = require('./lib.js');
 			}
 		],
 		[
+			'messages and a week of the diary look the same if they come in portions',
+			async () => {
+				needs('a day on which the pupil was there');
+				needs('a teacher writes to the families');
+				const mother = await visit('guardian'),
+					shown = async place => {
+						await go(mother, place);
+						await reload(mother);
+						return plain(await mother.textContent('main'));
+					},
+					places = ['messages', 'week/101/20261109'],
+					whole = [await shown(places[0]), await shown(places[1])],
+					continued = new Set();
+				await mother.route(/ListMessages|GetDiary/, async route => {
+					const request = route.request().postDataJSON(),
+						isCut = request.fromDay <= 20261110 && request.toDay > 20261110,
+						less = request.limit ? {limit: 1} : isCut ? {toDay: 20261110} : {},
+						response = await route.fetch({postData: {...request, ...less}});
+					if (request.token || request.fromDay === 20261111) continued.add(route.request().url());
+					await route.fulfill({json: {...(await response.json()), ...(isCut && {nextDay: 20261111})}});
+				});
+				assert.deepEqual([await shown(places[0]), await shown(places[1])], whole);
+				assert.equal(continued.size, 2);
+				await mother.unrouteAll({behavior: 'wait'});
+			}
+		],
+		[
 			'the head writes to one class or to all, and finds the text once',
 			async () => {
 				assert.deepEqual(await write(head, 'Все классы', 'Завтра карантин'), ['5А', '5Б', 'Все классы']);
