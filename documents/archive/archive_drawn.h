@@ -12,7 +12,10 @@
 
 /* Which files, rows and cells the tables have. A release that changes one raises this number, and
  * still draws the earlier formats as they were. A new look is no new format: see archive_html.c. */
-enum { ARCHIVE_FORMAT = 1 };
+enum {
+    ARCHIVE_FORMAT_FIRST = 1, /* Also of new archives, as of an index below feature level 12. */
+    ARCHIVE_FORMAT = 2,       /* Its papers show signatures and days away. */
+};
 
 struct archive_drawn {
     uint64_t format;

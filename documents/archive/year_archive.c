@@ -96,6 +96,9 @@ static int take_school(struct year_archive *a, struct bytes message, struct erro
     if (a->school == NULL) {
         return err->status;
     }
+    if (a->options.redraw == NULL && a->school->index_level < PAPER_LEVEL_OF_SIGNATURES) {
+        a->drawn.format = ARCHIVE_FORMAT_FIRST;
+    }
     if (a->year != NULL) {
         return archive_tables_begin(a, err);
     }
@@ -224,6 +227,7 @@ static void begin_attempt(struct year_archive *a)
     zhurnal__v1__get_school_request__init(&a->get_school);
     zhurnal__v1__get_proof_request__init(&a->get_proof);
     a->get_access.school = a->get_school.school = a->get_proof.school = options->school;
+    a->get_school.with_time = options->redraw == NULL;
     if (options->redraw != NULL) {
         a->drawn = *options->redraw;
         a->note = options->checkpoint;

@@ -45,6 +45,7 @@ struct paper {
 
     const Zhurnal__V1__GetSchoolResponse *school; /* Of the period's year. */
     uint32_t today;                               /* In the school's time zone. */
+    uint32_t level; /* Whose form the paper has. 0: a node of an earlier release has answered. */
     size_t years_tried;
     const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the paper has none. */
 
@@ -92,6 +93,8 @@ void job_set_title(struct paper *paper, const char *about, const char *more);
 /* The name of a pupil of a list, and since and until when it is on it. */
 void job_put_name(
     struct paper *paper, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i);
+/* Whether the stay has one of these days. */
+bool job_stay_meets(const Zhurnal__V1__Span *stay, uint32_t from_day, uint32_t to_day);
 /* Lines to sign on. name may be NULL. */
 void job_sign(struct paper *paper, const char *post, const char *name);
 
@@ -125,6 +128,16 @@ bool redraw_write_code(const struct paper *paper, size_t i, FILE *out);
 int redraw_begin(struct paper *paper);
 /* Returns the status that it sets. */
 int redraw_refuse_old_node(struct error *err);
+
+/* ---- signature.c: what GetControl says ---- */
+
+/* period 0: all periods. */
+int signature_ask(struct paper *paper, uint64_t page, uint64_t period, job_take take);
+/* NULL: the page is not signed for this period. */
+const Zhurnal__V1__PeriodLock *signature_find(const struct paper *paper,
+    const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period);
+/* Who has signed the page and when, and whether it has changed since. */
+void signature_write(struct paper *paper, const Zhurnal__V1__GetControlResponse *control);
 
 /* ---- decision.c: what GetYearResults says ---- */
 

@@ -12,7 +12,8 @@ enum { PERSONS_MAX = 1000 };
 
 struct work {
     const Zhurnal__V1__GetClassResponse *class; /* Of a journal; else NULL. */
-    const Zhurnal__V1__ListPersonsResponse *persons;
+    Zhurnal__V1__Person **persons;
+    size_t person_count, person_room;
 };
 
 /* class_id and pupil 0: any. */
@@ -52,9 +53,9 @@ static const char *full_name(struct paper *paper, const Zhurnal__V1__Person *per
 
 static const Zhurnal__V1__Person *find_person(const struct work *w, uint64_t id)
 {
-    for (size_t i = 0; i < w->persons->n_persons; i++) {
-        if (w->persons->persons[i]->person == id) {
-            return w->persons->persons[i];
+    for (size_t i = 0; i < w->person_count; i++) {
+        if (w->persons[i]->person == id) {
+            return w->persons[i];
         }
     }
     return NULL;
@@ -77,10 +78,10 @@ static void write_guardians(struct paper *paper, const struct work *w, uint64_t 
 {
     bool is_first = true;
     html_begin(&paper->html, "td", "text");
-    for (size_t i = 0; i < w->persons->n_persons; i++) {
-        if (has_grant(w->persons->persons[i], ROLE(GUARDIAN), 0, pupil)) {
+    for (size_t i = 0; i < w->person_count; i++) {
+        if (has_grant(w->persons[i], ROLE(GUARDIAN), 0, pupil)) {
             html_text(&paper->html, is_first ? "" : ", ");
-            html_text(&paper->html, full_name(paper, w->persons->persons[i]));
+            html_text(&paper->html, full_name(paper, w->persons[i]));
             is_first = false;
         }
     }
@@ -126,12 +127,23 @@ static size_t write_rows(struct paper *paper, const struct work *w)
         write_row(paper, w, ++count,
             (struct row){pupil->person, pupil->name, pupil->from_day, pupil->to_day});
     }
-    for (size_t i = 0; w->class == NULL && i < w->persons->n_persons; i++) {
-        const Zhurnal__V1__Person *person = w->persons->persons[i];
+    for (size_t i = 0; w->class == NULL && i < w->person_count; i++) {
+        const Zhurnal__V1__Person *person = w->persons[i];
         if (has_grant(person, ROLE(PUPIL), paper->options.id, 0)) {
             write_row(paper, w, ++count,
                 (struct row){.person = person->person, .name = full_name(paper, person)});
         }
+    }
+    return count;
+}
+
+/* Those of a journal's rows who are not in the class on the day of the list. */
+static size_t count_gone(const struct paper *paper, const struct work *w)
+{
+    size_t count = 0;
+    for (size_t i = 0; w->class != NULL && i < w->class->n_pupils; i++) {
+        const Zhurnal__V1__Person *person = find_person(w, w->class->pupils[i]->person);
+        count += person == NULL || !has_grant(person, ROLE(PUPIL), paper->options.id, 0);
     }
     return count;
 }
@@ -163,9 +175,9 @@ static void write_head(struct paper *paper, const char *class_name)
 
 static const Zhurnal__V1__Person *find_teacher(const struct work *w, uint64_t class_id)
 {
-    for (size_t i = 0; i < w->persons->n_persons; i++) {
-        if (has_grant(w->persons->persons[i], ROLE(CLASS_TEACHER), class_id, 0)) {
-            return w->persons->persons[i];
+    for (size_t i = 0; i < w->person_count; i++) {
+        if (has_grant(w->persons[i], ROLE(CLASS_TEACHER), class_id, 0)) {
+            return w->persons[i];
         }
     }
     return NULL;
@@ -187,7 +199,11 @@ static void write_list(struct paper *paper, const struct work *w)
     html_end(html, "tbody");
     html_end(html, "table");
     html_begin(html, "p", "key");
-    html_format(html, "Всего: %zu", count);
+    const size_t gone = paper->level >= PAPER_LEVEL_OF_SIGNATURES ? count_gone(paper, w) : 0;
+    html_format(html, "Всего: %zu", count - gone);
+    if (gone > 0) {
+        html_format(html, ", не считая тех, кто в этот день в классе не учится: %zu", gone);
+    }
     html_end(html, "p");
     html_begin(html, "div", "signs");
     job_sign(paper, "Классный руководитель",
@@ -236,14 +252,27 @@ static void write_contents(struct paper *paper, const struct work *w)
 
 /* ---- calls ---- */
 
+static int ask_persons(struct paper *paper, char *token);
+
 static int take_persons(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
     struct work *w = paper->work;
-    w->persons = (const void *)reply;
+    const Zhurnal__V1__ListPersonsResponse *some = (const void *)reply;
+    for (size_t i = 0; i < some->n_persons; i++) {
+        w->persons = arena_grow(
+            &paper->replies, w->persons, w->person_count, sizeof(void *), &w->person_room);
+        if (w->persons == NULL) {
+            return STATUS_NO_MEMORY;
+        }
+        w->persons[w->person_count++] = some->persons[i];
+    }
+    if (some->next_token[0] != '\0' && some->n_persons > 0 && w->person_count < PERSONS_MAX) {
+        return ask_persons(paper, some->next_token);
+    }
     if (paper->options.kind == PAPER_DIARIES) {
-        for (size_t i = 0; i < w->persons->n_persons; i++) {
-            if (has_grant(w->persons->persons[i], ROLE(PUPIL), paper->options.id, 0)) {
-                job_add_id(paper, w->persons->persons[i]->person);
+        for (size_t i = 0; i < w->person_count; i++) {
+            if (has_grant(w->persons[i], ROLE(PUPIL), paper->options.id, 0)) {
+                job_add_id(paper, w->persons[i]->person);
             }
         }
         return job_end_section(paper, (struct document){0}, err);
@@ -260,12 +289,14 @@ static int take_persons(struct paper *paper, const ProtobufCMessage *reply, stru
         paper, (struct document){.of = paper->options.id, .from_day = day, .to_day = day}, err);
 }
 
-static int ask_persons(struct paper *paper)
+/* token NULL: from the first one on. */
+static int ask_persons(struct paper *paper, char *token)
 {
     Zhurnal__V1__ListPersonsRequest *request = JOB_NEW(paper, list_persons_request);
     if (request != NULL) {
         request->class_id = paper->options.id;
         request->limit = PERSONS_MAX;
+        request->token = token != NULL ? token : request->token;
         const uint32_t day = paper_school_class_day(paper);
         request->day = day != paper->today || paper->options.named.id != 0 ? day : 0;
     }
@@ -277,7 +308,7 @@ static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct
     struct work *w = paper->work;
     (void)err;
     w->class = (const void *)reply;
-    return ask_persons(paper);
+    return ask_persons(paper, NULL);
 }
 
 int list_ask(struct paper *paper, struct error *err)
@@ -292,7 +323,7 @@ int list_ask(struct paper *paper, struct error *err)
             paper->options.id);
     }
     if (paper->options.kind != PAPER_JOURNAL) {
-        return ask_persons(paper);
+        return ask_persons(paper, NULL);
     }
     int status = paper_school_choose_period(paper, formed->grade, err);
     Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);

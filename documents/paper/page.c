@@ -9,6 +9,7 @@
 
 #define KIND(name)   ZHURNAL__V1__EVENT__KIND_##name
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
+#define AWAY         "×"
 
 enum {
     COLUMNS_MAX = 22, /* So many columns fit beside the names on an upright sheet. */
@@ -36,6 +37,10 @@ struct work {
     uint64_t page;
     const Zhurnal__V1__GetPageResponse *parts[PARTS_MAX];
     size_t part_count;
+    const Zhurnal__V1__GetControlResponse *control; /* NULL: the paper shows no signatures. */
+    Zhurnal__V1__PagePupil **pupils;
+    size_t pupil_count;
+    bool has_days_away;
     const Zhurnal__V1__PageLesson **lessons;
     size_t lesson_count;
     const Zhurnal__V1__SubjectResult **results;
@@ -58,12 +63,12 @@ static bool has_mark(const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
     return false;
 }
 
-/* Who has left stays in the list until the last mark: it may be of the day on which the order
- * came. */
+/* The form below PAPER_LEVEL_OF_SIGNATURES has the day of the last mark, if that is later than the
+ * day of the order. */
 static void keep_until_last_mark(const struct work *w)
 {
-    for (size_t i = 0; i < w->parts[0]->n_pupils; i++) {
-        Zhurnal__V1__PagePupil *pupil = w->parts[0]->pupils[i];
+    for (size_t i = 0; i < w->pupil_count; i++) {
+        Zhurnal__V1__PagePupil *pupil = w->pupils[i];
         for (size_t k = 0; k < w->lesson_count && pupil->to_day != 0; k++) {
             const Zhurnal__V1__PageLesson *lesson = w->lessons[k];
             if (lesson->day > pupil->to_day && has_mark(lesson, pupil->person)) {
@@ -95,7 +100,67 @@ static bool join_parts(struct paper *paper, struct work *w)
             w->results[w->result_count++] = w->parts[i]->results[k];
         }
     }
-    keep_until_last_mark(w);
+    w->pupils = w->parts[0]->pupils;
+    w->pupil_count = w->parts[0]->n_pupils;
+    if (paper->level < PAPER_LEVEL_OF_SIGNATURES) {
+        keep_until_last_mark(w);
+    }
+    return true;
+}
+
+/* ---- pupils whom a late order has taken off the page for the whole period ---- */
+
+static Zhurnal__V1__PagePupil *find_pupil(
+    Zhurnal__V1__PagePupil *const *pupils, size_t count, uint64_t person)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (pupils[i]->person == person) {
+            return pupils[i];
+        }
+    }
+    return NULL;
+}
+
+/* Somebody who has a mark and no row. 0: there is nobody. */
+static uint64_t find_unlisted(const struct work *w)
+{
+    for (size_t i = 0; i < w->lesson_count; i++) {
+        for (size_t k = 0; k < w->lessons[i]->n_marks; k++) {
+            const uint64_t person = w->lessons[i]->marks[k]->pupil;
+            if (find_pupil(w->pupils, w->pupil_count, person) == NULL) {
+                return person;
+            }
+        }
+    }
+    return 0;
+}
+
+/* They get rows at the end, so that no mark is missing on paper. */
+static bool add_unlisted(
+    struct paper *paper, struct work *w, const Zhurnal__V1__GetPageResponse *year)
+{
+    size_t room = w->pupil_count;
+    for (uint64_t person = find_unlisted(w); person != 0; person = find_unlisted(w)) {
+        Zhurnal__V1__PagePupil *pupil = find_pupil(year->pupils, year->n_pupils, person);
+        if (pupil == NULL && (pupil = JOB_NEW(paper, page_pupil)) != NULL) {
+            pupil->person = person;
+            pupil->name = (char *)(uintptr_t) "Вне списка";
+        }
+        w->pupils = arena_grow(&paper->replies, w->pupils, w->pupil_count, sizeof pupil, &room);
+        if (pupil == NULL || w->pupils == NULL) {
+            return false;
+        }
+        w->pupils[w->pupil_count++] = pupil;
+    }
+    room = w->result_count;
+    for (size_t i = 0; i < year->n_results; i++) { /* Those of the others are found earlier. */
+        w->results =
+            arena_grow(&paper->replies, w->results, w->result_count, sizeof(void *), &room);
+        if (w->results == NULL) {
+            return false;
+        }
+        w->results[w->result_count++] = year->results[i];
+    }
     return true;
 }
 
@@ -242,7 +307,7 @@ static void write_days(struct html *html, const struct column *columns, size_t c
     }
 }
 
-static void write_key(struct html *html)
+static void write_key(struct html *html, const struct work *w)
 {
     const struct words_row *absent =
         words_of(WORDS_ATTENDANCE_CODE, ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT);
@@ -251,14 +316,27 @@ static void write_key(struct html *html)
     const struct words_row *debt =
         words_of(WORDS_MARK_KIND, ZHURNAL__V1__MARK_KIND__MARK_KIND_DEBT);
     char key[WORDS_NAME_SIZE];
-    snprintf(key, sizeof key, "%s – %s, %s – %s, %s – %s.", absent->paper_short, absent->paper,
-        late->paper_short, late->paper, debt->paper_short, debt->paper);
+    snprintf(key, sizeof key, "%s – %s, %s – %s, %s – %s.%s", absent->paper_short, absent->paper,
+        late->paper_short, late->paper, debt->paper_short, debt->paper,
+        w->has_days_away ? " " AWAY " – в этот день не учится на этой странице." : "");
     html_put(html, "p", "key", key);
 }
 
-static void write_lesson_cell(
-    struct html *html, const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
+static bool is_away(const struct paper *paper, const Zhurnal__V1__PagePupil *pupil, uint32_t day)
 {
+    bool is = paper->level >= PAPER_LEVEL_OF_SIGNATURES;
+    for (size_t i = 0; is && i < pupil->n_stays; i++) {
+        is = !job_stay_meets(pupil->stays[i], day, day);
+    }
+    return is;
+}
+
+/* A mark stands also on a day away: the order may have come after it. */
+static void write_lesson_cell(struct paper *paper, struct work *w,
+    const Zhurnal__V1__PageLesson *lesson, const Zhurnal__V1__PagePupil *listed)
+{
+    struct html *html = &paper->html;
+    const uint64_t pupil = listed->person;
     uint64_t work = 0;
     bool has_mark = false;
     html_begin(html, "td", NULL);
@@ -276,6 +354,10 @@ static void write_lesson_cell(
             has_mark = true;
             work = mark->work;
         }
+    }
+    if (!has_mark && is_away(paper, listed, lesson->day)) {
+        html_put(html, "small", NULL, AWAY);
+        w->has_days_away = true;
     }
     html_end(html, "td");
 }
@@ -337,18 +419,18 @@ static void write_block(struct paper *paper, struct work *w, size_t from, size_t
     html_end(html, "tr");
     html_end(html, "thead");
     html_begin(html, "tbody", NULL);
-    for (size_t i = 0; i < w->parts[0]->n_pupils; i++) {
-        const Zhurnal__V1__PagePupil *pupil = w->parts[0]->pupils[i];
+    for (size_t i = 0; i < w->pupil_count; i++) {
+        const Zhurnal__V1__PagePupil *pupil = w->pupils[i];
         html_begin(html, "tr", NULL);
         html_begin(html, "td", "no");
         html_format(html, "%zu", i + 1);
         html_end(html, "td");
         html_begin(html, "td", "name");
-        job_put_name(paper, w->parts[0]->pupils, w->parts[0]->n_pupils, i);
+        job_put_name(paper, w->pupils, w->pupil_count, i);
         html_end(html, "td");
         for (size_t k = 0; k < count; k++) {
             if (columns[k].lesson != NULL) {
-                write_lesson_cell(html, columns[k].lesson, pupil->person);
+                write_lesson_cell(paper, w, columns[k].lesson, pupil);
             } else {
                 write_result_cell(html, w, &columns[k], pupil->person);
             }
@@ -369,7 +451,7 @@ static void write_marks(struct paper *paper, struct work *w)
         write_block(paper, w, done, count);
         done += count;
     }
-    write_key(&paper->html);
+    write_key(&paper->html, w);
 }
 
 /* ---- topics ---- */
@@ -423,14 +505,10 @@ static void write_topics(struct paper *paper, const struct work *w)
 
 /* ---- corrections: the former mark stays legible ---- */
 
-static const char *name_of_pupil(const struct work *w, uint64_t pupil)
+static const char *name_of_pupil(const struct work *w, uint64_t person)
 {
-    for (size_t i = 0; i < w->parts[0]->n_pupils; i++) {
-        if (w->parts[0]->pupils[i]->person == pupil) {
-            return w->parts[0]->pupils[i]->name;
-        }
-    }
-    return "";
+    const Zhurnal__V1__PagePupil *pupil = find_pupil(w->pupils, w->pupil_count, person);
+    return pupil != NULL ? pupil->name : "";
 }
 
 /* In the teacher's words, or one of those that the journal offers. */
@@ -483,8 +561,8 @@ static void write_brought(const struct paper *paper, struct html *html, const st
     char text[WORDS_NAME_SIZE];
     char day[WORDS_SIZE];
     bool is_first = true;
-    for (size_t i = 0; i < w->parts[0]->n_pupils; i++) {
-        const Zhurnal__V1__PagePupil *pupil = w->parts[0]->pupils[i];
+    for (size_t i = 0; i < w->pupil_count; i++) {
+        const Zhurnal__V1__PagePupil *pupil = w->pupils[i];
         bool is_named = false;
         for (size_t k = 0; k < pupil->n_brought; k++) {
             const Zhurnal__V1__BroughtMark *brought = pupil->brought[k];
@@ -530,7 +608,10 @@ static int write_page(struct paper *paper, struct work *w, struct error *err)
     job_set_title(paper, w->parts[0]->class_name, w->parts[0]->subject_name);
     html_begin(html, "section", "page");
     html_put(html, "h1", "school", paper_school_name(paper));
-    if (w->parts[0]->n_pupils > 0 && w->column_count > 0) {
+    if (w->control != NULL) {
+        signature_write(paper, w->control);
+    }
+    if (w->pupil_count > 0 && w->column_count > 0) {
         write_marks(paper, w);
     }
     if (w->lesson_count > 0) {
@@ -609,6 +690,28 @@ static int find_corrections(struct paper *paper, struct work *w, struct error *e
     return ask_correction(paper, w, err);
 }
 
+static int take_year(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    return add_unlisted(paper, paper->work, (const void *)reply)
+        ? find_corrections(paper, paper->work, err)
+        : STATUS_NO_MEMORY;
+}
+
+/* The page without days has all pupils of its year. */
+static int take_control(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
+    w->control = (const void *)reply;
+    if (find_unlisted(w) == 0) {
+        return find_corrections(paper, w, err);
+    }
+    Zhurnal__V1__GetPageRequest *request = JOB_NEW(paper, get_page_request);
+    if (request != NULL) {
+        request->page = w->page;
+    }
+    return job_call(paper, request, take_year);
+}
+
 static int ask_days(struct paper *paper, struct work *w, uint32_t from_day);
 
 static int take_page(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
@@ -625,7 +728,12 @@ static int take_page(struct paper *paper, const ProtobufCMessage *reply, struct 
     if (page->next_day != 0 && w->part_count < PARTS_MAX) {
         return ask_days(paper, w, page->next_day);
     }
-    return join_parts(paper, w) ? find_corrections(paper, w, err) : STATUS_NO_MEMORY;
+    if (!join_parts(paper, w)) {
+        return STATUS_NO_MEMORY;
+    }
+    return paper->level >= PAPER_LEVEL_OF_SIGNATURES
+        ? signature_ask(paper, w->page, 0, take_control)
+        : find_corrections(paper, w, err);
 }
 
 static uint32_t last_day(const struct paper *paper, uint32_t from_day)

@@ -381,6 +381,22 @@ void job_set_title(struct paper *paper, const char *about, const char *more)
     }
 }
 
+/* Those ends of a stay that are within the period. */
+static void put_stay(struct paper *paper, uint32_t from_day, uint32_t to_day)
+{
+    char day[WORDS_SIZE];
+    if (from_day > paper->period->first_day) {
+        html_format(&paper->html, " с %s", words_day(from_day, day));
+    }
+    /* Exams end after the year. A sheet must not change when its graduates leave in between. A page
+     * keeps its form, because a registered one is printed again. */
+    const bool has_stayed = paper->options.kind == PAPER_SHEET &&
+        to_day >= paper_school_year(paper, paper->period->year)->last_day;
+    if (to_day != 0 && to_day < paper->period->last_day && !has_stayed) {
+        html_format(&paper->html, " по %s", words_day(to_day, day));
+    }
+}
+
 /* The patronymic too, where two have surname and name in common. */
 void job_put_name(
     struct paper *paper, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i)
@@ -389,23 +405,29 @@ void job_put_name(
     char name[WORDS_NAME_SIZE];
     char other[WORDS_NAME_SIZE];
     unsigned same = 0;
+    unsigned stays = 0;
     words_first(pupils[i]->name, 2, name);
     for (size_t k = 0; k < count; k++) {
         same += strcmp(words_first(pupils[k]->name, 2, other), name) == 0;
     }
     html_text(html, same > 1 ? pupils[i]->name : name);
     html_begin(html, "small", NULL);
-    if (pupils[i]->from_day > paper->period->first_day) {
-        html_format(html, " с %s", words_day(pupils[i]->from_day, other));
+    for (size_t k = 0; paper->level >= PAPER_LEVEL_OF_SIGNATURES && k < pupils[i]->n_stays; k++) {
+        const Zhurnal__V1__Span *stay = pupils[i]->stays[k];
+        if (job_stay_meets(stay, paper->period->first_day, paper->period->last_day)) {
+            html_text(html, stays++ > 0 ? "," : "");
+            put_stay(paper, stay->from_day, stay->to_day);
+        }
     }
-    /* Exams end after the year. A sheet must not change when its graduates leave in between. A page
-     * keeps its form, because a registered one is printed again. */
-    const bool has_stayed = paper->options.kind == PAPER_SHEET &&
-        pupils[i]->to_day >= paper_school_year(paper, paper->period->year)->last_day;
-    if (pupils[i]->to_day != 0 && pupils[i]->to_day < paper->period->last_day && !has_stayed) {
-        html_format(html, " по %s", words_day(pupils[i]->to_day, other));
+    if (stays == 0) {
+        put_stay(paper, pupils[i]->from_day, pupils[i]->to_day);
     }
     html_end(html, "small");
+}
+
+bool job_stay_meets(const Zhurnal__V1__Span *stay, uint32_t from_day, uint32_t to_day)
+{
+    return stay->from_day <= to_day && (stay->to_day == 0 || stay->to_day >= from_day);
 }
 
 void job_sign(struct paper *paper, const char *post, const char *name)

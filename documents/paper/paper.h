@@ -15,6 +15,10 @@
 #include "proto/words/words.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
+/* From this feature level on, papers show signatures and days away. A paper as of an earlier level
+ * keeps its form, because the journal holds its hash. */
+enum { PAPER_LEVEL_OF_SIGNATURES = 12 };
+
 struct paper_options {
     enum paper_kind kind;
     uint64_t id;     /* The page, pupil, class or year; of PAPER_ASKED the school. */
@@ -27,6 +31,7 @@ struct paper_options {
     Zhurnal__V1__Role role;
     uint64_t as_of;     /* The journal as it stood at this index. 0: at that of the first answer. */
     uint64_t min_index; /* No answer is older. */
+    uint32_t level;     /* The paper has the form of this feature level. 0: of that at its index. */
     const char *address;     /* Of the school's portal, for the QR code. Borrowed. NULL: unknown. */
     struct paper_name named; /* See paper_options_of_name(). */
     bool is_registered;

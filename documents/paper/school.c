@@ -59,6 +59,7 @@ static int take_school(struct paper *paper, const ProtobufCMessage *reply, struc
     struct asked *asked = paper->work;
     struct paper_options *options = &paper->options;
     paper->school = (const void *)reply;
+    paper->level = options->level != 0 ? options->level : paper->school->index_level;
     if (options->named.index != 0) {
         options->now_ms = paper->school->index_ms;
         if (options->now_ms == 0) {
@@ -94,7 +95,7 @@ static int ask_year(struct paper *paper, uint64_t year)
     Zhurnal__V1__GetSchoolRequest *request = JOB_NEW(paper, get_school_request);
     if (request != NULL) {
         request->year = year;
-        request->with_time = paper->options.named.index != 0;
+        request->with_time = paper->options.level == 0;
     }
     return job_call(paper, request, take_school);
 }

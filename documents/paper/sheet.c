@@ -17,6 +17,12 @@ struct subject {
     const char *name;
 };
 
+/* Pages by their subjects. */
+struct pages {
+    const char *at[SUBJECTS_MAX];
+    size_t count;
+};
+
 struct work {
     const Zhurnal__V1__PeriodDefined *periods[PERIODS_MAX];
     size_t period_count;
@@ -24,8 +30,8 @@ struct work {
     size_t subject_count;
     const Zhurnal__V1__GetClassResponse *class;
     const Zhurnal__V1__GetYearResultsResponse *decisions; /* NULL: the class has none. */
-    const char *open_pages[SUBJECTS_MAX]; /* Their subjects: these are not signed off. */
-    size_t open_count, next_page;
+    struct pages open, changed; /* These are not signed off; these differ from what was signed. */
+    size_t next_page;
 };
 
 /* ---- what is in it ---- */
@@ -202,16 +208,16 @@ static void write_pupil(struct paper *paper, const struct work *w, size_t number
     html_end(html, "tbody");
 }
 
-static void write_open_pages(struct html *html, const struct work *w)
+static void write_pages(struct html *html, const char *heading, const struct pages *pages)
 {
-    if (w->open_count == 0) {
+    if (pages->count == 0) {
         return;
     }
     html_begin(html, "p", "key");
-    html_text(html, "Страницы журнала, которые ещё не подписаны: ");
-    for (size_t i = 0; i < w->open_count; i++) {
+    html_text(html, heading);
+    for (size_t i = 0; i < pages->count; i++) {
         html_text(html, i > 0 ? ", " : "");
-        html_text(html, w->open_pages[i]);
+        html_text(html, pages->at[i]);
     }
     html_end(html, "p");
 }
@@ -227,7 +233,8 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
         write_pupil(paper, w, i);
     }
     html_end(html, "table");
-    write_open_pages(html, w);
+    write_pages(html, "Страницы журнала, которые ещё не подписаны: ", &w->open);
+    write_pages(html, "Изменена после подписи страница: ", &w->changed);
     html_begin(html, "div", "signs");
     job_sign(paper, "Классный руководитель", NULL);
     job_sign(paper, "Заместитель директора", NULL);
@@ -244,36 +251,33 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
 
 static int ask_control(struct paper *paper, struct work *w, struct error *err);
 
-static bool is_signed_off(const Zhurnal__V1__GetControlResponse *control, uint64_t period)
-{
-    for (size_t i = 0; control->n_pages > 0 && i < control->pages[0]->n_locks; i++) {
-        const Zhurnal__V1__PeriodLock *lock = control->pages[0]->locks[i];
-        if (lock->period == period && lock->open_to_day == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Groups of a class have a page each. */
-static void add_open_page(struct work *w, const char *subject)
+static void add_page(struct pages *pages, const char *subject)
 {
-    for (size_t i = 0; i < w->open_count; i++) {
-        if (strcmp(w->open_pages[i], subject) == 0) {
+    for (size_t i = 0; i < pages->count; i++) {
+        if (strcmp(pages->at[i], subject) == 0) {
             return;
         }
     }
-    if (w->open_count < SUBJECTS_MAX) {
-        w->open_pages[w->open_count++] = subject;
+    if (pages->count < SUBJECTS_MAX) {
+        pages->at[pages->count++] = subject;
     }
 }
 
+/* The sheet of a year has the marks of all periods, so a change in any of them counts. */
 static int take_control(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
     struct work *w = paper->work;
     const Zhurnal__V1__PageSummary *page = w->class->pages[w->next_page++];
-    if (!is_signed_off((const void *)reply, paper->period->period)) {
-        add_open_page(w, page->subject_name);
+    for (size_t i = 0; i < w->period_count; i++) {
+        const Zhurnal__V1__PeriodLock *lock =
+            signature_find(paper, (const void *)reply, w->periods[i]);
+        if (w->periods[i] == paper->period && (lock == NULL || lock->by_closing)) {
+            add_page(&w->open, page->subject_name);
+        }
+        if (lock != NULL && lock->changed) {
+            add_page(&w->changed, page->subject_name);
+        }
     }
     return ask_control(paper, w, err);
 }
@@ -281,22 +285,23 @@ static int take_control(struct paper *paper, const ProtobufCMessage *reply, stru
 static int write_unknown_control(struct paper *paper, struct error *err)
 {
     struct work *w = paper->work;
-    w->open_count = 0;
+    w->open.count = w->changed.count = 0;
     return write_sheet(paper, w, err);
 }
 
-/* Only the office may know what is signed off. Who checks a paper names no role. */
+/* In the earlier form only the office may know what is signed off. Who checks a paper names no
+ * role. */
 static int ask_control(struct paper *paper, struct work *w, struct error *err)
 {
-    if (w->next_page == w->class->n_pages || paper->options.role == ROLE(CLASS_TEACHER)) {
+    const bool is_class_teacher = paper->options.role == ROLE(CLASS_TEACHER);
+    if (w->next_page == w->class->n_pages ||
+        (is_class_teacher && paper->level < PAPER_LEVEL_OF_SIGNATURES)) {
         return write_sheet(paper, w, err);
     }
-    Zhurnal__V1__GetControlRequest *request = JOB_NEW(paper, get_control_request);
-    if (request != NULL) {
-        request->page = w->class->pages[w->next_page]->page;
-    }
-    int status = job_call(paper, request, take_control);
-    paper->without = paper->options.named.id != 0 ? write_unknown_control : NULL;
+    int status = signature_ask(paper, w->class->pages[w->next_page]->page,
+        w->period_count > 1 ? 0 : paper->period->period, take_control);
+    paper->without =
+        paper->options.named.id != 0 || is_class_teacher ? write_unknown_control : NULL;
     return status;
 }
 

@@ -273,9 +273,9 @@ static void archive_verify_notices_a_false_label(void **state)
     year_archive_free(before);
     remove_file(ARCHIVE_DRAWN);
     expect_said("not compared", "");
-    replace(ARCHIVE_DRAWN, "format 1", "format 2");
+    replace(ARCHIVE_DRAWN, "format 2", "format 3");
     expect_said("it says that a later release", "forged");
-    replace(ARCHIVE_DRAWN, "nodes 11", "nodes 10");
+    replace(ARCHIVE_DRAWN, "nodes 12", "nodes 10");
     expect_said("the file drawn was changed", "too old");
     replace(ARCHIVE_DRAWN, "nodes ", "nodes 9");
     replace(MARKS, ";3;1;", ";5;1;");

@@ -153,13 +153,9 @@ static int answer_read(struct making *m)
     return status == STATUS_OK ? give(m, reply) : status;
 }
 
-struct year_archive *archive_fixture_make(struct archive_fixture *x, uint64_t year)
+int archive_fixture_answer(struct archive_fixture *x, const struct document_calls *calls)
 {
-    char id[WORDS_SIZE];
-    (void)snprintf(id, sizeof id, "%" PRIu64, year);
-    struct year_archive *a = year_archive_create(&(struct year_archive_options){
-        .school = LEDGER_SCHOOL, .person = x->person, .year = id, .now_ms = x->f->ledger.clock_ms});
-    struct making m = {.x = x, .calls = year_archive_calls(a)};
+    struct making m = {.x = x, .calls = calls};
     int status = STATUS_OK;
     arena_init(&m.arena, JOURNAL_ARENA_LIMIT);
     x->proofs = 0;
@@ -174,7 +170,17 @@ struct year_archive *archive_fixture_make(struct archive_fixture *x, uint64_t ye
         arena_reuse(&m.arena);
     }
     arena_reset(&m.arena);
-    if (status != STATUS_OK || year_archive_finish(a, &x->err) != STATUS_OK) {
+    return status;
+}
+
+struct year_archive *archive_fixture_make(struct archive_fixture *x, uint64_t year)
+{
+    char id[WORDS_SIZE];
+    (void)snprintf(id, sizeof id, "%" PRIu64, year);
+    struct year_archive *a = year_archive_create(&(struct year_archive_options){
+        .school = LEDGER_SCHOOL, .person = x->person, .year = id, .now_ms = x->f->ledger.clock_ms});
+    if (archive_fixture_answer(x, year_archive_calls(a)) != STATUS_OK ||
+        year_archive_finish(a, &x->err) != STATUS_OK) {
         year_archive_free(a);
         return NULL;
     }

@@ -24,6 +24,8 @@ void archive_fixture_init(struct archive_fixture *x, struct rules_fixture *f);
 /* With all leaves, in the arena. */
 void archive_fixture_read_proof(
     struct rules_fixture *f, struct arena *arena, struct get_proof *proof);
+/* Answers all calls of an archive or a paper. Returns a status, and x->err says more. */
+int archive_fixture_answer(struct archive_fixture *x, const struct document_calls *calls);
 /* NULL: it could not be made, and x->err says why. */
 struct year_archive *archive_fixture_make(struct archive_fixture *x, uint64_t year);
 

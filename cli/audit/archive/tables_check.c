@@ -73,7 +73,7 @@ static int redraw_older(struct archive_files files, const struct archive_finding
 {
     const struct archive_file *index = archive_files_find(files, "index.html");
     struct archive_cells page = {0};
-    struct archive_drawn drawn = {.format = ARCHIVE_FORMAT, .name = bytes_of("", 0)};
+    struct archive_drawn drawn = {.format = ARCHIVE_FORMAT_FIRST, .name = bytes_of("", 0)};
     drawn.made_ms = found->last_ms > 0 && found->last_ms < ARCHIVE_MADE_MS_MAX ? found->last_ms : 0;
     archive_cells_read_html(index != NULL ? index->bytes : drawn.name, &page);
     if (archive_cells_row_count(&page) > 1 && archive_cells_row(&page, 1)->count > 0) {

@@ -1,0 +1,82 @@
+/* What a paper says of the signatures of a page, from PAPER_LEVEL_OF_SIGNATURES on.
+ *
+ * A check makes the paper again on a later day, and must get the same text. So nothing here depends
+ * on whether an unlock is still running. */
+#include "documents/paper/job.h"
+
+#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
+#define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
+
+int signature_ask(struct paper *paper, uint64_t page, uint64_t period, job_take take)
+{
+    Zhurnal__V1__GetControlRequest *request = JOB_NEW(paper, get_control_request);
+    if (request != NULL) {
+        request->page = page;
+        request->with_changes = paper->level >= PAPER_LEVEL_OF_SIGNATURES;
+        request->period = request->with_changes ? period : 0;
+    }
+    return job_call(paper, request, take);
+}
+
+static bool is_closed(const struct paper *paper, uint64_t year)
+{
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        if (event->kind_case == KIND(YEAR_CLOSED) && event->year_closed->year == year) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An unlock ends the signature of a year that is not closed. But GetControl lists it while that
+ * unlock runs. Below the level, any running unlock counts. */
+const Zhurnal__V1__PeriodLock *signature_find(const struct paper *paper,
+    const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period)
+{
+    const bool ends_by_unlock = paper->level < PAPER_LEVEL_OF_SIGNATURES ||
+        (period->period_kind == WHOLE_YEAR && !is_closed(paper, period->year));
+    for (size_t i = 0; control->n_pages > 0 && i < control->pages[0]->n_locks; i++) {
+        const Zhurnal__V1__PeriodLock *lock = control->pages[0]->locks[i];
+        if (lock->period == period->period && !(ends_by_unlock && lock->open_to_day != 0)) {
+            return lock;
+        }
+    }
+    return NULL;
+}
+
+/* «II четверть. Подписана: Исаева А. Р., 30.12.2026 14:05». A heading stands out in black and
+ * white too. */
+static void write_lock(struct paper *paper, const Zhurnal__V1__PeriodDefined *period,
+    const Zhurnal__V1__PeriodLock *lock)
+{
+    struct html *html = &paper->html;
+    const char *tag = lock->changed ? "h2" : "p";
+    char text[WORDS_NAME_SIZE];
+    html_begin(html, tag, lock->changed ? NULL : "key");
+    html_format(html, "%s. ", words_period(period, text));
+    html_text(html, lock->changed ? "Изменена после подписи. " : "");
+    html_text(html, lock->by_closing ? "Закрыта вместе с годом: " : "Подписана: ");
+    html_text(html, words_initials(lock->author_name, text));
+    html_format(html, ", %s",
+        words_moment(lock->recorded_at_ms, paper_school_offset(paper, lock->recorded_at_ms), text));
+    html_end(html, tag);
+}
+
+/* The page of a year has all signatures. That of a term has its own, or else that of the year. */
+void signature_write(struct paper *paper, const Zhurnal__V1__GetControlResponse *control)
+{
+    const bool is_year = paper->period->period_kind == WHOLE_YEAR;
+    const bool has_own = signature_find(paper, control, paper->period) != NULL;
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        const Zhurnal__V1__PeriodDefined *period = event->period_defined;
+        const bool is_shown = event->kind_case == KIND(PERIOD_DEFINED) &&
+            (is_year || (has_own ? period == paper->period : period->period_kind == WHOLE_YEAR));
+        const Zhurnal__V1__PeriodLock *lock =
+            is_shown ? signature_find(paper, control, period) : NULL;
+        if (lock != NULL) {
+            write_lock(paper, period, lock);
+        }
+    }
+}
