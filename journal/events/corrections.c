@@ -42,9 +42,15 @@ static bool rule_entry_voided(struct judgement *j)
     if ((row->flags & EVENT_IS_KEPT) != 0) {
         return judge_refuse(j, RULE_NOT_VOIDED);
     }
-    j->is_import = imports_are_open(j, row);
-    if ((row->by & 1U << role) == 0 && !j->is_import) {
+    const bool is_by_heads = (row->flags & EVENT_HEADS_MAY_VOID) != 0 &&
+        j->level >= LEVEL_OF_SIGNATURES && (BY_HEADS & 1U << role) != 0 &&
+        !imports_made(j->replaced);
+    j->is_import = !is_by_heads && imports_are_open(j, row);
+    if ((row->by & 1U << role) == 0 && !j->is_import && !is_by_heads) {
         return judge_refuse(j, RULE_ROLE_MAY_NOT);
+    }
+    if (is_by_heads && j->event->entry_voided->reason == 0) {
+        return judge_refuse(j, RULE_REASON_MISSING);
     }
     if (j->event->day != j->replaced->day) {
         return judge_refuse(j, RULE_OTHER_DAY);

@@ -74,6 +74,7 @@ static bool may_void_final(struct judgement *j)
     const struct fact *period =
         place.page != NULL ? known_period(j, j->replaced->final.period) : NULL;
     return period != NULL && open_period(j, period, &place) &&
+        locks_check_result(j, j->replaced->final.pupil, j->replaced->final.subject, period) &&
         lessons_judge_time(j, &place, LIMIT_PERIOD, period->period.last_day);
 }
 
@@ -158,7 +159,8 @@ static bool rule_final_mark_set(struct judgement *j)
         return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, set->period);
     }
     if (!marks_check_value(j, subject, grade, set->mark, MARKS_FINAL) ||
-        !check_key(j, set->pupil, subject->subject.subject, set->period)) {
+        !check_key(j, set->pupil, subject->subject.subject, set->period) ||
+        !locks_check_result(j, set->pupil, subject->subject.subject, period)) {
         return false;
     }
     if (!j->is_import) {
@@ -234,8 +236,16 @@ static bool rule_marks_brought(struct judgement *j)
     const Zhurnal__V1__MarksBrought *brought = j->event->marks_brought;
     const struct fact *subject =
         known_pupil(j, brought->pupil) != NULL ? known_subject(j, brought->subject) : NULL;
-    if (subject == NULL || known_period(j, brought->period) == NULL || !known_day(j)) {
+    const struct fact *period = subject != NULL ? known_period(j, brought->period) : NULL;
+    if (period == NULL || !known_day(j) ||
+        !locks_check_result(j, brought->pupil, brought->subject, period)) {
         return false;
+    }
+    /* The school that gives the certificate sets its marks. Only a copy of its own former journal
+     * may hold one, and the secretary's entries are no copies. */
+    if (j->level >= LEVEL_OF_SIGNATURES && !j->is_import &&
+        period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
+        return judge_refuse(j, RULE_OVERALL_NOT_BROUGHT);
     }
     if (brought->n_marks == 0 && brought->final_mark == NULL) {
         return judge_refuse(j, RULE_VALUE_MISSING);
@@ -249,6 +259,15 @@ static bool rule_marks_brought(struct judgement *j)
     return brought->final_mark == NULL ||
         (marks_check_value(j, subject, grade, brought->final_mark, MARKS_FINAL) &&
             check_key(j, brought->pupil, brought->subject, brought->period));
+}
+
+static bool may_void_brought(struct judgement *j)
+{
+    const struct fact *brought = j->replaced;
+    const struct fact *period =
+        j->level >= LEVEL_OF_SIGNATURES ? locks_find_period(j->facts, brought->final.period) : NULL;
+    return period == NULL ||
+        locks_check_result(j, brought->final.pupil, brought->final.subject, period);
 }
 
 static void derive_marks_brought(struct derivation *d)
@@ -270,7 +289,8 @@ const struct event_row event_marks_brought = {
     .kind = KIND(MARKS_BROUGHT),
     .level = 2,
     .by = BY_SECRETARY,
-    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING | EVENT_IS_IMPORTED,
+    .flags =
+        EVENT_ANY_WRITER_CORRECTS | EVENT_IS_LASTING | EVENT_IS_IMPORTED | EVENT_HEADS_MAY_VOID,
     .persons = {PERSONS_RECORD, PERSON_AT(final.pupil)},
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_REFUSED,
@@ -283,4 +303,5 @@ const struct event_row event_marks_brought = {
     .stored_in = rows_of_final,
     .scope = scope_of_final,
     .same_key = is_same_final,
+    .may_void = may_void_brought,
 };

@@ -6,6 +6,7 @@
 #include "journal/rules/imports.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/locks.h"
 #include "journal/rules/references.h"
 #include "proto/words/school_year.h"
 
@@ -317,9 +318,13 @@ static bool check_other_periods(struct judgement *j, const Zhurnal__V1__PeriodDe
     return true;
 }
 
-/* Its days say which lessons are locked. */
+/* Its days say which lessons are locked. The closing of a year signs all its periods. */
 static bool is_signed_off(struct judgement *j, const struct fact *period)
 {
+    if (j->level >= LEVEL_OF_SIGNATURES &&
+        locks_find_closing(j->facts, period->period.year) != NULL) {
+        return true;
+    }
     const struct fact_list pages = facts_of(j->facts, ROW_NAMED_BY, period->period.year, 0);
     for (size_t i = 0; i < pages.count; i++) {
         if (pages.at[i].kind != KIND(PAGE_OPENED)) {

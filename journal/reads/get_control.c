@@ -151,18 +151,7 @@ static bool unlock(struct response *r, const struct fact *fact)
 
 /* ---- changes since the signing ---- */
 
-/* The period's last PageSignedOff, or else the YearClosed. So closing a year hides no change. */
-static const struct fact *find_signing(struct response *r, const struct fact *opened, uint64_t id)
-{
-    const struct fact_list list = facts_of(&r->source->facts, ROW_PAGE, opened->page.page, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        if (list.at[i - 1].kind == KIND(PAGE_SIGNED_OFF) && list.at[i - 1].control.period == id) {
-            return &list.at[i - 1];
-        }
-    }
-    return locks_find_closing(&r->source->facts, opened->page.year);
-}
-
+/* A period that was signed keeps its signature, so closing a year hides no change. */
 static bool lock_closed_year(struct response *r, const struct fact *opened)
 {
     const struct day_span always = {0, READING_LAST_DAY};
@@ -172,7 +161,8 @@ static bool lock_closed_year(struct response *r, const struct fact *opened)
             r->source, always, opened->page.year, (uint8_t)r->page->page->grade, &periods);
     for (size_t i = 0; ok && i < periods.n_at; i++) {
         const uint64_t id = periods.at[i]->period.period;
-        ok = find_lock(r, id) != NULL || sign_off(r, find_signing(r, opened, id), id);
+        ok = find_lock(r, id) != NULL ||
+            sign_off(r, locks_find_signing(&r->source->facts, opened, id), id);
     }
     return ok;
 }
@@ -182,7 +172,7 @@ static bool add_changes(struct response *r, const struct fact *opened)
     bool ok = true;
     for (size_t i = 0; ok && i < r->page->n_locks; i++) {
         Zhurnal__V1__PeriodLock *lock = r->page->locks[i];
-        const struct fact *signing = find_signing(r, opened, lock->period);
+        const struct fact *signing = locks_find_signing(&r->source->facts, opened, lock->period);
         const struct fact *period = results_find_period(r->source, lock->period);
         bool differs = false;
         if (signing != NULL && period != NULL) {

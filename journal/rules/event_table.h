@@ -73,6 +73,8 @@ enum event_flag {
     EVENT_IS_UNWATCHED = 1 << 9,
     /* It changes only the answers about its own page and day. So a browser keeps the others. */
     EVENT_IS_AT_LESSON = 1 << 10,
+    /* From level 12 on the head and the deputies may void it, although they do not record it. */
+    EVENT_HEADS_MAY_VOID = 1 << 11,
 };
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
@@ -107,7 +109,9 @@ enum event_texts {
     TEXTS_OF_RECIPIENTS, /* The families that a message is for. */
 };
 
-/* What the event, its correction and its void do to a page that is signed. */
+/* What the event, its correction and its void do to a page that is signed. The register of
+ * corrections reads all kinds that are not harmless. tests/journal/test_signed_pages.c checks it.
+ */
 enum event_after_signing {
     SIGNED_HARMLESS = 1, /* It changes nothing that was signed. */
     SIGNED_REFUSED,      /* Its rule refuses it until the page is unlocked. */

@@ -1,6 +1,7 @@
 #include "journal/rules/locks.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/rules/imports.h"
 
@@ -17,12 +18,15 @@ const struct fact *locks_find_period(struct facts *facts, uint64_t period)
     return NULL;
 }
 
-/* Exams and overall marks have no lessons of their own. */
+bool locks_has_lessons(const struct fact *period)
+{
+    return period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
+}
+
 static bool has_lessons_on(const struct fact *period, uint32_t day)
 {
-    return period != NULL &&
-        period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR &&
-        period->period.first_day <= day && day <= period->period.last_day;
+    return period != NULL && locks_has_lessons(period) && period->period.first_day <= day &&
+        day <= period->period.last_day;
 }
 
 const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
@@ -59,8 +63,9 @@ static bool binds(struct judgement *j, uint64_t page, const struct fact *sign_of
         imports_is_taught(j->facts, page, period->period.first_day, period->period.last_day);
 }
 
-/* day 0: the period alone counts. */
-static enum lock find_lock(struct judgement *j, uint64_t page, uint64_t period, uint32_t day)
+/* day 0: the period alone counts. An unlock of its `part` then opens it too. */
+static enum lock find_lock(
+    struct judgement *j, uint64_t page, uint64_t period, uint64_t part, uint32_t day)
 {
     const struct fact *closing = find_closing(j, page);
     const struct fact_list list = facts_of(j->facts, ROW_PAGE, page, 0);
@@ -76,7 +81,7 @@ static enum lock find_lock(struct judgement *j, uint64_t page, uint64_t period, 
         }
         bool concerns = day != 0
             ? has_lessons_on(locks_find_period(j->facts, fact->control.period), day)
-            : fact->control.period == period;
+            : fact->control.period == period || (!is_sign_off && fact->control.period == part);
         if (concerns && is_sign_off) {
             lock = binds(j, page, fact) ? LOCK_SHUT : lock;
         } else if (concerns && lock == LOCK_SHUT && j->today <= fact->control.to_day) {
@@ -88,7 +93,7 @@ static enum lock find_lock(struct judgement *j, uint64_t page, uint64_t period, 
 
 enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day)
 {
-    return find_lock(j, page, 0, day);
+    return find_lock(j, page, 0, 0, day);
 }
 
 bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
@@ -107,5 +112,89 @@ bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
 
 enum lock locks_of_period(struct judgement *j, uint64_t page, uint64_t period)
 {
-    return find_lock(j, page, period, 0);
+    return find_lock(j, page, period, period, 0);
+}
+
+const struct fact *locks_find_signing(struct facts *facts, const struct fact *page, uint64_t period)
+{
+    const struct fact_list list = facts_of(facts, ROW_PAGE, page->page.page, 0);
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->kind == KIND(PAGE_SIGNED_OFF) && fact->control.period == period) {
+            return fact;
+        }
+    }
+    return locks_find_closing(facts, page->page.year);
+}
+
+/* ---- a pupil's results ---- */
+
+/* Whether marks of the period count in the other one: a quarter's count in its year. */
+static bool counts_in(const struct fact *period, const struct fact *other)
+{
+    if (period->period.period == other->period.period) {
+        return true;
+    }
+    return locks_has_lessons(period) && other->period.year == period->period.year &&
+        (other->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR ||
+            (has_lessons_on(other, period->period.first_day) &&
+                has_lessons_on(other, period->period.last_day)));
+}
+
+/* Whether the pupil ends the period on the page, or did so when it was signed. Without the second
+ * question, a leaving that is dated back would free his marks. Exams end after the year. */
+static bool ends_on(
+    struct facts *facts, const struct fact *page, uint64_t pupil, const struct fact *period)
+{
+    const struct fact *year = days_find_year(facts, page->page.year);
+    const uint32_t day = year != NULL && year->year.last_day < period->period.last_day
+        ? year->year.last_day
+        : period->period.last_day;
+    if (people_on_page(facts, page, pupil, day) != NULL) {
+        return true;
+    }
+    const uint64_t as_of = facts->as_of;
+    facts->as_of = locks_find_signing(facts, page, period->period.period)->index;
+    const bool was = people_on_page(facts, page, pupil, day) != NULL;
+    facts->as_of = as_of;
+    return was;
+}
+
+static bool check_page(
+    struct judgement *j, const struct fact *page, uint64_t pupil, const struct fact *period)
+{
+    const struct fact_list years = facts_of(j->facts, ROW_YEARS, 0, 0);
+    for (size_t i = 0; i < years.count; i++) {
+        const struct fact *other = &years.at[i];
+        if (other->kind == KIND(PERIOD_DEFINED) && other->gone_index == 0 &&
+            counts_in(period, other) &&
+            find_lock(j, page->page.page, other->period.period, period->period.period, 0) ==
+                LOCK_SHUT &&
+            ends_on(j->facts, page, pupil, other)) {
+            return judge_refuse_about(j, RULE_PAGE_LOCKED, page->page.page);
+        }
+    }
+    return true;
+}
+
+bool locks_check_result(
+    struct judgement *j, uint64_t pupil, uint64_t subject, const struct fact *period)
+{
+    if (j->level < LEVEL_OF_SIGNATURES) {
+        return true;
+    }
+    /* Orders that were voided count too. The last owner of pages is the pupil himself. */
+    const struct fact_list orders = facts_of(j->facts, ROW_PUPIL, pupil, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i <= orders.count; i++) {
+        const uint64_t owner = i < orders.count ? people_entered(&orders.at[i]) : pupil;
+        const struct fact_list pages =
+            owner != 0 ? facts_of(j->facts, ROW_PAGES_OF, owner, 0) : (struct fact_list){0};
+        for (size_t k = 0; ok && k < pages.count; k++) {
+            const struct fact *page = &pages.at[k];
+            ok = page->gone_index != 0 || page->page.subject != subject ||
+                page->page.year != period->period.year || check_page(j, page, pupil, period);
+        }
+    }
+    return ok;
 }

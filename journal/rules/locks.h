@@ -14,8 +14,15 @@ enum lock {
 /* NULL: there is no such period. */
 const struct fact *locks_find_period(struct facts *facts, uint64_t period);
 
+/* Exams and overall marks have no lessons of their own. */
+bool locks_has_lessons(const struct fact *period);
+
 /* The event that closed the year. NULL: it is open. */
 const struct fact *locks_find_closing(struct facts *facts, uint64_t year);
+
+/* The page's last PageSignedOff for the period, or else the YearClosed. NULL: there is neither. */
+const struct fact *locks_find_signing(
+    struct facts *facts, const struct fact *page, uint64_t period);
 
 /* For lessons of that day. */
 enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day);
@@ -23,5 +30,9 @@ enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day);
 bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day);
 /* For the period's final marks. */
 enum lock locks_of_period(struct judgement *j, uint64_t page, uint64_t period);
+/* For a mark of the whole period, wherever it is recorded, and for its correction or void. From
+ * level 12 on, it refuses one that would change the pupil's result on a page that is locked. */
+bool locks_check_result(
+    struct judgement *j, uint64_t pupil, uint64_t subject, const struct fact *period);
 
 #endif

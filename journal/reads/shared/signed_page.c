@@ -4,6 +4,7 @@
 #include "journal/facts/days.h"
 #include "journal/reads/shared/results.h"
 #include "journal/rules/event_table.h"
+#include "journal/rules/locks.h"
 
 #include <stdlib.h>
 
@@ -37,11 +38,6 @@ static bool add_line(struct version *v, struct line line)
         v->lines[v->count++] = line;
     }
     return v->lines != NULL;
-}
-
-static bool has_lessons(const struct fact *period)
-{
-    return period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
 }
 
 /* ---- lessons ---- */
@@ -137,12 +133,17 @@ static bool add_pupil(struct version *v, uint64_t pupil, struct day_span days)
     return ok && (!is_there(&stays, days.to) || add_results(v, pupil));
 }
 
-/* Exams and overall marks have no days of their own, and graduates leave while they last. */
+/* A page shows no days outside its school year, which can be corrected. Exams and overall marks
+ * have no days of their own, and graduates leave while they last. */
 static bool add_pupils(struct version *v)
 {
+    const struct fact *year = pages_year(&v->source, v->opened);
     const uint32_t last_day = results_list_day(&v->source, v->period);
-    const struct day_span days = {
-        has_lessons(v->period) ? v->period->period.first_day : last_day, last_day};
+    struct day_span days = {
+        locks_has_lessons(v->period) ? v->period->period.first_day : last_day, last_day};
+    if (year != NULL && year->year.last_day != 0) {
+        days = day_span_common(days, (struct day_span){year->year.first_day, year->year.last_day});
+    }
     struct pupil_ids ids;
     bool ok = pages_pupils_ever(&v->source, v->opened, &ids);
     for (size_t i = 0; ok && i < ids.count; i++) {
@@ -165,7 +166,7 @@ static bool read_version(struct version *v, const struct fact *opened, const str
     const struct fact *own_period = results_find_period(&v->source, period->period.period);
     v->opened = own_page != NULL ? own_page : opened;
     v->period = own_period != NULL ? own_period : period;
-    const bool ok = add_pupils(v) && (!has_lessons(v->period) || add_lessons(v));
+    const bool ok = add_pupils(v) && (!locks_has_lessons(v->period) || add_lessons(v));
     if (ok && v->count > 1) {
         qsort(v->lines, v->count, sizeof *v->lines, by_bytes);
     }
