@@ -10,6 +10,7 @@
 #include "journal/reads/shared/work_checking.h"
 #include "journal/reports/due_texts.h"
 #include "journal/reports/schema.h"
+#include "journal/reports/signed_changes.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include "proto/words/collate.h"
@@ -146,6 +147,12 @@ static void on_leaving_text(sqlite3_context *context, int count, sqlite3_value *
 {
     (void)count;
     give_word(context, row_of(WORDS_LEAVING_REASON, values[0])->report);
+}
+
+static void on_decision_text(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    give_word(context, row_of(WORDS_YEAR_DECISION, values[0])->report);
 }
 
 static void on_list_day(sqlite3_context *context, int count, sqlite3_value **values)
@@ -376,9 +383,10 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
     } all[] = {{"name", 1, on_name}, {"text", 2, on_text}, {"lesson_text", 1, on_lesson_text},
         {"date_text", 1, on_date_text}, {"mark_text", 2, on_mark_text},
         {"attendance_text", 1, on_attendance_text}, {"correction_text", 1, on_correction_text},
-        {"leaving_text", 1, on_leaving_text}, {"list_day", 1, on_list_day},
-        {"period_text", 2, on_period_text}, {"days_between", 2, on_days_between},
-        {"marks_minimum", 1, on_marks_minimum}, {"next_day_minutes", 1, on_next_day_minutes},
+        {"leaving_text", 1, on_leaving_text}, {"decision_text", 1, on_decision_text},
+        {"list_day", 1, on_list_day}, {"period_text", 2, on_period_text},
+        {"days_between", 2, on_days_between}, {"marks_minimum", 1, on_marks_minimum},
+        {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
         {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_act}, {"mean", 3, on_mean},
@@ -390,6 +398,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         result = sqlite3_create_function(
             db, all[i].name, all[i].arguments, flags, functions, all[i].function, NULL, NULL);
     }
+    result = result == SQLITE_OK ? signed_changes_add_functions(db, source) : result;
     return result == SQLITE_OK ? due_texts_add_functions(db, source) : result;
 }
 

@@ -6,6 +6,7 @@
  * them mark_text(mark_kind, number)  5, «зач», «.», «н/а» … attendance_text(code)         «Н», «ОП»
  *     correction_text(reason)       «описка» …
  *     leaving_text(reason)          «в колледж» …
+ *     decision_text(decision)       «переведён условно» …
  *     list_day(period)   the day whose pupils count in its results
  *     period_text(period_kind, number)  «2 четверть», «год» …
  *     date_text(moment)  20261123 → «23.11.2026», 20261123140511 → «23.11.2026 14:05»
@@ -37,6 +38,11 @@
  *
  *     unusual_act(id, person)  the zhurnal.v1.UnusualAct of this event about the person, or NULL
  *     name_at(person, entry)   the name as it stood at that index
+ *
+ * What a signature is about, reads/shared/signed_page.h says:
+ *
+ *     changes_page(entry, page, period)  whether the entry has changed what the page says then
+ *     pages_around(entry, pupil)         the pupil's pages before and after the entry, in JSON
  *
  * Nor does a report compute a mean itself:
  *

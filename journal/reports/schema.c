@@ -1,5 +1,6 @@
 #include "journal/reports/schema.h"
 
+#include "journal/rules/event_table.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 #include <assert.h>
@@ -215,6 +216,16 @@ static void write_list(const struct schema_table *list, FILE *sql)
     write_indexes(list, "", sql);
 }
 
+/* NULL: the kind cannot change a signed result, or it only changes another event. */
+static const struct event_row *result_row(const struct schema_table *table)
+{
+    const struct event_row *row = event_table_find(table->kind);
+    return row != NULL && row->after_signing > SIGNED_HARMLESS &&
+            (row->flags & EVENT_LEAVES_NO_FACT) == 0
+        ? row
+        : NULL;
+}
+
 static void write_kind(const struct schema_table *table, FILE *sql)
 {
     (void)fprintf(sql,
@@ -226,6 +237,10 @@ static void write_kind(const struct schema_table *table, FILE *sql)
     (void)fprintf(sql, ");\nCREATE VIEW %s AS SELECT * FROM %s_all WHERE gone IS NULL;\n",
         table->name, table->name);
     write_indexes(table, "_all", sql);
+    if (result_row(table) != NULL) {
+        (void)fprintf(sql, "CREATE INDEX %s_gone ON %s_all (gone) WHERE gone IS NOT NULL;\n",
+            table->name, table->name);
+    }
     for (unsigned i = 0; i < table->list_count; i++) {
         write_list(table->lists[i], sql);
     }
@@ -237,6 +252,45 @@ static void write_event_view(const struct schema *schema, FILE *sql)
         const char *name = schema->kinds[i]->name;
         (void)fprintf(sql, "%s SELECT '%s' AS kind, " SCHEMA_COMMON " FROM %s_all\n",
             i == 0 ? "CREATE VIEW event AS" : "UNION ALL", name, name);
+    }
+    (void)fputs(";\n", sql);
+}
+
+/* A column of result_event is the first of these fields that the event has. */
+static const char *const result_columns[][3] = {{"page"}, {"lesson"}, {"work"}, {"pupil"},
+    {"person"}, {"subject"}, {"period"}, {"year"}, {"class_id", "from_class"}, {"group"},
+    {"from_day", "first_day"}, {"to_day", "last_day"}};
+
+static void write_result_columns(const struct schema_table *table, FILE *sql)
+{
+    for (size_t i = 0; i < sizeof result_columns / sizeof *result_columns; i++) {
+        const char *const *field = result_columns[i];
+        while (*field != NULL && !schema_has(table, *field)) {
+            field++;
+        }
+        /* SQLite uses the indexes of the tables only if a column has one type in all of them. */
+        (void)fprintf(sql, *field != NULL ? ", \"%s\"" : ", CAST(%s AS INTEGER)",
+            *field != NULL ? *field : "NULL");
+        (void)fprintf(sql, " AS \"%s\"", result_columns[i][0]);
+    }
+}
+
+static void write_result_view(const struct schema *schema, FILE *sql)
+{
+    static const char *const words[] = {
+        [SIGNED_REFUSED] = "REFUSED", [SIGNED_SHOWN] = "SHOWN", [SIGNED_REGISTERED] = "REGISTERED"};
+    const char *start = "CREATE VIEW result_event AS";
+    for (unsigned i = 0; i < schema->kind_count; i++) {
+        const struct schema_table *table = schema->kinds[i];
+        const struct event_row *row = result_row(table);
+        if (row != NULL) {
+            (void)fprintf(sql,
+                "%s SELECT '%s' AS kind, '%s' AS after_signing, '%s' AS russian, " SCHEMA_COMMON,
+                start, table->name, words[row->after_signing], row->russian);
+            write_result_columns(table, sql);
+            (void)fprintf(sql, " FROM %s_all\n", table->name);
+            start = "UNION ALL";
+        }
     }
     (void)fputs(";\n", sql);
 }
@@ -264,5 +318,6 @@ char *schema_sql(const struct schema *schema)
         write_kind(schema->kinds[i], sql);
     }
     write_event_view(schema, sql);
+    write_result_view(schema, sql);
     return fclose(sql) == 0 ? text : NULL;
 }

@@ -58,6 +58,17 @@ NEW_CLUSTER = RECORDED_ANEW + [
     Difference([4], VALUE, r"RunReport access\.messages\.rows"),
 ]
 
+
+def has_grown(old, new):
+    return new[:len(old)] == old
+
+
+def keeps_rows(old, new):
+    """Each old row is still there, in its order, and has only gained cells at its end."""
+    rest = iter(new)
+    return all(any(has_grown(row["values"], other["values"]) for other in rest) for row in old)
+
+
 # Corrected results that may differ in one way only: the path, and what must hold of the old and the new value.
 # The erased pupil of format 3 has an own page, whose plan stands in a draft. It is hidden now, and the act says that it stays.
 ONLY_SO = {
@@ -65,4 +76,7 @@ ONLY_SO = {
     "GetAct.messages.sheets.rows": lambda old, new: old == [row for row in new if row["label"] != "Не уничтожено"],
     # An act did not say what stays in the journal, and on devices.
     "GetAct.messages.sheets.footer": lambda old, new: new.startswith(old),
+    # The register of corrections named no class and no subject, and lacked most changes of signed results.
+    **{f"RunReport corrections.messages.{field}": has_grown for field in ("columns", "columnNames", "rows.values")},
+    "RunReport corrections.messages.rows": keeps_rows,
 }

@@ -123,8 +123,3 @@ CREATE INDEX event_count_by_day ON event_count (day);
 CREATE INDEX attendance_taken_by_day ON attendance_taken_all (day) WHERE gone IS NULL;
 CREATE INDEX mark_set_by_day ON mark_set_all (day) WHERE gone IS NULL;
 CREATE INDEX work_set_by_day ON work_set_all (day) WHERE gone IS NULL;
-CREATE INDEX attendance_taken_gone ON attendance_taken_all (gone) WHERE gone IS NOT NULL;
-CREATE INDEX final_mark_set_gone ON final_mark_set_all (gone) WHERE gone IS NOT NULL;
-CREATE INDEX homework_set_gone ON homework_set_all (gone) WHERE gone IS NOT NULL;
-CREATE INDEX lesson_held_gone ON lesson_held_all (gone) WHERE gone IS NOT NULL;
-CREATE INDEX mark_set_gone ON mark_set_all (gone) WHERE gone IS NOT NULL;
