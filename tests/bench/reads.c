@@ -1,11 +1,12 @@
-/* Measures what a node does to answer GetDiary and GetPage, without the network: on the whole year
- * of a school with 550 pupils, for pupils, pages and weeks in no order.
+/* Measures what a node does to answer GetDiary, GetPage and GetControl, without the network: on the
+ * whole year of a school with 550 pupils, for pupils, pages and weeks in no order.
  *
  *     bench_reads [READS]
  *
  * Prints processor time, because other programs may use the machine too. */
 #include "base/civil_day.h"
 #include "journal/entry/entry.h"
+#include "journal/entry/kind.h"
 #include "proto/codec/encode.h"
 #include "tests/lib/random.h"
 #include "tests/lib/year.h"
@@ -195,6 +196,42 @@ static void read_pages(struct bench *b, struct arena *arena, unsigned weeks)
     }
 }
 
+/* What «Подпись» asks: has a page changed since it was signed for the third quarter, the longest?
+ */
+static void check_quarter(struct bench *b, struct arena *arena)
+{
+    enum { IN_THIRD_QUARTER = 20270201, CHECKS = 5 };
+    struct txn views;
+    struct facts facts;
+    Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
+    const struct ledger_call call = {.caller = &ledger_auditor,
+        .reading = reads_get_control,
+        .request = &request.base,
+        .reply = &zhurnal__v1__get_control_response__descriptor};
+    request.school = b->year.schools[0];
+    request.with_changes = true;
+    txn_begin_read(&views, &b->journal.views.env);
+    facts_init(&facts, &views, b->journal.facts, arena, request.school);
+    const struct fact_list years = facts_of(&facts, ROW_YEARS, 0, 0);
+    for (const struct fact *fact = years.at; fact < years.at + years.count; fact++) {
+        if (fact->kind == KIND(PERIOD_DEFINED) &&
+            fact->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_QUARTER &&
+            fact->period.first_day <= IN_THIRD_QUARTER &&
+            fact->period.last_day >= IN_THIRD_QUARTER) {
+            request.period = fact->period.period;
+        }
+    }
+    txn_abort(&views);
+    assert(request.period != 0);
+    b->reads = b->reads < CHECKS ? b->reads : CHECKS;
+    for (size_t i = 0; i < b->reads; i++) {
+        int64_t begun = now_ns();
+        answer(b, &call, arena);
+        arena_reset(arena);
+        b->took_ns[i] = now_ns() - begun;
+    }
+}
+
 static void find_pupils(struct bench *b, struct arena *arena)
 {
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
@@ -248,6 +285,8 @@ int main(int argc, char **argv)
     report(b, "GetPage of a week");
     read_pages(b, &arena, 8);
     report(b, "GetPage of a quarter");
+    check_quarter(b, &arena);
+    report(b, "GetControl with the changes of a quarter");
     journal_close(&b->journal, false);
     year_close(&b->year);
     free(b->took_ns);

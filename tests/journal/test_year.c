@@ -1,5 +1,6 @@
 /* A whole year of a realistic school, from its registration to YearClosed: the journal accepts
- * every entry, and finds as many events on time, in grace and late as the school itself does. */
+ * every entry, and finds as many events on time, in grace and late as the school itself does.
+ * No page of such an honest year is said to have changed after its signing. */
 #include "base/hex.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"
@@ -16,6 +17,29 @@ static void check_accepted(struct journal *journal, uint64_t refused)
         fail_msg("entry %u, event %u: %s", (unsigned)refused, (unsigned)verdict.event,
             verdict_sentence(&verdict, VERDICT_ENGLISH, sentence));
     }
+}
+
+static void check_signatures(struct year *year, struct journal *journal)
+{
+    struct arena arena;
+    const ProtobufCMessage *reply;
+    Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
+    request.school = year->schools[0];
+    request.with_changes = true;
+    const struct ledger_call call = {&ledger_auditor, reads_get_control, &request.base,
+        &zhurnal__v1__get_control_response__descriptor};
+    arena_init(&arena, READING_ARENA_LIMIT);
+    assert_int_equal(ledger_read(&year->ledger, journal, &call, &arena, &reply, NULL), STATUS_OK);
+    const Zhurnal__V1__GetControlResponse *control = (const void *)reply;
+    assert_true(control->n_pages > 100);
+    for (size_t i = 0; i < control->n_pages; i++) {
+        assert_true(control->pages[i]->n_locks >= 3); /* Two half-years and the year, at least. */
+        for (size_t k = 0; k < control->pages[i]->n_locks; k++) {
+            assert_int_not_equal(control->pages[i]->locks[k]->index, 0);
+            assert_false(control->pages[i]->locks[k]->changed);
+        }
+    }
+    arena_reset(&arena);
 }
 
 static void a_whole_year_is_accepted_and_judged_as_expected(void **state)
@@ -39,6 +63,7 @@ static void a_whole_year_is_accepted_and_judged_as_expected(void **state)
     }
     assert_true(counts[ZHURNAL__V1__TIMELINESS__TIMELINESS_GRACE] > 0);
     assert_true(counts[ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE] > 0);
+    check_signatures(year, &journal);
     journal_close(&journal, false);
     year_close(year);
     free(year);

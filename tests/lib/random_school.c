@@ -111,6 +111,13 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
             void **reference = field_of(body, rows[i].field);
             assert(reference != NULL);
             *reference = rules_ref(s->f->ledger.draft, &named->ref);
+            next->named = (int)named->event->kind_case;
+            if (s->looks_back && (kind == KIND(ENTRY_VOIDED) || kind == KIND(ENTRY_CORRECTED))) {
+                const bool is_own = named->by <= ROLE(SYSTEM) && below(s, 4) != 0;
+                next->event->day = named->event->day;
+                next->by = is_own ? named->by : ROLE(HEAD);
+                next->person = is_own ? named->person : HEAD;
+            }
         }
     }
 }
@@ -181,10 +188,20 @@ static Zhurnal__V1__Event *choose_example(struct random_school *s)
     return examples[i];
 }
 
+static bool is_harmless(const Zhurnal__V1__Event *event)
+{
+    return event_table_find((uint32_t)event->kind_case)->after_signing == SIGNED_HARMLESS;
+}
+
 /* What the next event is made from. One that was recorded has a reference. */
 static struct recorded choose_model(struct random_school *s)
 {
     Zhurnal__V1__Event *example = choose_example(s);
+    if (s->looks_back && below(s, 2) == 0) {
+        do {
+            example = examples[below(s, example_count)];
+        } while (is_harmless(example));
+    }
     return below(s, 3) == 0 ? *random_school_choose(s, (int)example->kind_case)
                             : (struct recorded){.event = example};
 }
@@ -198,6 +215,9 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
     if (!is_again) {
         choose_actor(s, &next);
         event->day = below(s, 3) == 0 ? random_fields_day(&s->fields) : s->fields.today;
+        if (s->looks_back && below(s, 2) == 0) {
+            event->day = civil_day_of_number(civil_day_number(MONDAY) - 30 + (int)below(s, 70));
+        }
         follow_accepted(s, event);
     }
     /* Chance alone seldom gives a push all that it needs. */
@@ -251,7 +271,7 @@ static void record_entry(struct random_school *s, const struct recorded *model)
         &ledger_founder, &ledger_operator, &ledger_node};
     struct school_draft *draft = ledger_begin(&s->f->ledger, s->fields.today);
     struct recorded next = add_event(s, *model);
-    while (below(s, 8) == 0) {
+    while (!s->looks_back && below(s, 8) == 0) {
         (void)add_event(s, choose_model(s));
     }
     const bool is_person = next.by <= ROLE(SYSTEM);
@@ -282,10 +302,11 @@ static void record_entry(struct random_school *s, const struct recorded *model)
 /* ---- a school ---- */
 
 /* So that the school's year, classes and pages are corrected and voided too. */
-static void note_set_up(struct random_school *s)
+void random_school_note_set_up(struct random_school *s)
 {
     struct log_reader log;
     struct record record;
+    s->count = 0;
     log_reader_open(&log, &s->f->ledger.log);
     for (uint64_t index = 2; index <= s->f->ledger.last; index++) {
         assert_true(log_read(&log, index, &record));
@@ -296,7 +317,7 @@ static void note_set_up(struct random_school *s)
         for (uint32_t k = 0; draft->actor != NULL && k < draft->n_events; k++) {
             assert_true(s->count < SET_UP_EVENTS_MAX);
             s->accepted[s->count] = (struct recorded){copy_event(s, draft->events[k]),
-                {.number = k + 1}, index, draft->actor->person, draft->actor->role};
+                {.number = k + 1}, index, draft->actor->person, draft->actor->role, 0};
             memcpy(
                 s->accepted[s->count++].ref.entry_id, draft->entry_id.data, SCHOOL_ENTRY_ID_SIZE);
         }
@@ -339,7 +360,7 @@ void random_school_open(struct random_school *s, uint64_t seed)
         report_set_timetable(s->f, OTHER_PAGE, SET_UP_DAY, 8);
     }
     rules_hold_lesson(s->f, LESSON, MONDAY, 1);
-    note_set_up(s);
+    random_school_note_set_up(s);
     for (unsigned i = 1; i < example_count; i++) {
         s->first_rounds[i] = below(s, ROUNDS);
     }

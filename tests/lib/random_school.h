@@ -13,6 +13,7 @@ struct recorded {
     struct rules_event ref;
     uint64_t index, person;
     unsigned by; /* The number of a bit of enum event_by. */
+    int named;   /* The kind of the event that it voids or corrects by a reference. */
 };
 
 struct random_school {
@@ -24,6 +25,9 @@ struct random_school {
     unsigned round, first_rounds[KINDS_MAX]; /* By the number of the example. */
     bool has_kind[KINDS_MAX];
     uint32_t closed_day; /* 0: the school is open. */
+    /* Set it to aim at signed pages: entries then have one event, which is seldom SIGNED_HARMLESS.
+     * Half are dated around MONDAY, and most voids have the right day and author. */
+    bool looks_back;
 };
 
 /* Of all schools so far. */
@@ -31,6 +35,8 @@ extern unsigned random_school_accepted[KINDS_MAX];
 extern unsigned random_school_corrections;
 
 void random_school_open(struct random_school *s, uint64_t seed);
+/* After more was set up, before the first random entry: those events are corrected too. */
+void random_school_note_set_up(struct random_school *s);
 void random_school_close(struct random_school *s);
 /* Tries so many entries on the school's day: at most ENTRIES_IN_ROUND in one round. */
 void random_school_record(struct random_school *s, unsigned entries);

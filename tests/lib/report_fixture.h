@@ -6,7 +6,7 @@
 #include "journal/reports/reports.h"
 #include "tests/lib/rules_fixture.h"
 
-enum { REPORT_ARGUMENTS_MAX = 4, REPORT_TEXT_SIZE = 16 << 10 };
+enum { REPORT_ARGUMENTS_MAX = 4, REPORT_TEXT_SIZE = 64 << 10 };
 
 struct report_call {
     const char *name;
