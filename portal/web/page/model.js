@@ -183,6 +183,8 @@ export async function openPage(here, day) {
 		timetable: own,
 		answer: () => answer,
 		lock: () => lockOf(period),
+		// Who only reads the page has not asked for its locks.
+		mayBeSigned: !control || !!control.pages[0].locks || (!!period && isClosed(period)),
 		/** @param {Json} lesson @returns {number[]} */
 		nextDays: lesson => [...new Set(theirs.filter(l => isHere(l) && l.day > lesson.day).map(l => l.day))].slice(0, 5),
 		/** The lesson that the class or the teacher has elsewhere at this bell of today. @param {number} slot */

@@ -10,6 +10,7 @@ import {makeHints} from '../page/absent.js';
 import {makeBeside} from '../page/beside.js';
 import {makeLessons} from '../page/lesson.js';
 import {CLOSED, openPage} from '../page/model.js';
+import {makeSignature} from '../page/signature.js';
 import {makeWriting} from '../page/writing.js';
 import {makePanel} from '../page/panel.js';
 import {NARROW, makePhone} from '../page/phone.js';
@@ -39,15 +40,17 @@ export default async function page(root, id, day, slot) {
 	const {year} = pages[0];
 	if (year && year !== school.year?.year && root.isConnected) return redirect(inYear(year, location.hash));
 
-	const me = await openPage(
-			pages.find(p => p.page === id),
-			day
-		),
+	const here = pages.find(p => p.page === id);
+	if (day === 'signed') return (await import('../page/signed.js')).default(root, here, slot);
+
+	const me = await openPage(here, day),
 		{period} = me;
 	if (!root.isConnected) return undefined;
-	const unplace = head();
+	const unplace = head(),
+		signature = makeSignature(me, note());
 	if (!me.answer().pupils?.length) {
 		const plan = me.may && h('p', h('a', {href: `#/topics/${id}`}, 'Тематический план'));
+		root.append(signature.el);
 		nothing(root, 'Здесь ещё нет учеников', `Состав ${me.name} записывает секретарь.`, plan);
 		return unplace;
 	}
@@ -68,6 +71,7 @@ export default async function page(root, id, day, slot) {
 		hints = makeHints(me, grid);
 	const changed = turned => {
 		if (turned) grid.show(me.book());
+		signature.update();
 		draw();
 	};
 	write = makeWriting(me, lessons, grid, beside, {changed, focusPanel: what => panel.focus(what), save: () => panel.save()});
@@ -114,7 +118,7 @@ export default async function page(root, id, day, slot) {
 		else drafts.remove(markKey);
 	}
 	document.querySelector('.bar .pagehead').after(phone.head);
-	root.append(...[note(), h('div.sheet', grid.el, panel.el), ...phone.parts, beside.el, beside.live].filter(Boolean));
+	root.append(...[signature.el, h('div.sheet', grid.el, panel.el), ...phone.parts, beside.el, beside.live].filter(Boolean));
 	grid.show(me.book());
 	grid.begin();
 	const b = grid.book(),

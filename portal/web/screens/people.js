@@ -68,7 +68,7 @@ const isMine = (kind, {role}) =>
 		? /HEAD/
 		: /Plan|exemption/.test(kind)
 			? /HEAD|DEPUTY/
-			: kind === 'marksBrought'
+			: kind === 'marksBrought' && me.level < 12
 				? /SECR/
 				: /./
 	).test(me.role);

@@ -8,6 +8,7 @@ import {gradeOf, isEnd, isFor, me, ofYear, paper, periodText, refresh, school, W
 import {form, shortForm} from '../lib/form.js';
 import {table} from '../lib/table.js';
 import {isClosed} from '../lib/years.js';
+import {CHANGED, signedLink} from '../page/signature.js';
 import {nameOf, pageLink, teachersOf} from './control.js';
 
 export default async function signoff(root, asked) {
@@ -40,7 +41,7 @@ export default async function signoff(root, asked) {
 	// What is not of one grade belongs to the periods that begin with the first.
 	const isOf = p => isFor(period, gradeOf(p.page) || 1);
 	const lockOf = p => p.locks?.find(l => l.period === id),
-		isShut = p => lockOf(p) && !lockOf(p).openToDay;
+		isShut = p => lockOf(p) && !lockOf(p).openToDay && (lockOf(p).changed || !lockOf(p).byClosing);
 	const problems = p =>
 		Object.entries(found[nameOf(p.page)] || {})
 			.map(([what, n]) => (n > 1 ? `${what}: ${n}` : what))
@@ -48,7 +49,7 @@ export default async function signoff(root, asked) {
 	async function load() {
 		// A year's lessons were controlled quarter by quarter. What it needs is a mark for everybody. Exams are for some.
 		const [answer, gaps, marks] = await Promise.all([
-			call('GetControl', ofYear()),
+			call('GetControl', {...ofYear(), period: id, withChanges: true}),
 			isEnd(period) ? {rows: []} : runReport(me.role, 'gaps', {from: period.firstDay, to: Math.min(period.lastDay, today())}),
 			isYear || (period.lastDay <= today() && period.periodKind !== 'PERIOD_KIND_EXAM')
 				? runReport(me.role, 'closing', {period: id})
@@ -73,7 +74,8 @@ export default async function signoff(root, asked) {
 	function draw() {
 		const open = pages.filter(p => !isShut(p)),
 			bad = open.filter(problems),
-			good = open.filter(p => !problems(p));
+			good = open.filter(p => !problems(p)),
+			changed = pages.filter(p => isShut(p) && lockOf(p).changed);
 		const row = p => ({p, page: nameOf(p.page), who: teachersOf(p.page), what: problems(p)}),
 			columns = [
 				{key: 'page', title: 'Страница', show: ({p}) => pageLink(p.page, isEnd(period) ? WHOLE : period.lastDay)},
@@ -85,15 +87,20 @@ export default async function signoff(root, asked) {
 		fill(
 			act,
 			may
-				? [sign(good, 'Подписать без замечаний', 'button.go'), sign(bad, 'Подписать с замечаниями')]
+				? [sign(good, 'Подписать без замечаний', 'button.go'), sign(bad, 'Подписать с замечаниями'), sign(changed, 'Подписать заново')]
 				: h('p', 'За год страницы подписывает директор.'),
-			!open.length && h('p', 'Все страницы периода подписаны.'),
+			!open.length && !changed.length && h('p', 'Все страницы периода подписаны.'),
 			period.lastDay >= today() && h('p.warn', `Период закончится ${dayText(period.lastDay)}.`)
 		);
 		const show = (title, list, caption, ...more) =>
 			list.length > 0 && [h('h2', title, h('span.dim', list.length)), table([...columns, ...more], list.map(row), caption)];
 		fill(
 			lists,
+			show('Изменены после подписи', changed, 'Изменённые страницы', {
+				key: 'signed',
+				title: 'Что было подписано',
+				show: ({p}) => signedLink(p.page.page, id)
+			}),
 			show('Сначала исправить', bad, 'Страницы с замечаниями', {key: 'what', title: 'Что мешает', wrap: true}),
 			show('Готовы', good, 'Страницы без замечаний')
 		);
@@ -175,11 +182,12 @@ export default async function signoff(root, asked) {
 				h('h2', 'Открыты для исправления', h('span.dim', 'после записи страницу подписывают снова')),
 			open.length > 0 &&
 				h('ul.talks', open, p => {
-					const {openReason, openToDay} = lockOf(p);
+					const {openReason, openToDay, changed} = lockOf(p),
+						note = changed && h('p', `${CHANGED}. `, signedLink(p.page.page, id));
 					return h(
 						'li',
 						h('b', nameOf(p.page)),
-						h('div', openReason, h('p.warn', `Закроется в конце дня ${dayText(openToDay)}`))
+						h('div', openReason, h('p.warn', `Закроется в конце дня ${dayText(openToDay)}`), note)
 					);
 				}),
 			!mayOpen && isClosed(period) && h('p', 'Год закрыт: страницы открывает директор.'),

@@ -110,11 +110,14 @@ function councilSteps(year, pupils) {
  * @returns {Promise<Step[]>}
  */
 export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
-	/** @type {{pages?: {locks?: {period: string, openToDay?: number}[]}[]}} */
-	const {pages = []} = await call('GetControl', {year: year.year}),
-		whole = periods.filter(p => p.periodKind === 'PERIOD_KIND_YEAR').map(p => p.period),
+	const whole = periods.filter(p => p.periodKind === 'PERIOD_KIND_YEAR').map(p => p.period),
+		asked = await Promise.all(whole.map(period => call('GetControl', {year: year.year, period, withChanges: true}))),
+		/** @type {import('../page/signature.js').Lock[]} */
+		locks = asked.flatMap(answer => answer.pages || []).flatMap(page => page.locks || []),
+		{pages = []} = asked[0] || (await call('GetControl', {year: year.year})),
 		signoff = inYear(year.year, `#/signoff/${whole[0] || ''}`),
-		signed = pages.filter(p => p.locks?.some(lock => whole.includes(lock.period) && !lock.openToDay)).length,
+		signed = locks.filter(lock => !lock.openToDay).length,
+		changed = locks.filter(lock => lock.changed).length,
 		unmarked = pupils.filter(p => p.missing.length > 0 && p.place !== LEFT),
 		archived = await archivedOn(year, {pupils, closedAtMs}),
 		{admission, promotion, graduation, tenth} = councilSteps(year, pupils);
@@ -143,8 +146,10 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 		text: closedAtMs
 			? join(['Год закрыт', archived && `архив собран ${dayText(archived)}`])
 			: `Подписано страниц: ${signed} из ${pages.length}. Год закрывает директор`,
-		lack: closedAtMs > 0 && keepsDecisions() && !archived && 'Директору осталось собрать архив',
-		links: [me.role !== 'ROLE_HEAD' ? ['Открыть', signoff] : closedAtMs ? ['Архив', '#/genuine'] : ['Подписать', signoff]]
+		lack: changed
+			? `Изменены после подписи: ${many(changed, 'страница', 'страницы', 'страниц')}`
+			: closedAtMs > 0 && keepsDecisions() && !archived && 'Директору осталось собрать архив',
+		links: [me.role !== 'ROLE_HEAD' ? ['Открыть', signoff] : closedAtMs && !changed ? ['Архив', '#/genuine'] : ['Подписать', signoff]]
 	};
 	return [admission, marks, promotion, graduation, closing, tenth].flatMap(step => step || []);
 }

@@ -1,0 +1,96 @@
+// A page as it was signed, to be read only. Beside it stands what is different today.
+import {call, whole} from '../lib/api.js';
+import {makeBook} from '../lib/book.js';
+import {dayText, spanText, when} from '../lib/dates.js';
+import {markText, scaleOf} from '../lib/marks.js';
+import {endsOf, gradeOf, isEnd, periodsOf, school, subjectOf, WHOLE} from '../lib/me.js';
+import {empty, fill, h, hundredths, initials, join} from '../lib/ui.js';
+import {makeGrid} from './grid.js';
+import {said} from './lessonbox.js';
+import {CHANGED} from './signature.js';
+
+/** @typedef {Record<string, any>} Json */
+
+/** What the page says of a pupil in the period, by topic. @type {(page: Json, person: string, period: Json) => Record<string, string>} */
+function pupilIn(page, person, {period, firstDay, lastDay}) {
+	const pupil = page.pupils?.find((/** @type {Json} */ p) => p.person === person),
+		result = page.results?.find((/** @type {Json} */ r) => r.pupil === person && r.period === period) || {},
+		/** @type {number[][]} */
+		stays = (pupil?.stays || []).map((/** @type {Json} */ s) => [Math.max(s.fromDay || 0, firstDay), Math.min(s.toDay || lastDay, lastDay)]),
+		days = stays.filter(([from, to]) => from <= to).map(([from, to]) => (from === firstDay && to === lastDay ? 'весь период' : spanText(from, to)));
+	return {
+		'На странице': join(days) || 'нет',
+		Отметок: String(result.marks || 0),
+		Средняя: hundredths(result.mean),
+		Пропусков: String(result.absences || 0),
+		Итог: markText(result.finalMark) || '–'
+	};
+}
+
+/** @type {(signed: Json, now: Json, period: Json) => unknown[]} */
+function changedPupils(signed, now, period) {
+	const names = new Map([...(signed.pupils || []), ...(now.pupils || [])].map(p => [p.person, p.name]));
+	return [...names].flatMap(([person, name]) => {
+		const [was, is] = [signed, now].map(page => pupilIn(page, person, period)),
+			// Of a pupil who is missing in one version, nothing else is worth saying.
+			topics = [was, is].some(x => x['На странице'] === 'нет') ? ['На странице'] : Object.keys(was),
+			lines = topics.filter(topic => was[topic] !== is[topic]).map(topic => `${topic}: ${was[topic]} → ${is[topic]}`);
+		return lines.length ? said(name, lines) : [];
+	});
+}
+
+/** Each record of a lesson has a reference, and a correction gives it a new one. @type {(signed: Json, now: Json) => unknown[]} */
+function changedLessons(signed, now) {
+	const refs = (/** @type {Json} */ l) => JSON.stringify(l).match(/"entryId":"[^"]*"(,"event":\d+)?/g)?.sort().join(),
+		all = [...(signed.lessons || []), ...(now.lessons || [])].map(l => ({day: l.day, refs: refs(l)})),
+		days = new Set(all.filter(l => !all.some(other => other !== l && other.refs === l.refs)).map(l => l.day));
+	return days.size ? said('Записи уроков', join([...days].sort().map(dayText))) : [];
+}
+
+/** @type {(root: HTMLElement, here: Json, id: string) => Promise<void>} */
+export default async function signedPage(root, here, id) {
+	const {page} = here,
+		period = /** @type {Json} */ (school.periods.find(p => p.period === id)),
+		lock = period && (await call('GetControl', {page, period: id, withChanges: true})).pages[0].locks?.[0],
+		isYear = !!period && isEnd(period),
+		back = h('a', {href: `#/page/${page}/${isYear ? WHOLE : period?.lastDay || ''}`}, 'Страница сегодня');
+	if (!lock) return root.append(empty('Подписи нет', 'За этот период страница не подписана.', back));
+	const grade = gradeOf(here),
+		read = (/** @type {string=} */ asOfIndex) => whole('GetPage', {page, fromDay: period.firstDay, toDay: period.lastDay, asOfIndex}),
+		// A page may have been opened after the closing of its year.
+		[signed, now] = await Promise.all([read(lock.index).catch(error => (error.code === 5 ? {} : Promise.reject(error))), read(undefined)]),
+		title = `${now.className}, ${now.subjectName}`,
+		ends = period.periodKind === 'PERIOD_KIND_YEAR' ? [period] : endsOf(grade),
+		/** @type {any} */ how = {period, periods: isYear ? [...periodsOf(grade), ...ends] : [period]},
+		book = {...makeBook({lessons: [], results: [], ...signed}, how), title},
+		lesson = h('section.lessonbox'),
+		changes = [...changedPupils(signed, now, period), ...changedLessons(signed, now)];
+	if (!root.isConnected) return undefined;
+	function moved() {
+		const l = book.cols[grid.at.j].lesson,
+			homework = l?.homework?.map((/** @type {Json} */ x) => x.text);
+		fill(lesson, l && [h('h2', dayText(l.day)), h('dl', said('Тема', l.topic || '–'), homework && said('Задано', homework))]);
+	}
+	/** @type {Record<string, number[]>} */
+	const steps = {ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1]};
+	/** @param {KeyboardEvent} e */
+	function key(e) {
+		if (!steps[e.key]) return;
+		e.preventDefault();
+		grid.go(grid.at.i + steps[e.key][0], grid.at.j + steps[e.key][1], true);
+	}
+	const grid = makeGrid(book, {may: null, scale: scaleOf(subjectOf(here.subject)), leave: () => true, moved, key}),
+		who = `${lock.byClosing ? 'Год закрыт' : 'Подпись'}: ${initials(lock.authorName)}, ${when(+lock.recordedAtMs)}.`,
+		differs = lock.changed
+			? [h('h2.warn', CHANGED), h('dl', changes), h('p.dim', 'Кто и когда изменил, сказано в отчёте «Реестр исправлений».')]
+			: h('h2', 'После подписи не менялась');
+	document.querySelector('.bar nav')?.after(h('div.pagehead', h('h1', `${title}, ${period.name}`)));
+	root.append(
+		h('p.rule', h('b', 'Подписанная версия.'), ' ', who, ' ', back),
+		h('div.sheet', book.pupils.length > 0 && grid.el, h('aside.panel', {'aria-label': 'Что изменилось'}, h('section.differs', differs), lesson))
+	);
+	if (!book.pupils.length) return undefined;
+	grid.show(book);
+	grid.begin();
+	return grid.go(0, book.end, true);
+}
