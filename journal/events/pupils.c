@@ -112,12 +112,14 @@ static bool check_in_class(struct judgement *j, uint64_t pupil, uint64_t class_i
         judge_refuse_about(j, RULE_NOT_IN_CLASS, pupil);
 }
 
-/* An order may be dated back before his last move: then it names the class of today. */
+/* From level 9 to 11 an order that is dated back before his last move may name the class of today.
+ * Cards and reports then say that he left a class which he never attended. */
 static bool has_moved_since(struct judgement *j, const Zhurnal__V1__PupilLeft *left)
 {
     const struct fact *now = people_enrolment(j->facts, left->pupil, j->today);
-    return j->level >= LEVEL_OF_PRESENCE && now != NULL && now->move.to == left->class_id &&
-        now->day > j->event->day && people_enrolment(j->facts, left->pupil, j->event->day) != NULL;
+    return j->level >= LEVEL_OF_PRESENCE && j->level < LEVEL_OF_SIGNATURES && now != NULL &&
+        now->move.to == left->class_id && now->day > j->event->day &&
+        people_enrolment(j->facts, left->pupil, j->event->day) != NULL;
 }
 
 static bool rule_pupil_left(struct judgement *j)

@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 const struct fact *people_in_force(struct fact_list list, uint16_t kind)
@@ -446,6 +447,31 @@ static bool has_own_plan(struct facts *facts, uint64_t pupil, uint64_t subject, 
         if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
             fact->plan.subject == subject &&
             covers(fact->plan.from_day, people_plan_end(facts, fact), day)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint32_t today)
+{
+    const struct fact *opened =
+        people_in_force(facts_of(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    if (opened == NULL || opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return false;
+    }
+    const struct fact *year = days_find_year(facts, opened->page.year);
+    if (year == NULL || !people_post_is_near(0, year->year.last_day, today)) {
+        return false;
+    }
+    const struct fact_list list = facts_of(facts, ROW_PUPIL, opened->page.owner, 0);
+    for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
+        const bool is_over = fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
+            fact->plan.subject == opened->page.subject && fact->plan.to_day != 0 &&
+            fact->plan.to_day < today;
+        const struct fact *post =
+            is_over ? people_teaching(facts, person, page, fact->plan.to_day) : NULL;
+        if (post != NULL && dismissals_allow(facts, post, today)) {
             return true;
         }
     }

@@ -221,6 +221,10 @@ static bool add_page(struct response *r, Zhurnal__V1__GetControlResponse *reply,
         return false;
     }
     r->page->page = pages_summary(r->source, opened, (struct day_span){r->day, r->day});
+    /* Nobody takes a pupil's own page over when the plan ends, so its former teachers are asked. */
+    if (r->page->page != NULL && r->page->page->pupil != 0 && r->page->page->n_teachers == 0) {
+        r->page->page = pages_summary(r->source, opened, (struct day_span){0, r->day});
+    }
     bool ok = r->page->page != NULL;
     for (size_t i = 0; ok && i < list.count; i++) {
         ok = add_fact(r, &list.at[i]);

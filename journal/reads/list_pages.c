@@ -31,6 +31,7 @@ static bool find_pages(struct reading *reading, const Zhurnal__V1__ListPagesRequ
         return pages_of_pupil(&reading->source, request->pupil, day, list);
     default:
         return pages_of_teacher(&reading->source, person, day, list) &&
+            (request->day != 0 || pages_add_kept(&reading->source, person, day.to, list)) &&
             pages_of_pupil(&reading->source, person, day, list);
     }
 }

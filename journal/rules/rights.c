@@ -241,7 +241,9 @@ bool rights_to_lesson(
     if (!holds_page && (right == NULL || !dismissals_allow(j->facts, right, j->today))) {
         return judge_refuse_about(j, RULE_NOT_OWN_PAGE, place->page);
     }
-    grant->until_limit = !holds_page;
+    grant->until_limit = !holds_page &&
+        !(j->level >= LEVEL_OF_SIGNATURES && right->kind == KIND(TEACHING_ASSIGNED) &&
+            people_keeps_page(j->facts, actor->person, place->page, j->today));
     grant->since_ms = right != NULL ? rights_since_ms(j, right, place->day) : 0;
     return true;
 }

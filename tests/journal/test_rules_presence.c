@@ -194,8 +194,20 @@ static void an_order_of_august_is_recorded_in_september(void **state)
     move_up(f, ANNA);
     rules_wait_until(f, SEPTEMBER_3, AT(9, 0));
     assert_int_equal(leave(f, ANNA, OTHER_CLASS, 20270831), RULE_NOT_IN_CLASS);
-    assert_int_equal(leave(f, ANNA, SIXTH_CLASS, 20270831), by_level(f, 0, RULE_NOT_IN_CLASS));
+    assert_int_equal(leave(f, ANNA, SIXTH_CLASS, 20270831), RULE_NOT_IN_CLASS);
+    assert_int_equal(leave(f, ANNA, CLASS, 20270831), by_level(f, 0, RULE_STANDS_ALREADY));
     assert_int_equal(is_on_page(f, SIXTH_PAGE, ANNA, NEXT_SEPTEMBER), by_level(f, false, true));
+}
+
+static void until_level_11_a_late_order_may_name_the_class_of_today(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    open_next_year(f);
+    move_up(f, ANNA);
+    rules_wait_until(f, SEPTEMBER_3, AT(9, 0));
+    assert_int_equal(leave(f, ANNA, SIXTH_CLASS, 20270831), 0);
+    assert_false(is_on_page(f, SIXTH_PAGE, ANNA, NEXT_SEPTEMBER));
 }
 
 /* He who has come back since has not left in between. */
@@ -323,6 +335,8 @@ int main(void)
             a_role_that_ended_before_level_9_stays_ended, rules_set_up_at_level_4, rules_tear_down),
         TESTS(a_pupil_leaves_before_the_year_for_which_he_was_moved),
         TESTS(an_order_of_august_is_recorded_in_september),
+        cmocka_unit_test_setup_teardown(until_level_11_a_late_order_may_name_the_class_of_today,
+            rules_set_up_at_level_4, rules_tear_down),
         TESTS(a_leaving_is_not_dated_back_before_a_return),
         TESTS(a_plan_without_an_end_is_for_its_school_year),
         TESTS(groups_of_a_class_end_with_a_move),

@@ -268,6 +268,80 @@ static void a_page_says_the_level_of_its_index(void **state)
     assert_int_equal(page_of(f, PAGE, before)->level, 4);
 }
 
+/* ---- after an individual plan ---- */
+
+/* OTHER_TEACHER teaches ANNA at home until that day. The plan ends with QUARTER. It is February. */
+static void forget_a_final_mark(struct rules_fixture *f, uint32_t teaches_to)
+{
+    teach_at_home(f, 20261014, 20261230);
+    struct school_draft *draft = by_deputy(f, 20261014);
+    rules_open_page(draft, OWN_PAGE, ANNA, SUBJECT)->owner_case =
+        ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL;
+    rules_assign(draft, OTHER_TEACHER, OWN_PAGE, 20261014)->to_day = teaches_to;
+    accepted(f);
+    rules_wait_until(f, 20270201, AT(9, 0));
+    rules_assign(by_deputy(f, 20270201), TEACHER, OTHER_PAGE, 20270201);
+    accepted(f); /* Reads take their day from the last entry. */
+}
+
+static enum rule set_final_mark(struct rules_fixture *f)
+{
+    rules_add_final(rules_begin(f, OTHER_TEACHER, ROLE(SUBJECT_TEACHER), 20270201), ANNA, 4)->page =
+        OWN_PAGE;
+    return rules_end(f);
+}
+
+static bool has_own_page(struct rules_fixture *f)
+{
+    Zhurnal__V1__ListPagesRequest list = ZHURNAL__V1__LIST_PAGES_REQUEST__INIT;
+    Zhurnal__V1__GetPageRequest read = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
+    const Zhurnal__V1__ListPagesResponse *own =
+        views_read_as(f, OTHER_TEACHER, 0, VIEWS_CALL(list_pages, reads_list_pages), &list);
+    bool is_listed = false;
+    for (size_t i = 0; i < own->n_pages; i++) {
+        is_listed = is_listed || own->pages[i]->page == OWN_PAGE;
+    }
+    read.page = OWN_PAGE;
+    assert_int_equal(views_try_as(f, OTHER_TEACHER, 0, VIEWS_CALL(get_page, reads_get_page), &read),
+        is_listed ? STATUS_OK : STATUS_DENIED);
+    return is_listed;
+}
+
+static void the_teacher_keeps_the_page_when_the_plan_has_ended(void **state)
+{
+    struct rules_fixture *f = *state;
+    forget_a_final_mark(f, 20261230);
+    assert_true(has_own_page(f));
+    assert_int_equal(set_final_mark(f), 0);
+
+    Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
+    request.page = OWN_PAGE;
+    const Zhurnal__V1__GetControlResponse *control =
+        views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_control, reads_get_control), &request);
+    assert_int_equal(control->pages[0]->page->n_teachers, 1);
+    assert_int_equal(control->pages[0]->page->teachers[0]->person, OTHER_TEACHER);
+
+    rules_wait_until(f, 20270801, AT(9, 0));
+    assert_int_equal(set_final_mark(f), RULE_STANDS_ALREADY);
+    assert_false(has_own_page(f));
+}
+
+static void who_stopped_before_the_plan_ended_keeps_nothing(void **state)
+{
+    struct rules_fixture *f = *state;
+    forget_a_final_mark(f, 20261215);
+    assert_false(has_own_page(f));
+    assert_int_equal(set_final_mark(f), RULE_NOT_OWN_PAGE);
+}
+
+static void until_level_11_the_right_ends_with_the_time_limit(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    forget_a_final_mark(f, 20261230);
+    assert_int_equal(set_final_mark(f), RULE_RIGHT_ENDED);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -280,6 +354,10 @@ int main(void)
         TEST(who_gets_no_facts_of_a_person_gets_no_stays),
         TEST(a_post_names_each_end_that_was_brought_forward),
         TEST(a_dismissal_ends_pages_and_roles),
+        TEST(the_teacher_keeps_the_page_when_the_plan_has_ended),
+        TEST(who_stopped_before_the_plan_ended_keeps_nothing),
+        cmocka_unit_test_setup_teardown(until_level_11_the_right_ends_with_the_time_limit,
+            rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_page_says_the_level_of_its_index, rules_set_up_at_level_4, rules_tear_down),
     };

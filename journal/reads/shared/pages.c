@@ -483,6 +483,20 @@ bool pages_of_teacher(
     return ok;
 }
 
+bool pages_add_kept(struct source *source, uint64_t teacher, uint32_t today, struct page_list *list)
+{
+    const struct fact_list person = facts_of(&source->facts, ROW_PERSON, teacher, 0);
+    bool ok = true;
+    for (const struct fact *fact = person.at; ok && fact < person.at + person.count; fact++) {
+        const bool is_kept = fact->kind == KIND(TEACHING_ASSIGNED) &&
+            !has_page(list, fact->post.of) &&
+            people_keeps_page(&source->facts, teacher, fact->post.of, today);
+        const struct fact *opened = is_kept ? pages_find(source, fact->post.of) : NULL;
+        ok = opened == NULL || add_stay(source, opened, (struct day_span){today, today}, list);
+    }
+    return ok;
+}
+
 /* ---- grades ---- */
 
 uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day)

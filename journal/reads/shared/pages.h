@@ -70,6 +70,10 @@ bool pages_of_class(
 bool pages_of_teacher(
     struct source *source, uint64_t teacher, struct day_span days, struct page_list *list);
 
+/* Adds the pupils' own pages that the teacher keeps today, after their plans have ended. */
+bool pages_add_kept(
+    struct source *source, uint64_t teacher, uint32_t today, struct page_list *list);
+
 struct page_teachers {
     Zhurnal__V1__PageTeacher **at;
     size_t n_at;

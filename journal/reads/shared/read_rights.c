@@ -76,7 +76,9 @@ static void grant_roles(struct read_rights *access)
 static void grant_page(
     struct read_rights *access, uint32_t role, uint64_t page, uint32_t from_day, uint32_t to_day)
 {
-    if (people_post_is_near(from_day, to_day, access->today)) {
+    if (people_post_is_near(from_day, to_day, access->today) ||
+        (role == ROLE(SUBJECT_TEACHER) &&
+            people_keeps_page(access->facts, access->person, page, access->today))) {
         Zhurnal__V1__Grant *grant = add_grant(access, role, from_day, to_day);
         if (grant != NULL) {
             grant->page = page;
