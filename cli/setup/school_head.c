@@ -2,6 +2,7 @@
 #include "base/civil_day.h"
 #include "base/time/wall_clock.h"
 #include "cli/setup/school.h"
+#include "documents/import/model/holdings.h"
 #include "journal/entry/kind.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/words/fold.h"
@@ -167,28 +168,19 @@ static void add_correction(struct handover *h, uint64_t person, const Zhurnal__V
     }
 }
 
-struct head_role {
-    uint64_t person;
-    uint32_t from_day, to_day;
-};
-
-/* Returns zeros if the fact makes nobody a head. */
-static struct head_role head_role_of(const Zhurnal__V1__RosterFact *held)
+/* NULL: the answer lacks it. */
+static const Zhurnal__V1__Fact *find_fact(
+    const Zhurnal__V1__GetRosterResponse *roster, const Zhurnal__V1__EventRef *ref)
 {
-    const Zhurnal__V1__Fact *fact = held->fact;
-    if (held->gone_by != NULL || fact == NULL || fact->event == NULL || fact->ref == NULL ||
-        fact->ref->entry_id.len != UUID_SIZE) {
-        return (struct head_role){0};
+    for (size_t i = 0; ref != NULL && ref->entry_id.len == UUID_SIZE && i < roster->n_facts; i++) {
+        const Zhurnal__V1__Fact *fact = roster->facts[i]->fact;
+        if (fact != NULL && fact->event != NULL && fact->ref != NULL &&
+            fact->ref->event == ref->event && fact->ref->entry_id.len == UUID_SIZE &&
+            memcmp(fact->ref->entry_id.data, ref->entry_id.data, UUID_SIZE) == 0) {
+            return fact;
+        }
     }
-    if (fact->event->kind_case == KIND(ACTING_HEAD_APPOINTED)) {
-        const Zhurnal__V1__ActingHeadAppointed *e = fact->event->acting_head_appointed;
-        return (struct head_role){e->person, e->from_day, e->to_day};
-    }
-    if (fact->event->kind_case == KIND(ROLE_GRANTED) && fact->event->role_granted->role == HEAD) {
-        const Zhurnal__V1__RoleGranted *e = fact->event->role_granted;
-        return (struct head_role){e->person, e->from_day, e->to_day};
-    }
-    return (struct head_role){0};
+    return NULL;
 }
 
 /* The former head may have appointed an acting head for next month. This also finds the school's
@@ -209,17 +201,25 @@ static int take_back_coming_roles(struct handover *h, struct new_head *head)
         }
         const Zhurnal__V1__GetRosterResponse *roster = (const void *)answer.message;
         h->today = roster->today;
-        for (size_t i = 0; i < roster->n_facts && code == EXIT_OK; i++) {
-            const struct head_role role = head_role_of(roster->facts[i]);
+        if (!holdings_gives_spans(roster)) {
+            say("this command needs a newer zhurnald: upgrade all nodes first");
+            code = EXIT_REFUSED;
+        }
+        for (size_t i = 0; i < roster->n_posts && code == EXIT_OK; i++) {
+            const Zhurnal__V1__Span *post = roster->posts[i];
+            const bool is_coming = post->of_case == ZHURNAL__V1__SPAN__OF_ROLE &&
+                post->role == HEAD && post->from_day >= h->today;
             const bool is_wanted =
-                role.person == head->id && role.from_day == h->today && role.to_day == 0;
-            if (role.from_day < h->today || is_wanted) {
+                post->person == head->id && post->from_day == h->today && post->to_day == 0;
+            const Zhurnal__V1__Fact *fact =
+                is_coming && !is_wanted ? find_fact(roster, post->begun_by) : NULL;
+            if (fact == NULL) {
                 continue;
             }
             code = has_room(h) ? EXIT_OK : EXIT_REFUSED;
-            add_correction(h, role.person, roster->facts[i]->fact);
-            head->has_replaced = head->has_replaced || role.from_day == h->today;
-            head->later_roles += role.from_day > h->today;
+            add_correction(h, post->person, fact);
+            head->has_replaced = head->has_replaced || post->from_day == h->today;
+            head->later_roles += post->from_day > h->today;
         }
         (void)snprintf(token, sizeof token, "%s", roster->next_token);
         rpc_answer_deinit(&answer);

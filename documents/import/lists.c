@@ -187,7 +187,7 @@ static void take_read(struct lists *l, const void *response)
 
 int lists_take_read(struct lists *l, const Zhurnal__V1__GetRosterResponse *response)
 {
-    return guarded(l, take_read, response);
+    return holdings_gives_spans(response) ? guarded(l, take_read, response) : STATUS_UNIMPLEMENTED;
 }
 
 /* ---- the plan ---- */

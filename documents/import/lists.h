@@ -39,7 +39,7 @@ uint64_t lists_school(const struct lists *lists);
 /* The next GetRoster to call, or NULL when the journal has been read. The caller may set its
  * min_index, and the person of its actor. */
 Zhurnal__V1__GetRosterRequest *lists_next_read(struct lists *lists);
-/* Copies the answer. */
+/* Copies the answer. STATUS_UNIMPLEMENTED: its node is of an earlier release. */
 int lists_take_read(struct lists *lists, const Zhurnal__V1__GetRosterResponse *response);
 
 /* Compares the files with the journal, and plans the entries. */

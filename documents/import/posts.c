@@ -76,7 +76,7 @@ static void close_by_leaving(const struct list_person *pupil, struct held_span *
 {
     for (size_t i = 0; i < pupil->stays.count; i++) {
         const struct held_span *stay = &pupil->stays.at[i];
-        if (stay->has_left && stay->to >= span->from && (span->to == 0 || stay->to < span->to)) {
+        if (stay->has_left && stay->to >= span->from && (span->to == 0 || stay->to <= span->to)) {
             span->to = stay->to;
             span->has_left = true;
         }

@@ -188,6 +188,12 @@ static void after_step(uv_work_t *on_pool, int status)
     struct load_work *work = &load->work;
     if (status != 0 || work->status == STATUS_NO_MEMORY) {
         fail(load, &BUSY);
+    } else if (work->status == STATUS_UNIMPLEMENTED) {
+        fail(load,
+            &(struct answer_error){.code = GRPC_UNIMPLEMENTED,
+                .message = "the import needs a newer zhurnald: upgrade all nodes first",
+                .russian =
+                    "Загрузка заработает, когда администратор закончит обновление журнала."});
     } else if (work->status != STATUS_OK) {
         fail(load,
             &(struct answer_error){.code = GRPC_INVALID_ARGUMENT,

@@ -620,6 +620,17 @@ static void any_order_and_any_interruption_lose_no_pupil(void **state)
     }
 }
 
+/* It gives no stays and no posts, so a load would record them all a second time. */
+static void a_node_of_an_earlier_release_is_refused(void **state)
+{
+    Zhurnal__V1__GetRosterResponse old = ZHURNAL__V1__GET_ROSTER_RESPONSE__INIT;
+    struct lists *l = lists_new(&(struct lists_options){.school = LEDGER_SCHOOL});
+    (void)state;
+    old.level = old.known_level = LEVEL_OF_SECOND_YEAR;
+    assert_int_equal(lists_take_read(l, &old), STATUS_UNIMPLEMENTED);
+    lists_free(l);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -633,6 +644,7 @@ int main(void)
         TEST(an_old_table_brings_nobody_back),
         TEST(a_merged_pupil_is_kept_like_any_other),
         TEST(a_faulty_table_records_nothing),
+        cmocka_unit_test(a_node_of_an_earlier_release_is_refused),
         cmocka_unit_test_setup_teardown(
             level_10_moves_pupils_without_decisions, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test(any_order_and_any_interruption_lose_no_pupil),

@@ -42,7 +42,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct lists_file files[FILES_MAX];
     Zhurnal__V1__GetRosterResponse empty = ZHURNAL__V1__GET_ROSTER_RESPONSE__INIT;
     const size_t count = size > 0 ? split(bytes_of(data, size), files) : 0;
-    empty.level = UINT32_MAX;
+    empty.level = empty.known_level = UINT32_MAX;
     struct lists *lists = lists_new(&(struct lists_options){.school = 77,
         .person = 1,
         .role = size % 2 == 0 ? ZHURNAL__V1__ROLE__ROLE_HEAD : ZHURNAL__V1__ROLE__ROLE_SECRETARY,

@@ -76,20 +76,19 @@ struct old_excuse {
 
 /* The kinds of keys in old_marks.lookup. */
 enum {
-    OLD_LESSON_AT,   /* (page, day and slot): old_lesson */
-    OLD_WORK_BY_ID,  /* (id): old_work */
-    OLD_STAYS,       /* (pupil): held_spans */
-    OLD_GROUP_SPANS, /* (pupil, group): held_spans */
-    OLD_LEFT_OUT,    /* (sentence): how much was left out for that reason */
-    OLD_SEEN,        /* (what a mark is for, pupil): the place of that mark in the file */
-    OLD_LINE_ITEM,   /* (sourcedId) */
-    OLD_BROUGHT,     /* (line item, pupil): old_final */
-    OLD_NAME,        /* (class, pupil or 0): the Person of a pupil */
-    OLD_EXCUSED,     /* (pupil, day): the file gives a reason for that day */
-    OLD_ANSWERED,    /* (text of a question): class_answer */
-    OLD_CHOICES,     /* (year, kind of event): the first job_choice */
-    OLD_NEW,         /* (pupil, page): what is new for the preview; (0): all of these */
-    OLD_VOIDED,      /* (held_fact): the plan takes it back */
+    OLD_LESSON_AT,  /* (page, day and slot): old_lesson */
+    OLD_WORK_BY_ID, /* (id): old_work */
+    OLD_STAYS,      /* (pupil): held_spans */
+    OLD_LEFT_OUT,   /* (sentence): how much was left out for that reason */
+    OLD_SEEN,       /* (what a mark is for, pupil): the place of that mark in the file */
+    OLD_LINE_ITEM,  /* (sourcedId) */
+    OLD_BROUGHT,    /* (line item, pupil): old_final */
+    OLD_NAME,       /* (class, pupil or 0): the Person of a pupil */
+    OLD_EXCUSED,    /* (pupil, day): the file gives a reason for that day */
+    OLD_ANSWERED,   /* (text of a question): class_answer */
+    OLD_CHOICES,    /* (year, kind of event): the first job_choice */
+    OLD_NEW,        /* (pupil, page): what is new for the preview; (0): all of these */
+    OLD_VOIDED,     /* (held_fact): the plan takes it back */
     /* The rest are the journal's facts, also those that are gone. */
     HELD_AT_SLOT,   /* (page, day and slot): LessonHeld */
     HELD_AT_LESSON, /* (lesson or work, kind of event) */

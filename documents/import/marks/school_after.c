@@ -72,6 +72,7 @@ static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
     fact->fact = JOB_MESSAGE(a->l, fact);
     fact->fact->ref = JOB_MESSAGE(a->l, event_ref);
     fact->fact->event = event;
+    fact->index = UINT64_MAX; /* The plan comes after all that the journal has. */
     assume_fact(a, fact);
 }
 
@@ -182,24 +183,25 @@ const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pu
     return stay != NULL ? holdings_class(m->l, stay->of) : NULL;
 }
 
-/* Who leaves the school leaves its groups too, and is not in them after a return. */
-static bool is_in_group(struct old_marks *m, uint64_t pupil, uint64_t group, uint32_t day)
+/* No node knows the planned events, so this cannot take its spans. Who leaves the school leaves its
+ * groups too, also those recorded for later days, and is not in them after a return. */
+static bool is_in_group(const struct old_marks *m, uint64_t pupil, uint64_t group, uint32_t day)
 {
-    struct held_spans *spans = lookup_first(&m->lookup, LOOKUP_KEY(OLD_GROUP_SPANS, pupil, group));
-    if (spans == NULL) {
-        spans = job_array(m->l, 1, sizeof *spans);
-        *spans = holdings_spans(m->l, EVENT_KIND(GROUP_JOINED), pupil, group);
-        lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_GROUP_SPANS, pupil, group), spans);
-    }
-    const struct held_span *span = span_on(spans, day);
-    for (const struct lookup_item *at = holdings_all(m->l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
-         span != NULL && at != NULL; at = at->next) {
+    const held_fact *last = NULL;
+    HOLDINGS_EACH (at, m->l, GROUP_JOINED, pupil, group) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
-        span = e->kind_case == EVENT_KIND(PUPIL_LEFT) && e->day >= span->from && e->day < day
-            ? NULL
-            : span;
+        const bool has_effect =
+            e->kind_case == EVENT_KIND(GROUP_LEFT) ? e->day < day : e->day <= day;
+        last = has_effect && (last == NULL || e->day >= held_event(last)->day) ? at->thing : last;
     }
-    return span != NULL;
+    bool is_in = last != NULL && held_event(last)->kind_case == EVENT_KIND(GROUP_JOINED);
+    HOLDINGS_EACH (at, m->l, PUPIL_ENROLLED, pupil, 0) {
+        const Zhurnal__V1__Event *e = held_event(at->thing);
+        is_in = is_in &&
+            !(e->kind_case == EVENT_KIND(PUPIL_LEFT) && e->day < day &&
+                (e->day >= held_event(last)->day || held_is_after(at->thing, last)));
+    }
+    return is_in;
 }
 
 static bool has_own_plan(const struct old_marks *m, uint64_t pupil, uint64_t subject, uint32_t day)

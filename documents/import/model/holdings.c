@@ -20,7 +20,8 @@ enum {
     CHILDREN,
     FINISHED,
     MARKED,
-    OFFICE
+    OFFICE,
+    SPANS = 1 << 17 /* And the kind of the event that begins them. */
 };
 
 /* ---- keys ---- */
@@ -162,6 +163,24 @@ static void take_fact(struct lists *l, const held_fact *fact)
     }
 }
 
+/* Under the key of the fact that begins it. */
+static void list_spans(struct lists *l, Zhurnal__V1__Span *const *spans, size_t count, bool is_post)
+{
+    for (size_t i = 0; i < count; i++) {
+        const Zhurnal__V1__Span *s = spans[i];
+        if (s->of_case == ZHURNAL__V1__SPAN__OF_GROUP) {
+            lookup_add(l, &l->holdings->lookup,
+                LOOKUP_KEY(SPANS + EVENT_KIND(GROUP_JOINED), s->person, s->group), s);
+        } else if (is_post && s->of_case != ZHURNAL__V1__SPAN__OF_ROLE) {
+            const uint32_t kind = s->of_case == ZHURNAL__V1__SPAN__OF_PAGE
+                ? EVENT_KIND(TEACHING_ASSIGNED)
+                : EVENT_KIND(CLASS_TEACHER_ASSIGNED);
+            /* The class has the same place as the page. */
+            lookup_add(l, &l->holdings->lookup, LOOKUP_KEY(SPANS + kind, s->page, s->person), s);
+        }
+    }
+}
+
 static void note_left_to_head(struct lists *l, const Zhurnal__V1__LeftToHead *left)
 {
     struct holdings *h = l->holdings;
@@ -197,6 +216,8 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
         lookup_add(
             l, &h->lookup, LOOKUP_KEY(RECORDS, copy->records[i]->person, 0), copy->records[i]);
     }
+    list_spans(l, copy->stays, copy->n_stays, false);
+    list_spans(l, copy->posts, copy->n_posts, true);
     note_left_to_head(l, copy->left_to_head);
     l->today = civil_day_exists(copy->today) ? copy->today : l->today;
     h->last_load = h->index == 0 ? copy->last_load : h->last_load;
@@ -252,6 +273,12 @@ bool holdings_has_lessons(const struct lists *l, uint64_t owner)
 bool holdings_was_finished(const struct lists *l, uint64_t load)
 {
     return holdings_all(l, FINISHED, load, 0) != NULL;
+}
+
+bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response)
+{
+    enum { LEVEL = 12 };
+    return response->known_level >= LEVEL;
 }
 
 bool holdings_is_of_level_10(const struct lists *l)
@@ -427,6 +454,8 @@ void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_sp
     spans->at[spans->count++] = span;
 }
 
+/* The node gives the stays in classes too, and the roles. Both are still computed here: an archive
+ * must be drawn again as its release drew it, and old marks are checked against planned events. */
 static void add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e)
 {
     const bool leaves = e->kind_case == EVENT_KIND(PUPIL_LEFT);
@@ -458,66 +487,12 @@ struct held_spans holdings_stays(struct lists *l, uint64_t pupil)
     return stays;
 }
 
-static void end_spans(struct held_spans *spans, uint32_t last_day)
-{
-    for (size_t i = 0; i < spans->count; i++) {
-        struct held_span *span = &spans->at[i];
-        if (span->from <= last_day && (span->to == 0 || span->to > last_day)) {
-            span->to = last_day;
-        }
-    }
-}
-
-/* Who leaves the school does not come to a group that was recorded for a later day. */
-static bool is_forestalled(const struct lists *l, uint64_t pupil, const held_fact *joined)
-{
-    HOLDINGS_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {
-        const held_fact *fact = at->thing;
-        if (held_is_in_force(fact) && held_event(fact)->kind_case == EVENT_KIND(PUPIL_LEFT) &&
-            held_is_after(fact, joined) && held_event(fact)->day < held_event(joined)->day) {
-            return true;
-        }
-    }
-    return false;
-}
-
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
 {
     struct held_spans spans = {0};
-    LOOKUP_EACH (at, holdings_all(l, kind, a, b)) {
-        const Zhurnal__V1__Event *e = held_event(at->thing);
-        switch (held_is_in_force(at->thing) ? (int)e->kind_case : 0) {
-        case EVENT_KIND(TEACHING_ASSIGNED):
-            holdings_add_span(l, &spans,
-                (struct held_span){a, e->teaching_assigned->from_day,
-                    until_dismissal(l, b, at->thing, e->teaching_assigned->from_day,
-                        e->teaching_assigned->to_day),
-                    false});
-            break;
-        case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
-            holdings_add_span(l, &spans,
-                (struct held_span){a, e->class_teacher_assigned->from_day,
-                    until_dismissal(l, b, at->thing, e->class_teacher_assigned->from_day,
-                        e->class_teacher_assigned->to_day),
-                    false});
-            break;
-        case EVENT_KIND(GROUP_JOINED):
-            holdings_add_span(l, &spans,
-                (struct held_span){b, e->day,
-                    is_forestalled(l, a, at->thing) ? holdings_day_after(e->day, -1) : 0, false});
-            break;
-        case EVENT_KIND(TEACHING_ENDED):
-            end_spans(&spans, e->teaching_ended->last_day);
-            break;
-        case EVENT_KIND(CLASS_TEACHER_ENDED):
-            end_spans(&spans, e->class_teacher_ended->last_day);
-            break;
-        case EVENT_KIND(GROUP_LEFT):
-            end_spans(&spans, e->day);
-            break;
-        default:
-            break;
-        }
+    LOOKUP_EACH (at, holdings_all(l, SPANS + kind, a, b)) {
+        const Zhurnal__V1__Span *s = at->thing;
+        holdings_add_span(l, &spans, (struct held_span){s->page, s->from_day, s->to_day, false});
     }
     return spans;
 }

@@ -45,6 +45,8 @@ struct holdings {
     struct lookup lookup;
 };
 
+/* False: the node is of an earlier release, so holdings_spans() would find nothing. */
+bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response);
 void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response);
 
 /* Tells the event of this reference from all others. */
@@ -128,7 +130,8 @@ struct held_spans {
 void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span);
 /* The classes of a pupil, in their order. */
 struct held_spans holdings_stays(struct lists *l, uint64_t pupil);
-/* kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with both ids. */
+/* As the node has given them. kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with
+ * both ids. */
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The class in which the pupil is or will be at last. 0: the pupil has left, or is none. */
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
