@@ -251,7 +251,7 @@ function killLeader() {
 					busy = plans.flatMap(p => p.body.lessons || []).filter(l => l.page.page !== page),
 					hour = teacher.locator('[aria-label="Номер урока"]'),
 					columns = await teacher.locator('th.day.today').count();
-				await teacher.click('.panel summary >> text=/рок сегодня/');
+				await teacher.click('.panel summary >> text=Добавить урок');
 				const preset = +(await hour.inputValue());
 				assert.ok(!busy.some(l => l.slot === preset));
 				await hour.selectOption(String(busy[0].slot));

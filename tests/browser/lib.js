@@ -116,7 +116,7 @@ async function open(output, launching) {
 	}
 	// The teacher begins a lesson of today on the open page. The column of lesson 12 is the last one of today.
 	async function begin(teacher, slot = 12) {
-		if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=/рок сегодня/');
+		if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=Добавить урок');
 		await teacher.selectOption('[aria-label="Номер урока"]', String(slot));
 		await teacher.click('text=Начать урок');
 	}

@@ -520,7 +520,7 @@ const {fillIn} = require('./teaching_lib.js');
 				const stays = await secretary.textContent('.panel p >> text=/остаётся.в.учебных.группах/');
 				assert.ok(plain(stays).includes(groupName), stays);
 				await go(teacher, `page/${old.page}`);
-				assert.match(plain(await row.locator('th').textContent()), /до 16 декабря/, 'though there are marks of the 17th');
+				assert.match(plain(await row.locator('th').textContent()), /по 16\.12/, 'though there are marks of the 17th');
 				await go(teacher, `page/${next.page}`);
 				await row.locator('td:not(.future, .avg, .final)').last().click();
 				await teacher.click('summary >> text=С прежней страницы');

@@ -22,10 +22,9 @@ const SKIP = 'skip',
 	PARTS_MAX = 4;
 const plain = (text = '') => text.toLowerCase().replaceAll('ё', 'е').replace(/\s+/g, ' ');
 
-/** In summer the class may be one of the next year. @type {(facts: any[]) => Promise<Place>} */
-async function placeOf(facts) {
-	const byDay = [...facts].sort((a, b) => b.day - a.day),
-		classId = byDay.map(f => f.pupilMoved?.toClass || f.pupilEnrolled?.classId).find(Boolean);
+/** In summer the class may be one of the next year. @type {(facts: any[], classId?: string) => Promise<Place>} */
+async function placeOf(facts, classId) {
+	const byDay = [...facts].sort((a, b) => b.day - a.day);
 	for (const year of [...school.years].reverse()) {
 		const {classes, periods} = await readYear(year.year),
 			grade = classes.find(c => c.classId === classId)?.grade,
@@ -175,8 +174,8 @@ function preview(box, person, place, rows) {
 	return events;
 }
 
-/** What form() needs. @type {(person: any, facts: any[]) => object} */
-export default function arrival(person, facts) {
+/** What form() needs. @type {(person: any, facts: any[], lastClass: string) => object} */
+export default function arrival(person, facts, lastClass) {
 	/** @type {() => object[]} */
 	let events = () => [];
 	const box = h('div.field'),
@@ -187,7 +186,7 @@ export default function arrival(person, facts) {
 		fill(box);
 		if (!file) return;
 		try {
-			const [rows, place] = await Promise.all([readMarks(file), placeOf(facts)]);
+			const [rows, place] = await Promise.all([readMarks(file), placeOf(facts, lastClass)]);
 			if (file === input.files[0]) events = preview(box, person, place, rows);
 		} catch (error) {
 			fill(box, h('p.bad', /** @type {Error} */ (error).message));

@@ -5,9 +5,9 @@ import {storeName} from './place.js';
 
 // offline: nobody knows whether it was recorded. Everything else is an answer of the school.
 export class Failure extends Error {
-	constructor({code = 0, message = '', ru = '', rule}, offline) {
+	constructor({code = 0, message = '', ru = '', rule, verdict = {about: ''}}, offline) {
 		super(ru || message);
-		Object.assign(this, {code, offline, ru, rule});
+		Object.assign(this, {code, offline, ru, rule, about: verdict.about});
 	}
 }
 // Why nothing was answered: 'offline' without a network, 'silent' if the portal is reached and the journal is not.

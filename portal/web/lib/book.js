@@ -1,5 +1,5 @@
 // A page of the journal as a table: pupils down, works across. A lesson has a column for answers and one for each work.
-import {addDays, dayText, today} from './dates.js';
+import {addDays, dayInput, dayText, today} from './dates.js';
 import {marksMinimum} from './limits.js';
 import {holds} from './me.js';
 import {ATT, markText, markWord} from './marks.js';
@@ -30,6 +30,17 @@ export function nameOf(work) {
 // A work of a lesson to come is announced as homework for that day, by its name alone.
 export const isAnnounced = homework => WORKS.some(w => w[5].includes(homework.text));
 
+// The days before, between and after a pupil's stays on the page. A page that an earlier release has stored has no stays.
+function awayOf({fromDay, toDay, stays = [{fromDay, toDay}], plans = []}) {
+	return [null, ...stays].flatMap((before, i) => {
+		const after = stays[i];
+		if ((before && !before.toDay) || (after && !after.fromDay)) return [];
+		return {fromDay: before ? addDays(before.toDay, 1) : 0, toDay: after ? addDays(after.fromDay, -1) : 0, plans};
+	});
+}
+
+export const isOnPage = ({pupils = []}, id, day) => pupils.some(p => p.person === id && onPage({away: awayOf(p)}, day));
+
 // answer: of GetPage, overlaid. planned: lessons of the timetable. pencil: of roll calls, by day and slot.
 // periods: those whose final marks have a column. A year has no lessons here: its quarters stand in their place.
 export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map(), isMarked = true}) {
@@ -37,8 +48,7 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 		id: p.person,
 		name: p.name || 'Без имени', // The journal takes a person without one.
 		isHidden: !!p.nameState,
-		from: p.fromDay,
-		to: p.toDay,
+		away: awayOf(p),
 		brought: (p.brought || []).filter(m => m.period === period?.period).map(m => ({...m, text: markWord(m.mark)}))
 	}));
 	const isYear = periods.length > 1,
@@ -179,4 +189,27 @@ export function shut(b, may, j) {
 }
 // The day on which a pupil has to be there for a mark in the column.
 export const dayOf = ({lesson, period}) => (lesson ? lesson.day : Math.min(today(), period?.lastDay));
-export const onPage = (p, day) => (!p.from || p.from <= day) && (!p.to || day <= p.to);
+export const onPage = (p, day) => !p.away.some(days => holds(days, day));
+const isAtHome = (away, day) => away.plans.some(plan => holds(plan, day));
+// Why the pupil takes no mark and no absence on that day; '' if he does.
+export function whyAway(p, day) {
+	const away = p.away.find(days => holds(days, day));
+	if (!away) return '';
+	return isAtHome(away, day) ? 'В этот день ученик на домашнем обучении: у него своя страница.' : 'В этот день ученика не было на этой странице.';
+}
+// Beside the name: the days away, as far as the period has them.
+export function awayText(b, p) {
+	const {firstDay = 0, lastDay = Infinity} = b.period || {},
+		short = day => dayInput(day).slice(0, 5);
+	const texts = p.away.map(away => {
+		const from = Math.max(away.fromDay, firstDay),
+			to = Math.min(away.toDay || Infinity, lastDay),
+			[begins, ends] = [from > firstDay, to < lastDay];
+		if (from > to || (!begins && !ends)) return '';
+		const atHome = isAtHome(away, from) && isAtHome(away, to);
+		if (begins && ends) return `${atHome ? 'на дому' : 'нет'} ${short(from)}${to > from ? `–${short(to)}` : ''}`;
+		if (atHome) return begins ? `на дому с ${short(from)}` : `на дому по ${short(to)}`;
+		return begins ? `по ${short(addDays(from, -1))}` : `с ${short(addDays(to, 1))}`;
+	});
+	return texts.filter(Boolean).join(', ');
+}

@@ -10,23 +10,18 @@ let list = [],
 	chosen = '';
 const ids = () => [...new Set(grantsOf('ROLE_GUARDIAN', 'ROLE_PUPIL').map(g => g.pupil))];
 // Of the chosen year, for a pupil who is in none of its classes today.
-const lastClass = facts =>
-	facts
-		.map(f => f.event)
-		.sort((a, b) => b.day - a.day)
-		.map(e => classOf(e.pupilMoved?.toClass || e.pupilEnrolled?.classId).name)
-		.find(Boolean) || '';
+const lastClass = stays => stays.map(s => !(s.toDay < s.fromDay) && classOf(s.classId).name).findLast(Boolean) || '';
 // [{id, name, given, className, teacher, excused, brought}]: the children of a guardian, or the pupil; the class teacher;
 // days with a reason; marks of another school.
 export async function children(read = call) {
 	const wanted = [me.person, school.year?.year, ...ids()].join();
 	if (whose !== wanted) {
 		const persons = await Promise.all(ids().map(person => read('GetPerson', {person})));
-		list = persons.map(({person, facts = []}) => ({
+		list = persons.map(({person, facts = [], stays = []}) => ({
 			id: person.person,
 			name: fullName(person),
 			given: person.givenName || person.surname,
-			className: classOf(person.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId).name || lastClass(facts),
+			className: classOf(person.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId).name || lastClass(stays),
 			teacher: facts.map(f => f.event.classTeacherAssigned?.teacher).find(Boolean),
 			excused: facts.map(f => f.event.absenceExcused).filter(Boolean),
 			brought: facts.map(f => f.event.marksBrought).filter(Boolean)

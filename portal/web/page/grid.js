@@ -2,7 +2,7 @@
 // The cursor stands on a pupil and a column, not on a place: a page that is read anew never moves it.
 import {fill, h, hundredths, join} from '../lib/ui.js';
 import {dayInput, dayText, month, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
-import {called, cellText, dayOf, isFinal, isShort, mean, onPage, shut, workOf} from '../lib/book.js';
+import {awayText, called, cellText, dayOf, isFinal, isShort, mean, onPage, shut, workOf} from '../lib/book.js';
 import {DEBT, FAILING, WORDS, markText, rankOf} from '../lib/marks.js';
 import {MONTH} from '../lib/words.js';
 
@@ -90,7 +90,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 					{title: p.name, onclick: () => go(i, at.j)},
 					h('span.no', i + 1),
 					p.isHidden ? h('span.name.nameless', p.name.replace(/,\s/, ', ')) : h('span.name', called(b.pupils, p)),
-					p.to ? h('span.dim', ` до ${dayText(p.to)}`) : p.from && h('span.dim', ` с ${dayText(p.from)}`)
+					awayText(b, p) && h('small.away', ` ${awayText(b, p)}`)
 				)
 			);
 			for (let j = 0; j <= last(); j++) {
@@ -205,7 +205,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 		if (i < 0 || j < 0) at.draft = undefined;
 		Object.assign(at, {i: Math.max(0, i), j: j < 0 ? Math.min(at.j, last()) : j});
 		const columns = b.cols.map(c => [c.key, c.weight, c.two, c.lesson?.slot]),
-			next = JSON.stringify([b.pupils.map(p => p.id), columns, today(), only()?.place]);
+			next = JSON.stringify([b.pupils.map(p => [p.id, p.away]), columns, today(), only()?.place]);
 		if (next !== shape) {
 			shape = next;
 			build();

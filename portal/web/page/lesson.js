@@ -109,6 +109,7 @@ export function makeLessons(page) {
 			if (attendanceTaken && !isTaken)
 				page.pencil.set(place, new Map(attendanceTaken.exceptions.map((/** @type {Json} */ a) => [a.pupil, ATT[a.code]])));
 		}
+		page.dropAway();
 	}
 	/** @type {(lesson: Json, now: Fields) => Form} */
 	function newForm(lesson, now) {

@@ -1,7 +1,7 @@
 // One page of the journal without its screen: the school's answer, the lessons that are planned, and the entries on their way.
 // The journal page and the teacher's week both work with it.
 import {call, timetable, watch, whole} from '../lib/api.js';
-import {makeBook} from '../lib/book.js';
+import {isOnPage, makeBook} from '../lib/book.js';
 import {addDays, today, when} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {scaleOf} from '../lib/marks.js';
@@ -103,11 +103,21 @@ export async function openPage(here, day) {
 	const title = `${answer.className}, ${answer.subjectName}`,
 		// Roll calls that are begun, by the place of their lesson.
 		/** @type {Map<string, Map<string, string>>} */ pencil = new Map();
+	/** @param {number} on */
+	const isShown = on => !period || (period.firstDay <= on && on <= period.lastDay);
+	/** An order may come after a roll call was begun. The absence of a pupil who is away would make the journal refuse all of it. */
+	function dropAway() {
+		for (const [place, roll] of pencil) {
+			const on = parseInt(place);
+			for (const pupil of roll.keys()) if (isShown(on) && !isOnPage(answer, pupil, on)) roll.delete(pupil);
+		}
+	}
 	/** @returns {Json} */
 	function book() {
+		dropAway();
 		/** @type {any} */
 		const how = {
-			planned: planned.filter(l => !period || (period.firstDay <= l.day && l.day <= period.lastDay)),
+			planned: planned.filter(l => isShown(l.day)),
 			period,
 			periods: isYear ? [...periodsOf(grade), ...endsOf(grade)] : [period],
 			pencil,
@@ -115,6 +125,17 @@ export async function openPage(here, day) {
 		};
 		const mayBegin = !isYear && !isOtherYear() && !locked(period) && grants.some(g => holds(g));
 		return {...makeBook(overlay(structuredClone(answer), entries()), how), title, locked, mayBegin};
+	}
+
+	/** The days of the period on which this teacher may add a lesson, the newest first. */
+	function daysToBegin() {
+		const {firstDay = today(), lastDay = today()} = period || school.year || {},
+			days = [];
+		// The teacher of a pupil's own page keeps it after the plan has ended. Others have it only until their time limit.
+		if (isYear || isOtherYear() || locked(period) || !grants.some(g => holds(g) || (+here.pupil && g.role === 'ROLE_SUBJECT_TEACHER'))) return [];
+		for (let on = Math.min(today(), lastDay); on >= firstDay; on = addDays(on, -1))
+			if (grants.some(g => holds(g, on))) days.push(on);
+		return days;
 	}
 
 	/**
@@ -177,6 +198,7 @@ export async function openPage(here, day) {
 		scale: scaleOf(subject),
 		isMarked,
 		pencil,
+		dropAway,
 		// The place of the recorded lesson whose form is open.
 		editing: '',
 		// All lessons of this teacher, also on other pages.
@@ -187,8 +209,9 @@ export async function openPage(here, day) {
 		mayBeSigned: !control || !!control.pages[0].locks || (!!period && isClosed(period)),
 		/** @param {Json} lesson @returns {number[]} */
 		nextDays: lesson => [...new Set(theirs.filter(l => isHere(l) && l.day > lesson.day).map(l => l.day))].slice(0, 5),
-		/** The lesson that the class or the teacher has elsewhere at this bell of today. @param {number} slot */
-		busyAt: slot => [...ofClass, ...own].find(l => l.day === today() && l.slot === slot && !isHere(l)),
+		/** The lesson that the class or the teacher has elsewhere at this bell. @param {number} on @param {number} slot */
+		busyAt: (on, slot) => [...ofClass, ...own].find(l => l.day === on && l.slot === slot && !isHere(l)),
+		daysToBegin,
 		add,
 		book,
 		follow

@@ -5,7 +5,7 @@ import {dayText, shortDay, today, weekday, WEEKDAY, when} from '../lib/dates.js'
 import * as drafts from '../lib/drafts.js';
 import {hideLink} from '../lib/hide_link.js';
 import {history} from '../lib/history.js';
-import {cellText, isFinal, isShort, mean, NO_MARKS, onPage, proposal, rollAt, surname, WORKS} from '../lib/book.js';
+import {cellText, dayOf, isFinal, isShort, mean, NO_MARKS, onPage, proposal, rollAt, surname, whyAway, WORKS} from '../lib/book.js';
 import {ABSENT, DEBT, EXEMPT, FAILED, NOT_ASSESSED, PASSED, WORDS, rangeOf, spelled} from '../lib/marks.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {homeworkFor} from './coming.js';
@@ -22,7 +22,7 @@ const KEYS = {
 	'Ctrl Z': 'отменить'
 };
 
-// host: {ask, changed, saved, toPupils} as lessonbox.js needs them, and begin(slot, then).
+// host: {ask, changed, saved, toPupils} as lessonbox.js needs them, and begin(day, slot, then).
 export function makePanel(page, lessons, grid, write, host) {
 	const isTouch = matchMedia('(pointer: coarse)').matches,
 		{scale} = page,
@@ -45,29 +45,32 @@ export function makePanel(page, lessons, grid, write, host) {
 		more
 	});
 
-	function begin() {
-		const taken = grid.book().lessons.flatMap(l => (l.day === today() ? l.slot : [])),
-			free = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12].filter(n => !taken.includes(n)),
-			slots = free.map(n => [n, `${n}-й урок`]),
-			slot = chooser(
-				'Номер урока',
-				slots,
-				free.find(n => !page.busyAt(n))
-			),
+	// A lesson beside the timetable, also one of an earlier day.
+	function begin(days) {
+		const takenOn = on => grid.book().lessons.flatMap(l => (l.day === on ? l.slot : [])),
+			slotOn = on => {
+				const free = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12].filter(n => !takenOn(on).includes(n)),
+					slots = free.map(n => [n, `${n}-й урок`]);
+				return chooser('Номер урока', slots, free.find(n => !page.busyAt(on, n)));
+			};
+		let slot = slotOn(days[0]);
+		const named = days.map(d => [d, d === today() ? 'сегодня' : shortDay(d)]),
+			day = chooser('День урока', named, days[0], on => slot.replaceWith((slot = slotOn(+on)))),
 			go = () =>
-				host.begin(+slot.value, () => {
+				host.begin(+day.value, +slot.value, () => {
 					more.open = false;
 				}),
-			title = taken.length ? 'Добавить урок сегодня' : 'Урок сегодня',
-			more = h('details', {open: !taken.length}, h('summary', title), h('p.pair', slot, button('Начать урок', go)));
+			open = days[0] === today() && !takenOn(today()).length,
+			more = h('details', {open}, h('summary', 'Добавить урок'), h('p.pair', day, slot), h('p', button('Начать урок', go)));
 		return more;
 	}
 	// A plan is also made before the year begins.
 	function pageActs() {
 		const {mayBegin} = grid.book(),
+			days = page.daysToBegin(),
 			mayPlan = page.may.role === 'ROLE_SUBJECT_TEACHER' && (mayBegin || page.period?.firstDay > today()),
 			plan = mayPlan && h('p', h('a', {href: `#/topics/${page.id}`}, 'Тематический план'));
-		return (mayBegin || plan) && h('section.begin', mayBegin && begin(), plan);
+		return (days.length > 0 || plan) && h('section.begin', days.length > 0 && begin(days), plan);
 	}
 
 	function drawMark() {
@@ -92,7 +95,7 @@ export function makePanel(page, lessons, grid, write, host) {
 		else if (c.attPencil) line('Черновик. Отметьте всех, кого нет, и нажмите «Остальные на месте»');
 		else if (text) line(first.recordedAtMs ? `Записано ${when(+first.recordedAtMs)}` : 'Записано');
 		else if (grid.shut()) line(grid.shut());
-		else line(c.att ? WORDS[c.att] : 'Отметки нет');
+		else line(c.att ? WORDS[c.att] : whyAway(p, dayOf(b.cols[j])) || 'Отметки нет');
 		if (first?.timeliness === 'TIMELINESS_LATE' && !first.extendedLater) warn('Позже срока');
 		if (first?.timeliness === 'TIMELINESS_IMPORTED') line('Перенесено из прежнего журнала');
 		if (text && roll.att === ABSENT && !final) warn('Пропуск урока, а отметка есть: завуч это увидит');
@@ -228,7 +231,8 @@ export function makePanel(page, lessons, grid, write, host) {
 		if (!b.isMarked) return h('p', NO_MARKS);
 		const {j} = grid.at,
 			put = b.cells.filter(row => cellText(row[j])).length,
-			short = b.pupils.filter((p, i) => isShort(b, i)),
+			due = b.pupils.filter((p, i) => cellText(b.cells[i][j]) || onPage(p, dayOf(b.cols[j]))),
+			short = b.pupils.filter((p, i) => isShort(b, i) && due.includes(p)),
 			owe = b.pupils.filter((p, i) => b.cells[i].some(c => c.marks.some(m => m?.text === DEBT)));
 		const names = list => list.map(p => surname(b, p)).join(', '),
 			other = isOverall(b.cols[j].period) ? 'не по расчёту' : `дальше ${String(scale.far / 100).replace('.', ',')} от средней`,
@@ -239,7 +243,7 @@ export function makePanel(page, lessons, grid, write, host) {
 			h('p', no || `Н – ${WORDS[NOT_ASSESSED]}, О – ${WORDS[EXEMPT]}.${scale.far ? far : ''}`),
 			h(
 				'dl',
-				said('Отметки стоят', `у ${put} из ${b.pupils.length}`),
+				said('Отметки стоят', `у ${put} из ${due.length}`),
 				short.length > 0 && said(`Отметок меньше ${b.minimum}`, names(short)),
 				owe.length > 0 && said('Есть долг', names(owe))
 			)

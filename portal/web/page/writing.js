@@ -3,7 +3,7 @@ import {h, hundredths, join} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {isOverall, me, subjectOf} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {cellText, dayOf, isFinal, mean, NO_MARKS, onPage, proposal, rollAt, workOf} from '../lib/book.js';
+import {cellText, dayOf, isFinal, mean, NO_MARKS, proposal, rollAt, whyAway, workOf} from '../lib/book.js';
 import {
 	ABSENT,
 	DEBT,
@@ -126,8 +126,8 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 		const isAfterSlash = slashed === JSON.stringify([grid.place(), at.draft]);
 		slashed = '';
 		if (isAfterSlash && /\d/.test(k)) return second(k);
-		if ((!final || !cellText(cell)) && !onPage(b.pupils[i], dayOf(b.cols[j])))
-			return tell('В этот день ученика не было на этой странице.');
+		const away = whyAway(b.pupils[i], dayOf(b.cols[j]));
+		if (away && (!final || !cellText(cell))) return tell(away);
 		if (cell.carriedBy) return tell(`Итоговую по этому предмету ставят на странице «${subjectOf(cell.carriedBy).name}».`);
 		if (final) {
 			if (k === DEBT) return tell(`Долг за период не ставят. «Н» – ${WORDS[NOT_ASSESSED]}, «О» – ${WORDS[EXEMPT]}.`);

@@ -1,9 +1,9 @@
 // What the office can decide about a person. It is loaded with the first card, so that the list opens sooner.
 import {choice, dayField, h, select, words} from '../lib/ui.js';
-import {today} from '../lib/dates.js';
+import {dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {classes, classOf as schoolClass, isOtherYear, me, ROLE, school, teachers} from '../lib/me.js';
+import {classes, classOf as schoolClass, holds, isOtherYear, me, ROLE, school, teachers} from '../lib/me.js';
 import {LEAVING_REASON} from '../lib/words.js';
 import {classOf, ENROLLED, followClass, takePupils} from './people.js';
 
@@ -17,10 +17,10 @@ const NEW_CODE = 'Сразу после этого выдайте «Код вх�
 
 /**
  * @param {object} p The person.
- * @param {object[]} facts The events about this person.
+ * @param {object[]} stays In classes.
  * @returns {Array[]} Of each deed: whether it may be done, its name, what it asks for, the events of that, and what follows.
  */
-export function deeds(p, facts) {
+export function deeds(p, stays) {
 	const pupil = p.person,
 		from = classOf(p),
 		{grade} = schoolClass(from),
@@ -32,10 +32,11 @@ export function deeds(p, facts) {
 		paper = () => ({Документ: h('input', {maxlength: 100})}),
 		day = label => ({[label]: dayField(today())}),
 		span = () => ({...day('С какого дня'), 'Последний день': dayField(0)});
-	// The class may have gone up already, from a day to come.
+	// An order may be recorded early or late, so it names the class of its own day.
 	const classOn = day => {
-		const moves = facts.filter(f => f.pupilMoved && today() < f.day && f.day <= day);
-		return moves.sort((a, b) => a.day - b.day).at(-1)?.pupilMoved.toClass || from;
+		const stay = stays.find(s => holds(s, day));
+		if (!stay) throw Error(`${dayText(day)} ученик не числился ни в одном классе. Проверьте день.`);
+		return stay.classId;
 	};
 	const to = () => {
 		const others = takePupils().filter(c => c.classId !== from),
@@ -79,7 +80,7 @@ export function deeds(p, facts) {
 			() => ({...day('Последний день'), ...order(), ...(me.level >= 11 && whereTo())}),
 			(day, orderNumber, reason, place = '') => ({
 				day,
-				pupilLeft: {pupil, classId: from, orderNumber, leavingReason: reason || undefined, destinationPart: about(pupil, place)}
+				pupilLeft: {pupil, classId: classOn(day), orderNumber, leavingReason: reason || undefined, destinationPart: about(pupil, place)}
 			}),
 			'Это последний день в школе. Журнал и дневник остаются для чтения. Справку и файл отметок выдаст классный руководитель.'
 		],

@@ -76,13 +76,13 @@ export default async function page(root, id, day, slot) {
 	};
 	write = makeWriting(me, lessons, grid, beside, {changed, focusPanel: what => panel.focus(what), save: () => panel.save()});
 	// Without a timetable, or beside it, the teacher says which lesson it is.
-	function begin(at, then) {
-		const other = me.busyAt(at)?.page,
+	function begin(on, at, then) {
+		const other = me.busyAt(on, at)?.page,
 			add = () => {
 				then();
-				me.add(today(), at);
+				me.add(on, at);
 				grid.show(me.book());
-				grid.go(0, grid.column(`${today()}/${at}/0`));
+				grid.go(0, grid.column(`${on}/${at}/0`));
 				phone.turn('pupils');
 			};
 		if (!other) return add();

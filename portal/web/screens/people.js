@@ -5,6 +5,7 @@ import {call, persons} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {classes, classesAhead, classOf as schoolClass, isOtherYear, me, ofDay, readYear, ROLE, school, sessionNotice, subjectOf} from '../lib/me.js';
 import {form, named, press, shortForm} from '../lib/form.js';
+import {hasDays, hasSpans, NO_SPANS, refKey} from '../lib/spans.js';
 
 // GetSchool names the classes of this year. ahead: those of the next one.
 let ahead = [];
@@ -48,18 +49,6 @@ const ORDER = {
 	roleGranted: o => ROLE[o.role],
 	actingHeadAppointed: () => 'и. о. директора'
 };
-// The study groups that a pupil is in, and since which day.
-function groupsOf(facts) {
-	const inside = new Map();
-	for (const {event} of [...facts].sort((a, b) => a.event.day - b.event.day)) {
-		if (event.groupJoined) inside.set(event.groupJoined.group, event.day);
-		if (event.groupLeft) inside.delete(event.groupLeft.group);
-	}
-	return school
-		.of('groupFormed')
-		.filter(g => inside.has(g.group))
-		.map(({group, name}) => ({group, name, day: inside.get(group)}));
-}
 
 // Who ends or takes back what. Orders are the whole office's, and the founder alone dismisses a head.
 const isMine = (kind, {role}) =>
@@ -201,8 +190,10 @@ export default async function people(root, id) {
 				import('./repair.js'),
 				import('../staff/dismissal.js')
 			]),
-			p = answer.person,
+			{person: p, stays = [], posts = []} = answer,
+			inClasses = stays.filter(s => s.classId && hasDays(s)),
 			facts = (answer.facts || []).map(f => ({...f, ...f.event}));
+		if (!hasSpans(answer)) return show(h('h2', fullName(p)), h('p.warn', NO_SPANS));
 		// An old link may name a card that was merged into another.
 		if (p.person !== person && open === person) return card(p.person, note);
 		// The links of this person, by the other one's id: the newest event holds.
@@ -215,20 +206,19 @@ export default async function people(root, id) {
 			isPupil = !!classOf(p),
 			isChild = isPupil || [...links.values()].some(l => l.pupil === person);
 		const {told} = facts.some(f => f.marksBrought) ? await import('./brought.js') : {};
-		await readClasses(facts.flatMap(f => f.pupilEnrolled?.classId || f.pupilMoved?.toClass || []));
+		await readClasses(stays.flatMap(s => s.classId || []));
 		// Somebody else was chosen meanwhile.
 		if (open !== person) return;
 		// One entry may say the same of many subjects, and ends as a whole.
-		const orders = {};
-		for (const [i, f] of facts.entries()) {
+		const orders = {},
+			spans = new Map([...stays, ...posts].map(s => [refKey(s.begunBy), s]));
+		for (const f of facts) {
 			const kind = kindOf(f),
-				{fromDay = 0, toDay, role} = f[kind],
-				// A role may be given again after its end.
-				ends = facts.slice(i).flatMap(x => (role && x.roleRevoked?.role === role ? x.roleRevoked.lastDay : []));
-			f.until = Math.min(toDay || Infinity, ...ends.filter(day => day >= fromDay));
-			// A dismissal ends the roles that were given before it, but not the founder's.
-			if (/^roleGranted|^acting/.test(kind) && role !== 'ROLE_HEAD')
-				f.until = Math.min(f.until, ...facts.slice(i).flatMap(x => x.staffDismissed?.lastDay || []));
+				{fromDay = 0} = f[kind],
+				span = spans.get(refKey(f.ref)) || f[kind];
+			// An order about a class stays on the card after the stay has ended.
+			f.until = (kind !== 'pupilEnrolled' && kind !== 'pupilMoved' && span.toDay) || Infinity;
+			f.isForestalled = kind === 'pupilMoved' && !hasDays(span);
 			if (ORDER[kind] && f.until >= fromDay && f.until >= today())
 				(orders[kind + f.ref.entryId + (f[kind].period || '')] ||= []).push(f);
 		}
@@ -253,6 +243,7 @@ export default async function people(root, id) {
 				'li',
 				h('b', name),
 				`, ${f.until < Infinity ? spanText(of.fromDay, f.until) : dayText(of.fromDay || f.day)} `,
+				f.isForestalled && h('span.dim', 'не состоялся '),
 				isMine(kind, of) &&
 					(lasts
 						? small('Завершить', () => ask(p, 'Завершить', {kids: h('p', name), fields, build}))
@@ -262,7 +253,7 @@ export default async function people(root, id) {
 		};
 		const made = Object.values(orders).map(line).reverse(),
 			moved = Math.max(...facts.map(f => (f.pupilMoved ? f.day : 0))),
-			left = groupsOf(answer.facts || []).filter(g => g.day < moved);
+			left = school.of('groupFormed').filter(g => stays.some(s => s.group === g.group && !s.toDay && s.fromDay < moved));
 		const unlink = k => {
 			const {guardian, pupil} = links.get(k.person),
 				build = () => ['Родитель', {guardianUnlinked: {guardian, pupil}}];
@@ -271,7 +262,7 @@ export default async function people(root, id) {
 		showActs = () =>
 			fill(
 				act,
-				deeds(p, facts).map(
+				deeds(p, inClasses).map(
 					([may, title, fields, build, then]) =>
 						may &&
 						button(title, async () =>
@@ -288,11 +279,11 @@ export default async function people(root, id) {
 						const {sheet: marks} = await import('./brought.js');
 						ask(p, 'Отметки из другой школы', await marks(person, schoolClass(classOf(p))));
 					}),
-				facts.some(f => f.pupilEnrolled) &&
+				inClasses.length > 0 &&
 					me.role === 'ROLE_SECRETARY' &&
 					button('Отметки из файла', async () => {
 						const {default: arrival} = await import('../finals/arrival.js');
-						ask(p, 'Отметки из файла', arrival(p, facts));
+						ask(p, 'Отметки из файла', arrival(p, facts, inClasses.at(-1).classId));
 					}),
 				staffActs(p, {then: recorded(() => card(person)), back: showActs}).map(([name, make]) =>
 					button(name, () => mending.put(make()))

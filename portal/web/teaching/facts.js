@@ -1,14 +1,16 @@
 // What the journal has about one school year: pages, who teaches them, groups, and who is in which class.
 import {call} from '../lib/api.js';
-import {addDays, today} from '../lib/dates.js';
+import {today} from '../lib/dates.js';
 import {readYear, school} from '../lib/me.js';
+import {hasSpans, NO_SPANS, refKey} from '../lib/spans.js';
 import {completeGroups} from './divisions.js';
 
 /**
  * @typedef {{ref: object, event: any, index: number, follows: boolean}} Fact
  * @typedef {{classId: string, name: string, grade: number, letter?: string}} Class
  * @typedef {{person: string, from: number, to: number, begun: Fact, ends: Fact[]}} Span a post, or a stay in a group
- * @typedef {{classId: string, since: number, fromClass?: string, ownSubjects: string[]}} Pupil
+ * @typedef {import('../lib/spans.js').Span} Told
+ * @typedef {{classId: string, since: number, ownSubjects: string[]}} Pupil
  *
  * @typedef {object} Group as GroupFormed has it
  * @property {string} group
@@ -64,47 +66,32 @@ export const pageKey = page => `page ${page}`;
 /** @param {Fact} fact @returns {any} the message of its kind */
 const said = fact => Object.values(fact.event).at(-1);
 
-/** @param {Fact[]} facts in their recorded order @returns {Map<string, Span[]>} by class, group or pageKey() */
-function readSpans(facts) {
-	const spans = /** @type {(Span & {of: string})[]} */ ([]);
-	for (const [person, own] of groupBy(facts, f => said(f).teacher || said(f).pupil || said(f).person))
-		own.forEach((begun, i) => {
-			const {teachingAssigned, classTeacherAssigned, groupJoined, day} = begun.event,
-				what = teachingAssigned || classTeacherAssigned || groupJoined;
-			if (!what) return;
-			const idOf = (/** @type {any} */ x) => (x?.page ? pageKey(x.page) : x?.classId || x?.group),
-				from = groupJoined ? day : what.fromDay || 0,
-				lastOf = (/** @type {Fact} */ f) => said(f).lastDay || f.event.day,
-				later = own.slice(i + 1),
-				ends = later.filter(
-					f => idOf(f.event.teachingEnded || f.event.classTeacherEnded || f.event.groupLeft) === idOf(what) && lastOf(f) >= from
-				),
-				leavings = groupJoined
-					? own.filter(f => f.event.pupilLeft && (f.event.day >= from || later.includes(f)))
-					: own.filter(f => f.event.staffDismissed && from < (said(f).backDay || OPEN)),
-				to = Math.min(what.toDay || OPEN, ...[...ends, ...leavings].map(lastOf));
-			spans.push({of: idOf(what), person, from, to, begun, ends});
-		});
-	return groupBy(spans, s => s.of);
+/** The journal's spans, with the facts by which a screen takes them back. @param {Told[]} told @param {Fact[]} facts */
+function withFacts(told, facts) {
+	const byRef = groupBy(facts, f => refKey(f.ref)),
+		factsOf = (/** @type {object} */ ref) => byRef.get(refKey(ref)) || [],
+		// A leaving or a dismissal is not theirs to take back. A move has one fact for each group that it ends.
+		endsOf = (/** @type {Told} */ {endedBy = [], group}) =>
+			endedBy.flatMap(factsOf).filter(({event}) => (group ? event.groupLeft?.group === group : !event.staffDismissed)),
+		spans = /** @type {Map<string, Span[]>} */ (new Map());
+	for (const [id, all] of groupBy(told, s => (s.page ? pageKey(s.page) : s.classId || s.group)))
+		spans.set(
+			id,
+			all.map(({person, fromDay: from = 0, toDay: to = OPEN, begunBy}, i) => {
+				// The journal keeps a beginning while a later end of the same kind stands.
+				const later = all.slice(i).filter((s, k) => !k || (s.person === person && (s.toDay || OPEN) >= from));
+				return {person, from, to, begun: factsOf(begunBy)[0], ends: distinct(later.flatMap(endsOf))};
+			})
+		);
+	return spans;
 }
 
-/** @param {Fact[]} facts of one pupil @param {Year} year @returns {Pupil | undefined} */
-function readPupil(facts, {classes, firstDay, day}) {
-	let stays = /** @type {(Pupil & {to: number})[]} */ ([]);
-	const ownSubjects = facts
-		.flatMap(({event}) => (event.individualPlanSet ? {fromDay: event.day, ...event.individualPlanSet} : []))
-		// A plan without a last day ends with its school year, which may be prepared in the summer.
-		.filter(plan => (plan.toDay ? plan.toDay >= day : plan.fromDay >= addDays(firstDay, -92)))
-		.map(plan => plan.subject);
-	for (const {event} of facts) {
-		const {pupilEnrolled, pupilMoved, pupilLeft} = event,
-			classId = pupilEnrolled?.classId || pupilMoved?.toClass;
-		if (!classId && !pupilLeft) continue;
-		stays = stays.map(s => ({...s, to: Math.min(s.to, pupilLeft ? event.day : addDays(event.day, -1))}));
-		if (classId)
-			stays.push({classId, since: Math.max(event.day, firstDay), to: OPEN, fromClass: pupilMoved?.fromClass, ownSubjects});
-	}
-	return stays.findLast(s => s.to >= Math.max(day, s.since) && classes.some(c => c.classId === s.classId));
+/** @param {Told[]} stays of one pupil @param {Year} year @returns {Pupil | undefined} */
+function pupilOf(stays, {classes, firstDay, lastDay, day}) {
+	const lasting = stays.filter(s => (s.toDay || OPEN) >= Math.max(day, s.fromDay || 0)),
+		{classId, fromDay = 0} = lasting.findLast(s => classes.some(c => c.classId === s.classId)) || {},
+		ownSubjects = lasting.flatMap(s => (s.subject && (s.fromDay || 0) <= lastDay ? s.subject : []));
+	return classId ? {classId, since: Math.max(fromDay, firstDay), ownSubjects} : undefined;
 }
 
 /** @param {Fact} opened @param {Fact[]} all facts of its page @param {Set<string>} taught @param {Set<string>} planned @returns {Page} */
@@ -134,14 +121,13 @@ export async function readTeaching(of = school) {
 		answers = /** @type {any[]} */ ([]);
 	do answers.push(await call('GetRoster', {onlyYear, token: answers.at(-1)?.nextToken}));
 	while (answers.at(-1).nextToken);
+	if (!answers.every(hasSpans)) throw Error(NO_SPANS);
 	const all = (/** @type {string} */ key) => answers.flatMap(answer => answer[key] || []),
-		// A node of an earlier release answers with all years, and with what is gone.
 		/** @type {Fact[]} */
 		facts = all('facts')
-			.filter(f => !f.goneBy)
 			.map(f => ({...f.fact, index: +f.index, follows: !!f.follows}))
 			.sort((a, b) => a.index - b.index),
-		spans = readSpans(facts),
+		spans = withFacts([...all('posts'), ...all('stays').filter(s => s.group)], facts),
 		byPage = groupBy(facts, f => said(f).page),
 		[taught, planned] = ['taughtPages', 'plannedPages'].map(key => new Set(all(key))),
 		formed = facts.filter(f => f.event.groupFormed?.year === onlyYear);
@@ -160,8 +146,8 @@ export async function readTeaching(of = school) {
 		pupils: new Map(),
 		spans: id => spans.get(id) || []
 	};
-	for (const [person, own] of groupBy(facts, f => said(f).pupil)) {
-		const pupil = readPupil(own, year);
+	for (const [person, own] of groupBy(all('stays'), s => s.person)) {
+		const pupil = pupilOf(own, year);
 		if (pupil) year.pupils.set(person, pupil);
 	}
 	completeGroups(year);

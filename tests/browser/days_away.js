@@ -1,0 +1,150 @@
+// node days_away.js OUTPUT: it is Monday, 16 November 2026. Page 611 is the mathematics of 6А, which was 5А a year ago.
+const assert = require('node:assert/strict');
+const {alter, flaws, needs, open, run, settled} = require('./lib.js');
+
+const TODAY = 20261116;
+const [SOFIA, IMRAN, MILANA, NIKITA] = ['107', '108', '109', '110'];
+const OWN_PAGE = '9611';
+
+(async () => {
+	const school = await open(process.argv[2]);
+	const {visit, go, ask, sends} = school;
+	let head, teacher;
+	async function setUp() {
+		[head, teacher] = await Promise.all([visit('head'), visit('teacher')]);
+	}
+	async function order(...events) {
+		for (const event of events) {
+			const {status, body} = await school.record(head, 'ROLE_HEAD', {day: TODAY, ...event});
+			assert.equal(status, 200, body.message);
+		}
+	}
+	const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' '),
+		row = (p, name) => p.locator('.grid tbody tr', {hasText: name}),
+		nameIn = async (p, name) => plain(await row(p, name).locator('th').textContent()),
+		cellOf = name => row(teacher, name).locator('td.today').last(),
+		picture = (p, name) => process.env.PICTURES && p.screenshot({path: `${process.env.PICTURES}/${name}.png`}),
+		subject = async () => (await ask(head, 'GetPage', {page: 611})).body.subject;
+	async function addLesson(p, day, slot) {
+		if (!(await p.isVisible('text=Начать урок'))) await p.click('.panel summary >> text=Добавить урок');
+		await p.selectOption('[aria-label="День урока"]', String(day));
+		await p.selectOption('[aria-label="Номер урока"]', String(slot));
+		await p.click('text=Начать урок');
+	}
+	async function type(cell, ...keys) {
+		await cell.click();
+		for (const key of keys) await cell.page().keyboard.press(key);
+	}
+	const without = fields => answer => JSON.parse(JSON.stringify(answer, (key, value) => (fields.includes(key) ? undefined : value)));
+
+	const tests = [
+		[
+			'days away are grey and named, and a return leaves the last day in the quarter before',
+			async () => {
+				await order(
+					{day: 20261013, pupilLeft: {pupil: IMRAN, classId: 61}},
+					{day: 20261110, pupilEnrolled: {pupil: IMRAN, classId: 61}},
+					{individualPlanSet: {pupil: SOFIA, subject: await subject(), fromDay: 20261014, toDay: 20261101}}
+				);
+				await go(teacher, 'page/611/20261020');
+				assert.match(await nameIn(teacher, 'Бисултанов'), /Имран по 13\.10$/);
+				assert.match(await nameIn(teacher, 'Гайрбекова'), /София на дому с 14\.10$/);
+				await addLesson(teacher, 20261020, 12);
+				const last = name => row(teacher, name).locator('td:not(.avg, .final)').nth(column),
+					column = await teacher.evaluate(() => document.querySelector('td.here').pos.j);
+				for (const [name, why] of [['Гайрбекова', /на домашнем обучении/], ['Бисултанов', /не было на этой странице/]])
+					for (const key of ['5', 'y']) {
+						assert.match(await last(name).getAttribute('class'), /shut/);
+						await type(last(name), key);
+						assert.match(plain(await teacher.textContent('.pop')), why);
+						assert.equal(await last(name).textContent(), '');
+					}
+				assert.doesNotMatch(await last('Закриева').getAttribute('class'), /shut/);
+				await picture(teacher, 'away');
+				await go(teacher, 'page/611');
+				assert.match(await nameIn(teacher, 'Бисултанов'), /Имран с 10\.11$/);
+				assert.match(await nameIn(teacher, 'Гайрбекова'), /София$/);
+				assert.deepEqual(await flaws(teacher), []);
+			}
+		],
+		[
+			'a page that an earlier release has stored takes marks, and a refused roll call names the pupil',
+			async () => {
+				await order({individualPlanSet: {pupil: MILANA, subject: await subject(), fromDay: TODAY, toDay: 20261120}});
+				const restore = await alter(teacher, 'GetPage', without(['stays', 'plans', 'posts', 'level']));
+				await go(teacher, 'page/611');
+				await addLesson(teacher, TODAY, 12);
+				const events = await sends(teacher, () => type(cellOf('Гайрбекова'), '5', 'Enter'));
+				assert.equal(events.at(-1).markSet.pupil, SOFIA);
+				for (const name of ['Закриева', 'Лебедев']) await type(cellOf(name), 'y');
+				await teacher.click('.panel button >> text=Остальные на месте');
+				await teacher.waitForSelector('.lessonbox .bad');
+				assert.match(plain(await teacher.textContent('.lessonbox .bad')), /не было на этой странице журнала \(Закриева Милана\)/);
+				await settled(teacher);
+				await restore();
+
+				// The page knows her days now, so the roll call goes without her.
+				await go(teacher, `page/611/${TODAY}/12`);
+				assert.match(await nameIn(teacher, 'Закриева'), /на дому 16\.11–20\.11/);
+				await picture(teacher, 'refused');
+				const [{attendanceTaken}] = await sends(teacher, () => teacher.click('.panel button >> text=Остальные на месте'));
+				assert.deepEqual(attendanceTaken.exceptions.map(a => a.pupil), [NIKITA]);
+			},
+			'an entry is refused'
+		],
+		[
+			'weeks after a plan has ended, its teacher finds the page, adds a visit and sets the forgotten mark',
+			async () => {
+				needs('days away');
+				const {year, subject: id} = (await ask(head, 'GetPage', {page: 611})).body;
+				await order(
+					{pageOpened: {page: OWN_PAGE, pupil: SOFIA, subject: id, year}},
+					{teachingAssigned: {page: OWN_PAGE, teacher: 202, fromDay: 20261014, toDay: 20261101}}
+				);
+				await go(head, 'signoff/20261');
+				const {teachers: [{name}]} = (await ask(head, 'GetPage', {page: OWN_PAGE})).body;
+				assert.ok(plain(await head.locator('tr', {hasText: 'Гайрбекова'}).textContent()).includes(name.split(' ')[0]));
+
+				const visitor = await visit('visitor');
+				await visitor.click('.all a >> text=Гайрбекова');
+				await school.ready(visitor);
+				await go(visitor, `page/${OWN_PAGE}/20261020`);
+				await addLesson(visitor, 20261020, 12);
+				const [{day}] = await sends(visitor, () => type(visitor.locator('td.here'), '4', 'Enter'));
+				assert.equal(day, 20261020);
+				const [{finalMarkSet}] = await sends(visitor, () => type(visitor.locator('tbody td.final'), '4', 'Enter'));
+				assert.equal(finalMarkSet.period, '20261');
+				await picture(visitor, 'kept');
+			}
+		],
+		[
+			'a leaving of August that is recorded in November names the class of August',
+			async () => {
+				await go(head, `people/${NIKITA}`);
+				await head.click('.acts >> text="Отчислить"');
+				await head.fill('.acts .dayfield', '20.08.2026');
+				await head.fill('[placeholder^="Приказ"]', 'Приказ № 7');
+				const [{pupilLeft}] = await sends(head, () => head.click('.acts .go'));
+				assert.equal(pupilLeft.classId, '51');
+				assert.match(plain(await head.textContent('.moves')), /Выбытие из 5А.*Перевод 5А.* → 6А, 1 сентября не состоялся/);
+				await picture(head, 'card');
+			}
+		],
+		[
+			'a node of an earlier release gives no stays, and the screens say what to wait for',
+			async () => {
+				const old = without(['stays', 'posts', 'knownLevel']),
+					restores = await Promise.all(['GetRoster', 'GetPerson'].map(method => alter(head, method, old)));
+				for (const place of ['teaching', 'groups', `people/${SOFIA}`]) {
+					await go(head, 'journals');
+					await head.goto(`${school.address}#/${place}`);
+					await head.waitForSelector('main >> text=/когда.администратор.закончит.обновление/');
+				}
+				for (const restore of restores) await restore();
+			}
+		]
+	];
+	const good = await run(tests, school.windows, setUp);
+	await school.close();
+	process.exit(good ? 0 : 1);
+})();
