@@ -14,11 +14,7 @@ trap stop_cluster EXIT
 trap 'exit 0' INT TERM HUP
 
 mkdir -p "$home"
-know_school
-step founding found_all
-configure_backups
-for node in "${nodes[@]}"; do start_node "$node"; done
-step status ctl status --wait 60
+start_empty_school
 
 [ "${ZHURNAL_RUN_YEARS:-1}" != 2 ] || write_last_year
 step import import_roster "$home/school.json"

@@ -5,9 +5,9 @@ if ! { command -v chromium && command -v faketime && command -v pdftotext && nod
     exit 77
 fi
 
-# It is always a Thursday in December there, at 14:00 of the school: schools have no lessons in July. Every process gets the
-# same offset, and the browser goes by the portal's clock.
-school_time="2026-12-17 11:00 UTC"
+# The browser goes by the clock of the portal.
+# shellcheck source=tests/lib/school_clock.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../lib/school_clock.sh"
 school_script=$(dirname "${BASH_SOURCE[0]}")/lifelike.sh
 
 stop_school() { kill -TERM "$SCHOOL_PID" 2>/dev/null && wait "$SCHOOL_PID" || true; }
@@ -15,9 +15,7 @@ stop_school() { kill -TERM "$SCHOOL_PID" 2>/dev/null && wait "$SCHOOL_PID" || tr
 # start_school: sets output, the file with the address and the codes. The school stops when the script ends. Whatever calls
 # its nodes starts by `env $SCHOOL_CLOCK`: by another clock their certificates may have expired.
 start_school() {
-    local offset
-    printf -v offset '%+d' $(($(date -d "$school_time" +%s) - $(date +%s)))
-    export SCHOOL_CLOCK="LD_PRELOAD=$ZHURNAL_BUILD/own_clock.so:/usr/\$LIB/faketime/libfaketimeMT.so.1${LD_PRELOAD:+:$LD_PRELOAD} FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 TZ=UTC"
+    set_school_clock
     export ZHURNAL_RUN=$TMPDIR/run
     output=$TMPDIR/output
     rm -f "$output"

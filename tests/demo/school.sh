@@ -34,6 +34,16 @@ configure_backups() {
     mkdir -m 0700 "$home/backups"
 }
 
+# Founds the cluster and starts its nodes, for the tests that record all at the present time.
+start_empty_school() {
+    local node
+    know_school
+    step founding found_all
+    configure_backups
+    for node in "${nodes[@]}"; do start_node "$node"; done
+    step status ctl status --wait 60
+}
+
 # import_roster FILE [OPTION]: saves the lists of a year in this file, and imports them. The first import registers the school.
 import_roster() {
     school_day --part roster "${school[@]}" "${@:2}" >"$1" &&

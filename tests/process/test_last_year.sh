@@ -2,16 +2,20 @@
 # The last year of the lifelike school ends with every kind of decision. The school of `make run` has no debtors, and the
 # pictures of the manual need some.
 set -euo pipefail
+if [ -z "${SCHOOL_CLOCK:-}" ]; then
+    # shellcheck source=tests/lib/school_clock.sh
+    . "$(dirname "$0")/../lib/school_clock.sh"
+    set_school_clock
+    # shellcheck disable=SC2086 # It holds several words.
+    exec env $SCHOOL_CLOCK bash "$0"
+fi
 home=$TMPDIR
 school=(--seed 7 --date "$(date +%Y%m%d)" --grades 1-11 --parallels 1 --fill 12)
 # shellcheck source=tests/demo/school.sh
 . "$(dirname "$0")/../demo/school.sh"
 trap stop_cluster EXIT
 
-know_school
-step founding found_all
-for node in "${nodes[@]}"; do start_node "$node"; done
-step status ctl status --wait 60
+start_empty_school
 write_last_year
 step import import_roster "$home/school.json"
 step council end_last_year
