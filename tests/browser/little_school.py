@@ -15,6 +15,7 @@ here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / folder) for folder in ("lib", "cli", "portal")]
 import clocks  # noqa: E402
 from alone import Node  # noqa: E402
+from npm import skip_without_package  # noqa: E402
 from test_import import Import  # noqa: E402
 from test_portal import Portal  # noqa: E402
 
@@ -24,10 +25,10 @@ AUTUMN = datetime.datetime(2026, 11, 16, 10, tzinfo=datetime.timezone.utc)
 
 
 def has_browser():
-    has = shutil.which("chromium") and clocks.PRELOAD and subprocess.run(
-        ["node", "-e", 'require.resolve("playwright-core")'], capture_output=True, check=False).returncode == 0
+    skip_without_package("playwright-core")
+    has = shutil.which("chromium") and clocks.PRELOAD
     if not has:
-        print("no browser, or no npm packages: make test-browser installs them")
+        print("no browser, or no faketime: make test-browser installs them")
     return has
 
 

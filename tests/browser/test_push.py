@@ -11,6 +11,7 @@ import tempfile
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib"), str(here.parent / "portal")]
 from alone import Count, Node  # noqa: E402
+from npm import skip_without_package  # noqa: E402
 from post_office import MailServer, PushService  # noqa: E402
 from test_notices import mark, settings  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
@@ -37,9 +38,9 @@ def browse(count, node, output, service):
 
 
 def main():
-    packages = subprocess.run(["node", "-e", 'require.resolve("playwright-core")'], capture_output=True)
-    if not shutil.which("chromium") or packages.returncode:
-        print("no browser, or no npm packages: make test-browser installs them")
+    skip_without_package("playwright-core")
+    if not shutil.which("chromium"):
+        print("no browser: make test-browser installs it")
         return SKIPPED
     count, service = Count(), PushService()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
