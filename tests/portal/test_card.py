@@ -309,7 +309,8 @@ def two_nodes_die(nodes, a, b, phone):
     wait_for(lambda: agree(nodes))
     for portal in (a, b):
         portal.await_health()
-    attempts = (pupil.writes, lambda: pupil.changes_password(OTHER_PASSWORD, PASSWORD),
+    forged = lesson()
+    attempts = (lambda: pupil.writes(forged), lambda: pupil.changes_password(OTHER_PASSWORD, PASSWORD),
                 lambda: pupil.api("POST", "codes", {})[0],
                 lambda: pupil.ask("POST", f"/paper/page/{PAGE_ID}/0/ROLE_SUBJECT_TEACHER/{'1' * 32}")[0])
     # One late heartbeat on a busy machine turns the refusal into 503, "try again". Any other answer counts.
@@ -320,7 +321,13 @@ def two_nodes_die(nodes, a, b, phone):
                  pupil.begin(password=OTHER_PASSWORD).type(seen) == 400)
     reserve = teacher.copy()
     count.expect("it has made no own device", "device" not in teacher.jar)
-    count.expect("a numbered code sends what has waited", Device(a).enter(password=OTHER_PASSWORD).writes(entry) == 200)
+    numbered = Device(a).enter(password=OTHER_PASSWORD)
+    count.expect("a numbered code sends what has waited", numbered.writes(entry) == 200)
+    page = numbered.api("POST", "JournalService/GetPage", {"page": str(PAGE_ID)})[1]
+    held = {each["lesson"] for each in page["lessons"]}
+    count.expect("her lesson is on the page, and the pupil's was not recorded behind a 503",
+                 [each["draft"]["events"][0]["lessonHeld"]["lesson"] in held for each in (entry, forged)]
+                 == [True, False], held)
     for _ in range(2):
         assert reserve.reads() == 200
         a.move_clock(6 * HOUR)

@@ -221,6 +221,7 @@ with tempfile.TemporaryDirectory() as temporary:
     # A node stores the commit index a little later, so it may be higher at the second start.
     starts = [re.findall(r"the node starts: .* committed=(\d+)", output)[2:] for output in outputs(home)]
     check("the second run continues with the data of the first", kept == journals(home) and all(int(s[1]) >= int(s[0]) > 0 for s in starts), starts)
+    (home / "make-run.lock").unlink()  # Release 0.3.0 made none, and its finished school is ours too.
     with Run(home, "2027-05-28T00:10+03:00") as third:
         check("a new school year begins a new school, and the old data stays", len(list(home.parent.glob("my run.until-*/a1"))) == 1)
         check("a new cluster in the same directory has the same ports", third.exports[:2] == first.exports[:2], third.exports)
