@@ -3,6 +3,7 @@
 #include "journal/entry/lesson_texts.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/guard.h"
+#include "proto/codec/values.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <assert.h>
@@ -78,6 +79,22 @@ bool form_names_a_part(const ProtobufCFieldDescriptor *field)
     size_t length = strlen(field->name);
     size_t tail = sizeof suffix - 1;
     return length > tail && strcmp(field->name + length - tail, suffix) == 0;
+}
+
+void form_each_part(const ProtobufCMessage *message, form_part_cb each, void *arg)
+{
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        const struct values values = values_of(message, field);
+        for (size_t k = 0; k < values.count; k++) {
+            if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
+                form_each_part(values_pointer(values, k), each, arg);
+            } else if (field->type == PROTOBUF_C_TYPE_UINT32 && values_number(values, k) != 0 &&
+                form_names_a_part(field)) {
+                each(arg, message, field, (uint32_t)values_number(values, k));
+            }
+        }
+    }
 }
 
 /* ---- fields of a decoded message ---- */

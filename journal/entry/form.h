@@ -23,4 +23,9 @@ bool form_names_a_person(const ProtobufCFieldDescriptor *field);
 /* Whether this field of the type uint32 holds the number of a part. */
 bool form_names_a_part(const ProtobufCFieldDescriptor *field);
 
+/* Gives each part that the message names, at any depth, with the message and field that name it. */
+typedef void (*form_part_cb)(void *arg, const ProtobufCMessage *message,
+    const ProtobufCFieldDescriptor *field, uint32_t part);
+void form_each_part(const ProtobufCMessage *message, form_part_cb each, void *arg);
+
 #endif

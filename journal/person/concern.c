@@ -74,16 +74,16 @@ static void count_named(const struct whom *whom, const struct said *said,
     const ProtobufCMessageDescriptor *type = message->descriptor;
     for (unsigned i = 0; i < type->n_fields; i++) {
         const ProtobufCFieldDescriptor *field = &type->fields[i];
-        const struct said_values values = said_values(message, field);
+        const struct values values = values_of(message, field);
         const struct wording_field *row =
             values.count > 0 && may_name(field) ? wording_of_field(type, field) : NULL;
         for (size_t k = 0; k < values.count; k++) {
             if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
-                count_named(whom, said, said_pointer(values, k), named);
+                count_named(whom, said, values_pointer(values, k), named);
             } else if (row != NULL && field->type == PROTOBUF_C_TYPE_FIXED64) {
-                count_id(whom, row->form, said_number(values, k), named);
+                count_id(whom, row->form, values_number(values, k), named);
             } else if (row != NULL) {
-                count_part(whom, said, (uint32_t)said_number(values, k), named);
+                count_part(whom, said, (uint32_t)values_number(values, k), named);
             }
         }
     }

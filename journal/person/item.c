@@ -264,7 +264,7 @@ static void add_field(
     struct making *m, const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
 {
     const struct wording_field *row = wording_of_field(message->descriptor, field);
-    const struct said_values values = said_values(message, field);
+    const struct values values = values_of(message, field);
     const char *all = "";
     if (row == NULL || row->form == WORDING_LEFT_OUT || row->form == WORDING_REFERENCE) {
         return;
@@ -273,15 +273,15 @@ static void add_field(
         char buffer[WORDS_SIZE];
         const char *text = "";
         if (row->form == WORDING_NESTED) {
-            if (concern_has_element(m->whom, m->said, said_pointer(values, i))) {
-                add_message(m, said_pointer(values, i));
+            if (concern_has_element(m->whom, m->said, values_pointer(values, i))) {
+                add_message(m, values_pointer(values, i));
             }
         } else if (row->form == WORDING_STRING) {
-            text = said_pointer(values, i);
+            text = values_pointer(values, i);
         } else if (row->form == WORDING_MARK) {
-            text = mark_text(said_pointer(values, i), buffer);
-        } else if (said_number(values, i) != 0) {
-            text = number_text(m, row, field, said_number(values, i), buffer);
+            text = mark_text(values_pointer(values, i), buffer);
+        } else if (values_number(values, i) != 0) {
+            text = number_text(m, row, field, values_number(values, i), buffer);
         }
         all = text == NULL || text[0] != '\0' ? join(m->brief, all, text) : all;
     }

@@ -4,7 +4,6 @@
 #include "journal/person/wording.h"
 #include "journal/reads/shared/recording.h"
 #include "journal/verdicts.h"
-#include "proto/codec/field.h"
 #include "proto/codec/wire.h"
 
 enum { ENTRY_SEALED = 3, SEALED_SUBJECT = 1 };
@@ -19,46 +18,6 @@ const ProtobufCMessage *said_message(const Zhurnal__V1__Event *event)
         : NULL;
 }
 
-struct said_values said_values(
-    const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
-{
-    const uint8_t *base = (const uint8_t *)message;
-    struct said_values values = {
-        .at = base + field->offset, .count = 1, .size = field_value_size(field->type)};
-    if (field->label == PROTOBUF_C_LABEL_REPEATED) {
-        memcpy(&values.count, base + field->quantifier_offset, sizeof values.count);
-        memcpy((void *)&values.at, base + field->offset, sizeof values.at);
-    } else if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
-        uint32_t chosen;
-        memcpy(&chosen, base + field->quantifier_offset, sizeof chosen);
-        values.count = chosen == field->id;
-    }
-    if (field->label != PROTOBUF_C_LABEL_REPEATED && field->type == PROTOBUF_C_TYPE_MESSAGE &&
-        values.count == 1 && said_pointer(values, 0) == NULL) {
-        values.count = 0;
-    }
-    return values;
-}
-
-uint64_t said_number(struct said_values values, size_t i)
-{
-    uint64_t wide;
-    uint32_t narrow;
-    if (values.size == sizeof wide) {
-        memcpy(&wide, values.at + i * values.size, sizeof wide);
-        return wide;
-    }
-    memcpy(&narrow, values.at + i * values.size, sizeof narrow);
-    return narrow;
-}
-
-const void *said_pointer(struct said_values values, size_t i)
-{
-    const void *pointer;
-    memcpy((void *)&pointer, values.at + i * values.size, sizeof pointer);
-    return pointer;
-}
-
 /* ---- around the event ---- */
 
 const Zhurnal__V1__EventRef *said_reference(const Zhurnal__V1__Event *event)
@@ -70,9 +29,9 @@ const Zhurnal__V1__EventRef *said_reference(const Zhurnal__V1__Event *event)
             continue;
         }
         const struct wording_field *row = wording_of_field(message->descriptor, field);
-        const struct said_values values = said_values(message, field);
+        const struct values values = values_of(message, field);
         if (row != NULL && row->form == WORDING_REFERENCE && values.count > 0) {
-            return said_pointer(values, 0);
+            return values_pointer(values, 0);
         }
     }
     return event->replaces;

@@ -6,6 +6,7 @@
 #define JOURNAL_PERSON_SAID_H
 
 #include "journal/reads/shared/source.h"
+#include "proto/codec/values.h"
 
 struct said {
     uint64_t index;
@@ -25,19 +26,6 @@ struct said {
 
 /* The message of the event's kind. NULL: it has no kind that this version knows. */
 const ProtobufCMessage *said_message(const Zhurnal__V1__Event *event);
-
-/* The values of a field, one after the other. A field that is not repeated has one, unless it is a
- * missing message, or another member of its oneof is set. */
-struct said_values {
-    const uint8_t *at;
-    size_t count, size;
-};
-struct said_values said_values(
-    const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field);
-/* Of a field with ids, numbers, flags or an enum. */
-uint64_t said_number(struct said_values values, size_t i);
-/* Of a field with messages or strings. */
-const void *said_pointer(struct said_values values, size_t i);
 
 /* The reference to what the event corrects, voids, answers or carries out. NULL: there is none. */
 const Zhurnal__V1__EventRef *said_reference(const Zhurnal__V1__Event *event);

@@ -1,0 +1,23 @@
+/* The values of a field of a decoded message, for code that goes by descriptors. Pure. */
+#ifndef PROTO_CODEC_VALUES_H
+#define PROTO_CODEC_VALUES_H
+
+#include <protobuf-c/protobuf-c.h>
+
+/* One after the other. A field that is not repeated has one value, unless it is a missing message,
+ * or another member of its oneof is set. */
+struct values {
+    const uint8_t *at;
+    size_t count, size;
+};
+struct values values_of(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field);
+/* Of a field with ids, numbers, flags or an enum. */
+uint64_t values_number(struct values values, size_t i);
+/* Of a field with messages or strings. */
+const void *values_pointer(struct values values, size_t i);
+
+/* The number in the field of this name. 0: there is no such field, or it has not exactly one value.
+ */
+uint64_t values_named(const ProtobufCMessage *message, const char *name);
+
+#endif
