@@ -24,6 +24,7 @@ struct question {
     const struct coverage_trial *trial; /* NULL: none. */
     uint64_t index;
     struct bytes entry_id;
+    bool needs_level_12; /* Older blocks do not count. */
     uint64_t seen; /* A block that was voided after this index counts. 0: no voided one does. */
 };
 
@@ -32,9 +33,10 @@ struct cover {
     uint8_t recorded;   /* By the blocks and acts of the journal. */
     uint8_t with_trial; /* If the trial is erased too. */
     uint8_t by_trial;   /* Whether the trial covers the text for anybody. */
+    uint8_t missed;     /* Whether it would, if it were of level 12. */
 };
 
-static const struct cover no_use = {COVERAGE_ERASED, COVERAGE_ERASED, COVERAGE_OPEN};
+static const struct cover no_use = {COVERAGE_ERASED, COVERAGE_ERASED, COVERAGE_OPEN, COVERAGE_OPEN};
 
 static uint8_t higher(uint8_t a, uint8_t b)
 {
@@ -50,14 +52,14 @@ static uint8_t lower(uint8_t a, uint8_t b)
 static struct cover either(struct cover a, struct cover b)
 {
     return (struct cover){higher(a.recorded, b.recorded), higher(a.with_trial, b.with_trial),
-        higher(a.by_trial, b.by_trial)};
+        higher(a.by_trial, b.by_trial), higher(a.missed, b.missed)};
 }
 
 /* Both are needed. */
 static struct cover both(struct cover a, struct cover b)
 {
     return (struct cover){lower(a.recorded, b.recorded), lower(a.with_trial, b.with_trial),
-        higher(a.by_trial, b.by_trial)};
+        higher(a.by_trial, b.by_trial), higher(a.missed, b.missed)};
 }
 
 /* ---- the rule ---- */
@@ -76,6 +78,11 @@ static bool covers(
         (!is_for_all || use->kind != KIND(CREDENTIAL_SET));
 }
 
+static bool reaches(const struct question *q, const struct fact *block)
+{
+    return !q->needs_level_12 || block->block.is_of_level_12;
+}
+
 static bool counts(const struct question *q, const struct fact *fact)
 {
     const struct fact *act = q->trial != NULL ? q->trial->act : NULL;
@@ -90,7 +97,7 @@ static uint8_t by_list(
     uint8_t most = COVERAGE_OPEN;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (counts(q, fact) && covers(q, fact, use, person)) {
+        if (counts(q, fact) && reaches(q, fact) && covers(q, fact, use, person)) {
             most =
                 higher(most, fact->kind == KIND(TEXTS_ERASED) ? COVERAGE_ERASED : COVERAGE_BLOCKED);
         }
@@ -115,8 +122,9 @@ static struct cover for_person(
         cover.recorded = higher(cover.recorded, most);
     }
     for (size_t i = 0; q->trial != NULL && i < q->trial->block.count; i++) {
-        if (covers(q, &q->trial->block.at[i], use, person)) {
-            cover.by_trial = COVERAGE_ERASED;
+        const struct fact *block = &q->trial->block.at[i];
+        if (covers(q, block, use, person)) {
+            *(reaches(q, block) ? &cover.by_trial : &cover.missed) = COVERAGE_ERASED;
         }
     }
     cover.with_trial = higher(cover.recorded, cover.by_trial);
@@ -135,9 +143,16 @@ static struct cover for_use(const struct question *q, const struct text_use *use
         }
     }
     if (count == 0) {
-        return for_person(q, use, subject);
+        cover = for_person(q, use, subject);
+    } else if (use->category == CATEGORY(NOTE)) {
+        cover = either(cover, for_person(q, use, subject));
     }
-    return use->category == CATEGORY(NOTE) ? either(cover, for_person(q, use, subject)) : cover;
+    if (use->since_level_12 != 0) {
+        struct question later = *q;
+        later.needs_level_12 = true;
+        cover = either(cover, for_person(&later, use, use->since_level_12));
+    }
+    return cover;
 }
 
 /* A part that no event names. */
@@ -440,6 +455,7 @@ size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
     for (size_t k = 0; k < r.count; k++) {
         r.tried[k].is_covered = r.covers[k].by_trial != COVERAGE_OPEN;
         r.tried[k].is_erased = r.covers[k].with_trial == COVERAGE_ERASED;
+        r.tried[k].is_missed = r.covers[k].missed != COVERAGE_OPEN && !r.tried[k].is_covered;
         r.tried[k].before = r.covers[k].recorded;
     }
     *parts = r.tried;

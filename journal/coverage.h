@@ -95,6 +95,7 @@ struct coverage_trial {
 struct coverage_tried {
     bool is_covered;  /* The block covers the part for at least one of those whom it serves. */
     bool is_erased;   /* It is gone after the block's act. */
+    bool is_missed;   /* The block would cover it, if it were of level 12. */
     uint8_t before;   /* Its enum coverage before that act. */
     uint8_t category; /* A zhurnal.v1.TextCategory. */
     uint16_t kind;    /* Of an event that names the part; 0: none does. */

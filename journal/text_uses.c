@@ -7,6 +7,7 @@
 #include "journal/rules/event_table.h"
 #include "journal/rules/judge.h"
 #include "journal/verdicts.h"
+#include "proto/codec/values.h"
 #include "proto/codec/wire.h"
 
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
@@ -17,33 +18,11 @@ struct search {
     const struct text_event *of;
     text_use_cb each;
     void *arg;
+    enum event_texts texts;
     bool has_persons; /* They are looked up for the first part: most events have none. */
     uint64_t person;  /* Where there is only one, `use` points here. */
     struct text_use use;
 };
-
-/* ---- fields of a decoded message ---- */
-
-static bool is_set(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
-{
-    uint32_t chosen = field->id;
-    if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
-        memcpy(&chosen, (const char *)message + field->quantifier_offset, sizeof chosen);
-    }
-    return chosen == field->id;
-}
-
-/* 0: the message has no such field. */
-static uint64_t id_in(const ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    uint64_t id = 0;
-    if (field != NULL && field->type == PROTOBUF_C_TYPE_FIXED64 && is_set(message, field)) {
-        memcpy(&id, (const char *)message + field->offset, sizeof id);
-    }
-    return id;
-}
 
 /* The oneof is a union of pointers, so any member gives the message. NULL: there is no kind. */
 static const ProtobufCMessage *kind_of(const Zhurnal__V1__Event *event)
@@ -85,7 +64,7 @@ static const struct fact *find_then(
     const struct text_event *of, enum fact_row_kind row_kind, uint64_t id, uint16_t kind)
 {
     const struct fact_row row = {.school = of->facts->school, .kind = row_kind, .a = id};
-    const struct fact_list list = facts_stored(of->facts, &row);
+    const struct fact_list list = id != 0 ? facts_stored(of->facts, &row) : (struct fact_list){0};
     const struct fact *found = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -122,21 +101,25 @@ static const struct fact *find_changed(const struct text_event *of)
     return event->kind_case == KIND(ENTRY_VOIDED) ? find_named(of, event->entry_voided->ref) : NULL;
 }
 
-/* On whose own page the event stands, or what it changes. 0: on nobody's. */
-static uint64_t owner_of_place(const struct text_event *of)
+/* Whose own page this is, or else that of this lesson. 0: nobody's. */
+static uint64_t pupil_of_place(const struct text_event *of, uint64_t page, uint64_t lesson)
 {
-    const ProtobufCMessage *kind = kind_of(of->event);
-    const struct fact *changed = find_changed(of);
-    struct event_scope place = {0};
-    if (changed != NULL) {
-        place = event_table_find(changed->kind)->scope(changed);
-    } else if (kind != NULL) {
-        place = (struct event_scope){.page = id_in(kind, "page"), .lesson = id_in(kind, "lesson")};
-    }
-    if (place.page != 0) {
-        return pupil_of_page(of, place.page);
-    }
-    return place.lesson != 0 ? pupil_of_lesson(of, place.lesson) : 0;
+    return page != 0 ? pupil_of_page(of, page) : lesson != 0 ? pupil_of_lesson(of, lesson) : 0;
+}
+
+/* The same by all fields of a message that can lead to a page. */
+static uint64_t pupil_of_fields(const struct text_event *of, const ProtobufCMessage *message)
+{
+    const struct fact *work =
+        find_then(of, ROW_WORK, values_named(message, "work"), KIND(WORK_SET));
+    const struct fact *remark =
+        find_then(of, ROW_REMARK, values_named(message, "remark"), KIND(INSPECTION_RECORDED));
+    uint64_t page = values_named(message, "page");
+    page = page != 0     ? page
+        : work != NULL   ? work->work.page
+        : remark != NULL ? remark->remark.page
+                         : values_named(message, "pages");
+    return pupil_of_place(of, page, values_named(message, "lesson"));
 }
 
 static uint64_t person_of_named(const struct text_event *of, const Zhurnal__V1__EventRef *ref)
@@ -160,28 +143,33 @@ static uint64_t person_of_reply(const struct text_event *of)
 }
 
 /* 0: the event is about nobody, or about several. */
-static uint64_t only_person(const struct text_event *of)
+static uint64_t only_person(const struct search *s)
 {
-    const Zhurnal__V1__Event *event = of->event;
-    const ProtobufCMessage *kind = kind_of(event);
-    switch ((int)event->kind_case) {
-    case ZHURNAL__V1__EVENT__KIND__NOT_SET:
-        return 0;
-    case KIND(SUBSCRIPTION_SET):
-        return of_actor(of, ACTOR_PERSON);
-    case KIND(MESSAGE_SENT):
-        return person_of_reply(of);
-    case KIND(ENTRY_CORRECTED):
-        return event->entry_corrected->value_case == ZHURNAL__V1__ENTRY_CORRECTED__VALUE_ATTENDANCE
+    const Zhurnal__V1__Event *event = s->of->event;
+    switch ((int)s->texts) {
+    case TEXTS_OF_AUTHOR:
+        return of_actor(s->of, ACTOR_PERSON);
+    case TEXTS_OF_RECIPIENTS:
+        return person_of_reply(s->of);
+    case TEXTS_OF_TARGET:
+        return event->kind_case == KIND(ENTRY_CORRECTED) &&
+                event->entry_corrected->value_case == ZHURNAL__V1__ENTRY_CORRECTED__VALUE_ATTENDANCE
             ? event->entry_corrected->attendance->pupil
-            : person_of_named(of, event->entry_corrected->ref);
-    case KIND(ENTRY_VOIDED):
-        return person_of_named(of, event->entry_voided->ref);
-    case KIND(REQUEST_ANSWERED):
-        return person_of_named(of, event->request_answered->request);
+            : person_of_named(s->of, event_table_find(s->use.kind)->refers_to(event));
+    case TEXTS_OF_NAME:
+    case TEXTS_OF_PERSON:
+        return values_named(kind_of(event), "pupil") != 0 ? values_named(kind_of(event), "pupil")
+                                                          : values_named(kind_of(event), "person");
     default:
-        return id_in(kind, "pupil") != 0 ? id_in(kind, "pupil") : id_in(kind, "person");
+        return 0;
     }
+}
+
+static void set_person(struct search *s, uint64_t person)
+{
+    s->person = person;
+    s->use.persons[0].at = &s->person;
+    s->use.persons[0].count = person != 0;
 }
 
 /* The pupils of the homework that the event gives or changes, or else the owner of its page. */
@@ -195,99 +183,87 @@ static void find_pupils(struct search *s)
     } else if (changed != NULL && changed->kind == KIND(HOMEWORK_SET)) {
         homework_get_pupils(s->of->facts, changed, &set);
     }
-    s->person = set.n_pupils == 0 ? owner_of_place(s->of) : 0;
-    s->use.persons[0].at = s->person != 0 ? &s->person : set.pupils;
-    s->use.persons[0].count = s->person != 0 ? 1 : set.n_pupils;
+    if (set.n_pupils > 0) {
+        s->use.persons[0].at = set.pupils;
+        s->use.persons[0].count = set.n_pupils;
+    } else if (changed != NULL) {
+        const struct event_scope place = event_table_find(changed->kind)->scope(changed);
+        set_person(s, pupil_of_place(s->of, place.page, place.lesson));
+    } else if (kind_of(event) != NULL) {
+        set_person(s,
+            pupil_of_place(s->of, values_named(kind_of(event), "page"),
+                values_named(kind_of(event), "lesson")));
+    }
 }
 
 static void find_persons(struct search *s)
 {
     const Zhurnal__V1__Event *event = s->of->event;
-    const Zhurnal__V1__MessageSent *sent =
-        event->kind_case == KIND(MESSAGE_SENT) ? event->message_sent : NULL;
-    s->has_persons = true;
-    s->person = only_person(s->of);
-    if (s->person != 0) {
-        s->use.persons[0].at = &s->person;
-        s->use.persons[0].count = 1;
-    } else if (sent != NULL && sent->class_id == 0 && sent->n_staff == 0) {
+    set_person(s, only_person(s));
+    if (s->person != 0 || s->texts == TEXTS_OF_NOBODY) {
+        return;
+    }
+    if (s->texts == TEXTS_OF_RECIPIENTS) {
+        const Zhurnal__V1__MessageSent *sent = event->message_sent;
+        const bool is_for_families = sent->class_id == 0 && sent->n_staff == 0;
         s->use.persons[0].at = sent->pupils;
-        s->use.persons[0].count = sent->n_pupils;
+        s->use.persons[0].count = is_for_families ? sent->n_pupils : 0;
         s->use.persons[1].at = sent->guardians;
-        s->use.persons[1].count = sent->n_guardians;
+        s->use.persons[1].count = is_for_families ? sent->n_guardians : 0;
     } else if (event->kind_case == KIND(HOMEWORK_SET) ||
         entry_stamped_level(s->of->payload) >= LEVEL_OF_SECOND_YEAR) {
-        find_pupils(s); /* Older entries stay as they were: their acts are carried out. */
+        find_pupils(s);
     }
+}
+
+/* For text_use.since_level_12 of the parts that this message of the event names. */
+static uint64_t find_other_person(const struct search *s, const ProtobufCMessage *holder)
+{
+    const struct fact *changed = find_changed(s->of);
+    if (changed != NULL) {
+        const struct event_scope scope = event_table_find(changed->kind)->scope(changed);
+        const uint64_t page = scope.page != 0 ? scope.page : scope.also_page;
+        return scope.also_person != 0 ? scope.also_person
+                                      : pupil_of_place(s->of, page, scope.lesson);
+    }
+    return s->texts == TEXTS_OF_PAGE || s->texts == TEXTS_OF_PERSON
+        ? pupil_of_fields(s->of, holder != &s->of->event->base ? holder : kind_of(s->of->event))
+        : 0;
 }
 
 /* ---- parts ---- */
 
-static Zhurnal__V1__TextCategory category_of(const Zhurnal__V1__Event *event)
+/* A form_part_cb. */
+static void add_use(
+    void *arg, const ProtobufCMessage *holder, const ProtobufCFieldDescriptor *field, uint32_t part)
 {
-    switch ((int)event->kind_case) {
-    case KIND(PERSON_REGISTERED):
-    case KIND(PERSON_UPDATED):
-        return CATEGORY(NAME);
-    case KIND(SUBSCRIPTION_SET):
-    case KIND(CREDENTIAL_SET):
-        return CATEGORY(CONTACT);
-    default:
-        return CATEGORY(NOTE);
-    }
-}
-
-static void add_use(struct search *s, uint32_t part)
-{
-    if (part == 0) {
-        return;
-    }
+    struct search *s = arg;
+    (void)field;
     if (!s->has_persons) {
+        s->has_persons = true;
         find_persons(s);
     }
+    s->use.since_level_12 = find_other_person(s, holder);
     s->use.part = part;
     s->each(s->arg, &s->use);
-}
-
-/* The parts that the message names, and those in its lists, such as the remarks of an inspection.
- */
-static void search_in(struct search *s, const ProtobufCMessage *message)
-{
-    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
-        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
-        const char *place = (const char *)message + field->offset;
-        if (field->label != PROTOBUF_C_LABEL_REPEATED) {
-            if (field->type == PROTOBUF_C_TYPE_UINT32 && is_set(message, field) &&
-                form_names_a_part(field)) {
-                uint32_t part;
-                memcpy(&part, place, sizeof part);
-                add_use(s, part);
-            }
-        } else if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
-            size_t count;
-            ProtobufCMessage *const *list;
-            memcpy(&count, (const char *)message + field->quantifier_offset, sizeof count);
-            memcpy(&list, place, sizeof list);
-            for (size_t k = 0; k < count; k++) {
-                search_in(s, list[k]);
-            }
-        }
-    }
 }
 
 /* The reason of a correction has the category of its event: that of a corrected name often repeats
  * the name. */
 void text_uses_each(const struct text_event *event, text_use_cb each, void *arg)
 {
-    const ProtobufCMessage *kind = kind_of(event->event);
+    const struct event_row *row = event_table_find((uint32_t)event->event->kind_case);
     struct search s = {.of = event,
         .each = each,
         .arg = arg,
-        .use = {.kind = (uint32_t)event->event->kind_case, .category = category_of(event->event)}};
-    add_use(&s, event->event->correction_reason_part);
-    if (kind != NULL) {
-        search_in(&s, kind);
+        .texts = row != NULL ? row->texts : TEXTS_OF_NOBODY,
+        .use = {.kind = (uint32_t)event->event->kind_case, .category = CATEGORY(NOTE)}};
+    if (s.texts == TEXTS_OF_NAME) {
+        s.use.category = CATEGORY(NAME);
+    } else if (row != NULL && (row->flags & EVENT_HAS_SECRET_PARTS) != 0) {
+        s.use.category = CATEGORY(CONTACT);
     }
+    form_each_part(&event->event->base, add_use, &s);
 }
 
 /* ---- texts in the draft ---- */

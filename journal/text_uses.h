@@ -29,6 +29,9 @@ struct text_use {
         const uint64_t *at;
         size_t count;
     } persons[2];
+    /* Whom it is about too, but only for a block of level 12 or later; 0: nobody. What an older
+     * block covers stays as it was, because its act is carried out and printed. */
+    uint64_t since_level_12;
 };
 
 /* `use` is borrowed for the call. */

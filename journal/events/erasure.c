@@ -15,8 +15,8 @@ enum { ACT_NUMBER_MAX = 100 };
 /* Everybody learns that texts are hidden, so that screens read them again. */
 static struct event_scope scope_of_block(const struct fact *fact)
 {
-    (void)fact;
-    return (struct event_scope){.is_for_head = true};
+    return (struct event_scope){
+        .also_person = fact->block.person, .is_for_head = true, .is_heard_by_all = true};
 }
 
 static bool check_name(struct judgement *j, const struct fact *block)
@@ -88,6 +88,7 @@ static void derive_texts_blocked(struct derivation *d)
 {
     const struct fact *newest = blocks_newest(d->facts, KIND(TEXTS_BLOCKED));
     blocks_describe(d->event->texts_blocked, d->event->texts_blocked->person, &d->fact);
+    d->fact.block.is_of_level_12 = !d->facts->until_level_11;
     d->fact.block.number = newest != NULL ? newest->block.number + 1 : 1;
     add_for_each_id(d);
 }

@@ -426,6 +426,11 @@ static void rows_of_extension(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add_one(rows, ROW_SCHOOL);
 }
 
+static struct event_scope scope_of_extension(const struct fact *fact)
+{
+    return (struct event_scope){.also_page = fact->extension.page};
+}
+
 static bool is_same_extension(const struct fact *a, const struct fact *b)
 {
     return a->extension.page == b->extension.page && a->extension.teacher == b->extension.teacher;
@@ -446,7 +451,7 @@ const struct event_row event_deadline_extended = {
     .rule = rule_deadline_extended,
     .derive = derive_deadline_extended,
     .stored_in = rows_of_extension,
-    .scope = event_scope_of_school,
+    .scope = scope_of_extension,
     .same_key = is_same_extension,
 };
 

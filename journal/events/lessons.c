@@ -169,7 +169,8 @@ static void rows_of_attendance(struct fact_rows *rows, const struct fact *fact)
 
 static struct event_scope scope_of_attendance(const struct fact *fact)
 {
-    return (struct event_scope){.page = fact->attendance.page, .person = fact->attendance.pupil};
+    return (struct event_scope){
+        .page = fact->attendance.page, .person = fact->attendance.pupil, .is_heard_by_page = true};
 }
 
 static bool may_void_attendance(struct judgement *j)
@@ -186,7 +187,7 @@ const struct event_row event_attendance_taken = {
     .persons = {PERSONS_RECORD, PERSON_AT(attendance.pupil)},
     .texts = TEXTS_OF_PAGE,
     .after_signing = SIGNED_REFUSED,
-    .shown_by = "GetPage GetTimetable GetClass GetDiary",
+    .shown_by = "GetPage GetTimetable GetClass GetDiary ListAbsences",
     .needs = "the lesson",
     .meaning = "the roll call (посещаемость): all were there but these: Н absent, ОП late",
     .russian = "Посещаемость",

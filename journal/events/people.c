@@ -334,6 +334,11 @@ static void derive_teaching_assigned(struct derivation *d)
     derive_add(d);
 }
 
+static struct event_scope scope_of_teaching(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->post.person, .also_page = fact->post.of};
+}
+
 static void rows_of_teaching(struct fact_rows *rows, const struct fact *fact)
 {
     fact_rows_add(rows, ROW_PAGE, fact->post.of, 0);
@@ -365,7 +370,7 @@ const struct event_row event_teaching_assigned = {
     .rule = rule_teaching_assigned,
     .derive = derive_teaching_assigned,
     .stored_in = rows_of_teaching,
-    .scope = scope_of_post,
+    .scope = scope_of_teaching,
     .same_key = is_same_post,
 };
 
@@ -413,7 +418,7 @@ const struct event_row event_teaching_ended = {
     .rule = rule_teaching_ended,
     .derive = derive_teaching_ended,
     .stored_in = rows_of_teaching,
-    .scope = scope_of_post,
+    .scope = scope_of_teaching,
     .same_key = is_same_post,
     .ends = ends_teaching,
 };

@@ -228,7 +228,8 @@ static void rows_of_substitution(struct fact_rows *rows, const struct fact *fact
 
 static struct event_scope scope_of_substitution(const struct fact *fact)
 {
-    return (struct event_scope){.person = fact->substitution.absent};
+    return (struct event_scope){
+        .person = fact->substitution.absent, .also_page = fact->substitution.page};
 }
 
 static bool is_same_substitution(const struct fact *a, const struct fact *b)
@@ -246,7 +247,7 @@ const struct event_row event_substitution_set = {
     .persons = {PERSONS_ROLE},
     .texts = TEXTS_OF_PAGE,
     .after_signing = SIGNED_HARMLESS,
-    .shown_by = "GetTimetable GetDiary",
+    .shown_by = "GetTimetable GetDiary GetPerson GetControl",
     .needs = "both persons",
     .meaning = "a substitution (замена); gives the role SUBSTITUTE for those lessons",
     .russian = "Замена",

@@ -6,7 +6,7 @@
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/recording.h"
-#include "journal/rules/event_table.h"
+#include "journal/rules/judge.h"
 #include "journal/school_entries.h"
 #include "journal/verdicts.h"
 #include "proto/codec/wire.h"
@@ -38,6 +38,7 @@ static void try_proposed(struct counting *c, const Zhurnal__V1__TextsBlocked *pr
     for (size_t i = 0; i < ids.count; i++) {
         c->ids[i].index = source_index(c->source) + 1;
         blocks_describe(proposed, ids.at[i], &c->ids[i]);
+        c->ids[i].block.is_of_level_12 = source_level(c->source) >= LEVEL_OF_SIGNATURES;
     }
     c->trial.block.count = ids.count;
 }
@@ -91,14 +92,22 @@ static bool add_to_count(struct counting *c, const struct coverage_tried *part)
     return true;
 }
 
+/* Only its author and its recipients read such an event, and not the head. */
+static bool is_letter(uint16_t kind)
+{
+    const struct event_row *row = event_table_find(kind);
+    const struct event_scope scope =
+        row->scope != NULL ? row->scope(&(struct fact){.kind = kind}) : (struct event_scope){0};
+    return scope.is_message && !scope.is_for_head;
+}
+
 /* A proposed block must not open to the head what no other call shows him. */
 static bool may_show(struct counting *c, uint64_t index, const struct coverage_tried *part)
 {
     struct verdict verdict;
     const struct journal_reader *reader = c->source->reader;
     return part->before == COVERAGE_OPEN && c->trial.act == NULL &&
-        part->category != CATEGORY(CONTACT) && part->kind != 0 &&
-        part->kind != KIND(MESSAGE_SENT) && part->kind != KIND(ABSENCE_REPORTED) &&
+        part->category != CATEGORY(CONTACT) && part->kind != 0 && !is_letter(part->kind) &&
         journal_verdict(reader->views, reader->journal, index, &c->arena, &verdict) &&
         verdict.outcome == VERDICT_ACCEPTED;
 }
@@ -153,6 +162,13 @@ static bool has_texts(struct counting *c, const struct record *record)
     return is_found;
 }
 
+static bool is_erased_now(struct counting *c, const struct record *record, size_t part)
+{
+    struct coverage_parts parts;
+    (void)coverage_of_record(c->source->facts.txn, c->trial.journal, record, &c->arena, &parts);
+    return coverage_of_part(&parts, part) == COVERAGE_ERASED;
+}
+
 static bool count_record(struct counting *c, const struct record *record)
 {
     const struct coverage_tried *parts = NULL;
@@ -161,6 +177,7 @@ static bool count_record(struct counting *c, const struct record *record)
     const uint32_t before = c->out->texts;
     bool ok = true;
     for (size_t k = 0; k < count && ok; k++) {
+        c->out->missed += parts[k].is_missed && !is_erased_now(c, record, k + 1);
         if (!parts[k].is_covered || !parts[k].is_erased) {
             c->out->shared += parts[k].is_covered;
             continue;

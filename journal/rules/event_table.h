@@ -65,7 +65,7 @@ enum event_flag {
     /* The event stays in the log alone. Its row has no `derive`, `stored_in` and `scope`. */
     EVENT_LEAVES_NO_FACT = 1 << 6,
     /* No answer that quotes the event shows its personal parts: the hash of a password, or the
-     * address of a subscription. */
+     * address of a subscription. A block takes them for contacts. */
     EVENT_HAS_SECRET_PARTS = 1 << 7,
     /* The office may record it too, for days before the journal is kept here (rules/imports.h). */
     EVENT_IS_IMPORTED = 1 << 8,
@@ -122,9 +122,12 @@ enum event_after_signing {
 /* What a fact is about. GetHistory and WatchChanges decide by it who may read the event
  * (reads/shared/event_scope.h). With no field set, everybody in the school may. */
 struct event_scope {
-    uint64_t page;    /* 0: none. */
-    uint64_t lesson;  /* In place of `page`: the page on which this lesson was held last. */
-    uint64_t person;  /* The only person whom the fact concerns. 0: none, or several. */
+    uint64_t page;   /* 0: none. */
+    uint64_t lesson; /* In place of `page`: the page on which this lesson was held last. */
+    uint64_t person; /* The only person whom the fact concerns. 0: none, or several. */
+    /* A page or a person that it concerns too, but that gives nobody the right to read it. Erasure
+     * and the record of reads go by these. */
+    uint64_t also_page, also_person;
     bool is_for_page; /* Every pupil of the page may know it: a topic, but not a roll call. */
     /* It says more about the person than a name, a role or a class. WatchChanges tells only the
      * office, the class teacher and the family. */
@@ -132,6 +135,8 @@ struct event_scope {
     bool is_message; /* Only its author and its recipients may know it. */
     /* Only the head and its author may read it. WatchChanges goes by the other fields. */
     bool is_for_head;
+    /* WatchChanges tells everybody, or each pupil of the page, although they may not read it. */
+    bool is_heard_by_all, is_heard_by_page;
 };
 
 struct judgement;

@@ -191,7 +191,7 @@ static void add_categories(struct writer *writer)
             text_of(writer, "%s%s (текстов: %" PRIu64 ")", WORD(CATEGORIES, block->categories[i]),
                 has_lessons ? ", личные задания, темы и имена файлов" : "", texts));
     }
-    if (counts->shared > 0 || counts->in_drafts > 0) {
+    if (counts->shared > 0 || counts->in_drafts > 0 || counts->missed > 0) {
         begin_row(writer, "Не уничтожено");
     }
     if (counts->shared > 0) {
@@ -209,6 +209,13 @@ static void add_categories(struct writer *writer)
                 "остаются на серверах, в резервных копиях и в исходных записях, которые входят в "
                 "архивы и доступны аудитору",
                 counts->in_drafts));
+    }
+    if (counts->missed > 0) {
+        add_line(writer,
+            text_of(writer,
+                "замечаний и пояснений на личных страницах ученика: %" PRIu32 "; прежняя версия "
+                "журнала их не находила. Чтобы уничтожить их, нужны новое блокирование и новый акт",
+                counts->missed));
     }
 }
 

@@ -6,7 +6,7 @@ import {join, many} from '../lib/ui.js';
 /**
  * @typedef {{category: string, kind?: string, texts: number, erasedBefore?: number}} Count
  * @typedef {{entryId: string, recordedAtMs: string, category: string, kind?: string, authorName?: string, text?: string}} Text
- * @typedef {{counts: Count[], shared: number, inDrafts: number, newest: Text[]}} Counted
+ * @typedef {{counts: Count[], shared: number, inDrafts: number, missed: number, newest: Text[]}} Counted
  */
 
 export const NAME = 'TEXT_CATEGORY_NAME',
@@ -45,12 +45,13 @@ const NOUNS = {
  */
 export async function count(blocks) {
 	/** @type {Counted} */
-	const all = {counts: [], shared: 0, inDrafts: 0, newest: []};
+	const all = {counts: [], shared: 0, inDrafts: 0, missed: 0, newest: []};
 	for (const block of blocks) {
-		const {counts = [], shared = 0, inDrafts = 0, newest = []} = await call('CountTexts', {...block, actor: {role: me.role}});
+		const {counts = [], shared = 0, inDrafts = 0, missed = 0, newest = []} = await call('CountTexts', {...block, actor: {role: me.role}});
 		all.counts.push(...counts.map((/** @type {Count} */ c) => ({...c, texts: c.texts - (c.erasedBefore || 0)})));
 		all.shared += shared;
 		all.inDrafts += inDrafts;
+		all.missed += missed;
 		all.newest.push(...newest);
 	}
 	return all;
@@ -74,11 +75,12 @@ export function countsText(counts) {
 }
 
 /** What no act can take. @param {Counted} counted */
-export function keptText({shared, inDrafts}) {
+export function keptText({shared, inDrafts, missed}) {
 	const more = (/** @type {number} */ n, /** @type {string} */ why) => (n > 0 ? ` Ещё ${many(n, 'текст', 'текста', 'текстов')} ${why}.` : '');
 	return (
 		more(shared, 'уничтожить не получится: они записаны и о другом человеке') +
-		more(inDrafts, 'можно только скрыть: эти темы, задания и имена файлов внесены в неизменяемую часть записей')
+		more(inDrafts, 'можно только скрыть: эти темы, задания и имена файлов внесены в неизменяемую часть записей') +
+		more(missed, 'на личных страницах ученика прежняя версия журнала не находит: после её обновления скройте и уничтожьте тексты ещё раз')
 	);
 }
 
