@@ -75,7 +75,7 @@ static bool is_substituted(struct response *r, const struct fact *fact, uint64_t
 static bool add_for_pupil(
     struct response *r, const struct fact *fact, const struct event_scope *about, uint64_t pupil)
 {
-    bool is_for_all = about->is_for_page || fact->kind == KIND(ATTENDANCE_TAKEN);
+    bool is_for_all = about->is_for_page || about->is_heard_by_page;
     bool concerns = fact->kind == KIND(SUBSTITUTION_SET) ? is_substituted(r, fact, pupil)
         : about->person != 0                             ? about->person == pupil
                              : is_for_all && event_scope_has_pupil(r->source, fact, about, pupil);
@@ -99,15 +99,14 @@ static bool add_for_pupils(
 }
 
 /* A message, or a family's report of an absence, is a change for those who may read it. */
-static bool concerns_actor(struct response *r, const struct fact *fact)
+static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t pupil)
 {
     const struct read_rights *access = &r->reading->access;
     const struct day_span day = {fact->day, fact->day};
     uint64_t of = fact->message.of;
     bool found = of == access->person ||
-        (fact->kind == KIND(ABSENCE_REPORTED) &&
-            read_rights_to_anything(access, READ_RIGHTS_CLASS) &&
-            read_rights_to_person(access, READ_RIGHTS_DIARY, fact->excuse.pupil));
+        (pupil != 0 && read_rights_to_anything(access, READ_RIGHTS_CLASS) &&
+            read_rights_to_person(access, READ_RIGHTS_DIARY, pupil));
     for (size_t i = 0; i < access->count && !found; i++) {
         uint64_t child = access->grants[i]->pupil;
         struct day_span stay;
@@ -125,32 +124,29 @@ static bool concerns_head_or_requester(struct response *r, const struct fact *fa
 }
 
 /* A teacher may not read of a pupil who has left her page, or is not there yet. But her stored page
- * lists its pupils, so she learns that somebody has moved. */
+ * lists its pupils, so she learns of each order that can change a page. */
 static bool changes_stored_lists(const struct response *r, const struct fact *fact)
 {
     return r->summed_index != 0 && read_rights_to_all(&r->reading->access, READ_RIGHTS_STAFF) &&
-        (fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
-            fact->kind == KIND(PUPIL_MOVED) || fact->kind == KIND(GROUP_JOINED));
+        event_table_find(fact->kind)->after_signing == SIGNED_SHOWN;
 }
 
-/* These follow most marks and each sign-in, and no screen follows them. */
 static bool is_unwatched(const struct fact *fact)
 {
-    return fact->kind == KIND(NOTICE_PROGRESS) || fact->kind == KIND(DIGEST_PROGRESS) ||
-        fact->kind == KIND(SESSION_BEGUN) || fact->kind == KIND(SESSION_CONFIRMED) ||
-        fact->kind == KIND(SESSION_ENDED);
+    const struct event_row *row = event_table_find(fact->kind);
+    return row == NULL || (row->flags & EVENT_IS_UNWATCHED) != 0;
 }
 
 /* Who hears of a fact is decided here alone. */
 static bool add_changes(struct response *r, const struct fact *fact, struct event_scope about)
 {
     const struct read_rights *access = &r->reading->access;
-    if (fact->kind == KIND(TEXTS_BLOCKED) || fact->kind == KIND(TEXTS_ERASED)) {
-        return add_change(r, fact, 0, 0); /* Any page or diary may have such a text. */
+    if (about.is_heard_by_all) {
+        return add_change(r, fact, 0, 0);
     }
     if (about.is_message) {
-        bool concerns =
-            about.is_for_head ? concerns_head_or_requester(r, fact) : concerns_actor(r, fact);
+        bool concerns = about.is_for_head ? concerns_head_or_requester(r, fact)
+                                          : concerns_actor(r, fact, about.person);
         return !wants_all(r) || !concerns || add_change(r, fact, 0, 0);
     }
     bool is_wanted = wants_all(r) || has_id(r->asked->pages, r->asked->n_pages, about.page);

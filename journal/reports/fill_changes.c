@@ -1,6 +1,7 @@
 /* Which rows a correction or a void takes out of force. */
 #include "journal/entry/kind.h"
 #include "journal/reports/fill_private.h"
+#include "journal/rules/event_table.h"
 
 #include <stdio.h>
 
@@ -84,20 +85,16 @@ static void retire_along(
 
 void fill_remove(struct fill *fill, uint64_t person, int64_t gone)
 {
-    static const char of_link[] = "(pupil = ?1 OR guardian = ?1)";
-    static const struct {
-        uint32_t kind;
-        const char *condition;
-    } along[] = {{KIND(PERSON_REGISTERED), "person = ?1"}, {KIND(PERSON_UPDATED), "person = ?1"},
-        {KIND(CREDENTIAL_SET), "person = ?1"}, {KIND(PUPIL_ENROLLED), "pupil = ?1"},
-        {KIND(PUPIL_MOVED), "pupil = ?1"}, {KIND(PUPIL_LEFT), "pupil = ?1"},
-        {KIND(GROUP_JOINED), "pupil = ?1"}, {KIND(GROUP_LEFT), "pupil = ?1"},
-        {KIND(INDIVIDUAL_PLAN_SET), "pupil = ?1"}, {KIND(EXEMPTION_SET), "pupil = ?1"},
-        {KIND(GUARDIAN_LINKED), of_link}, {KIND(GUARDIAN_UNLINKED), of_link}};
     fill_unmerge(fill); /* The person's rows may still have the id of a merge that is voided. */
-    for (size_t i = 0; i < sizeof along / sizeof *along; i++) {
-        retire_by(fill, schema_find(&fill->schema, along[i].kind), along[i].condition,
-            (int64_t)person, gone);
+    for (unsigned i = 0; i < fill->schema.kind_count; i++) {
+        const struct schema_table *table = fill->schema.kinds[i];
+        if (event_table_find(table->kind)->persons.tie == PERSONS_ORDER ||
+            table->kind == KIND(CREDENTIAL_SET)) {
+            const char *condition = schema_has(table, "guardian") ? "(pupil = ?1 OR guardian = ?1)"
+                : schema_has(table, "pupil")                      ? "pupil = ?1"
+                                                                  : "person = ?1";
+            retire_by(fill, table, condition, (int64_t)person, gone);
+        }
     }
 }
 
