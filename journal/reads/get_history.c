@@ -109,18 +109,22 @@ static bool add_version(struct response *r, const struct fact *fact)
     return version->fact != NULL && version->author_name != NULL;
 }
 
-static bool read_versions(struct response *r, const struct fact *first)
+/* A correction may give to one pupil what was for all, so each version is checked. A void is read
+ * as the version that it takes back. */
+static bool read_versions(struct response *r, const struct fact *fact)
 {
-    const struct fact *last = first;
-    bool ok = add_version(r, first);
-    for (const struct fact *next = find_next(r, last); ok && next != NULL;
-         next = find_next(r, last)) {
-        ok = add_version(r, next);
-        last = next;
-    }
+    const struct fact *last = NULL;
     struct fact voiding;
+    bool ok = true, may = false;
+    for (; ok && fact != NULL; fact = find_next(r, fact)) {
+        const struct event_scope about = event_scope_fact(r->source, fact);
+        may = event_scope_may_read(r->reading, fact, &about);
+        r->source->hides_reasons &= about.person == 0;
+        ok = !may || add_version(r, fact);
+        last = fact;
+    }
     return ok &&
-        (source_holds(r->source, last) ||
+        (!may || source_holds(r->source, last) ||
             !source_find_event(r->source, last->gone_index, last->gone_event, &voiding) ||
             add_version(r, &voiding));
 }
@@ -135,6 +139,7 @@ int reads_get_history(struct reading *reading, const void *request, void *reply)
     const struct fact *fact = find_fact(&r, asked->ref);
     fact = fact != NULL ? fact : find_voided(&r, asked->ref);
     if (fact == NULL && find_own(&r, asked->ref, &own)) {
+        reading->source.hides_reasons = false;
         return add_version(&r, &own) ? STATUS_OK : reading_no_memory(reading);
     }
     const struct event_scope about = fact != NULL ? event_scope_fact(&reading->source, fact)

@@ -1,7 +1,7 @@
 #include "journal/reads/shared/quote.h"
 
 #include "journal/entry/form.h"
-#include "journal/rules/event_table.h"
+#include "journal/reads/shared/event_scope.h"
 #include "proto/codec/wire.h"
 
 #include <string.h>
@@ -11,13 +11,17 @@ struct numbers {
     uint32_t *at;
     size_t count, room;
     uint32_t largest;
-    bool has_failed;
+    bool has_failed, hides_reasons;
 };
 
-/* An entry of the first release may name a part that it cannot have. */
-static void add_number(struct numbers *numbers, uint32_t number)
+/* A form_part_cb. An entry of the first release may name a part that it cannot have. */
+static void add_number(void *arg, const ProtobufCMessage *message,
+    const ProtobufCFieldDescriptor *field, uint32_t number)
 {
-    if (number == 0 || number > SUBMISSION_PARTS_MAX || numbers->has_failed) {
+    struct numbers *numbers = arg;
+    (void)message;
+    if (number > SUBMISSION_PARTS_MAX || numbers->has_failed ||
+        (numbers->hides_reasons && strstr(field->name, "reason") != NULL)) {
         return;
     }
     numbers->at =
@@ -29,54 +33,12 @@ static void add_number(struct numbers *numbers, uint32_t number)
     }
 }
 
-/* The alternatives of a oneof share one place, so only the chosen one may be read. */
-static bool is_part(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
-{
-    uint32_t chosen = field->id;
-    if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
-        memcpy(&chosen, (const char *)message + field->quantifier_offset, sizeof chosen);
-    }
-    return chosen == field->id && field->type == PROTOBUF_C_TYPE_UINT32 && form_names_a_part(field);
-}
-
-/* The parts that the message names, and those in its lists, such as the remarks of an inspection.
- */
-static void find_in(const ProtobufCMessage *message, struct numbers *numbers)
-{
-    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
-        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
-        const char *place = (const char *)message + field->offset;
-        if (is_part(message, field)) {
-            uint32_t number;
-            memcpy(&number, place, sizeof number);
-            add_number(numbers, number);
-        } else if (field->label == PROTOBUF_C_LABEL_REPEATED &&
-            field->type == PROTOBUF_C_TYPE_MESSAGE) {
-            size_t count;
-            ProtobufCMessage *const *list;
-            memcpy(&count, (const char *)message + field->quantifier_offset, sizeof count);
-            memcpy(&list, place, sizeof list);
-            for (size_t k = 0; k < count; k++) {
-                find_in(list[k], numbers);
-            }
-        }
-    }
-}
-
-static struct numbers numbers_of(const Zhurnal__V1__Event *event, struct arena *arena)
-{
-    struct numbers numbers = {.arena = arena};
-    find_in(&event->base, &numbers);
-    if (event->kind_case != ZHURNAL__V1__EVENT__KIND__NOT_SET) {
-        find_in(&event->school_registered->base, &numbers); /* Whatever kind it is: a union. */
-    }
-    return numbers;
-}
-
 /* Parts stand at their numbers, so those of other events are empty. */
 static bool add_parts(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
 {
-    const struct numbers numbers = numbers_of(quote->event, source->arena);
+    struct numbers numbers = {.arena = source->arena,
+        .hides_reasons = source->hides_reasons && event_scope_fact(source, fact).person == 0};
+    form_each_part(&quote->event->base, add_number, &numbers);
     quote->parts = arena_alloc(source->arena, (numbers.largest + 1) * sizeof *quote->parts);
     if (quote->parts == NULL || numbers.has_failed) {
         return false;

@@ -5,7 +5,9 @@
 #include "journal/reads/shared/source.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* with_parts: the actor may read the texts about persons that the event names. NULL: no memory. */
+/* with_parts: the actor may read the texts about persons that the event names. A family gets
+ * the text of a reason only if the event is about one person: why a lesson was cancelled is the
+ * affair of the staff. NULL: no memory. */
 Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bool with_parts);
 
 struct quote_list {

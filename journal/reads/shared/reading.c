@@ -42,6 +42,7 @@ void reading_begin(struct reading *reading, const struct journal_reader *reader,
     }
     read_rights_init(&reading->access, now, actor != NULL ? *actor : NULL, reads_all(reader),
         deadlines_day_at(now, reader->now_ms));
+    reading->source.hides_reasons = !read_rights_to_all(&reading->access, READ_RIGHTS_STAFF);
 }
 
 /* The index that the answer is as of. */

@@ -64,6 +64,7 @@ struct source_tallies {
 };
 
 struct source {
+    bool hides_reasons; /* The actor is not of the staff: see quote.h. */
     const struct journal_reader *reader;
     struct facts facts; /* facts.as_of is the index that the answer is as of; 0: now. */
     struct arena *arena;
