@@ -190,10 +190,13 @@ $(B)/zhurnalctl: $(B)/cli/main.o $(call archives,$(USES_cli))
 
 # The portal holds all files of portal/web, and those that the build makes in $(GEN)/web.
 WEB      := $(wildcard portal/web/*.* portal/web/*/*.*)
-WEB_MADE := $(GEN)/web/help/index.html $(GEN)/web/lib/words.js
+WEB_MADE := $(GEN)/web/help/index.html $(GEN)/web/lib/words.js $(GEN)/web/lib/rows.js
 $(GEN)/web/lib/words.js: portal/http/words_js.sh $(wildcard proto/words/*.def) | deps
 	@mkdir -p $(@D)
 	$(Q)CC='$(CC)' $< >$@
+$(GEN)/web/lib/rows.js: portal/http/rows_js.sh $(KINDS) journal/reads/calls.def | deps
+	@mkdir -p $(@D)
+	$(Q)CC='$(CC)' $< $(KINDS) >$@
 $(GEN)/web/help/index.html: portal/http/help.sh $(wildcard docs/ru/*.md docs/ru/pictures/*.png) | deps
 	$(Q)portal/http/help.sh docs/ru $(@D)
 $(GEN)/portal_web.S: portal/http/embed.sh $(WEB) $(WEB_MADE) | deps

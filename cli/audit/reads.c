@@ -44,25 +44,13 @@ typedef Zhurnal__V1__RecordedRead recorded_read;
 
 /* ---- words ---- */
 
-/* A call that is not here is shown by its name. */
+/* A call of a newer node is shown by its name. */
 static const char *words_of_call(const char *call)
 {
-    static const char *const words[][2] = {{"GetDiary", "diary"}, {"GetPage", "page"},
-        {"GetPerson", "card"}, {"GetClass", "results"}, {"GetOverallMarks", "overall marks"},
-        {"GetReportCard", "report card"}, {"ListPersons", "list of people"},
-        {"GetRoster", "roster"}, {"GetTimetable", "timetable"}, {"ListPages", "list of pages"},
-        {"GetHistory", "history"}, {"ListMessages", "messages"}, {"GetControl", "inspections"},
-        {"PreviewMerge", "preview of a merge"}, {"ListPrintouts", "requests for printouts"},
-        {"WatchChanges", "news of changes"}, {"ListChanges", "news of changes"}, {"Replay", "log"},
-        {"SaveBackup", "backup"}, {"ListNotices", "notice"}, {"ListSubscriptions", "addresses"},
-        {"GetCredential", "account"}, {"GetFile", "file"}, {"ListReads", "record of reads"},
-        {"ExportPerson", "export"}, {"RunReport", "report"}, {"GetTotals", "table of all schools"},
-        {"GetAccess", "own rights"}, {"GetSchool", "settings"}, {"GetProof", "proof"},
-        {"GetYearResults", "results of the year"}, {"ListRequests", "requests"},
-        {"ListErasures", "erasures"}, {"CountTexts", "texts to erase"},
-        {"GetAct", "act of erasure"}, {"ListAbsences", "reported absences"},
-        {"ListSessions", "entries of a session"}, {"ListBackupFiles", "files of a backup"},
-        {"SaveBackupFile", "file of a backup"}};
+    static const char *const words[][2] = {
+#define CALL(service, Method, method, unnamed, whose, english, russian) {#Method, english},
+#include "journal/reads/calls.def"
+    };
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         if (strcmp(words[i][0], call) == 0) {
             return words[i][1];

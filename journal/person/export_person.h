@@ -7,14 +7,12 @@
 #ifndef JOURNAL_PERSON_EXPORT_PERSON_H
 #define JOURNAL_PERSON_EXPORT_PERSON_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/reads/calls.h"
 
 enum {
     /* An answer ends after the entry that reaches one of these. */
     EXPORT_PERSON_EVENTS = 50000,
     EXPORT_PERSON_BYTES = 1 << 20,
 };
-
-int reads_export_person(struct reading *reading, const void *request, void *reply);
 
 #endif

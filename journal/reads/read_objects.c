@@ -1,18 +1,23 @@
 #include "journal/reads/read_objects.h"
 
 #include "base/integer.h"
+#include "journal/entry/kind.h"
 #include "journal/facts/homework.h"
+#include "journal/facts/merges.h"
 #include "journal/files/file_rows.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/verdicts.h"
+#include "proto/codec/values.h"
 #include <zhurnal/v1/absence.pb-c.h>
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/act.pb-c.h>
 #include <zhurnal/v1/backup.pb-c.h>
 #include <zhurnal/v1/cluster.pb-c.h>
 #include <zhurnal/v1/file.pb-c.h>
+#include <zhurnal/v1/log.pb-c.h>
 #include <zhurnal/v1/notice.pb-c.h>
+#include <zhurnal/v1/reads.pb-c.h>
 #include <zhurnal/v1/report.pb-c.h>
 #include <zhurnal/v1/watch.pb-c.h>
 
@@ -54,44 +59,7 @@ static void finish(struct read_objects *objects, enum read_object_kind otherwise
 
 /* ---- requests ---- */
 
-uint64_t read_objects_number(const ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    const char *base = (const char *)message;
-    uint64_t number = 0;
-    uint32_t chosen = 0;
-    if (field == NULL || field->label == PROTOBUF_C_LABEL_REPEATED ||
-        (field->type != PROTOBUF_C_TYPE_FIXED64 && field->type != PROTOBUF_C_TYPE_UINT64)) {
-        return 0;
-    }
-    memcpy(&number, base + field->offset, sizeof number);
-    if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) == 0) {
-        return number;
-    }
-    memcpy(&chosen, base + field->quantifier_offset, sizeof chosen);
-    return chosen == field->id ? number : 0;
-}
-
-/* These calls give out data of a pupil only if the request or the answer names one. */
-static bool is_impersonal(const ProtobufCMessageDescriptor *request)
-{
-    static const ProtobufCMessageDescriptor *const calls[] = {REQUEST(get_access),
-        REQUEST(get_school), REQUEST(list_pages), REQUEST(get_timetable), REQUEST(get_control),
-        REQUEST(get_history), REQUEST(get_proof), REQUEST(list_witnesses), REQUEST(list_reports),
-        REQUEST(list_schools), REQUEST(watch_changes), REQUEST(list_messages),
-        REQUEST(list_printouts), REQUEST(list_notices), REQUEST(get_credential),
-        REQUEST(sample_credentials), REQUEST(list_files), REQUEST(get_file_use),
-        REQUEST(list_backup_files), REQUEST(save_backup_file), REQUEST(list_requests),
-        REQUEST(list_erasures), REQUEST(list_sessions), REQUEST(get_act), REQUEST(watch_school),
-        REQUEST(list_changes), REQUEST(get_totals)};
-    for (size_t i = 0; i < sizeof calls / sizeof *calls; i++) {
-        if (calls[i] == request) {
-            return true;
-        }
-    }
-    return false;
-}
+static enum read_object_kind unnamed_of(const ProtobufCMessage *request);
 
 static void add_ids(
     struct read_objects *objects, enum read_object_kind kind, const uint64_t *ids, size_t count)
@@ -122,13 +90,13 @@ static void add_file(struct read_objects *objects, const Zhurnal__V1__GetFileReq
 
 static void add_fields(struct read_objects *objects, const ProtobufCMessage *request)
 {
-    add_id(objects, READ_OBJECT_PERSON, read_objects_number(request, "pupil"));
-    add_id(objects, READ_OBJECT_PERSON, read_objects_number(request, "person"));
-    add_id(objects, READ_OBJECT_PERSON, read_objects_number(request, "dropped"));
-    add_id(objects, READ_OBJECT_PAGE, read_objects_number(request, "page"));
+    add_id(objects, READ_OBJECT_PERSON, values_named(request, "pupil"));
+    add_id(objects, READ_OBJECT_PERSON, values_named(request, "person"));
+    add_id(objects, READ_OBJECT_PERSON, values_named(request, "dropped"));
+    add_id(objects, READ_OBJECT_PAGE, values_named(request, "page"));
     /* The pages and the timetable of a class name none of its pupils. */
-    if (!is_impersonal(request->descriptor)) {
-        add_id(objects, READ_OBJECT_CLASS, read_objects_number(request, "class_id"));
+    if (unnamed_of(request) == READ_OBJECT_SCHOOL) {
+        add_id(objects, READ_OBJECT_CLASS, values_named(request, "class_id"));
     }
 }
 
@@ -137,7 +105,7 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
     const ProtobufCMessageDescriptor *call = request != NULL ? request->descriptor : NULL;
     objects->count = 0;
     objects->next = NULL;
-    objects->index = request != NULL ? read_objects_number(request, "as_of_index") : 0;
+    objects->index = request != NULL ? values_named(request, "as_of_index") : 0;
     if (call == REQUEST(get_diary)) {
         add_id(objects, READ_OBJECT_PERSON, ((const Zhurnal__V1__GetDiaryRequest *)request)->pupil);
     } else if (call == REQUEST(watch_changes)) {
@@ -151,8 +119,7 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
     } else if (call != NULL) {
         add_fields(objects, request);
     }
-    bool is_wide = objects->count == 0 && call != NULL && !is_impersonal(call);
-    finish(objects, is_wide ? READ_OBJECT_SCHOOL : READ_OBJECT_NONE);
+    finish(objects, call != NULL && objects->count == 0 ? unnamed_of(request) : READ_OBJECT_NONE);
 }
 
 /* ---- answers ---- */
@@ -160,6 +127,43 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
 /* Each of these functions adds what the answer holds, to objects that are empty. */
 typedef void (*answer_cb)(
     struct source *source, const void *request, const void *reply, struct read_objects *objects);
+
+/* Adds the pupils of each field `pupil` or `pupils`, at any depth. A page stands for its pupils, so
+ * a teacher who hears of many marks does not count as a reader of the whole school. */
+static void add_pupils(struct read_objects *objects, const ProtobufCMessage *message)
+{
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        const bool is_nested = field->type == PROTOBUF_C_TYPE_MESSAGE;
+        if (!is_nested &&
+            (field->type != PROTOBUF_C_TYPE_FIXED64 ||
+                strncmp(field->name, "pupil", strlen("pupil")) != 0)) {
+            continue;
+        }
+        const struct values values = values_of(message, field);
+        for (size_t k = 0; k < values.count; k++) {
+            if (is_nested) {
+                add_pupils(objects, values_pointer(values, k));
+            } else if (values_number(values, k) != 0) {
+                const uint64_t page = values_named(message, "page");
+                add_id(objects, page != 0 ? READ_OBJECT_PAGE : READ_OBJECT_PERSON,
+                    page != 0 ? page : values_number(values, k));
+            }
+        }
+    }
+}
+
+/* What the request names, and each pupil of the answer. A pupil, a page or a class in the request
+ * says all, but the card of a guardian also tells of children. */
+static void of_pupils(
+    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+{
+    (void)source;
+    add_fields(objects, request);
+    if (objects->count == 0 || values_named(request, "person") != 0) {
+        add_pupils(objects, reply);
+    }
+}
 
 static void of_persons(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
@@ -177,31 +181,45 @@ static void of_persons(
     add_id(objects, READ_OBJECT_CLASS, is_class ? asked->class_id : 0);
     for (size_t i = 0; !is_class && i < answer->n_persons; i++) {
         add_id(objects, READ_OBJECT_PERSON, answer->persons[i]->person);
+        add_pupils(objects, &answer->persons[i]->base);
     }
 }
 
-static void of_messages(
-    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+static void add_own_pages(struct source *source, struct read_objects *objects)
 {
-    const Zhurnal__V1__ListMessagesResponse *answer = reply;
-    (void)source, (void)request;
-    for (size_t i = 0; i < answer->n_messages; i++) {
-        for (size_t k = 0; k < answer->messages[i]->n_pupils; k++) {
-            add_id(objects, READ_OBJECT_PERSON, answer->messages[i]->pupils[k]);
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    facts_walk_open(&walk, &source->facts, ROW_PAGES_OF, 0, 0);
+    walk.as_stored = true;
+    while (facts_walk_next(&walk, &row, &list)) {
+        for (size_t i = 0; i < list.count; i++) {
+            if (list.at[i].page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+                add_id(objects, READ_OBJECT_PAGE, list.at[i].page.page);
+            }
         }
     }
+    facts_walk_close(&walk);
 }
 
-/* The list of the whole school names only those who are ill. */
-static void of_absences(
+/* The answer is only words. It names a guardian's children, and quotes what a member of the staff
+ * has written about a pupil's own page. */
+static void of_export(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
-    const Zhurnal__V1__ListAbsencesResponse *answer = reply;
-    (void)source;
+    const uint64_t person = merges_kept(&source->facts, values_named(request, "person"));
+    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, person, 0);
+    bool is_staff = false;
+    (void)reply;
     add_fields(objects, request);
-    const bool is_of_school = objects->count == 0;
-    for (size_t i = 0; is_of_school && i < answer->n_reports; i++) {
-        add_id(objects, READ_OBJECT_PERSON, answer->reports[i]->pupil);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        is_staff |= event_table_tie(fact) == PERSONS_POST || event_table_tie(fact) == PERSONS_ROLE;
+        add_id(objects, READ_OBJECT_PERSON,
+            fact->kind == KIND(GUARDIAN_LINKED) ? fact->guardian.pupil : 0);
+    }
+    if (is_staff) {
+        add_own_pages(source, objects);
     }
 }
 
@@ -220,16 +238,6 @@ static void of_sessions(
     }
 }
 
-static void of_printouts(
-    struct source *source, const void *request, const void *reply, struct read_objects *objects)
-{
-    const Zhurnal__V1__ListPrintoutsResponse *answer = reply;
-    (void)source, (void)request;
-    for (size_t i = 0; i < answer->n_printouts; i++) {
-        add_id(objects, READ_OBJECT_PERSON, answer->printouts[i]->pupil);
-    }
-}
-
 /* For answers with many readers. Returns the objects to which the next one is added. */
 static struct read_objects *add_for_reader(
     struct source *source, struct read_objects *objects, struct read_object object)
@@ -244,7 +252,7 @@ static struct read_objects *add_for_reader(
     return objects;
 }
 
-/* Each listener who has heard something has read what his own watch would have named. */
+/* Each listener who has heard something has read what he has named, or else what he has heard. */
 static void of_changes(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -258,6 +266,12 @@ static void of_changes(
         struct read_objects named = {0};
         add_ids(&named, READ_OBJECT_PERSON, listener->pupils, listener->n_pupils);
         add_ids(&named, READ_OBJECT_PAGE, listener->pages, listener->n_pages);
+        const bool hears_all = named.count == 0;
+        for (size_t k = i; hears_all && k < answer->n_heard &&
+             answer->heard[k]->listener == answer->heard[i]->listener;
+             k++) {
+            add_pupils(&named, &answer->heard[k]->base);
+        }
         finish(&named, READ_OBJECT_NONE);
         for (size_t k = 0; k < named.count; k++) {
             named.at[k].reader = listener->actor != NULL ? listener->actor->person : 0;
@@ -308,6 +322,11 @@ static void of_history(
         fact != NULL ? event_scope_fact(source, fact) : (struct event_scope){0};
     add_id(objects, READ_OBJECT_PERSON, scope.person);
     add_id(objects, READ_OBJECT_PAGE, scope.person == 0 ? scope.page : 0);
+    add_id(objects, READ_OBJECT_PERSON, scope.also_person);
+    add_id(objects, READ_OBJECT_PAGE, scope.also_page);
+    if (objects->count == 0) {
+        add_pupils(objects, reply);
+    }
 }
 
 static void of_requests(
@@ -317,6 +336,9 @@ static void of_requests(
     (void)source, (void)request;
     for (size_t i = 0; i < answer->n_requests; i++) {
         add_id(objects, READ_OBJECT_PERSON, answer->requests[i]->person);
+    }
+    for (size_t i = 0; i < answer->n_children; i++) {
+        add_id(objects, READ_OBJECT_PERSON, answer->children[i]->person);
     }
 }
 
@@ -355,9 +377,12 @@ static bool find_owner(void *arg, struct fact_list lesson, const struct fact *ho
 }
 
 /* A file is a pupil's data if all homework that names it is for this pupil alone. */
-static void add_owner(
-    struct source *source, const Zhurnal__V1__GetFileRequest *request, struct read_objects *objects)
+static void of_file(
+    struct source *source, const void *asked, const void *reply, struct read_objects *objects)
 {
+    const Zhurnal__V1__GetFileRequest *request = asked;
+    (void)reply;
+    add_file(objects, request);
     struct file_owner owner = {.source = source};
     if (request->sha256.len == SHA256_SIZE) {
         (void)file_rows_each_homework(&source->facts, request->sha256.data, find_owner, &owner);
@@ -365,30 +390,33 @@ static void add_owner(
     add_id(objects, READ_OBJECT_PERSON, owner.is_shared ? 0 : owner.pupil);
 }
 
-static answer_cb find_answer(const ProtobufCMessageDescriptor *request)
+/* ---- the rows of the calls ---- */
+
+struct call_row {
+    const ProtobufCMessageDescriptor *request;
+    enum read_object_kind unnamed;
+    answer_cb add_answer;
+};
+
+/* A call without a row counts as a read of the whole school. */
+static struct call_row row_of(const ProtobufCMessage *request)
 {
-    static const struct {
-        const ProtobufCMessageDescriptor *request;
-        answer_cb add;
-    } answers[] = {
-        {REQUEST(list_persons), of_persons},
-        {REQUEST(list_messages), of_messages},
-        {REQUEST(list_absences), of_absences},
-        {REQUEST(list_printouts), of_printouts},
-        {REQUEST(list_notices), of_notices},
-        {REQUEST(list_changes), of_changes},
-        {REQUEST(get_credential), of_credential},
-        {REQUEST(get_history), of_history},
-        {REQUEST(list_requests), of_requests},
-        {REQUEST(list_erasures), of_erasures},
-        {REQUEST(list_sessions), of_sessions},
+    static const struct call_row rows[] = {
+#define CALL(service, Method, method, unnamed, whose, ...) \
+    {REQUEST(method), READ_OBJECT_##unnamed, whose},
+#include "journal/reads/calls.def"
     };
-    for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
-        if (answers[i].request == request) {
-            return answers[i].add;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        if (rows[i].request == request->descriptor) {
+            return rows[i];
         }
     }
-    return NULL;
+    return (struct call_row){.unnamed = READ_OBJECT_SCHOOL};
+}
+
+static enum read_object_kind unnamed_of(const ProtobufCMessage *request)
+{
+    return row_of(request).unnamed;
 }
 
 /* The rows of a class and of a group grow with each pupil who comes. */
@@ -414,20 +442,18 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
         return NULL; /* Most reads are diaries, so they take the shortest way. */
     }
     struct read_objects *objects = arena_alloc(arena, sizeof *objects);
-    answer_cb add_answer = reply != NULL ? find_answer(request->descriptor) : NULL;
+    answer_cb add_answer = row_of(request).add_answer;
     struct source source;
     if (objects == NULL) {
         return NULL;
     }
-    source_init(&source, reader, read_objects_number(request, "school"),
-        read_objects_number(request, "as_of_index"), arena);
+    source_init(&source, reader, values_named(request, "school"),
+        values_named(request, "as_of_index"), arena);
     read_objects_of_request(request, objects);
     if (add_answer != NULL) {
         objects->count = 0;
         add_answer(&source, request, reply, objects);
         finish(objects, READ_OBJECT_NONE);
-    } else if (request->descriptor == REQUEST(get_file)) {
-        add_owner(&source, (const void *)request, objects);
     }
     objects->index = source_index(&source);
     for (size_t i = 0; i < objects->count; i++) {

@@ -1,8 +1,8 @@
 /* Whose data a call gives out, for the record of reads (node/access_log/).
  *
  * A request names its object by its fields `pupil`, `person`, `page` and `class_id`. Without them
- * it counts as a read of the whole school. So a new call is never recorded too narrowly. Some calls
- * choose the people themselves, and then the answer says who they are.
+ * its row in calls.def says whether it reads the whole school. Some calls choose the people
+ * themselves, and then the answer says who they are.
  *
  * Threads: any. */
 #ifndef JOURNAL_READS_READ_OBJECTS_H
@@ -42,12 +42,9 @@ struct read_objects {
 /* What the request names. request may be NULL. */
 void read_objects_of_request(const ProtobufCMessage *request, struct read_objects *objects);
 
-/* What the answer holds, in the arena. reply may be NULL. Returns NULL if the request says all, and
- * also without memory. */
+/* What the answer holds, in the arena. reply is NULL for a stream. Returns NULL if the request says
+ * all, and also without memory. */
 const struct read_objects *read_objects_of_answer(const struct journal_reader *reader,
     const ProtobufCMessage *request, const ProtobufCMessage *reply, struct arena *arena);
-
-/* The field of this name, if it is one number of 64 bits. Otherwise 0. */
-uint64_t read_objects_number(const ProtobufCMessage *message, const char *name);
 
 #endif

@@ -211,7 +211,7 @@ static bool add(void *arg, const struct fact *fact)
     return own->address != NULL;
 }
 
-int reads_get_subscriptions(struct reading *reading, const void *request, void *reply)
+int reads_list_subscriptions(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__ListSubscriptionsRequest *asked = request;
     struct facts *facts = &reading->source.facts;

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "journal/reads/calls.h"
 #include "journal/reports/refresh.h"
 #include "journal/reports/table_files.h"
 #include "journal/rules/locks.h"
@@ -278,6 +279,7 @@ static bool may_run_any(const struct read_rights *access, const struct report *r
     return may;
 }
 
+/* Those that the actor may run with some arguments. */
 int reads_list_reports(struct reading *reading, const void *request, void *reply)
 {
     Zhurnal__V1__ListReportsResponse *out = reply;

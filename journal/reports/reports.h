@@ -30,7 +30,4 @@ int reports_use_tables(struct reading *reading, struct query *query, reports_use
 /* Reads one more piece for a caller who has gone. Returns true if more is left to read. */
 bool reports_fill_piece(const struct journal_reader *reader, uint64_t school, uint64_t disk_budget);
 
-/* ListReports: those that the actor may run with some arguments. */
-int reads_list_reports(struct reading *reading, const void *request, void *reply);
-
 #endif

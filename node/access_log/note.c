@@ -1,5 +1,5 @@
-/* Turns an answer into lines. The server tells of every call, so a call is recorded unless it is
- * named here as one that gives out nothing of a school. */
+/* Turns an answer into lines. The server tells of every call, so a call is recorded unless its
+ * row in journal/reads/calls.def is UNRECORDED. */
 #include "base/integer.h"
 #include "base/time/time_units.h"
 #include "journal/reports/catalogue.h"
@@ -18,15 +18,8 @@ enum { SEEN_FIRST = 1 << 10, SEEN_MAX = 1 << 20 };
 static bool is_recorded(const char *path)
 {
     static const char *const others[] = {
-        "JournalService/Append",
-        "FileService/PutFile",
-        "WitnessService/PutStatement",
-        "BackupService/CompareBackup",
-        "BackupService/ReportCopy",
-        "ClusterService/Status",
-        "ClusterService/ChangeMember",
-        "ClusterService/ExchangeOrders",
-        "ClusterService/SetLogKey",
+#define UNRECORDED(service, Method) #service "Service/" #Method,
+#include "journal/reads/calls.def"
     };
     if (strncmp(path, "/grpc.", strlen("/grpc.")) == 0 ||
         strncmp(path, "/zhurnal.peer.", strlen("/zhurnal.peer.")) == 0) {
@@ -253,7 +246,7 @@ void readers_note(struct readers *readers, struct rpc_call *call, const Protobuf
         read_objects_of_request(request, &named);
         note.objects = &named;
     } else if (request != NULL) {
-        note.as_of = read_objects_number(request, "as_of_index");
+        note.as_of = values_named(request, "as_of_index");
     }
     if (note.report[0] != '\0' && !is_narrowed(note.report, note.objects)) {
         static const struct read_objects all = {.count = 1, .at = {{.kind = READ_OBJECT_SCHOOL}}};
@@ -263,7 +256,7 @@ void readers_note(struct readers *readers, struct rpc_call *call, const Protobuf
         note_replay(readers, &note, (const void *)request);
         return;
     }
-    uint64_t school = request != NULL ? read_objects_number(request, "school") : 0;
+    uint64_t school = request != NULL ? values_named(request, "school") : 0;
     school = has_answer && read->school != 0 ? read->school : school;
     for (; note.objects != NULL; note.objects = note.objects->next) {
         note_school(readers, &note, school);

@@ -258,7 +258,6 @@ static int create_server(struct daemon *d, struct error *err)
         service_log_register(&d->service, d->server) != STATUS_OK ||
         service_report_register(&d->service, d->server) != STATUS_OK ||
         totals_service_register(&d->service, d->server) != STATUS_OK ||
-        service_account_register(&d->service, d->server) != STATUS_OK ||
         service_backup_register(&d->service, d->server) != STATUS_OK ||
         service_member_register(&d->service, d->server) != STATUS_OK ||
         service_proof_register(&d->service, d->server) != STATUS_OK ||

@@ -1,5 +1,4 @@
-/* The calls that list files: ListFiles, GetFileUse and ListBackupFiles. */
-#include "journal/reads/calls.h"
+/* ListBackupFiles. */
 #include "node/files/files_private.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
@@ -13,29 +12,6 @@ static int check_caller(const struct rpc_call *call, struct error *err)
     int status = backup_check_caller(rpc_call_context(call), rpc_call_identity(call), false, err);
     return status == STATUS_PRECONDITION ? STATUS_OK : status;
 }
-
-/* ---- ListFiles and GetFileUse ---- */
-
-static void take_use(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
-{
-    struct error err;
-    (void)encoded;
-    if (check_caller(call, &err) == STATUS_OK) {
-        read_answer(call, message);
-    } else {
-        error_set(&err, err.status,
-            "the use of all schools is for operators and auditors: a front end calls ListFiles");
-        read_fail(call, message, &err);
-    }
-}
-
-static const struct read_method reads[] = {
-    READ_METHOD("/zhurnal.v1.FileService/ListFiles", list_files, reads_list_files),
-    READ_METHOD_BY(
-        take_use, "/zhurnal.v1.FileService/GetFileUse", get_file_use, reads_get_file_use),
-};
-
-/* ---- ListBackupFiles ---- */
 
 struct listing {
     struct read read;
@@ -134,7 +110,5 @@ static const struct rpc_method list_method = {.path = "/zhurnal.v1.BackupService
 
 int files_lists_register(struct service *service, struct rpc_server *server)
 {
-    int status = rpc_server_register(server, &list_method, 1, service);
-    return status == STATUS_OK ? read_register(service, server, reads, sizeof reads / sizeof *reads)
-                               : status;
+    return rpc_server_register(server, &list_method, 1, service);
 }

@@ -1,8 +1,17 @@
-/* JournalService: Append, and the calls with which a front end reads. */
+/* Append, and each call that has a row READ in journal/reads/calls.def. The functions read_take_*()
+ * say which certificates may make such a call. */
 #include "journal/reads/calls.h"
 #include "node/service/access.h"
 #include "node/service/append.h"
+#include "node/service/backup.h"
+#include "node/service/epoch.h"
 #include "node/service/read.h"
+#include <zhurnal/v1/account.pb-c.h>
+#include <zhurnal/v1/cluster.pb-c.h>
+#include <zhurnal/v1/file.pb-c.h>
+#include <zhurnal/v1/notice.pb-c.h>
+#include <zhurnal/v1/report.pb-c.h>
+#include <zhurnal/v1/watch.pb-c.h>
 
 static void on_append(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -17,63 +26,104 @@ static const struct rpc_method append_method = {.path = "/zhurnal.v1.JournalServ
     .on_start = append_check_caller,
     .on_message = on_append};
 
-/* A portal checks cosignatures while nobody is signed in, so a front end need not name a person. */
-static void on_list_witnesses(
+/* ---- who may read ---- */
+
+static int check_front_end(
+    struct rpc_call *call, const ProtobufCMessage *message, struct error *err)
+{
+    return access_read_accounts(rpc_call_identity(call), values_named(message, "school"), err);
+}
+
+/* The answers hold hashes and addresses, so no person reads them. */
+static void read_take_front_ends(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
-    uint64_t school = ((const Zhurnal__V1__ListWitnessesRequest *)message)->school;
     struct error err;
-    if (access_read_accounts(rpc_call_identity(call), school, &err) == STATUS_OK) {
+    (void)encoded;
+    if (check_front_end(call, message, &err) != STATUS_OK) {
+        read_fail(call, message, &err);
+    } else {
+        read_answer(call, message);
+    }
+}
+
+/* A portal checks cosignatures while nobody is signed in, so a front end need not name a person. */
+static void read_take_checkers(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    struct error err;
+    if (check_front_end(call, message, &err) == STATUS_OK) {
         read_answer(call, message);
     } else {
-        read_take(call, message, encoded);
+        read_take_persons(call, message, encoded);
     }
 }
 
 /* An operator carries out erasures, so he may list them. The answers leave out all names for him.
  */
-static void on_erasures(
+static void read_take_erasers(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     const struct identity *identity = rpc_call_identity(call);
     if (identity != NULL && identity->kind == IDENTITY_OPERATOR) {
         read_answer(call, message);
     } else {
-        read_take(call, message, encoded);
+        read_take_persons(call, message, encoded);
     }
 }
 
-#define READ(call, message, function) \
-    READ_METHOD("/zhurnal.v1.JournalService/" call, message, function)
+/* As Status, it answers every caller except a node that is no member. */
+static void read_take_anybody(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    const struct service *service = rpc_call_context(call);
+    (void)encoded;
+    if (service->peers == NULL || peers_admit(service->peers, call)) {
+        read_answer(call, message);
+    }
+}
+
+/* Whoever may save a backup learns from it how many files each school has. */
+static void read_take_backups(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    struct error err;
+    (void)encoded;
+    int status = backup_check_caller(rpc_call_context(call), rpc_call_identity(call), false, &err);
+    if (status == STATUS_OK || status == STATUS_PRECONDITION) {
+        read_answer(call, message);
+    } else {
+        error_set(&err, status,
+            "the use of all schools is for operators and auditors: a front end calls ListFiles");
+        read_fail(call, message, &err);
+    }
+}
+
+/* Each listener of ListChanges is checked as his own watch would be. */
+static void read_take_listeners(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    const Zhurnal__V1__ListChangesRequest *request = (const void *)message;
+    const struct identity *caller = rpc_call_identity(call);
+    struct error err;
+    (void)encoded;
+    int status = access_watch_school(caller, request->school, &err);
+    for (size_t i = 0; status == STATUS_OK && i < request->n_listeners; i++) {
+        status =
+            access_read_schools(caller, request->listeners[i]->actor, &request->school, 1, &err);
+    }
+    if (status != STATUS_OK) {
+        read_fail(call, message, &err);
+    } else if (epoch_admit(call, request->epoch)) {
+        read_answer(call, message);
+    }
+}
 
 static const struct read_method reads[] = {
-    READ("GetAccess", get_access, reads_get_access),
-    READ("GetClass", get_class, reads_get_class),
-    READ("GetOverallMarks", get_overall_marks, reads_get_overall_marks),
-    READ("GetReportCard", get_report_card, reads_get_report_card),
-    READ("GetControl", get_control, reads_get_control),
-    READ("GetDiary", get_diary, reads_get_diary),
-    READ("GetHistory", get_history, reads_get_history),
-    READ("GetPage", get_page, reads_get_page),
-    READ("GetPerson", get_person, reads_get_person),
-    READ("GetRoster", get_roster, reads_get_roster),
-    READ("PreviewMerge", preview_merge, reads_preview_merge),
-    READ("GetSchool", get_school, reads_get_school),
-    READ("GetTimetable", get_timetable, reads_get_timetable),
-    READ("ListAbsences", list_absences, reads_list_absences),
-    READ("GetYearResults", get_year_results, reads_get_year_results),
-    READ("ListMessages", list_messages, reads_list_messages),
-    READ("ListPages", list_pages, reads_list_pages),
-    READ("ListPersons", list_persons, reads_list_persons),
-    READ("ListPrintouts", list_printouts, reads_list_printouts),
-    READ("ListRequests", list_requests, reads_list_requests),
-    READ("ListSessions", list_sessions, reads_list_sessions),
-    READ_METHOD_BY(
-        on_erasures, "/zhurnal.v1.JournalService/ListErasures", list_erasures, reads_list_erasures),
-    READ_METHOD_BY(
-        on_erasures, "/zhurnal.v1.JournalService/CountTexts", count_texts, reads_count_texts),
-    READ_METHOD_BY(on_list_witnesses, "/zhurnal.v1.JournalService/ListWitnesses", list_witnesses,
-        reads_list_witnesses),
+#define READ(service, Method, method, callers, ...) \
+    READ_METHOD(                                    \
+        read_take_##callers, "/zhurnal.v1." #service "Service/" #Method, method, reads_##method),
+#include "journal/reads/calls.def"
 };
 
 int service_journal_register(struct service *service, struct rpc_server *server)

@@ -45,19 +45,13 @@ const Zhurnal__V1__Actor *read_actor(const ProtobufCMessage *request)
     return *(const Zhurnal__V1__Actor *const *)field_of(request, "actor", &nobody);
 }
 
-static uint64_t number_of(const ProtobufCMessage *request, const char *name)
-{
-    static const uint64_t zero = 0;
-    return *(const uint64_t *)field_of(request, name, &zero);
-}
-
 void read_fail(struct rpc_call *call, const ProtobufCMessage *request, const struct error *err)
 {
     if (err->status == STATUS_DENIED) {
         const struct identity *identity = rpc_call_identity(call);
         log_warn("a read was refused: call=%s caller=%s school=%" PRIu64,
             rpc_call_method(call)->path, identity != NULL ? identity->name : "",
-            number_of(request, "school"));
+            values_named(request, "school"));
     }
     rpc_call_state_age(call, read_call_age_ms);
     rpc_call_fail(call, err);
@@ -303,7 +297,7 @@ void read_at_min_index(struct read *read)
     static const struct error far = {.status = STATUS_UNAVAILABLE,
         .text = "this node is catching up, and lacks the entry at min_index: use another node"};
     const struct driver_status driver = group_status(read->service->group).driver;
-    uint64_t index = number_of(read->request, "min_index");
+    uint64_t index = values_named(read->request, "min_index");
     if (driver.install_to != 0 && index > driver.applicable) {
         rpc_call_fail(read->call, &far); /* The copy may take hours. */
     } else {
@@ -326,11 +320,11 @@ void read_answer(struct rpc_call *call, const ProtobufCMessage *message)
     }
 }
 
-void read_take(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+void read_take_persons(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
-    (void)encoded;
     struct error err;
-    uint64_t school = number_of(message, "school");
+    const uint64_t school = values_named(message, "school");
+    (void)encoded;
     if (access_read_schools(rpc_call_identity(call), read_actor(message), &school, 1, &err) !=
         STATUS_OK) {
         read_fail(call, message, &err);

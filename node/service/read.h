@@ -1,13 +1,9 @@
-/* Calls that read. Each is one function (journal/reads/calls.h) and one row of a table:
+/* Calls that read. Most are one function and one row of journal/reads/calls.def.
  *
- *     static const struct read_method reads[] = {
- *         READ_METHOD("/zhurnal.v1.JournalService/GetPage", get_page, reads_get_page),
- *     };
- *
- * read_take() does the rest. It checks that the caller may read the school, waits until this node
- * is as fresh as the header zhurnal-max-age-ms demands and has applied min_index, runs the function
- * on the pool, and sends its reply with its age. If the call ends before the function has started,
- * the function does not run.
+ * A function such as read_take_persons() checks the caller, and read_answer() does the rest. It
+ * waits until this node is as fresh as the header zhurnal-max-age-ms demands and has applied
+ * min_index, runs the function on the pool, and sends its reply with its age. If the call ends
+ * before the function has started, the function does not run.
  *
  * struct read is for calls that answer in pieces, such as Replay.
  *
@@ -19,6 +15,7 @@
 #include "journal/reads/shared/reading.h"
 #include "node/service/fresh.h"
 #include "node/service/service.h"
+#include "proto/codec/values.h"
 
 enum {
     READ_ARENA_LIMIT = READING_ARENA_LIMIT,
@@ -33,10 +30,8 @@ struct read_method {
     struct reading_call reading; /* Runs on the pool. */
 };
 
-/* The request must have the fields actor, school and min_index, and the reply index. */
-#define READ_METHOD(name, message, function) READ_METHOD_BY(read_take, name, message, function)
-/* The same, for calls whose right to read is checked otherwise. */
-#define READ_METHOD_BY(take, name, message, function)                            \
+/* `take` checks the caller, and calls read_answer(). The reply must have the field index. */
+#define READ_METHOD(take, name, message, function)                               \
     {                                                                            \
         .rpc = {.path = (name),                                                  \
             .kind = RPC_UNARY,                                                   \
@@ -52,8 +47,9 @@ struct read_method {
 int read_register(struct service *service, struct rpc_server *server,
     const struct read_method *methods, size_t count);
 
-void read_take(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded);
-/* The same after the caller's right to read was checked otherwise. */
+/* The usual `take`: for auditors, and for front ends that name an actor. */
+void read_take_persons(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded);
 void read_answer(struct rpc_call *call, const ProtobufCMessage *message);
 
 /* STATUS_UNAVAILABLE: the views are being rebuilt. They lack people's rights and passwords, and the

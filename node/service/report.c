@@ -1,6 +1,5 @@
 /* ReportService. The first report of a school fills its tables, piece by piece: each
  * piece is one job of the pool, so other reads take their turn. */
-#include "journal/person/export_person.h"
 #include "journal/reports/reports.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
@@ -117,14 +116,7 @@ static const struct rpc_method run_method = {.path = "/zhurnal.v1.ReportService/
     .on_writable = on_writable,
     .on_done = read_on_done};
 
-static const struct read_method reads[] = {
-    READ_METHOD("/zhurnal.v1.ReportService/ListReports", list_reports, reads_list_reports),
-    READ_METHOD("/zhurnal.v1.ReportService/ExportPerson", export_person, reads_export_person),
-};
-
 int service_report_register(struct service *service, struct rpc_server *server)
 {
-    int status = rpc_server_register(server, &run_method, 1, service);
-    return status == STATUS_OK ? read_register(service, server, reads, sizeof reads / sizeof *reads)
-                               : status;
+    return rpc_server_register(server, &run_method, 1, service);
 }

@@ -155,7 +155,6 @@ int service_cluster_register(struct service *service, struct rpc_server *server)
 int service_member_register(struct service *service, struct rpc_server *server);
 int service_orders_register(struct service *service, struct rpc_server *server);
 int service_report_register(struct service *service, struct rpc_server *server);
-int service_account_register(struct service *service, struct rpc_server *server);
 int service_backup_register(struct service *service, struct rpc_server *server);
 int service_proof_register(struct service *service, struct rpc_server *server);
 int service_signing_register(struct service *service, struct rpc_server *server);

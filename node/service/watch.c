@@ -1,7 +1,6 @@
 /* WatchChanges tells a front end what to read again. It looks at each entry of its school once that
  * has been applied, sends what the actor may know of it, and sleeps until the school has another.
  * WatchSchool only says that there is one. Its caller then asks ListChanges who hears of it. */
-#include "journal/reads/calls.h"
 #include "journal/reads/shared/recorded.h"
 #include "journal/reads/watch_changes.h"
 #include "node/service/access.h"
@@ -261,26 +260,6 @@ static void on_watch_school(
     }
 }
 
-/* Each listener is checked as his own watch would be. */
-static void on_list_changes(
-    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
-{
-    const Zhurnal__V1__ListChangesRequest *request = (const void *)message;
-    const struct identity *caller = rpc_call_identity(call);
-    struct error err;
-    (void)encoded;
-    int status = access_watch_school(caller, request->school, &err);
-    for (size_t i = 0; status == STATUS_OK && i < request->n_listeners; i++) {
-        status =
-            access_read_schools(caller, request->listeners[i]->actor, &request->school, 1, &err);
-    }
-    if (status != STATUS_OK) {
-        read_fail(call, message, &err);
-    } else if (epoch_admit(call, request->epoch)) {
-        read_answer(call, message);
-    }
-}
-
 static void on_writable(struct rpc_call *call)
 {
     struct read *read = rpc_call_user(call);
@@ -302,8 +281,5 @@ int service_watch_register(struct service *service, struct rpc_server *server)
         STREAM("/zhurnal.v1.JournalService/WatchChanges", watch_changes),
         STREAM("/zhurnal.v1.WatchService/WatchSchool", watch_school),
     };
-    static const struct read_method list = READ_METHOD_BY(
-        on_list_changes, "/zhurnal.v1.WatchService/ListChanges", list_changes, reads_list_changes);
-    int status = rpc_server_register(server, streams, sizeof streams / sizeof *streams, service);
-    return status == STATUS_OK ? read_register(service, server, &list, 1) : status;
+    return rpc_server_register(server, streams, sizeof streams / sizeof *streams, service);
 }

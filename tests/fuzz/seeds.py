@@ -6,6 +6,7 @@ It takes the requests of the lifelike school, and the certificates and files of 
 founded its cluster. The formats are those that the targets in this folder describe."""
 import gzip
 import pathlib
+import re
 import ssl
 import struct
 import subprocess
@@ -18,7 +19,7 @@ from alone import Node, append, entry_pb2, journal_pb2, lesson_pb2, log_pb2, sch
 import lists  # noqa: E402
 from google.protobuf import json_format, message_factory  # noqa: E402
 from zhurnal.peer.v1 import peer_pb2 as peer  # noqa: E402
-from zhurnal.v1 import order_pb2, reads_pb2  # noqa: E402
+from zhurnal.v1 import order_pb2, reads_pb2, watch_pb2  # noqa: E402
 from zhurnal.v1 import account_pb2, backup_pb2, cluster_pb2, file_pb2, notice_pb2, proof_pb2, report_pb2  # noqa: E402
 
 OUT = pathlib.Path(sys.argv[1])
@@ -39,12 +40,10 @@ SERVICES = [
     report_pb2.DESCRIPTOR.services_by_name["ReportService"],
     proof_pb2.DESCRIPTOR.services_by_name["WitnessService"]]
 CONTRACT = [method for service in SERVICES for method in service.methods]
+WATCHES = list(watch_pb2.DESCRIPTOR.services_by_name["WatchService"].methods)
 REFLECTION, PACKED = 255, 32  # A method and a flag of fuzz_server.c.
 # The calls of fuzz_journal.c.
-READS = ["GetClass", "GetControl", "GetCredential", "GetDiary", "GetAccess", "GetHistory", "ListMessages", "ListNotices",
-         "GetPage", "ListPages", "GetPerson", "ListPersons", "GetSchool", "ListSubscriptions", "GetTimetable",
-         "GetRoster", "SampleCredentials", "PreviewMerge", "ListWitnesses", "ListFiles", "ListRequests",
-         "ListErasures", "CountTexts", "ExportPerson", "GetYearResults", "ListAbsences"]
+READS = re.findall(r"^READ\(\w+, +(\w+)", (TESTS.parent / "journal/reads/calls.def").read_text(encoding="utf-8"), re.M)
 READ, AUDITOR = 0x80, 0x40
 # Of tests/lib/rules_fixture.h.
 PEOPLE = {"HEAD": 11, "DEPUTY": 12, "SECRETARY": 13, "SUBJECT_TEACHER": 21, "CLASS_TEACHER": 23, "GUARDIAN": 31, "PUPIL": 41,
@@ -84,7 +83,7 @@ def number_of(method):
 
 def query(method, known):
     """A request of this method, with what is known for each of its fields."""
-    kind = next(each.input_type for each in CONTRACT if each.name == method)
+    kind = next(each.input_type for each in CONTRACT + WATCHES if each.name == method)
     request = message_factory.MessageFactory().GetPrototype(kind)()
     for field in kind.fields:
         value = known.get(field.name)

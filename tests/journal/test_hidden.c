@@ -220,7 +220,7 @@ static const struct question QUESTIONS[] = {
     ASK(list_notices, reads_list_notices, "'after_index': 1,"),
     ASK(list_notices, reads_list_notices,
         "'with_all_topics': true, 'digest': {'hour': 18, 'through_index': 1000},"),
-    ASK(list_subscriptions, reads_get_subscriptions, "'person': 31,"),
+    ASK(list_subscriptions, reads_list_subscriptions, "'person': 31,"),
     ASK(get_credential, reads_get_credential, LOGIN ","),
     ASK(sample_credentials, reads_sample_credentials, ""),
 };

@@ -313,7 +313,7 @@ static const Zhurnal__V1__Subscription *read_subscription(struct rules_fixture *
     Zhurnal__V1__ListSubscriptionsRequest request = ZHURNAL__V1__LIST_SUBSCRIPTIONS_REQUEST__INIT;
     request.person = GUARDIAN;
     const Zhurnal__V1__ListSubscriptionsResponse *reply =
-        views_read_as(f, 0, 0, VIEWS_CALL(list_subscriptions, reads_get_subscriptions), &request);
+        views_read_as(f, 0, 0, VIEWS_CALL(list_subscriptions, reads_list_subscriptions), &request);
     assert_int_equal(reply->n_subscriptions, 1);
     return reply->subscriptions[0];
 }

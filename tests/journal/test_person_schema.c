@@ -319,13 +319,13 @@ static void find_names(const struct search *s, const ProtobufCMessage *message, 
 {
     for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
         const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
-        const struct said_values values = said_values(message, field);
+        const struct values values = values_of(message, field);
         for (size_t k = 0; k < values.count; k++) {
             if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
-                find_names(s, said_pointer(values, k), n);
+                find_names(s, values_pointer(values, k), n);
             } else if (field->type == PROTOBUF_C_TYPE_FIXED64 && form_names_a_person(field)) {
-                n->pupil |= said_number(values, k) == s->pupil;
-                n->others |= is_other_family(s, said_number(values, k));
+                n->pupil |= values_number(values, k) == s->pupil;
+                n->others |= is_other_family(s, values_number(values, k));
             }
         }
     }

@@ -44,7 +44,7 @@ static const char *devices(struct rules_fixture *f, bool with_push)
     request.person = GUARDIAN;
     request.with_push = with_push;
     const Zhurnal__V1__ListSubscriptionsResponse *reply =
-        views_read_as(f, 0, 0, VIEWS_CALL(list_subscriptions, reads_get_subscriptions), &request);
+        views_read_as(f, 0, 0, VIEWS_CALL(list_subscriptions, reads_list_subscriptions), &request);
     assert_true(reply->n_subscriptions < sizeof text);
     for (size_t i = 0; i < reply->n_subscriptions; i++) {
         text[i] = (char)('0' + reply->subscriptions[i]->device);

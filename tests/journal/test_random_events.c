@@ -60,7 +60,9 @@ static bool read_randomly(struct random_school *s, reading_cb reading,
     struct school_draft *memory = ledger_begin(&s->f->ledger, 0);
     ProtobufCMessage *request = draft_message(memory, asks);
     random_fields_change(&s->fields, request, 1 + below(s, 2));
-    *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
+    if (field_of(request, "school") != NULL) {
+        *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
+    }
     if (field_of(request, "actor") != NULL) {
         draft_set_actor(memory, below(s, 2) == 0 ? HEAD : random_fields_id(&s->fields, ""), 0);
         *(void **)field_of(request, "actor") = &memory->actor;

@@ -274,7 +274,6 @@ static void open_server(struct fixture *f)
     assert_int_equal(service_log_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_report_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(totals_service_register(&f->service, f->server), STATUS_OK);
-    assert_int_equal(service_account_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_backup_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_cluster_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_orders_register(&f->service, f->server), STATUS_OK);

@@ -88,9 +88,9 @@ static void take_any(struct rpc_call *call, const ProtobufCMessage *message, str
 }
 
 static struct read_method methods[] = {
-    READ_METHOD("/test.Reads/Get", get_page, answer),
-    READ_METHOD("/test.Reads/Count", count_texts, answer_nothing),
-    READ_METHOD_BY(take_any, "/test.Reads/Credential", get_credential, answer_nothing),
+    READ_METHOD(read_take_persons, "/test.Reads/Get", get_page, answer),
+    READ_METHOD(take_any, "/test.Reads/Count", count_texts, answer_nothing),
+    READ_METHOD(take_any, "/test.Reads/Credential", get_credential, answer_nothing),
 };
 
 /* ---- the fixture ---- */

@@ -23,7 +23,7 @@ NEWCOMER, TWIN, OTHER_SCHOOL = 40, 41, 78
 # Each other method of the contract must leave a line. Add one here only if it gives out nothing of a school.
 NOT_RECORDED = {"CompareBackup", "ReportCopy",
                 "Append", "PutFile", "PutStatement", "Status", "ChangeMember", "ExchangeOrders", "SetLogKey"}
-# A call that is here by mistake would show each parent as a reader of every child. read_objects.c names the others.
+# A call that is here by mistake would show each parent as a reader of every child. calls.def names the others.
 OF_EVERYBODY = {"GetRoster", "Replay"}
 DENIED, INVALID = grpc.StatusCode.PERMISSION_DENIED, grpc.StatusCode.INVALID_ARGUMENT
 count = Count()

@@ -5,10 +5,10 @@
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/diary_hours.h"
-#include "journal/reads/read_objects.h"
 #include "journal/reads/shared/results.h"
 #include "journal/rules/deadlines.h"
 #include "proto/codec/guard.h"
+#include "proto/codec/values.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -405,7 +405,7 @@ int question_answer_add(struct question_answer *answer, const struct question_ca
 
 uint64_t question_answer_index(const struct question_answer *answer)
 {
-    return read_objects_number(answer->message, "index");
+    return values_named(answer->message, "index");
 }
 
 uint32_t question_answer_next_day(const struct question_answer *answer)

@@ -6,6 +6,7 @@ import {answerOf, BACKGROUND, fresh, link, onLink, whole} from './api.js';
 import {addDays, dayOf, monday, now, today} from './dates.js';
 import * as device from './device.js';
 import {endsOf, gradeOf, grantsOf, isOtherYear, me, periodFor, periodsOf, school} from './me.js';
+import {EVENTS} from './rows.js';
 import * as store from './store.js';
 import {passRefusal} from './store.js';
 import * as vault from './vault.js';
@@ -28,40 +29,25 @@ const PROGRESS = 'ahead';
 
 // ---- which copies a change makes stale ----
 
-// Kinds of events, by their numbers in docs/api/events.md.
-const LESSON_HELD = 123,
-	HOMEWORK_SET = 129,
-	OF_LESSON = [LESSON_HELD, 126, HOMEWORK_SET, 130, 131, 132, 133, 134],
-	OF_PUPIL = [...OF_LESSON, 128, 140, 195, 236];
-/** The calls whose answers show these kinds. Any other kind may change every answer. @type {[number[], RegExp][]} */
-const SHOWN_BY = [
-	[[...OF_LESSON, 113, 140], /Get(Page|Timetable|Class|Diary)/], // also the plan of topics, and final marks
-	[[114, 124, 224], /Get(Page|Timetable|Diary)/], // the timetable, cancelled and moved lessons
-	[[125, 225], /Get(Timetable|Diary)/], // substitutes
-	[[128], /Get(Person|Class|Diary)|ListAbsences/], // the reason of an absence
-	[[195], /ListAbsences/],
-	[[135, 136], /ListMessages/],
-	[[236], /GetDiary/], // a parent's signature
-	[[141, 142, 242, 143, 144], /GetControl/], // remarks and sign-offs
-	// Papers, notices, files, passwords, witnesses, requests for data, and the cluster.
-	[[147, 149, 150, 151, 152, 159, 164, 165, 166, 167, 169, 249, 250, 251, 259, 262, 266, 269], /^$/]
-];
 const isTaught = (/** @type {Message} */ grant) => ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'].includes(grant.role);
 
 /** @param {Change} change @param {{method: string, request: Message, copy: Message}} stored @param {Message[]} grants */
 function concerns({kind, page, pupil, day = 0}, {method, request, copy}, grants) {
-	const whose = request.pupil || request.person;
-	if (SHOWN_BY.some(([kinds, calls]) => kinds.includes(kind) && !calls.test(method))) return false;
+	const whose = request.pupil || request.person,
+		row = EVENTS[kind];
 	if (page && request.page && page !== request.page) return false;
-	if (pupil && whose && pupil !== whose && OF_PUPIL.includes(kind)) return false;
-	if (!OF_LESSON.includes(kind)) return true;
+	// A newer node may tell of a kind that this release does not know.
+	if (!row || row.shownBy === '*') return true;
+	if (!row.shownBy.split(' ').includes(method)) return false;
+	if (pupil && whose && pupil !== whose && (row.isAtLesson || row.namesPupil)) return false;
+	if (!row.isAtLesson) return true;
 	if (method === 'GetTimetable' && (request.classId || request.teacher || !grants.some(g => g.page === page))) return false;
-	if (method === 'GetTimetable' && !request.withGaps && kind !== LESSON_HELD) return false;
+	if (method === 'GetTimetable' && !request.withGaps && row.name !== 'lesson_held') return false;
 	if (method === 'GetClass' && !copy.pages?.some((/** @type {Message} */ p) => p.page === page)) return false;
 	const period = school.periods.find(p => p.period === request.period),
 		[fromDay, toDay] = period ? [period.firstDay, period.lastDay] : [request.fromDay, request.toDay],
 		// A lesson moves the plan of topics on, and its homework stands at a later one.
-		isShownLater = !period && [LESSON_HELD, HOMEWORK_SET].includes(kind);
+		isShownLater = !period && ['lesson_held', 'homework_set'].includes(row.name);
 	return (!toDay || day <= toDay) && (isShownLater || day >= (fromDay || 0));
 }
 /** @param {{method: string, request: Message, copy: Message}} stored @param {News} news */

@@ -1,5 +1,6 @@
 // Turns a summary of ListReads into the rows of «Кто читал».
 import {ROLE} from '../lib/me.js';
+import {CALLS} from '../lib/rows.js';
 
 /**
  * @typedef {{timeMs: string, certificate: string, call: string, status: string, reader?: string, readerName?: string,
@@ -8,42 +9,6 @@ import {ROLE} from '../lib/me.js';
  *   rank: number}} Row
  */
 
-/** @type {Record<string, string>} */
-const CALLS = {
-	GetDiary: 'дневник',
-	GetPerson: 'карточка',
-	GetPage: 'страницы журнала',
-	GetControl: 'страницы журнала',
-	GetClass: 'итоги класса',
-	GetYearResults: 'итоги года',
-	GetOverallMarks: 'расчёт итоговых',
-	GetReportCard: 'табель',
-	ListAbsences: 'сообщения семьи о пропусках',
-	GetHistory: 'история записи',
-	ListSessions: 'записи одного входа',
-	GetTimetable: 'расписание',
-	ListPages: 'список предметов',
-	ListPersons: 'список людей',
-	GetRoster: 'список людей',
-	PreviewMerge: 'карточка',
-	ListMessages: 'сообщения',
-	ListPrintouts: 'заявки на печать',
-	ListNotices: 'уведомления',
-	ListSubscriptions: 'адреса для уведомлений',
-	GetCredential: 'проверка входа',
-	WatchChanges: 'новые записи',
-	ListChanges: 'новые записи',
-	RunReport: 'отчёты',
-	GetTotals: 'таблица школ района',
-	ExportPerson: 'выписка',
-	GetFile: 'файл задания',
-	ListRequests: 'запросы о данных',
-	ListErasures: 'запросы о данных',
-	CountTexts: 'запросы о данных',
-	Replay: 'все записи школы',
-	SaveBackup: 'резервная копия',
-	ListReads: 'список читавших'
-};
 /** @type {Record<string, string>} */
 const CALLERS = {
 	frontend: 'Портал или программа школы',
