@@ -1,0 +1,477 @@
+/* The promises that hold for every event and every read call. The tests walk both tables, so they
+ * cover a new row by themselves, and a failure says which field of which row is wrong. */
+#include "journal/coverage.h"
+#include "journal/entry/kind.h"
+#include "journal/reads/list_reads.h"
+#include "journal/reads/read_objects.h"
+#include "journal/reads/shared/recorded.h"
+#include "proto/codec/encode.h"
+#include "tests/lib/planted.h"
+#include "tests/lib/test.h"
+
+#include <glob.h>
+
+#define ROLE(name)     ZHURNAL__V1__ROLE__ROLE_##name
+#define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
+
+enum { TWIN = 60 };
+
+/* What a walk has met, so that none passes because it has met nothing. */
+static unsigned met;
+
+static void walk(void (*each)(struct planted *p), unsigned least_met)
+{
+    met = 0;
+    assert_true(planted_each(each) >= events_count);
+    assert_int_equal(planted_faults, 0);
+    assert_in_range(met, least_met, UINT32_MAX);
+}
+
+static size_t number_of(const struct read_call *call)
+{
+    size_t i = 0;
+    while (read_calls[i].request != call->request) {
+        i++;
+    }
+    return i;
+}
+
+static struct bytes encoded(const struct answered *answered)
+{
+    struct bytes bytes;
+    assert_true(encode_message(answered->reply, answered->arena, &bytes));
+    return bytes;
+}
+
+static bool shows(const struct answered *answered, const char *text)
+{
+    const struct bytes bytes = encoded(answered);
+    return bytes.size > 0 && memmem(bytes.data, bytes.size, text, strlen(text)) != NULL;
+}
+
+static void ask(struct planted *p, uint64_t actor, bool (*is_asked)(const struct read_call *),
+    void (*check)(void *arg, const struct answered *answered))
+{
+    struct every_request every = planted_requests(p, actor);
+    every.is_asked = is_asked;
+    every.check = check;
+    every_request_ask(&every);
+}
+
+/* ---- erasure ---- */
+
+static void erase_pupil(struct planted *p)
+{
+    static Zhurnal__V1__TextCategory all[] = {CATEGORY(NAME), CATEGORY(CONTACT), CATEGORY(NOTE)};
+    struct rules_fixture *f = p->school.f;
+    for (uint64_t class_id = CLASS; class_id <= OTHER_CLASS; class_id++) {
+        struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), TUESDAY);
+        Zhurnal__V1__PupilLeft *left = DRAFT_ADD(draft, pupil_left, PUPIL_LEFT);
+        left->pupil = p->pupil;
+        left->class_id = class_id;
+        (void)rules_end(f); /* She is in one of them, unless she has left already. */
+    }
+    struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), MONDAY);
+    Zhurnal__V1__TextsBlocked *blocked = DRAFT_ADD(draft, texts_blocked, TEXTS_BLOCKED);
+    blocked->person = p->pupil;
+    blocked->n_categories = sizeof all / sizeof *all;
+    blocked->categories = all;
+    blocked->reason = ZHURNAL__V1__ERASURE_REASON__ERASURE_REASON_UNLAWFUL;
+    assert_int_equal(rules_end_at(f, 20261201, AT(9, 0)), 0);
+    const struct rules_event block = rules_event(f, 1);
+    draft = rules_begin(f, HEAD, ROLE(HEAD), MONDAY);
+    Zhurnal__V1__TextsErased *act = DRAFT_ADD(draft, texts_erased, TEXTS_ERASED);
+    act->blocked = rules_ref(draft, &block);
+    act->act_number = draft_text(draft, "1");
+    assert_int_equal(rules_end_at(f, 20261205, AT(9, 0)), 0);
+}
+
+/* The scrub of the log, of backups and of Replay asks the same question. */
+static void check_log(struct planted *p, const struct planted_entry *entry)
+{
+    struct txn txn;
+    struct log_reader log;
+    struct record record;
+    struct coverage_parts parts;
+    size_t count = 0;
+    txn_begin_read(&txn, &p->school.f->journal.views.env);
+    log_reader_open(&log, &p->school.f->ledger.log);
+    assert_true(log_read(&log, entry->index, &record));
+    (void)entry_sealed(record.payload, &p->arena, &count);
+    assert_int_equal(
+        coverage_of_record(&txn, &p->school.f->journal, &record, &p->arena, &parts), STATUS_OK);
+    for (size_t part = 1; part <= count; part++) {
+        met += entry->is_personal;
+        /* What refers to another event may be about her by that one. */
+        if (coverage_of_part(&parts, part) == COVERAGE_ERASED
+                ? !entry->is_personal && p->row->refers_to == NULL
+                : entry->is_personal) {
+            planted_fault(p, "the erasure of the pupil %s: correct .texts in its row",
+                entry->is_personal ? "leaves her text in the log" : "takes a text of others");
+        }
+    }
+    assert_int_equal(log_reader_close(&log), STATUS_OK);
+    txn_abort(&txn);
+}
+
+static void check_erased(void *p, const struct answered *answered)
+{
+    if (shows(answered, PLANTED_PERSONAL)) {
+        planted_fault(p, "%s shows an erased text", answered->call->name);
+    }
+}
+
+static void try_erasure(struct planted *p)
+{
+    planted_take_all_steps(p);
+    erase_pupil(p);
+    for (size_t i = 0; i < p->count; i++) {
+        check_log(p, &p->entries[i]);
+    }
+    ask(p, 0, NULL, check_erased);
+}
+
+static void a_planted_text_is_gone_after_erasure(void **state)
+{
+    (void)state;
+    walk(try_erasure, 100);
+}
+
+/* ---- strangers ---- */
+
+static bool is_for_persons(const struct read_call *call)
+{
+    return strcmp(call->callers, "front_ends") != 0;
+}
+
+/* The staff reads all timetables, where a pupil's own page has her name. */
+static void check_teacher(void *arg, const struct answered *answered)
+{
+    const struct planted *p = arg;
+    const bool is_name =
+        p->row->texts == TEXTS_OF_NAME && answered->call->reading == reads_get_timetable;
+    if (!is_name && shows(answered, PLANTED_PERSONAL)) {
+        planted_fault(p, "%s shows her text to a teacher of another class", answered->call->name);
+    }
+}
+
+static void check_family(void *p, const struct answered *answered)
+{
+    if (shows(answered, PLANTED_PERSONAL) || shows(answered, PLANTED_REASON)) {
+        planted_fault(p, "%s shows %s to another family", answered->call->name,
+            shows(answered, PLANTED_PERSONAL) ? "her text" : "the staff's reason");
+    }
+}
+
+static void count_shown(void *p, const struct answered *answered)
+{
+    (void)p;
+    met += shows(answered, PLANTED_PERSONAL);
+}
+
+static bool is_history(const struct read_call *call)
+{
+    return call->reading == reads_get_history;
+}
+
+static void try_strangers(struct planted *p)
+{
+    for (unsigned step = 0; step < PLANTED_STEPS; step++) {
+        if (planted_take_step(p, step)) {
+            ask(p, FAR_TEACHER, is_for_persons, check_teacher);
+            ask(p, VERA, is_for_persons, check_family);
+            ask(p, VERAS_MOTHER, is_for_persons, check_family);
+        }
+    }
+    ask(p, 0, is_history, count_shown);
+}
+
+static void a_stranger_sees_it_in_no_answer_and_no_version(void **state)
+{
+    (void)state;
+    walk(try_strangers, 100);
+}
+
+/* ---- merges ---- */
+
+struct merged {
+    struct planted *p;
+    uint64_t dropped;
+    const struct answered *answered;
+};
+
+/* Of recorded_each(), which gives the facts as rules and readers see them. */
+static bool check_fact(void *arg, uint32_t k, const struct fact *fact)
+{
+    const struct merged *m = arg;
+    (void)k;
+    for (size_t at = offsetof(struct fact, ids); at < sizeof *fact; at += sizeof(uint64_t)) {
+        const uint64_t id = *(const uint64_t *)((const char *)fact + at);
+        met += id == TWIN;
+        if (id == m->dropped && event_table_tie(fact) != PERSONS_UNMERGED) {
+            planted_fault(m->p, "its fact keeps a dropped id: add PERSON_AT() to .persons");
+        }
+    }
+    return true;
+}
+
+/* A dropped id keeps its name, and the journal goes on saying who wrote something, who was merged,
+ * and whose texts were blocked. */
+static bool may_name_dropped(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
+{
+    static const char *const places[] = {"PersonsMerged.dropped", "PersonsMerged.person",
+        "MergedPerson.person", "Person.person", "PersonRecords.person", "PersonRegistered.person",
+        "PersonUpdated.person", "TextsBlocked.person"};
+    char place[128];
+    (void)snprintf(place, sizeof place, "%s.%s", message->descriptor->short_name, field->name);
+    bool may = strcmp(field->name, "author") == 0;
+    for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+        may |= strcmp(place, places[i]) == 0;
+    }
+    return may;
+}
+
+static void check_id(
+    void *arg, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
+{
+    const struct merged *m = arg;
+    if (field->type == PROTOBUF_C_TYPE_FIXED64 && *(uint64_t *)place == m->dropped &&
+        !may_name_dropped(message, field)) {
+        planted_fault(m->p, "%s has a dropped id in %s.%s", m->answered->call->name,
+            message->descriptor->short_name, field->name);
+    }
+}
+
+static void check_merged(void *arg, const struct answered *answered)
+{
+    struct merged *m = arg;
+    m->answered = answered;
+    every_value(answered->reply, check_id, m);
+    if (answered->call->reading == reads_get_school) { /* It is asked once. */
+        struct source source;
+        source_init(&source, answered->reader, LEDGER_SCHOOL, 0, answered->arena);
+        assert_true(recorded_each(&source, m->p->entries[m->p->count - 1].index, check_fact, m));
+    }
+}
+
+static void drop(struct planted *p, uint64_t dropped)
+{
+    if (!planted_take_step(p, PLANTED_RECORD)) {
+        return;
+    }
+    struct school_draft *draft = rules_begin(p->school.f, HEAD, ROLE(HEAD), MONDAY);
+    Zhurnal__V1__PersonRegistered *twin = DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
+    twin->person = TWIN;
+    Zhurnal__V1__PersonsMerged *merge = DRAFT_ADD(draft, persons_merged, PERSONS_MERGED);
+    merge->person = TWIN;
+    merge->dropped = dropped;
+    const enum rule rule = rules_end(p->school.f);
+    if (rule != 0) {
+        assert_int_equal(rule, RULE_PAGE_LOCKED);
+        return;
+    }
+    struct merged merged = {.p = p, .dropped = dropped};
+    struct every_request every = planted_requests(p, 0);
+    every.persons[dropped == GUARDIAN ? 3 : 0] = TWIN;
+    every.check = check_merged;
+    every.arg = &merged;
+    every_request_ask(&every);
+}
+
+static void drop_pupil(struct planted *p)
+{
+    drop(p, p->pupil);
+}
+
+static void drop_guardian(struct planted *p)
+{
+    drop(p, GUARDIAN);
+}
+
+static void no_dropped_id_remains_after_a_merge(void **state)
+{
+    (void)state;
+    walk(drop_pupil, 20);
+    walk(drop_guardian, 1);
+}
+
+/* ---- the record of reads ---- */
+
+static bool answers_of_call[READ_CALLS];
+
+static void find_pupils(
+    void *found, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
+{
+    const uint64_t id = field->type == PROTOBUF_C_TYPE_FIXED64 ? *(uint64_t *)place : 0;
+    (void)message;
+    *(unsigned *)found |= id >= ANNA && id <= VERA ? 1U << (id - ANNA) : 0;
+}
+
+/* Whether «Кто читал» of this pupil lists a line with one of these objects. */
+static bool is_listed(
+    const struct answered *answered, const struct read_objects *objects, uint64_t pupil)
+{
+    Zhurnal__V1__ListReadsRequest request = ZHURNAL__V1__LIST_READS_REQUEST__INIT;
+    Zhurnal__Peer__V1__ScanReadsRequest filter = ZHURNAL__PEER__V1__SCAN_READS_REQUEST__INIT;
+    struct journal_reader auditor = *answered->reader;
+    struct error err;
+    bool is_found = false;
+    auditor.caller = &ledger_auditor;
+    request.school = LEDGER_SCHOOL;
+    request.pupil = pupil;
+    assert_int_equal(list_reads_filter(&auditor, &request, answered->arena, &filter, &err), 0);
+    for (; objects != NULL; objects = objects->next) {
+        for (size_t i = 0; i < objects->count * filter.n_objects; i++) {
+            const struct read_object *object = &objects->at[i / filter.n_objects];
+            const Zhurnal__Peer__V1__ScannedObject *wanted = filter.objects[i % filter.n_objects];
+            is_found |= wanted->kind == object->kind && wanted->id == object->id;
+        }
+    }
+    return is_found;
+}
+
+static void check_record(void *arg, const struct answered *answered)
+{
+    const struct planted *p = arg;
+    struct read_objects named;
+    unsigned pupils = shows(answered, PLANTED_PERSONAL) ? 1U << (p->pupil - ANNA) : 0;
+    const struct read_objects *objects = read_objects_of_answer(
+        answered->reader, answered->request, answered->reply, answered->arena);
+    read_objects_of_request(answered->request, &named);
+    every_value(answered->reply, find_pupils, &pupils);
+    answers_of_call[number_of(answered->call)] = true;
+    for (uint64_t pupil = ANNA; pupil <= VERA; pupil++) {
+        if ((pupils >> (pupil - ANNA) & 1) == 0) {
+            continue;
+        }
+        met++;
+        if (!is_listed(answered, objects != NULL ? objects : &named, pupil)) {
+            planted_fault(p, "%s gives out a pupil unrecorded: correct its row in calls.def",
+                answered->call->name);
+        }
+    }
+}
+
+static void try_record(struct planted *p)
+{
+    (void)planted_take_step(p, PLANTED_RECORD);
+    (void)planted_take_step(p, PLANTED_CORRECT);
+    ask(p, HEAD, NULL, check_record);
+    ask(p, GUARDIAN, is_for_persons, check_record);
+}
+
+static void each_pupil_in_an_answer_is_in_the_record_of_reads(void **state)
+{
+    (void)state;
+    walk(try_record, 1000);
+    for (size_t i = 0; i < READ_CALLS; i++) {
+        if (!answers_of_call[i]) {
+            planted_faults++;
+            print_error("%s has answered no request: see every_request.c\n", read_calls[i].name);
+        }
+    }
+    assert_int_equal(planted_faults, 0);
+}
+
+/* ---- the answers that a browser stores ---- */
+
+static bool is_stored_call[READ_CALLS];
+
+/* lib/ahead.js and the screens make these calls by a function read(). */
+static void find_stored_calls(void)
+{
+    glob_t files;
+    char line[1024], call[128];
+    assert_int_equal(glob("portal/web/*/*.js", 0, NULL, &files), 0);
+    for (size_t k = 0; k < files.gl_pathc; k++) {
+        FILE *file = fopen(files.gl_pathv[k], "r");
+        assert_non_null(file);
+        while (fgets(line, sizeof line, file) != NULL) {
+            for (size_t i = 0; strstr(line, "read('") != NULL && i < READ_CALLS; i++) {
+                (void)snprintf(call, sizeof call, "read('%s'", read_calls[i].name);
+                is_stored_call[i] |= strstr(line, call) != NULL;
+            }
+        }
+        (void)fclose(file);
+    }
+    globfree(&files);
+}
+
+static bool is_stored(const struct read_call *call)
+{
+    return is_stored_call[number_of(call)];
+}
+
+static void clear_index(
+    void *reply, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
+{
+    if (message == reply && strncmp(field->name, "index", strlen("index")) == 0) {
+        *(uint64_t *)place = 0;
+    }
+}
+
+static void add_to_sum(void *sums, const struct answered *answered)
+{
+    uint8_t digest[SHA256_SIZE];
+    uint64_t word;
+    every_value(answered->reply, clear_index, (void *)(uintptr_t)answered->reply);
+    sha256_of(encoded(answered), digest);
+    memcpy(&word, digest, sizeof word);
+    ((uint64_t *)sums)[number_of(answered->call)] += word;
+}
+
+static void sum_answers(struct planted *p, uint64_t sums[READ_CALLS])
+{
+    static const uint64_t owners[] = {TEACHER, CLASS_TEACHER, GUARDIAN};
+    memset(sums, 0, READ_CALLS * sizeof *sums);
+    for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
+        struct every_request every = planted_requests(p, owners[i]);
+        every.is_asked = is_stored;
+        every.check = add_to_sum;
+        every.arg = sums;
+        every_request_ask(&every);
+    }
+}
+
+static void try_stored_answers(struct planted *p)
+{
+    uint64_t before[READ_CALLS], after[READ_CALLS];
+    if (strcmp(p->row->shown_by, "*") == 0) {
+        return;
+    }
+    sum_answers(p, before);
+    for (unsigned step = 0; step < PLANTED_STEPS; step++) {
+        if (!planted_take_step(p, step)) {
+            continue;
+        }
+        sum_answers(p, after);
+        for (size_t i = 0; i < READ_CALLS; i++) {
+            met += before[i] != after[i];
+            if (before[i] != after[i] && strstr(p->row->shown_by, read_calls[i].name) == NULL) {
+                planted_fault(
+                    p, "it changes the answer of %s: add that to .shown_by", read_calls[i].name);
+            }
+        }
+        memcpy(before, after, sizeof before);
+    }
+}
+
+static void no_other_stored_answer_changes(void **state)
+{
+    (void)state;
+    find_stored_calls();
+    walk(try_stored_answers, 50);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_planted_text_is_gone_after_erasure),
+        cmocka_unit_test(a_stranger_sees_it_in_no_answer_and_no_version),
+        cmocka_unit_test(no_dropped_id_remains_after_a_merge),
+        cmocka_unit_test(each_pupil_in_an_answer_is_in_the_record_of_reads),
+        cmocka_unit_test(no_other_stored_answer_changes),
+    };
+    return cmocka_run_group_tests_name(
+        "journal/every_event", tests, examples_read, examples_forget);
+}
