@@ -321,35 +321,39 @@ static bool may_pass_lock(const struct recorded *entry, const struct event_row *
     return is_import || (has_open_page && (row->flags & EVENT_IS_OF_LESSON) != 0);
 }
 
+/* Whether the entry has changed what the page says in that period. */
+static bool check_change(
+    const struct recorded *entry, const struct event_row *row, unsigned i, unsigned k)
+{
+    struct signature *one = &signatures[i][k];
+    const uint64_t before = one->now;
+    if (one->index != 0 && is_followed(&periods[k])) {
+        one->now = hash_page(PAGE + i, &periods[k], school_year, 0);
+    }
+    const bool is_open = s.f->ledger.level < LEVEL_OF_SIGNATURES || one->was_unlocked ||
+        may_pass_lock(entry, row, i);
+    const bool may =
+        row->after_signing == SIGNED_SHOWN || (row->after_signing == SIGNED_REFUSED && is_open);
+    if (one->now != before && !may) {
+        fail_msg("%s at index %" PRIu64 " has changed page %u, signed for period %u. Refuse it, or "
+                 "let its row say SIGNED_SHOWN",
+            event_table_name(row->kind), entry->index, PAGE + i, QUARTER + k);
+    }
+    return one->now != before;
+}
+
 static void check_entry(const struct recorded *entry)
 {
     const int kind = (int)entry->event->kind_case;
     const bool is_of_other = kind == KIND(ENTRY_VOIDED) || kind == KIND(ENTRY_CORRECTED);
     const struct event_row *row = event_table_find((uint32_t)(is_of_other ? entry->named : kind));
-    const char *name = event_table_name(row->kind);
     bool has_changed = false;
     note_event(entry->event, entry->index);
     for (unsigned i = 0; i < PAGES; i++) {
         for (unsigned k = 0; k < PERIODS; k++) {
-            struct signature *one = &signatures[i][k];
-            const uint64_t before = one->now;
-            if (one->index != 0 && is_followed(&periods[k])) {
-                one->now = hash_page(PAGE + i, &periods[k], school_year, 0);
-            }
-            const bool is_refused = row->after_signing == SIGNED_REFUSED &&
-                s.f->ledger.level >= LEVEL_OF_SIGNATURES && !one->was_unlocked &&
-                !may_pass_lock(entry, row, i);
-            const bool may = row->after_signing == SIGNED_SHOWN ||
-                (row->after_signing == SIGNED_REFUSED && !is_refused);
-            if (one->now != before && !may) {
-                fail_msg("%s at index %" PRIu64
-                         " has changed page %u, signed for period %u. Refuse "
-                         "it, or let its row say SIGNED_SHOWN",
-                    name, entry->index, PAGE + i, QUARTER + k);
-            }
-            has_changed |= one->now != before;
+            has_changed |= check_change(entry, row, i, k);
         }
-        check_shown(i, name);
+        check_shown(i, event_table_name(row->kind));
     }
     if (has_changed) {
         changes[row->kind]++;
