@@ -323,11 +323,12 @@ def two_nodes_die(nodes, a, b, phone):
     count.expect("it has made no own device", "device" not in teacher.jar)
     numbered = Device(a).enter(password=OTHER_PASSWORD)
     count.expect("a numbered code sends what has waited", numbered.writes(entry) == 200)
-    page = numbered.api("POST", "JournalService/GetPage", {"page": str(PAGE_ID)})[1]
-    held = {each["lesson"] for each in page["lessons"]}
+
+    def is_held(sent):
+        page = numbered.api("POST", "JournalService/GetPage", {"page": str(PAGE_ID)})[1]
+        return sent["draft"]["events"][0]["lessonHeld"]["lesson"] in {each["lesson"] for each in page["lessons"]}
     count.expect("her lesson is on the page, and the pupil's was not recorded behind a 503",
-                 [each["draft"]["events"][0]["lessonHeld"]["lesson"] in held for each in (entry, forged)]
-                 == [True, False], held)
+                 wait_for(lambda: is_held(entry)) and not is_held(forged))
     for _ in range(2):
         assert reserve.reads() == 200
         a.move_clock(6 * HOUR)
