@@ -14,6 +14,8 @@ ALWAYS = [
     Difference([], VALUE, r"((Get|List|Count|Preview|RunReport)[^.]*\.messages|zhurnalctl page\.lines)\.index"),
     # A stream says how many milliseconds old its data are.
     Difference([], VALUE, r"(Replay|RunReport [^.]*)\.messages\.ageMs"),
+    # A newer node knows a higher level.
+    Difference([], VALUE, r"GetRoster\.messages\.knownLevel"),
     # An act says when it was printed.
     Difference([], TIME, r"GetAct\.messages\.sheets\.rows\.label"),
     # These answers say what the node's clock shows, and when the node has counted.
@@ -33,7 +35,7 @@ RESTORED = [Difference([], VALUE, r"zhurnalctl replay\.lines|Replay\.messages\.e
 # After a restore each card skips 20 numbers, which the lost entries may have drawn.
 RESTORED_READS = [Difference([], VALUE, r".*\.card\.codesLeft")]
 
-RAISED = [Difference([], VALUE, r"GetAccess\.messages\.level")]
+RAISED = [Difference([], VALUE, r"Get\w+\.messages\.level")]
 
 # The same request is recorded at the newest level, and at another place and time.
 RECORDED_ANEW = RAISED + [
