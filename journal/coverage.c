@@ -2,7 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/text_uses.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"

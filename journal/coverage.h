@@ -88,7 +88,7 @@ static inline enum coverage coverage_of_part(const struct coverage_parts *parts,
 
 struct coverage_trial {
     struct journal *journal;
-    struct fact_list block; /* A fact for each id (erasure/blocks.h). It need not be recorded. */
+    struct fact_list block; /* A fact for each id (facts/blocks.h). It need not be recorded. */
     const struct fact *act; /* Only what was recorded before this one counts. NULL: all counts. */
 };
 

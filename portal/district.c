@@ -1,8 +1,8 @@
 #include "portal/district.h"
 
 #include "base/file.h"
-#include "base/time/steady_clock.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/wall_clock.h"
 #include "portal/notices/mailbox.h"
 #include "rpc/client.h"
 #include "rpc/orders/exchange.h"

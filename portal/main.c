@@ -1,9 +1,9 @@
 /* zhurnal-portal: people read and write the journal in a browser. */
 #include "base/config/option_rows.h"
 #include "base/hex.h"
-#include "base/time/wall_clock.h"
 #include "base/uuid.h"
 #include "base/version.h"
+#include "base/wall_clock.h"
 #include "portal/auth/accounts.h"
 #include "portal/check.h"
 #include "portal/notices/cluster_mail.h"

@@ -1,6 +1,6 @@
 #include "portal/metrics.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "base/version.h"
 #include "portal/api/answer.h"
 #include "portal/notices/courier.h"

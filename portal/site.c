@@ -1,8 +1,8 @@
 #include "portal/site.h"
 
 #include "base/systemd.h"
-#include "base/time/wall_clock.h"
 #include "base/version.h"
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"

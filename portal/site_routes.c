@@ -1,6 +1,6 @@
 #include "portal/site_routes.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/school_list.h"
 #include "portal/common/config.h"

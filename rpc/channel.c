@@ -1,4 +1,4 @@
-#include "base/time/steady_clock.h"
+#include "base/steady_clock.h"
 #include "rpc/certs/identity.h"
 #include "rpc/client_private.h"
 

@@ -1,6 +1,6 @@
 #include "rpc/metadata.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <nghttp2/nghttp2.h>
 

@@ -1,7 +1,7 @@
 #include "rpc/turns.h"
 
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "rpc/call_private.h"
 
 #include <assert.h>

@@ -1,7 +1,7 @@
 /* Checks of the files that a configuration names. */
 #include "base/config/config_file.h"
-#include "base/time/duration.h"
-#include "base/time/time_units.h"
+#include "base/duration.h"
+#include "base/time_units.h"
 
 #include <errno.h>
 #include <string.h>

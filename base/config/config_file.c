@@ -1,7 +1,7 @@
 #include "base/config/config_file.h"
 
 #include "base/control_chars.h"
-#include "base/time/duration.h"
+#include "base/duration.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -1,6 +1,6 @@
 #include "cli/audit/against.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "cli/audit/replay_show.h"
 #include "cli/repair/new_epoch.h"
 #include "journal/entry/entry.h"

@@ -1,8 +1,8 @@
 /* zhurnalctl reads: who has read a pupil's data, and what a reader has read. */
 #include "base/civil_day.h"
 #include "base/node_name.h"
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "cli/client/session.h"
 #include "cli/common/command.h"
 #include "cli/common/options.h"

@@ -2,7 +2,7 @@
 
 #include "base/hex.h"
 #include "base/integer.h"
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/common/text.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"

@@ -1,8 +1,8 @@
 #include "cli/audit/verify_report.h"
 
 #include "base/hex.h"
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "cli/audit/against_show.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"

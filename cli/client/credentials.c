@@ -1,6 +1,6 @@
 #include "cli/client/credentials.h"
 
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/common/say.h"
 #include "rpc/orders/orders_file.h"
 

@@ -1,6 +1,6 @@
 #include "cli/client/district_orders.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "rpc/orders/exchange.h"
 #include "rpc/orders/orders_file.h"
 

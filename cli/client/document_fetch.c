@@ -1,6 +1,6 @@
 #include "cli/client/document_fetch.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <stdio.h>
 

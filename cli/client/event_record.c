@@ -1,7 +1,7 @@
 #include "cli/client/event_record.h"
 
-#include "base/time/wall_clock.h"
 #include "base/uuid.h"
+#include "base/wall_clock.h"
 #include "proto/codec/draft_builder.h"
 
 enum grpc_code event_record(

@@ -1,6 +1,6 @@
 #include "cli/client/method.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "cli/common/object_table.h"
 #include "cli/common/text.h"
 #include "proto/codec/json.h"

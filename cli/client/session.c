@@ -1,10 +1,10 @@
 #include "cli/client/session.h"
 
+#include "base/duration.h"
 #include "base/endpoint.h"
 #include "base/links.h"
 #include "base/node_name.h"
-#include "base/time/duration.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #include "cli/common/moment.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <stdio.h>
 #include <string.h>

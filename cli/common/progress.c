@@ -1,6 +1,6 @@
 #include "cli/common/progress.h"
 
-#include "base/time/steady_clock.h"
+#include "base/steady_clock.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #include "cli/repair/backup.h"
 
 #include "base/hex.h"
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/common/json_out.h"
 #include "cli/common/scratch.h"
 

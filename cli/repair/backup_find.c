@@ -1,7 +1,7 @@
 #include "cli/repair/backup_find.h"
 
 #include "base/hex.h"
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/common/command.h"
 #include "storage/chain/backup_name.h"
 #include "storage/files/blob.h"

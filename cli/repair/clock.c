@@ -1,6 +1,6 @@
 /* zhurnalctl clock reset: allows writes again after the nodes' clocks showed a future time. */
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "cli/client/event_record.h"
 #include "cli/common/json_out.h"
 #include "proto/codec/json.h"

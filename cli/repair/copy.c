@@ -3,7 +3,7 @@
 
 #include "base/directory.h"
 #include "base/file.h"
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/client/order_round.h"
 #include "cli/common/json_out.h"
 #include "cli/common/options.h"

@@ -2,9 +2,9 @@
  * the end of its log. */
 #include "base/directory.h"
 #include "base/hex.h"
-#include "base/time/time_text.h"
-#include "base/time/wall_clock.h"
+#include "base/time_text.h"
 #include "base/uuid.h"
+#include "base/wall_clock.h"
 #include "cli/common/command.h"
 #include "cli/common/json_out.h"
 #include "cli/repair/new_epoch.h"

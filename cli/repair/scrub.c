@@ -1,9 +1,9 @@
 /* zhurnalctl scrub: restarts the node of this machine if its log is due for a scrub. The scrub
  * itself is a part of the node's start (node/common/store_scrub.c). */
 #include "base/node_name.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/common/json_out.h"
 #include "cli/repair/scrub_turn.h"
 #include "cli/watch/own_node.h"

@@ -2,8 +2,8 @@
  * makes sure that it is recorded once. */
 #include "base/array.h"
 #include "base/hex.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "cli/client/refusal.h"
 #include "cli/client/session.h"
 #include "cli/common/command.h"

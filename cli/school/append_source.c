@@ -1,7 +1,7 @@
 #include "cli/school/append_source.h"
 
-#include "base/time/wall_clock.h"
 #include "base/uuid.h"
+#include "base/wall_clock.h"
 #include "journal/entry/submission.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

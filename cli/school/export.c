@@ -1,7 +1,7 @@
 /* zhurnalctl export: a whole school as a zip of workbooks and OneRoster files, or its journal as an
  * SQLite file for an auditor. */
 #include "base/file.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "cli/client/document_fetch.h"
 #include "cli/client/records.h"
 #include "cli/client/session.h"

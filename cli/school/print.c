@@ -2,7 +2,7 @@
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/status.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "cli/client/document_fetch.h"
 #include "cli/client/names.h"
 #include "cli/common/options.h"

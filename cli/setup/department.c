@@ -1,6 +1,6 @@
 /* zhurnalctl department: names the district's department of education, and shows its table. */
 #include "base/civil_day.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "cli/client/document_fetch.h"
 #include "cli/common/command.h"
 #include "cli/common/copy_out.h"

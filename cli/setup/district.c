@@ -1,9 +1,9 @@
 #include "cli/setup/district.h"
 
 #include "base/file.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/common/options.h"
 #include "rpc/cluster_health/health.h"
 

@@ -1,6 +1,6 @@
 /* Sends a change of the membership to the leader. */
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "cli/setup/member.h"
 
 #include <string.h>

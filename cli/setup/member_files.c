@@ -1,8 +1,8 @@
 /* Keeps `member remove` and `member replace` from taking away copies of files that the other voters
  * still need. A successor votes before it has the files, so it does not count. */
 #include "base/node_name.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "cli/setup/member.h"
 #include "journal/files/file_rows.h"
 #include "storage/members.h"

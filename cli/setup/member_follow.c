@@ -1,7 +1,7 @@
 /* Shows how a new node copies the log and gets its vote. */
 #include "base/node_name.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "cli/setup/member.h"
 #include "journal/files/file_rows.h"
 

@@ -1,7 +1,7 @@
 /* Shows the members. */
 #include "base/hex.h"
 #include "base/node_name.h"
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/member.h"

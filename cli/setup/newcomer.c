@@ -1,8 +1,8 @@
 #include "cli/setup/newcomer.h"
 
 #include "base/endpoint.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/common/text_buffer.h"
 #include "proto/codec/guard.h"
 

@@ -1,5 +1,5 @@
 /* Checks that a machine may become a member, makes it one, and revokes machines that are gone. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "cli/setup/member.h"
 #include "cli/setup/newcomer.h"
 #include "storage/members.h"

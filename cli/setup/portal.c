@@ -1,7 +1,7 @@
 /* zhurnalctl portal: pairs, lists and removes the machines that serve browsers. */
+#include "base/duration.h"
 #include "base/node_name.h"
-#include "base/time/duration.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "cli/client/order_round.h"
 #include "cli/client/session.h"
 #include "cli/common/json_out.h"

@@ -1,7 +1,7 @@
 /* zhurnalctl school close and school reopen. They ask the cluster alone what holds, so any copy of
  * the district's directory will do. */
 #include "base/civil_day.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/setup/school.h"

@@ -1,8 +1,8 @@
 /* The entries that school add records itself. */
 #include "base/integer.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/setup/school.h"
 #include "proto/credentials/card_entry.h"
 #include "proto/credentials/credential_entry.h"

@@ -1,6 +1,6 @@
 /* zhurnalctl school head: finds the new head among the staff, and ends the roles of the others. */
 #include "base/civil_day.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "cli/setup/school.h"
 #include "documents/import/model/holdings.h"
 #include "journal/entry/kind.h"

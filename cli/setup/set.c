@@ -1,7 +1,7 @@
 /* zhurnalctl set: lists and changes the settings that live in the cluster. */
 #include "base/file.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/client/order_round.h"
 #include "cli/client/sealed_settings.h"
 #include "cli/common/json_out.h"

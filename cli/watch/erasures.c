@@ -1,7 +1,7 @@
 /* zhurnalctl erasures: the blocks and acts, which members an act has not reached, and the act for
  * print. */
 #include "base/hex.h"
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/client/session.h"
 #include "cli/common/command.h"
 #include "cli/common/json_out.h"

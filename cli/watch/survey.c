@@ -1,8 +1,8 @@
 #include "cli/watch/survey.h"
 
 #include "base/links.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "cli/watch/own_node.h"
 
 #include <time.h>

@@ -1,7 +1,7 @@
 #include "base/civil_day.h"
 #include "base/integer.h"
 #include "base/sha256.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "documents/import/columns.h"
 #include "documents/import/decisions.h"
 #include "documents/import/marks/marks.h"

@@ -4,7 +4,7 @@
  * such a level keeps its short text: the usual days of the week, without numbers, times or changes.
  */
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "documents/paper/job.h"
 #include "proto/words/words.h"
 

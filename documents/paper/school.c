@@ -1,6 +1,6 @@
 /* The school as GetSchool describes it, in the year that the paper is about. */
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "documents/paper/job.h"
 
 #include <inttypes.h>

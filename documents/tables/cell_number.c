@@ -1,7 +1,7 @@
 /* A spreadsheet keeps a date as a number of days, and a time as a part of a day. Only the format of
  * the cell tells them from other numbers. */
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "documents/tables/reader.h"
 
 #include <ctype.h>

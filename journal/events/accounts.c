@@ -4,7 +4,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
-#include "journal/protection/protection.h"
+#include "journal/facts/protection.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 

@@ -1,5 +1,5 @@
 /* The founder names the district's department, or withdraws that. */
-#include "journal/department/department.h"
+#include "journal/facts/department.h"
 
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"

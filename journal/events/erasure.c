@@ -1,7 +1,7 @@
-/* How the head blocks personal texts, and erases them. erasure/blocks.h says where the facts stand,
+/* How the head blocks personal texts, and erases them. facts/blocks.h says where the facts stand,
  * and journal/coverage.h which texts they cover. */
 #include "journal/entry/kind.h"
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/judge.h"

@@ -1,11 +1,11 @@
 /* The head switches the protection, and issues the cards of codes. */
-#include "journal/protection/protection.h"
+#include "journal/facts/protection.h"
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
+#include "journal/facts/cards.h"
 #include "journal/facts/derive.h"
-#include "journal/protection/cards.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/known.h"
 

@@ -1,6 +1,6 @@
 /* Pupils in classes and groups, their own plans, and their guardians. */
-#include "journal/department/department.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/department.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/judge.h"

@@ -1,6 +1,6 @@
 /* Requests to see or to erase personal data, and the head's answers. Their time limits decide no
  * verdict, and stand in rules/legal_days.h. */
-#include "journal/erasure/requests.h"
+#include "journal/facts/requests.h"
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"

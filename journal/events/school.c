@@ -1,5 +1,5 @@
 /* The school itself, its years and periods, its calendar and its bells. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"

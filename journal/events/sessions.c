@@ -1,8 +1,8 @@
 /* Sessions at front ends: their beginning, their end, and «Это не я». */
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
+#include "journal/facts/cards.h"
 #include "journal/facts/derive.h"
-#include "journal/protection/cards.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/judge.h"
 

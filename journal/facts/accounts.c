@@ -1,6 +1,6 @@
 #include "journal/facts/accounts.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 

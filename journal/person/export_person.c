@@ -2,8 +2,8 @@
 
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
-#include "journal/erasure/requests.h"
 #include "journal/facts/people.h"
+#include "journal/facts/requests.h"
 #include "journal/person/concern.h"
 #include "journal/person/heading.h"
 #include "journal/person/item.h"

@@ -2,7 +2,7 @@
  * entries of the school that have texts. */
 #include "journal/coverage.h"
 #include "journal/entry/kind.h"
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/recording.h"

@@ -1,6 +1,6 @@
 /* GetAccess: what the actor may do here. */
 #include "journal/entry/kind.h"
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/watch_changes.h"
 

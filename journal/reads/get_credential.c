@@ -1,7 +1,7 @@
 /* GetCredential and SampleCredentials: by which password or code a person may sign in. */
 #include "journal/facts/accounts.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/protection/card_answers.h"
+#include "journal/reads/card_answers.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/recording.h"
 #include "journal/rules/deadlines.h"

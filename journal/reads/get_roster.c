@@ -3,7 +3,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
-#include "journal/protection/protection.h"
+#include "journal/facts/protection.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/roster_marks.h"
 #include "journal/reads/shared/quote.h"

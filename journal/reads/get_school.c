@@ -1,8 +1,8 @@
 /* GetSchool: what changes a few times a year, as the events said it. */
-#include "journal/department/department.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/department.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/protection/card_answers.h"
+#include "journal/reads/card_answers.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"

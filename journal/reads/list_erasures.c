@@ -1,6 +1,6 @@
 /* ListErasures: the blocks of one school or of all, and what has become of each. */
 #include "journal/entry/kind.h"
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/recording.h"

@@ -1,7 +1,7 @@
 /* ListNotices: what is to be sent to those who have subscribed. Each fact is one notice for each of
  * them, at once or in a digest. */
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"

@@ -1,6 +1,6 @@
 #include "journal/reads/list_reads.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"

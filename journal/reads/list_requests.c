@@ -1,10 +1,10 @@
 /* ListRequests: requests about personal data, with their deadlines and answers. */
 #include "journal/entry/kind.h"
-#include "journal/erasure/blocks.h"
-#include "journal/erasure/gather.h"
-#include "journal/erasure/requests.h"
+#include "journal/facts/blocks.h"
+#include "journal/facts/gather.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/facts/requests.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/recording.h"
 #include "journal/rules/event_table.h"

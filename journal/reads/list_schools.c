@@ -1,6 +1,6 @@
 /* ListSchools: the id and the name of each school, and whether it is closed. */
-#include "journal/department/department.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/department.h"
 #include "journal/reads/calls.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"

@@ -2,7 +2,7 @@
 #include "journal/reads/subscribers.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/notices.h"

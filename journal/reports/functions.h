@@ -34,7 +34,7 @@
  *     last_day_in_school(person, day)  `day` if the person has not left by then; 0: he never came
  *     open_texts(entry)  the texts that no block covers, in JSON: [[person, "NOTE"], …]
  *
- * What is unusual about access, reads/protection/unusual_acts.h says:
+ * What is unusual about access, reads/unusual_acts.h says:
  *
  *     unusual_act(id, person)  the zhurnal.v1.UnusualAct of this event about the person, or NULL
  *     name_at(person, entry)   the name as it stood at that index

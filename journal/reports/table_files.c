@@ -3,7 +3,7 @@
 #include "base/file.h"
 #include "base/free_space.h"
 #include "base/integer.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "storage/files/blob.h"
 
 #include <dirent.h>

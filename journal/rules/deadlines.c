@@ -1,7 +1,7 @@
 #include "journal/rules/deadlines.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 

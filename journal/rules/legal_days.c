@@ -1,8 +1,8 @@
 #include "journal/rules/legal_days.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
-#include "journal/erasure/blocks.h"
+#include "base/time_units.h"
+#include "journal/facts/blocks.h"
 
 enum { SATURDAY = 6, MONTH_AND_DAY = 10000 };
 

@@ -2,7 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
-#include "journal/protection/protection.h"
+#include "journal/facts/protection.h"
 #include "journal/rules/records.h"
 
 /* Roles by the generated names. */

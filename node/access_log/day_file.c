@@ -3,7 +3,7 @@
 #include "base/civil_day.h"
 #include "base/file.h"
 #include "base/free_space.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -2,7 +2,7 @@
 
 #include "base/array.h"
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <stdlib.h>
 

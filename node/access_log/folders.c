@@ -5,7 +5,7 @@
 #include "base/file.h"
 #include "base/integer.h"
 #include "base/status.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/access_log/day_file.h"
 #include "node/common/logline.h"
 #include "storage/disk/crc32c.h"

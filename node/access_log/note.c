@@ -1,7 +1,7 @@
 /* Turns an answer into lines. The server tells of every call, so a call is recorded unless its
  * row in journal/reads/calls.def is UNRECORDED. */
 #include "base/integer.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/reports/catalogue.h"
 #include "node/access_log/readers_private.h"
 #include "node/service/read.h"

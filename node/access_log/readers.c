@@ -1,7 +1,7 @@
 /* Start and stop, and the round of upkeep that follows each backup and comes each hour. */
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
+#include "base/wall_clock.h"
 #include "node/access_log/readers_private.h"
 #include "node/common/logline.h"
 #include "rpc/cluster_health/health.h"

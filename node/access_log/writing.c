@@ -1,6 +1,6 @@
 /* Lines wait in memory, and a job of the pool appends them once a second. No read waits for it.
  * What cannot be written is counted, and the count becomes a line as soon as one can be written. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/access_log/readers_private.h"
 #include "node/common/logline.h"
 

@@ -1,7 +1,7 @@
 #include "node/backup/backup_round.h"
 
 #include "base/free_space.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/backup/backup_lists.h"
 #include "proto/codec/name_text.h"
 #include "storage/chain/backup_disk.h"

@@ -1,7 +1,7 @@
 #include "node/backup/backup_schedule.h"
 
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 
 #include <inttypes.h>

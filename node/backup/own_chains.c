@@ -1,6 +1,6 @@
 #include "node/backup/own_chains.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/backup/backup_lists.h"
 #include "node/common/log_time.h"
 

@@ -1,8 +1,8 @@
 #include "node/common/logline.h"
 
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 
 #include <stdarg.h>
 #include <stdatomic.h>

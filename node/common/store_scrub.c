@@ -1,7 +1,7 @@
 /* Scrubs the log while the node starts, if an act of erasure is newer than the log's scrubbed
  * index. A scrub that fails keeps no node from starting. */
+#include "base/steady_clock.h"
 #include "base/systemd.h"
-#include "base/time/steady_clock.h"
 #include "journal/scrub.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"

@@ -1,5 +1,5 @@
 /* The node's certificate: reads it at the start and after SIGHUP, and warns before it expires. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/daemon/daemon_private.h"
 #include "rpc/certs/certificate.h"
 

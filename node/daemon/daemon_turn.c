@@ -1,8 +1,8 @@
 /* Runs once in each turn of the loop, before the loop waits. The group works off all that has come
  * in. Then peers, health and the node's log follow its new state. */
-#include "base/time/steady_clock.h"
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "node/daemon/daemon_private.h"
 #include "node/service/read.h"
 #include "proto/codec/wire.h"

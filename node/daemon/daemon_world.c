@@ -1,8 +1,8 @@
 /* The surroundings of the group (struct group_world): state file, writer, apply, peers and
  * clocks. */
-#include "base/time/steady_clock.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
 #include "base/uuid.h"
+#include "base/wall_clock.h"
 #include "node/daemon/daemon_private.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "node/erasure/erasure_progress.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "storage/chain/backup_disk.h"
 #include "storage/chain/backup_retention.h"
 

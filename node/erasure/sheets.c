@@ -1,7 +1,7 @@
 #include "node/erasure/sheets.h"
 
 #include "base/hex.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
 #include "proto/words/words.h"
 

@@ -4,8 +4,8 @@
  * Heartbeats and marks use the same line between two nodes, and wait behind whatever is queued on
  * it. So only one piece is on its way from a member at a time, and its size follows the line: it
  * shrinks when it takes much longer than the fastest one did. */
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "node/files/files_private.h"
 
 #include <inttypes.h>

@@ -2,7 +2,7 @@
  * of copy_mib, until each is here or the log says that it is gone. */
 #include "base/hex.h"
 #include "base/integer.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/files/files_private.h"
 
 #include <inttypes.h>

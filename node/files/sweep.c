@@ -9,8 +9,8 @@
  * follow each other until one finds nothing left of them, and only then the node reports the act.
  *
  * No step begins unless this node is up to date. */
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "journal/coverage.h"
 #include "journal/rules/deadlines.h"
 #include "node/common/log_time.h"

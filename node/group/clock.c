@@ -1,6 +1,6 @@
 #include "node/group/clock.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <assert.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "base/integer.h"
 #include "base/links.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/group/group_private.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 /* When the leader may give an entry its time, and which time that is. Writes that come too early
  * are held, in the order in which they came. */
-#include "base/time/duration.h"
+#include "base/duration.h"
 #include "node/group/group_private.h"
 
 #include <assert.h>

@@ -1,6 +1,6 @@
 #include "node/members/admission.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "node/service/access.h"
 #include "proto/codec/draft_builder.h"

@@ -2,8 +2,8 @@
 
 #include "base/endpoint.h"
 #include "base/links.h"
+#include "base/steady_clock.h"
 #include "base/systemd.h"
-#include "base/time/steady_clock.h"
 #include "node/members/known_members.h"
 #include "node/peers/peers.h"
 #include "rpc/tls/tls.h"

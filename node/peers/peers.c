@@ -1,5 +1,5 @@
 #include "base/endpoint.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "node/peers/peers_private.h"
 
 #include <assert.h>

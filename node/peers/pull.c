@@ -1,6 +1,6 @@
 /* Fetches committed records that this node lacks. It asks one member; if that fails, the next.
  * After each message the stream waits until the records are written. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/peers/peers_private.h"
 
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 #include "node/service/append.h"
 
 #include "base/integer.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "journal/scan.h"
 #include "node/common/logline.h"
 #include "node/service/access.h"

@@ -4,8 +4,8 @@
 
 #include "node/service/backup.h"
 
-#include "base/time/wall_clock.h"
 #include "base/version.h"
+#include "base/wall_clock.h"
 #include "journal/entry/leaf.h"
 #include "journal/files/file_rows.h"
 #include "node/service/access.h"

@@ -1,6 +1,6 @@
 /* What a copy in another building calls beside the backups themselves: CompareBackup before it
  * deletes a chain, and ReportCopy after each run. */
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "node/service/backup.h"
 #include "node/service/read.h"
 #include "rpc/certs/copy_identity.h"

@@ -1,7 +1,7 @@
 #include "node/service/callers.h"
 
 #include "base/config/config_keys.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/service/access.h"
 #include "proto/codec/guard.h"
 #include "rpc/certs/copy_identity.h"

@@ -1,6 +1,6 @@
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
 #include "base/version.h"
+#include "base/wall_clock.h"
 #include "journal/reads/shared/night.h"
 #include "node/common/backup_findings.h"
 #include "node/service/cluster_orders.h"

@@ -1,6 +1,6 @@
 #include "node/service/cluster_orders.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/orders/settings.h"
 #include "storage/members.h"

@@ -1,5 +1,5 @@
 /* ClusterService.ExchangeOrders: takes the caller's orders, and gives him those that he lacks. */
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "node/service/service.h"
 #include "rpc/orders/exchange.h"
 

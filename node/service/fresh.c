@@ -1,7 +1,7 @@
 #include "node/service/fresh.h"
 
 #include "base/links.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <assert.h>
 

@@ -1,8 +1,8 @@
 #include "node/service/order_store.h"
 
 #include "base/file.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "rpc/orders/orders_file.h"
 

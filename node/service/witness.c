@@ -1,6 +1,6 @@
 /* WitnessService: a witness hands in its newest cosignature, or its alarm. */
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "node/service/service.h"
 #include <zhurnal/v1/proof.pb-c.h>

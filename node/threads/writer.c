@@ -1,7 +1,7 @@
 #include "node/threads/writer.h"
 
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "journal/entry/entry.h"
 #include "node/threads/worker.h"
 

@@ -2,7 +2,7 @@
 
 #include "base/file.h"
 #include "base/integer.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "storage/disk/crc32c.h"
 

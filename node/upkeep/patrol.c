@@ -1,7 +1,7 @@
 #include "node/upkeep/patrol.h"
 
 #include "base/links.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "proto/codec/guard.h"
 #include "rpc/cluster_health/health_result.h"
 

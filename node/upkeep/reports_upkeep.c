@@ -1,6 +1,6 @@
 #include "node/upkeep/reports_upkeep.h"
 
-#include "base/time/steady_clock.h"
+#include "base/steady_clock.h"
 #include "journal/reads/shared/night.h"
 #include "journal/scan.h"
 #include "node/service/read.h"

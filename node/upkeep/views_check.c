@@ -1,6 +1,6 @@
 #include "node/upkeep/views_check.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/common/logline.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 #include "portal/admission/admit.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/api/answer.h"
 
 #include <inttypes.h>

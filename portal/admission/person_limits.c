@@ -1,6 +1,6 @@
 #include "portal/admission/person_limits.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/auth/sessions.h"
 
 #include <assert.h>

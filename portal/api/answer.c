@@ -1,7 +1,7 @@
 #include "portal/api/answer.h"
 
 #include "base/arena.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/http/gzip.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"

@@ -1,7 +1,7 @@
 #include "portal/api/genuine.h"
 
 #include "base/hex.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/api/calls.h"
 #include "portal/auth/signin.h"
 #include "portal/http/body.h"

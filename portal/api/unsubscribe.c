@@ -1,8 +1,8 @@
 #include "portal/api/unsubscribe.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "portal/api/calls.h"
 #include "portal/api/school_list.h"
 #include "portal/auth/family.h"

@@ -1,6 +1,6 @@
 #include "portal/auth/accounts.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>

@@ -1,6 +1,6 @@
 #include "portal/auth/card_code.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/auth/accounts.h"
 #include "portal/auth/card_proof.h"

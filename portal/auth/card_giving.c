@@ -1,7 +1,7 @@
 #include "portal/auth/card_giving.h"
 
 #include "base/integer.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/auth/accounts.h"

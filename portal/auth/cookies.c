@@ -1,7 +1,7 @@
 #include "portal/auth/cookies.h"
 
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "portal/auth/sign_out.h"
 #include "portal/common/sub_names.h"
 

@@ -1,6 +1,6 @@
 #include "portal/auth/entrance.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/auth/accounts.h"
 #include "portal/auth/card_proof.h"
 #include "portal/auth/card_signin.h"

@@ -1,6 +1,6 @@
 #include "portal/auth/family.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/api/subscriptions.h"
 #include "portal/auth/card_proof.h"
 #include <zhurnal/v1/journal.pb-c.h>

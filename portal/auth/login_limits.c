@@ -1,7 +1,7 @@
 #include "portal/auth/login_limits.h"
 
 #include "base/sha256.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 #include "portal/auth/mail_code.h"
 
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/send_code.h"
 #include "portal/auth/accounts.h"

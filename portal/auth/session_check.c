@@ -1,6 +1,6 @@
 #include "portal/auth/session_check.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/auth/card_proof.h"
 #include "portal/auth/cookies.h"
 #include "portal/auth/family.h"

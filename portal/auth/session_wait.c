@@ -1,5 +1,5 @@
 /* A request that waits for the check of its session. */
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/auth/cookies.h"
 #include "portal/auth/session_check.h"

@@ -1,6 +1,6 @@
 #include "portal/auth/settings.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/auth/accounts.h"

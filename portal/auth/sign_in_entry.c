@@ -1,6 +1,6 @@
 #include "portal/auth/sign_in_entry.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/credentials/credential_entry.h"
 #include "rpc/status_details.h"

@@ -1,7 +1,7 @@
 #include "portal/auth/sign_out.h"
 
 #include "base/file.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/credentials/credential_entry.h"

@@ -3,7 +3,7 @@
 #include "base/civil_day.h"
 #include "base/hex.h"
 #include "base/integer.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/auth/signin.h"

@@ -1,8 +1,8 @@
 #include "portal/calendar/ical.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* The connections to the nodes. They follow the contacts (contacts.h). */
 #include "base/endpoint.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
 #include "portal/common/nodes_private.h"
 

@@ -2,8 +2,8 @@
  * nobody reads: a watch does not notice by itself that its node is cut off, and nobody should wait
  * for a machine that is off. */
 #include "base/sha256.h"
-#include "base/time/steady_clock.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/wall_clock.h"
 #include "portal/common/nodes_private.h"
 #include "rpc/status_details.h"
 #include <zhurnal/v1/account.pb-c.h>

@@ -1,7 +1,7 @@
 #include "portal/common/trust.h"
 
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "rpc/certs/pem_file.h"
 #include "rpc/orders/orders_file.h"
 #include "rpc/orders/orders_tls.h"

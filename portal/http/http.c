@@ -2,7 +2,7 @@
 
 #include "base/buffer.h"
 #include "base/sha256.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <microhttpd.h>
 

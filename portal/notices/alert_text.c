@@ -1,6 +1,6 @@
 #include "portal/notices/alert_text.h"
 
-#include "base/time/duration.h"
+#include "base/duration.h"
 #include "portal/notices/alert_faults.h"
 
 #include <stdarg.h>

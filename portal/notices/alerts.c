@@ -2,8 +2,8 @@
 
 #include "base/file.h"
 #include "base/hex.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
 #include "portal/notices/alert_text.h"
 #include "proto/codec/guard.h"

@@ -1,8 +1,8 @@
 #include "portal/notices/courier.h"
 
 #include "base/control_chars.h"
-#include "base/time/time_text.h"
-#include "base/time/wall_clock.h"
+#include "base/time_text.h"
+#include "base/wall_clock.h"
 #include "portal/notices/courier_get.h"
 #include "portal/notices/courier_push.h"
 #include "portal/notices/email.h"

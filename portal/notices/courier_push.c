@@ -1,7 +1,7 @@
 #include "portal/notices/courier_push.h"
 
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
 #include "portal/notices/courier_get.h"
 

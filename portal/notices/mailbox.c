@@ -2,7 +2,7 @@
 
 #include "base/file.h"
 #include "base/integer.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
 #include "proto/codec/guard.h"
 

@@ -1,6 +1,6 @@
 #include "portal/notices/notice_text.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "proto/words/words.h"
 
 #include <stdarg.h>

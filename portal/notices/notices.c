@@ -1,8 +1,8 @@
 #include "portal/notices/notices.h"
 
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "portal/notices/backlog.h"
 #include "portal/notices/courier_push.h"
 #include "portal/notices/message.h"

@@ -3,7 +3,7 @@
 #include "base/array.h"
 #include "base/integer.h"
 #include "base/sha256.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,8 +3,8 @@
 #include "base/civil_day.h"
 #include "base/hex.h"
 #include "base/sha256.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "proto/codec/draft_builder.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>

@@ -1,6 +1,6 @@
 #include "portal/notices/weekly.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "proto/proof/checkpoint.h"
 #include <zhurnal/v1/proof.pb-c.h>
 

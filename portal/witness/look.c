@@ -1,5 +1,5 @@
 #include "base/directory.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/witness/look_job.h"
 #include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"

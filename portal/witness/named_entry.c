@@ -1,6 +1,6 @@
 /* An alarm names an entry by its number in the school. Replay knows only the indexes of the whole
  * log, so the entry is found by halving: some twenty calls, and only during an alarm. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/witness/look_job.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/guard.h"

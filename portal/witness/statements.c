@@ -1,6 +1,6 @@
 /* What outside witnesses have signed. The nodes only carry it, and a forger can drop or replace it.
  * So each statement is verified with a recorded key, and the portal keeps what it has once seen. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/witness/look_job.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

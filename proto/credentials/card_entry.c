@@ -1,6 +1,6 @@
 #include "proto/credentials/card_entry.h"
 
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "proto/credentials/credential_entry.h"
 
 void card_entry_fill_event(

@@ -1,7 +1,7 @@
 #include "proto/credentials/credential_entry.h"
 
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 
 #include <sodium/utils.h>
 

@@ -1,7 +1,7 @@
 #include "proto/credentials/sms_setting.h"
 
 #include "base/status.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <stdio.h>
 #include <string.h>

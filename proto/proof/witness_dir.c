@@ -2,7 +2,7 @@
 
 #include "base/array.h"
 #include "base/integer.h"
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/proof_text.h"
 

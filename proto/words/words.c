@@ -1,7 +1,7 @@
 #include "proto/words/words.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <assert.h>
 #include <inttypes.h>

@@ -2,7 +2,7 @@
 
 #include "base/directory.h"
 #include "base/file.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/certs/certificate_writer.h"
 #include "rpc/certs/identity_uri.h"

@@ -1,6 +1,6 @@
 #include "rpc/certs/certificate.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "rpc/certs/certificate_writer.h"
 #include "rpc/certs/identity_uri.h"
 #include "rpc/certs/mbed.h"

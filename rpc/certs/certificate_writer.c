@@ -1,6 +1,6 @@
 #include "rpc/certs/certificate_writer.h"
 
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "base/uuid.h"
 #include "rpc/certs/mbed.h"
 

@@ -1,7 +1,7 @@
 #include "rpc/cluster_health/erasure.h"
 
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "rpc/cluster_health/health_private.h"
 
 #include <assert.h>

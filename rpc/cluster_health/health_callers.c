@@ -1,8 +1,8 @@
 /* The certificates that callers use, and the portals. Each node tells what it has seen, and this
  * file joins that. */
-#include "base/time/duration.h"
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/duration.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/cluster_health/served.h"

@@ -1,7 +1,7 @@
 #include "rpc/cluster_health/health_copies.h"
 
-#include "base/time/duration.h"
-#include "base/time/time_units.h"
+#include "base/duration.h"
+#include "base/time_units.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/cluster_health/health_private.h"
 

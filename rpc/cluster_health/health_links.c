@@ -1,6 +1,6 @@
 /* Advice on the keys `links` and `prefer`, mostly from the round trips between the members. */
 #include "base/node_name.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "rpc/cluster_health/health_private.h"
 
 #include <inttypes.h>

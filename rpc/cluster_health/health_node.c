@@ -1,8 +1,8 @@
 /* What one node says of itself, and the leader of the clocks. */
+#include "base/duration.h"
 #include "base/node_name.h"
-#include "base/time/duration.h"
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/tls/tls.h"

@@ -1,7 +1,7 @@
 /* Whether all nodes follow the orders, and where orders and configurations differ. */
 #include "base/hex.h"
 #include "base/node_name.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/orders/order.h"

@@ -1,5 +1,5 @@
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "rpc/http2/http2_private.h"
 
 #include <assert.h>

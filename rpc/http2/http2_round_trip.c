@@ -1,7 +1,7 @@
 /* Measures the time of a round trip by pings. Unlike the kernel's own figure, it reaches through a
  * proxy or a tunnel. */
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "rpc/http2/http2_private.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 #include "rpc/orders/alert_board.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <stdio.h>
 

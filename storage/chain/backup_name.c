@@ -1,6 +1,6 @@
 #include "storage/chain/backup_name.h"
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 
 #include <inttypes.h>
 #include <stdio.h>

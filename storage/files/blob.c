@@ -2,9 +2,9 @@
 
 #include "base/free_space.h"
 #include "base/hex.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
 #include "base/uuid.h"
+#include "base/wall_clock.h"
 
 #include <dirent.h>
 #include <errno.h>

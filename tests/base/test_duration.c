@@ -1,4 +1,4 @@
-#include "base/time/duration.h"
+#include "base/duration.h"
 #include "tests/lib/test.h"
 
 static void a_length_of_time_has_the_largest_unit_that_fits_twice(void **state)

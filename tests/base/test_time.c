@@ -1,7 +1,7 @@
 /* The formats of dates, and the steady clocks. */
 #include "base/civil_day.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_text.h"
+#include "base/steady_clock.h"
+#include "base/time_text.h"
 #include "tests/lib/test.h"
 
 #include <uv.h>

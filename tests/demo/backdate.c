@@ -7,8 +7,8 @@
  * node with only one other: then it must win the election, and the others copy its log.
  *
  * Exit: 0 done, 1 failed, 2 wrong use. */
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "storage/founding.h"

@@ -33,8 +33,8 @@
  * The last entry of its day is refused.
  *
  * Exit: 0 done, 1 output, memory or the key failed, 2 wrong arguments. */
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "proto/credentials/keys.h"
 #include "tests/lib/school/school.h"
 #include "tests/lib/school/school_calendar.h"

@@ -9,7 +9,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("base", "journal", "documents", "proto", "storage", "rpc", "node", "portal", "cli")
 CONSTANT = r"[\w/]+\.\w+:\w+"
-UNITS = (ROOT / "base/time/time_units.h").read_text(encoding="utf-8")
+UNITS = (ROOT / "base/time_units.h").read_text(encoding="utf-8")
 BYTES = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
 MILLISECONDS = {"ms": 1, "s": 1000, "second": 1000, "minute": 60_000, "h": 3_600_000, "hour": 3_600_000,
                 "day": 86_400_000}

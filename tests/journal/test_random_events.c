@@ -3,7 +3,7 @@
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school, and ZHURNAL_TRACE=1 prints each step. */
 #include "journal/entry/kind.h"
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/reads/watch_changes.h"
 #include "journal/reports/catalogue.h"
 #include "proto/codec/encode.h"

@@ -1,6 +1,6 @@
 /* The protection and the cards of codes. A case whose name begins with "without" plays the attack
  * that would work without that rule. test_reports_access.c has what is only shown. */
-#include "journal/protection/cards.h"
+#include "journal/facts/cards.h"
 #include "tests/lib/access_fixture.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>

@@ -1,5 +1,5 @@
 /* The department and its table, in a district whose schools differ in periods and time zones. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/reports/reports.h"
 #include "journal/reports/totals/totals.h"
 #include "proto/codec/json.h"

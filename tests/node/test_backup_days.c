@@ -1,5 +1,5 @@
 /* With the packaged settings, an erasure is complete within the days that the law gives. */
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/rules/legal_days.h"
 #include "node/backup/backup_schedule.h"
 #include "node/erasure/erasure_progress.h"

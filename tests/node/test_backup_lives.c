@@ -2,8 +2,8 @@
  * restores. The test reads the directory before and after each round, and each restore must do what
  * that predicts. ZHURNAL_BACKUP_FIRST=n  the first seed, 1 by default ZHURNAL_BACKUP_LIVES=n  how
  * many lives */
-#include "base/time/time_units.h"
-#include "journal/erasure/blocks.h"
+#include "base/time_units.h"
+#include "journal/facts/blocks.h"
 #include "journal/scrub.h"
 #include "storage/chain/backup_name.h"
 #include "storage/log_scrub.h"

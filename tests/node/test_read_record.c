@@ -1,6 +1,6 @@
 /* The record of reads without a node: its lines, its files and their indexes, searches, upkeep. */
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "node/access_log/folders.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

@@ -1,7 +1,7 @@
 /* The e-mails to the administrator: three machines, each with a node and a portal, live through
  * losses, partitions, restarts and clocks that jump. Each life follows from its seed. */
-#include "base/time/duration.h"
-#include "base/time/time_units.h"
+#include "base/duration.h"
+#include "base/time_units.h"
 #include "portal/notices/alert_faults.h"
 #include "portal/notices/alert_text.h"
 #include "rpc/orders/alert_board.h"

@@ -1,6 +1,6 @@
 /* Three portals and one mailbox, by a made-up clock: its daily limit, and a provider's block. */
 #include "base/file.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/notices/email.h"
 #include "portal/notices/mailbox.h"
 #include "tests/lib/random.h"

@@ -1,5 +1,5 @@
 /* When a message is tried again, by a made-up clock. */
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "portal/notices/pacing.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

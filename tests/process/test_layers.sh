@@ -15,8 +15,8 @@ echo '#include "proto/codec/wire.h"' >>base/hex.c
 echo '#include <lmdb.h>' >>cli/main.c
 echo 'fsync(fd);' >>portal/main.c
 echo 'fdatasync(fd);' >>node/main.c
-echo '#include "base/time/wall_clock.h"' >>journal/rules/deadlines.c
-echo '#include "base/time/steady_clock.h"' >>journal/rules/legal_days.c
+echo '#include "base/wall_clock.h"' >>journal/rules/deadlines.c
+echo '#include "base/steady_clock.h"' >>journal/rules/legal_days.c
 printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
 touch rpc/tls/unlisted.c
 seq 1001 >rpc/long.c

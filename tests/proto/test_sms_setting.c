@@ -1,6 +1,6 @@
 /* The template of a request for an SMS, the test of the answer, and quiet hours. */
 #include "base/hex.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "proto/credentials/mail_setting.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

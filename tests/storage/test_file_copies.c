@@ -1,5 +1,5 @@
 /* The files of homework on a disk: a node's copies, and those beside backups. */
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "storage/files/backup_copies.h"
 #include "storage/files/file_store.h"
 #include "tests/lib/random.h"

@@ -1,8 +1,8 @@
 /* zhurnalctl archive: makes the archive of a school year, and verifies one. */
 #include "base/hex.h"
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/audit/archive/archive_directory.h"
 #include "cli/audit/archive/tables_check.h"
 #include "cli/audit/log_keys.h"

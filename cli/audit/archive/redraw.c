@@ -1,7 +1,7 @@
 #include "cli/audit/archive/redraw.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "cli/common/scratch.h"
 #include "documents/archive/archive_entry.h"
 #include "journal/reads/calls.h"

@@ -1,7 +1,7 @@
 #include "cli/audit/archive/tables_check.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "cli/audit/archive/redraw.h"
 #include "cli/common/command.h"
 #include "cli/common/text.h"

@@ -1,10 +1,10 @@
 #include "cli/audit/compare/comparison.h"
 
 #include "base/node_name.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "base/version.h"
+#include "base/wall_clock.h"
 #include "cli/common/progress.h"
 #include "journal/rules/deadlines.h"
 

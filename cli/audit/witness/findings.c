@@ -1,7 +1,7 @@
 #include "cli/audit/witness/findings.h"
 
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 

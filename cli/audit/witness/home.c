@@ -2,8 +2,8 @@
 
 #include "base/directory.h"
 #include "base/file.h"
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/common/owner.h"
 #include "cli/common/text_buffer.h"
 #include "proto/proof/proof_text.h"

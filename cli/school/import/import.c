@@ -4,7 +4,7 @@
 #include "base/arena.h"
 #include "base/buffer.h"
 #include "base/file.h"
-#include "base/time/wall_clock.h"
+#include "base/wall_clock.h"
 #include "cli/client/records.h"
 #include "cli/client/refusal.h"
 #include "cli/client/session.h"

@@ -1,6 +1,6 @@
 #include "cli/school/import/show.h"
 
-#include "base/time/time_text.h"
+#include "base/time_text.h"
 #include "cli/common/command.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"

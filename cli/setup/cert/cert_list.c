@@ -1,6 +1,6 @@
 /* zhurnalctl cert list: the orders, and which certificates are in use. */
-#include "base/time/time_text.h"
-#include "base/time/time_units.h"
+#include "base/time_text.h"
+#include "base/time_units.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"

@@ -1,7 +1,7 @@
 /* zhurnalctl cert renew: signs the authority and the present keys of nodes and portals again. They
  * find their new certificates in the orders, so nothing is copied. */
 #include "base/file.h"
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"

@@ -1,6 +1,6 @@
 /* zhurnalctl cert revoke: ends all certificates of a name, for good. */
-#include "base/time/time_units.h"
-#include "base/time/wall_clock.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/cert/cert.h"
 

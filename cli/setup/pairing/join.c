@@ -1,8 +1,8 @@
 /* zhurnalctl join: waits until the administrator makes this machine a node or a portal. */
+#include "base/duration.h"
 #include "base/endpoint.h"
-#include "base/time/duration.h"
-#include "base/time/steady_clock.h"
-#include "base/time/time_units.h"
+#include "base/steady_clock.h"
+#include "base/time_units.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/join_door.h"

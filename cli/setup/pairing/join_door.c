@@ -1,7 +1,7 @@
 #include "cli/setup/pairing/join_door.h"
 
-#include "base/time/steady_clock.h"
-#include "base/time/wall_clock.h"
+#include "base/steady_clock.h"
+#include "base/wall_clock.h"
 
 #include <uv.h>
 

@@ -5,7 +5,7 @@
 #ifndef JOURNAL_READS_SHARED_NIGHT_H
 #define JOURNAL_READS_SHARED_NIGHT_H
 
-#include "base/time/time_units.h"
+#include "base/time_units.h"
 #include "journal/reads/shared/source.h"
 
 enum { NIGHT_BEGINS_MS = MS_IN_HOUR, NIGHT_MS = 5 * MS_IN_HOUR };

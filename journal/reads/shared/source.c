@@ -4,7 +4,7 @@
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
-#include "journal/erasure/blocks.h"
+#include "journal/facts/blocks.h"
 #include "journal/facts/entries.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/restate.h"

@@ -1,9 +1,9 @@
 #include "journal/reports/totals/totals.h"
 
 #include "base/civil_day.h"
-#include "base/time/time_units.h"
-#include "journal/department/department.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/department.h"
 #include "journal/reports/totals/school_name.h"
 #include "journal/reports/totals/totals_reply.h"
 #include "journal/rules/closing.h"

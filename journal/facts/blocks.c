@@ -1,0 +1,90 @@
+#include "journal/facts/blocks.h"
+
+#include "base/integer.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/gather.h"
+
+/* The second id of a row ROW_BLOCKS says what its first id is. */
+enum { OF_PERSON, OF_ENTRY, OF_ALL };
+
+/* The end of a UUID is its random half. The id of a row is never 0. */
+static uint64_t id_of_entry(const uint8_t entry_id[16])
+{
+    return get_u64_be(entry_id + 8) | 1;
+}
+
+struct fact_list blocks_of_person(struct facts *facts, uint64_t person)
+{
+    return facts_of(facts, ROW_BLOCKS, person, OF_PERSON);
+}
+
+struct fact_list blocks_of_entry(struct facts *facts, const uint8_t entry_id[16])
+{
+    return facts_of(facts, ROW_BLOCKS, id_of_entry(entry_id), OF_ENTRY);
+}
+
+struct fact_list blocks_of_all(struct facts *facts)
+{
+    return facts_of(facts, ROW_BLOCKS, 1, OF_ALL);
+}
+
+static bool is_first(const struct fact *fact)
+{
+    return fact->block.fact_count > 0;
+}
+
+void blocks_rows(struct fact_rows *rows, const struct fact *fact)
+{
+    if (fact->block.person != 0) {
+        fact_rows_add(rows, ROW_BLOCKS, fact->block.person, OF_PERSON);
+    } else if (fact->block.has_entry_id) {
+        fact_rows_add(rows, ROW_BLOCKS, id_of_entry(fact->block.entry_id), OF_ENTRY);
+    } else {
+        fact_rows_add(rows, ROW_BLOCKS, 1, OF_ALL);
+    }
+    if (is_first(fact)) {
+        fact_rows_add(rows, ROW_NEWEST_BLOCK, fact->kind, 0);
+    }
+}
+
+const struct fact *blocks_newest(struct facts *facts, uint16_t kind)
+{
+    return facts_of(facts, ROW_NEWEST_BLOCK, kind, 0).at;
+}
+
+struct fact_list blocks_list(struct facts *facts, uint16_t kind)
+{
+    return facts_gather(facts, ROW_BLOCKS, kind, is_first);
+}
+
+const struct fact *blocks_act_of(struct facts *facts, const struct fact *block)
+{
+    struct fact_rows rows = {.school = facts->school};
+    blocks_rows(&rows, block);
+    const struct fact_list list = facts_stored(facts, &rows.at[0]);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(TEXTS_ERASED) &&
+            list.at[i].block.number == block->block.number) {
+            return &list.at[i];
+        }
+    }
+    return NULL;
+}
+
+void blocks_describe(const Zhurnal__V1__TextsBlocked *event, uint64_t person, struct fact *fact)
+{
+    bool is_narrower = event->before_index != 0 && event->before_index < fact->index;
+    fact->block.person = person;
+    fact->block.before_index = is_narrower ? event->before_index : fact->index;
+    fact->block.has_entry_id = event->entry_id.len == sizeof fact->block.entry_id;
+    if (fact->block.has_entry_id) {
+        memcpy(fact->block.entry_id, event->entry_id.data, sizeof fact->block.entry_id);
+    }
+    fact->block.categories = 0;
+    for (size_t i = 0; i < event->n_categories; i++) {
+        uint32_t category = (uint32_t)event->categories[i];
+        if (category <= ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_NOTE) {
+            fact->block.categories |= (uint8_t)(1U << category);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+#include "journal/facts/cards.h"
+
+#include "journal/facts/accounts.h"
+#include "journal/facts/people.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+/* A day before all others: the card is over. */
+enum { LONG_AGO = 1 };
+
+static uint32_t earlier_end(uint32_t day, uint32_t other)
+{
+    return day == 0 || (other != 0 && other < day) ? other : day;
+}
+
+/* A later appointment brings no card back. Nor does a card follow its holder into the post of the
+ * head: the giver may have kept a copy. */
+static uint32_t end_by_giver(struct facts *facts, const struct fact *card, uint32_t day)
+{
+    const uint32_t role = ZHURNAL__V1__ROLE__ROLE_HEAD;
+    if (!card->card.by_acting_head) {
+        return 0;
+    }
+    const struct fact *post = people_role(facts, card->author, role, card->day);
+    if (post == NULL || people_role(facts, card->author, role, day) == NULL ||
+        people_rank_from(facts, card->card.person, day) == RANK_OF_HEAD) {
+        return LONG_AGO;
+    }
+    return dismissals_cut(facts, post, post->role.to_day);
+}
+
+/* Whoever is hired again, or is made the head by the founder, needs a new card. */
+static uint32_t end_by_dismissal(struct facts *facts, const struct fact *card)
+{
+    const uint64_t person = card->card.person;
+    uint32_t last_day = 0;
+    for (const struct fact *at = dismissals_next(facts, person, NULL); at != NULL;
+         at = dismissals_next(facts, person, at)) {
+        const uint32_t back_day = at->dismissal.back_day;
+        const bool is_for_return = card->day > at->dismissal.last_day &&
+            (card->index > at->index || (back_day != 0 && card->day >= back_day));
+        if (!is_for_return) {
+            last_day = earlier_end(last_day, at->dismissal.last_day);
+        }
+    }
+    return last_day;
+}
+
+struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day)
+{
+    const struct fact_list list = facts_of(facts, ROW_CARDS, person, 0);
+    const struct fact *newest = NULL;
+    for (size_t i = 0; i < list.count; i++) {
+        newest = fact_stood_at(&list.at[i], facts->as_of) ? &list.at[i] : newest;
+    }
+    if (newest == NULL) {
+        return (struct card){0};
+    }
+    const uint32_t last_day =
+        earlier_end(end_by_giver(facts, newest, day), end_by_dismissal(facts, newest));
+    return last_day == 0 || day <= last_day ? (struct card){newest, last_day} : (struct card){0};
+}
+
+struct fact_list cards_draws(struct facts *facts, const struct fact *issued)
+{
+    return facts_of(facts, ROW_DRAWS, issued->card.person, issued->index);
+}
+
+uint32_t cards_draws_left(struct facts *facts, const struct fact *issued, uint32_t day)
+{
+    const struct fact *credential = accounts_of_person(facts, issued->card.person);
+    const struct fact_list draws = cards_draws(facts, issued);
+    uint32_t left = CARDS_DRAWS_A_DAY;
+    for (size_t i = 0; i < draws.count && left > 0; i++) {
+        left -=
+            draws.at[i].day == day && (credential == NULL || draws.at[i].index > credential->index);
+    }
+    return left;
+}

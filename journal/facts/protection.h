@@ -1,0 +1,20 @@
+/* Whether the protection (ProtectionSet) holds. Threads: those of the facts' transaction. */
+#ifndef JOURNAL_FACTS_PROTECTION_H
+#define JOURNAL_FACTS_PROTECTION_H
+
+#include "journal/facts/facts.h"
+
+/* Below feature level 11 it never does, and no row is read. */
+bool protection_holds(struct facts *facts, uint32_t day);
+
+/* As in zhurnal.v1.Protection. */
+struct protection {
+    bool on;
+    uint32_t since_day, changes_day;
+};
+struct protection protection_find(struct facts *facts, uint32_t day);
+
+/* Whether the person is the head on that day, and not only an acting one. */
+bool protection_is_head(struct facts *facts, uint64_t person, uint32_t day);
+
+#endif

@@ -1,0 +1,24 @@
+/* Requests about personal data, and their answers. Both stand in the row ROW_REQUESTS of the person
+ * whom the request is about, under the id that it has named. Threads: those of the facts'
+ * transaction. */
+#ifndef JOURNAL_FACTS_REQUESTS_H
+#define JOURNAL_FACTS_REQUESTS_H
+
+#include "journal/entry/kind.h"
+#include "journal/facts/facts.h"
+
+/* The answer in force; NULL: the request is open. */
+static inline const struct fact *requests_answer(struct facts *facts, const struct fact *request)
+{
+    const struct fact_list list = facts_of(facts, ROW_REQUESTS, request->request.person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(REQUEST_ANSWERED) && fact->gone_index == 0 &&
+            fact->request.index == request->index && fact->request.event == request->event) {
+            return fact;
+        }
+    }
+    return NULL;
+}
+
+#endif

@@ -1,0 +1,103 @@
+#include "journal/reads/access_notes.h"
+
+#include "base/civil_day.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
+#include "journal/reads/unusual_acts.h"
+
+#include <stdlib.h>
+
+struct found_acts {
+    struct source *source;
+    struct unusual_act **at;
+    size_t n_at;
+};
+
+/* For unusual_search.each. A merge is found through each child of the parent. If memory ends, the
+ * arena says so. */
+static void keep_act(void *arg, const struct unusual_act *act)
+{
+    struct found_acts *found = arg;
+    for (size_t i = 0; found->at != NULL && i < found->n_at; i++) {
+        if (found->at[i]->index == act->index && found->at[i]->event == act->event) {
+            return;
+        }
+    }
+    struct unusual_act *copy = arena_alloc(found->source->arena, sizeof *copy);
+    if (SOURCE_ADD(found->source, found, at, copy)) {
+        *copy = *act;
+    }
+}
+
+/* A merge of another parent opens the diary to somebody else. His codes are his own affair. */
+static void find_of_child(const struct unusual_search *search, uint64_t pupil)
+{
+    const struct fact_list list = facts_of(&search->source->facts, ROW_PERSON, pupil, 0);
+    unusual_acts_find(search, pupil);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *link = &list.at[i];
+        if (link->kind == KIND(GUARDIAN_LINKED) && link->guardian.pupil == pupil &&
+            source_holds(search->source, link)) {
+            unusual_acts_find_merges(search, link->guardian.guardian);
+        }
+    }
+}
+
+static int by_newest(const void *left, const void *right)
+{
+    const struct unusual_act *a = *(struct unusual_act *const *)left;
+    const struct unusual_act *b = *(struct unusual_act *const *)right;
+    return a->index != b->index ? (a->index < b->index) - (a->index > b->index)
+                                : (a->event < b->event) - (a->event > b->event);
+}
+
+/* The names are those of that time: after a merge or a swap, today's would not tell who was meant.
+ */
+static bool add_note(
+    struct source *source, const struct unusual_act *act, Zhurnal__V1__GetPersonResponse *out)
+{
+    const bool is_renamed = act->act == ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_PUPIL_RENAMED;
+    Zhurnal__V1__AccessNote *note = source_new(source, &zhurnal__v1__access_note__descriptor);
+    if (!SOURCE_ADD(source, out, access_notes, note)) {
+        return false;
+    }
+    note->act = act->act;
+    note->recorded_at_ms = act->recorded_at_ms;
+    note->person = act->person;
+    note->person_name = unusual_acts_name_at(source, act->person, act->index);
+    note->other_name = is_renamed ? unusual_acts_name_at(source, act->person, act->index - 1)
+                                  : unusual_acts_name_at(source, act->other, act->index);
+    note->author_name = unusual_acts_name_at(source, act->author, act->index);
+    return source->arena->status == STATUS_OK;
+}
+
+bool access_notes_add(struct reading *reading, Zhurnal__V1__GetPersonResponse *out)
+{
+    const struct read_rights *access = &reading->access;
+    struct found_acts found = {.source = &reading->source};
+    if (out->person->person != access->person ||
+        !reading_may_read_private(reading, access->person)) {
+        return true;
+    }
+    const struct unusual_search search = {.source = found.source,
+        .since_day = civil_day_of_number(civil_day_number(access->today) - ACCESS_NOTES_DAYS),
+        .each = keep_act,
+        .arg = &found};
+    unusual_acts_find(&search, access->person);
+    for (size_t i = 0; i < access->count; i++) {
+        const uint64_t pupil = access->grants[i]->pupil;
+        /* As of an earlier index, the pupil may be merged with another family's child. */
+        if (read_rights_as_family(access, pupil) &&
+            reading_may_read_private(reading, merges_kept(&found.source->facts, pupil))) {
+            find_of_child(&search, pupil);
+        }
+    }
+    bool ok = found.source->arena->status == STATUS_OK;
+    if (ok && found.n_at > 1) {
+        qsort(found.at, found.n_at, sizeof *found.at, by_newest);
+    }
+    for (size_t i = 0; ok && i < found.n_at; i++) {
+        ok = add_note(found.source, found.at[i], out);
+    }
+    return ok;
+}

@@ -1,0 +1,16 @@
+/* The protection and the cards, as parts of answers. They live in the reading's arena, and false
+ * means that it has no memory. Threads: any one, over read transactions. */
+#ifndef JOURNAL_READS_CARD_ANSWERS_H
+#define JOURNAL_READS_CARD_ANSWERS_H
+
+#include "journal/reads/shared/reading.h"
+
+/* *out stays NULL if the protection is off, and is not to begin. */
+bool card_answers_protection(struct reading *reading, Zhurnal__V1__Protection **out);
+/* Sets person->card, if the actor may know it. */
+bool card_answers_person(struct reading *reading, Zhurnal__V1__Person *person);
+/* What a front end needs to ask the holder of this credential for a code. session may be 0. */
+bool card_answers_credential(struct reading *reading, const struct fact *credential,
+    uint64_t session, Zhurnal__V1__GetCredentialResponse *out);
+
+#endif

@@ -1,0 +1,303 @@
+/* ListSessions: a person's sessions, what each has recorded, and what was disowned.
+ *
+ * Whoever knows the password is the person too. So no event takes anything off these lists. */
+#include "base/time_units.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/session_events.h"
+#include "journal/reads/shared/recording.h"
+#include "journal/rules/deadlines.h"
+#include "journal/rules/event_table.h"
+
+#include <stdlib.h>
+
+enum {
+    SESSIONS_LISTED_DAYS = 30,
+    SESSIONS_LISTED_MAX = 2000, /* The oldest stay, and first those that have recorded. */
+    EVENTS_IN_ANSWER = 500,     /* The entry that reaches it is the last. */
+};
+
+static const int64_t LISTED_MS = (int64_t)SESSIONS_LISTED_DAYS * MS_IN_DAY;
+
+typedef Zhurnal__V1__SessionSummary Summary;
+
+struct session_listing {
+    struct reading *reading;
+    struct source *source;
+    const Zhurnal__V1__ListSessionsRequest *asked;
+    Zhurnal__V1__ListSessionsResponse *reply;
+    uint64_t person;
+    int64_t since_ms;
+    bool has_memory;
+};
+
+/* Gives the facts of the person's rows of one kind, from the row `from` on. */
+static void each_fact(struct session_listing *l, enum fact_row_kind kind, uint64_t from,
+    void (*each)(struct session_listing *l, const struct fact *fact))
+{
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    facts_walk_open(&walk, &l->source->facts, kind, l->person, from);
+    while (l->has_memory && facts_walk_next(&walk, &row, &list)) {
+        for (size_t i = 0; l->has_memory && i < list.count; i++) {
+            if (list.at[i].recorded_at_ms >= l->since_ms) {
+                each(l, &list.at[i]);
+            }
+        }
+    }
+    facts_walk_close(&walk);
+}
+
+/* The person's first password or code after this time, unless that session has set it: a session
+ * outlives its own change of the password. NULL: there is none. */
+static const struct fact *find_credential(
+    struct source *source, uint64_t person, int64_t after_ms, uint64_t but_of)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_ACCOUNT, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].recorded_at_ms > after_ms &&
+            (but_of == 0 || recording_session(source, list.at[i].index) != but_of)) {
+            return &list.at[i];
+        }
+    }
+    return NULL;
+}
+
+/* ---- disownings ---- */
+
+static bool add_disowning(struct session_listing *l, const struct fact *fact)
+{
+    Zhurnal__V1__Disowning *said = source_new(l->source, &zhurnal__v1__disowning__descriptor);
+    if (!SOURCE_ADD(l->source, l->reply, disownings, said)) {
+        return false;
+    }
+    said->index = fact->index;
+    said->recorded_at_ms = fact->recorded_at_ms;
+    said->person = fact->session.person;
+    said->person_name = source_person_name(l->source, said->person);
+    said->session = fact->session.id;
+    said->from_index = fact->session.from_index;
+    said->to_index = fact->session.to_index;
+    said->by_session = recording_session(l->source, fact->index);
+    const struct fact *credential =
+        find_credential(l->source, said->person, fact->recorded_at_ms, 0);
+    if (credential != NULL) {
+        said->credential_at_ms = credential->recorded_at_ms;
+        said->credential_session = recording_session(l->source, credential->index);
+    }
+    return said->person_name != NULL;
+}
+
+/* The time of the oldest one of l->person that is listed; 0: there is none. */
+static int64_t add_disownings(struct session_listing *l, bool of_all)
+{
+    int64_t oldest_ms = 0;
+    const uint64_t first = accounts_period(l->since_ms);
+    for (uint64_t period = accounts_period(l->source->reader->now_ms) + 1; period >= first;
+         period--) {
+        const struct fact_list list = facts_of(&l->source->facts, ROW_DISOWNINGS, period, 0);
+        for (size_t i = list.count; l->has_memory && i > 0; i--) {
+            const struct fact *fact = &list.at[i - 1];
+            const bool is_hers = fact->session.person == l->person;
+            if (fact->recorded_at_ms >= l->since_ms && (is_hers || of_all)) {
+                l->has_memory = add_disowning(l, fact);
+                oldest_ms = is_hers ? fact->recorded_at_ms : oldest_ms;
+            }
+        }
+    }
+    return oldest_ms;
+}
+
+/* ---- sessions ---- */
+
+/* at_ms tells the days of entries without a session apart. NULL: it is not listed. */
+static Summary *find_session(struct session_listing *l, uint64_t session, int64_t at_ms)
+{
+    struct facts *facts = &l->source->facts;
+    for (size_t i = l->reply->n_sessions; i > 0; i--) {
+        Summary *summary = l->reply->sessions[i - 1];
+        if (summary->session == session) {
+            return session != 0 ||
+                    deadlines_day_at(facts, summary->first_at_ms) == deadlines_day_at(facts, at_ms)
+                ? summary
+                : NULL;
+        }
+    }
+    return NULL;
+}
+
+/* NULL: there is no room, or no memory. */
+static Summary *add_session(
+    struct session_listing *l, uint64_t session, uint64_t index, int64_t at_ms)
+{
+    Summary *summary = find_session(l, session, at_ms);
+    if (summary != NULL || l->reply->n_sessions == SESSIONS_LISTED_MAX) {
+        return summary;
+    }
+    summary = source_new(l->source, &zhurnal__v1__session_summary__descriptor);
+    l->has_memory = SOURCE_ADD(l->source, l->reply, sessions, summary) &&
+        (summary->front_end = recording_front_end(l->source, index)) != NULL;
+    if (!l->has_memory) {
+        return NULL;
+    }
+    summary->session = session;
+    return summary;
+}
+
+static bool is_asked(const struct session_listing *l, uint64_t index)
+{
+    return index >= l->asked->from_index &&
+        (l->asked->to_index == 0 || index <= l->asked->to_index);
+}
+
+/* Of authored_each(). */
+static bool count_entry(void *arg, const struct authored_entry *entry)
+{
+    struct session_listing *l = arg;
+    Summary *summary = is_asked(l, entry->index)
+        ? add_session(l, entry->session, entry->index, entry->recorded_at_ms)
+        : NULL;
+    if (summary != NULL) {
+        if (summary->entries++ == 0) {
+            summary->first_index = entry->index;
+            summary->first_at_ms = entry->recorded_at_ms;
+        }
+        summary->last_index = entry->index;
+        summary->last_at_ms = entry->recorded_at_ms;
+    }
+    return l->has_memory;
+}
+
+static void note_sign_in(struct session_listing *l, const struct fact *fact)
+{
+    Summary *summary = add_session(l, fact->session.id, fact->index, fact->recorded_at_ms);
+    const Zhurnal__V1__Event *event = summary != NULL ? source_event(l->source, fact) : NULL;
+    if (event == NULL) {
+        return;
+    }
+    if (event->kind_case != KIND(SESSION_BEGUN)) {
+        summary->unfinished = false;
+        summary->began_at_ms =
+            summary->began_at_ms != 0 ? summary->began_at_ms : fact->recorded_at_ms;
+        return;
+    }
+    const Zhurnal__V1__SessionBegun *begun = event->session_begun;
+    if (summary->began_at_ms == 0) {
+        /* An outage may have lost the SessionConfirmed of a session that has recorded. */
+        summary->unfinished = begun->draws_code && summary->entries == 0;
+        summary->began_at_ms = fact->recorded_at_ms;
+        summary->device = begun->device;
+        summary->browser = begun->browser;
+        summary->one_time = begun->one_time;
+    }
+}
+
+static void end_session(Summary *summary, const struct fact *by)
+{
+    if (summary != NULL && by != NULL &&
+        (summary->ended_at_ms == 0 || by->recorded_at_ms < summary->ended_at_ms)) {
+        summary->ended_at_ms = by->recorded_at_ms;
+    }
+}
+
+static void note_end(struct session_listing *l, const struct fact *fact)
+{
+    end_session(find_session(l, fact->session.id, 0), fact);
+}
+
+static int64_t start_of(const Summary *summary)
+{
+    const bool has_begun_first = summary->began_at_ms != 0 &&
+        (summary->entries == 0 || summary->began_at_ms < summary->first_at_ms);
+    return has_begun_first ? summary->began_at_ms : summary->first_at_ms;
+}
+
+static void finish_session(struct session_listing *l, Summary *summary)
+{
+    const struct fact_list list = facts_of(&l->source->facts, ROW_DISOWNED, l->person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (summary->session != 0 && fact->session.id == summary->session) {
+            summary->disowned = true;
+            end_session(summary, fact);
+        } else if (summary->session == 0 && fact->session.id == 0) {
+            summary->disowned |= fact->session.from_index <= summary->last_index &&
+                fact->session.to_index >= summary->first_index;
+        }
+    }
+    if (summary->session != 0) {
+        end_session(
+            summary, find_credential(l->source, l->person, start_of(summary), summary->session));
+    }
+}
+
+static int compare_newest_first(const void *a, const void *b)
+{
+    const Summary *x = *(Summary *const *)a, *y = *(Summary *const *)b;
+    return start_of(x) != start_of(y) ? (start_of(x) < start_of(y) ? 1 : -1)
+                                      : (x->session < y->session) - (x->session > y->session);
+}
+
+static void add_sessions(struct session_listing *l)
+{
+    authored_each(&l->source->facts, l->person, l->since_ms, count_entry, l);
+    each_fact(l, ROW_SESSIONS, accounts_day(l->since_ms), note_sign_in);
+    each_fact(l, ROW_ENDED_SESSIONS, accounts_period(l->since_ms), note_end);
+    for (size_t i = 0; l->has_memory && i < l->reply->n_sessions; i++) {
+        finish_session(l, l->reply->sessions[i]);
+    }
+    if (l->has_memory && l->reply->n_sessions > 1) {
+        qsort(l->reply->sessions, l->reply->n_sessions, sizeof(Summary *), compare_newest_first);
+    }
+}
+
+/* ---- the call ---- */
+
+/* Of authored_each(). */
+static bool add_events(void *arg, const struct authored_entry *entry)
+{
+    struct session_listing *l = arg;
+    if (entry->session != l->asked->session || !is_asked(l, entry->index)) {
+        return true;
+    }
+    if (l->reply->n_events >= EVENTS_IN_ANSWER) {
+        l->reply->next_index = entry->index;
+        return false;
+    }
+    l->has_memory = session_events_add(l->reading, l->person, entry, l->reply);
+    return l->has_memory;
+}
+
+int reads_list_sessions(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__ListSessionsRequest *asked = request;
+    const struct read_rights *access = &reading->access;
+    const bool is_head = read_rights_to_report(access, BY_HEADS, 0);
+    struct session_listing l = {.reading = reading,
+        .source = &reading->source,
+        .asked = asked,
+        .reply = reply,
+        .person = asked->person != 0 ? asked->person : access->person,
+        .since_ms = reading->source.reader->now_ms - LISTED_MS,
+        .has_memory = true};
+    /* Each role of the staff gives the first right, but a technician has only the second. */
+    if (!read_rights_to_anything(access, READ_RIGHTS_STAFF) &&
+        !read_rights_to_work_letters(access)) {
+        return reading_refuse(reading);
+    }
+    const int64_t disowned_ms = add_disownings(&l, is_head);
+    /* When and where a colleague works is not the head's business until she asks for help. */
+    if (l.person != access->person && !access->reads_all && (!is_head || disowned_ms == 0)) {
+        return reading_refuse(reading);
+    }
+    l.since_ms = disowned_ms != 0 ? disowned_ms - LISTED_MS : l.since_ms;
+    if (asked->events_of_case == ZHURNAL__V1__LIST_SESSIONS_REQUEST__EVENTS_OF_SESSION) {
+        l.reply->n_disownings = 0;
+        authored_each(&l.source->facts, l.person, l.since_ms, add_events, &l);
+    } else if (!asked->only_disownings && l.person != 0) {
+        add_sessions(&l);
+    }
+    return l.has_memory ? STATUS_OK : reading_no_memory(reading);
+}

@@ -1,0 +1,13 @@
+/* What one session has recorded, for ListSessions. Threads: the reading's. */
+#ifndef JOURNAL_READS_SESSION_EVENTS_H
+#define JOURNAL_READS_SESSION_EVENTS_H
+
+#include "journal/authored.h"
+#include "journal/reads/shared/reading.h"
+
+/* Adds the events of this entry of the person to the reply. Of an event that the actor may not
+ * read it tells only the kind. False: no memory. */
+bool session_events_add(struct reading *reading, uint64_t person,
+    const struct authored_entry *entry, Zhurnal__V1__ListSessionsResponse *reply);
+
+#endif

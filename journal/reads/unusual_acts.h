@@ -1,0 +1,43 @@
+/* Which changes of access are unusual. This is the only home of that: the report `access` and the
+ * notes of GetPerson both ask here. An act is judged by what stood in the journal just before it,
+ * so nothing that is recorded later hides it. No verdict depends on this.
+ *
+ * Threads: any one, over read transactions. */
+#ifndef JOURNAL_READS_UNUSUAL_ACTS_H
+#define JOURNAL_READS_UNUSUAL_ACTS_H
+
+#include "journal/reads/shared/source.h"
+#include <zhurnal/v1/account.pb-c.h>
+
+/* The parents of a new pupil are often recorded on several days. */
+enum { UNUSUAL_LINK_AFTER_DAYS = 14 };
+
+struct unusual_act {
+    Zhurnal__V1__UnusualAct act;
+    uint64_t index;
+    uint32_t event;
+    int64_t recorded_at_ms;
+    uint64_t author;
+    uint64_t person; /* As in zhurnal.v1.AccessNote. 0: the whole school. */
+    uint64_t other;  /* The parent of a link, or the dropped id. 0: none. */
+};
+
+struct unusual_search {
+    struct source *source;
+    uint32_t since_day;
+    uint64_t index; /* Only this entry; 0: any. */
+    void (*each)(void *arg, const struct unusual_act *act);
+    void *arg;
+};
+
+/* Gives those about the person's account, cards and name, his parents, and his merges. With person
+ * 0: those about the protection. */
+void unusual_acts_find(const struct unusual_search *search, uint64_t person);
+/* Gives the person's merges alone. */
+void unusual_acts_find_merges(const struct unusual_search *search, uint64_t person);
+
+/* The name as it stood at this index, or a placeholder if it is hidden now. Whoever was not
+ * registered yet has today's. NULL: no memory. */
+char *unusual_acts_name_at(struct source *source, uint64_t person, uint64_t index);
+
+#endif
