@@ -3,10 +3,10 @@ import {send} from '../lib/api.js';
 import {addDays, dayText, moment, today, when} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {button, fill, h, heads, many, select, small} from '../lib/ui.js';
-import {isTeacher, rowsOf} from './rows.js';
+import {isTeacher, rowsOf} from './reader_rows.js';
 
 /**
- * @typedef {import('./rows.js').Row} Row
+ * @typedef {import('./reader_rows.js').Row} Row
  * @typedef {{failure?: string, lost?: string, damagedDays?: number, firstDay?: number}} Member
  */
 
