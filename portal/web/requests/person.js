@@ -4,13 +4,13 @@ import {today} from '../lib/dates.js';
 import {ROLE, classOf} from '../lib/me.js';
 import {about} from '../lib/store.js';
 import {choice, dayField, field, fill, fullName, go, h, join, select} from '../lib/ui.js';
-import readers from '../readers/readers.js';
 import {NAME, NOT_REACHED, whatStays} from './counts.js';
 import {extractButton} from './extract.js';
 import {askersOf} from './family.js';
 import {hideForm} from './hide.js';
 import {ERASE, SEE} from './lists.js';
 import {ask, card, facts, opener} from './parts.js';
+import readers from './readers.js';
 
 /** @typedef {{person: string, grants?: {role: keyof ROLE, classId?: string}[]}} Person */
 

@@ -2,13 +2,13 @@
 import {about, record} from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {h, join} from '../lib/ui.js';
-import readers from '../readers/readers.js';
 import {CONTACT, NOTE, NOT_REACHED, REASON, whatStays} from './counts.js';
 import {extractButton} from './extract.js';
 import {guardiansOfOnly} from './family.js';
 import {hideForm} from './hide.js';
 import {DONE, REFUSED, SEE, isAboutPupil, nextDue} from './lists.js';
 import {ask, card, dateText, deadline, facts, later, opener} from './parts.js';
+import readers from './readers.js';
 import {SERVERS_AHEAD, caseFacts, caseSteps, step} from './steps.js';
 
 /**
