@@ -57,5 +57,3 @@ export async function vacancies(year) {
 		}
 	return [...found.values()];
 }
-/** @param {Year} year */
-export const withoutTeacher = async year => (await vacancies(year)).flatMap(({page, day}) => (page ? [{page, day}] : []));
