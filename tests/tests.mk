@@ -210,12 +210,13 @@ campaign-views: $(B)/tests/storage/test_views_power all $(TOOLS) $(PRELOADS)
 	    V=1 SECONDS_EACH=$$((600 + 5 * $(VIEW_CUTS))) ZHURNAL_SEED=$$seed ZHURNAL_CUTS=$(VIEW_CUTS) \
 	    tests/run $(B) tests/process/test_views_power.py
 
-# Schools that record random events of all kinds, with absurd values.
+# Schools that record random events of all kinds, with absurd values; and others that do so after their pages were signed.
 SCHOOLS ?= 1000
 .PHONY: campaign-events
-campaign-events: $(B)/tests/journal/test_random_events
+campaign-events: $(B)/tests/journal/test_random_events $(B)/tests/journal/test_signed_pages
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
-	    echo "make campaign-events SEED=$$seed SCHOOLS=$(SCHOOLS)"; ZHURNAL_SEED=$$seed ZHURNAL_SCHOOLS=$(SCHOOLS) $<
+	    echo "make campaign-events SEED=$$seed SCHOOLS=$(SCHOOLS)"; \
+	    for test in $^; do ZHURNAL_SEED=$$seed ZHURNAL_SCHOOLS=$(SCHOOLS) $$test || exit 1; done
 
 # Random edits of a log, a backup and an archive: each must be found, or be harmless.
 EDITS ?= 100000
