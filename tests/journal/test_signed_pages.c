@@ -21,7 +21,7 @@
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum { WHOLE_YEAR = QUARTER + 1, FIRST_QUARTER, OVERALL, PERIODS = 4, PAGES = 5, GROUP = 140 };
-enum { SCHOOLS = 12, ENTRIES = 240 };
+enum { SCHOOLS = 12, MORE_SCHOOLS_MAX = 60, ENTRIES = 240 };
 /* What is signed before the random entries come. */
 enum mode { SOME_PAGES, ALL_PAGES, YEAR_SIGNED, YEAR_CLOSED, MODES };
 
@@ -480,15 +480,32 @@ static void run_school(uint64_t number)
     random_school_close(&s);
 }
 
+/* A kind that can change a signed result, and that no school has accepted yet. 0: there is none. */
+static uint16_t find_untried_kind(void)
+{
+    for (size_t i = 0; i < events_count; i++) {
+        const struct event_row *row = events_table[i];
+        if (row->after_signing != SIGNED_HARMLESS && random_school_accepted[row->kind] == 0) {
+            return row->kind;
+        }
+    }
+    return 0;
+}
+
+/* A new kind of event changes all random schools. So more of them follow until each kind is tried.
+ */
 static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
 {
     (void)state;
     const uint64_t first = from_environment("ZHURNAL_SEED", 0);
     const uint64_t schools = from_environment("ZHURNAL_SCHOOLS", SCHOOLS);
     unsigned kinds = 0;
-    for (uint64_t number = first; number < first + schools; number++) {
-        print_message("ZHURNAL_SEED=%" PRIu64 ": ", number);
-        run_school(number);
+    for (uint64_t i = 0; i < schools || (schools >= SCHOOLS && find_untried_kind() != 0); i++) {
+        if (i == schools + MORE_SCHOOLS_MAX) {
+            fail_msg("no school has accepted a %s", event_table_name(find_untried_kind()));
+        }
+        print_message("ZHURNAL_SEED=%" PRIu64 ": ", first + i);
+        run_school(first + i);
     }
     for (size_t i = 0; i < events_count; i++) {
         const uint16_t kind = events_table[i]->kind;
@@ -496,11 +513,6 @@ static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
             print_message(
                 "%s changed a signed page %u times\n", event_table_name(kind), changes[kind]);
             kinds++;
-        }
-        /* So a new kind cannot stay untried. */
-        if (schools >= SCHOOLS && events_table[i]->after_signing != SIGNED_HARMLESS &&
-            random_school_accepted[kind] == 0) {
-            fail_msg("no school has accepted a %s", event_table_name(kind));
         }
     }
     assert_true(schools < SCHOOLS || (kinds >= 8 && closed_years > 0));
