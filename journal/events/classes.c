@@ -323,6 +323,37 @@ static bool has_lesson(struct judgement *j, uint64_t page)
     return found;
 }
 
+static bool has_final_mark_of(struct judgement *j, const struct fact *page, uint64_t pupil)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_FINALS, pupil, page->page.subject);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(FINAL_MARK_SET) && fact->gone_index == 0 &&
+            fact->final.page == page->page.page) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Final marks are stored with their pupils, so everybody who has ever been on the page is asked. */
+static bool has_final_mark(struct judgement *j, const struct fact *page)
+{
+    if (page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return has_final_mark_of(j, page, page->page.owner);
+    }
+    const bool is_group = page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
+    const struct fact_list orders =
+        facts_of(j->facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
+    for (size_t i = 0; i < orders.count; i++) {
+        if (people_entered(&orders.at[i]) == page->page.owner &&
+            has_final_mark_of(j, page, orders.at[i].move.pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_only_plans(struct judgement *j, uint64_t page)
 {
     const struct fact_list list = facts_of(j->facts, ROW_PAGE, page, 0);
@@ -343,7 +374,8 @@ static bool is_page_referred_to(struct judgement *j, const struct fact *fact)
     const uint64_t page = fact->page.page;
     const bool is_bare = j->level >= LEVEL_OF_SECOND_YEAR &&
         fact->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL && has_only_plans(j, page);
-    return (!is_bare && references_in_row(j, ROW_PAGE, page, fact)) || has_lesson(j, page);
+    return (!is_bare && references_in_row(j, ROW_PAGE, page, fact)) || has_lesson(j, page) ||
+        (j->level >= LEVEL_OF_SIGNATURES && has_final_mark(j, fact));
 }
 
 const struct event_row event_page_opened = {
