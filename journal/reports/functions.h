@@ -43,6 +43,7 @@
  *
  *     changes_page(entry, page, period)  whether the entry has changed what the page says then
  *     pages_around(entry, pupil)         the pupil's pages before and after the entry, in JSON
+ *     is_result_signed(entry, pupil, subject, period)  before the entry, as rules/locks.h says
  *
  * Nor does a report compute a mean itself:
  *

@@ -3,6 +3,7 @@
 #include "journal/facts/merges.h"
 #include "journal/reads/shared/results.h"
 #include "journal/reads/shared/signed_page.h"
+#include "journal/rules/locks.h"
 
 /* A register may ask thousands of times, so each call has an arena of its own. */
 static void on_changes_page(sqlite3_context *context, int count, sqlite3_value **values)
@@ -68,12 +69,44 @@ static void on_pages_around(sqlite3_context *context, int count, sqlite3_value *
     sqlite3_free(text);
 }
 
+static void on_is_result_signed(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    struct source *of_query = sqlite3_user_data(context);
+    const uint64_t entry = (uint64_t)sqlite3_value_int64(values[0]);
+    const struct merges_ids ids =
+        merges_ids_of(&of_query->facts, (uint64_t)sqlite3_value_int64(values[1]));
+    const uint64_t subject = (uint64_t)sqlite3_value_int64(values[2]);
+    struct arena arena;
+    struct source before;
+    bool is_signed = false;
+    (void)count;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    source_init(&before, of_query->reader, of_query->facts.school, entry - 1, &arena);
+    const struct fact *period =
+        results_find_period(&before, (uint64_t)sqlite3_value_int64(values[3]));
+    for (size_t i = 0; period != NULL && !is_signed && i < ids.count; i++) {
+        const uint64_t pupil = merges_kept(&before.facts, ids.at[i]);
+        is_signed = locks_is_result_signed(&before.facts, pupil, subject, period);
+    }
+    sqlite3_result_int(context, is_signed);
+    arena_reset(&arena);
+}
+
 int signed_changes_add_functions(sqlite3 *db, struct source *source)
 {
-    const int flags = SQLITE_UTF8 | SQLITE_DETERMINISTIC;
-    const int result =
-        sqlite3_create_function(db, "changes_page", 3, flags, source, on_changes_page, NULL, NULL);
-    return result == SQLITE_OK
-        ? sqlite3_create_function(db, "pages_around", 2, flags, source, on_pages_around, NULL, NULL)
-        : result;
+    static const struct {
+        const char *name;
+        int arguments;
+        void (*call)(sqlite3_context *context, int count, sqlite3_value **values);
+    } functions[] = {
+        {"changes_page", 3, on_changes_page},
+        {"pages_around", 2, on_pages_around},
+        {"is_result_signed", 4, on_is_result_signed},
+    };
+    int result = SQLITE_OK;
+    for (size_t i = 0; result == SQLITE_OK && i < sizeof functions / sizeof *functions; i++) {
+        result = sqlite3_create_function(db, functions[i].name, functions[i].arguments,
+            SQLITE_UTF8 | SQLITE_DETERMINISTIC, source, functions[i].call, NULL, NULL);
+    }
+    return result;
 }

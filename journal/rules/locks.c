@@ -160,41 +160,65 @@ static bool ends_on(
     return was;
 }
 
-static bool check_page(
-    struct judgement *j, const struct fact *page, uint64_t pupil, const struct fact *period)
+/* A mark of a whole period. */
+struct result {
+    struct facts *facts;
+    struct judgement *j; /* NULL: a signature counts also while its page is unlocked. */
+    uint64_t pupil, subject;
+    const struct fact *period;
+};
+
+static bool is_shut(const struct result *r, const struct fact *page, uint64_t period)
 {
-    const struct fact_list years = facts_of(j->facts, ROW_YEARS, 0, 0);
+    return r->j != NULL
+        ? find_lock(r->j, page->page.page, period, r->period->period.period, 0) == LOCK_SHUT
+        : locks_find_signing(r->facts, page, period) != NULL;
+}
+
+static bool is_signed_on(const struct result *r, const struct fact *page)
+{
+    const struct fact_list years = facts_of(r->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < years.count; i++) {
         const struct fact *other = &years.at[i];
         if (other->kind == KIND(PERIOD_DEFINED) && other->gone_index == 0 &&
-            counts_in(period, other) &&
-            find_lock(j, page->page.page, other->period.period, period->period.period, 0) ==
-                LOCK_SHUT &&
-            ends_on(j->facts, page, pupil, other)) {
-            return judge_refuse_about(j, RULE_PAGE_LOCKED, page->page.page);
+            counts_in(r->period, other) && is_shut(r, page, other->period.period) &&
+            ends_on(r->facts, page, r->pupil, other)) {
+            return true;
         }
     }
-    return true;
+    return false;
+}
+
+/* NULL: the result is signed on no page. */
+static const struct fact *find_signed_page(const struct result *r)
+{
+    /* Orders that were voided count too. The last owner of pages is the pupil himself. */
+    const struct fact_list orders = facts_of(r->facts, ROW_PUPIL, r->pupil, 0);
+    for (size_t i = 0; i <= orders.count; i++) {
+        const uint64_t owner = i < orders.count ? people_entered(&orders.at[i]) : r->pupil;
+        const struct fact_list pages =
+            owner != 0 ? facts_of(r->facts, ROW_PAGES_OF, owner, 0) : (struct fact_list){0};
+        for (size_t k = 0; k < pages.count; k++) {
+            const struct fact *page = &pages.at[k];
+            if (page->gone_index == 0 && page->page.subject == r->subject &&
+                page->page.year == r->period->period.year && is_signed_on(r, page)) {
+                return page;
+            }
+        }
+    }
+    return NULL;
 }
 
 bool locks_check_result(
     struct judgement *j, uint64_t pupil, uint64_t subject, const struct fact *period)
 {
-    if (j->level < LEVEL_OF_SIGNATURES) {
-        return true;
-    }
-    /* Orders that were voided count too. The last owner of pages is the pupil himself. */
-    const struct fact_list orders = facts_of(j->facts, ROW_PUPIL, pupil, 0);
-    bool ok = true;
-    for (size_t i = 0; ok && i <= orders.count; i++) {
-        const uint64_t owner = i < orders.count ? people_entered(&orders.at[i]) : pupil;
-        const struct fact_list pages =
-            owner != 0 ? facts_of(j->facts, ROW_PAGES_OF, owner, 0) : (struct fact_list){0};
-        for (size_t k = 0; ok && k < pages.count; k++) {
-            const struct fact *page = &pages.at[k];
-            ok = page->gone_index != 0 || page->page.subject != subject ||
-                page->page.year != period->period.year || check_page(j, page, pupil, period);
-        }
-    }
-    return ok;
+    const struct result result = {j->facts, j, pupil, subject, period};
+    const struct fact *page = j->level >= LEVEL_OF_SIGNATURES ? find_signed_page(&result) : NULL;
+    return page == NULL || judge_refuse_about(j, RULE_PAGE_LOCKED, page->page.page);
+}
+
+bool locks_is_result_signed(
+    struct facts *facts, uint64_t pupil, uint64_t subject, const struct fact *period)
+{
+    return find_signed_page(&(struct result){facts, NULL, pupil, subject, period}) != NULL;
 }

@@ -15,6 +15,13 @@ enum { WHOLE_YEAR = 102, FIRST_QUARTER, OVERALL, NEWCOMER = 44, JUNE = 20270610 
     "'marks_brought': {'pupil': %d, 'subject': 120, 'period': %d, 'marks': [{'mark_kind': 1, " \
     "'number': 5}, {'mark_kind': 1, 'number': %d}]}"
 #define LEAVE "{'pupil_left': {'pupil': %d, 'class_id': 110}}"
+/* ANNA is taught at home. */
+#define OWN_PLAN    "{'individual_plan_set': {'pupil': 41, 'subject': 120, 'from_day': %d}}"
+#define OWN_PAGE    "{'page_opened': {'page': 139, 'pupil': 41, 'subject': 120, 'year': 100}}"
+#define OWN_TEACHER "{'teaching_assigned': {'teacher': %d, 'page': 139, 'from_day': 20261124}}"
+#define OWN_FINAL                                                                            \
+    "{'final_mark_set': {'pupil': 41, 'page': 139, 'period': 101, 'mark': {'mark_kind': 1, " \
+    "'number': 5}}}"
 
 /* Returns the event that defines the first quarter. */
 static struct rules_event reach_june(struct rules_fixture *f)
@@ -144,6 +151,28 @@ static void the_head_and_deputies_void_brought_marks(void **state)
     assert_string_equal(story_page(f, PAGE, 0), "41:; 42:; 43:;");
 }
 
+/* Nobody could correct the mark afterwards, and it would still count. */
+static void a_page_with_a_final_mark_is_not_voided(void **state)
+{
+    static const char *const pages[] = {
+        OWN_PAGE, "{'page_opened': {'page': 139, 'class_id': 110, 'subject': 129, 'year': 100}}"};
+    struct rules_fixture *f = *state;
+    reach_june(f);
+    STORY(f, DEPUTY, TUESDAY,
+        "{'subject_defined': {'subject': 129, 'name': 'Труд', 'scale': 1, 'marked': true}}");
+    for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
+        const struct rules_event page = STORY(f, DEPUTY, TUESDAY, "%s", pages[i]);
+        struct rules_event post = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
+        const struct rules_event mark = STORY(f, TEACHER, JUNE, OWN_FINAL);
+        assert_int_equal(story_void(f, DEPUTY, TUESDAY, post), 0);
+        assert_int_equal(story_void(f, DEPUTY, TUESDAY, page), RULE_REFERRED_TO);
+        post = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
+        assert_int_equal(story_void(f, TEACHER, JUNE, mark), 0);
+        assert_int_equal(story_void(f, DEPUTY, TUESDAY, post), 0);
+        assert_int_equal(story_void(f, DEPUTY, TUESDAY, page), 0);
+    }
+}
+
 static void level_11_keeps_its_verdicts(void **state)
 {
     struct rules_fixture *f = *state;
@@ -197,8 +226,7 @@ static void the_register_has_brought_marks_of_an_old_log(void **state)
     assert_int_equal(bring(f, ANNA, QUARTER), 0);
     assert_string_equal(read_register(f),
         "10.06.2027 10:00 | отметки из другой школы |  | Алиева |  | 2 четверть: 5 4 | Иванова | "
-        " "
-        "|  | 5А | Математика | да\n");
+        " |  | 5А | Математика | да\n");
 }
 
 static void the_register_has_a_mark_that_an_unlock_let_in(void **state)
@@ -213,6 +241,50 @@ static void the_register_has_a_mark_that_an_unlock_let_in(void **state)
     assert_string_equal(read_register(f),
         "10.06.2027 10:00 | отметка | 23.11.2026 | Алиева |  | 5 | Магомадов |  |  | 5А | "
         "Математика | да\n");
+}
+
+static void the_register_follows_a_pupil_whom_a_late_order_took_off_the_page(void **state)
+{
+    struct rules_fixture *f = *state;
+    reach_june(f);
+    story_sign_off(f, PAGE, QUARTER);
+    STORY(f, SECRETARY, TUESDAY, LEAVE, BORIS);
+    STORY(f, DEPUTY, TUESDAY, OWN_PLAN ", " OWN_PAGE, TUESDAY);
+    STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
+    assert_int_equal(story_try(f, TEACHER, JUNE, OWN_FINAL), RULE_PAGE_LOCKED);
+    story_unlock(f, PAGE, QUARTER, JUNE);
+    assert_int_equal(bring(f, BORIS, QUARTER), 0);
+    STORY(f, TEACHER, JUNE, OWN_FINAL);
+    story_sign_off(f, PAGE, QUARTER);
+    assert_int_equal(bring(f, BORIS, QUARTER), 0);
+    const char *rows = read_register(f) - 1;
+    assert_int_equal(report_count(rows, "отметки из другой школы |  | Бакаев"), 1);
+    assert_int_equal(report_count(rows, "итоговая отметка | "), 1);
+    assert_int_equal(report_count(rows, " | да"), 4);
+}
+
+static void home_schooling_after_the_signed_period_is_not_in_the_register(void **state)
+{
+    struct rules_fixture *f = *state;
+    reach_june(f);
+    story_sign_off(f, PAGE, QUARTER);
+    STORY(f, DEPUTY, 20270115, OWN_PLAN ", " OWN_PAGE, 20270115);
+    assert_string_equal(read_register(f), "");
+}
+
+static void the_register_has_a_final_mark_that_is_brought_in_place_of_the_teachers(void **state)
+{
+#define BROUGHT_FINAL                                                                            \
+    "{'marks_brought': {'pupil': %d, 'subject': 120, 'period': %d, 'final_mark': {'mark_kind': " \
+    "1, 'number': 5}}}"
+    struct rules_fixture *f = *state;
+    reach_june(f);
+    STORY(f, SECRETARY, 20270115, STORY_PERSON ", " STORY_ENROL, NEWCOMER, NEWCOMER, CLASS);
+    STORY(f, SECRETARY, 20270115, BROUGHT_FINAL, NEWCOMER, QUARTER);
+    STORY(f, SECRETARY, MONDAY, BROUGHT_FINAL, ANNA, QUARTER);
+    assert_string_equal(read_register(f),
+        "10.06.2027 10:00 | отметки из другой школы |  | Алиева |  | 2 четверть: (итоговая 5) | "
+        "Иванова |  |  | 5А | Математика | \n");
 }
 
 static void the_register_has_a_change_of_the_councils_decision(void **state)
@@ -243,10 +315,14 @@ int main(void)
         CASE(a_closed_year_keeps_its_periods_and_takes_no_marks),
         CASE(no_overall_mark_is_brought),
         CASE(the_head_and_deputies_void_brought_marks),
+        CASE(a_page_with_a_final_mark_is_not_voided),
         OLD_CASE(level_11_keeps_its_verdicts),
         CASE(a_late_order_stays_in_the_register_after_its_void),
         OLD_CASE(the_register_has_brought_marks_of_an_old_log),
         CASE(the_register_has_a_mark_that_an_unlock_let_in),
+        CASE(the_register_follows_a_pupil_whom_a_late_order_took_off_the_page),
+        CASE(home_schooling_after_the_signed_period_is_not_in_the_register),
+        CASE(the_register_has_a_final_mark_that_is_brought_in_place_of_the_teachers),
         CASE(the_register_has_a_change_of_the_councils_decision),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

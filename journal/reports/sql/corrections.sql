@@ -3,6 +3,7 @@
 -- roles: head, deputy
 -- columns: corrected_at, what, lesson_day, pupil, before, after, author, reason, remark, class, subject, after_signing
 -- It lists each correction and void of what a lock protects, and each other change of a result that was signed.
+-- It also lists a final mark that was brought where the teacher would set one.
 -- The view result_event has the kinds whose row asks for that. So a new kind stands here by itself, without its values.
 WITH
 ids AS MATERIALIZED (           -- between these stand all events that were recorded on those days
@@ -22,9 +23,14 @@ signing AS NOT MATERIALIZED (   -- the same for each page
     FROM page_opened g CROSS JOIN signed s ON s.year = g.year),
 -- Each row is a version of a fact. The event `act` has taken it away, or is that version itself.
 taken AS MATERIALIZED (SELECT gone AS act, * FROM result_event WHERE gone BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids)),
+in_teachers_place AS MATERIALIZED ( -- final marks that were brought for a pupil who ends the period in this school
+    SELECT b.id FROM marks_brought_all b CROSS JOIN period_defined p USING (period)
+    WHERE b.id BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids) AND b.mark_kind IS NOT NULL AND EXISTS (
+        SELECT 1 FROM member m WHERE m.pupil = b.pupil AND list_day(p.period) >= m.from_day AND list_day(p.period) < m.until)),
 found AS MATERIALIZED (
     SELECT * FROM taken
     UNION SELECT id, * FROM result_event WHERE id IN (SELECT act FROM taken)
+    UNION SELECT id, * FROM result_event WHERE id IN in_teachers_place
     UNION SELECT id, * FROM result_event e
     WHERE id BETWEEN (SELECT max(low, (SELECT min(id) FROM signed)) FROM ids) AND (SELECT high FROM ids)
       AND EXISTS (SELECT 1 FROM signed s WHERE s.id < e.id AND (
@@ -59,6 +65,11 @@ late AS MATERIALIZED (          -- the acts that have changed a signed result
         WHEN v.after_signing = 'REFUSED' AND EXISTS (
             SELECT 1 FROM signing s WHERE s.page = v.page AND s.id < v.act
               AND ifnull(s.period = v.period, s.has_lessons AND v.day BETWEEN s.first_day AND s.last_day)) THEN 1
+        -- A late order may have taken the pupil off the page that was signed with his result.
+        WHEN v.after_signing = 'REFUSED' AND v.period IS NOT NULL
+            AND is_result_signed(v.act >> 10, v.pupil, v.subject, v.period) THEN 1
+        -- A pupil's own page changes nothing. The plan that puts him on it does.
+        WHEN v.kind = 'page_opened' AND v.pupil IS NOT NULL THEN 0
         -- The council decides after the signing, so only a change of its decision counts.
         WHEN v.kind = 'year_decided' AND v.id = v.act AND v.replaces IS NULL THEN 0
         WHEN v.after_signing = 'REGISTERED' OR v.after_signing = 'SHOWN' AND v.pupil IS NULL THEN 1
@@ -86,7 +97,8 @@ said AS MATERIALIZED (
         WHEN 'pupil_moved' THEN (SELECT 'в ' || c.name || ' с ' || date_text(v.day)
                                  FROM pupil_moved_all m JOIN class c ON c.class_id = m.to_class WHERE m.id = v.id)
         ELSE ifnull('с ' || date_text(v.from_day), 'от ' || date_text(v.day)) || ifnull(' по ' || date_text(v.to_day), '') END AS value
-    FROM version v WHERE v.act IN late OR v.act IN (SELECT act FROM taken WHERE after_signing = 'REFUSED')),
+    FROM version v
+    WHERE v.act IN late OR v.act IN in_teachers_place OR v.act IN (SELECT act FROM taken WHERE after_signing = 'REFUSED')),
 change AS MATERIALIZED (        -- with what the act has said in its place, if anything
     SELECT *, max(id != act) OVER w AS has_old, max(id = act) OVER w AS has_new, max(iif(id = act, value, NULL)) OVER w AS new,
            max(iif(id = act, correction_reason, NULL)) OVER w AS why,
