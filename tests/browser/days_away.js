@@ -35,6 +35,7 @@ const OWN_PAGE = '9611';
 		await cell.click();
 		for (const key of keys) await cell.page().keyboard.press(key);
 	}
+	const remove = text => head.locator('.moves li', {hasText: text}).getByText('Удалить').click();
 	const without = fields => answer => JSON.parse(JSON.stringify(answer, (key, value) => (fields.includes(key) ? undefined : value)));
 
 	const tests = [
@@ -128,6 +129,15 @@ const OWN_PAGE = '9611';
 				assert.equal(pupilLeft.classId, '51');
 				assert.match(plain(await head.textContent('.moves')), /Выбытие из 5А.*Перевод 5А.* → 6А, 1 сентября не состоялся/);
 				await picture(head, 'card');
+			}
+		],
+		[
+			'a leaving is not deleted before the return that follows it',
+			async () => {
+				needs('days away');
+				await go(head, `people/${IMRAN}`);
+				await remove('Выбытие');
+				assert.match(plain(await head.textContent('.acts')), /Сначала удалите запись «Зачисление в 6А»/);
 			}
 		],
 		[

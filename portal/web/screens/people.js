@@ -231,9 +231,12 @@ export default async function people(root, id) {
 				lasts = 'fromDay' in of || of.role,
 				fields = lasts ? {'Последний день': dayField(today())} : {},
 				build = day => [name, ...list.map(x => ending(x, day))];
-			// The journal keeps an entry while a later one ends what it began.
+			// An order stays while a later one rests on it. Without his leaving, a pupil who returned would be enrolled twice.
 			const at = of.toClass || of.classId,
-				next = kind !== 'pupilLeft' && facts.slice(facts.indexOf(f) + 1).find(x => at && endOf(x) === at),
+				next =
+					kind === 'pupilLeft'
+						? facts.find(x => x.pupilEnrolled && x.day > f.day)
+						: facts.slice(facts.indexOf(f) + 1).find(x => at && endOf(x) === at),
 				first = next && `Сначала удалите запись «${ORDER[kindOf(next)](next[kindOf(next)])}».`;
 			const remove = () =>
 				first
