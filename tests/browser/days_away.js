@@ -141,6 +141,24 @@ const OWN_PAGE = '9611';
 			}
 		],
 		[
+			'a second plan and its prolongation each have a teacher',
+			async () => {
+				needs('weeks after');
+				async function postsOfPlan(from, to) {
+					await go(head, `people/${SOFIA}`);
+					await head.click('.acts >> text="Обучение на дому"');
+					await head.locator('.acts select').first().selectOption(await subject());
+					await head.getByLabel('С какого дня').fill(from);
+					await head.getByLabel('Последний день').fill(to);
+					const events = await sends(head, () => head.click('.acts .go'));
+					return events.flatMap(e => e.teachingAssigned || []).map(t => [t.teacher, t.page, t.fromDay, t.toDay]);
+				}
+				assert.deepEqual(await postsOfPlan('16.11.2026', '20.11.2026'), [['201', OWN_PAGE, TODAY, 20261120]]);
+				assert.deepEqual(await postsOfPlan('18.11.2026', '30.11.2026'), [['201', OWN_PAGE, 20261121, 20261130]]);
+				assert.deepEqual(await postsOfPlan('19.11.2026', '25.11.2026'), []);
+			}
+		],
+		[
 			'a node of an earlier release gives no stays, and the screens say what to wait for',
 			async () => {
 				const old = without(['stays', 'posts', 'knownLevel']),

@@ -1,6 +1,6 @@
 // What the office can decide about a person. It is loaded with the first card, so that the list opens sooner.
 import {choice, dayField, h, select, words} from '../lib/ui.js';
-import {dayText, today} from '../lib/dates.js';
+import {addDays, dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {classes, classOf as schoolClass, holds, isOtherYear, me, ROLE, school, teachers} from '../lib/me.js';
@@ -14,6 +14,14 @@ const whereTo = () => ({
 });
 
 const NEW_CODE = 'Сразу после этого выдайте «Код входа» и передайте его лично, иначе новые права получит всякий, кто знает прежний пароль.';
+
+// The journal refuses a post that begins within another. So a prolonged plan gives its teacher only the new days, if there are any.
+function daysBeyond(posts, fromDay, toDay) {
+	if (toDay && toDay < fromDay) return null;
+	const held = posts.find(post => holds(post, fromDay));
+	if (!held) return {fromDay, toDay};
+	return held.toDay ? daysBeyond(posts, addDays(held.toDay, 1), toDay) : null;
+}
 
 /**
  * @param {object} p The person.
@@ -51,21 +59,25 @@ export function deeds(p, stays) {
 		pages = (await call('ListPages', {pupil})).pages || [];
 		return {Предмет: select([ALL, ...new Map(pages.map(x => [x.subject, x.subjectName]))])};
 	};
+	// One page of each subject. The class's page wins, because an own page has no teacher after its plan has ended.
 	const isOwn = x => !+x.classId && !+x.group,
-		chosen = id => [...new Map(pages.filter(x => !id || x.subject === id).map(x => [x.subject, x])).values()];
-	const atHome = (id, teacher, fromDay, toDay, text) =>
-		chosen(id).flatMap(({subject, teachers = []}) => {
+		ownFirst = () => [...pages.filter(isOwn), ...pages.filter(x => !isOwn(x))],
+		chosen = id => [...new Map(ownFirst().map(x => [x.subject, x])).values()].filter(x => !id || x.subject === id);
+	async function atHome(id, teacher, fromDay, toDay, text) {
+		const ofSubjects = chosen(id).map(async ({subject, teachers = []}) => {
 			const own = pages.find(x => isOwn(x) && x.subject === subject),
 				page = own?.page || newNumber(),
-				staff = teacher ? [teacher] : teachers.map(t => t.person);
+				staff = teacher ? [teacher] : teachers.map(t => t.person),
+				former = (own && (await call('GetPage', {page})).teachers) || [],
+				daysOf = t => daysBeyond(former.find(x => x.person === t)?.posts || [], fromDay, toDay);
 			return [
 				{individualPlanSet: {pupil, subject, fromDay, toDay, documentPart: about(pupil, text)}},
 				...(own ? [] : [{pageOpened: {page, pupil, subject, year: school.year.year}}]),
-				...staff
-					.filter(t => !own?.teachers?.some(x => x.person === t))
-					.map(t => ({teachingAssigned: {teacher: t, page, fromDay, toDay}}))
+				...staff.filter(daysOf).map(t => ({teachingAssigned: {teacher: t, page, ...daysOf(t)}}))
 			];
 		});
+		return (await Promise.all(ofSubjects)).flat();
+	}
 	return [
 		[
 			from,
@@ -101,7 +113,7 @@ export function deeds(p, stays) {
 				...paper()
 			}),
 			atHome,
-			'У ученика будет своя страница журнала, а на общей его не будет.'
+			'У ученика будет своя страница журнала, а на общей эти дни станут серыми.'
 		],
 		[
 			from && isOffice,
