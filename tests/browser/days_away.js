@@ -159,6 +159,22 @@ const OWN_PAGE = '9611';
 			}
 		],
 		[
+			'a plan is deleted on the card, also one that is over',
+			async () => {
+				await order(
+					{individualPlanSet: {pupil: IMRAN, subject: await subject(), fromDay: 20260907, toDay: 20260911}},
+					{individualPlanSet: {pupil: IMRAN, subject: await subject(), fromDay: TODAY, toDay: 20261211}}
+				);
+				await go(head, `people/${IMRAN}`);
+				assert.equal(await head.locator('.moves li', {hasText: /на.дому/}).count(), 2);
+				for (const days of [/11.сентября/, /11.декабря/]) {
+					await remove(days);
+					await sends(head, () => head.click('.acts .go'));
+				}
+				assert.doesNotMatch(plain(await head.textContent('.moves')), /на дому/);
+			}
+		],
+		[
 			'a node of an earlier release gives no stays, and the screens say what to wait for',
 			async () => {
 				const old = without(['stays', 'posts', 'knownLevel']),

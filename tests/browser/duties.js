@@ -191,7 +191,7 @@ const {assign, cell, press} = require('./teaching_lib.js');
 				});
 				const atHome = await pagesOf(101, 20261201);
 				assert.ok(atHome.length > 1 && atHome.every(x => x.isOwn && x.teachers.length === 1), JSON.stringify(atHome));
-				await deputy.locator('.moves li', {hasText: 'Обучение на дому'}).locator('button').click();
+				await deputy.locator('.moves li', {hasText: 'Обучение на дому'}).getByText('Завершить').click();
 				await deputy.fill('.acts .dayfield', '27.11.2026');
 				await sends(deputy, '.acts .go');
 				await deputy.waitForSelector('.moves >> text=/27.ноября/');

@@ -50,12 +50,13 @@ const ORDER = {
 	actingHeadAppointed: () => 'и. о. директора'
 };
 
+const isOfSubject = kind => /Plan|exemption/.test(kind);
 // Who ends or takes back what. Orders are the whole office's, and the founder alone dismisses a head.
 const isMine = (kind, {role}) =>
 	role !== 'ROLE_HEAD' &&
 	(/^role|^acting/.test(kind)
 		? /HEAD/
-		: /Plan|exemption/.test(kind)
+		: isOfSubject(kind)
 			? /HEAD|DEPUTY/
 			: kind === 'marksBrought' && me.level < 12
 				? /SECR/
@@ -219,7 +220,9 @@ export default async function people(root, id) {
 			// An order about a class stays on the card after the stay has ended.
 			f.until = (kind !== 'pupilEnrolled' && kind !== 'pupilMoved' && span.toDay) || Infinity;
 			f.isForestalled = kind === 'pupilMoved' && !hasDays(span);
-			if (ORDER[kind] && f.until >= fromDay && f.until >= today())
+			// A plan or an exemption that is over still shapes the pages of its year, and may have been a mistake.
+			const isShown = f.until >= today() || (isOfSubject(kind) && f.until >= school.year?.firstDay);
+			if (ORDER[kind] && f.until >= fromDay && isShown)
 				(orders[kind + f.ref.entryId + (f[kind].period || '')] ||= []).push(f);
 		}
 		const line = list => {
@@ -228,7 +231,7 @@ export default async function people(root, id) {
 				of = f[kind],
 				say = kind === 'marksBrought' ? told : subject,
 				name = join([ORDER[kind](of), join([...new Set(list.map(x => say(x[kind])))])], ': '),
-				lasts = 'fromDay' in of || of.role,
+				lasts = ('fromDay' in of || of.role) && f.until >= today(),
 				fields = lasts ? {'Последний день': dayField(today())} : {},
 				build = day => [name, ...list.map(x => ending(x, day))];
 			// An order stays while a later one rests on it. Without his leaving, a pupil who returned would be enrolled twice.
@@ -247,10 +250,10 @@ export default async function people(root, id) {
 				h('b', name),
 				`, ${f.until < Infinity ? spanText(of.fromDay, f.until) : dayText(of.fromDay || f.day)} `,
 				f.isForestalled && h('span.dim', 'не состоялся '),
-				isMine(kind, of) &&
-					(lasts
-						? small('Завершить', () => ask(p, 'Завершить', {kids: h('p', name), fields, build}))
-						: small('Удалить', remove)),
+				isMine(kind, of) && [
+					lasts && [small('Завершить', () => ask(p, 'Завершить', {kids: h('p', name), fields, build})), ' '],
+					(!lasts || isOfSubject(kind)) && small('Удалить', remove)
+				],
 				h('small', of.orderNumber || f.parts?.[of.documentPart - 1])
 			);
 		};
