@@ -109,7 +109,7 @@ const OWN_PAGE = '9611';
 				const visitor = await visit('visitor');
 				await visitor.click('.all a >> text=Гайрбекова');
 				await school.ready(visitor);
-				await go(visitor, `page/${OWN_PAGE}/20261020`);
+				assert.match(plain(await visitor.textContent('.lessonbox h2')), /^I четверть/);
 				await addLesson(visitor, 20261020, 12);
 				const [{day}] = await sends(visitor, () => type(visitor.locator('td.here'), '4', 'Enter'));
 				assert.equal(day, 20261020);

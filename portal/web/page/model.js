@@ -63,7 +63,10 @@ export async function openPage(here, day) {
 		subject = subjectOf(here.subject),
 		// Grade 1 and clubs have lessons and roll calls alone.
 		isMarked = grade !== 1 && (!subject.name || !!subject.marked),
-		/** @type {any} */ period = periodFor(grade, isMarked ? day : Number(day)),
+		// After its plan has ended, a pupil's own page opens where the teacher's work ended.
+		lastTaught = Math.max(0, ...grants.map(g => g.toDay || Infinity)),
+		shown = day || (+here.pupil && lastTaught < today() && lastTaught) || undefined,
+		/** @type {any} */ period = periodFor(grade, isMarked ? shown : Number(shown)),
 		isYear = !!period && isEnd(period),
 		isHere = (/** @type {Json} */ l) => l.page?.page === id,
 		entries = () => store.entries().filter((/** @type {Json} */ e) => e.page === id);
