@@ -62,6 +62,9 @@ const OWN_PAGE = '9611';
 					}
 				assert.doesNotMatch(await last('Закриева').getAttribute('class'), /shut/);
 				await picture(teacher, 'away');
+				await go(head, 'page/611/20261020');
+				const look = name => row(head, name).locator('td.final').evaluate(td => getComputedStyle(td).background);
+				assert.notEqual(await look('Бисултанов'), await look('Закриева'), 'also for one who only reads');
 				await go(teacher, 'page/611');
 				assert.match(await nameIn(teacher, 'Бисултанов'), /Имран с 10\.11$/);
 				assert.match(await nameIn(teacher, 'Гайрбекова'), /София$/);

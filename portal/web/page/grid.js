@@ -146,7 +146,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 		const cls = join(
 			[
 				lesson ? when(lesson) : 'final',
-				(shut(b, may, j) || !onPage(b.pupils[i], dayOf(b.cols[j]))) && 'shut',
+				onPage(b.pupils[i], dayOf(b.cols[j])) ? shut(b, may, j) && 'shut' : 'shut off-page',
 				(typed || state === 'saving') && 'pencil',
 				state === 'waiting' && 'waiting',
 				(c.attPencil || roll === 'saving') && 'rollpencil',
