@@ -103,6 +103,20 @@ const PAGE = '511',
 			}
 		],
 		[
+			'the register shows its last columns on a laptop, and names its values on a phone',
+			async () => {
+				needs('after a late order');
+				await go(deputy, 'report/corrections');
+				const last = deputy.locator('tbody tr:has-text("выбытие") td').last(),
+					wide = deputy.viewportSize();
+				await deputy.setViewportSize({...wide, width: 1200});
+				assert.ok(await last.evaluate(td => td.getBoundingClientRect().right <= innerWidth));
+				await deputy.setViewportSize(PHONE.viewport);
+				assert.match(await last.evaluate(td => getComputedStyle(td, '::before').content), /После.подписи/);
+				await deputy.setViewportSize(wide);
+			}
+		],
+		[
 			'the register names the order, and the page is signed anew without an unlock',
 			async () => {
 				needs('after a late order');

@@ -1,8 +1,9 @@
-// A table that any list can use, and its CSV. columns: [{key, title, num, show, wrap, isSummed}], rows: objects, with a
+// A table that any list can use, and its CSV. columns: [{key, title, num, show, wrap, isNamed, isSummed}], rows: objects, with a
 // look of their own. Heads sort.
 import {h, fill, join, region} from './ui.js';
 
-// On a phone a row is a paragraph: what it is about, then each number with its name; zeros are left out.
+// On a phone a row is a paragraph: what it is about, then each number with its name; zeros are left out. With isNamed a
+// text has its name too.
 export function table(columns, rows, caption) {
 	let by = null,
 		down = false;
@@ -18,7 +19,7 @@ export function table(columns, rows, caption) {
 			{
 				class: join([c.num && 'num', nil && 'nil', c.wrap && 'wrap'], ' ') || null,
 				role: i ? 'cell' : 'rowheader',
-				'data-t': i && c.num ? c.title : null
+				'data-t': i && (c.num || c.isNamed) ? c.title : null
 			},
 			c.show ? c.show(r) : nil ? '–' : r[c.key]
 		);

@@ -79,7 +79,8 @@ export default async function report(root, name, ...days) {
 				title,
 				num,
 				isSummed: now.summedColumns?.includes(i + 1),
-				wrap: values.some(v => String(v).length > 40),
+				isNamed: true,
+				wrap: values.some(v => String(v).length > (i ? 15 : 40)),
 				show: num && decimal ? r => r[title]?.toFixed(2).replace('.', ',') ?? '–' : null
 			};
 		});
