@@ -120,7 +120,9 @@ const PAGE = '511',
 			'the register names the order, and the page is signed anew without an unlock',
 			async () => {
 				needs('after a late order');
-				await go(deputy, 'report/corrections');
+				await go(deputy, `page/${PAGE}/signed/${period}`);
+				assert.equal(await deputy.locator('.differs a[href$="/20261116/20261116"]').count(), 1);
+				await deputy.click('.differs a');
 				assert.match(plain(await deputy.innerText('tbody tr:has-text("выбытие")')), /5А все предметы да$/);
 				await picture(deputy, 'register');
 				await go(deputy, `signoff/${period}`);

@@ -1,9 +1,9 @@
 // A page as it was signed, to be read only. Beside it stands what is different today.
 import {call, whole} from '../lib/api.js';
 import {makeBook} from '../lib/book.js';
-import {dayText, spanText, when} from '../lib/dates.js';
+import {dayOf, dayText, spanText, today, when} from '../lib/dates.js';
 import {markText, scaleOf} from '../lib/marks.js';
-import {endsOf, gradeOf, isEnd, periodsOf, school, subjectOf, WHOLE} from '../lib/me.js';
+import {endsOf, gradeOf, isEnd, me, periodsOf, school, subjectOf, WHOLE} from '../lib/me.js';
 import {empty, fill, h, hundredths, initials, join} from '../lib/ui.js';
 import {makeGrid} from './grid.js';
 import {said} from './lessonbox.js';
@@ -47,6 +47,13 @@ function changedLessons(signed, now) {
 	return days.size ? said('Записи уроков', join([...days].sort().map(dayText))) : [];
 }
 
+/** By itself the register would open with the days of one quarter, and miss the change. @param {Json} lock */
+function whoChanged(lock) {
+	if (!/HEAD|DEPUTY/.test(me.role)) return h('p.dim', 'Кто и когда изменил страницу, может узнать завуч.');
+	const href = `#/report/corrections/${dayOf(+lock.recordedAtMs)}/${today()}`;
+	return h('p', 'Кто и когда изменил: ', h('a', {href}, 'Реестр исправлений'));
+}
+
 /** @type {(root: HTMLElement, here: Json, id: string) => Promise<void>} */
 export default async function signedPage(root, here, id) {
 	const {page} = here,
@@ -82,7 +89,7 @@ export default async function signedPage(root, here, id) {
 	const grid = makeGrid(book, {may: null, scale: scaleOf(subjectOf(here.subject)), leave: () => true, moved, key}),
 		who = `${lock.byClosing ? 'Год закрыт' : 'Подпись'}: ${initials(lock.authorName)}, ${when(+lock.recordedAtMs)}.`,
 		differs = lock.changed
-			? [h('h2.warn', CHANGED), h('dl', changes), h('p.dim', 'Кто и когда изменил, сказано в отчёте «Реестр исправлений».')]
+			? [h('h2.warn', CHANGED), h('dl', changes), whoChanged(lock)]
 			: h('h2', 'После подписи не менялась');
 	document.querySelector('.bar nav')?.after(h('div.pagehead', h('h1', `${title}, ${period.name}`)));
 	root.append(
