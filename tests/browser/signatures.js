@@ -127,6 +127,7 @@ const PAGE = '511',
 				await picture(deputy, 'register');
 				await go(deputy, `signoff/${period}`);
 				await deputy.waitForSelector('[aria-label="Изменённые страницы"] >> text=Подписанная версия');
+				assert.match(plain(await deputy.innerText('table[aria-label="Изменённые страницы"]')), /нет итоговой отметки/);
 				await picture(deputy, 'signoff');
 				assert.deepEqual(await flaws(deputy), []);
 				await sign();

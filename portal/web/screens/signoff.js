@@ -92,16 +92,17 @@ export default async function signoff(root, asked) {
 			!open.length && !changed.length && h('p', 'Все страницы периода подписаны.'),
 			period.lastDay >= today() && h('p.warn', `Период закончится ${dayText(period.lastDay)}.`)
 		);
+		const hindrance = {key: 'what', title: 'Что мешает', wrap: true};
 		const show = (title, list, caption, ...more) =>
 			list.length > 0 && [h('h2', title, h('span.dim', list.length)), table([...columns, ...more], list.map(row), caption)];
 		fill(
 			lists,
-			show('Изменены после подписи', changed, 'Изменённые страницы', {
+			show('Изменены после подписи', changed, 'Изменённые страницы', hindrance, {
 				key: 'signed',
 				title: 'Что было подписано',
 				show: ({p}) => signedLink(p.page.page, id)
 			}),
-			show('Сначала исправить', bad, 'Страницы с замечаниями', {key: 'what', title: 'Что мешает', wrap: true}),
+			show('Сначала исправить', bad, 'Страницы с замечаниями', hindrance),
 			show('Готовы', good, 'Страницы без замечаний')
 		);
 		drawOpened();
