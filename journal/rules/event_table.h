@@ -75,6 +75,9 @@ enum event_flag {
     EVENT_IS_AT_LESSON = 1 << 10,
     /* From level 12 on the head and the deputies may void it, although they do not record it. */
     EVENT_HEADS_MAY_VOID = 1 << 11,
+    /* These two say "none", so that a test can tell it from a field that was forgotten. */
+    EVENT_HAS_NO_LIMIT = 1 << 12, /* From level 12 on a row has either this flag or a `limit`. */
+    EVENT_HAS_NO_FLAGS = 1 << 13,
 };
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
