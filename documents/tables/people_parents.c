@@ -81,7 +81,7 @@ static void read_phones(const char *text, unsigned digits_min, struct listed_per
     enum { DECIMAL = 10, SAME_DIGITS = 11111, LAST_FIVE = 100000 };
     const uint64_t without_country = UINT64_C(10000000000);
     while ((text = strpbrk(text, "0123456789")) != NULL) {
-        const unsigned most = PHONE_DIGITS + (*text == '7' || *text == '8');
+        const unsigned most = *text == '7' || *text == '8' ? PHONE_DIGITS + 1 : PHONE_DIGITS;
         uint64_t number = 0;
         unsigned digits = 0;
         for (; isdigit((unsigned char)*text) ||
