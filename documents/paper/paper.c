@@ -422,6 +422,14 @@ void job_put_name(
     if (stays == 0) {
         put_stay(paper, pupils[i]->from_day, pupils[i]->to_day);
     }
+    for (size_t k = 0; paper->level >= PAPER_LEVEL_OF_SIGNATURES && k < pupils[i]->n_plans; k++) {
+        const Zhurnal__V1__Span *plan = pupils[i]->plans[k];
+        if (job_stay_meets(plan, paper->period->first_day, paper->period->last_day)) {
+            html_text(html, " (на дому");
+            put_stay(paper, plan->from_day, plan->to_day);
+            html_text(html, ")");
+        }
+    }
     html_end(html, "small");
 }
 

@@ -198,6 +198,21 @@ static void days_away_are_shown_and_no_mark_is_lost(void **state)
     (void)expect_archive_to_verify(NULL);
 }
 
+static void a_pupil_who_is_taught_at_home_has_not_left(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, 11);
+    teach_and_sign(f);
+    STORY(f, DEPUTY, THURSDAY,
+        "{'individual_plan_set': {'pupil': %d, 'subject': 120, 'from_day': %d}}", ANNA, FRIDAY);
+    expect_text(print(PAPER_PAGE, QUARTER), "Алиева<small> по 26.11</small>", true);
+    rules_raise_level(f, 12);
+    STORY(f, SECRETARY, THURSDAY, STORY_PERSON, 5000);
+    expect_text(
+        print(PAPER_PAGE, QUARTER), "Алиева<small> по 26.11 (на дому с 27.11)</small>", true);
+    (void)expect_archive_to_verify(NULL);
+}
+
 static void a_paper_is_made_again_after_later_changes(void **state)
 {
     static const enum paper_kind kinds[] = {PAPER_PAGE, PAPER_SHEET, PAPER_JOURNAL};
@@ -232,6 +247,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(below_level_12_papers_are_those_of_the_release,
             rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_pupil_who_is_taught_at_home_has_not_left, rules_set_up_at_level_4, rules_tear_down),
         TEST(a_page_says_that_it_has_changed_until_it_is_signed_anew),
         TEST(days_away_are_shown_and_no_mark_is_lost),
         TEST(a_paper_is_made_again_after_later_changes),
