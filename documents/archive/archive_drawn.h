@@ -14,7 +14,7 @@
  * still draws the earlier formats as they were. A new look is no new format: see archive_html.c. */
 enum {
     ARCHIVE_FORMAT_FIRST = 1, /* Also of new archives, as of an index below feature level 12. */
-    ARCHIVE_FORMAT = 2,       /* Its papers show signatures and days away. */
+    ARCHIVE_FORMAT = 2,       /* It shows signatures, days away, and the node's stays and roles. */
 };
 
 struct archive_drawn {

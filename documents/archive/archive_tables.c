@@ -116,6 +116,7 @@ int archive_tables_begin(struct year_archive *a, struct error *err)
         .role = a->actor.role,
         .now_ms = a->options.now_ms,
         .year = a->year->year,
+        .is_first_format = a->drawn.format == ARCHIVE_FORMAT_FIRST,
         .sink = &a->sink});
     a->take = take;
     return a->export != NULL ? ask_next(a, err) : error_set(err, STATUS_NO_MEMORY, "out of memory");

@@ -124,6 +124,11 @@ int32_t export_utc_offset(const struct school_export *x);
 /* The name of an enum's value without its prefix, as "DICTATION". */
 const char *export_enum_name(enum words_list list, int value);
 
+/* ---- first_format.c: in the place of holdings_stays() and holdings_has_role() ---- */
+
+struct held_spans first_format_stays(struct lists *l, uint64_t pupil);
+bool first_format_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
+
 /* ---- the OneRoster set, without the lessons ---- */
 
 void set_school_write(struct school_export *x);

@@ -52,7 +52,7 @@ const struct export_person *export_person(struct school_export *x, uint64_t id)
     known = job_array(l, 1, sizeof *known);
     known->person = holdings_person(l, id);
     known->name = holdings_person_name(l, id);
-    known->stays = holdings_stays(l, id);
+    known->stays = x->options.is_first_format ? first_format_stays(l, id) : holdings_stays(l, id);
     if (known->person == NULL) { /* The first feature level took marks for any id. */
         Zhurnal__V1__Person *unknown = JOB_MESSAGE(l, person);
         unknown->person = id;

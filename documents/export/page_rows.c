@@ -156,8 +156,11 @@ void page_rows_write(struct school_export *x, const struct export_page *page,
         page->opened->owner_case != ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     for (size_t i = 0; needs_pupils && i < answer->n_pupils; i++) {
         const Zhurnal__V1__PagePupil *pupil = answer->pupils[i];
-        set_people_enrol(x, page->sourced_id, pupil->person, "student",
-            (struct held_span){.from = pupil->from_day, .to = pupil->to_day});
+        for (size_t k = 0; k < pupil->n_stays; k++) {
+            const Zhurnal__V1__Span *stay = pupil->stays[k];
+            set_people_enrol(x, page->sourced_id, pupil->person, "student",
+                (struct held_span){.from = stay->from_day, .to = stay->to_day});
+        }
     }
     for (size_t i = 0; i < answer->n_lessons; i++) {
         r.lesson = answer->lessons[i];

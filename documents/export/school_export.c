@@ -171,8 +171,7 @@ static int ask_next_pupil(struct school_export *x, struct error *err)
 
 static int take_roster(struct school_export *x, const void *answer, struct error *err)
 {
-    /* The tables of an archive go to a sink, and have no spans of groups or posts. */
-    if (x->options.sink == NULL && !holdings_gives_spans(answer)) {
+    if (!x->options.is_first_format && !holdings_gives_spans(answer)) {
         return error_set(err, STATUS_UNIMPLEMENTED,
             "the export needs a newer zhurnald: upgrade all nodes first");
     }

@@ -24,6 +24,7 @@ struct school_export_options {
      * then. NULL: the whole school. */
     const struct spreadsheet_sink *sink;
     uint64_t year;
+    bool is_first_format; /* The archive has ARCHIVE_FORMAT_FIRST. */
 };
 
 /* What is written so far. */

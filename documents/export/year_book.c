@@ -128,7 +128,9 @@ static void write_staff(struct school_export *x, struct spreadsheet_tab *tab,
     const Zhurnal__V1__Person *person = known->person;
     const char *posts = "";
     for (size_t i = 0; i < sizeof office / sizeof *office; i++) {
-        if (holdings_has_role(x->lists, person->person, office[i].role)) {
+        if (x->options.is_first_format
+                ? first_format_has_role(x->lists, person->person, office[i].role)
+                : holdings_has_role(x->lists, person->person, office[i].role)) {
             posts = joined(x, posts, office[i].name);
         }
     }

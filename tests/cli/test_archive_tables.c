@@ -391,6 +391,35 @@ static void it_agrees_after_a_rename_a_merge_a_block_and_an_erasure(void **state
     expect_agreement(YEAR);
 }
 
+/* Release 0.3.0 took the stays of a merged pupil in their recorded order, and let the end of a role
+ * end a later one too. Its archives must still verify. */
+static void only_the_first_format_computes_who_is_where(void **state)
+{
+    struct rules_fixture *f = *state;
+    const int role = ZHURNAL__V1__ROLE__ROLE_DEPUTY;
+    archive_fixture_init(&maker, f);
+    rules_raise_level(f, 11);
+    rules_wait_until(f, MONDAY, AT(8, 0));
+    STORY(f, DEPUTY, 20261001, STORY_PERSON "," STORY_ENROL, TWIN, TWIN, OTHER_CLASS);
+    STORY(f, HEAD, MONDAY, STORY_MERGE, TWIN, ANNA);
+    STORY(f, HEAD, MONDAY,
+        "{'role_granted': {'person': 21, 'role': %d, 'from_day': 20260901, 'to_day': 20261001}},"
+        "{'role_granted': {'person': 21, 'role': %d, 'from_day': 20261101}},"
+        "{'role_revoked': {'person': 21, 'role': %d, 'last_day': 20260915}}",
+        role, role, role);
+    make(YEAR);
+    assert_false(has_text("tables/pupils.csv", "01.10.2026"));
+    assert_false(has_text("tables/staff.csv", "завуч, учитель"));
+    assert_string_equal(verified(), "agree");
+
+    rules_raise_level(f, 12);
+    STORY(f, DEPUTY, MONDAY, STORY_PERSON, TWIN + 1);
+    make(YEAR);
+    assert_true(has_text("tables/pupils.csv", "01.10.2026"));
+    assert_true(has_text("tables/staff.csv", "завуч, учитель"));
+    assert_string_equal(verified(), "agree");
+}
+
 static void it_agrees_with_imported_marks(void **state)
 {
     struct rules_fixture *f = teach(state);
@@ -641,6 +670,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             below_level_11_only_an_older_node_under_writes_is_not_compared, rules_set_up_at_level_4,
             rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            only_the_first_format_computes_who_is_where, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test(it_agrees_in_random_schools_under_writes),
     };
     arena_init(&edited, SIZE_MAX);

@@ -103,6 +103,7 @@ enum {
 struct old_marks {
     struct lists *l;
     struct lookup lookup;
+    struct lookup ended; /* (entry, event): the plan corrects or voids it. */
     struct old_lesson *lessons, *last_lesson;
     struct old_final *finals, *last_final;
     struct old_excuse *excuses, *last_excuse;

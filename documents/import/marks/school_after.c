@@ -55,7 +55,6 @@ struct assumed {
     struct lists *l;
     Zhurnal__V1__GetRosterResponse *roster;
     size_t fact_room, person_room;
-    struct lookup ended; /* (entry, event): the plan corrects or voids it. */
 };
 
 static void assume_fact(struct assumed *a, const held_fact *fact)
@@ -128,13 +127,13 @@ struct holdings *school_after_load(struct old_marks *m)
         const Zhurnal__V1__EventRef *ref =
             e->kind_case == EVENT_KIND(ENTRY_VOIDED) ? e->entry_voided->ref : e->replaces;
         if (ref != NULL) {
-            lookup_add(l, &a.ended, holdings_key_of_ref(ref), item);
+            lookup_add(l, &m->ended, holdings_key_of_ref(ref), item);
         }
     }
     for (size_t i = 0; i < before->fact_count; i++) {
         const held_fact *fact = before->facts[i];
         if (!school_file_old_fact(m, fact) && held_is_in_force(fact) &&
-            lookup_first(&a.ended, holdings_key_of_ref(fact->fact->ref)) == NULL) {
+            lookup_first(&m->ended, holdings_key_of_ref(fact->fact->ref)) == NULL) {
             assume_fact(&a, fact);
         }
     }
@@ -150,11 +149,17 @@ struct holdings *school_after_load(struct old_marks *m)
     struct holdings *after = job_array(l, 1, sizeof *after);
     l->holdings = after;
     holdings_take(l, a.roster);
+    after->spans = before->spans; /* The questions below add the plan to them. */
     l->holdings = before;
     return after;
 }
 
 /* ---- questions ---- */
+
+static bool is_planned(const held_fact *fact)
+{
+    return fact->index == UINT64_MAX;
+}
 
 const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil)
 {
@@ -162,6 +167,11 @@ const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil)
     if (stays == NULL) {
         stays = job_array(m->l, 1, sizeof *stays);
         *stays = holdings_stays(m->l, pupil);
+        HOLDINGS_EACH (at, m->l, PUPIL_ENROLLED, pupil, 0) {
+            if (is_planned(at->thing)) {
+                holdings_add_move(m->l, stays, held_event(at->thing));
+            }
+        }
         lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_STAYS, pupil, 0), stays);
     }
     return stays;
@@ -183,32 +193,64 @@ const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pu
     return stay != NULL ? holdings_class(m->l, stay->of) : NULL;
 }
 
-/* No node knows the planned events, so this cannot take its spans. Who leaves the school leaves its
- * groups too, also those recorded for later days, and is not in them after a return. */
+/* Who leaves the school leaves its groups too, also those recorded for later days, and is not in
+ * them after a return. */
 static bool is_in_group(const struct old_marks *m, uint64_t pupil, uint64_t group, uint32_t day)
 {
-    const held_fact *last = NULL;
+    bool is_in = false;
+    uint32_t since = 0;
+    uint32_t planned_day = 0;
+    LOOKUP_EACH (at, holdings_given(m->l, EVENT_KIND(GROUP_JOINED), pupil, group)) {
+        const Zhurnal__V1__Span *s = at->thing;
+        if (s->from_day <= day && (s->to_day == 0 || day <= s->to_day) &&
+            lookup_first(&m->ended, holdings_key_of_ref(s->begun_by)) == NULL) {
+            is_in = true;
+            since = s->from_day;
+        }
+    }
     HOLDINGS_EACH (at, m->l, GROUP_JOINED, pupil, group) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
-        const bool has_effect =
-            e->kind_case == EVENT_KIND(GROUP_LEFT) ? e->day < day : e->day <= day;
-        last = has_effect && (last == NULL || e->day >= held_event(last)->day) ? at->thing : last;
+        const bool joins = e->kind_case == EVENT_KIND(GROUP_JOINED);
+        if (is_planned(at->thing) && e->day >= since && (joins ? e->day <= day : e->day < day)) {
+            is_in = joins;
+            since = planned_day = e->day;
+        }
     }
-    bool is_in = last != NULL && held_event(last)->kind_case == EVENT_KIND(GROUP_JOINED);
     HOLDINGS_EACH (at, m->l, PUPIL_ENROLLED, pupil, 0) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
-        is_in = is_in &&
-            !(e->kind_case == EVENT_KIND(PUPIL_LEFT) && e->day < day &&
-                (e->day >= held_event(last)->day || held_is_after(at->thing, last)));
+        const bool is_in_spans = planned_day == 0 && !is_planned(at->thing);
+        if (e->kind_case == EVENT_KIND(PUPIL_LEFT) && !is_in_spans && planned_day <= e->day &&
+            e->day < day) {
+            return false;
+        }
     }
     return is_in;
 }
 
-static bool has_own_plan(const struct old_marks *m, uint64_t pupil, uint64_t subject, uint32_t day)
+/* A day of the summer counts for the year that follows. */
+static bool is_of_earlier_year(
+    const struct lists *l, uint32_t day, const Zhurnal__V1__PageOpened *page)
 {
-    HOLDINGS_EACH (at, m->l, INDIVIDUAL_PLAN_SET, pupil, subject) {
+    const Zhurnal__V1__SchoolYearOpened *own = holdings_year(l, page->year);
+    HOLDINGS_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
+        const uint32_t last_day = held_event(at->thing)->school_year_opened->last_day;
+        if (own != NULL && day <= last_day && last_day < own->first_day) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A plan without a last day ends when the next year begins. That year may be only planned, so the
+ * node's span does not tell. */
+static bool has_own_plan(
+    const struct old_marks *m, uint64_t pupil, const Zhurnal__V1__PageOpened *page, uint32_t day)
+{
+    HOLDINGS_EACH (at, m->l, INDIVIDUAL_PLAN_SET, pupil, page->subject) {
         const Zhurnal__V1__IndividualPlanSet *plan = held_event(at->thing)->individual_plan_set;
-        if (plan->from_day <= day && (plan->to_day == 0 || day <= plan->to_day)) {
+        const uint32_t begun = plan->from_day != 0 ? plan->from_day : held_event(at->thing)->day;
+        if (plan->from_day <= day &&
+            (plan->to_day != 0 ? day <= plan->to_day : !is_of_earlier_year(m->l, begun, page))) {
             return true;
         }
     }
@@ -225,7 +267,7 @@ bool school_is_on_page(
     const bool is_member = page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
         ? is_in_group(m, pupil, page->group, day)
         : stay->of == page->class_id;
-    return is_member && !has_own_plan(m, pupil, page->subject, day);
+    return is_member && !has_own_plan(m, pupil, page, day);
 }
 
 bool school_is_taught(const struct old_marks *m, uint64_t page, uint32_t from, uint32_t to)

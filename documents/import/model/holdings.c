@@ -9,6 +9,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#define SPAN_OF(name) ZHURNAL__V1__SPAN__OF_##name
+
 /* Keys that are no kind of event. */
 enum {
     PERSONS = 1 << 16,
@@ -21,7 +23,6 @@ enum {
     FINISHED,
     MARKED,
     OFFICE,
-    SPANS = 1 << 17 /* And the kind of the event that begins them. */
 };
 
 /* ---- keys ---- */
@@ -163,21 +164,28 @@ static void take_fact(struct lists *l, const held_fact *fact)
     }
 }
 
-/* Under the key of the fact that begins it. */
-static void list_spans(struct lists *l, Zhurnal__V1__Span *const *spans, size_t count, bool is_post)
+static void list_stay(struct lists *l, const Zhurnal__V1__Span *s)
 {
-    for (size_t i = 0; i < count; i++) {
-        const Zhurnal__V1__Span *s = spans[i];
-        if (s->of_case == ZHURNAL__V1__SPAN__OF_GROUP) {
-            lookup_add(l, &l->holdings->lookup,
-                LOOKUP_KEY(SPANS + EVENT_KIND(GROUP_JOINED), s->person, s->group), s);
-        } else if (is_post && s->of_case != ZHURNAL__V1__SPAN__OF_ROLE) {
-            const uint32_t kind = s->of_case == ZHURNAL__V1__SPAN__OF_PAGE
-                ? EVENT_KIND(TEACHING_ASSIGNED)
-                : EVENT_KIND(CLASS_TEACHER_ASSIGNED);
-            /* The class has the same place as the page. */
-            lookup_add(l, &l->holdings->lookup, LOOKUP_KEY(SPANS + kind, s->page, s->person), s);
-        }
+    struct lookup *spans = &l->holdings->spans;
+    if (s->of_case == SPAN_OF(CLASS_ID)) {
+        lookup_add(l, spans, LOOKUP_KEY(EVENT_KIND(PUPIL_ENROLLED), s->person, 0), s);
+    } else if (s->of_case == SPAN_OF(GROUP)) {
+        lookup_add(l, spans, LOOKUP_KEY(EVENT_KIND(GROUP_JOINED), s->person, s->group), s);
+    }
+}
+
+static void list_post(struct lists *l, const Zhurnal__V1__Span *s)
+{
+    struct lookup *spans = &l->holdings->spans;
+    if (s->of_case == SPAN_OF(ROLE)) {
+        const uint32_t kind =
+            s->is_acting ? EVENT_KIND(ACTING_HEAD_APPOINTED) : EVENT_KIND(ROLE_GRANTED);
+        lookup_add(l, spans, LOOKUP_KEY(kind, 0, s->role), s);
+    } else {
+        const uint32_t kind = s->of_case == SPAN_OF(PAGE) ? EVENT_KIND(TEACHING_ASSIGNED)
+                                                          : EVENT_KIND(CLASS_TEACHER_ASSIGNED);
+        /* The class has the same place as the page. */
+        lookup_add(l, spans, LOOKUP_KEY(kind, s->page, s->person), s);
     }
 }
 
@@ -216,8 +224,14 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
         lookup_add(
             l, &h->lookup, LOOKUP_KEY(RECORDS, copy->records[i]->person, 0), copy->records[i]);
     }
-    list_spans(l, copy->stays, copy->n_stays, false);
-    list_spans(l, copy->posts, copy->n_posts, true);
+    for (size_t i = 0; i < copy->n_stays; i++) {
+        if (copy->stays[i]->begun_by != NULL) {
+            list_stay(l, copy->stays[i]);
+        }
+    }
+    for (size_t i = 0; i < copy->n_posts; i++) {
+        list_post(l, copy->posts[i]);
+    }
     note_left_to_head(l, copy->left_to_head);
     l->today = civil_day_exists(copy->today) ? copy->today : l->today;
     h->last_load = h->index == 0 ? copy->last_load : h->last_load;
@@ -333,60 +347,43 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
     return link != NULL ? holdings_key(l, held_event(link)).a : 0;
 }
 
-/* A post's last day, as dismissals_cut() of journal/facts/people.h has it. 0: open. post NULL: it
- * is new. */
-static uint32_t until_dismissal(const struct lists *l, uint64_t person, const held_fact *post,
-    uint32_t from_day, uint32_t to_day)
-{
-    const held_fact *first = NULL; /* Corrections follow the first version, and keep its place. */
-    HOLDINGS_EACH (at, l, STAFF_DISMISSED, person, 0) {
-        const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;
-        first = first == NULL || held_event(at->thing)->replaces == NULL ? at->thing : first;
-        if (held_is_in_force(at->thing) && (to_day == 0 || e->last_day < to_day) &&
-            (e->back_day == 0 || from_day < e->back_day ||
-                (post != NULL && held_is_after(first, post)))) {
-            to_day = e->last_day;
-        }
-    }
-    return to_day;
-}
-
+/* The post is only planned, so the node has no span for it. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day)
 {
-    const uint32_t end = person != 0 ? until_dismissal(l, person, NULL, from_day, 0) : 0;
-    return end != 0 && (end < from_day || end < l->today);
-}
-
-/* Whether a grant reaches today or a later day, and begins by `latest`. */
-static bool has_role(const struct lists *l, uint64_t person, uint32_t role, uint32_t latest)
-{
-    bool has = false;
-    HOLDINGS_EACH (at, l, ROLE_GRANTED, person, role) {
-        const Zhurnal__V1__Event *e = held_event(at->thing);
-        if (!held_is_in_force(at->thing)) {
-            continue;
-        }
-        if (e->kind_case == EVENT_KIND(ROLE_REVOKED)) {
-            has = has && e->role_revoked->last_day >= l->today;
-        } else if (e->role_granted->from_day <= latest) {
-            const Zhurnal__V1__RoleGranted *granted = e->role_granted;
-            const uint32_t end = role == ROLE_OF(HEAD)
-                ? granted->to_day
-                : until_dismissal(l, person, at->thing, granted->from_day, granted->to_day);
-            has = has || end == 0 || end >= l->today;
+    HOLDINGS_EACH (at, l, STAFF_DISMISSED, person, 0) {
+        const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;
+        if (e->person == person && held_is_in_force(at->thing) &&
+            (e->back_day == 0 || from_day < e->back_day) &&
+            (e->last_day < from_day || e->last_day < l->today)) {
+            return true;
         }
     }
-    return has;
+    return false;
+}
+
+/* Somebody whose post begins by `latest`, and has a day from today on. wanted 0: anybody. */
+static uint64_t find_holder(
+    const struct lists *l, uint32_t kind, Zhurnal__V1__Role role, uint64_t wanted, uint32_t latest)
+{
+    LOOKUP_EACH (at, holdings_given(l, kind, 0, (uint64_t)role)) {
+        const Zhurnal__V1__Span *s = at->thing;
+        if ((wanted == 0 || s->person == wanted) && s->from_day <= latest &&
+            (s->to_day == 0 || (s->to_day >= l->today && s->to_day >= s->from_day))) {
+            return s->person;
+        }
+    }
+    return 0;
 }
 
 bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role)
 {
-    return has_role(l, person, (uint32_t)role, UINT32_MAX);
+    return person != 0 && find_holder(l, EVENT_KIND(ROLE_GRANTED), role, person, UINT32_MAX) != 0;
 }
 
 bool holdings_is_head(const struct lists *l, uint64_t person)
 {
-    return has_role(l, person, ROLE_OF(HEAD), l->today);
+    return person != 0 &&
+        find_holder(l, EVENT_KIND(ROLE_GRANTED), ROLE_OF(HEAD), person, l->today) != 0;
 }
 
 void holdings_note_office(struct lists *l, uint64_t person)
@@ -416,29 +413,14 @@ bool holdings_had_role(const struct lists *l, uint64_t person)
     return holdings_all(l, EVER_GRANTED, person, 0) != NULL;
 }
 
-static uint64_t acting_head(const struct lists *l)
-{
-    HOLDINGS_EACH (at, l, ACTING_HEAD_APPOINTED, 0, 0) {
-        const Zhurnal__V1__ActingHeadAppointed *e = held_event(at->thing)->acting_head_appointed;
-        if (held_is_in_force(at->thing) && e->from_day <= l->today && l->today <= e->to_day) {
-            return e->person;
-        }
-    }
-    return 0;
-}
-
 uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t wanted)
 {
-    if (wanted != 0 && has_role(l, wanted, (uint32_t)role, l->today)) {
-        return wanted;
+    uint64_t found = find_holder(l, EVENT_KIND(ROLE_GRANTED), role, wanted, l->today);
+    if (found == 0) {
+        found = find_holder(l, EVENT_KIND(ROLE_GRANTED), role, 0, l->today);
     }
-    HOLDINGS_EACH (at, l, ROLE_GRANTED, 0, 0) {
-        const struct lookup_key key = holdings_key(l, held_event(at->thing));
-        if (key.b == (uint64_t)role && has_role(l, key.a, (uint32_t)role, l->today)) {
-            return key.a;
-        }
-    }
-    return role == ROLE_OF(HEAD) ? acting_head(l) : 0;
+    return found != 0 ? found
+                      : find_holder(l, EVENT_KIND(ACTING_HEAD_APPOINTED), role, 0, l->today);
 }
 
 /* ---- spans ---- */
@@ -454,9 +436,7 @@ void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_sp
     spans->at[spans->count++] = span;
 }
 
-/* The node gives the stays in classes too, and the roles. Both are still computed here: an archive
- * must be drawn again as its release drew it, and old marks are checked against planned events. */
-static void add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e)
+void holdings_add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e)
 {
     const bool leaves = e->kind_case == EVENT_KIND(PUPIL_LEFT);
     /* Who leaves before the day of a planned move does not come to that class. */
@@ -476,12 +456,45 @@ static void add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V
     }
 }
 
+const struct lookup_item *holdings_given(
+    const struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
+{
+    return lookup_all(&l->holdings->spans, LOOKUP_KEY(kind, a, b));
+}
+
+/* A move would begin another one of all the pupil's stays. */
+static bool ends_by_leaving(const Zhurnal__V1__Span *stay, const struct lookup_item *all)
+{
+    if (stay->n_ended_by == 0) {
+        return false;
+    }
+    const struct lookup_key end = holdings_key_of_ref(stay->ended_by[stay->n_ended_by - 1]);
+    LOOKUP_EACH (at, all) {
+        const Zhurnal__V1__Span *other = at->thing;
+        const struct lookup_key begin = holdings_key_of_ref(other->begun_by);
+        if (begin.kind == end.kind && begin.a == end.a && begin.b == end.b) {
+            return false;
+        }
+    }
+    return true;
+}
+
 struct held_spans holdings_stays(struct lists *l, uint64_t pupil)
 {
+    const struct lookup_item *all = holdings_given(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
     struct held_spans stays = {0};
-    HOLDINGS_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {
-        if (held_is_in_force(at->thing)) {
-            add_move(l, &stays, held_event(at->thing));
+    LOOKUP_EACH (at, all) {
+        const Zhurnal__V1__Span *s = at->thing;
+        const struct held_span stay = {
+            s->class_id, s->from_day, s->to_day, ends_by_leaving(s, all)};
+        if (stay.has_left && stay.to < stay.from) {
+            continue; /* The pupil has left before the day of this move. */
+        }
+        holdings_add_span(l, &stays, stay);
+        /* The stays that a merge has brought are given last, whatever their days. */
+        for (size_t i = stays.count - 1; i > 0 && stays.at[i - 1].from > stay.from; i--) {
+            stays.at[i] = stays.at[i - 1];
+            stays.at[i - 1] = stay;
         }
     }
     return stays;
@@ -490,7 +503,7 @@ struct held_spans holdings_stays(struct lists *l, uint64_t pupil)
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
 {
     struct held_spans spans = {0};
-    LOOKUP_EACH (at, holdings_all(l, SPANS + kind, a, b)) {
+    LOOKUP_EACH (at, holdings_given(l, kind, a, b)) {
         const Zhurnal__V1__Span *s = at->thing;
         holdings_add_span(l, &spans, (struct held_span){s->page, s->from_day, s->to_day, false});
     }

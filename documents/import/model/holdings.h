@@ -43,9 +43,10 @@ struct holdings {
     const Zhurnal__V1__Person **persons; /* Also the ids that a merge has dropped. */
     size_t person_count, person_room;
     struct lookup lookup;
+    struct lookup spans; /* See holdings_given(). */
 };
 
-/* False: the node is of an earlier release, so holdings_spans() would find nothing. */
+/* False: the node is of an earlier release, and gives no stays and no posts. */
 bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response);
 void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response);
 
@@ -128,10 +129,15 @@ struct held_spans {
 };
 
 void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span);
-/* The classes of a pupil, in their order. */
+/* Applies a PupilEnrolled, PupilMoved or PupilLeft that is only planned. Archives of the first
+ * format depend on this too. */
+void holdings_add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e);
+/* The node's Spans, by the whole key of the fact that begins them. Roles have the person 0. */
+const struct lookup_item *holdings_given(
+    const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
+/* The classes of a pupil, by day. */
 struct held_spans holdings_stays(struct lists *l, uint64_t pupil);
-/* As the node has given them. kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with
- * both ids. */
+/* kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with both ids. */
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The class in which the pupil is or will be at last. 0: the pupil has left, or is none. */
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
