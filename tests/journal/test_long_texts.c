@@ -174,7 +174,9 @@ static ProtobufCMessage *make_request(struct random_school *s, unsigned k)
     struct school_draft *memory = ledger_begin(&s->f->ledger, 0);
     ProtobufCMessage *request = draft_message(memory, read_calls[k].request);
     random_fields_change(&s->fields, request, 1 + random_below(&s->fields.random, 3));
-    *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
+    if (field_of(request, "school") != NULL) {
+        *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
+    }
     if (field_of(request, "actor") != NULL) {
         draft_set_actor(memory, random_fields_once_in(&s->fields, 4) ? GUARDIAN : HEAD, 0);
         *(void **)field_of(request, "actor") = &memory->actor;
