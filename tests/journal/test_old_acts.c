@@ -1,18 +1,15 @@
 /* An act below level 12 misses some texts on a pupil's own page. It covers what it covered, it says
  * what it has left, and a new act erases that. */
 #include "journal/reads/calls.h"
-#include "tests/lib/rules_fixture.h"
+#include "tests/lib/planted.h"
 #include "tests/lib/test.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-
-enum { OWN_PAGE = 134, REMARK = 1200 };
 
 static const char TEXT[] = "Месяц в больнице";
 
 static void remark_on_own_page(struct rules_fixture *f)
 {
-    static uint64_t pages[] = {OWN_PAGE};
     struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), SET_UP_DAY);
     Zhurnal__V1__IndividualPlanSet *plan =
         DRAFT_ADD(draft, individual_plan_set, INDIVIDUAL_PLAN_SET);
@@ -22,17 +19,7 @@ static void remark_on_own_page(struct rules_fixture *f)
     Zhurnal__V1__PageOpened *opened = rules_open_page(draft, OWN_PAGE, ANNA, SUBJECT);
     opened->owner_case = ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL;
     assert_int_equal(rules_end(f), 0);
-    draft = rules_begin(f, HEAD, ROLE(HEAD), MONDAY);
-    Zhurnal__V1__InspectionRecorded *inspection =
-        DRAFT_ADD(draft, inspection_recorded, INSPECTION_RECORDED);
-    Zhurnal__V1__Remark *remark = draft_message(draft, &zhurnal__v1__remark__descriptor);
-    inspection->n_pages = inspection->n_remarks = 1;
-    inspection->pages = pages;
-    inspection->remarks = &remark;
-    remark->remark = REMARK;
-    remark->page = OWN_PAGE;
-    remark->due_day = TUESDAY;
-    remark->text_part = draft_part(draft, HEAD, ZHURNAL__V1__BASIS__BASIS_SERVICE, TEXT);
+    planted_begin_remark(f, TEXT);
     assert_int_equal(rules_end_at(f, MONDAY, AT(9, 0)), 0);
 }
 

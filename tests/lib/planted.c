@@ -85,9 +85,25 @@ static void add_own_page(struct rules_fixture *f, uint64_t pupil)
     report_set_timetable(f, PAGE, SET_UP_DAY, 3);
 }
 
-static void teach_on_own_page(struct rules_fixture *f)
+void planted_begin_remark(struct rules_fixture *f, const char *text)
 {
     static uint64_t pages[] = {OWN_PAGE};
+    struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), MONDAY);
+    Zhurnal__V1__InspectionRecorded *inspection =
+        DRAFT_ADD(draft, inspection_recorded, INSPECTION_RECORDED);
+    Zhurnal__V1__Remark *remark = draft_message(draft, &zhurnal__v1__remark__descriptor);
+    inspection->n_pages = inspection->n_remarks = 1;
+    inspection->pages = pages;
+    inspection->remarks = draft_alloc(draft, sizeof(Zhurnal__V1__Remark *));
+    inspection->remarks[0] = remark;
+    remark->remark = OWN_REMARK;
+    remark->page = OWN_PAGE;
+    remark->due_day = TUESDAY;
+    remark->text_part = draft_part(draft, HEAD, ZHURNAL__V1__BASIS__BASIS_SERVICE, text);
+}
+
+static void teach_on_own_page(struct rules_fixture *f)
+{
     struct school_draft *draft = rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY);
     Zhurnal__V1__LessonHeld *held = DRAFT_ADD(draft, lesson_held, LESSON_HELD);
     held->lesson = OWN_LESSON;
@@ -99,17 +115,7 @@ static void teach_on_own_page(struct rules_fixture *f)
     work->lesson = OWN_LESSON;
     work->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST;
     must(f);
-    draft = rules_begin(f, HEAD, ROLE(HEAD), MONDAY);
-    Zhurnal__V1__InspectionRecorded *inspection =
-        DRAFT_ADD(draft, inspection_recorded, INSPECTION_RECORDED);
-    Zhurnal__V1__Remark *remark = draft_message(draft, &zhurnal__v1__remark__descriptor);
-    inspection->n_pages = inspection->n_remarks = 1;
-    inspection->pages = pages;
-    inspection->remarks = &remark;
-    remark->remark = OWN_REMARK;
-    remark->page = OWN_PAGE;
-    remark->due_day = TUESDAY;
-    remark->text_part = draft_part(draft, HEAD, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Нет темы");
+    planted_begin_remark(f, "Нет темы");
     must(f);
 }
 

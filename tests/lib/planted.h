@@ -49,6 +49,9 @@ unsigned planted_each(void (*each)(struct planted *p));
 bool planted_take_step(struct planted *p, enum planted_step step);
 void planted_take_all_steps(struct planted *p);
 
+/* Begins an entry in which the head writes a remark on OWN_PAGE. The caller ends it. */
+void planted_begin_remark(struct rules_fixture *f, const char *text);
+
 /* Requests about all that the school has. The caller sets `check`. */
 struct every_request planted_requests(struct planted *p, uint64_t actor);
 
