@@ -1,12 +1,17 @@
 #include "portal/common/request_limits.h"
 
 #include "proto/codec/wire.h"
+#include "proto/words/words.h"
 #include <zhurnal/v1/file.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
 
 static const struct nodes_answer long_text = {.code = GRPC_INVALID_ARGUMENT,
     .sentence = "a text has more than 20000 letters: shorten it",
     .russian = "Текст слишком длинный: в нём больше 20 000 знаков. Сократите его."};
+static const struct nodes_answer shortened_text = {.code = GRPC_INVALID_ARGUMENT,
+    .sentence = "a text has the note that an answer has shortened it: send the whole text",
+    .russian = "В тексте есть пометка «" WORDS_SHORTENED "»: он был показан не целиком. "
+               "Введите весь текст без этой пометки."};
 static const struct nodes_answer large_request = {.code = GRPC_INVALID_ARGUMENT,
     .sentence = "the request is too large: send less at once",
     .russian = "Слишком много данных за один раз. Разделите их на части."};
@@ -21,22 +26,32 @@ size_t request_limits_letters(struct bytes text)
     return letters;
 }
 
-static bool has_long_text(const ProtobufCMessageDescriptor *type, struct bytes message)
+/* Who saves a shortened text back would lose its rest. */
+static const struct nodes_answer *refusal_of_text(struct bytes text)
+{
+    if (memmem(text.data, text.size, WORDS_SHORTENED, strlen(WORDS_SHORTENED)) != NULL) {
+        return &shortened_text;
+    }
+    return request_limits_letters(text) > REQUEST_TEXT_LETTERS_MAX ? &long_text : NULL;
+}
+
+static const struct nodes_answer *refusal_of_texts(
+    const ProtobufCMessageDescriptor *type, struct bytes message)
 {
     struct wire_reader reader = wire_reader_of(message);
     struct wire_field field;
-    bool has = false;
-    while (!has && wire_next(&reader, &field)) {
-        const ProtobufCFieldDescriptor *known = field.bytes.size > REQUEST_TEXT_LETTERS_MAX
+    const struct nodes_answer *refusal = NULL;
+    while (refusal == NULL && wire_next(&reader, &field)) {
+        const ProtobufCFieldDescriptor *known = field.bytes.size >= strlen(WORDS_SHORTENED)
             ? protobuf_c_message_descriptor_get_field(type, field.number)
             : NULL;
         if (known != NULL && known->type == PROTOBUF_C_TYPE_STRING) {
-            has = request_limits_letters(field.bytes) > REQUEST_TEXT_LETTERS_MAX;
+            refusal = refusal_of_text(field.bytes);
         } else if (known != NULL && known->type == PROTOBUF_C_TYPE_MESSAGE) {
-            has = has_long_text(known->descriptor, field.bytes);
+            refusal = refusal_of_texts(known->descriptor, field.bytes);
         }
     }
-    return has;
+    return refusal;
 }
 
 static bool is_large_entry(struct bytes request)
@@ -51,9 +66,8 @@ const struct nodes_answer *request_limits_refusal(
     const ProtobufCMessageDescriptor *type, struct bytes request)
 {
     if (type == &zhurnal__v1__append_request__descriptor) {
-        return has_long_text(type, request) ? &long_text
-            : is_large_entry(request)       ? &large_request
-                                            : NULL;
+        const struct nodes_answer *refusal = refusal_of_texts(type, request);
+        return refusal == NULL && is_large_entry(request) ? &large_request : refusal;
     }
     /* Files have a limit of their own: attachments.h. */
     const bool is_file = type == &zhurnal__v1__put_file_request__descriptor;

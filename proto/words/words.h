@@ -77,4 +77,7 @@ const char *words_first(const char *name, unsigned count, char out[WORDS_NAME_SI
 /* Where the buffer was too small: without the beginning of a character at its end. */
 const char *words_cut(char out[WORDS_NAME_SIZE]);
 
+/* The end of a text that an answer has shortened. A portal records no text that has it. */
+#define WORDS_SHORTENED "[текст сокращён]…"
+
 #endif

@@ -142,10 +142,11 @@ static void three_huge_names_are_read_whole_by_the_token(void **state)
 static void a_text_is_shortened_between_letters(void **state)
 {
     struct rules_fixture *f = *state;
-    const struct bytes text = bytes_of("Тема", strlen("Тема"));
-    assert_string_equal(long_texts_shorten(&f->arena, text, 8), "Тема");
-    assert_string_equal(long_texts_shorten(&f->arena, text, 7), "Тем…");
-    assert_string_equal(long_texts_shorten(&f->arena, text, 6), "Тем…");
+    static const char whole[] = "Тема урока: проценты 25%";
+    const struct bytes text = bytes_of(whole, strlen(whole));
+    assert_string_equal(long_texts_shorten(&f->arena, text, text.size), whole);
+    assert_string_equal(long_texts_shorten(&f->arena, text, 39), "Тем[текст сокращён]…");
+    assert_string_equal(long_texts_shorten(&f->arena, text, 38), "Тем[текст сокращён]…");
 }
 
 /* ---- all calls ---- */
@@ -211,7 +212,7 @@ static void read_once(struct random_school *s, unsigned k)
         assert_true(encode_message(reply, &arena, &encoded));
         assert_in_range(encoded.size, 0, READING_MESSAGE_MAX);
         answers[k]++;
-        shortened[k] += memmem(encoded.data, encoded.size, "x…", strlen("x…")) != NULL;
+        shortened[k] += memmem(encoded.data, encoded.size, "x[текст", strlen("x[текст")) != NULL;
     }
     arena_reset(&arena);
 }

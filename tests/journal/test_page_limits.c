@@ -112,7 +112,8 @@ static void a_single_day_that_is_too_large_has_its_texts_shortened(void **state)
     assert_int_equal(class_read_days(f, 0, 0), STATUS_OK);
     assert_int_equal(f->page->n_lessons, LONG_LESSONS);
     assert_int_equal(f->page->next_day, 0);
-    assert_string_equal(f->page->lessons[0]->topic + READING_TEXT_MAX / 4 - 1, "x…");
+    const char *end = "x[текст сокращён]…";
+    assert_string_equal(f->page->lessons[0]->topic + READING_TEXT_MAX / 4 - strlen(end), end);
 }
 
 static void names_that_overfill_a_message_are_shortened(void **state)

@@ -27,11 +27,12 @@ static size_t wrap(uint32_t number, size_t size)
 }
 
 /* The path has the numbers of the fields, from the request down to the text. */
-static const struct nodes_answer *send_text(const uint32_t *path, size_t depth, size_t letters)
+static const struct nodes_answer *send_text(
+    const uint32_t *path, size_t depth, const char *piece, size_t count)
 {
     size_t size = 0;
-    for (size_t i = 0; i < letters; i++) {
-        size = (size_t)(stpcpy((char *)room + size, "я") - (char *)room);
+    for (size_t i = 0; i < count; i++) {
+        size = (size_t)(stpcpy((char *)room + size, piece) - (char *)room);
     }
     while (depth > 0) {
         size = wrap(path[--depth], size);
@@ -50,10 +51,15 @@ static unsigned try_texts(const ProtobufCMessageDescriptor *type, uint32_t *path
         if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
             count += try_texts(field->descriptor, path, depth + 1);
         } else if (field->type == PROTOBUF_C_TYPE_STRING) {
-            const struct nodes_answer *refusal = send_text(path, depth + 1, 20001);
+            const struct nodes_answer *refusal = send_text(path, depth + 1, "я", 20001);
             if (refusal == NULL || strstr(refusal->russian, "20 000 знаков") == NULL ||
-                send_text(path, depth + 1, 20000) != NULL) {
+                send_text(path, depth + 1, "я", 20000) != NULL) {
                 fail_msg("%s.%s has not the limit of 20,000 letters", type->name, field->name);
+            }
+            refusal = send_text(path, depth + 1, "Тем[текст сокращён]… и ещё", 1);
+            if (refusal == NULL || strstr(refusal->russian, "не целиком") == NULL ||
+                send_text(path, depth + 1, "Тема…", 10) != NULL) {
+                fail_msg("%s.%s does not tell a shortened text", type->name, field->name);
             }
             count++;
         }

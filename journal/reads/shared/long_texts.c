@@ -1,16 +1,20 @@
 #include "journal/reads/shared/long_texts.h"
 
 #include "proto/codec/guard.h"
+#include "proto/words/words.h"
 
 #include <assert.h>
 #include <stdlib.h>
 
-static const char more[] = "…";
+static const char more[] = WORDS_SHORTENED;
 
 /* Returns the end of what it has written. */
 static uint8_t *put_beginning(uint8_t *at, struct bytes text, size_t most)
 {
     enum { CONTINUATION_MASK = 0xc0, CONTINUATION = 0x80 };
+    assert(most >= sizeof more);
+
+    most -= sizeof more - 1;
     while (most > 0 && (text.data[most] & CONTINUATION_MASK) == CONTINUATION) {
         most--;
     }
@@ -24,7 +28,7 @@ char *long_texts_shorten(struct arena *arena, struct bytes text, size_t most)
     if (text.size <= most) {
         return arena_copy(arena, text.data, text.size);
     }
-    uint8_t *copy = arena_alloc(arena, most + sizeof more);
+    uint8_t *copy = arena_alloc(arena, most + 1);
     if (copy != NULL) {
         (void)put_beginning(copy, text, most);
     }
@@ -59,9 +63,7 @@ static uint8_t *put_message(
 ProtobufCMessage *long_texts_decode(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, size_t most, struct arena *arena)
 {
-    assert(most >= WIRE_HEAD_MAX); /* So a field that gains «…» grows by less than its size. */
-
-    uint8_t *room = malloc(2 * encoded.size + (size_t)GUARD_DEPTH_MAX * WIRE_HEAD_MAX);
+    uint8_t *room = malloc(encoded.size + (size_t)(GUARD_DEPTH_MAX + 1) * WIRE_HEAD_MAX);
     if (room == NULL) {
         arena->status = STATUS_NO_MEMORY;
         return NULL;

@@ -1,7 +1,7 @@
 /* Shortens long texts, for answers that are too large with them: see reading_fit().
  *
- * A shortened text has at most `most` bytes of whole letters, and then «…». What is returned lives
- * in the arena. NULL: no memory. Threads: any. */
+ * A shortened text has at most `most` bytes: whole letters, and then WORDS_SHORTENED. What is
+ * returned lives in the arena. NULL: no memory. Threads: any. */
 #ifndef JOURNAL_READS_SHARED_LONG_TEXTS_H
 #define JOURNAL_READS_SHARED_LONG_TEXTS_H
 
