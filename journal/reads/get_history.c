@@ -4,6 +4,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/quote.h"
+#include "journal/reads/shared/recorded.h"
 #include "journal/reads/shared/recording.h"
 #include "journal/verdicts.h"
 
@@ -91,6 +92,24 @@ static const struct fact *find_next(const struct response *r, const struct fact 
 
 /* ---- versions ---- */
 
+/* A recorded_cb. */
+static bool may_read_fact(void *arg, uint32_t k, const struct fact *fact)
+{
+    struct reading *reading = arg;
+    const struct event_scope about = event_scope_fact(&reading->source, fact);
+    (void)k;
+    return event_scope_may_read(reading, fact, &about);
+}
+
+/* A version is quoted whole, and an inspection has the remarks on many pages. So the actor needs
+ * the right to each page. */
+static bool may_read_version(struct reading *reading, const struct fact *fact)
+{
+    const struct event_scope about = event_scope_fact(&reading->source, fact);
+    return event_scope_may_read(reading, fact, &about) &&
+        (about.page == 0 || recorded_each_of_event(&reading->source, fact, may_read_fact, reading));
+}
+
 static bool add_version(struct response *r, const struct fact *fact)
 {
     Zhurnal__V1__Version *version = source_new(r->source, &zhurnal__v1__version__descriptor);
@@ -117,9 +136,8 @@ static bool read_versions(struct response *r, const struct fact *fact)
     struct fact voiding;
     bool ok = true, may = false;
     for (; ok && fact != NULL; fact = find_next(r, fact)) {
-        const struct event_scope about = event_scope_fact(r->source, fact);
-        may = event_scope_may_read(r->reading, fact, &about);
-        r->source->hides_reasons &= about.person == 0;
+        may = may_read_version(r->reading, fact);
+        r->source->hides_reasons &= event_scope_fact(r->source, fact).person == 0;
         ok = !may || add_version(r, fact);
         last = fact;
     }
@@ -142,9 +160,7 @@ int reads_get_history(struct reading *reading, const void *request, void *reply)
         reading->source.hides_reasons = false;
         return add_version(&r, &own) ? STATUS_OK : reading_no_memory(reading);
     }
-    const struct event_scope about = fact != NULL ? event_scope_fact(&reading->source, fact)
-                                                  : (struct event_scope){.is_message = true};
-    if (fact != NULL ? !event_scope_may_read(reading, fact, &about)
+    if (fact != NULL ? !may_read_version(reading, fact)
                      : !read_rights_to_all(&reading->access, READ_RIGHTS_PAGE)) {
         return reading_refuse(reading);
     }

@@ -93,6 +93,9 @@ bool event_scope_may_read(
         return read_rights_to_person(access, READ_RIGHTS_DIARY, scope->person) ||
             (scope->page == 0 && read_rights_to_all(access, READ_RIGHTS_ROSTER));
     }
+    if (scope->also_page != 0) {
+        return read_rights_to_page(access, pages_find(&reading->source, scope->also_page));
+    }
     return scope->page != 0
         ? is_for_all(&reading->source, fact, scope) && has_own_pupil(reading, fact, scope)
         : read_rights_to_school(access);

@@ -94,6 +94,16 @@ bool recorded_each(struct source *source, uint64_t index, recorded_cb each, void
     return read_entry(&r, &entry);
 }
 
+bool recorded_each_of_event(
+    struct source *source, const struct fact *fact, recorded_cb each, void *arg)
+{
+    struct reading r = {.source = source, .index = fact->index, .each = each, .arg = arg};
+    struct verdicts_draft draft;
+    return verdicts_get_draft(
+               source->facts.txn, source->reader->journal->verdicts, fact->index, &draft) &&
+        read_event(&r, fact->index, draft.places, fact->event);
+}
+
 uint64_t recorded_entries_begin(
     struct recorded_entries *entries, struct source *source, uint64_t after)
 {

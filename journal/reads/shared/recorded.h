@@ -13,6 +13,9 @@ typedef bool (*recorded_cb)(void *arg, uint32_t k, const struct fact *fact);
 /* The entry at index has been applied. Entries of other schools and refused ones have changed
  * nothing. False: each() returned false, or there is no memory. */
 bool recorded_each(struct source *source, uint64_t index, recorded_cb each, void *arg);
+/* The same for only those facts that the event of this fact has left, in force or not. k is 0. */
+bool recorded_each_of_event(
+    struct source *source, const struct fact *fact, recorded_cb each, void *arg);
 
 /* The entries of the source's school. Its tree names them, so those of other schools are not read.
  * Do not move the struct. */
