@@ -7,6 +7,7 @@
 #include "journal/files/file_rows.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/recorded.h"
 #include "journal/verdicts.h"
 #include "proto/codec/values.h"
 #include <zhurnal/v1/absence.pb-c.h>
@@ -304,29 +305,60 @@ static void of_credential(
         objects, READ_OBJECT_PERSON, ((const Zhurnal__V1__GetCredentialResponse *)reply)->person);
 }
 
-static void of_history(
-    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+struct adding {
+    struct source *source;
+    struct read_objects *objects;
+};
+
+/* A recorded_cb. */
+static bool add_pages_of_fact(void *arg, uint32_t k, const struct fact *fact)
 {
-    const Zhurnal__V1__GetHistoryResponse *answer = reply;
-    const Zhurnal__V1__EventRef *ref =
-        answer->n_versions > 0 ? answer->versions[0]->fact->ref : NULL;
+    const struct adding *a = arg;
+    const struct event_scope scope = event_scope_fact(a->source, fact);
+    (void)k;
+    add_id(a->objects, READ_OBJECT_PAGE, scope.person == 0 ? scope.page : 0);
+    add_id(a->objects, READ_OBJECT_PAGE, scope.also_page);
+    return true;
+}
+
+/* Adds whom the event is about, and the pages of all its facts. */
+static void add_event(
+    struct source *source, const Zhurnal__V1__EventRef *ref, struct read_objects *objects)
+{
     struct bytes places;
     struct fact_row place;
-    (void)request;
     uint64_t index = ref != NULL ? source_find_entry(source, ref->entry_id, &places) : 0;
     const struct fact *fact =
         index != 0 && verdicts_next_place(&places, source->facts.school, ref->event, &place)
         ? facts_find(&source->facts, &place, index, ref->event)
         : NULL;
-    const struct event_scope scope =
-        fact != NULL ? event_scope_fact(source, fact) : (struct event_scope){0};
-    add_id(objects, READ_OBJECT_PERSON, scope.person);
-    add_id(objects, READ_OBJECT_PAGE, scope.person == 0 ? scope.page : 0);
-    add_id(objects, READ_OBJECT_PERSON, scope.also_person);
-    add_id(objects, READ_OBJECT_PAGE, scope.also_page);
+    if (fact != NULL) {
+        const struct event_scope scope = event_scope_fact(source, fact);
+        add_id(objects, READ_OBJECT_PERSON, scope.person);
+        add_id(objects, READ_OBJECT_PERSON, scope.also_person);
+        (void)recorded_each_of_event(
+            source, fact, add_pages_of_fact, &(struct adding){source, objects});
+    }
+}
+
+static void of_history(
+    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+{
+    const Zhurnal__V1__GetHistoryResponse *answer = reply;
+    (void)request;
+    for (size_t i = 0; i < answer->n_versions; i++) {
+        add_event(source, answer->versions[i]->fact->ref, objects);
+    }
     if (objects->count == 0) {
         add_pupils(objects, reply);
     }
+}
+
+static void of_act(
+    struct source *source, const void *request, const void *reply, struct read_objects *objects)
+{
+    (void)reply;
+    add_event(source, ((const Zhurnal__V1__GetActRequest *)request)->act, objects);
 }
 
 static void of_requests(

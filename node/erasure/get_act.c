@@ -7,6 +7,7 @@
 #include "base/links.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/read_objects.h"
 #include "node/erasure/sheets.h"
 #include "node/service/access.h"
 #include "node/service/read.h"
@@ -132,6 +133,9 @@ static int run(struct read *read, const struct journal_reader *reader)
     }
     if (status == STATUS_OK && own->erasure->block->person != 0) {
         status = find_placeholder(own, reader, &scratch);
+    }
+    if (status == STATUS_OK) {
+        read->objects = read_objects_of_answer(reader, read->request, NULL, &read->arena);
     }
     arena_reset(&scratch);
     return status;

@@ -1,8 +1,10 @@
 /* An act below level 12 misses some texts on a pupil's own page. It covers what it covered, it says
  * what it has left, and a new act erases that. */
 #include "journal/reads/calls.h"
+#include "journal/reads/read_objects.h"
 #include "tests/lib/planted.h"
 #include "tests/lib/test.h"
+#include <zhurnal/v1/act.pb-c.h>
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
@@ -92,11 +94,32 @@ static void an_old_act_says_what_it_has_left_and_a_new_one_erases_it(void **stat
     expect_count(f, &old, 0, 0);
 }
 
+static void who_reads_an_act_is_recorded_for_its_person(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__GetActRequest request = ZHURNAL__V1__GET_ACT_REQUEST__INIT;
+    struct txn views;
+    const struct rules_event block = block_notes(f);
+    erase(f, &block, 20261130);
+    const struct rules_event act = rules_event(f, 1);
+    request.school = LEDGER_SCHOOL;
+    request.act = rules_ref(ledger_begin(&f->ledger, 0), &act);
+    txn_begin_read(&views, &f->journal.views.env);
+    const struct journal_reader reader = {.views = &views, .journal = &f->journal};
+    const struct read_objects *objects =
+        read_objects_of_answer(&reader, &request.base, NULL, &f->arena);
+    txn_abort(&views);
+    assert_int_equal(objects->at[0].kind, READ_OBJECT_PERSON);
+    assert_int_equal(objects->at[0].id, ANNA);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(an_old_act_says_what_it_has_left_and_a_new_one_erases_it,
             rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            who_reads_an_act_is_recorded_for_its_person, rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests_name("journal/old_acts", tests, NULL, NULL);
 }

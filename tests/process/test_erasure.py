@@ -552,6 +552,10 @@ class Story:
             [each.name for each in self.get_act(HEAD, school_pb2.ROLE_HEAD).members] == ["a1", "a2", "a4"]
             and refused(self.get_act, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER)[0] == grpc.StatusCode.PERMISSION_DENIED,
         )
+        self.count.expect(
+            "who has read the act stands in the record of its person",
+            wait_for(lambda: "act of erasure" in self.district.ctl("reads", "--pupil", GONE, "--all").stdout),
+        )
         self.count.expect("a wrong index is refused", self.district.ctl("erasures", "--act", 1).returncode == 1)
 
     def open_act_metric(self):
