@@ -5,6 +5,8 @@
 #include "journal/person/wording.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/text_uses.h"
+#include "proto/codec/wire.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
@@ -12,6 +14,7 @@ enum {
     /* The longest accepted chain of references is a void of an answer to a request. */
     TARGETS_MAX = 4,
     THREAD_MAX = 2000, /* Messages that answer each other. */
+    ENTRY_DRAFT = 1,
 };
 
 enum concern {
@@ -115,7 +118,8 @@ bool concern_has_element(
 {
     struct named named = {0};
     count_named(whom, said, element, &named);
-    return named.his > 0 ||
+    const bool is_of_own_page = whom_lists(&whom->own_pages, values_named(element, "page"));
+    return named.his > 0 || is_of_own_page ||
         (named.others == 0 &&
             (!named.has_parts || named.has_text || whom_is_person(whom, said->author)));
 }
@@ -312,7 +316,37 @@ static enum concern concern_of_message(const struct question *q, const struct sa
     return is_his ? CONCERN_HIS : CONCERN_NONE;
 }
 
-/* ---- all events ---- */
+/* ---- his own pages ---- */
+
+struct own_text {
+    const struct whom *whom;
+    uint32_t part;
+    bool is_found;
+};
+
+/* A text_use_cb. */
+static void note_own_text(void *arg, const struct text_use *use)
+{
+    struct own_text *own = arg;
+    own->is_found |= (own->part == 0 || own->part == use->part) &&
+        whom_is_person(own->whom, use->since_level_12);
+}
+
+/* It asks as an erasure does, so that he can see each text that his erasure would take. */
+bool concern_has_text_on_own_page(
+    struct source *source, const struct whom *whom, const struct said *said, uint32_t part)
+{
+    struct own_text own = {.whom = whom, .part = part};
+    struct text_event event = {.journal = source->reader->journal,
+        .facts = &source->facts,
+        .index = said->index,
+        .payload = said->payload,
+        .event = said->recorded};
+    if (whom->own_pages.count > 0 && wire_first(said->payload, ENTRY_DRAFT, &event.draft)) {
+        text_uses_each(&event, note_own_text, &own);
+    }
+    return own.is_found;
+}
 
 /* All that is written on a page of his own is about this pupil. */
 static bool is_on_own_page(const struct question *q, struct said *said)
@@ -326,6 +360,8 @@ static bool is_on_own_page(const struct question *q, struct said *said)
     return said->fact != NULL &&
         whom_lists(&q->whom->own_pages, event_scope_fact(q->source, said->fact).page);
 }
+
+/* ---- all events ---- */
 
 static bool is_correction(const Zhurnal__V1__Event *event)
 {
@@ -379,6 +415,10 @@ static enum concern concern_of(const struct question *q, struct said *said, unsi
         said_find_fact(q->source, said);
     }
     const struct named named = named_by(q, said);
+    if (depth == 0 && named.others == 0 &&
+        concern_has_text_on_own_page(q->source, q->whom, said, 0)) {
+        return CONCERN_HIS;
+    }
     if (named.his > 0 && said->event->kind_case == KIND(ATTENDANCE_TAKEN)) {
         said_find_fact(q->source, said);
     }
@@ -424,6 +464,13 @@ bool concern_has_text(struct source *source, const struct whom *whom, const stru
     if (named.his > 0 && !has_others) {
         return true;
     }
+    /* A remark has the teacher as its subject. */
+    if (!is_reason && !has_others && concern_has_text_on_own_page(source, whom, said, part)) {
+        return true;
+    }
+    /* The reason for correcting an inspection may speak of any of its pages. */
+    has_others |= said->event->kind_case == KIND(INSPECTION_RECORDED) &&
+        said->event->inspection_recorded->n_pages > 1 && whom->own_pages.count > 0;
     /* A message or a homework for several pupils has its author as its subject. */
     return (subject == said->author || whom_is_guardian(whom, subject)) &&
         !(is_reason && has_others);

@@ -20,6 +20,10 @@ bool concern_has_element(
 bool concern_has_text(struct source *source, const struct whom *whom, const struct said *said,
     uint32_t part, bool is_reason);
 
+/* Whether this part of the event is about a page of the pupil's own. With 0: whether any is. */
+bool concern_has_text_on_own_page(
+    struct source *source, const struct whom *whom, const struct said *said, uint32_t part);
+
 /* Whether the role is that of a guardian or a pupil. */
 bool concern_is_family(uint32_t role);
 

@@ -471,6 +471,11 @@ Zhurnal__V1__PersonItem *item_of(const struct item_sources *sources, const struc
         add_message(&m, message);
     }
     add_target(&m);
+    /* The staff's work on a pupil's own page stands with his lessons. */
+    if ((item->section == SECTION(WORK) || item->section == SECTION(UNSPECIFIED)) &&
+        concern_has_text_on_own_page(m.brief, whom, said, 0)) {
+        item->section = SECTION(LESSONS);
+    }
     add_reason_of_correction(&m);
     if (said->is_accepted) {
         put_state(&m, fact);
