@@ -8,6 +8,7 @@
 #include "proto/codec/encode.h"
 #include "tests/lib/planted.h"
 #include "tests/lib/test.h"
+#include "tests/lib/views_fixture.h"
 
 #include <glob.h>
 
@@ -58,6 +59,43 @@ static void ask(struct planted *p, uint64_t actor, bool (*is_asked)(const struct
     every_request_ask(&every);
 }
 
+/* ---- the export about her ---- */
+
+static void count_personal(
+    void *count, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
+{
+    (void)message;
+    *(unsigned *)count +=
+        field->type == PROTOBUF_C_TYPE_STRING && strstr(*(char **)place, PLANTED_PERSONAL) != NULL;
+}
+
+/* The export leaves out secrets, and the reasons that may speak of a second person. */
+static bool is_exported(const struct event_row *row)
+{
+    return (row->flags & EVENT_HAS_SECRET_PARTS) == 0 && row->kind != KIND(PERSONS_MERGED) &&
+        row->kind != KIND(GUARDIAN_LINKED) && row->kind != KIND(GUARDIAN_UNLINKED);
+}
+
+static void check_export(struct planted *p)
+{
+    Zhurnal__V1__ExportPersonRequest request = ZHURNAL__V1__EXPORT_PERSON_REQUEST__INIT;
+    unsigned count = 0;
+    request.person = p->pupil;
+    request.guardian = p->pupil == ANNA && (p->row->by & BY_GUARDIAN) != 0 ? GUARDIAN : 0;
+    request.after_index = p->entries[p->count - 1] - 1;
+    const Zhurnal__V1__ExportPersonResponse *export = views_read_as(
+        p->school.f, HEAD, 0, VIEWS_CALL(export_person, reads_export_person), &request);
+    for (size_t i = 0; i < export->n_items; i++) {
+        if (export->items[i]->section != 0) { /* The file has only the items of its sections. */
+            every_value(&export->items[i]->base, count_personal, &count);
+        }
+    }
+    if (count < p->personal_texts) {
+        planted_fault(
+            p, "her export lacks a text of version %zu: see journal/person/", p->ref_count);
+    }
+}
+
 /* ---- erasure ---- */
 
 static void erase_pupil(struct planted *p)
@@ -87,7 +125,7 @@ static void erase_pupil(struct planted *p)
 }
 
 /* The scrub of the log, of backups and of Replay asks the same question. */
-static void check_log(struct planted *p, const struct planted_entry *entry)
+static void check_log(struct planted *p, uint64_t index)
 {
     struct txn txn;
     struct log_reader log;
@@ -96,18 +134,20 @@ static void check_log(struct planted *p, const struct planted_entry *entry)
     size_t count = 0;
     txn_begin_read(&txn, &p->school.f->journal.views.env);
     log_reader_open(&log, &p->school.f->ledger.log);
-    assert_true(log_read(&log, entry->index, &record));
-    (void)entry_sealed(record.payload, &p->arena, &count);
+    assert_true(log_read(&log, index, &record));
+    const struct bytes *sealed = entry_sealed(record.payload, &p->arena, &count);
     assert_int_equal(
         coverage_of_record(&txn, &p->school.f->journal, &record, &p->arena, &parts), STATUS_OK);
     for (size_t part = 1; part <= count; part++) {
-        met += entry->is_personal;
+        const bool is_personal = bytes_equal(
+            entry_text(sealed[part - 1]), bytes_of(PLANTED_PERSONAL, strlen(PLANTED_PERSONAL)));
+        met += is_personal;
         /* What refers to another event may be about her by that one. */
         if (coverage_of_part(&parts, part) == COVERAGE_ERASED
-                ? !entry->is_personal && p->row->refers_to == NULL
-                : entry->is_personal) {
+                ? !is_personal && p->row->refers_to == NULL
+                : is_personal) {
             planted_fault(p, "the erasure of the pupil %s: correct .texts in its row",
-                entry->is_personal ? "leaves her text in the log" : "takes a text of others");
+                is_personal ? "leaves her text in the log" : "takes a text of others");
         }
     }
     assert_int_equal(log_reader_close(&log), STATUS_OK);
@@ -123,15 +163,19 @@ static void check_erased(void *p, const struct answered *answered)
 
 static void try_erasure(struct planted *p)
 {
-    planted_take_all_steps(p);
+    for (unsigned step = 0; step < PLANTED_STEPS; step++) {
+        if (planted_take_step(p, step) && p->personal_texts > 0 && is_exported(p->row)) {
+            check_export(p);
+        }
+    }
     erase_pupil(p);
     for (size_t i = 0; i < p->count; i++) {
-        check_log(p, &p->entries[i]);
+        check_log(p, p->entries[i]);
     }
     ask(p, 0, NULL, check_erased);
 }
 
-static void a_planted_text_is_gone_after_erasure(void **state)
+static void a_planted_text_is_in_her_export_and_gone_after_erasure(void **state)
 {
     (void)state;
     walk(try_erasure, 100);
@@ -151,7 +195,7 @@ static void check_teacher(void *arg, const struct answered *answered)
     const bool is_name =
         p->row->texts == TEXTS_OF_NAME && answered->call->reading == reads_get_timetable;
     if (!is_name && shows(answered, PLANTED_PERSONAL)) {
-        planted_fault(p, "%s shows her text to a teacher of another class", answered->call->name);
+        planted_fault(p, "%s shows her text to another teacher", answered->call->name);
     }
 }
 
@@ -179,6 +223,9 @@ static void try_strangers(struct planted *p)
     for (unsigned step = 0; step < PLANTED_STEPS; step++) {
         if (planted_take_step(p, step)) {
             ask(p, FAR_TEACHER, is_for_persons, check_teacher);
+            if (p->is_on_own_page) {
+                ask(p, NEAR_TEACHER, is_for_persons, check_teacher);
+            }
             ask(p, VERA, is_for_persons, check_family);
             ask(p, VERAS_MOTHER, is_for_persons, check_family);
         }
@@ -250,7 +297,7 @@ static void check_merged(void *arg, const struct answered *answered)
     if (answered->call->reading == reads_get_school) { /* It is asked once. */
         struct source source;
         source_init(&source, answered->reader, LEDGER_SCHOOL, 0, answered->arena);
-        assert_true(recorded_each(&source, m->p->entries[m->p->count - 1].index, check_fact, m));
+        assert_true(recorded_each(&source, m->p->entries[m->p->count - 1], check_fact, m));
     }
 }
 
@@ -466,7 +513,7 @@ static void no_other_stored_answer_changes(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_planted_text_is_gone_after_erasure),
+        cmocka_unit_test(a_planted_text_is_in_her_export_and_gone_after_erasure),
         cmocka_unit_test(a_stranger_sees_it_in_no_answer_and_no_version),
         cmocka_unit_test(no_dropped_id_remains_after_a_merge),
         cmocka_unit_test(each_pupil_in_an_answer_is_in_the_record_of_reads),

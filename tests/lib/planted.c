@@ -18,11 +18,12 @@ static unsigned printed;
 
 void planted_fault(const struct planted *p, const char *format, ...)
 {
+    static const char *const variants[] = {"", ", for one pupil", ", for several pages"};
     static char last[FAULT_SIZE];
     char text[FAULT_SIZE];
     va_list values;
-    const int used = snprintf(text, sizeof text, "%s%s: ", event_table_name(p->row->kind),
-        p->is_personal_variant ? ", for one pupil" : "");
+    const int used =
+        snprintf(text, sizeof text, "%s%s: ", event_table_name(p->row->kind), variants[p->variant]);
     va_start(values, format);
     (void)vsnprintf(text + used, sizeof text - (size_t)used, format, values);
     va_end(values);
@@ -48,6 +49,8 @@ static void add_strangers(struct rules_fixture *f)
     Zhurnal__V1__PersonRegistered *person = DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
     person->person = FAR_TEACHER;
     person = DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
+    person->person = NEAR_TEACHER;
+    person = DRAFT_ADD(draft, person_registered, PERSON_REGISTERED);
     person->person = VERAS_MOTHER;
     Zhurnal__V1__GuardianLinked *linked = DRAFT_ADD(draft, guardian_linked, GUARDIAN_LINKED);
     linked->guardian = VERAS_MOTHER;
@@ -60,6 +63,7 @@ static void add_strangers(struct rules_fixture *f)
     formed->letter = draft_text(draft, "А");
     rules_open_page(draft, FAR_PAGE, FAR_CLASS, SUBJECT);
     rules_assign(draft, FAR_TEACHER, FAR_PAGE, SET_UP_DAY);
+    rules_assign(draft, NEAR_TEACHER, PAGE, SET_UP_DAY);
     must(f);
 }
 
@@ -138,6 +142,7 @@ struct visit {
     struct planted *p;
     struct school_draft *draft;
     uint64_t subject;
+    unsigned personal_texts;
     bool is_found, plants_all, is_personal;
     bool is_one_of_many; /* The pupil stands in a list of lines, as in a roll call. */
 };
@@ -157,6 +162,9 @@ static void move_to_own_page(
     void *arg, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
 {
     (void)message;
+    if (strcmp(field->name, "page") == 0 && *(uint64_t *)place == 0) { /* It was for all pages. */
+        *(uint64_t *)place = PAGE;
+    }
     for (size_t i = 0; i < OWN_IDS && field->type == PROTOBUF_C_TYPE_FIXED64; i++) {
         if (*(uint64_t *)place == own_ids[i][0]) {
             *(uint64_t *)place = own_ids[i][1];
@@ -170,7 +178,7 @@ static void find_personal(
 {
     struct visit *v = arg;
     const uint64_t id = field->type == PROTOBUF_C_TYPE_FIXED64 ? *(uint64_t *)place : 0;
-    v->is_one_of_many |= id == v->p->pupil && !v->p->is_personal_variant &&
+    v->is_one_of_many |= id == v->p->pupil && v->p->variant == PLANTED_AS_IT_IS &&
         message != &v->draft->events[0]->lesson_held->base;
     for (size_t i = 0; i < OWN_IDS; i++) {
         v->is_personal |= id == v->p->pupil || (id == own_ids[i][1] && id != OWN_SUBJECT);
@@ -197,6 +205,18 @@ static bool address_to_pupil(struct planted *p, ProtobufCMessage *body)
     return pupils != NULL;
 }
 
+/* False: the event has no list of pages. */
+static bool name_two_pages(ProtobufCMessage *body)
+{
+    static uint64_t both[] = {FAR_PAGE, OWN_PAGE};
+    const ProtobufCFieldDescriptor *pages = field_of(body, "pages");
+    if (pages != NULL) {
+        *(uint64_t **)((char *)body + pages->offset) = both;
+        *(size_t *)((char *)body + pages->quantifier_offset) = 2;
+    }
+    return pages != NULL;
+}
+
 /* The part takes the place of the open text of the same name. */
 static void plant(
     void *arg, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
@@ -209,8 +229,12 @@ static void plant(
                       : v->plants_all || *(uint32_t *)place != 0)) {
         return;
     }
+    /* The reason for correcting an event of several pages is about none of them. */
+    const bool is_personal =
+        v->is_personal && !(is_of_event && v->p->variant == PLANTED_AMONG_PAGES);
+    v->personal_texts += is_personal;
     *(uint32_t *)place = draft_part(v->draft, v->subject, ZHURNAL__V1__BASIS__BASIS_SERVICE,
-        v->is_personal                              ? PLANTED_PERSONAL
+        is_personal                                 ? PLANTED_PERSONAL
             : strstr(field->name, "reason") != NULL ? PLANTED_REASON
                                                     : PLANTED_OTHER);
     (void)snprintf(name, sizeof name, "%.*s", (int)(strlen(field->name) - 5), field->name);
@@ -227,11 +251,14 @@ static void make_draft(struct visit *v, enum planted_step step)
     ProtobufCMessage *body = &event->lesson_held->base; /* All kinds share this place. */
     v->draft = examples_draft(&p->school, event, p->column, example_authors[p->column].person);
     v->draft->request.n_personal = 0;
-    if (p->is_personal_variant) {
+    if (p->variant != PLANTED_AS_IT_IS) {
         every_value(body, move_to_own_page, &v->is_found);
     }
+    if (p->variant == PLANTED_AMONG_PAGES) {
+        (void)name_two_pages(body);
+    }
     /* What was for the whole class is corrected into something personal. */
-    if (p->is_personal_variant ? !v->is_found : step == PLANTED_CORRECT) {
+    if (p->variant != PLANTED_AS_IT_IS ? !v->is_found : step == PLANTED_CORRECT) {
         (void)address_to_pupil(p, body);
     }
     if (step == PLANTED_CORRECT) {
@@ -256,10 +283,13 @@ static bool has_form(struct planted *p, struct school_draft *draft)
     return submission_parse(entry.request, &p->arena, &submission, &err) == STATUS_OK;
 }
 
-/* A client may give a part any subject that the form allows. The pupil is tried last. */
+/* A client may give a part any subject that the form allows. The portal gives a remark the teacher
+ * of its page. The pupil is tried last. */
 static bool record(struct planted *p, enum planted_step step, bool plants_all)
 {
-    const uint64_t subjects[] = {example_authors[p->column].person, GUARDIAN, STRANGER, p->pupil};
+    const uint64_t usual =
+        p->variant == PLANTED_AMONG_PAGES ? TEACHER : example_authors[p->column].person;
+    const uint64_t subjects[] = {usual, GUARDIAN, STRANGER, p->pupil};
     struct visit v = {0};
     for (size_t i = 0; i < sizeof subjects / sizeof *subjects; i++) {
         v = (struct visit){.p = p, .subject = subjects[i], .plants_all = plants_all};
@@ -269,10 +299,11 @@ static bool record(struct planted *p, enum planted_step step, bool plants_all)
         }
     }
     const bool is_accepted = rules_end_as(p->school.f, example_authors[p->column].certificate) == 0;
-    p->entries[p->count++] = (struct planted_entry){p->school.f->ledger.last, v.is_personal};
+    p->entries[p->count++] = p->school.f->ledger.last;
     if (is_accepted) {
         p->refs[p->ref_count++] = rules_event(p->school.f, 1);
         p->was_personal = v.is_personal;
+        p->personal_texts = v.personal_texts;
     }
     return is_accepted;
 }
@@ -291,33 +322,32 @@ bool planted_take_step(struct planted *p, enum planted_step step)
     return is_accepted;
 }
 
-void planted_take_all_steps(struct planted *p)
-{
-    for (unsigned step = 0; step < PLANTED_STEPS; step++) {
-        (void)planted_take_step(p, step);
-    }
-}
-
-/* False: the example has nothing that could be personal. */
+/* False: the example cannot have this variant. */
 static bool prepare(struct planted *p)
 {
     Zhurnal__V1__Event *event = (void *)(uintptr_t)ledger_as_received(&p->example->base, &p->arena);
     bool has_boris = false, has_page = false;
     every_value(&event->base, find_boris, &has_boris);
     every_value(&event->base, move_to_own_page, &has_page);
+    p->is_on_own_page = has_page && p->variant != PLANTED_AS_IT_IS;
     p->pupil = has_boris ? BORIS : ANNA;
     while ((p->row->by >> (p->column + 1) & 1) == 0) {
         p->column++;
     }
-    return !p->is_personal_variant || has_page || address_to_pupil(p, &event->lesson_held->base);
+    if (p->variant == PLANTED_AMONG_PAGES) {
+        return name_two_pages(&event->lesson_held->base);
+    }
+    return p->variant == PLANTED_AS_IT_IS || has_page ||
+        address_to_pupil(p, &event->lesson_held->base);
 }
 
 unsigned planted_each(void (*each)(struct planted *p))
 {
     unsigned count = 0;
     planted_faults = printed = 0;
-    for (size_t i = 0; i < 2 * example_count; i++) {
-        struct planted p = {.example = examples[i / 2], .is_personal_variant = i % 2 != 0};
+    for (size_t i = 0; i < PLANTED_VARIANTS * example_count; i++) {
+        struct planted p = {.example = examples[i / PLANTED_VARIANTS],
+            .variant = (enum planted_variant)(i % PLANTED_VARIANTS)};
         p.row = event_table_find((uint32_t)p.example->kind_case);
         arena_init(&p.arena, READING_ARENA_LIMIT);
         if ((p.row->flags & EVENT_IS_OF_CLUSTER) == 0 && prepare(&p)) {
@@ -339,8 +369,10 @@ struct every_request planted_requests(struct planted *p, uint64_t actor)
 {
     struct every_request every = {.f = p->school.f,
         .actor = actor,
-        .persons = {p->pupil, actor != 0 && actor != FAR_TEACHER ? actor : VERA, TEACHER, GUARDIAN},
-        .pages = {PAGE, OWN_PAGE},
+        .persons = {p->pupil,
+            actor != 0 && actor != FAR_TEACHER && actor != NEAR_TEACHER ? actor : VERA, TEACHER,
+            GUARDIAN},
+        .pages = {p->variant == PLANTED_AMONG_PAGES ? FAR_PAGE : PAGE, OWN_PAGE},
         .classes = {CLASS},
         .arg = p};
     memcpy(every.refs, p->refs, p->ref_count * sizeof *p->refs);

@@ -9,6 +9,7 @@
 
 enum {
     FAR_TEACHER = 24,  /* Of another class. */
+    NEAR_TEACHER = 25, /* Of her class, but not of her own page. */
     VERAS_MOTHER = 32, /* VERA is a classmate. */
     OWN_PAGE = 134,
     PLANTED_MAX = 8,
@@ -21,11 +22,19 @@ enum {
 
 enum planted_step { PLANTED_RECORD, PLANTED_CORRECT, PLANTED_VOID, PLANTED_STEPS };
 
+enum planted_variant {
+    PLANTED_AS_IT_IS,
+    PLANTED_FOR_PUPIL,   /* It stands on her own page, or is addressed to her alone. */
+    PLANTED_AMONG_PAGES, /* It names the page of FAR_TEACHER first, and then her own. */
+    PLANTED_VARIANTS,
+};
+
 struct planted {
     struct example_school school;
     const struct event_row *row;
     uint64_t pupil; /* ANNA or BORIS. */
-    bool is_personal_variant;
+    enum planted_variant variant;
+    bool is_on_own_page;
     /* Private, up to `count`. */
     const Zhurnal__V1__Event *example;
     size_t column;
@@ -33,21 +42,18 @@ struct planted {
     bool was_personal;
     /* The entries so far, also the refused ones. */
     size_t count;
-    struct planted_entry {
-        uint64_t index;
-        bool is_personal; /* It names the pupil, or something of her own page. */
-    } entries[PLANTED_MAX];
+    uint64_t entries[PLANTED_MAX];
     /* Of the accepted ones. */
     size_t ref_count;
     struct rules_event refs[PLANTED_STEPS];
+    unsigned personal_texts; /* How many the last of them has. */
 };
 
-/* Calls each() for all examples: as they are, and made personal where they can be. Nothing of the
+/* Calls each() for all examples, in each variant that they can have. Nothing of the
  * example is recorded yet. Returns how many there were. */
 unsigned planted_each(void (*each)(struct planted *p));
 /* False: the rules have refused it, or do not allow such a step. */
 bool planted_take_step(struct planted *p, enum planted_step step);
-void planted_take_all_steps(struct planted *p);
 
 /* Begins an entry in which the head writes a remark on OWN_PAGE. The caller ends it. */
 void planted_begin_remark(struct rules_fixture *f, const char *text);
