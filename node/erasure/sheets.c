@@ -178,18 +178,23 @@ static void add_categories(struct writer *writer)
     const Zhurnal__V1__CountTextsResponse *counts = writer->facts->counts;
     begin_row(writer, "Категории уничтоженных персональных данных");
     for (size_t i = 0; i < block->n_categories; i++) {
-        uint64_t texts = 0;
+        uint64_t texts = 0, erased_before = 0;
         bool has_lessons = false;
         for (size_t j = 0; j < counts->n_counts; j++) {
             const Zhurnal__V1__TextCount *count = counts->counts[j];
             if (count->category == block->categories[i]) {
                 texts += count->texts;
+                erased_before += count->erased_before;
                 has_lessons |= is_of_lessons(count);
             }
         }
         add_line(writer,
             text_of(writer, "%s%s (текстов: %" PRIu64 ")", WORD(CATEGORIES, block->categories[i]),
                 has_lessons ? ", личные задания, темы и имена файлов" : "", texts));
+        if (erased_before > 0) {
+            add_line(writer,
+                text_of(writer, "из них уничтожено по прежним актам: %" PRIu64, erased_before));
+        }
     }
     if (counts->shared > 0 || counts->in_drafts > 0 || counts->missed > 0) {
         begin_row(writer, "Не уничтожено");
