@@ -20,6 +20,7 @@ struct subject {
 /* Pages by their subjects. */
 struct pages {
     const char *at[SUBJECTS_MAX];
+    bool is_at_home[SUBJECTS_MAX];
     size_t count;
 };
 
@@ -218,6 +219,7 @@ static void write_pages(struct html *html, const char *heading, const struct pag
     for (size_t i = 0; i < pages->count; i++) {
         html_text(html, i > 0 ? ", " : "");
         html_text(html, pages->at[i]);
+        html_text(html, pages->is_at_home[i] ? " (на дому)" : "");
     }
     html_end(html, "p");
 }
@@ -234,7 +236,7 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
     }
     html_end(html, "table");
     write_pages(html, "Страницы журнала, которые ещё не подписаны: ", &w->open);
-    write_pages(html, "Изменена после подписи страница: ", &w->changed);
+    write_pages(html, "Страницы с пометкой «Изменена после подписи»: ", &w->changed);
     html_begin(html, "div", "signs");
     job_sign(paper, "Классный руководитель", NULL);
     job_sign(paper, "Заместитель директора", NULL);
@@ -252,14 +254,15 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
 static int ask_control(struct paper *paper, struct work *w, struct error *err);
 
 /* Groups of a class have a page each. */
-static void add_page(struct pages *pages, const char *subject)
+static void add_page(struct pages *pages, const char *subject, bool is_at_home)
 {
     for (size_t i = 0; i < pages->count; i++) {
-        if (strcmp(pages->at[i], subject) == 0) {
+        if (strcmp(pages->at[i], subject) == 0 && pages->is_at_home[i] == is_at_home) {
             return;
         }
     }
     if (pages->count < SUBJECTS_MAX) {
+        pages->is_at_home[pages->count] = is_at_home;
         pages->at[pages->count++] = subject;
     }
 }
@@ -269,14 +272,15 @@ static int take_control(struct paper *paper, const ProtobufCMessage *reply, stru
 {
     struct work *w = paper->work;
     const Zhurnal__V1__PageSummary *page = w->class->pages[w->next_page++];
+    const bool is_at_home = page->pupil != 0 && paper->level >= PAPER_LEVEL_OF_SIGNATURES;
     for (size_t i = 0; i < w->period_count; i++) {
         const Zhurnal__V1__PeriodLock *lock =
             signature_find(paper, (const void *)reply, w->periods[i]);
         if (w->periods[i] == paper->period && (lock == NULL || lock->by_closing)) {
-            add_page(&w->open, page->subject_name);
+            add_page(&w->open, page->subject_name, is_at_home);
         }
         if (lock != NULL && lock->changed) {
-            add_page(&w->changed, page->subject_name);
+            add_page(&w->changed, page->subject_name, is_at_home);
         }
     }
     return ask_control(paper, w, err);

@@ -210,6 +210,9 @@ static void a_pupil_who_is_taught_at_home_has_not_left(void **state)
     STORY(f, SECRETARY, THURSDAY, STORY_PERSON, 5000);
     expect_text(
         print(PAPER_PAGE, QUARTER), "Алиева<small> по 26.11 (на дому с 27.11)</small>", true);
+    STORY(f, DEPUTY, THURSDAY,
+        "{'page_opened': {'page': 139, 'pupil': %d, 'subject': 120, 'year': 100}}", ANNA);
+    expect_text(print(PAPER_SHEET, QUARTER), "Математика (на дому)", true);
     (void)expect_archive_to_verify(NULL);
 }
 
