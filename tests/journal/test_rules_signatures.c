@@ -263,6 +263,19 @@ static void the_register_follows_a_pupil_whom_a_late_order_took_off_the_page(voi
     assert_int_equal(report_count(rows, " | да"), 4);
 }
 
+static void the_register_names_the_class_of_the_days_that_have_changed(void **state)
+{
+    struct rules_fixture *f = *state;
+    reach_june(f);
+    story_sign_off(f, PAGE, QUARTER);
+    STORY(f, SECRETARY, 20270115,
+        "{'pupil_moved': {'pupil': 41, 'from_class': 110, 'to_class': 111}}");
+    story_unlock(f, PAGE, QUARTER, JUNE);
+    STORY(f, SECRETARY, JUNE, "{" BROUGHT "}", ANNA, QUARTER, 3);
+    STORY(f, DEPUTY, JUNE, OWN_PLAN, TUESDAY);
+    assert_int_equal(report_count(read_register(f) - 1, "5А | Математика | да"), 2);
+}
+
 static void home_schooling_after_the_signed_period_is_not_in_the_register(void **state)
 {
     struct rules_fixture *f = *state;
@@ -321,6 +334,7 @@ int main(void)
         OLD_CASE(the_register_has_brought_marks_of_an_old_log),
         CASE(the_register_has_a_mark_that_an_unlock_let_in),
         CASE(the_register_follows_a_pupil_whom_a_late_order_took_off_the_page),
+        CASE(the_register_names_the_class_of_the_days_that_have_changed),
         CASE(home_schooling_after_the_signed_period_is_not_in_the_register),
         CASE(the_register_has_a_final_mark_that_is_brought_in_place_of_the_teachers),
         CASE(the_register_has_a_change_of_the_councils_decision),

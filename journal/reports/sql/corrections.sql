@@ -116,7 +116,7 @@ SELECT date_text(e.recorded) AS "Исправлено",
        trim(iif(e.actor = s.actor, '', 'исправил не автор') || iif(e.clock_reset IS NULL, '', ' неверное время сервера'))
            AS "Замечание",
        coalesce((SELECT name FROM class WHERE class_id = s.class_id), (SELECT name FROM group_formed WHERE "group" = s."group"), (
-           SELECT name FROM (SELECT k.name, m.from_day, m.from_day <= max(s.day, s.last_day) AS has_begun
+           SELECT name FROM (SELECT k.name, m.from_day, m.from_day <= ifnull(nullif(s.last_day, 0), s.day) AS has_begun
                              FROM member m JOIN class k USING (class_id) WHERE m.pupil = ifnull(s.pupil, s.page_pupil))
            ORDER BY has_begun DESC, iif(has_begun, -from_day, from_day)),
            iif(coalesce(s.pupil, s.class_id, s."group", s.page) IS NULL, 'все классы', 'без класса')) AS "Класс",
