@@ -144,6 +144,20 @@ const OWN_PAGE = '9611';
 			}
 		],
 		[
+			'an order that is dated before a later one says so',
+			async () => {
+				needs('days away');
+				await go(head, 'journals');
+				await go(head, `people/${IMRAN}`);
+				await head.click('.acts >> text="Отчислить"');
+				await head.fill('.acts .dayfield', '15.09.2026');
+				await head.fill('[placeholder^="Приказ"]', 'Приказ № 8');
+				await head.click('.acts .go');
+				await head.waitForSelector('.acts .bad >> text=/более.позднего.дня/');
+			},
+			'an entry is refused'
+		],
+		[
 			'a second plan and its prolongation each have a teacher',
 			async () => {
 				needs('weeks after');

@@ -67,6 +67,20 @@ const PAGE = '511',
 			}
 		],
 		[
+			'the refusal of brought marks names the page that is signed',
+			async () => {
+				needs('a signed page');
+				await go(secretary, `people/${pupils[0].person}`);
+				await secretary.click('.acts >> text="Отметки из другой школы"');
+				await secretary.selectOption('.acts select', {label: 'I четверть'});
+				await secretary.fill('.acts label:has-text("Документ") input', 'Ведомость № 3');
+				await secretary.fill('[aria-label="Математика, отметки"]', '5 5');
+				await secretary.click('.acts .go');
+				await secretary.waitForSelector('.acts .bad >> text=/закрыта.страница.«5А,.Математика»/');
+			},
+			'an entry is refused'
+		],
+		[
 			'after a late order the page says that it has changed',
 			async () => {
 				needs('a signed page');

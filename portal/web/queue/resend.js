@@ -138,26 +138,19 @@ function causeOf(entry) {
 		placeOf = (/** @type {Json} */ e) => `${e.page}/${e.events[0].day}/${slotOf(e, queue)}`;
 	return queue.find(e => e.state === 'refused' && !e.conflict && placeOf(e) === placeOf(entry));
 }
-/** The page of that day does not list the pupil, but the whole page does. @type {(entry: Json, pupil?: string) => Promise<string | undefined>} */
-async function nameOf({page}, pupil) {
-	const answer = await api.fresh('GetPage', {page}).catch(() => undefined);
-	return answer?.pupils?.find((/** @type {Json} */ p) => p.person === pupil)?.name;
-}
 const later = () => new api.Failure({rule: undefined}, true);
 
 /**
  * Takes the journal's verdict on an entry, and puts in its place what can still be recorded of it. If that is nothing, the
  * entry stays. It fails if the entry must wait.
  * @param {Json} entry
- * @param {{rule: string, message: string, about?: string}} refusal gets the pupil's name, or the words of the refusal that it follows from
+ * @param {{rule: string, message: string}} refusal gets the words of the refusal that it follows from
  */
 export async function rejoin(entry, refusal) {
 	const {rule} = refusal,
 		isAway = rule === 'RULE_PUPIL_NOT_ON_PAGE',
-		name = isAway && entry.page && (await nameOf(entry, refusal.about)),
 		// A pupil who has left meanwhile must not cost the others the lesson that begins with his mark.
 		isToSplit = isAway && entry.events.some(namesPupils) && !entry.events.every(namesPupils);
-	if (name) refusal.message += ` (${name})`;
 	if (!entry.isAgain && !isToSplit && ![...CLASHES, ...FOLLOWS].includes(rule)) return;
 	// Entries are written by the school's feature level, which a start is still reading.
 	if (!me.person) throw later();

@@ -1,0 +1,36 @@
+// The journal's sentence for a refusal knows no names. This adds what a person needs in order to go on.
+import * as api from '../lib/api.js';
+
+/** @typedef {Record<string, any>} Json */
+
+/** The page of that day does not list the pupil, but the whole page does. @type {(entry: Json, pupil?: string) => Promise<string | undefined>} */
+async function nameOfPupil({page}, pupil) {
+	const answer = await api.fresh('GetPage', {page}).catch(() => undefined);
+	return answer?.pupils?.find((/** @type {Json} */ p) => p.person === pupil)?.name;
+}
+
+/** A mark of a period is locked by any page of its pupil. @type {(pupil: string, page?: string) => Promise<string>} */
+async function nameOfPage(pupil, page) {
+	const answer = await api.fresh('ListPages', {pupil}).catch(() => undefined),
+		found = answer?.pages?.find((/** @type {Json} */ p) => p.page === page);
+	return found ? `страница «${found.className}, ${found.subjectName}»` : 'другая страница ученика по этому предмету';
+}
+
+/**
+ * Changes the message of the refusal.
+ * @param {Json} entry
+ * @param {{rule: string, message: string, about?: string}} refusal
+ */
+export async function explain(entry, refusal) {
+	const {rule, about} = refusal,
+		/** @type {Json[]} */ events = entry.events,
+		result = events.map(e => e.finalMarkSet || e.marksBrought).find(Boolean);
+	if (rule === 'RULE_PUPIL_NOT_ON_PAGE' && entry.page) {
+		const name = await nameOfPupil(entry, about);
+		if (name) refusal.message += ` (${name})`;
+	} else if (rule === 'RULE_PAGE_LOCKED' && result && result.page !== about) {
+		refusal.message += ` (закрыта ${await nameOfPage(result.pupil, about)})`;
+	} else if (rule === 'RULE_STANDS_ALREADY' && events.every(e => e.pupilEnrolled || e.pupilMoved || e.pupilLeft)) {
+		refusal.message = 'у ученика есть приказ от более позднего дня: удалите его и запишите приказы по порядку';
+	}
+}
