@@ -180,8 +180,9 @@ static void close_held(const struct list_person *pupil, struct held_spans *spans
 {
     for (size_t i = 0; i < spans->count; i++) {
         struct held_span *span = &spans->at[i];
-        if (pupil->leaves_on != 0 && pupil->leaves_on < span->from) {
-            span->to = holdings_day_after(span->from, -1);
+        if (pupil->leaves_on != 0 && pupil->leaves_on < span->from &&
+            (span->to == 0 || pupil->leaves_on < span->to)) {
+            span->to = pupil->leaves_on; /* The node will give this day to the next load. */
         }
         close_by_leaving(pupil, span);
     }
