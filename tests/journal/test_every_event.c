@@ -11,6 +11,7 @@
 #include "tests/lib/views_fixture.h"
 
 #include <glob.h>
+#include <stdio.h>
 
 #define ROLE(name)     ZHURNAL__V1__ROLE__ROLE_##name
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name

@@ -12,6 +12,8 @@
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
+#include <stdio.h>
+
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { LETTER_SIZE = 1900000, ENTRY_SIZE = 700000 };

@@ -6,6 +6,7 @@
 #include "tests/lib/test.h"
 
 #include <stdarg.h>
+#include <stdio.h>
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 #define SLIP       ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
