@@ -254,7 +254,7 @@ static bool check_fact(void *arg, uint32_t k, const struct fact *fact)
     const struct merged *m = arg;
     (void)k;
     for (size_t at = offsetof(struct fact, ids); at < sizeof *fact; at += sizeof(uint64_t)) {
-        const uint64_t id = *(const uint64_t *)((const char *)fact + at);
+        const uint64_t id = *(const uint64_t *)(const void *)((const char *)fact + at);
         met += id == TWIN;
         if (id == m->dropped && event_table_tie(fact) != PERSONS_UNMERGED) {
             planted_fault(m->p, "its fact keeps a dropped id: add PERSON_AT() to .persons");
@@ -430,6 +430,7 @@ static void find_stored_calls(void)
 {
     glob_t files;
     char line[1024], call[128];
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): the test has one thread
     assert_int_equal(glob("portal/web/*/*.js", 0, NULL, &files), 0);
     for (size_t k = 0; k < files.gl_pathc; k++) {
         FILE *file = fopen(files.gl_pathv[k], "r");

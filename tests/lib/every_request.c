@@ -59,7 +59,7 @@ static ProtobufCMessage *make(const struct every_request *every, struct school_d
             ProtobufCMessage **list = *(ProtobufCMessage ***)place =
                 draft_alloc(memory, sizeof place);
             list[0] = make(every, memory, field->descriptor, with_flags);
-            *(size_t *)((char *)request + field->quantifier_offset) = 1;
+            *(size_t *)(void *)((char *)request + field->quantifier_offset) = 1;
         } else if (field->descriptor == &zhurnal__v1__texts_blocked__descriptor) {
             static Zhurnal__V1__TextCategory notes = ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_NOTE;
             Zhurnal__V1__TextsBlocked *block = *(void **)place =
@@ -115,7 +115,7 @@ static bool name_thing(const struct every_request *every, struct school_draft *m
         return false;
     }
     if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0) {
-        *(uint32_t *)((char *)request + field->quantifier_offset) = field->id;
+        *(uint32_t *)(void *)((char *)request + field->quantifier_offset) = field->id;
     }
     return true;
 }

@@ -197,11 +197,11 @@ static bool address_to_pupil(struct planted *p, ProtobufCMessage *body)
     const ProtobufCFieldDescriptor *pupils = field_of(body, "pupils");
     const ProtobufCFieldDescriptor *class_id = field_of(body, "class_id");
     if (pupils != NULL) {
-        *(uint64_t **)((char *)body + pupils->offset) = &p->pupil;
-        *(size_t *)((char *)body + pupils->quantifier_offset) = 1;
+        *(uint64_t **)(void *)((char *)body + pupils->offset) = &p->pupil;
+        *(size_t *)(void *)((char *)body + pupils->quantifier_offset) = 1;
     }
     if (pupils != NULL && class_id != NULL) {
-        *(uint64_t *)((char *)body + class_id->offset) = 0;
+        *(uint64_t *)(void *)((char *)body + class_id->offset) = 0;
     }
     return pupils != NULL;
 }
@@ -212,8 +212,8 @@ static bool name_two_pages(ProtobufCMessage *body)
     static uint64_t both[] = {FAR_PAGE, OWN_PAGE};
     const ProtobufCFieldDescriptor *pages = field_of(body, "pages");
     if (pages != NULL) {
-        *(uint64_t **)((char *)body + pages->offset) = both;
-        *(size_t *)((char *)body + pages->quantifier_offset) = 2;
+        *(uint64_t **)(void *)((char *)body + pages->offset) = both;
+        *(size_t *)(void *)((char *)body + pages->quantifier_offset) = 2;
     }
     return pages != NULL;
 }
@@ -241,7 +241,7 @@ static void plant(
     (void)snprintf(name, sizeof name, "%.*s", (int)(strlen(field->name) - 5), field->name);
     const ProtobufCFieldDescriptor *open = field_of(message, name);
     if (open != NULL && open->type == PROTOBUF_C_TYPE_STRING) {
-        *(const char **)((char *)message + open->offset) = protobuf_c_empty_string;
+        *(const char **)(void *)((char *)message + open->offset) = protobuf_c_empty_string;
     }
 }
 

@@ -40,6 +40,21 @@ static const struct nodes_answer *send_text(
     return request_limits_refusal(append, bytes_of(room, size));
 }
 
+static void try_text(const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field,
+    const uint32_t *path, size_t depth)
+{
+    const struct nodes_answer *refusal = send_text(path, depth, "я", 20001);
+    if (refusal == NULL || strstr(refusal->russian, "20 000 знаков") == NULL ||
+        send_text(path, depth, "я", 20000) != NULL) {
+        fail_msg("%s.%s has not the limit of 20,000 letters", type->name, field->name);
+    }
+    refusal = send_text(path, depth, "Тем[текст сокращён]… и ещё", 1);
+    if (refusal == NULL || strstr(refusal->russian, "не целиком") == NULL ||
+        send_text(path, depth, "Тема…", 10) != NULL) {
+        fail_msg("%s.%s does not tell a shortened text", type->name, field->name);
+    }
+}
+
 /* Returns how many texts it has tried. */
 static unsigned try_texts(const ProtobufCMessageDescriptor *type, uint32_t *path, size_t depth)
 {
@@ -51,16 +66,7 @@ static unsigned try_texts(const ProtobufCMessageDescriptor *type, uint32_t *path
         if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
             count += try_texts(field->descriptor, path, depth + 1);
         } else if (field->type == PROTOBUF_C_TYPE_STRING) {
-            const struct nodes_answer *refusal = send_text(path, depth + 1, "я", 20001);
-            if (refusal == NULL || strstr(refusal->russian, "20 000 знаков") == NULL ||
-                send_text(path, depth + 1, "я", 20000) != NULL) {
-                fail_msg("%s.%s has not the limit of 20,000 letters", type->name, field->name);
-            }
-            refusal = send_text(path, depth + 1, "Тем[текст сокращён]… и ещё", 1);
-            if (refusal == NULL || strstr(refusal->russian, "не целиком") == NULL ||
-                send_text(path, depth + 1, "Тема…", 10) != NULL) {
-                fail_msg("%s.%s does not tell a shortened text", type->name, field->name);
-            }
+            try_text(type, field, path, depth + 1);
             count++;
         }
     }
