@@ -129,8 +129,7 @@ def routing(node, relays, browsers):
     count.expect("the pages have shared a watch, which only an election may have moved",
                  0 < asked(relays, "WatchSchool") < len(wishes) and asked(relays, "WatchChanges") == 0)
     heard_by = readers(ask(node, pupil=PUPIL), "ListChanges")
-    count.expect("who has watched a child or its page is in the record of reads",
-                 heard_by == {OTHER_PARENT, TEACHER}, heard_by)
+    count.expect("who has heard of a child's marks is in the record of reads", heard_by == set(LOGINS), heard_by)
     read = mark(node) + 1
     ahead = Page(browsers[HEAD], afterIndex=str(read))
     mark(node)
