@@ -513,6 +513,19 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
                                     : NULL;
 }
 
+/* A move ends the groups of the former class, and the journal keeps their joinings with it. */
+static bool is_ended_by_move(struct lists *l, const struct undo *u, const held_fact *joined)
+{
+    const struct lookup_key key = holdings_key(l, held_event(joined));
+    LOOKUP_EACH (at, holdings_all(l, key.kind, key.a, key.b)) {
+        const held_fact *end = at->thing;
+        if (end->follows && held_is_in_force(end) && held_is_after(end, joined)) {
+            return has_later(l, u, holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), key.a, 0), joined);
+        }
+    }
+    return false;
+}
+
 /* A decision stays with the move that carries it out. That move, or a leaving, stays with a later
  * decision, and a move into another year with the groups that the pupil has joined there. */
 static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *fact)
@@ -520,7 +533,7 @@ static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *
     const Zhurnal__V1__Event *e = held_event(fact);
     const struct lookup_key key = holdings_key(l, e);
     if (key.kind != EVENT_KIND(YEAR_DECIDED) && key.kind != EVENT_KIND(PUPIL_ENROLLED)) {
-        return false;
+        return e->kind_case == EVENT_KIND(GROUP_JOINED) && is_ended_by_move(l, u, fact);
     }
     const bool turns_year = e->kind_case == EVENT_KIND(PUPIL_MOVED) &&
         holdings_year_begins(l, e->pupil_moved->from_class) !=

@@ -92,7 +92,7 @@ def live(node, seed):
 
 def main():
     count = Count()
-    first, last = map(int, os.environ.get("SEEDS", "1-10").split("-"))
+    first, last = map(int, os.environ.get("SEEDS", "1-15").split("-"))
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for seed in range(first, last + 1):
             wrong, loads = live(node, seed)
