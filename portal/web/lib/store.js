@@ -267,7 +267,7 @@ async function deliver(entry) {
 		joining = () => rest.load().catch(unreached);
 	if (!list.includes(entry)) return undefined;
 	return (page ? (await joining()).sendUnlessDouble(entry, page) : api.send('JournalService/Append', entry.text)).catch(async error => {
-		if (error.rule) await (await rest.load().catch(() => null))?.explain(entry, error);
+		if (error.rule) await (await rest.load().catch(() => null))?.explainRefusal(entry, error);
 		if (error.rule && (entry.page || entry.isAgain)) await (await joining()).rejoin(entry, error);
 		throw error;
 	});

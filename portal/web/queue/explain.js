@@ -21,7 +21,7 @@ async function nameOfPage(pupil, page) {
  * @param {Json} entry
  * @param {{rule: string, message: string, about?: string}} refusal
  */
-export async function explain(entry, refusal) {
+export async function explainRefusal(entry, refusal) {
 	const {rule, about} = refusal,
 		/** @type {Json[]} */ events = entry.events,
 		result = events.map(e => e.finalMarkSet || e.marksBrought).find(Boolean);

@@ -12,7 +12,7 @@ import {conflicts} from './refusals.js';
 import {isMark, sections} from './refused.js';
 
 export {summary} from './refused.js';
-export {explain} from './explain.js';
+export {explainRefusal} from './explain.js';
 export {rejoin, sendUnlessDouble} from './resend.js';
 
 /** @typedef {import('../lib/status.js').Entry} Entry */
