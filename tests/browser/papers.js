@@ -221,12 +221,16 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await secretary.getByLabel('Алгебра; "углублённая"').selectOption({label: 'Математика'});
 				await secretary.check('.acts .tick input');
 				await check(secretary);
+				assert.match(plain(await secretary.textContent('.acts')), /Итоговые для аттестата останутся в справке/);
 				await sends(secretary, () => secretary.click('.acts .go'));
 				const marksOf = async pupil =>
 					(await school.ask(head, 'GetReportCard', {pupil})).body.subjects
 						.find(s => s.name === 'Математика')
 						.results.map(r => [r.period, r.mean, r.finalMark]);
-				assert.deepEqual(await marksOf('108'), await marksOf('102'));
+				const isOverall = ([period]) => period === '4',
+					[brought, own] = [await marksOf('108'), await marksOf('102')];
+				assert.deepEqual(brought.filter(r => !isOverall(r)), own.filter(r => !isOverall(r)));
+				assert.deepEqual([brought, own].map(marks => !!marks.find(isOverall)?.[2]), [false, true]);
 				await load('108');
 				await secretary.check('.acts .tick input');
 				await secretary.click('.acts .go');

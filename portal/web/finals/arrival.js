@@ -52,6 +52,10 @@ function planThisYear(place, subject, rows, notes) {
 		if (!period) all.forEach(row => notes.add(`У класса нет периода «${row.period}»: отметки за него останутся в справке.`));
 		else if (own.length < all.length) notes.add('Отметки за время, когда ученик учился здесь, в журнале уже есть.');
 		if (!period || !own.length) return [];
+		if (period.periodKind === 'PERIOD_KIND_OVERALL') {
+			notes.add('Итоговые для аттестата останутся в справке: их ставят учителя этой школы.');
+			return [];
+		}
 		if (
 			place.facts.some(
 				f => f.day >= place.leftDay && f.marksBrought?.subject === subject && f.marksBrought.period === period.period
