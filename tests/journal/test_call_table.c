@@ -92,7 +92,7 @@ static void ask_as_teacher(struct planted *p)
             every.is_asked = is_for_persons;
             every.check = check_answer;
             every_request_ask(&every);
-            private_texts += p->entries[p->count - 1].is_personal;
+            private_texts += p->personal_texts;
         }
     }
 }

@@ -7,6 +7,7 @@
 #include "tests/lib/event_examples.h"
 #include "tests/lib/test.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
