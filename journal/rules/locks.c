@@ -153,8 +153,12 @@ static bool ends_on(
     if (people_on_page(facts, page, pupil, day) != NULL) {
         return true;
     }
+    const struct fact *signing = locks_find_signing(facts, page, period->period.period);
+    if (signing == NULL) {
+        return false;
+    }
     const uint64_t as_of = facts->as_of;
-    facts->as_of = locks_find_signing(facts, page, period->period.period)->index;
+    facts->as_of = signing->index;
     const bool was = people_on_page(facts, page, pupil, day) != NULL;
     facts->as_of = as_of;
     return was;
