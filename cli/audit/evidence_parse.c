@@ -5,6 +5,7 @@
 #include "base/status.h"
 #include "cli/audit/evidence.h"
 
+#include <assert.h>
 #include <jansson.h>
 
 #include <stdio.h>
@@ -607,6 +608,7 @@ int evidence_parse(
     struct buffer plain = {0};
     int status = kept_text_read(file, &plain, err);
     char *text = (char *)plain.bytes;
+    assert(status != STATUS_OK || text != NULL);
     const bool has_json = status == STATUS_OK && strchr(text, '{') != NULL;
     status = has_json ? parse_objects(&p, text) : status;
     status = status == STATUS_OK ? parse_words(&p, text) : status;
