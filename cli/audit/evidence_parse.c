@@ -5,9 +5,9 @@
 #include "base/status.h"
 #include "cli/audit/evidence.h"
 
-#include <assert.h>
 #include <jansson.h>
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
