@@ -121,7 +121,7 @@ IS_QUICK := $(if $(T)$(filter-out quick,$(TIERS)),,yes)
 NEEDED += $(call goal,test,$(call groups_for,$(CHOSEN)))
 test: $(call needed_by,$(CHOSEN))
 	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
-	$(Q)V=$(or $(V),$(if $(T),1)) $(if $(IS_QUICK),ZHURNAL_SIM_LIVES=$(or $(ZHURNAL_SIM_LIVES),25)) \
+	$(Q)V=$(or $(V),$(if $(T),1)) $(if $(IS_QUICK),ZHURNAL_SIM_LIVES=$(or $(ZHURNAL_SIM_LIVES),25) ZHURNAL_WALK_REPORTS=0) \
 	    $(call run_tests,$(CHOSEN),$(if $(IS_QUICK),--quick))
 
 # The later tiers. Each step is one call of make. All packages are installed before the first step.
@@ -141,7 +141,7 @@ test-all: deps
 # `make asan` runs all tests so, but those in a browser.
 test-programs: $(TESTS)
 sanitize:
-	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 \
+	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 ZHURNAL_WALK_REPORTS=0 \
 	    $(MAKE) --no-print-directory VARIANT=asan V=$(V) sanitize-here
 .PHONY: sanitize-here
 sanitize-here: $(TESTS)

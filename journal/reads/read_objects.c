@@ -129,9 +129,32 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
 typedef void (*answer_cb)(
     struct source *source, const void *request, const void *reply, struct read_objects *objects);
 
-/* Adds the pupils of each field `pupil` or `pupils`, at any depth. A page stands for its pupils, so
- * a teacher who hears of many marks does not count as a reader of the whole school. */
-static void add_pupils(struct read_objects *objects, const ProtobufCMessage *message)
+static bool is_of_family(struct source *source, uint64_t reader, uint64_t pupil)
+{
+    const uint64_t kept = merges_kept(&source->facts, reader);
+    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, kept, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(GUARDIAN_LINKED) && list.at[i].guardian.pupil == pupil) {
+            return true;
+        }
+    }
+    return kept == pupil;
+}
+
+/* `asker` is a request or a listener. 0: it names no actor. */
+static uint64_t reader_of(const ProtobufCMessage *asker)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(asker->descriptor, "actor");
+    const struct values actors = field != NULL ? values_of(asker, field) : (struct values){0};
+    return actors.count > 0 ? values_named(values_pointer(actors, 0), "person") : 0;
+}
+
+/* Adds the pupils of each field `pupil` or `pupils`, at any depth. For the staff a page stands for
+ * its pupils, so a teacher who hears of many marks does not count as a reader of the whole school.
+ * A family hears only of its own child, and must not count as a reader of the classmates. */
+static void add_pupils(struct source *source, const ProtobufCMessage *asker,
+    const ProtobufCMessage *message, struct read_objects *objects)
 {
     for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
         const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
@@ -144,11 +167,13 @@ static void add_pupils(struct read_objects *objects, const ProtobufCMessage *mes
         const struct values values = values_of(message, field);
         for (size_t k = 0; k < values.count; k++) {
             if (is_nested) {
-                add_pupils(objects, values_pointer(values, k));
+                add_pupils(source, asker, values_pointer(values, k), objects);
             } else if (values_number(values, k) != 0) {
                 const uint64_t page = values_named(message, "page");
-                add_id(objects, page != 0 ? READ_OBJECT_PAGE : READ_OBJECT_PERSON,
-                    page != 0 ? page : values_number(values, k));
+                const uint64_t pupil = values_number(values, k);
+                const bool is_page = page != 0 && !is_of_family(source, reader_of(asker), pupil);
+                add_id(objects, is_page ? READ_OBJECT_PAGE : READ_OBJECT_PERSON,
+                    is_page ? page : pupil);
             }
         }
     }
@@ -159,10 +184,9 @@ static void add_pupils(struct read_objects *objects, const ProtobufCMessage *mes
 static void of_pupils(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
-    (void)source;
     add_fields(objects, request);
     if (objects->count == 0 || values_named(request, "person") != 0) {
-        add_pupils(objects, reply);
+        add_pupils(source, request, reply, objects);
     }
 }
 
@@ -173,7 +197,6 @@ static void of_persons(
     const Zhurnal__V1__ListPersonsResponse *answer = reply;
     bool is_staff = asked->role != ROLE(UNSPECIFIED) && asked->role != ROLE(PUPIL) &&
         asked->role != ROLE(GUARDIAN);
-    (void)source;
     if (is_staff || answer->n_persons == 0) {
         return;
     }
@@ -182,7 +205,7 @@ static void of_persons(
     add_id(objects, READ_OBJECT_CLASS, is_class ? asked->class_id : 0);
     for (size_t i = 0; !is_class && i < answer->n_persons; i++) {
         add_id(objects, READ_OBJECT_PERSON, answer->persons[i]->person);
-        add_pupils(objects, &answer->persons[i]->base);
+        add_pupils(source, request, &answer->persons[i]->base, objects);
     }
 }
 
@@ -271,7 +294,7 @@ static void of_changes(
         for (size_t k = i; hears_all && k < answer->n_heard &&
              answer->heard[k]->listener == answer->heard[i]->listener;
              k++) {
-            add_pupils(&named, &answer->heard[k]->base);
+            add_pupils(source, &listener->base, &answer->heard[k]->base, &named);
         }
         finish(&named, READ_OBJECT_NONE);
         for (size_t k = 0; k < named.count; k++) {
@@ -310,13 +333,22 @@ struct adding {
     struct read_objects *objects;
 };
 
-/* A recorded_cb. */
+static uint64_t owner_of_own_page(struct source *source, uint64_t page)
+{
+    const struct fact *opened = pages_find(source, page);
+    return opened != NULL && opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL
+        ? opened->page.owner
+        : 0;
+}
+
+/* A recorded_cb. What all families of a class read, such as a topic, is no pupil's data. */
 static bool add_pages_of_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     const struct adding *a = arg;
     const struct event_scope scope = event_scope_fact(a->source, fact);
+    const bool is_common = scope.is_for_page && owner_of_own_page(a->source, scope.page) == 0;
     (void)k;
-    add_id(a->objects, READ_OBJECT_PAGE, scope.person == 0 ? scope.page : 0);
+    add_id(a->objects, READ_OBJECT_PAGE, scope.person == 0 && !is_common ? scope.page : 0);
     add_id(a->objects, READ_OBJECT_PAGE, scope.also_page);
     return true;
 }
@@ -350,7 +382,7 @@ static void of_history(
         add_event(source, answer->versions[i]->fact->ref, objects);
     }
     if (objects->count == 0) {
-        add_pupils(objects, reply);
+        add_pupils(source, request, reply, objects);
     }
 }
 
@@ -397,12 +429,10 @@ static bool find_owner(void *arg, struct fact_list lesson, const struct fact *ho
 {
     struct file_owner *owner = arg;
     Zhurnal__V1__HomeworkSet set = ZHURNAL__V1__HOMEWORK_SET__INIT;
-    const struct fact *opened = pages_find(owner->source, homework->text.page);
+    const uint64_t of_page = owner_of_own_page(owner->source, homework->text.page);
     (void)lesson;
     homework_get_pupils(&owner->source->facts, homework, &set);
-    const bool is_own_page =
-        opened != NULL && opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL;
-    const uint64_t pupil = is_own_page ? opened->page.owner : set.n_pupils == 1 ? set.pupils[0] : 0;
+    const uint64_t pupil = of_page != 0 ? of_page : set.n_pupils == 1 ? set.pupils[0] : 0;
     owner->is_shared = pupil == 0 || (owner->pupil != 0 && owner->pupil != pupil);
     owner->pupil = pupil;
     return !owner->is_shared;

@@ -3,6 +3,7 @@
  * WatchSchool only says that there is one. Its caller then asks ListChanges who hears of it. */
 #include "journal/reads/shared/recorded.h"
 #include "journal/reads/watch_changes.h"
+#include "node/access_log/readers.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"
 #include "node/service/read.h"
@@ -10,6 +11,11 @@
 /* Entries that are looked at in one piece, and the memory at which a piece ends. */
 enum { PIECE_ENTRIES = 500, PIECE_BYTES = 8 << 20 };
 enum { PROGRESS_MS = 5000, TURN_MS = 250 };
+
+struct news {
+    Zhurnal__V1__WatchChangesResponse response;
+    const struct read_objects *objects; /* Whom it tells of. NULL for WatchSchool. */
+};
 
 struct watch {
     struct read read;
@@ -19,22 +25,20 @@ struct watch {
     bool has_more;        /* The next piece need not wait for a new entry. */
     uint64_t progress_ms; /* When a sign of life is due, by uv_now(). */
     /* The piece in memory: those entries that changed something for the actor. */
-    Zhurnal__V1__WatchChangesResponse *responses;
+    struct news *news;
     size_t count, sent;
 };
 
 /* ---- reading, on the pool ---- */
 
 /* False: there is no memory. */
-static bool add_response(
-    struct watch *watch, const Zhurnal__V1__WatchChangesResponse *response, size_t *room)
+static bool add_news(struct watch *watch, const struct news *news, size_t *room)
 {
-    watch->responses =
-        arena_grow(&watch->read.arena, watch->responses, watch->count, sizeof *response, room);
-    if (watch->responses != NULL) {
-        watch->responses[watch->count++] = *response;
+    watch->news = arena_grow(&watch->read.arena, watch->news, watch->count, sizeof *news, room);
+    if (watch->news != NULL) {
+        watch->news[watch->count++] = *news;
     }
-    return watch->responses != NULL;
+    return watch->news != NULL;
 }
 
 static int read_changes(struct read *read, const struct journal_reader *reader)
@@ -50,14 +54,16 @@ static int read_changes(struct read *read, const struct journal_reader *reader)
     for (size_t i = 0;
          status == STATUS_OK && left > 0 && i < PIECE_ENTRIES && read->arena.used < PIECE_BYTES;
          i++, left--) {
-        Zhurnal__V1__WatchChangesResponse response = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
+        struct news news = {.response = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT};
         watch->after = recorded_entries_next(&entries);
         status = watch->after != 0
-            ? reads_watch_changes(&reading, &watch->request, watch->after, &response)
+            ? reads_watch_changes(&reading, &watch->request, watch->after, &news.response)
             : source_status(&reading.source);
-        if (status == STATUS_OK && response.n_changes > 0 &&
-            !add_response(watch, &response, &room)) {
-            status = STATUS_NO_MEMORY;
+        if (status == STATUS_OK && news.response.n_changes > 0) {
+            news.objects =
+                read_objects_of_answer(reader, read->request, &news.response.base, &read->arena);
+            status = news.objects != NULL && add_news(watch, &news, &room) ? STATUS_OK
+                                                                           : STATUS_NO_MEMORY;
         }
     }
     watch->has_more = left > 0;
@@ -68,17 +74,16 @@ static int read_changes(struct read *read, const struct journal_reader *reader)
 static int read_newest(struct read *read, const struct journal_reader *reader)
 {
     struct watch *watch = (struct watch *)read;
-    Zhurnal__V1__WatchChangesResponse response = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
+    struct news news = {.response = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT};
     struct source source;
     struct recorded_entries entries;
     size_t room = 0;
     source_init(&source, reader, watch->request.school, 0, &read->arena);
     bool is_news = recorded_entries_begin(&entries, &source, watch->after) > 0 || watch->has_more;
-    response.index = recorded_entries_newest(&entries);
+    news.response.index = recorded_entries_newest(&entries);
     watch->after = source_index(&source);
     watch->has_more = false;
-    return !is_news || add_response(watch, &response, &room) ? source_status(&source)
-                                                             : STATUS_NO_MEMORY;
+    return !is_news || add_news(watch, &news, &room) ? source_status(&source) : STATUS_NO_MEMORY;
 }
 
 /* ---- sending, on the loop ---- */
@@ -86,7 +91,7 @@ static int read_newest(struct read *read, const struct journal_reader *reader)
 static void drop_piece(struct watch *watch)
 {
     arena_reset(&watch->read.arena);
-    watch->responses = NULL;
+    watch->news = NULL;
     watch->count = watch->sent = 0;
     (void)rpc_call_use(watch->read.call, 0);
 }
@@ -100,6 +105,19 @@ static int send_response(struct watch *watch, Zhurnal__V1__WatchChangesResponse 
         : ZHURNAL__V1__WATCH_CHANGES_RESPONSE__AGE__NOT_SET;
     watch->progress_ms = uv_now(watch->read.service->loop) + PROGRESS_MS;
     return rpc_call_send(watch->read.call, &response->base);
+}
+
+/* The server tells the record of reads of a stream only now and then, but each message may be about
+ * another pupil. */
+static int send_news(struct watch *watch, struct news *news)
+{
+    struct read *read = &watch->read;
+    if (news->objects != NULL && read->service->readers != NULL) {
+        read->objects = news->objects;
+        readers_note(read->service->readers, read->call, read->request, GRPC_OK);
+        read->objects = NULL;
+    }
+    return send_response(watch, &news->response);
 }
 
 static void send_progress(struct watch *watch, uint64_t applied)
@@ -135,7 +153,7 @@ static void go_on(struct read *read)
     struct watch *watch = (struct watch *)read;
     read_use(read);
     while (watch->sent < watch->count && rpc_call_writable(read->call) &&
-        send_response(watch, &watch->responses[watch->sent]) == STATUS_OK) {
+        send_news(watch, &watch->news[watch->sent]) == STATUS_OK) {
         watch->sent++;
     }
     if (!rpc_call_is_open(read->call)) {

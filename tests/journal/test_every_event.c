@@ -6,6 +6,7 @@
 #include "journal/reads/read_objects.h"
 #include "journal/reads/shared/recorded.h"
 #include "proto/codec/encode.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/planted.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
@@ -29,10 +30,11 @@ static void walk(void (*each)(struct planted *p), unsigned least_met)
     assert_in_range(met, least_met, UINT32_MAX);
 }
 
+/* READ_CALLS for a stream. */
 static size_t number_of(const struct read_call *call)
 {
     size_t i = 0;
-    while (read_calls[i].request != call->request) {
+    while (i < READ_CALLS && read_calls[i].request != call->request) {
         i++;
     }
     return i;
@@ -56,6 +58,7 @@ static void ask(struct planted *p, uint64_t actor, bool (*is_asked)(const struct
 {
     struct every_request every = planted_requests(p, actor);
     every.is_asked = is_asked;
+    every.with_reports = p->personal_texts > 0 && from_environment("ZHURNAL_WALK_REPORTS", 1) != 0;
     every.check = check;
     every_request_ask(&every);
 }
@@ -200,6 +203,24 @@ static void check_teacher(void *arg, const struct answered *answered)
     }
 }
 
+/* Her own teacher reads the roster. So a call that asks only for that right refuses all other
+ * strangers, and still tells too much. */
+static void check_own_teacher(void *p, const struct answered *answered)
+{
+    if (shows(answered, PLANTED_PERSONAL)) {
+        planted_fault(p, "%s shows her private text to her teacher: ask read_rights_to_private()",
+            answered->call->name);
+    }
+}
+
+static bool is_private(const struct event_row *row)
+{
+    struct fact fact;
+    fact_clear(&fact);
+    fact.kind = row->kind;
+    return row->scope != NULL && row->scope(&fact).is_private;
+}
+
 static void check_family(void *p, const struct answered *answered)
 {
     if (shows(answered, PLANTED_PERSONAL) || shows(answered, PLANTED_REASON)) {
@@ -226,6 +247,9 @@ static void try_strangers(struct planted *p)
             ask(p, FAR_TEACHER, is_for_persons, check_teacher);
             if (p->is_on_own_page) {
                 ask(p, NEAR_TEACHER, is_for_persons, check_teacher);
+            }
+            if (is_private(p->row)) {
+                ask(p, TEACHER, is_for_persons, check_own_teacher);
             }
             ask(p, VERA, is_for_persons, check_family);
             ask(p, VERAS_MOTHER, is_for_persons, check_family);
@@ -345,7 +369,7 @@ static void no_dropped_id_remains_after_a_merge(void **state)
 
 /* ---- the record of reads ---- */
 
-static bool answers_of_call[READ_CALLS];
+static bool answers_of_call[READ_CALLS + 1];
 
 static void find_pupils(
     void *found, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
@@ -355,10 +379,12 @@ static void find_pupils(
     *(unsigned *)found |= id >= ANNA && id <= VERA ? 1U << (id - ANNA) : 0;
 }
 
-/* Whether «Кто читал» of this pupil lists a line with one of these objects. */
-static bool is_listed(
-    const struct answered *answered, const struct read_objects *objects, uint64_t pupil)
+/* Whether «Кто читал» of this pupil lists this answer. */
+static bool is_listed(const struct answered *answered, uint64_t pupil)
 {
+    struct read_objects named;
+    const struct read_objects *objects = read_objects_of_answer(
+        answered->reader, answered->request, answered->reply, answered->arena);
     Zhurnal__V1__ListReadsRequest request = ZHURNAL__V1__LIST_READS_REQUEST__INIT;
     Zhurnal__Peer__V1__ScanReadsRequest filter = ZHURNAL__PEER__V1__SCAN_READS_REQUEST__INIT;
     struct journal_reader auditor = *answered->reader;
@@ -368,7 +394,8 @@ static bool is_listed(
     request.school = LEDGER_SCHOOL;
     request.pupil = pupil;
     assert_int_equal(list_reads_filter(&auditor, &request, answered->arena, &filter, &err), 0);
-    for (; objects != NULL; objects = objects->next) {
+    read_objects_of_request(answered->request, &named);
+    for (objects = objects != NULL ? objects : &named; objects != NULL; objects = objects->next) {
         for (size_t i = 0; i < objects->count * filter.n_objects; i++) {
             const struct read_object *object = &objects->at[i / filter.n_objects];
             const Zhurnal__Peer__V1__ScannedObject *wanted = filter.objects[i % filter.n_objects];
@@ -381,11 +408,9 @@ static bool is_listed(
 static void check_record(void *arg, const struct answered *answered)
 {
     const struct planted *p = arg;
-    struct read_objects named;
     unsigned pupils = shows(answered, PLANTED_PERSONAL) ? 1U << (p->pupil - ANNA) : 0;
-    const struct read_objects *objects = read_objects_of_answer(
-        answered->reader, answered->request, answered->reply, answered->arena);
-    read_objects_of_request(answered->request, &named);
+    /* Reports have names and no ids. ANNA has the surname of her mother. */
+    pupils |= shows(answered, "Бакаев") ? 1U << (BORIS - ANNA) : 0;
     every_value(answered->reply, find_pupils, &pupils);
     answers_of_call[number_of(answered->call)] = true;
     for (uint64_t pupil = ANNA; pupil <= VERA; pupil++) {
@@ -393,10 +418,19 @@ static void check_record(void *arg, const struct answered *answered)
             continue;
         }
         met++;
-        if (!is_listed(answered, objects != NULL ? objects : &named, pupil)) {
+        if (!is_listed(answered, pupil)) {
             planted_fault(p, "%s gives out a pupil unrecorded: correct its row in calls.def",
                 answered->call->name);
         }
+    }
+}
+
+/* A false line would tell another family that this one has read about their child. */
+static void check_record_of_family(void *p, const struct answered *answered)
+{
+    check_record(p, answered);
+    if (is_listed(answered, VERA)) {
+        planted_fault(p, "%s records a mother as a reader of another child", answered->call->name);
     }
 }
 
@@ -405,7 +439,7 @@ static void try_record(struct planted *p)
     (void)planted_take_step(p, PLANTED_RECORD);
     (void)planted_take_step(p, PLANTED_CORRECT);
     ask(p, HEAD, NULL, check_record);
-    ask(p, GUARDIAN, is_for_persons, check_record);
+    ask(p, GUARDIAN, is_for_persons, check_record_of_family);
 }
 
 static void each_pupil_in_an_answer_is_in_the_record_of_reads(void **state)
@@ -423,7 +457,7 @@ static void each_pupil_in_an_answer_is_in_the_record_of_reads(void **state)
 
 /* ---- the answers that a browser stores ---- */
 
-static bool is_stored_call[READ_CALLS];
+static bool is_stored_call[READ_CALLS + 1];
 
 /* lib/ahead.js and the screens make these calls by a function read(). */
 static void find_stored_calls(void)

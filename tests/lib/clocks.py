@@ -2,6 +2,7 @@
 
 Tests never start the program `faketime`, and never load its library alone: tests/process/own_clock.c says why."""
 import glob
+import subprocess
 
 from preloads import preload
 
@@ -17,3 +18,8 @@ def moved(offset):
 def prefix(offset):
     """The words that start a command with a moved clock."""
     return ["env", *(f"{name}={value}" for name, value in moved(offset).items())]
+
+
+def can_move():
+    """Whether the programs of this build start with a moved clock."""
+    return PRELOAD and subprocess.run([*prefix("+1"), "zhurnald", "--version"], capture_output=True).returncode == 0

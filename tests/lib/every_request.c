@@ -1,5 +1,7 @@
 #include "tests/lib/every_request.h"
 
+#include "journal/reads/watch_changes.h"
+#include "journal/reports/reports.h"
 #include "proto/codec/values.h"
 #include "tests/lib/test.h"
 
@@ -148,6 +150,88 @@ static bool has_flags(const ProtobufCMessageDescriptor *type)
     return has;
 }
 
+/* ---- the streams whose answers depend on the kinds of events ---- */
+
+/* A reading_cb. It joins the messages about the newest entries. */
+static int watch_newest(struct reading *reading, const void *request, void *reply)
+{
+    enum { NEWEST = 4 };
+    const uint64_t last = source_index(&reading->source);
+    int status = STATUS_OK;
+    for (uint64_t index = last - NEWEST + 1; status == STATUS_OK && index <= last; index++) {
+        status = reads_watch_changes(reading, request, index, reply);
+    }
+    return status;
+}
+
+static const struct read_call watch_changes = {watch_newest,
+    &zhurnal__v1__watch_changes_request__descriptor,
+    &zhurnal__v1__watch_changes_response__descriptor, "WatchChanges", "persons"};
+
+static const struct read_call run_report = {NULL, &zhurnal__v1__run_report_request__descriptor,
+    &zhurnal__v1__run_report_response__descriptor, "RunReport", "persons"};
+
+static void ask_report(
+    const struct every_request *every, struct answered answered, const struct report *report)
+{
+    /* By ParameterKind. */
+    const uint64_t values[] = {0, MONDAY, every->classes[0], QUARTER, every->persons[0]};
+    struct school_draft *memory = every->f->ledger.draft;
+    Zhurnal__V1__Argument *arguments[REPORT_PARAMETERS_MAX];
+    struct query query = {0};
+    struct query_answer answer = {0};
+    struct error err;
+    draft_begin(memory, LEDGER_SCHOOL, 0, 0);
+    Zhurnal__V1__RunReportRequest *request = (void *)make(every, memory, run_report.request, false);
+    request->name = draft_text(memory, report->name);
+    request->arguments = arguments;
+    request->n_arguments = report->parameter_count;
+    for (size_t i = 0; i < report->parameter_count; i++) {
+        const struct report_parameter *parameter = &report->parameters[i];
+        arguments[i] = draft_message(memory, &zhurnal__v1__argument__descriptor);
+        arguments[i]->name = draft_text(memory, parameter->name);
+        arguments[i]->value =
+            strcmp(parameter->name, "to") == 0 ? MONDAY + 6 : (int64_t)values[parameter->kind];
+    }
+    int status = STATUS_OK;
+    while (status == STATUS_OK && answer.count == 0) {
+        status = reports_run(answered.reader, request, &query, answered.arena, &answer, &err);
+    }
+    if (status != STATUS_OK && status != STATUS_DENIED) {
+        fail_msg("report %s: %s", report->name, err.text);
+    }
+    answered.request = &request->base;
+    for (size_t i = 0; status == STATUS_OK && i < answer.count; i++) {
+        answered.reply = &answer.parts[i].base;
+        every->check(every->arg, &answered);
+    }
+    arena_reuse(answered.arena);
+}
+
+/* ---- all calls ---- */
+
+static void ask_if_wanted(
+    const struct every_request *every, struct answered answered, const struct read_call *call)
+{
+    struct report report;
+    answered.call = call;
+    if (every->is_asked != NULL && !every->is_asked(call)) {
+        return;
+    }
+    if (call != &run_report) {
+        ask_call(every, answered, false);
+        if (has_flags(call->request)) {
+            ask_call(every, answered, true);
+        }
+        return;
+    }
+    for (const char *at = NULL; every->with_reports && catalogue_next(&at, &report);) {
+        if (report.roles != 0) {
+            ask_report(every, answered, &report);
+        }
+    }
+}
+
 void every_request_ask(const struct every_request *every)
 {
     struct txn views;
@@ -161,16 +245,12 @@ void every_request_ask(const struct every_request *every)
         .log = &log,
         .caller = every->actor != 0 ? &ledger_front_end : &ledger_auditor,
         .now_ms = every->f->ledger.clock_ms};
+    const struct answered answered = {.reader = &reader, .arena = &arena};
     for (size_t i = 0; i < READ_CALLS; i++) {
-        const struct answered answered = {
-            .call = &read_calls[i], .reader = &reader, .arena = &arena};
-        if (every->is_asked == NULL || every->is_asked(&read_calls[i])) {
-            ask_call(every, answered, false);
-            if (has_flags(read_calls[i].request)) {
-                ask_call(every, answered, true);
-            }
-        }
+        ask_if_wanted(every, answered, &read_calls[i]);
     }
+    ask_if_wanted(every, answered, &watch_changes);
+    ask_if_wanted(every, answered, &run_report);
     arena_reset(&arena);
     assert_int_equal(log_reader_close(&log), STATUS_OK);
     txn_abort(&views);

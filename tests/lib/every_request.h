@@ -1,5 +1,8 @@
 /* Asks each read call about each thing of a small school. The requests are filled by the names and
- * types of their fields, so a new call is asked without a change here. */
+ * types of their fields, so a new call is asked without a change here.
+ *
+ * Of the calls that have their own code in the node, it asks WatchChanges and RunReport.
+ * tests/process/test_every_call.py asks all of them. */
 #ifndef TESTS_LIB_EVERY_REQUEST_H
 #define TESTS_LIB_EVERY_REQUEST_H
 
@@ -23,6 +26,7 @@ struct every_request {
     uint64_t persons[EVERY_IDS_MAX], pages[EVERY_IDS_MAX], classes[EVERY_IDS_MAX];
     struct rules_event refs[EVERY_IDS_MAX];
     bool (*is_asked)(const struct read_call *call); /* NULL: all are. */
+    bool with_reports;                              /* They take longer than all other calls. */
     void (*check)(void *arg, const struct answered *answered);
     void *arg;
 };

@@ -648,13 +648,7 @@ class Story:
 
 def main():
     count = Count()
-    if (
-        not clocks.PRELOAD
-        or subprocess.run(
-            ["zhurnald", "--version"], env={**os.environ, **clocks.moved("+1")}, capture_output=True
-        ).returncode
-        != 0
-    ):
+    if not clocks.can_move():
         print("the package faketime is missing, or does not go with a sanitizer")
         return 77
     with tempfile.TemporaryDirectory() as directory:

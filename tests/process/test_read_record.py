@@ -262,7 +262,7 @@ def command(nodes):
     count.expect("an operator's summary has ids and schools", "person 9 [school 78]" in summary and "days" in summary)
     time_ms = next(each.time_ms for each in whole(nodes[0], pupil=NEWCOMER).reads if each.call == "GetPage")
     local = datetime.datetime.fromtimestamp(time_ms // 1000, datetime.timezone(datetime.timedelta(hours=3)))
-    row = next(line for line in said.splitlines() if "5А Математика" in line)
+    row = next(line for line in said.splitlines() if "5А Математика" in line and " page " in line)
     count.expect("the table has names, words and the school's time", "Новикова (40)" in said and "UTC+03:00" in said and
                  row.startswith(f"{local:%Y-%m-%d %H:%M}") and "subject teacher" in row, row)
 
