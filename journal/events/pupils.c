@@ -2,6 +2,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/department.h"
 #include "journal/facts/derive.h"
+#include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
@@ -147,6 +148,20 @@ static bool ends_stay_in_class(const struct fact *fact, const struct fact *begun
         fact->move.pupil == begun->move.pupil && fact->move.from == begun->move.to;
 }
 
+/* Without his leaving, a pupil who has returned would be enrolled twice. */
+static bool has_returned(struct judgement *j, const struct fact *left)
+{
+    const uint64_t pupil = merges_kept(j->facts, left->move.pupil);
+    const struct fact_list list = facts_of(j->facts, ROW_PUPIL, pupil, 0);
+    for (size_t i = 0; j->level >= LEVEL_OF_SIGNATURES && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(PUPIL_ENROLLED) && fact->gone_index == 0 && fact->day > left->day) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const struct event_row event_pupil_left = {
     .kind = KIND(PUPIL_LEFT),
     .level = 1,
@@ -165,6 +180,7 @@ const struct event_row event_pupil_left = {
     .stored_in = rows_of_class_move,
     .scope = scope_of_move,
     .same_key = is_same_move,
+    .is_referred_to = has_returned,
     .ends = ends_stay_in_class,
 };
 

@@ -173,6 +173,42 @@ static void a_page_with_a_final_mark_is_not_voided(void **state)
     }
 }
 
+static void level_11_voids_a_page_with_a_final_mark(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    reach_june(f);
+    const struct rules_event page = STORY(f, DEPUTY, TUESDAY, OWN_PAGE);
+    const struct rules_event post = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
+    STORY(f, TEACHER, JUNE, OWN_FINAL);
+    assert_int_equal(story_void(f, DEPUTY, TUESDAY, post), 0);
+    assert_int_equal(story_void(f, DEPUTY, TUESDAY, page), 0);
+}
+
+static void a_leaving_stays_while_a_return_follows(void **state)
+{
+    struct rules_fixture *f = *state;
+    reach_june(f);
+    const struct rules_event left = STORY(f, SECRETARY, TUESDAY, LEAVE, BORIS);
+    const struct rules_event back = STORY(f, SECRETARY, 20270115, STORY_ENROL, BORIS, CLASS);
+    const struct rules_event corrected = STORY(f, SECRETARY, TUESDAY,
+        "{'replaces': %s, 'pupil_left': {'pupil': 42, 'class_id': 110, 'order_number': '7'}}",
+        story_ref(left));
+    assert_int_equal(story_void(f, SECRETARY, TUESDAY, corrected), RULE_REFERRED_TO);
+    assert_int_equal(story_void(f, SECRETARY, 20270115, back), 0);
+    assert_int_equal(story_void(f, SECRETARY, TUESDAY, corrected), 0);
+}
+
+static void level_11_voids_a_leaving_before_a_return(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    reach_june(f);
+    const struct rules_event left = STORY(f, SECRETARY, TUESDAY, LEAVE, BORIS);
+    STORY(f, SECRETARY, 20270115, STORY_ENROL, BORIS, CLASS);
+    assert_int_equal(story_void(f, SECRETARY, TUESDAY, left), 0);
+}
+
 static void level_11_keeps_its_verdicts(void **state)
 {
     struct rules_fixture *f = *state;
@@ -329,6 +365,9 @@ int main(void)
         CASE(no_overall_mark_is_brought),
         CASE(the_head_and_deputies_void_brought_marks),
         CASE(a_page_with_a_final_mark_is_not_voided),
+        OLD_CASE(level_11_voids_a_page_with_a_final_mark),
+        CASE(a_leaving_stays_while_a_return_follows),
+        OLD_CASE(level_11_voids_a_leaving_before_a_return),
         OLD_CASE(level_11_keeps_its_verdicts),
         CASE(a_late_order_stays_in_the_register_after_its_void),
         OLD_CASE(the_register_has_brought_marks_of_an_old_log),

@@ -234,7 +234,7 @@ export default async function people(root, id) {
 				lasts = ('fromDay' in of || of.role) && f.until >= today(),
 				fields = lasts ? {'Последний день': dayField(today())} : {},
 				build = day => [name, ...list.map(x => ending(x, day))];
-			// An order stays while a later one rests on it. Without his leaving, a pupil who returned would be enrolled twice.
+			// The journal keeps an order while a later one rests on it, but its refusal does not say which.
 			const at = of.toClass || of.classId,
 				next =
 					kind === 'pupilLeft'
