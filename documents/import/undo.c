@@ -479,6 +479,9 @@ static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
     case EVENT_KIND(PLAN_SET):
         NEED(PAGE_OPENED, e->plan_set->page);
         break;
+    case EVENT_KIND(FINAL_MARK_SET):
+        NEED(FINAL_MARK_SET, e->final_mark_set->page); /* For why_page_stays(). */
+        break;
     default:
         note_needs_of_people(l, u, fact);
     }
@@ -511,6 +514,21 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
         : holdings_has_acted(l, id) ? SAY(l, "the person has a password or has used the journal",
                                           "человек уже пользуется журналом")
                                     : NULL;
+}
+
+/* The final marks of the page's own load are taken back before the page. */
+static const char *why_page_stays(struct lists *l, const struct undo *u, const held_fact *opened)
+{
+    const uint64_t page = held_event(opened)->page_opened->page;
+    if (holdings_is_taught(l, page)) {
+        return SAY(l, "lessons were held", "уже есть уроки");
+    }
+    LOOKUP_EACH (at, lookup_all(&u->needs, LOOKUP_KEY(EVENT_KIND(FINAL_MARK_SET), page, 0))) {
+        if (load_of(l, at->thing) != load_of(l, opened)) {
+            return SAY(l, "there are final marks", "уже есть итоговые отметки");
+        }
+    }
+    return NULL;
 }
 
 /* A move ends the groups of the former class, and the journal keeps their joinings with it. */
@@ -577,15 +595,12 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
     if (e->kind_case == EVENT_KIND(PERSON_REGISTERED) && why_person_stays(l, key.a) != NULL) {
         return why_person_stays(l, key.a);
     }
-    if (e->kind_case == EVENT_KIND(PAGE_OPENED) && holdings_is_taught(l, key.a)) {
-        return SAY(l, "lessons were held", "уже есть уроки");
-    }
-    const held_fact *page =
-        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(TIMETABLE_SET)
-        ? holdings_find(l, EVENT_KIND(PAGE_OPENED), key.a, 0)
-        : NULL;
-    if (page != NULL && load_of(l, page) == load_of(l, fact) && holdings_is_taught(l, key.a)) {
-        return SAY(l, "lessons were held", "уже есть уроки");
+    const bool is_of_page = key.kind == EVENT_KIND(PAGE_OPENED) ||
+        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(TIMETABLE_SET);
+    const held_fact *page = is_of_page ? holdings_find(l, EVENT_KIND(PAGE_OPENED), key.a, 0) : NULL;
+    if (page != NULL && load_of(l, page) == load_of(l, fact) &&
+        why_page_stays(l, u, page) != NULL) {
+        return why_page_stays(l, u, page);
     }
     return is_built_on(l, u, fact) ||
             has_later(l, u, lookup_all(&u->needs, LOOKUP_KEY(e->kind_case, key.a, 0)), fact) ||

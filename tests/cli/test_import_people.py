@@ -8,7 +8,7 @@ import tempfile
 import openpyxl
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, Node  # noqa: E402
+from alone import Count, Node, school_pb2  # noqa: E402
 from lists import BASE, School, changed, today, write_xlsx  # noqa: E402
 from relay import kill_after_appends  # noqa: E402
 
@@ -291,6 +291,19 @@ def taken_back(count, node):
                  not school.lines("6Б") and not school.lines("Ершова") and school.lines("person Климов"), result)
 
 
+def final_mark_keeps_its_page(count, node):
+    school = School(node, BASE)
+    six_a = next(formed.class_id for formed in school.events("class_formed") if formed.letter == "А")
+    page = next(opened.page for opened in school.events("page_opened") if opened.class_id == six_a)
+    period = next(each.period for each in school.events("period_defined") if each.last_day == 20251024)
+    mark = {"pupil": school.person("Соколов"), "page": page, "period": period, "mark": {"mark_kind": 1, "number": 4}}
+    school.record(school.person("Климов"), school_pb2.ROLE_SUBJECT_TEACHER, {"day": 20251024, "final_mark_set": mark})
+    result = school.undo()
+    count.expect("a page with a final mark and no lesson stays, with its teacher", result.code == 0 and
+                 result.has("kept", "the page", "final marks") and result.has("kept", "teaching", "final marks"),
+                 result)
+
+
 def interrupted(count, node):
     letters = "абвгдежзиклмнопрстуф"
     rows = HEADER + "".join(f"Ко{a}{b}ов Ю{c}ий;0{1 + i % 9}.0{1 + k % 9}.201{3 + n % 2};6{'АБВГ'[n]};"
@@ -325,7 +338,7 @@ def main():
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for check in (ids, twice, birth_dates, class_list, near, without_dates, another_list, parents, restrictions,
                       hidden_and_barred, merged, taken_back, interrupted, struck_out, struck_off, no_names,
-                      order_of_names):
+                      order_of_names, final_mark_keeps_its_page):
             check(count, node)
     return count.end()
 
