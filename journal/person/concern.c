@@ -348,8 +348,8 @@ bool concern_has_text_on_own_page(
     return own.is_found;
 }
 
-/* All that is written on a page of his own is about this pupil. */
-static bool is_on_own_page(const struct question *q, struct said *said)
+/* The lessons of his own page are about this pupil, also those that have no personal text. */
+static bool is_of_own_lesson(const struct question *q, struct said *said)
 {
     if (q->whom->own_pages.count == 0 ||
         wording_section((uint32_t)said->event->kind_case) !=
@@ -394,7 +394,7 @@ static enum concern concern_by_target(
         wording_section((uint32_t)said->event->kind_case) ==
             ZHURNAL__V1__PERSON_SECTION__PERSON_SECTION_SERVICES &&
         said->event->kind_case != KIND(PRINTOUT_ISSUED);
-    return (named->has_text && !is_about_others) || is_own_service || is_on_own_page(q, said)
+    return (named->has_text && !is_about_others) || is_own_service || is_of_own_lesson(q, said)
         ? CONCERN_HIS
         : CONCERN_NONE;
 }

@@ -171,6 +171,23 @@ static void all_on_a_page_of_his_own_is_about_the_pupil(void **state)
     PERSON_LACKS(about(f, OTHER_TEACHER, 0), "Висаитова");
 }
 
+static void the_reason_for_correcting_an_inspection_of_several_pages_is_withheld(void **state)
+{
+#define INSPECTION                                                                          \
+    "'inspection_recorded': {'pages': [130, %d], 'remarks': [{'remark': 1201, 'page': %d, " \
+    "'due_day': 20261125, 'text_part': 1}]}"
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, MONDAY,
+        "{'page_opened': {'page': %d, 'pupil': 43, 'subject': 121, 'year': 100}}", OWN_PAGE);
+    const struct rules_event first =
+        PERSON_SAYS(f, DEPUTY, DEPUTY, "22:Нет темы", "{" INSPECTION "}", OWN_PAGE, OWN_PAGE);
+    PERSON_SAYS(f, DEPUTY, DEPUTY, "22:Нет задания|12:Спутала с Бакаевым",
+        "{'replaces': %s, 'correction_reason': 1, 'correction_reason_part': 2, " INSPECTION "}",
+        story_ref(first), OWN_PAGE, OWN_PAGE);
+    PERSON_HAS(about(f, VERA, 0), "Нет задания");
+    PERSON_LACKS(about(f, VERA, 0), "Бакаев");
+}
+
 static void a_refused_entry_is_there_as_far_as_it_is_about_him(void **state)
 {
     struct rules_fixture *f = *state;
@@ -483,6 +500,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_roll_call_gives_only_this_pupils_part),
         TEST_WITH_FIXTURE(homework_is_there_if_it_names_the_pupil),
         TEST_WITH_FIXTURE(all_on_a_page_of_his_own_is_about_the_pupil),
+        TEST_WITH_FIXTURE(the_reason_for_correcting_an_inspection_of_several_pages_is_withheld),
         TEST_WITH_FIXTURE(a_refused_entry_is_there_as_far_as_it_is_about_him),
         TEST_WITH_FIXTURE(a_merged_pupil_has_the_records_of_both_ids),
         TEST_WITH_FIXTURE(nothing_of_another_guardian_is_there),
