@@ -103,9 +103,9 @@ static bool may_read_fact(void *arg, uint32_t k, const struct fact *fact)
 
 /* A version is quoted whole, and an inspection has the remarks on many pages. So the actor needs
  * the right to each page. */
-static bool may_read_version(struct reading *reading, const struct fact *fact)
+static bool may_read_version(
+    struct reading *reading, const struct fact *fact, struct event_scope about)
 {
-    const struct event_scope about = event_scope_fact(&reading->source, fact);
     return event_scope_may_read(reading, fact, &about) &&
         (about.page == 0 || recorded_each_of_event(&reading->source, fact, may_read_fact, reading));
 }
@@ -136,8 +136,9 @@ static bool read_versions(struct response *r, const struct fact *fact)
     struct fact voiding;
     bool ok = true, may = false;
     for (; ok && fact != NULL; fact = find_next(r, fact)) {
-        may = may_read_version(r->reading, fact);
-        r->source->hides_reasons &= event_scope_fact(r->source, fact).person == 0;
+        const struct event_scope about = event_scope_fact(r->source, fact);
+        may = may_read_version(r->reading, fact, about);
+        r->source->hides_reasons &= about.person == 0;
         ok = !may || add_version(r, fact);
         last = fact;
     }
@@ -160,7 +161,7 @@ int reads_get_history(struct reading *reading, const void *request, void *reply)
         reading->source.hides_reasons = false;
         return add_version(&r, &own) ? STATUS_OK : reading_no_memory(reading);
     }
-    if (fact != NULL ? !may_read_version(reading, fact)
+    if (fact != NULL ? !may_read_version(reading, fact, event_scope_fact(r.source, fact))
                      : !read_rights_to_all(&reading->access, READ_RIGHTS_PAGE)) {
         return reading_refuse(reading);
     }
