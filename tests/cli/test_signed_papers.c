@@ -14,6 +14,9 @@
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 #define CHANGED    "Изменена после подписи"
 #define LEFT       "{'pupil_left': {'pupil': %d, 'class_id': 110, 'order_number': '9'}}"
+#define OWN_PAGE   "{'page_opened': {'page': 139, 'pupil': %d, 'subject': 120, 'year': 100}}"
+#define OWN_PLAN   "{'individual_plan_set': {'pupil': %d, 'subject': 120, 'from_day': %d}}"
+#define UNSIGNED   "ещё не подписаны: История, Математика"
 
 enum { WHOLE_YEAR = 105, THURSDAY = 20261126, FRIDAY = 20261127 };
 
@@ -203,16 +206,28 @@ static void a_pupil_who_is_taught_at_home_has_not_left(void **state)
     struct rules_fixture *f = *state;
     rules_raise_level(f, 11);
     teach_and_sign(f);
-    STORY(f, DEPUTY, THURSDAY,
-        "{'individual_plan_set': {'pupil': %d, 'subject': 120, 'from_day': %d}}", ANNA, FRIDAY);
+    STORY(f, DEPUTY, THURSDAY, OWN_PLAN, ANNA, FRIDAY);
     expect_text(print(PAPER_PAGE, QUARTER), "Алиева<small> по 26.11</small>", true);
     rules_raise_level(f, 12);
     STORY(f, SECRETARY, THURSDAY, STORY_PERSON, 5000);
     expect_text(
         print(PAPER_PAGE, QUARTER), "Алиева<small> по 26.11 (на дому с 27.11)</small>", true);
-    STORY(f, DEPUTY, THURSDAY,
-        "{'page_opened': {'page': 139, 'pupil': %d, 'subject': 120, 'year': 100}}", ANNA);
-    expect_text(print(PAPER_SHEET, QUARTER), "Математика (на дому)", true);
+    (void)expect_archive_to_verify(NULL);
+}
+
+static void a_sheet_names_an_own_page_only_from_level_12_on(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, 11);
+    teach_and_sign(f);
+    STORY(f, DEPUTY, THURSDAY, OWN_PLAN "," OWN_PAGE, ANNA, FRIDAY, ANNA);
+    const uint64_t index = f->ledger.last;
+    rules_raise_level(f, 12);
+    STORY(f, SECRETARY, THURSDAY, STORY_PERSON, 5000);
+    expect_text(print(PAPER_SHEET, QUARTER), UNSIGNED " (на дому)", true);
+    const char *earlier = print_again(PAPER_SHEET, QUARTER, index);
+    expect_text(earlier, UNSIGNED, true);
+    expect_text(earlier, "(на дому)", false);
     (void)expect_archive_to_verify(NULL);
 }
 
@@ -252,6 +267,8 @@ int main(void)
             rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_pupil_who_is_taught_at_home_has_not_left, rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(a_sheet_names_an_own_page_only_from_level_12_on,
+            rules_set_up_at_level_4, rules_tear_down),
         TEST(a_page_says_that_it_has_changed_until_it_is_signed_anew),
         TEST(days_away_are_shown_and_no_mark_is_lost),
         TEST(a_paper_is_made_again_after_later_changes),
