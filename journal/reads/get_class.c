@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/results.h"
+#include "journal/reads/shared/signed_page.h"
 
 #include <inttypes.h>
 
@@ -80,8 +81,11 @@ static bool read_class(struct response *r)
         ok = add_pupil(r, ids.at[i]);
     }
     for (size_t i = 0; ok && i < pages.n_at; i++) {
-        Zhurnal__V1__PageSummary *page = pages_summary(r->source, pages.at[i]->opened, r->days);
-        ok = SOURCE_ADD(r->source, r->reply, pages, page);
+        const struct fact *opened = pages.at[i]->opened;
+        if (r->periods.n_at != 1 || signed_page_is_in_period(r->source, opened, r->periods.at[0])) {
+            Zhurnal__V1__PageSummary *page = pages_summary(r->source, opened, r->days);
+            ok = SOURCE_ADD(r->source, r->reply, pages, page);
+        }
     }
     pages_sort_pupils(r->reply->pupils, r->reply->n_pupils);
     pages_sort(r->reply->pages, r->reply->n_pages);

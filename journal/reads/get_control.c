@@ -251,12 +251,15 @@ static int add_pages(struct response *r, Zhurnal__V1__GetControlResponse *reply)
     if (found != NULL && found->year.first_day > r->day) {
         r->day = found->year.first_day;
     }
+    const struct fact *period = results_find_period(r->source, r->asked->period);
     bool ok = true;
     facts_walk_open(&walk, &r->source->facts, ROW_PAGE, 0, 0);
     while (ok && facts_walk_next(&walk, &row, &list)) {
         const struct fact *opened = source_find(r->source, list, KIND(PAGE_OPENED));
-        ok = opened == NULL || opened->page.year != year || !may_read(&r->reading->access, row.a) ||
-            add_page(r, reply, opened, list);
+        const bool is_listed = opened != NULL && opened->page.year == year &&
+            may_read(&r->reading->access, row.a) &&
+            (period == NULL || signed_page_is_in_period(r->source, opened, period));
+        ok = !is_listed || add_page(r, reply, opened, list);
     }
     facts_walk_close(&walk);
     return ok ? STATUS_OK : reading_no_memory(r->reading);

@@ -41,6 +41,7 @@
  *
  * What a signature is about, reads/shared/signed_page.h says:
  *
+ *     is_in_period(page, period)         whether the page is to be signed for the period
  *     changes_page(entry, page, period)  whether the entry has changed what the page says then
  *     pages_around(entry, pupil)         the pupil's pages before and after the entry, in JSON
  *     is_result_signed(entry, pupil, subject, period)  before the entry, as rules/locks.h says

@@ -112,6 +112,21 @@ static void on_is_result_signed(sqlite3_context *context, int count, sqlite3_val
     }
 }
 
+static void on_is_in_period(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct source *of_query = sqlite3_user_data(context);
+    struct snapshot snapshot;
+    struct source *now = open_snapshot(&snapshot, context, of_query->facts.as_of);
+    const struct fact *page = pages_find(now, (uint64_t)sqlite3_value_int64(values[0]));
+    const struct fact *period = results_find_period(now, (uint64_t)sqlite3_value_int64(values[1]));
+    const bool is_in =
+        page == NULL || period == NULL || signed_page_is_in_period(now, page, period);
+    (void)count;
+    if (close_snapshot(&snapshot, true)) {
+        sqlite3_result_int(context, is_in);
+    }
+}
+
 int signed_changes_add_functions(sqlite3 *db, struct source *source)
 {
     static const struct {
@@ -122,6 +137,7 @@ int signed_changes_add_functions(sqlite3 *db, struct source *source)
         {"changes_page", 3, on_changes_page},
         {"pages_around", 2, on_pages_around},
         {"is_result_signed", 4, on_is_result_signed},
+        {"is_in_period", 2, on_is_in_period},
     };
     int result = SQLITE_OK;
     for (size_t i = 0; result == SQLITE_OK && i < sizeof functions / sizeof *functions; i++) {

@@ -1,5 +1,5 @@
-/* The SQL functions by which the register of corrections asks whether an entry has changed a signed
- * page. functions.h lists them. */
+/* The SQL functions by which reports ask which pages are to be signed, and whether an entry has
+ * changed a signed page. functions.h lists them. */
 #ifndef JOURNAL_REPORTS_SIGNED_CHANGES_H
 #define JOURNAL_REPORTS_SIGNED_CHANGES_H
 

@@ -17,6 +17,7 @@
 #define OWN_PAGE   "{'page_opened': {'page': 139, 'pupil': %d, 'subject': 120, 'year': 100}}"
 #define OWN_PLAN   "{'individual_plan_set': {'pupil': %d, 'subject': 120, 'from_day': %d}}"
 #define UNSIGNED   "ещё не подписаны: История, Математика"
+#define NO_LESSONS "Уроков в этом периоде не записано"
 
 enum { WHOLE_YEAR = 105, THURSDAY = 20261126, FRIDAY = 20261127 };
 
@@ -231,6 +232,29 @@ static void a_sheet_names_an_own_page_only_from_level_12_on(void **state)
     (void)expect_archive_to_verify(NULL);
 }
 
+/* The school has no period for the whole year, so its archive has the papers of the quarter. */
+static void an_own_page_is_not_printed_before_its_plan(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, 11);
+    archive_fixture_init(&maker, f);
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    STORY(f, OTHER_TEACHER, MONDAY, STORY_LESSON, LESSON + 1, OTHER_PAGE, 2);
+    story_sign_off(f, PAGE, QUARTER);
+    STORY(f, DEPUTY, MONDAY, OWN_PLAN "," OWN_PAGE, ANNA, 20270201, ANNA);
+    rules_raise_level(f, 12);
+    const uint64_t index = f->ledger.last;
+    assert_string_equal(expect_archive_to_verify(NULL), "format 1");
+
+    /* The log goes on, but the school has no accepted entry of the new level. */
+    assert_int_not_equal(story_try(f, DEPUTY, MONDAY, OWN_PAGE, ANNA), 0);
+    expect_text(print(PAPER_SHEET, QUARTER), UNSIGNED, false);
+    expect_text(print(PAPER_JOURNAL, QUARTER), NO_LESSONS, false);
+    expect_text(print_again(PAPER_SHEET, QUARTER, index), UNSIGNED, true);
+    expect_text(print_again(PAPER_JOURNAL, QUARTER, index), NO_LESSONS, true);
+    assert_string_equal(expect_archive_to_verify(NULL), "format 2");
+}
+
 static void a_paper_is_made_again_after_later_changes(void **state)
 {
     static const enum paper_kind kinds[] = {PAPER_PAGE, PAPER_SHEET, PAPER_JOURNAL};
@@ -269,6 +293,8 @@ int main(void)
             a_pupil_who_is_taught_at_home_has_not_left, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(a_sheet_names_an_own_page_only_from_level_12_on,
             rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            an_own_page_is_not_printed_before_its_plan, rules_set_up_at_level_4, rules_tear_down),
         TEST(a_page_says_that_it_has_changed_until_it_is_signed_anew),
         TEST(days_away_are_shown_and_no_mark_is_lost),
         TEST(a_paper_is_made_again_after_later_changes),

@@ -1,6 +1,7 @@
 /* The report of what is open in a period: only what the journal would accept. And subjects on the
  * summary sheet. */
 #include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
@@ -199,6 +200,81 @@ static void subjects_of_one_name_share_a_column(void **state)
         "3 | Висаитова |  | \n");
 }
 
+/* ---- a pupil's own page ---- */
+
+#define OWN_PLAN "{'individual_plan_set': {'pupil': 41, 'subject': 120, 'from_day': %d}}"
+
+enum { OWN_PAGE = 139 };
+
+/* The report and the list for signing must agree, while the page lacks a mark or a signature. */
+static bool has_own_page(struct rules_fixture *f, uint64_t period)
+{
+    Zhurnal__V1__GetControlRequest request = ZHURNAL__V1__GET_CONTROL_REQUEST__INIT;
+    request.period = period;
+    const Zhurnal__V1__GetControlResponse *control =
+        views_read_as(f, HEAD, 0, VIEWS_CALL(get_control, reads_get_control), &request);
+    bool has = false;
+    for (size_t i = 0; i < control->n_pages; i++) {
+        has |= control->pages[i]->page->page == OWN_PAGE;
+    }
+    assert_int_equal(report_count(run(f, period), "Алиева"), has);
+    return has;
+}
+
+static void open_own_page(struct rules_fixture *f)
+{
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    define_period(f, LATER, PERIOD(QUARTER), JANUARY, 0);
+    STORY(f, DEPUTY, MONDAY,
+        "{'page_opened': {'page': 139, 'pupil': 41, 'subject': 120, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': %d, 'page': 139, 'from_day': %d}}",
+        TEACHER, MONDAY);
+}
+
+static void an_own_page_is_in_the_terms_of_its_plan_and_in_the_year(void **state)
+{
+    struct rules_fixture *f = *state;
+    open_own_page(f);
+    define_period(f, WHOLE_YEAR, PERIOD(YEAR), SET_UP_DAY, 0);
+    const struct rules_event plan = STORY(f, DEPUTY, MONDAY, OWN_PLAN, JANUARY);
+    assert_false(has_own_page(f, QUARTER));
+    assert_true(has_own_page(f, LATER));
+    assert_int_equal(story_void(f, DEPUTY, MONDAY, plan), 0);
+    assert_false(has_own_page(f, LATER));
+    assert_true(has_own_page(f, WHOLE_YEAR));
+    STORY(f, DEPUTY, MONDAY,
+        "{'individual_plan_set': {'pupil': 41, 'subject': 120, 'from_day': %d, 'to_day': %d}}",
+        MONDAY, MONDAY);
+    assert_true(has_own_page(f, QUARTER));
+    assert_false(has_own_page(f, LATER));
+}
+
+/* The page is in the quarter, and in no other, until this event is voided. */
+static void expect_to_keep_own_page(struct rules_fixture *f, uint64_t author, const char *event)
+{
+    const struct rules_event recorded = STORY(f, author, MONDAY, "%s", event);
+    assert_true(has_own_page(f, QUARTER));
+    assert_false(has_own_page(f, LATER));
+    assert_int_equal(story_void(f, author, MONDAY, recorded), 0);
+    assert_false(has_own_page(f, QUARTER));
+}
+
+static void an_own_page_without_a_plan_hides_nothing(void **state)
+{
+    struct rules_fixture *f = *state;
+    open_own_page(f);
+    expect_to_keep_own_page(
+        f, TEACHER, "{'lesson_held': {'lesson': 6000, 'page': 139, 'slot': 1}}");
+    expect_to_keep_own_page(f, TEACHER,
+        "{'final_mark_set': {'pupil': 41, 'page': 139, 'period': 101, "
+        "'mark': {'mark_kind': 1, 'number': 5}}}");
+    expect_to_keep_own_page(f, SECRETARY,
+        "{'marks_brought': {'pupil': 41, 'subject': 120, 'period': 101, "
+        "'marks': [{'mark_kind': 1, 'number': 5}]}}");
+    story_sign_off(f, OWN_PAGE, QUARTER);
+    assert_true(has_own_page(f, QUARTER));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -209,6 +285,8 @@ int main(void)
         TEST(an_exemption_counts_if_it_lasts_to_the_end_of_the_period),
         TEST(an_unlock_opens_its_own_period_and_the_year),
         TEST(subjects_of_one_name_share_a_column),
+        TEST(an_own_page_is_in_the_terms_of_its_plan_and_in_the_year),
+        TEST(an_own_page_without_a_plan_hides_nothing),
     };
     return cmocka_run_group_tests_name("journal/reports/closing", tests, NULL, NULL);
 }

@@ -7,6 +7,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reports/extract.h"
 #include "journal/rules/deadlines.h"
+#include "journal/rules/judge.h"
 #include "proto/codec/encode.h"
 #include "proto/words/words.h"
 #include <zhurnal/v1/journal.pb-c.h>
@@ -190,6 +191,10 @@ static int redraw_with(struct extract *extract, struct archive_files files,
     int status = add_registration(extract, school, &drawn, err);
     if (status == STATUS_OK) {
         status = add_entries(extract, entries_of(files), school, &drawn.index, err);
+    }
+    /* Reads depend on the level, and the school may have recorded nothing since it was raised. */
+    if (drawn.format != ARCHIVE_FORMAT_FIRST && extract->level < LEVEL_OF_SIGNATURES) {
+        extract->journal.now.level = LEVEL_OF_SIGNATURES;
     }
     status = status == STATUS_OK ? extract_read(extract, &facts, err) : status;
     if (status != STATUS_OK) {

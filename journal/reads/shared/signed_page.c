@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "journal/facts/people.h"
 #include "journal/reads/shared/results.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/locks.h"
@@ -187,4 +188,68 @@ bool signed_page_differs(const struct source *source, const struct fact *opened,
         (ok && now.count > 0 && memcmp(then.lines, now.lines, now.count * sizeof *now.lines) != 0);
     arena_reset(&arena);
     return ok;
+}
+
+/* ---- the periods of a pupil's own page ---- */
+
+static bool has_plan(struct source *source, const struct fact *opened, const struct fact *period)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_PUPIL, opened->page.owner, 0);
+    bool has = false;
+    for (size_t i = 0; !has && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && source_holds(source, fact) &&
+            fact->plan.subject == opened->page.subject) {
+            const uint32_t end = people_plan_end(&source->facts, fact);
+            has = fact->plan.from_day <= period->period.last_day &&
+                (end == 0 || end >= period->period.first_day);
+        }
+    }
+    return has;
+}
+
+static bool has_lesson(struct source *source, const struct fact *opened, const struct fact *period)
+{
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    bool has = false;
+    days_open(&days, &source->facts, opened->page.page, period->period.first_day,
+        period->period.last_day);
+    while (!has && days_next(&days, &day, &list)) {
+        has = source_find(source, list, KIND(LESSON_HELD)) != NULL;
+    }
+    days_close(&days);
+    return has;
+}
+
+/* Brought marks name no page. They count, because the class may have no page in this subject. */
+static bool has_period_mark(
+    struct source *source, const struct fact *opened, const struct fact *period)
+{
+    const struct fact_list list =
+        facts_of(&source->facts, ROW_FINALS, opened->page.owner, opened->page.subject);
+    bool has = false;
+    for (size_t i = 0; !has && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        const bool is_of_page = fact->kind == KIND(MARKS_BROUGHT) ||
+            (fact->kind == KIND(FINAL_MARK_SET) && fact->final.page == opened->page.page);
+        has =
+            is_of_page && source_holds(source, fact) && fact->final.period == period->period.period;
+    }
+    return has;
+}
+
+bool signed_page_is_in_period(
+    struct source *source, const struct fact *opened, const struct fact *period)
+{
+    if (opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ||
+        period->period.period_kind >= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR ||
+        source_level(source) < LEVEL_OF_SIGNATURES) {
+        return true;
+    }
+    const struct fact *signing = locks_find_signing(&source->facts, opened, period->period.period);
+    const bool is_signed = signing != NULL && signing->kind == KIND(PAGE_SIGNED_OFF);
+    return is_signed || has_plan(source, opened, period) || has_lesson(source, opened, period) ||
+        has_period_mark(source, opened, period);
 }

@@ -34,7 +34,7 @@ SELECT ifnull(g.owner, name(g.pupil)) AS "Класс", g.subject_name AS "Пре
         WHERE t.page = g.page AND p.last_day BETWEEN t.from_day AND t.to_day
           AND p.last_day >= (SELECT day FROM kept_from)) AS "Учитель",
        l.pupils AS "Без отметки", iif(s.page IS NULL, 'не подписана', '') AS "Страница"
-FROM p JOIN page g ON g.year = p.year LEFT JOIN class c ON c.class_id = g.class_id
+FROM p JOIN page g ON g.year = p.year AND is_in_period(g.page, p.period) LEFT JOIN class c ON c.class_id = g.class_id
 LEFT JOIN lacking l ON l.page = g.page LEFT JOIN signed s ON s.page = g.page
 WHERE l.pupils > 0 OR s.page IS NULL AND ifnull( -- a group has the grade of its pupils
     ifnull(c.grade, (SELECT max(r.grade) FROM graded r WHERE r.page = g.page)) BETWEEN p.first_grade AND p.top_grade, 1)
