@@ -1,5 +1,6 @@
 /* What each report finds: one fixture of each kind appears once, and nothing else does. */
 #include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
@@ -649,6 +650,18 @@ static void movements_name_class_and_order(void **state)
         "20.11.2026 | Бакаев | выбыл | 5А |  | 40 от 20.11.2026\n");
 }
 
+static void a_late_move_is_registered_under_both_classes(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct report_call call = {.name = "corrections", WHOLE_YEAR};
+    rules_wait_until(f, FRIDAY, AT(9, 0));
+    story_sign_off(f, PAGE, QUARTER);
+    rules_move_pupil(f, BORIS, CLASS, OTHER_CLASS, MONDAY);
+    const char *rows = report_run(f, &call);
+    assert_int_equal(report_count(rows, "| 5А | все предметы | да"), 1);
+    assert_int_equal(report_count(rows, "| 5Б | все предметы | да"), 1);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -674,6 +687,7 @@ int main(void)
         TEST(readiness_is_judged_on_5_september),
         TEST(a_later_correction_does_not_make_a_school_late),
         TEST(movements_name_class_and_order),
+        TEST(a_late_move_is_registered_under_both_classes),
     };
     return cmocka_run_group_tests_name("journal/reports/found", tests, NULL, NULL);
 }

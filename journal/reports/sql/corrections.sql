@@ -104,6 +104,9 @@ change AS MATERIALIZED (        -- with what the act has said in its place, if a
            max(iif(id = act, correction_reason, NULL)) OVER w AS why,
            max(iif(id = act, correction_reason_part, NULL)) OVER w AS why_part
     FROM said WINDOW w AS (PARTITION BY act, kind)),
+moved AS MATERIALIZED (         -- a move has a row for each class that its old or new version names
+    SELECT DISTINCT s.act, s.id, k.class_id, k.name
+    FROM said s CROSS JOIN pupil_moved_all m ON m.id IN (s.id, s.act) CROSS JOIN class k ON k.class_id IN (m.from_class, m.to_class)),
 code (code, text) AS (VALUES ('ABSENT', attendance_text('ABSENT')), ('LATE', attendance_text('LATE')), (NULL, 'был'))
 SELECT date_text(e.recorded) AS "Исправлено",
        iif(s.kind = 'lesson_held', 'тема урока', char(unicode(s.russian) + 32) || substr(s.russian, 2)) AS "Что",
@@ -115,7 +118,7 @@ SELECT date_text(e.recorded) AS "Исправлено",
               correction_text(ifnull(v.reason, s.why))) AS "Причина",
        trim(iif(e.actor = s.actor, '', 'исправил не автор') || iif(e.clock_reset IS NULL, '', ' неверное время сервера'))
            AS "Замечание",
-       coalesce((SELECT name FROM class WHERE class_id = s.class_id), (SELECT name FROM group_formed WHERE "group" = s."group"), (
+       coalesce(o.name, (SELECT name FROM class WHERE class_id = s.class_id), (SELECT name FROM group_formed WHERE "group" = s."group"), (
            SELECT name FROM (SELECT k.name, m.from_day, m.from_day <= ifnull(nullif(s.last_day, 0), s.day) AS has_begun
                              FROM member m JOIN class k USING (class_id) WHERE m.pupil = ifnull(s.pupil, s.page_pupil))
            ORDER BY has_begun DESC, iif(has_begun, -from_day, from_day)),
@@ -124,6 +127,7 @@ SELECT date_text(e.recorded) AS "Исправлено",
                 (SELECT group_concat(subject_name, ', ') FROM page WHERE "group" = s."group"), 'все предметы') AS "Предмет",
        iif(s.act IN late, 'да', '') AS "После подписи"
 FROM change s CROSS JOIN entry e ON e.entry = s.act >> 10 LEFT JOIN entry_voided v ON v.id = s.act LEFT JOIN called c ON c.act = s.act
+LEFT JOIN moved o ON o.act = s.act AND o.id = s.id
 -- With a condition on e, SQLite would first read the entries of all years into a filter.
 WHERE (SELECT recorded FROM entry WHERE entry = s.act >> 10) / 1000000 BETWEEN :from AND :to AND (s.id != s.act OR NOT s.has_old)
-ORDER BY s.act, s.id, 4 COLLATE ru;
+ORDER BY s.act, s.id, 4 COLLATE ru, o.name COLLATE ru;
