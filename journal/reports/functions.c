@@ -166,6 +166,16 @@ static void on_list_day(sqlite3_context *context, int count, sqlite3_value **val
     }
 }
 
+static void on_period_title(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    Zhurnal__V1__PeriodDefined period = ZHURNAL__V1__PERIOD_DEFINED__INIT;
+    char text[WORDS_SIZE];
+    (void)count;
+    period.period_kind = (Zhurnal__V1__PeriodKind)row_of(WORDS_PERIOD_KIND, values[0])->value;
+    period.number = (uint32_t)sqlite3_value_int64(values[1]);
+    sqlite3_result_text(context, words_period(&period, text), -1, SQLITE_TRANSIENT);
+}
+
 static void on_period_text(sqlite3_context *context, int count, sqlite3_value **values)
 {
     const struct words_row *kind = row_of(WORDS_PERIOD_KIND, values[0]);
@@ -390,7 +400,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
         {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_act}, {"mean", 3, on_mean},
-        {"mark_of_mean", 1, on_mark_of_mean}};
+        {"mark_of_mean", 1, on_mark_of_mean}, {"period_title", 2, on_period_title}};
     *functions = (struct functions){.source = source};
     pupil_means_init(&functions->means, source);
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);

@@ -9,6 +9,7 @@
  *     decision_text(decision)       «переведён условно» …
  *     list_day(period)   the day whose pupils count in its results
  *     period_text(period_kind, number)  «2 четверть», «год» …
+ *     period_title(period_kind, number) «II четверть», as screens and papers write it
  *     date_text(moment)  20261123 → «23.11.2026», 20261123140511 → «23.11.2026 14:05»
  *     days_between(a, b) how many days day b is after day a
  *     COLLATE ru         the order of a class list

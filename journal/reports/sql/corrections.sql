@@ -83,7 +83,7 @@ said AS MATERIALIZED (
         WHEN 'mark_set' THEN (SELECT mark_text(mark_kind, number) FROM mark_set_all WHERE id = v.id)
         WHEN 'final_mark_set' THEN (SELECT mark_text(mark_kind, number) FROM final_mark_set_all WHERE id = v.id)
         WHEN 'marks_brought' THEN (
-            SELECT period_text(p.period_kind, p.number) || ':'
+            SELECT period_title(p.period_kind, p.number) || ':'
                    || ifnull((SELECT group_concat(' ' || mark_text(mark_kind, number), '') FROM marks_brought_marks WHERE id = v.id), '')
                    || ifnull(' (итоговая ' || mark_text(b.mark_kind, b.number) || ')', '')
             FROM marks_brought_all b JOIN period_defined p USING (period) WHERE b.id = v.id)
