@@ -247,8 +247,12 @@ static void a_late_order_stays_in_the_register_after_its_void(void **state)
     assert_string_equal(read_register(f),
         "10.06.2027 10:00 | перевод |  | Бакаев |  | в 5Б с 24.11.2026 | Иванова |  |  | 5А | "
         "все предметы | да\n"
+        "10.06.2027 10:00 | перевод |  | Бакаев |  | в 5Б с 24.11.2026 | Иванова |  |  | 5Б | "
+        "все предметы | да\n"
         "10.06.2027 10:00 | перевод |  | Бакаев | в 5Б с 24.11.2026 | снято | Юсупова | описка | "
-        "исправил не автор | 5А | все предметы | да\n");
+        "исправил не автор | 5А | все предметы | да\n"
+        "10.06.2027 10:00 | перевод |  | Бакаев | в 5Б с 24.11.2026 | снято | Юсупова | описка | "
+        "исправил не автор | 5Б | все предметы | да\n");
 }
 
 static void the_register_has_brought_marks_of_an_old_log(void **state)
@@ -261,7 +265,7 @@ static void the_register_has_brought_marks_of_an_old_log(void **state)
     assert_int_equal(bring(f, ANNA, FIRST_QUARTER), 0);
     assert_int_equal(bring(f, ANNA, QUARTER), 0);
     assert_string_equal(read_register(f),
-        "10.06.2027 10:00 | отметки из другой школы |  | Алиева |  | 2 четверть: 5 4 | Иванова | "
+        "10.06.2027 10:00 | отметки из другой школы |  | Алиева |  | II четверть: 5 4 | Иванова | "
         " |  | 5А | Математика | да\n");
 }
 
@@ -332,7 +336,7 @@ static void the_register_has_a_final_mark_that_is_brought_in_place_of_the_teache
     STORY(f, SECRETARY, 20270115, BROUGHT_FINAL, NEWCOMER, QUARTER);
     STORY(f, SECRETARY, MONDAY, BROUGHT_FINAL, ANNA, QUARTER);
     assert_string_equal(read_register(f),
-        "10.06.2027 10:00 | отметки из другой школы |  | Алиева |  | 2 четверть: (итоговая 5) | "
+        "10.06.2027 10:00 | отметки из другой школы |  | Алиева |  | II четверть: (итоговая 5) | "
         "Иванова |  |  | 5А | Математика | \n");
 }
 
