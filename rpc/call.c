@@ -196,6 +196,11 @@ static void tell_of_answer(struct rpc_call *call, enum grpc_code code)
     }
 }
 
+void rpc_call_tell_of_next(struct rpc_call *call)
+{
+    call->next_answer_ms = 0;
+}
+
 static int respond(struct rpc_call *call, const nghttp2_nv *trailers, size_t count, bool last)
 {
     enum { OWN = 3 };

@@ -115,6 +115,9 @@ void rpc_call_state_age(struct rpc_call *call, uint64_t (*age_ms)(const struct r
  * been accepted. Does nothing if they were sent or the call has ended. */
 void rpc_call_take_up(struct rpc_call *call);
 
+/* on_answer of the server hears of the next message, even if it has just heard of another. */
+void rpc_call_tell_of_next(struct rpc_call *call);
+
 /* Queues a copy of one message. Returns STATUS_OK if it is queued, even if rpc_call_writable() is
  * now false. Returns STATUS_CANCELLED if the call has ended. Otherwise it ends the call: with
  * RESOURCE_EXHAUSTED and STATUS_TOO_LARGE if the message is larger than reply_max, or with

@@ -3,7 +3,6 @@
  * WatchSchool only says that there is one. Its caller then asks ListChanges who hears of it. */
 #include "journal/reads/shared/recorded.h"
 #include "journal/reads/watch_changes.h"
-#include "node/access_log/readers.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"
 #include "node/service/read.h"
@@ -107,17 +106,16 @@ static int send_response(struct watch *watch, Zhurnal__V1__WatchChangesResponse 
     return rpc_call_send(watch->read.call, &response->base);
 }
 
-/* The server tells the record of reads of a stream only now and then, but each message may be about
- * another pupil. */
+/* Each message may be about another pupil, so the record of reads must hear of each. */
 static int send_news(struct watch *watch, struct news *news)
 {
-    struct read *read = &watch->read;
-    if (news->objects != NULL && read->service->readers != NULL) {
-        read->objects = news->objects;
-        readers_note(read->service->readers, read->call, read->request, GRPC_OK);
-        read->objects = NULL;
+    watch->read.objects = news->objects;
+    if (news->objects != NULL) {
+        rpc_call_tell_of_next(watch->read.call);
     }
-    return send_response(watch, &news->response);
+    const int status = send_response(watch, &news->response);
+    watch->read.objects = NULL;
+    return status;
 }
 
 static void send_progress(struct watch *watch, uint64_t applied)
