@@ -6,7 +6,6 @@
 #include "storage/files/blob.h"
 
 #include <inttypes.h>
-#include <pthread.h>
 #include <stdalign.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -149,30 +148,42 @@ static int on_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int f
     return SQLITE_OK;
 }
 
-/* If it fails, sqlite3_open_v2() finds no such VFS, and says so. */
-static void set_up_sqlite(void)
+/* Nobody reads SQLite's count of its memory, and all threads would take one lock for it. SQLite
+ * takes this setting only before its first use, and from one thread. So it runs before main(). */
+__attribute__((constructor)) static void configure_sqlite(void)
+{
+    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+}
+
+static int register_once(void)
 {
     static sqlite3_vfs vfs;
-    /* Nobody reads SQLite's count of its memory, and all threads would take one lock for it. */
-    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-    system_vfs = sqlite3_vfs_find(NULL);
-    if (system_vfs != NULL) {
+    int result = sqlite3_initialize();
+    if (result != SQLITE_OK) {
+        return result;
+    }
+    sqlite3_mutex *mutex = sqlite3_mutex_alloc(SQLITE_MUTEX_STATIC_APP1);
+    sqlite3_mutex_enter(mutex);
+    if (system_vfs == NULL) {
+        system_vfs = sqlite3_vfs_find(NULL);
         vfs = *system_vfs;
         vfs.zName = VFS_NAME;
         vfs.szOsFile = (int)(overlay_offset() + sizeof(struct overlay));
         vfs.xOpen = on_open;
-        (void)sqlite3_vfs_register(&vfs, 0);
+        result = sqlite3_vfs_register(&vfs, 0);
     }
+    sqlite3_mutex_leave(mutex);
+    return result;
 }
 
 int checked_pages_open(const char *path, int flags, sqlite3 **db)
 {
-    static pthread_once_t once = PTHREAD_ONCE_INIT;
     int reserved = SUM_SIZE;
     char parent[DIRECTORY_PATH_SIZE];
     snprintf(directory, sizeof directory, "%s", directory_parent(path, parent));
-    (void)pthread_once(&once, set_up_sqlite);
-    int result = sqlite3_open_v2(path, db, flags, VFS_NAME);
+    *db = NULL;
+    int result = register_once();
+    result = result == SQLITE_OK ? sqlite3_open_v2(path, db, flags, VFS_NAME) : result;
     if (result != SQLITE_OK || (flags & SQLITE_OPEN_CREATE) == 0) {
         return result;
     }
