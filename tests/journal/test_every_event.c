@@ -6,6 +6,7 @@
 #include "journal/reads/read_objects.h"
 #include "journal/reads/shared/recorded.h"
 #include "proto/codec/encode.h"
+#include "proto/codec/values.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/planted.h"
 #include "tests/lib/test.h"
@@ -425,12 +426,12 @@ static void check_record(void *arg, const struct answered *answered)
     }
 }
 
-/* A false line would tell another family that this one has read about their child. */
-static void check_record_of_family(void *p, const struct answered *answered)
+/* A false line would tell a family that a stranger has read about their child. */
+static void check_record_of_stranger(void *p, const struct answered *answered)
 {
     check_record(p, answered);
-    if (is_listed(answered, VERA)) {
-        planted_fault(p, "%s records a mother as a reader of another child", answered->call->name);
+    if (values_named(answered->request, "pupil") != VERA && is_listed(answered, VERA)) {
+        planted_fault(p, "%s records a stranger as a reader of a child", answered->call->name);
     }
 }
 
@@ -439,7 +440,8 @@ static void try_record(struct planted *p)
     (void)planted_take_step(p, PLANTED_RECORD);
     (void)planted_take_step(p, PLANTED_CORRECT);
     ask(p, HEAD, NULL, check_record);
-    ask(p, GUARDIAN, is_for_persons, check_record_of_family);
+    ask(p, GUARDIAN, is_for_persons, check_record_of_stranger);
+    ask(p, FAR_TEACHER, is_for_persons, check_record_of_stranger);
 }
 
 static void each_pupil_in_an_answer_is_in_the_record_of_reads(void **state)
