@@ -245,13 +245,17 @@ static void a_late_order_stays_in_the_register_after_its_void(void **state)
         "{'pupil_moved': {'pupil': 42, 'from_class': 110, 'to_class': 111}}");
     assert_int_equal(story_void(f, DEPUTY, TUESDAY, moved), 0);
     assert_string_equal(read_register(f),
-        "10.06.2027 10:00 | перевод |  | Бакаев |  | в 5Б с 24.11.2026 | Иванова |  |  | 5А | "
+        "10.06.2027 10:00 | перевод |  | Бакаев |  | из 5А в 5Б с 24.11.2026 | Иванова |  |  | 5А "
+        "| "
         "все предметы | да\n"
-        "10.06.2027 10:00 | перевод |  | Бакаев |  | в 5Б с 24.11.2026 | Иванова |  |  | 5Б | "
+        "10.06.2027 10:00 | перевод |  | Бакаев |  | из 5А в 5Б с 24.11.2026 | Иванова |  |  | 5Б "
+        "| "
         "все предметы | да\n"
-        "10.06.2027 10:00 | перевод |  | Бакаев | в 5Б с 24.11.2026 | снято | Юсупова | описка | "
+        "10.06.2027 10:00 | перевод |  | Бакаев | из 5А в 5Б с 24.11.2026 | снято | Юсупова | "
+        "описка | "
         "исправил не автор | 5А | все предметы | да\n"
-        "10.06.2027 10:00 | перевод |  | Бакаев | в 5Б с 24.11.2026 | снято | Юсупова | описка | "
+        "10.06.2027 10:00 | перевод |  | Бакаев | из 5А в 5Б с 24.11.2026 | снято | Юсупова | "
+        "описка | "
         "исправил не автор | 5Б | все предметы | да\n");
 }
 
@@ -325,6 +329,19 @@ static void home_schooling_after_the_signed_period_is_not_in_the_register(void *
     assert_string_equal(read_register(f), "");
 }
 
+/* The page is printed with the days of the plan. */
+static void a_signed_own_page_changes_with_the_days_of_its_plan(void **state)
+{
+    struct rules_fixture *f = *state;
+    reach_june(f);
+    const struct rules_event plan = STORY(f, DEPUTY, TUESDAY, OWN_PLAN ", " OWN_PAGE, MONDAY);
+    story_sign_off(f, 139, QUARTER);
+    STORY(f, DEPUTY, TUESDAY, OWN_PLAN, TUESDAY);
+    assert_string_equal(read_register(f), "");
+    assert_int_equal(story_void(f, DEPUTY, TUESDAY, plan), 0);
+    assert_int_equal(report_count(read_register(f) - 1, "с 23.11.2026 | снято"), 1);
+}
+
 static void the_register_has_a_final_mark_that_is_brought_in_place_of_the_teachers(void **state)
 {
 #define BROUGHT_FINAL                                                                            \
@@ -379,6 +396,7 @@ int main(void)
         CASE(the_register_follows_a_pupil_whom_a_late_order_took_off_the_page),
         CASE(the_register_names_the_class_of_the_days_that_have_changed),
         CASE(home_schooling_after_the_signed_period_is_not_in_the_register),
+        CASE(a_signed_own_page_changes_with_the_days_of_its_plan),
         CASE(the_register_has_a_final_mark_that_is_brought_in_place_of_the_teachers),
         CASE(the_register_has_a_change_of_the_councils_decision),
     };

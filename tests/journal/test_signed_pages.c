@@ -71,15 +71,30 @@ static uint64_t mix_message(uint64_t hash, const void *message)
     return hash;
 }
 
-static bool is_there(const Zhurnal__V1__PagePupil *pupil, uint32_t day)
+static bool covers(Zhurnal__V1__Span *const *spans, size_t count, uint32_t day)
 {
-    for (size_t i = 0; i < pupil->n_stays; i++) {
-        const Zhurnal__V1__Span *stay = pupil->stays[i];
-        if (stay->from_day <= day && (stay->to_day == 0 || day <= stay->to_day)) {
+    for (size_t i = 0; i < count; i++) {
+        if (spans[i]->from_day <= day && (spans[i]->to_day == 0 || day <= spans[i]->to_day)) {
             return true;
         }
     }
     return false;
+}
+
+static bool is_there(const Zhurnal__V1__PagePupil *pupil, uint32_t day)
+{
+    return covers(pupil->stays, pupil->n_stays, day);
+}
+
+/* During a plan a pupil is only on her own page. */
+static uint64_t hash_days_at_home(const Zhurnal__V1__PagePupil *pupil, struct day_span days)
+{
+    uint64_t hash = 0;
+    for (uint32_t day = days.from; pupil->n_plans > 0 && day <= days.to;
+         day = civil_day_of_number(civil_day_number(day) + 1)) {
+        hash += covers(pupil->plans, pupil->n_plans, day) && is_there(pupil, day) ? mix(0, day) : 0;
+    }
+    return hash;
 }
 
 static uint64_t hash_results(
@@ -103,7 +118,7 @@ static uint64_t hash_results(
 static uint64_t hash_pupil(const Zhurnal__V1__GetPageResponse *page,
     const Zhurnal__V1__PagePupil *pupil, const Zhurnal__V1__PeriodDefined *of, struct day_span days)
 {
-    uint64_t hash = 0;
+    uint64_t hash = hash_days_at_home(pupil, days);
     for (size_t i = 0; i < pupil->n_stays; i++) {
         const Zhurnal__V1__Span *stay = pupil->stays[i];
         const struct day_span own = day_span_common(

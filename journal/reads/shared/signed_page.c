@@ -18,6 +18,7 @@ struct line {
 enum {
     LINE_FIRST_DAY,
     LINE_LAST_DAY,
+    LINE_DAY_AT_HOME,
     LINE_RECORDED,
     LINE_RESULT,
     LINE_FINAL_MARK,
@@ -134,6 +135,35 @@ static bool add_pupil(struct version *v, uint64_t pupil, struct day_span days)
     return ok && (!is_there(&stays, days.to) || add_results(v, pupil));
 }
 
+static bool has_plan(struct source *source, const struct fact *opened, struct day_span days)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_PUPIL, opened->page.owner, 0);
+    bool has = false;
+    for (size_t i = 0; !has && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && source_holds(source, fact) &&
+            fact->plan.subject == opened->page.subject) {
+            const uint32_t end = people_plan_end(&source->facts, fact);
+            has = fact->plan.from_day <= days.to && (end == 0 || end >= days.from);
+        }
+    }
+    return has;
+}
+
+/* A pupil's own page shows the days of his plans. Plans may overlap, so each day is one line. */
+static bool add_days_at_home(struct version *v, struct day_span days)
+{
+    enum { DAYS_MAX = 1000 }; /* Below level 11 a mistyped year can last for centuries. */
+    uint32_t day = days.from;
+    bool ok = true;
+    for (unsigned i = 0; ok && day <= days.to && i < DAYS_MAX; i++) {
+        ok = !has_plan(&v->source, v->opened, (struct day_span){day, day}) ||
+            add_line(v, (struct line){LINE_DAY_AT_HOME, v->opened->page.owner, {day}});
+        day = pages_day_beside(day, 1);
+    }
+    return ok;
+}
+
 /* A page shows no days outside its school year, which can be corrected. Exams and overall marks
  * have no days of their own, and graduates leave while they last. */
 static bool add_pupils(struct version *v)
@@ -150,7 +180,8 @@ static bool add_pupils(struct version *v)
     for (size_t i = 0; ok && i < ids.count; i++) {
         ok = add_pupil(v, ids.at[i], days);
     }
-    return ok;
+    const bool is_own = v->opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL;
+    return ok && (!is_own || add_days_at_home(v, days));
 }
 
 /* ---- the comparison ---- */
@@ -191,22 +222,6 @@ bool signed_page_differs(const struct source *source, const struct fact *opened,
 }
 
 /* ---- the periods of a pupil's own page ---- */
-
-static bool has_plan(struct source *source, const struct fact *opened, const struct fact *period)
-{
-    const struct fact_list list = facts_of(&source->facts, ROW_PUPIL, opened->page.owner, 0);
-    bool has = false;
-    for (size_t i = 0; !has && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && source_holds(source, fact) &&
-            fact->plan.subject == opened->page.subject) {
-            const uint32_t end = people_plan_end(&source->facts, fact);
-            has = fact->plan.from_day <= period->period.last_day &&
-                (end == 0 || end >= period->period.first_day);
-        }
-    }
-    return has;
-}
 
 static bool has_lesson(struct source *source, const struct fact *opened, const struct fact *period)
 {
@@ -250,6 +265,7 @@ bool signed_page_is_in_period(
     }
     const struct fact *signing = locks_find_signing(&source->facts, opened, period->period.period);
     const bool is_signed = signing != NULL && signing->kind == KIND(PAGE_SIGNED_OFF);
-    return is_signed || has_plan(source, opened, period) || has_lesson(source, opened, period) ||
+    const struct day_span days = {period->period.first_day, period->period.last_day};
+    return is_signed || has_plan(source, opened, days) || has_lesson(source, opened, period) ||
         has_period_mark(source, opened, period);
 }

@@ -94,7 +94,8 @@ said AS MATERIALIZED (
         WHEN 'attendance_taken' THEN NULL
         WHEN 'work_set' THEN (SELECT 'вес ' || max(weight, 1) FROM work_set_all WHERE id = v.id)
         WHEN 'year_decided' THEN (SELECT decision_text(decision) FROM year_decided_all WHERE id = v.id)
-        WHEN 'pupil_moved' THEN (SELECT 'в ' || c.name || ' с ' || date_text(v.day)
+        WHEN 'pupil_moved' THEN (SELECT ifnull('из ' || (SELECT name FROM class WHERE class_id = m.from_class) || ' ', '')
+                                        || 'в ' || c.name || ' с ' || date_text(v.day)
                                  FROM pupil_moved_all m JOIN class c ON c.class_id = m.to_class WHERE m.id = v.id)
         ELSE ifnull('с ' || date_text(v.from_day), 'от ' || date_text(v.day)) || ifnull(' по ' || date_text(v.to_day), '') END AS value
     FROM version v
