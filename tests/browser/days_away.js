@@ -4,7 +4,7 @@ const {alter, flaws, needs, open, run, settled} = require('./lib.js');
 
 const TODAY = 20261116;
 const [SOFIA, IMRAN, MILANA, NIKITA] = ['107', '108', '109', '110'];
-const OWN_PAGE = '9611';
+const [OWN_PAGE, EMPTY_PAGE] = ['9611', '9612'];
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -189,6 +189,50 @@ const OWN_PAGE = '9611';
 					await sends(head, () => head.click('.acts .go'));
 				}
 				assert.doesNotMatch(plain(await head.textContent('.moves')), /на дому/);
+			}
+		],
+		[
+			'the empty page goes with the last plan, and a page with a lesson stays',
+			async () => {
+				needs('weeks after');
+				needs('a plan is deleted');
+				const {year, subject: id} = (await ask(head, 'GetPage', {page: 611})).body,
+					question = '.acts >> text=/страницы.ученика/',
+					plans = head.locator('.moves li', {hasText: /на.дому/});
+				async function removePlans(pupil) {
+					await go(head, 'journals');
+					await go(head, `people/${pupil}`);
+					for (let left = await plans.count(); left > 0; left--) {
+						assert.equal(await head.isVisible(question), false);
+						await plans.first().getByText('Удалить').click();
+						await sends(head, () => head.click('.acts .go'));
+						await plans.nth(left - 1).waitFor({state: 'detached'});
+					}
+				}
+				await order(
+					...[TODAY, 20261201].map(day => ({individualPlanSet: {pupil: IMRAN, subject: id, fromDay: day, toDay: day}})),
+					{pageOpened: {page: EMPTY_PAGE, pupil: IMRAN, subject: id, year}},
+					{teachingAssigned: {page: EMPTY_PAGE, teacher: 202, fromDay: TODAY}}
+				);
+				await removePlans(SOFIA);
+				assert.equal(await head.isVisible(question), false);
+				await removePlans(IMRAN);
+				await head.waitForSelector(question);
+				await picture(head, 'empty');
+				await sends(head, () => head.click('.acts .go'));
+				const listed = (await ask(head, 'GetControl', {})).body.pages.map(p => p.page.page);
+				assert.deepEqual([listed.includes(OWN_PAGE), listed.includes(EMPTY_PAGE)], [true, false]);
+			}
+		],
+		[
+			'the question before a signing counts the pages with faults',
+			async () => {
+				await go(head, 'signoff/20261');
+				const all = head.locator('button', {hasText: /Подписать.с.замечаниями/}),
+					[count] = (await all.textContent()).match(/\d+/);
+				await all.click();
+				assert.ok(plain(await head.textContent('.act .warn')).includes(`с замечаниями: ${count}.`));
+				await picture(head, 'sign');
 			}
 		],
 		[

@@ -3,7 +3,7 @@ import {choice, dayField, h, select, words} from '../lib/ui.js';
 import {addDays, dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {classes, classOf as schoolClass, holds, isOtherYear, me, ROLE, school, teachers} from '../lib/me.js';
+import {classes, classOf as schoolClass, holds, isOtherYear, me, ROLE, school, subjectOf, teachers} from '../lib/me.js';
 import {LEAVING_REASON} from '../lib/words.js';
 import {classOf, ENROLLED, followClass, takePupils} from './people.js';
 
@@ -15,12 +15,31 @@ const whereTo = () => ({
 
 const NEW_CODE = 'Сразу после этого выдайте «Код входа» и передайте его лично, иначе новые права получит всякий, кто знает прежний пароль.';
 
+const IF_SIGNED = 'Если запись изменит подписанные страницы, их нужно будет подписать заново.';
+
 // The journal refuses a post that begins within another. So a prolonged plan gives its teacher only the new days, if there are any.
 function daysBeyond(posts, fromDay, toDay) {
 	if (toDay && toDay < fromDay) return null;
 	const held = posts.find(post => holds(post, fromDay));
 	if (!held) return {fromDay, toDay};
 	return held.toDay ? daysBeyond(posts, addDays(held.toDay, 1), toDay) : null;
+}
+
+/**
+ * After a plan is deleted, its page would still be signed for the year and printed.
+ * @param {string} pupil
+ * @returns {Promise<object | undefined>} What form() needs to delete the pupil's empty pages, if there are any.
+ */
+export async function emptyPagesForm(pupil) {
+	const {readTeaching, voiding} = await import('../teaching/facts.js'),
+		pages = (await readTeaching()).pagesWithoutPlan.filter(p => p.owner === pupil && !p.isUsed && !p.hasPlan);
+	if (!pages.length) return undefined;
+	return {
+		title: 'Удалить и страницы ученика, на которых нет уроков?',
+		kids: h('p', `${pages.map(p => subjectOf(p.subject).name).join(', ')}. Иначе они останутся в журнале за год.`),
+		build: () => ['Страницы ученика', ...pages.flatMap(p => p.facts.map(voiding).reverse())],
+		no: 'Оставить'
+	};
 }
 
 /**
@@ -84,7 +103,7 @@ export function deeds(p, stays) {
 			'Перевести',
 			to,
 			(toClass, day, orderNumber) => ({day, pupilMoved: {pupil, fromClass: classOn(day), toClass, orderNumber}}),
-			'Прежние отметки видит и новый учитель, они входят в среднюю.'
+			`Прежние отметки видит и новый учитель, они входят в среднюю. ${IF_SIGNED}`
 		],
 		[
 			from,
@@ -94,14 +113,14 @@ export function deeds(p, stays) {
 				day,
 				pupilLeft: {pupil, classId: classOn(day), orderNumber, leavingReason: reason || undefined, destinationPart: about(pupil, place)}
 			}),
-			'Это последний день в школе. Журнал и дневник остаются для чтения. Справку и файл отметок выдаст классный руководитель.'
+			`Это последний день в школе. Журнал и дневник остаются для чтения. Справку и файл отметок выдаст классный руководитель. ${IF_SIGNED}`
 		],
 		[
 			!p.grants?.length && !p.hadPost && !p.nameState,
 			'Зачислить в класс',
 			to,
 			(classId, day, orderNumber) => ({day, pupilEnrolled: {pupil, classId, orderNumber}}),
-			ENROLLED
+			`${ENROLLED} ${IF_SIGNED}`
 		],
 		[
 			from && isOffice,
@@ -113,7 +132,7 @@ export function deeds(p, stays) {
 				...paper()
 			}),
 			atHome,
-			'У ученика будет своя страница журнала, а на общей эти дни станут серыми.'
+			`У ученика будет своя страница журнала, а на общей эти дни станут серыми. ${IF_SIGNED}`
 		],
 		[
 			from && isOffice,

@@ -185,7 +185,7 @@ export default async function people(root, id) {
 
 	async function card(person, note) {
 		open = person;
-		const [answer, {deeds}, {repairs}, {dismissalText, staffActs}] = await Promise.all([
+		const [answer, {deeds, emptyPagesForm}, {repairs}, {dismissalText, staffActs}] = await Promise.all([
 				call('GetPerson', {person}),
 				import('./deeds.js'),
 				import('./repair.js'),
@@ -241,10 +241,15 @@ export default async function people(root, id) {
 						? facts.find(x => x.pupilEnrolled && x.day > f.day)
 						: facts.slice(facts.indexOf(f) + 1).find(x => at && endOf(x) === at),
 				first = next && `Сначала удалите запись «${ORDER[kindOf(next)](next[kindOf(next)])}».`;
+			const then = recorded(async () => {
+				const pages = kind === 'individualPlanSet' && (await emptyPagesForm(person));
+				await card(person);
+				if (pages && open === person) ask(p, 'Удалить', pages);
+			});
 			const remove = () =>
 				first
 					? fill(act, h('p', first), button('Понятно', showActs))
-					: ask(p, 'Удалить', {title: `Удалить запись «${name}»?`, build, no: 'Не удалять'});
+					: ask(p, 'Удалить', {title: `Удалить запись «${name}»?`, build, then, no: 'Не удалять'});
 			return h(
 				'li',
 				h('b', name),

@@ -115,8 +115,10 @@ export default async function signoff(root, asked) {
 			...good.map(p => ({pageSignedOff: {page: p.page.page, period: id, seenIndex: index}}))
 		];
 		const text = `${good.length > 1 ? many(good.length, 'страница', 'страницы', 'страниц') : nameOf(good[0].page)}: записывать будет нельзя.`,
-			more = ' Исправить можно, только открыв страницу, не дольше чем на три дня.';
-		fill(act, form({kids: h('p', h('b', text), more), build, then: load, go: 'Подписать', back: draw}));
+			more = ' Исправить можно, только открыв страницу, не дольше чем на три дня.',
+			flawed = good.filter(problems).length,
+			flaws = flawed > 0 && h('p.warn', `Страниц с замечаниями: ${flawed}. Посмотрите столбец «Что мешает».`);
+		fill(act, form({kids: [h('p', h('b', text), more), flaws], build, then: load, go: 'Подписать', back: draw}));
 		act.querySelector('button').focus();
 	}
 	const lackOfOverall = () =>

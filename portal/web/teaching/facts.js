@@ -23,7 +23,7 @@ import {completeGroups} from './divisions.js';
  *
  * @typedef {object} Page
  * @property {string} page
- * @property {string} owner a class or a group
+ * @property {string} owner a class, a group or a pupil
  * @property {string} subject
  * @property {number} hours in a week
  * @property {boolean} isUsed it has lessons or a signature
@@ -38,6 +38,7 @@ import {completeGroups} from './divisions.js';
  * @property {number} day today, held within the year
  * @property {Class[]} classes
  * @property {Page[]} pages without those of single pupils
+ * @property {Page[]} pagesWithoutPlan those of single pupils who have no individual plan in the subject in this year
  * @property {Group[]} groups
  * @property {Map<string, Fact>} formed by group
  * @property {Map<string, Pupil>} pupils who are in a class on `day`, or come later
@@ -96,7 +97,7 @@ function pupilOf(stays, {classes, firstDay, lastDay, day}) {
 
 /** @param {Fact} opened @param {Fact[]} all facts of its page @param {Set<string>} taught @param {Set<string>} planned @returns {Page} */
 function readPage(opened, all, taught, planned) {
-	const {page, classId, group, subject, twoWeekHours} = said(opened),
+	const {page, classId, group, pupil, subject, twoWeekHours} = said(opened),
 		weeks = all
 			.filter(f => f.event.timetableSet)
 			.sort((a, b) => a.event.day - b.event.day)
@@ -104,7 +105,7 @@ function readPage(opened, all, taught, planned) {
 		isUsed = taught.has(page) || all.some(f => f.event.pageSignedOff);
 	return {
 		page,
-		owner: classId || group,
+		owner: classId || group || pupil,
 		subject,
 		hours: twoWeekHours / 2 || weeks.findLast(Boolean) || 0,
 		isUsed,
@@ -130,7 +131,12 @@ export async function readTeaching(of = school) {
 		spans = withFacts([...all('posts'), ...all('stays').filter(s => s.group)], facts),
 		byPage = groupBy(facts, f => said(f).page),
 		[taught, planned] = ['taughtPages', 'plannedPages'].map(key => new Set(all(key))),
-		formed = facts.filter(f => f.event.groupFormed?.year === onlyYear);
+		formed = facts.filter(f => f.event.groupFormed?.year === onlyYear),
+		pages = facts
+			.filter(f => f.event.pageOpened?.year === onlyYear)
+			.map(f => readPage(f, byPage.get(said(f).page) || [], taught, planned)),
+		isOwn = (/** @type {Page} */ page) => !!said(page.facts[0]).pupil,
+		plans = all('stays').filter(s => s.subject && (s.fromDay || 0) <= lastDay && (s.toDay || OPEN) >= firstDay);
 	/** @type {Year} */
 	const year = {
 		year: onlyYear,
@@ -138,9 +144,8 @@ export async function readTeaching(of = school) {
 		lastDay,
 		day: Math.min(Math.max(today(), firstDay), lastDay),
 		classes,
-		pages: facts
-			.filter(f => f.event.pageOpened?.year === onlyYear && !said(f).pupil)
-			.map(f => readPage(f, byPage.get(said(f).page) || [], taught, planned)),
+		pages: pages.filter(p => !isOwn(p)),
+		pagesWithoutPlan: pages.filter(p => isOwn(p) && !plans.some(s => s.person === p.owner && s.subject === p.subject)),
 		groups: formed.map(f => ({name: '', divisionName: '', classIds: [], ...said(f)})),
 		formed: new Map(formed.map(f => [said(f).group, f])),
 		pupils: new Map(),
