@@ -67,7 +67,8 @@ CPU            := $(shell uname -m)
 GUARD_x86_64   := -fcf-protection
 GUARD_aarch64  := -mbranch-protection=standard
 # Assertions are on in every variant: never define NDEBUG.
-FLAGS_debug    := -Og -g
+# Nobody starts a debugger in CI, and -g1 compiles and links faster than -g.
+FLAGS_debug    := -Og $(if $(CI),-g1,-g)
 # Messages are filled through their descriptors, with other pointer types than they are read with: no strict aliasing.
 FLAGS_release  := -O3 -flto=auto -fno-strict-aliasing -fno-plt -g -D_FORTIFY_SOURCE=3 \
                   -fstack-protector-strong -fstack-clash-protection $(GUARD_$(CPU)) -fPIE
