@@ -44,8 +44,10 @@ for name, groups in ("portal/test_portal", {"build", "test"}), ("portal/test_que
 tiers = [tests_in(commands) for commands in (quick, system, long)]
 count.expect("each test is in a tier", set().union(*tiers) == EVERY_TEST, set().union(*tiers) ^ EVERY_TEST)
 twice = {name for name in EVERY_TEST if sum(name in tier for tier in tiers) > 1}
-count.expect("only the simulation is in two, and the long tier has all its lives", twice == {"node/test_simulation"} and
-             "ZHURNAL_SIM_LIVES" in quick and "ZHURNAL_SIM_LIVES" not in long, twice)
+SHORTENED_BY = {"node/test_simulation": "ZHURNAL_SIM_LIVES", "journal/test_every_event": "ZHURNAL_WALK_REPORTS"}
+count.expect("a test is in two only if the quick tier shortens it, and the long tier does not",
+             twice == set(SHORTENED_BY) and all(name in quick and name not in long for name in SHORTENED_BY.values()),
+             twice)
 chosen = run_make("--dry-run", "test", "T=test_simulation process/test_memory")
 count.expect("T reaches a later tier, at full size", "ZHURNAL_SIM_LIVES" not in chosen and
              tests_in(chosen) == {"node/test_simulation", "process/test_memory"}, tests_in(chosen))
