@@ -3,6 +3,7 @@
 #include "documents/paper/job.h"
 #include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
+#include "proto/codec/values.h"
 #include "proto/proof/checkpoint.h"
 #include "proto/words/words.h"
 
@@ -55,14 +56,6 @@ ProtobufCMessage *job_new(struct paper *paper, const ProtobufCMessageDescriptor 
     return message;
 }
 
-/* NULL: the message does not have it. */
-static void *field_of(ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (char *)message + field->offset : NULL;
-}
-
 int job_call(struct paper *paper, void *request, job_take take)
 {
     const ProtobufCMessage *message = request;
@@ -70,10 +63,10 @@ int job_call(struct paper *paper, void *request, job_take take)
         return STATUS_NO_MEMORY;
     }
     if (message->descriptor != &zhurnal__v1__append_request__descriptor) {
-        uint64_t *school = field_of(request, "school");
-        uint64_t *as_of = field_of(request, "as_of_index");
-        uint64_t *min_index = field_of(request, "min_index");
-        Zhurnal__V1__Actor **actor = field_of(request, "actor");
+        uint64_t *school = values_place(request, "school");
+        uint64_t *as_of = values_place(request, "as_of_index");
+        uint64_t *min_index = values_place(request, "min_index");
+        Zhurnal__V1__Actor **actor = values_place(request, "actor");
         assert(school != NULL && actor != NULL); /* Every read request has them. */
         *school = paper->options.school;
         *actor = paper->options.person != 0 ? &paper->actor : NULL;
@@ -541,7 +534,7 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
     if (message == NULL) {
         return err->status;
     }
-    const uint64_t *index = field_of(message, "index");
+    const uint64_t *index = values_place(message, "index");
     if (index != NULL && *index > paper->read_index) {
         paper->read_index = *index;
     }

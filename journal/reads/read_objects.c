@@ -129,32 +129,35 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
 typedef void (*answer_cb)(
     struct source *source, const void *request, const void *reply, struct read_objects *objects);
 
-static bool is_of_family(struct source *source, uint64_t reader, uint64_t pupil)
+struct asker {
+    uint64_t person; /* 0: there is no actor. */
+    struct fact_list facts;
+};
+
+/* `message` is a request or a listener. */
+static struct asker asker_of(struct source *source, const ProtobufCMessage *message)
 {
-    const uint64_t kept = merges_kept(&source->facts, reader);
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, kept, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(GUARDIAN_LINKED) && list.at[i].guardian.pupil == pupil) {
+    const Zhurnal__V1__Actor *actor = values_message(message, "actor");
+    const uint64_t person = merges_kept(&source->facts, actor != NULL ? actor->person : 0);
+    return (struct asker){person, facts_of(&source->facts, ROW_PERSON, person, 0)};
+}
+
+static bool is_of_family(struct asker asker, uint64_t pupil)
+{
+    for (size_t i = 0; i < asker.facts.count; i++) {
+        const struct fact *fact = &asker.facts.at[i];
+        if (fact->kind == KIND(GUARDIAN_LINKED) && fact->guardian.pupil == pupil) {
             return true;
         }
     }
-    return kept == pupil;
-}
-
-/* `asker` is a request or a listener. 0: it names no actor. */
-static uint64_t reader_of(const ProtobufCMessage *asker)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(asker->descriptor, "actor");
-    const struct values actors = field != NULL ? values_of(asker, field) : (struct values){0};
-    return actors.count > 0 ? values_named(values_pointer(actors, 0), "person") : 0;
+    return asker.person == pupil;
 }
 
 /* Adds the pupils of each field `pupil` or `pupils`, at any depth. For the staff a page stands for
  * its pupils, so a teacher who hears of many marks does not count as a reader of the whole school.
  * A family hears only of its own child, and must not count as a reader of the classmates. */
-static void add_pupils(struct source *source, const ProtobufCMessage *asker,
-    const ProtobufCMessage *message, struct read_objects *objects)
+static void add_pupils(
+    struct asker asker, const ProtobufCMessage *message, struct read_objects *objects)
 {
     for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
         const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
@@ -167,11 +170,11 @@ static void add_pupils(struct source *source, const ProtobufCMessage *asker,
         const struct values values = values_of(message, field);
         for (size_t k = 0; k < values.count; k++) {
             if (is_nested) {
-                add_pupils(source, asker, values_pointer(values, k), objects);
+                add_pupils(asker, values_pointer(values, k), objects);
             } else if (values_number(values, k) != 0) {
                 const uint64_t page = values_named(message, "page");
                 const uint64_t pupil = values_number(values, k);
-                const bool is_page = page != 0 && !is_of_family(source, reader_of(asker), pupil);
+                const bool is_page = page != 0 && !is_of_family(asker, pupil);
                 add_id(objects, is_page ? READ_OBJECT_PAGE : READ_OBJECT_PERSON,
                     is_page ? page : pupil);
             }
@@ -186,7 +189,7 @@ static void of_pupils(
 {
     add_fields(objects, request);
     if (objects->count == 0 || values_named(request, "person") != 0) {
-        add_pupils(source, request, reply, objects);
+        add_pupils(asker_of(source, request), reply, objects);
     }
 }
 
@@ -202,10 +205,11 @@ static void of_persons(
     }
     /* A family that asks for a class gets only its own children. */
     const bool is_class = asked->class_id != 0 && answer->n_persons > FAMILY_MAX;
+    const struct asker asker = asker_of(source, request);
     add_id(objects, READ_OBJECT_CLASS, is_class ? asked->class_id : 0);
     for (size_t i = 0; !is_class && i < answer->n_persons; i++) {
         add_id(objects, READ_OBJECT_PERSON, answer->persons[i]->person);
-        add_pupils(source, request, &answer->persons[i]->base, objects);
+        add_pupils(asker, &answer->persons[i]->base, objects);
     }
 }
 
@@ -291,10 +295,12 @@ static void of_changes(
         add_ids(&named, READ_OBJECT_PERSON, listener->pupils, listener->n_pupils);
         add_ids(&named, READ_OBJECT_PAGE, listener->pages, listener->n_pages);
         const bool hears_all = named.count == 0;
+        const struct asker asker =
+            hears_all ? asker_of(source, &listener->base) : (struct asker){0};
         for (size_t k = i; hears_all && k < answer->n_heard &&
              answer->heard[k]->listener == answer->heard[i]->listener;
              k++) {
-            add_pupils(source, &listener->base, &answer->heard[k]->base, &named);
+            add_pupils(asker, &answer->heard[k]->base, &named);
         }
         finish(&named, READ_OBJECT_NONE);
         for (size_t k = 0; k < named.count; k++) {
@@ -382,7 +388,7 @@ static void of_history(
         add_event(source, answer->versions[i]->fact->ref, objects);
     }
     if (objects->count == 0) {
-        add_pupils(source, request, reply, objects);
+        add_pupils(asker_of(source, request), reply, objects);
     }
 }
 

@@ -20,6 +20,7 @@ static bool is_recorded(const char *path)
     static const char *const others[] = {
 #define UNRECORDED(service, Method) #service "Service/" #Method,
 #include "journal/reads/calls.def"
+#include "proto/codec/values.h"
     };
     if (strncmp(path, "/grpc.", strlen("/grpc.")) == 0 ||
         strncmp(path, "/zhurnal.peer.", strlen("/zhurnal.peer.")) == 0) {
@@ -177,7 +178,7 @@ static void note_school(struct readers *readers, const struct note *note, uint64
 static const Zhurnal__V1__Actor *actor_of(const ProtobufCMessage *request)
 {
     static const Zhurnal__V1__Actor nobody = ZHURNAL__V1__ACTOR__INIT;
-    const Zhurnal__V1__Actor *actor = request != NULL ? read_actor(request) : NULL;
+    const Zhurnal__V1__Actor *actor = request != NULL ? values_message(request, "actor") : NULL;
     return actor != NULL ? actor : &nobody;
 }
 

@@ -3,6 +3,7 @@
 #include "node/common/logline.h"
 #include "node/service/access.h"
 #include "proto/codec/encode.h"
+#include "proto/codec/values.h"
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/act.pb-c.h>
 
@@ -29,20 +30,6 @@ void read_release(struct read *read)
     arena_reset(&read->arena);
     rpc_call_unref(read->call);
     free(read);
-}
-
-/* The field of this name, or `missing` if the request has none. */
-static const void *field_of(const ProtobufCMessage *message, const char *name, const void *missing)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (const char *)message + field->offset : missing;
-}
-
-const Zhurnal__V1__Actor *read_actor(const ProtobufCMessage *request)
-{
-    static const Zhurnal__V1__Actor *const nobody = NULL;
-    return *(const Zhurnal__V1__Actor *const *)field_of(request, "actor", &nobody);
 }
 
 void read_fail(struct rpc_call *call, const ProtobufCMessage *request, const struct error *err)
@@ -325,8 +312,8 @@ void read_take_persons(struct rpc_call *call, const ProtobufCMessage *message, s
     struct error err;
     const uint64_t school = values_named(message, "school");
     (void)encoded;
-    if (access_read_schools(rpc_call_identity(call), read_actor(message), &school, 1, &err) !=
-        STATUS_OK) {
+    if (access_read_schools(rpc_call_identity(call), values_message(message, "actor"), &school, 1,
+            &err) != STATUS_OK) {
         read_fail(call, message, &err);
     } else {
         read_answer(call, message);

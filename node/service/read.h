@@ -56,9 +56,6 @@ void read_answer(struct rpc_call *call, const ProtobufCMessage *message);
  * newest of everything. For all calls that read them. */
 int read_check_views(const struct service *service, struct error *err);
 
-/* The field `actor` of any request. NULL: it has none, or it is not set. */
-const Zhurnal__V1__Actor *read_actor(const ProtobufCMessage *request);
-
 /* Fails the call. If the caller may not read this, the node's log says who tried. */
 void read_fail(struct rpc_call *call, const ProtobufCMessage *request, const struct error *err);
 

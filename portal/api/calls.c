@@ -6,6 +6,7 @@
 #include "portal/auth/sign_in_entry.h"
 #include "portal/auth/signin.h"
 #include "proto/codec/json.h"
+#include "proto/codec/values.h"
 #include <zhurnal/v1/act.pb-c.h>
 #include <zhurnal/v1/file.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
@@ -36,19 +37,12 @@ bool calls_find(const char *name, struct api_method *method)
 
 /* ---- requests ---- */
 
-static void *field_of(const ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (char *)(uintptr_t)message + field->offset : NULL;
-}
-
 /* Puts in the school and the person. message has the fields `school` and `actor`. */
 static int put_actor(ProtobufCMessage *message, const struct portal_session *session,
     struct arena *arena, struct error *err)
 {
-    uint64_t *school = field_of(message, "school");
-    Zhurnal__V1__Actor **actor = field_of(message, "actor");
+    uint64_t *school = values_place(message, "school");
+    Zhurnal__V1__Actor **actor = values_place(message, "actor");
     assert(school != NULL && actor != NULL); /* A test sees to it for every method. */
 
     if (*actor == NULL) {
@@ -166,7 +160,7 @@ static void drop_old_index(const struct http_request *request, ProtobufCMessage 
 {
     enum { DECIMAL = 10 };
     const char *epoch = http_header(request, "Epoch");
-    uint64_t *min_index = field_of(message, "min_index");
+    uint64_t *min_index = values_place(message, "min_index");
     if (min_index != NULL && epoch != NULL && epoch[0] != '\0' && request->epoch != 0 &&
         strtoull(epoch, NULL, DECIMAL) != request->epoch) {
         *min_index = 0;

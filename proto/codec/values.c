@@ -53,3 +53,16 @@ uint64_t values_named(const ProtobufCMessage *message, const char *name)
     const struct values values = values_of(message, field);
     return values.count == 1 ? values_number(values, 0) : 0;
 }
+
+void *values_place(const ProtobufCMessage *message, const char *name)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
+    return field != NULL ? (char *)(uintptr_t)message + field->offset : NULL;
+}
+
+const void *values_message(const ProtobufCMessage *message, const char *name)
+{
+    const void *const *place = values_place(message, name);
+    return place != NULL ? *place : NULL;
+}

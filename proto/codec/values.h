@@ -19,5 +19,9 @@ const void *values_pointer(struct values values, size_t i);
 /* The number in the field of this name. 0: there is no such field, or it has not exactly one value.
  */
 uint64_t values_named(const ProtobufCMessage *message, const char *name);
+/* Where the field of this name lies, to be read or set. NULL: the message has no such field. */
+void *values_place(const ProtobufCMessage *message, const char *name);
+/* The message in the field of this name. NULL: there is no such field, or it is not set. */
+const void *values_message(const ProtobufCMessage *message, const char *name);
 
 #endif

@@ -5,6 +5,7 @@
 #include "journal/reports/catalogue.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/guard.h"
+#include "proto/codec/values.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/read_calls.h"
@@ -156,13 +157,6 @@ static void a_text_is_shortened_between_letters(void **state)
 static unsigned answers[READ_CALLS];
 static unsigned shortened[READ_CALLS];
 
-static void *field_of(ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (char *)message + field->offset : NULL;
-}
-
 static void expect_open(const char *name, int status, const struct error *err)
 {
     if (status != STATUS_OK && status != STATUS_NOT_FOUND && status != STATUS_INVALID &&
@@ -177,22 +171,23 @@ static ProtobufCMessage *make_request(struct random_school *s, unsigned k)
     struct school_draft *memory = ledger_begin(&s->f->ledger, 0);
     ProtobufCMessage *request = draft_message(memory, read_calls[k].request);
     random_fields_change(&s->fields, request, 1 + random_below(&s->fields.random, 3));
-    if (field_of(request, "school") != NULL) {
-        *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
+    if (values_place(request, "school") != NULL) {
+        *(uint64_t *)values_place(request, "school") = LEDGER_SCHOOL;
     }
-    if (field_of(request, "actor") != NULL) {
+    if (values_place(request, "actor") != NULL) {
         draft_set_actor(memory, random_fields_once_in(&s->fields, 4) ? GUARDIAN : HEAD, 0);
-        *(void **)field_of(request, "actor") = &memory->actor;
+        *(void **)values_place(request, "actor") = &memory->actor;
     }
-    if (field_of(request, "ref") != NULL) {
-        *(void **)field_of(request, "ref") = rules_ref(memory, &random_school_choose(s, 0)->ref);
+    if (values_place(request, "ref") != NULL) {
+        *(void **)values_place(request, "ref") =
+            rules_ref(memory, &random_school_choose(s, 0)->ref);
     }
-    if (field_of(request, "as_of_index") != NULL) {
-        *(uint64_t *)field_of(request, "as_of_index") = 0;
+    if (values_place(request, "as_of_index") != NULL) {
+        *(uint64_t *)values_place(request, "as_of_index") = 0;
     }
-    if (field_of(request, "from_day") != NULL && field_of(request, "to_day") != NULL) {
-        *(uint32_t *)field_of(request, "from_day") = 20261101;
-        *(uint32_t *)field_of(request, "to_day") = 20261231;
+    if (values_place(request, "from_day") != NULL && values_place(request, "to_day") != NULL) {
+        *(uint32_t *)values_place(request, "from_day") = 20261101;
+        *(uint32_t *)values_place(request, "to_day") = 20261231;
     }
     return request;
 }

@@ -9,6 +9,7 @@
 #include "proto/codec/encode.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
+#include "proto/codec/values.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/read_calls.h"
@@ -36,13 +37,6 @@ static unsigned below(struct random_school *s, unsigned bound)
     return random_below(&s->fields.random, bound);
 }
 
-static void *field_of(ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (char *)message + field->offset : NULL;
-}
-
 /* ---- reads and reports ---- */
 
 static void expect_answer(const char *name, int status, const struct error *err)
@@ -60,19 +54,21 @@ static bool read_randomly(struct random_school *s, reading_cb reading,
     struct school_draft *memory = ledger_begin(&s->f->ledger, 0);
     ProtobufCMessage *request = draft_message(memory, asks);
     random_fields_change(&s->fields, request, 1 + below(s, 2));
-    if (field_of(request, "school") != NULL) {
-        *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
+    if (values_place(request, "school") != NULL) {
+        *(uint64_t *)values_place(request, "school") = LEDGER_SCHOOL;
     }
-    if (field_of(request, "actor") != NULL) {
+    if (values_place(request, "actor") != NULL) {
         draft_set_actor(memory, below(s, 2) == 0 ? HEAD : random_fields_id(&s->fields, ""), 0);
-        *(void **)field_of(request, "actor") = &memory->actor;
+        *(void **)values_place(request, "actor") = &memory->actor;
     }
-    if (field_of(request, "ref") != NULL) {
-        *(void **)field_of(request, "ref") = rules_ref(memory, &random_school_choose(s, 0)->ref);
+    if (values_place(request, "ref") != NULL) {
+        *(void **)values_place(request, "ref") =
+            rules_ref(memory, &random_school_choose(s, 0)->ref);
     }
     const Zhurnal__V1__Event *set = random_school_choose(s, KIND(CREDENTIAL_SET))->event;
-    if (field_of(request, "login_hmac") != NULL && set->kind_case == KIND(CREDENTIAL_SET)) {
-        *(ProtobufCBinaryData *)field_of(request, "login_hmac") = set->credential_set->login_hmac;
+    if (values_place(request, "login_hmac") != NULL && set->kind_case == KIND(CREDENTIAL_SET)) {
+        *(ProtobufCBinaryData *)values_place(request, "login_hmac") =
+            set->credential_set->login_hmac;
     }
     const struct ledger_call call = {
         below(s, 3) == 0 ? &ledger_auditor : &ledger_front_end, reading, request, answers};
@@ -165,14 +161,14 @@ static size_t read_present(struct random_school *s, struct past_read reads[READS
         const unsigned k = below(s, READ_CALLS);
         ProtobufCMessage *request =
             draft_message(ledger_begin(&s->f->ledger, 0), read_calls[k].request);
-        if (field_of(request, "as_of_index") == NULL ||
+        if (values_place(request, "as_of_index") == NULL ||
             read_calls[k].reading == reads_export_person) {
             continue;
         }
         random_fields_change(&s->fields, request, 1 + below(s, 2));
-        *(uint64_t *)field_of(request, "school") = LEDGER_SCHOOL;
-        *(uint64_t *)field_of(request, "as_of_index") = 0;
-        *(void **)field_of(request, "actor") = NULL;
+        *(uint64_t *)values_place(request, "school") = LEDGER_SCHOOL;
+        *(uint64_t *)values_place(request, "as_of_index") = 0;
+        *(void **)values_place(request, "actor") = NULL;
         reads[count++] = read_as_auditor(s,
             (struct ledger_call){&ledger_auditor, read_calls[k].reading,
                 ledger_as_received(request, &s->arena), read_calls[k].reply});
@@ -222,7 +218,7 @@ static void print_answers(
 static void repeat_read(struct random_school *s, const struct past_read *then, uint64_t index)
 {
     ProtobufCMessage *request = (ProtobufCMessage *)(uintptr_t)then->call.request;
-    *(uint64_t *)field_of(request, "as_of_index") = index;
+    *(uint64_t *)values_place(request, "as_of_index") = index;
     const struct past_read again = read_as_auditor(s, then->call);
     if (again.status != then->status || !bytes_equal(again.answer, then->answer)) {
         print_answers(then, &again, &s->arena);

@@ -5,6 +5,7 @@
 #include "journal/entry/submission.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
+#include "proto/codec/values.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
@@ -43,13 +44,6 @@ void random_school_begin_step(const char *name, const ProtobufCMessage *message)
 static unsigned below(struct random_school *s, unsigned bound)
 {
     return random_below(&s->fields.random, bound);
-}
-
-static void *field_of(ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (char *)message + field->offset : NULL;
 }
 
 /* ---- entries ---- */
@@ -108,7 +102,7 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         if (rows[i].kind == kind) {
             const struct recorded *named = random_school_choose(s, rows[i].named);
-            void **reference = field_of(body, rows[i].field);
+            void **reference = values_place(body, rows[i].field);
             assert(reference != NULL);
             *reference = rules_ref(s->f->ledger.draft, &named->ref);
             next->named = (int)named->event->kind_case;

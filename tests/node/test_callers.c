@@ -6,6 +6,7 @@
 #include "node/peers/peers.h"
 #include "node/service/append.h"
 #include "node/service/totals_service.h"
+#include "proto/codec/values.h"
 #include "rpc/client.h"
 #include "rpc/health_service.h"
 #include "storage/backup_cipher.h"
@@ -393,20 +394,13 @@ static struct tls_context *context_of(struct fixture *f, enum caller caller)
 
 /* ---- requests ---- */
 
-static void *field_of(ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (char *)message + field->offset : NULL;
-}
-
 /* Names the school and the head where the request has fields for them. */
 static void fill(ProtobufCMessage *message)
 {
     static Zhurnal__V1__Actor head = ZHURNAL__V1__ACTOR__INIT;
     static uint64_t school = SOLO_SCHOOL;
-    Zhurnal__V1__Actor **actor = field_of(message, "actor");
-    uint64_t *its_school = field_of(message, "school");
+    Zhurnal__V1__Actor **actor = values_place(message, "actor");
+    uint64_t *its_school = values_place(message, "school");
     head.person = HEAD;
     head.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
     if (actor != NULL) {

@@ -4,18 +4,10 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/deadlines.h"
+#include "proto/codec/values.h"
 
 #include <assert.h>
 #include <inttypes.h>
-
-/* Fields have the same names in all requests and replies; the descriptor tells where. NULL: this
- * message does not have it. */
-static void *field_of(const ProtobufCMessage *message, const char *name)
-{
-    const ProtobufCFieldDescriptor *field =
-        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
-    return field != NULL ? (char *)(uintptr_t)message + field->offset : NULL;
-}
 
 /* Level 1 judged no roles: anybody could grant them. */
 static bool reads_all(const struct journal_reader *reader)
@@ -27,10 +19,9 @@ static bool reads_all(const struct journal_reader *reader)
 void reading_begin(struct reading *reading, const struct journal_reader *reader,
     const ProtobufCMessage *request, struct arena *arena, struct error *err)
 {
-    const uint64_t *as_of = field_of(request, "as_of_index");
-    const uint64_t *named = field_of(request, "school");
+    const uint64_t *as_of = values_place(request, "as_of_index");
+    const uint64_t *named = values_place(request, "school");
     const uint64_t school = named != NULL ? *named : 0;
-    Zhurnal__V1__Actor *const *actor = field_of(request, "actor");
     reading->err = err;
     reading->with_push = false;
     reading->listed = 0;
@@ -40,7 +31,7 @@ void reading_begin(struct reading *reading, const struct journal_reader *reader,
         now = &reading->now;
         facts_init(now, reader->views, reader->journal->facts, arena, school);
     }
-    read_rights_init(&reading->access, now, actor != NULL ? *actor : NULL, reads_all(reader),
+    read_rights_init(&reading->access, now, values_message(request, "actor"), reads_all(reader),
         deadlines_day_at(now, reader->now_ms));
     reading->source.hides_reasons = !read_rights_to_all(&reading->access, READ_RIGHTS_STAFF);
 }
@@ -50,7 +41,7 @@ static int put_index(struct reading *reading, const ProtobufCMessage *reply)
 {
     const struct journal_reader *reader = reading->source.reader;
     uint64_t applied = journal_progress(reader->views, reader->journal).index;
-    uint64_t *index = field_of(reply, "index");
+    uint64_t *index = values_place(reply, "index");
     assert(index != NULL); /* Every answer begins with it. */
     *index = source_index(&reading->source);
     return *index <= applied ? STATUS_OK
