@@ -438,15 +438,15 @@ uint32_t people_plan_end(struct facts *facts, const struct fact *plan)
     return next != 0 ? next - 1 : 0;
 }
 
-/* A pupil with an individual plan in the subject has a page of his own, and stands on no other. */
-static bool has_own_plan(struct facts *facts, uint64_t pupil, uint64_t subject, uint32_t day)
+bool people_has_own_plan(
+    struct facts *facts, uint64_t pupil, uint64_t subject, uint32_t from_day, uint32_t to_day)
 {
     const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
-            fact->plan.subject == subject &&
-            covers(fact->plan.from_day, people_plan_end(facts, fact), day)) {
+            fact->plan.subject == subject && fact->plan.from_day <= to_day &&
+            covers(0, people_plan_end(facts, fact), from_day)) {
             return true;
         }
     }
@@ -494,8 +494,9 @@ const struct fact *people_on_page(
     default:
         enrolled = enrolled->move.to == page->page.owner ? enrolled : NULL;
     }
-    return enrolled != NULL && !has_own_plan(facts, pupil, page->page.subject, day) ? enrolled
-                                                                                    : NULL;
+    return enrolled != NULL && !people_has_own_plan(facts, pupil, page->page.subject, day, day)
+        ? enrolled
+        : NULL;
 }
 
 const struct fact *people_guardian(

@@ -78,6 +78,10 @@ bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t clas
 /* The last day of an IndividualPlanSet. One without an end is for its school year: then it is the
  * number before the next year's first day, which need not be in the calendar. 0: open. */
 uint32_t people_plan_end(struct facts *facts, const struct fact *plan);
+/* Whether the pupil has an individual plan in the subject on one of the days. On such a day he has
+ * a page of his own, and stands on no other. */
+bool people_has_own_plan(
+    struct facts *facts, uint64_t pupil, uint64_t subject, uint32_t from_day, uint32_t to_day);
 /* Whether the page is a pupil's own, and the person held it when an individual plan in its subject
  * ended. Nobody takes such a page over, so it stays that teacher's for the school year. */
 bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint32_t today);

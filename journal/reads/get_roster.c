@@ -6,6 +6,7 @@
 #include "journal/facts/protection.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/roster_marks.h"
+#include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/spans.h"
 #include "journal/rules/imports.h"
@@ -243,19 +244,9 @@ static bool add_id(struct source *source, uint64_t **ids, size_t *count, uint64_
 
 static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
 {
-    struct days days;
-    struct fact_list list;
-    uint32_t first;
-    uint32_t last;
-    uint32_t day;
-    bool is_taught = false;
-    days_of_year(&a->source->facts, opened->page.year, &first, &last);
-    days_open(&days, &a->source->facts, opened->page.page, first, last);
-    while (!is_taught && days_next(&days, &day, &list)) {
-        is_taught = source_find(a->source, list, KIND(LESSON_HELD)) != NULL;
-    }
-    days_close(&days);
-    return !is_taught ||
+    struct day_span days;
+    days_of_year(&a->source->facts, opened->page.year, &days.from, &days.to);
+    return !pages_has_lesson(a->source, opened, days) ||
         add_id(a->source, &a->out->taught_pages, &a->out->n_taught_pages, opened->page.page);
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "proto/words/collate.h"
 
@@ -42,6 +43,20 @@ bool pages_is_of_days(struct source *source, const struct fact *opened, struct d
 {
     const struct fact *year = pages_year(source, opened);
     return year != NULL && year->year.first_day <= days.to && year->year.last_day >= days.from;
+}
+
+bool pages_has_lesson(struct source *source, const struct fact *opened, struct day_span days)
+{
+    struct days walk;
+    struct fact_list list;
+    uint32_t day;
+    bool has = false;
+    days_open(&walk, &source->facts, opened->page.page, days.from, days.to);
+    while (!has && days_next(&walk, &day, &list)) {
+        has = source_find(source, list, KIND(LESSON_HELD)) != NULL;
+    }
+    days_close(&walk);
+    return has;
 }
 
 /* Nobody leaves his group or his post when the year ends. So in another school year the page is not

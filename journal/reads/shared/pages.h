@@ -32,6 +32,8 @@ uint32_t pages_day_beside(uint32_t day, int step);
 const struct fact *pages_year(struct source *source, const struct fact *opened);
 /* Whether its school year has one of the days. */
 bool pages_is_of_days(struct source *source, const struct fact *opened, struct day_span days);
+/* Whether a lesson was held on the page on one of the days. */
+bool pages_has_lesson(struct source *source, const struct fact *opened, struct day_span days);
 
 /* The grade of the pupil's class on that day, or of the last one before it; 0: there was none. */
 uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day);

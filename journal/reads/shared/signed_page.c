@@ -137,17 +137,8 @@ static bool add_pupil(struct version *v, uint64_t pupil, struct day_span days)
 
 static bool has_plan(struct source *source, const struct fact *opened, struct day_span days)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_PUPIL, opened->page.owner, 0);
-    bool has = false;
-    for (size_t i = 0; !has && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && source_holds(source, fact) &&
-            fact->plan.subject == opened->page.subject) {
-            const uint32_t end = people_plan_end(&source->facts, fact);
-            has = fact->plan.from_day <= days.to && (end == 0 || end >= days.from);
-        }
-    }
-    return has;
+    return people_has_own_plan(
+        &source->facts, opened->page.owner, opened->page.subject, days.from, days.to);
 }
 
 /* A pupil's own page shows the days of his plans. Plans may overlap, so each day is one line. */
@@ -223,21 +214,6 @@ bool signed_page_differs(const struct source *source, const struct fact *opened,
 
 /* ---- the periods of a pupil's own page ---- */
 
-static bool has_lesson(struct source *source, const struct fact *opened, const struct fact *period)
-{
-    struct days days;
-    struct fact_list list;
-    uint32_t day;
-    bool has = false;
-    days_open(&days, &source->facts, opened->page.page, period->period.first_day,
-        period->period.last_day);
-    while (!has && days_next(&days, &day, &list)) {
-        has = source_find(source, list, KIND(LESSON_HELD)) != NULL;
-    }
-    days_close(&days);
-    return has;
-}
-
 /* Brought marks name no page. They count, because the class may have no page in this subject. */
 static bool has_period_mark(
     struct source *source, const struct fact *opened, const struct fact *period)
@@ -266,6 +242,6 @@ bool signed_page_is_in_period(
     const struct fact *signing = locks_find_signing(&source->facts, opened, period->period.period);
     const bool is_signed = signing != NULL && signing->kind == KIND(PAGE_SIGNED_OFF);
     const struct day_span days = {period->period.first_day, period->period.last_day};
-    return is_signed || has_plan(source, opened, days) || has_lesson(source, opened, period) ||
+    return is_signed || has_plan(source, opened, days) || pages_has_lesson(source, opened, days) ||
         has_period_mark(source, opened, period);
 }
