@@ -197,7 +197,8 @@ static void ask_report(
     while (status == STATUS_OK && answer.count == 0) {
         status = reports_run(answered.reader, request, &query, answered.arena, &answer, &err);
     }
-    if (status != STATUS_OK && status != STATUS_DENIED) {
+    /* If nobody got a report, the walk would pass without looking at it. */
+    if (status != STATUS_OK && (status != STATUS_DENIED || every->actor == 0)) {
         fail_msg("report %s: %s", report->name, err.text);
     }
     answered.request = &request->base;
