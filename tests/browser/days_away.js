@@ -4,7 +4,7 @@ const {alter, flaws, needs, open, run, settled} = require('./lib.js');
 
 const TODAY = 20261116;
 const [SOFIA, IMRAN, MILANA, NIKITA] = ['107', '108', '109', '110'];
-const [OWN_PAGE, EMPTY_PAGE] = ['9611', '9612'];
+const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -192,7 +192,7 @@ const [OWN_PAGE, EMPTY_PAGE] = ['9611', '9612'];
 			}
 		],
 		[
-			'the empty page goes with the last plan, and a page with a lesson stays',
+			'the empty page goes with the last plan, and a page with a lesson or a final mark stays',
 			async () => {
 				needs('weeks after');
 				needs('a plan is deleted');
@@ -214,14 +214,36 @@ const [OWN_PAGE, EMPTY_PAGE] = ['9611', '9612'];
 					{pageOpened: {page: EMPTY_PAGE, pupil: IMRAN, subject: id, year}},
 					{teachingAssigned: {page: EMPTY_PAGE, teacher: 202, fromDay: TODAY}}
 				);
-				await removePlans(SOFIA);
-				assert.equal(await head.isVisible(question), false);
+				await order(
+					{individualPlanSet: {pupil: MILANA, subject: id, fromDay: 20261014, toDay: 20261101}},
+					{pageOpened: {page: MARKED_PAGE, pupil: MILANA, subject: id, year}},
+					{teachingAssigned: {page: MARKED_PAGE, teacher: 201, fromDay: 20261014}}
+				);
+				const finalMarkSet = {pupil: MILANA, page: MARKED_PAGE, period: 20261, mark: {markKind: 'MARK_KIND_NUMBER', number: 4}},
+					{status, body} = await school.record(teacher, 'ROLE_SUBJECT_TEACHER', {day: TODAY, finalMarkSet});
+				assert.equal(status, 200, body.message);
+				for (const pupil of [SOFIA, MILANA]) {
+					await removePlans(pupil);
+					assert.equal(await head.isVisible(question), false);
+				}
 				await removePlans(IMRAN);
 				await head.waitForSelector(question);
 				await picture(head, 'empty');
 				await sends(head, () => head.click('.acts .go'));
 				const listed = (await ask(head, 'GetControl', {})).body.pages.map(p => p.page.page);
 				assert.deepEqual([listed.includes(OWN_PAGE), listed.includes(EMPTY_PAGE)], [true, false]);
+			}
+		],
+		[
+			'the signed version of an own page names the days at home that came later',
+			async () => {
+				needs('weeks after');
+				const seenIndex = (await ask(head, 'GetPage', {page: OWN_PAGE})).body.index;
+				await order({pageSignedOff: {page: OWN_PAGE, period: 20261, seenIndex}});
+				await order({individualPlanSet: {pupil: SOFIA, subject: await subject(), fromDay: 20260907, toDay: 20260911}});
+				await go(head, `page/${OWN_PAGE}/20261020`);
+				await head.click('.rule >> text=Подписанная версия');
+				assert.match(plain(await head.innerText('.differs dl')), /На дому: .* → .*11 сентября/);
 			}
 		],
 		[

@@ -15,11 +15,15 @@ import {CHANGED} from './signature.js';
 function pupilIn(page, person, {period, firstDay, lastDay}) {
 	const pupil = page.pupils?.find((/** @type {Json} */ p) => p.person === person),
 		result = page.results?.find((/** @type {Json} */ r) => r.pupil === person && r.period === period) || {},
-		/** @type {number[][]} */
-		stays = (pupil?.stays || []).map((/** @type {Json} */ s) => [Math.max(s.fromDay || 0, firstDay), Math.min(s.toDay || lastDay, lastDay)]),
-		days = stays.filter(([from, to]) => from <= to).map(([from, to]) => (from === firstDay && to === lastDay ? 'весь период' : spanText(from, to)));
+		/** @type {(spans?: Json[]) => string[]} */
+		daysOf = (spans = []) =>
+			spans
+				.map(s => [Math.max(s.fromDay || 0, firstDay), Math.min(s.toDay || lastDay, lastDay)])
+				.filter(([from, to]) => from <= to)
+				.map(([from, to]) => (from === firstDay && to === lastDay ? 'весь период' : spanText(from, to)));
 	return {
-		'На странице': join(days) || 'нет',
+		'На странице': join(daysOf(pupil?.stays)) || 'нет',
+		'На дому': join(daysOf(pupil?.plans)) || 'нет',
 		Отметок: String(result.marks || 0),
 		Средняя: hundredths(result.mean),
 		Пропусков: String(result.absences || 0),

@@ -25,6 +25,14 @@ function daysBeyond(posts, fromDay, toDay) {
 	return held.toDay ? daysBeyond(posts, addDays(held.toDay, 1), toDay) : null;
 }
 
+/** @param {string} page @returns {Promise<boolean>} */
+async function hasFinalMarkOrRemark(page) {
+	const [{results = []}, control] = await Promise.all([call('GetPage', {page}), call('GetControl', {page})]),
+		// The results also have the final marks from the page of the class.
+		marks = await Promise.all(results.filter(r => r.ref).map(({ref}) => call('GetHistory', {ref})));
+	return !!control.pages[0].remarks || marks.some(({versions}) => versions.at(-1).fact.event.finalMarkSet?.page === page);
+}
+
 /**
  * After a plan is deleted, its page would still be signed for the year and printed.
  * @param {string} pupil
@@ -32,7 +40,9 @@ function daysBeyond(posts, fromDay, toDay) {
  */
 export async function emptyPagesForm(pupil) {
 	const {readTeaching, voiding} = await import('../teaching/facts.js'),
-		pages = (await readTeaching()).pagesWithoutPlan.filter(p => p.owner === pupil && !p.isUsed && !p.hasPlan);
+		untaught = (await readTeaching()).formerOwnPages.filter(p => p.owner === pupil && !p.isUsed && !p.hasPlan),
+		isNeeded = await Promise.all(untaught.map(p => hasFinalMarkOrRemark(p.page))),
+		pages = untaught.filter((_, i) => !isNeeded[i]);
 	if (!pages.length) return undefined;
 	return {
 		title: 'Удалить и страницы ученика, на которых нет уроков?',

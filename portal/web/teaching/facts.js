@@ -28,7 +28,7 @@ import {completeGroups} from './divisions.js';
  * @property {number} hours in a week
  * @property {boolean} isUsed it has lessons or a signature
  * @property {boolean} isOver it was used, and has left the timetable
- * @property {boolean} hasPlan
+ * @property {boolean} hasPlan it has a plan of topics
  * @property {Fact[]} facts its PageOpened, and all that refers to it
  *
  * @typedef {object} Year
@@ -38,7 +38,7 @@ import {completeGroups} from './divisions.js';
  * @property {number} day today, held within the year
  * @property {Class[]} classes
  * @property {Page[]} pages without those of single pupils
- * @property {Page[]} pagesWithoutPlan those of single pupils who have no individual plan in the subject in this year
+ * @property {Page[]} formerOwnPages those of single pupils who have no individual plan in the subject in this year
  * @property {Group[]} groups
  * @property {Map<string, Fact>} formed by group
  * @property {Map<string, Pupil>} pupils who are in a class on `day`, or come later
@@ -145,7 +145,7 @@ export async function readTeaching(of = school) {
 		day: Math.min(Math.max(today(), firstDay), lastDay),
 		classes,
 		pages: pages.filter(p => !isOwn(p)),
-		pagesWithoutPlan: pages.filter(p => isOwn(p) && !plans.some(s => s.person === p.owner && s.subject === p.subject)),
+		formerOwnPages: pages.filter(p => isOwn(p) && !plans.some(s => s.person === p.owner && s.subject === p.subject)),
 		groups: formed.map(f => ({name: '', divisionName: '', classIds: [], ...said(f)})),
 		formed: new Map(formed.map(f => [said(f).group, f])),
 		pupils: new Map(),
