@@ -17,7 +17,7 @@ struct sms_setting {
     char request[SMS_SETTING_VALUE_SIZE]; /* "form to={digits}&msg={text}" */
     /* Texts that an answer may have, with a | between them. */
     char success[SMS_SETTING_VALUE_SIZE], wrong_number[SMS_SETTING_VALUE_SIZE],
-        account_fault[SMS_SETTING_VALUE_SIZE];
+        account_fault[SMS_SETTING_VALUE_SIZE], refusal[SMS_SETTING_VALUE_SIZE];
     char quiet[SMS_SETTING_VALUE_SIZE]; /* "21:00-08:00" */
 };
 
