@@ -39,9 +39,11 @@ struct members_change {
     enum members_change_kind kind;
     uint64_t node;
     const char *address; /* host:port. For MEMBERS_ADD and MEMBERS_MOVE. */
-    uint64_t replaces;   /* For MEMBERS_ADD: this member is removed when the node votes. 0: none. */
-    const char *who;     /* Who asked for it. Not NULL. */
-    const char *why;     /* The reason, for people. Not NULL. */
+    /* This member may have the address too. After MEMBERS_ADD it is removed when the node votes.
+     * 0: none. */
+    uint64_t replaces;
+    const char *who; /* Who asked for it. Not NULL. */
+    const char *why; /* The reason, for people. Not NULL. */
 };
 
 /* Makes the payload that follows on the present one. Cluster, epoch and all fields that this

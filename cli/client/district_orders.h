@@ -17,6 +17,7 @@
 struct district_orders {
     struct orders *orders;
     struct authority *authority; /* NULL: the directory has no ca.key. */
+    uint64_t epoch;              /* For struct orders_signer. Only setup sets it. */
     /* Of the last exchange: which endpoints have all orders, and how many these are. */
     bool has_all[ENDPOINTS_MAX];
     unsigned reached;
@@ -24,7 +25,7 @@ struct district_orders {
 
     /* Private. */
     char path[CLI_PATH_SIZE]; /* Empty: the orders are not kept. */
-    size_t saved;
+    size_t saved, saved_version;
     struct orders_signer signer;
 };
 

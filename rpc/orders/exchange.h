@@ -7,9 +7,9 @@
  *         status = order_exchange_take(&exchange, response, &err);
  *     } while (status == STATUS_OK && exchange.again);
  *
- * Then it saves the set if orders_count() has changed. If both sides have the same orders, that is
- * one small call. An exchange owns no memory, and may be dropped at any point. Several may use one
- * set at the same time.
+ * Then it saves the set if orders_version() has changed. If both sides have the same orders, that
+ * is one small call. An exchange owns no memory, and may be dropped at any point. Several may use
+ * one set at the same time.
  *
  * Threads: the set's. */
 #ifndef RPC_ORDERS_EXCHANGE_H
@@ -26,6 +26,8 @@ struct order_exchange {
     /* To send next. A portal sets request.portal after order_exchange_begin(); it stays. */
     Zhurnal__V1__ExchangeOrdersRequest request;
     bool again; /* The two sets still differ: call once more. */
+    /* A node sets it after order_exchange_begin(), because it has a lineage of its own. */
+    bool keeps_lineage;
 
     /* Private. */
     struct orders *orders;

@@ -45,6 +45,8 @@ struct order {
     uint64_t number;
     char why[ORDER_WHY_MAX + 1]; /* Text from people: escape it. */
     bool is_removal;             /* Of ORDER_REVOCATION: no portal is expected in its place. */
+    /* Of an ORDER_REVOCATION that names its epoch, and otherwise 0. machine is a node's id. */
+    uint64_t epoch, machine;
     uint8_t recipient[ORDER_RECIPIENT_SIZE];
     /* Of ORDER_SETTING. With an empty value and nothing sealed, it unsets the key. */
     const char *key, *value; /* Escape the value. */

@@ -37,8 +37,9 @@ int orders_take(struct orders *orders, struct order *order, struct error *err);
 
 /* ---- the whole set ---- */
 
-/* It changes exactly when the set does, so it also tells whether there is something to save. */
 size_t orders_count(const struct orders *orders);
+/* It grows with each new order or lineage, so it tells whether there is something to follow. */
+size_t orders_version(const struct orders *orders);
 /* position < orders_count(). The orders are sorted by id. */
 const struct order *orders_at(const struct orders *orders, size_t position);
 /* NULL: the set has no such order. */
@@ -50,10 +51,27 @@ struct bytes orders_authority_pem(const struct orders *orders);
 /* For checking an order that is not to be added. Borrowed as long as the set. */
 struct order_verifier *orders_verifier(struct orders *orders);
 
+/* ---- the holder's cluster ---- */
+
+/* It decides whether a revocation that names its epoch holds. NULL: the set knows none, and ignores
+ * all of those. Valid until the lineage changes. */
+const Zhurnal__V1__Lineage *orders_lineage(const struct orders *orders);
+/* Keeps a copy. Returns STATUS_OK or STATUS_NO_MEMORY. */
+int orders_set_lineage(struct orders *orders, const Zhurnal__V1__Lineage *lineage);
+/* The same for what a node has answered, which may be NULL. It is passed over if that node is
+ * behind. */
+int orders_hear_lineage(struct orders *orders, const Zhurnal__V1__Lineage *lineage);
+/* Whether the order is a revocation that does not hold in the holder's cluster. */
+bool orders_ignore(const struct orders *orders, const struct order *order);
+
 /* ---- what the orders say ---- */
 
-/* The revocation of this kind and name, whatever the certificate. NULL: there is none. */
+/* The revocation of this kind and name, whatever the certificate. One that names no epoch comes
+ * first. NULL: there is none, or it is ignored. */
 const struct order *orders_revocation(
+    const struct orders *orders, enum identity_kind kind, const char *name);
+/* The same, also if it is ignored. */
+const struct order *orders_any_revocation(
     const struct orders *orders, enum identity_kind kind, const char *name);
 
 static inline bool orders_revoked(const struct orders *orders, const struct identity *identity)

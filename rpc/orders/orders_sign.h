@@ -14,12 +14,18 @@ struct orders_signer {
     const struct authority *authority;
     int64_t now_ms;
     const char *why;
+    /* The revocations of machines and of their portals name this epoch. 0: they hold everywhere. */
+    uint64_t epoch;
 };
 
 /* Ends all certificates of this name for good. A node's name is its id with 16 digits. Does nothing
  * if the name is revoked already. */
 int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, const char *name,
     struct error *err);
+
+/* The same for a portal on the machine of this node. 0: that machine has no node. */
+int orders_revoke_portal(
+    const struct orders_signer *signer, const char *name, uint64_t node, struct error *err);
 
 /* Revokes a node, and the portal on its machine: the front ends portal-ID and school-ID, where ID
  * is the node's id with 16 digits, if the set has a certificate of such a name. Whoever has the
