@@ -31,6 +31,10 @@ struct cli_session {
 int session_open(struct cli_session *session, const struct context *context);
 void session_close(struct cli_session *session);
 
+/* After a command has failed: if it has met no node at the addresses of the district's directory,
+ * says that these may be old. */
+void session_advise_on_endpoints(const struct context *context);
+
 /* For the row of --max-age: arg is the struct max_age. */
 bool session_take_max_age(void *arg, const char *text);
 
