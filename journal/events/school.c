@@ -13,6 +13,7 @@
 enum {
     OFFSET_MIN = -12 * 60, /* The clocks of the world, from UTC. */
     OFFSET_MAX = 14 * 60,
+    SCHOOL_NAME_MAX = 510, /* Bytes. */
     POLICY_DAYS_MAX = 366,
     SHIFTS_MAX = 3,
 };
@@ -103,6 +104,42 @@ const struct event_row event_utc_offset_set = {
     .russian = "Часовой пояс",
     .rule = rule_utc_offset_set,
     .derive = derive_utc_offset_set,
+    .stored_in = rows_of_school,
+    .scope = event_scope_of_school,
+};
+
+/* The name stands in the headers of e-mails and in the cells of tables. */
+static bool is_school_name(const char *name)
+{
+    bool has_word = false;
+    for (size_t i = 0; name[i] != '\0'; i++) {
+        if (i == SCHOOL_NAME_MAX || (unsigned char)name[i] < ' ' || name[i] == '\x7f') {
+            return false;
+        }
+        has_word = has_word || name[i] != ' ';
+    }
+    return has_word;
+}
+
+static bool rule_school_renamed(struct judgement *j)
+{
+    return known_day(j) && known_value(j, is_school_name(j->event->school_renamed->name));
+}
+
+const struct event_row event_school_renamed = {
+    .kind = KIND(SCHOOL_RENAMED),
+    .level = LEVEL_OF_SIGNATURES,
+    .by = BY_HEAD | BY_FOUNDER,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "*",
+    .needs = "",
+    .meaning = "the school has this name from `day` on (переименование школы). The newest holds",
+    .russian = "Переименование школы",
+    .rule = rule_school_renamed,
+    .derive = derive_add,
     .stored_in = rows_of_school,
     .scope = event_scope_of_school,
 };
