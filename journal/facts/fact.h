@@ -66,6 +66,7 @@ enum fact_row_kind {
     ROW_DISOWNED = 40,  /* (person): EntriesDisowned. */
     ROW_DISOWNINGS = 41, /* (accounts_period()): the same, of the whole school. */
     ROW_AUTHORED = 42,   /* It holds no facts: see journal/authored.h. */
+    ROW_RESETS = 43,     /* It holds no facts: see clock_resets.h. */
     ROW_KINDS,
 };
 

@@ -23,6 +23,7 @@ struct journal_reader {
     struct log_reader *log; /* Opened after views, so that it holds all that facts refer to. */
     const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
     int64_t now_ms;                       /* Since 1970 UTC. It decides which rights hold today. */
+    int64_t unsure_ms;                    /* So much of it may be a jump (base/sure_time.h). */
     uint64_t file_quota;                  /* Bytes of files that the node lets a school have. */
     size_t text_max; /* Not 0: texts with more bytes are shortened. reading_fit() sets it. */
     /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.
