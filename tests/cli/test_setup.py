@@ -97,8 +97,10 @@ def equip_callers(here, district):
     count.says("an operator gets a directory", district("cert", "issue", "--operator", "duty", "--out", here / "duty"),
                0)
     count.says("  which knows the nodes", District(here / "duty")("level"), 0)
-    count.says("a name of several schools' front ends is not revoked by the way",
-               district("cert", "revoke", "frontend", "district"), 1, "--anyway")
+    for school in "12", "77":
+        district("cert", "issue", "--frontend", "idle", "--school", school, "--out", here / f"idle{school}")
+    count.says("a name that idle front ends of two schools share is revoked",
+               district("cert", "revoke", "frontend", "idle"), 0, "frontend idle is revoked")
 
 
 def change_heads(district, portal):

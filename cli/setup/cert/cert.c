@@ -429,7 +429,7 @@ const struct command cert_command = {
             "    is node, frontend, operator, auditor, founder or witness. A node takes the\n"
             "    portal of its machine with it.\n"
             "  --anyway    also a name of which no certificate is known, or that the front\n"
-            "              ends of several schools share, or a node that is still a member\n"
+            "              ends of several schools use now, or a node that is still a member\n"
             "zhurnalctl cert log-key --tls DIR [--new]\n"
             "    Gives DIR/log.key, which signs checkpoints, to all nodes that run. If the\n"
             "    cluster has never had such a key, makes it first. You may repeat it. Exit 1\n"

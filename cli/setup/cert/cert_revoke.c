@@ -1,6 +1,4 @@
 /* zhurnalctl cert revoke: ends all certificates of a name, for good. */
-#include "base/time_units.h"
-#include "base/wall_clock.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/cert/cert.h"
 
@@ -94,52 +92,27 @@ static void print_revoked(const struct order_round *round, const struct identity
     }
 }
 
-static bool share_a_school(const struct identity *a, const struct identity *b)
-{
-    for (size_t i = 0; i < a->school_count; i++) {
-        if (identity_names_school(b, a->schools[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A front end that gains a school gets a new key, and stays one holder. So certificates with a
- * school in common count as two only while both are in use. */
-static bool are_of_two_holders(
-    const struct order_round *round, const struct order *a, const struct order *b)
-{
-    const struct certificate *one = &a->certificate;
-    const struct certificate *other = &b->certificate;
-    return !identity_equal(&one->identity, &other->identity) &&
-        memcmp(one->key_sha256, other->key_sha256, SHA256_SIZE) != 0 &&
-        (!share_a_school(&one->identity, &other->identity) ||
-            (cert_use_of(round, a).is_shown && cert_use_of(round, b).is_shown));
-}
-
-static bool is_valid_for(const struct order *order, const struct identity *named)
-{
-    return order->kind == ORDER_CERTIFICATE && is_meant(&order->certificate.identity, named) &&
-        order->certificate.not_after_s > wall_clock_ms() / MS_IN_S;
-}
-
-/* The portals of several schools may have one name, with a key each. */
+/* The portals of several schools may have one name, with a key each. Only those in use count,
+ * because a script that revokes a stolen key must not be stopped by idle ones. */
 static int check_one_holder(const struct order_round *round, const struct identity *named)
 {
     const struct orders *orders = round->district.orders;
-    if (named->kind != IDENTITY_FRONTEND || orders_revoked(orders, named)) {
-        return EXIT_OK;
-    }
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        for (size_t k = 0; k < i && is_valid_for(orders_at(orders, i), named); k++) {
-            if (is_valid_for(orders_at(orders, k), named) &&
-                are_of_two_holders(round, orders_at(orders, i), orders_at(orders, k))) {
-                say("front ends of several schools use the name %s, and all of them would stop. "
-                    "Give the others certificates of other names first, and then add --anyway. "
-                    "Nothing was revoked",
-                    named->name);
-                return EXIT_REFUSED;
-            }
+    const struct certificate *first = NULL;
+    for (size_t i = 0; named->kind == IDENTITY_FRONTEND && i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        const struct certificate *certificate = &order->certificate;
+        if (order->kind != ORDER_CERTIFICATE || !is_meant(&certificate->identity, named) ||
+            !cert_use_of(round, order).is_shown) {
+            continue;
+        }
+        first = first != NULL ? first : certificate;
+        if (!identity_equal(&first->identity, &certificate->identity) &&
+            memcmp(first->key_sha256, certificate->key_sha256, SHA256_SIZE) != 0) {
+            say("front ends of several schools use the name %s, and all of them would stop. Give "
+                "the others certificates of other names first, or add --anyway. Nothing was "
+                "revoked",
+                named->name);
+            return EXIT_REFUSED;
         }
     }
     return EXIT_OK;
