@@ -100,18 +100,24 @@ static void add_words(struct dictionary *dictionary, const char *text, enum spel
     }
 }
 
+static bool is_guessed(const char *password, enum spelling spelling, struct dictionary *dictionary)
+{
+    struct spelled spelled = {0};
+    while (*password != '\0') {
+        spell_character(&spelled, next_character(&password), spelling);
+    }
+    const bool is_weak = ZxcvbnMatch(spelled.text, dictionary->list, NULL) < WEAK_PASSWORD_BITS;
+    explicit_bzero(&spelled, sizeof spelled);
+    return is_weak;
+}
+
 bool password_is_weak(const char *password, const char *const *known, size_t count)
 {
     struct dictionary dictionary = {0};
-    struct spelled keys = {0};
     for (size_t i = 0; i <= count; i++) {
         add_words(&dictionary, i < count ? known[i] : SCHOOL_WORDS, BY_KEYS);
         add_words(&dictionary, i < count ? known[i] : SCHOOL_WORDS, BY_SOUND);
     }
-    while (*password != '\0') {
-        spell_character(&keys, next_character(&password), BY_KEYS);
-    }
-    const bool is_weak = ZxcvbnMatch(keys.text, dictionary.list, NULL) < WEAK_PASSWORD_BITS;
-    explicit_bzero(&keys, sizeof keys);
-    return is_weak;
+    return is_guessed(password, BY_KEYS, &dictionary) ||
+        is_guessed(password, BY_SOUND, &dictionary);
 }

@@ -18,7 +18,8 @@ static void the_portal_notices_what_a_pupil_would_try(void **state)
     static const char *const weak[] = {"1111111111", "1234567890", "qwertyuiop", "йцукенгшщз",
         "ЙЦУКЕНГШЩЗХЪ", "фывапролджэ", "password123", "учитель2026", "Учитель2026!", "exbntkm2026",
         "uchitel2026", "парольпароль", "Хизриева1985", "ПатиматГаджиевна", "patimat1985",
-        "khizrieva123", "чиркейская2", "ӀӀӀӀӀӀӀӀӀӀӀӀ", "школа12345"};
+        "khizrieva123", "чиркейская2", "ӀӀӀӀӀӀӀӀӀӀӀӀ", "школа12345", "Natasha1985", "наташа1985",
+        "Екатерина1980", "Александр2012", "владимирович"};
     (void)state;
     for (size_t i = 0; i < sizeof weak / sizeof *weak; i++) {
         if (!is_weak(weak[i])) {
