@@ -35,6 +35,7 @@ struct usage {
     uint64_t id; /* Of the mailbox. 0: there is none. */
     struct tally own, others[OTHERS_MAX];
     int64_t blocked_until_ms;
+    int64_t blocked_at_ms; /* When this portal learned of that. */
     uint64_t reserved;
     bool is_confirmed;        /* The reserved ones may be sent. */
     uint64_t reserved_number; /* Of the first report that has them. */
@@ -115,8 +116,25 @@ static bool is_block(int64_t until_ms, int64_t now_ms)
     return until_ms > now_ms && until_ms - now_ms <= MAILBOX_BLOCK_MAX_MS + MS_IN_HOUR;
 }
 
+static void set_block(struct usage *u, int64_t until_ms, int64_t now_ms)
+{
+    u->blocked_until_ms = until_ms;
+    u->blocked_at_ms = now_ms;
+    note_news(u);
+}
+
+/* A block that began at a time which was taken back begins now. Small steps back do not count,
+ * because threads read the clock before they get the mutex. */
+static void follow_clock(struct usage *u, int64_t now_ms)
+{
+    if (u->blocked_until_ms != 0 && u->blocked_at_ms - now_ms > MS_IN_MINUTE) {
+        set_block(u, now_ms + u->blocked_until_ms - u->blocked_at_ms, now_ms);
+    }
+}
+
 static void end_what_is_over(struct usage *u, int64_t now_ms)
 {
+    follow_clock(u, now_ms);
     if (u->reserved != 0 && u->is_confirmed && !is_within(u->asked_ms, UNUSED_MS, now_ms)) {
         u->reserved = 0;
         note_news(u);
@@ -249,8 +267,7 @@ static void read_report(struct mailbox *m, const Zhurnal__V1__MailboxReport *rep
     }
     if (report->blocked_settings == m->settings && is_block(report->blocked_until_ms, now_ms) &&
         report->blocked_until_ms > m->usage.blocked_until_ms) {
-        m->usage.blocked_until_ms = report->blocked_until_ms;
-        note_news(&m->usage);
+        set_block(&m->usage, report->blocked_until_ms, now_ms);
     }
 }
 
@@ -342,9 +359,9 @@ void mailbox_confirm(struct mailbox *m, uint64_t number, int64_t now_ms)
 void mailbox_block(struct mailbox *m, int64_t for_ms, int64_t now_ms)
 {
     uv_mutex_lock(&m->mutex);
+    follow_clock(&m->usage, now_ms);
     if (m->usage.blocked_until_ms < now_ms + for_ms) {
-        m->usage.blocked_until_ms = now_ms + for_ms;
-        note_news(&m->usage);
+        set_block(&m->usage, now_ms + for_ms, now_ms);
         save(m, now_ms);
     }
     uv_mutex_unlock(&m->mutex);

@@ -168,6 +168,15 @@ static void a_block_by_a_wrong_clock_stops_nobody_else(void **state)
     assert_int_equal(mailbox_take(senders[1].mailbox, MAILBOX_CODE, now_ms), MAILBOX_OPEN);
 }
 
+static void a_block_keeps_its_length_when_the_clock_is_set_back(void **state)
+{
+    struct mailbox *mailbox = senders[0].mailbox;
+    (void)state;
+    mailbox_block(mailbox, MAILBOX_PERIOD_MS, now_ms + MS_IN_DAY);
+    assert_int_equal(mailbox_take(mailbox, MAILBOX_CODE, now_ms), MAILBOX_BLOCKED);
+    assert_int_equal(mailbox_take(mailbox, MAILBOX_CODE, now_ms + MAILBOX_PERIOD_MS), MAILBOX_OPEN);
+}
+
 static void only_an_answer_about_the_sender_is_a_block(void **state)
 {
     (void)state;
@@ -190,6 +199,7 @@ int main(void)
         TEST_WITH_FIXTURE(no_24_hours_have_more_than_the_limit),
         TEST_WITH_FIXTURE(all_portals_wait_out_a_block_also_after_a_restart),
         TEST_WITH_FIXTURE(a_block_by_a_wrong_clock_stops_nobody_else),
+        TEST_WITH_FIXTURE(a_block_keeps_its_length_when_the_clock_is_set_back),
         cmocka_unit_test(only_an_answer_about_the_sender_is_a_block),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
