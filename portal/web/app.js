@@ -205,8 +205,10 @@ async function show() {
 				fill(main, ownPassword(enter));
 				return;
 			}
-			if (session.person) await begin(session);
-			else if (mine === turn) signIn();
+			if (session.person) {
+				await begin(session);
+				tellPush('followBrowser');
+			} else if (mine === turn) signIn();
 		} catch (error) {
 			if (mine === turn) broken(error);
 		}

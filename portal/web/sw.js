@@ -83,14 +83,15 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 });
 
 /**
- * Browsers end a subscription whose push shows nothing, so at night it only has no sound. It replaces the notification before it.
+ * Browsers end a subscription whose push shows nothing, so at night it only has no sound. It replaces the notification before it,
+ * and would do so without a sound unless it has `renotify`.
  * @param {any} event
  */
 function showPush(event) {
 	const title = event.data?.text() || 'В дневнике есть новое',
 		hour = new Date().getHours(),
 		silent = hour >= 21 || hour < 7;
-	return worker.registration.showNotification(title, {tag: SCOPE, lang: 'ru', silent, icon: `${SCOPE}${FOLDER}icons/192.png`});
+	return worker.registration.showNotification(title, {tag: SCOPE, renotify: !silent, lang: 'ru', silent, icon: `${SCOPE}${FOLDER}icons/192.png`});
 }
 
 /** The browser lists the windows of all schools. The app of this one changes its screen, and is not loaded anew. */

@@ -9,7 +9,7 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 
 /** Chromium would subscribe at Google's service. So the page gets the endpoint of the test's own. */
 function replacePushService({endpoint, keys: own}) {
-	const subscription = {toJSON: () => ({endpoint, keys: own}), unsubscribe: async () => localStorage.removeItem('subscribed to')};
+	const subscription = {toJSON: () => ({endpoint: endpoint + (localStorage.renewed ?? ''), keys: own}), unsubscribe: async () => localStorage.removeItem('subscribed to')};
 	PushManager.prototype.getSubscription = async () => (localStorage['subscribed to'] ? subscription : null);
 	PushManager.prototype.subscribe = async ({applicationServerKey}) => {
 		localStorage['subscribed to'] = applicationServerKey;
@@ -56,12 +56,12 @@ function replacePushService({endpoint, keys: own}) {
 			self.hasShown = false;
 			registration.showNotification = async (...given) => {
 				await Object.getPrototypeOf(registration).showNotification.apply(registration, given);
-				self.hasShown = true;
+				self.hasShown = given[1].renotify !== given[1].silent;
 			};
 		});
 		await devtools.send('ServiceWorker.enable');
 		await devtools.send('ServiceWorker.deliverPushMessage', {origin: new URL(school.address).origin, registrationId: (await known).registrationId, data});
-		await until(() => worker.evaluate(() => self.hasShown), 'the worker to show the push');
+		await until(() => worker.evaluate(() => self.hasShown), 'the worker to show the push, by day with a sound');
 		return until(async () => {
 			const titles = await parent.evaluate(async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(one => one.title));
 			return titles.includes(title) && titles;
@@ -117,6 +117,24 @@ function replacePushService({endpoint, keys: own}) {
 				await parent.waitForURL(`${school.address}#/home`);
 				await until(() => worker.evaluate(async () => !(await self.registration.getNotifications()).length), 'the notification to close');
 				await deliver('', 'В дневнике есть новое');
+			}
+		],
+		[
+			'the app subscribes again when the browser has replaced or dropped its subscription',
+			async () => {
+				needs('the browser is asked only');
+				const [{topics}] = await devices();
+				await school.go(parent, 'home');
+				for (const how of ['replaced', 'dropped']) {
+					await parent.evaluate(what => {
+						localStorage.renewed = what;
+						if (what === 'dropped') localStorage.removeItem('subscribed to');
+					}, how);
+					await school.reload(parent);
+					await until(async () => (await devices())[0].address.includes(how), 'the new address');
+					const chosen = (await devices()).map(device => device.topics);
+					assert.deepEqual(chosen, [topics]);
+				}
 			}
 		],
 		[

@@ -7,11 +7,12 @@ import {alert, attempt} from '../lib/form.js';
 import {storeName} from '../lib/place.js';
 
 /** @typedef {{address: string, code: string, device: number}} Device */
-/** @typedef {Device & {topics: string[], digestTopics: string[], digestHour: number, isOfSession: boolean}} Subscription */
+/** @typedef {{topics: string[], digestTopics: string[], digestHour: number}} Wishes */
+/** @typedef {Device & Wishes & {isOfSession: boolean}} Subscription */
 /** @typedef {{key: string, devices: Subscription[], nextDevice: number}} Pushes As GET /api/notices has them. */
 
 export const PUSH = 'NOTICE_CHANNEL_PUSH';
-// By this app.js knows whether a sign-in concerns this module.
+// By this app.js knows whether a sign-in concerns this module. It holds what remember() has noted.
 const MARK = storeName('push');
 
 const manager = async () => {
@@ -32,19 +33,53 @@ export async function unsubscribe() {
 }
 
 /**
+ * The journal ends a subscription that the push service knows no more. So this device notes what the person has chosen.
+ * @param {Wishes & {address: string}} subscription
+ */
+export function remember({address, topics, digestTopics, digestHour}) {
+	localStorage[MARK] = JSON.stringify({person: me.person, address, topics, digestTopics, digestHour});
+}
+
+/** @param {Device & Wishes} subscription */
+function record({address, device, topics, digestTopics, digestHour, code}) {
+	const role = ['ROLE_GUARDIAN', 'ROLE_PUPIL'].find(family => /** @type {string[]} */ (me.roles).includes(family)),
+		addressPart = about(me.person, address, 'BASIS_CONSENT');
+	if (role) append({role, what: 'Уведомления', events: [{subscriptionSet: {channel: PUSH, device, topics, digestTopics, digestHour, code, addressPart}}]});
+}
+
+/**
+ * Subscribes again if the browser has replaced or dropped this person's subscription.
+ * @param {Pushes} pushes
+ * @param {PushSubscription | null | void} present
+ * @returns {Promise<Subscription | undefined>}
+ */
+async function renew({key, devices, nextDevice}, present) {
+	const before = JSON.parse(localStorage[MARK] ?? '{}');
+	if (before.person !== me.person || Notification.permission !== 'granted' || (present && addressOf(present) === before.address)) return undefined;
+	const subscription = present || (await (await manager())?.subscribe({userVisibleOnly: true, applicationServerKey: key}));
+	if (!subscription) return undefined;
+	const address = addressOf(subscription),
+		{code} = await send('notices/push', {address});
+	return {...before, channel: PUSH, device: nextDevice, ...devices.find(old => old.address === before.address), address, code, isOfSession: false};
+}
+
+/**
  * The subscription of this browser. One of a session that has run out moves to the present session, to end with it.
  * @param {Pushes} pushes
  */
-export async function ownSubscription({devices}) {
-	const subscription = await ofBrowser().catch(() => {}),
-		own = subscription ? devices.find(({address}) => address === addressOf(subscription)) : undefined,
-		role = ['ROLE_GUARDIAN', 'ROLE_PUPIL'].find(family => /** @type {string[]} */ (me.roles).includes(family));
-	if (own && !own.isOfSession && role) {
-		const {device, topics, digestTopics, digestHour, code} = own,
-			addressPart = about(me.person, own.address, 'BASIS_CONSENT');
-		append({role, what: 'Уведомления', events: [{subscriptionSet: {channel: PUSH, device, topics, digestTopics, digestHour, code, addressPart}}]});
-	}
+export async function ownSubscription(pushes) {
+	const present = await ofBrowser().catch(() => {}),
+		listed = present ? pushes.devices.find(({address}) => address === addressOf(present)) : undefined,
+		own = listed ?? (await renew(pushes, present));
+	if (own) remember(own);
+	if (own && !own.isOfSession) record(own);
 	return own;
+}
+
+/** At the app's start. It ends nothing, because a new subscription may still wait in the queue. */
+export async function followBrowser() {
+	const {push} = await notices();
+	if (push) await ownSubscription(push);
 }
 
 /** After a sign-in. What is of another person, or has ended, must not come here any more. */

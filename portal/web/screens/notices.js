@@ -5,7 +5,7 @@ import {about, record} from '../lib/store.js';
 import {isStaying, me} from '../lib/me.js';
 import {alert, attempt, form} from '../lib/form.js';
 import {children} from '../lib/family.js';
-import {PUSH, deviceBox, ownSubscription} from '../diary/push.js';
+import {PUSH, deviceBox, ownSubscription, remember} from '../diary/push.js';
 
 /** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
 /** @typedef {{address: string, code: string, device?: number, beforeCode?: boolean, restsUntilDay?: number}} Address */
@@ -84,6 +84,7 @@ function subscriptionSet({channel, topics, digestTopics}, {address, code, device
 	if (!topics.length && !digestTopics.length)
 		throw Error(`Выберите, о чём сообщать. Чтобы не получать ничего, нажмите «${device ? 'Выключить' : 'Отписаться'}».`);
 	const digest = digestTopics.length > 0 && {digestTopics, digestHour: hour};
+	if (device) remember({address, topics, digestTopics, digestHour: digest ? hour : 0});
 	return {subscriptionSet: {channel, device, topics, ...digest, addressPart: about(me.person, address, 'BASIS_CONSENT'), code}};
 }
 
@@ -275,7 +276,7 @@ function hourSection(ways, digest) {
 /** @param {HTMLElement} root */
 export default async function screen(root) {
 	const {channels, subscriptions: ofAddresses, push, smsQuiet} = await notices(),
-		subscriptions = [...ofAddresses, push && (await ownSubscription(push))].filter(Boolean),
+		subscriptions = [...ofAddresses, push && (await ownSubscription(push).catch(() => {}))].filter(Boolean),
 		digest = {hour: subscriptions.find(s => s.digestHour)?.digestHour || USUAL_HOUR};
 	/** @type {Way[]} */
 	const ways = [PUSH, EMAIL, SMS]
