@@ -59,9 +59,10 @@ static void on_sent(uv_work_t *work, int status)
     (void)status; /* Nobody cancels the work. */
     if (sending->answer.outcome != COURIER_SENT) {
         (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": a code was not sent by %s: %s (answer %u)\n",
+            "zhurnal-portal: school %" PRIu64 ": a code was not sent by %s: %s (answer %u)%s%s\n",
             sending->config.school, courier_channel_name(sending->message.channel),
-            sending->answer.reason, sending->answer.code);
+            sending->answer.reason, sending->answer.code,
+            sending->answer.service[0] != '\0' ? ": " : "", sending->answer.service);
     }
     shared->sendings--;
     end(sending);

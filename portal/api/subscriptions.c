@@ -166,9 +166,9 @@ static void on_sent(void *arg, const struct courier_answer *answer)
     if (answer->outcome == COURIER_SENT) {
         answer_json(request, json_object());
     } else {
-        answer_code(request,
-            answer->outcome == COURIER_DOWN ? GRPC_UNAVAILABLE : GRPC_INVALID_ARGUMENT,
-            answer->russian);
+        const bool is_away = answer->outcome == COURIER_FAILED || answer->outcome == COURIER_DOWN ||
+            answer->outcome == COURIER_HELD;
+        answer_code(request, is_away ? GRPC_UNAVAILABLE : GRPC_INVALID_ARGUMENT, answer->russian);
     }
 }
 

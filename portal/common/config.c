@@ -118,6 +118,7 @@ const struct config_key portal_config_keys[] = {
     {"notices", "sms_success", CONFIG_TEXT, FIELD(of_sms.success)},
     {"notices", "sms_wrong_number", CONFIG_TEXT, FIELD(of_sms.wrong_number)},
     {"notices", "sms_account_fault", CONFIG_TEXT, FIELD(of_sms.account_fault)},
+    {"notices", "sms_refusal", CONFIG_TEXT, FIELD(of_sms.refusal)},
     {"notices", "sms_quiet", CONFIG_TEXT, FIELD(of_sms.quiet)},
     {"notices", "app", CONFIG_TEXT, FIELD(app), .is_secret = true},
     {"notices", "push", CONFIG_TEXT, FIELD(push)},

@@ -1,11 +1,14 @@
 #include "portal/notices/courier.h"
 
 #include "base/control_chars.h"
+#include "base/steady_clock.h"
 #include "base/time_text.h"
+#include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "portal/notices/courier_get.h"
 #include "portal/notices/courier_push.h"
 #include "portal/notices/email.h"
+#include "portal/notices/sms_answer.h"
 
 #include <jansson.h>
 
@@ -16,11 +19,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 enum {
-    GRACE_S = 5,
+    GRACE_MS = 5000,
     CONNECT_S = 10,
     SEND_S = 60,
     WORD_SIZE = 8,
@@ -31,14 +33,15 @@ enum {
 struct courier {
     const struct portal_config *config;
     const atomic_bool *stop;
-    time_t stopped_s; /* When that was first seen; 0: not yet. */
-    CURL *curl;       /* Keeps its connections for the next message. */
+    uint64_t stopped_ms; /* When that was first seen; 0: not yet. */
+    CURL *curl;          /* Keeps its connections for the next message. */
     /* Of the conversation with a mail server. */
     char command[WORD_SIZE]; /* The last one: "RCPT". */
     char reply[REPLY_SIZE];  /* The server's last line. */
     /* What an HTTP server has answered. */
     char answer[ANSWER_SIZE];
     size_t answer_size;
+    bool has_connected;
 };
 
 void courier_library_init(void)
@@ -205,10 +208,22 @@ static int on_dialogue(CURL *curl, curl_infotype type, char *data, size_t size, 
     return 0;
 }
 
+/* The server has heard the address, so this may concern no other one. */
+static enum courier_outcome judge_refusal(const struct courier *courier, unsigned code)
+{
+    enum { CLOSING = 421, PERMANENT = 500 };
+    if (code == CLOSING) {
+        return COURIER_FAILED;
+    }
+    if (email_blames_address(courier->reply)) {
+        return COURIER_ADDRESS_BUSY;
+    }
+    return code >= PERMANENT && is(courier, "RCPT") ? COURIER_DENIED : COURIER_LATER;
+}
+
 static void judge_email(const struct courier *courier, CURLcode code, struct courier_answer *answer)
 {
     answer->code = (unsigned)strtoul(courier->reply, NULL, 10);
-    bool is_closing = answer->code == 421;
     const char *what = "the mail server does not take messages";
     answer->outcome = COURIER_DOWN;
     answer->russian = "Почтовый сервер школы сейчас не принимает письма. Попробуйте позже.";
@@ -216,25 +231,23 @@ static void judge_email(const struct courier *courier, CURLcode code, struct cou
         what = "no connection to the mail server";
     } else if (email_block_ms(courier->reply) != 0) {
         what = "the provider has blocked the mailbox, so it is left alone for a while";
-        answer->is_held = true;
+        answer->outcome = COURIER_HELD;
     } else if (code == CURLE_LOGIN_DENIED || is(courier, "AUTH")) {
         what = courier->config->login[0] != '\0'
             ? "the mail server refused the login and password of the setting mail"
             : "the mail server refused the name and password of the file netrc";
     } else if (is(courier, "MAIL")) {
         what = "the mail server refused the sender";
-    } else if (!is_closing && answer->code != 0 && email_is_wrong_address(courier->reply)) {
+    } else if (email_is_wrong_address(courier->reply)) {
         what = "the mail server refused the address";
-        answer->outcome = COURIER_REFUSED;
-        answer->is_wrong_address = true;
+        answer->outcome = COURIER_WRONG_ADDRESS;
         answer->russian = "Почтовый сервер не принял этот адрес. Проверьте его.";
-    } else if (!is_closing && (is(courier, "RCPT") || is(courier, "DATA"))) {
+    } else if (is(courier, "RCPT") || is(courier, "DATA")) {
         what = answer->code == 0 ? "the mail server fell silent at this message"
             : is(courier, "DATA")
             ? "the mail server refused the text"
             : "the mail server refused the address, or this machine or the sender";
-        answer->outcome = COURIER_LATER;
-        answer->blames_address = email_blames_address(courier->reply);
+        answer->outcome = judge_refusal(courier, answer->code);
         answer->russian =
             "Почтовый сервер не принял письмо. Проверьте адрес. Если он верный, попробуйте позже.";
     }
@@ -313,8 +326,7 @@ static void explain_hold(
     struct mailbox *mailbox, enum mailbox_state state, struct courier_answer *answer)
 {
     char until[TIME_TEXT_SIZE];
-    *answer = (struct courier_answer){.outcome = COURIER_DOWN,
-        .is_held = true,
+    *answer = (struct courier_answer){.outcome = COURIER_HELD,
         .reason = state == MAILBOX_BLOCKED ? "the provider has blocked the mailbox"
                                            : "the mailbox has reached its daily_limit",
         .russian = "Сегодня школа больше не может отправлять письма. Попробуйте завтра."};
@@ -350,7 +362,7 @@ static void hand_over_email(
     if (code != CURLE_OK) {
         judge_email(courier, code, answer);
     }
-    if (answer->is_held) {
+    if (answer->outcome == COURIER_HELD) {
         mailbox_block(mailbox, email_block_ms(courier->reply), wall_clock_ms());
     }
     /* A server that falls silent after the text may have taken it. */
@@ -385,40 +397,44 @@ static void read_provider_id(const struct courier *courier, struct courier_answe
     json_decref(object);
 }
 
-/* of_sms is NULL for an app. Providers of SMS tell most refusals in the body, with status 200. */
+uint64_t courier_asked_wait_ms(void *curl)
+{
+    curl_off_t wait_s = 0;
+    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &wait_s);
+    return wait_s > 0 ? (uint64_t)(wait_s < S_IN_DAY ? wait_s : S_IN_DAY) * MS_IN_S : 0;
+}
+
+/* Of CURLOPT_PREREQFUNCTION, which runs just before the request leaves. */
+/* NOLINTNEXTLINE(readability-non-const-parameter): libcurl sets the type. */
+static int on_connected(void *arg, char *ip, char *own_ip, int port, int own_port)
+{
+    struct courier *courier = arg;
+    (void)ip;
+    (void)own_ip;
+    (void)port;
+    (void)own_port;
+    courier->has_connected = true;
+    return CURL_PREREQFUNC_OK;
+}
+
+/* of_sms is NULL for an app. */
 static void judge_request(const struct courier *courier, const struct sms_setting *of_sms,
     CURLcode code, struct courier_answer *answer)
 {
-    enum { BAD_REQUEST = 400, GONE = 410, UNPROCESSABLE = 422, HUNDRED = 100 };
     static const struct sms_setting none;
-    const struct sms_setting *tests = of_sms != NULL ? of_sms : &none;
-    const bool is_ok = code == CURLE_OK && answer->code / HUNDRED == 2;
-    const bool is_refused =
-        answer->code == BAD_REQUEST || answer->code == GONE || answer->code == UNPROCESSABLE;
-    answer->outcome = COURIER_DOWN;
-    answer->reason = "the provider takes no messages";
-    if (answer->code == 0) {
-        answer->reason = "no connection to the provider";
-    } else if (sms_setting_answer_has(courier->answer, tests->account_fault)) {
-        answer->reason = "the provider refused the account: check its password and its money";
-    } else if (sms_setting_answer_has(courier->answer, tests->wrong_number)) {
-        answer->reason = "the provider refused the number";
-        answer->outcome = COURIER_REFUSED;
-        answer->is_wrong_address = true;
-    } else if (is_ok &&
-        (tests->success[0] == '\0' || sms_setting_answer_has(courier->answer, tests->success))) {
-        *answer = (struct courier_answer){.outcome = COURIER_SENT, .code = answer->code};
+    const struct sms_answer heard = {.was_asked = courier->has_connected,
+        .is_whole = code == CURLE_OK,
+        .status = answer->code,
+        .body = courier->answer};
+    const struct sms_meaning meaning = sms_answer_read(of_sms != NULL ? of_sms : &none, &heard);
+    answer->outcome = meaning.outcome;
+    answer->reason = meaning.reason;
+    if (answer->outcome == COURIER_SENT) {
         read_provider_id(courier, answer);
         return;
-    } else if (is_ok || is_refused) {
-        /* A wrong template gets 400 for every message, and can be mended. */
-        answer->reason = is_ok
-            ? "the provider refused the message, or sms_success does not fit its answer"
-            : "the provider refused the message";
-        answer->outcome = is_ok || tests->request[0] != '\0' ? COURIER_LATER : COURIER_REFUSED;
-        answer->may_be_sent = is_ok;
     }
-    answer->russian = answer->outcome == COURIER_REFUSED
+    answer->wait_ms = courier_asked_wait_ms(courier->curl);
+    answer->russian = answer->outcome == COURIER_REFUSED || answer->outcome == COURIER_WRONG_ADDRESS
         ? "Такой номер не принят. Проверьте его."
         : "Сообщения сейчас не отправляются. Попробуйте позже.";
     if (answer->code != 0) {
@@ -459,6 +475,8 @@ static CURLcode send_request(
         curl_easy_setopt(courier->curl, CURLOPT_POSTFIELDS, text);
     }
     curl_easy_setopt(courier->curl, CURLOPT_CURLU, url);
+    curl_easy_setopt(courier->curl, CURLOPT_PREREQFUNCTION, on_connected);
+    curl_easy_setopt(courier->curl, CURLOPT_PREREQDATA, courier);
     curl_easy_setopt(courier->curl, CURLOPT_WRITEFUNCTION, on_answer);
     curl_easy_setopt(courier->curl, CURLOPT_WRITEDATA, courier);
     const CURLcode code = is_made ? curl_easy_perform(courier->curl) : CURLE_OUT_OF_MEMORY;
@@ -480,6 +498,7 @@ static void hand_over_request(
     const enum sms_format format = of_sms != NULL && of_sms->request[0] != '\0'
         ? sms_setting_write_request(of_sms, &values, &text)
         : write_own_request(message, &text);
+    courier->has_connected = false;
     courier->answer_size = 0;
     courier->answer[0] = '\0';
     if (format != SMS_FORMATS) {
@@ -516,10 +535,10 @@ static int on_progress(
     if (courier->stop == NULL || !atomic_load(courier->stop)) {
         return 0;
     }
-    if (courier->stopped_s == 0) {
-        courier->stopped_s = time(NULL);
+    if (courier->stopped_ms == 0) {
+        courier->stopped_ms = steady_clock_ms();
     }
-    if (time(NULL) - courier->stopped_s < GRACE_S) {
+    if (steady_clock_ms() - courier->stopped_ms < GRACE_MS) {
         return 0;
     }
     stop_listening(courier);

@@ -18,6 +18,8 @@ enum {
     COURIER_ID_SIZE = 33, /* 16 bytes in hex, with the NUL. */
     COURIER_SENTENCE_SIZE = 400,
     COURIER_PROVIDER_ID_SIZE = 64,
+    COURIER_SERVICE_SIZE = 160,
+    COURIER_AT_ONCE_MAX = 8, /* So many notices of a school may be under way to one server. */
 };
 
 /* As in zhurnal.v1.NoticeChannel. */
@@ -42,28 +44,32 @@ struct courier_message {
     bool only_connects;       /* Of e-mails alone: it tries the server, and sends nothing. */
 };
 
+/* Whom an answer blames, on any channel. pacing.c alone says what follows from that. */
 enum courier_outcome {
     COURIER_SENT,
-    COURIER_REFUSED, /* This message is never taken. */
-    COURIER_LATER,   /* This message is not taken now. The fault may be its own, or the server's. */
-    COURIER_DOWN,    /* No message is taken now: no connection, a wrong password, a wrong sender. */
+    COURIER_WRONG_ADDRESS, /* The address does not exist. */
+    COURIER_REFUSED,       /* The district's own gateway never takes this message. */
+    COURIER_ADDRESS_BUSY,  /* The address takes nothing now: a full mailbox. */
+    COURIER_DENIED,        /* It blames the address, as a server with wrong settings would too. */
+    COURIER_LATER,         /* Nothing was sent, and nobody is blamed. */
+    COURIER_UNCLEAR,       /* The SMS may have gone out. */
+    COURIER_FAILED,        /* The server fails, though perhaps only for some addresses. */
+    COURIER_DOWN,          /* No address can be the cause: no connection, a wrong password. */
+    COURIER_HELD,          /* The sender's mailbox is blocked or at its limit. */
+    COURIER_OUTCOMES
 };
 
 struct courier_answer {
     enum courier_outcome outcome;
-    bool is_wrong_address; /* With COURIER_REFUSED: no other message would be taken there. */
-    /* With COURIER_LATER: the server itself is well, as with a full mailbox. */
-    bool blames_address;
-    /* With COURIER_LATER: the answer passed none of the tests, so the SMS may have gone out. */
-    bool may_be_sent;
-    /* With COURIER_DOWN: the mailbox is blocked or at its limit, and knows for how long. */
-    bool is_held;
-    unsigned code; /* The server's last answer: 550. 0: there was none. */
+    uint64_t wait_ms; /* The pause that the server asks for. */
+    unsigned code;    /* The server's last answer: 550. 0: there was none. */
     char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
     /* What went wrong, for whoever tests. May quote the address, so it is never logged. */
     char sentence[COURIER_SENTENCE_SIZE];
     const char *reason; /* Of a failure, for the log: it quotes nothing. Otherwise NULL. */
     const char *russian;
+    /* Of a push that failed: "web.push.apple.com (answer 403: BadJwtToken)". It names no device. */
+    char service[COURIER_SERVICE_SIZE];
 };
 
 struct courier;
@@ -84,6 +90,9 @@ const char *courier_channel_name(enum courier_channel channel);
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
 /* Whether it looks like an address of the channel: parent@example.org, +79281234567. */
 bool courier_address_is_valid(enum courier_channel channel, const char *address);
+
+/* The header Retry-After of the answer that this handle of libcurl has got, but at most a day. */
+uint64_t courier_asked_wait_ms(void *curl);
 
 void courier_send(
     struct courier *courier, const struct courier_message *message, struct courier_answer *answer);

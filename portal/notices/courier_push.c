@@ -1,9 +1,9 @@
 #include "portal/notices/courier_push.h"
 
-#include "base/steady_clock.h"
-#include "base/time_units.h"
 #include "base/uuid.h"
 #include "portal/notices/courier_get.h"
+
+#include <jansson.h>
 
 #include <assert.h>
 #include <curl/curl.h>
@@ -15,6 +15,8 @@
 enum {
     SEND_MS = 10000,
     ANSWER_MAX = 16 << 10,
+    ANSWER_KEPT = 511,
+    REASON_SIZE = 100,
     /* RFC 8292 allows a day. Apple asks for no more than one new token in an hour. */
     TOKEN_LIFE_S = 12 * 60 * 60,
     TOKEN_USE_S = 2 * 60 * 60,
@@ -25,12 +27,12 @@ enum {
 static const char MAILTO[] = "mailto:";
 
 struct transfer {
-    uint64_t number; /* 0: the place is free. */
-    CURL *curl;
+    CURL *curl; /* NULL: the place is free. */
     struct curl_slist *headers;
     struct push_address address;
     struct push_body body;
     size_t received;
+    char answer[ANSWER_KEPT + 1];
     bool is_private; /* The host's name has resolved to such an address. */
 };
 
@@ -44,7 +46,6 @@ struct courier_push {
     CURLM *multi; /* Keeps the connections for the next pushes. */
     uint8_t key[PUSH_SECRET_SIZE];
     char contact[sizeof MAILTO + MAIL_ADDRESS_SIZE];
-    uint64_t count;
     struct transfer transfers[COURIER_PUSHES_MAX];
     struct token tokens[TOKENS_MAX];
 };
@@ -126,11 +127,13 @@ static curl_socket_t on_socket(void *arg, curlsocktype purpose, struct curl_sock
     return socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol);
 }
 
-/* NOLINTNEXTLINE(readability-non-const-parameter): libcurl sets the type. */
 static size_t on_answer(char *data, size_t one, size_t count, void *arg)
 {
     struct transfer *transfer = arg;
-    (void)data;
+    if (transfer->received < ANSWER_KEPT) {
+        const size_t room = ANSWER_KEPT - transfer->received;
+        memcpy(transfer->answer + transfer->received, data, count < room ? count : room);
+    }
     transfer->received += one * count;
     return transfer->received <= ANSWER_MAX ? one * count : 0;
 }
@@ -163,18 +166,14 @@ static void release(struct courier_push *courier, struct transfer *transfer)
     *transfer = (struct transfer){0};
 }
 
-uint64_t courier_push_begin(
-    struct courier_push *courier, const struct push_address *address, const char *text)
+bool courier_push_begin(struct courier_push *courier, size_t place,
+    const struct push_address *address, const char *text)
 {
     struct push_once once;
-    struct transfer *transfer = courier->transfers;
-    assert(courier_push_has_room(courier, address->endpoint));
+    assert(place < COURIER_PUSHES_MAX && courier->transfers[place].curl == NULL);
 
-    while (transfer->number != 0) {
-        transfer++;
-    }
-    *transfer = (struct transfer){
-        .number = ++courier->count, .address = *address, .curl = curl_easy_init()};
+    struct transfer *transfer = &courier->transfers[place];
+    *transfer = (struct transfer){.address = *address, .curl = curl_easy_init()};
     random_bytes(&once, sizeof once);
     const char *token = token_for(courier, address->origin);
     if (transfer->curl == NULL || token == NULL || !add_headers(transfer, token) ||
@@ -184,32 +183,73 @@ uint64_t courier_push_begin(
         release(courier, transfer);
     }
     explicit_bzero(&once, sizeof once);
-    return transfer->number;
+    return transfer->curl != NULL;
 }
 
-static void judge(const struct transfer *transfer, CURLcode result, struct courier_pushed *pushed)
+/* ---- its answer ---- */
+
+static const char TRY_LATER[] =
+    "Служба уведомлений этого браузера сейчас не принимает сообщения. Попробуйте позже.";
+
+/* Apple gives a "reason", Mozilla a "message", and Google plain text. That may quote the endpoint,
+ * which names a device. So the reason ends before the first word that has other signs than letters.
+ */
+static void read_reason(const char *body, char reason[REASON_SIZE])
 {
-    enum { OK = 200, MOVED = 300, NOT_FOUND = 404, GONE = 410, TOO_MANY = 429, BROKEN = 500 };
+    static const char signs[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ ,.'";
+    json_t *object = json_loads(body, 0, NULL);
+    const char *text = json_string_value(json_object_get(object, "reason"));
+    text = text != NULL ? text : json_string_value(json_object_get(object, "message"));
+    text = text != NULL ? text : body;
+    size_t size = strspn(text, signs);
+    while (size > 0 && (size >= REASON_SIZE || strchr(" \r\n", text[size]) == NULL)) {
+        size--;
+    }
+    (void)snprintf(reason, REASON_SIZE, "%.*s", (int)size, text);
+    json_decref(object);
+}
+
+/* It is never COURIER_DOWN, because a service has many hosts. */
+static enum courier_outcome outcome_of(long code, const char *body)
+{
+    enum { OK = 200, MOVED = 300, NOT_FOUND = 404, GONE = 410 };
+    if (code >= OK && code < MOVED) {
+        return COURIER_SENT;
+    }
+    if (code == NOT_FOUND || code == GONE) {
+        return COURIER_WRONG_ADDRESS;
+    }
+    /* In these words Apple and Google say that the device has subscribed with another key. */
+    return strstr(body, "VapidPkHashMismatch") != NULL || strstr(body, "do not correspond") != NULL
+        ? COURIER_DENIED
+        : COURIER_FAILED;
+}
+
+static void judge(const struct transfer *transfer, CURLcode result, struct courier_answer *answer)
+{
+    const char *host = strrchr(transfer->address.origin, '/') + 1;
+    char reason[REASON_SIZE];
     long code = 0;
-    curl_off_t wait_s = 0;
     (void)curl_easy_getinfo(transfer->curl, CURLINFO_RESPONSE_CODE, &code);
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_RETRY_AFTER, &wait_s);
-    *pushed = (struct courier_pushed){.number = transfer->number,
-        .outcome = code < OK || code == TOO_MANY || code >= BROKEN ? COURIER_LATER
-            : code < MOVED                                         ? COURIER_SENT
-                                                                   : COURIER_REFUSED,
-        .code = (unsigned)code,
-        .is_gone = code == NOT_FOUND || code == GONE,
-        .failure = "the service refused it"};
-    if (wait_s > 0) {
-        pushed->wait_ms =
-            (uint64_t)(wait_s < COURIER_PUSH_TTL_S ? wait_s : COURIER_PUSH_TTL_S) * MS_IN_S;
+    *answer = (struct courier_answer){
+        .outcome = outcome_of(code, transfer->answer), .code = (unsigned)code};
+    if (answer->outcome == COURIER_SENT) {
+        return;
     }
+    answer->wait_ms = courier_asked_wait_ms(transfer->curl);
+    answer->russian = answer->outcome == COURIER_FAILED
+        ? TRY_LATER
+        : "Служба уведомлений не знает это устройство. Выключите уведомления и включите их снова.";
     if (code == 0) {
-        pushed->failure = transfer->is_private ? "its name leads to a private address"
-                                               : curl_easy_strerror(result);
+        answer->reason = transfer->is_private ? "its name leads to a private address"
+                                              : curl_easy_strerror(result);
+        (void)snprintf(answer->service, sizeof answer->service, "%.38s (%s)", host, answer->reason);
+    } else {
+        read_reason(transfer->answer, reason);
+        answer->reason = "the service refused it";
+        (void)snprintf(answer->service, sizeof answer->service, "%.38s (answer %u%s%s)", host,
+            answer->code, reason[0] != '\0' ? ": " : "", reason);
     }
-    memcpy(pushed->origin, transfer->address.origin, sizeof pushed->origin);
 }
 
 /* ---- all that are under way ---- */
@@ -242,72 +282,45 @@ void courier_push_close(struct courier_push *courier)
     free(courier);
 }
 
-bool courier_push_is_busy(const struct courier_push *courier)
+bool courier_push_step(struct courier_push *courier, size_t *place, struct courier_answer *answer)
 {
-    bool is_busy = false;
-    for (size_t i = 0; i < COURIER_PUSHES_MAX; i++) {
-        is_busy |= courier->transfers[i].number != 0;
-    }
-    return is_busy;
-}
-
-bool courier_push_has_room(const struct courier_push *courier, const char *endpoint)
-{
-    const size_t size = strcspn(endpoint, " ");
-    unsigned all = 0, of_service = 0;
-    for (size_t i = 0; i < COURIER_PUSHES_MAX; i++) {
-        const struct push_address *other = &courier->transfers[i].address;
-        if (courier->transfers[i].number == 0) {
-            continue;
-        }
-        if (strlen(other->endpoint) == size && memcmp(other->endpoint, endpoint, size) == 0) {
-            return false;
-        }
-        all++;
-        of_service += strncmp(other->origin, endpoint, strlen(other->origin)) == 0;
-    }
-    return all < COURIER_PUSHES_MAX && of_service < COURIER_PUSHES_OF_SERVICE_MAX;
-}
-
-bool courier_push_wait(struct courier_push *courier, unsigned ms, struct courier_pushed *pushed)
-{
-    const uint64_t until_ms = steady_clock_ms() + ms;
     int count;
-    for (;;) {
-        (void)curl_multi_perform(courier->multi, &count);
-        const CURLMsg *done = curl_multi_info_read(courier->multi, &count);
-        for (size_t i = 0; done != NULL && i < COURIER_PUSHES_MAX; i++) {
-            if (courier->transfers[i].curl == done->easy_handle) {
-                judge(&courier->transfers[i], done->data.result, pushed);
-                release(courier, &courier->transfers[i]);
-                return true;
-            }
+    (void)curl_multi_perform(courier->multi, &count);
+    const CURLMsg *done = curl_multi_info_read(courier->multi, &count);
+    for (size_t i = 0; done != NULL && i < COURIER_PUSHES_MAX; i++) {
+        if (courier->transfers[i].curl == done->easy_handle) {
+            judge(&courier->transfers[i], done->data.result, answer);
+            release(courier, &courier->transfers[i]);
+            *place = i;
+            return true;
         }
-        const uint64_t now_ms = steady_clock_ms();
-        if (now_ms >= until_ms) {
-            return false;
-        }
-        (void)curl_multi_poll(courier->multi, NULL, 0, (int)(until_ms - now_ms), NULL);
     }
+    return false;
+}
+
+void courier_push_sleep(struct courier_push *courier, unsigned ms)
+{
+    (void)curl_multi_poll(courier->multi, NULL, 0, (int)ms, NULL);
+}
+
+void courier_push_wake(struct courier_push *courier)
+{
+    (void)curl_multi_wakeup(courier->multi);
 }
 
 void courier_push_send(const struct portal_config *config, const uint8_t key[PUSH_SECRET_SIZE],
     const struct courier_message *message, struct courier_answer *answer)
 {
     struct push_address address;
-    struct courier_pushed pushed = {.outcome = COURIER_LATER, .failure = "it could not be begun"};
+    size_t place = 0;
     struct courier_push *courier = courier_push_open(config, key);
+    *answer = (struct courier_answer){
+        .outcome = COURIER_FAILED, .reason = "it could not be begun", .russian = TRY_LATER};
     if (courier != NULL && push_address_read(&address, message->address, config->push_hosts) &&
-        courier_push_begin(courier, &address, message->text) != 0) {
-        (void)courier_push_wait(courier, 2 * SEND_MS, &pushed);
+        courier_push_begin(courier, place, &address, message->text)) {
+        while (!courier_push_step(courier, &place, answer)) { /* libcurl ends it after SEND_MS. */
+            courier_push_sleep(courier, SEND_MS);
+        }
     }
     courier_push_close(courier);
-    const bool is_down = pushed.outcome == COURIER_LATER;
-    *answer = (struct courier_answer){.outcome = is_down ? COURIER_DOWN : pushed.outcome,
-        .code = pushed.code,
-        .reason = pushed.outcome == COURIER_SENT ? NULL : pushed.failure,
-        .russian = is_down
-            ? "Служба уведомлений этого браузера сейчас недоступна. Попробуйте позже."
-            : "Служба уведомлений не знает это устройство. Выключите уведомления и "
-              "включите их снова."};
 }

@@ -24,7 +24,8 @@ static bool is_push(const struct item *item)
 
 static bool may_join(const struct item *item, const struct item *due)
 {
-    return !item->is_done && item->notice->ref->person == due->notice->ref->person &&
+    return !item->is_done && !item->is_under_way &&
+        item->notice->ref->person == due->notice->ref->person &&
         item->notice->ref->channel == due->notice->ref->channel &&
         item->notice->ref->device == due->notice->ref->device &&
         (is_push(due) ||
@@ -80,6 +81,19 @@ void message_gather(
     if (!is_push(due) && !is_in_digest(due) && !is_change(due) && !is_backlog(summary, now_ms)) {
         summary->count = 0;
         add_item(message, due);
+    }
+}
+
+void message_find(struct message *message, struct batch_list *batches, struct pacing_key key)
+{
+    struct batch *batch;
+    message->summary = (struct summary){.notices = message->notices};
+    TAILQ_FOREACH (batch, batches, next) {
+        for (size_t i = 0; i < batch->count; i++) {
+            if (batch->items[i].is_under_way && batch->items[i].key.hash == key.hash) {
+                add_item(message, &batch->items[i]);
+            }
+        }
     }
 }
 

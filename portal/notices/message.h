@@ -28,6 +28,9 @@ struct message {
 void message_gather(
     struct message *message, struct batch_list *batches, struct item *due, int64_t now_ms);
 
+/* The message that is under way to this address. */
+void message_find(struct message *message, struct batch_list *batches, struct pacing_key key);
+
 /* The id under which it goes out. It is the same each time that the same notices are sent. */
 void message_id(const struct message *message, char id[COURIER_ID_SIZE]);
 

@@ -1,10 +1,11 @@
 #include "portal/notices/notices.h"
 
+#include "base/integer.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
+#include "portal/notices/attempts.h"
 #include "portal/notices/backlog.h"
-#include "portal/notices/courier_push.h"
 #include "portal/notices/message.h"
 #include "portal/notices/pacing.h"
 #include "portal/notices/unsent.h"
@@ -18,125 +19,6 @@
 #include <time.h>
 #include <unistd.h>
 
-/* ---- pushes ---- */
-
-/* The notices that go out by Web Push. A push only says that there is news, so one notice stands
- * for all that wait for a device. Each device has its own pause after a failure, and a service that
- * is blocked holds up no other. */
-
-struct pushes {
-    struct courier_push *courier;
-    struct unsent *unsent;      /* Borrowed, */
-    struct batch_list *batches; /* as these are. */
-    uint64_t logged_ms;         /* When the log last got a failure. 0: never. */
-    unsigned unanswered;        /* Pushes in a row, to any services. */
-};
-
-enum { LOG_PAUSE_MS = 10 * 60000 }; /* A service that is blocked fails for thousands of devices. */
-
-static const char TEXT[] = "В дневнике есть новое";
-
-/* Whether no service seems to be within reach. */
-static bool pushes_are_failing(const struct pushes *pushes)
-{
-    return pushes->unanswered >= PACING_REFUSALS_MAX;
-}
-
-static bool pushes_is_due(const struct pushes *pushes, const struct item *item, uint64_t now_ms)
-{
-    return item->push.number == 0 && item->push.due_ms <= now_ms &&
-        courier_push_has_room(pushes->courier, item->notice->address);
-}
-
-static void postpone(const struct pushes *pushes, struct item *item, uint64_t asked_ms)
-{
-    const uint64_t pause_ms =
-        pacing_pause_ms(pushes->unsent->config->retry_s * MS_IN_S, item->push.failures++);
-    item->push.due_ms = steady_clock_ms() + (asked_ms > pause_ms ? asked_ms : pause_ms);
-}
-
-/* The message has all that waits for one device. Begins its push, unless the device has a pause.
- * Returns how many of the message's first items are to be finished now. */
-static size_t pushes_begin(struct pushes *pushes, struct message *message)
-{
-    struct push_address address;
-    const size_t others = message->summary.count - 1;
-    struct item *newest = message->items[others];
-    for (size_t i = 0; i < others; i++) {
-        const struct item *item = message->items[i];
-        if (item->push.due_ms > newest->push.due_ms) {
-            newest->push = item->push;
-            newest->taken_ms = item->taken_ms;
-        }
-    }
-    /* The configuration may have changed since the person has subscribed. */
-    if (!push_address_read(&address, newest->notice->address, pushes->unsent->config->push_hosts)) {
-        newest->result.has_failed = true;
-        return others + 1;
-    }
-    if (pushes_is_due(pushes, newest, steady_clock_ms())) {
-        newest->push.number = courier_push_begin(pushes->courier, &address, TEXT);
-        if (newest->push.number == 0) {
-            postpone(pushes, newest, 0);
-        }
-    }
-    return others;
-}
-
-/* NULL: it was given up meanwhile, or the cluster was restored. */
-static struct item *find_item(const struct pushes *pushes, uint64_t number)
-{
-    struct batch *batch;
-    TAILQ_FOREACH (batch, pushes->batches, next) {
-        for (size_t i = 0; i < batch->count; i++) {
-            if (batch->items[i].push.number == number && !batch->items[i].is_done) {
-                return &batch->items[i];
-            }
-        }
-    }
-    return NULL;
-}
-
-/* The origin is one of push_hosts. The rest of an endpoint names a device, and is never logged. */
-static void log_failure(struct pushes *pushes, const struct courier_pushed *pushed)
-{
-    const uint64_t now_ms = steady_clock_ms();
-    if (pushes->logged_ms == 0 || now_ms - pushes->logged_ms >= LOG_PAUSE_MS) {
-        pushes->logged_ms = now_ms;
-        (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": a push to %s %s: %s (answer %u)\n",
-            pushes->unsent->config->school, pushed->origin,
-            pushed->outcome == COURIER_LATER ? "waits" : "is given up", pushed->failure,
-            pushed->code);
-    }
-}
-
-/* Lets the pushes move until one ends, or for this time. Returns an item that is to be finished,
- * with its result filled in. NULL: there is none. */
-static struct item *pushes_wait(struct pushes *pushes, unsigned ms)
-{
-    struct courier_pushed pushed;
-    struct item *item =
-        courier_push_wait(pushes->courier, ms, &pushed) ? find_item(pushes, pushed.number) : NULL;
-    if (item == NULL) {
-        return NULL;
-    }
-    pushes->unanswered = pushed.code == 0 ? pushes->unanswered + 1 : 0;
-    item->push.number = 0;
-    item->result.code = pushed.code;
-    if (pushed.is_gone) {
-        unsent_end_push(pushes->unsent, item->notice);
-    } else if (pushed.outcome != COURIER_SENT) {
-        log_failure(pushes, &pushed);
-    }
-    if (pushed.outcome == COURIER_LATER) {
-        postpone(pushes, item, pushed.wait_ms);
-        return NULL;
-    }
-    item->result.has_failed = pushed.outcome != COURIER_SENT;
-    return item;
-}
-
 /* ---- what the thread holds ---- */
 
 static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* JavaScript holds it exactly. */
@@ -144,33 +26,45 @@ static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* JavaScript holds it e
 enum {
     POLL_MS = 1000,   /* Between two looks at the journal. */
     STUCK_MS = 30000, /* `zhurnalctl check` does not warn of a shorter pause: a server restarts. */
-    /* So many are taken over and wait. The others stay in the journal. */
+    COUNT_MS = 250,   /* Between two counts of all that waits. */
+    /* So many are taken over and wait for their turn. The others stay in the journal. */
     OPEN_OF_ALL_MAX = 10000,
     QUIET_ENTRIES = 20000, /* Progress is recorded after so many entries without a notice. */
+};
+
+/* What waits, as it was last counted. */
+struct waiting {
+    size_t all, at_server[PACING_SERVERS];
+    size_t in_line; /* Without those of refused addresses, which must keep no others out. */
+    uint32_t lacking_channels;
+    uint64_t waited_ms;
 };
 
 struct notices {
     uv_thread_t thread;
     struct unsent unsent;
     const struct portal_config *config;
-    struct courier *courier;
+    struct attempts *attempts;
     struct spool spool;
     int weekly; /* Of weekly_open(). */
     struct batch_list batches;
-    struct message message; /* The one that is being handed over. */
+    struct message message; /* The one that is being begun or ended. */
     uint64_t deliverer;
     uint64_t seen_index;    /* The journal is read up to here. */
     struct backlog backlog; /* What was found there, and is not taken over yet. */
     uint64_t looked_ms;     /* When the journal last had nothing more. */
     struct pacing pacing;
-    struct pushes pushes;
     bool is_mailbox_closed; /* It is blocked, or has no room for notices. */
     struct {
-        size_t open;                   /* Notices that wait, in all batches. */
-        _Atomic uint64_t paused_at_ms; /* Since when notices wait for that server. 0: none do. */
-    } channels[COURIER_CHANNELS];
-    /* The atomic members are shared with the loop's thread. */
-    _Atomic uint32_t waiting;
+        uint64_t paused_at_ms; /* Since when notices wait because it takes none. 0: none do. */
+        char service[COURIER_SERVICE_SIZE]; /* Of its last answer after which a message waits. */
+    } servers[PACING_SERVERS];
+    struct waiting counted;
+    uint64_t counted_ms;
+    /* The rest is shared with the loop's thread. */
+    uv_mutex_t trouble_mutex;
+    struct notices_trouble trouble;
+    _Atomic uint32_t waiting, paused_channels, stuck_channels, lacking_channels;
     atomic_bool cannot_take, has_other_sender;
 };
 
@@ -192,9 +86,6 @@ static void drop_all(struct notices *n)
     for (struct batch *batch = TAILQ_FIRST(&n->batches); batch != NULL; batch = next) {
         next = TAILQ_NEXT(batch, next);
         drop(n, batch);
-    }
-    for (int i = 0; i < COURIER_CHANNELS; i++) {
-        n->channels[i].open = 0;
     }
 }
 
@@ -226,6 +117,15 @@ static void wait_after_refusal(struct notices *n, enum grpc_code code)
     wait_unable(n);
 }
 
+/* The id of its entry is a UUIDv7. This goes by the wall clock, so no term may depend on it. */
+static uint64_t age_of(const struct spool_batch *spool)
+{
+    enum { BITS_BEHIND_TIME = 16 };
+    const int64_t age_ms =
+        wall_clock_ms() - (int64_t)(get_u64_be(spool->entry_id) >> BITS_BEHIND_TIME);
+    return age_ms > 0 ? (uint64_t)age_ms : 0;
+}
+
 /* Takes the batch over, also where that was begun before a restart, and reads what is to be sent.
  */
 static void begin_batch(struct notices *n, const struct spool_batch *spool, bool is_again)
@@ -246,16 +146,17 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool, bool
         return; /* The next start finds it. */
     }
     batch->spool = *spool;
+    batch->taken_ms = steady_clock_ms();
+    batch->earlier_ms = is_again ? age_of(spool) : 0;
     arena_init(&batch->arena, UNSENT_BATCH_LIMIT);
     TAILQ_INSERT_TAIL(&n->batches, batch, next);
     if (unsent_read(&n->unsent, batch)) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
-            item->taken_ms = steady_clock_ms();
             item->key = pacing_key_of(
-                (enum courier_channel)item->notice->ref->channel, item->notice->address);
-            n->channels[item->notice->ref->channel].open += !item->is_done;
+                n->config, (enum courier_channel)item->notice->ref->channel, item->notice->address);
         }
+        n->counted_ms = 0; /* may_take() must know of these. */
         end_if_finished(n, batch);
     }
 }
@@ -268,28 +169,75 @@ static void resume(void *arg, const struct spool_batch *spool)
 
 /* ---- what the nodes hear ---- */
 
+static void count_item(struct notices *n, const struct item *item)
+{
+    struct waiting *sum = &n->counted;
+    const uint64_t waited_ms = item->batch->earlier_ms + n->counted_ms - item->batch->taken_ms;
+    sum->all++;
+    sum->at_server[item->key.server]++;
+    sum->in_line += !pacing_is_refused(&n->pacing, item->key);
+    if (item->key.server == PACING_NO_SERVER) {
+        sum->lacking_channels |= 1U << item->key.channel;
+    } else if (waited_ms > sum->waited_ms && !pacing_is_to_blame(&n->pacing, item->key)) {
+        sum->waited_ms = waited_ms;
+    }
+}
+
+static void count_waiting(struct notices *n)
+{
+    const struct batch *batch;
+    n->counted = (struct waiting){0};
+    n->counted_ms = steady_clock_ms();
+    TAILQ_FOREACH (batch, &n->batches, next) {
+        for (size_t i = 0; i < batch->count; i++) {
+            if (!batch->items[i].is_done) {
+                count_item(n, &batch->items[i]);
+            }
+        }
+    }
+}
+
 /* Only a notice that is sent ends a pause. So a pause without notices does not count: the portal
  * would never take one again. */
-static bool is_paused(const struct notices *n, int channel)
+static bool is_paused(const struct notices *n, unsigned server)
 {
-    return n->channels[channel].open > 0 &&
-        (pacing_is_failing(&n->pacing, (enum courier_channel)channel) ||
-            (channel == COURIER_EMAIL && n->is_mailbox_closed) ||
-            (channel == COURIER_PUSH && pushes_are_failing(&n->pushes)));
+    return n->counted.at_server[server] > 0 &&
+        (pacing_is_failing(&n->pacing, server) ||
+            (server == COURIER_EMAIL && n->is_mailbox_closed));
+}
+
+static void name_service(struct notices_trouble *trouble, const char *service)
+{
+    const size_t size = strlen(trouble->push_refusal);
+    (void)snprintf(trouble->push_refusal + size, sizeof trouble->push_refusal - size, "%s%s",
+        size > 0 && service[0] != '\0' ? ", " : "", service);
 }
 
 static void publish(struct notices *n)
 {
-    size_t waiting = 0;
-    for (int i = 0; i < COURIER_CHANNELS; i++) {
-        waiting += n->channels[i].open;
+    struct notices_trouble trouble = {.waited_ms = n->counted.waited_ms};
+    uint32_t paused = 0, stuck = 0;
+    for (unsigned i = COURIER_EMAIL; i < PACING_SERVERS; i++) {
+        const uint32_t bit = 1U << (i < COURIER_PUSH ? i : COURIER_PUSH);
+        uint64_t *paused_at_ms = &n->servers[i].paused_at_ms;
         if (!is_paused(n, i)) {
-            atomic_store(&n->channels[i].paused_at_ms, 0);
-        } else if (atomic_load(&n->channels[i].paused_at_ms) == 0) {
-            atomic_store(&n->channels[i].paused_at_ms, steady_clock_ms());
+            *paused_at_ms = 0;
+            continue;
+        }
+        *paused_at_ms = *paused_at_ms != 0 ? *paused_at_ms : n->counted_ms;
+        paused |= bit;
+        if (n->counted_ms - *paused_at_ms >= STUCK_MS) {
+            stuck |= bit;
+            name_service(&trouble, n->servers[i].service);
         }
     }
-    atomic_store(&n->waiting, (uint32_t)waiting);
+    uv_mutex_lock(&n->trouble_mutex);
+    n->trouble = trouble;
+    uv_mutex_unlock(&n->trouble_mutex);
+    atomic_store(&n->waiting, (uint32_t)n->counted.all);
+    atomic_store(&n->paused_channels, paused);
+    atomic_store(&n->stuck_channels, stuck);
+    atomic_store(&n->lacking_channels, n->counted.lacking_channels);
 }
 
 void notices_report(const struct notices *n, Zhurnal__V1__PortalSchool *report)
@@ -297,17 +245,23 @@ void notices_report(const struct notices *n, Zhurnal__V1__PortalSchool *report)
     if (n == NULL) {
         return;
     }
+    for (int i = COURIER_EMAIL; i < COURIER_CHANNELS; i++) {
+        report->channels |= courier_has(n->config, (enum courier_channel)i) ? 1U << i : 0;
+    }
     const bool cannot_take = atomic_load(&n->cannot_take);
     report->waiting_notices = atomic_load(&n->waiting);
-    for (int i = COURIER_EMAIL; i < COURIER_CHANNELS; i++) {
-        const uint64_t paused_at_ms = atomic_load(&n->channels[i].paused_at_ms);
-        const uint32_t bit = courier_has(n->config, (enum courier_channel)i) ? 1U << i : 0;
-        report->channels |= bit;
-        if (cannot_take || paused_at_ms != 0) {
-            report->paused_channels |= bit;
-            report->stuck_channels |=
-                cannot_take || steady_clock_ms() - paused_at_ms >= STUCK_MS ? bit : 0;
-        }
+    report->paused_channels = cannot_take ? report->channels : atomic_load(&n->paused_channels);
+    report->stuck_channels = cannot_take ? report->channels : atomic_load(&n->stuck_channels);
+    report->lacking_channels = atomic_load(&n->lacking_channels) & ~report->channels;
+}
+
+void notices_get_trouble(struct notices *n, struct notices_trouble *out)
+{
+    *out = (struct notices_trouble){0};
+    if (n != NULL) {
+        uv_mutex_lock(&n->trouble_mutex);
+        *out = n->trouble;
+        uv_mutex_unlock(&n->trouble_mutex);
     }
 }
 
@@ -332,18 +286,17 @@ static void take(struct notices *n, struct spool_batch spool)
     }
 }
 
-/* A batch has notices of all channels, so one pause is enough to leave it to another portal. */
+/* A batch has notices of all channels, so one pause is enough to leave it to another portal. A push
+ * service would refuse that one too. */
 static bool may_take(const struct notices *n)
 {
-    size_t all = 0;
-    for (int i = 0; i < COURIER_CHANNELS; i++) {
-        if (n->channels[i].open > 0 && atomic_load(&n->has_other_sender) &&
-            pacing_is_avoided(&n->pacing, (enum courier_channel)i, steady_clock_ms())) {
+    for (unsigned i = COURIER_EMAIL; i < COURIER_PUSH; i++) {
+        if (n->counted.at_server[i] > 0 && atomic_load(&n->has_other_sender) &&
+            pacing_is_avoided(&n->pacing, i, steady_clock_ms())) {
             return false;
         }
-        all += n->channels[i].open;
     }
-    return all < OPEN_OF_ALL_MAX;
+    return n->counted.in_line < OPEN_OF_ALL_MAX;
 }
 
 /* The next answer begins after the newest NoticeProgress. */
@@ -402,22 +355,16 @@ static bool look_for_more(struct notices *n)
 
 /* ---- handing over ---- */
 
-/* It has waited for too long, and is given up. */
-static bool is_late(const struct item *item, uint64_t now)
-{
-    return now - item->taken_ms >= PACING_GIVE_UP_MS;
-}
-
 static bool is_due(const struct notices *n, const struct item *item, uint64_t now)
 {
-    return item->key.channel == COURIER_PUSH ? pushes_is_due(&n->pushes, item, now)
-                                             : pacing_is_due(&n->pacing, item->key, now);
+    return pacing_is_due(&n->pacing, item->key, now) &&
+        attempts_have_room(n->attempts, item->key, pacing_has_failed(&n->pacing, item->key));
 }
 
 static bool are_quiet_hours(const struct notices *n)
 {
     return n->unsent.knows_time &&
-        sms_setting_is_quiet(&n->config->of_sms, wall_clock_ms() + n->unsent.school_ahead_ms);
+        sms_setting_is_quiet(&n->config->of_sms, unsent_school_time_ms(&n->unsent));
 }
 
 /* When the quiet hours end, a child may have left for a first lesson that is cancelled. */
@@ -438,11 +385,11 @@ static struct item *find_due(struct notices *n)
     TAILQ_FOREACH (batch, &n->batches, next) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
-            if (item->is_done) {
+            if (item->is_done || item->is_under_way) {
                 continue;
             }
             const bool waits = (is_quiet && keeps_quiet_hours(item)) || !is_due(n, item, now);
-            if (waits && !is_late(item, now)) {
+            if (waits && !pacing_is_late(batch->taken_ms, now)) {
                 continue;
             }
             if (item->tried_ms == 0 && !pacing_has_failed(&n->pacing, item->key)) {
@@ -474,7 +421,6 @@ static void finish(struct notices *n, struct item *const *items, size_t count)
         for (; i < count && items[i]->batch == batch; i++) {
             items[i]->is_done = true;
             batch->open--;
-            n->channels[items[i]->notice->ref->channel].open--;
             lines[size++] = &items[i]->result;
         }
         if (!spool_add(&batch->spool, lines, size)) {
@@ -484,41 +430,79 @@ static void finish(struct notices *n, struct item *const *items, size_t count)
     }
 }
 
-/* The answer may quote an address, so the log has only its number and our own words. */
-static enum pacing_verdict note_answer(
-    struct notices *n, const struct item *item, const struct courier_answer *answer)
+/* The journal gets one outcome for the message, under its first notice. */
+static void finish_message(struct notices *n, const struct courier_answer *answer)
+{
+    struct spool_line *result = &n->message.items[0]->result;
+    result->has_failed = answer->outcome != COURIER_SENT;
+    result->code = answer->code;
+    memcpy(result->provider_id, answer->provider_id, sizeof answer->provider_id);
+    finish(n, n->message.items, n->message.summary.count);
+}
+
+/* The answer may quote an address, so the log has only its number and our own words. A server that
+ * takes nothing may fail for thousands of addresses, and is named once. */
+static void log_failure(const struct notices *n, const struct courier_answer *answer,
+    enum pacing_verdict verdict, bool was_failing)
 {
     static const char *const fates[] = {[PACING_ENDED] = "is given up",
         [PACING_AGAIN] = "waits",
         [PACING_REST] = "is given up, and its address rests"};
+    const struct item *item = n->message.items[0];
     const char *name = courier_channel_name(item->key.channel);
-    const bool was_failing = pacing_is_failing(&n->pacing, item->key.channel);
+    const bool has_service = answer->service[0] != '\0';
+    const bool is_news = answer->outcome != COURIER_DOWN && answer->code != item->result.code &&
+        !(was_failing && answer->outcome == COURIER_FAILED);
+    if (verdict != PACING_AGAIN || is_news) {
+        (void)fprintf(stderr,
+            "zhurnal-portal: school %" PRIu64 ": a notice by %s %s: %s (answer %u)%s%s\n",
+            n->config->school, name, fates[verdict], answer->reason, answer->code,
+            has_service ? ": " : "", answer->service);
+    }
+    if (!was_failing && pacing_is_failing(&n->pacing, item->key.server)) {
+        (void)fprintf(stderr,
+            "zhurnal-portal: notices by %s wait, the server takes none (answer %u): %s%s\n", name,
+            answer->code, has_service ? answer->service : answer->reason,
+            has_service ? "" : ". `zhurnal-portal notice` says more");
+    }
+}
+
+/* Ends the attempt at n->message. Its first notice has been in the most attempts. */
+static void note_answer(struct notices *n, const struct courier_answer *answer)
+{
+    struct item *first = n->message.items[0];
+    const bool was_failing = pacing_is_failing(&n->pacing, first->key.server);
     const enum pacing_verdict verdict =
-        pacing_note(&n->pacing, item->key, answer, steady_clock_ms());
-    const bool is_refused = answer->outcome != COURIER_SENT && answer->code != 0 &&
-        (answer->outcome != COURIER_DOWN || answer->is_held);
-    if (is_refused && (verdict != PACING_AGAIN || answer->code != item->result.code)) {
-        (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": a notice by %s %s: %s (answer %u)\n",
-            n->config->school, name, fates[verdict], answer->reason, answer->code);
+        pacing_note(&n->pacing, first->key, answer, &first->unclear, steady_clock_ms());
+    if (answer->outcome != COURIER_SENT) {
+        log_failure(n, answer, verdict, was_failing);
+    } else if (first->has_checkpoint) {
+        weekly_note_sent(n->weekly, first->notice->ref->person);
     }
-    if (!was_failing && pacing_is_failing(&n->pacing, item->key.channel)) {
-        (void)fprintf(stderr,
-            "zhurnal-portal: notices by %s wait, the server takes none (answer %u): %s. "
-            "`zhurnal-portal notice` says more\n",
-            name, answer->code, answer->reason);
+    if (verdict == PACING_REST && unsent_rest_address(&n->unsent, first->notice, answer->code)) {
+        pacing_forget(&n->pacing, first->key);
     }
-    if (verdict == PACING_REST && unsent_rest_address(&n->unsent, item->notice, answer->code)) {
-        pacing_forget(&n->pacing, item->key);
+    for (size_t i = 0; i < n->message.summary.count; i++) {
+        n->message.items[i]->is_under_way = false;
+        n->message.items[i]->tried_ms = steady_clock_ms();
+        n->message.items[i]->result.code = answer->code;
     }
-    return verdict;
+    if (verdict != PACING_AGAIN) {
+        finish_message(n, answer);
+        return;
+    }
+    memcpy(n->servers[first->key.server].service, answer->service, sizeof answer->service);
+    /* A push has no text of its own. Its oldest notice tells how long the device has waited, and
+     * its newest one has the longest term. The others would only fill the memory. */
+    if (first->key.channel == COURIER_PUSH && n->message.summary.count > 2) {
+        finish(n, n->message.items + 1, n->message.summary.count - 2);
+    }
 }
 
 /* Between a fact and its notice hours may pass. False: the message is not to be sent now, or not as
  * it is. Its items that are not wanted any more are finished. */
 static bool is_wanted_still(struct notices *n, struct message *message)
 {
-    const uint32_t today = unsent_school_day(&n->unsent);
     enum grpc_code codes[MESSAGE_NOTICES_MAX];
     size_t unwanted = 0;
     for (size_t i = 0; i < message->summary.count; i++) {
@@ -528,7 +512,7 @@ static bool is_wanted_still(struct notices *n, struct message *message)
             first++;
         }
         codes[i] = first < i ? codes[first] : unsent_check(&n->unsent, notice);
-        if (codes[i] == GRPC_NOT_FOUND || (notice->last_day != 0 && notice->last_day < today)) {
+        if (codes[i] == GRPC_NOT_FOUND || unsent_is_past(&n->unsent, notice)) {
             message->items[unwanted++] = message->items[i];
         } else if (codes[i] != GRPC_OK) {
             (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
@@ -539,82 +523,86 @@ static bool is_wanted_still(struct notices *n, struct message *message)
     return unwanted == 0 && !unsent_is_outdated(&n->unsent);
 }
 
-/* An SMS stays short. An e-mail also says who sends it, and how to end the subscription. */
-static void send_message(struct notices *n, const Zhurnal__V1__NoticeRef *ref,
-    struct courier_message message, struct courier_answer *answer)
+/* An e-mail also says who sends it, and how to end the subscription. */
+static bool begin_email(struct notices *n, struct item *first, struct courier_message message)
 {
+    const Zhurnal__V1__NoticeRef *ref = first->notice->ref;
     char link[sizeof n->config->address + sizeof UNSUBSCRIBE_PATH + UNSUBSCRIBE_SECRET_SIZE] = "";
     char secret[UNSUBSCRIBE_SECRET_SIZE];
     char footer[NOTICE_TEXT_SIZE];
     char checkpoint[WEEKLY_TEXT_SIZE];
     char text[SUMMARY_TEXT_SIZE + NOTICE_TEXT_SIZE + WEEKLY_TEXT_SIZE];
-    bool has_checkpoint = false;
-    if (message.channel == COURIER_EMAIL) {
-        if (n->config->address[0] != '\0') {
-            const struct keys_owner owner = {.school = n->config->school, .person = ref->person};
-            unsubscribe_link_secret(n->unsent.keys, &owner, message.address, secret);
-            snprintf(link, sizeof link, "%s%s%s", n->config->address, &UNSUBSCRIBE_PATH[1], secret);
-        }
-        has_checkpoint = weekly_text(n->weekly, &n->unsent, ref, checkpoint);
-        snprintf(text, sizeof text, "%s%s%s", message.text,
-            notice_footer(n->unsent.school_name, link, footer), checkpoint);
-        message.text = text;
-        message.unsubscribe = link;
-        message.sender_name = n->unsent.school_name;
-        message.use = MAILBOX_NOTICE;
+    if (n->config->address[0] != '\0') {
+        const struct keys_owner owner = {.school = n->config->school, .person = ref->person};
+        unsubscribe_link_secret(n->unsent.keys, &owner, message.address, secret);
+        snprintf(link, sizeof link, "%s%s%s", n->config->address, &UNSUBSCRIBE_PATH[1], secret);
     }
-    courier_send(n->courier, &message, answer);
-    if (has_checkpoint && answer->outcome == COURIER_SENT) {
-        weekly_note_sent(n->weekly, ref->person);
-    }
+    first->has_checkpoint = weekly_text(n->weekly, &n->unsent, ref, checkpoint);
+    snprintf(text, sizeof text, "%s%s%s", message.text,
+        notice_footer(n->unsent.school_name, link, footer), checkpoint);
+    message.text = text;
+    message.unsubscribe = link;
+    message.sender_name = n->unsent.school_name;
+    message.use = MAILBOX_NOTICE;
+    return attempts_begin(n->attempts, first->key, &message);
 }
 
-/* Sends the item that is due, with all that goes in one message with it. */
-static void hand_over(struct notices *n, struct item *item)
+/* False: out of memory. */
+static bool begin_message(struct notices *n)
 {
     char subject[NOTICE_TEXT_SIZE];
     char text[SUMMARY_TEXT_SIZE];
-    struct courier_answer answer = {.outcome = COURIER_REFUSED, .code = item->result.code};
-    enum pacing_verdict verdict = PACING_ENDED;
     const struct summary *summary = &n->message.summary;
-    const bool is_given_up = is_late(item, steady_clock_ms()); /* Younger notices still wait. */
-    if (!is_given_up && item->key.channel == COURIER_EMAIL && !is_mailbox_open(n)) {
+    struct item *first = n->message.items[0];
+    struct courier_message message = {.channel = first->key.channel,
+        .address = first->notice->address,
+        .subject = summary_subject(summary, subject)};
+    message.text = message.channel == COURIER_PUSH ? "В дневнике есть новое"
+        : message.channel == COURIER_SMS ? summary_sms(summary, n->unsent.school_name, text)
+                                         : summary_text(summary, text);
+    message_id(&n->message, message.id);
+    for (size_t i = 0; i < summary->count; i++) {
+        n->message.items[i]->is_under_way = true;
+    }
+    return message.channel == COURIER_EMAIL ? begin_email(n, first, message)
+                                            : attempts_begin(n->attempts, first->key, &message);
+}
+
+/* Begins to send the item that is due, with all that goes in one message with it. */
+static void hand_over(struct notices *n, struct item *item)
+{
+    static const struct courier_answer no_server = {
+        .outcome = COURIER_FAILED, .reason = "the portal's settings name no server for them"};
+    static const struct courier_answer no_memory = {
+        .outcome = COURIER_DOWN, .reason = "out of memory"};
+    /* Younger notices still wait. */
+    const bool is_late = pacing_is_late(item->batch->taken_ms, steady_clock_ms());
+    if (!is_late && item->key.server == COURIER_EMAIL && !is_mailbox_open(n)) {
         return;
     }
-    message_gather(&n->message, is_given_up ? NULL : &n->batches, item, wall_clock_ms());
+    message_gather(&n->message, is_late ? NULL : &n->batches, item, wall_clock_ms());
     if (!is_wanted_still(n, &n->message)) {
         return;
     }
-    const enum courier_channel channel = (enum courier_channel)item->notice->ref->channel;
-    if (channel == COURIER_PUSH && !is_given_up) {
-        finish(n, n->message.items, pushes_begin(&n->pushes, &n->message));
-        return;
+    if (is_late || pacing_rests(&n->pacing, item->key, steady_clock_ms())) {
+        finish_message(
+            n, &(struct courier_answer){.outcome = COURIER_REFUSED, .code = item->result.code});
+    } else if (item->key.server == PACING_NO_SERVER) {
+        note_answer(n, &no_server);
+    } else if (!begin_message(n)) {
+        note_answer(n, &no_memory);
     }
-    struct courier_message message = {.channel = channel,
-        .address = item->notice->address,
-        .subject = summary_subject(summary, subject),
-        .text = channel == COURIER_SMS ? summary_sms(summary, n->unsent.school_name, text)
-                                       : summary_text(summary, text)};
-    message_id(&n->message, message.id);
-    /* One that waited for a server that the school has given up would hold up the others. */
-    if (courier_has(n->config, message.channel) && !is_given_up &&
-        !pacing_rests(&n->pacing, item->key, steady_clock_ms())) {
-        send_message(n, item->notice->ref, message, &answer);
-        verdict = note_answer(n, item, &answer);
+}
+
+/* Waits for at most this time, or until an attempt has ended. */
+static void wait_for_answer(struct notices *n, unsigned ms)
+{
+    struct pacing_key key;
+    struct courier_answer answer;
+    if (attempts_wait(n->attempts, ms, &key, &answer)) {
+        message_find(&n->message, &n->batches, key);
+        note_answer(n, &answer);
     }
-    if (verdict == PACING_AGAIN) {
-        for (size_t i = 0; i < summary->count; i++) {
-            n->message.items[i]->tried_ms = steady_clock_ms();
-            n->message.items[i]->result.code = answer.code;
-        }
-        return;
-    }
-    /* The journal gets one outcome for the message, under its first notice. */
-    struct spool_line *result = &n->message.items[0]->result;
-    result->has_failed = answer.outcome != COURIER_SENT;
-    result->code = answer.code;
-    memcpy(result->provider_id, answer.provider_id, sizeof answer.provider_id);
-    finish(n, n->message.items, summary->count);
 }
 
 /* ---- the thread ---- */
@@ -623,6 +611,9 @@ static void hand_over(struct notices *n, struct item *item)
  * So all goes on as after a start: the journal says which batches of the spool it still has. */
 static void begin_anew(struct notices *n)
 {
+    while (attempts_are_under_way(n->attempts, true)) {
+        wait_for_answer(n, POLL_MS);
+    }
     drop_all(n);
     unsent_renew(&n->unsent);
     look_anew(n);
@@ -636,20 +627,18 @@ static bool is_held_back(const struct notices *n)
     return n->config->needs_confirmation && n->unsent.epoch != n->config->confirmed_epoch;
 }
 
-/* An attempt at an address that fails may take a minute. New notices do not wait for many such. */
+/* An attempt at an address that fails may take a while. New notices do not wait for many such. */
 static bool must_look_first(const struct notices *n, const struct item *item)
 {
     return pacing_has_failed(&n->pacing, item->key) && steady_clock_ms() - n->looked_ms >= POLL_MS;
 }
 
-/* Waits for at most this time, or until a push that is under way has ended. */
-static void wait_for_pushes(struct notices *n, unsigned ms)
+static void idle(struct notices *n)
 {
-    if (courier_push_is_busy(n->pushes.courier)) {
-        struct item *item = pushes_wait(&n->pushes, ms);
-        finish(n, &item, item != NULL ? 1 : 0);
-    } else if (ms > 0) {
-        (void)nodes_blocking_wait(&n->unsent.caller, ms);
+    if (attempts_are_under_way(n->attempts, true)) {
+        wait_for_answer(n, POLL_MS);
+    } else {
+        (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
     }
 }
 
@@ -658,7 +647,12 @@ static void run(void *arg)
     struct notices *n = arg;
     spool_each(&n->spool, resume, n);
     while (!is_stopped(n)) {
-        wait_for_pushes(n, 0);
+        do {
+            wait_for_answer(n, attempts_patience_ms(n->attempts));
+        } while (attempts_patience_ms(n->attempts) > 0);
+        if (steady_clock_ms() - n->counted_ms >= COUNT_MS) {
+            count_waiting(n);
+        }
         struct item *item = find_due(n);
         publish(n);
         if (unsent_is_outdated(&n->unsent)) {
@@ -668,8 +662,11 @@ static void run(void *arg)
         } else if (item != NULL && !is_held_back(n)) {
             hand_over(n, item);
         } else if (is_held_back(n) || !look_for_more(n)) {
-            wait_for_pushes(n, POLL_MS);
+            idle(n);
         }
+    }
+    while (attempts_are_under_way(n->attempts, false)) { /* A push that comes twice does no harm. */
+        wait_for_answer(n, POLL_MS);
     }
     drop_all(n);
 }
@@ -688,7 +685,8 @@ int notices_start(struct notices **out, const struct portal_config *config, cons
         return STATUS_OK;
     }
     struct notices *n = calloc(1, sizeof *n);
-    if (n == NULL) {
+    if (n == NULL || uv_mutex_init(&n->trouble_mutex) != 0) {
+        free(n);
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
     n->config = config;
@@ -699,18 +697,14 @@ int notices_start(struct notices **out, const struct portal_config *config, cons
     TAILQ_INIT(&n->batches);
     int status = spool_open(&n->spool, config->spool, err);
     if (status != STATUS_OK) {
+        uv_mutex_destroy(&n->trouble_mutex);
         free(n);
         return status;
     }
     n->weekly = weekly_open(config);
     status = nodes_blocking_open(&n->unsent.caller, config, err);
-    n->courier = courier_open(config, &n->unsent.caller.is_stopped);
-    n->pushes = (struct pushes){.courier = courier_push_open(config, keys->push_key),
-        .unsent = &n->unsent,
-        .batches = &n->batches};
-    if (status == STATUS_OK &&
-        (n->courier == NULL || n->pushes.courier == NULL ||
-            uv_thread_create(&n->thread, run, n) != 0)) {
+    n->attempts = attempts_open(config, keys->push_key, &n->unsent.caller.is_stopped);
+    if (status == STATUS_OK && (n->attempts == NULL || uv_thread_create(&n->thread, run, n) != 0)) {
         status = error_set(err, STATUS_NO_MEMORY, "out of memory for the thread of notices");
     }
     if (status == STATUS_OK) {
@@ -731,8 +725,8 @@ void notices_stop(struct notices *n)
     if (n->thread != 0) {
         (void)uv_thread_join(&n->thread);
     }
-    courier_close(n->courier);
-    courier_push_close(n->pushes.courier);
+    attempts_close(n->attempts);
+    uv_mutex_destroy(&n->trouble_mutex);
     pacing_deinit(&n->pacing);
     nodes_blocking_close(&n->unsent.caller);
     spool_close(&n->spool);

@@ -14,18 +14,29 @@
 #include "proto/credentials/keys.h"
 #include <zhurnal/v1/order.pb-c.h>
 
+enum { NOTICES_REFUSAL_SIZE = 400 };
+
+struct notices_trouble {
+    /* How long the oldest notice has waited since it was taken over, also across restarts. One
+     * does not count if its own address is to blame, or if this portal has no server for it. */
+    uint64_t waited_ms;
+    /* The push services that are stuck, as in courier_answer.service, with commas between them. */
+    char push_refusal[NOTICES_REFUSAL_SIZE];
+};
+
 struct notices;
 
 /* Does nothing where the configuration has no server to send to, or notices wait for a
  * confirmation: *out is NULL then. config and keys are borrowed. */
 int notices_start(struct notices **out, const struct portal_config *config, const struct keys *keys,
     struct error *err);
-/* Waits at most some seconds for the message that is being handed over. May be NULL. */
+/* Waits at most some seconds for the messages that are being handed over. May be NULL. */
 void notices_stop(struct notices *notices);
 
-/* These two are for the thread that has started the notices, and take NULL. */
+/* These are for the thread that has started the notices, and take NULL. */
 /* Fills in the channels, and what waits. */
 void notices_report(const struct notices *notices, Zhurnal__V1__PortalSchool *report);
+void notices_get_trouble(struct notices *notices, struct notices_trouble *out);
 /* Whether another portal sends this school's notices, without a pause. */
 void notices_set_other_sender(struct notices *notices, bool exists);
 

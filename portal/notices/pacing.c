@@ -10,16 +10,41 @@
 
 enum { DOUBLINGS_MAX = 6 };
 
+/* What follows when a server has heard an address, and has not taken its message. */
+static const struct rule {
+    enum pacing_verdict verdict;
+    bool blames_address, blames_server; /* With both, the server's other answers decide. */
+} RULES[COURIER_OUTCOMES] = {
+    [COURIER_WRONG_ADDRESS] = {PACING_REST, .blames_address = true},
+    [COURIER_REFUSED] = {PACING_ENDED, .blames_address = true},
+    [COURIER_ADDRESS_BUSY] = {PACING_AGAIN, .blames_address = true},
+    [COURIER_DENIED] = {PACING_AGAIN, .blames_address = true, .blames_server = true},
+    [COURIER_LATER] = {PACING_AGAIN, .blames_server = true},
+    [COURIER_UNCLEAR] = {PACING_AGAIN, .blames_server = true},
+    [COURIER_FAILED] = {PACING_AGAIN, .blames_server = true},
+};
+
 struct pacing_address {
     struct pacing_key key;
     unsigned failures;
-    bool is_refused; /* The server has answered for this address, and was not just away. */
+    const struct rule *refusal; /* Of the last one. NULL: the server was only away. */
     uint64_t refused_since_ms, failed_ms, due_ms, rests_until_ms;
 };
 
 /* ---- the addresses ---- */
 
-struct pacing_key pacing_key_of(enum courier_channel channel, const char *address)
+/* The configuration may have changed since the person has subscribed. */
+static unsigned server_of(
+    const struct portal_config *config, enum courier_channel channel, const char *address)
+{
+    struct push_address push = {0};
+    const bool has_server = courier_has(config, channel) &&
+        (channel != COURIER_PUSH || push_address_read(&push, address, config->push_hosts));
+    return has_server ? channel + push.service : PACING_NO_SERVER;
+}
+
+struct pacing_key pacing_key_of(
+    const struct portal_config *config, enum courier_channel channel, const char *address)
 {
     uint8_t hash[SHA256_SIZE];
     struct sha256 sha;
@@ -27,7 +52,9 @@ struct pacing_key pacing_key_of(enum courier_channel channel, const char *addres
     sha256_update_u32(&sha, (uint32_t)channel);
     sha256_update(&sha, address, strlen(address));
     sha256_final(&sha, hash);
-    return (struct pacing_key){.channel = channel, .hash = get_u64_be(hash)};
+    return (struct pacing_key){.channel = channel,
+        .server = server_of(config, channel, address),
+        .hash = get_u64_be(hash)};
 }
 
 /* Where the address stands, or would stand. */
@@ -98,9 +125,14 @@ void pacing_deinit(struct pacing *pacing)
 
 /* ---- questions ---- */
 
+bool pacing_is_late(uint64_t taken_ms, uint64_t now_ms)
+{
+    return now_ms - taken_ms >= PACING_GIVE_UP_MS;
+}
+
 bool pacing_is_due(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms)
 {
-    const struct pacing_server *server = &pacing->servers[key.channel];
+    const struct pacing_server *server = &pacing->servers[key.server];
     if (now_ms < server->until_ms || now_ms < server->held_until_ms) {
         return false;
     }
@@ -113,53 +145,106 @@ bool pacing_has_failed(const struct pacing *pacing, struct pacing_key key)
     return find(pacing, key) != NULL;
 }
 
+bool pacing_is_refused(const struct pacing *pacing, struct pacing_key key)
+{
+    const struct pacing_address *address = find(pacing, key);
+    return address != NULL && address->refusal != NULL;
+}
+
+/* Many addresses that are refused without a fault of their own have a common cause, such as their
+ * mobile operator. */
+bool pacing_is_to_blame(const struct pacing *pacing, struct pacing_key key)
+{
+    const struct pacing_server *server = &pacing->servers[key.server];
+    const struct pacing_address *address = find(pacing, key);
+    if (address == NULL || address->refusal == NULL) {
+        return false;
+    }
+    const bool takes_others = server->accepted_ms > address->refused_since_ms;
+    return !address->refusal->blames_server ||
+        (takes_others &&
+            (address->refusal->blames_address || server->unblamed < PACING_REFUSALS_MAX));
+}
+
 bool pacing_rests(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms)
 {
     const struct pacing_address *address = find(pacing, key);
     return address != NULL && now_ms < address->rests_until_ms;
 }
 
-bool pacing_is_failing(const struct pacing *pacing, enum courier_channel channel)
+bool pacing_is_failing(const struct pacing *pacing, unsigned server)
 {
-    const struct pacing_server *server = &pacing->servers[channel];
-    return server->pause_ms != 0 || server->refusals >= PACING_REFUSALS_MAX;
+    const struct pacing_server *at = &pacing->servers[server];
+    return at->pause_ms != 0 || at->refusals >= PACING_REFUSALS_MAX;
 }
 
-bool pacing_is_avoided(const struct pacing *pacing, enum courier_channel channel, uint64_t now_ms)
+bool pacing_is_avoided(const struct pacing *pacing, unsigned server, uint64_t now_ms)
 {
-    const struct pacing_server *server = &pacing->servers[channel];
-    return pacing_is_failing(pacing, channel) &&
-        (server->pause_ms != 0 || now_ms - server->refused_ms < PACING_PAUSE_MAX_MS);
+    const struct pacing_server *at = &pacing->servers[server];
+    return pacing_is_failing(pacing, server) &&
+        (at->pause_ms != 0 || now_ms - at->refused_ms < PACING_PAUSE_MAX_MS);
 }
 
 /* ---- answers ---- */
 
-void pacing_hold(struct pacing *pacing, enum courier_channel channel, uint64_t until_ms)
+void pacing_hold(struct pacing *pacing, unsigned server, uint64_t until_ms)
 {
-    pacing->servers[channel].held_until_ms = until_ms;
+    pacing->servers[server].held_until_ms = until_ms;
 }
 
-/* A provider may fail at one address again and again. That must not lengthen the pause of all. */
+static uint64_t at_most(uint64_t value, uint64_t most)
+{
+    return value < most ? value : most;
+}
+
+/* Each earlier failure doubles the pause, up to 64 times the first. */
+static uint64_t doubled(uint64_t first_ms, unsigned failures)
+{
+    return first_ms << at_most(failures, DOUBLINGS_MAX);
+}
+
+/* Attempts that were under way together count once. So do those at one address: a setting may take
+ * its fault for one of the account, and that must not lengthen the pause of all. */
 static void pause_server(struct pacing_server *server, uint64_t hash, uint64_t now_ms)
 {
     if (server->pause_ms == 0) {
         server->pause_ms = PACING_PAUSE_MS;
-    } else if (hash != server->failed_hash) {
-        server->pause_ms =
-            2 * server->pause_ms < PACING_PAUSE_MAX_MS ? 2 * server->pause_ms : PACING_PAUSE_MAX_MS;
+    } else if (hash != server->failed_hash && now_ms >= server->until_ms) {
+        server->pause_ms = at_most(2 * server->pause_ms, PACING_PAUSE_MAX_MS);
     }
     server->failed_hash = hash;
     server->until_ms = now_ms + server->pause_ms;
 }
 
-uint64_t pacing_pause_ms(uint64_t first_ms, unsigned failures)
+static uint64_t pause_after(
+    const struct pacing *pacing, const struct courier_answer *answer, unsigned failures)
 {
-    return first_ms << (failures < DOUBLINGS_MAX ? failures : DOUBLINGS_MAX);
+    uint64_t pause_ms = doubled(pacing->retry_ms, failures);
+    if (answer->outcome == COURIER_FAILED) {
+        pause_ms = at_most(pause_ms, doubled(PACING_FAILED_PAUSE_MS, failures));
+        pause_ms = at_most(pause_ms, PACING_PAUSE_MAX_MS);
+    }
+    return answer->wait_ms > pause_ms ? answer->wait_ms : pause_ms;
 }
 
-static void postpone(struct pacing_address *address, uint64_t pause_ms, uint64_t now_ms)
+static unsigned count_unblamed(const struct pacing *pacing, unsigned server)
 {
-    address->due_ms = now_ms + pacing_pause_ms(pause_ms, address->failures++);
+    unsigned count = 0;
+    for (size_t i = 0; i < pacing->count; i++) {
+        const struct pacing_address *at = &pacing->addresses[i];
+        count += at->key.server == server && at->refusal != NULL && !at->refusal->blames_address;
+    }
+    return count;
+}
+
+/* A server may have only one address. So its own failure is enough, unless it has just worked. */
+static void count_against(
+    struct pacing_server *server, enum courier_outcome outcome, uint64_t now_ms)
+{
+    const bool has_worked =
+        server->accepted_ms != 0 && now_ms - server->accepted_ms < PACING_PAUSE_MAX_MS;
+    server->refusals += outcome == COURIER_FAILED && !has_worked ? PACING_REFUSALS_MAX : 1;
+    server->refused_ms = now_ms;
 }
 
 /* A server with wrong settings refuses everybody. So the address is to blame only while the server
@@ -174,41 +259,42 @@ static bool keeps_failing(
 static enum pacing_verdict note_refusal(struct pacing *pacing, struct pacing_address *address,
     const struct courier_answer *answer, uint64_t now_ms)
 {
-    struct pacing_server *server = &pacing->servers[address->key.channel];
-    if (!address->is_refused && answer->outcome == COURIER_LATER && !answer->blames_address) {
-        server->refusals++;
-        server->refused_ms = now_ms;
+    struct pacing_server *server = &pacing->servers[address->key.server];
+    const struct rule *rule = &RULES[answer->outcome], *before = address->refusal;
+    if (rule->blames_server && (before == NULL || !before->blames_server)) {
+        count_against(server, answer->outcome, now_ms);
     }
-    if (!address->is_refused) {
-        address->is_refused = true;
+    if (before == NULL || before->blames_address != rule->blames_address) {
         address->refused_since_ms = now_ms;
         address->failures = 0;
     }
+    address->refusal = rule;
+    server->unblamed = count_unblamed(pacing, address->key.server);
     server->pause_ms = 0; /* It has answered. */
-    if (answer->is_wrong_address || keeps_failing(server, address, now_ms)) {
+    if (rule->verdict == PACING_REST ||
+        (rule->blames_address && keeps_failing(server, address, now_ms))) {
         address->rests_until_ms = now_ms + MS_IN_DAY;
         address->due_ms = 0;
         return PACING_REST;
     }
-    if (answer->outcome == COURIER_REFUSED) {
-        return PACING_ENDED;
+    if (rule->verdict == PACING_AGAIN) {
+        address->due_ms = now_ms + pause_after(pacing, answer, address->failures++);
     }
-    postpone(address, pacing->retry_ms, now_ms);
-    return answer->may_be_sent && address->failures >= PACING_UNCLEAR_ATTEMPTS_MAX ? PACING_ENDED
-                                                                                   : PACING_AGAIN;
+    return rule->verdict;
 }
 
 enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
-    const struct courier_answer *answer, uint64_t now_ms)
+    const struct courier_answer *answer, unsigned *unclear, uint64_t now_ms)
 {
-    struct pacing_server *server = &pacing->servers[key.channel];
-    if (answer->is_held) {
-        pacing_hold(pacing, key.channel, now_ms + PACING_PAUSE_MS);
+    struct pacing_server *server = &pacing->servers[key.server];
+    if (answer->outcome == COURIER_HELD) {
+        pacing_hold(pacing, key.server, now_ms + PACING_PAUSE_MS);
         return PACING_AGAIN;
     }
     if (answer->outcome == COURIER_SENT) {
-        *server = (struct pacing_server){.accepted_ms = now_ms};
         pacing_forget(pacing, key);
+        *server = (struct pacing_server){
+            .accepted_ms = now_ms, .unblamed = count_unblamed(pacing, key.server)};
         return PACING_ENDED;
     }
     forget_old(pacing, now_ms);
@@ -219,9 +305,11 @@ enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
     }
     address->failed_ms = now_ms;
     if (answer->outcome != COURIER_DOWN) {
-        return note_refusal(pacing, address, answer, now_ms);
+        const enum pacing_verdict verdict = note_refusal(pacing, address, answer, now_ms);
+        *unclear += answer->outcome == COURIER_UNCLEAR;
+        return *unclear >= PACING_UNCLEAR_ATTEMPTS_MAX ? PACING_ENDED : verdict;
     }
     pause_server(server, key.hash, now_ms);
-    postpone(address, PACING_PAUSE_MS, now_ms);
+    address->due_ms = now_ms + doubled(PACING_PAUSE_MS, address->failures++);
     return PACING_AGAIN;
 }

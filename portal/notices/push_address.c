@@ -62,14 +62,15 @@ bool push_hosts_are_valid(const char *hosts)
     return true;
 }
 
-static bool is_listed(const char *host, const char *hosts)
+static bool find_service(const char *host, const char *hosts, unsigned *service)
 {
     char listed[HOST_SIZE];
     const char *rest = hosts[0] != '\0' ? hosts : USUAL_HOSTS;
-    while (take_host(&rest, listed)) {
+    for (unsigned i = 0; take_host(&rest, listed); i++) {
         const bool is_below = strncmp(listed, "*.", 2) == 0 && strlen(host) >= strlen(listed) &&
             strcmp(host + strlen(host) - strlen(listed + 1), listed + 1) == 0;
         if (is_below || strcmp(host, listed) == 0) {
+            *service = i < PUSH_SERVICES_MAX ? i : PUSH_SERVICES_MAX - 1;
             return true;
         }
     }
@@ -100,7 +101,8 @@ static bool read_endpoint(struct push_address *address, const char *hosts)
         *port = '\0';
     }
     (void)snprintf(address->origin, sizeof address->origin, "%s%s", scheme, host);
-    return (address->is_local ? is_local(host) : is_name(host)) && is_listed(host, hosts);
+    return (address->is_local ? is_local(host) : is_name(host)) &&
+        find_service(host, hosts, &address->service);
 }
 
 static bool read_key(struct bytes text, uint8_t *key, size_t size)

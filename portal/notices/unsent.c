@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "base/hex.h"
 #include "base/sha256.h"
+#include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "proto/codec/draft_builder.h"
@@ -39,11 +40,21 @@ uint32_t unsent_today(void)
     return civil_day_of_number((int64_t)time(NULL) / S_IN_DAY);
 }
 
+int64_t unsent_school_time_ms(const struct unsent *unsent)
+{
+    return unsent->knows_time ? (int64_t)steady_clock_ms() + unsent->school_ahead_ms : 0;
+}
+
 uint32_t unsent_school_day(const struct unsent *unsent)
 {
-    return unsent->knows_time
-        ? civil_day_of_number((wall_clock_ms() + unsent->school_ahead_ms) / MS_IN_DAY)
-        : 0;
+    return unsent->knows_time ? civil_day_of_number(unsent_school_time_ms(unsent) / MS_IN_DAY) : 0;
+}
+
+bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *notice)
+{
+    const int64_t sure_ms = unsent_school_time_ms(unsent) - unsent->unsure_ms;
+    return notice->last_day != 0 && sure_ms > 0 &&
+        notice->last_day < civil_day_of_number(sure_ms / MS_IN_DAY);
 }
 
 /* After an attempt that has ended with this code. Bytes of a wrong form were never recorded. */
@@ -202,7 +213,7 @@ static bool is_proved(const struct unsent *unsent, const Zhurnal__V1__Notice *no
         .school = unsent->config->school, .person = notice->ref->person};
     keys_address_code(unsent->keys, &owner, (unsigned)notice->ref->channel, notice->address, code);
     return strcmp(code, notice->code) == 0 &&
-        (notice->ref->device != 0 || /* pushes_begin() checks its address. */
+        (notice->ref->device != 0 || /* pacing_key_of() checks its address. */
             courier_address_is_valid((enum courier_channel)notice->ref->channel, notice->address));
 }
 
@@ -246,11 +257,12 @@ static enum grpc_code list_notices(struct unsent *unsent, Zhurnal__V1__ListNotic
     request->school = unsent->config->school;
     request->min_index = unsent->min_index;
     request->with_all_topics = true;
-    request->with_push = courier_has(unsent->config, COURIER_PUSH);
+    request->with_push = true;
     enum grpc_code code = nodes_blocking_call(&unsent->caller, &request->base, arena, reply);
     const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
     if (answer != NULL && answer->school_time_ms > 0) {
-        unsent->school_ahead_ms = answer->school_time_ms - wall_clock_ms();
+        unsent->school_ahead_ms = answer->school_time_ms - (int64_t)steady_clock_ms();
+        unsent->unsure_ms = answer->unsure_ms;
         unsent->knows_time = true;
     }
     return code;
@@ -262,7 +274,7 @@ enum grpc_code unsent_list(
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     request.after_index = after;
     request.with_due_digest =
-        (wall_clock_ms() + unsent->school_ahead_ms) / MS_IN_HOUR != unsent->digests_hour;
+        !unsent->knows_time || unsent_school_time_ms(unsent) / MS_IN_HOUR != unsent->digests_hour;
     enum grpc_code code = list_notices(unsent, &request, arena, reply);
     const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
     if (answer != NULL && request.with_due_digest && answer->due_digest == NULL) {
@@ -385,6 +397,7 @@ bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notic
 {
     Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
     Zhurnal__V1__AddressRested rest = ZHURNAL__V1__ADDRESS_RESTED__INIT;
+    Zhurnal__V1__PushEnded ended = ZHURNAL__V1__PUSH_ENDED__INIT;
     Zhurnal__V1__Event *events[] = {&event};
     uint8_t entry_id[UUID_SIZE];
     uuid7(wall_clock_ms(), entry_id);
@@ -394,25 +407,12 @@ bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notic
     rest.person = notice->ref->person;
     rest.channel = notice->ref->channel;
     rest.code = code;
+    if (notice->ref->device != 0) {
+        event.kind_case = ZHURNAL__V1__EVENT__KIND_PUSH_ENDED;
+        event.push_ended = &ended;
+        ended.person = notice->ref->person;
+        ended.device = notice->ref->device;
+    }
     return check_subscription(unsent, notice, &rest.subscription_index) == GRPC_OK &&
         record(unsent, entry_id, events, 1, false, &unsent->min_index) == GRPC_OK;
-}
-
-void unsent_end_push(struct unsent *unsent, const Zhurnal__V1__Notice *notice)
-{
-    Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
-    Zhurnal__V1__PushEnded ended = ZHURNAL__V1__PUSH_ENDED__INIT;
-    Zhurnal__V1__Event *events[] = {&event};
-    uint8_t entry_id[UUID_SIZE];
-    uint64_t index;
-    uuid7(wall_clock_ms(), entry_id);
-    event.day = unsent_today();
-    event.kind_case = ZHURNAL__V1__EVENT__KIND_PUSH_ENDED;
-    event.push_ended = &ended;
-    ended.person = notice->ref->person;
-    ended.device = notice->ref->device;
-    /* If this fails, the next push gets the same answer. */
-    if (check_subscription(unsent, notice, &index) == GRPC_OK) {
-        (void)record(unsent, entry_id, events, 1, false, &unsent->min_index);
-    }
 }

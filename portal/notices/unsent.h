@@ -20,7 +20,8 @@ struct unsent {
     const struct keys *keys;
     uint64_t min_index;      /* Of our last NoticeProgress: a node that lags does not know it. */
     uint64_t epoch;          /* Of all indexes that the notices keep in memory. 0: not known yet. */
-    int64_t school_ahead_ms; /* How far the school's clocks are ahead of this machine's. */
+    int64_t school_ahead_ms; /* How far the school's clocks are ahead of the steady clock. */
+    int64_t unsure_ms;       /* So much of that may be a wrong jump (ListNoticesResponse). */
     bool knows_time;         /* An older node does not tell that. */
     int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
     char school_name[UNSENT_SCHOOL_NAME_SIZE]; /* "": not known. unsent_read() asks for it. */
@@ -29,15 +30,12 @@ struct unsent {
 struct item {
     const Zhurnal__V1__Notice *notice; /* In the arena of its batch. */
     struct batch *batch;
-    bool is_done;
+    bool is_done, is_under_way;
+    bool has_checkpoint;      /* Its e-mail that is under way has one (weekly.h). */
+    unsigned unclear;         /* Of pacing_note(). */
     struct spool_line result; /* With the notice's id from the beginning. */
     struct pacing_key key;
-    uint64_t taken_ms, tried_ms; /* When it was taken over, and when it last failed. 0: never. */
-    struct {
-        uint64_t number; /* Of the push that is under way. 0: none is. */
-        uint64_t due_ms;
-        unsigned failures;
-    } push; /* See the pushes in notices.c. */
+    uint64_t tried_ms; /* When it last failed. 0: never. */
 };
 
 struct batch {
@@ -46,6 +44,8 @@ struct batch {
     struct arena arena;
     struct item *items;
     size_t count, room, open;
+    uint64_t taken_ms;   /* When it was read, by the steady clock. */
+    uint64_t earlier_ms; /* How long it had waited in the spool before. */
 };
 TAILQ_HEAD(batch_list, batch);
 
@@ -79,11 +79,9 @@ bool unsent_read(struct unsent *unsent, struct batch *batch);
  * rest, and the subscriber may read about the pupil. GRPC_NOT_FOUND: no. */
 enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *notice);
 
-/* Records an AddressRested. False: the journal has not taken it, as it does below level 11. */
+/* Records an AddressRested, or a PushEnded for a device. False: the journal has not taken it, as it
+ * does below level 11. */
 bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notice, unsigned code);
-
-/* Records a PushEnded, unless the device has subscribed anew. */
-void unsent_end_push(struct unsent *unsent, const Zhurnal__V1__Notice *notice);
 
 /* Records failures, and ids that providers gave. False: the caller was stopped. */
 bool unsent_report(struct unsent *unsent, const struct batch *batch);
@@ -92,5 +90,9 @@ bool unsent_report(struct unsent *unsent, const struct batch *batch);
 uint32_t unsent_today(void);
 /* By the school's clocks. 0: the nodes have not told it. */
 uint32_t unsent_school_day(const struct unsent *unsent);
+/* The same in milliseconds since 1970. */
+int64_t unsent_school_time_ms(const struct unsent *unsent);
+/* Whether the notice is no news any more: the homework was due, or the lesson is over. */
+bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *notice);
 
 #endif

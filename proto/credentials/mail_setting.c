@@ -30,7 +30,7 @@ static const struct {
     size_t offset;
 } FIELDS[] = {ROW(smtp), ROW(sender), ROW(login), ROW(password), ROW(sms), ROW(app), ROW(push),
     ROW(daily_limit), SMS_ROW(request), SMS_ROW(success), SMS_ROW(wrong_number),
-    SMS_ROW(account_fault), SMS_ROW(quiet)};
+    SMS_ROW(account_fault), SMS_ROW(refusal), SMS_ROW(quiet)};
 enum { FIELD_COUNT = sizeof FIELDS / sizeof *FIELDS };
 
 /* ---- the text ---- */
@@ -82,7 +82,7 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
     }
     return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms, app, "
            "push, daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, "
-           "sms_quiet";
+           "sms_refusal, sms_quiet";
 }
 
 /* The port stands behind the last colon of the host, unless that is of a login or of IPv6. */

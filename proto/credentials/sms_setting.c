@@ -224,6 +224,7 @@ const char *sms_setting_fault(const struct sms_setting *sms, bool has_provider, 
     const char *of_answer = sms->success[0] != '\0' ? "sms_success"
         : sms->wrong_number[0] != '\0'              ? "sms_wrong_number"
         : sms->account_fault[0] != '\0'             ? "sms_account_fault"
+        : sms->refusal[0] != '\0'                   ? "sms_refusal"
                                                     : NULL;
     const bool has_request = sms->request[0] != '\0', has_quiet = sms->quiet[0] != '\0';
     *key = has_request ? "sms_request" : of_answer != NULL ? of_answer : "sms_quiet";

@@ -84,7 +84,7 @@ def refused_trial(count, portal, service):
     status, _ = browser.ask("POST", "/api/notices/push", {"address": f"http://{service.host}/a {KEYS}", "trial": True})
     log = pathlib.Path(f"{portal.config}.log").read_text(encoding="utf-8")
     count.expect("the log says why a trial has failed",
-                 status == 400 and "the service refused it (answer 403)" in log, log)
+                 status == 503 and "the service refused it (answer 403)" in log, log)
 
 
 def guards(count, node, portal, service, unlisted):
@@ -95,10 +95,11 @@ def guards(count, node, portal, service, unlisted):
         status, _ = browser.ask("POST", "/api/notices/push", asked)
         count.expect("an endpoint of another host is refused", status == 400)
     subscribe(portal, f"http://{service.host}/moved")
-    service.answer = lambda path: (307, {"Location": f"http://{unlisted.host}/b"}) if path == "/moved" else (201, {})
+    answers = [(201, {}), (307, {"Location": f"http://{unlisted.host}/b"})]
+    service.answer = lambda path: answers.pop() if path == "/moved" else (201, {})
     count.expect("nothing goes to an endpoint that the portal has not checked",
-                 pushes_for_a_mark(node, portal, service) == ["/moved", "/phone"])
-    count.expect("no redirect is followed", not unlisted.requests and events_of(node, "notice_failed")[-1].code == 307)
+                 pushes_for_a_mark(node, portal, service) == ["/moved", "/moved", "/phone"])
+    count.expect("no redirect is followed", not unlisted.requests and not events_of(node, "notice_failed"))
 
 
 def ending(count, node, portal, service):
@@ -157,8 +158,9 @@ def main():
             waiting(count, node, portal, service)
         service.requests.clear()
         with Portal(node, directory, settings + unlisted.setting) as portal:
-            count.expect("a host that is listed no more gets nothing, also not what has waited",
-                         not pushes_for_a_mark(node, portal, service))
+            mark(node)
+            wait_for(lambda: "name no server" in pathlib.Path(f"{portal.config}.log").read_text(encoding="utf-8"))
+            count.expect("a host that is listed no more gets nothing, also not what has waited", not service.requests)
         with Portal(node, directory, settings + service.setting) as portal:
             many_devices(count, portal, service)
     return count.end()

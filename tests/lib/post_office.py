@@ -106,11 +106,12 @@ class Provider:
 
 class SmsGateway:
     """Answers as SMS.ru at /sms/send, and as SMSC at /sys/send.php: always with 200. Takes a form or a query.
-    .refusal is None, "number", "money" or "text". Each accepted SMS stands in .taken as (number, text)."""
+    .refusal is None, "number", "money" or "text". Each accepted SMS stands in .taken as (number, text).
+    code(number) may give another status_code of SMS.ru."""
     KEY = "s3cr3t-key"
 
     def __init__(self):
-        self.taken, self.refusal = [], None
+        self.taken, self.refusal, self.code = [], None, lambda number: None
         office = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -139,8 +140,11 @@ class SmsGateway:
         assert fields["json"] == "1"
         if fields["api_id"] != self.KEY or self.refusal == "money":
             return {"status": "ERROR", "status_code": 201 if self.refusal else 200}
-        one = {"status": "ERROR", "status_code": {"number": 207, "text": 205}.get(self.refusal)}
-        if not self.refusal:
+        code = self.code(fields["to"]) or {"number": 207, "text": 205}.get(self.refusal)
+        one = {"status": "ERROR", "status_code": code}
+        if code == 220:
+            return one
+        if not code:
             one = {"status": "OK", "status_code": 100, "sms_id": "000000-10000000"}
             self.taken.append((fields["to"], fields["msg"]))
         return {"status": "OK", "status_code": 100, "sms": {fields["to"]: one}, "balance": 4122.56}
@@ -156,17 +160,19 @@ class SmsGateway:
 
 class PushService:
     """answer(path) gives the status and the headers of the answer. Each request stands in .requests, before it is
-    answered. A request with the header Topic is refused, as Apple's service does."""
+    answered. A request with the header Topic is refused, as Apple's service does. With .reason each one is."""
 
     def __init__(self):
         self.requests, self.answer = [], lambda path: (201, {})
+        self.reason = None
         service = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
                 self.body = self.rfile.read(int(self.headers["Content-Length"]))
                 service.requests.append(self)
-                refusal = b'{"reason":"BadWebPushTopic"}' if "Topic" in self.headers else b""
+                reason = "BadWebPushTopic" if "Topic" in self.headers else service.reason
+                refusal = json.dumps({"reason": reason}).encode() if reason else b""
                 status, headers = (400, {}) if refusal else service.answer(self.path)
                 self.send_response(status)
                 for name, value in {"Content-Length": str(len(refusal)), **headers}.items():

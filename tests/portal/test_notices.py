@@ -41,6 +41,12 @@ def subscribe(parent, channel, address, read_text):
     return record_subscription(parent, channel, address, re.search(r"\d{6}", read_text())[0])
 
 
+def unsubscribe(parent, channel):
+    return parent.call("JournalService/Append", draft={
+        "entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_GUARDIAN"},
+        "events": [{"day": FIRST_DAY, "subscriptionEnded": {"channel": channel}}]})
+
+
 def todays_mark(node, number=4):
     """Marks of past days would be a backlog, and come in one message."""
     request = node.mark(number)
@@ -246,14 +252,13 @@ def by_sms(count, node, directory, mail):
     mail.messages.clear()
     failed = len(events_of(node, "notice_failed"))
     with Portal(node, directory, settings(f"{directory}/sms", mail)):
-        await_rest(node, mark(node), portal)
-        count.expect("without a provider e-mail goes on, and no SMS waits", mail.wait_for(1) and wait_for(
-            lambda: len(events_of(node, "notice_failed")) == failed + 1))
+        index = mark(node)
+        count.expect("without a provider e-mail goes on", mail.wait_for(1))
     with portal:
+        await_rest(node, index, portal)
+        count.expect("and the SMS waits for one", provider.requests.pop() and len(events_of(node, "notice_failed")) == failed)
         parent.sign_in("parent", PASSWORD)
-        parent.call("JournalService/Append", draft={
-            "entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_GUARDIAN"},
-            "events": [{"day": FIRST_DAY, "subscriptionEnded": {"channel": SMS}}]})
+        unsubscribe(parent, SMS)
         mail.wait_for(1)
         status, _ = record_subscription(parent, SMS, "+79280000000", "000000")
         listed = parent.ask("GET", "/api/notices")[1]["subscriptions"]
@@ -276,6 +281,7 @@ def by_app(count, node, directory, mail):
         await_rest(node, mark(node), portal)
         seen = [(request["channel"], request["to"], "отметка 4" in request["text"]) for request in provider.requests]
         count.expect("a mark is one message to the app", seen == [("app", "device-1", True)], provider.requests)
+        unsubscribe(parent, APP)
     mail.messages.clear()
 
 
@@ -286,9 +292,7 @@ def unsubscribed(count, node, portal, mail):
         parent = portal.signed_in(GUARDIAN, "parent")
         index = mark(node)
         wait_for(lambda: tried)
-        status, answer = parent.call("JournalService/Append", draft={
-            "entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_GUARDIAN"},
-            "events": [{"day": FIRST_DAY, "subscriptionEnded": {"channel": EMAIL}}]})
+        status, answer = unsubscribe(parent, EMAIL)
         await_rest(node, index, portal)  # The server still refuses, so only a portal that drops the notice comes to rest.
     mail.answer = lambda command, argument: None
     count.expect("who has unsubscribed does not get what still waited", status == 200 and tried and not mail.messages, answer)

@@ -189,6 +189,15 @@ static void private_addresses_are_told_from_public_ones(void **state)
     }
 }
 
+static size_t await_push(struct courier_push *courier, struct courier_answer *answer)
+{
+    size_t place;
+    while (!courier_push_step(courier, &place, answer)) {
+        courier_push_sleep(courier, 1000);
+    }
+    return place;
+}
+
 /* The address is this test's own socket, as if a listed name had resolved to it. */
 static void the_courier_calls_no_private_address_and_waits_for_no_silent_one(void **state)
 {
@@ -204,7 +213,7 @@ static void the_courier_calls_no_private_address_and_waits_for_no_silent_one(voi
     assert_int_equal(getsockname(listener.fd, (struct sockaddr *)&own, &size), 0);
     char host[32], text[PUSH_ADDRESS_SIZE];
     struct push_address address;
-    struct courier_pushed pushed;
+    struct courier_answer answer;
     (void)snprintf(host, sizeof host, "127.0.0.1:%d", ntohs(own.sin_port));
     (void)snprintf(text, sizeof text, "http://%s/a" KEYS, host);
     assert_true(push_address_read(&address, text, host));
@@ -212,21 +221,18 @@ static void the_courier_calls_no_private_address_and_waits_for_no_silent_one(voi
 
     courier_library_init();
     struct courier_push *courier = courier_push_open(&config, key);
-    assert_int_not_equal(courier_push_begin(courier, &address, "text"), 0);
-    assert_false(courier_push_has_room(courier, text));
-    assert_true(courier_push_wait(courier, 120000, &pushed));
-    assert_string_equal(pushed.failure, "its name leads to a private address");
+    assert_true(courier_push_begin(courier, 0, &address, "text"));
+    assert_int_equal(await_push(courier, &answer), 0);
+    assert_string_equal(answer.reason, "its name leads to a private address");
     assert_int_equal(poll(&listener, 1, 0), 0);
 
     /* The socket never answers, and a later push ends all the same. */
     struct push_address silent = address;
     silent.is_local = true;
     *strrchr(silent.endpoint, 'a') = 'b';
-    assert_int_not_equal(courier_push_begin(courier, &silent, "text"), 0);
-    const uint64_t later = courier_push_begin(courier, &address, "text");
-    assert_true(courier_push_wait(courier, 120000, &pushed));
-    assert_int_equal(pushed.number, later);
-    assert_true(courier_push_is_busy(courier));
+    assert_true(courier_push_begin(courier, 0, &silent, "text"));
+    assert_true(courier_push_begin(courier, 1, &address, "text"));
+    assert_int_equal(await_push(courier, &answer), 1);
     courier_push_close(courier);
     (void)close(listener.fd);
 }

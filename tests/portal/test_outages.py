@@ -1,0 +1,146 @@
+#!/usr/bin/env python3
+"""A provider's bad minutes and a wrong clock lose no notice, and no address or service holds up another."""
+import contextlib
+import os
+import pathlib
+import sys
+import tempfile
+import threading
+
+tests = pathlib.Path(__file__).resolve().parents[1]
+sys.path[:0] = [str(tests / "lib"), str(tests / "interop")]
+from alone import Count  # noqa: E402
+from cluster import await_leader, found, wait_for  # noqa: E402
+from portals import DAY, District  # noqa: E402
+from post_office import MailServer, PushService, SmsGateway  # noqa: E402
+from test_delivery import Stage, cancel, examples, plan_lessons, record  # noqa: E402
+from test_digests import Clock  # noqa: E402
+from test_notices import events_of, mark, settings  # noqa: E402
+from test_push import KEYS  # noqa: E402
+
+PARENTS = (3001, 3002, 3003)
+NUMBERS = [f"7928000{person}" for person in PARENTS]
+count = Count()
+
+
+class OnePortal(Stage):
+    """Each of three parents has an e-mail address, a number, and a device at each of two push services."""
+
+    def __init__(self, here, stack):
+        nodes = found(here, ids=("a1",))
+        stack.enter_context(await_leader(nodes))
+        self.district = District(here, nodes)
+        self.school = self.district.found_school(77, "Первая")
+        self.mail, self.gateway, self.apple, self.google = MailServer(), SmsGateway(), PushService(), PushService()
+        self.spool = here / "spool"
+        released = examples(self.gateway)["sms.ru"].replace("status_code:206", "status_code:204 | status_code:206")
+        more = settings(self.spool, self.mail, f"{released}{self.apple.setting.strip()} {self.google.host}\n")
+        self.portals = [stack.enter_context(self.district.portal("a", [77], more))]
+        wait_for(lambda: events_of(self.school, "notice_progress"))
+        for person, number in zip(PARENTS, NUMBERS):
+            parent = self.add_parent(person)
+            self.subscribe(parent, person, f"p{person}@example.org")
+            self.subscribe(parent, person, f"+{number}")
+            wait_for(lambda: "push" in parent.api("GET", "notices")[1])
+            for device, service in enumerate((self.apple, self.google), 1):
+                address = f"http://{service.host}/{person} {KEYS}"
+                wish = {"channel": "NOTICE_CHANNEL_PUSH", "device": device, "topics": ["NOTICE_TOPIC_MARK"],
+                        "addressPart": 1, **parent.api("POST", "notices/push", {"address": address})[1]}
+                record(parent, {"subscriptionSet": wish},
+                       personal=[{"subject": str(person), "basis": "BASIS_CONSENT", "text": address}])
+
+    def has_waiting(self):
+        return any((self.spool / "77").iterdir())
+
+    def refuse_sms(self, code, numbers):
+        """Returns the list of the refused attempts."""
+        refused = []
+        self.gateway.code = lambda number: code if number in numbers and not refused.append(number) else None
+        return refused
+
+    def expect_all(self, what, each):
+        """Ends all refusals. Each number must then have got so many SMS."""
+        self.refuse_sms(None, ())
+        self.apple.reason = None
+        wait_for(lambda: not self.has_waiting())
+        count.expect(what, sorted(to for to, _ in self.gateway.taken) == sorted(NUMBERS * each)
+                     and not events_of(self.school, "notice_failed"), self.gateway.taken)
+        for got in (self.gateway.taken, self.mail.messages, self.google.requests):
+            got.clear()
+
+
+def sms_ru_is_away(stage):
+    refused = stage.refuse_sms(220, NUMBERS)
+    mark(stage.school)
+    wait_for(lambda: all(refused.count(number) >= 3 for number in NUMBERS))
+    stage.expect_all("SMS that were refused three times arrive", 1)
+
+
+def an_operator_is_missing(stage):
+    stage.refuse_sms(204, NUMBERS[:2])
+    for marks in (1, 2):
+        mark(stage.school)
+        wait_for(lambda: len(stage.gateway.taken) == marks)
+    count.expect("the log names the operator, and not the money",
+                 "mobile operator" in stage.said() and "money" not in stage.said(), stage.said())
+    stage.expect_all("  and its numbers get their SMS later", 2)
+
+
+def servers_hang_at_one_address(stage):
+    released, held = threading.Event(), []
+
+    def hang_at_first(address):
+        if str(PARENTS[0]) in address:
+            held.append(address)
+            released.wait()
+    stage.mail.answer = lambda command, to: hang_at_first(to) if command == "END" else None
+    stage.gateway.code = hang_at_first
+    mark(stage.school)
+    wait_for(lambda: len(stage.mail.messages) == len(stage.gateway.taken) == 2 and len(held) >= 2
+             and len(stage.google.requests) == 3)
+    released.set()
+    stage.expect_all("all others get theirs before an attempt that hangs has timed out", 1)
+    count.expect("  so none was repeated", len(held) == 2, held)
+
+
+def apple_refuses_everybody(stage):
+    stage.apple.reason = "BadWebPushTopic"
+    for marks in (1, 2, 3):
+        mark(stage.school)
+        wait_for(lambda: len(stage.google.requests) == 3 * marks)
+    wait_for(lambda: "notices by push are stuck" in stage.portals[0].health()[1])
+    named = f"{stage.apple.host} (answer 400: BadWebPushTopic)"
+    wait_for(lambda: named in stage.district.check(), explain=stage.district.check)
+    count.expect("check and the log name the service that refuses, and no other",
+                 named in stage.said() and stage.google.host not in stage.said() + stage.district.check())
+    stage.expect_all("  and its pushes have waited", 3)
+
+
+def clocks_are_wrong(stage, clock):
+    refused = stage.refuse_sms(220, NUMBERS)
+    cancel(stage.school, plan_lessons(stage.school), 1)
+    wait_for(lambda: refused)
+    clock.move(60 * DAY)
+    for step in (lambda: None, stage.portals[0].restart):
+        step()
+        refused.clear()
+        wait_for(lambda: len(refused) >= 2 * len(NUMBERS) or not stage.has_waiting())
+    clock.move(0)
+    stage.expect_all("tomorrow's cancelled lesson is told, although all clocks were 60 days ahead", 1)
+
+
+def main():
+    with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
+        os.environ["FAKETIME_DONT_FAKE_MONOTONIC"] = "1"
+        clock = Clock(pathlib.Path(directory))
+        stage = OnePortal(pathlib.Path(directory), stack)
+        sms_ru_is_away(stage)
+        an_operator_is_missing(stage)
+        servers_hang_at_one_address(stage)
+        apple_refuses_everybody(stage)
+        clocks_are_wrong(stage, clock)
+    return count.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
