@@ -56,8 +56,19 @@ int district_note_members(const struct leader_search *cluster, const char *dir);
 
 /* ---- district_portals.c ---- */
 
-/* Another copy of the directory may have paired or revoked portals. This brings the inventory up to
- * what the leader knows of them. */
+/* Whether that pairing has made a portal which is not revoked. */
+bool district_has_portal(
+    const struct district_directory *district, const struct paired_machine *machine);
+/* Whether its node is revoked or, if it has made none, its portal. */
+bool district_has_ended(
+    const struct district_directory *district, const struct paired_machine *machine);
+/* The newest portal of this school alone, or else the newest one of all schools. Of those, one with
+ * a sub-name comes first. NULL: there is none. */
+const struct paired_machine *district_portal(
+    const struct district_directory *district, uint64_t school);
+
+/* Another copy of the directory may have paired portals. This adds what the leader knows of them to
+ * the inventory, for this command. */
 void district_learn_portals(struct district_directory *district);
 
 /* ---- district_keys.c ---- */

@@ -1,10 +1,49 @@
-/* The portals that the cluster knows, for an inventory that may be old. */
+/* Which portals and machines there are now, by the orders and the cluster. */
 #include "base/config/config_keys.h"
 #include "cli/setup/district.h"
 #include "cli/setup/pairing/sub_name.h"
 
 #include <assert.h>
 #include <stdio.h>
+
+/* ---- what the orders say ---- */
+
+bool district_has_portal(
+    const struct district_directory *district, const struct paired_machine *machine)
+{
+    return machine->portal[0] != '\0' &&
+        orders_revocation(district->orders.orders, IDENTITY_FRONTEND, machine->portal) == NULL;
+}
+
+bool district_has_ended(
+    const struct district_directory *district, const struct paired_machine *machine)
+{
+    char id[HEX_ID_SIZE];
+    if (district->orders.orders == NULL) {
+        return false;
+    }
+    return machine->node != 0 ? orders_revocation(district->orders.orders, IDENTITY_NODE,
+                                    hex_id(machine->node, id)) != NULL
+                              : !district_has_portal(district, machine);
+}
+
+const struct paired_machine *district_portal(
+    const struct district_directory *district, uint64_t school)
+{
+    const struct paired_machine *found = NULL;
+    for (size_t i = 0; i < district->inventory.machine_count; i++) {
+        const struct paired_machine *machine = &district->inventory.machines[i];
+        bool may_be_shared = machine->school == 0 &&
+            (found == NULL || (found->school == 0 && (machine->letter != 0 || found->letter == 0)));
+        if (district_has_portal(district, machine) &&
+            ((school != 0 && machine->school == school) || may_be_shared)) {
+            found = machine;
+        }
+    }
+    return found;
+}
+
+/* ---- what the cluster says ---- */
 
 static struct paired_machine *find_noted(struct inventory *inventory, const char *name)
 {
@@ -94,16 +133,6 @@ void district_learn_portals(struct district_directory *district)
     const Zhurnal__V1__StatusResponse *status = district->cluster.status;
     const struct orders *orders = district->orders.orders;
     struct inventory *inventory = &district->inventory;
-    for (size_t i = 0; i < inventory->machine_count; i++) {
-        struct paired_machine *machine = &inventory->machines[i];
-        if (machine_has_portal(machine) &&
-            orders_revocation(orders, IDENTITY_FRONTEND, machine->portal) != NULL) {
-            if (orders_removal(orders, machine->portal) != NULL) {
-                machine->site[0] = '\0'; /* So a replacement of the machine gets no portal. */
-            }
-            machine->portal[0] = '\0';
-        }
-    }
     for (size_t i = 0; i < status->n_callers; i++) {
         const Zhurnal__V1__CallerStatus *caller = status->callers[i];
         const char *name = caller->principal != NULL ? caller->principal->name : "";

@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-static const char *const MACHINE_STATES[] = {"sent", "paired", "member", "gone", NULL};
+static const char *const MACHINE_STATES[] = {"sent", "paired", "member", NULL};
 static const char *const SCHOOL_STATES[] = {"begun", "coded", "older", NULL};
 
 struct paired_machine *inventory_machine(
@@ -31,21 +31,6 @@ struct added_school *inventory_school(struct inventory *inventory, uint64_t id)
         }
     }
     return NULL;
-}
-
-const struct paired_machine *inventory_portal(const struct inventory *inventory, uint64_t school)
-{
-    const struct paired_machine *found = NULL;
-    for (size_t i = 0; i < inventory->machine_count; i++) {
-        const struct paired_machine *machine = &inventory->machines[i];
-        bool may_be_shared = machine->school == 0 &&
-            (found == NULL || (found->school == 0 && (machine->letter != 0 || found->letter == 0)));
-        if (machine_has_portal(machine) &&
-            ((school != 0 && machine->school == school) || may_be_shared)) {
-            found = machine;
-        }
-    }
-    return found;
 }
 
 struct paired_machine *inventory_add_machine(
@@ -128,7 +113,9 @@ static bool take_of_machine(
     }
     struct paired_machine *m = inventory_machine(inventory, pin);
     m = m != NULL ? m : inventory_add_machine(inventory, pin);
-    int state = state_in(line, MACHINE_STATES);
+    /* Earlier releases have noted a revocation here too. */
+    const bool is_gone = strcmp(line->name, "state") == 0 && strcmp(line->value, "gone") == 0;
+    int state = is_gone ? (int)MACHINE_MEMBER : state_in(line, MACHINE_STATES);
     if (m == NULL) {
         return false;
     }
@@ -248,7 +235,9 @@ int inventory_write(const struct inventory *inventory, const char *path, struct 
     text_buffer_add(&text, "# zhurnalctl keeps this file. Do not change it.\n\n[cluster]\n");
     add_text(&text, "may_found", inventory->may_found ? "yes" : "");
     for (size_t i = 0; i < inventory->machine_count; i++) {
-        add_machine(&text, &inventory->machines[i]);
+        if (inventory->machines[i].address[0] != '\0') {
+            add_machine(&text, &inventory->machines[i]);
+        }
     }
     for (size_t i = 0; i < inventory->school_count; i++) {
         const struct added_school *school = &inventory->schools[i];

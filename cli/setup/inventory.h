@@ -1,6 +1,6 @@
-/* The file `inventory` in the district's directory: which machines were paired, and which schools
- * were added. A step is noted here before it is taken, so that a command that was interrupted can
- * be repeated. The cluster does not need this file.
+/* The file `inventory` in the district's directory: what each code was used for. A step is noted
+ * here before it is taken, so that a command that was interrupted can be repeated. The file may be
+ * years old. So it never says what holds now: the cluster and the orders do.
  *
  * Threads: one. */
 #ifndef CLI_SETUP_INVENTORY_H
@@ -19,13 +19,13 @@ enum machine_state {
     MACHINE_SENT,   /* The assignment may or may not have reached it. */
     MACHINE_PAIRED, /* It has confirmed. */
     MACHINE_MEMBER, /* Its node has voted. */
-    MACHINE_GONE,   /* It is revoked. */
 };
 
 /* One use of one code. A machine that has run join twice has two. */
 struct paired_machine {
     uint8_t pin[PAIRING_PIN_SIZE];
     enum machine_state state;
+    /* Empty: the cluster has told of this portal, so the file does not keep it. */
     char address[FOUNDING_ADDRESS_SIZE];
     uint64_t node;     /* 0: it got only a portal. */
     uint64_t beside;   /* The node that shares the machine with that portal. 0: none. */
@@ -71,9 +71,6 @@ int inventory_write(const struct inventory *inventory, const char *path, struct 
 struct paired_machine *inventory_machine(
     struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
 struct added_school *inventory_school(struct inventory *inventory, uint64_t id);
-/* The newest portal of this school alone, or else the newest one of all schools. Of those, one with
- * a sub-name comes first. */
-const struct paired_machine *inventory_portal(const struct inventory *inventory, uint64_t school);
 
 /* NULL: there is no room. */
 struct paired_machine *inventory_add_machine(
@@ -84,11 +81,6 @@ struct added_school *inventory_add_school(struct inventory *inventory, uint64_t 
 static inline uint64_t machine_node(const struct paired_machine *machine)
 {
     return machine->node != 0 ? machine->node : machine->beside;
-}
-
-static inline bool machine_has_portal(const struct paired_machine *machine)
-{
-    return machine->portal[0] != '\0' && machine->state != MACHINE_GONE;
 }
 
 #endif

@@ -92,11 +92,12 @@ static const char *inherit_portal(
     const char *name = "";
     for (size_t i = 0; plan->replaces != 0 && i < district->inventory.machine_count; i++) {
         const struct paired_machine *old = &district->inventory.machines[i];
-        if (old->site[0] != '\0' &&
-            (old->node == plan->replaces || old->beside == plan->replaces)) {
-            plan->site = old->site;
-            plan->school = old->school;
-            name = old->portal;
+        const bool is_its_own = machine_node(old) == plan->replaces;
+        if (old->site[0] != '\0' && (is_its_own || old->replaces == plan->replaces)) {
+            plan->site =
+                orders_removal(district->orders.orders, old->portal) == NULL ? old->site : NULL;
+            plan->school = plan->site != NULL ? old->school : 0;
+            name = is_its_own ? old->portal : name;
         }
     }
     return name;
@@ -140,15 +141,11 @@ static void report(
             member_is_at(machine->address, replaced) ? "The old node on " : "", replaced);
     }
     printf("%s votes.\n", machine->name);
-    if (machine_has_portal(record) && record->letter != '\0') {
+    if (district_has_portal(district, record) && record->letter != '\0') {
         printf("It serves %s now, as %c.%s.\n", record->site, record->letter, record->site);
         (void)shared_name_records(district, record);
-    } else if (machine_has_portal(record)) {
+    } else if (district_has_portal(district, record)) {
         printf("It runs the portal now: let the name %s point to it.\n", record->site);
-    }
-    if (replaced != NULL) {
-        printf(
-            "Renew your copy of %s, so that it has the revocation too.\n", district->context.tls);
     }
 }
 
@@ -241,14 +238,6 @@ static int revoke_node(struct district_directory *district, uint64_t node, const
 {
     char name[HEX_ID_SIZE];
     struct error err;
-    for (size_t i = 0; i < district->inventory.machine_count; i++) {
-        struct paired_machine *record = &district->inventory.machines[i];
-        if (record->node == node) {
-            record->beside = node;
-            record->node = 0;
-            record->state = machine_has_portal(record) ? MACHINE_PAIRED : MACHINE_GONE;
-        }
-    }
     return orders_revoke(district_orders_signer(&district->orders, why), IDENTITY_NODE,
                hex_id(node, name), &err) == STATUS_OK
         ? EXIT_OK
@@ -266,12 +255,11 @@ void member_settle(struct leader_search *cluster, uint64_t gone, bool with_porta
         return;
     }
     int code = district_enter(&district, context, false);
+    /* An old copy of the directory may lack the certificate of the machine's portal. */
+    code = code == EXIT_OK ? district_orders_exchange(&district.orders, &cluster->session) : code;
     if (code == EXIT_OK) {
         code = with_portal ? district_revoke_machine(&district, gone, why)
                            : revoke_node(&district, gone, why);
-    }
-    if (code == EXIT_OK && district.has_inventory) {
-        code = district_save(&district);
     }
     if (code != EXIT_OK ||
         district_orders_exchange(&district.orders, &cluster->session) != EXIT_OK) {

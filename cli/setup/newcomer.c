@@ -301,7 +301,7 @@ static int reach(struct district_directory *district, struct newcomer *newcomer)
     const struct paired_machine *record = newcomer->record =
         inventory_machine(&district->inventory, newcomer->code.pin);
     if (record != NULL &&
-        (strcmp(record->address, newcomer->address) != 0 || record->state == MACHINE_GONE)) {
+        (strcmp(record->address, newcomer->address) != 0 || district_has_ended(district, record))) {
         say("%s: this code was used already, for %s. A code works once: run zhurnalctl join again",
             newcomer->name, record->address);
         return EXIT_REFUSED;

@@ -95,7 +95,7 @@ int newcomer_enrol(struct district_directory *district, struct newcomer *newcome
 
 /* Revokes the portals on the machine of this node. */
 int district_revoke_portals(struct district_directory *district, uint64_t node, const char *why);
-/* Revokes them and the node, and notes that the machine is gone. */
+/* Revokes them and the node. */
 int district_revoke_machine(struct district_directory *district, uint64_t node, const char *why);
 
 #endif

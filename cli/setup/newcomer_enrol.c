@@ -14,7 +14,8 @@ int district_revoke_portals(struct district_directory *district, uint64_t node, 
     struct error err;
     for (size_t i = 0; i < district->inventory.machine_count; i++) {
         const struct paired_machine *machine = &district->inventory.machines[i];
-        if (machine_has_portal(machine) && (machine->node == node || machine->beside == node) &&
+        if (district_has_portal(district, machine) &&
+            (machine->node == node || machine->beside == node) &&
             orders_revoke(district_orders_signer(&district->orders, why), IDENTITY_FRONTEND,
                 machine->portal, &err) != STATUS_OK) {
             return say_error(&err);
@@ -31,12 +32,6 @@ int district_revoke_machine(struct district_directory *district, uint64_t node, 
         orders_revoke_machine(district_orders_signer(&district->orders, why), node, &err) !=
             STATUS_OK) {
         code = say_error(&err);
-    }
-    for (size_t i = 0; code == EXIT_OK && i < district->inventory.machine_count; i++) {
-        struct paired_machine *machine = &district->inventory.machines[i];
-        if (machine->node == node || machine->beside == node) {
-            machine->state = MACHINE_GONE;
-        }
     }
     return code;
 }
@@ -202,7 +197,7 @@ static int drop_earlier(struct district_directory *district, const struct paired
          old < record && code == EXIT_OK; old++) {
         const Zhurnal__V1__MemberStatus *member = leader_member(&district->cluster, old->node);
         const bool has_voted = member != NULL ? member->voter : old->state == MACHINE_MEMBER;
-        if (old->state == MACHINE_GONE || old->node == 0 || old->node == record->node ||
+        if (district_has_ended(district, old) || old->node == 0 || old->node == record->node ||
             strcmp(old->address, record->address) != 0 || has_voted) {
             continue;
         }

@@ -384,7 +384,13 @@ static int retire_portal(struct district_directory *district, struct paired_mach
     bool is_there = strcmp(old->portal, new->old_portal) == 0;
     bool is_in_its_place = strcmp(old->address, new->address) == 0 ||
         (node != 0 && (node == new->node || node == new->beside));
-    if (!is_in_its_place) {
+    if (!is_in_its_place && is_there && new->portal[0] != '\0') {
+        say("this machine had the portal %s, which this directory has not paired at its address. "
+            "Unless another machine runs it: zhurnalctl portal remove %s",
+            old->portal, old->portal);
+    }
+    /* A command that is repeated ends no portal that has come since. */
+    if (!is_in_its_place || (old > new && !is_there)) {
         return EXIT_OK;
     }
     if (is_there && new->portal[0] == '\0') {
@@ -403,8 +409,6 @@ static int retire_portal(struct district_directory *district, struct paired_mach
             IDENTITY_FRONTEND, old->portal, &err) != STATUS_OK) {
         return say_error(&err);
     }
-    old->portal[0] = '\0';
-    old->state = old->node == 0 ? MACHINE_GONE : old->state;
     return EXIT_OK;
 }
 
@@ -422,9 +426,11 @@ int newcomer_pair(struct district_directory *district, struct newcomer *newcomer
             plan->has_node && record->node == 0 ? "" : ", and then zhurnalctl portal add");
         return EXIT_REFUSED;
     }
-    for (struct paired_machine *old = district->inventory.machines; old < record && code == EXIT_OK;
-         old++) {
-        code = machine_has_portal(old) ? retire_portal(district, old, record) : EXIT_OK;
+    for (size_t i = 0; i < district->inventory.machine_count && code == EXIT_OK; i++) {
+        struct paired_machine *old = &district->inventory.machines[i];
+        code = old != record && district_has_portal(district, old)
+            ? retire_portal(district, old, record)
+            : EXIT_OK;
     }
     return code == EXIT_OK ? district_save(district) : code;
 }

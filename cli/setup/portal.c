@@ -355,7 +355,7 @@ static int check_school(void)
 /* A further portal for all schools stands in for the first, under the same name. */
 static int choose_site(void)
 {
-    const struct paired_machine *other = inventory_portal(&portal.district.inventory, 0);
+    const struct paired_machine *other = district_portal(&portal.district, 0);
     if (portal.name != NULL) {
         return EXIT_OK;
     }

@@ -25,7 +25,7 @@ int school_list_all(struct district_directory *district, struct rpc_answer *answ
 const char *school_address(
     const struct district_directory *district, uint64_t school, char address[SCHOOL_ADDRESS_SIZE])
 {
-    const struct paired_machine *portal = inventory_portal(&district->inventory, school);
+    const struct paired_machine *portal = district_portal(district, school);
     if (portal != NULL && portal->school != 0) {
         (void)snprintf(address, SCHOOL_ADDRESS_SIZE, "https://%s/", portal->site);
     } else if (portal != NULL) {

@@ -366,7 +366,7 @@ static void report(void)
 {
     const struct district_directory *district = &setup.district;
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
-    const struct paired_machine *portal = inventory_portal(&district->inventory, 0);
+    const struct paired_machine *portal = district_portal(district, 0);
     bool is_encrypted = orders_recipient(district->orders.orders) != NULL ||
         district->cluster.status->backup_encrypted;
     unsigned voters = 0;

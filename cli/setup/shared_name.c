@@ -21,7 +21,7 @@ static bool is_lost(const struct district_directory *district, const struct pair
 bool shared_name_is_served(const struct district_directory *district, const char *name,
     const struct paired_machine *portal)
 {
-    return machine_has_portal(portal) && portal->letter != '\0' &&
+    return district_has_portal(district, portal) && portal->letter != '\0' &&
         strcmp(portal->site, name) == 0 && !is_lost(district, portal);
 }
 
@@ -56,7 +56,7 @@ static bool stays(const struct district_directory *district, const struct paired
             return false;
         }
     }
-    return machine_has_portal(portal) && !is_lost(district, portal);
+    return district_has_portal(district, portal) && !is_lost(district, portal);
 }
 
 /* ---- who gets which letter ---- */
@@ -275,7 +275,7 @@ void shared_name_warn_of_change(const struct district_directory *district, const
     const char *old = NULL;
     for (size_t i = 0; i < district->inventory.machine_count; i++) {
         const struct paired_machine *portal = &district->inventory.machines[i];
-        if (machine_has_portal(portal) && strcmp(portal->site, name) != 0 &&
+        if (district_has_portal(district, portal) && strcmp(portal->site, name) != 0 &&
             !stays(district, portal, machines, count)) {
             old = portal->site;
         }

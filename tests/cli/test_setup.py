@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """The life of a district that pairs its machines: from nothing to the head's sign-in, a dead machine, and a fire."""
-import configparser
 import json
 import os
 import pathlib
@@ -201,14 +200,6 @@ def is_revoked(district, node):
     return any(node in line and "revoked" in line for line in district("cert", "list").out.splitlines())
 
 
-def portals_of(district):
-    """The name, the node and the site of each portal in the inventory."""
-    inventory = configparser.ConfigParser()
-    inventory.read(district.path / "inventory")
-    return {(each["portal"], each.get("node") or each.get("beside") if each["portal"][0] == "p" else each["school"],
-             each["site"]) for each in inventory.values() if "portal" in each and each["state"] != "gone"}
-
-
 def replace(here, district, stale, a, b):
     d = Machine(here / "d")
     dead = district.members()[a.address]
@@ -252,9 +243,8 @@ def replace(here, district, stale, a, b):
                f"[backup] directory = {b.path}", "[notices] sms\n", "[notices] retry = 7")
     count.expect("  but no secret, and nothing that join writes",
                  not re.search("sesame|\\[tls|keep =", replaced.said), replaced)
-    added = stale("school", "add", SCHOOL_FILE, "--endpoint", d.address)
-    count.expect("an old copy of the directory learns the portals from the cluster",
-                 added.code == 0 and portals_of(stale) == portals_of(district), portals_of(stale), added)
+    count.says("an old copy of the directory learns the portals from the cluster",
+               stale("school", "add", SCHOOL_FILE, "--endpoint", d.address), 0, "https://s77.example/")
     return d
 
 
