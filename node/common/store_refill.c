@@ -1,14 +1,10 @@
-/* What is done with the files when a log was lost or is in doubt, and the file `members`.
- *
- * DIR/members names the members as this node knew them last: a CRC-32C (u32, little-endian) over
- * the rest, then the payload of the newest membership record. Nothing depends on it while the log
- * is whole. It is written beside the old one and renamed. */
+/* What is done with the files when a log was lost or is in doubt. Nothing depends on the file
+ * `members` while the log is whole. */
 #include "base/file.h"
-#include "base/integer.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
-#include "storage/disk/crc32c.h"
 #include "storage/log_scrub.h"
+#include "storage/members_file.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -17,52 +13,26 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { CRC_SIZE = 4, MEMBERS_FILE_MAX = 64 << 10 };
-
 /* ---- the file ---- */
 
 void store_note_members(struct store *store, const Zhurnal__Peer__V1__Membership *membership)
 {
-    char path[DIRECTORY_PATH_SIZE];
-    size_t size = zhurnal__peer__v1__membership__get_packed_size(membership);
-    uint8_t *data = malloc(CRC_SIZE + size);
-    bool written = false;
-    if (data != NULL && directory_join(path, store->path, "members") == STATUS_OK) {
-        zhurnal__peer__v1__membership__pack(membership, data + CRC_SIZE);
-        put_u32_le(data, crc32c(0, data + CRC_SIZE, size));
-        written =
-            file_replace(path, bytes_of(data, CRC_SIZE + size), FILE_PRIVATE, NULL) == STATUS_OK;
-    }
-    free(data);
-    if (!written) { /* Only a node that loses its log later needs it. */
+    /* Only a node that loses its log later needs it. */
+    if (!members_file_write(store->path, membership)) {
         log_warn("the list of members cannot be written: data=%s", store->path);
     }
 }
 
-static bool take_members(struct store *store, struct bytes file)
-{
-    if (file.size <= CRC_SIZE ||
-        get_u32_le(file.data) != crc32c(0, file.data + CRC_SIZE, file.size - CRC_SIZE)) {
-        return false;
-    }
-    free(store->members.payload);
-    store->members.size = file.size - CRC_SIZE;
-    store->members.payload = malloc(store->members.size);
-    if (store->members.payload != NULL) {
-        memcpy(store->members.payload, file.data + CRC_SIZE, store->members.size);
-    }
-    return store->members.payload != NULL;
-}
-
 static bool read_file(struct store *store)
 {
-    char path[DIRECTORY_PATH_SIZE];
-    struct buffer file = {0};
-    const bool is_read = directory_join(path, store->path, "members") == STATUS_OK &&
-        file_read(path, MEMBERS_FILE_MAX, &file, NULL) == STATUS_OK &&
-        take_members(store, buffer_bytes(&file));
-    buffer_deinit(&file);
-    return is_read;
+    size_t size = 0;
+    uint8_t *payload = members_file_read(store->path, &size);
+    if (payload != NULL) {
+        free(store->members.payload);
+        store->members.payload = payload;
+        store->members.size = size;
+    }
+    return payload != NULL;
 }
 
 /* payload is that of a membership record. Sets *epoch to its epoch. */

@@ -6,6 +6,7 @@
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
+#include "storage/members_file.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -125,6 +126,25 @@ static bool is_locked(const char *data)
     return status == STATUS_LOCKED;
 }
 
+/* A recovery leaves the file of the former epoch, until the node starts. */
+static void offer_address(struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer)
+{
+    size_t size = 0;
+    uint8_t *payload = members_file_read(machine->node.state, &size);
+    Zhurnal__Peer__V1__Membership *known =
+        payload != NULL ? zhurnal__peer__v1__membership__unpack(NULL, size, payload) : NULL;
+    for (size_t i = 0; known != NULL && known->epoch == offer->epoch && i < known->n_members; i++) {
+        if (known->members[i]->node == offer->node) {
+            (void)snprintf(machine->old_address, sizeof machine->old_address, "%s",
+                known->members[i]->address);
+            offer->address = machine->old_address;
+            offer->has_fellows = known->n_members > 1;
+        }
+    }
+    zhurnal__peer__v1__membership__free_unpacked(known, NULL);
+    free(payload);
+}
+
 int join_machine_offer(
     struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer, struct error *err)
 {
@@ -159,6 +179,7 @@ int join_machine_offer(
     offer->node = own.node;
     offer->epoch = own.epoch;
     offer->node_runs = is_locked(data);
+    offer_address(machine, offer);
     return STATUS_OK;
 }
 

@@ -43,6 +43,7 @@ struct join_machine {
     char chosen_listen[ASSIGNMENT_NAME_SIZE];
     /* What the machine has already. The Offer points here. */
     uint8_t cluster[UUID_SIZE];
+    char old_address[ENDPOINT_SIZE];
     struct certificate old_portal;
     char old_sub_name[ASSIGNMENT_NAME_SIZE];
     bool has_handed_back; /* A new authority has got its holdings. */
