@@ -109,6 +109,24 @@ static enum fit fit_of(
         : FITS_NOT;
 }
 
+bool former_member_may_be(
+    const struct district_directory *district, uint64_t node, const char *name)
+{
+    const struct orders *orders = district->orders.orders;
+    char host[ENDPOINT_SIZE];
+    int port;
+    const char *plain = endpoint_split(name, host, sizeof host, &port) ? host : name;
+    bool is_known = false;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        if (node_of(order) == node && fit_of(&district->inventory, order, plain) == FITS) {
+            return true;
+        }
+        is_known = is_known || node_of(order) == node;
+    }
+    return !is_known;
+}
+
 /* Returns whether there is one. */
 static bool add_fitting(const struct former_search *search, const char *name, enum fit fit,
     struct former_members *found)

@@ -33,6 +33,10 @@ enum former_match {
 enum former_match former_members_find(
     const struct former_search *search, const char *name, struct former_members *found);
 
+/* Whether the name may mean this node. Its port is not compared, because it may have moved. */
+bool former_member_may_be(
+    const struct district_directory *district, uint64_t node, const char *name);
+
 /* Adds those that are not revoked. */
 void former_members_trusted(const struct former_search *search, struct former_members *found);
 

@@ -76,16 +76,6 @@ static bool may_be_gone(const struct former_search *search)
     return group == NULL || group->n_members < MEMBERS_VOTERS_MIN || !has_unpaired;
 }
 
-/* A new machine may answer at the member's address. */
-static bool answers(struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member)
-{
-    struct rpc_answer answer;
-    const Zhurnal__V1__StatusResponse *its = leader_ask(cluster, member->address, &answer);
-    const bool is_there = its != NULL && its->node == member->node;
-    rpc_answer_deinit(&answer);
-    return is_there;
-}
-
 static void list_names(const struct former_search *search)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
@@ -136,16 +126,13 @@ static int plan_one(struct lost_machines *lost, const char *name)
     }
     if (count > 1) {
         say("several members are at '%s': name one by its id, as member list shows it", name);
-    } else if (answers(&lost->search.district->cluster, member)) {
+    } else if (member_answers(&lost->search.district->cluster, member)) {
         /* With a slip of one letter, a healthy machine would be revoked for good. */
         say("%s is not lost: its node answers. zhurnalctl member list shows which one does not. To "
             "replace a machine that runs: zhurnalctl member replace %s --with HOST=CODE",
             name, name);
-    } else if (!choose_successor(lost, member)) {
-        say("which machine comes in place of %s? Run zhurnalctl join on an empty one, and name it "
-            "as HOST=CODE",
-            name);
     } else {
+        lost->vacant = choose_successor(lost, member) ? lost->vacant : member->address;
         return EXIT_OK;
     }
     return EXIT_WRONG_USE;
@@ -161,6 +148,7 @@ int lost_machines_plan(struct lost_machines *lost)
     }
     int code = search->district->is_connected ? district_await_leader(search->district) : EXIT_OK;
     lost->former.count = 0;
+    lost->vacant = NULL;
     for (size_t i = 0; i < search->count; i++) {
         const struct paired_machine *record = search->machines[i].record;
         lost->replaces[i] = record != NULL ? record->replaces : 0;
@@ -174,11 +162,20 @@ int lost_machines_plan(struct lost_machines *lost)
     return code;
 }
 
+int lost_machines_check_successors(const struct lost_machines *lost)
+{
+    if (lost->vacant != NULL) {
+        say("which machine comes in place of %s? Run zhurnalctl join on an empty one, and name it "
+            "as HOST=CODE",
+            lost->vacant);
+    }
+    return lost->vacant != NULL ? EXIT_WRONG_USE : EXIT_OK;
+}
+
 /* ---- ending them ---- */
 
 int lost_machines_replace(struct lost_machines *lost)
 {
-    char id[HEX_ID_SIZE];
     int code = EXIT_OK;
     for (size_t i = 0; i < lost->search.count && code == EXIT_OK; i++) {
         struct newcomer *machine = &lost->search.machines[i];
@@ -186,7 +183,7 @@ int lost_machines_replace(struct lost_machines *lost)
             continue;
         }
         code = member_admit_machine(
-            lost->search.district, machine, hex_id(lost->replaces[i], id), "its machine is lost");
+            lost->search.district, machine, lost->replaces[i], "its machine is lost");
         newcomer_close(machine);
         if (code == EXIT_OK) {
             say("%s has taken the place of node %" PRIx64 ". That and its portal are revoked",
@@ -270,7 +267,7 @@ void lost_machines_advise(struct district_directory *district)
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         /* The leader may not have tried a member again that has just come. */
-        if (member->unreachable[0] != '\0' && !answers(&district->cluster, member)) {
+        if (member->unreachable[0] != '\0' && !member_answers(&district->cluster, member)) {
             say("%s is still a member, and does not answer. If it is lost for good: zhurnalctl %s "
                 "%s",
                 member->address,

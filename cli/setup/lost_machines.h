@@ -13,12 +13,16 @@ struct lost_machines {
 
     /* What lost_machines_plan() has found. */
     uint64_t replaces[NEWCOMERS_MAX]; /* The member whose place each machine takes. 0: none. */
+    const char *vacant; /* The address of a member for which none is empty. NULL: none. */
     struct former_members former;
 };
 
 /* Finds whom the list names, and refuses a name that matches nobody. It changes nothing. Without a
  * connection the directory decides; call it again when there is one. */
 int lost_machines_plan(struct lost_machines *lost);
+/* Refuses if a place stays vacant. Call it right after the guard, which names a clone as the cause.
+ */
+int lost_machines_check_successors(const struct lost_machines *lost);
 
 /* One of the machines takes the place of each that is still a member. After a recovery or a restore
  * none is. */

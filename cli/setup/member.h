@@ -31,6 +31,9 @@ void member_say_configured(const struct leader_search *cluster, uint64_t node, c
  * change before. Returns the exit code. */
 int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMemberRequest *request);
 
+/* For a change that was recorded before: says that this --why is not. */
+void member_say_repeated(const char *why);
+
 /* text is an id, or the host or address of a member that leader_look() has found. Returns the exit
  * code. */
 int member_find(const struct leader_search *cluster, const char *text, uint64_t *node);
@@ -38,12 +41,19 @@ int member_find(const struct leader_search *cluster, const char *text, uint64_t 
 /* Whether text is this address, or its host. */
 bool member_is_at(const char *address, const char *text);
 
-/* Pairs a machine that was reached, and adds its node to the district, which is connected. replaced
- * is as for member_find(); NULL: none. Returns the exit code. */
+/* Whether this very node answers at its address. A new machine may answer there instead. */
+bool member_answers(struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member);
+
+/* Plans a node in the place of this one (0: none), with the portal that falls to it. The district
+ * is connected. Returns the exit code. */
 struct district_directory;
 struct newcomer;
+struct newcomer_plan;
+int member_plan_machine(const struct district_directory *district, const struct newcomer *machine,
+    uint64_t replaces, struct newcomer_plan *plan);
+/* Carries that plan out for a machine that has passed the guard. Returns the exit code. */
 int member_admit_machine(struct district_directory *district, struct newcomer *machine,
-    const char *replaced, const char *why);
+    uint64_t replaces, const char *why);
 
 /* Pairs the machine that the words name as HOST=CODE, and adds its node. replaced is as for
  * member_find(); NULL: none. Returns the exit code. */

@@ -28,6 +28,13 @@ static bool is_judged(enum grpc_code code)
         code == GRPC_FAILED_PRECONDITION;
 }
 
+void member_say_repeated(const char *why)
+{
+    if (why[0] != '\0') {
+        say("this change was recorded before, so it keeps the --why of that time");
+    }
+}
+
 int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMemberRequest *request)
 {
     uint64_t until_ms = steady_clock_ms() + cluster->context.timeout_s * MS_IN_S;
@@ -52,6 +59,7 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
         if ((code == GRPC_ALREADY_EXISTS || (outcome.is_unknown && is_judged(code))) &&
             leader_look(cluster)) {
             if (is_done(cluster, request)) {
+                member_say_repeated(again ? "" : request->why);
                 rpc_answer_deinit(&answer);
                 return EXIT_OK; /* By an earlier attempt, or the same command was given before. */
             }

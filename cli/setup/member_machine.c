@@ -2,8 +2,10 @@
  * members means for the district's directory. */
 #include "base/endpoint.h"
 #include "cli/common/json_out.h"
+#include "cli/setup/former_members.h"
 #include "cli/setup/member.h"
 #include "cli/setup/shared_name.h"
+#include "cli/setup/slip_guard.h"
 #include "storage/members.h"
 
 #include <inttypes.h>
@@ -49,37 +51,49 @@ int member_find(const struct leader_search *cluster, const char *text, uint64_t 
     return EXIT_WRONG_USE;
 }
 
+bool member_answers(struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member)
+{
+    struct rpc_answer answer;
+    const Zhurnal__V1__StatusResponse *its = leader_ask(cluster, member->address, &answer);
+    const bool is_there = its != NULL && its->node == member->node;
+    rpc_answer_deinit(&answer);
+    return is_there;
+}
+
 /* When the command is repeated, the old member may be gone, or the new one have its address. */
-static int find_replaced(struct district_directory *district, const struct newcomer *machine,
+static int find_replaced(const struct district_directory *district, const struct newcomer *machine,
     const char *text, uint64_t *node)
 {
-    const struct paired_machine *record = machine->record;
-    if (record != NULL && record->replaces != 0) {
-        *node = record->replaces;
-        return EXIT_OK;
-    }
-    int code = member_find(&district->cluster, text, node);
-    if (code != EXIT_OK) {
-        return code;
-    }
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
-    const Zhurnal__V1__MemberStatus *member = leader_member(&district->cluster, *node);
+    *node = machine->record != NULL ? machine->record->replaces : 0;
+    bool is_repeated = *node != 0 &&
+        (member_is_at(machine->address, text) || former_member_may_be(district, *node, text));
+    for (size_t i = 0; is_repeated && i < group->n_members; i++) {
+        is_repeated = group->members[i]->node == machine->record->node ||
+            !member_is_at(group->members[i]->address, text);
+    }
+    int code = is_repeated ? EXIT_OK : member_find(&district->cluster, text, node);
+    if (code == EXIT_OK && !is_repeated && leader_member(&district->cluster, *node) == NULL) {
+        say("%s is no member: zhurnalctl member list shows who is", text);
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+static int check_voters(const struct leader_search *cluster, uint64_t replaces)
+{
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    const Zhurnal__V1__MemberStatus *member = leader_member(cluster, replaces);
     size_t voters = 0;
     for (size_t i = 0; i < group->n_members; i++) {
         voters += group->members[i]->voter ? 1 : 0;
     }
-    if (member == NULL) {
-        say("%s is no member: zhurnalctl member list shows who is", text);
-    } else if (machine->offer == NULL) {
-        say("%s: this code was used already. Run zhurnalctl join on the new machine",
-            machine->name);
-    } else if (member->voter && voters < MEMBERS_VOTERS_MIN) {
+    if (member != NULL && member->voter && voters < MEMBERS_VOTERS_MIN) {
         say("fewer than %d nodes vote. Add nodes by member add first, and then replace %s",
-            MEMBERS_VOTERS_MIN, text);
-    } else {
-        return EXIT_OK;
+            MEMBERS_VOTERS_MIN, member->address);
+        return EXIT_REFUSED;
     }
-    return EXIT_REFUSED;
+    return EXIT_OK;
 }
 
 /* ---- add and replace ---- */
@@ -103,27 +117,13 @@ static const char *inherit_portal(
     return name;
 }
 
-/* An earlier attempt may have left a node that never came. It would stand in the way. */
-static int drop_stuck(struct district_directory *district, const struct newcomer *machine,
-    uint64_t replaces, const char *why)
+int member_plan_machine(const struct district_directory *district, const struct newcomer *machine,
+    uint64_t replaces, struct newcomer_plan *plan)
 {
-    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
-    Zhurnal__V1__ChangeMemberRequest request = ZHURNAL__V1__CHANGE_MEMBER_REQUEST__INIT;
-    request.change = ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_REMOVE;
-    request.why = (char *)why;
-    for (size_t i = 0; machine->offer != NULL && i < group->n_members; i++) {
-        const Zhurnal__V1__MemberStatus *member = group->members[i];
-        bool is_in_the_way = strcmp(member->address, machine->address) == 0 ||
-            (replaces != 0 && member->replaces == replaces);
-        if (!member->voter && is_in_the_way && member->node != machine->offer->node) {
-            request.node = member->node;
-        }
-    }
-    int code = request.node != 0 ? member_change(&district->cluster, &request) : EXIT_OK;
-    if (code == EXIT_OK && request.node != 0) {
-        code = district_revoke_machine(district, request.node, "it never came to vote");
-    }
-    return code == EXIT_OK ? district_await_leader(district) : code;
+    *plan = (struct newcomer_plan){
+        .has_node = true, .replaces = replaces, .fellows = machine, .fellow_count = 1};
+    (void)inherit_portal(district, plan);
+    return shared_name_inherit(district, machine, plan);
 }
 
 static void report(
@@ -150,18 +150,14 @@ static void report(
 }
 
 int member_admit_machine(struct district_directory *district, struct newcomer *machine,
-    const char *replaced, const char *why)
+    uint64_t replaces, const char *why)
 {
-    struct newcomer_plan plan = {.has_node = true, .fellows = machine, .fellow_count = 1};
-    int code = drop_stuck(district, machine, 0, why);
-    if (code == EXIT_OK && replaced != NULL) {
-        code = find_replaced(district, machine, replaced, &plan.replaces);
-        code = code == EXIT_OK ? drop_stuck(district, machine, plan.replaces, why) : code;
-    }
-    char old_portal[IDENTITY_NAME_SIZE];
-    (void)snprintf(old_portal, sizeof old_portal, "%s", inherit_portal(district, &plan));
-    code = code == EXIT_OK ? shared_name_inherit(district, machine, &plan) : code;
-    code = code == EXIT_OK ? newcomer_check(district, machine, plan.replaces) : code;
+    struct newcomer_plan plan = {.replaces = replaces};
+    const char *old_portal = inherit_portal(district, &plan);
+    int code = check_voters(&district->cluster, replaces);
+    /* That frees the sub-name which an earlier attempt has taken. */
+    code = code == EXIT_OK ? newcomer_make_way(district, machine, replaces) : code;
+    code = code == EXIT_OK ? member_plan_machine(district, machine, replaces, &plan) : code;
     if (code == EXIT_OK && plan.replaces != 0) {
         code = member_await_files_to_replace(
             &district->cluster, plan.replaces, machine->record != NULL ? machine->record->node : 0);
@@ -187,11 +183,18 @@ int member_admit_machine(struct district_directory *district, struct newcomer *m
 static int change_members(struct district_directory *district, struct newcomer *machine,
     const char *replaced, const char *why)
 {
+    struct newcomer_plan named = {.has_node = true};
     int code = newcomers_reach(district, machine, 1);
     code = code == EXIT_OK ? district_complete(district) : code;
     code = code == EXIT_OK ? district_connect(district) : code;
-    code = code == EXIT_OK ? newcomers_refuse_clones(district, machine, 1) : code;
-    code = code == EXIT_OK ? member_admit_machine(district, machine, replaced, why) : code;
+    if (code == EXIT_OK && replaced != NULL) {
+        code = find_replaced(district, machine, replaced, &named.replaces);
+    }
+    code = code == EXIT_OK ? slip_guard_pairing(district, machine, &named, 1) : code;
+    if (code == EXIT_OK && leader_member(&district->cluster, newcomer_node(machine)) != NULL) {
+        member_say_repeated(why);
+    }
+    code = code == EXIT_OK ? member_admit_machine(district, machine, named.replaces, why) : code;
     if (code == EXIT_OK) {
         report(district, machine, replaced);
         shared_name_advise(district);

@@ -23,6 +23,7 @@ struct newcomer {
     char via[FOUNDING_ADDRESS_SIZE];     /* Where join is called instead. Empty: at the address. */
     bool has_port;
     bool has_only_portal; /* It gets a new authority, and is no node. */
+    bool is_guarded;      /* It has passed slip_guard_pairing(). */
     struct pairing_code code;
 
     struct paired_machine *record; /* NULL: the code is new. */
@@ -40,6 +41,7 @@ struct newcomer_plan {
     uint64_t replaces;
     const char *site; /* The host name of its portal. NULL: it gets none. */
     uint64_t school;  /* The only school of the portal. 0: all. */
+    bool shares;      /* It must get a sub-name. */
     char letter;      /* Of its sub-name below the site. 0: it shares the site with nobody. */
     unsigned letters; /* The set of all machines' letters. */
     /* The machines that become nodes by the same command. Their addresses are passed on too. */
@@ -75,21 +77,18 @@ int newcomer_certify_portal(struct district_directory *district, const char *nam
 
 /* ---- newcomer_enrol.c: they need district_connect() ---- */
 
-/* Refuses a machine that holds the data of a member at another address: its pairing would revoke
- * that member's portal. Each command that pairs calls this before it signs. Without a connection
- * the directory decides, so call it that way only if no node answers. */
-int newcomers_refuse_clones(
-    const struct district_directory *district, const struct newcomer *newcomers, size_t count);
-/* Says so, and what to do. original is the member's address. */
-int newcomer_refuse_clone(const struct newcomer *newcomer, const char *original);
-
 /* Whether the machine runs the only member, which still has the address that the restore has given
  * it. Pairing moves no other node. */
 bool newcomer_is_restored(
     const struct district_directory *district, const struct newcomer *newcomer);
 
-/* Refuses a machine that could not become a member, while its code still holds. */
-int newcomer_check(
+/* The node whose data the machine holds, or else the one that its code has made. 0: none yet. */
+uint64_t newcomer_node(const struct newcomer *newcomer);
+/* Whether another member has the machine's address, or has come to replace the same node. */
+bool newcomer_displaces(
+    const struct newcomer *newcomer, uint64_t replaces, const Zhurnal__V1__MemberStatus *member);
+/* Removes and revokes the nodes that earlier attempts have left in its way. */
+int newcomer_make_way(
     struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces);
 int newcomer_enrol(struct district_directory *district, struct newcomer *newcomer, const char *why);
 

@@ -1,11 +1,6 @@
-/* Checks that a machine may become a member, makes it one, and revokes machines that are gone. */
-#include "base/time_units.h"
+/* Makes a machine a member, and revokes machines that are gone. */
 #include "cli/setup/member.h"
 #include "cli/setup/newcomer.h"
-#include "storage/members.h"
-
-#include <inttypes.h>
-#include <stdio.h>
 
 /* ---- revoking ---- */
 
@@ -36,22 +31,7 @@ int district_revoke_machine(struct district_directory *district, uint64_t node, 
     return code;
 }
 
-/* ---- clones ---- */
-
-int newcomer_refuse_clone(const struct newcomer *newcomer, const char *original)
-{
-    const char *typed = newcomer->has_port ? newcomer->address : "";
-    const char *via = newcomer->via[0] != '\0' ? newcomer->via : typed;
-    say("%s holds the data of the member at %s. Use an empty machine.", newcomer->name, original);
-    say("to empty a clone, end the join that waits there, and stop zhurnald and zhurnal-portal. "
-        "Move away /etc/zhurnal, and all that is in /var/lib/zhurnal and /var/lib/zhurnal-portal. "
-        "Then run zhurnalctl join again, and use its new code");
-    say("if it is no clone, but the one machine of that member, name it as %s=CODE%s%s. If it has "
-        "moved, run zhurnalctl "
-        "member move first",
-        original, via[0] != '\0' ? "@" : "", via);
-    return EXIT_REFUSED;
-}
+/* ---- whom a new member moves or ends ---- */
 
 bool newcomer_is_restored(
     const struct district_directory *district, const struct newcomer *newcomer)
@@ -71,107 +51,23 @@ bool newcomer_is_restored(
         strcmp(cluster->context.endpoints[cluster->leader], newcomer->address) == 0;
 }
 
-/* The address of the member whose data the machine holds. NULL: there is none elsewhere. */
-static const char *original_in_cluster(
-    const struct district_directory *district, const struct newcomer *newcomer)
+uint64_t newcomer_node(const struct newcomer *newcomer)
 {
-    const Zhurnal__V1__MemberStatus *member =
-        leader_member(&district->cluster, newcomer->offer->node);
-    return member != NULL && !newcomer_is_restored(district, newcomer) ? member->address : NULL;
+    if (newcomer->offer != NULL && newcomer->offer->node != 0) {
+        return newcomer->offer->node;
+    }
+    return newcomer->record != NULL ? newcomer->record->node : 0;
 }
 
-/* A restore may use the id of an old node again, but it begins an epoch after all its pairings. */
-static bool is_certified_in_epoch(
-    const struct orders *orders, const Zhurnal__Pairing__V1__Offer *offer)
+bool newcomer_displaces(
+    const struct newcomer *newcomer, uint64_t replaces, const Zhurnal__V1__MemberStatus *member)
 {
-    const int64_t epoch_s = (int64_t)(offer->epoch >> MEMBERS_EPOCH_RANDOM_BITS) / MS_IN_S;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct certificate *certificate = &order->certificate;
-        if (order->kind == ORDER_CERTIFICATE && certificate->identity.node == offer->node &&
-            certificate->not_before_s + CERTIFICATE_EARLY_S > epoch_s) {
-            return true;
-        }
-    }
-    return false;
+    return member->node != newcomer_node(newcomer) && member->node != replaces &&
+        (strcmp(member->address, newcomer->address) == 0 ||
+            (replaces != 0 && member->replaces == replaces));
 }
 
-/* The same if no node answers. */
-static const char *original_in_directory(
-    const struct district_directory *district, const struct newcomer *newcomer)
-{
-    for (size_t i = district->inventory.machine_count; i-- > 0;) {
-        const struct paired_machine *machine = &district->inventory.machines[i];
-        if (machine->node == newcomer->offer->node) {
-            return machine->state == MACHINE_MEMBER &&
-                    is_certified_in_epoch(district->orders.orders, newcomer->offer)
-                ? machine->address
-                : NULL;
-        }
-    }
-    return NULL;
-}
-
-int newcomers_refuse_clones(
-    const struct district_directory *district, const struct newcomer *newcomers, size_t count)
-{
-    for (const struct newcomer *newcomer = newcomers; newcomer < newcomers + count; newcomer++) {
-        if (newcomer->offer == NULL || newcomer->offer->node == 0) {
-            continue;
-        }
-        const char *original = district->is_connected ? original_in_cluster(district, newcomer)
-                                                      : original_in_directory(district, newcomer);
-        if (original != NULL && strcmp(original, newcomer->address) != 0) {
-            return newcomer_refuse_clone(newcomer, original);
-        }
-    }
-    return EXIT_OK;
-}
-
-/* ---- before pairing ---- */
-
-/* The member that has this address, and is not one of these two. NULL: there is none. */
-static const Zhurnal__V1__MemberStatus *holder_of(
-    const struct district_directory *district, const char *address, uint64_t own, uint64_t replaces)
-{
-    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
-    for (size_t i = 0; group != NULL && i < group->n_members; i++) {
-        const Zhurnal__V1__MemberStatus *member = group->members[i];
-        if (strcmp(member->address, address) == 0 && member->node != own &&
-            member->node != replaces) {
-            return member;
-        }
-    }
-    return NULL;
-}
-
-int newcomer_check(
-    struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces)
-{
-    const Zhurnal__Pairing__V1__Offer *offer = newcomer->offer;
-    if (offer == NULL) {
-        return EXIT_OK;
-    }
-    const Zhurnal__V1__MemberStatus *holder =
-        holder_of(district, newcomer->address, offer->node, replaces);
-    if (holder != NULL && holder->voter) {
-        say("%s is the address of the member %" PRIx64 ", whose data the machine does not have. "
-            "Give it that place by: zhurnalctl member replace %s --with %s=CODE",
-            newcomer->name, holder->node, newcomer->name, newcomer->name);
-        return EXIT_REFUSED;
-    }
-    if (offer->node != 0 &&
-        (offer->node == replaces || leader_member(&district->cluster, offer->node) == NULL ||
-            offer->epoch != district->cluster.status->epoch)) {
-        say("%s holds old data, of node %" PRIx64 ". Stop that node, move its data directory away, "
-            "and run zhurnalctl join there again",
-            newcomer->name, offer->node);
-        return EXIT_REFUSED;
-    }
-    return EXIT_OK;
-}
-
-/* ---- after pairing ---- */
+/* ---- changing the members ---- */
 
 static int change(struct district_directory *district, Zhurnal__V1__MemberChange kind,
     const struct paired_machine *record, const char *why)
@@ -187,24 +83,47 @@ static int change(struct district_directory *district, Zhurnal__V1__MemberChange
     return code;
 }
 
-/* An earlier run of join on this machine may have got an id whose node never came to vote. One that
- * has voted may be alive, while a rehearsal uses its address. */
-static int drop_earlier(struct district_directory *district, const struct paired_machine *record)
+/* A node that has never voted, and is in the newcomer's way. 0: there is none. One that has voted
+ * may be alive, while a rehearsal uses its address. */
+static uint64_t find_stuck(
+    const struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces)
 {
-    static const char WHY[] = "its machine was paired anew";
-    int code = EXIT_OK;
-    for (const struct paired_machine *old = district->inventory.machines;
-         old < record && code == EXIT_OK; old++) {
-        const Zhurnal__V1__MemberStatus *member = leader_member(&district->cluster, old->node);
-        const bool has_voted = member != NULL ? member->voter : old->state == MACHINE_MEMBER;
-        if (district_has_ended(district, old) || old->node == 0 || old->node == record->node ||
-            strcmp(old->address, record->address) != 0 || has_voted) {
-            continue;
+    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
+    for (size_t i = 0; i < group->n_members; i++) {
+        if (!group->members[i]->voter &&
+            newcomer_displaces(newcomer, replaces, group->members[i])) {
+            return group->members[i]->node;
         }
-        if (member != NULL) {
-            code = change(district, ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_REMOVE, old, WHY);
+    }
+    const struct paired_machine *first = district->inventory.machines;
+    for (const struct paired_machine *old = first;
+         old < first + district->inventory.machine_count && old != newcomer->record; old++) {
+        if (old->node != 0 && old->node != newcomer_node(newcomer) &&
+            old->state != MACHINE_MEMBER && strcmp(old->address, newcomer->address) == 0 &&
+            !district_has_ended(district, old) &&
+            leader_member(&district->cluster, old->node) == NULL) {
+            return old->node;
         }
-        code = code == EXIT_OK ? district_revoke_machine(district, old->node, WHY) : code;
+    }
+    return 0;
+}
+
+int newcomer_make_way(
+    struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces)
+{
+    static const char WHY[] = "it never came to vote";
+    struct paired_machine stuck = {0};
+    int code = district_await_leader(district);
+    for (uint64_t last = 0; code == EXIT_OK; last = stuck.node) {
+        stuck.node = find_stuck(district, newcomer, replaces);
+        if (stuck.node == 0 || stuck.node == last) {
+            break;
+        }
+        if (leader_member(&district->cluster, stuck.node) != NULL) {
+            code = change(district, ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_REMOVE, &stuck, WHY);
+        }
+        code = code == EXIT_OK ? district_revoke_machine(district, stuck.node, WHY) : code;
+        code = code == EXIT_OK ? district_await_leader(district) : code;
     }
     return code;
 }
@@ -212,8 +131,7 @@ static int drop_earlier(struct district_directory *district, const struct paired
 int newcomer_enrol(struct district_directory *district, struct newcomer *newcomer, const char *why)
 {
     struct paired_machine *record = newcomer->record;
-    int code = district_await_leader(district);
-    code = code == EXIT_OK ? drop_earlier(district, record) : code;
+    int code = newcomer_make_way(district, newcomer, record->replaces);
     if (code != EXIT_OK) {
         return code;
     }

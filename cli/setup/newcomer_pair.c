@@ -7,6 +7,7 @@
 #include "proto/codec/guard.h"
 #include "rpc/orders/settings.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -415,17 +416,9 @@ static int retire_portal(struct district_directory *district, struct paired_mach
 int newcomer_pair(struct district_directory *district, struct newcomer *newcomer,
     const struct newcomer_plan *plan)
 {
+    assert(newcomer->is_guarded);
     int code = newcomer->offer != NULL ? assign(district, newcomer, plan) : EXIT_OK;
     const struct paired_machine *record = newcomer->record;
-    if (code != EXIT_OK) {
-        return code;
-    }
-    if ((plan->has_node && record->node == 0) || (plan->site != NULL && record->site[0] == '\0')) {
-        say("%s: this code was used already, and not for a %s. Run zhurnalctl join there again%s",
-            newcomer->name, plan->has_node && record->node == 0 ? "node" : "portal",
-            plan->has_node && record->node == 0 ? "" : ", and then zhurnalctl portal add");
-        return EXIT_REFUSED;
-    }
     for (size_t i = 0; i < district->inventory.machine_count && code == EXIT_OK; i++) {
         struct paired_machine *old = &district->inventory.machines[i];
         code = old != record && district_has_portal(district, old)

@@ -8,6 +8,7 @@
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "cli/setup/shared_name.h"
+#include "cli/setup/slip_guard.h"
 #include "rpc/cluster_health/served.h"
 #include "rpc/orders/orders_sign.h"
 
@@ -347,8 +348,7 @@ static int check_school(void)
     if (portal.school == 0 || district_has_school(&portal.district, portal.school)) {
         return EXIT_OK;
     }
-    say("school %" PRIu64 " was not added from this directory: run zhurnalctl school add first",
-        portal.school);
+    say("school %" PRIu64 " was not added yet: run zhurnalctl school add first", portal.school);
     return EXIT_REFUSED;
 }
 
@@ -360,6 +360,9 @@ static int choose_site(void)
         return EXIT_OK;
     }
     const char *name = other != NULL && portal.school == 0 ? other->site : portal.machine.host;
+    if (portal.machine.offer == NULL && portal.machine.record->site[0] != '\0') {
+        name = portal.machine.record->site;
+    }
     return newcomer_site(name, portal.site) ? EXIT_OK : EXIT_WRONG_USE;
 }
 
@@ -390,8 +393,8 @@ static int add(void)
     int code = newcomers_reach(district, &portal.machine, 1);
     code = code == EXIT_OK ? district_complete(district) : code;
     code = code == EXIT_OK ? district_connect(district) : code;
-    code = code == EXIT_OK ? newcomers_refuse_clones(district, &portal.machine, 1) : code;
     code = code == EXIT_OK ? choose_site() : code;
+    code = code == EXIT_OK ? slip_guard_pairing(district, &portal.machine, &plan, 1) : code;
     code = code == EXIT_OK ? check_school() : code;
     code = code == EXIT_OK ? shared_name_admit(district, &portal.machine, &plan) : code;
     if (code == EXIT_OK) {

@@ -2,8 +2,10 @@
 #include "cli/client/sealed_settings.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/lost_machines.h"
+#include "cli/setup/member.h"
 #include "cli/setup/pairing/sub_name.h"
 #include "cli/setup/shared_name.h"
+#include "cli/setup/slip_guard.h"
 #include "cli/setup/takeover.h"
 #include "rpc/orders/settings.h"
 
@@ -93,13 +95,65 @@ static int read_machines(const char *const *words, size_t count)
         : code;
 }
 
-static int plan_lost(void)
+/* ---- what it names ---- */
+
+/* NULL: the command line asks for no portal on this machine. */
+static const char *named_site(const struct newcomer *machine)
 {
+    return setup.name != NULL || (machine == setup.machines && setup.portal != NULL) ? setup.site
+                                                                                     : NULL;
+}
+
+static struct newcomer_plan plan_of(const struct newcomer *machine)
+{
+    struct newcomer_plan plan = {.has_node = true,
+        .replaces = setup.lost.replaces[machine - setup.machines],
+        .site = named_site(machine),
+        .fellows = setup.machines,
+        .fellow_count = setup.count};
+    takeover_plan(&setup.takeover, machine, &plan);
+    /* Under a new authority a machine keeps its sub-name, also without --name. */
+    const bool keeps_sub_name = machine->offer != NULL && machine->offer->new_authority.len > 0 &&
+        machine->offer->own_sub_name[0] != '\0';
+    plan.shares = plan.site != NULL && plan.school == 0 && (setup.name != NULL || keeps_sub_name);
+    return plan;
+}
+
+/* A machine in the place of a member gets that one's portal, whatever the options say. */
+static int check_heir(const struct newcomer *machine, const struct newcomer_plan *named)
+{
+    struct newcomer_plan plan;
+    if (!setup.district.is_connected || named->replaces == 0 || named->site == NULL ||
+        machine->offer == NULL) {
+        return EXIT_OK;
+    }
+    int code = member_plan_machine(&setup.district, machine, named->replaces, &plan);
+    if (code == EXIT_OK &&
+        (plan.site == NULL || strcmp(plan.site, named->site) != 0 ||
+            (named->shares && shared_name(&setup.district) == NULL))) {
+        say("%s comes for a machine that was not set up with --%s %s. Leave that option out, and "
+            "change the portals afterwards. The codes still hold",
+            machine->name, named->shares ? "name" : "portal", named->site);
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+static int guard(void)
+{
+    struct newcomer_plan plans[NEWCOMERS_MAX] = {0};
     setup.lost.search = (struct former_search){.district = &setup.district,
         .former_orders = setup.takeover.former,
         .machines = setup.machines,
         .count = setup.count};
-    return lost_machines_plan(&setup.lost);
+    int code = lost_machines_plan(&setup.lost);
+    for (size_t i = 0; i < setup.count && code == EXIT_OK; i++) {
+        plans[i] = plan_of(&setup.machines[i]);
+        code = check_heir(&setup.machines[i], &plans[i]);
+    }
+    code = code == EXIT_OK ? slip_guard_pairing(&setup.district, setup.machines, plans, setup.count)
+                           : code;
+    return code == EXIT_OK ? lost_machines_check_successors(&setup.lost) : code;
 }
 
 /* ---- the first node ---- */
@@ -121,20 +175,16 @@ static int set_links(void)
 
 static int pair(struct newcomer *machine, bool founds)
 {
-    struct newcomer_plan plan = {.has_node = true,
-        .founds = founds,
-        .site = setup.name != NULL || (machine == setup.machines && setup.portal != NULL)
-            ? setup.site
-            : NULL,
-        .fellows = setup.machines,
-        .fellow_count = setup.count};
-    takeover_plan(&setup.takeover, machine, &plan);
-    /* Under a new authority a machine keeps its sub-name, also without --name. */
-    const bool keeps_sub_name = machine->offer != NULL && machine->offer->new_authority.len > 0 &&
-        machine->offer->own_sub_name[0] != '\0';
-    const bool shares =
-        plan.site != NULL && plan.school == 0 && (setup.name != NULL || keeps_sub_name);
-    int code = shares ? shared_name_plan(&setup.district, machine, &plan) : EXIT_OK;
+    struct newcomer_plan plan = plan_of(machine);
+    const char *site = named_site(machine);
+    plan.founds = founds;
+    if (machine->offer != NULL && site != NULL && strcmp(site, plan.site) != 0) {
+        say("under a new authority %s keeps its portal at %s. To change that name, pair the "
+            "machine "
+            "again afterwards",
+            machine->name, plan.site);
+    }
+    int code = plan.shares ? shared_name_plan(&setup.district, machine, &plan) : EXIT_OK;
     return code == EXIT_OK ? newcomer_pair(&setup.district, machine, &plan) : code;
 }
 
@@ -268,8 +318,7 @@ static int resume(void)
         return EXIT_OK;
     }
     setup.first = restored;
-    int code = newcomers_refuse_clones(&setup.district, setup.machines, setup.count);
-    code = code == EXIT_OK ? plan_lost() : code;
+    int code = guard();
     code = code == EXIT_OK ? district_encrypt(&setup.district, false) : code;
     code = code == EXIT_OK ? set_links() : code;
     if (code == EXIT_OK) {
@@ -292,9 +341,8 @@ static int connect_and_check(void)
     if (code == EXIT_UNREACHABLE && setup.first == NULL && setup.lost.list != NULL) {
         say("if most nodes are lost for good, first run zhurnalctl recover on one that is left");
     }
-    code = code == EXIT_OK ? newcomers_refuse_clones(district, setup.machines, setup.count) : code;
-    code = code == EXIT_OK ? check_name() : code;
-    return code == EXIT_OK ? plan_lost() : code;
+    code = code == EXIT_OK ? guard() : code;
+    return code == EXIT_OK ? check_name() : code;
 }
 
 /* The restored node may still have the address of another new machine, and it moves only while it
@@ -306,8 +354,7 @@ static int enrol_first(void)
     for (size_t i = 0; i < setup.count && setup.first == NULL; i++) {
         if (newcomer_is_restored(district, &setup.machines[i])) {
             setup.first = &setup.machines[i];
-            code = newcomer_check(district, setup.first, 0);
-            code = code == EXIT_OK ? pair(setup.first, false) : code;
+            code = pair(setup.first, false);
         }
     }
     return code == EXIT_OK && setup.first != NULL ? newcomer_enrol(district, setup.first, "setup")
@@ -319,9 +366,6 @@ static int add_others(void)
     struct district_directory *district = &setup.district;
     struct newcomer *const end = setup.machines + setup.count;
     int code = enrol_first();
-    for (struct newcomer *machine = setup.machines; machine < end && code == EXIT_OK; machine++) {
-        code = machine != setup.first ? newcomer_check(district, machine, 0) : EXIT_OK;
-    }
     for (struct newcomer *machine = setup.machines; machine < end && code == EXIT_OK; machine++) {
         code = machine != setup.first ? pair(machine, false) : EXIT_OK;
     }
@@ -416,7 +460,7 @@ static int set_up(void)
         code = takeover_begin(&setup.takeover, district, setup.machines, setup.count);
     }
     if (code == EXIT_OK && (is_new || setup.takeover.has_begun)) {
-        code = plan_lost(); /* These sign before the cluster can be asked. */
+        code = guard(); /* These sign before the cluster can be asked. */
     }
     code = code == EXIT_OK ? takeover_sign(&setup.takeover) : code;
     code = code == EXIT_OK ? check_name() : code;

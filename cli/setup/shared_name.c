@@ -161,20 +161,6 @@ static int check_join(const struct newcomer *machine)
     return EXIT_OK;
 }
 
-static int check_machine(const char *name, const struct newcomer *machine)
-{
-    if (machine->offer == NULL) {
-        if (machine->record->letter != '\0' && strcmp(machine->record->site, name) == 0) {
-            return EXIT_OK;
-        }
-        say("%s: this code was used already, and not for --name %s. Run zhurnalctl join there "
-            "again",
-            machine->name, name);
-        return EXIT_REFUSED;
-    }
-    return check_join(machine);
-}
-
 static int refuse_below(const char *site, const char *name)
 {
     say("a portal at %s would get the cookies of all who use %s. Give it a name that is not below "
@@ -188,7 +174,7 @@ int shared_name_check(const struct district_directory *district, const char *nam
 {
     int code = EXIT_OK;
     for (size_t i = 0; i < count && code == EXIT_OK; i++) {
-        code = check_machine(name, &machines[i]);
+        code = check_join(&machines[i]);
     }
     const char *present = district->is_connected ? shared_name(district) : NULL;
     if (district->is_connected && count == 0 && (present == NULL || strcmp(present, name) != 0)) {

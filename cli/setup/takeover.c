@@ -1,6 +1,7 @@
 #include "cli/setup/takeover.h"
 
 #include "cli/setup/pairing/holdings.h"
+#include "cli/setup/slip_guard.h"
 #include "proto/codec/guard.h"
 
 #include <inttypes.h>
@@ -118,13 +119,9 @@ static int check_member(const struct newcomer *machine, const struct newcomer *w
     for (size_t i = 0; i < holdings->n_members && machine->offer->epoch == witness->offer->epoch;
          i++) {
         const Zhurnal__Pairing__V1__HeldMember *member = holdings->members[i];
-        if (member->node != machine->offer->node) {
-            continue;
+        if (member->node == machine->offer->node) {
+            return slip_guard_address(machine, holdings->n_members > 1 ? member->address : NULL);
         }
-        if (holdings->n_members == 1 || strcmp(member->address, machine->address) == 0) {
-            return EXIT_OK;
-        }
-        return newcomer_refuse_clone(machine, member->address);
     }
     say("%s holds the data of node %" PRIx64 ", which %s does not know as a member. Leave out the "
         "one with the older data, and stop its node",

@@ -1,0 +1,22 @@
+/* The guard of all commands that pair or revoke. A revocation cannot be taken back. So before
+ * anything is signed, the guard finds whom the command would move or end, and refuses whatever the
+ * command line has not named. It changes nothing, so all codes still hold after a refusal.
+ *
+ * Functions return an exit code, and have said what is wrong. Threads: one. */
+#ifndef CLI_SETUP_SLIP_GUARD_H
+#define CLI_SETUP_SLIP_GUARD_H
+
+#include "cli/setup/newcomer.h"
+
+/* ---- slip_guard_pairing.c ---- */
+
+/* plans[i] is what the command line asks of machines[i]. newcomer_pair() takes only a machine that
+ * has passed. Without a connection the machines' data and the directory decide. So call it that way
+ * only if no node answers, and again when one does. */
+int slip_guard_pairing(struct district_directory *district, struct newcomer *machines,
+    const struct newcomer_plan *plans, size_t count);
+
+/* Its rule for a machine that holds the data of the member at `home`. NULL: of none. */
+int slip_guard_address(const struct newcomer *machine, const char *home);
+
+#endif
