@@ -102,7 +102,8 @@ static int choose_school(
     }
     if (found->department != 0 && names_one && found->named != found->department) {
         say("the district has a department already, under the number %" PRIu64
-            ". To replace it, run zhurnalctl department withdraw first",
+            ". To rename it, use zhurnalctl school change. To replace it, run zhurnalctl "
+            "department withdraw first",
             found->department);
         return EXIT_REFUSED;
     }

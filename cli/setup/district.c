@@ -219,6 +219,8 @@ int district_connect(struct district_directory *district)
     int code = leader_open(&district->cluster, &district->context);
     district->is_connected = code == EXIT_OK;
     code = code == EXIT_OK ? district_share(district) : code;
+    /* The cluster may have told that a caller of this copy is revoked. */
+    code = code == EXIT_OK ? district_complete(district) : code;
     if (code == EXIT_OK) {
         district_learn_portals(district);
     }

@@ -39,7 +39,7 @@ bool district_has(const struct district_directory *district, const char *name);
 /* Writes the orders and the inventory. */
 int district_save(struct district_directory *district);
 
-/* Opens `cluster`, and calls district_share() and district_learn_portals(). */
+/* Opens `cluster`, and calls district_share(), district_complete() and district_learn_portals(). */
 int district_connect(struct district_directory *district);
 /* Gets the leader's status anew. It waits for a leader as long as --timeout says. */
 int district_await_leader(struct district_directory *district);

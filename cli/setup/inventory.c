@@ -10,7 +10,6 @@
 #include <stdio.h>
 
 static const char *const MACHINE_STATES[] = {"sent", "paired", "member", NULL};
-static const char *const SCHOOL_STATES[] = {"begun", "coded", "older", NULL};
 
 struct paired_machine *inventory_machine(
     struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE])
@@ -51,6 +50,7 @@ struct added_school *inventory_add_school(struct inventory *inventory, uint64_t 
         return NULL;
     }
     inventory->schools[inventory->school_count] = (struct added_school){.id = id};
+    keys_make_code(inventory->schools[inventory->school_count].code);
     return &inventory->schools[inventory->school_count++];
 }
 
@@ -94,10 +94,12 @@ static bool take_letters(const struct ini_line *line, struct paired_machine *mac
 }
 
 /* -1: the line names no state. */
-static int state_in(const struct ini_line *line, const char *const *states)
+static int state_in(const struct ini_line *line)
 {
-    for (int i = 0; strcmp(line->name, "state") == 0 && states[i] != NULL; i++) {
-        if (strcmp(line->value, states[i]) == 0) {
+    /* Earlier releases have noted a revocation here too. */
+    const char *word = strcmp(line->value, "gone") == 0 ? "member" : line->value;
+    for (int i = 0; strcmp(line->name, "state") == 0 && MACHINE_STATES[i] != NULL; i++) {
+        if (strcmp(word, MACHINE_STATES[i]) == 0) {
             return i;
         }
     }
@@ -113,9 +115,7 @@ static bool take_of_machine(
     }
     struct paired_machine *m = inventory_machine(inventory, pin);
     m = m != NULL ? m : inventory_add_machine(inventory, pin);
-    /* Earlier releases have noted a revocation here too. */
-    const bool is_gone = strcmp(line->name, "state") == 0 && strcmp(line->value, "gone") == 0;
-    int state = is_gone ? (int)MACHINE_MEMBER : state_in(line, MACHINE_STATES);
+    int state = state_in(line);
     if (m == NULL) {
         return false;
     }
@@ -137,13 +137,10 @@ static bool take_of_school(struct inventory *inventory, const char *of, const st
     }
     struct added_school *school = inventory_school(inventory, id);
     school = school != NULL ? school : inventory_add_school(inventory, id);
-    int state = state_in(line, SCHOOL_STATES);
-    if (school == NULL) {
-        return false;
-    }
-    school->state = state >= 0 ? (enum school_state)state : school->state;
-    return state >= 0 || take_number(line, "head", &school->head) ||
-        take_text(line, "code", school->code, sizeof school->code);
+    /* Earlier releases have noted these two, which the cluster knows better. */
+    const bool is_dropped = strcmp(line->name, "state") == 0 || strcmp(line->name, "head") == 0;
+    return school != NULL &&
+        (is_dropped || take_text(line, "code", school->code, sizeof school->code));
 }
 
 static bool take_line(struct inventory *inventory, const struct ini_line *line)
@@ -242,8 +239,6 @@ int inventory_write(const struct inventory *inventory, const char *path, struct 
     for (size_t i = 0; i < inventory->school_count; i++) {
         const struct added_school *school = &inventory->schools[i];
         text_buffer_add(&text, "\n[school %" PRIu64 "]\n", school->id);
-        add_text(&text, "state", SCHOOL_STATES[school->state]);
-        add_number(&text, "head", school->head);
         add_text(&text, "code", school->code);
     }
     int status = file_replace_if_changed(path, buffer_bytes(&text), FILE_PRIVATE, err);

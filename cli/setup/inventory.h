@@ -41,17 +41,10 @@ struct paired_machine {
     unsigned letters;
 };
 
-enum school_state {
-    SCHOOL_BEGUN, /* Its head has no code yet. */
-    SCHOOL_CODED,
-    SCHOOL_OLDER, /* It was registered otherwise, so its people may have passwords. */
-};
-
+/* It is noted before the school is registered. The cluster has only a hash of the code. */
 struct added_school {
     uint64_t id;
-    enum school_state state;
-    uint64_t head;             /* 0: not known. */
-    char code[KEYS_CODE_SIZE]; /* The head's last one-time code. Empty: none. */
+    char code[KEYS_CODE_SIZE]; /* The last one that this directory has made for a head. */
 };
 
 struct inventory {

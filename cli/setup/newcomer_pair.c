@@ -3,6 +3,7 @@
 #include "cli/common/text.h"
 #include "cli/setup/former_members.h"
 #include "cli/setup/newcomer.h"
+#include "cli/setup/old_copy.h"
 #include "cli/setup/pairing/sub_name.h"
 #include "proto/codec/guard.h"
 #include "rpc/orders/settings.h"
@@ -349,8 +350,9 @@ static int assign(struct district_directory *district, struct newcomer *newcomer
     const struct newcomer_plan *plan)
 {
     struct letter letter = {.message = ZHURNAL__PAIRING__V1__ASSIGNMENT__INIT};
+    int code = district->is_connected ? old_copy_check_plan(district, plan) : EXIT_OK;
     add_members(&letter, district, plan);
-    int code = make_record(district, newcomer, plan);
+    code = code == EXIT_OK ? make_record(district, newcomer, plan) : code;
     if (code == EXIT_OK && plan->has_node && !newcomer->offer->node_runs) {
         code = add_node(&letter, district, newcomer);
         letter.node.slow_links = has_slow_links(district);

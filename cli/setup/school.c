@@ -8,6 +8,7 @@
 #include "cli/common/text.h"
 #include "cli/school/import/import.h"
 #include "cli/setup/newcomer.h"
+#include "cli/setup/old_copy.h"
 #include "cli/setup/time_zone.h"
 #include "proto/codec/guard.h"
 
@@ -33,9 +34,11 @@ static struct adding {
     int (*when_registered)(const struct district_directory *district, uint64_t school);
 
     struct district_directory district;
-    struct rpc_answer listing;
-    const Zhurnal__V1__ListSchoolsResponse *schools; /* As they were before this command. */
-    struct added_school *school;
+    struct headed_school school;
+    bool is_registered; /* Before this command. */
+    bool is_founding;   /* The founder's entries may be missing. */
+    bool names_head;    /* The head's name may be missing. */
+    const char *code;   /* By which the head can sign in. NULL: none is known. */
 } adding = {.login = USUAL_LOGIN};
 
 /* ---- the command line ---- */
@@ -94,8 +97,10 @@ static bool read_facts(void)
         say("--zone is a time zone such as +03:00, MSK+2 or Europe/Moscow, not '%s'", adding.zone);
         return false;
     }
+    adding.facts.has_zone = adding.zone != NULL;
     if (adding.name == NULL && adding.zone != NULL) {
-        say("--zone describes a new school, together with --name and --head");
+        say("--zone describes a new school, together with --name and --head. To correct a zone: "
+            "zhurnalctl school change");
         return false;
     }
     return adding.head == NULL || read_head();
@@ -103,105 +108,66 @@ static bool read_facts(void)
 
 /* ---- which school ---- */
 
-static const Zhurnal__V1__ListedSchool *find_listed(uint64_t id, const char *name)
-{
-    for (size_t i = 0; i < adding.schools->n_schools; i++) {
-        const Zhurnal__V1__ListedSchool *listed = adding.schools->schools[i];
-        if (id != 0 ? listed->school == id : strcmp(listed->name, name) == 0) {
-            return listed;
-        }
-    }
-    return NULL;
-}
-
 bool school_has_name(const Zhurnal__V1__ListedSchool *listed, const char *name)
 {
     char clean[SCHOOL_TEXT_SIZE];
     return take_words(name, SIZE_MAX, clean) != NULL && strcmp(listed->name, clean) == 0;
 }
 
-static int list_schools(void)
+static int check_described(void)
 {
-    int code = school_list_all(&adding.district, &adding.listing);
-    adding.schools = code == EXIT_OK ? (const void *)adding.listing.message : NULL;
+    const bool has_file = adding.import.path != NULL, has_name = adding.facts.name[0] != '\0';
+    const bool has_facts = adding.name != NULL && adding.zone != NULL && adding.head != NULL;
+    if (adding.is_registered || has_facts || (has_file && adding.name == NULL && has_name)) {
+        return EXIT_OK;
+    }
+    say("%sa new school needs --name, --zone and --head: see 'zhurnalctl school --help'",
+        has_file && !has_name ? "the file does not name its school, so " : "");
+    return EXIT_WRONG_USE;
+}
+
+/* Asks the cluster for today's head. Of several it takes the wanted one. */
+static int learn_head(uint64_t wanted)
+{
+    struct rpc_answer answer;
+    int code = school_list_heads(&adding.district, adding.school.id, &answer);
+    if (code == EXIT_OK) {
+        const Zhurnal__V1__Person *head = school_head_among(&answer, wanted);
+        adding.school.head = head != NULL ? head->person : 0;
+        rpc_answer_deinit(&answer);
+    }
     return code;
-}
-
-/* The first number in its name, as in «Школа № 12», unless that is taken. Else the lowest free one.
- */
-static uint64_t free_number(const char *name)
-{
-    enum { DECIMAL = 10, DIGITS_MAX = 6 };
-    const char *digits = name + strcspn(name, "0123456789");
-    uint64_t id = strspn(digits, "0123456789") <= DIGITS_MAX ? strtoull(digits, NULL, DECIMAL) : 0;
-    for (uint64_t next = 1; id == 0 || find_listed(id, "") != NULL; next++) {
-        id = next;
-    }
-    return id;
-}
-
-/* id and name are those of the command line, or else of the file. */
-static int choose_id(uint64_t *id, const char *name)
-{
-    const Zhurnal__V1__ListedSchool *listed = find_listed(*id, name);
-    bool has_facts = adding.name != NULL && adding.zone != NULL && adding.head != NULL;
-    bool file_has_all = adding.import.path != NULL && adding.name == NULL && name[0] != '\0';
-    if (listed != NULL && name[0] != '\0' && strcmp(listed->name, name) != 0) {
-        say("school %" PRIu64 " is «%s» already, not «%s». Give the new one another number by "
-            "--school",
-            *id, listed->name, name);
-        return EXIT_REFUSED;
-    }
-    if (listed == NULL && !has_facts && !file_has_all) {
-        say("%sa new school needs --name, --zone and --head: see 'zhurnalctl school --help'",
-            adding.import.path != NULL && name[0] == '\0' ? "the file does not name its school, so "
-                                                          : "");
-        return EXIT_WRONG_USE;
-    }
-    *id = listed != NULL ? listed->school : *id != 0 ? *id : free_number(name);
-    return EXIT_OK;
-}
-
-/* The record is saved before the school is registered. So a school without one is none that this
- * directory has begun. */
-static int find_record(uint64_t id)
-{
-    struct district_directory *district = &adding.district;
-    bool is_listed = find_listed(id, "") != NULL;
-    struct added_school *school = inventory_school(&district->inventory, id);
-    bool is_noted = school != NULL;
-    adding.school = school = is_noted ? school : inventory_add_school(&district->inventory, id);
-    if (school == NULL) {
-        say("the inventory has room for %d schools", INVENTORY_SCHOOLS_MAX);
-        return EXIT_REFUSED;
-    }
-    if (!is_listed) {
-        /* Also after the restore of a backup that lacks it. */
-        *school = (struct added_school){.id = id, .state = SCHOOL_BEGUN};
-    } else if (!is_noted) {
-        school->state = district_has_school(district, id) ? SCHOOL_CODED : SCHOOL_OLDER;
-    }
-    return EXIT_OK;
 }
 
 static int settle_head(void)
 {
-    struct added_school *school = adding.school;
-    uint64_t named = adding.head_id;
-    if (adding.facts.head[0][0] != '\0' &&
-        school_head_id(&adding.district, school->id, &adding.facts, &named) != EXIT_OK) {
-        return EXIT_REFUSED;
+    struct district_directory *district = &adding.district;
+    struct headed_school *school = &adding.school;
+    struct new_head named = {.id = adding.head_id, .is_new = adding.facts.head[0][0] != '\0'};
+    int code = EXIT_OK;
+    if (named.is_new) {
+        code = adding.is_registered
+            ? school_find_head(district, school->id, &adding.facts, &named)
+            : school_head_id(district, school->id, &adding.facts, &named.id);
     }
-    if (named == 0 || named == school->head) {
-        return EXIT_OK;
+    code = code == EXIT_OK && adding.is_registered ? learn_head(named.id) : code;
+    const bool is_begun = inventory_school(&district->inventory, school->id) != NULL &&
+        (school->head == 0 || !district_has_school(district, school->id));
+    adding.is_founding = !adding.is_registered || is_begun;
+    adding.names_head = named.is_new;
+    if (adding.is_founding && school->head == 0 && (adding.name != NULL || adding.head_id != 0)) {
+        school->head = named.id;
     }
-    if (adding.head_id != 0 || find_listed(school->id, "") == NULL) {
-        school->head = named;
-        return EXIT_OK;
+    if (code != EXIT_OK || named.id == 0 || named.id == school->head) {
+        return code;
     }
-    say("school %" PRIu64 " is in the journal already, and was not added with this head. Give "
-        "another school its own number by --school. For the same school, leave --head out, or "
-        "replace its head by zhurnalctl school head",
+    say(adding.is_registered
+            ? "school %" PRIu64 " is in the journal already, and this is not its head. Give "
+              "another school its own number by --school. For the same school, leave --head out, "
+              "or "
+              "replace its head by zhurnalctl school head"
+            : "the file of school %" PRIu64
+              " decides who is its head. Leave --head out, or give --name and --zone too",
         school->id);
     return EXIT_REFUSED;
 }
@@ -211,7 +177,7 @@ static int settle_head(void)
 static int take_older_key(void)
 {
     const struct district_directory *district = &adding.district;
-    const uint64_t id = adding.school->id;
+    const uint64_t id = adding.school.id;
     char name[DISTRICT_FILE_NAME_SIZE];
     char path[CLI_PATH_SIZE];
     uint8_t given[KEYS_KEY_SIZE];
@@ -226,7 +192,9 @@ static int take_older_key(void)
     }
     int code = district_vault_key(district, id, known);
     if (code == EXIT_OK && memcmp(given, known, sizeof known) != 0) {
-        say("school %" PRIu64 " was added with another key than %s", id, adding.portal_key);
+        say("school %" PRIu64 " was added with another key than %s, or this copy of the directory "
+                              "is older than its file %s",
+            id, adding.portal_key, district_older_key(id, name));
         return EXIT_REFUSED;
     }
     return code;
@@ -234,12 +202,17 @@ static int take_older_key(void)
 
 static int settle_key(void)
 {
-    const struct added_school *school = adding.school;
+    struct district_directory *district = &adding.district;
+    const struct headed_school *school = &adding.school;
     if (adding.portal_key != NULL) {
         return take_older_key();
     }
-    if (school->state == SCHOOL_OLDER && !adding.new_code &&
-        !district_has_school(&adding.district, school->id)) {
+    if (adding.is_registered && district_has_school(district, school->id)) {
+        return old_copy_check_school(district, school->id);
+    }
+    /* It was registered otherwise, so its people may have passwords. */
+    if (adding.is_registered && !adding.new_code &&
+        inventory_school(&district->inventory, school->id) == NULL) {
         say("school %" PRIu64 " is in the journal already. If it has a portal, give that portal's "
             "key by --portal-key FILE, so that all passwords hold. Otherwise give --new-code",
             school->id);
@@ -256,37 +229,37 @@ static int import_as(const char *caller, bool found)
     struct import_request request = adding.import;
     uint64_t head = 0;
     context.as = caller;
-    request.school = adding.school->id;
+    request.school = adding.school.id;
     request.found = found;
     request.quiet = found || context.json;
     request.head_out = &head;
     int code = import_run(&context, &request);
-    adding.school->head = adding.school->head != 0 ? adding.school->head : head;
+    adding.school.head = adding.school.head != 0 ? adding.school.head : head;
     return code;
 }
 
 static int record_school(void)
 {
     struct district_directory *district = &adding.district;
-    const struct added_school *school = adding.school;
+    const struct headed_school *school = &adding.school;
     char caller[DISTRICT_FILE_NAME_SIZE];
-    bool is_begun = school->state == SCHOOL_BEGUN;
-    bool by_facts = is_begun && adding.name != NULL && school->head != 0;
-    int code = district_save(district);
-    if (code == EXIT_OK && by_facts) {
+    /* By this note a repetition tells the school from one that was registered otherwise. */
+    int code = adding.is_registered || school_note(district, school->id) != NULL
+        ? district_save(district)
+        : EXIT_REFUSED;
+    if (code == EXIT_OK && adding.is_founding && adding.name != NULL && school->head != 0) {
         code = school_register(district, school, &adding.facts);
-    } else if (code == EXIT_OK && is_begun && adding.import.path != NULL) {
+    } else if (code == EXIT_OK && adding.is_founding && adding.import.path != NULL) {
         code = import_as("founder", true);
     }
-    if (code == EXIT_OK) {
-        code = district_make_caller(
-            district, school_caller(school->id, caller), IDENTITY_FRONTEND, school->id);
-    }
+    code = code == EXIT_OK ? school_make_caller(district, school->id) : code;
     code = code == EXIT_OK ? district_save(district) : code;
-    if (code == EXIT_OK && by_facts && adding.facts.head[0][0] != '\0') {
+    if (code == EXIT_OK && adding.names_head) {
         code = school_name_head(district, school, &adding.facts);
     }
-    return code == EXIT_OK && adding.import.path != NULL ? import_as(caller, false) : code;
+    return code == EXIT_OK && adding.import.path != NULL
+        ? import_as(school_caller(school->id, caller), false)
+        : code;
 }
 
 /* ---- the portals ---- */
@@ -328,7 +301,7 @@ static const struct order *next_portal_without(uint64_t school)
 
 static int certify_portals(void)
 {
-    const uint64_t school = adding.school->id;
+    const uint64_t school = adding.school.id;
     char name[DISTRICT_FILE_NAME_SIZE];
     const struct order *portal;
     int code = EXIT_OK;
@@ -358,7 +331,7 @@ static int settle_login(uint64_t head)
     const bool is_given = adding.login != USUAL_LOGIN;
     for (unsigned next = 2; next < LOGINS_MAX; next++) {
         uint64_t holder = 0;
-        int code = school_login_holder(&adding.district, adding.school->id, adding.login, &holder);
+        int code = school_login_holder(&adding.district, adding.school.id, adding.login, &holder);
         if (code != EXIT_OK || holder == 0 || holder == head) {
             return code;
         }
@@ -373,39 +346,49 @@ static int settle_login(uint64_t head)
     return EXIT_REFUSED;
 }
 
-/* Only --new-code ends a password. *holds: school->code is of use. */
-static int give_code(bool *holds)
+/* A login is recorded only together with a code. */
+static int check_login(void)
 {
-    struct added_school *school = adding.school;
-    *holds = false;
-    if (school->state != SCHOOL_BEGUN && !adding.new_code) {
-        return school->code[0] != '\0'
-            ? school_check_code(&adding.district, school, adding.login, holds)
-            : EXIT_OK;
+    uint64_t holder = adding.school.head;
+    int code = adding.login != USUAL_LOGIN
+        ? school_login_holder(&adding.district, adding.school.id, adding.login, &holder)
+        : EXIT_OK;
+    if (code == EXIT_OK && holder != adding.school.head) {
+        say("the head has another login. Leave --login out, or add --new-code, which also ends the "
+            "password");
+        return EXIT_REFUSED;
     }
-    if (school->head == 0) {
-        say("who is the head of school %" PRIu64 "? Give the person's id by --head ID", school->id);
+    return code;
+}
+
+static int give_code(bool is_new)
+{
+    const struct headed_school *school = &adding.school;
+    if (school->head == 0 && (is_new || adding.new_card)) {
+        say("school %" PRIu64 " has no head. Name one: zhurnalctl school head --school %" PRIu64
+            " --head NAME",
+            school->id, school->id);
         return EXIT_WRONG_USE;
     }
-    keys_make_code(school->code);
-    int code = school_set_code(&adding.district, school, adding.login);
+    int code = is_new ? EXIT_OK : check_login();
+    code = code == EXIT_OK ? settle_login(school->head) : code;
     if (code != EXIT_OK) {
         return code;
     }
-    *holds = true;
-    school->state = SCHOOL_CODED;
-    return district_save(&adding.district);
+    return is_new ? school_set_code(&adding.district, school, adding.login, &adding.code)
+                  : school_check_code(&adding.district, school, adding.login, &adding.code);
 }
 
-static void print_school(bool has_code, const char *card)
+static void print_school(const char *card)
 {
-    const struct added_school *school = adding.school;
+    const struct headed_school *school = &adding.school;
+    const bool has_code = adding.code != NULL;
     char address[SCHOOL_ADDRESS_SIZE] = "";
     const char *portal = school_address(&adding.district, school->id, address);
     if (adding.district.context.json) {
-        json_t *all = json_pack("{soss*ss*ss*ss*}", "school", json_sprintf("%" PRIu64, school->id),
-            "address", portal, "login", has_code ? adding.login : NULL, "code",
-            has_code ? school->code : NULL, "card", card);
+        json_t *all =
+            json_pack("{soss*ss*ss*ss*}", "school", json_sprintf("%" PRIu64, school->id), "address",
+                portal, "login", has_code ? adding.login : NULL, "code", adding.code, "card", card);
         (void)json_out_print(all);
         return;
     }
@@ -413,7 +396,7 @@ static void print_school(bool has_code, const char *card)
     if (has_code) {
         printf("login ");
         text_write(adding.login, strlen(adding.login), stdout);
-        printf(", code %s\n", school->code);
+        printf(", code %s\n", adding.code);
     } else {
         printf("the head signs in as before. For a new code, give --new-code\n");
     }
@@ -426,28 +409,28 @@ static void print_school(bool has_code, const char *card)
 }
 
 /* The code is printed even if the card fails, because it has ended the password. */
-static int report(bool has_code)
+static int report(void)
 {
     char *card = NULL;
-    int code = adding.new_card ? school_give_card(&adding.district, adding.school, &card) : EXIT_OK;
-    print_school(has_code, code == EXIT_OK ? card : NULL);
+    int code =
+        adding.new_card ? school_give_card(&adding.district, &adding.school, &card) : EXIT_OK;
+    print_school(code == EXIT_OK ? card : NULL);
     free(card);
     return code;
 }
 
 /* ---- the command ---- */
 
-static int add(uint64_t id, const char *name)
+static int add(uint64_t id)
 {
-    bool has_code = false;
+    enum key_fit key = KEY_FIT_UNUSED;
     int code = district_complete(&adding.district);
     code = code == EXIT_OK ? district_connect(&adding.district) : code;
-    code = code == EXIT_OK ? list_schools() : code;
-    if (code != EXIT_OK) {
-        return code;
-    }
-    code = choose_id(&id, name);
-    code = code == EXIT_OK ? find_record(id) : code;
+    code = code == EXIT_OK
+        ? school_choose(&adding.district, &adding.facts, &id, &adding.is_registered)
+        : code;
+    adding.school.id = id;
+    code = code == EXIT_OK ? check_described() : code;
     code = code == EXIT_OK ? settle_key() : code;
     code = code == EXIT_OK ? settle_head() : code;
     code = code == EXIT_OK ? record_school() : code;
@@ -455,11 +438,10 @@ static int add(uint64_t id, const char *name)
         code = adding.when_registered(&adding.district, id);
     }
     code = code == EXIT_OK ? certify_portals() : code;
-    code = code == EXIT_OK && adding.new_code ? settle_login(adding.school->head) : code;
-    code = code == EXIT_OK ? give_code(&has_code) : code;
-    code = code == EXIT_OK ? report(has_code) : code;
-    rpc_answer_deinit(&adding.listing);
-    return code;
+    code = code == EXIT_OK ? school_check_key(&adding.district, id, &key) : code;
+    /* Only --new-code ends a password. */
+    code = code == EXIT_OK ? give_code(adding.new_code || key == KEY_FIT_UNUSED) : code;
+    return code == EXIT_OK ? report() : code;
 }
 
 int school_add(const struct context *context, const struct school_wish *wish)
@@ -475,45 +457,59 @@ int school_add(const struct context *context, const struct school_wish *wish)
         return EXIT_WRONG_USE;
     }
     int code = district_enter(&adding.district, context, false);
-    code = code == EXIT_OK ? add(wish->school, adding.facts.name) : code;
+    code = code == EXIT_OK ? add(wish->school) : code;
     district_leave(&adding.district);
     return code;
 }
 
-/* The inventory names the new head only when she has a code. So a repetition knows what is left. */
-static int hand_over(struct new_head *head, bool *has_code)
+static int hand_over(struct new_head *head)
 {
     struct district_directory *district = &adding.district;
-    struct added_school *school = adding.school;
+    struct headed_school *school = &adding.school;
     int code = school_find_head(district, school->id, &adding.facts, head);
-    code = code == EXIT_OK ? settle_login(head->id) : code;
+    /* A login that is taken must stop the command before a role ends. */
+    code = code == EXIT_OK && adding.login != USUAL_LOGIN ? settle_login(head->id) : code;
     code = code == EXIT_OK ? school_replace_head(district, school->id, head) : code;
-    const bool is_repeated = head->was_head && school->head == head->id && !adding.new_code;
     school->head = head->id;
     code =
         code == EXIT_OK && head->is_new ? school_name_head(district, school, &adding.facts) : code;
-    code = code == EXIT_OK && is_repeated ? give_code(has_code) : code;
-    if (code != EXIT_OK || *has_code || (is_repeated && head->has_password)) {
-        return code;
+    if (code != EXIT_OK || !head->was_head || adding.new_code || head->has_password) {
+        return code == EXIT_OK ? give_code(!head->was_head || adding.new_code) : code;
     }
-    adding.new_code = true;
-    return give_code(has_code);
+    /* She has no password to lose, so she gets a new code unless the last one is known here. */
+    code = settle_login(head->id);
+    code = code == EXIT_OK ? school_check_code(district, school, adding.login, &adding.code) : code;
+    return code == EXIT_OK && adding.code == NULL ? give_code(true) : code;
+}
+
+static int find_added(uint64_t id)
+{
+    struct district_directory *district = &adding.district;
+    int code = district_complete(district);
+    code = code == EXIT_OK ? district_connect(district) : code;
+    code =
+        code == EXIT_OK ? school_choose(district, &adding.facts, &id, &adding.is_registered) : code;
+    if (code == EXIT_OK && (!adding.is_registered || !district_has_school(district, id))) {
+        say("school %" PRIu64
+            " was not added. Check the number, or run zhurnalctl school add --school %" PRIu64
+            " first",
+            id, id);
+        return EXIT_REFUSED;
+    }
+    adding.school.id = id;
+    return code == EXIT_OK ? old_copy_check_school(district, id) : code;
 }
 
 static int change_head(uint64_t id)
 {
     struct new_head head = {.id = adding.head_id};
-    bool has_code = false;
-    adding.school = inventory_school(&adding.district.inventory, id);
-    if (adding.school == NULL || !district_has_school(&adding.district, id)) {
-        say("this directory has not added school %" PRIu64
-            ". Check the number, or run zhurnalctl school add --school %" PRIu64 " first",
-            id, id);
-        return EXIT_REFUSED;
+    int code = find_added(id);
+    if (code == EXIT_OK && adding.head != NULL) {
+        code = hand_over(&head);
+    } else if (code == EXIT_OK) {
+        code = learn_head(0);
+        code = code == EXIT_OK ? give_code(adding.new_code) : code;
     }
-    int code = district_complete(&adding.district);
-    code = code == EXIT_OK ? district_connect(&adding.district) : code;
-    code = code == EXIT_OK ? hand_over(&head, &has_code) : code;
     if (code == EXIT_OK && head.has_replaced && !adding.district.context.json) {
         printf("The head is %s. The former head's role has ended.\n"
                "If the former head also stops teaching, press «Уволить» in the portal.\n",
@@ -522,14 +518,16 @@ static int change_head(uint64_t id)
     if (code == EXIT_OK && head.later_roles > 0 && !adding.district.context.json) {
         printf("Taken back, as heads or acting heads for a later day: %u.\n", head.later_roles);
     }
-    return code == EXIT_OK ? report(has_code) : code;
+    return code == EXIT_OK ? report() : code;
 }
 
 static int run_head(const struct context *context, int argc)
 {
-    if (argc > 1 || adding.import.school == 0 || adding.head == NULL || adding.name != NULL ||
+    const bool has_task = adding.head != NULL || adding.new_code || adding.new_card;
+    if (argc > 1 || adding.import.school == 0 || !has_task || adding.name != NULL ||
         adding.portal_key != NULL || adding.import.answer_count > 0) {
-        say("use it like this: school head --school ID --head NAME");
+        say("use it like this: school head --school ID --head NAME, or school head --school ID "
+            "--new-code");
         return EXIT_WRONG_USE;
     }
     if (!read_facts()) {
@@ -586,8 +584,7 @@ static int run_for_listed(const struct context *context, int argc, const char *v
 
 static int run(const struct context *context, int argc, char **argv)
 {
-    char name[IMPORT_NAME_SIZE] = "";
-    uint64_t id = 0;
+    struct import_school filed = {0};
     const char *verb = argc > 0 ? argv[0] : "";
     if (strcmp(verb, "list") == 0 || strcmp(verb, "close") == 0 || strcmp(verb, "reopen") == 0) {
         return run_for_listed(context, argc, verb);
@@ -613,15 +610,18 @@ static int run(const struct context *context, int argc, char **argv)
     }
     adding.import.path = argc > 1 ? argv[1] : NULL;
     adding.import.answers = adding.answers;
-    int code = argc > 1 ? import_peek(&adding.import, &id, name) : EXIT_OK;
+    int code = argc > 1 ? import_peek(&adding.import, &filed) : EXIT_OK;
     if (code != EXIT_OK) {
         return code;
     }
-    code = district_enter(&adding.district, context, false);
-    if (code == EXIT_OK) {
-        code = add(adding.import.school != 0 ? adding.import.school : id,
-            adding.name != NULL ? adding.facts.name : name);
+    if (adding.name == NULL) {
+        (void)snprintf(adding.facts.name, sizeof adding.facts.name, "%s", filed.name);
+        adding.facts.has_zone = filed.has_zone;
+        adding.facts.utc_offset_minutes = filed.utc_offset_minutes;
     }
+    code = district_enter(&adding.district, context, false);
+    code =
+        code == EXIT_OK ? add(adding.import.school != 0 ? adding.import.school : filed.id) : code;
     district_leave(&adding.district);
     return code;
 }
@@ -661,10 +661,13 @@ const struct command school_command = {
             "    Registers the school and its head, imports FILE as zhurnalctl import does,\n"
             "    and lets the portals serve the school. Prints the address, the login and\n"
             "    the one-time code of the head. You may repeat it: that ends no password.\n"
+            "    A repetition with another name, zone, head or login is refused.\n"
             "    A class list does not describe its school, so it needs the second form.\n"
             "zhurnalctl school head --tls DIR --school ID --head NAME\n"
             "    Makes this person the head from today, ends the role of the former one,\n"
             "    and prints the login and the one-time code. You may repeat it.\n"
+            "zhurnalctl school head --tls DIR --school ID --new-code\n"
+            "    Prints a new code for today's head, who has forgotten the password.\n"
             "zhurnalctl school list --tls DIR\n"
             "    Lists the schools, with their addresses, heads and days of closing.\n"
             "zhurnalctl school close --tls DIR --school ID [--day DAY] --why TEXT\n"

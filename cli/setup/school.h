@@ -8,15 +8,24 @@
 
 enum { SCHOOL_TEXT_SIZE = 512, SCHOOL_HEAD_NAMES = 3 };
 
-/* What the command line says of a school. */
+/* What the command line or its file says of a school. */
 struct school_facts {
     char name[SCHOOL_TEXT_SIZE];
+    bool has_zone;
     int32_t utc_offset_minutes;
     char head[SCHOOL_HEAD_NAMES][SCHOOL_TEXT_SIZE]; /* Surname, given name, patronymic. */
 };
 
+/* The school on which a command works, and the head in whose name it records. */
+struct headed_school {
+    uint64_t id;
+    uint64_t head; /* 0: it has none. */
+};
+
 /* Returns the name of the files with which the directory calls as a front end of the school. */
 const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
+/* Makes these files, if this copy of the directory lacks them. */
+int school_make_caller(struct district_directory *district, uint64_t school);
 
 /* school add without a file, for another command. The fields are as its options give them. */
 struct school_wish {
@@ -40,10 +49,10 @@ int school_append(const struct district_directory *district, const char *caller,
     const Zhurnal__V1__AppendRequest *request, enum grpc_code fine);
 
 /* As the founder: the school, and the role of its head. */
-int school_register(const struct district_directory *district, const struct added_school *school,
+int school_register(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts);
 /* As the school's front end. */
-int school_name_head(const struct district_directory *district, const struct added_school *school,
+int school_name_head(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts);
 
 /* The id of a new head follows from the school and the name, under the school's key. So it tells
@@ -51,18 +60,22 @@ int school_name_head(const struct district_directory *district, const struct add
 int school_head_id(const struct district_directory *district, uint64_t school,
     const struct school_facts *facts, uint64_t *head);
 
-/* Records school->code as the head's one-time code. It ends the head's password. */
-int school_set_code(const struct district_directory *district, const struct added_school *school,
-    const char *login);
+/* Finds or makes the school's record in the inventory. NULL: there is no room, which it has said.
+ */
+struct added_school *school_note(struct district_directory *district, uint64_t school);
+/* Records a new one-time code, which ends the head's password. *given lies in the inventory. */
+int school_set_code(struct district_directory *district, const struct headed_school *school,
+    const char *login, const char **given);
 /* Records a new card of codes for the head, which ends her old one. The caller frees *text, which
  * is the card for print. */
 int school_give_card(
-    const struct district_directory *district, const struct added_school *school, char **text);
-/* Sets *holds if the head can still sign in by school->code. */
-int school_check_code(struct district_directory *district, const struct added_school *school,
-    const char *login, bool *holds);
-/* Sets *fits unless the school has passwords, and the directory's key opens none of the newest. */
-int school_check_key(struct district_directory *district, uint64_t school, bool *fits);
+    const struct district_directory *district, const struct headed_school *school, char **text);
+/* Sets *given to the inventory's code if the head can still sign in by it, and else to NULL. */
+int school_check_code(struct district_directory *district, const struct headed_school *school,
+    const char *login, const char **given);
+/* What the directory's key makes of the school's newest codes and passwords. */
+enum key_fit { KEY_FIT_UNUSED, KEY_FIT_OPENS, KEY_FIT_FAILS };
+int school_check_key(struct district_directory *district, uint64_t school, enum key_fit *key);
 /* Sets *person to 0 if nobody has the login. */
 int school_login_holder(
     struct district_directory *district, uint64_t school, const char *login, uint64_t *person);
@@ -73,10 +86,24 @@ enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
 
 /* Calls ListSchools at the leader. The caller has the answer only with EXIT_OK. */
 int school_list_all(struct district_directory *district, struct rpc_answer *answer);
+/* The same for ListPersons, with today's heads and acting heads. The answer may be GRPC_NOT_FOUND.
+ */
+int school_list_heads(
+    const struct district_directory *district, uint64_t school, struct rpc_answer *answer);
+/* The wanted person (0: anybody), if she is in that answer. Otherwise the head, and an acting one
+ * only if there is no other. NULL: there is none. */
+const Zhurnal__V1__Person *school_head_among(const struct rpc_answer *heads, uint64_t wanted);
 /* Returns address, or NULL if there is no portal. */
 const char *school_address(
     const struct district_directory *district, uint64_t school, char address[SCHOOL_ADDRESS_SIZE]);
 int school_list(struct district_directory *district);
+
+/* ---- school_choice.c ---- */
+
+/* Sets *id to the school that school add means. Before, it is the number that was given, or 0.
+ * Refuses a name or a zone that this school does not have. */
+int school_choose(struct district_directory *district, const struct school_facts *facts,
+    uint64_t *id, bool *is_registered);
 
 /* ---- school_close.c ---- */
 

@@ -19,6 +19,12 @@ const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE])
     return name;
 }
 
+int school_make_caller(struct district_directory *district, uint64_t school)
+{
+    char name[DISTRICT_FILE_NAME_SIZE];
+    return district_make_caller(district, school_caller(school, name), IDENTITY_FRONTEND, school);
+}
+
 int school_call(const struct district_directory *district, const char *caller,
     const ProtobufCMessage *request, enum grpc_code fine, struct rpc_answer *answer)
 {
@@ -64,7 +70,7 @@ static int record(
     return school_append(district, caller, &builder->request, GRPC_ALREADY_EXISTS);
 }
 
-int school_register(const struct district_directory *district, const struct added_school *school,
+int school_register(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts)
 {
     struct draft_builder builder;
@@ -86,7 +92,7 @@ int school_register(const struct district_directory *district, const struct adde
     return code == EXIT_OK ? record(district, "founder", &builder) : code;
 }
 
-int school_name_head(const struct district_directory *district, const struct added_school *school,
+int school_name_head(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts)
 {
     char caller[DISTRICT_FILE_NAME_SIZE];
@@ -144,9 +150,25 @@ int school_head_id(const struct district_directory *district, uint64_t school,
     return code;
 }
 
-int school_set_code(
-    const struct district_directory *district, const struct added_school *school, const char *login)
+struct added_school *school_note(struct district_directory *district, uint64_t school)
 {
+    struct added_school *noted = inventory_school(&district->inventory, school);
+    noted = noted != NULL ? noted : inventory_add_school(&district->inventory, school);
+    if (noted == NULL) {
+        say("the inventory has room for %d schools", INVENTORY_SCHOOLS_MAX);
+    }
+    return noted;
+}
+
+int school_set_code(struct district_directory *district, const struct headed_school *school,
+    const char *login, const char **given)
+{
+    struct added_school *noted = school_note(district, school->id);
+    if (noted == NULL) {
+        return EXIT_REFUSED;
+    }
+    keys_make_code(noted->code);
+    *given = noted->code;
     char caller[DISTRICT_FILE_NAME_SIZE];
     struct keys keys;
     struct credential_entry entry;
@@ -155,9 +177,11 @@ int school_set_code(
         .role = ZHURNAL__V1__ROLE__ROLE_HEAD,
         .person = school->head,
         .login = login,
-        .secret = school->code,
+        .secret = noted->code,
         .one_time = true};
-    int code = open_keys(district, school->id, &keys);
+    /* So a repetition can print the code, also if the answer is lost. */
+    int code = district_save(district);
+    code = code == EXIT_OK ? open_keys(district, school->id, &keys) : code;
     if (code == EXIT_OK && !credential_entry_make(&entry, &keys, &credential)) {
         say("out of memory");
         code = EXIT_REFUSED;
@@ -169,7 +193,7 @@ int school_set_code(
 }
 
 int school_give_card(
-    const struct district_directory *district, const struct added_school *school, char **text)
+    const struct district_directory *district, const struct headed_school *school, char **text)
 {
     char caller[DISTRICT_FILE_NAME_SIZE];
     struct keys keys;
@@ -226,7 +250,7 @@ int school_login_holder(
     return code;
 }
 
-int school_check_key(struct district_directory *district, uint64_t school, bool *fits)
+int school_check_key(struct district_directory *district, uint64_t school, enum key_fit *key)
 {
     Zhurnal__V1__SampleCredentialsRequest request = ZHURNAL__V1__SAMPLE_CREDENTIALS_REQUEST__INIT;
     char caller[DISTRICT_FILE_NAME_SIZE];
@@ -235,7 +259,8 @@ int school_check_key(struct district_directory *district, uint64_t school, bool 
     struct rpc_answer answer;
     request.school = school;
     request.min_index = leader_group(&district->cluster)->committed_index;
-    int code = open_keys(district, school, &keys);
+    int code = school_make_caller(district, school);
+    code = code == EXIT_OK ? open_keys(district, school, &keys) : code;
     if (code == EXIT_OK) {
         code = school_call(
             district, school_caller(school, caller), &request.base, GRPC_NOT_FOUND, &answer);
@@ -249,16 +274,21 @@ int school_check_key(struct district_directory *district, uint64_t school, bool 
             has_any = has_any || found->samples[i]->secret[0] != '\0';
             opens = opens || keys_unseal(&keys, &owner, found->samples[i]->secret, hash);
         }
-        *fits = opens || !has_any;
+        *key = opens ? KEY_FIT_OPENS : has_any ? KEY_FIT_FAILS : KEY_FIT_UNUSED;
         rpc_answer_deinit(&answer);
     }
     explicit_bzero(&keys, sizeof keys);
     return code;
 }
 
-int school_check_code(struct district_directory *district, const struct added_school *school,
-    const char *login, bool *holds)
+int school_check_code(struct district_directory *district, const struct headed_school *school,
+    const char *login, const char **given)
 {
+    const struct added_school *noted = inventory_school(&district->inventory, school->id);
+    *given = NULL;
+    if (noted == NULL) {
+        return EXIT_OK;
+    }
     const struct keys_owner owner = {.school = school->id, .person = school->head};
     char hash[KEYS_HASH_SIZE];
     char secret[KEYS_CODE_SIZE];
@@ -268,10 +298,11 @@ int school_check_code(struct district_directory *district, const struct added_sc
     code = code == EXIT_OK ? get_credential(district, school->id, &keys, login, &answer) : code;
     if (code == EXIT_OK) {
         const Zhurnal__V1__GetCredentialResponse *found = (const void *)answer.message;
-        memcpy(secret, school->code, sizeof secret);
+        memcpy(secret, noted->code, sizeof secret);
         keys_clean_code(secret);
-        *holds = answer.code == GRPC_OK && found->one_time &&
+        const bool holds = answer.code == GRPC_OK && found->one_time &&
             keys_unseal(&keys, &owner, found->secret, hash) && keys_verify(hash, secret);
+        *given = holds ? noted->code : NULL;
         rpc_answer_deinit(&answer);
     }
     explicit_bzero(&keys, sizeof keys);

@@ -35,22 +35,53 @@ const char *school_address(
     return portal != NULL ? address : NULL;
 }
 
+int school_list_heads(
+    const struct district_directory *district, uint64_t school, struct rpc_answer *answer)
+{
+    Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
+    request.school = school;
+    request.min_index = leader_group(&district->cluster)->committed_index;
+    request.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
+    return school_call(district, "auditor", &request.base, GRPC_NOT_FOUND, answer);
+}
+
+static bool is_lasting_head(const Zhurnal__V1__Person *person)
+{
+    for (size_t i = 0; i < person->n_grants; i++) {
+        if (person->grants[i]->role == ZHURNAL__V1__ROLE__ROLE_HEAD &&
+            person->grants[i]->to_day == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const Zhurnal__V1__Person *school_head_among(const struct rpc_answer *heads, uint64_t wanted)
+{
+    const Zhurnal__V1__ListPersonsResponse *list = (const void *)heads->message;
+    const Zhurnal__V1__Person *best = NULL;
+    for (size_t i = 0; heads->code == GRPC_OK && i < list->n_persons; i++) {
+        const Zhurnal__V1__Person *person = list->persons[i];
+        if (person->person == wanted) {
+            return person;
+        }
+        best = best == NULL || (!is_lasting_head(best) && is_lasting_head(person)) ? person : best;
+    }
+    return best;
+}
+
 /* Today's heads and acting heads, with commas between them. Empty: no name is known. */
 static int read_heads(
     const struct district_directory *district, uint64_t school, char names[SCHOOL_TEXT_SIZE])
 {
-    Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
     struct rpc_answer answer;
-    request.school = school;
-    request.min_index = leader_group(&district->cluster)->committed_index;
-    request.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
-    int code = school_call(district, "auditor", &request.base, GRPC_OK, &answer);
+    int code = school_list_heads(district, school, &answer);
     if (code != EXIT_OK) {
         return code;
     }
     const Zhurnal__V1__ListPersonsResponse *heads = (const void *)answer.message;
     names[0] = '\0';
-    for (size_t i = 0; i < heads->n_persons; i++) {
+    for (size_t i = 0; answer.code == GRPC_OK && i < heads->n_persons; i++) {
         const Zhurnal__V1__Person *p = heads->persons[i];
         const char *const words[] = {p->surname, p->given_name, p->patronymic};
         const char *gap = ", ";

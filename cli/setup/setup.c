@@ -3,6 +3,7 @@
 #include "cli/common/json_out.h"
 #include "cli/setup/lost_machines.h"
 #include "cli/setup/member.h"
+#include "cli/setup/old_copy.h"
 #include "cli/setup/pairing/sub_name.h"
 #include "cli/setup/shared_name.h"
 #include "cli/setup/slip_guard.h"
@@ -478,6 +479,7 @@ static int set_up(void)
     code = code == EXIT_OK ? set_links() : code;
     code = code == EXIT_OK ? lost_machines_replace(&setup.lost) : code;
     code = code == EXIT_OK ? add_others() : code;
+    code = code == EXIT_OK ? old_copy_catch_up(district) : code;
     code = code == EXIT_OK ? takeover_end(&setup.takeover) : code;
     code = code == EXIT_OK ? lost_machines_revoke(&setup.lost) : code;
     if (code == EXIT_OK && setup.admin != NULL) {

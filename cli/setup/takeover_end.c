@@ -86,92 +86,49 @@ static int remove_others(const struct takeover *t)
 
 /* ---- the schools ---- */
 
-/* An acting head counts only if there is no other one. NULL: the school has none. */
-static const Zhurnal__V1__Person *head_among(const Zhurnal__V1__ListPersonsResponse *heads)
+/* A thief may have appointed the head, so the name is shown. given is NULL if no code is known. */
+static void show_code(
+    struct takeover *t, uint64_t id, const Zhurnal__V1__Person *head, const char *given)
 {
-    for (size_t i = 0; i < heads->n_persons; i++) {
-        for (size_t k = 0; k < heads->persons[i]->n_grants; k++) {
-            const Zhurnal__V1__Grant *grant = heads->persons[i]->grants[k];
-            if (grant->role == ZHURNAL__V1__ROLE__ROLE_HEAD && grant->to_day == 0) {
-                return heads->persons[i];
-            }
-        }
-    }
-    return heads->n_persons > 0 ? heads->persons[0] : NULL;
-}
-
-/* The first code under the new key also shows the portals that their key is the right one. */
-static int note_school(const struct takeover *t, struct added_school *school, bool needs_code)
-{
-    uint64_t holder = 0;
-    int code = needs_code ? school_login_holder(t->district, school->id, LOGIN, &holder) : EXIT_OK;
-    if (code == EXIT_OK && needs_code && holder == 0) {
-        keys_make_code(school->code);
-        code = school_set_code(t->district, school, LOGIN);
-    }
-    struct added_school *noted =
-        code == EXIT_OK ? inventory_add_school(&t->district->inventory, school->id) : NULL;
-    if (noted != NULL) {
-        *noted = *school;
-        code = district_save(t->district);
-    }
-    return code;
-}
-
-/* A thief may have appointed the head, so the name is shown. */
-static int show_code(struct takeover *t, uint64_t id, const Zhurnal__V1__Person *head)
-{
-    const struct added_school *school = inventory_school(&t->district->inventory, id);
     struct buffer line = {0};
-    bool holds = false;
-    if (head == NULL) {
-        say("school %" PRIu64 " has no head. Name one by zhurnalctl school head", id);
-        return EXIT_OK;
-    }
-    int code = school != NULL && school->code[0] != '\0' && school->head == head->person
-        ? school_check_code(t->district, school, LOGIN, &holds)
-        : EXIT_OK;
     text_buffer_add(&line, "School %" PRIu64 ", %s %s %s: ", id, head->surname, head->given_name,
         head->patronymic);
-    if (holds) {
-        text_buffer_add(&line, "login %s, code %s", LOGIN, school->code);
+    if (given != NULL) {
+        text_buffer_add(&line, "login %s, code %s", LOGIN, given);
         t->heads = t->heads != NULL ? t->heads : json_array();
         (void)json_array_append_new(t->heads,
-            json_pack("{so ss ss}", "school", json_out_decimal(id), "login", LOGIN, "code",
-                school->code));
+            json_pack("{so ss ss}", "school", json_out_decimal(id), "login", LOGIN, "code", given));
     } else {
         text_buffer_add(
-            &line, "for another code, zhurnalctl school add --school %" PRIu64 " --new-code", id);
+            &line, "for another code, zhurnalctl school head --school %" PRIu64 " --new-code", id);
     }
     if (t->district->context.json) {
         buffer_deinit(&line);
     } else {
         print_line(t, &line);
     }
-    return code;
 }
 
-static int settle_school(struct takeover *t, uint64_t id, bool has_new_key)
+/* The first code under the new key also shows the portals that their key is the right one. */
+static int give_code(struct takeover *t, uint64_t id)
 {
-    Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
     struct rpc_answer answer;
-    const bool is_noted = inventory_school(&t->district->inventory, id) != NULL;
-    if (is_noted && !has_new_key) {
-        return EXIT_OK;
-    }
-    request.school = id;
-    request.role = ZHURNAL__V1__ROLE__ROLE_HEAD;
-    request.min_index = leader_group(&t->district->cluster)->committed_index;
-    int code = school_call(t->district, "auditor", &request.base, GRPC_NOT_FOUND, &answer);
+    enum key_fit key = KEY_FIT_UNUSED;
+    const char *given = NULL;
+    int code = school_check_key(t->district, id, &key);
+    code = code == EXIT_OK ? school_list_heads(t->district, id, &answer) : code;
     if (code != EXIT_OK) {
         return code;
     }
-    const Zhurnal__V1__Person *head =
-        answer.code == GRPC_OK ? head_among((const void *)answer.message) : NULL;
-    struct added_school school = {
-        .id = id, .state = SCHOOL_CODED, .head = head != NULL ? head->person : 0};
-    code = is_noted ? EXIT_OK : note_school(t, &school, has_new_key && head != NULL);
-    code = code == EXIT_OK && has_new_key ? show_code(t, id, head) : code;
+    const Zhurnal__V1__Person *head = school_head_among(&answer, 0);
+    if (head == NULL) {
+        say("school %" PRIu64 " has no head. Name one by zhurnalctl school head", id);
+    } else {
+        const struct headed_school school = {.id = id, .head = head->person};
+        code = key == KEY_FIT_OPENS ? school_check_code(t->district, &school, LOGIN, &given)
+                                       : school_set_code(t->district, &school, LOGIN, &given);
+        show_code(t, id, head, code == EXIT_OK ? given : NULL);
+    }
     rpc_answer_deinit(&answer);
     return code;
 }
@@ -183,14 +140,14 @@ static int check_keys(struct district_directory *district)
     bool all_fit = true;
     for (uint64_t id = district_next_school(district, 0); id != 0 && code == EXIT_OK;
          id = district_next_school(district, id)) {
-        bool fits = true;
-        code = school_check_key(district, id, &fits);
-        if (!fits) {
+        enum key_fit key = KEY_FIT_UNUSED;
+        code = school_check_key(district, id, &key);
+        if (key == KEY_FIT_FAILS) {
             say("the key in %s opens no password of school %" PRIu64
                 ", so nobody can sign in there",
                 district->context.tls, id);
         }
-        all_fit = all_fit && fits;
+        all_fit = all_fit && key != KEY_FIT_FAILS;
     }
     if (code == EXIT_OK && !all_fit) {
         say("copy the right portal.key into %s, and over that of each portal. Restart the portals, "
@@ -301,7 +258,7 @@ int takeover_end(struct takeover *t)
     }
     for (uint64_t id = district_next_school(district, 0); id != 0 && code == EXIT_OK;
          id = district_next_school(district, id)) {
-        code = settle_school(t, id, takeover->has_new_portal_key && is_former_school(t, id));
+        code = takeover->has_new_portal_key && is_former_school(t, id) ? give_code(t, id) : EXIT_OK;
     }
     code = code == EXIT_OK && !takeover->has_new_portal_key ? check_keys(district) : code;
     if (code != EXIT_OK) {

@@ -107,10 +107,9 @@ static uint64_t next_school(const struct takeover *t, uint64_t after)
 /* Pairing gives a portal the schools for which the directory has a caller. */
 static int add_schools(const struct takeover *t)
 {
-    char name[DISTRICT_FILE_NAME_SIZE];
     int code = EXIT_OK;
     for (uint64_t id = next_school(t, 0); id != 0 && code == EXIT_OK; id = next_school(t, id)) {
-        code = district_make_caller(t->district, school_caller(id, name), IDENTITY_FRONTEND, id);
+        code = school_make_caller(t->district, id);
     }
     return code;
 }

@@ -367,6 +367,18 @@ const struct lists_founding *lists_founding(const struct lists *l)
     return &l->founding;
 }
 
+bool lists_zone(struct lists *l, int32_t *utc_offset_minutes)
+{
+    const struct roster_row *org = l->roster != NULL ? l->roster->org : NULL;
+    if (org == NULL || org->fields[COLUMN_UTC_OFFSET][0] == '\0' || lists_entry_count(l) == 0) {
+        return false;
+    }
+    const Zhurnal__V1__Event *first = lists_entry(l, 0)->request->draft->events[0];
+    const bool registers = first->kind_case == EVENT_KIND(SCHOOL_REGISTERED);
+    *utc_offset_minutes = registers ? first->school_registered->utc_offset_minutes : 0;
+    return registers;
+}
+
 bool lists_is_ready(const struct lists *l)
 {
     return l->sections[SECTION_FAULTS].count == 0 && l->open_count == 0;

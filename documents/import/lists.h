@@ -48,6 +48,8 @@ int lists_compare(struct lists *lists);
 int lists_take_back(struct lists *lists, uint64_t load);
 
 const struct lists_founding *lists_founding(const struct lists *lists);
+/* The zone with which the files would found their school. False: they name none. */
+bool lists_zone(struct lists *lists, int32_t *utc_offset_minutes);
 
 /* These two return a new reference, or NULL if there is no memory. */
 json_t *lists_preview(const struct lists *lists);

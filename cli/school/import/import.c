@@ -584,15 +584,16 @@ static void import_free(struct import *import)
     json_decref(import->answers);
 }
 
-int import_peek(const struct import_request *request, uint64_t *school, char name[IMPORT_NAME_SIZE])
+int import_peek(const struct import_request *request, struct import_school *school)
 {
     struct import import = {.request = *request};
     int code = take_answers(&import);
     code = code == EXIT_OK ? check(&import) : code;
     if (code == EXIT_OK) {
         const char *named = lists_founding(import.lists)->name;
-        *school = import.request.school;
-        (void)snprintf(name, IMPORT_NAME_SIZE, "%s", named != NULL ? named : "");
+        school->id = import.request.school;
+        school->has_zone = lists_zone(import.lists, &school->utc_offset_minutes);
+        (void)snprintf(school->name, sizeof school->name, "%s", named != NULL ? named : "");
     }
     import_free(&import);
     return code;
@@ -604,7 +605,9 @@ int import_run(const struct context *context, const struct import_request *reque
     int code = take_answers(&import);
     code = code == EXIT_OK && request->path != NULL ? check(&import) : code;
     (void)snprintf(import.caller, sizeof import.caller, "school-%" PRIu64, import.request.school);
-    import.context.usual = request->found ? "founder" : import.caller;
+    import.context.usual = request->found ? "founder"
+        : import.request.school != 0      ? import.caller
+                                          : NULL;
     code = code == EXIT_OK ? with_session(&import) : code;
     if (request->head_out != NULL) {
         *request->head_out = import.head;

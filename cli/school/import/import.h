@@ -20,9 +20,16 @@ struct import_request {
     uint64_t *head_out; /* Optional. It gets the head's id. */
 };
 
-/* Reads the file without calling a node. *school is 0, and name is empty, if the file has none. */
-int import_peek(
-    const struct import_request *request, uint64_t *school, char name[IMPORT_NAME_SIZE]);
+/* What a file says of its school. All is 0 or empty if it says nothing. */
+struct import_school {
+    uint64_t id;
+    char name[IMPORT_NAME_SIZE];
+    bool has_zone;
+    int32_t utc_offset_minutes;
+};
+
+/* Reads the file without calling a node. */
+int import_peek(const struct import_request *request, struct import_school *school);
 
 int import_run(const struct context *context, const struct import_request *request);
 

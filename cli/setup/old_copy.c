@@ -1,0 +1,105 @@
+#include "cli/setup/old_copy.h"
+
+#include "cli/setup/school.h"
+#include "cli/setup/takeover.h"
+
+#include <inttypes.h>
+
+/* ---- the key for checkpoints ---- */
+
+static bool is_unknown(const struct note_keys *known, const Zhurnal__V1__StatusResponse *status)
+{
+    struct note_key key;
+    return status != NULL && status->log_key[0] != '\0' &&
+        note_key_parse(bytes_of(status->log_key, strlen(status->log_key)), &key, NULL) ==
+        STATUS_OK &&
+        log_key_place(known, &key) == known->count;
+}
+
+/* Nodes do not pass this key on, so the leader alone may have missed the newest one. */
+static int check_log_key(struct district_directory *district)
+{
+    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
+    struct note_keys known = {0};
+    struct error err;
+    int status = log_key_read_public(district->context.tls, &known, &err);
+    if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
+        return say_error(&err);
+    }
+    bool is_old = is_unknown(&known, district->cluster.status);
+    for (size_t i = 0; group != NULL && i < group->n_members && !is_old; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        struct rpc_answer answer;
+        if (member->node != group->leader && member->unreachable[0] == '\0') {
+            is_old = is_unknown(&known, leader_ask(&district->cluster, member->address, &answer));
+            rpc_answer_deinit(&answer);
+        }
+    }
+    if (is_old) {
+        say("%s is an old copy: the nodes sign checkpoints with a newer key. Take " LOG_KEY_FILE
+            " and " LOG_KEY_PUBLIC_FILE " from the newest copy, or make another key by zhurnalctl "
+                                        "cert log-key --new. The codes still hold",
+            district->context.tls);
+    }
+    return is_old ? EXIT_REFUSED : EXIT_OK;
+}
+
+/* ---- the keys of the passwords ---- */
+
+/* If no portal has the school's key either, that key is lost, and a new one is the way on. */
+static bool has_portal_with_key(const struct district_directory *district, uint64_t school)
+{
+    const Zhurnal__V1__StatusResponse *status = district->cluster.status;
+    for (size_t i = 0; i < status->n_callers; i++) {
+        const Zhurnal__V1__CallerStatus *caller = status->callers[i];
+        const bool counts = caller->portal != NULL && caller->principal != NULL &&
+            orders_revocation(
+                district->orders.orders, IDENTITY_FRONTEND, caller->principal->name) == NULL;
+        for (size_t k = 0; counts && k < caller->portal->n_schools; k++) {
+            const Zhurnal__V1__PortalSchool *at = caller->portal->schools[k];
+            if (at->school == school &&
+                at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+int old_copy_check_school(struct district_directory *district, uint64_t school)
+{
+    char name[DISTRICT_FILE_NAME_SIZE];
+    enum key_fit key = KEY_FIT_UNUSED;
+    int code = school_check_key(district, school, &key);
+    /* A new authority may be about to end all passwords. takeover_end() checks its keys. */
+    if (key == KEY_FIT_FAILS && has_portal_with_key(district, school) &&
+        !district_has(district, TAKEOVER_FORMER)) {
+        say("%s is an old copy: its key opens no password of school %" PRIu64
+            ". Take %s or portal.key "
+            "from the newest copy, or from /etc/zhurnal/portal on a portal for all schools",
+            district->context.tls, school, district_older_key(school, name));
+        return EXIT_REFUSED;
+    }
+    return code;
+}
+
+int old_copy_check_plan(struct district_directory *district, const struct newcomer_plan *plan)
+{
+    int code = district_await_leader(district);
+    code = code == EXIT_OK ? check_log_key(district) : code;
+    for (uint64_t id = 0;
+         code == EXIT_OK && plan->site != NULL && (id = district_next_school(district, id)) != 0;) {
+        code =
+            plan->school == 0 || plan->school == id ? old_copy_check_school(district, id) : EXIT_OK;
+    }
+    return code;
+}
+
+int old_copy_catch_up(struct district_directory *district)
+{
+    int code = EXIT_OK;
+    for (uint64_t id = 0; code == EXIT_OK && (id = district_next_school(district, id)) != 0;) {
+        code = school_make_caller(district, id);
+    }
+    return code;
+}
