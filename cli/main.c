@@ -1,6 +1,7 @@
 /* zhurnalctl: administers a cluster, writes to it and audits it. */
 #include "base/bytes.h"
 #include "base/version.h"
+#include "cli/client/session.h"
 #include "cli/common/command.h"
 #include "cli/common/options.h"
 #include "rpc/tls/tls.h"
@@ -185,5 +186,9 @@ int main(int argc, char **argv)
         print_help();
         return end(result == OPTIONS_HELP ? EXIT_OK : EXIT_WRONG_USE);
     }
-    return end(run(&context, argc - operands, argv + operands));
+    const int code = end(run(&context, argc - operands, argv + operands));
+    if (code != EXIT_OK) {
+        session_advise_on_endpoints(&context);
+    }
+    return code;
 }

@@ -10,8 +10,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { CONNECT_TIMEOUT_MS = 3000 };
+
+/* Of all sessions of this command. */
+static _Atomic bool has_called, has_met_node;
 
 bool session_take_max_age(void *arg, const char *text)
 {
@@ -24,6 +28,32 @@ bool session_take_max_age(void *arg, const char *text)
     return true;
 }
 
+static bool has_file(const struct context *context, const char *name, const char *ending)
+{
+    char path[CLI_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%s/%s%s", context->tls, name, ending);
+    return access(path, F_OK) == 0;
+}
+
+/* Whether --tls names a directory of setup. */
+static bool is_districts(const struct context *context)
+{
+    return context->tls != NULL && has_file(context, "ca", ".key") &&
+        has_file(context, ENDPOINTS_FILE, "");
+}
+
+static void advise_on_caller(const struct context *context)
+{
+    static const char SCHOOL[] = "school-";
+    const char *name = context->as != NULL ? context->as : context->usual;
+    if (name != NULL && strncmp(name, SCHOOL, strlen(SCHOOL)) == 0 && context->cert == NULL &&
+        is_districts(context) && !has_file(context, name, ".pem")) {
+        say("%s has no certificate %s. If it is an old copy, from before school add, bring it up "
+            "to date: zhurnalctl --tls %s setup",
+            context->tls, name, context->tls);
+    }
+}
+
 int session_open(struct cli_session *session, const struct context *context)
 {
     *session = (struct cli_session){.context = context};
@@ -31,6 +61,7 @@ int session_open(struct cli_session *session, const struct context *context)
         say("which node? give --endpoint HOST:PORT, or set ZHURNAL_ENDPOINTS");
         return EXIT_WRONG_USE;
     }
+    advise_on_caller(context);
     int code = credentials_load(context, &session->tls, &session->orders, session->warning);
     if (code == EXIT_OK && uv_loop_init(&session->loop) != 0) {
         tls_context_destroy(session->tls);
@@ -68,7 +99,20 @@ void session_close(struct cli_session *session)
 static bool is_revoked(struct rpc_channel *channel, const struct identity *server)
 {
     const struct cli_session *session = rpc_channel_user(channel);
-    return session->orders != NULL && orders_revoked(session->orders, server);
+    const bool is = session->orders != NULL && orders_revoked(session->orders, server);
+    has_met_node = has_met_node || !is;
+    return is;
+}
+
+void session_advise_on_endpoints(const struct context *context)
+{
+    if (has_called && !has_met_node && !context->own_endpoints && is_districts(context)) {
+        say("no node of %s/" ENDPOINTS_FILE
+            " has answered. If that is an old copy, the machines or the authority may have "
+            "changed since. To teach it the present nodes: zhurnalctl --tls %s setup --endpoint "
+            "HOST:PORT",
+            context->tls, context->tls);
+    }
 }
 
 struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoint)
@@ -85,6 +129,7 @@ struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoi
             session->slow_links ? links_timers(true)->connect_ms : CONNECT_TIMEOUT_MS,
         .is_refused = is_revoked,
         .user = session};
+    has_called = true;
     (void)endpoint_split(text, host, sizeof host, &options.port); /* There are only such. */
     if (rpc_channel_open(&session->channels[endpoint], &session->loop, &options, &err) !=
         STATUS_OK) {
