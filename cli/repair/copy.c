@@ -8,6 +8,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/options.h"
 #include "cli/common/table.h"
+#include "cli/setup/slip_guard.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/cluster_health/health_copies.h"
 #include "rpc/orders/orders_file.h"
@@ -172,6 +173,9 @@ static int retire(const char *name, const char *short_name)
     }
     if (!is_known) {
         say("there is no copy %s: zhurnalctl copy list shows the names", short_name);
+        return EXIT_REFUSED;
+    }
+    if (slip_guard_revoking(&orders_round, IDENTITY_WITNESS, name, NULL, false) != EXIT_OK) {
         return EXIT_REFUSED;
     }
     if (orders_revoke(district_orders_signer(district, "the copy is retired"), IDENTITY_WITNESS,

@@ -299,6 +299,9 @@ static int remove_known(const char *name, const char *why, bool anyway)
         say("no portal has the name '%s': zhurnalctl portal list shows the names", name);
         return EXIT_REFUSED;
     }
+    if (slip_guard_revoking(&asked, IDENTITY_FRONTEND, name, why, anyway) != EXIT_OK) {
+        return EXIT_REFUSED;
+    }
     if (orders_remove_portal(district_orders_signer(&asked.district, why), name, &err) !=
         STATUS_OK) {
         return say_error(&err);
@@ -465,7 +468,7 @@ const struct command portal_command = {
             "    Revokes the portal for good, and check expects none in its place. Says what\n"
             "    to do on the machine and in the DNS. NAME is as portal list shows it.\n"
             "  --why TEXT    the reason. Every holder of a certificate can read it\n"
-            "  --anyway      also the last portal of a school\n",
+            "  --anyway      also the last portal of a school, or a name that several use\n",
     .options = options,
     .operands_max = PAIRING_CODE_DIGITS + 2,
     .run = run,

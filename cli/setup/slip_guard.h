@@ -6,6 +6,7 @@
 #ifndef CLI_SETUP_SLIP_GUARD_H
 #define CLI_SETUP_SLIP_GUARD_H
 
+#include "cli/client/order_round.h"
 #include "cli/setup/newcomer.h"
 
 /* ---- slip_guard_pairing.c ---- */
@@ -18,5 +19,12 @@ int slip_guard_pairing(struct district_directory *district, struct newcomer *mac
 
 /* Its rule for a machine that holds the data of the member at `home`. NULL: of none. */
 int slip_guard_address(const struct newcomer *machine, const char *home);
+
+/* ---- slip_guard_revoking.c ---- */
+
+/* For a command that revokes this name. why may be NULL. anyway: --anyway has named whoever else
+ * ends with it, except the caller himself. */
+int slip_guard_revoking(const struct order_round *round, enum identity_kind kind, const char *name,
+    const char *why, bool anyway);
 
 #endif

@@ -1,6 +1,7 @@
 /* zhurnalctl cert revoke: ends all certificates of a name, for good. */
 #include "cli/common/json_out.h"
 #include "cli/setup/cert/cert.h"
+#include "cli/setup/slip_guard.h"
 
 #include <stdio.h>
 #include <strings.h>
@@ -52,18 +53,6 @@ static int check_known(const struct orders *orders, const struct identity *named
     return EXIT_REFUSED;
 }
 
-static int check_not_own(const struct order_round *round, const struct identity *named)
-{
-    const struct identity *own = round->is_online ? tls_context_identity(round->session.tls) : NULL;
-    if (own == NULL || own->kind != named->kind || strcmp(own->name, named->name) != 0) {
-        return EXIT_OK;
-    }
-    say("you call as %s %s, and would shut yourself out. Issue a certificate of another name by "
-        "zhurnalctl cert issue --operator NAME --name NAME, and add --as NAME. Nothing was revoked",
-        identity_kind_text(own->kind), own->name);
-    return EXIT_REFUSED;
-}
-
 /* A node takes the portal of its machine with it. That portal's name ends with the node's id. */
 static bool is_meant(const struct identity *revoked, const struct identity *named)
 {
@@ -92,51 +81,14 @@ static void print_revoked(const struct order_round *round, const struct identity
     }
 }
 
-/* The portals of several schools may have one name, with a key each. Only those in use count,
- * because a script that revokes a stolen key must not be stopped by idle ones. */
-static int check_one_holder(const struct order_round *round, const struct identity *named)
-{
-    const struct orders *orders = round->district.orders;
-    const struct certificate *first = NULL;
-    for (size_t i = 0; named->kind == IDENTITY_FRONTEND && i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct certificate *certificate = &order->certificate;
-        if (order->kind != ORDER_CERTIFICATE || !is_meant(&certificate->identity, named) ||
-            !cert_use_of(round, order).is_shown) {
-            continue;
-        }
-        first = first != NULL ? first : certificate;
-        if (!identity_equal(&first->identity, &certificate->identity) &&
-            memcmp(first->key_sha256, certificate->key_sha256, SHA256_SIZE) != 0) {
-            say("front ends of several schools use the name %s, and all of them would stop. Give "
-                "the others certificates of other names first, or add --anyway. Nothing was "
-                "revoked",
-                named->name);
-            return EXIT_REFUSED;
-        }
-    }
-    return EXIT_OK;
-}
-
 static int sign_and_spread(
     struct order_round *round, const struct cert_revoking *revoking, const struct identity *named)
 {
     struct error err;
-    int code = check_not_own(round, named);
-    if (code == EXIT_OK && !revoking->anyway) {
-        code = check_known(round->district.orders, named);
-    }
-    if (code == EXIT_OK && !revoking->anyway) {
-        code = check_one_holder(round, named);
-    }
-    /* Once it is revoked, this tool cannot call it any more, even if it leads. */
-    if (code == EXIT_OK && !revoking->anyway && named->kind == IDENTITY_NODE &&
-        order_round_has_member(round, named->node) &&
-        !orders_revoked(round->district.orders, named)) {
-        say("this node is still a member. Replace or remove it first: zhurnalctl member replace "
-            "and member remove also revoke it. Nothing was revoked");
-        code = EXIT_REFUSED;
-    }
+    int code = revoking->anyway ? EXIT_OK : check_known(round->district.orders, named);
+    code = code == EXIT_OK
+        ? slip_guard_revoking(round, named->kind, named->name, revoking->why, revoking->anyway)
+        : code;
     if (code != EXIT_OK) {
         return code;
     }
