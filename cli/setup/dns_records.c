@@ -104,11 +104,29 @@ static bool judge_sub_name(
     return faults->size == before;
 }
 
+static bool has_right_sub_name(const struct dns_machine *machines, size_t count)
+{
+    struct buffer unused = {0};
+    bool has_one = false;
+    for (size_t i = 0; i < count && !has_one; i++) {
+        has_one = judge_sub_name(&unused, machines, &machines[i]);
+    }
+    buffer_deinit(&unused);
+    return has_one;
+}
+
 void dns_records_judge(struct buffer *faults, const char *name, const struct dns_addresses *found,
     const struct dns_machine *machines, size_t count)
 {
     struct dns_addresses allowed = {0};
     bool knows_all = true;
+    /* After a restore all are wrong, and a line for each would only repeat the list of records. */
+    if (!has_right_sub_name(machines, count)) {
+        text_buffer_add(faults,
+            "no sub-name of %s leads to its machine: set all records, and remove the old ones\n",
+            name);
+        return;
+    }
     if (found->count == 0) {
         text_buffer_add(faults, "%s has no address\n", name);
     }

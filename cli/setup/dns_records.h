@@ -26,7 +26,8 @@ bool dns_is_loopback(const char *address);
 /* The internet does not reach it, so a router may stand for it with another address. */
 bool dns_is_private(const char *address);
 
-/* Adds a line for each fault. found has the addresses of the name. */
+/* Adds a line for each fault, or one for all if no sub-name is right. found has the addresses of
+ * the name. */
 void dns_records_judge(struct buffer *faults, const char *name, const struct dns_addresses *found,
     const struct dns_machine *machines, size_t count);
 

@@ -161,22 +161,51 @@ static void add_row(struct cli_table *table, const struct served_portal *portal)
         portal->report != NULL ? " ago" : "");
 }
 
+static bool has_living_portal(uint64_t school)
+{
+    for (size_t i = 0; i < served.count; i++) {
+        if (!served_has_ended(&served.portals[i]) &&
+            served_next_school(&served.portals[i], school - 1) == school) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A revoked portal matters while one of its schools has no other: check then asks for its name. */
+static bool is_history(const struct served_portal *portal)
+{
+    for (uint64_t id = 0;
+         portal->state == SERVED_REVOKED && (id = served_next_school(portal, id)) != 0;) {
+        if (!has_living_portal(id)) {
+            return false;
+        }
+    }
+    return served_has_ended(portal);
+}
+
 static int portal_list(const struct context *context)
 {
     struct cli_table table;
+    size_t hidden = 0;
     int code = ask(context, false);
     table_init(&table, "PORTAL\tSCHOOLS\tADDRESS\tSUB-NAME\tNODE\tVERSION\tSTATE\tREPORTED");
     for (size_t i = 0; code == EXIT_OK && i < served.count; i++) {
         if (context->json) {
             code = print_json(&served.portals[i]);
+        } else if (is_history(&served.portals[i])) {
+            hidden++;
         } else {
             add_row(&table, &served.portals[i]);
         }
     }
-    if (code == EXIT_OK && !context->json && served.count == 0) {
+    if (code == EXIT_OK && !context->json && served.count == hidden) {
         printf("The cluster knows no portal. To pair one: zhurnalctl portal add HOST=CODE\n");
     } else if (code == EXIT_OK && !context->json && table_write(&table, stdout) != STATUS_OK) {
         code = EXIT_REFUSED;
+    }
+    if (hidden > 0) {
+        printf("Former portals that only -o json shows: %zu.\n", hidden);
     }
     table_deinit(&table);
     order_round_close(&asked);
@@ -464,6 +493,7 @@ const struct command portal_command = {
             "  --school ID   it serves only this school, and gets no key of another one\n"
             "zhurnalctl portal list\n"
             "    Shows each portal that the cluster knows, with its schools and its state.\n"
+            "    Only -o json has those that were removed or replaced.\n"
             "zhurnalctl portal remove NAME --tls DIR [--why TEXT] [--anyway]\n"
             "    Revokes the portal for good, and check expects none in its place. Says what\n"
             "    to do on the machine and in the DNS. NAME is as portal list shows it.\n"

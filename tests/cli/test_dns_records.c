@@ -5,6 +5,9 @@
 
 #include <stdio.h>
 
+#define ALL_WRONG \
+    "no sub-name of j leads to its machine: set all records, and remove the old ones\n"
+
 static struct dns_addresses addresses_of(const char *words)
 {
     struct dns_addresses addresses = {0};
@@ -21,8 +24,10 @@ static void each_wrong_record_is_named(void **state)
         const char *own[2], *found[2], *of_name, *faults;
     } cases[] = {
         {{"192.0.2.1", "192.0.2.2"}, {"192.0.2.1", "192.0.2.2"}, "192.0.2.2 192.0.2.1", ""},
-        {{"192.0.2.1", "192.0.2.2"}, {"", ""}, "",
-            "j has no address\na.j has no address\nb.j has no address\n"},
+        {{"192.0.2.1", "192.0.2.2"}, {"", ""}, "", ALL_WRONG},
+        {{"192.0.2.3", "192.0.2.4"}, {"192.0.2.1", "192.0.2.2"}, "192.0.2.1 192.0.2.2", ALL_WRONG},
+        {{"192.0.2.1", "192.0.2.2"}, {"192.0.2.1", ""}, "",
+            "j has no address\nb.j has no address\n"},
         {{"192.0.2.1", "192.0.2.2"}, {"192.0.2.1", "192.0.2.2"}, "192.0.2.1",
             "j lacks 192.0.2.2, the address of b.j\n"},
         /* A machine was replaced. */

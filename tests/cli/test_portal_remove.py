@@ -55,6 +55,8 @@ def main(here):
 
     district("cert", "revoke", "frontend", first)
     count.expect("a school whose last portal is revoked is out", is_out(district))
+    table = district("portal", "list").out
+    count.expect("  the table shows that one, and not the removed one", first in table and second not in table, table)
     wait_for(lambda: '"unrecorded"' not in district("status", "-o", "json").out.replace('"unrecorded":0', ""))
     district("backup", "save", here / "journal.backup")
     a.power_off()
