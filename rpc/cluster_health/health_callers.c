@@ -263,8 +263,8 @@ static void judge_school(
     case ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL:
         problem(health,
             "the portal %s should serve school %" PRIu64
-            ", but the journal has no such school: correct school in its configuration, or add "
-            "the school",
+            ", but the journal has no such school: add it by zhurnalctl school add, also after "
+            "a restore, or correct school in the portal's configuration",
             name, at->school);
         break;
     default:

@@ -175,8 +175,12 @@ static bool is_out(const struct served *served, uint64_t school)
     for (const struct served_portal *portal = served->portals;
          portal < served->portals + served->count; portal++) {
         const Zhurnal__V1__PortalSchool *at = reported(portal, school);
-        if (served_next_school(portal, school - 1) != school ||
-            (at != NULL && at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL)) {
+        const bool is_unknown =
+            at != NULL && at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL;
+        if (is_unknown && portal->state == SERVED_REPORTS) {
+            return false;
+        }
+        if (served_next_school(portal, school - 1) != school || is_unknown) {
             continue;
         }
         if (served_works(served, portal, school)) {

@@ -292,6 +292,10 @@ static void a_school_that_does_not_exist_misses_nothing(void **state)
         c.portal[i].school[0].fault = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL;
     }
     assert_true(says("no such school") && !says("no working"));
+    /* After the restore of an older backup, a burned portal has served the school. */
+    c.portal[A].school[0].fault = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED;
+    silence(A);
+    assert_true(says("zhurnalctl school add") && !says("no working"));
 }
 
 static void many_schools_fit_into_the_line(void **state)
