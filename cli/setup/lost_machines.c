@@ -268,11 +268,11 @@ void lost_machines_advise(struct district_directory *district)
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         /* The leader may not have tried a member again that has just come. */
         if (member->unreachable[0] != '\0' && !member_answers(&district->cluster, member)) {
-            say("%s is still a member, and does not answer. If it is lost for good: zhurnalctl %s "
-                "%s",
-                member->address,
-                group->n_members > MEMBERS_VOTERS_MIN ? "member remove" : "setup HOST=CODE --lost",
-                member->address);
+            const bool may_go = group->n_members > MEMBERS_VOTERS_MIN;
+            say("%s is still a member, and does not answer. If it is lost for good: zhurnalctl "
+                "member %s %s%s",
+                member->address, may_go ? "remove" : "replace", member->address,
+                may_go ? "" : " --with HOST=CODE");
         }
     }
 }

@@ -11,8 +11,8 @@
 #include <stdio.h>
 
 /* After portal remove, the machine that replaces a lost one would get no portal. */
-#define IF_GONE                                                                               \
-    "If its machine is lost with a node, replace that: zhurnalctl setup --lost. If only the " \
+#define IF_GONE                                                                                 \
+    "If its machine is lost with a node, replace that: zhurnalctl member replace. If only the " \
     "portal is gone for good: zhurnalctl portal remove"
 
 enum {

@@ -72,7 +72,7 @@ def lose_one(here, district, a, b, c):
     count.says("a machine that runs is not taken for lost", district("setup", d, *NAME, "--lost", b.address), 2,
                f"{b.address} is not lost")
     count.expect("setup does not hide a member that is off",
-                 wait_for(lambda: f"HOST=CODE --lost {a.address}" in district("setup").said), district("setup"))
+                 wait_for(lambda: f"member replace {a.address}" in district("setup").said), district("setup"))
     count.says("a lost machine needs a new one", district("setup", "--lost", a.address), 2, "HOST=CODE")
     for name in "one machine is lost", "  and the command can be repeated":
         count.says(name, district("setup", d, *NAME, "--lost", a.address), 0, "3 of 3 nodes vote")
