@@ -88,6 +88,11 @@ static int set_recipient(
     struct order_round *round, const char *why, const uint8_t key[ORDER_RECIPIENT_SIZE])
 {
     struct error err;
+    const struct order *present = orders_recipient(round->district.orders);
+    if (present != NULL && memcmp(present->recipient, key, ORDER_RECIPIENT_SIZE) == 0 &&
+        why != NULL && strcmp(why, present->why) != 0) {
+        say("this is the recipient already, and that order keeps the --why of its time");
+    }
     if (orders_set_recipient(district_orders_signer(&round->district, why), key, &err) !=
         STATUS_OK) {
         return say_error(&err);
