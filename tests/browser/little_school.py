@@ -9,7 +9,6 @@ import pathlib
 import shutil
 import subprocess
 import sys
-import time
 
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / folder) for folder in ("lib", "cli", "portal")]
@@ -34,7 +33,7 @@ def has_browser():
 
 def set_clock(moment):
     """Of the programs that are started after this."""
-    os.environ.update(clocks.moved(f"{int(moment.timestamp() - time.time()):+}"), TZ="UTC")
+    os.environ.update(clocks.at(moment.timestamp()), TZ="UTC")
 
 
 def ctl(node, who, *arguments, text=""):

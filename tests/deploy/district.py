@@ -120,7 +120,7 @@ def movable_clocks(trial, nodes):
         preload = ":".join(f"/srv/{pathlib.Path(shutil.copy(each, machine.path('/srv'))).name}" for each in libraries)
         machine.write("/etc/systemd/system/zhurnald.service.d/clock.conf",
                       f"[Service]\nEnvironment=LD_PRELOAD={preload} FAKETIME_TIMESTAMP_FILE=/srv/clock "
-                      "FAKETIME_NO_CACHE=1 FAKETIME_DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1\n")
+                      "FAKETIME_NO_CACHE=1 FAKETIME_DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1 TIME_PASSES=0\n")
         trial.check(machine, "its node gets a clock", "systemctl daemon-reload && systemctl restart zhurnald")
     return move
 

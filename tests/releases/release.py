@@ -68,7 +68,7 @@ class Programs:
         if directory:
             self.environment["PATH"] = f"{directory}:{os.environ['PATH']}"
         if moment:
-            self.environment.update(clocks.moved(f"{int(moment - time.time()):+d}s"))
+            self.environment.update(clocks.at(moment))
 
     def run(self, *command, check=True, **options):
         result = subprocess.run(list(map(str, command)), env=self.environment, capture_output=True, timeout=WAIT_S,
