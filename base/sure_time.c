@@ -1,0 +1,141 @@
+#include "base/sure_time.h"
+
+#include "base/integer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static int64_t lesser(int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
+
+/* ---- following the clocks ---- */
+
+/* Without room the two oldest jumps become one, in a way that makes no entry look older. */
+static void add_jump(struct sure_time *time, struct sure_jump jump)
+{
+    struct sure_jump *jumps = time->jumps;
+    if (time->jump_count == SURE_TIME_JUMPS_MAX) {
+        jumps[1].offset_before_ms = lesser(jumps[0].offset_before_ms, jumps[1].offset_before_ms);
+        time->jump_count--;
+        memmove(jumps, jumps + 1, time->jump_count * sizeof *jumps);
+    }
+    jumps[time->jump_count++] = jump;
+}
+
+static void follow_offset(struct sure_time *time, int64_t run_ms)
+{
+    const bool is_in_doubt = time->least_offset_ms > time->sure_offset_ms + SURE_TIME_JUMP_MS;
+    if (is_in_doubt) {
+        time->least_offset_ms = lesser(time->least_offset_ms, time->offset_ms);
+    } else if (time->least_offset_ms != time->offset_ms) {
+        time->least_offset_ms = time->offset_ms;
+        time->doubt_run_ms = run_ms;
+    }
+    if (is_in_doubt && run_ms - time->doubt_run_ms >= SURE_TIME_WAIT_MS) {
+        time->sure_offset_ms = time->least_offset_ms;
+    }
+    if (time->offset_ms < time->sure_offset_ms &&
+        run_ms - time->jumps[time->jump_count - 1].run_ms >= SURE_TIME_BACK_MS) {
+        time->sure_offset_ms = time->offset_ms;
+    }
+}
+
+void sure_time_note(struct sure_time *time, struct sure_reading now, uint64_t index)
+{
+    if (time->jump_count == 0) {
+        time->began_boot_ms = now.boot_ms;
+        time->offset_ms = time->sure_offset_ms = time->least_offset_ms = now.shown_ms;
+    }
+    const int64_t run_ms = now.boot_ms - time->began_boot_ms;
+    const int64_t offset_ms = now.shown_ms - run_ms;
+    if (time->jump_count == 0 || llabs(offset_ms - time->offset_ms) > SURE_TIME_JUMP_MS) {
+        add_jump(time, (struct sure_jump){run_ms, time->offset_ms, index});
+        time->offset_ms = offset_ms;
+    }
+    follow_offset(time, run_ms);
+}
+
+void sure_time_note_back(struct sure_time *time)
+{
+    time->least_offset_ms = time->sure_offset_ms;
+}
+
+void sure_time_reboot(struct sure_time *time, int64_t last_boot_ms, int64_t boot_ms)
+{
+    time->began_boot_ms += boot_ms - last_boot_ms;
+}
+
+/* ---- answers ---- */
+
+int64_t sure_time_ms(const struct sure_time *time, struct sure_reading now)
+{
+    const int64_t sure_ms = now.boot_ms - time->began_boot_ms + time->sure_offset_ms;
+    return time->jump_count == 0 || now.shown_ms <= sure_ms + SURE_TIME_JUMP_MS ? now.shown_ms
+                                                                                : sure_ms;
+}
+
+bool sure_time_is_proven(const struct sure_time *time, int64_t boot_ms)
+{
+    return time->jump_count > 0 && boot_ms - time->began_boot_ms >= SURE_TIME_WAIT_MS;
+}
+
+int64_t sure_time_age_ms(
+    const struct sure_time *time, uint64_t index, int64_t recorded_ms, int64_t boot_ms)
+{
+    const int64_t run_ms = boot_ms - time->began_boot_ms;
+    for (unsigned i = 0; i < time->jump_count; i++) {
+        const struct sure_jump *next = &time->jumps[i];
+        if (index <= next->index) {
+            return run_ms - lesser(recorded_ms - next->offset_before_ms, next->run_ms);
+        }
+    }
+    return time->jump_count > 0 ? run_ms - (recorded_ms - time->offset_ms) : INT64_MAX;
+}
+
+/* ---- as bytes ---- */
+
+static void put(uint8_t **at, int64_t number)
+{
+    put_u64_le(*at, (uint64_t)number);
+    *at += sizeof number;
+}
+
+static int64_t take(const uint8_t **at)
+{
+    const int64_t number = (int64_t)get_u64_le(*at);
+    *at += sizeof number;
+    return number;
+}
+
+void sure_time_encode(const struct sure_time *time, uint8_t out[SURE_TIME_SIZE])
+{
+    put(&out, time->began_boot_ms);
+    put(&out, time->offset_ms);
+    put(&out, time->sure_offset_ms);
+    put(&out, time->doubt_run_ms);
+    put(&out, time->least_offset_ms);
+    put(&out, time->jump_count);
+    for (unsigned i = 0; i < SURE_TIME_JUMPS_MAX; i++) {
+        put(&out, time->jumps[i].run_ms);
+        put(&out, time->jumps[i].offset_before_ms);
+        put(&out, (int64_t)time->jumps[i].index);
+    }
+}
+
+bool sure_time_decode(struct sure_time *time, const uint8_t in[SURE_TIME_SIZE])
+{
+    time->began_boot_ms = take(&in);
+    time->offset_ms = take(&in);
+    time->sure_offset_ms = take(&in);
+    time->doubt_run_ms = take(&in);
+    time->least_offset_ms = take(&in);
+    time->jump_count = (unsigned)take(&in);
+    for (unsigned i = 0; i < SURE_TIME_JUMPS_MAX; i++) {
+        time->jumps[i].run_ms = take(&in);
+        time->jumps[i].offset_before_ms = take(&in);
+        time->jumps[i].index = (uint64_t)take(&in);
+    }
+    return time->jump_count <= SURE_TIME_JUMPS_MAX;
+}
