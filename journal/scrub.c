@@ -133,3 +133,74 @@ int scrub_copy(struct scrub *scrub, struct error *err)
     buffer_deinit(&eraser.payload);
     return status;
 }
+
+/* ---- how far is it done already? ---- */
+
+struct tried_parts {
+    const struct coverage_tried *at;
+    size_t count;
+};
+
+static bool was_covered(void *context, size_t part)
+{
+    const struct tried_parts *parts = context;
+    return part >= 1 && part <= parts->count && parts->at[part - 1].before == COVERAGE_ERASED;
+}
+
+/* Whether the record has a text that an act up to this index covers. */
+static bool has_text(
+    struct txn *views, struct journal *journal, const struct record *record, uint64_t act)
+{
+    const struct fact after = {.index = act + 1};
+    const struct coverage_trial trial = {.journal = journal, .act = &after};
+    struct tried_parts parts = {0};
+    struct buffer payload = {0};
+    struct arena arena;
+    size_t count = 0;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    parts.count = coverage_try(views, &trial, record, &arena, &parts.at);
+    if (parts.count > 0) {
+        const struct erased_order order = {.payload = record->payload,
+            .is_erased = record->kind == RECORD_ERASED,
+            .covers = was_covered,
+            .context = &parts};
+        txn_fail(views, erased_make(&order, &payload, &count));
+    }
+    buffer_deinit(&payload);
+    arena_reset(&arena);
+    return count > 0;
+}
+
+/* The newest act between these two indexes. 0: there is none. */
+static uint64_t act_between(
+    struct txn *views, struct journal *journal, uint64_t after, uint64_t before)
+{
+    uint64_t found = 0;
+    uint64_t next = coverage_act_after(views, journal, after).index;
+    while (next != 0 && next < before) {
+        found = next;
+        next = coverage_act_after(views, journal, next).index;
+    }
+    return found;
+}
+
+int scrub_search_step(struct scrub_search *search, const struct log *log, struct journal *journal)
+{
+    struct txn views;
+    struct record *records = NULL;
+    size_t count = 0;
+    if (search->next == 0) {
+        search->next = 1;
+        return scrub_due(log, journal, &search->act);
+    }
+    const int status = log_read_from(log, search->next, SCAN_RECORDS, SCAN_BYTES, &records, &count);
+    txn_begin_read(&views, &journal->views.env);
+    for (size_t i = 0; i < count; i++, search->next++) {
+        while (search->next < search->act && has_text(&views, journal, &records[i], search->act)) {
+            search->act = act_between(&views, journal, log_scrubbed(log), search->act);
+        }
+    }
+    txn_abort(&views);
+    free(records);
+    return status != STATUS_OK ? status : count == 0 ? STATUS_NOT_FOUND : views.status;
+}

@@ -29,4 +29,13 @@ struct scrub {
  * STATUS_MALFORMED if a covered part cannot be erased: err names its entry. */
 int scrub_copy(struct scrub *scrub, struct error *err);
 
+/* Looks for the newest act of which the records of a log hold no text. Zeroed at first. */
+struct scrub_search {
+    uint64_t act;  /* As far as the log was read. 0: there is none above the scrubbed index. */
+    uint64_t next; /* The search has ended when this index has reached `act`. */
+};
+
+/* Reads one more piece. It changes nothing, so any thread may call it while the node runs. */
+int scrub_search_step(struct scrub_search *search, const struct log *log, struct journal *journal);
+
 #endif

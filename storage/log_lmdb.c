@@ -243,6 +243,9 @@ int log_mend(const struct log *log, const struct record *records, size_t count)
     for (size_t i = 0; i < count; i++) {
         assert(records[i].index <= log->state->flushed.bounds.committed);
         if (!can_be_read(log, records[i].index)) {
+            (void)pthread_mutex_lock(&log->files->lock);
+            log->state->is_mended = true;
+            (void)pthread_mutex_unlock(&log->files->lock);
             txn_fail(&txn, log_scrubbed_delete(log->files));
             put_mended(&txn, log, &records[i]);
         }

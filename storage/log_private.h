@@ -18,6 +18,7 @@ struct log_group {
     struct log_view staged;  /* The same with the batch that is being written. For the writer. */
     uint64_t changed_from;   /* The records of the two differ from this index on. */
     bool is_new;             /* LMDB has nothing of it. */
+    bool is_mended;          /* Since it was opened. Under log_files.lock. */
 };
 
 /* ---- log_lmdb.c ---- */
@@ -88,7 +89,7 @@ void log_file_path(const struct log_files *files, const char *name, char path[DI
  * the log can grow up to it. */
 void log_scrubbed_load(struct log_files *files, uint64_t committed);
 /* For a directory without a scrubbed index. Flushes the file, but not its name. */
-int log_scrubbed_write(const struct log_files *files, uint64_t index);
+int log_scrubbed_write(const struct log_files *files, uint64_t index, uint64_t frame);
 /* Flushed when it returns. */
 int log_scrubbed_delete(struct log_files *files);
 

@@ -207,7 +207,7 @@ static int finish(struct copy *copy, struct error *err)
         status = log_begin_ahead(&copy->files, copy->old->files->filled);
     }
     if (status == STATUS_OK) {
-        status = log_scrubbed_write(&copy->files, copy->scrub->scrubbed);
+        status = log_scrubbed_write(&copy->files, copy->scrub->scrubbed, copy->files.filled);
     }
     return status == STATUS_OK ? STATUS_OK : refuse_write(copy, status, err);
 }

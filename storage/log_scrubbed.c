@@ -13,6 +13,7 @@
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
 #include "storage/log_private.h"
+#include "storage/log_scrub.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -41,13 +42,13 @@ void log_scrubbed_load(struct log_files *files, uint64_t committed)
     atomic_store(&files->scrubbed, scrubbed <= committed ? scrubbed : 0);
 }
 
-int log_scrubbed_write(const struct log_files *files, uint64_t index)
+int log_scrubbed_write(const struct log_files *files, uint64_t index, uint64_t frame)
 {
     char path[DIRECTORY_PATH_SIZE];
     uint8_t value[SIZE];
     put_u32_le(value, FORMAT);
     put_u64_le(value + AT_INDEX, index);
-    put_u64_le(value + AT_FRAME, files->filled);
+    put_u64_le(value + AT_FRAME, frame);
     put_u32_le(value + AT_CRC, crc32c(0, value, AT_CRC));
     log_file_path(files, LOG_SCRUBBED_FILE, path);
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
@@ -68,6 +69,24 @@ int log_scrubbed_delete(struct log_files *files)
         return errno == ENOENT ? STATUS_OK : STATUS_IO;
     }
     return directory_sync_parent(path);
+}
+
+/* Earlier states of this database were clean too, so the file names the frame 0. The lock keeps a
+ * mend waiting, which then deletes the file. Readers wait for this one flush too. */
+int log_scrub_note_clean(const struct log *log, uint64_t act)
+{
+    struct log_files *files = log->files;
+    int status = log_mended(log) == 0 ? log_scrubbed_delete(files) : STATUS_PRECONDITION;
+    (void)pthread_mutex_lock(&files->lock);
+    if (log->state->is_mended || log->state->flushed.bounds.committed < act) {
+        status = STATUS_PRECONDITION;
+    }
+    status = status == STATUS_OK ? log_scrubbed_write(files, act, 0) : status;
+    if (status == STATUS_OK) {
+        atomic_store(&files->scrubbed, act);
+    }
+    (void)pthread_mutex_unlock(&files->lock);
+    return status;
 }
 
 uint64_t log_scrubbed(const struct log *log)
