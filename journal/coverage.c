@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
 #include "journal/facts/blocks.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/text_uses.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
@@ -281,7 +282,7 @@ struct coverage_act coverage_act_after(struct txn *txn, struct journal *journal,
         for (size_t i = 0; i < acts.count; i++) {
             const struct fact *act = &acts.at[i];
             if (act->index > index && (first.index == 0 || act->index < first.index)) {
-                first = (struct coverage_act){act->index, act->recorded_at_ms};
+                first = (struct coverage_act){act->index, clock_resets_time_of(&facts, act)};
             }
         }
         arena_reset(&arena);

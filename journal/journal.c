@@ -2,6 +2,7 @@
 
 #include "journal/entry/leaf.h"
 #include "journal/evolve.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/entries.h"
 #include "journal/facts/epochs.h"
 #include "journal/facts/order_entries.h"
@@ -282,13 +283,15 @@ static struct evolve_at place_at(const struct journal *journal, uint64_t index, 
 }
 
 /* FeatureLevelRaised and ClockReset stand alone in their entries. */
-static void turn(struct journal_progress *state, const Zhurnal__V1__Event *event)
+static void turn(struct application *a, const Zhurnal__V1__Event *event)
 {
+    struct journal_progress *state = &a->state;
     if (event->kind_case == ZHURNAL__V1__EVENT__KIND_FEATURE_LEVEL_RAISED) {
         assert(event->feature_level_raised->level == state->level + 1);
         state->level++;
     } else if (event->kind_case == ZHURNAL__V1__EVENT__KIND_CLOCK_RESET) {
         state->clock_epoch++;
+        clock_resets_add(a->txn, a->journal->facts, a->record->index, state->last_stamp_ms);
     }
 }
 
@@ -340,7 +343,7 @@ static void judge(struct application *a, const struct entry *entry, struct verdi
     }
     txn_fail(a->txn, decide(&state, entry->slice, draft, entry->principal, a->arena, verdict));
     if (verdict->outcome == VERDICT_ACCEPTED && carry_out(a, entry, verdict)) {
-        turn(&a->state, draft->events[0]);
+        turn(a, draft->events[0]);
         note_orders(a, draft);
         return;
     }

@@ -2,6 +2,7 @@
  * and journal/coverage.h which texts they cover. */
 #include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/judge.h"
@@ -158,8 +159,11 @@ static bool rule_texts_erased(struct judgement *j)
         !check_not_erased(j, block)) {
         return false;
     }
-    if (j->entry->recorded_at_ms < block->recorded_at_ms ||
-        (uint64_t)j->entry->recorded_at_ms - (uint64_t)block->recorded_at_ms < BLOCKS_WAIT_MS) {
+    const int64_t blocked_ms = j->level >= LEVEL_OF_SIGNATURES
+        ? clock_resets_time_of(j->facts, block)
+        : block->recorded_at_ms;
+    if (j->entry->recorded_at_ms < blocked_ms ||
+        (uint64_t)j->entry->recorded_at_ms - (uint64_t)blocked_ms < BLOCKS_WAIT_MS) {
         return judge_refuse(j, RULE_BLOCK_TOO_YOUNG);
     }
     return (has_same_ids(j, block) || judge_refuse(j, RULE_BLOCK_OUTDATED)) && check_name(j, block);

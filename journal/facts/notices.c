@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 
@@ -26,12 +27,15 @@ uint32_t notices_rests_until(
         find(facts_of(facts, ROW_SUBSCRIPTION, subscription->subscription.person,
                  notices_rest_key(subscription->subscription.channel)),
             KIND(ADDRESS_RESTED));
-    if (rest == NULL || rest->address_rested.subscription_index != index ||
-        civil_day_number(today) - civil_day_number(rest->day) >= NOTICES_REST_DAYS) {
+    if (rest == NULL || rest->address_rested.subscription_index != index) {
+        return 0;
+    }
+    const int64_t began = civil_day_number(clock_resets_day_of(facts, rest, rest->day));
+    if (civil_day_number(today) - began >= NOTICES_REST_DAYS) {
         return 0;
     }
     *code = rest->address_rested.code;
-    return civil_day_of_number(civil_day_number(rest->day) + NOTICES_REST_DAYS);
+    return civil_day_of_number(began + NOTICES_REST_DAYS);
 }
 
 /* A link that is younger than the address has followed a restriction, or the end of another link.
@@ -95,7 +99,7 @@ bool notices_printout_has_ended(struct facts *facts, const struct fact *asked, u
 uint32_t notices_printed_to(struct facts *facts, uint64_t pupil)
 {
     const struct fact *last = find(facts_of(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
-    return last != NULL ? last->printout.to_day : 0;
+    return last != NULL ? clock_resets_day_of(facts, last, last->printout.to_day) : 0;
 }
 
 bool notices_may_print(struct facts *facts, uint64_t pupil, uint32_t today)

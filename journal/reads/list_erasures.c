@@ -1,10 +1,12 @@
 /* ListErasures: the blocks of one school or of all, and what has become of each. */
 #include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/recording.h"
 #include "journal/rules/deadlines.h"
+#include "journal/rules/judge.h"
 
 #include <stdlib.h>
 
@@ -119,9 +121,12 @@ static bool add_erasure(const struct found *found, Zhurnal__V1__ListErasuresResp
     erasure->block->person = block->block.person; /* A later merge does not widen the block. */
     erasure->blocked = recording_of(source, block);
     erasure->person_name = recording_name(source, block->block.person);
-    erasure->erasable_at_ms = block->recorded_at_ms < INT64_MAX - BLOCKS_WAIT_MS
-        ? block->recorded_at_ms + BLOCKS_WAIT_MS
-        : INT64_MAX;
+    const uint32_t level = journal_progress(source->reader->views, source->reader->journal).level;
+    const int64_t blocked_ms = level >= LEVEL_OF_SIGNATURES
+        ? clock_resets_time_of(&source->facts, block)
+        : block->recorded_at_ms;
+    erasure->erasable_at_ms =
+        blocked_ms < INT64_MAX - BLOCKS_WAIT_MS ? blocked_ms + BLOCKS_WAIT_MS : INT64_MAX;
     const Zhurnal__V1__Recording *newest = tell_end(source, block, erasure);
     if (newest == NULL) {
         return false;

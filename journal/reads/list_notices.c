@@ -445,11 +445,12 @@ static bool is_past(const struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__DigestProgress *digest = r->asked->digest;
     const uint32_t last_day = last_day_of(fact);
-    const uint32_t today = r->reading->access.today;
-    const bool is_afternoon =
-        digest != NULL && r->reply->school_time_ms % MS_IN_DAY / MS_IN_HOUR >= NOON;
+    const int64_t sure_ms = r->source->reader->now_ms - r->source->reader->unsure_ms;
+    const int64_t school_ms = r->reply->school_time_ms - r->source->reader->unsure_ms;
+    const uint32_t today = civil_day_of_number(school_ms / MS_IN_DAY);
+    const bool is_afternoon = digest != NULL && school_ms % MS_IN_DAY / MS_IN_HOUR >= NOON;
     const bool is_too_old = digest != NULL && fact->index == r->index &&
-        r->source->reader->now_ms - fact->recorded_at_ms > (int64_t)DIGEST_DAYS_MAX * MS_IN_DAY;
+        sure_ms - fact->recorded_at_ms > (int64_t)DIGEST_DAYS_MAX * MS_IN_DAY;
     return is_too_old ||
         (last_day != 0 && (last_day < today || (last_day == today && is_afternoon)));
 }
@@ -517,6 +518,7 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
         digest != NULL && digest->through_index < out->index ? digest->through_index : out->index;
     reading->with_push = asked->with_push;
     out->school_time_ms = subscribers_school_time_ms(&source->facts, source->reader->now_ms);
+    out->unsure_ms = source->reader->unsure_ms;
     out->progress_index = notices_through(&source->facts);
     out->through_index = asked->after_index != 0 ? asked->after_index
         : digest != NULL                         ? subscribers_digests_start(&source->facts, digest)

@@ -5,6 +5,7 @@
 #include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
@@ -30,7 +31,7 @@ static bool is_signed_in(struct facts *facts, const struct fact *push)
     bool holds = account == NULL || account->index < push->index;
     /* Another portal may have recorded the end of the session a moment earlier. */
     facts_walk_open(&walk, facts, ROW_ENDED_SESSIONS, push->subscription.person,
-        accounts_period(push->recorded_at_ms) - 1);
+        accounts_period(clock_resets_time_of(facts, push)) - 1);
     while (holds && facts_walk_next(&walk, &row, &list)) {
         for (size_t i = 0; i < list.count; i++) {
             holds = holds && list.at[i].session.id != push->subscription.session;
@@ -117,6 +118,13 @@ static const struct fact *next_with_digest(struct facts_walk *walk)
     return NULL;
 }
 
+static bool was_taken_back_to_before(
+    struct facts *facts, const struct fact *fact, int64_t school_ms)
+{
+    const int64_t at_ms = clock_resets_time_of(facts, fact);
+    return at_ms < fact->recorded_at_ms && subscribers_school_time_ms(facts, at_ms) < school_ms;
+}
+
 /* The day of the digest that the subscriber waits for; 0: he waits for none. It is yesterday if no
  * front end has run since that hour. */
 static uint32_t due_day_of(struct facts *facts, const struct fact *subscription, int64_t school_ms)
@@ -125,9 +133,10 @@ static uint32_t due_day_of(struct facts *facts, const struct fact *subscription,
     const int64_t day_number = (school_ms - hour_ms) / MS_IN_DAY;
     const uint32_t day = civil_day_of_number(day_number);
     const struct fact *taken = notices_digests(facts, subscription->subscription.digest_hour);
-    const bool is_due = (taken == NULL || taken->day < day) &&
-        subscribers_school_time_ms(facts, subscription->recorded_at_ms) <
-            day_number * MS_IN_DAY + hour_ms;
+    const int64_t due_ms = day_number * MS_IN_DAY + hour_ms;
+    const bool is_due =
+        (taken == NULL || taken->day < day || was_taken_back_to_before(facts, taken, due_ms)) &&
+        subscribers_school_time_ms(facts, clock_resets_time_of(facts, subscription)) < due_ms;
     return is_due ? day : 0;
 }
 

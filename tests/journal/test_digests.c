@@ -1,4 +1,5 @@
 /* ListNotices: daily digests, changes of the timetable, comments, and what is no news. */
+#include "tests/lib/clock_reset.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -114,6 +115,30 @@ static void a_digest_is_due_once_at_its_hour_of_the_school(void **state)
     assert_string_equal(digest_at(f, MONDAY, AT(23, 0)), "none");
     assert_string_equal(digest_at(f, TUESDAY, AT(17, 0)), "none");
     assert_string_equal(digest_at(f, TUESDAY, AT(18, 0)), "");
+}
+
+static void nothing_waits_for_a_time_that_was_taken_back(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__ListSubscriptionsRequest request = ZHURNAL__V1__LIST_SUBSCRIPTIONS_REQUEST__INIT;
+    go_to(f, 20270120, AT(9, 0));
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    struct school_draft *draft = rules_begin(f, 0, ZHURNAL__V1__ROLE__ROLE_SYSTEM, 20270120);
+    Zhurnal__V1__AddressRested *rest = DRAFT_ADD(draft, address_rested, ADDRESS_RESTED);
+    rest->person = request.person = GUARDIAN;
+    rest->channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL;
+    rest->subscription_index = f->ledger.last;
+    assert_int_equal(rules_end(f), 0);
+    assert_string_equal(digest_at(f, 20270120, AT(18, 0)), "");
+
+    reset_clock_to(f, MONDAY, AT(10, 0));
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_string_equal(digest_at(f, MONDAY, AT(17, 0)), "none");
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "mark 4; ");
+    assert_string_equal(digest_at(f, MONDAY, AT(19, 0)), "none");
+    const Zhurnal__V1__ListSubscriptionsResponse *reply =
+        views_read_as(f, 0, 0, VIEWS_CALL(list_subscriptions, reads_list_subscriptions), &request);
+    assert_int_equal(reply->subscriptions[0]->rests_until_day, NEXT_MONDAY);
 }
 
 static void a_missed_hour_is_made_up_for(void **state)
@@ -290,6 +315,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
     const struct CMUnitTest tests[] = {
         TEST(a_digest_is_due_once_at_its_hour_of_the_school),
+        TEST(nothing_waits_for_a_time_that_was_taken_back),
         TEST(a_missed_hour_is_made_up_for),
         TEST(a_subscription_without_a_digest_gets_none),
         TEST(a_digest_has_the_last_value),

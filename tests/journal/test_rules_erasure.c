@@ -1,6 +1,7 @@
 /* The rules of requests, answers, blocks and acts of destruction, and the calls that list them. */
 #include "journal/reads/watch_changes.h"
 #include "journal/rules/legal_days.h"
+#include "tests/lib/clock_reset.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
@@ -99,6 +100,19 @@ static void an_act_waits_for_72_hours(void **state)
     assert_int_equal(
         story_try(f, HEAD, MONDAY, "{'texts_erased': {'blocked': %s}}", story_ref(block)),
         RULE_VALUE_MISSING);
+    assert_int_equal(erase(f, block), 0);
+}
+
+static void a_block_from_the_future_counts_from_the_reset(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, 20280120, AT(9, 0));
+    const struct rules_event block = STORY(f, HEAD, MONDAY, BLOCK, ANNA, NOTE);
+    reset_clock_to(f, MONDAY, AT(10, 0));
+    assert_int_equal(erasures(f, 0)->erasures[0]->erasable_at_ms, f->ledger.clock_ms + AT(72, 0));
+    rules_wait_until(f, THURSDAY, AT(9, 59));
+    assert_int_equal(erase(f, block), RULE_BLOCK_TOO_YOUNG);
+    rules_wait_until(f, THURSDAY, AT(10, 0));
     assert_int_equal(erase(f, block), 0);
 }
 
@@ -407,6 +421,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_block_says_what_it_is_for),
         TEST(an_act_waits_for_72_hours),
+        TEST(a_block_from_the_future_counts_from_the_reset),
         TEST(nothing_takes_an_act_back),
         TEST(a_name_stays_while_the_school_needs_it),
         TEST(a_past_year_keeps_nobody),

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/pages.h"
@@ -197,6 +198,17 @@ static int64_t time_of(struct source *source, uint64_t index)
     return entry_recorded_at(record.payload);
 }
 
+/* A file that the entry at this index has left unused stays until then. A ClockReset counts only
+ * while the entry's time is still to come, so one that was made under wrong clocks deletes nothing.
+ */
+static int64_t unused_until_ms(struct source *source, uint64_t index, int64_t recorded_ms)
+{
+    const int64_t since_ms = recorded_ms > source->reader->now_ms
+        ? clock_resets_cap(&source->facts, index, recorded_ms)
+        : recorded_ms;
+    return since_ms + ATTACHMENTS_UNUSED_DAYS * (int64_t)MS_IN_DAY;
+}
+
 /* How long this version of a homework needs its files. Whatever else ends a homework's claim on a
  * file belongs here. */
 static int64_t needed_until_ms(struct source *source, const struct fact *homework)
@@ -209,7 +221,7 @@ static int64_t needed_until_ms(struct source *source, const struct fact *homewor
         return until_ms;
     }
     int64_t unused_ms =
-        time_of(source, homework->gone_index) + ATTACHMENTS_UNUSED_DAYS * (int64_t)MS_IN_DAY;
+        unused_until_ms(source, homework->gone_index, time_of(source, homework->gone_index));
     return unused_ms < until_ms ? unused_ms : until_ms;
 }
 
@@ -248,7 +260,7 @@ struct attachments_need attachments_need_of(struct source *source, const struct 
     n.need.is_erased = n.has_erased && n.need.until_ms == 0;
     /* The entry that names an upload may still wait in a browser. */
     const int64_t waits_until_ms =
-        state->uploaded_at_ms + ATTACHMENTS_UNUSED_DAYS * (int64_t)MS_IN_DAY;
+        unused_until_ms(source, state->changed_index, state->uploaded_at_ms);
     if (!n.need.is_erased && waits_until_ms > n.need.until_ms) {
         n.need.until_ms = waits_until_ms;
     }
