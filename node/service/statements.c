@@ -1,6 +1,8 @@
 #include "node/service/statements.h"
 
 #include "base/file.h"
+#include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_files.h"
@@ -99,10 +101,12 @@ static int find_place(struct statements *statements, const struct orders *orders
     return STATUS_OK;
 }
 
-/* A call that is sent again brings the same note. */
+/* A call that is sent again brings the same note. A note from the future was taken under a wrong
+ * clock. */
 static bool may_follow(const struct statement_note *note, const struct statement_note *old)
 {
     return !has_note(note) || !has_note(old) || note->time > old->time ||
+        old->time > wall_clock_ms() / MS_IN_S + STATEMENT_AHEAD_SECONDS ||
         strcmp(note->text, old->text) == 0;
 }
 

@@ -33,7 +33,8 @@ static void on_saved(struct pool_job *job)
     struct putting *putting = (struct putting *)job;
     const struct statement *statement = &putting->statement;
     bool saved = putting->err.status == STATUS_OK;
-    bool is_alarm = statement->alarm.time > putting->place->statement.alarm.time;
+    bool is_alarm =
+        statement->alarm.time != 0 && statement->alarm.time != putting->place->statement.alarm.time;
     statement_end(putting->place, saved ? statement : NULL);
     if (is_alarm) {
         log_warn("a witness raises an alarm, because the history of a school is not the one that "

@@ -106,6 +106,14 @@ static void restart(struct fixture *f)
     statements_open(&f->statements, f->dir.path, f->cluster);
 }
 
+static void a_statement_from_the_future_holds_no_other_back(void **state)
+{
+    struct fixture *f = *state;
+    const struct note_signer region = witness_named("region");
+    assert_int_equal(put(f, &region, SCHOOL, 4 * (int64_t)TIME, false), STATUS_OK);
+    assert_int_equal(put(f, &region, SCHOOL, TIME, false), STATUS_OK);
+}
+
 static void the_newest_of_each_kind_stays_over_a_restart(void **state)
 {
     struct fixture *f = *state;
@@ -179,6 +187,7 @@ static void a_school_has_only_so_many_witnesses(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        TEST_WITH_FIXTURE(a_statement_from_the_future_holds_no_other_back),
         TEST_WITH_FIXTURE(the_newest_of_each_kind_stays_over_a_restart),
         TEST_WITH_FIXTURE(a_new_key_must_be_later_than_all_of_the_old_one),
         TEST_WITH_FIXTURE(a_witness_fills_only_its_own_places),
