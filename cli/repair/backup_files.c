@@ -141,12 +141,26 @@ struct restoring {
     struct progress progress;
 };
 
+/* NULL: the node would remove a copy. A file that was uploaded anew has another generation. */
+static const struct stored_file *as_named(
+    const struct stored_files *named, const struct stored_file *file)
+{
+    if (named == NULL) {
+        return file;
+    }
+    return named->count > 0
+        ? bsearch(file, named->at, named->count, sizeof *file, stored_file_compare)
+        : NULL;
+}
+
 static void restore_one(struct restoring *r, const struct stored_file *file)
 {
     struct backup_files *files = r->files;
     struct error err;
     uint8_t *data = NULL;
-    enum backup_copy_state state = file_store_check(&r->store, file, true) == STATUS_OK
+    const struct stored_file *own = as_named(files->named, file);
+    enum backup_copy_state state =
+        own != NULL && file_store_check(&r->store, own, true) == STATUS_OK
         ? COPY_GOOD
         : read_copy(r->chain, file, &data);
     if (state != COPY_GOOD) {
@@ -156,7 +170,9 @@ static void restore_one(struct restoring *r, const struct stored_file *file)
     if (data == NULL) {
         return;
     }
-    if (file_store_write(&r->store, file, bytes_of(data, file->size), &err) == STATUS_OK) {
+    if (own == NULL) {
+        files->unnamed++;
+    } else if (file_store_write(&r->store, own, bytes_of(data, file->size), &err) == STATUS_OK) {
         files->written++;
     } else if (files->unwritten++ == 0) {
         progress_end(&r->progress);

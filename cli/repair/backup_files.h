@@ -19,6 +19,9 @@ struct backup_files {
     size_t counts[COPY_STATES]; /* How their copies were found. */
     size_t written;             /* So many copies were made. */
     size_t unwritten;           /* So many good ones could not be put into a data directory. */
+    /* Sorted: what the log of that directory names by now. NULL: the same as the backup. */
+    const struct stored_files *named;
+    size_t unnamed; /* So many good copies were left out for that reason. */
 };
 
 /* These three name each file that is missing or damaged on standard error, up to a limit. */

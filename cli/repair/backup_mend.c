@@ -4,8 +4,10 @@
  * have, they are the same journal. Then the damaged records before that are stored once more.
  *
  * If files of homework lie beside the backup, those that the node lacks are put back too. */
+#include "cli/common/scratch.h"
 #include "cli/repair/backup.h"
 #include "cli/repair/stopped.h"
+#include "journal/verifier.h"
 #include "proto/proof/erased.h"
 
 #include <inttypes.h>
@@ -85,8 +87,53 @@ static int mend_log(const struct context *context, const struct backup_options *
 
 /* ---- files ---- */
 
-/* Only the judged log says under which generation a copy must stand. The node removes what has been
- * deleted since. */
+static int judge_log(struct verifier *verifier, uint64_t last, struct error *err)
+{
+    struct progress progress;
+    int status = STATUS_OK;
+    progress_begin(&progress, "judging the log", last);
+    for (uint64_t index = 1; index <= last && status == STATUS_OK; index++) {
+        struct log_reader reader;
+        struct record record;
+        log_reader_open(&reader, &mend.node.log);
+        status = log_read(&reader, index, &record)
+            ? verifier_take(verifier, &record, NULL, err)
+            : error_set(err, STATUS_CORRUPT, "the record at index %" PRIu64 " is damaged", index);
+        (void)log_reader_close(&reader);
+        progress_at(&progress, index);
+    }
+    progress_end(&progress);
+    return status;
+}
+
+/* Lists the files of the node's log. False: it is no newer than the backup, or cannot tell. */
+static bool list_named(struct stored_files *named)
+{
+    const struct backup_head *head = &mend.chain.last->head;
+    char scratch[CLI_PATH_SIZE];
+    struct verifier verifier;
+    struct log_bounds bounds;
+    struct error err;
+    if (log_flushed(&mend.node.log, &bounds) != STATUS_OK || bounds.committed <= head->last_index ||
+        !scratch_make(scratch)) {
+        return false;
+    }
+    int status = verifier_open(&verifier, scratch, head->group, &err);
+    if (status == STATUS_OK) {
+        verifier.digest_only = true;
+        status = judge_log(&verifier, bounds.committed, &err);
+        status = status == STATUS_OK ? verifier_list_files(&verifier, named, &err) : status;
+        verifier_close(&verifier);
+    }
+    scratch_remove(scratch);
+    if (status != STATUS_OK) {
+        say("files that have expired since the backup are counted too: %s", err.text);
+    }
+    stored_files_sort_once(named);
+    return status == STATUS_OK;
+}
+
+/* Only the judged log says under which generation a copy must stand. */
 static int mend_files(const struct context *context, const struct backup_options *options)
 {
     struct backup_chain *chain = &mend.chain;
@@ -94,16 +141,23 @@ static int mend_files(const struct context *context, const struct backup_options
     if (!backup_files_are_beside(chain)) {
         return EXIT_OK;
     }
+    struct stored_files named = {0};
     struct backup_files files = {.until = chain->last->head.last_index};
     int status = backup_make_readable(chain, context, options->key, &err);
     if (status == STATUS_OK) {
         status = backup_judge(chain, &(struct backup_pass){.files = &files}, NULL, &err);
     }
     if (status == STATUS_OK) {
+        files.named = list_named(&named) ? &named : NULL;
         backup_files_restore(&files, chain, options->data);
         backup_files_print(&files);
         printf("Files that were put back: %zu\n", files.written);
     }
+    if (files.unnamed > 0) {
+        printf("Files that have expired or were deleted since, and cannot come back: %zu\n",
+            files.unnamed);
+    }
+    free(named.at);
     free(files.list.at);
     return status != STATUS_OK              ? backup_say_failure(chain, &err)
         : backup_files_lacking(&files) == 0 ? EXIT_OK
