@@ -292,6 +292,11 @@ static int open_ahead(struct log_files *files, struct error *err)
     case STATUS_CORRUPT:
         return error_set(err, status, "%s is damaged: it does not have its full size. %s", path,
             DAMAGED_LOG_ADVICE);
+    case STATUS_DENIED:
+        return error_set(err, STATUS_IO,
+            "cannot open %s: Permission denied. Give it to the user who runs the node, with chown, "
+            "and let that user read and write it",
+            path);
     default:
         return error_set(err, status, "cannot open %s: %s", path, status_text(status));
     }

@@ -84,6 +84,9 @@ static int open_file(
         ahead->io.flush = skip_flush;
     }
     ahead->fd = open(path, O_RDWR | O_CLOEXEC | flags, 0600);
+    if (ahead->fd < 0 && errno == EACCES) {
+        return STATUS_DENIED;
+    }
     if (ahead->fd < 0) {
         return errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
     }
