@@ -109,8 +109,9 @@ static void add_link(struct copy_chains *chains, size_t place, const struct stat
     chains->of_link[place] = i;
     copy_chains_name(head, name);
     chain->is_ours &= strcmp(strrchr(links[place].path, '/') + 1, name) == 0;
-    /* The members had agreed on the time of the newest entry. */
-    const int64_t made_ms = head->made_at_ms > head->newest_ms ? head->made_at_ms : head->newest_ms;
+    /* An older node names no sure time. The members had agreed on that of the newest entry. */
+    const int64_t own_ms = head->made_at_ms > head->newest_ms ? head->made_at_ms : head->newest_ms;
+    const int64_t made_ms = head->agreed_ms != 0 ? head->agreed_ms : own_ms;
     if (chain->agreed_ms == 0 || made_ms < chain->agreed_ms) {
         chain->agreed_ms = made_ms;
     }
@@ -353,8 +354,7 @@ static bool is_full_due(const struct running *r, const struct own_chain *chain)
 {
     uint64_t bytes = 0;
     if (r->agreed_ms == 0 ||
-        llabs(r->agreed_ms - backup_full_made_at_ms(&last_of(r, chain)->head)) <
-            COPY_FULL_DAYS * (int64_t)MS_IN_DAY) {
+        llabs(r->agreed_ms - chain->agreed_ms) < COPY_FULL_DAYS * (int64_t)MS_IN_DAY) {
         return false;
     }
     for (size_t i = 0; i < r->chains.catalogue.count; i++) {
@@ -489,6 +489,7 @@ static struct backup_retention retention_of(const struct running *r)
 {
     return (struct backup_retention){.keep = COPY_KEEP,
         .makes_chains = true,
+        .every_ms = COPY_FULL_DAYS * (int64_t)MS_IN_DAY,
         .chains = r->chains.at,
         .count = r->chains.count,
         .present = r->present,

@@ -343,45 +343,20 @@ uint32_t reads_folders_find_lost(
 
 /* ---- keeping ---- */
 
-struct upkeep {
-    const struct reads_round *round;
-    uint32_t kept_from; /* This day and the later ones stay, whatever the clock shows. */
-};
-
-static int add_days(void *arg, const char *folder, struct error *err)
+static bool is_too_old(const struct reads_round *round, uint32_t day)
 {
-    return day_sizes_add(arg, folder, err);
-}
-
-/* A node that is alone counts only the days that have reads, so a jump of its clock is one day. Its
- * daily backup is a read too. A folder that cannot be listed only lets more days stay. */
-static uint32_t find_kept_from(const struct reads_folders *folders, const struct reads_round *round)
-{
-    if (!round->is_alone) {
-        return round->today;
-    }
-    struct day_sizes days = {0};
-    (void)each_folder(folders, add_days, &days, NULL);
-    const uint32_t day =
-        days.count > READS_KEPT_DAYS ? days.at[days.count - 1 - READS_KEPT_DAYS].day : 0;
-    free(days.at);
-    return day;
-}
-
-static bool is_too_old(const struct upkeep *upkeep, uint32_t day)
-{
-    return day < upkeep->kept_from &&
-        civil_day_number(upkeep->round->today) - civil_day_number(day) > READS_KEPT_DAYS;
+    return round->sure_day != 0 &&
+        civil_day_number(round->sure_day) - civil_day_number(day) > READS_KEPT_DAYS;
 }
 
 /* The note of sizes goes first, so that no search takes these days for lost. */
-static void remove_old(const struct upkeep *upkeep, const char *folder)
+static void remove_old(const struct reads_round *round, const char *folder)
 {
     struct day_sizes days = {0};
     size_t old = 0;
     const bool is_listed = day_sizes_add(&days, folder, NULL) == STATUS_OK;
     while (is_listed && old < days.count && old < READS_REMOVED_MAX &&
-        is_too_old(upkeep, days.at[old].day)) {
+        is_too_old(round, days.at[old].day)) {
         old++;
     }
     if (old > 0) {
@@ -412,10 +387,9 @@ static void note_sizes(const char *folder)
 /* Today's file still grows, so it gets no index. */
 static int keep_folder(void *arg, const char *folder, struct error *err)
 {
-    const struct upkeep *upkeep = arg;
-    const struct reads_round *round = upkeep->round;
+    const struct reads_round *round = arg;
     struct day_files days;
-    remove_old(upkeep, folder);
+    remove_old(round, folder);
     int status = day_files_list(folder, &days, err);
     for (size_t i = days.count; i > 0 && status == STATUS_OK && goes_on(round->wish); i--) {
         if (days.at[i - 1] < round->today) {
@@ -492,15 +466,15 @@ static int make_copy(const struct reads_folders *folders, struct error *err)
 }
 
 static int copy_days(
-    const struct reads_folders *folders, const struct upkeep *upkeep, struct error *err)
+    const struct reads_folders *folders, const struct reads_round *round, struct error *err)
 {
     struct day_files days;
     int status = day_files_list(folders->own, &days, err);
     status = status == STATUS_OK && days.count > 0 ? make_copy(folders, err) : status;
-    for (size_t i = days.count; i > 0 && status == STATUS_OK && goes_on(upkeep->round->wish); i--) {
+    for (size_t i = days.count; i > 0 && status == STATUS_OK && goes_on(round->wish); i--) {
         const uint32_t day = days.at[i - 1];
         char path[DIRECTORY_PATH_SIZE];
-        int source = !is_too_old(upkeep, day) && day_file_path(path, folders->own, day, "")
+        int source = !is_too_old(round, day) && day_file_path(path, folders->own, day, "")
             ? open(path, O_RDONLY | O_CLOEXEC)
             : -1;
         if (source < 0) {
@@ -519,14 +493,13 @@ int reads_folders_keep(
     const struct reads_folders *folders, const struct reads_round *round, struct error *err)
 {
     int status = STATUS_OK;
-    struct upkeep upkeep = {round, round->removes ? find_kept_from(folders, round) : 0};
     if (round->copies && folders->copy[0] != '\0' && has_backups(folders)) {
-        status = copy_days(folders, &upkeep, err);
+        status = copy_days(folders, round, err);
         note_sizes(folders->copy);
-        int kept = keep_folder(&upkeep, folders->copy, status == STATUS_OK ? err : NULL);
+        int kept = keep_folder((void *)round, folders->copy, status == STATUS_OK ? err : NULL);
         status = status == STATUS_OK ? kept : status;
     }
     note_sizes(folders->own);
-    int kept = each_folder(folders, keep_folder, &upkeep, status == STATUS_OK ? err : NULL);
+    int kept = each_folder(folders, keep_folder, (void *)round, status == STATUS_OK ? err : NULL);
     return status == STATUS_OK ? kept : status;
 }

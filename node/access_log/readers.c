@@ -104,11 +104,10 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
     /* While backups fail, their disk may be missing, and a copy would fill the disk below it. */
     const char *failure = readers->service->backup_failure;
     const bool has_backups = keeping->backup_ms != 0 && (failure == NULL || failure[0] == '\0');
-    struct driver_member members[DRIVER_MEMBERS_MAX];
+    const int64_t sure_ms = group_sure_for_old_ms(readers->service->group);
     keeping->round = (struct reads_round){
         .today = day_file_day(agreed_ms != 0 ? agreed_ms : readers_now_ms(readers)),
-        .removes = agreed_ms != 0,
-        .is_alone = driver_members(group_driver(readers->service->group), members) == 1,
+        .sure_day = sure_ms != 0 ? day_file_day(sure_ms) : 0,
         .copies = has_backups,
         .wish = {goes_on, readers}};
     keeping->job = (struct pool_job){.run = keep,
@@ -137,7 +136,8 @@ void readers_turn(struct readers *readers)
         return;
     }
     if (service->backup_ms != keeping->backup_ms) {
-        if (service->backup_ms > keeping->backup_ms && service->backup_ms >= readers->started_ms) {
+        if (service->backup_ms != 0 &&
+            (keeping->backup_ms != 0 || service->backup_ms >= readers->started_ms)) {
             note_backup(readers);
         }
         keeping->backup_ms = service->backup_ms;

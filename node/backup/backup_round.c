@@ -1,7 +1,6 @@
 #include "node/backup/backup_round.h"
 
 #include "base/free_space.h"
-#include "base/time_units.h"
 #include "node/backup/backup_lists.h"
 #include "proto/codec/name_text.h"
 #include "storage/chain/backup_disk.h"
@@ -139,8 +138,10 @@ static int compare(
 static struct backup_retention retention_of(
     const struct backup_round *round, const struct own_backup *last)
 {
-    return (struct backup_retention){.keep = round->place.config->keep,
-        .makes_chains = round->place.config->full_every_ms != 0,
+    const struct config_backup *config = round->place.config;
+    return (struct backup_retention){.keep = config->keep,
+        .makes_chains = config->full_every_ms != 0,
+        .every_ms = config->full_every_ms != 0 ? config->full_every_ms : config->every_ms,
         .chains = round->chains.at,
         .count = round->chains.count,
         .present = &round->chains.at[round->chains.of_link[last - round->own.at]],
@@ -366,14 +367,6 @@ static int follow(struct backup_round *round, const struct own_backup *last)
         : status;
 }
 
-/* Without chains each backup pushes one out, and this one may be due only by such a jump. */
-static bool has_clock_jumped(const struct backup_round *round, const struct own_backup *last)
-{
-    return last != NULL &&
-        distance(round->moment.clock_ms - round->moment.agreed_ms,
-            last->head.made_at_ms - made_ms(&last->head)) > MS_IN_HOUR;
-}
-
 static int begin(struct backup_round *round, struct error *err)
 {
     int status = own_backups_read(&round->own, err);
@@ -385,8 +378,7 @@ static int begin(struct backup_round *round, struct error *err)
     const bool makes_chains = round->place.config->full_every_ms != 0;
     round->head.number = own_backups_next_number(&round->own);
     round->head.agreed_ms = round->moment.agreed_ms;
-    round->deletes =
-        round->moment.agreed_ms != 0 && (makes_chains || !has_clock_jumped(round, last));
+    round->deletes = round->moment.agreed_ms != 0;
     if (!makes_chains || last == NULL || follow(round, last) != STATUS_OK) {
         return create_full(round, err);
     }

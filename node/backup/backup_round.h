@@ -46,7 +46,7 @@ struct backup_moment {
     bool saves;         /* Otherwise the round only looks, and deletes nothing. */
     bool is_up_to_date; /* The node is not catching up. */
     int64_t clock_ms;   /* Of this machine. It gives only names. */
-    int64_t agreed_ms;  /* Of the members. 0: they do not agree, and nothing is deleted. */
+    int64_t agreed_ms;  /* The sure time. 0: the members do not agree, and nothing is deleted. */
     struct backup_recipient recipient;
     struct other_members others;
     /* Only under an authority that has replaced another one: the recipients that it has named. */

@@ -1,5 +1,6 @@
 #include "node/backup/backup_schedule.h"
 
+#include "base/sure_time.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "node/common/logline.h"
@@ -53,7 +54,7 @@ static struct backup_moment moment_of(const struct backup_schedule *schedule)
 {
     const struct service *service = schedule->service;
     struct backup_moment moment = {.clock_ms = wall_clock_ms(),
-        .agreed_ms = backup_agreed_ms(service),
+        .agreed_ms = group_sure_ms(service->group),
         .recipient = backup_recipient_of(service)};
     struct driver_member members[DRIVER_MEMBERS_MAX];
     const unsigned count = driver_members(group_driver(service->group), members);
@@ -75,7 +76,7 @@ static bool is_due(const struct backup_schedule *schedule, const struct backup_m
 {
     const int64_t every_ms = schedule->round.place.config->every_ms;
     const int64_t age_ms = moment->clock_ms - schedule->newest_ms;
-    return schedule->newest_ms == 0 || age_ms >= every_ms || age_ms < -every_ms ||
+    return schedule->newest_ms == 0 || age_ms >= every_ms || age_ms < -SURE_TIME_JUMP_MS ||
         backup_round_is_outdated(&schedule->round, moment);
 }
 
@@ -84,7 +85,7 @@ static bool is_due(const struct backup_schedule *schedule, const struct backup_m
 static bool may_save(
     struct backup_schedule *schedule, const struct backup_moment *moment, uint64_t now_ms)
 {
-    if (schedule->findings.version == 0 || schedule->is_out_of_reach ||
+    if (schedule->findings.version == 0 || schedule->is_out_of_reach || schedule->waits_for_log ||
         now_ms < schedule->save_ms || !moment->is_up_to_date || !is_due(schedule, moment)) {
         schedule->ready_ms = 0;
         return false;

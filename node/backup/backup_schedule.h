@@ -19,6 +19,7 @@ struct backup_schedule {
     struct error failure; /* Of the last attempt. Its text is empty if that did not fail. */
     unsigned clear_count; /* So many of this node's backups in the directory are not encrypted. */
     struct backup_findings findings;
+    bool waits_for_log; /* The owner sets it while the scrubbed index is not known yet. */
     /* Private. */
     struct pool_job job;
     const struct service *service;

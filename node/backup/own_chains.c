@@ -74,6 +74,7 @@ static void add_link(struct own_chains *chains, size_t place, const struct other
     const int64_t agreed_ms = agreed_ms_of(&link->head);
     if (agreed_ms > 0 && (chain->agreed_ms == 0 || agreed_ms < chain->agreed_ms)) {
         chain->agreed_ms = agreed_ms;
+        chain->ahead_ms = link->head.made_at_ms - agreed_ms;
     }
 }
 

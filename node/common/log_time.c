@@ -12,17 +12,3 @@ int64_t log_time_at(struct log_reader *reader, uint64_t index)
     }
     return 0;
 }
-
-int64_t log_time_before(struct log_reader *reader, uint64_t index, int64_t limit_ms)
-{
-    uint64_t before = 0;
-    while (before < index) {
-        const uint64_t middle = index - (index - before) / 2;
-        if (log_time_at(reader, middle) < limit_ms) {
-            before = middle;
-        } else {
-            index = middle - 1;
-        }
-    }
-    return log_time_at(reader, before);
-}

@@ -9,8 +9,4 @@
 /* When the last entry up to this index was recorded. 0: there is none. */
 int64_t log_time_at(struct log_reader *reader, uint64_t index);
 
-/* The time of the last entry up to this index that was recorded before `limit_ms`. 0: there is
- * none. If the clock was once set back, it may give an earlier one. */
-int64_t log_time_before(struct log_reader *reader, uint64_t index, int64_t limit_ms);
-
 #endif

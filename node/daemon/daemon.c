@@ -40,6 +40,9 @@ static int open_store(struct daemon *d, struct error *err)
     known_members_open(&d->known, d->store.path);
     if (status == STATUS_OK) {
         status = admission_check(&d->store.journal, own->epoch, own->node, own->directory, err);
+        /* A scrub that has failed may have left texts outside the records. */
+        d->copied_log.is_pending =
+            status == STATUS_NOT_FOUND && d->store.scrub_failure.text[0] == '\0';
         status = status == STATUS_NOT_FOUND ? STATUS_OK : status;
     }
     return status;
@@ -331,6 +334,7 @@ static int create_group(struct daemon *d, struct error *err)
         .in_doubt = store->state.in_doubt,
         .members = bytes_of(store->members.payload, store->members.size),
         .orders = d->order_store.orders,
+        .sure = &d->time_file.time,
         .judges_late = d->has_crashed,
         .is_look_only = d->is_look_only};
     int status = writer_start(&d->writer, &d->loop, &store->log, &daemon_writer_hooks, d);
@@ -406,6 +410,7 @@ static int start(struct daemon *d, struct error *err)
 {
     char id[HEX_ID_SIZE];
     log_differs_open(&d->log_differs, d->store.path);
+    time_file_open(&d->time_file, &d->store);
     int status = open_certificates(d, err);
     if (status == STATUS_OK) {
         daemon_follow_settings(d);

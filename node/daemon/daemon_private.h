@@ -5,6 +5,7 @@
 #include "node/access_log/readers.h"
 #include "node/backup/backup_schedule.h"
 #include "node/daemon/daemon.h"
+#include "node/erasure/copied_log.h"
 #include "node/erasure/erasure_progress.h"
 #include "node/files/files.h"
 #include "node/members/admission.h"
@@ -19,6 +20,7 @@
 #include "node/upkeep/patrol.h"
 #include "node/upkeep/reports_upkeep.h"
 #include "node/upkeep/slow_flush.h"
+#include "node/upkeep/time_file.h"
 #include "node/upkeep/views_check.h"
 #include "node/upkeep/views_flush.h"
 #include "rpc/health_service.h"
@@ -100,6 +102,7 @@ struct daemon {
     struct memory memory;
     struct backup_schedule backups;
     struct erasure_progress erasure_progress;
+    struct copied_log copied_log;
     uv_signal_t terminate, interrupt, hangup;
     bool gave_early; /* In this turn; the applier is still to be woken. */
     bool woken;
@@ -115,6 +118,7 @@ struct daemon {
     struct views_check views_check;
     struct reports_upkeep reports_upkeep;
     struct views_flush views_flush;
+    struct time_file time_file;
     bool serving;
     enum daemon_stage stage;
     bool parted; /* The streams of other nodes are closed. */

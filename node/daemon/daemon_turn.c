@@ -330,9 +330,13 @@ static void look_at_disk(struct daemon *d)
         views_check_look(&d->views_check, &d->pool, now_ms);
         reports_upkeep_look(&d->reports_upkeep, &d->service);
         views_flush_look(&d->views_flush, &d->pool, now_ms);
+        time_file_look(&d->time_file, &d->pool, now_ms);
         d->service.damaged_index = d->log_check.lost_index;
         d->service.mended_records = d->log_check.mended;
         d->service.compared_ms = d->log_check.compared_ms;
+        copied_log_turn(&d->copied_log, &d->service);
+        d->backups.waits_for_log = d->copied_log.is_pending;
+        d->erasure_progress.waits_for_log = d->copied_log.is_pending;
         erasure_progress_turn(&d->erasure_progress, now_ms);
         d->service.backup_ms = d->backups.newest_ms;
         d->service.clear_backups = d->backups.clear_count;

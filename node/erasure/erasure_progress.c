@@ -186,8 +186,8 @@ void erasure_progress_turn(struct erasure_progress *progress, uint64_t now_ms)
             progress->backups_act = 0;
         }
         /* Otherwise `check` would warn of old acts after each start. */
-        progress->own_index =
-            least(out->log_index, service->file_counts.compared ? out->files_index : UINT64_MAX);
+        progress->own_index = least(progress->waits_for_log ? UINT64_MAX : out->log_index,
+            service->file_counts.compared ? out->files_index : UINT64_MAX);
         progress->job = (struct pool_job){
             .run = run, .done = done, .what = "the backups or the data directory"};
         pool_give(service->pool, &progress->job);

@@ -25,8 +25,9 @@ struct erasure_progress_found {
     struct coverage_act open; /* The oldest act that this node has not carried out. */
 };
 
-/* Private. It must stay until no job of the pool runs. */
+/* Private but for the first field. It must stay until no job of the pool runs. */
 struct erasure_progress {
+    bool waits_for_log; /* The owner sets it while the scrubbed index is not known yet. */
     struct service *service;
     Zhurnal__V1__ErasureStatus status;
     struct backup_findings findings; /* A copy for the thread. */

@@ -102,15 +102,16 @@ struct sweep {
     struct pool_job job;
     enum sweep_step step;  /* The one that runs. */
     enum sweep_step round; /* SWEEP_COPIES, SWEEP_ROWS, or SWEEP_NONE between two rounds. */
-    bool is_running, is_recording, may_expire, is_alone;
-    uint64_t began_ms;                              /* Of the step. */
+    bool is_running, is_recording, may_expire;
+    bool knows_ages;   /* The time holds for files that are older than this node, too. */
+    uint64_t began_ms; /* Of the step. */
     uint64_t look_ms, follow_ms, round_ms, scan_ms; /* When each is due. */
     int64_t
         round_stamp_ms; /* The log's time, and the term that this node led, at the last round. */
     uint64_t round_term;
     uint64_t round_index; /* The node had applied this index when the round began. */
     uint64_t again_ms;    /* The last pause after a round that had left something. */
-    int64_t agreed_ms;    /* Of the step: group_agreed_ms(). */
+    int64_t sure_ms;      /* Of the step: group_sure_ms(). */
     bool has_lacked_time; /* A step of the last round had no agreed time. */
     /* The thread writes the rest. */
     int status;

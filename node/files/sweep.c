@@ -13,7 +13,6 @@
 #include "base/wall_clock.h"
 #include "journal/coverage.h"
 #include "journal/rules/deadlines.h"
-#include "node/common/log_time.h"
 #include "node/files/files_private.h"
 #include "storage/chain/backup_disk.h"
 
@@ -29,7 +28,6 @@ enum {
     AGAIN_MAX_MS = 10 * 60 * MS_IN_S,
     /* The log names a copy within the time of a call, or never. */
     UNNAMED_MS = 24 * 3600 * MS_IN_S,
-    ALONE_WAITS_MS = 7 * 24 * 3600 * MS_IN_S,
     STEP_FILES = SWEEP_STEP_FILES,
     SCAN_BYTES_A_SECOND = 1 << 20,
     SCAN_FILE_MS = 20,
@@ -139,9 +137,8 @@ static void follow(struct step *step)
 static int64_t unnamed_before_ms(const struct sweep *sweep)
 {
     const int64_t own_ms = wall_clock_ms();
-    return sweep->agreed_ms == 0
-        ? INT64_MIN
-        : (own_ms < sweep->agreed_ms ? own_ms : sweep->agreed_ms) - UNNAMED_MS;
+    return sweep->sure_ms == 0 ? INT64_MIN
+                               : (own_ms < sweep->sure_ms ? own_ms : sweep->sure_ms) - UNNAMED_MS;
 }
 
 static void judge_copy(struct step *step, const struct stored_file *copy)
@@ -179,25 +176,16 @@ static void walk_copies(struct step *step)
     free(found.at);
 }
 
-/* Nobody checks the clock of a node that is alone. So it goes by an entry that is a week older, and
- * a jump deletes nothing during that week. */
-static bool has_passed(struct step *step, int64_t at_ms, int64_t now_ms)
-{
-    return at_ms <= now_ms &&
-        (!step->sweep->is_alone ||
-            at_ms <=
-                log_time_before(&step->view.log, step->progress.index, now_ms - ALONE_WAITS_MS));
-}
-
-/* By the log's time, unless that is ahead of the clocks. */
+/* By the log's time, unless that is ahead of the sure time. */
 static void look_at_need(struct step *step, const struct file_state *state)
 {
     struct sweep *sweep = step->sweep;
     struct source *source = files_view_school(&step->view, state->file.school);
     int64_t now_ms = step->progress.last_stamp_ms;
-    now_ms = now_ms < sweep->agreed_ms ? now_ms : sweep->agreed_ms;
+    now_ms = now_ms < sweep->sure_ms ? now_ms : sweep->sure_ms;
+    step->view.reader.now_ms = now_ms;
     const struct attachments_need need = attachments_need_of(source, state);
-    if ((need.is_erased || has_passed(step, need.until_ms, now_ms)) &&
+    if ((need.is_erased || (sweep->knows_ages && need.until_ms <= now_ms)) &&
         stored_files_add(&sweep->expired, &state->file)) {
         sweep->is_for_erasure[sweep->expired.count - 1] = need.is_erased;
         sweep->day = deadlines_day_at(&source->facts, now_ms);
@@ -397,7 +385,7 @@ static void begin_round_if_due(
     struct sweep *sweep, const struct group_status *status, uint64_t now_ms)
 {
     bool is_due = now_ms >= sweep->round_ms || sweep->act_index > sweep->round_index ||
-        (sweep->has_lacked_time && sweep->agreed_ms != 0) ||
+        (sweep->has_lacked_time && sweep->sure_ms != 0) ||
         (sweep->may_expire &&
             (status->driver.term != sweep->round_term ||
                 status->applied.last_stamp_ms - sweep->round_stamp_ms >= ROUND_MS));
@@ -422,12 +410,11 @@ void sweep_turn(struct files *files, uint64_t now_ms)
     if (status.applied.level < LEVEL_OF_FILES || !files_is_up_to_date(files)) {
         return;
     }
-    struct driver_member members[DRIVER_MEMBERS_MAX];
-    sweep->is_alone = driver_members(group_driver(files->service->group), members) == 1;
-    sweep->agreed_ms = group_agreed_ms(files->service->group);
-    sweep->may_expire = status.driver.role == DRIVER_LEADER && sweep->agreed_ms != 0;
+    sweep->sure_ms = group_sure_ms(files->service->group);
+    sweep->knows_ages = group_sure_for_old_ms(files->service->group) != 0;
+    sweep->may_expire = status.driver.role == DRIVER_LEADER && sweep->sure_ms != 0;
     begin_round_if_due(sweep, &status, now_ms);
-    sweep->has_lacked_time |= sweep->round != SWEEP_NONE && sweep->agreed_ms == 0;
+    sweep->has_lacked_time |= sweep->round != SWEEP_NONE && sweep->sure_ms == 0;
     bool has_news = sweep->followed != 0 && status.applied.index > sweep->followed;
     sweep->step = has_news && now_ms >= sweep->follow_ms          ? SWEEP_FOLLOW
         : sweep->round != SWEEP_NONE && now_ms >= sweep->round_ms ? sweep->round

@@ -442,7 +442,7 @@ void group_turn(struct group *g)
 {
     tell_unwell(g);
     follow_leadership(g);
-    driver_tell_agreed(g->driver, g->led_term != 0 ? group_agreed_ms(g) : 0);
+    group_follow_time(g);
     group_release(g);
     group_record_orders(g);
     group_send_queued(g);

@@ -95,6 +95,8 @@ struct clock_time group_now(struct group *group);
 /* By how many milliseconds time is behind the newest entry, if this leader refuses writes because
  * of that; otherwise 0. */
 int64_t group_clock_lag(struct group *group, struct clock_time now);
+/* For each turn: passes the agreed time on to the followers, and to the sure time. */
+void group_follow_time(struct group *g);
 /* Fill in time and clock epoch of a write, or of a ClockReset that will be accepted.
  * STATUS_PRECONDITION: the clocks do not allow it. */
 int group_stamp(struct group *group, struct entry_stamp *stamp, struct error *err);

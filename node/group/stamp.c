@@ -1,6 +1,7 @@
 /* When the leader may give an entry its time, and which time that is. Writes that come too early
  * are held, in the order in which they came. */
 #include "base/duration.h"
+#include "base/sure_time.h"
 #include "node/group/group_private.h"
 
 #include <assert.h>
@@ -39,11 +40,52 @@ struct clock_time group_now(struct group *g)
     return clock_now(&g->clock, &now);
 }
 
-int64_t group_agreed_ms(struct group *g)
+static struct sure_reading agreed_reading(struct group *g)
 {
     const struct clock_question now = question(g);
     int64_t ms;
-    return clock_agreed(&g->clock, &now, &ms) ? ms : 0;
+    return (struct sure_reading){
+        .shown_ms = clock_agreed(&g->clock, &now, &ms) ? ms : 0, .boot_ms = now.now.boot_ms};
+}
+
+int64_t group_agreed_ms(struct group *g)
+{
+    return agreed_reading(g).shown_ms;
+}
+
+/* A node that has not caught up yet cannot tell which entries came before a jump. */
+void group_follow_time(struct group *g)
+{
+    const struct sure_reading now = agreed_reading(g);
+    driver_tell_agreed(g->driver, g->led_term != 0 ? now.shown_ms : 0);
+    if (g->options.sure == NULL) {
+        return;
+    }
+    if (now.shown_ms == 0 && group_now(g).ms < newest_stamp(g) - CLOCK_BEHIND_MS) {
+        sure_time_note_back(g->options.sure);
+    } else if (now.shown_ms != 0 && driver_fresh(g->driver).applied != 0) {
+        sure_time_note(g->options.sure, now, driver_status(g->driver).last_index);
+    }
+}
+
+int64_t group_unsure_ms(struct group *g, int64_t ms)
+{
+    const struct sure_reading now = {ms, g->world.clock(g->world.arg).boot_ms};
+    return g->options.sure != NULL ? ms - sure_time_ms(g->options.sure, now) : 0;
+}
+
+int64_t group_sure_ms(struct group *g)
+{
+    const int64_t agreed_ms = group_agreed_ms(g);
+    return agreed_ms - group_unsure_ms(g, agreed_ms);
+}
+
+int64_t group_sure_for_old_ms(struct group *g)
+{
+    const struct sure_time *sure = g->options.sure;
+    return sure == NULL || sure_time_is_proven(sure, g->world.clock(g->world.arg).boot_ms)
+        ? group_sure_ms(g)
+        : 0;
 }
 
 int64_t group_clock_lag(struct group *g, struct clock_time now)

@@ -1,4 +1,7 @@
 /* The way of a write from the client's bytes to the log. */
+#include "base/sure_time.h"
+#include "journal/facts/blocks.h"
+#include "node/common/log_time.h"
 #include "node/group/group_private.h"
 
 #include <assert.h>
@@ -207,6 +210,43 @@ static bool names_clock_reset(const struct call *call)
         draft->n_events == 1 && draft->events[0]->kind_case == ZHURNAL__V1__EVENT__KIND_CLOCK_RESET;
 }
 
+static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__EventRef *block)
+{
+    struct txn views;
+    struct log_reader log;
+    uint8_t hash[SHA256_SIZE];
+    uint64_t index = 0;
+    if (g->options.sure == NULL || block == NULL || block->entry_id.len != ENTRY_ID_SIZE) {
+        return false;
+    }
+    txn_begin_read(&views, &g->options.journal->views.env);
+    const bool is_found =
+        journal_find(&views, g->options.journal, school, block->entry_id.data, &index, hash);
+    txn_abort(&views);
+    if (!is_found) {
+        return false;
+    }
+    log_reader_open(&log, g->options.log);
+    const int64_t age_ms = sure_time_age_ms(
+        g->options.sure, index, log_time_at(&log, index), g->world.clock(g->world.arg).boot_ms);
+    return log_reader_close(&log) != STATUS_OK || age_ms < BLOCKS_WAIT_MS - SURE_TIME_JUMP_MS;
+}
+
+/* The judge knows only the times of entries, so a jump of the clocks would shorten the 72 hours of
+ * a block. Returns the number of a TextsErased for which they have not really passed, or 0. */
+static uint32_t find_early_act(const struct call *call)
+{
+    const Zhurnal__V1__Draft *draft = call->submission.draft;
+    for (size_t i = 0; i < draft->n_events; i++) {
+        const Zhurnal__V1__Event *event = draft->events[i];
+        if (event->kind_case == ZHURNAL__V1__EVENT__KIND_TEXTS_ERASED &&
+            is_block_young(call->group, draft->school, event->texts_erased->blocked)) {
+            return (uint32_t)i + 1;
+        }
+    }
+    return 0;
+}
+
 static int check(struct call *call, struct verdict *verdict)
 {
     struct group *g = call->group;
@@ -221,9 +261,31 @@ static int check(struct call *call, struct verdict *verdict)
     return status;
 }
 
+/* What the judge refuses anyway is left to it. Returns true if this has answered. */
+static bool refuse_early_act(struct call *call)
+{
+    struct verdict verdict;
+    const uint32_t event = find_early_act(call);
+    if (event == 0 ||
+        (check(call, &verdict) == STATUS_OK && verdict.outcome != VERDICT_ACCEPTED &&
+            verdict.rule != RULE_TOO_MUCH)) {
+        return false;
+    }
+    verdict = (struct verdict){.outcome = VERDICT_REFUSED,
+        .rule = RULE_BLOCK_TOO_YOUNG,
+        .event = event,
+        .kind = ZHURNAL__V1__EVENT__KIND_TEXTS_ERASED,
+        .school = call->submission.draft->school};
+    call->request->answer(call->request->arg, &(struct group_answer){.verdict = &verdict});
+    return true;
+}
+
 static void answer_check(struct call *call)
 {
     struct verdict verdict;
+    if (refuse_early_act(call)) {
+        return;
+    }
     int status = check(call, &verdict);
     if (status == STATUS_OK && verdict.rule == RULE_TOO_MUCH) {
         answer_error(call, STATUS_TOO_LARGE,
@@ -285,6 +347,9 @@ static void queue(struct call *call)
 {
     struct group *g = call->group;
     struct error err;
+    if (refuse_early_act(call)) {
+        return;
+    }
     struct payload *payload = stamp(call, &err);
     if (payload == NULL) {
         answer_error(call, err.status, err.text);

@@ -5,7 +5,6 @@
 #include "node/service/backup.h"
 
 #include "base/version.h"
-#include "base/wall_clock.h"
 #include "journal/entry/leaf.h"
 #include "journal/files/file_rows.h"
 #include "node/service/access.h"
@@ -23,6 +22,7 @@ enum { STEP_RECORDS = 2048 };
 struct backup_read {
     struct read read;
     struct backup_recipient recipient;
+    int64_t sure_ms;
     struct backup_head head;
     struct backup_digest digest;
     struct hash_check hashes;
@@ -40,16 +40,6 @@ struct backup_recipient backup_recipient_of(const struct service *service)
         memcpy(recipient.key, service->backup_recipient, sizeof recipient.key);
     }
     return recipient;
-}
-
-/* A node that is alone has no better clock, and its disk must not fill up meanwhile. */
-int64_t backup_agreed_ms(const struct service *service)
-{
-    struct driver_member members[DRIVER_MEMBERS_MAX];
-    const int64_t agreed_ms = group_agreed_ms(service->group);
-    return agreed_ms == 0 && driver_members(group_driver(service->group), members) == 1
-        ? wall_clock_ms()
-        : agreed_ms;
 }
 
 /* ---- the digest of a chain ---- */
@@ -188,6 +178,7 @@ static int make_head(struct backup_read *backup, const struct journal_reader *re
     struct backup_head last;
     int status = backup_describe(&read->service->store->state.identity,
         group_log(read->service->group), reader, &backup->recipient, &backup->head);
+    backup->head.agreed_ms = backup->sure_ms;
     backup->head.sealed = !request->clear;
     backup->head.has_list &= request->writes_list != 0;
     if (status != STATUS_OK || request->after.len == 0) {
@@ -344,6 +335,7 @@ static void on_save(struct rpc_call *call, const ProtobufCMessage *message, stru
     struct backup_read *backup = read_begin(call, message, &hooks, sizeof *backup);
     if (backup != NULL) {
         backup->recipient = backup_recipient_of(service);
+        backup->sure_ms = group_sure_ms(service->group);
         read_start(&backup->read, start);
     }
 }

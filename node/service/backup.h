@@ -16,9 +16,6 @@ struct backup_recipient {
 /* A copy of the present one, for another thread. Call it on the loop. */
 struct backup_recipient backup_recipient_of(const struct service *service);
 
-/* The time by which backups grow old. 0: the members agree on none. Call it on the loop. */
-int64_t backup_agreed_ms(const struct service *service);
-
 /* backup_copy.c, for service_backup_register(). */
 int backup_copy_register(struct service *service, struct rpc_server *server);
 

@@ -72,6 +72,7 @@ static void on_run(struct pool_job *job)
         .log = &log,
         .caller = &caller,
         .now_ms = read->now_ms,
+        .unsure_ms = read->unsure_ms,
         .file_quota = read->service->config->file_quota};
     read->status = read->hooks->run(read, &reader);
     (void)log_reader_close(&log);
@@ -96,6 +97,7 @@ static void run(struct read *read)
 {
     /* Rights depend on the day, so a wrong clock of this node must not decide. */
     read->now_ms = group_status(read->service->group).clock_ms;
+    read->unsure_ms = group_unsure_ms(read->service->group, read->now_ms);
     if (!read->has_end) {
         read_note_age(read); /* Before the views are opened, so they are at least as new. */
     }

@@ -1,5 +1,9 @@
 #include "storage/chain/backup_retention.h"
 
+#include "base/sure_time.h"
+
+#include <stdlib.h>
+
 static bool is_continued(const struct own_chain *chain)
 {
     return chain->is_ours && chain->history == HISTORY_CONTINUED && !chain->has_former_key;
@@ -15,13 +19,26 @@ static bool may_go(const struct backup_retention *retention, const struct own_ch
     return chain > retention->present && is_continued(chain) && may_count(retention->present);
 }
 
+/* The sure time begins chains, and it can only jump back. Without chains the machine's own clock
+ * begins each backup. */
+static bool follows_jump(const struct backup_retention *retention, const struct own_chain *chain)
+{
+    const struct own_chain *before = chain + 1;
+    return (chain->agreed_ms != 0 && chain->agreed_ms < before->agreed_ms - SURE_TIME_JUMP_MS) ||
+        (!retention->makes_chains && llabs(chain->ahead_ms - before->ahead_ms) > SURE_TIME_JUMP_MS);
+}
+
 /* With `if_whole`, the newer chains that were not read yet count too. */
 static bool is_pushed_out(
     const struct backup_retention *retention, const struct own_chain *chain, bool if_whole)
 {
+    const int64_t age_ms = retention->agreed_ms - chain->agreed_ms;
+    const bool is_old = age_ms > 0 && retention->every_ms > 0 &&
+        (uint64_t)(age_ms / retention->every_ms) >= retention->keep;
     uint64_t kept = 0;
     for (const struct own_chain *newer = retention->chains; newer < chain; newer++) {
-        kept += may_count(newer) && (newer->is_read || if_whole);
+        kept += may_count(newer) && (newer->is_read || if_whole) &&
+            (is_old || !follows_jump(retention, newer));
     }
     return kept >= retention->keep;
 }

@@ -5,6 +5,9 @@
  * - if it may hold erased texts and its owner makes chains: seven days after the first chain that
  *   does not.
  *
+ * All times are sure ones (base/sure_time.h). A jump of a clock may still begin a chain early. Such
+ * a chain pushes out only those that are old enough for `keep` chains at the usual pace.
+ *
  * A chain for the key of a former authority stays until somebody deletes it.
  *
  * A node and a copy in another building both ask here. Pure. */
@@ -28,12 +31,14 @@ struct own_chain {
     bool has_former_key; /* Of an authority that was replaced. Whoever knows the orders sets it. */
     bool is_read;        /* It was just read back whole. */
     int64_t agreed_ms;   /* The earliest of its heads. 0: none has one. */
+    int64_t ahead_ms;    /* By so much its maker's clock was ahead of that time. */
     uint64_t scrubbed;   /* How far it is scrubbed. 0 also if it is of another epoch. */
 };
 
 struct backup_retention {
     uint64_t keep;
     bool makes_chains;
+    int64_t every_ms;         /* The usual time from one chain to the next. */
     struct own_chain *chains; /* The newest first. */
     size_t count;
     struct own_chain *present; /* The one that the owner has just added to. */

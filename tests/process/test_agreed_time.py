@@ -1,4 +1,4 @@
-"""A wrong clock deletes nothing, on a follower or on a node that is alone. A damaged day of reads is named."""
+"""The wrong clock of one follower deletes nothing. A damaged day of reads is named."""
 import os
 import pathlib
 import subprocess
@@ -37,17 +37,14 @@ def check(node):
     return subprocess.run(command(node, "check"), capture_output=True, text=True, check=False).stdout
 
 
-def reads_of_a_single_node(here):
+def days_are_lost(here):
     node, = found(here, ["a1"])
     with node:
         node.stop()
-        days = [put_day(node, ago) for ago in range(1097, -1, -1)]
-        node.environment = {**os.environ, **clocks.moved("+600d")}
+        days = [put_day(node, ago) for ago in range(10, -1, -1)]
         node.start()
-        count.expect("a node that is alone deletes an old day", wait_for(lambda: not days[0].exists()))
+        wait_for((node.data / "reads/sizes").exists)
         node.stop()
-        count.expect("but a jump of its clock makes no day old", days[1].exists())
-        node.environment = None
         days[-5].unlink()
         days[-9].write_bytes(bytes(days[-9].stat().st_size))
         for day in days[-5], days[-9]:
@@ -55,23 +52,6 @@ def reads_of_a_single_node(here):
             count.expect("check names a lost day that is not accepted yet", wait_for(lambda: day.name in check(node)))
             node.stop()
             day.with_suffix(".lost").touch()
-
-
-def files_of_a_single_node(here):
-    node, = found(here, ["a1"])
-    with node:
-        files.record.index = 0
-        files.found_school(await_leader([node]))
-        for day in 0, 100, 600:
-            node.stop()
-            node.environment = {**os.environ, **clocks.moved(f"+{day}d")}
-            node.start()
-            last = files.put(node, files.content(day)).index
-        wait_for(lambda: any(node.said(f"files have expired: index={index}") for index in (last, last + 1)))
-        old, young = (node.data / f"files/{node.school}/{files.digest(files.content(day)).hex()}" for day in (0, 100))
-        wait_for(lambda: not old.exists())
-        node.stop()
-        count.expect("a jump of its clock lets no file expire", young.exists())
 
 
 def main():
@@ -84,10 +64,12 @@ def main():
             leader = await_leader(nodes)
             files.found_school(leader)
             wrong = next(node for node in nodes if node is not leader)
+            wait_for(lambda: wrong.group().applied_index >= files.record.index)
             wrong.stop()
             old_day, day = put_day(wrong, 1200), put_day(wrong, 1090)
             # The sweep takes the schools in their order, so it has judged the first file when the second one goes.
             upload, old_upload = put_unnamed_file(wrong, 77, 0), put_unnamed_file(wrong, 78, 2)
+            # Its first week is over by this too, so it may delete days.
             wrong.environment = {**os.environ, **clocks.moved("+30d"), "NO_FAKE_STAT": "1"}
             wrong.start()
             count.expect("what is old by the agreed time goes",
@@ -107,9 +89,8 @@ def main():
                 return done if done.returncode == 0 or "damaged" in done.stderr else None
             done = wait_for(ask)
             count.expect("a damaged day is named", done.returncode == 3 and day.name in done.stderr, done)
-    for case in files_of_a_single_node, reads_of_a_single_node:
-        with tempfile.TemporaryDirectory() as directory:
-            case(pathlib.Path(directory))
+    with tempfile.TemporaryDirectory() as directory:
+        days_are_lost(pathlib.Path(directory))
     return count.end()
 
 

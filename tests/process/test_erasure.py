@@ -435,10 +435,9 @@ class Story:
         left = [name for name in os.listdir(old.backups) if name.startswith("zhurnal-a3-")]
         self.left = [old.backups / name for name in sorted(left)[:-1]]
         district.expect_missing(
-            "a new member is missing, also for the older backup of the node that it replaces",
+            "a new member is missing only for the older backup of the node that it replaces",
             lambda missing: "a3" not in missing
-            and {"log", *(path.name for path in self.left)} <= missing.get("a4", set())
-            and max(left) not in missing["a4"],
+            and {path.name for path in self.left} == missing.get("a4", set()),
         )
 
     def check_warns(self, node):

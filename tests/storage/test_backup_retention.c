@@ -77,6 +77,22 @@ static void keep_counts_full_backups_and_a_chain_goes_whole(void **state)
     expect("Fiiiiiiiiiiiiiiiiiiii", 1, "Fiiiiiiiiiiiiiiiiiiii");
 }
 
+static void a_chain_that_a_jump_has_begun_pushes_out_only_old_ones(void **state)
+{
+    (void)state;
+    struct backup_retention retention = given("FFFF", 2, 3);
+    retention.makes_chains = false;
+    retention.every_ms = 2 * DAY_MS;
+    retention.chains[1].ahead_ms = 400 * DAY_MS;
+    assert_stay(&retention, "FFFF", "FFFF");
+    retention.agreed_ms = day(4);
+    assert_stay(&retention, "FFFF", ".FFF");
+
+    retention = given("..FiFiF", 2, 0);
+    retention.chains[0].agreed_ms = day(0);
+    assert_stay(&retention, "..FiFiF", "..FiFiF");
+}
+
 static void a_damaged_chain_pushes_no_chain_out(void **state)
 {
     (void)state;
@@ -136,6 +152,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(keep_counts_full_backups_and_a_chain_goes_whole),
+        cmocka_unit_test(a_chain_that_a_jump_has_begun_pushes_out_only_old_ones),
         cmocka_unit_test(a_damaged_chain_pushes_no_chain_out),
         cmocka_unit_test(older_chains_go_seven_days_after_a_scrub),
         cmocka_unit_test(a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one),

@@ -1,0 +1,26 @@
+/* Finds out how far the log is scrubbed that a new node has copied from the others. Its files have
+ * never held anything but these records, so reading them proves as much as a scrub.
+ *
+ * Threads: the loop's. The log is read on the pool, a piece at a time. */
+#ifndef NODE_ERASURE_COPIED_LOG_H
+#define NODE_ERASURE_COPIED_LOG_H
+
+#include "journal/scrub.h"
+#include "node/service/service.h"
+
+/* Set is_pending at first if the node is new, and the rest to zeros. */
+struct copied_log {
+    struct pool_job job; /* Private, like all fields but the next. */
+    bool is_pending;     /* The scrubbed index of the log is not known yet. */
+    bool reads;
+    const struct log *log;
+    struct journal *journal;
+    /* The thread has these while it runs. */
+    struct scrub_search search;
+    int status;
+};
+
+/* For each turn of the loop while the node runs. */
+void copied_log_turn(struct copied_log *copied, const struct service *service);
+
+#endif
