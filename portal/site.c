@@ -191,7 +191,7 @@ static void renew(struct site *site)
     struct error err;
     struct site_school *school;
     int64_t ends_s = site->certificate.not_after_s;
-    site->order_count = orders_count(trust_orders(site->shared.trust));
+    site->orders_version = orders_version(trust_orders(site->shared.trust));
     site->renewed_ms = uv_now(&site->loop);
     if (district_renew(site->district, &site->certificate, &err) != STATUS_OK) {
         (void)fprintf(stderr, "zhurnal-portal: %s\n", err.text);
@@ -227,7 +227,7 @@ static void on_answered(void *arg)
     }
     site->cannot_save = cannot_save;
     follow_mail(site);
-    if (site->order_count != orders_count(trust_orders(site->shared.trust)) ||
+    if (site->orders_version != orders_version(trust_orders(site->shared.trust)) ||
         memcmp(&site->addresses, &said->addresses, sizeof site->addresses) != 0 ||
         uv_now(&site->loop) - site->renewed_ms >= RENEW_EVERY_MS) {
         renew(site);

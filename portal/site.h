@@ -40,7 +40,7 @@ struct site {
     uv_timer_t timer;
     uint64_t started_ms, listed_ms;
     /* What the schools' contacts were last made from. */
-    size_t order_count;
+    size_t orders_version;
     struct node_addresses addresses;
     uint64_t renewed_ms;
     /* What the mail of the configuration was last made from, and whether that has failed. */

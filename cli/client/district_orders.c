@@ -46,6 +46,7 @@ static int load_orders(struct district_orders *district, const char *path)
             path, loading.bad_lines);
     }
     district->saved = loading.bad_lines > 0 ? SIZE_MAX : orders_count(district->orders);
+    district->saved_version = orders_version(district->orders);
     return EXIT_OK;
 }
 
@@ -109,20 +110,27 @@ const struct orders_signer *district_orders_signer(
     district->signer = (struct orders_signer){.orders = district->orders,
         .authority = district->authority,
         .now_ms = wall_clock_ms(),
-        .why = why};
+        .why = why,
+        .epoch = district->epoch};
     return &district->signer;
 }
 
 int district_orders_save(struct district_orders *district)
 {
     struct error err;
-    if (district->path[0] == '\0' || district->saved == orders_count(district->orders)) {
+    if (district->path[0] == '\0') {
         return EXIT_OK;
     }
+    const bool has_grown = district->saved != orders_count(district->orders);
+    if (!has_grown && district->saved_version == orders_version(district->orders)) {
+        return EXIT_OK;
+    }
+    /* A new lineage alone must not fail a command whose directory cannot be written. */
     if (orders_save(district->orders, district->path, &err) != STATUS_OK) {
-        return say_error(&err);
+        return has_grown ? say_error(&err) : EXIT_OK;
     }
     district->saved = orders_count(district->orders);
+    district->saved_version = orders_version(district->orders);
     return EXIT_OK;
 }
 

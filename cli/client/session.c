@@ -5,6 +5,7 @@
 #include "base/links.h"
 #include "base/node_name.h"
 #include "base/time_units.h"
+#include "cli/client/revoked_nodes.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -70,6 +71,8 @@ int session_open(struct cli_session *session, const struct context *context)
     }
     if (code != EXIT_OK) {
         orders_destroy(session->orders);
+    } else {
+        revoked_nodes_prepare(session);
     }
     return code;
 }
@@ -99,7 +102,7 @@ void session_close(struct cli_session *session)
 static bool is_revoked(struct rpc_channel *channel, const struct identity *server)
 {
     const struct cli_session *session = rpc_channel_user(channel);
-    const bool is = session->orders != NULL && orders_revoked(session->orders, server);
+    const bool is = revoked_nodes_refuse(session, server);
     has_met_node = has_met_node || !is;
     return is;
 }

@@ -199,11 +199,29 @@ static int restored_orders_take(
     return status;
 }
 
+/* A restore takes all revocations. One that names its epoch would be ignored if its machine had the
+ * id of the restored node. */
+static int check_id(const struct orders *orders, uint64_t node, struct error *err)
+{
+    char id[HEX_ID_SIZE];
+    if (orders_any_revocation(orders, IDENTITY_NODE, hex_id(node, id)) != NULL) {
+        return error_set(err, STATUS_DENIED,
+            "node %s is revoked, and portals would refuse it: give --node a new id", id);
+    }
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        if (orders_at(orders, i)->epoch != 0 && orders_at(orders, i)->machine == node) {
+            return error_set(err, STATUS_DENIED,
+                "a portal of node %s is revoked, and would be admitted again: give --node a new id",
+                id);
+        }
+    }
+    return STATUS_OK;
+}
+
 /* Fails if this node's id is revoked, or the directory's authority was replaced. */
 static int restored_orders_end(struct restored_orders *restored, uint64_t node, struct error *err)
 {
     struct orders *orders = restored->district.orders;
-    char id[HEX_ID_SIZE];
     if (orders == NULL) {
         return STATUS_OK;
     }
@@ -221,10 +239,7 @@ static int restored_orders_end(struct restored_orders *restored, uint64_t node, 
         STATUS_NO_MEMORY) {
         return STATUS_NO_MEMORY;
     }
-    return orders_revocation(orders, IDENTITY_NODE, hex_id(node, id)) == NULL
-        ? STATUS_OK
-        : error_set(err, STATUS_DENIED,
-              "node %s is revoked, and portals would refuse it: give --node a new id", id);
+    return check_id(orders, node, err);
 }
 
 /* Writes the file `orders` of the data directory. */
@@ -249,10 +264,11 @@ static bool is_listed(const struct orders *orders, const struct order *order, bo
 {
     const struct identity *identity = &order->certificate.identity;
     if (revoked) {
-        return order == orders_revocation(orders, identity->kind, identity->name);
+        return order == orders_any_revocation(orders, identity->kind, identity->name);
     }
     return order->kind == ORDER_CERTIFICATE && identity->kind != IDENTITY_NODE &&
-        order->certificate.not_after_s > (int64_t)time(NULL) && !orders_revoked(orders, identity);
+        order->certificate.not_after_s > (int64_t)time(NULL) &&
+        orders_any_revocation(orders, identity->kind, identity->name) == NULL;
 }
 
 /* Sets next to the name that sorts first behind `after`. Returns false if there is none. */
@@ -633,6 +649,21 @@ static void warn_of_notices(void)
         out);
 }
 
+/* A revocation ends a name, so it cannot end only one of two keys with the same id. */
+static void warn_of_used_id(void)
+{
+    const struct orders *orders = restore.orders.district.orders;
+    char id[HEX_ID_SIZE];
+    if (!restore.options->look && orders != NULL &&
+        orders_certify(orders, IDENTITY_NODE, hex_id(restore.options->node, id))) {
+        (void)fprintf(restore.context->json ? stderr : stdout,
+            "Warning: node %" PRIx64
+            " has a certificate already, and that key stays valid. If it is on\n"
+            "a lost machine, restore again, and give --node a new id.\n",
+            restore.options->node);
+    }
+}
+
 static int report(const struct backup_head *head)
 {
     char id[HEX_ID_SIZE];
@@ -642,6 +673,7 @@ static int report(const struct backup_head *head)
     if (restore.context->json) {
         warn_of_erasures(head);
         warn_of_notices();
+        warn_of_used_id();
         restored_orders_advise(&restore.orders, stderr);
         return json_out_print(json_pack("{ss sI sI so sI sb sI so so so}", "node", id, "records",
             (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
@@ -661,6 +693,7 @@ static int report(const struct backup_head *head)
     restored_orders_print(&restore.orders);
     warn_of_erasures(head);
     warn_of_notices();
+    warn_of_used_id();
     if (restore.options->look) {
         printf("It is a copy for looking, and takes no writes. Start it on a port of its own:\n"
                "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 "
@@ -673,8 +706,8 @@ static int report(const struct backup_head *head)
     new_epoch_explain(&restore.alone);
     puts("Copy the directory to a new machine, as /var/lib/zhurnal. Run zhurnalctl join\n"
          "there and on two empty machines, and give their codes to zhurnalctl setup.\n"
-         "Name the lost machines by --lost, which revokes them. In a rehearsal leave that\n"
-         "out, and use a copy of the district's directory, which you delete afterwards.\n"
+         "Name the lost machines by --lost, which revokes them. In a rehearsal use\n"
+         "a copy of the district's directory, which you delete afterwards.\n"
          "Without pairing, start the node, and add the others by zhurnalctl member add.");
     restored_orders_advise(&restore.orders, stdout);
     return EXIT_OK;

@@ -83,11 +83,12 @@ static int look(struct found *found, struct error *err)
     return status == STATUS_OK ? STATUS_OK : log_explain(&recover.node.log, 0, status, err);
 }
 
+/* The recovered cluster ignores a revocation of its member from an epoch that it never had. */
 static bool note_revocation(void *arg, const struct order *order)
 {
     const struct identity *revoked = &order->certificate.identity;
-    *(bool *)arg |= order->kind == ORDER_REVOCATION && revoked->kind == IDENTITY_NODE &&
-        revoked->node == recover.node.state.identity.node;
+    *(bool *)arg |= order->kind == ORDER_REVOCATION && order->epoch == 0 &&
+        revoked->kind == IDENTITY_NODE && revoked->node == recover.node.state.identity.node;
     return false;
 }
 

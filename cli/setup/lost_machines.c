@@ -7,6 +7,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <time.h>
 
 /* ---- whom the list names ---- */
 
@@ -174,6 +175,31 @@ int lost_machines_check_successors(const struct lost_machines *lost)
 
 /* ---- ending them ---- */
 
+/* An older node would not follow such a revocation, so it gets one that holds everywhere. */
+int lost_machines_name_epoch(
+    struct district_directory *district, const Zhurnal__Pairing__V1__Offer *restored)
+{
+    const Zhurnal__V1__StatusResponse *status = district->cluster.status;
+    const uint64_t epoch = restored != NULL ? restored->epoch : status->epoch;
+    const bool is_followed = restored != NULL
+        ? restored->knows_epoch_revocations
+        : status->orders != NULL && status->orders->lineage != NULL;
+    district->orders.epoch = is_followed && epoch != MEMBERS_FIRST_EPOCH ? epoch : 0;
+    if (restored == NULL || district->orders.epoch == 0) {
+        return EXIT_OK;
+    }
+    uint64_t node = restored->node;
+    Zhurnal__V1__Lineage alone = ZHURNAL__V1__LINEAGE__INIT;
+    alone.epoch = epoch;
+    alone.members = &node;
+    alone.n_members = 1;
+    if (orders_hear_lineage(district->orders.orders, &alone) != STATUS_OK) {
+        say("out of memory");
+        return EXIT_REFUSED;
+    }
+    return EXIT_OK;
+}
+
 int lost_machines_replace(struct lost_machines *lost)
 {
     int code = EXIT_OK;
@@ -259,6 +285,23 @@ static void advise_on_former(const struct district_directory *district)
     }
 }
 
+static bool has_several_keys(const struct orders *orders, uint64_t node)
+{
+    const uint8_t *key = NULL;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct certificate *certificate = &orders_at(orders, i)->certificate;
+        if (orders_at(orders, i)->kind != ORDER_CERTIFICATE || certificate->identity.node != node ||
+            certificate->not_after_s <= (int64_t)time(NULL)) {
+            continue;
+        }
+        if (key != NULL && memcmp(key, certificate->key_sha256, SHA256_SIZE) != 0) {
+            return true;
+        }
+        key = certificate->key_sha256;
+    }
+    return false;
+}
+
 void lost_machines_advise(struct district_directory *district)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
@@ -266,6 +309,13 @@ void lost_machines_advise(struct district_directory *district)
     advise_on_former(district);
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
+        if (district->orders.epoch != 0 &&
+            has_several_keys(district->orders.orders, member->node)) {
+            say("an earlier key of node %" PRIx64 " stays valid, because %s has the same id. If "
+                "that key is on a lost machine, end both: zhurnalctl member replace %s --with "
+                "HOST=CODE",
+                member->node, member->address, member->address);
+        }
         /* The leader may not have tried a member again that has just come. */
         if (member->unreachable[0] != '\0' && !member_answers(&district->cluster, member)) {
             const bool may_go = group->n_members > MEMBERS_VOTERS_MIN;

@@ -24,6 +24,11 @@ int lost_machines_plan(struct lost_machines *lost);
  */
 int lost_machines_check_successors(const struct lost_machines *lost);
 
+/* Lets all that setup revokes from now on name the epoch, unless it is the first one. restored is
+ * the offer of a machine whose node does not answer yet. NULL: the cluster tells the epoch. */
+int lost_machines_name_epoch(
+    struct district_directory *district, const Zhurnal__Pairing__V1__Offer *restored);
+
 /* One of the machines takes the place of each that is still a member. After a recovery or a restore
  * none is. */
 int lost_machines_replace(struct lost_machines *lost);

@@ -11,8 +11,8 @@ int district_revoke_portals(struct district_directory *district, uint64_t node, 
         const struct paired_machine *machine = &district->inventory.machines[i];
         if (district_has_portal(district, machine) &&
             (machine->node == node || machine->beside == node) &&
-            orders_revoke(district_orders_signer(&district->orders, why), IDENTITY_FRONTEND,
-                machine->portal, &err) != STATUS_OK) {
+            orders_revoke_portal(district_orders_signer(&district->orders, why), machine->portal,
+                node, &err) != STATUS_OK) {
             return say_error(&err);
         }
     }

@@ -270,6 +270,7 @@ static int send_letter(struct letter *letter, const struct district_directory *d
     letter->message.authority = field_of(&letter->authority);
     letter->message.orders = list;
     letter->message.n_orders = count;
+    letter->message.lineage = (Zhurnal__V1__Lineage *)orders_lineage(orders);
     if (status == STATUS_OK) {
         status = pairing_wire_send_message(&newcomer->wire, &letter->message.base, err);
     }
@@ -408,8 +409,9 @@ static int retire_portal(struct district_directory *district, struct paired_mach
     if (!is_there && node != new->node &&former_member_is_trusted(district, node)) {
         return EXIT_OK;
     }
-    if (orders_revoke(district_orders_signer(&district->orders, "its machine was paired anew"),
-            IDENTITY_FRONTEND, old->portal, &err) != STATUS_OK) {
+    if (orders_revoke_portal(
+            district_orders_signer(&district->orders, "its machine was paired anew"), old->portal,
+            node, &err) != STATUS_OK) {
         return say_error(&err);
     }
     return EXIT_OK;

@@ -320,6 +320,7 @@ static int resume(void)
     }
     setup.first = restored;
     int code = guard();
+    code = code == EXIT_OK ? lost_machines_name_epoch(&setup.district, restored->offer) : code;
     code = code == EXIT_OK ? district_encrypt(&setup.district, false) : code;
     code = code == EXIT_OK ? set_links() : code;
     if (code == EXIT_OK) {
@@ -472,6 +473,7 @@ static int set_up(void)
         code = district->inventory.may_found ? found() : resume();
     }
     code = code == EXIT_OK ? connect_and_check() : code;
+    code = code == EXIT_OK ? lost_machines_name_epoch(district, NULL) : code;
     if (code == EXIT_OK) {
         /* A new backup.key would not open the backups of nodes that name a recipient themselves. */
         code = district_encrypt(district, !district->cluster.status->backup_encrypted);

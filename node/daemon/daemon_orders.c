@@ -1,5 +1,6 @@
 /* What follows from the node's orders and from its configuration: whom it refuses, for whom it
  * encrypts backups, and which certificate it shows. */
+#include "journal/facts/epochs.h"
 #include "node/daemon/daemon_private.h"
 
 #include <stdlib.h>
@@ -8,6 +9,7 @@
 
 /* A certificate of the orders may not have begun yet, so they are looked at again. */
 enum { LOOK_AGAIN_MS = 60000 };
+enum { EPOCHS_ARENA = 1 << 20 };
 
 /* Membership goes by the log alone. A removed node is served nothing (peers_admit()), and learns
  * from that refusal that it must stop. */
@@ -45,11 +47,68 @@ static void follow_certificate(struct daemon *d)
     }
 }
 
+/* The views know all earlier epochs once they have reached the present one. Returns false before.
+ * The first epoch is left out, because no revocation names it. */
+static bool read_epochs(struct daemon *d, struct arena *arena, Zhurnal__V1__Lineage *lineage)
+{
+    struct journal *journal = group_journal(d->group);
+    struct txn views;
+    size_t count;
+    if (group_status(d->group).applied.epoch != lineage->epoch) {
+        return false;
+    }
+    txn_begin_read(&views, &journal->views.env);
+    const struct epochs_recovery *all =
+        epochs_list(&views, journal->state, lineage->epoch, arena, &count);
+    uint64_t *epochs = arena_alloc(arena, (count + 1) * sizeof *epochs);
+    const bool is_read = all != NULL && epochs != NULL && views.status == STATUS_OK;
+    txn_abort(&views);
+    if (is_read) {
+        lineage->earlier_epochs = epochs;
+        lineage->n_earlier_epochs = count > 0 ? count - 1 : 0;
+        for (size_t i = 0; i < lineage->n_earlier_epochs; i++) {
+            epochs[i] = all[i].epoch;
+        }
+    }
+    return is_read;
+}
+
+/* What the node cannot tell now stays as its file has it. The members of an earlier epoch, which a
+ * new node meets in the log, must not count: their machines may be stolen. */
+static void follow_lineage(struct daemon *d)
+{
+    const Zhurnal__V1__Lineage *known = orders_lineage(d->order_store.orders);
+    const Zhurnal__Peer__V1__Membership *membership;
+    const uint64_t index = driver_membership(group_driver(d->group), &membership);
+    Zhurnal__V1__Lineage lineage = ZHURNAL__V1__LINEAGE__INIT;
+    uint64_t members[DRIVER_MEMBERS_MAX];
+    struct arena arena;
+    lineage.epoch = d->store.state.identity.epoch;
+    if (known != NULL && known->epoch == lineage.epoch) {
+        lineage = *known;
+    }
+    if (index != 0 && membership->epoch == lineage.epoch) {
+        lineage.membership_index = index;
+        lineage.members = members;
+        lineage.n_members = 0;
+        for (size_t i = 0; i < membership->n_members && i < DRIVER_MEMBERS_MAX; i++) {
+            members[lineage.n_members++] = membership->members[i]->node;
+        }
+    }
+    arena_init(&arena, EPOCHS_ARENA);
+    const bool has_epochs = d->has_read_epochs || read_epochs(d, &arena, &lineage);
+    if (orders_set_lineage(d->order_store.orders, &lineage) == STATUS_OK) {
+        d->has_read_epochs = has_epochs;
+    }
+    arena_reset(&arena);
+}
+
 void daemon_follow_orders(struct daemon *d, uint64_t now_ms)
 {
-    size_t count = orders_count(d->order_store.orders);
-    if (count != d->orders_followed || now_ms >= d->orders_look_ms) {
-        d->orders_followed = count;
+    follow_lineage(d);
+    size_t version = orders_version(d->order_store.orders);
+    if (version != d->orders_followed || now_ms >= d->orders_look_ms) {
+        d->orders_followed = version;
         d->orders_look_ms = now_ms + LOOK_AGAIN_MS;
         rpc_server_recheck(d->server);
         follow_recipient(d);

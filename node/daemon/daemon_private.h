@@ -89,7 +89,8 @@ struct daemon {
     struct service service;
     struct order_store order_store;
     struct patrol patrol;
-    size_t orders_followed; /* The number of orders when daemon_follow_orders() last acted. */
+    size_t orders_followed; /* The orders_version() when daemon_follow_orders() last acted. */
+    bool has_read_epochs;   /* The lineage of the orders has all earlier epochs. */
     uint64_t orders_look_ms;
     bool is_look_only;
     bool has_crashed; /* Before this start, while it applied an entry. */

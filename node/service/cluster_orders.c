@@ -161,6 +161,9 @@ static void look_at_orders(struct filling *f)
             look_at_certificate(f, &order->certificate);
         } else if (order == orders_revocation(f->orders, identity->kind, identity->name)) {
             add_name(f->arena, f->out->revoked, &f->out->n_revoked, identity->kind, identity->name);
+        } else if (order == orders_any_revocation(f->orders, identity->kind, identity->name) &&
+            !orders_revoked(f->orders, identity)) {
+            add_name(f->arena, f->out->ignored, &f->out->n_ignored, identity->kind, identity->name);
         }
     }
 }
@@ -265,6 +268,7 @@ static Zhurnal__V1__OrdersStatus *make_status(struct arena *arena, size_t count)
     out->digest =
         (ProtobufCBinaryData){.data = arena_alloc(arena, SHA256_SIZE), .len = SHA256_SIZE};
     out->revoked = arena_alloc(arena, (count + 1) * sizeof(char *));
+    out->ignored = arena_alloc(arena, (count + 1) * sizeof(char *));
     out->refuses_unknown = arena_alloc(arena, CONFIG_REFUSED_MAX * sizeof(char *));
     out->portals = arena_alloc(arena, (count + 1) * sizeof(caller_status *));
     out->portal_orders = arena_alloc(arena, (count + 1) * sizeof(Zhurnal__V1__PortalOrders *));
@@ -296,6 +300,7 @@ bool cluster_fill_orders(
         f.out->recipient = (ProtobufCBinaryData){
             .data = (uint8_t *)recipient->recipient, .len = ORDER_RECIPIENT_SIZE};
     }
+    f.out->lineage = (Zhurnal__V1__Lineage *)orders_lineage(f.orders);
     f.out->unrecorded = (uint32_t)group_unrecorded_statements(service->group);
     f.out->failure = order_store->failure.text;
     callers_refresh(&order_store->callers, f.now_ms);

@@ -26,11 +26,20 @@ struct exchanging {
     uint32_t counts[CALLERS_MAILBOXES_MAX][CALLERS_REPORT_COUNTS_MAX];
 };
 
+/* The lineage may change while the answer waits. The cast is safe: it is only encoded. */
+static void reply(struct exchanging *exchanging)
+{
+    const struct service *service = rpc_call_context(exchanging->call);
+    exchanging->response.lineage =
+        (Zhurnal__V1__Lineage *)orders_lineage(service->order_store->orders);
+    rpc_call_reply(exchanging->call, &exchanging->response.base);
+}
+
 static void on_saved(struct order_store_wait *wait)
 {
     struct exchanging *exchanging = (struct exchanging *)wait;
     exchanging->waits = false;
-    rpc_call_reply(exchanging->call, &exchanging->response.base);
+    reply(exchanging);
 }
 
 static void on_done(struct rpc_call *call)
@@ -160,7 +169,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     exchanging->waits = orders_count(service->order_store->orders) > before &&
         order_store_wait(service->order_store, &exchanging->wait);
     if (!exchanging->waits) {
-        rpc_call_reply(call, &exchanging->response.base);
+        reply(exchanging);
     }
 }
 

@@ -71,7 +71,7 @@ int order_store_open(
     if (status != STATUS_OK) {
         return status;
     }
-    order_store->saved_count = bad_lines > 0 ? SIZE_MAX : orders_count(order_store->orders);
+    order_store->saved_count = bad_lines > 0 ? SIZE_MAX : orders_version(order_store->orders);
     order_store_import(order_store, authority);
     load_callers(order_store);
     return STATUS_OK;
@@ -144,9 +144,9 @@ void order_store_turn(struct order_store *order_store, struct pool *pool, uint64
     if (order_store->is_saving) {
         return;
     }
-    if (order_store->saved_count != orders_count(order_store->orders) &&
+    if (order_store->saved_count != orders_version(order_store->orders) &&
         now_ms >= order_store->retry_ms) {
-        order_store->saving_count = orders_count(order_store->orders);
+        order_store->saving_count = orders_version(order_store->orders);
         if (orders_text(order_store->orders, &order_store->orders_text) != STATUS_OK) {
             buffer_deinit(&order_store->orders_text);
         }
@@ -169,7 +169,7 @@ void order_store_turn(struct order_store *order_store, struct pool *pool, uint64
 
 bool order_store_wait(struct order_store *order_store, struct order_store_wait *wait)
 {
-    wait->count = orders_count(order_store->orders);
+    wait->count = orders_version(order_store->orders);
     if (order_store->saved_count == wait->count || order_store->failure.status != STATUS_OK) {
         return false;
     }

@@ -170,6 +170,7 @@ static void begin_round(struct patrol *patrol)
         bool is_self = visit->node == service->store->state.identity.node;
         if (!is_self) {
             order_exchange_begin(&visit->exchange, service->order_store->orders);
+            visit->exchange.keeps_lineage = true;
             exchange(visit);
         }
         if (patrol->judges && is_self) {

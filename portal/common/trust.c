@@ -23,7 +23,7 @@ struct trust {
     struct own own;
     struct orders *orders;
     char path[CONFIG_TEXT_SIZE]; /* Of the orders. Empty: they are kept in memory alone. */
-    size_t saved;                /* So many orders the file has. */
+    size_t saved;                /* The orders_version() that the file has. */
     char refused[REFUSED_MAX][IDENTITY_NAME_SIZE]; /* Front ends. */
     size_t refused_count;
 };
@@ -83,7 +83,7 @@ static int load_orders(struct trust *trust, struct error *err)
             "left out, and the nodes give back what is missing\n",
             loading.bad_lines, trust->path);
     }
-    trust->saved = orders_count(trust->orders);
+    trust->saved = orders_version(trust->orders);
     return orders_add_pem(trust->orders, buffer_bytes(&trust->own.certificate), err);
 }
 
@@ -143,11 +143,11 @@ struct orders *trust_orders(struct trust *trust)
 
 int trust_save(struct trust *trust, struct error *err)
 {
-    if (trust->path[0] == '\0' || trust->saved == orders_count(trust->orders)) {
+    if (trust->path[0] == '\0' || trust->saved == orders_version(trust->orders)) {
         return STATUS_OK;
     }
     int status = orders_save(trust->orders, trust->path, err);
-    trust->saved = status == STATUS_OK ? orders_count(trust->orders) : trust->saved;
+    trust->saved = status == STATUS_OK ? orders_version(trust->orders) : trust->saved;
     return status;
 }
 
@@ -262,6 +262,7 @@ static bool list_revoked_nodes(const struct trust *trust, struct buffer *ids)
         const struct order *order = orders_at(trust->orders, i);
         const struct identity *identity = &order->certificate.identity;
         if (order->kind == ORDER_REVOCATION && identity->kind == IDENTITY_NODE &&
+            !orders_ignore(trust->orders, order) &&
             buffer_append(ids, &identity->node, sizeof identity->node) != STATUS_OK) {
             return false;
         }

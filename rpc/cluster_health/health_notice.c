@@ -217,6 +217,7 @@ static const struct {
     {"unknown-refusal", .find = health_notice_unknown_refusals},
     {"unsigned-refusal", .find = health_notice_unsigned_refusals},
     {"removed-node", .find = health_notice_removed},
+    {"ignored-revocation", .find = health_notice_ignored},
     {"mixed-recipients", .find = health_notice_recipients},
     {"clear-backups", .find = health_notice_clear_backups},
     {"left-backups", .find = left_backups},

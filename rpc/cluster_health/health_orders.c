@@ -50,9 +50,12 @@ void health_compare_refusals(
     for (size_t i = 0; strict->orders != NULL && i < strict->orders->n_revoked; i++) {
         const char *caller = strict->orders->revoked[i];
         if (!health_refuses(status, caller)) {
+            /* With equal orders, it takes one that names its epoch for one of a later version. */
+            const bool is_old = status->orders == NULL ||
+                (status->orders->lineage == NULL && strict->orders->lineage != NULL &&
+                    is_same_bytes(status->orders->digest, strict->orders->digest));
             problem(health, "%s does not know that %s is revoked: %s", name, caller,
-                status->orders == NULL ? "upgrade it"
-                                       : "it learns that when it reaches another node");
+                is_old ? "upgrade it" : "it learns that when it reaches another node");
         }
     }
 }
@@ -91,13 +94,15 @@ void health_judge_orders(struct health *health, const char *name, const struct h
         return;
     }
     judge_members(health, status, group);
+    /* Only what setup revokes does no harm in a rehearsal. The first epoch is 1. */
+    const char *command = status->epoch > 1 ? "setup --lost" : "cert revoke node";
     for (size_t i = 0; i < orders->n_removed; i++) {
         const Zhurnal__V1__Principal *removed = orders->removed[i]->principal;
         if (removed != NULL && is_long(orders->removed[i])) {
             warning(health,
                 "a node was removed, but its certificate still holds. Unless this is a rehearsal "
-                "of a restore, run: zhurnalctl cert revoke node %s",
-                removed->name);
+                "of a restore, run: zhurnalctl %s %s",
+                command, removed->name);
         }
     }
     if (orders->failure[0] != '\0' && orders->unrecorded > 0) {
@@ -166,6 +171,19 @@ void health_notice_unsigned_refusals(struct health_notice *notice, const struct 
                     "would admit them. Revoke them by zhurnalctl cert revoke:",
                     status->refuses[j]);
             }
+        }
+    }
+}
+
+void health_notice_ignored(struct health_notice *notice, const struct health_view *view)
+{
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        for (size_t j = 0; orders != NULL && j < orders->n_ignored; j++) {
+            list_caller(notice,
+                "revocations from an epoch that this cluster never had, as of a rehearsal, are "
+                "ignored while these machines are members. If one is stolen, replace it:",
+                orders->ignored[j]);
         }
     }
 }

@@ -119,6 +119,7 @@ void health_compare_refusals(
 void health_judge_orders(struct health *health, const char *name, const struct health_node *node);
 void health_notice_unknown_refusals(struct health_notice *notice, const struct health_view *view);
 void health_notice_unsigned_refusals(struct health_notice *notice, const struct health_view *view);
+void health_notice_ignored(struct health_notice *notice, const struct health_view *view);
 void health_notice_recipients(struct health_notice *notice, const struct health_view *view);
 void health_notice_clear_backups(struct health_notice *notice, const struct health_view *view);
 void health_notice_unrecorded(struct health_notice *notice, const struct health_view *view);

@@ -109,6 +109,10 @@ int order_exchange_take(struct order_exchange *exchange,
         !are_sorted_ids(response->ids, response->n_ids) || ++exchange->calls > CALLS_MAX) {
         return error_set(err, STATUS_MALFORMED, "the node does not keep to the exchange of orders");
     }
+    if (!exchange->keeps_lineage &&
+        orders_hear_lineage(exchange->orders, response->lineage) != STATUS_OK) {
+        return error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
+    }
     int status = add_all(exchange->orders, response->orders, response->n_orders, err);
     if (status != STATUS_OK) {
         return status;

@@ -93,6 +93,7 @@ static int read_fields(struct order *order, const Zhurnal__V1__OrderStatement *s
     uint8_t *room, struct error *err)
 {
     struct identity *identity = &order->certificate.identity;
+    const Zhurnal__V1__EpochRevocation *in_epoch = statement->revoked_in_epoch;
     if (statement->cluster.len != UUID_SIZE || strlen(statement->why) > ORDER_WHY_MAX) {
         return error_set(
             err, STATUS_INVALID, "an order names no cluster, or its reason is too long");
@@ -103,6 +104,11 @@ static int read_fields(struct order *order, const Zhurnal__V1__OrderStatement *s
     if (statement->revoked != NULL && read_revoked(identity, statement->revoked)) {
         order->kind = ORDER_REVOCATION;
         order->is_removal = statement->portal_removed;
+    } else if (in_epoch != NULL && in_epoch->revoked != NULL &&
+        read_revoked(identity, in_epoch->revoked)) {
+        order->kind = ORDER_REVOCATION;
+        order->epoch = in_epoch->epoch;
+        order->machine = in_epoch->machine;
     } else if (statement->revoked == NULL && statement->recipient.len == ORDER_RECIPIENT_SIZE) {
         order->kind = ORDER_RECIPIENT;
         memcpy(order->recipient, statement->recipient.data, ORDER_RECIPIENT_SIZE);

@@ -16,6 +16,9 @@ struct orders {
     const struct order *revocations[ORDERS_STATEMENTS_MAX];
     size_t revocation_count;
     const struct order *recipient;
+    Zhurnal__V1__Lineage *lineage; /* One block, with its lists. */
+    size_t lineage_changes;
+    bool is_lineage_heard; /* From a node, and not from a file. */
 };
 
 int orders_create(struct orders **orders, struct bytes authority, struct error *err)
@@ -61,7 +64,99 @@ void orders_destroy(struct orders *orders)
     }
     order_verifier_destroy(orders->verifier);
     buffer_deinit(&orders->authority);
+    free(orders->lineage);
     free(orders);
+}
+
+/* ---- the holder's cluster ---- */
+
+const Zhurnal__V1__Lineage *orders_lineage(const struct orders *orders)
+{
+    return orders->lineage;
+}
+
+static bool is_same_list(const uint64_t *a, size_t a_count, const uint64_t *b, size_t b_count)
+{
+    return bytes_equal(bytes_of(a, a_count * sizeof *a), bytes_of(b, b_count * sizeof *b));
+}
+
+static bool is_same_lineage(const Zhurnal__V1__Lineage *a, const Zhurnal__V1__Lineage *b)
+{
+    return a->epoch == b->epoch && a->membership_index == b->membership_index &&
+        is_same_list(a->members, a->n_members, b->members, b->n_members) &&
+        is_same_list(
+            a->earlier_epochs, a->n_earlier_epochs, b->earlier_epochs, b->n_earlier_epochs);
+}
+
+static uint64_t *copy_list(uint64_t *room, const uint64_t *list, size_t count)
+{
+    return count > 0 ? memcpy(room, list, count * sizeof *list) : room;
+}
+
+int orders_set_lineage(struct orders *orders, const Zhurnal__V1__Lineage *lineage)
+{
+    if (orders->lineage != NULL && is_same_lineage(orders->lineage, lineage)) {
+        return STATUS_OK;
+    }
+    Zhurnal__V1__Lineage *copy =
+        malloc(sizeof *copy + (lineage->n_members + lineage->n_earlier_epochs) * sizeof(uint64_t));
+    if (copy == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    *copy = *lineage;
+    copy->base.n_unknown_fields = 0;
+    copy->members = copy_list((uint64_t *)(copy + 1), lineage->members, lineage->n_members);
+    copy->earlier_epochs = copy_list(
+        copy->members + copy->n_members, lineage->earlier_epochs, lineage->n_earlier_epochs);
+    free(orders->lineage);
+    orders->lineage = copy;
+    orders->lineage_changes++;
+    return STATUS_OK;
+}
+
+/* A file may have the epoch of a rehearsal, so any other epoch takes the place of that one. */
+static bool is_behind(const struct orders *orders, const Zhurnal__V1__Lineage *heard)
+{
+    const Zhurnal__V1__Lineage *known = orders->lineage;
+    if (known == NULL) {
+        return false;
+    }
+    if (heard->epoch != known->epoch) {
+        return orders->is_lineage_heard && heard->epoch < known->epoch;
+    }
+    return heard->membership_index < known->membership_index ||
+        heard->n_earlier_epochs < known->n_earlier_epochs;
+}
+
+int orders_hear_lineage(struct orders *orders, const Zhurnal__V1__Lineage *lineage)
+{
+    if (lineage == NULL || lineage->n_members == 0 || is_behind(orders, lineage)) {
+        return STATUS_OK;
+    }
+    orders->is_lineage_heard = true;
+    return orders_set_lineage(orders, lineage);
+}
+
+static bool is_in(const uint64_t *list, size_t count, uint64_t wanted)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (list[i] == wanted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A holder without a lineage must not refuse the nodes that could tell it one. */
+bool orders_ignore(const struct orders *orders, const struct order *order)
+{
+    const Zhurnal__V1__Lineage *lineage = orders->lineage;
+    if (order->epoch == 0 || lineage == NULL) {
+        return order->epoch != 0;
+    }
+    const bool has_had_epoch = order->epoch == lineage->epoch ||
+        is_in(lineage->earlier_epochs, lineage->n_earlier_epochs, order->epoch);
+    return !has_had_epoch && is_in(lineage->members, lineage->n_members, order->machine);
 }
 
 /* ---- searching ---- */
@@ -115,6 +210,19 @@ const struct order *orders_find(const struct orders *orders, struct bytes id)
 const struct order *orders_revocation(
     const struct orders *orders, enum identity_kind kind, const char *name)
 {
+    for (size_t at = position_of_name(orders, kind, name);
+         at < orders->revocation_count && compare_name(orders->revocations[at], kind, name) == 0;
+         at++) {
+        if (!orders_ignore(orders, orders->revocations[at])) {
+            return orders->revocations[at];
+        }
+    }
+    return NULL;
+}
+
+const struct order *orders_any_revocation(
+    const struct orders *orders, enum identity_kind kind, const char *name)
+{
     size_t at = position_of_name(orders, kind, name);
     bool found =
         at < orders->revocation_count && compare_name(orders->revocations[at], kind, name) == 0;
@@ -141,20 +249,23 @@ static bool is_later(const struct order *a, const struct order *b)
     return a->number != b->number ? a->number > b->number : memcmp(a->id, b->id, ORDER_ID_SIZE) > 0;
 }
 
-/* Of several revocations of one name the earliest is shown. */
+/* Of the revocations of one name, those that hold everywhere come first, and then the earliest. */
+static bool comes_after(const struct order *a, const struct order *b)
+{
+    const int by_name = compare_name(a, b->certificate.identity.kind, b->certificate.identity.name);
+    if (by_name != 0) {
+        return by_name > 0;
+    }
+    return (a->epoch == 0) != (b->epoch == 0) ? a->epoch != 0 : is_later(a, b);
+}
+
 static void note_revocation(struct orders *orders, const struct order *order)
 {
-    const struct identity *revoked = &order->certificate.identity;
-    const struct order *known = orders_revocation(orders, revoked->kind, revoked->name);
-    size_t at = position_of_name(orders, revoked->kind, revoked->name);
-    if (known == NULL) {
-        for (size_t i = orders->revocation_count++; i > at; i--) {
-            orders->revocations[i] = orders->revocations[i - 1];
-        }
+    size_t at = orders->revocation_count++;
+    for (; at > 0 && comes_after(orders->revocations[at - 1], order); at--) {
+        orders->revocations[at] = orders->revocations[at - 1];
     }
-    if (known == NULL || is_later(known, order)) {
-        orders->revocations[at] = order;
-    }
+    orders->revocations[at] = order;
 }
 
 static void insert(struct orders *orders, struct order *order)
@@ -235,6 +346,11 @@ int orders_add_pem(struct orders *orders, struct bytes pem, struct error *err)
 size_t orders_count(const struct orders *orders)
 {
     return orders->count;
+}
+
+size_t orders_version(const struct orders *orders)
+{
+    return orders->count + orders->lineage_changes;
 }
 
 const struct order *orders_at(const struct orders *orders, size_t position)

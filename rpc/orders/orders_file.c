@@ -19,8 +19,27 @@ enum {
 
 static const char HEAD[] =
     "# The orders of a zhurnal cluster: see zhurnalctl cert list. Do not edit.\n";
+/* Older versions take this line for a remark. */
+static const char LINEAGE[] = "# lineage: ";
 
 /* ---- reading ---- */
+
+/* Other remarks are passed over, and so is a damaged lineage: the next exchange brings it back. */
+static int read_remark(struct orders *orders, struct bytes line)
+{
+    const size_t skipped = sizeof LINEAGE - 1;
+    uint8_t encoded[ORDER_LINE_MAX];
+    size_t size;
+    if (orders == NULL || orders_lineage(orders) != NULL || line.size <= skipped ||
+        line.size > ORDER_LINE_MAX || memcmp(line.data, LINEAGE, skipped) != 0 ||
+        !base64_decode(bytes_of(line.data + skipped, line.size - skipped), encoded, &size)) {
+        return STATUS_OK;
+    }
+    Zhurnal__V1__Lineage *lineage = zhurnal__v1__lineage__unpack(NULL, size, encoded);
+    int status = lineage != NULL ? orders_set_lineage(orders, lineage) : STATUS_OK;
+    zhurnal__v1__lineage__free_unpacked(lineage, NULL);
+    return status;
+}
 
 /* Returns STATUS_INVALID for a bad line. */
 static int read_line(struct orders *orders, struct bytes line, const struct orders_loading *loading,
@@ -34,7 +53,9 @@ static int read_line(struct orders *orders, struct bytes line, const struct orde
         line.size--;
     }
     if (line.size == 0 || line.data[0] == '#') {
-        return STATUS_OK;
+        return read_remark(orders, line) == STATUS_OK
+            ? STATUS_OK
+            : error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
     }
     if (line.size > ORDER_LINE_MAX || !base64_decode(line, encoded, &size)) {
         return STATUS_INVALID;
@@ -138,9 +159,26 @@ int orders_append_text(const struct order *order, struct buffer *out)
     return status;
 }
 
+int orders_append_lineage(const struct orders *orders, struct buffer *out)
+{
+    const Zhurnal__V1__Lineage *lineage = orders_lineage(orders);
+    if (lineage == NULL) {
+        return STATUS_OK;
+    }
+    uint8_t *encoded = malloc(zhurnal__v1__lineage__get_packed_size(lineage) + 1);
+    int status =
+        encoded != NULL ? buffer_append(out, LINEAGE, sizeof LINEAGE - 1) : STATUS_NO_MEMORY;
+    if (status == STATUS_OK) {
+        status = append_line(bytes_of(encoded, zhurnal__v1__lineage__pack(lineage, encoded)), out);
+    }
+    free(encoded);
+    return status;
+}
+
 int orders_text(const struct orders *orders, struct buffer *out)
 {
     int status = buffer_append(out, HEAD, sizeof HEAD - 1);
+    status = status == STATUS_OK ? orders_append_lineage(orders, out) : status;
     for (size_t i = 0; i < orders_count(orders) && status == STATUS_OK; i++) {
         status = orders_append_text(orders_at(orders, i), out);
     }

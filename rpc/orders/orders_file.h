@@ -1,5 +1,6 @@
 /* The file `orders`. It is text with one order in each line, so damage costs only the orders that
- * it hits, and two files can be joined with cat. It holds no secret.
+ * it hits, and two files can be joined with cat. It holds no secret. One more line has the
+ * lineage. It is read only into a set that has none.
  *
  * Threads: the set's. */
 #ifndef RPC_ORDERS_ORDERS_FILE_H
@@ -37,5 +38,7 @@ int orders_save(struct orders *orders, const char *path, struct error *err);
 int orders_text(const struct orders *orders, struct buffer *out);
 /* The same for the lines of one order. */
 int orders_append_text(const struct order *order, struct buffer *out);
+/* The same for the line of the lineage, if there is one. */
+int orders_append_lineage(const struct orders *orders, struct buffer *out);
 
 #endif

@@ -51,28 +51,38 @@ static int sign(
     return status;
 }
 
+/* machine is the node on the machine that has the key. 0: the revocation holds everywhere. */
 static int revoke_name(const struct orders_signer *signer, enum identity_kind kind,
-    const char *name, bool is_removal, struct error *err)
+    const char *name, uint64_t machine, bool is_removal, struct error *err)
 {
     Zhurnal__V1__OrderStatement statement = ZHURNAL__V1__ORDER_STATEMENT__INIT;
     Zhurnal__V1__Principal revoked = ZHURNAL__V1__PRINCIPAL__INIT;
+    Zhurnal__V1__EpochRevocation in_epoch = ZHURNAL__V1__EPOCH_REVOCATION__INIT;
     char digits[HEX_ID_SIZE];
-    uint64_t node;
-    if (kind == IDENTITY_NODE && !hex_parse_id(name, &node)) {
+    if (kind == IDENTITY_NODE && !hex_parse_id(name, &machine)) {
         return error_set(err, STATUS_INVALID, "a node's id is 1 to 16 hexadecimal digits");
     }
-    name = kind == IDENTITY_NODE ? hex_id(node, digits) : name;
+    name = kind == IDENTITY_NODE ? hex_id(machine, digits) : name;
     if (!identity_name_is_valid(name)) {
         return error_set(err, STATUS_INVALID,
             "a name is 1 to %d of the characters A-Z a-z 0-9 . _ -", IDENTITY_NAME_SIZE - 1);
     }
-    if (is_removal ? orders_removal(signer->orders, name) != NULL
-                   : orders_revocation(signer->orders, kind, name) != NULL) {
+    const bool names_epoch = signer->epoch != 0 && machine != 0;
+    const struct order *known = is_removal ? orders_removal(signer->orders, name)
+                                           : orders_revocation(signer->orders, kind, name);
+    if (known != NULL && (known->epoch == 0 || names_epoch)) {
         return STATUS_OK;
     }
     revoked.kind = (Zhurnal__V1__PrincipalKind)kind;
     revoked.name = (char *)name;
-    statement.revoked = &revoked;
+    if (names_epoch) {
+        in_epoch.revoked = &revoked;
+        in_epoch.epoch = signer->epoch;
+        in_epoch.machine = machine;
+        statement.revoked_in_epoch = &in_epoch;
+    } else {
+        statement.revoked = &revoked;
+    }
     statement.portal_removed = is_removal;
     return sign(signer, &statement, err);
 }
@@ -93,12 +103,18 @@ uint64_t orders_portal_node(uint64_t id)
 int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, const char *name,
     struct error *err)
 {
-    return revoke_name(signer, kind, name, false, err);
+    return revoke_name(signer, kind, name, 0, false, err);
+}
+
+int orders_revoke_portal(
+    const struct orders_signer *signer, const char *name, uint64_t node, struct error *err)
+{
+    return revoke_name(signer, IDENTITY_FRONTEND, name, node, false, err);
 }
 
 int orders_remove_portal(const struct orders_signer *signer, const char *name, struct error *err)
 {
-    return revoke_name(signer, IDENTITY_FRONTEND, name, true, err);
+    return revoke_name(signer, IDENTITY_FRONTEND, name, 0, true, err);
 }
 
 int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, struct error *err)
@@ -113,7 +129,7 @@ int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, str
             (void)snprintf(name, sizeof name, "%s-%s", PORTALS[i],
                 hex_id(orders_portal_id(node, earlier), digits));
             if (orders_certify(signer->orders, IDENTITY_FRONTEND, name)) {
-                status = orders_revoke(signer, IDENTITY_FRONTEND, name, err);
+                status = orders_revoke_portal(signer, name, node, err);
             }
         }
     }

@@ -23,7 +23,7 @@ def certified(district, revoked):
 
 
 def warned_of(district):
-    advice = r"still holds\. Unless this is a rehearsal of a restore, run: zhurnalctl cert revoke node 0*(\w+)"
+    advice = r"still holds\. Unless this is a rehearsal of a restore, run: zhurnalctl setup --lost 0*(\w+)"
     return set(re.findall(advice, district("check").said))
 
 
@@ -31,11 +31,11 @@ def printed_commands(result):
     return {found[1]: found[0] for found in re.finditer(r"zhurnalctl --tls .* --lost 0*(\w+)$", result.said, re.M)}
 
 
-def restore(here, district, machine, node):
+def restore(here, district, machine, node, *words):
     machine.path.mkdir()
     count.says(f"the backup is restored as {node}",
                district("backup", "restore", here / "journal.backup", "--data", machine.path / "data", "--node", node,
-                        "--address", "127.0.0.1:1"), 0, "--lost")
+                        "--address", "127.0.0.1:1"), 0, "--lost", *words)
     machine.join()
 
 
@@ -111,9 +111,10 @@ def burn(here, district, nodes, b):
 
 def burn_again(here, district, lost):
     machine = Machine(here / "g", join=False)
-    restore(here, district, machine, "d2")
+    restore(here, district, machine, "d2", "key stays valid")
     count.says("a restored node with the id of an earlier one is not taken for a clone",
-               district("setup", machine, "--lost", lost.address), 0, "1 of 1 nodes vote", "are revoked")
+               district("setup", machine, "--lost", lost.address), 0, "1 of 1 nodes vote", "are revoked",
+               "an earlier key of node d2 stays valid")
     machine.power_off()
 
 

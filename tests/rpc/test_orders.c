@@ -483,6 +483,97 @@ static void a_confirmation_holds_for_its_epoch_and_ends_no_other(void **state)
         settings_confirm_mail(f->orders, UINT64_MAX) && settings_confirm_mail(f->orders, 1));
 }
 
+/* ---- EPOCH, LINEAGE ---- */
+
+enum { MACHINE = 0xa1, REAL = 50, BENCH = 60, LATER = 70 };
+
+static void hear(
+    struct orders *orders, uint64_t epoch, uint64_t earlier, uint64_t member, uint64_t index)
+{
+    Zhurnal__V1__Lineage lineage = ZHURNAL__V1__LINEAGE__INIT;
+    lineage.epoch = epoch;
+    lineage.earlier_epochs = &earlier;
+    lineage.n_earlier_epochs = earlier != 0;
+    lineage.members = &member;
+    lineage.n_members = member != 0;
+    lineage.membership_index = index;
+    assert_int_equal(orders_hear_lineage(orders, &lineage), STATUS_OK);
+}
+
+static void revoke_in(struct fixture *f, uint64_t epoch)
+{
+    f->signer.epoch = epoch;
+    assert_int_equal(orders_revoke_machine(&f->signer, MACHINE, NULL), STATUS_OK);
+    assert_int_equal(orders_revoke_portal(&f->signer, "beside", MACHINE, NULL), STATUS_OK);
+}
+
+static bool is_machine_revoked(const struct orders *orders)
+{
+    const bool is_revoked = orders_revocation(orders, IDENTITY_NODE, "00000000000000a1") != NULL;
+    assert_int_equal(orders_revocation(orders, IDENTITY_FRONTEND, "beside") != NULL, is_revoked);
+    return is_revoked;
+}
+
+static void copy_by_file(const struct orders *from, struct orders *to)
+{
+    struct buffer text = {0};
+    assert_int_equal(orders_text(from, &text), STATUS_OK);
+    assert_int_equal(orders_read_text(to, buffer_bytes(&text), NULL, NULL), STATUS_OK);
+    buffer_deinit(&text);
+}
+
+static void only_a_member_of_a_cluster_that_never_had_the_epoch_is_spared(void **state)
+{
+    static const struct {
+        uint64_t epoch, earlier, member;
+        bool holds;
+    } cases[] = {{REAL, 0, MACHINE, false}, {LATER, REAL, MACHINE, false}, {REAL, 0, 0xb2, true},
+        {LATER, REAL, 0xb2, true}, {BENCH, 0, MACHINE, true}, {LATER, BENCH, MACHINE, true}};
+    struct fixture *f = *state;
+    revoke_in(f, BENCH);
+    revoke_operator(&f->signer, "duty");
+    assert_false(is_machine_revoked(f->orders));
+    hear(f->orders, BENCH, 0, 0xd1, 1);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct orders *holder = empty_set(f->authority);
+        hear(holder, cases[i].epoch, cases[i].earlier, cases[i].member, 1);
+        copy_by_file(f->orders, holder);
+        assert_int_equal(is_machine_revoked(holder), cases[i].holds);
+        assert_non_null(orders_any_revocation(holder, IDENTITY_FRONTEND, "beside"));
+        assert_non_null(orders_revocation(holder, IDENTITY_OPERATOR, "duty"));
+        orders_destroy(holder);
+    }
+}
+
+static void a_revocation_of_an_epoch_hides_no_later_one(void **state)
+{
+    struct fixture *f = *state;
+    hear(f->orders, REAL, 0, MACHINE, 1);
+    revoke_in(f, BENCH);
+    revoke_in(f, REAL);
+    assert_true(is_machine_revoked(f->orders));
+    revoke_in(f, 0);
+    hear(f->orders, LATER, 0, MACHINE, 1);
+    assert_true(is_machine_revoked(f->orders));
+}
+
+static void a_lineage_is_saved_and_no_node_that_is_behind_replaces_it(void **state)
+{
+    struct fixture *f = *state;
+    revoke_in(f, BENCH);
+    hear(f->orders, BENCH, 0, 0xd1, 1);
+    hear(f->orders, REAL, 0, MACHINE, 9);
+    copy_by_file(f->orders, f->other);
+    assert_true(is_machine_revoked(f->other));
+    hear(f->other, REAL, 0, MACHINE, 9);
+    hear(f->other, REAL, 0, 0xb2, 8);
+    hear(f->other, LATER, 0, 0, 0);
+    assert_false(is_machine_revoked(f->other));
+    const size_t version = orders_version(f->other);
+    hear(f->other, REAL, 0, 0xb2, 10);
+    assert_true(is_machine_revoked(f->other) && orders_version(f->other) > version);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -503,6 +594,9 @@ int main(void)
         TEST_WITH_FIXTURE(the_last_order_of_each_key_holds_whatever_the_clock_and_the_way),
         TEST_WITH_FIXTURE(the_largest_setting_passes_an_older_node),
         TEST_WITH_FIXTURE(a_confirmation_holds_for_its_epoch_and_ends_no_other),
+        TEST_WITH_FIXTURE(only_a_member_of_a_cluster_that_never_had_the_epoch_is_spared),
+        TEST_WITH_FIXTURE(a_revocation_of_an_epoch_hides_no_later_one),
+        TEST_WITH_FIXTURE(a_lineage_is_saved_and_no_node_that_is_behind_replaces_it),
     };
     tls_library_init();
     return cmocka_run_group_tests(tests, NULL, NULL);

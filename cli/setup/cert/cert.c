@@ -148,6 +148,9 @@ static int hand_on_orders_of_nodes(const struct orders *orders, const char *path
             status = error_set(err, orders_append_text(order, &text), "out of memory");
         }
     }
+    if (status == STATUS_OK && text.size > 0) {
+        status = error_set(err, orders_append_lineage(orders, &text), "out of memory");
+    }
     if (status == STATUS_OK && text.size > 0 && access(path, F_OK) != 0) {
         status = file_replace(path, buffer_bytes(&text), FILE_OF_DIRECTORY_OWNER, err);
     }

@@ -122,9 +122,9 @@ static json_t *order_to_json(const struct order_round *round, const struct order
     case ORDER_AUTHORITY:
         return certificate_to_json(round, order);
     case ORDER_REVOCATION:
-        return json_pack("{ss ss ss sI so}", "order", "revocation", "kind", kind_of(order), "name",
-            order->certificate.identity.name, "number", (json_int_t)order->number, "why",
-            json_out_text(order->why));
+        return json_pack("{ss ss ss sI so sb}", "order", "revocation", "kind", kind_of(order),
+            "name", order->certificate.identity.name, "number", (json_int_t)order->number, "why",
+            json_out_text(order->why), "holds", !orders_ignore(round->district.orders, order));
     case ORDER_RECIPIENT:
         return json_pack("{ss ss sI so sb}", "order", "recipient", "key",
             hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key), "number",
@@ -208,6 +208,9 @@ static void print_statement(const struct orders *orders, const struct order *ord
     (void)cert_date((int64_t)(order->number / MS_IN_S), date);
     if (order == orders_revocation(orders, identity->kind, identity->name)) {
         printf("%s %s is revoked since %s", kind_of(order), identity->name, date);
+    } else if (orders_ignore(orders, order)) {
+        printf("This cluster ignores a revocation of %s %s from another epoch, of %s",
+            kind_of(order), identity->name, date);
     } else if (order == orders_recipient(orders)) {
         printf("The recipient of backups since %s is %s", date,
             hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key));

@@ -62,6 +62,9 @@ static int read_lists(struct assignment *assignment, struct error *err)
             return error_set(err, STATUS_INVALID, "the address of a node is not HOST:PORT");
         }
     }
+    if (orders_hear_lineage(assignment->orders, message->lineage) != STATUS_OK) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
     for (size_t i = 0; i < message->n_orders && status == STATUS_OK; i++) {
         status = orders_add(assignment->orders, message->orders[i], err);
     }

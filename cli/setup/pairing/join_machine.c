@@ -159,6 +159,7 @@ int join_machine_offer(
         offer->own_sub_name = machine->old_sub_name;
     }
     offer->knows_sub_names = true;
+    offer->knows_epoch_revocations = true;
     if (!founding_stands(data)) {
         /* A node that has waited to be added may have left the list of the members. */
         return founding_check(data, "members.told", err) == STATUS_OK

@@ -1,0 +1,77 @@
+#include "cli/client/revoked_nodes.h"
+
+#include "cli/common/options.h"
+
+/* A command opens many sessions, and asks once. */
+static struct {
+    uint64_t asked_epoch;
+    bool is_open, is_explained;
+} way_back;
+
+static bool has_revoked_in_epoch(const struct orders *orders)
+{
+    for (size_t i = 0; orders != NULL && i < orders_count(orders); i++) {
+        if (orders_at(orders, i)->epoch != 0 && !orders_ignore(orders, orders_at(orders, i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool answers_in(const struct context *context, uint64_t epoch)
+{
+    struct cli_session session;
+    bool answers = false;
+    if (context->endpoint_count == 0 || session_open(&session, context) != EXIT_OK) {
+        return false;
+    }
+    for (unsigned i = 0; i < context->endpoint_count && !answers; i++) {
+        struct rpc_answer answer;
+        const Zhurnal__V1__StatusResponse *status = session_status(&session, i, &answer);
+        answers = status != NULL && status->epoch == epoch;
+        rpc_answer_deinit(&answer);
+    }
+    session_close(&session);
+    return answers;
+}
+
+static void look_for_way_back(const struct context *context, uint64_t epoch)
+{
+    struct context of_directory = *context;
+    of_directory.endpoint_count = 0;
+    way_back.asked_epoch = epoch; /* So the sessions for these questions ask none. */
+    way_back.is_open = false;
+    way_back.is_explained = true; /* They also say nothing. */
+    way_back.is_open = options_from_directory(&of_directory) && of_directory.endpoint_count > 0 &&
+        !answers_in(context, epoch) && !answers_in(&of_directory, epoch);
+    way_back.is_explained = false;
+}
+
+void revoked_nodes_prepare(const struct cli_session *session)
+{
+    if (session->context->own_endpoints && has_revoked_in_epoch(session->orders) &&
+        way_back.asked_epoch != orders_lineage(session->orders)->epoch) {
+        look_for_way_back(session->context, orders_lineage(session->orders)->epoch);
+    }
+}
+
+bool revoked_nodes_refuse(const struct cli_session *session, const struct identity *server)
+{
+    const struct order *order = session->orders != NULL
+        ? orders_revocation(session->orders, server->kind, server->name)
+        : NULL;
+    if (order == NULL || order->epoch == 0) {
+        return order != NULL;
+    }
+    const bool is_admitted =
+        way_back.is_open && way_back.asked_epoch == orders_lineage(session->orders)->epoch;
+    if (!way_back.is_explained) {
+        way_back.is_explained = true;
+        say("setup has named node %s as lost after a restore or a recovery. %s", server->name,
+            is_admitted
+                ? "No node of that cluster answers, so this command takes it for a rehearsal"
+                : "If that was a rehearsal, stop its nodes, and name the real ones: zhurnalctl "
+                  "setup --endpoint HOST:PORT");
+    }
+    return !is_admitted;
+}

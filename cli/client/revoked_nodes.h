@@ -1,0 +1,17 @@
+/* Which nodes a command refuses as servers.
+ *
+ * A directory cannot tell whether its last restore was a rehearsal. So --endpoint may lead it back
+ * to the machines that setup has revoked, but only while no node of the restored cluster answers.
+ *
+ * Threads: one. */
+#ifndef CLI_CLIENT_REVOKED_NODES_H
+#define CLI_CLIENT_REVOKED_NODES_H
+
+#include "cli/client/session.h"
+
+/* For a session that has just been opened. It may ask the nodes, by sessions of its own. */
+void revoked_nodes_prepare(const struct cli_session *session);
+
+bool revoked_nodes_refuse(const struct cli_session *session, const struct identity *server);
+
+#endif
