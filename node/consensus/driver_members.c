@@ -20,15 +20,19 @@ struct driver_peer *driver_find_peer(struct driver *d, uint64_t node)
     return NULL;
 }
 
-/* Takes a free place, or that of a node that is no member any more. */
+/* Takes a free place, or that of a node that is no member any more. A new node steps through all
+ * old memberships, in which the present members are missing. So the leader and each connected peer
+ * keep their places: nobody would tell the driver again that they are connected. */
 static struct driver_peer *make_room(struct driver *d)
 {
-    if (d->peer_count < DRIVER_MEMBERS_MAX) {
+    if (d->peer_count < DRIVER_PEERS_MAX) {
         return &d->peers[d->peer_count++];
     }
+    const uint64_t leader = driver_status(d).leader;
     for (unsigned i = 0; i < d->peer_count; i++) {
         struct driver_peer *peer = &d->peers[i];
-        if (membership_find(&d->raft.configuration, peer->node) == NULL) {
+        if (!peer->outbox.connected && peer->node != leader &&
+            membership_find(&d->raft.configuration, peer->node) == NULL) {
             outbox_deinit(&peer->outbox);
             free(peer->cold);
             return peer;

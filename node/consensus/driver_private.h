@@ -92,6 +92,9 @@ struct driver_preferred {
     unsigned attempts;                /* To hand over, since it last kept the lead. */
 };
 
+/* For all connected peers, beside the members of an old membership. */
+enum { DRIVER_PEERS_MAX = DRIVER_MEMBERS_MAX + MEMBERS_MAX };
+
 struct driver {
     struct raft raft;
     struct driver_options options;
@@ -99,7 +102,7 @@ struct driver {
     void *arg;
     struct log *log;
     struct tail tail;
-    struct driver_peer peers[DRIVER_MEMBERS_MAX];
+    struct driver_peer peers[DRIVER_PEERS_MAX];
     unsigned peer_count;
     /* Writes that the disk has not finished, oldest first. */
     struct driver_write *queue_head, *queue_tail;

@@ -2,10 +2,27 @@
 #include "base/integer.h"
 #include "node/group/group_private.h"
 
-static struct compared *place_of(struct group *g, uint64_t node)
+static struct compared *find(struct group *g, uint64_t node)
 {
     for (unsigned i = 0; i < DRIVER_MEMBERS_MAX; i++) {
-        if (g->compared[i].node == node || g->compared[i].node == 0) {
+        if (g->compared[i].node == node) {
+            return &g->compared[i];
+        }
+    }
+    return NULL;
+}
+
+/* The node's own place, a free one, or that of a former member. NULL: there is none now. */
+static struct compared *place_of(struct group *g, uint64_t node)
+{
+    const Zhurnal__Peer__V1__Membership *membership;
+    struct compared *place = find(g, node);
+    place = place != NULL ? place : find(g, 0);
+    if (place != NULL || driver_membership(g->driver, &membership) == 0) {
+        return place;
+    }
+    for (unsigned i = 0; i < DRIVER_MEMBERS_MAX; i++) {
+        if (!members_have(membership, g->compared[i].node)) {
             return &g->compared[i];
         }
     }
@@ -20,7 +37,7 @@ static unsigned count(struct group *g, enum comparison result, unsigned *voters)
     unsigned n = 0;
     *voters = 0;
     for (unsigned i = 0; i < member_count; i++) {
-        const struct compared *compared = place_of(g, members[i].node);
+        const struct compared *compared = find(g, members[i].node);
         *voters += members[i].voter;
         n += members[i].voter && compared != NULL && compared->result == result;
     }

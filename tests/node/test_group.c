@@ -1,5 +1,6 @@
 /* A client's write inside the group, and its answers. */
 #include "base/integer.h"
+#include "node/group/group_private.h"
 #include "tests/lib/fault.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/solo.h"
@@ -578,6 +579,23 @@ static void an_entry_that_concerns_too_much_is_not_checked(void **state)
     assert_int_equal(solo_append(solo, entry.request).verdict.outcome, VERDICT_ACCEPTED);
 }
 
+static void digests_are_compared_after_any_number_of_former_members(void **state)
+{
+    struct group *group = ((struct solo *)*state)->group;
+    static const uint8_t digest[SHA256_SIZE] = {0};
+    Zhurnal__Peer__V1__Frame frame = ZHURNAL__PEER__V1__FRAME__INIT;
+    uint64_t node = 0xf00;
+    frame.digest_index = UINT64_C(1) << 20;
+    digests_add(&group->digests, frame.digest_index, digest);
+    for (unsigned i = 0; i < DRIVER_MEMBERS_MAX; i++) {
+        group_compare(group, node++, &frame);
+    }
+    frame.digest = 1;
+    frame.differs_at = frame.digest_index;
+    group_compare(group, node, &frame);
+    assert_int_equal(group_differs(group), frame.digest_index);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -605,6 +623,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_refused_attempt_is_recorded_once),
         TEST_WITH_FIXTURE(check_only_answers_a_used_id_like_a_write),
         TEST_WITH_FIXTURE(an_entry_that_concerns_too_much_is_not_checked),
+        TEST_WITH_FIXTURE(digests_are_compared_after_any_number_of_former_members),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

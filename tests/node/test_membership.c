@@ -96,6 +96,28 @@ static void a_dead_leader_is_replaced(void **state)
     replace_a_dead_node(&f->sim, true);
 }
 
+/* The leader is missing in the memberships through which the new node steps. */
+static void a_node_joins_after_more_former_members_than_places(void **state)
+{
+    struct fixture *f = *state;
+    struct sim *sim = &f->sim;
+    const struct sim_options options = {.nodes = 5, .founders = 3, .seed = 3};
+    assert_non_null(begin_with_leader(sim, &options));
+    sim_pass_members(sim);
+    assert_int_equal(sim_ask_change(settled_leader(sim), MEMBERS_ADD, 4, 0, NULL), STATUS_OK);
+    assert_true(becomes(sim, "1234"));
+    struct sim_node *leader = settled_leader(sim);
+    driver_transfer(leader->driver, 4);
+    sim_settle(leader);
+    sim_run(sim, 2 * (uint64_t)SIM_ELECTION_MS);
+    leader = settled_leader(sim);
+    assert_ptr_equal(leader, sim_node(sim, 4));
+    assert_int_equal(sim_ask_change(leader, MEMBERS_ADD, 5, 0, NULL), STATUS_OK);
+    assert_true(becomes(sim, "12345"));
+    progress(sim);
+    sim_end(sim);
+}
+
 /* The node that is replaced is the leader, and is well. It hands over, and the next one removes it.
  */
 static void a_leader_that_is_replaced_hands_over_first(void **state)
@@ -347,6 +369,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(a_dead_node_is_replaced),
         TEST_WITH_FIXTURE(a_dead_leader_is_replaced),
+        TEST_WITH_FIXTURE(a_node_joins_after_more_former_members_than_places),
         TEST_WITH_FIXTURE(a_leader_that_is_replaced_hands_over_first),
         TEST_WITH_FIXTURE(a_replacement_goes_on_when_its_leader_dies),
         TEST_WITH_FIXTURE(one_node_grows_to_three_without_a_stop),

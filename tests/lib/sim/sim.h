@@ -390,6 +390,8 @@ void sim_change_members(struct sim *sim);
 /* A new node takes the place of the member that has burned, or is one more. It is a violation if it
  * does not vote in the end. */
 void sim_replace_the_dead(struct sim *sim);
+/* More standbys come and go than a node has places for peers. None of them ever starts. */
+void sim_pass_members(struct sim *sim);
 
 /* ---- sim_fresh.c ---- */
 /* The true time, greater with each call. */

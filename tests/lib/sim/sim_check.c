@@ -313,10 +313,13 @@ static bool majority_holds(const struct sim_node *leader, uint64_t index, struct
     unsigned voters = 0;
     unsigned copies = 0;
     for (unsigned i = 0; i < count; i++) {
+        if (!members[i].voter) {
+            continue;
+        }
         const struct sim_node *node = &leader->sim->nodes[members[i].node - 1];
-        voters += members[i].voter;
+        voters++;
         /* What a node acknowledged and lost since, it gets back before it takes part. */
-        copies += members[i].voter && (node->lost || holds(&node->disk, index, entry));
+        copies += node->lost || holds(&node->disk, index, entry);
     }
     return copies > voters / 2;
 }

@@ -587,6 +587,10 @@ static bool stays_stopped(struct sim *sim)
 /* The machine of the leader burns, and another one takes its place. */
 static void lose_the_leader(struct sim *sim)
 {
+    enum { CROWDED_ONE_OF = 4 };
+    if (sim->options.seed % CROWDED_ONE_OF == 0) {
+        sim_pass_members(sim);
+    }
     struct sim_node *leader = sim_leader(sim);
     if (leader != NULL && sim_may_burn(sim)) {
         sim_burn(leader);

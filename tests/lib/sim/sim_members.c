@@ -1,4 +1,5 @@
 /* Changes of membership, and machines that burn. */
+#include "node/consensus/driver_private.h"
 #include "storage/founding.h"
 #include "tests/lib/sim/sim.h"
 
@@ -10,9 +11,10 @@ enum { VOTERS_MIN = 3, REPLACE_ELECTIONS = 60 };
 #define VOTER   ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_VOTER
 #define STANDBY ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_STANDBY
 
+/* Those of sim_pass_members() have no machine, and no bit. */
 static unsigned bit_of(uint64_t node)
 {
-    return 1U << (node - 1);
+    return node <= SIM_NODES_MAX ? 1U << (node - 1) : 0;
 }
 
 static unsigned count_bits(unsigned bits)
@@ -203,6 +205,29 @@ void sim_change_members(struct sim *sim)
 }
 
 /* ---- after the faults ---- */
+
+static void insist(struct sim *sim, enum members_change_kind kind, uint64_t member)
+{
+    const uint64_t end_ms = sim->now_ms + REPLACE_ELECTIONS * (uint64_t)sim->options.election_ms;
+    const int done = kind == MEMBERS_ADD ? STATUS_EXISTS : STATUS_NOT_FOUND;
+    struct error err = {0};
+    while (sim->violation[0] == '\0' && sim->now_ms < end_ms) {
+        struct sim_node *leader = sim_leader(sim);
+        if (leader != NULL && sim_ask_change(leader, kind, member, 0, &err) == done) {
+            return;
+        }
+        sim_run(sim, sim->options.heartbeat_ms);
+    }
+    sim_violation(sim, "node %u does not come and go: %s", (unsigned)member, err.text);
+}
+
+void sim_pass_members(struct sim *sim)
+{
+    for (uint64_t i = 1; i <= DRIVER_PEERS_MAX + 1; i++) {
+        insist(sim, MEMBERS_ADD, SIM_NODES_MAX + i);
+        insist(sim, MEMBERS_REMOVE, SIM_NODES_MAX + i);
+    }
+}
 
 /* A new machine takes the place of the dead one, or is one more. */
 void sim_replace_the_dead(struct sim *sim)

@@ -70,7 +70,7 @@ static void hook_write(void *arg, struct driver_write *write)
 static void hook_ready(void *arg, uint64_t peer)
 {
     struct sim_node *node = arg;
-    node->ready |= 1U << (peer - 1);
+    node->ready |= peer <= SIM_NODES_MAX ? 1U << (peer - 1) : 0; /* See sim_pass_members(). */
 }
 
 static void hook_read(void *arg, uint64_t peer, uint64_t first, size_t count, size_t bytes_max)
