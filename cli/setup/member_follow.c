@@ -10,6 +10,7 @@
 
 enum { PAUSE_MS = 500, HINT_MS = 3000, GOES_ON = -1 };
 enum { SILENT_LOOKS_MAX = 10 };
+enum { EXPLAIN_FIRST_MS = 5000, EXPLAIN_AGAIN_MS = 30000 };
 enum { PATIENCE_MS = 10 * 60 * MS_IN_S }; /* Without any progress. */
 
 struct following {
@@ -18,9 +19,9 @@ struct following {
     const char *name; /* Its id, or for a paired node its host. */
     bool is_paired;
     bool terminal;
-    uint64_t begun_ms, moved_ms;
+    uint64_t begun_ms, moved_ms, explain_ms;
     /* What the new node had at first, and has now. */
-    bool seen, hinted;
+    bool seen, hinted, fetches;
     uint64_t first_bytes, seen_ms;
     uint64_t copied, total;
     double rate;           /* In MB/s. */
@@ -103,6 +104,7 @@ static bool fetches_files(struct following *f, const Zhurnal__V1__MemberStatus *
     const Zhurnal__V1__FilesStatus *files = its != NULL && its->node == f->node ? its->files : NULL;
     bool fetches = files != NULL && leader_group(f->cluster)->level >= LEVEL_OF_FILES &&
         (!files->compared || files->missing > files->unfetched);
+    f->fetches = fetches;
     f->silent_looks = its != NULL ? 0 : f->silent_looks + 1;
     if (fetches && files->missing != f->files_left) {
         f->files_left = files->missing;
@@ -119,6 +121,42 @@ static bool fetches_files(struct following *f, const Zhurnal__V1__MemberStatus *
     }
     rpc_answer_deinit(&answer);
     return fetches || (f->silent_looks > 0 && f->silent_looks < SILENT_LOOKS_MAX);
+}
+
+/* Why the leader and the member do not talk. Empty: they do. */
+static const char *obstacle_of(const Zhurnal__V1__MemberStatus *member)
+{
+    return member->unreachable[0] != '\0'      ? member->unreachable
+        : member->refused_by_member[0] != '\0' ? member->refused_by_member
+                                               : member->refused_by_node;
+}
+
+/* member is NULL while there is no leader. */
+static void explain_wait(const struct following *f, const Zhurnal__V1__MemberStatus *member)
+{
+    char name[NODE_NAME_SIZE];
+    printf("%s", f->terminal ? "\r\033[K" : "");
+    (void)fflush(stdout);
+    if (member == NULL) {
+        say("waiting for a leader: zhurnalctl status says why there is none");
+    } else if (obstacle_of(member)[0] != '\0') {
+        say("waiting for the leader to reach %s: %s", f->name, obstacle_of(member));
+    } else if (member->voter && leader_member(f->cluster, f->replaced) != NULL) {
+        say("waiting for the leader to remove %s: %s votes already", node_name(f->replaced, name),
+            f->name);
+    } else if (f->fetches) {
+        say("waiting for %s to fetch the files of homework: %" PRIu32 " left", f->name,
+            f->files_left);
+    } else if (!f->seen || member->voter) {
+        say("waiting for %s to answer this computer at %s", f->name, member->address);
+    } else if (f->copied < f->total) {
+        say("waiting for %s to copy the log: %" PRIu64 " of %" PRIu64 " records", f->name,
+            f->copied, f->total);
+    } else {
+        say("waiting for %s to get its vote: it has the log, and has confirmed %" PRIu64
+            " of %" PRIu64 " records to the leader. If that does not change, restart its node",
+            f->name, member->match_index, f->total);
+    }
 }
 
 /* ---- the end ---- */
@@ -205,10 +243,16 @@ static int follow(struct following *f)
 {
     f->terminal = isatty(STDOUT_FILENO) == 1;
     f->begun_ms = f->moved_ms = steady_clock_ms();
+    f->explain_ms = f->begun_ms + EXPLAIN_FIRST_MS;
     while (steady_clock_ms() - f->moved_ms < PATIENCE_MS) {
-        int code = leader_look(f->cluster) ? look(f) : GOES_ON;
+        const bool has_leader = leader_look(f->cluster);
+        int code = has_leader ? look(f) : GOES_ON;
         if (code != GOES_ON) {
             return code;
+        }
+        if (steady_clock_ms() >= f->explain_ms) {
+            f->explain_ms = steady_clock_ms() + EXPLAIN_AGAIN_MS;
+            explain_wait(f, has_leader ? leader_member(f->cluster, f->node) : NULL);
         }
         uv_sleep(f->is_paired ? PAUSE_MS / 4 : PAUSE_MS);
     }
