@@ -58,7 +58,8 @@ bool members_was_removed(const Zhurnal__Peer__V1__Membership *membership, uint64
     return false;
 }
 
-/* Only the node that is replaced may have the same address: its machine gets the new node. */
+/* Only the node that is replaced may have the same address: its machine gets the new node, or it
+ * has moved too. */
 static int check_address(
     const Zhurnal__Peer__V1__Membership *m, const struct members_change *change, struct error *err)
 {

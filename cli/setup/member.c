@@ -134,6 +134,24 @@ static int run_remove(const char *operand)
     return code;
 }
 
+/* Nodes may have swapped their addresses. If this one answers at the address of another member,
+ * that member has left it. Returns its id, or 0. */
+static uint64_t find_displaced(uint64_t node, const char *address)
+{
+    (void)leader_look(&member.cluster);
+    const Zhurnal__V1__GroupStatus *group = leader_group(&member.cluster);
+    for (size_t i = 0; group != NULL && i < group->n_members; i++) {
+        if (group->members[i]->node != node && strcmp(group->members[i]->address, address) == 0) {
+            struct rpc_answer answer;
+            const Zhurnal__V1__StatusResponse *its = leader_ask(&member.cluster, address, &answer);
+            const bool is_there = its != NULL && its->node == node;
+            rpc_answer_deinit(&answer);
+            return is_there ? group->members[i]->node : 0;
+        }
+    }
+    return 0;
+}
+
 static int run_move(const char *operand)
 {
     Zhurnal__V1__ChangeMemberRequest request = ZHURNAL__V1__CHANGE_MEMBER_REQUEST__INIT;
@@ -144,9 +162,14 @@ static int run_move(const char *operand)
         return EXIT_WRONG_USE;
     }
     request.address = (char *)address;
+    request.replaces = find_displaced(request.node, address);
     int code = run_change(&request);
     if (code == EXIT_OK) {
         printf("the others now call %s at %s\n", node_name(request.node, name), address);
+        if (request.replaces != 0) {
+            printf("%s is still listed at that address: move it too\n",
+                node_name(request.replaces, name));
+        }
         code = member_certify_address(&member.cluster, request.node, address);
         member_settle(&member.cluster, 0, false, member.why);
     }

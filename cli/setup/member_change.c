@@ -16,7 +16,8 @@ static bool is_done(
         return found == NULL;
     }
     return found != NULL && strcmp(found->address, request->address) == 0 &&
-        (request->replaces == 0 || found->replaces == request->replaces ||
+        (request->change == ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_MOVE ||
+            request->replaces == 0 || found->replaces == request->replaces ||
             leader_member(cluster, request->replaces) == NULL);
 }
 
