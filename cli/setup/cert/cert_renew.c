@@ -1,10 +1,11 @@
-/* zhurnalctl cert renew: signs the authority and the present keys of nodes and portals again. They
- * find their new certificates in the orders, so nothing is copied. */
+/* zhurnalctl cert renew: signs the authority, its directory's callers and the present keys of nodes
+ * and portals again. They find their new certificates in the orders, so nothing is copied. */
 #include "base/file.h"
 #include "base/time_units.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"
+#include "cli/setup/district.h"
 #include "rpc/orders/orders_file.h"
 
 #include <stdlib.h>
@@ -228,6 +229,36 @@ static int renew_machines(struct renewal *renewal, struct error *err)
     return status;
 }
 
+/* ---- the directory's own certificates ---- */
+
+/* Their keys lie beside ca.key, here or in a spare copy. So nobody has to show them. */
+static bool is_of_district(const struct orders *orders, const struct order *order)
+{
+    const struct identity *identity = &order->certificate.identity;
+    return order->kind == ORDER_CERTIFICATE && identity->kind != IDENTITY_WITNESS &&
+        district_is_own_name(identity->name) && !orders_revoked(orders, identity);
+}
+
+/* The set grows meanwhile. That moves orders only to later places, so none is missed. */
+static int renew_district(struct renewal *renewal, struct error *err)
+{
+    const struct orders *orders = renewal->round.district.orders;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        const struct identity *identity = &order->certificate.identity;
+        if (!is_of_district(orders, order) || order->certificate.not_after_s >= renewal->ends_s ||
+            orders_longest(orders, &order->certificate, renewal->now_s) != NULL) {
+            continue;
+        }
+        int status = certify_again(renewal, order, err);
+        if (status != STATUS_OK) {
+            return status;
+        }
+        add_row(renewal, identity_kind_text(identity->kind), identity, renewal->ends_s, "renewed");
+    }
+    return STATUS_OK;
+}
+
 /* ---- the command ---- */
 
 static int renew(struct renewal *renewal)
@@ -235,6 +266,9 @@ static int renew(struct renewal *renewal)
     struct order_round *round = &renewal->round;
     struct error err;
     int status = renew_authority(renewal, &err);
+    if (status == STATUS_OK) {
+        status = renew_district(renewal, &err);
+    }
     if (status == STATUS_OK) {
         status = renew_machines(renewal, &err);
     }
@@ -247,9 +281,9 @@ static int renew(struct renewal *renewal)
         (void)table_write(&renewal->table, stdout);
     }
     if (round->district.reached == 0) {
-        say("only the authority is renewed, because no node answers and tells which certificates "
-            "are "
-            "in use: run this again with --endpoint and an operator's certificate");
+        say("only the authority and its directory are renewed, because no node answers and tells "
+            "which certificates are in use: run this again with --endpoint and an operator's "
+            "certificate");
         return district_orders_save(&round->district) == EXIT_OK ? EXIT_UNREACHABLE : EXIT_REFUSED;
     }
     for (unsigned i = 0; i < round->context.endpoint_count; i++) {
