@@ -4,8 +4,6 @@
 
 #include <inttypes.h>
 
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
-
 /* README.txt, verify.py and the .proto files, made by the Makefile: name, NUL, text, NUL, and so
  * on, and an empty name at the end. */
 __asm__(".pushsection .rodata\n"
@@ -27,15 +25,13 @@ static void write_head(const struct year_archive *a, FILE *out)
     char first[WORDS_SIZE];
     char last[WORDS_SIZE];
     char made[WORDS_SIZE];
-    size_t at = 0;
-    const Zhurnal__V1__Event *registered = archive_next_event(a, KIND(SCHOOL_REGISTERED), &at);
     (void)fprintf(out,
         "<!doctype html>\n<html lang=\"ru\">\n<head>\n<meta charset=\"utf-8\">\n"
         "<meta name=\"viewport\" content=\"width=device-width\">\n"
         "<title>Архив электронного "
         "журнала</title>\n<style>\n%s</style>\n</head>\n<body>\n<main>\n<p>",
         STYLE);
-    html_escape(out, registered != NULL ? registered->school_registered->name : "");
+    html_escape(out, year_archive_school_name(a));
     (void)fputs("</p>\n<h1>Архив электронного журнала за ", out);
     html_escape(out, a->year->label);
     (void)fprintf(out,

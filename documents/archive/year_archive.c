@@ -4,6 +4,7 @@
 #include "documents/export/zip_file.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
+#include "proto/words/school_history.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -336,6 +337,12 @@ struct archive_files year_archive_files(const struct year_archive *a)
 const struct archive_findings *year_archive_findings(const struct year_archive *a)
 {
     return &a->findings;
+}
+
+const char *year_archive_school_name(const struct year_archive *a)
+{
+    return school_history_name(
+        school_history_of(a->school), school_history_document_day(a->year->last_day, a->drawn.day));
 }
 
 const char *year_archive_dispute(const struct year_archive *a)

@@ -66,6 +66,8 @@ int year_archive_finish(struct year_archive *a, struct error *err);
 /* SHA256SUMS is the last one of a new archive. */
 struct archive_files year_archive_files(const struct year_archive *a);
 const struct archive_findings *year_archive_findings(const struct year_archive *a);
+/* As index.html has it. */
+const char *year_archive_school_name(const struct year_archive *a);
 /* The name of a witness that has seen other entries; index.html names it too. NULL: none has. */
 const char *year_archive_dispute(const struct year_archive *a);
 /* Fills the event that enters it into the register of documents. `event` points to `issued`. */

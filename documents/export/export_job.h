@@ -55,6 +55,8 @@ struct school_export {
     struct school_export_options options;
     struct school_export_counts counts;
     struct lists *lists;
+    const char *school_name; /* This and the offset are those of today. */
+    int32_t utc_offset_minutes;
     struct lookup known;                  /* The persons and pages of export_names.c. */
     const struct export_person **persons; /* counts.persons of them, by name. */
     size_t person_at;                     /* Whose documents are read next. */
@@ -119,8 +121,6 @@ const Zhurnal__V1__GuardianLinked *export_link(
 const Zhurnal__V1__Event *export_timetable(struct school_export *x, uint64_t page);
 /* "1-9"; "": the period is for all grades. */
 const char *export_grades(struct school_export *x, const Zhurnal__V1__PeriodDefined *period);
-/* In minutes. The school must be registered. */
-int32_t export_utc_offset(const struct school_export *x);
 /* The name of an enum's value without its prefix, as "DICTATION". */
 const char *export_enum_name(enum words_list list, int value);
 

@@ -32,14 +32,6 @@ const char *export_grades(struct school_export *x, const Zhurnal__V1__PeriodDefi
               period->last_grade != 0 ? period->last_grade : LAST_GRADE);
 }
 
-int32_t export_utc_offset(const struct school_export *x)
-{
-    const held_fact *registered = holdings_find(x->lists, EVENT_KIND(SCHOOL_REGISTERED), 0, 0);
-    const held_fact *moved = holdings_find(x->lists, EVENT_KIND(UTC_OFFSET_SET), 0, 0);
-    return moved != NULL ? held_event(moved)->utc_offset_set->minutes
-                         : held_event(registered)->school_registered->utc_offset_minutes;
-}
-
 /* ---- persons ---- */
 
 const struct export_person *export_person(struct school_export *x, uint64_t id)

@@ -190,6 +190,9 @@ static int take_roster(struct school_export *x, const void *answer, struct error
      */
     x->get_page.as_of_index = x->counts.index = held->index;
     x->counts.today = x->lists->today;
+    const struct school_history history = holdings_history(x->lists);
+    x->school_name = school_history_name(history, x->counts.today);
+    x->utc_offset_minutes = school_history_offset(history, x->options.now_ms);
     x->persons = export_persons(x, &x->counts.persons);
     set_school_write(x);
     set_people_write(x);
@@ -248,16 +251,14 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
 static FILE *write_readme(const struct school_export *x)
 {
     char moment[WORDS_SIZE];
-    const int32_t offset = export_utc_offset(x);
+    const int32_t offset = x->utc_offset_minutes;
     FILE *out = tmpfile();
     if (out == NULL) {
         return NULL;
     }
     (void)fprintf(out,
         "\xEF\xBB\xBF%s\r\nЖурнал выгружен %s, по запись %" PRIu64 " включительно.\r\n",
-        held_event(holdings_find(x->lists, EVENT_KIND(SCHOOL_REGISTERED), 0, 0))
-            ->school_registered->name,
-        words_moment(x->options.now_ms, offset, moment), x->counts.index);
+        x->school_name, words_moment(x->options.now_ms, offset, moment), x->counts.index);
     if (x->calls.old_ms != 0) {
         (void)fprintf(out, "Связи с журналом не было. Данные на %s.\r\n",
             words_moment(x->calls.old_ms, offset, moment));

@@ -17,11 +17,9 @@ static const char HOMEROOM[] = "homeroom";
 
 static void write_org(struct school_export *x)
 {
-    const held_fact *registered = holdings_find(x->lists, EVENT_KIND(SCHOOL_REGISTERED), 0, 0);
-    const Zhurnal__V1__SchoolRegistered *school = held_event(registered)->school_registered;
     ONEROSTER_ROW(&x->set, ONEROSTER_ORGS, {"sourcedId", .number = x->options.school},
-        {"name", .text = school->name}, {"type", .text = "school"},
-        {"utcOffsetMinutes", .text = job_format(x->lists, "%" PRId32, export_utc_offset(x))});
+        {"name", .text = x->school_name}, {"type", .text = "school"},
+        {"utcOffsetMinutes", .text = job_format(x->lists, "%" PRId32, x->utc_offset_minutes)});
 }
 
 static void write_period(struct school_export *x, const Zhurnal__V1__SchoolYearOpened *year,

@@ -99,26 +99,26 @@ void school_found(struct lists *l)
 
 static void compare_school(struct lists *l, const struct roster_row *org)
 {
-    const held_fact *held = holdings_find(l, EVENT_KIND(SCHOOL_REGISTERED), 0, 0);
-    const held_fact *set = holdings_find(l, EVENT_KIND(UTC_OFFSET_SET), 0, 0);
+    const struct school_history history = holdings_history(l);
     const int32_t offset = read_offset(l, org);
-    if (held == NULL) {
+    if (history.count == 0) {
         return;
     }
-    const Zhurnal__V1__SchoolRegistered *school = held_event(held)->school_registered;
-    const int32_t old =
-        set != NULL ? held_event(set)->utc_offset_set->minutes : school->utc_offset_minutes;
-    if (strcmp(school->name, org->fields[COLUMN_NAME]) != 0) {
+    const char *name = school_history_name(history, l->today);
+    const int32_t old = school_history_offset(history, l->options.now_ms);
+    if (strcmp(name, org->fields[COLUMN_NAME]) != 0) {
         (void)job_note(l, SECTION_KEPT, org->place,
-            SAY(l, "the file calls the school %s. The journal keeps the name %s",
+            SAY(l,
+                "the file calls the school %s. The journal keeps the name %s: zhurnalctl school "
+                "change changes it",
                 "В файле школа называется «%s». В журнале останется «%s»"),
-            org->fields[COLUMN_NAME], school->name);
+            org->fields[COLUMN_NAME], name);
     }
     if (org->fields[COLUMN_UTC_OFFSET][0] != '\0' && offset != old) {
         (void)job_note(l, SECTION_KEPT, org->place,
             SAY(l,
                 "utcOffsetMinutes is %" PRId32 " in the file. The journal keeps %" PRId32
-                ": only the head's UtcOffsetSet changes it",
+                ": zhurnalctl school change changes it",
                 "Часовой пояс в файле — %" PRId32 " минут. В журнале останется %" PRId32),
             offset, old);
     }

@@ -227,7 +227,6 @@ static void write_heading(struct paper *paper, const struct work *w, const char 
     struct html *html = &paper->html;
     char day[WORDS_SIZE];
     job_set_title(paper, is_leaver ? "Справка об отметках" : "Табель", w->card->name);
-    html_put(html, "p", "school", paper_school_name(paper));
     html_begin(html, "h1", NULL);
     html_text(html, is_leaver ? "Справка об отметках за " : "Табель успеваемости за ");
     html_text(html, year);
@@ -257,6 +256,7 @@ static int take_decision(struct paper *paper, const ProtobufCMessage *reply, str
         left >= year->first_day && left < year->last_day ? left : year->last_day;
     char name[WORDS_NAME_SIZE];
     html_begin(html, "section", paper->options.kind == PAPER_LEAVER ? "card leaver" : "card");
+    html_put(html, "p", "school", paper_school_name(paper, to_day));
     write_heading(paper, w, year->label);
     write_marks(html, w);
     write_absences(html, w, to_day < paper->today ? to_day : paper->today);

@@ -138,7 +138,7 @@ static int take_results(struct paper *paper, const ProtobufCMessage *reply, stru
     const size_t count = fill_lines(results, lines);
     qsort(lines, count, sizeof *lines, by_place);
     job_set_title(paper, "Списки к протоколу педсовета", year->label);
-    html_put(html, "p", "school", paper_school_name(paper));
+    html_put(html, "p", "school", paper_school_name(paper, year->last_day));
     html_put(html, "h1", NULL, "Списки к протоколу педагогического совета");
     html_begin(html, "p", NULL);
     html_text(html, year->label);

@@ -310,7 +310,7 @@ static int write_week(struct paper *paper, const struct work *w, struct error *e
     html_text(html, w->diary->class_name);
     html_end(html, "h1");
     html_begin(html, "p", NULL);
-    html_text(html, paper_school_name(paper));
+    html_text(html, paper_school_name(paper, to_day));
     html_format(html, ". Неделя %s – %s", words_day(w->from_day, first), words_date(to_day, last));
     html_end(html, "p");
     for (int64_t day = civil_day_number(w->from_day); day <= civil_day_number(to_day); day++) {

@@ -189,9 +189,11 @@ static void write_list(struct paper *paper, const struct work *w)
     char text[WORDS_NAME_SIZE];
     const char *class_name = paper_school_class_name(paper, paper->options.id);
     const Zhurnal__V1__Person *teacher = find_teacher(w, paper->options.id);
+    const uint32_t last_day = paper->options.kind == PAPER_JOURNAL ? paper->period->last_day
+                                                                   : paper_school_class_day(paper);
     job_set_title(paper, "Список класса", class_name);
     html_begin(html, "section", "list");
-    html_put(html, "h1", "school", paper_school_name(paper));
+    html_put(html, "h1", "school", paper_school_name(paper, last_day));
     html_begin(html, "table", "persons");
     write_head(paper, class_name);
     html_begin(html, "tbody", NULL);
@@ -221,7 +223,7 @@ static void write_contents(struct paper *paper, const struct work *w)
     char text[WORDS_NAME_SIZE];
     job_set_title(paper, "Классный журнал", paper_school_class_name(paper, paper->options.id));
     html_begin(html, "section", "cover");
-    html_put(html, "p", NULL, paper_school_name(paper));
+    html_put(html, "p", NULL, paper_school_name(paper, paper->period->last_day));
     html_put(html, "h1", NULL, "Классный журнал");
     html_begin(html, "p", "class");
     html_text(html, paper_school_class_name(paper, paper->options.id));

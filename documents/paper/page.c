@@ -607,7 +607,7 @@ static int write_page(struct paper *paper, struct work *w, struct error *err)
     }
     job_set_title(paper, w->parts[0]->class_name, w->parts[0]->subject_name);
     html_begin(html, "section", "page");
-    html_put(html, "h1", "school", paper_school_name(paper));
+    html_put(html, "h1", "school", paper_school_name(paper, paper->period->last_day));
     if (w->control != NULL) {
         signature_write(paper, w->control);
     }

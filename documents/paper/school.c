@@ -2,6 +2,7 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "documents/paper/job.h"
+#include "proto/words/school_history.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -113,37 +114,15 @@ int paper_school_ask(struct paper *paper, int (*then)(struct paper *paper, struc
 
 /* ---- what it says ---- */
 
-/* The last event of that kind; NULL: there is none. */
-static const Zhurnal__V1__Event *find_event(const struct paper *paper, uint32_t kind)
+const char *paper_school_name(const struct paper *paper, uint32_t last_day)
 {
-    const Zhurnal__V1__Event *found = NULL;
-    for (size_t i = 0; i < paper->school->n_facts; i++) {
-        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
-        found = (uint32_t)event->kind_case == kind ? event : found;
-    }
-    return found;
-}
-
-const char *paper_school_name(const struct paper *paper)
-{
-    const Zhurnal__V1__Event *event = find_event(paper, KIND(SCHOOL_REGISTERED));
-    return event != NULL ? event->school_registered->name : "";
+    return school_history_name(
+        school_history_of(paper->school), school_history_document_day(last_day, paper->today));
 }
 
 int32_t paper_school_offset(const struct paper *paper, int64_t at_ms)
 {
-    const Zhurnal__V1__Event *registered = find_event(paper, KIND(SCHOOL_REGISTERED));
-    int32_t offset = registered != NULL ? registered->school_registered->utc_offset_minutes : 0;
-    int64_t since_ms = INT64_MIN;
-    for (size_t i = 0; i < paper->school->n_facts; i++) {
-        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
-        if (event->kind_case == KIND(UTC_OFFSET_SET) && event->utc_offset_set->from_ms <= at_ms &&
-            event->utc_offset_set->from_ms >= since_ms) {
-            since_ms = event->utc_offset_set->from_ms;
-            offset = event->utc_offset_set->minutes;
-        }
-    }
-    return offset;
+    return school_history_offset(school_history_of(paper->school), at_ms);
 }
 
 const Zhurnal__V1__ClassFormed *paper_school_class(const struct paper *paper, uint64_t class_id)

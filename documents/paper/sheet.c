@@ -228,7 +228,7 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
 {
     struct html *html = &paper->html;
     job_set_title(paper, "Сводная ведомость", paper_school_class_name(paper, paper->options.id));
-    html_put(html, "h1", "school", paper_school_name(paper));
+    html_put(html, "h1", "school", paper_school_name(paper, paper->period->last_day));
     html_begin(html, "table", "sheet");
     write_head(paper, w);
     for (size_t i = 0; i < w->class->n_pupils; i++) {

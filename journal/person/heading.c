@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/person/item.h"
+#include "journal/reads/shared/quote.h"
 #include "journal/rules/retention.h"
 
 #include <stdio.h>
@@ -86,7 +87,7 @@ Zhurnal__V1__PersonHeading *heading_of(struct source *source, const struct whom 
         return NULL;
     }
     out->name = source_person_name(source, whom->person.at[0]);
-    out->school_name = source_school_name(source);
+    out->school_name = quote_school_name(source, 0);
     out->made_at = item_moment(source, source->reader->now_ms);
     if (whom->guardian.count > 0) {
         out->guardian_name = source_person_name(source, whom->guardian.at[0]);

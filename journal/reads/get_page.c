@@ -4,6 +4,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
 #include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/spans.h"
 
 #include <assert.h>
@@ -142,7 +143,8 @@ static int read_head(struct response *r)
     page->level = source_level(r->source);
     page->subject = r->opened->page.subject;
     page->grade = pages_grade(r->source, r->opened);
-    page->school_name = source_school_name(r->source);
+    const uint32_t year_end = year_of(r).to;
+    page->school_name = quote_school_name(r->source, r->days.to < year_end ? r->days.to : year_end);
     page->class_name = pages_owner_name(r->source, r->opened);
     page->subject_name = source_subject_name(r->source, r->opened->page.subject);
     page->year = r->opened->page.year;

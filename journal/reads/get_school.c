@@ -111,7 +111,7 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
     const Zhurnal__V1__GetSchoolRequest *asked = request;
     Zhurnal__V1__GetSchoolResponse *out = reply;
     static const uint16_t of_school[] = {
-        KIND(SCHOOL_REGISTERED), KIND(UTC_OFFSET_SET), KIND(POLICY_ADOPTED)};
+        KIND(SCHOOL_REGISTERED), KIND(SCHOOL_RENAMED), KIND(UTC_OFFSET_SET), KIND(POLICY_ADOPTED)};
     static const uint16_t of_years[] = {KIND(SCHOOL_YEAR_OPENED), KIND(YEAR_CLOSED)};
     struct response r = {.source = &reading->source};
     if (!read_rights_to_school(&reading->access)) {

@@ -4,6 +4,7 @@
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/recording.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/judge.h"
@@ -115,7 +116,6 @@ static bool add_erasure(const struct found *found, Zhurnal__V1__ListErasuresResp
         return false;
     }
     erasure->school = source->facts.school;
-    erasure->school_name = source_school_name(source);
     erasure->number = block->block.number;
     erasure->block = event->texts_blocked;
     erasure->block->person = block->block.person; /* A later merge does not widen the block. */
@@ -131,6 +131,7 @@ static bool add_erasure(const struct found *found, Zhurnal__V1__ListErasuresResp
     if (newest == NULL) {
         return false;
     }
+    erasure->school_name = quote_school_name(source, newest->day);
     erasure->utc_offset_minutes = deadlines_offset_minutes(&source->facts, newest->recorded_at_ms);
     return erasure->school_name != NULL && erasure->blocked != NULL && erasure->person_name != NULL;
 }

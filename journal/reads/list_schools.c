@@ -2,6 +2,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/department.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/shared/quote.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -30,19 +31,16 @@ static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchools
     if (registered == NULL) {
         return true;
     }
-    const Zhurnal__V1__Event *event = source_event(&source, registered);
     Zhurnal__V1__ListedSchool *school = source_new(all, &zhurnal__v1__listed_school__descriptor);
     if (!SOURCE_ADD(all, out, schools, school)) {
         return false;
     }
     school->school = id;
-    if (event->kind_case == ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED) {
-        school->name = event->school_registered->name;
-    }
+    school->name = quote_school_name(&source, 0);
     school->today = deadlines_day_at(&source.facts, all->reader->now_ms);
     school->department = department_find_naming(&source.facts) != NULL;
     add_closing(&source, school);
-    return true;
+    return school->name != NULL;
 }
 
 /* An auditor of some schools learns of no other. */

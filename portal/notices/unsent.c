@@ -310,9 +310,6 @@ bool unsent_read(struct unsent *unsent, struct batch *batch)
     request.digest = batch->spool.digest_hour != 0 ? &digests : NULL;
     request.after_index = request.digest != NULL ? 0 : batch->spool.from_index;
     const bool is_first = request.digest == NULL && request.after_index == 0;
-    if (!is_first && unsent->school_name[0] == '\0') {
-        read_school_name(unsent);
-    }
     while (!is_first && request.after_index < batch->spool.through_index) {
         const void *message;
         if (unsent_is_outdated(unsent)) {
@@ -329,6 +326,9 @@ bool unsent_read(struct unsent *unsent, struct batch *batch)
         if (!nodes_blocking_wait(&unsent->caller, UNSENT_PAUSE_MS)) {
             return false;
         }
+    }
+    if (batch->count > 0) { /* The school may have been renamed since the last batch. */
+        read_school_name(unsent);
     }
     batch->open = batch->count;
     spool_read(&batch->spool, note_done, batch);

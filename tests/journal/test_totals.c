@@ -612,6 +612,20 @@ static void a_full_official_name_is_abbreviated(void **state)
     assert_string_equal(table->rows[i]->name, "МБОУ «Ахтынская СОШ № 5»");
 }
 
+static void the_table_has_the_names_of_its_day(void **state)
+{
+    (void)state;
+    (void)ask_for(0);
+    TELL(TINY, 0, TODAY, "{'school_renamed': {'name': 'Лицей'}}");
+    TELL(DEPARTMENT, 0, TODAY, "{'school_renamed': {'name': 'Комитет'}}");
+    (void)ask_for(0);
+    assert_string_equal(row_of(TINY)->name, "Лицей");
+    assert_string_equal(table->department, "Комитет");
+    (void)ask_for(MONDAY);
+    assert_string_not_equal(row_of(TINY)->name, "Лицей");
+    assert_string_not_equal(table->department, "Комитет");
+}
+
 #define TRY(...) try_totals(&(struct asking){.steps_max = 1, __VA_ARGS__})
 
 static void only_the_department_and_auditors_of_all_schools_ask(void **state)
@@ -665,6 +679,7 @@ int main(void)
         TEST(a_full_official_name_is_abbreviated),
         TEST(only_the_department_and_auditors_of_all_schools_ask),
         TEST(the_department_never_has_pupils),
+        TEST(the_table_has_the_names_of_its_day),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,7 +6,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, Node  # noqa: E402
+from alone import FIRST_DAY, HEAD, Count, Node, append_surely, school_pb2  # noqa: E402
 from exim import Exim  # noqa: E402
 from test_notices import EMAIL, events_of, mark, subscribe  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
@@ -69,6 +69,17 @@ def faults_of_the_server(count, node, portal, exim, log):
     count.expect("and none was given up", not events_of(node, "notice_failed"))
 
 
+def a_new_name(count, node, exim):
+    before, request = exim.count(), node.request(HEAD, school_pb2.ROLE_HEAD)
+    request.draft.events.add(day=FIRST_DAY).school_renamed.name = "Лицей"
+    append_surely(node.channel("frontend"), request)
+    mark(node)
+    wait_for(lambda: exim.count() > before)
+    notice = exim.messages()[-1]
+    count.expect("the next notice of a renamed school has its new name",
+                 notice["From"].startswith("Лицей <") and "дневник: Лицей" in notice.get_content())
+
+
 def a_wrong_address(count, node, portal, exim):
     await_rest(portal)
     exim.configure("deny message = 550 5.1.1 no such user")
@@ -90,6 +101,7 @@ def main():
             with Portal(node, directory, settings(directory, exim)) as portal:
                 a_notice(count, node, portal, exim)
                 faults_of_the_server(count, node, portal, exim, log)
+                a_new_name(count, node, exim)
                 a_wrong_address(count, node, portal, exim)
         finally:
             exim.close()

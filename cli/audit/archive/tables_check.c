@@ -185,7 +185,13 @@ void tables_check_print(const struct tables_check *check)
     if (check->outcome == TABLES_AGREE) {
         printf("Tables agree with the entries. Their day is %s, and their school «",
             words_date(check->drawn.day, day));
-        text_write((const char *)check->drawn.name.data, check->drawn.name.size, stdout);
+        const char *name = year_archive_school_name(check->truth);
+        const struct bytes first = check->drawn.name;
+        text_write(name, strlen(name), stdout);
+        if (!bytes_equal(first, bytes_of(name, strlen(name)))) { /* No entry vouches for it. */
+            printf("», registered as «");
+            text_write((const char *)first.data, first.size, stdout);
+        }
         printf("».\n");
     } else if (check->outcome == TABLES_NOT_COMPARED) {
         printf("Tables not compared: %s.\n", check->reason);

@@ -4,6 +4,7 @@
 #include "base/hex.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/results.h"
 
 #include <inttypes.h>
@@ -425,7 +426,7 @@ void difference_name(struct difference *difference, const struct journal_reader 
     source_init(&source, reader, difference->question.school, 0, &arena);
     complete_place(&source, difference->question.year, place);
     difference->index = source_index(&source);
-    set_name(difference->school_name, source_school_name(&source));
+    set_name(difference->school_name, quote_school_name(&source, 0));
     if (place->class_id != 0) {
         set_name(difference->class_name, source_class_name(&source, place->class_id));
     }

@@ -248,6 +248,24 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
 
 /* ---- facts ---- */
 
+struct school_history holdings_history(struct lists *l)
+{
+    static const uint32_t kinds[] = {
+        EVENT_KIND(SCHOOL_REGISTERED), EVENT_KIND(SCHOOL_RENAMED), EVENT_KIND(UTC_OFFSET_SET)};
+    Zhurnal__V1__Fact **facts = NULL;
+    size_t count = 0, room = 0;
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        LOOKUP_EACH (at, holdings_all(l, kinds[i], 0, 0)) {
+            const held_fact *held = at->thing;
+            if (held_is_in_force(held)) {
+                facts = job_grow(l, facts, count, sizeof *facts, &room);
+                facts[count++] = held->fact;
+            }
+        }
+    }
+    return (struct school_history){.facts = facts, .count = count};
+}
+
 const struct lookup_item *holdings_all(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
 {
     return lookup_all(&l->holdings->lookup, LOOKUP_KEY(kind, a, b));

@@ -23,6 +23,7 @@
 #define DOCUMENTS_IMPORT_MODEL_HOLDINGS_H
 
 #include "documents/import/model/job.h"
+#include "proto/words/school_history.h"
 
 #define EVENT_KIND(name) ZHURNAL__V1__EVENT__KIND_##name
 #define ROLE_OF(name)    ZHURNAL__V1__ROLE__ROLE_##name
@@ -60,6 +61,8 @@ const struct lookup_item *holdings_all(
 #define HOLDINGS_EACH(at, l, kind, a, b) LOOKUP_EACH (at, holdings_all(l, EVENT_KIND(kind), a, b))
 /* The newest fact of exactly this kind that is in force, or NULL. */
 const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
+/* The names and time zones of the school. It is empty until the school is registered. */
+struct school_history holdings_history(struct lists *l);
 /* The PageOpened in force of a class, group or pupil. subject may be 0. */
 const struct lookup_item *holdings_pages_of(
     const struct lists *l, uint64_t owner, uint64_t subject);

@@ -1,8 +1,11 @@
 #include "journal/reads/shared/quote.h"
 
 #include "journal/entry/form.h"
+#include "journal/entry/kind.h"
 #include "journal/reads/shared/event_scope.h"
+#include "journal/rules/deadlines.h"
 #include "proto/codec/wire.h"
+#include "proto/words/school_history.h"
 
 #include <string.h>
 
@@ -112,4 +115,18 @@ bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *k
         }
     }
     return ok;
+}
+
+char *quote_school_name(struct source *source, uint32_t last_day)
+{
+    static const uint16_t kinds[] = {KIND(SCHOOL_REGISTERED), KIND(SCHOOL_RENAMED)};
+    struct quote_list names = {0};
+    if (!quote_kinds(source, facts_of(&source->facts, ROW_SCHOOL, 0, 0), kinds,
+            sizeof kinds / sizeof *kinds, false, &names)) {
+        return NULL;
+    }
+    const struct school_history history = {.facts = names.at, .count = names.n_at};
+    const uint32_t today = deadlines_day_at(&source->facts, source->reader->now_ms);
+    return source_copy(
+        source, school_history_name(history, school_history_document_day(last_day, today)));
 }

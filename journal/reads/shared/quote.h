@@ -19,4 +19,8 @@ struct quote_list {
 bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *kinds, size_t count,
     bool with_parts, struct quote_list *list);
 
+/* The school's name for an answer that ends with this day; 0: today's. It is empty if the school is
+ * not registered. NULL: no memory. */
+char *quote_school_name(struct source *source, uint32_t last_day);
+
 #endif

@@ -696,13 +696,3 @@ char *source_copy(struct source *source, const char *text)
 {
     return arena_copy(source->arena, text, strlen(text));
 }
-
-char *source_school_name(struct source *source)
-{
-    const struct fact *registered = source_find(source, facts_of(&source->facts, ROW_SCHOOL, 0, 0),
-        ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED);
-    const Zhurnal__V1__Event *event = registered != NULL ? source_event(source, registered) : NULL;
-    return event != NULL && event->kind_case == ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED
-        ? event->school_registered->name
-        : source_copy(source, "");
-}

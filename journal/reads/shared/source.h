@@ -178,7 +178,4 @@ void *source_grow(struct source *source, void *items, size_t count);
 /* A copy of the text. */
 char *source_copy(struct source *source, const char *text);
 
-/* Empty if the school is not registered. NULL: no memory. */
-char *source_school_name(struct source *source);
-
 #endif

@@ -4,6 +4,7 @@
 #include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/department.h"
+#include "journal/reads/shared/quote.h"
 #include "journal/reports/totals/school_name.h"
 #include "journal/reports/totals/totals_reply.h"
 #include "journal/rules/closing.h"
@@ -113,8 +114,7 @@ static bool list_school(struct district *district, const struct totals_call *cal
         return true;
     }
     schools_read(reader->views, reader->journal->schools.table, &row);
-    const char *full_name = source_school_name(&source);
-    char *name = full_name != NULL ? source_copy(&source, full_name) : NULL;
+    char *name = quote_school_name(&source, day);
     if (name == NULL) {
         return false;
     }
@@ -260,7 +260,8 @@ static bool name_department(const struct district *district, const struct totals
         is_nobodys && district->n_schools > 0 ? district->schools[0]->school : district->department;
     struct source source;
     source_init(&source, reader, zone_of, 0, call->arena);
-    reply->department = is_nobodys ? reply->department : source_school_name(&source);
+    reply->department =
+        is_nobodys ? reply->department : quote_school_name(&source, call->request->day);
     reply->utc_offset_minutes = deadlines_offset_minutes(&source.facts, reader->now_ms);
     reply->day = call->request->day != 0 ? call->request->day
                                          : deadlines_day_at(&source.facts, reader->now_ms);
