@@ -13,6 +13,7 @@
 enum {
     OFFSET_MIN = -12 * 60, /* The clocks of the world, from UTC. */
     OFFSET_MAX = 14 * 60,
+    OFFSETS_IN_DAY_MAX = 20,
     SCHOOL_NAME_MAX = 510, /* Bytes. */
     POLICY_DAYS_MAX = 366,
     SHIFTS_MAX = 3,
@@ -66,6 +67,18 @@ const struct event_row event_school_registered = {
     .scope = event_scope_of_school,
 };
 
+/* Each time limit walks over the changes of zone that are near it, so they must be few. */
+static bool has_room_for_offset(struct judgement *j, int64_t from_ms)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_SCHOOL, 0, 0);
+    size_t count = 0;
+    for (size_t i = 0; i < list.count; i++) {
+        count += list.at[i].kind == KIND(UTC_OFFSET_SET) &&
+            list.at[i].utc_offset.from_ms / MS_IN_DAY == from_ms / MS_IN_DAY;
+    }
+    return count < OFFSETS_IN_DAY_MAX || judge_refuse(j, RULE_ROW_FULL);
+}
+
 /* Entries that were judged by the old offset stay as they are, so it never changes for the past. */
 static bool rule_utc_offset_set(struct judgement *j)
 {
@@ -73,7 +86,8 @@ static bool rule_utc_offset_set(struct judgement *j)
     if (set->from_ms <= j->entry->recorded_at_ms) {
         return judge_refuse(j, RULE_IN_PAST);
     }
-    return known_value(j, set->minutes >= OFFSET_MIN && set->minutes <= OFFSET_MAX);
+    return known_value(j, set->minutes >= OFFSET_MIN && set->minutes <= OFFSET_MAX) &&
+        (j->level < LEVEL_OF_SIGNATURES || has_room_for_offset(j, set->from_ms));
 }
 
 static void derive_utc_offset_set(struct derivation *d)

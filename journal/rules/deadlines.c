@@ -7,6 +7,7 @@
 
 enum {
     NOON = 12 * 60,
+    ZONES_APART_MS = 26 * MS_IN_HOUR, /* At most: from -12:00 to +14:00. */
     DAYS_OFF_MAX = 30, /* In a row: a calendar that says more is not followed further. */
     /* The regulation's own, in force where a school says nothing. */
     CHECKING_DAYS = 7,
@@ -17,11 +18,22 @@ enum {
 
 /* ---- the school's time ---- */
 
-int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms)
+static int64_t latest(int64_t a, int64_t b)
+{
+    return a > b ? a : b;
+}
+
+struct zone {
+    int64_t offset_ms;
+    int64_t until_ms; /* When the next one begins. INT64_MAX: none does. */
+};
+
+static struct zone zone_at(struct facts *facts, int64_t at_ms)
 {
     const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
     int32_t minutes = 0;
     int64_t from_ms = INT64_MIN;
+    int64_t until_ms = INT64_MAX;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->gone_index != 0) {
@@ -29,13 +41,19 @@ int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms)
         }
         if (fact->kind == KIND(SCHOOL_REGISTERED) && from_ms == INT64_MIN) {
             minutes = fact->school.utc_offset_minutes;
-        } else if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.from_ms <= at_ms &&
-            fact->utc_offset.from_ms >= from_ms) {
+        } else if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.from_ms > at_ms) {
+            until_ms = fact->utc_offset.from_ms < until_ms ? fact->utc_offset.from_ms : until_ms;
+        } else if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.from_ms >= from_ms) {
             minutes = fact->utc_offset.minutes;
             from_ms = fact->utc_offset.from_ms;
         }
     }
-    return minutes;
+    return (struct zone){.offset_ms = (int64_t)minutes * MS_IN_MINUTE, .until_ms = until_ms};
+}
+
+int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms)
+{
+    return (int32_t)(zone_at(facts, at_ms).offset_ms / MS_IN_MINUTE);
 }
 
 /* Rounded down, before 1970 too. */
@@ -44,18 +62,36 @@ static int64_t day_number_at(int64_t local_ms)
     return local_ms / MS_IN_DAY - (local_ms % MS_IN_DAY < 0);
 }
 
+/* It is the latest day that the school's clocks have shown. A day that came back with a new zone
+ * would reopen what has ended with it, such as an unlock. */
 uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
 {
-    int64_t local_ms = at_ms + (int64_t)deadlines_offset_minutes(facts, at_ms) * MS_IN_MINUTE;
-    return civil_day_of_number(day_number_at(local_ms));
+    const bool looks_back = !facts->until_level_11 && at_ms > 0;
+    struct zone zone = zone_at(facts, looks_back ? at_ms - ZONES_APART_MS : at_ms);
+    int64_t shown_ms = INT64_MIN;
+    while (zone.until_ms != INT64_MAX && zone.until_ms <= at_ms) {
+        shown_ms = latest(shown_ms, zone.until_ms + zone.offset_ms);
+        zone = zone_at(facts, zone.until_ms);
+    }
+    return civil_day_of_number(day_number_at(latest(shown_ms, at_ms + zone.offset_ms)));
 }
 
-/* So many minutes after the day's midnight. */
+/* When the school's clocks first reach so many minutes after the day's midnight. So a new zone
+ * never moves a limit that has passed. */
 static int64_t moment(
     struct facts *facts, int64_t day_number, uint32_t minutes, int64_t judged_at_ms)
 {
-    int64_t local_ms = day_number * MS_IN_DAY + (int64_t)minutes * MS_IN_MINUTE;
-    return local_ms - (int64_t)deadlines_offset_minutes(facts, judged_at_ms) * MS_IN_MINUTE;
+    const int64_t local_ms = day_number * MS_IN_DAY + (int64_t)minutes * MS_IN_MINUTE;
+    if (facts->until_level_11) {
+        return local_ms - zone_at(facts, judged_at_ms).offset_ms;
+    }
+    int64_t from_ms = local_ms - ZONES_APART_MS;
+    struct zone zone = zone_at(facts, from_ms);
+    while (local_ms - zone.offset_ms > zone.until_ms) {
+        from_ms = zone.until_ms;
+        zone = zone_at(facts, from_ms);
+    }
+    return latest(from_ms, local_ms - zone.offset_ms);
 }
 
 /* ---- the school's policy ---- */
@@ -227,11 +263,6 @@ static struct limits limits_of(struct facts *facts, const struct deadline_questi
         limits.on_time_ms = limits.late_ms;
     }
     return limits;
-}
-
-static int64_t latest(int64_t a, int64_t b)
-{
-    return a > b ? a : b;
 }
 
 /* Nobody is late before 12:00 of the day after he could write at all. */

@@ -1,5 +1,6 @@
 /* When an entry is late: each limit is tested a millisecond before it and at it, in the school's
  * own time. */
+#include "base/civil_day.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
@@ -141,6 +142,52 @@ static void an_offset_holds_from_its_first_millisecond(void **state)
     assert_int_equal(end_at(f, WEDNESDAY, AT(11, 0) - 1), IN_TIME(ON_TIME));
     add_homework(f, TUESDAY);
     assert_int_equal(end_at(f, WEDNESDAY, AT(11, 0)), IN_TIME(LATE));
+}
+
+/* It begins so long after the beginning of WEDNESDAY, by the first zone. */
+static enum rule set_zone(struct rules_fixture *f, int64_t after_ms, int32_t hours)
+{
+    struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), TUESDAY);
+    Zhurnal__V1__UtcOffsetSet *set = DRAFT_ADD(draft, utc_offset_set, UTC_OFFSET_SET);
+    set->from_ms = civil_day_number(WEDNESDAY) * AT(24, 0) - AT(3, 0) + after_ms;
+    set->minutes = hours * 60;
+    return rules_end(f);
+}
+
+/* An hour after the limit, the clocks go back from 13:00 to 22:00 of the day before. */
+static void miss_limit_and_move_west(struct rules_fixture *f, bool reopens)
+{
+    rules_hold_lesson(f, LESSON, TUESDAY, 1);
+    add_homework(f, TUESDAY);
+    assert_int_equal(end_at(f, WEDNESDAY, AT(12, 30)), IN_TIME(LATE));
+    const int64_t due_at_ms = f->verdict.events[0].due_at_ms;
+    assert_int_equal(set_zone(f, AT(13, 0), -12), 0);
+    add_homework(f, TUESDAY);
+    assert_int_equal(end_at(f, WEDNESDAY, AT(13, 1)), reopens ? IN_TIME(ON_TIME) : IN_TIME(LATE));
+    assert_int_equal(f->verdict.events[0].due_at_ms, due_at_ms + (reopens ? AT(15, 0) : 0));
+    struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), TUESDAY);
+    Zhurnal__V1__PolicyAdopted *policy = DRAFT_ADD(draft, policy_adopted, POLICY_ADOPTED);
+    policy->next_day_minutes = 24 * 60;
+    assert_int_equal(rules_end(f), reopens ? 0 : RULE_IN_PAST);
+}
+
+static void a_new_zone_reopens_neither_a_limit_nor_a_day(void **state)
+{
+    miss_limit_and_move_west(*state, false);
+}
+
+static void until_level_11_a_new_zone_reopens_both(void **state)
+{
+    rules_raise_level(*state, 11);
+    miss_limit_and_move_west(*state, true);
+}
+
+static void a_day_has_few_changes_of_zone(void **state)
+{
+    for (int i = 0; i <= 20; i++) {
+        assert_int_equal(set_zone(*state, AT(12, i), 4), i < 20 ? 0 : RULE_ROW_FULL);
+    }
+    assert_int_equal(set_zone(*state, AT(36, 0), 4), 0);
 }
 
 /* ---- written works ---- */
@@ -506,6 +553,10 @@ int main(void)
         TEST(a_roll_call_is_due_on_the_lessons_day),
         TEST(the_schools_own_offset_moves_its_noon),
         TEST(an_offset_holds_from_its_first_millisecond),
+        TEST(a_new_zone_reopens_neither_a_limit_nor_a_day),
+        cmocka_unit_test_setup_teardown(
+            until_level_11_a_new_zone_reopens_both, rules_set_up_at_level_4, rules_tear_down),
+        TEST(a_day_has_few_changes_of_zone),
         TEST(a_written_works_marks_are_due_when_it_is_checked),
         TEST(a_work_is_set_and_checked_once),
         TEST(until_a_work_is_checked_its_marks_are_on_time),
