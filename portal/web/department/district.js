@@ -1,7 +1,7 @@
 // «Школы»: one table of all schools. The address may name the section and the day: #/district/results/20270210.
 import {BACKGROUND, file, send} from '../lib/api.js';
 import {dayInput, dayOf, dayText, today, when} from '../lib/dates.js';
-import {me, school} from '../lib/me.js';
+import {me, nameUntil, school} from '../lib/me.js';
 import {save} from '../lib/table.js';
 import {button, dayField, fill, h, join, many, tabs} from '../lib/ui.js';
 import {illnessChart, illnessFigures} from './illness.js';
@@ -52,6 +52,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 		failure = h('p.bad', {role: 'alert'}),
 		choice = h('div.sections'),
 		box = h('div'),
+		heading = h('h1', school.name, ' ', about),
 		field = dayField(day || today(), () => chooseDay()),
 		book = button('Скачать Excel', saveBook),
 		request = () => ({actor: {role: me.role}, day});
@@ -83,6 +84,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 			buttons = () => [...root.querySelectorAll('button')],
 			focused = buttons().findIndex(b => b === document.activeElement),
 			left = box.querySelector('.scroll')?.scrollLeft;
+		fill(heading, nameUntil(totals.day), ' ', about);
 		fill(about, `${many(rows.length, 'школа', 'школы', 'школ')}, ${dayText(totals.day)} ${Math.floor(totals.day / 10000)}`);
 		fill(state, stateOf(totals));
 		fill(choice, tabs('Раздел таблицы', sections.map(s => [s.title, s === section, () => chooseSection(s.name)])));
@@ -141,7 +143,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 	}
 
 	const tools = h('div.end', h('label.line', 'День', field.el), book, button('Печать', () => print()));
-	root.append(h('div.desk.district', h('div.title', h('h1', school.name, ' ', about), state, tools), choice, failure, box));
+	root.append(h('div.desk.district', h('div.title', heading, state, tools), choice, failure, box));
 	await load();
 	return () => {
 		turn++;

@@ -1,7 +1,7 @@
 // The report of results as a form for A4. Only the printer sees it, and it has the numbers of the screen.
 import {h, heads, initials, join} from '../lib/ui.js';
 import {dayInput, today} from '../lib/dates.js';
-import {me, periodText, school} from '../lib/me.js';
+import {me, nameUntil, periodText, school} from '../lib/me.js';
 import {FIGURES, FORMULAS, before, completeness, hasBefore, isPreliminary, valueOf} from './figures.js';
 import {decimal} from './parts.js';
 import {failingOf, markOf, namesOf, threesOf} from './results_pupils.js';
@@ -63,11 +63,11 @@ function pupils(rows) {
 /** @type {(post: string, role: string) => HTMLElement} */
 const signature = (post, role) => h('p.sign', h('span', post), h('i'), h('span', me.role === role ? me.short : ''));
 
-/** @type {(report: {period: object, view: View, rows: Row[], total: Row, named: Row[]}) => HTMLElement} */
+/** @type {(report: {period: {lastDay: number}, view: View, rows: Row[], total: Row, named: Row[]}) => HTMLElement} */
 export default ({period, view, rows, total, named}) =>
 	h(
 		'article.form',
-		h('p', school.name),
+		h('p', nameUntil(period.lastDay)),
 		h('h1', `Отчёт об успеваемости ${view.title.toLowerCase()}`, isPreliminary(total) && ' (предварительно)'),
 		h(
 			'p',

@@ -2,7 +2,7 @@
 // Later releases must read these columns.
 import {call} from '../lib/api.js';
 import {dayInput, parseDay} from '../lib/dates.js';
-import {school, subjectOf} from '../lib/me.js';
+import {nameUntil, school, subjectOf} from '../lib/me.js';
 import {markOf, markText} from '../lib/marks.js';
 import {csv} from '../lib/table.js';
 import {YEAR, periodName} from './terms.js';
@@ -21,8 +21,9 @@ export const WHOLE_YEAR = periodName({periodKind: YEAR});
 
 /** @type {(pupil: string, year?: string) => Promise<void>} Without a year it is the pupil's last one. */
 export async function saveMarks(pupil, year) {
-	/** @type {{name: string, grade: number, periods?: any[], subjects?: {name: string, results?: any[], marks?: any[]}[], earlier?: any[]}} */
+	/** @type {{name: string, grade: number, year: string, leftDay?: number, periods?: any[], subjects?: {name: string, results?: any[], marks?: any[]}[], earlier?: any[]}} */
 	const card = await call('GetReportCard', {pupil, year, forNextSchool: true}),
+		schoolName = nameUntil(card.leftDay || school.years.find(y => y.year === card.year)?.lastDay),
 		rows = [];
 	for (const {name, results = [], marks = []} of card.subjects || [])
 		for (const {period} of card.periods || []) {
@@ -43,7 +44,7 @@ export async function saveMarks(pupil, year) {
 			]);
 	csv(
 		TITLES.map((title, key) => ({title, key})),
-		rows.map(row => [card.name, school.name, ...row]),
+		rows.map(row => [card.name, schoolName, ...row]),
 		`Отметки, ${card.name}.csv`
 	);
 }

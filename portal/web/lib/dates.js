@@ -8,18 +8,21 @@ export const WD = WEEK.map(w => w.short);
 export const WEEKDAY = WEEK.map(w => w.name);
 
 let skew = 0,
-	offset = 180;
+	zones = [{fromMs: -Infinity, minutes: 180}];
 export const setServerTime = ms => {
 	skew = ms - Date.now();
 };
-export const setOffset = minutes => {
-	offset = minutes;
+// changes: each UtcOffsetSet, in the order of the log. Of those for one moment, the last holds.
+export const setZones = (first, changes) => {
+	const all = new Map([[-Infinity, first], ...changes.map(c => [+(c.fromMs || 0), c.minutes || 0])]);
+	zones = [...all].map(([fromMs, minutes]) => ({fromMs, minutes})).sort((a, b) => a.fromMs - b.fromMs);
 };
+export const offsetAt = ms => (zones.findLast(z => z.fromMs <= ms) || zones[0]).minutes;
 export const now = () => Date.now() + skew;
 
 const toDate = day => new Date(Date.UTC(Math.floor(day / 10000), (Math.floor(day / 100) % 100) - 1, day % 100));
 const toDay = date => date.getUTCFullYear() * 10000 + (date.getUTCMonth() + 1) * 100 + date.getUTCDate();
-const local = ms => new Date(ms + offset * 60000);
+const local = ms => new Date(ms + offsetAt(ms) * 60000);
 
 export const dayOf = ms => toDay(local(ms));
 export const today = () => dayOf(now());
@@ -28,8 +31,10 @@ export const daysBetween = (a, b) => Math.round((toDate(b) - toDate(a)) / 864e5)
 export const weekday = day => toDate(day).getUTCDay();
 export const month = day => (Math.floor(day / 100) % 100) - 1;
 export const monday = day => addDays(day, -((weekday(day) + 6) % 7));
-// The moment when a minute of a day begins, for example its end: minute 1440.
-export const moment = (day, minute) => +toDate(day) + (minute - offset) * 60000;
+export const midnightIn = (day, offset) => +toDate(day) - offset * 60000;
+// When the school's clocks first reach a minute of a day, for example its end: minute 1440.
+export const moment = (day, minute) =>
+	zones.map(z => Math.max(z.fromMs, midnightIn(day, z.minutes) + minute * 60000)).find((ms, i) => !(ms > zones[i + 1]?.fromMs));
 
 const monthIn = day => MONTH_IN_DATE[month(day) + 1];
 export const dayText = day => `${day % 100}${NB}${monthIn(day)?.name}`;

@@ -3,7 +3,7 @@ import * as api from './api.js';
 import * as device from './device.js';
 import * as store from './store.js';
 import * as vault from './vault.js';
-import {addDays, dayText, setOffset, today} from './dates.js';
+import {addDays, dayText, setZones, today} from './dates.js';
 import {noteSchool} from './place.js';
 import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
@@ -166,11 +166,13 @@ export async function classesAhead() {
 		firstDay: year.firstDay
 	}));
 }
+// As proto/words/school_history.h: the name on a day, and that of a document which ends with a day.
+export const nameOn = (day, of = school.of) => (of('schoolRenamed').findLast(r => r.day <= day) || of('schoolRegistered')[0])?.name || '';
+export const nameUntil = lastDay => nameOn(lastDay && lastDay < today() ? lastDay : today());
 function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = {}, department = false}) {
 	const of = kind => facts.filter(f => f.event[kind]).map(f => ({...f.event[kind], day: f.event.day, ref: f.ref}));
-	const offsets = of('utcOffsetSet'),
-		registered = of('schoolRegistered')[0] || {};
-	setOffset(offsets.length ? offsets.at(-1).minutes : (registered.utcOffsetMinutes ?? 180));
+	const [registered = {utcOffsetMinutes: 180}] = of('schoolRegistered');
+	setZones(registered.utcOffsetMinutes || 0, of('utcOffsetSet'));
 	const years = of('schoolYearOpened').sort((a, b) => a.firstDay - b.firstDay),
 		year = years.find(y => y.year === id) || presentYear(years);
 	return {
@@ -179,7 +181,7 @@ function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = 
 		keptFrom: keptFromDay,
 		protection,
 		isDepartment: department,
-		name: registered.name || '',
+		name: nameOn(today(), of),
 		of,
 		policies,
 		classes: classList(of('classFormed').filter(c => !year || c.year === year.year)),

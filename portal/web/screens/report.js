@@ -2,7 +2,7 @@
 import {chooser, column, dayField, fill, go, h, many, select} from '../lib/ui.js';
 import {addDays, dayInput} from '../lib/dates.js';
 import {reportBook, runReport, send} from '../lib/api.js';
-import {classes, me, periodAt, periodText, school, shownDay, teachers} from '../lib/me.js';
+import {classes, me, nameUntil, periodAt, periodText, school, shownDay, teachers} from '../lib/me.js';
 import {csv, save, table} from '../lib/table.js';
 
 const NAMES = {from: 'с', to: 'по', day: 'на', class: 'класс', period: 'период', person: 'кто'};
@@ -86,7 +86,9 @@ export default async function report(root, name, ...days) {
 		});
 		shown = [columns, rows];
 		book.hidden = download.hidden = paper.hidden = !rows.length;
-		fill(caption, `${school.name}. `, h('b', now.title), fields, f => ` ${NAMES[f.name] || f.name} ${f.text()}`);
+		const {to, day, period} = asked(),
+			lastDay = to || day || school.periods.find(p => p.period === period)?.lastDay || shownDay();
+		fill(caption, `${nameUntil(lastDay)}. `, h('b', now.title), fields, f => ` ${NAMES[f.name] || f.name} ${f.text()}`);
 		fill(note, rows.length ? many(rows.length, 'строка', 'строки', 'строк') : '');
 		fill(box, rows.length ? table(columns, rows, now.title) : h('p', 'Таких записей нет.'));
 	}

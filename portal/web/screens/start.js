@@ -8,6 +8,7 @@ import {form as makeForm} from '../lib/form.js';
 import {isTurning} from '../lib/years.js';
 import calendarSteps from '../setup/calendar.js';
 import classSteps from '../setup/classes.js';
+import nameAndZoneSteps from '../setup/name_and_zone.js';
 import periodSteps from '../setup/periods.js';
 import {lackOf, loadLink} from '../setup/step.js';
 import teachingSteps from '../setup/teaching.js';
@@ -15,7 +16,7 @@ import {bells, hasBells} from '../setup/bells.js';
 
 // The keys of the steps.
 const ORDER =
-	'year periods kept days working exams secretary subjects classes teachers pupils bells timetable groups parents codes lesson limits cards'.split(' ');
+	'year periods kept days working exams secretary subjects classes teachers pupils bells timetable groups parents codes lesson limits cards name zone'.split(' ');
 // The school's own limits: of PolicyAdopted, in words, and in what unit.
 const LIMITS = [
 	['dayEndMinutes', 'Отметки и пропуски: до какого часа в день урока', 60],
@@ -36,6 +37,7 @@ export default async function start(root, asked) {
 	if (!addressYear() && !asked && school.year?.lastDay < today() && newest.firstDay > today())
 		return redirect(inYear(newest.year, '#/start'));
 	const list = h('ol.steps'),
+		heading = h('span', school.name || 'Новая школа'),
 		lead = h('p'),
 		// Only the checklist of the summer asks for this form.
 		toChecklist = asked === 'year';
@@ -80,7 +82,7 @@ export default async function start(root, asked) {
 			sum = key => there.reduce((n, c) => n + +c[key], 0),
 			inside = teachers.filter(p => p.hasPassword && staff.has(p.person)).length,
 			setup = {before, there, draw, toChecklist},
-			parts = await Promise.all([periodSteps, calendarSteps, classSteps, teachingSteps].map(part => part(setup)));
+			parts = await Promise.all([periodSteps, calendarSteps, classSteps, teachingSteps, nameAndZoneSteps].map(part => part(setup)));
 		const own = [
 			{key: 'secretary', title: 'Кто записывает людей', done: secretary && 'Есть секретарь', form: secretaryForm},
 			{
@@ -153,6 +155,7 @@ export default async function start(root, asked) {
 				list.toggleAttribute('inert', false);
 			}),
 			next = all.findIndex(step => !step.done);
+		if (school.name) fill(heading, school.name);
 		const lacking = all.filter(step => step.lack).map(({title}) => title.toLowerCase());
 		fill(
 			lead,
@@ -222,7 +225,7 @@ export default async function start(root, asked) {
 	}
 
 	const leaving = me.role === 'ROLE_HEAD' && h('p.then', h('a', {href: '#/export'}, 'Выгрузить школу'));
-	column(root, school.name || 'Новая школа', lead, list, leaving);
+	column(root, heading, lead, list, leaving);
 	if (toChecklist || isTurning()) root.lastChild.prepend(h('a', {href: '#/year'}, '‹ Все шаги'));
 	await draw();
 }
