@@ -1,5 +1,5 @@
 /* zhurnalctl school: brings a school into the journal and into the portals, or gives it a new head.
- * It also reads the command line of school list, close and reopen. */
+ * It also reads the command line of school list, change, close and reopen. */
 #include "cli/setup/school.h"
 
 #include "cli/common/json_out.h"
@@ -24,7 +24,7 @@ enum { ANSWERS_MAX = 64, LOGINS_MAX = 100 };
 static const char USUAL_LOGIN[] = "director";
 
 static struct adding {
-    const char *name, *zone, *head, *login, *portal_key, *day, *why;
+    const char *name, *zone, *head, *login, *portal_key, *day, *from, *why;
     char numbered_login[SCHOOL_TEXT_SIZE];
     bool new_code, new_card;
     struct import_request import; /* .path NULL: there is no file. */
@@ -79,22 +79,30 @@ static bool read_head(void)
     return true;
 }
 
-static bool read_facts(void)
+static bool read_name_and_zone(void)
 {
-    char login[SCHOOL_TEXT_SIZE];
     if (adding.name != NULL &&
         (take_words(adding.name, SIZE_MAX, adding.facts.name) == NULL ||
             adding.facts.name[0] == '\0')) {
         say("--name is the name of the school in UTF-8, of at most %d bytes", SCHOOL_TEXT_SIZE - 2);
         return false;
     }
+    if (adding.zone != NULL && !time_zone_parse(adding.zone, &adding.facts.utc_offset_minutes)) {
+        say("--zone is a time zone such as +03:00, MSK+2 or Europe/Moscow, not '%s'", adding.zone);
+        return false;
+    }
+    return true;
+}
+
+static bool read_facts(void)
+{
+    char login[SCHOOL_TEXT_SIZE];
+    if (!read_name_and_zone()) {
+        return false;
+    }
     if (take_words(adding.login, SIZE_MAX, login) == NULL || login[0] == '\0' ||
         strlen(adding.login) > KEYS_SECRET_MAX) {
         say("--login is what the head types to sign in, such as director");
-        return false;
-    }
-    if (adding.zone != NULL && !time_zone_parse(adding.zone, &adding.facts.utc_offset_minutes)) {
-        say("--zone is a time zone such as +03:00, MSK+2 or Europe/Moscow, not '%s'", adding.zone);
         return false;
     }
     adding.facts.has_zone = adding.zone != NULL;
@@ -553,15 +561,51 @@ static bool read_closing(struct school_closing *wish, char reason[SCHOOL_TEXT_SI
     return true;
 }
 
+static bool has_options_of_add(void)
+{
+    return adding.head != NULL || adding.login != USUAL_LOGIN || adding.new_code ||
+        adding.new_card || adding.portal_key != NULL || adding.import.answer_count > 0;
+}
+
+/* The caller leaves the district in every case. */
+static int reach_cluster(const struct context *context)
+{
+    int code = district_enter(&adding.district, context, false);
+    code = code == EXIT_OK ? district_complete(&adding.district) : code;
+    return code == EXIT_OK ? district_connect(&adding.district) : code;
+}
+
+static int run_change(const struct context *context, int argc)
+{
+    struct school_changing wish = {.school = adding.import.school, .has_zone = adding.zone != NULL};
+    if (argc > 1 || wish.school == 0 || (adding.name == NULL && adding.zone == NULL) ||
+        has_options_of_add() || adding.day != NULL || adding.why != NULL) {
+        say("use it like this: school change --school ID [--name NAME] [--zone ZONE] [--from DAY], "
+            "with --name, --zone or both");
+        return EXIT_WRONG_USE;
+    }
+    if (adding.from != NULL && !moment_parse_day(adding.from, &wish.from_day)) {
+        say("--from is the first day of the change, such as 2027-09-01, not '%s'", adding.from);
+        return EXIT_WRONG_USE;
+    }
+    if (!read_name_and_zone()) {
+        return EXIT_WRONG_USE;
+    }
+    wish.name = adding.name != NULL ? adding.facts.name : NULL;
+    wish.utc_offset_minutes = adding.facts.utc_offset_minutes;
+    int code = reach_cluster(context);
+    code = code == EXIT_OK ? school_change(&adding.district, &wish) : code;
+    district_leave(&adding.district);
+    return code;
+}
+
 /* list, close and reopen. */
 static int run_for_listed(const struct context *context, int argc, const char *verb)
 {
     const bool lists = strcmp(verb, "list") == 0, closes = strcmp(verb, "close") == 0;
     struct school_closing wish = {.school = adding.import.school};
     char reason[SCHOOL_TEXT_SIZE];
-    if (argc > 1 || adding.name != NULL || adding.zone != NULL || adding.head != NULL ||
-        adding.login != USUAL_LOGIN || adding.new_code || adding.new_card ||
-        adding.portal_key != NULL || adding.import.answer_count > 0 ||
+    if (argc > 1 || adding.name != NULL || adding.zone != NULL || has_options_of_add() ||
         lists != (wish.school == 0) || closes != (adding.why != NULL) ||
         (!closes && adding.day != NULL)) {
         say("use it like this: school %s%s%s", verb, lists ? "" : " --school ID",
@@ -572,9 +616,7 @@ static int run_for_listed(const struct context *context, int argc, const char *v
         return EXIT_WRONG_USE;
     }
     struct district_directory *district = &adding.district;
-    int code = district_enter(district, context, false);
-    code = code == EXIT_OK ? district_complete(district) : code;
-    code = code == EXIT_OK ? district_connect(district) : code;
+    int code = reach_cluster(context);
     if (code == EXIT_OK) {
         code = lists ? school_list(district) : school_close(district, &wish);
     }
@@ -586,12 +628,19 @@ static int run(const struct context *context, int argc, char **argv)
 {
     struct import_school filed = {0};
     const char *verb = argc > 0 ? argv[0] : "";
+    if (strcmp(verb, "change") == 0) {
+        return run_change(context, argc);
+    }
+    if (adding.from != NULL) {
+        say("--from belongs to school change");
+        return EXIT_WRONG_USE;
+    }
     if (strcmp(verb, "list") == 0 || strcmp(verb, "close") == 0 || strcmp(verb, "reopen") == 0) {
         return run_for_listed(context, argc, verb);
     }
     if (strcmp(verb, "add") != 0 && strcmp(verb, "head") != 0) {
-        say("use it like this: school add, list, head, close or reopen. See zhurnalctl help "
-            "school");
+        say("use it like this: school add, list, head, change, close or reopen. See "
+            "zhurnalctl help school");
         return EXIT_WRONG_USE;
     }
     if (adding.day != NULL || adding.why != NULL) {
@@ -649,13 +698,14 @@ static const struct option_row options[] = {
     {"portal-key", .text = &adding.portal_key},
     {"answer", .take = take_answer},
     {"day", .text = &adding.day},
+    {"from", .text = &adding.from},
     {"why", .text = &adding.why},
     {0},
 };
 
 const struct command school_command = {
     .name = "school",
-    .summary = "adds, lists or closes schools, or gives one a new head",
+    .summary = "adds, lists, renames or closes schools, or changes a head",
     .help = "zhurnalctl school add FILE --tls DIR\n"
             "zhurnalctl school add [FILE] --tls DIR --name NAME --zone ZONE --head NAME\n"
             "    Registers the school and its head, imports FILE as zhurnalctl import does,\n"
@@ -670,6 +720,10 @@ const struct command school_command = {
             "    Prints a new code for today's head, who has forgotten the password.\n"
             "zhurnalctl school list --tls DIR\n"
             "    Lists the schools, with their addresses, heads and days of closing.\n"
+            "zhurnalctl school change --tls DIR --school ID [--name NAME] [--zone ZONE]\n"
+            "    Renames the school, or corrects its zone, from today or from the day of\n"
+            "    --from on. Printouts of earlier days and all verdicts stay. To correct a\n"
+            "    mistake, repeat it with the right value and the same day.\n"
             "zhurnalctl school close --tls DIR --school ID [--day DAY] --why TEXT\n"
             "    From that day on the portal's public list leaves the school out. It takes\n"
             "    no lessons of later days. Its address works, and nothing is deleted.\n"
@@ -686,6 +740,7 @@ const struct command school_command = {
             "                     one. She needs it where the staff sign in by cards\n"
             "  --portal-key FILE  the portal.key of a school that has its own portal\n"
             "  --answer KEY=VALUE answers a question of the import\n"
+            "  --from DAY         the first day of a change, such as 2027-09-01 (today)\n"
             "  --day DAY          the last day of lessons, such as 2027-06-30 (today)\n"
             "  --why TEXT         the reason. It stays in the journal, so name no person\n",
     .options = options,

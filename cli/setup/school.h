@@ -84,6 +84,11 @@ int school_login_holder(
 
 enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
 
+/* Refuses below that feature level. `what` completes "a school can". */
+int school_need_level(const struct district_directory *district, uint32_t needed, const char *what);
+/* As school_list_all(), and *listed points into the answer. It refuses an unknown school. */
+int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
+    const Zhurnal__V1__ListedSchool **listed);
 /* Calls ListSchools at the leader. The caller has the answer only with EXIT_OK. */
 int school_list_all(struct district_directory *district, struct rpc_answer *answer);
 /* The same for ListPersons, with today's heads and acting heads. The answer may be GRPC_NOT_FOUND.
@@ -104,6 +109,19 @@ int school_list(struct district_directory *district);
  * Refuses a name or a zone that this school does not have. */
 int school_choose(struct district_directory *district, const struct school_facts *facts,
     uint64_t *id, bool *is_registered);
+
+/* ---- school_change.c ---- */
+
+struct school_changing {
+    uint64_t school;
+    uint32_t from_day; /* 0: today. */
+    const char *name;  /* NULL: it stays. */
+    bool has_zone;
+    int32_t utc_offset_minutes;
+};
+
+/* Records one entry, or none if all that holds already. */
+int school_change(struct district_directory *district, const struct school_changing *wish);
 
 /* ---- school_close.c ---- */
 

@@ -75,28 +75,14 @@ static int settle(const struct district_directory *district, const struct school
 
 int school_close(struct district_directory *district, const struct school_closing *wish)
 {
-    const uint32_t level = leader_group(&district->cluster)->level;
-    if (wish->reason != NULL && level < LEVEL_OF_CLOSING) {
-        say("a school can be closed from feature level %d on, and the cluster has level %" PRIu32
-            ". Upgrade all nodes, and run zhurnalctl level raise",
-            LEVEL_OF_CLOSING, level);
-        return EXIT_REFUSED;
-    }
+    const Zhurnal__V1__ListedSchool *listed;
     struct rpc_answer answer;
-    int code = school_list_all(district, &answer);
-    if (code != EXIT_OK) {
-        return code;
+    int code =
+        wish->reason != NULL ? school_need_level(district, LEVEL_OF_CLOSING, "be closed") : EXIT_OK;
+    code = code == EXIT_OK ? school_list_one(district, wish->school, &answer, &listed) : code;
+    if (code == EXIT_OK) {
+        code = settle(district, wish, listed);
+        rpc_answer_deinit(&answer);
     }
-    const Zhurnal__V1__ListSchoolsResponse *all = (const void *)answer.message;
-    const Zhurnal__V1__ListedSchool *listed = NULL;
-    for (size_t i = 0; i < all->n_schools; i++) {
-        listed = all->schools[i]->school == wish->school ? all->schools[i] : listed;
-    }
-    if (listed == NULL) {
-        say("there is no school %" PRIu64 ": zhurnalctl school list shows the numbers",
-            wish->school);
-    }
-    code = listed != NULL ? settle(district, wish, listed) : EXIT_REFUSED;
-    rpc_answer_deinit(&answer);
     return code;
 }

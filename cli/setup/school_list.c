@@ -8,6 +8,37 @@
 #include <stdio.h>
 #include <string.h>
 
+int school_need_level(const struct district_directory *district, uint32_t needed, const char *what)
+{
+    const uint32_t level = leader_group(&district->cluster)->level;
+    if (level < needed) {
+        say("a school can %s from feature level %" PRIu32 " on, and the cluster has level %" PRIu32
+            ". Upgrade all nodes, and run zhurnalctl level raise",
+            what, needed, level);
+        return EXIT_REFUSED;
+    }
+    return EXIT_OK;
+}
+
+int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
+    const Zhurnal__V1__ListedSchool **listed)
+{
+    int code = school_list_all(district, answer);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    const Zhurnal__V1__ListSchoolsResponse *all = (const void *)answer->message;
+    for (size_t i = 0; i < all->n_schools; i++) {
+        if (all->schools[i]->school == school) {
+            *listed = all->schools[i];
+            return EXIT_OK;
+        }
+    }
+    rpc_answer_deinit(answer);
+    say("there is no school %" PRIu64 ": zhurnalctl school list shows the numbers", school);
+    return EXIT_REFUSED;
+}
+
 int school_list_all(struct district_directory *district, struct rpc_answer *answer)
 {
     struct leader_search *cluster = &district->cluster;
