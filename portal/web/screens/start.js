@@ -37,7 +37,6 @@ export default async function start(root, asked) {
 	if (!addressYear() && !asked && school.year?.lastDay < today() && newest.firstDay > today())
 		return redirect(inYear(newest.year, '#/start'));
 	const list = h('ol.steps'),
-		heading = h('span', school.name || 'Новая школа'),
 		lead = h('p'),
 		// Only the checklist of the summer asks for this form.
 		toChecklist = asked === 'year';
@@ -155,7 +154,7 @@ export default async function start(root, asked) {
 				list.toggleAttribute('inert', false);
 			}),
 			next = all.findIndex(step => !step.done);
-		if (school.name) fill(heading, school.name);
+		if (school.name) fill(list.parentNode.querySelector('h1'), school.name);
 		const lacking = all.filter(step => step.lack).map(({title}) => title.toLowerCase());
 		fill(
 			lead,
@@ -225,7 +224,7 @@ export default async function start(root, asked) {
 	}
 
 	const leaving = me.role === 'ROLE_HEAD' && h('p.then', h('a', {href: '#/export'}, 'Выгрузить школу'));
-	column(root, heading, lead, list, leaving);
+	column(root, school.name || 'Новая школа', lead, list, leaving);
 	if (toChecklist || isTurning()) root.lastChild.prepend(h('a', {href: '#/year'}, '‹ Все шаги'));
 	await draw();
 }

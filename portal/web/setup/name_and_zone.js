@@ -40,7 +40,7 @@ function nameForm(then) {
 	return stepForm({
 		fields: {'Новое название': words(NAME_BYTES_MAX, {value: school.name}), 'С какого дня': dayField(today())},
 		kids: [
-			h('p', 'Распечатки за прежние дни сохранят прежнее название. Чтобы исправить опечатку, запишите название ещё раз с того же дня.'),
+			h('p.then', 'Распечатки за прежние дни сохранят прежнее название. Чтобы исправить опечатку, запишите название ещё раз с того же дня.'),
 			days.length > 0 && h('p.dim', `Записано: сначала – ${nameOn(0)}; ${join(days.map(nameFrom), '; ')}. Новая запись заменит все названия с выбранного дня.`)
 		],
 		build,
@@ -66,7 +66,7 @@ function zoneForm(then) {
 		zones = [...new Set([...CITIES.keys(), present])].map(minutes => [minutes, zoneText(minutes)]);
 	return stepForm({
 		fields: {'Часовой пояс': select(zones, {}, present), 'С какого дня': dayField(today())},
-		kids: h('p', 'По этому поясу считаются сроки записей. Прежние записи не изменятся, а пропущенный срок останется пропущенным.'),
+		kids: h('p.then', 'По этому поясу считаются сроки записей. Прежние записи не изменятся, а пропущенный срок останется пропущенным.'),
 		build,
 		then
 	});
