@@ -201,7 +201,7 @@ static int take_older_key(void)
     int code = district_vault_key(district, id, known);
     if (code == EXIT_OK && memcmp(given, known, sizeof known) != 0) {
         say("school %" PRIu64 " was added with another key than %s, or this copy of the directory "
-                              "is older than its file %s",
+            "is older than its file %s",
             id, adding.portal_key, district_older_key(id, name));
         return EXIT_REFUSED;
     }

@@ -86,6 +86,8 @@ enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
 
 /* Refuses below that feature level. `what` completes "a school can". */
 int school_need_level(const struct district_directory *district, uint32_t needed, const char *what);
+/* Calls GetSchool as the auditor. The caller has the answer only with EXIT_OK. */
+int school_get(const struct district_directory *district, uint64_t id, struct rpc_answer *answer);
 /* As school_list_all(), and *listed points into the answer. It refuses an unknown school. */
 int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
     const Zhurnal__V1__ListedSchool **listed);

@@ -205,7 +205,6 @@ static int settle(const struct district_directory *district, struct change *c)
 
 int school_change(struct district_directory *district, const struct school_changing *wish)
 {
-    Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
     const Zhurnal__V1__ListedSchool *listed;
     struct rpc_answer answer;
     int code = school_need_level(district, LEVEL_OF_CHANGES, "change its name or zone");
@@ -218,9 +217,7 @@ int school_change(struct district_directory *district, const struct school_chang
         .from_day = wish->from_day != 0 ? wish->from_day : listed->today,
         .now_ms = leader_group(&district->cluster)->clock_ms};
     rpc_answer_deinit(&answer);
-    request.school = wish->school;
-    request.min_index = leader_group(&district->cluster)->committed_index;
-    code = school_call(district, "auditor", &request.base, GRPC_OK, &answer);
+    code = school_get(district, wish->school, &answer);
     if (code == EXIT_OK) {
         change.history = school_history_of((const void *)answer.message);
         code = settle(district, &change);

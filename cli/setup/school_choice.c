@@ -32,22 +32,13 @@ static uint64_t number_in(const char *name)
     return strspn(digits, "0123456789") <= DIGITS_MAX ? strtoull(digits, NULL, DECIMAL) : 0;
 }
 
-static int get_school(
-    const struct district_directory *district, uint64_t id, struct rpc_answer *answer)
-{
-    Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
-    request.school = id;
-    request.min_index = leader_group(&district->cluster)->committed_index;
-    return school_call(district, "auditor", &request.base, GRPC_OK, answer);
-}
-
 /* ---- the same school under another name ---- */
 
 static int bears_name(
     const struct district_directory *district, uint64_t id, const char *name, bool *does)
 {
     struct rpc_answer answer;
-    int code = get_school(district, id, &answer);
+    int code = school_get(district, id, &answer);
     if (code != EXIT_OK) {
         return code;
     }
@@ -103,7 +94,7 @@ static int compare(const struct district_directory *district,
     if (!facts->has_zone) {
         return EXIT_OK;
     }
-    int code = get_school(district, id, &answer);
+    int code = school_get(district, id, &answer);
     if (code != EXIT_OK) {
         return code;
     }
@@ -112,7 +103,7 @@ static int compare(const struct district_directory *district,
     rpc_answer_deinit(&answer);
     if (minutes != facts->utc_offset_minutes) {
         say("school %" PRIu64 " has the zone %c%02d:%02d already, and this command changes none. "
-                              "To correct it: " BY_CHANGE " --zone ZONE",
+            "To correct it: " BY_CHANGE " --zone ZONE",
             id, minutes < 0 ? '-' : '+', abs(minutes) / MINUTES_IN_HOUR,
             abs(minutes) % MINUTES_IN_HOUR, id);
         return EXIT_REFUSED;

@@ -20,6 +20,14 @@ int school_need_level(const struct district_directory *district, uint32_t needed
     return EXIT_OK;
 }
 
+int school_get(const struct district_directory *district, uint64_t id, struct rpc_answer *answer)
+{
+    Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
+    request.school = id;
+    request.min_index = leader_group(&district->cluster)->committed_index;
+    return school_call(district, "auditor", &request.base, GRPC_OK, answer);
+}
+
 int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
     const Zhurnal__V1__ListedSchool **listed)
 {
