@@ -268,6 +268,10 @@ def evasions(node):
             relay.changes["GetPage"] = change
             expect_uncompared(name, compare([relay]), {"a1": [reason]})
     with AuditorRelay(node) as relay:
+        relay.changes["RunReport"] = lambda _, context: context.abort(grpc.StatusCode.INTERNAL, "broken")
+        expect_uncompared("reports that fail", compare([relay]), {"a1": ["refused"]})
+        count.expect("  are asked for only once", relay.asked["RunReport"] == 1, relay.asked)
+    with AuditorRelay(node) as relay:
         relay.changes["GetPage"] = lambda _, context: context.abort(grpc.StatusCode.NOT_FOUND, "no such page")
         code, comparison, _ = compare([relay])
         named = [(each["in"], each["served"], each["rebuilt"]) for each in comparison["differences"]]

@@ -157,6 +157,10 @@ static enum uncompared ask_node(struct asking *a, size_t i)
     if (code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED) {
         return UNCOMPARED_NO_ANSWER;
     }
+    /* The node has filled the school's tables anew in vain, and would do so for each report. */
+    if (code == GRPC_INTERNAL && is_report(&a->question)) {
+        node->off[true] = UNCOMPARED_REFUSED;
+    }
     if (code != GRPC_OK && code != GRPC_NOT_FOUND) {
         return UNCOMPARED_REFUSED;
     }
@@ -318,6 +322,7 @@ static enum uncompared try_node(struct asking *a, size_t i)
         const bool is_failure = reason == UNCOMPARED_NO_ANSWER || reason == UNCOMPARED_REFUSED;
         if (reason == UNCOMPARED_NOTHING || reason == UNCOMPARED_HERE ||
             reason == UNCOMPARED_WITHHELD ||
+            node->off[is_report(&a->question)] != UNCOMPARED_NOTHING ||
             (is_failure && steady_clock_ms() - began_ms >= REPORT_TIMEOUT_MS)) {
             break;
         }
