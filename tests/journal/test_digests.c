@@ -1,5 +1,6 @@
 /* ListNotices: daily digests, changes of the timetable, comments, and what is no news. */
 #include "tests/lib/clock_reset.h"
+#include "journal/reads/overdue_notices.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -310,12 +311,96 @@ static void homework_counts_its_files(void **state)
     assert_int_equal(list_after(f, f->ledger.last - 1, true)->notices[0]->files, 1);
 }
 
+/* ---- what is overdue ---- */
+
+/* The answer must not depend on whether the node has looked before. */
+static bool is_overdue(struct rules_fixture *f, uint64_t *settled, uint32_t day, int64_t ms)
+{
+    struct txn views;
+    struct log_reader log;
+    struct source source;
+    struct arena arena;
+    uint64_t school = 0, anew = 0;
+    go_to(f, day, ms);
+    txn_begin_read(&views, &f->journal.views.env);
+    log_reader_open(&log, &f->ledger.log);
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    const struct journal_reader reader = {
+        .views = &views, .journal = &f->journal, .log = &log, .now_ms = f->ledger.clock_ms};
+    assert_true(journal_next_school(&views, &f->journal, &school));
+    source_init(&source, &reader, school, 0, &arena);
+    const int64_t due_ms = overdue_notices_find(&source, settled);
+    assert_int_equal(overdue_notices_find(&source, &anew), due_ms);
+    arena_reset(&arena);
+    (void)log_reader_close(&log);
+    txn_abort(&views);
+    return due_ms != 0;
+}
+
+static void a_digest_is_overdue_a_day_after_its_hour_until_it_is_taken(void **state)
+{
+    struct rules_fixture *f = *state;
+    uint64_t settled = 0;
+    assert_false(is_overdue(f, &settled, MONDAY, AT(17, 0)));
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_false(is_overdue(f, &settled, TUESDAY, AT(17, 59)));
+    assert_true(is_overdue(f, &settled, TUESDAY, AT(18, 1)));
+    assert_true(is_overdue(f, &settled, 20261220, AT(18, 1)));
+    (void)digest_at(f, 20261220, AT(18, 2));
+    assert_false(is_overdue(f, &settled, 20261225, AT(18, 3)));
+}
+
+static void a_notice_is_overdue_a_day_after_its_entry_until_it_is_taken(void **state)
+{
+    struct rules_fixture *f = *state;
+    uint64_t settled = 0;
+    go_to(f, MONDAY, AT(17, 0));
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    assert_false(is_overdue(f, &settled, TUESDAY, AT(16, 59)));
+    assert_true(is_overdue(f, &settled, TUESDAY, AT(17, 1)));
+    struct school_draft *draft = rules_begin(f, 0, ZHURNAL__V1__ROLE__ROLE_SYSTEM, TUESDAY);
+    Zhurnal__V1__NoticeProgress *progress = DRAFT_ADD(draft, notice_progress, NOTICE_PROGRESS);
+    progress->through_index = f->ledger.last;
+    assert_int_equal(rules_end(f), 0);
+    assert_false(is_overdue(f, &settled, TUESDAY, AT(17, 2)));
+}
+
+static void a_new_subscription_and_holidays_owe_nothing(void **state)
+{
+    struct rules_fixture *f = *state;
+    uint64_t settled = 0;
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    go_to(f, THURSDAY, AT(9, 0));
+    STORY(
+        f, GUARDIAN, THURSDAY, SUBSCRIBE("'topics': [1], 'digest_topics': [1], 'digest_hour': 8"));
+    assert_false(is_overdue(f, &settled, THURSDAY, AT(10, 0)));
+    assert_false(is_overdue(f, &settled, NEXT_MONDAY, AT(10, 0)));
+}
+
+static void another_hour_puts_the_digest_off(void **state)
+{
+    struct rules_fixture *f = *state;
+    uint64_t settled = 0;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 20);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    go_to(f, MONDAY, AT(19, 0));
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    assert_false(is_overdue(f, &settled, WEDNESDAY, AT(17, 59)));
+    assert_true(is_overdue(f, &settled, WEDNESDAY, AT(18, 1)));
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
     const struct CMUnitTest tests[] = {
         TEST(a_digest_is_due_once_at_its_hour_of_the_school),
         TEST(nothing_waits_for_a_time_that_was_taken_back),
+        TEST(a_digest_is_overdue_a_day_after_its_hour_until_it_is_taken),
+        TEST(a_notice_is_overdue_a_day_after_its_entry_until_it_is_taken),
+        TEST(a_new_subscription_and_holidays_owe_nothing),
+        TEST(another_hour_puts_the_digest_off),
         TEST(a_missed_hour_is_made_up_for),
         TEST(a_subscription_without_a_digest_gets_none),
         TEST(a_digest_has_the_last_value),
