@@ -31,6 +31,7 @@ void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved,
         .record = *saved,
         .started_ms = now_ms,
         .seen_ms = now_ms,
+        .try_ms = now_ms,
         .untold_ms = NEVER,
         .good_since_ms = NEVER,
         .new_since_ms = NEVER,
@@ -81,7 +82,7 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
     if (plan->address_order != plan->seen_address_order) { /* Also after each start. */
         plan->seen_address_order = plan->address_order;
         plan->not_before_ms = now_ms + plan->wait_ms;
-        plan->has_failed = false;
+        plan->has_failed = plan->is_failing = false;
         plan->refusals = 0;
     }
     if (now_ms - plan->seen_ms > plan->wait_ms) { /* It was frozen, and all it knows is old. */
@@ -94,6 +95,9 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
     }
     alert_record_mend_ages(&plan->record, &heard->record);
     if (heard->senders > 0) {
+        if (heard->rank < plan->rank) { /* Otherwise two that move up could be due at once. */
+            plan->not_before_ms = later(plan->not_before_ms, now_ms);
+        }
         plan->rank = heard->rank;
         plan->senders = heard->senders;
         const unsigned turn = (unsigned)(plan->record.signs % heard->senders);
@@ -148,7 +152,7 @@ static struct due change_due(const struct alert_plan *plan)
 static struct due next_due(const struct alert_plan *plan, int64_t now_ms)
 {
     if (plan->address_order > plan->record.address_order) {
-        return (struct due){ALERT_FIRST, plan->not_before_ms, plan->rank};
+        return (struct due){ALERT_FIRST, plan->started_ms, plan->rank};
     }
     const struct due change = change_due(plan);
     return now_ms >= change.from_ms
@@ -164,8 +168,12 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
     }
     const struct due due = next_due(plan, now_ms);
     const int64_t from_ms = later(due.from_ms, plan->not_before_ms);
-    if (plan->has_failed) {
-        return now_ms >= later(from_ms, plan->try_ms) ? ALERT_TRY_SERVER : ALERT_NONE;
+    if (plan->has_failed || now_ms < due.from_ms) {
+        /* It also tries a server that has worked, to find a fault before an alert is needed. */
+        const int64_t rest_ms = plan->has_failed ? 0 : ALERT_TRY_WAITS * plan->wait_ms;
+        plan->is_failing = plan->is_failing && plan->has_failed;
+        return plan->has_new_server || now_ms >= plan->try_ms + rest_ms ? ALERT_TRY_SERVER
+                                                                        : ALERT_NONE;
     }
     /* The portals are further apart than their tries of a server that is coming back. */
     if (now_ms < from_ms + due.place * (plan->wait_ms * 3 / 2)) {
@@ -208,11 +216,14 @@ static void note_sent(struct alert_plan *plan, enum alert_step step, int64_t now
 void alert_plan_done(
     struct alert_plan *plan, enum alert_step step, bool is_accepted, int64_t now_ms)
 {
+    const bool had_failed = plan->has_failed;
     plan->has_failed = !is_accepted;
+    plan->is_failing =
+        step == ALERT_TRY_SERVER ? plan->is_failing || (had_failed && !is_accepted) : !is_accepted;
     if (step == ALERT_TRY_SERVER) {
         /* This machine may have been cut off. So it first hears what the others have sent. */
         plan->try_ms = now_ms + plan->wait_ms;
-        plan->not_before_ms = is_accepted ? plan->try_ms : plan->not_before_ms;
+        plan->not_before_ms = is_accepted && had_failed ? plan->try_ms : plan->not_before_ms;
     } else if (is_accepted) {
         plan->refusals = 0;
         note_sent(plan, step, now_ms);

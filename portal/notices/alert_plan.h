@@ -7,8 +7,14 @@
 
 #include "portal/notices/alert_heard.h"
 
-/* In multiples of [alerts] wait. With its default, they are 30 minutes, 6 hours and a week. */
-enum { ALERT_CALM_WAITS = 15, ALERT_QUIET_WAITS = 180, ALERT_SIGN_WAITS = 5040 };
+/* In multiples of [alerts] wait. With its default, they are 30 minutes, 1 and 6 hours, and a week.
+ */
+enum {
+    ALERT_CALM_WAITS = 15,
+    ALERT_TRY_WAITS = 30,
+    ALERT_QUIET_WAITS = 180,
+    ALERT_SIGN_WAITS = 5040
+};
 enum {
     ALERT_RELAPSES_MAX = 6, /* Then OK needs ALERT_QUIET_WAITS without a fault. */
     ALERT_UNTOLD_SIZE = 1000,
@@ -27,10 +33,14 @@ struct alert_plan {
     int64_t wait_ms;
     uint64_t sender;
     uint64_t address_order; /* 0: the portal has no address, or no mail server. */
+    bool has_new_server;    /* No step has used the present settings of the mail server. */
 
     /* The caller may read these. */
     struct alert_record record;
     struct check_result result;
+    /* An e-mail or two tries in a row have failed. It ends when an e-mail is accepted, or when the
+     * server can be reached and none is due. */
+    bool is_failing;
     char
         untold[ALERT_UNTOLD_SIZE]; /* Lines that have lasted for the wait, and were in no e-mail. */
     unsigned sign_place;           /* So many portals should send the sign of life before this. */

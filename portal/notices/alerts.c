@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { FILE_MAX = 1024, OPEN_AGAIN_MS = 10000 };
+enum { FILE_MAX = 1024, OPEN_AGAIN_MS = 10000, FAILURE_SIZE = 200 };
 
 /* The pool has it while step is not ALERT_NONE. */
 struct handing {
@@ -42,7 +42,8 @@ struct alerts {
     char path[CONFIG_TEXT_SIZE + sizeof ".alerts"];
     struct alert_record saved;
     int64_t saved_ms;
-    const char *logged_reason; /* Of the failures since the last e-mail. */
+    const char *logged_reason;  /* Of the failures since the last e-mail. */
+    char failure[FAILURE_SIZE]; /* The last one. */
 
     struct handing handing;
     Zhurnal__V1__AlertReport report;
@@ -119,6 +120,27 @@ static bool can_send(const struct alerts *alerts)
         !orders_revoked(trust_orders(alerts->trust), &alerts->own->identity);
 }
 
+const char *alerts_failure(const struct alerts *alerts)
+{
+    if (alerts->setting == NULL) {
+        return "";
+    }
+    if (alerts->address[0] == '\0') {
+        return "its portal.key does not open the setting admin";
+    }
+    if (!courier_has(alerts->config, COURIER_EMAIL)) {
+        return "it has no mail server";
+    }
+    return alerts->plan.is_failing ? alerts->failure : "";
+}
+
+static bool has_tried_server(const struct alerts *alerts)
+{
+    const struct portal_config *now = alerts->config, *tried = &alerts->handing.config;
+    return strcmp(now->smtp, tried->smtp) == 0 && strcmp(now->sender, tried->sender) == 0 &&
+        strcmp(now->login, tried->login) == 0 && strcmp(now->password, tried->password) == 0;
+}
+
 /* ---- handing over ---- */
 
 /* On the pool. */
@@ -151,6 +173,10 @@ static void on_handed_over(uv_work_t *work, int status)
     const int64_t now_ms = (int64_t)steady_clock_ms();
     (void)status; /* Nobody cancels the work. */
     alert_plan_done(&alerts->plan, handing->step, answer->outcome == COURIER_SENT, now_ms);
+    if (answer->outcome != COURIER_SENT) {
+        (void)snprintf(alerts->failure, sizeof alerts->failure, "%s (answer %u)", answer->reason,
+            answer->code);
+    }
     if (answer->outcome == COURIER_SENT && handing->step != ALERT_TRY_SERVER) {
         save(alerts, now_ms);
         (void)fprintf(
@@ -158,8 +184,8 @@ static void on_handed_over(uv_work_t *work, int status)
         alerts->logged_reason = NULL;
         alerts->has_news = true;
     } else if (answer->outcome != COURIER_SENT && answer->reason != alerts->logged_reason) {
-        (void)fprintf(stderr, "zhurnal-portal: the administrator cannot be told: %s (answer %u)\n",
-            answer->reason, answer->code);
+        (void)fprintf(
+            stderr, "zhurnal-portal: the administrator cannot be told: %s\n", alerts->failure);
         alerts->logged_reason = answer->reason;
     }
     handing->step = ALERT_NONE;
@@ -198,6 +224,7 @@ bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard)
     alerts->has_news = false;
     plan->address_order = address_order;
     plan->wait_ms = alerts->config->alert_wait_ms;
+    plan->has_new_server = !has_tried_server(alerts);
     alert_plan_see(plan, heard, now_ms);
     if (alert_record_is_newer(&plan->record, &alerts->saved)) {
         save(alerts, now_ms);

@@ -4,8 +4,10 @@
 
 #include <stdio.h>
 
-/* A lost portal keeps its rank for a day. If the others moved up while they wait to tell of its
- * loss, two could be due at once. */
+/* A portal reports every ten seconds. One that is lost gives up its rank before the alert about its
+ * loss is due. It counts as a sender for a day. */
+enum { RANK_MS = 60000 };
+
 static bool counts(const struct alert_sender *sender, const struct orders *orders, int64_t now_ms)
 {
     return sender->name[0] != '\0' && now_ms - sender->reported_ms < (int64_t)MS_IN_DAY &&
@@ -66,7 +68,7 @@ void alert_board_exchange(struct alert_board *board, const struct orders *orders
     message->record = alert_record_write(&board->record, now_ms, &answer->record);
     message->senders = alert_board_senders(board, orders, now_ms);
     for (size_t i = 0; i < ALERT_BOARD_SENDERS_MAX; i++) {
-        message->rank +=
+        message->rank += now_ms - board->senders[i].reported_ms <= RANK_MS &&
             counts(&board->senders[i], orders, now_ms) && compare(&board->senders[i], &sender) < 0;
     }
 }

@@ -237,6 +237,31 @@ static void one_lost_machine_gives_one_alert_and_one_ok(void **state)
     }
 }
 
+static void the_loss_of_any_sender_is_told_after_one_wait(void **state)
+{
+    (void)state;
+    for (unsigned lost = 0; lost < MACHINES; lost++) {
+        begin(lost, false);
+        world.at[lost].is_off = true;
+        pass(5 * MINUTE / 2);
+        expect(world.count == 1);
+    }
+}
+
+static void broken_mail_is_known_without_an_alert_until_it_works(void **state)
+{
+    (void)state;
+    begin(0, false);
+    for (unsigned i = 0; i < MACHINES; i++) {
+        world.at[i].has_no_mail = true;
+        pass(HOUR + 5 * MINUTE);
+        expect(world.at[i].plan.is_failing && !world.at[(i + 1) % MACHINES].plan.is_failing);
+        world.at[i].has_no_mail = false;
+        pass(3 * MINUTE);
+        expect(!world.at[i].plan.is_failing && world.count == 0);
+    }
+}
+
 /* When it goes on, its clock has jumped past its turn, and it has not heard of the alert yet. */
 static void a_machine_that_was_frozen_sends_no_old_news(void **state)
 {
@@ -441,6 +466,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_lost_machine_gives_one_alert_and_one_ok),
+        cmocka_unit_test(the_loss_of_any_sender_is_told_after_one_wait),
+        cmocka_unit_test(broken_mail_is_known_without_an_alert_until_it_works),
         cmocka_unit_test(a_machine_that_was_frozen_sends_no_old_news),
         cmocka_unit_test(the_last_machine_tells_of_the_two_others),
         cmocka_unit_test(a_partition_costs_one_alert_for_each_side),
