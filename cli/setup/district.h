@@ -8,9 +8,7 @@
 #include "cli/client/district_orders.h"
 #include "cli/client/leader.h"
 #include "cli/setup/inventory.h"
-
-/* The name in the certificates with which the administrator calls. */
-#define DISTRICT_NAME "district"
+#include "rpc/certs/district_name.h"
 
 /* It is large, so make it static. */
 struct district_directory {
@@ -102,8 +100,6 @@ const char *district_older_key(uint64_t school, char name[DISTRICT_FILE_NAME_SIZ
 int district_vault_key(
     const struct district_directory *district, uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
 
-/* Whether a certificate with this name is one with which a district's directory calls. */
-bool district_is_own_name(const char *name);
 /* Whether `school add` has made a certificate for the school, in this copy of the directory or in
  * another one. Portals for all schools serve exactly these. */
 bool district_has_school(const struct district_directory *district, uint64_t school);

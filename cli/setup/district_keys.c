@@ -145,16 +145,6 @@ int district_make_caller(
     return exit_code_of(status == STATUS_OK ? status : error_wrap(&err, status, "%s", path), &err);
 }
 
-bool district_is_own_name(const char *name)
-{
-    const size_t size = strlen(DISTRICT_NAME);
-    if (strncmp(name, DISTRICT_NAME, size) != 0) {
-        return false;
-    }
-    return name[size] == '\0' ||
-        (name[size] == '-' && name[size + 1 + strspn(name + size + 1, "0123456789")] == '\0');
-}
-
 uint64_t district_next_school(const struct district_directory *district, uint64_t after)
 {
     uint64_t next = 0;

@@ -463,6 +463,7 @@ void health_judge(struct health *health, struct health_node *nodes, unsigned cou
         health_judge_served(health, &view);
         health_judge_copies(health, &view);
         health_judge_callers(health, &view);
+        health_judge_overdue(health, &view);
         health_judge_settings(health, &view);
     }
 }

@@ -3,6 +3,7 @@
 #ifndef RPC_CLUSTER_HEALTH_HEALTH_H
 #define RPC_CLUSTER_HEALTH_HEALTH_H
 
+#include "rpc/certs/identity.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdbool.h>
@@ -68,6 +69,11 @@ void health_advise(struct health *health, const struct health_node *nodes, unsig
 
 /* Finds the notices. Call it after health_judge(). */
 void health_notice(struct health *health, const struct health_node *nodes, unsigned count);
+
+/* Whether it is time to renew a certificate. begins_ms is 0 if it is not known. */
+bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms);
+/* Whether the end of this holder's certificate is a fault also while nobody calls with it. */
+bool health_watches_unused(enum identity_kind kind, const char *name);
 
 /* The front ends that have called one node in the last minute, for its metrics. */
 struct health_callers {

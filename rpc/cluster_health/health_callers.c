@@ -4,6 +4,8 @@
 #include "base/time_text.h"
 #include "base/time_units.h"
 #include "rpc/certs/certificate.h"
+#include "rpc/certs/copy_identity.h"
+#include "rpc/certs/district_name.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/cluster_health/served.h"
 
@@ -20,7 +22,6 @@ enum {
     /* A certificate begins an hour before it is signed. Then the portal has two minutes to start.
      */
     FIRST_REPORT_MS = 62 * 60 * 1000,
-    HTTPS_WARNING_DAYS = 14, /* Tools renew such a certificate with 30 days left. */
     IN_USE_DAYS = 7,
     FORGOTTEN_DAYS = 30, /* Then a silent portal that was not paired counts as taken down. */
     WHO_SIZE = IDENTITY_NAME_SIZE + 64,
@@ -49,15 +50,20 @@ static int64_t our_time(const struct health_view *view, const node_status *statu
     return at_ms != 0 ? at_ms + (view->now_ms - status->machine_clock_ms) : 0;
 }
 
+/* A newer node may know more kinds of certificates. */
+static bool is_of_known_kind(const caller_status *caller)
+{
+    return caller->principal != NULL && (int)caller->principal->kind >= IDENTITY_NODE &&
+        (int)caller->principal->kind <= IDENTITY_WITNESS;
+}
+
 static bool walk_on(const struct health_view *view, struct caller_walk *walk)
 {
     for (; walk->node < view->count; walk->node++, walk->next = 0) {
         const node_status *status = view->nodes[walk->node].status;
         while (group_of(&view->nodes[walk->node]) != NULL && walk->next < status->n_callers) {
             const caller_status *caller = status->callers[walk->next++];
-            /* A newer node may know more kinds of certificates. */
-            if (caller->principal == NULL || (int)caller->principal->kind < IDENTITY_NODE ||
-                (int)caller->principal->kind > IDENTITY_WITNESS) {
+            if (!is_of_known_kind(caller)) {
                 continue;
             }
             walk->at = (struct sighting){.caller = caller,
@@ -241,123 +247,6 @@ static bool has_reported(
     return false;
 }
 
-static void judge_school(
-    struct health *health, const char *name, const Zhurnal__V1__PortalSchool *at)
-{
-    switch ((int)at->fault) {
-    case ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED:
-        break;
-    case ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_KEY:
-        problem(health,
-            "the portal %s has the wrong portal.key for school %" PRIu64
-            ", so nobody can sign in there: give it the key with which the accounts were made",
-            name, at->school);
-        break;
-    case ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_SCHOOL:
-        problem(health,
-            "the portal %s should serve school %" PRIu64
-            ", but its certificate is not for that school: correct school in its configuration, "
-            "or issue another certificate",
-            name, at->school);
-        break;
-    case ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL:
-        problem(health,
-            "the portal %s should serve school %" PRIu64
-            ", but the journal has no such school: add it by zhurnalctl school add, also after "
-            "a restore, or correct school in the portal's configuration",
-            name, at->school);
-        break;
-    default:
-        problem(health, "the portal %s cannot serve school %" PRIu64 ": its log says why", name,
-            at->school);
-    }
-}
-
-static uint64_t count_waiting(const Zhurnal__V1__PortalReport *report)
-{
-    uint64_t count = 0;
-    for (size_t i = 0; i < report->n_schools; i++) {
-        count += report->schools[i]->waiting_notices;
-    }
-    return count;
-}
-
-/* False: the mailbox is not why e-mails wait. A block also stops codes and alerts, so it is named
- * while no notice waits. */
-static bool judge_mailbox(struct health *health, const char *name,
-    const Zhurnal__V1__PortalReport *report, bool is_stuck, int64_t now_ms)
-{
-    char until[TIME_TEXT_SIZE];
-    const Zhurnal__V1__MailboxReport *mailbox = report->mailbox;
-    if (mailbox != NULL && mailbox->blocked_until_ms > now_ms) {
-        warning(health,
-            "the portal %s sends no e-mail before %s, because the provider has blocked the "
-            "mailbox: set a lower daily_limit, or use a service for bulk mail",
-            name, time_text(mailbox->blocked_until_ms, TIME_AS_MINUTE_UTC, until));
-        return true;
-    }
-    if (mailbox != NULL && mailbox->is_full && is_stuck) {
-        warning(health,
-            "the portal %s cannot send notices by e-mail, and has %" PRIu64
-            " waiting: daily_limit is reached. Use a mail service that allows more",
-            name, count_waiting(report));
-        return true;
-    }
-    return false;
-}
-
-/* All schools of a portal have the same servers, so there is one line for each channel. */
-static void judge_channels(struct health *health, const char *name,
-    const Zhurnal__V1__PortalReport *report, int64_t now_ms)
-{
-    static const char *const channels[] = {
-        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL] = "e-mail",
-        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS] = "SMS",
-        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP] = "app",
-        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH] = "push"};
-    uint32_t stuck = 0;
-    for (size_t i = 0; i < report->n_schools; i++) {
-        stuck |= report->schools[i]->stuck_channels;
-    }
-    const uint32_t email = 1U << ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL;
-    if (judge_mailbox(health, name, report, (stuck & email) != 0, now_ms)) {
-        stuck &= ~email;
-    }
-    for (unsigned i = 1; i < sizeof channels / sizeof *channels; i++) {
-        if ((stuck & 1U << i) != 0) {
-            health_add(health, HEALTH_WARNING,
-                "the portal %s cannot send notices by %s, and has %" PRIu64
-                " waiting: read its log, and try zhurnal-portal notice there",
-                name, channels[i], count_waiting(report));
-        }
-    }
-}
-
-static void judge_report(struct health *health, const char *name,
-    const Zhurnal__V1__PortalReport *report, int64_t now_ms)
-{
-    char date[TIME_TEXT_SIZE];
-    for (size_t i = 0; i < report->n_schools; i++) {
-        judge_school(health, name, report->schools[i]);
-    }
-    judge_channels(health, name, report, now_ms);
-    if (report->mail_unusable) {
-        warning(health,
-            "the portal %s cannot use the setting mail, so it sends no notices and no codes: its "
-            "log says why",
-            name);
-    }
-    if (report->https_ends_ms != 0 &&
-        report->https_ends_ms < now_ms + HTTPS_WARNING_DAYS * (int64_t)MS_IN_DAY) {
-        bool is_over = report->https_ends_ms <= now_ms;
-        health_add(health, is_over ? HEALTH_CRITICAL : HEALTH_PROBLEM,
-            "the certificate that the portal %s shows to browsers %s on %.10s: replace the files "
-            "of [https], and reload the portal",
-            name, is_over ? "expired" : "expires",
-            time_text(report->https_ends_ms, TIME_AS_MINUTE_UTC, date));
-    }
-}
-
 static void judge_portal(
     struct health *health, const struct health_view *view, const struct sighting *portal)
 {
@@ -371,13 +260,13 @@ static void judge_portal(
     /* A portal that was started with another certificate is judged by that one at once. */
     bool is_older = has_reported(view, portal, portal->reported_ms);
     if (silent_ms <= SILENT_MS && (!is_older || portal->last_ms == view->now_ms)) {
-        judge_report(health, short_name, portal->report, view->now_ms);
+        health_judge_report(health, view, short_name, portal->report);
     } else if (!is_older && can_tell_silence(view) &&
         (silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY || is_paired(view, portal->caller))) {
         char waiting[WAITING_SIZE] = "";
-        if (count_waiting(portal->report) > 0) {
+        if (health_count_waiting(portal->report) > 0) {
             (void)snprintf(waiting, sizeof waiting, ", with %" PRIu64 " of its notices unsent",
-                count_waiting(portal->report));
+                health_count_waiting(portal->report));
         }
         problem(health,
             "the portal %s has been silent for %s%s: start it, or read its log. " IF_GONE " %s",
@@ -412,6 +301,7 @@ bool health_next_portal(const struct health_view *view, struct health_portal *po
             view->now_ms - seen.reported_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY) {
             *portal = (struct health_portal){.name = seen.caller->principal->name,
                 .configured = seen.configured,
+                .report = seen.report,
                 .node = walk.node,
                 .next = walk.next};
             return true;
@@ -542,21 +432,71 @@ static bool ends_soon(const struct health_view *view, const struct sighting *see
         is_in_use(view, seen);
 }
 
-void health_judge_callers(struct health *health, const struct health_view *view)
+/* A copy is judged with its reports, in health_copies.c. */
+bool health_watches_unused(enum identity_kind kind, const char *name)
+{
+    return kind == IDENTITY_WITNESS ? copy_name_of(kind, name) == NULL : district_is_own_name(name);
+}
+
+static bool is_witness(const Zhurnal__V1__Principal *principal)
+{
+    return (int)principal->kind == IDENTITY_WITNESS;
+}
+
+/* The directory takes up its renewed certificates by itself, so only the orders tell of those. A
+ * witness may go on with an old one. */
+static bool is_judged_by_use(const caller_status *caller)
+{
+    const Zhurnal__V1__Principal *principal = caller->principal;
+    const bool is_watched =
+        health_watches_unused((enum identity_kind)principal->kind, principal->name);
+    return is_watched ? is_witness(principal) || caller->portal != NULL : is_frontend(caller);
+}
+
+static void judge_end(
+    struct health *health, const struct health_view *view, const caller_status *caller)
 {
     char name[WHO_SIZE];
+    const char *advice = is_judged_by_use(caller) || caller->ends_ms <= view->now_ms
+        ? NULL
+        : "the district's directory calls with it. Run zhurnalctl cert renew there";
+    if (is_witness(caller->principal)) {
+        advice = "give it a new one by zhurnalctl cert issue. If it is gone for good: zhurnalctl "
+                 "cert revoke";
+    }
+    health_judge_end(health, who(view, caller, name), caller->ends_ms, advice);
+}
+
+/* A witness whose certificate has ended long ago, and that does not call, was taken down. */
+static void judge_ending(
+    struct health *health, const struct health_view *view, const Zhurnal__V1__OrdersStatus *orders)
+{
+    const int64_t forgotten_ms = view->now_ms - FORGOTTEN_DAYS * (int64_t)MS_IN_DAY;
+    for (size_t i = 0; orders != NULL && i < orders->n_ending; i++) {
+        const caller_status *caller = orders->ending[i];
+        if (is_of_known_kind(caller) &&
+            (!is_witness(caller->principal) || caller->ends_ms > forgotten_ms)) {
+            judge_end(health, view, caller);
+        }
+    }
+}
+
+void health_judge_callers(struct health *health, const struct health_view *view)
+{
     for (struct caller_walk walk = {0}; walk_on(view, &walk);) {
         struct sighting seen = walk.at;
-        if (!is_frontend(seen.caller) || !join(view, &seen)) {
+        if (!join(view, &seen)) {
             continue;
         }
-        if (ends_soon(view, &seen)) {
-            health_judge_end(
-                health, who(view, seen.caller, name), seen.caller->ends_ms, view->now_ms);
+        if (is_judged_by_use(seen.caller) && ends_soon(view, &seen)) {
+            judge_end(health, view, seen.caller);
         }
         if (seen.report != NULL) {
             judge_portal(health, view, &seen);
         }
+    }
+    for (unsigned i = 0; i < view->count; i++) {
+        judge_ending(health, view, orders_of(&view->nodes[i]));
     }
     for (unsigned i = 0; i < view->count && can_tell_silence(view); i++) {
         judge_expected(health, view, orders_of(&view->nodes[i]));
@@ -569,7 +509,9 @@ void health_notice_people(struct health_notice *notice, const struct health_view
     char date[TIME_TEXT_SIZE];
     for (struct caller_walk walk = {0}; walk_on(view, &walk);) {
         struct sighting seen = walk.at;
-        if (!is_frontend(seen.caller) && join(view, &seen) && ends_soon(view, &seen)) {
+        const bool is_person = !is_frontend(seen.caller) && !is_witness(seen.caller->principal) &&
+            !district_is_own_name(seen.caller->principal->name);
+        if (is_person && join(view, &seen) && ends_soon(view, &seen)) {
             health_notice_list(notice,
                 "these certificates are in use and end soon, or have ended. Issue new ones by "
                 "zhurnalctl cert issue:",

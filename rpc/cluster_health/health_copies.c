@@ -132,10 +132,11 @@ void health_judge_copies(struct health *health, const struct health_view *view)
         }
         if (health_ends_soon(
                 copy->certificate->begins_ms, copy->certificate->ends_ms, view->now_ms)) {
-            warning(health,
-                "the certificate of the copy %s ends soon, or has ended: give its machine one of "
-                "another name by zhurnalctl copy add, and retire this name",
-                copy->name);
+            char whose[2 * IDENTITY_NAME_SIZE];
+            (void)snprintf(whose, sizeof whose, "the copy %.63s", copy->name);
+            health_judge_end(health, whose, copy->certificate->ends_ms,
+                "give its machine one of another name by zhurnalctl copy add, and retire this "
+                "name");
         }
     }
 }

@@ -48,18 +48,21 @@ bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms)
     return ends_ms != 0 && ends_ms <= now_ms + ahead_s * MS_IN_S;
 }
 
-void health_judge_end(struct health *health, const char *whose, int64_t ends_ms, int64_t now_ms)
+void health_judge_end(struct health *health, const char *whose, int64_t ends_ms, const char *advice)
 {
     char date[TIME_TEXT_SIZE];
+    const int64_t now_ms = health->now_ms;
     bool is_over = ends_ms <= now_ms;
     enum health_level level = is_over         ? HEALTH_CRITICAL
         : ends_ms <= now_ms + EXPIRES_SOON_MS ? HEALTH_PROBLEM
                                               : HEALTH_WARNING;
     /* Only a certificate that is still shown can be renewed. */
-    health_add(health, level,
-        "the certificate of %s %s on %.10s: issue a new one by zhurnalctl cert issue%s", whose,
+    const char *usual = is_over
+        ? "issue a new one by zhurnalctl cert issue"
+        : "issue a new one by zhurnalctl cert issue, or prolong it by cert renew";
+    health_add(health, level, "the certificate of %s %s on %.10s: %s", whose,
         is_over ? "expired" : "expires", time_text(ends_ms, TIME_AS_MINUTE_UTC, date),
-        is_over ? "" : ", or prolong it by cert renew");
+        advice != NULL ? advice : usual);
 }
 
 static void judge_certificates(
@@ -67,7 +70,7 @@ static void judge_certificates(
 {
     char date[TIME_TEXT_SIZE];
     if (health_ends_soon(status->certificate_begins_ms, status->certificate_ends_ms, now_ms)) {
-        health_judge_end(health, name, status->certificate_ends_ms, now_ms);
+        health_judge_end(health, name, status->certificate_ends_ms, NULL);
     }
     if (health_ends_soon(status->authority_begins_ms, status->authority_ends_ms, now_ms)) {
         bool is_near = status->authority_ends_ms <= now_ms + EXPIRES_SOON_MS;
@@ -127,6 +130,18 @@ static void judge_files(
     }
 }
 
+static void judge_failures(struct health *health, const char *name, const node_status *status)
+{
+    if (status->reports_failure[0] != '\0') {
+        warning(health, "%s cannot make reports: %s", name, status->reports_failure);
+    }
+    if (status->lacks_inodes || status->uploads_failure[0] != '\0') {
+        warning(health, "%s cannot store uploads: %s", name,
+            status->lacks_inodes ? "its disk has almost no free inodes. See df -i, and delete files"
+                                 : status->uploads_failure);
+    }
+}
+
 void health_judge_machine(
     struct health *health, const char *name, const node_status *status, int64_t now_ms)
 {
@@ -146,6 +161,7 @@ void health_judge_machine(
         warning(health, "a job of %s on %s has not returned for %s: check that disk", name,
             status->stuck_job, duration_text(status->stuck_job_ms, since));
     }
+    judge_failures(health, name, status);
     judge_certificates(health, name, status, now_ms);
     judge_backup(health, name, status, now_ms);
     if (strncmp(status->reads_failure, HEALTH_LOST_READS, strlen(HEALTH_LOST_READS)) == 0) {

@@ -212,6 +212,7 @@ static const struct {
     bool is_of_links, is_of_settings;
 } NOTICES[] = {
     {"mixed-versions", .find = mixed_versions},
+    {"old-portals", .find = health_notice_old_portals},
     {"low-level", .find = low_level},
     {"unrecorded-orders", .find = health_notice_unrecorded},
     {"unknown-refusal", .find = health_notice_unknown_refusals},

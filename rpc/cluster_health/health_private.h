@@ -59,10 +59,9 @@ void health_add(struct health *health, enum health_level level, const char *form
 #define critical(health, ...) health_add(health, HEALTH_CRITICAL, __VA_ARGS__)
 
 /* health_node.c */
-/* Whether it is time to renew a certificate. begins_ms is 0 if it is not known. */
-bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms);
-/* Adds the line for such a certificate. */
-void health_judge_end(struct health *health, const char *whose, int64_t ends_ms, int64_t now_ms);
+/* Adds the line for a certificate that ends soon. advice NULL: the usual one. */
+void health_judge_end(
+    struct health *health, const char *whose, int64_t ends_ms, const char *advice);
 /* is_stranger: no member has the address of this endpoint. */
 void health_judge_silent(struct health *health, const struct health_node *node, bool is_stranger);
 void health_judge_machine(
@@ -84,7 +83,8 @@ void health_notice_people(struct health_notice *notice, const struct health_view
 struct health_portal {
     const char *name;
     const Zhurnal__V1__Configured *configured; /* NULL: no node knows it. */
-    unsigned node;                             /* Private, like the next field. */
+    const Zhurnal__V1__PortalReport *report;
+    unsigned node; /* Private, like the next field. */
     size_t next;
 };
 bool health_next_portal(const struct health_view *view, struct health_portal *portal);
@@ -95,6 +95,29 @@ void health_list_portals(const struct health_view *view, struct served *served);
 /* Whether a portal may not have taken up its newest certificate yet. orders may be NULL. */
 bool health_is_just_certified(const Zhurnal__V1__PortalOrders *orders, int64_t now_ms);
 
+/* health_schools.c */
+/* Whether the nodes know that no such school is registered. */
+bool health_lacks_school(const struct health_view *view, uint64_t school);
+bool health_has_protection(const struct health_view *view, uint64_t school);
+void health_judge_overdue(struct health *health, const struct health_view *view);
+
+enum { HEALTH_SCHOOLS_SIZE = 160 };
+/* Names schools in a line. Zeroed at first. */
+struct health_schools {
+    char text[HEALTH_SCHOOLS_SIZE]; /* "school 77", or "schools 77, 78 and 3 more". */
+    unsigned count;
+    char numbers[HEALTH_SCHOOLS_SIZE]; /* Private, like the next field. */
+    unsigned listed;
+};
+void health_schools_add(struct health_schools *schools, uint64_t school);
+
+/* health_portal.c */
+/* For a portal that has just sent this report. */
+void health_judge_report(struct health *health, const struct health_view *view, const char *name,
+    const Zhurnal__V1__PortalReport *report);
+uint64_t health_count_waiting(const Zhurnal__V1__PortalReport *report);
+void health_notice_old_portals(struct health_notice *notice, const struct health_view *view);
+
 /* served.c */
 void health_judge_served(struct health *health, const struct health_view *view);
 void health_notice_unproven(struct health_notice *notice, const struct health_view *view);
@@ -102,6 +125,7 @@ void health_notice_unproven(struct health_notice *notice, const struct health_vi
 /* health_settings.c */
 void health_judge_settings(struct health *health, const struct health_view *view);
 void health_notice_overridden(struct health_notice *notice, const struct health_view *view);
+bool health_has_alert_sender(const struct health_view *view);
 void health_notice_no_alerts(struct health_notice *notice, const struct health_view *view);
 void health_notice_pending(struct health_notice *notice, const struct health_view *view);
 

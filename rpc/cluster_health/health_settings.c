@@ -88,20 +88,28 @@ void health_notice_pending(struct health_notice *notice, const struct health_vie
     }
 }
 
+bool health_has_alert_sender(const struct health_view *view)
+{
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        if (orders != NULL && orders->alerts != NULL && orders->alerts->senders > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void health_notice_no_alerts(struct health_notice *notice, const struct health_view *view)
 {
     struct health_portal portal = {0};
     bool is_known = false;
-    bool has_sender = false;
     for (unsigned i = 0; i < view->count; i++) {
         const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        if (orders != NULL && orders->alerts != NULL) {
-            is_known = true;
-            has_sender = has_sender || orders->alerts->senders > 0;
-        }
+        is_known = is_known || (orders != NULL && orders->alerts != NULL);
     }
     const bool has_address = is_set(view, SETTING_ADMIN);
-    if (!is_known || (has_address && has_sender) || !health_next_portal(view, &portal)) {
+    if (!is_known || (has_address && health_has_alert_sender(view)) ||
+        !health_next_portal(view, &portal)) {
         return;
     }
     health_notice_list(notice, "nobody gets an e-mail when check finds a fault:", "%s",

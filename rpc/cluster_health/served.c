@@ -2,10 +2,7 @@
 
 #include "rpc/cluster_health/health_private.h"
 
-#include <inttypes.h>
 #include <stdio.h>
-
-enum { SCHOOLS_SIZE = 140, ONE_SCHOOL_SIZE = 24 };
 
 typedef Zhurnal__V1__PortalProbe portal_probe;
 
@@ -220,33 +217,32 @@ unsigned served_count_out(const Zhurnal__V1__StatusResponse *status)
     unsigned count = 0;
     find(&served, &view);
     for (uint64_t school = 0; !status->look_only && (school = next_out(&served, school)) != 0;) {
-        count++;
+        count += !health_lacks_school(&view, school);
     }
     return count;
 }
 
 /* ---- the lines ---- */
 
-static void judge_schools(struct health *health, const struct served *served)
+static void judge_schools(
+    struct health *health, const struct health_view *view, const struct served *served)
 {
-    char list[SCHOOLS_SIZE + 2 * ONE_SCHOOL_SIZE] = "";
-    size_t used = 0;
-    unsigned count = 0, listed = 0;
-    for (uint64_t school = 0; (school = next_out(served, school)) != 0; count++) {
-        if (used < SCHOOLS_SIZE) {
-            used += (size_t)snprintf(
-                list + used, sizeof list - used, "%s%" PRIu64, listed++ > 0 ? ", " : "", school);
-        }
+    struct health_schools out = {0}, lacking = {0};
+    for (uint64_t school = 0; (school = next_out(served, school)) != 0;) {
+        health_schools_add(health_lacks_school(view, school) ? &lacking : &out, school);
     }
-    if (count > listed) {
-        (void)snprintf(list + used, sizeof list - used, " and %u more", count - listed);
-    }
-    if (count > 0) {
+    if (out.count > 0) {
         critical(health,
-            "%s %s %s no working address: zhurnalctl portal list shows why. Mend a portal, or add "
+            "%s %s no working address: zhurnalctl portal list shows why. Mend a portal, or add "
             "one by zhurnalctl portal add. If none is wanted: zhurnalctl portal remove NAME "
             "--anyway",
-            count > 1 ? "schools" : "school", list, count > 1 ? "have" : "has");
+            out.text, out.count > 1 ? "have" : "has");
+    }
+    if (lacking.count > 0) {
+        problem(health,
+            "the journal lacks %s, which had a portal: the restored backup may be older. Register "
+            "each again by zhurnalctl school add",
+            lacking.text);
     }
 }
 
@@ -291,7 +287,7 @@ void health_judge_served(struct health *health, const struct health_view *view)
 {
     struct served served;
     find(&served, view);
-    judge_schools(health, &served);
+    judge_schools(health, view, &served);
     for (const struct served_portal *portal = served.portals;
          portal < served.portals + served.count; portal++) {
         const bool fails = served_address_fails(portal);

@@ -1,4 +1,5 @@
-/* When check says that a school has no working address, and which records it names. */
+/* When check says that a school has no working address, which records it names, and how it
+ * judges what people get there. */
 #include "rpc/cluster_health/served.h"
 #include "tests/lib/test.h"
 
@@ -306,6 +307,87 @@ static void many_schools_fit_into_the_line(void **state)
     assert_non_null(strstr(c.health.lines[0], "NAME --anyway"));
 }
 
+/* ---- what people get ---- */
+
+static void an_https_certificate_is_named_with_a_quarter_of_its_life_left(void **state)
+{
+    static const int64_t lives[] = {6, 45, 64, 90, 365, 1095};
+    Zhurnal__V1__PortalReport *own = &c.portal[A].report;
+    Zhurnal__V1__PortalProbe *probes = c.portal[A].probe;
+    const struct {
+        int64_t *begins_ms, *ends_ms;
+        const char *words;
+    } places[] = {{&own->https_begins_ms, &own->https_ends_ms, "that the portal portal-a shows"},
+        {&probes[B].https_begins_ms, &probes[B].https_ends_ms, "that b.journal.example shows"},
+        {&probes[NAME].https_begins_ms, &probes[NAME].https_ends_ms, "that journal.example shows"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+        for (size_t k = 0; k < sizeof lives / sizeof *lives; k++) {
+            for (int64_t left = 1; left <= lives[k]; left++) {
+                *places[i].ends_ms = NOW_MS + left * DAY_MS;
+                *places[i].begins_ms = *places[i].ends_ms - lives[k] * DAY_MS;
+                assert_true(4 * left <= lives[k] && left <= 90 ? says(places[i].words) : is_well());
+            }
+        }
+    }
+    probes[B].https_ends_ms = probes[NAME].https_ends_ms = NOW_MS + DAY_MS;
+    probes[B].https_begins_ms = probes[NAME].https_begins_ms = NOW_MS - 89 * DAY_MS;
+    assert_true(says(places[1].words) && c.health.line_count == 1);
+}
+
+/* Lets the node know only the school 77. */
+static Zhurnal__V1__SchoolStatus *read_school(unsigned node, uint64_t index)
+{
+    static Zhurnal__V1__SchoolStatus school[NODES], *list[NODES];
+    static Zhurnal__V1__SchoolsStatus all[NODES];
+    school[node] = (Zhurnal__V1__SchoolStatus){.school = 77};
+    list[node] = &school[node];
+    all[node] =
+        (Zhurnal__V1__SchoolsStatus){.index = index, .n_schools = 1, .schools = &list[node]};
+    c.status[node].schools = &all[node];
+    return &school[node];
+}
+
+#define ONLY_WHILE(field, bad, good, words)                   \
+    do {                                                      \
+        (field) = (bad);                                      \
+        assert_true(says(words) && c.health.line_count == 1); \
+        (field) = (good);                                     \
+        assert_true(is_well());                               \
+    } while (0)
+
+static void each_bad_result_is_one_line_while_it_lasts(void **state)
+{
+    static char why[] = "why", none[] = "", old[] = "0.2.0+1b7da76", later[] = "0.10.0";
+    Zhurnal__V1__SchoolStatus *school = read_school(B, 10);
+    struct portal *p = &c.portal[A];
+    (void)state;
+    read_school(A, 9)->overdue_ms = 1; /* This node is behind. */
+    ONLY_WHILE(school->overdue_ms, NOW_MS - 2 * DAY_MS, 0, "has sent those of school 77 since");
+    ONLY_WHILE(p->school[0].has_overdue, true, false, "overdue at the portal portal-a");
+    ONLY_WHILE(p->school[0].lacking_channels, 1U << 1, 0, "it has no server for that");
+    p->report.push_refusal = why;
+    ONLY_WHILE(p->school[0].stuck_channels, 1U << 4, 0, "by push, and has 0 waiting: why");
+    ONLY_WHILE(p->report.alert_failure, why, none, "cannot send alerts: why");
+    ONLY_WHILE(c.status[C].reports_failure, why, none, "a3 cannot make reports: why");
+    ONLY_WHILE(c.status[C].uploads_failure, why, none, "a3 cannot store uploads: why");
+    ONLY_WHILE(c.status[C].lacks_inodes, true, false, "no free inodes");
+    p->report.version = old;
+    ONLY_WHILE(school->has_protection, true, false, "knows no cards");
+    school->has_protection = true;
+    ONLY_WHILE(p->report.version, old, later, "knows no cards");
+}
+
+static void a_school_that_a_restore_has_lost_is_to_be_added(void **state)
+{
+    (void)state;
+    (void)read_school(A, 1);
+    c.portal[B].orders.n_schools = c.portal[C].orders.n_schools = 1;
+    c.portal[B].report.n_schools = c.portal[C].report.n_schools = 1;
+    end(A, 1, false);
+    assert_true(says("lacks school 78") && says("school add") && c.health.line_count == 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -318,6 +400,9 @@ int main(void)
         TEST_WITH_FIXTURE(the_shared_name_fails_for_all_only_if_no_machine_explains_it),
         TEST_WITH_FIXTURE(an_address_that_has_never_worked_is_a_notice),
         TEST_WITH_FIXTURE(a_school_that_does_not_exist_misses_nothing),
+        TEST_WITH_FIXTURE(an_https_certificate_is_named_with_a_quarter_of_its_life_left),
+        TEST_WITH_FIXTURE(each_bad_result_is_one_line_while_it_lasts),
+        TEST_WITH_FIXTURE(a_school_that_a_restore_has_lost_is_to_be_added),
         TEST_WITH_FIXTURE(many_schools_fit_into_the_line),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
