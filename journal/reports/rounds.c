@@ -72,6 +72,7 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
     struct table_file file;
     enum refresh_result result;
     if (!hold(rounds, reader, &file)) {
+        rounds->failed_school = rounds->school;
         return false;
     }
     const int status = refresh_piece(reader, file.path, rounds->school, &result, NULL);
@@ -81,6 +82,9 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
         rounds->has_discarded = true;
     }
     table_file_release(&file);
+    if (status != STATUS_OK && status != STATUS_BUSY && !has_more) {
+        rounds->failed_school = rounds->school;
+    }
     return has_more;
 }
 

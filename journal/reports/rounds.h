@@ -22,6 +22,7 @@ struct report_rounds {
     bool is_first_done;
     uint64_t school; /* The last one that was taken. */
     bool is_filling, has_discarded;
+    uint64_t failed_school; /* The last one whose fill has failed. The caller may clear it. */
 };
 
 /* Does one piece. False: nothing is to be done now. A school that fails is left to the next night,

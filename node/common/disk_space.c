@@ -2,7 +2,7 @@
 
 #include <sys/statvfs.h>
 
-enum { PAUSE_MS = 10000, SHORT_PAUSE_MS = 1000 };
+enum { PAUSE_MS = 10000, SHORT_PAUSE_MS = 1000, INODES_MIN = 16 };
 
 static void run(struct pool_job *job)
 {
@@ -11,6 +11,8 @@ static void run(struct pool_job *job)
     if (statvfs(space->path, &found) == 0) {
         space->asked_size = (uint64_t)found.f_blocks * found.f_frsize;
         space->asked_left = (uint64_t)found.f_bavail * found.f_frsize;
+        /* A filesystem without a limit, such as btrfs, counts none. */
+        space->asked_lacks_inodes = found.f_files != 0 && found.f_favail < INODES_MIN;
     }
 }
 
@@ -19,6 +21,7 @@ static void done(struct pool_job *job)
     struct disk_space *space = (struct disk_space *)job;
     space->size = space->asked_size;
     space->left = space->asked_left;
+    space->lacks_inodes = space->asked_lacks_inodes;
     space->asking = false;
 }
 

@@ -18,10 +18,12 @@ struct disk_space {
     struct pool_job job; /* Private. */
     uint64_t size;       /* In bytes. 0: not known yet. */
     uint64_t left;
+    bool lacks_inodes;
     const char *path; /* Private, like the next fields. */
     uint64_t next_ms;
     bool asking;
     uint64_t asked_size, asked_left; /* The thread writes them. */
+    bool asked_lacks_inodes;
 };
 
 /* Call it often: it asks when ten seconds have passed. path is borrowed while jobs run. */

@@ -516,6 +516,7 @@ int daemon_run(struct node_config *config)
     }
     daemon_free_certificates(&d->certificates);
     order_store_close(&d->order_store);
+    schools_check_deinit(&d->schools_check);
     statements_close(&d->service.statements);
     totals_service_close(&d->service);
     log_key_wipe(&d->service.signing.key);

@@ -19,6 +19,7 @@
 #include "node/upkeep/metrics_http.h"
 #include "node/upkeep/patrol.h"
 #include "node/upkeep/reports_upkeep.h"
+#include "node/upkeep/schools_check.h"
 #include "node/upkeep/slow_flush.h"
 #include "node/upkeep/time_file.h"
 #include "node/upkeep/views_check.h"
@@ -118,6 +119,7 @@ struct daemon {
     struct log_differs log_differs;
     struct views_check views_check;
     struct reports_upkeep reports_upkeep;
+    struct schools_check schools_check;
     struct views_flush views_flush;
     struct time_file time_file;
     bool serving;

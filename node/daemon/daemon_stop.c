@@ -127,7 +127,7 @@ static void part(struct daemon *d)
  * other read. So are its computed tables of reports. The alarm still limits the stop. */
 static bool is_scanning_views(const struct daemon *d)
 {
-    return d->views_check.reads || d->reports_upkeep.works ||
+    return d->views_check.reads || d->reports_upkeep.works || d->service.failed_report.works ||
         !scan_has_checked_all(&d->store.journal);
 }
 

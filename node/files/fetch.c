@@ -150,6 +150,10 @@ static void on_checked(struct pool_job *job)
     struct fetch *fetch = (struct fetch *)job;
     fetch->is_busy = false;
     if (fetch->is_good) {
+        /* STATUS_UNAVAILABLE says that the file was deleted meanwhile. */
+        if (fetch->err.status != STATUS_OK && fetch->err.status != STATUS_UNAVAILABLE) {
+            failures_note_upload(fetch->files->service, &fetch->file, &fetch->err);
+        }
         finish(fetch);
     } else {
         give_up_source(fetch, "has a damaged one");

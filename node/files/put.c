@@ -33,7 +33,7 @@ struct put {
     uint32_t day;
     struct copying copies[DRIVER_MEMBERS_MAX];
     unsigned copy_count, waiting;
-    bool is_recording;
+    bool is_unwritten, is_recording;
     struct error failure; /* Of a member with a full disk, else of the last that did not keep it. */
 };
 
@@ -224,12 +224,22 @@ static int write_own(struct read *read, const struct journal_reader *reader)
     }
     if (!file_store_renew(store, &put->file)) {
         status = file_store_write(store, &put->file, bytes_of(put->data, put->got), &read->err);
+        put->is_unwritten = status != STATUS_OK;
     }
     read->err.status = files_refusal(status);
     return read->err.status;
 }
 
-static const struct read_hooks hooks = {.run = write_own, .done = on_written, .end = drop_data};
+static void on_end(struct read *read)
+{
+    const struct put *put = (const struct put *)read;
+    if (put->is_unwritten) {
+        failures_note_upload(read->service, &put->file, &read->err);
+    }
+    drop_data(read);
+}
+
+static const struct read_hooks hooks = {.run = write_own, .done = on_written, .end = on_end};
 
 /* ---- the client's messages ---- */
 

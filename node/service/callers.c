@@ -3,11 +3,14 @@
 #include "base/config/config_keys.h"
 #include "base/time_units.h"
 #include "node/service/access.h"
+#include "proto/codec/encode.h"
 #include "proto/codec/guard.h"
 #include "rpc/certs/copy_identity.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdlib.h>
+
+enum { REPORTS_ARENA = 1 << 20 };
 
 typedef Zhurnal__V1__CallerStatus caller_status;
 
@@ -134,34 +137,16 @@ void callers_note_expired(
 
 /* ---- reports ---- */
 
-static bool is_same_school(const Zhurnal__V1__PortalSchool *a, const Zhurnal__V1__PortalSchool *b)
-{
-    return a->school == b->school && a->fault == b->fault && a->channels == b->channels &&
-        a->paused_channels == b->paused_channels && a->stuck_channels == b->stuck_channels &&
-        a->waiting_notices == b->waiting_notices;
-}
-
-static bool are_same_probes(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1__PortalReport *b)
-{
-    bool same = strcmp(a->address, b->address) == 0 && strcmp(a->sub_name, b->sub_name) == 0 &&
-        a->n_probes == b->n_probes;
-    for (size_t i = 0; same && i < a->n_probes; i++) {
-        const Zhurnal__V1__PortalProbe *x = a->probes[i], *y = b->probes[i];
-        same = x->result == y->result && strcmp(x->sub_name, y->sub_name) == 0 &&
-            strcmp(x->ip, y->ip) == 0 && strcmp(x->failure, y->failure) == 0;
-    }
-    return same;
-}
-
 static bool is_short(const char *text)
 {
     return strlen(text) < CALLERS_REPORT_TEXT_SIZE;
 }
 
-static bool do_probes_fit(const Zhurnal__V1__PortalReport *report)
+static bool do_texts_fit(const Zhurnal__V1__PortalReport *report)
 {
     bool fit = report->n_probes <= CALLERS_REPORT_PROBES_MAX && is_short(report->address) &&
-        is_short(report->sub_name);
+        is_short(report->sub_name) && is_short(report->alert_failure) &&
+        is_short(report->push_refusal);
     for (size_t i = 0; fit && i < report->n_probes; i++) {
         const Zhurnal__V1__PortalProbe *probe = report->probes[i];
         fit = is_short(probe->sub_name) && is_short(probe->ip) && is_short(probe->failure);
@@ -169,21 +154,16 @@ static bool do_probes_fit(const Zhurnal__V1__PortalReport *report)
     return fit;
 }
 
-static bool is_same_mailbox(
-    const Zhurnal__V1__MailboxReport *a, const Zhurnal__V1__MailboxReport *b)
-{
-    return a != NULL && b != NULL ? a->portal == b->portal && a->number == b->number : a == b;
-}
-
+/* It compares the encodings, so that no field can be forgotten. a may be NULL. */
 static bool is_same_report(const Zhurnal__V1__PortalReport *a, const Zhurnal__V1__PortalReport *b)
 {
-    bool same = a != NULL && strcmp(a->version, b->version) == 0 &&
-        a->mail_unusable == b->mail_unusable && a->https_ends_ms == b->https_ends_ms &&
-        a->n_schools == b->n_schools;
-    for (size_t i = 0; same && i < a->n_schools; i++) {
-        same = is_same_school(a->schools[i], b->schools[i]);
-    }
-    return same && are_same_probes(a, b) && is_same_mailbox(a->mailbox, b->mailbox);
+    struct arena arena;
+    struct bytes of_a, of_b;
+    arena_init(&arena, REPORTS_ARENA);
+    const bool same = a != NULL && encode_message(&a->base, &arena, &of_a) &&
+        encode_message(&b->base, &arena, &of_b) && bytes_equal(of_a, of_b);
+    arena_reset(&arena);
+    return same;
 }
 
 /* Without the fields that this version does not know, whose size has no limit. */
@@ -225,9 +205,9 @@ int callers_note_report(struct callers *callers, const struct identity *portal,
             "a portal reports at most %d schools, and a version of at most %d bytes",
             CALLERS_REPORT_SCHOOLS_MAX, CALLERS_REPORT_VERSION_MAX);
     }
-    if (!do_probes_fit(report)) {
+    if (!do_texts_fit(report)) {
         return error_set(err, STATUS_INVALID,
-            "a portal reports at most %d probes, and addresses of less than %d bytes",
+            "a portal reports at most %d probes, and texts of less than %d bytes",
             CALLERS_REPORT_PROBES_MAX, CALLERS_REPORT_TEXT_SIZE);
     }
     if (report->mailbox != NULL && report->mailbox->n_counts > CALLERS_REPORT_COUNTS_MAX) {
@@ -239,12 +219,11 @@ int callers_note_report(struct callers *callers, const struct identity *portal,
         return STATUS_OK;
     }
     caller_status *caller = callers->list[at];
-    Zhurnal__V1__PortalReport *copy =
-        is_same_report(caller->portal, report) ? NULL : copy_report(report);
+    Zhurnal__V1__PortalReport *copy = copy_report(report);
     if (copy != NULL) {
+        callers->has_news = callers->has_news || !is_same_report(caller->portal, copy);
         zhurnal__v1__portal_report__free_unpacked(caller->portal, NULL);
         caller->portal = copy;
-        callers->has_news = true;
     }
     caller->reported_ms = caller->portal != NULL ? now_ms : 0;
     return STATUS_OK;
@@ -296,15 +275,17 @@ static bool is_certified(const struct callers *callers, const char *name, uint64
     return false;
 }
 
-/* A portal that lacks a channel gives its notices up. */
+/* A portal that lacks a channel cannot send its notices. A push service that refuses everybody does
+ * so at all portals, so its pause does not count. */
 static bool can_send(
     const Zhurnal__V1__PortalReport *report, const Zhurnal__V1__PortalSchool *wanted)
 {
+    const uint32_t push = 1U << ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH;
     for (size_t i = 0; i < report->n_schools; i++) {
         const Zhurnal__V1__PortalSchool *at = report->schools[i];
         if (at->school == wanted->school) {
             return at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED &&
-                at->paused_channels == 0 && (wanted->channels & ~at->channels) == 0;
+                (at->paused_channels & ~push) == 0 && (wanted->channels & ~at->channels) == 0;
         }
     }
     return false;
@@ -372,8 +353,12 @@ int callers_note_configured(struct callers *callers, const struct identity *iden
 void callers_refresh(struct callers *callers, int64_t now_ms)
 {
     for (size_t i = 0; i < callers->count; i++) {
-        if (callers->connections[i] > 0) {
-            callers->list[i]->last_ms = now_ms;
+        caller_status *caller = callers->list[i];
+        /* A time from a clock that was ahead would make a dead portal look alive until then. */
+        caller->reported_ms = caller->reported_ms < now_ms ? caller->reported_ms : now_ms;
+        caller->expired_ms = caller->expired_ms <= now_ms ? caller->expired_ms : 0;
+        if (callers->connections[i] > 0 || caller->last_ms > now_ms) {
+            caller->last_ms = now_ms;
         }
     }
 }

@@ -105,6 +105,7 @@ static void fill_node(const struct service *service, Zhurnal__V1__StatusResponse
     out->stuck_job_ms = (int64_t)service->stuck.ms;
     out->disk_size_bytes = service->disk.size;
     out->disk_left_bytes = service->disk.left;
+    out->lacks_inodes = service->disk.lacks_inodes;
     out->disk_clear = (char *)service->disk_clear;
     out->backup_every_ms = service->backup_every_ms;
     out->backup_ms = service->backup_ms;
@@ -290,6 +291,9 @@ static int encode_status(
     if (whole) {
         fill_left_backups(service->backup_findings, &answer, &response);
         name_failed_files(&service->file_counts, &answer.files);
+        response.reports_failure = (char *)service->failed_report.shown.text;
+        response.uploads_failure = (char *)service->failed_upload.shown.text;
+        response.schools = service->schools;
         const struct read_counts *reads = &service->read_counts;
         response.reads_failure =
             (char *)(reads->failure.status != STATUS_OK ? reads->failure.text

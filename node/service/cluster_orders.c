@@ -2,6 +2,7 @@
 
 #include "base/time_units.h"
 #include "rpc/certs/copy_identity.h"
+#include "rpc/cluster_health/health.h"
 #include "rpc/orders/settings.h"
 #include "storage/members.h"
 
@@ -29,6 +30,20 @@ static void add_name(
     }
 }
 
+/* NULL: no memory. */
+static caller_status *add_certificate(
+    struct arena *arena, caller_status **list, size_t *count, const struct certificate *certificate)
+{
+    caller_status *status = arena_alloc(arena, sizeof *status);
+    Zhurnal__V1__Principal *principal = arena_alloc(arena, sizeof *principal);
+    if (status == NULL || principal == NULL) {
+        return NULL;
+    }
+    callers_describe(certificate, status, principal);
+    list[(*count)++] = status;
+    return status;
+}
+
 /* The entry of this name in the list, or a new one with this certificate. NULL: no memory. */
 static caller_status *find_or_add(
     struct arena *arena, caller_status **list, size_t *count, const struct certificate *certificate)
@@ -38,14 +53,7 @@ static caller_status *find_or_add(
             return list[i];
         }
     }
-    caller_status *status = arena_alloc(arena, sizeof *status);
-    Zhurnal__V1__Principal *principal = arena_alloc(arena, sizeof *principal);
-    if (status == NULL || principal == NULL) {
-        return NULL;
-    }
-    callers_describe(certificate, status, principal);
-    list[(*count)++] = status;
-    return status;
+    return add_certificate(arena, list, count, certificate);
 }
 
 /* portal-ID or school-ID, as pairing names a portal. */
@@ -92,6 +100,35 @@ static void look_at_certificate(struct filling *f, const struct certificate *cer
         if (longest != NULL && certificate->not_after_s * MS_IN_S > longest->ends_ms) {
             callers_describe(certificate, longest, longest->principal);
         }
+    }
+}
+
+/* Whether its holder has got one that lasts longer, also for a new key. */
+static bool is_renewed(const struct orders *orders, const struct certificate *certificate)
+{
+    const struct identity *own = &certificate->identity;
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct order *order = orders_at(orders, i);
+        const struct identity *other = &order->certificate.identity;
+        if (order->kind == ORDER_CERTIFICATE &&
+            order->certificate.not_after_s > certificate->not_after_s && other->kind == own->kind &&
+            strcmp(other->name, own->name) == 0 &&
+            (own->kind != IDENTITY_FRONTEND || own->school_count == 0 ||
+                identity_serves(other, own->schools[0]))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void look_at_end(struct filling *f, const struct certificate *certificate)
+{
+    const struct identity *identity = &certificate->identity;
+    if (health_watches_unused(identity->kind, identity->name) &&
+        health_ends_soon(
+            certificate->not_before_s * MS_IN_S, certificate->not_after_s * MS_IN_S, f->now_ms) &&
+        !orders_revoked(f->orders, identity) && !is_renewed(f->orders, certificate)) {
+        (void)add_certificate(f->arena, f->out->ending, &f->out->n_ending, certificate);
     }
 }
 
@@ -159,6 +196,7 @@ static void look_at_orders(struct filling *f)
         }
         if (order->kind == ORDER_CERTIFICATE) {
             look_at_certificate(f, &order->certificate);
+            look_at_end(f, &order->certificate);
         } else if (order == orders_revocation(f->orders, identity->kind, identity->name)) {
             add_name(f->arena, f->out->revoked, &f->out->n_revoked, identity->kind, identity->name);
         } else if (order == orders_any_revocation(f->orders, identity->kind, identity->name) &&
@@ -272,6 +310,7 @@ static Zhurnal__V1__OrdersStatus *make_status(struct arena *arena, size_t count)
     out->refuses_unknown = arena_alloc(arena, CONFIG_REFUSED_MAX * sizeof(char *));
     out->portals = arena_alloc(arena, (count + 1) * sizeof(caller_status *));
     out->portal_orders = arena_alloc(arena, (count + 1) * sizeof(Zhurnal__V1__PortalOrders *));
+    out->ending = arena_alloc(arena, (count + 1) * sizeof(caller_status *));
     out->removed = arena_alloc(arena, (count + 1) * sizeof(caller_status *));
     return arena->status == STATUS_OK ? out : NULL;
 }

@@ -179,6 +179,20 @@ static void write_reads(FILE *out, const struct read_counts *counts)
         counts->failure.status != STATUS_OK || counts->keep_failure.status != STATUS_OK);
 }
 
+static void write_results(FILE *out, const struct service *service)
+{
+    unsigned overdue = 0;
+    for (size_t i = 0; service->schools != NULL && i < service->schools->n_schools; i++) {
+        overdue += service->schools->schools[i]->overdue_ms != 0;
+    }
+    gauge(out, "schools_with_overdue_notices",
+        "schools with notices that no portal has taken over for a day", overdue);
+    gauge(out, "reports_failing", "1 if reports fail by a fault of this node",
+        service->failed_report.shown.status != STATUS_OK);
+    gauge(out, "uploads_failing", "1 if this node cannot store files of homework",
+        service->failed_upload.shown.status != STATUS_OK || service->disk.lacks_inodes);
+}
+
 static void write_erasure(FILE *out, const Zhurnal__V1__ErasureStatus *erasure)
 {
     bool is_open = erasure != NULL && erasure->open_index > erasure->clean_index;
@@ -258,6 +272,7 @@ char *metrics_text(const struct metrics *metrics, size_t *size)
     write_views(out, &metrics->service->store->journal);
     write_files(out, &metrics->service->file_counts);
     write_reads(out, &metrics->service->read_counts);
+    write_results(out, metrics->service);
     write_erasure(out, metrics->service->erasure);
     write_callers(out, metrics->service);
     write_calls(out, metrics);

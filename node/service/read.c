@@ -55,28 +55,38 @@ static void fail(struct read *read)
 }
 
 /* The views are opened before the log, so the log holds every entry that they refer to. */
-static void on_run(struct pool_job *job)
+void read_for_node(const struct service *service, int64_t now_ms,
+    void (*work)(struct pool_job *job, const struct journal_reader *reader), struct pool_job *job)
 {
-    struct read *read = (struct read *)job;
-    struct group *group = read->service->group;
+    struct journal *journal = group_journal(service->group);
     struct txn views;
     struct log_reader log;
-    if (!rpc_call_is_open(read->call)) {
-        return; /* Nobody waits for the answer any more. */
-    }
-    txn_begin_read(&views, &group_journal(group)->views.env);
-    log_reader_open(&log, group_log(group));
-    const Zhurnal__V1__Principal caller = access_principal(&read->caller);
-    const struct journal_reader reader = {.views = &views,
-        .journal = group_journal(group),
-        .log = &log,
-        .caller = &caller,
-        .now_ms = read->now_ms,
-        .unsure_ms = read->unsure_ms,
-        .file_quota = read->service->config->file_quota};
-    read->status = read->hooks->run(read, &reader);
+    txn_begin_read(&views, &journal->views.env);
+    log_reader_open(&log, group_log(service->group));
+    const struct journal_reader reader = {
+        .views = &views, .journal = journal, .log = &log, .now_ms = now_ms};
+    work(job, &reader);
     (void)log_reader_close(&log);
     txn_abort(&views);
+}
+
+static void run_for_caller(struct pool_job *job, const struct journal_reader *of_node)
+{
+    struct read *read = (struct read *)job;
+    const Zhurnal__V1__Principal caller = access_principal(&read->caller);
+    struct journal_reader reader = *of_node;
+    reader.caller = &caller;
+    reader.unsure_ms = read->unsure_ms;
+    reader.file_quota = read->service->config->file_quota;
+    read->status = read->hooks->run(read, &reader);
+}
+
+static void on_run(struct pool_job *job)
+{
+    const struct read *read = (const struct read *)job;
+    if (rpc_call_is_open(read->call)) { /* Otherwise nobody waits for the answer any more. */
+        read_for_node(read->service, read->now_ms, run_for_caller, job);
+    }
 }
 
 static void on_ran(struct pool_job *job)

@@ -59,6 +59,10 @@ int read_check_views(const struct service *service, struct error *err);
 /* Fails the call. If the caller may not read this, the node's log says who tried. */
 void read_fail(struct rpc_call *call, const ProtobufCMessage *request, const struct error *err);
 
+/* On the pool, for a job that no caller has asked for: runs `work` over the journal as it is. */
+void read_for_node(const struct service *service, int64_t now_ms,
+    void (*work)(struct pool_job *job, const struct journal_reader *reader), struct pool_job *job);
+
 /* ---- answers in pieces ---- */
 
 struct read;

@@ -10,6 +10,7 @@ struct report_read {
     uint64_t school;
     struct query query;
     struct query_answer answer;
+    int status; /* Of its last run. */
     size_t sent;
 };
 
@@ -29,6 +30,7 @@ static int run_report(struct read *read, const struct journal_reader *reader)
     read->objects = status == STATUS_OK
         ? read_objects_of_answer(reader, read->request, NULL, &read->arena)
         : NULL;
+    report->status = status;
     return status;
 }
 
@@ -70,6 +72,8 @@ static void report_done(struct read *read)
 static void report_end(struct read *read)
 {
     const struct report_read *report = (const struct report_read *)read;
+    read->err.status = report->status;
+    failures_note_report(read->service, (const void *)read->request, &read->err);
     if (report->query.is_filling) {
         report_fill_go_on(read->service, report->school);
     }

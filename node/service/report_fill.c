@@ -14,19 +14,16 @@ struct report_fill {
     bool has_more;
 };
 
-static void on_run(struct pool_job *job)
+static void fill_piece(struct pool_job *job, const struct journal_reader *reader)
 {
     struct report_fill *fill = (struct report_fill *)job;
-    struct group *group = fill->service->group;
-    struct txn views;
-    struct log_reader log;
-    txn_begin_read(&views, &group_journal(group)->views.env);
-    log_reader_open(&log, group_log(group));
-    const struct journal_reader reader = {
-        .views = &views, .journal = group_journal(group), .log = &log, .now_ms = fill->now_ms};
-    fill->has_more = reports_fill_piece(&reader, fill->school, fill->service->config->reports_disk);
-    (void)log_reader_close(&log);
-    txn_abort(&views);
+    fill->has_more = reports_fill_piece(reader, fill->school, fill->service->config->reports_disk);
+}
+
+static void on_run(struct pool_job *job)
+{
+    const struct report_fill *fill = (const struct report_fill *)job;
+    read_for_node(fill->service, fill->now_ms, fill_piece, job);
 }
 
 static void go_on(struct pool_job *job)

@@ -30,6 +30,7 @@
 #include "node/consensus/outbox.h"
 #include "node/group/group.h"
 #include "node/peers/peers.h"
+#include "node/service/failures.h"
 #include "node/service/order_store.h"
 #include "node/service/rate_limit.h"
 #include "node/service/signing.h"
@@ -140,6 +141,8 @@ struct service {
     struct read_counts read_counts;
     /* node/erasure/erasure_progress.h keeps it up to date. NULL: nobody does. */
     const Zhurnal__V1__ErasureStatus *erasure;
+    Zhurnal__V1__SchoolsStatus *schools; /* Of node/upkeep/schools_check.h. NULL: not known. */
+    struct failure failed_report, failed_upload;
     struct rate_limits rate_limits;
     struct write_queue writes;
     struct unchecked_writes unchecked;

@@ -8,29 +8,26 @@
 /* A node that has just started first catches up, and checks its views. */
 enum { START_PAUSE_MS = 10 * MS_IN_S, IDLE_PAUSE_MS = MS_IN_MINUTE };
 
-static void run(struct pool_job *job)
+static void step(struct pool_job *job, const struct journal_reader *reader)
 {
     struct reports_upkeep *upkeep = (struct reports_upkeep *)job;
-    struct group *group = upkeep->service->group;
     const uint64_t began_ms = steady_clock_ms();
-    struct txn views;
-    struct log_reader log;
-    txn_begin_read(&views, &group_journal(group)->views.env);
-    log_reader_open(&log, group_log(group));
-    const struct journal_reader reader = {
-        .views = &views, .journal = group_journal(group), .log = &log, .now_ms = upkeep->clock_ms};
-    upkeep->zone_minutes = night_zone_minutes(&reader);
-    upkeep->has_zone = views.status == STATUS_OK;
-    if (!upkeep->may_fill || !upkeep->has_zone || !scan_has_checked_all(reader.journal)) {
+    upkeep->zone_minutes = night_zone_minutes(reader);
+    upkeep->has_zone = reader->views->status == STATUS_OK;
+    if (!upkeep->may_fill || !upkeep->has_zone || !scan_has_checked_all(reader->journal)) {
         upkeep->pause_ms = START_PAUSE_MS;
     } else if (rounds_step(
-                   &upkeep->rounds, &reader, night_is_at(reader.now_ms, upkeep->zone_minutes))) {
+                   &upkeep->rounds, reader, night_is_at(reader->now_ms, upkeep->zone_minutes))) {
         upkeep->pause_ms = rounds_pause_ms(&upkeep->rounds, steady_clock_ms() - began_ms + 1);
     } else {
         upkeep->pause_ms = upkeep->rounds.is_first_done ? IDLE_PAUSE_MS : START_PAUSE_MS;
     }
-    (void)log_reader_close(&log);
-    txn_abort(&views);
+}
+
+static void run(struct pool_job *job)
+{
+    const struct reports_upkeep *upkeep = (const struct reports_upkeep *)job;
+    read_for_node(upkeep->service, upkeep->clock_ms, step, job);
 }
 
 static void done(struct pool_job *job)
@@ -39,6 +36,10 @@ static void done(struct pool_job *job)
     struct service *service = upkeep->service;
     service->has_zone = upkeep->has_zone;
     service->zone_minutes = upkeep->zone_minutes;
+    if (upkeep->rounds.failed_school != 0) {
+        failures_doubt_tables(service, upkeep->rounds.failed_school);
+        upkeep->rounds.failed_school = 0;
+    }
     upkeep->works = false;
     upkeep->may_fill = !service->is_look_only;
     upkeep->next_ms = uv_now(service->loop) + upkeep->pause_ms;

@@ -1,0 +1,48 @@
+/* Whether reports and uploads fail on this node by its own fault. The node repeats the work that
+ * has failed until it succeeds. So Status names any cause, and stops when the cause ends, also if
+ * nobody calls again.
+ *
+ * Threads: the loop's. The work is repeated on the pool. */
+#ifndef NODE_SERVICE_FAILURES_H
+#define NODE_SERVICE_FAILURES_H
+
+#include "journal/reports/query.h"
+#include "node/threads/pool.h"
+#include "storage/files/stored_file.h"
+
+enum { FAILURE_REQUEST_MAX = 512 };
+
+struct service;
+
+/* Zeroed at first. All fields but `shown` and `works` are private. */
+struct failure {
+    struct pool_job job;
+    struct error shown; /* Its text is empty while the work succeeds. */
+    struct service *service;
+    const char *what;
+    bool is_open, works;
+    uint64_t next_ms, began_ms;
+    int64_t clock_ms;
+    /* The work: a file of this size, or this encoded report. Without a report, only the tables. */
+    uint64_t school;
+    size_t size;
+    uint8_t request[FAILURE_REQUEST_MAX];
+    /* The thread writes them. */
+    struct query query;
+    bool has_more;
+    struct error found;
+};
+
+/* A report has ended with err->status. A success, or a fault of the request, changes nothing. */
+void failures_note_report(
+    struct service *service, const Zhurnal__V1__RunReportRequest *request, const struct error *err);
+/* The school's tables could not be filled in the background. */
+void failures_doubt_tables(struct service *service, uint64_t school);
+/* A good copy of this file could not be written. */
+void failures_note_upload(
+    struct service *service, const struct stored_file *file, const struct error *err);
+
+/* Call it often while the node runs. */
+void failures_look(struct service *service);
+
+#endif
