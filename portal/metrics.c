@@ -41,6 +41,10 @@ static void write_portal(FILE *out, const struct site *site)
         (void)fprintf(out, "zhurnal_portal_certificate_end_seconds{use=\"https\"} %" PRId64 "\n",
             http_certificate_ends_ms(site->http) / MS_IN_S);
     }
+    probe_write_ends(site->probe, "zhurnal_portal_certificate_end_seconds", out);
+    begin(out, "alerts_failing", "gauge", "1 if e-mails to the administrator cannot be sent.");
+    (void)fprintf(
+        out, "zhurnal_portal_alerts_failing %d\n", alerts_failure(site->alerts)[0] != '\0');
     begin(out, "open_pages", "gauge", "Pages that hear of changes by a watch, and that ask.");
     (void)fprintf(out,
         "zhurnal_portal_open_pages{how=\"watch\"} %u\nzhurnal_portal_open_pages{how=\"ask\"} %u\n",

@@ -1,10 +1,12 @@
 #include "portal/probe.h"
 
 #include "base/file.h"
+#include "base/time_units.h"
 #include "proto/codec/guard.h"
 
 #include <uv.h>
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -27,6 +29,7 @@ struct target {
     bool has_worked;
     unsigned failures;
     char ip[PROBE_IP_SIZE], failure[PROBE_FAILURE_SIZE];
+    int64_t begins_ms, ends_ms; /* Of its certificate, while it works. */
 };
 
 struct targets {
@@ -82,6 +85,8 @@ void probe_report(struct probe *probe, Zhurnal__V1__PortalReport *report)
         one->result = targets->at[i].result;
         one->ip = targets->at[i].ip;
         one->failure = targets->at[i].failure;
+        one->https_begins_ms = targets->at[i].begins_ms;
+        one->https_ends_ms = targets->at[i].ends_ms;
     }
 }
 
@@ -92,6 +97,17 @@ void probe_write_metric(const struct probe *probe, const char *metric, FILE *out
         if (target->result == WORKS || target->result == FAILS) {
             (void)fprintf(
                 out, "%s{sub_name=\"%s\"} %d\n", metric, target->sub_name, target->result == WORKS);
+        }
+    }
+}
+
+void probe_write_ends(const struct probe *probe, const char *metric, FILE *out)
+{
+    for (unsigned i = 0; i < probe->targets.count; i++) {
+        const struct target *target = &probe->targets.at[i];
+        if (target->ends_ms != 0) {
+            (void)fprintf(out, "%s{use=\"address\",sub_name=\"%s\"} %" PRId64 "\n", metric,
+                target->sub_name, target->ends_ms / MS_IN_S);
         }
     }
 }
@@ -155,8 +171,10 @@ static const char *failure_of(const struct probe_attempt *attempt, const struct 
 }
 
 /* Returns whether the result has changed. */
-static bool take(struct probe *probe, struct target *target, const char *failure, const char *ip)
+static bool take(struct probe *probe, struct target *target, const char *failure,
+    const struct probe_attempt *attempt)
 {
+    const char *ip = attempt->ip;
     const probe_result before = target->result;
     const bool works = failure[0] == '\0';
     /* The name itself leads to several machines, so its address would change all the time. */
@@ -171,6 +189,9 @@ static bool take(struct probe *probe, struct target *target, const char *failure
         return false;
     }
     target->result = works ? WORKS : target->has_worked ? FAILS : NEVER;
+    /* Where no portal answers, the certificate may be that of a router. */
+    target->begins_ms = works ? attempt->begins_ms : 0;
+    target->ends_ms = works ? attempt->ends_ms : 0;
     (void)snprintf(target->failure, sizeof target->failure, "%s", failure);
     if (target->result != before) {
         (void)fprintf(stderr, "zhurnal-portal: the address %s %s%s%s%s%s\n", probe->targets.address,
@@ -190,7 +211,7 @@ static bool end_round(struct probe *probe, const struct orders *orders, uint64_t
         const struct probe_attempt *attempt = &probe->round.attempts[i];
         struct target *target = find(&probe->targets, probe->round.address, attempt->sub_name);
         if (target != NULL && attempt->is_made) {
-            has_changed |= take(probe, target, failure_of(attempt, orders), attempt->ip);
+            has_changed |= take(probe, target, failure_of(attempt, orders), attempt);
             doubts |= target->failures > 0 && target->failures < FAILURES_MIN;
         }
     }

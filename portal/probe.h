@@ -28,6 +28,8 @@ bool probe_tick(struct probe *probe, const struct orders *orders, uint64_t now_m
 void probe_report(struct probe *probe, Zhurnal__V1__PortalReport *report);
 /* Writes a line of this metric for each address that has ever worked. */
 void probe_write_metric(const struct probe *probe, const char *metric, FILE *out);
+/* The same with the end of the certificate that each address shows. */
+void probe_write_ends(const struct probe *probe, const char *metric, FILE *out);
 
 /* What this portal answers to another one's challenge. NULL: nothing, as for a NULL challenge. */
 const char *probe_answer(

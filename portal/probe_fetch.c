@@ -99,6 +99,8 @@ static bool leads_somewhere(const char *address, const char *sub_name)
 static void judge(const struct courier_get *get, const uint8_t *key, struct probe_attempt *attempt)
 {
     (void)snprintf(attempt->ip, sizeof attempt->ip, "%s", get->ip);
+    attempt->begins_ms = get->begins_ms;
+    attempt->ends_ms = get->ends_ms;
     if (get->failure != NULL) {
         (void)snprintf(attempt->failure, sizeof attempt->failure, "%s", get->failure);
     } else if (!probe_verify(key, get->sent, get->received, &attempt->witness)) {

@@ -34,6 +34,7 @@ struct probe_attempt {
     char failure[PROBE_FAILURE_SIZE]; /* Empty: a portal has answered. */
     struct probe_witness witness;
     char ip[PROBE_IP_SIZE];
+    int64_t begins_ms, ends_ms; /* Of the certificate for HTTPS. 0: none is known. */
 };
 
 struct probe_round {

@@ -1,6 +1,7 @@
 #include "portal/site.h"
 
 #include "base/systemd.h"
+#include "base/time_units.h"
 #include "base/version.h"
 #include "base/wall_clock.h"
 #include "portal/api/answer.h"
@@ -234,6 +235,20 @@ static void on_answered(void *arg)
     }
 }
 
+/* All schools use the same push services, so the word of one is enough. */
+static void report_notices(
+    struct site *site, struct notices *notices, Zhurnal__V1__PortalSchool *one)
+{
+    struct notices_trouble trouble;
+    notices_report(notices, one);
+    notices_get_trouble(notices, &trouble);
+    one->has_overdue = trouble.waited_ms > MS_IN_DAY;
+    if (strlen(trouble.push_refusal) > strlen(site->push_refusal)) {
+        (void)snprintf(site->push_refusal, sizeof site->push_refusal, "%.*s", SITE_REFUSAL_SIZE - 1,
+            trouble.push_refusal);
+    }
+}
+
 static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
 {
     static const Zhurnal__V1__PortalFault faults[FAULTS] = {
@@ -245,7 +260,11 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
     const struct site_school *school;
     report->version = (char *)(uintptr_t)zhurnal_version;
     report->https_ends_ms = http_certificate_ends_ms(site->http);
+    report->https_begins_ms = http_certificate_begins_ms(site->http);
+    report->alert_failure = (char *)(uintptr_t)alerts_failure(site->alerts);
     report->mail_unusable = site->is_mail_unusable;
+    site->push_refusal[0] = '\0';
+    report->push_refusal = site->push_refusal;
     report->schools = site->reports;
     probe_report(site->probe, report);
     TAILQ_FOREACH (school, &site->schools, link) {
@@ -253,7 +272,7 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
         zhurnal__v1__portal_school__init(one);
         one->school = school->portal.config.school;
         one->fault = faults[school->health.fault];
-        notices_report(school->portal.notices, one);
+        report_notices(site, school->portal.notices, one);
         site->reports[report->n_schools++] = one;
     }
 }

@@ -10,7 +10,7 @@
 #include "portal/notices/alerts.h"
 #include "portal/probe.h"
 
-enum { SITE_SIGNALS = 3 };
+enum { SITE_SIGNALS = 3, SITE_REFUSAL_SIZE = 300 };
 
 struct site_school {
     struct portal portal;
@@ -26,6 +26,7 @@ struct site {
     struct portal_admission admission;
     struct district *district;
     struct probe *probe;
+    struct alerts *alerts;
     struct mailbox *mailbox;
     struct certificate certificate;                /* The portal's own, as it is in use. */
     TAILQ_HEAD(site_schools, site_school) schools; /* By ascending number. */
@@ -34,7 +35,6 @@ struct site {
 
     /* Private to site.c. */
     const char *config_path;
-    struct alerts *alerts;
     bool has_loop, is_serving, is_listing, cannot_save;
     uv_signal_t signals[SITE_SIGNALS];
     uv_timer_t timer;
@@ -47,6 +47,7 @@ struct site {
     const struct order *mail;
     uint64_t mail_epoch;
     bool is_mail_confirmed, is_mail_unusable;
+    char push_refusal[SITE_REFUSAL_SIZE]; /* Nodes take no longer text. */
     Zhurnal__V1__PortalSchool reported[CONFIG_SCHOOLS_MAX], *reports[CONFIG_SCHOOLS_MAX];
 };
 

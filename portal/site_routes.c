@@ -139,8 +139,8 @@ void site_routes_sum_notices(const struct site *site, Zhurnal__V1__PortalSchool 
     TAILQ_FOREACH (school, &site->schools, link) {
         Zhurnal__V1__PortalSchool one = ZHURNAL__V1__PORTAL_SCHOOL__INIT;
         notices_report(school->portal.notices, &one);
-        sum->channels |= one.channels;
-        sum->stuck_channels |= one.stuck_channels;
+        sum->channels |= one.channels | one.lacking_channels;
+        sum->stuck_channels |= one.stuck_channels | one.lacking_channels;
         sum->waiting_notices += one.waiting_notices;
     }
     if (mailbox_blocked_until_ms(site->mailbox, wall_clock_ms()) != 0) {

@@ -38,7 +38,7 @@ struct chain {
     unsigned count;
     gnutls_privkey_t key;
     uint8_t sha256[SHA256_SIZE]; /* Of the certificates' text. */
-    int64_t ends_ms;
+    int64_t begins_ms, ends_ms;
     /* The one that it has replaced. Open connections may still point to that, so it is kept. */
     struct chain *before;
 };
@@ -75,6 +75,7 @@ static bool read_chain(struct chain *chain, const char *certificate, const char 
         gnutls_pcert_export_x509(&chain->certificates[0], &first) < 0) {
         return false;
     }
+    chain->begins_ms = (int64_t)gnutls_x509_crt_get_activation_time(first) * MS_IN_S;
     chain->ends_ms = (int64_t)gnutls_x509_crt_get_expiration_time(first) * MS_IN_S;
     gnutls_x509_crt_deinit(first);
     return true;
@@ -100,12 +101,6 @@ static bool https_use(const char *certificate, const char *key)
     chain->before = newest;
     newest = chain;
     return true;
-}
-
-/* Since 1970 UTC. */
-static int64_t https_ends_ms(void)
-{
-    return newest != NULL ? newest->ends_ms : 0;
 }
 
 /* After the server has stopped. */
@@ -760,7 +755,12 @@ bool http_set_certificate(struct http *http, const char *certificate, const char
 
 int64_t http_certificate_ends_ms(const struct http *http)
 {
-    return http->options.key != NULL ? https_ends_ms() : 0;
+    return http->options.key != NULL && newest != NULL ? newest->ends_ms : 0;
+}
+
+int64_t http_certificate_begins_ms(const struct http *http)
+{
+    return http->options.key != NULL && newest != NULL ? newest->begins_ms : 0;
 }
 
 int http_open(

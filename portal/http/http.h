@@ -113,7 +113,8 @@ int http_open(
 /* For a server that was opened with a certificate: new connections get this one. False: it cannot
  * be used, and the old one stays. */
 bool http_set_certificate(struct http *http, const char *certificate, const char *key);
-/* When the certificate expires, since 1970 UTC. 0: the server has none. */
+/* When the certificate begins and expires, since 1970 UTC. 0: the server has none. */
+int64_t http_certificate_begins_ms(const struct http *http);
 int64_t http_certificate_ends_ms(const struct http *http);
 /* How many answers have had a status of this class: 2 for 200 to 299. */
 uint64_t http_answers(const struct http *http, unsigned status_class);

@@ -1,5 +1,7 @@
 #include "portal/notices/courier_get.h"
 
+#include "portal/http/https_dates.h"
+
 #include <assert.h>
 #include <curl/curl.h>
 #include <stdbool.h>
@@ -43,12 +45,30 @@ static bool begin(
     curl_easy_setopt(curl, CURLOPT_HTTPHEADER, transfer->headers);
     curl_easy_setopt(curl, CURLOPT_PROXY, "");
     curl_easy_setopt(curl, CURLOPT_FRESH_CONNECT, 1L);
+    curl_easy_setopt(curl, CURLOPT_CERTINFO, 1L);
+    /* A session that is resumed shows no certificate. */
+    curl_easy_setopt(curl, CURLOPT_SSL_SESSIONID_CACHE, 0L);
     curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L); /* It does not wait for a silent DNS server. */
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)TIMEOUT_MS);
     curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, on_body);
     curl_easy_setopt(curl, CURLOPT_WRITEDATA, transfer);
     return true;
+}
+
+/* Each library for TLS writes the dates in its own way, so they are read from the PEM text. */
+static void read_dates(CURL *curl, struct courier_get *get)
+{
+    static const char FIELD[] = "Cert:";
+    struct curl_certinfo *chain = NULL;
+    if (curl_easy_getinfo(curl, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain->num_of_certs < 1) {
+        return;
+    }
+    for (const struct curl_slist *line = chain->certinfo[0]; line != NULL; line = line->next) {
+        if (strncmp(line->data, FIELD, strlen(FIELD)) == 0) {
+            https_dates_read(line->data + strlen(FIELD), &get->begins_ms, &get->ends_ms);
+        }
+    }
 }
 
 static void finish(const CURLMsg *done, const char *header, struct courier_get *get)
@@ -59,6 +79,7 @@ static void finish(const CURLMsg *done, const char *header, struct courier_get *
     (void)curl_easy_getinfo(done->easy_handle, CURLINFO_RESPONSE_CODE, &get->status);
     (void)curl_easy_getinfo(done->easy_handle, CURLINFO_PRIMARY_IP, &ip);
     (void)snprintf(get->ip, sizeof get->ip, "%s", ip != NULL ? ip : "");
+    read_dates(done->easy_handle, get);
     if (curl_easy_header(done->easy_handle, header, 0, CURLH_HEADER, -1, &found) == CURLHE_OK) {
         (void)snprintf(get->received, sizeof get->received, "%s", found->value);
     }

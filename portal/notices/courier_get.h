@@ -4,6 +4,7 @@
 #define PORTAL_NOTICES_COURIER_GET_H
 
 #include <stdatomic.h>
+#include <stdint.h>
 
 enum { COURIER_GETS_MAX = 16, COURIER_HEADER_SIZE = 512, COURIER_IP_SIZE = 48 };
 
@@ -16,6 +17,7 @@ struct courier_get {
     const char *failure; /* A static text. NULL: a server has answered. */
     long status;
     char received[COURIER_HEADER_SIZE], ip[COURIER_IP_SIZE]; /* Empty: there is none. */
+    int64_t begins_ms, ends_ms; /* Of the server's certificate. 0: none is known. */
 };
 
 /* Makes all requests at once, without a proxy, and follows no redirection. Blocks for at most ten
