@@ -1,6 +1,6 @@
 /* ListNotices: daily digests, changes of the timetable, comments, and what is no news. */
-#include "tests/lib/clock_reset.h"
 #include "journal/reads/overdue_notices.h"
+#include "tests/lib/clock_reset.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
