@@ -3,6 +3,7 @@
 #include "base/time_units.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/notices.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/recorded.h"
@@ -23,12 +24,6 @@ struct delivery {
     int64_t subscribed_ms; /* Of its oldest subscription. */
 };
 
-/* A time in the future is that of a wrong clock, and must not put the verdict off. */
-static int64_t past_ms(const struct source *source, int64_t at_ms)
-{
-    return at_ms <= source->reader->now_ms + MS_IN_HOUR ? at_ms : 0;
-}
-
 static void subscribe(struct delivery *delivery, uint64_t after_index, int64_t at_ms)
 {
     if (after_index < delivery->after_index) {
@@ -40,10 +35,10 @@ static void subscribe(struct delivery *delivery, uint64_t after_index, int64_t a
 }
 
 static void add_subscription(
-    const struct source *source, const struct fact *fact, struct delivery all[HOURS])
+    struct source *source, const struct fact *fact, struct delivery all[HOURS])
 {
     const uint8_t hour = fact->subscription.digest_hour;
-    const int64_t at_ms = past_ms(source, fact->recorded_at_ms);
+    const int64_t at_ms = clock_resets_time_of(&source->facts, fact);
     if (fact->subscription.topics != 0) {
         const uint64_t since = fact->subscription.since_index, taken = all[AT_ONCE].taken_index;
         subscribe(&all[AT_ONCE], since > taken ? since : taken, at_ms);
@@ -63,7 +58,7 @@ static void find_deliveries(struct source *source, struct delivery all[HOURS])
         all[hour] = (struct delivery){.after_index = UINT64_MAX, .subscribed_ms = NEVER};
         if (taken != NULL) {
             all[hour].taken_index = taken->notices.through_index;
-            all[hour].taken_ms = past_ms(source, taken->recorded_at_ms);
+            all[hour].taken_ms = clock_resets_time_of(&source->facts, taken);
         }
     }
     all[AT_ONCE].taken_index = notices_through(&source->facts);
@@ -137,7 +132,7 @@ static int64_t first_due_ms(
     return first_ms;
 }
 
-/* The next entry, with its time as past_ms() gives it. 0: none is old enough to be overdue. */
+/* The next entry, with its time. 0: none is old enough to be overdue. */
 static uint64_t next_old(struct source *source, struct recorded_entries *entries, int64_t *at_ms)
 {
     struct record record;
@@ -145,7 +140,7 @@ static uint64_t next_old(struct source *source, struct recorded_entries *entries
     if (index == 0 || !log_read(source->reader->log, index, &record)) {
         return 0;
     }
-    *at_ms = past_ms(source, entry_recorded_at(record.payload));
+    *at_ms = clock_resets_cap(&source->facts, index, entry_recorded_at(record.payload));
     return *at_ms < source->reader->now_ms - OVERDUE_MS ? index : 0;
 }
 
@@ -169,7 +164,7 @@ int64_t overdue_notices_find(struct source *source, uint64_t *settled_index)
     (void)recorded_entries_begin(&entries, source, *settled_index);
     for (unsigned i = 0; i < ENTRIES_MAX && (index = next_old(source, &entries, &at_ms)) != 0;
          i++) {
-        const int64_t due_ms = at_ms != 0 ? first_due_ms(source, all, index, at_ms) : NEVER;
+        const int64_t due_ms = first_due_ms(source, all, index, at_ms);
         if (due_ms != NEVER) {
             return due_ms < now_ms - OVERDUE_MS ? due_ms : 0;
         }
