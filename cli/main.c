@@ -1,6 +1,7 @@
 /* zhurnalctl: administers a cluster, writes to it and audits it. */
 #include "base/bytes.h"
 #include "base/version.h"
+#include "cli/client/present_nodes.h"
 #include "cli/client/session.h"
 #include "cli/common/command.h"
 #include "cli/common/options.h"
@@ -127,6 +128,13 @@ const struct command version_command = {
     .run = run_version,
 };
 
+/* Commands that do so only in some of their forms call present_nodes_find() themselves. */
+static bool asks_every_node(const struct command *command)
+{
+    return command == &status_command || command == &check_command || command == &reads_command ||
+        command == &scrub_command || command == &erasures_command;
+}
+
 /* argv[0] is the command's name. */
 static int run(struct context *context, int argc, char **argv)
 {
@@ -142,6 +150,9 @@ static int run(struct context *context, int argc, char **argv)
         (void)fputs(command->help, stdout);
         return EXIT_OK;
     case OPTIONS_READ:
+        if (asks_every_node(command)) {
+            present_nodes_find(context);
+        }
         return command->run(context, argc - operands, argv + operands);
     case OPTIONS_WRONG:
     default:

@@ -5,6 +5,7 @@
 #include "cli/audit/log_keys.h"
 #include "cli/audit/verify_report.h"
 #include "cli/audit/verify_school.h"
+#include "cli/client/present_nodes.h"
 #include "cli/common/options.h"
 #include "cli/common/progress.h"
 #include "cli/common/scratch.h"
@@ -400,8 +401,12 @@ static bool take_scope(void *arg, const char *text)
     return false;
 }
 
-static int verify_with_nodes(const struct context *context)
+static int verify_with_nodes(const struct context *given)
 {
+    static struct context present; /* The copies point to it. */
+    const struct context *context = &present;
+    present = *given;
+    present_nodes_find(&present);
     int code = session_open(&verify.session, context);
     if (code != EXIT_OK) {
         return code;

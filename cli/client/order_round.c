@@ -1,5 +1,6 @@
 #include "cli/client/order_round.h"
 
+#include "cli/client/present_nodes.h"
 #include "cli/common/json_out.h"
 
 #include <stdio.h>
@@ -46,6 +47,7 @@ int order_round_open(struct order_round *round, const struct context *context, b
     if (code != EXIT_OK) {
         return code;
     }
+    present_nodes_find(&round->context);
     round->is_online =
         context->endpoint_count > 0 && session_open(&round->session, &round->context) == EXIT_OK;
     return exchange(round);

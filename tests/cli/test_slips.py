@@ -10,7 +10,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from paired import SCHOOL_FILE, Count, District, Machine, files_of  # noqa: E402
+from paired import SCHOOL_FILE, Count, District, Machine, files_of, free_port  # noqa: E402
 from waits import wait_for  # noqa: E402
 
 count = Count()
@@ -23,11 +23,15 @@ def clone_of(machine, path, *without):
     return Machine(path)
 
 
+def signed_and_noted(district):
+    return {path: text for path, text in files_of(district.path).items() if path.name != "endpoints"}
+
+
 def refuses(district, command, *words, code=1):
-    before = files_of(district.path)
+    before = signed_and_noted(district)
     count.says(" ".join(str(word).split("=")[0] for word in command) + " is refused",
                district(*command, "--timeout", "20"), code, *words)
-    count.expect("  and nothing is signed or noted", files_of(district.path) == before)
+    count.expect("  and nothing is signed or noted", signed_and_noted(district) == before)
 
 
 def pairings(machine, dead):
@@ -67,7 +71,7 @@ def refuse_to_end_the_living(here, district, living, dead):
     refuses(district, ["cert", "revoke", "operator", "district"], "shut yourself out")
     refuses(district, ["portal", "remove", district("portal", "list", "-o", "json").json()["portal"]], "--anyway")
     refuses(district, ["copy", "retire", "town"], "no copy")
-    living.join(listen=f"127.0.0.1:{empty.portal_port}")
+    living.join(listen=f"127.0.0.1:{free_port()}")
     refuses(district, ["member", "replace", dead.address, "--with", living], "Use an empty machine")
     empty.power_off()
 

@@ -1,0 +1,12 @@
+/* For commands that must hear every node. An old copy of the district's directory names nodes that
+ * were replaced since, and lacks their successors. Threads: one. */
+#ifndef CLI_CLIENT_PRESENT_NODES_H
+#define CLI_CLIENT_PRESENT_NODES_H
+
+#include "cli/common/command.h"
+
+/* If the endpoints are those of the district's directory, and lead to a leader, this adds its
+ * members, and drops the other endpoints that are silent. It writes no file. */
+void present_nodes_find(struct context *context);
+
+#endif
