@@ -126,7 +126,7 @@ static int give_code(struct takeover *t, uint64_t id)
     } else {
         const struct headed_school school = {.id = id, .head = head->person};
         code = key == KEY_FIT_OPENS ? school_check_code(t->district, &school, LOGIN, &given)
-                                       : school_set_code(t->district, &school, LOGIN, &given);
+                                    : school_set_code(t->district, &school, LOGIN, &given);
         show_code(t, id, head, code == EXIT_OK ? given : NULL);
     }
     rpc_answer_deinit(&answer);
@@ -191,7 +191,7 @@ static bool is_shut_out(const struct takeover *t, const struct order *order)
     }
     return order->kind == ORDER_CERTIFICATE && identity->kind != IDENTITY_NODE &&
         order->certificate.not_after_s > (int64_t)time(NULL) &&
-        !orders_revoked(t->former, identity) &&
+        orders_any_revocation(t->former, identity->kind, identity->name) == NULL &&
         !orders_certify(t->district->orders.orders, identity->kind, identity->name);
 }
 

@@ -110,6 +110,10 @@ def main(here):
     gone = nodes[real[2].address]
     count.says("a member is removed without the authority's key", duty("member", "remove", gone), 0)
     count.expect("  and then its revocation holds", revoked(district) == {gone}, district("cert", "list"))
+    count.says("the rehearsal's machine is ended as the manual says", district("cert", "revoke", "node", "d1"), 0,
+               portal_of("d1"))
+    assert district("setup").code == 0  # The directory still had the address of the removed member.
+    count.expect("  and check says OK", wait_for(lambda: district("check").code == 0))
     stop(real)
     burn(here, district, names, nodes[real[0].address])
 
