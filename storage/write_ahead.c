@@ -120,7 +120,7 @@ int write_ahead_open(struct write_ahead *ahead, const char *path, uint64_t size,
     struct stat st;
     if (stat(path, &st) != 0) {
         *ahead = (struct write_ahead){.fd = -1};
-        return errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO;
+        return errno == ENOENT ? STATUS_NOT_FOUND : errno == EACCES ? STATUS_DENIED : STATUS_IO;
     }
     if ((uint64_t)st.st_size != size) {
         *ahead = (struct write_ahead){.fd = -1};

@@ -142,6 +142,32 @@ static void nothing_waits_for_a_time_that_was_taken_back(void **state)
     assert_int_equal(reply->subscriptions[0]->rests_until_day, NEXT_MONDAY);
 }
 
+static int list_after_a_jump(struct reading *reading, const void *request, void *reply)
+{
+    static struct journal_reader reader;
+    reader = *reading->source.reader;
+    reader.unsure_ms = 60 * AT(24, 0);
+    reader.now_ms += reader.unsure_ms;
+    reading->source.reader = &reader;
+    return reads_list_notices(reading, request, reply);
+}
+
+static void a_jump_of_the_clocks_makes_no_news_old(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    Zhurnal__V1__DigestProgress digests = ZHURNAL__V1__DIGEST_PROGRESS__INIT;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    STORY(f, TEACHER, MONDAY, HOMEWORK, WEDNESDAY);
+    digests.hour = 18;
+    digests.through_index = f->ledger.last;
+    request.digest = &digests;
+    assert_string_equal(
+        describe(views_read_as(f, 0, 0, VIEWS_CALL(list_notices, list_after_a_jump), &request)),
+        "mark 4; homework; ");
+}
+
 static void a_missed_hour_is_made_up_for(void **state)
 {
     struct rules_fixture *f = *state;
@@ -401,6 +427,7 @@ int main(void)
         TEST(a_notice_is_overdue_a_day_after_its_entry_until_it_is_taken),
         TEST(a_new_subscription_and_holidays_owe_nothing),
         TEST(another_hour_puts_the_digest_off),
+        TEST(a_jump_of_the_clocks_makes_no_news_old),
         TEST(a_missed_hour_is_made_up_for),
         TEST(a_subscription_without_a_digest_gets_none),
         TEST(a_digest_has_the_last_value),

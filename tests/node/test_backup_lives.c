@@ -608,6 +608,7 @@ static void live(uint64_t seed)
     life.now_ms = INT64_C(1797465600000);
     life.node = (struct state_identity){.node = 0xa1, .group = LEDGER_GROUP};
     life.config.keep = 1 + below(3);
+    life.config.every_ms = DAY_MS;
     life.config.full_every_ms = DAY_MS * FULL_EVERY_DAYS * below(4);
     life.recipient.is_set = below(2) == 0;
     tmpdir_make(&life.keys);

@@ -1,7 +1,9 @@
 /* Rows of the log that were changed or lost on disk. */
+#include "base/directory.h"
 #include "base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/disk/crc32c.h"
+#include "storage/log_scrub.h"
 #include "tests/storage/log_fixture.h"
 
 #include <fcntl.h>
@@ -371,6 +373,40 @@ static void a_damaged_page_damages_only_its_records(void **state)
     assert_true(holds(f, LOST, 1));
 }
 
+static void a_write_ahead_file_of_another_user_is_named(void **state)
+{
+    enum { NOBODY = 65534 };
+    struct fixture *f = *state;
+    char path[DIRECTORY_PATH_SIZE];
+    struct error err = {0};
+    struct filler first;
+    const bool root = geteuid() == 0;
+    assert_int_equal(
+        write_log(f, &(struct log_write){.records = fill(&first, 1, 1), .count = 1}), STATUS_OK);
+    log_files_close(&f->files);
+    open_files(f);
+    assert_int_equal(directory_join(path, f->dir.path, "ahead"), STATUS_OK);
+    assert_int_equal(chmod(path, S_IRUSR), 0);
+    assert_int_equal(root ? seteuid(NOBODY) : 0, 0);
+    const int status = log_open(&f->log, &f->files, GROUP, &err);
+    assert_int_equal(root ? seteuid(0) : 0, 0);
+    assert_int_equal(status, STATUS_IO);
+    assert_non_null(strstr(err.text, "ahead: Permission denied"));
+}
+
+static void a_log_is_noted_as_clean_only_as_far_as_it_is_committed(void **state)
+{
+    struct fixture *f = *state;
+    struct filler first;
+    assert_int_equal(
+        write_log(f, &(struct log_write){.records = fill(&first, 1, 1), .count = 1}), STATUS_OK);
+    assert_int_equal(log_scrub_note_clean(&f->log, 1), STATUS_PRECONDITION);
+    assert_int_equal(write_log(f, &(struct log_write){.committed = 1}), STATUS_OK);
+    assert_int_equal(log_scrub_note_clean(&f->log, 1), STATUS_OK);
+    assert_int_equal(reopen(f, NULL), STATUS_OK);
+    assert_int_equal(log_scrubbed(&f->log), 1);
+}
+
 static void a_log_that_must_exist_is_not_made(void **state)
 {
     struct fixture *f = *state;
@@ -406,6 +442,8 @@ int main(void)
         TEST_WITH_FIXTURE(a_page_that_cannot_be_read_damages_only_its_record),
         TEST_WITH_FIXTURE(a_damaged_record_is_read_after_it_was_stored_again),
         TEST_WITH_FIXTURE(a_damaged_page_damages_only_its_records),
+        TEST_WITH_FIXTURE(a_write_ahead_file_of_another_user_is_named),
+        TEST_WITH_FIXTURE(a_log_is_noted_as_clean_only_as_far_as_it_is_committed),
         TEST_WITH_FIXTURE(a_log_that_must_exist_is_not_made),
     };
     return cmocka_run_group_tests_name("storage/log_damage", tests, NULL, NULL);
