@@ -1,7 +1,6 @@
 /* The way of a write from the client's bytes to the log. */
 #include "base/sure_time.h"
 #include "journal/facts/blocks.h"
-#include "node/common/log_time.h"
 #include "node/group/group_private.h"
 
 #include <assert.h>
@@ -214,6 +213,7 @@ static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__
 {
     struct txn views;
     struct log_reader log;
+    struct record record;
     uint8_t hash[SHA256_SIZE];
     uint64_t index = 0;
     if (g->options.sure == NULL || block == NULL || block->entry_id.len != ENTRY_ID_SIZE) {
@@ -227,8 +227,10 @@ static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__
         return false;
     }
     log_reader_open(&log, g->options.log);
-    const int64_t age_ms = sure_time_age_ms(
-        g->options.sure, index, log_time_at(&log, index), g->world.clock(g->world.arg).boot_ms);
+    const int64_t blocked_ms =
+        log_read(&log, index, &record) ? entry_recorded_at(record.payload) : 0;
+    const int64_t age_ms =
+        sure_time_age_ms(g->options.sure, index, blocked_ms, g->world.clock(g->world.arg).boot_ms);
     return log_reader_close(&log) != STATUS_OK || age_ms < BLOCKS_WAIT_MS - SURE_TIME_JUMP_MS;
 }
 
