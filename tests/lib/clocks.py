@@ -9,7 +9,7 @@ from preloads import preload
 
 # The value for LD_PRELOAD, or nothing without the package faketime. It does not go with a sanitizer.
 PRELOAD = "".join(preload("own_clock.so", path) for path in glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[:1])
-SINCE_2026_S = int(time.time()) - 1767225600
+SINCE_2020_S = int(time.time()) - 1577836800
 
 
 def wrong(offset):
@@ -24,7 +24,7 @@ def moved(offset):
 
 def at(moment):
     """The same for a time in seconds since 1970, which may be in the past."""
-    return {**wrong(f"{int(moment - time.time()):+}"), "TIME_PASSES": str(SINCE_2026_S)}
+    return {**wrong(f"{int(moment - time.time()):+}"), "TIME_PASSES": str(SINCE_2020_S)}
 
 
 def prefix(offset):
