@@ -33,8 +33,12 @@ export const month = day => (Math.floor(day / 100) % 100) - 1;
 export const monday = day => addDays(day, -((weekday(day) + 6) % 7));
 export const midnightIn = (day, offset) => +toDate(day) - offset * 60000;
 // When the school's clocks first reach a minute of a day, for example its end: minute 1440.
-export const moment = (day, minute) =>
-	zones.map(z => Math.max(z.fromMs, midnightIn(day, z.minutes) + minute * 60000)).find((ms, i) => !(ms > zones[i + 1]?.fromMs));
+export function moment(day, minute) {
+	const inZone = i => Math.max(zones[i].fromMs, midnightIn(day, zones[i].minutes) + minute * 60000);
+	let i = 0;
+	while (inZone(i) > zones[i + 1]?.fromMs) i++;
+	return inZone(i);
+}
 
 const monthIn = day => MONTH_IN_DATE[month(day) + 1];
 export const dayText = day => `${day % 100}${NB}${monthIn(day)?.name}`;
