@@ -40,7 +40,8 @@ class Mailbox:
 
 def set_mail(trial):
     office, mailbox = trial.machines["office"], Mailbox(trial)
-    await_ok(trial)
+    wait_for("a check that misses only the mail server",
+             lambda: office.run(f"! {CTL} check | grep -v 'it has no mail server'").returncode == 0)
     office.write("/root/mail.txt", f"smtp = smtps://internet.example\nsender = zhurnal@{NAME}\n")
     trial.type(office, f"{CTL} set mail --from mail.txt")
     mailbox.expect("the administrator sees that his mail works", "OK")
