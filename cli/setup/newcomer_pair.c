@@ -97,7 +97,11 @@ static int make_record(struct district_directory *district, struct newcomer *new
     record->replaces = plan->replaces;
     (void)snprintf(record->old_portal, sizeof record->old_portal, "%s",
         identity_name_is_valid(offer->portal) ? offer->portal : "");
-    (void)snprintf(record->site, sizeof record->site, "%s", plan->site != NULL ? plan->site : "");
+    /* The plan of a repetition may have its name from this very record. */
+    if (plan->site != record->site) {
+        (void)snprintf(
+            record->site, sizeof record->site, "%s", plan->site != NULL ? plan->site : "");
+    }
     bool keeps_name = record->portal[0] != '\0' && record->school == plan->school;
     record->school = plan->school;
     record->letter = plan->letter;

@@ -92,7 +92,7 @@ def miss_keys(here, district, lost):
         count.says(f"{command[0]} uses no wrong key of the passwords", copy(*command), 1, "old copy", "portal-")
     count.says("the key for checkpoints is retired", district("cert", "log-key", "--new"), 0)
     count.says("  and is not brought back", old(here)("cert", "log-key"), 1, "copy")
-    count.says("  verify names the file that is old", old(here)("verify"), 1, "log.pub")
+    count.says("  verify needs no newer one", old(here)("verify"), 0)
     lost.power_off()
     for command in (replace, ["member", "add", e], ["setup", e, "--lost", lost.address],
                     ["portal", "add", e, "--name", "e.example"]):
