@@ -56,8 +56,8 @@ $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(ca
 
 # Loaded into the nodes of a test: a disk that forgets what was not flushed, a crash inside LMDB, and clocks that stand
 # still. Loaded into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
-# For `make run`: a clock in the past.
-PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock past_clock)
+# For `make run`: a clock in the past. For a long life: clocks that the test sets.
+PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock past_clock set_clock)
 # tests/run loads this one into every script, if it is there. A sanitizer must be loaded first, and would refuse it.
 PRELOADS += $(if $(filter asan tsan,$(VARIANT)),,$(B)/cheap_hash.so)
 $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk | deps
@@ -168,8 +168,8 @@ KILLS ?= 100
 READS ?= 100000
 CUTS ?= 1000
 FAULTS ?= 10000
-.PHONY: campaign campaign-backups campaign-honest campaign-edits campaign-scrub campaign-views
-campaign: campaign-events campaign-backups campaign-honest campaign-edits campaign-scrub campaign-views $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
+.PHONY: campaign campaign-backups campaign-honest campaign-edits campaign-scrub campaign-views campaign-life
+campaign: campaign-events campaign-backups campaign-honest campaign-edits campaign-scrub campaign-views campaign-life $(B)/tests/node/test_simulation $(B)/tests/journal/test_scan $(B)/tests/storage/test_free_list all $(TOOLS) $(PRELOADS)
 	$(Q)ZHURNAL_FREE_STEP=1 $(B)/tests/storage/test_free_list
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign SEED=$$seed LIVES=$(LIVES)"; \
@@ -209,6 +209,14 @@ campaign-views: $(B)/tests/storage/test_views_power all $(TOOLS) $(PRELOADS)
 	    ZHURNAL_VIEWS_SEED=$$seed ZHURNAL_VIEWS_LIVES=$$(($(VIEW_CUTS) / 5 + 20)) $< && \
 	    V=1 SECONDS_EACH=$$((600 + 5 * $(VIEW_CUTS))) ZHURNAL_SEED=$$seed ZHURNAL_CUTS=$(VIEW_CUTS) \
 	    tests/run $(B) tests/process/test_views_power.py
+
+# A district of real processes lives through ROUNDS rounds. Each has every kind of step, and lasts two or three years.
+ROUNDS ?= 10
+campaign-life: all $(PRELOADS)
+	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
+	    echo "make campaign-life SEED=$$seed ROUNDS=$(ROUNDS)"; \
+	    V=1 SECONDS_EACH=$$((900 * $(ROUNDS))) ZHURNAL_SEED=$$seed ZHURNAL_ROUNDS=$(ROUNDS) \
+	    tests/run $(B) tests/process/test_long_life.py
 
 # Schools that record random events of all kinds, with absurd values; and others that do so after their pages were signed.
 SCHOOLS ?= 1000

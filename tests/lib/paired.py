@@ -114,14 +114,14 @@ class Machine:
         kind, *_, pid = struct.unpack("hhqqi4x", lock)
         return 0 if kind == fcntl.F_UNLCK else pid
 
-    def start(self, program, config):
+    def start(self, program, config, **more):
         """As after a reboot. Like join, it locks the program's file, by which pid_of() finds it."""
         def lock():
             fcntl.lockf(file, fcntl.LOCK_EX)
 
         with open(self.path / f"{program}.pid", "w") as file, open(self.path / f"{program}.log", "a") as log:
             subprocess.Popen([program, "--config", self.path / config], stdout=log, stderr=log, preexec_fn=lock,
-                             pass_fds=[file.fileno()])
+                             pass_fds=[file.fileno()], **more)
 
     def kill(self, program):
         if pid := self.pid_of(program):
@@ -143,12 +143,14 @@ class Browser:
         self.port, self.prefix, self.cookies = port, prefix, {}
 
     def ask(self, path, body=None):
-        """Returns the status, which is 0 without a connection, and the answer."""
+        """Returns the status, which is 0 without a connection, and the answer. A body of bytes is a file."""
+        is_file = isinstance(body, bytes)
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=WAIT_S)
-        headers = {"Content-Type": "application/json", "Cookie": "; ".join(map("=".join, self.cookies.items()))}
+        headers = {"Content-Type": "application/octet-stream" if is_file else "application/json",
+                   "Cookie": "; ".join(map("=".join, self.cookies.items()))}
         try:
-            connection.request("GET" if body is None else "POST", self.prefix + path, body and json.dumps(body),
-                               headers)
+            connection.request("GET" if body is None else "POST", self.prefix + path,
+                               body if is_file else body and json.dumps(body), headers)
             answer = connection.getresponse()
             text = answer.read()
         except OSError:
