@@ -16,6 +16,7 @@
 #include <stdio.h>
 
 enum { WORDS_MAX = NEWCOMERS_MAX * (PAIRING_CODE_DIGITS + 1), VOTERS_WANTED = 3 };
+enum { LOST_LIST_SIZE = 64 * ENDPOINT_SIZE };
 
 static struct setup {
     const char *portal, *name, *links, *admin;
@@ -518,10 +519,25 @@ static int run(const struct context *context, int argc, char **argv)
     return code;
 }
 
+/* Each --lost adds to the list. */
+static bool take_lost(void *arg, const char *text)
+{
+    static char list[LOST_LIST_SIZE];
+    const size_t used = strlen(list);
+    (void)arg;
+    if (used + strlen(text) + 1 >= sizeof list) {
+        say("--lost names too many machines: name the others in a second command");
+        return false;
+    }
+    (void)snprintf(list + used, sizeof list - used, ",%s", text);
+    setup.lost.list = list;
+    return true;
+}
+
 static const struct option_row options[] = {
     {"name", .text = &setup.name},
     {"portal", .text = &setup.portal},
-    {"lost", .text = &setup.lost.list},
+    {"lost", .take = take_lost},
     {"links", .text = &setup.links},
     {"admin", .text = &setup.admin},
     {"stolen", .flag = &setup.takeover.is_stolen},

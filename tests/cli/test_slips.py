@@ -23,15 +23,11 @@ def clone_of(machine, path, *without):
     return Machine(path)
 
 
-def signed_and_noted(district):
-    return {path: text for path, text in files_of(district.path).items() if path.name != "endpoints"}
-
-
 def refuses(district, command, *words, code=1):
-    before = signed_and_noted(district)
+    before = files_of(district.path)
     count.says(" ".join(str(word).split("=")[0] for word in command) + " is refused",
                district(*command, "--timeout", "20"), code, *words)
-    count.expect("  and nothing is signed or noted", signed_and_noted(district) == before)
+    count.expect("  and nothing is signed or noted", files_of(district.path) == before)
 
 
 def pairings(machine, dead):
@@ -65,7 +61,7 @@ def refuse_to_end_the_living(here, district, living, dead):
     empty = Machine(here / "empty")
     for command in pairings(f"{living.address}={empty.code}@{empty.address}", dead)[:2]:
         refuses(district, command, "is the address of the member")
-    refuses(district, ["setup", empty, "--lost", living.address], "is not lost", code=2)
+    refuses(district, ["setup", empty, "--lost", living.address, "--lost", dead.address], "is not lost", code=2)
     refuses(district, ["setup", empty, "--lost", dead.address, "--portal", "x.example"], "Leave that option out")
     refuses(district, ["cert", "revoke", "node", district.members()[living.address]], "still a member")
     refuses(district, ["cert", "revoke", "operator", "district"], "shut yourself out")
@@ -101,6 +97,7 @@ def repeat_pairings(here, district, living, dead):
     stuck.join("--no-start")
     count.says("a replacement gets stuck",
                district("member", "replace", dead.address, "--with", stuck, "--timeout", "5"), 3, "does not answer")
+    district("setup")  # The directory notes the new member.
     for command in ["member", "add", stuck], ["setup", stuck]:
         refuses(district, command, f"to replace the member at {dead.address}")
     replace = ["member", "replace", dead.address, "--with", d]
