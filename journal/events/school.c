@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
+#include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
@@ -95,6 +96,7 @@ static void derive_utc_offset_set(struct derivation *d)
     const Zhurnal__V1__UtcOffsetSet *e = d->event->utc_offset_set;
     d->fact.utc_offset.from_ms = e->from_ms;
     d->fact.utc_offset.minutes = e->minutes;
+    d->fact.slot = d->facts->until_level_11 ? 0 : DEADLINES_ZONE_OF_LEVEL_12;
     derive_add(d);
 }
 

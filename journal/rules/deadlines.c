@@ -56,6 +56,25 @@ int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms)
     return (int32_t)(zone_at(facts, at_ms).offset_ms / MS_IN_MINUTE);
 }
 
+/* Whether days and limits go by the zone of at_ms alone. They do until the school records a zone at
+ * level 12. A read knows no level of an earlier moment, and so it still agrees with the verdicts.
+ */
+static bool goes_by_one_zone(struct facts *facts, int64_t at_ms)
+{
+    if (facts->until_level_11) {
+        return true;
+    }
+    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(UTC_OFFSET_SET) && fact->slot == DEADLINES_ZONE_OF_LEVEL_12 &&
+            fact->recorded_at_ms <= at_ms) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Rounded down, before 1970 too. */
 static int64_t day_number_at(int64_t local_ms)
 {
@@ -66,7 +85,7 @@ static int64_t day_number_at(int64_t local_ms)
  * would reopen what has ended with it, such as an unlock. */
 uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
 {
-    const bool looks_back = !facts->until_level_11 && at_ms > 0;
+    const bool looks_back = at_ms > 0 && !goes_by_one_zone(facts, at_ms);
     struct zone zone = zone_at(facts, looks_back ? at_ms - ZONES_APART_MS : at_ms);
     int64_t shown_ms = INT64_MIN;
     while (zone.until_ms != INT64_MAX && zone.until_ms <= at_ms) {
@@ -82,7 +101,7 @@ static int64_t moment(
     struct facts *facts, int64_t day_number, uint32_t minutes, int64_t judged_at_ms)
 {
     const int64_t local_ms = day_number * MS_IN_DAY + (int64_t)minutes * MS_IN_MINUTE;
-    if (facts->until_level_11) {
+    if (goes_by_one_zone(facts, judged_at_ms)) {
         return local_ms - zone_at(facts, judged_at_ms).offset_ms;
     }
     int64_t from_ms = local_ms - ZONES_APART_MS;

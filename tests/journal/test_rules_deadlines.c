@@ -1,6 +1,7 @@
 /* When an entry is late: each limit is tested a millisecond before it and at it, in the school's
  * own time. */
 #include "base/civil_day.h"
+#include "journal/rules/deadlines.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
@@ -154,6 +155,24 @@ static enum rule set_zone(struct rules_fixture *f, int64_t after_ms, int32_t hou
     return rules_end(f);
 }
 
+/* What a read says of homework for LESSON that was recorded a minute after the move below. */
+static void expect_read(struct rules_fixture *f, uint32_t day, int64_t due_after_ms)
+{
+    const int64_t midnight_ms = civil_day_number(WEDNESDAY) * AT(24, 0) - AT(3, 0);
+    const struct deadline_question question = {
+        .limit = LIMIT_NEXT_DAY, .day = TUESDAY, .recorded_at_ms = midnight_ms + AT(13, 1)};
+    struct event_verdict verdict = {0};
+    struct facts facts;
+    struct txn views;
+    txn_begin_read(&views, &f->journal.views.env);
+    facts_init(&facts, &views, f->journal.facts, &f->arena, LEDGER_SCHOOL);
+    deadlines_judge(&facts, &question, &verdict);
+    const uint32_t read_day = deadlines_day_at(&facts, question.recorded_at_ms);
+    txn_abort(&views);
+    assert_int_equal(read_day, day);
+    assert_int_equal(verdict.due_at_ms, midnight_ms + due_after_ms);
+}
+
 /* An hour after the limit, the clocks go back from 13:00 to 22:00 of the day before. */
 static void miss_limit_and_move_west(struct rules_fixture *f, bool reopens)
 {
@@ -167,19 +186,24 @@ static void miss_limit_and_move_west(struct rules_fixture *f, bool reopens)
     assert_int_equal(f->verdict.events[0].due_at_ms, due_at_ms + (reopens ? AT(15, 0) : 0));
     struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), TUESDAY);
     Zhurnal__V1__PolicyAdopted *policy = DRAFT_ADD(draft, policy_adopted, POLICY_ADOPTED);
-    policy->next_day_minutes = 24 * 60;
+    policy->next_day_minutes = 12 * 60;
     assert_int_equal(rules_end(f), reopens ? 0 : RULE_IN_PAST);
 }
 
 static void a_new_zone_reopens_neither_a_limit_nor_a_day(void **state)
 {
     miss_limit_and_move_west(*state, false);
+    expect_read(*state, WEDNESDAY, AT(12, 0));
 }
 
 static void until_level_11_a_new_zone_reopens_both(void **state)
 {
     rules_raise_level(*state, 11);
     miss_limit_and_move_west(*state, true);
+    expect_read(*state, TUESDAY, AT(27, 0));
+    rules_raise_level(*state, 12);
+    assert_int_equal(set_zone(*state, AT(48, 0), 3), 0);
+    expect_read(*state, TUESDAY, AT(27, 0));
 }
 
 static void a_day_has_few_changes_of_zone(void **state)
