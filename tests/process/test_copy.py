@@ -19,6 +19,7 @@ import restores  # noqa: E402
 from zhurnal.v1 import erasure_pb2  # noqa: E402
 
 FIRST, SECOND, OWN = files.content(1), files.content(2), files.content(3)
+DAY_S = 86400
 count = Count()
 
 
@@ -64,10 +65,11 @@ class District:
     def file(self, data):
         return next(self.backups.glob(f"zhurnal-files/*/*/{files.digest(data).hex()}"))
 
-    def restart(self, days=0):
+    def restart(self, days=0, wrong_days=0):
         self.day += days
         self.node.stop()
-        self.node.environment = {**os.environ, **clocks.moved(f"+{self.day}d")}
+        self.node.environment = {**os.environ, **clocks.moved(f"+{self.day + wrong_days}d"),
+                                 "TIME_PASSES": str(-wrong_days * DAY_S)}
         restores.start_alone(self.node)
         assert wait_for(lambda: self.node.status().files.compared)
 
@@ -190,11 +192,15 @@ def erasure(d):
     count.expect("erasures names the copy", "The copy town is not done:\n  it has older" in d.must("erasures"))
     sheets = json.loads(d.run("-o", "json", "erasures", "--act", index).stdout)
     count.expect("and so does the act of the head", not sheets.get("complete") and sheets["copies"][0]["obstacles"])
+    before = d.links()
+    d.restart(wrong_days=100)
+    ahead = d.pulls()
+    count.expect("a jump of the clocks begins no chain, and deletes none", not is_full(ahead) and before < d.links())
     d.restart(days=8)
     assert wait_for(lambda: d.node.status().erasure.clean_index >= index)
     (d.backups / "old.gz").write_bytes(b"anything")
     newest = d.pulls()
-    count.expect("the older chains go after a week", d.links() == {clean, newest}, d.links())
+    count.expect("the older chains go after a week", d.links() == {clean, ahead, newest}, d.links())
     count.expect("an unknown file holds the act up", not state()["complete"] and "old.gz" in d.check(), d.check())
     (d.backups / "old.gz").unlink()
     d.pulls()
