@@ -45,6 +45,8 @@ write_until() {
             echo $(($1 > since ? $1 : since)) >"$home/written_until"
     ) || die "the lessons could not be written. To begin with a new school, remove $home"
     newest=$(basename "${newest%/data/log}")
+    # Otherwise the nodes would take these days for a jump of the clocks, and old news for new.
+    for node in "${nodes[@]}"; do rm -f "$home/$node/data/time"; done
 }
 
 # The other two nodes could elect a leader without the new entries, so the last one starts after the election.
