@@ -114,15 +114,38 @@ int orders_set_lineage(struct orders *orders, const Zhurnal__V1__Lineage *lineag
     return STATUS_OK;
 }
 
-/* A file may have the epoch of a rehearsal, so any other epoch takes the place of that one. */
+static bool is_in(const uint64_t *list, size_t count, uint64_t wanted)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (list[i] == wanted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_had(const Zhurnal__V1__Lineage *lineage, uint64_t epoch)
+{
+    enum { FIRST_EPOCH = 1 };
+    return epoch == FIRST_EPOCH || epoch == lineage->epoch ||
+        is_in(lineage->earlier_epochs, lineage->n_earlier_epochs, epoch);
+}
+
+/* A lineage is not signed, and a stolen node may have told the known one. So it outranks another
+ * only if it has all epochs of that one, and with them their revocations. A file may have the epoch
+ * of a rehearsal, so any other epoch takes the place of that one. */
 static bool is_behind(const struct orders *orders, const Zhurnal__V1__Lineage *heard)
 {
     const Zhurnal__V1__Lineage *known = orders->lineage;
-    if (known == NULL) {
+    bool has_all = known != NULL && has_had(known, heard->epoch);
+    for (size_t i = 0; has_all && i < heard->n_earlier_epochs; i++) {
+        has_all = has_had(known, heard->earlier_epochs[i]);
+    }
+    if (!has_all) {
         return false;
     }
     if (heard->epoch != known->epoch) {
-        return orders->is_lineage_heard && heard->epoch < known->epoch;
+        return orders->is_lineage_heard;
     }
     return heard->membership_index < known->membership_index ||
         heard->n_earlier_epochs < known->n_earlier_epochs;
@@ -137,16 +160,6 @@ int orders_hear_lineage(struct orders *orders, const Zhurnal__V1__Lineage *linea
     return orders_set_lineage(orders, lineage);
 }
 
-static bool is_in(const uint64_t *list, size_t count, uint64_t wanted)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (list[i] == wanted) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A holder without a lineage must not refuse the nodes that could tell it one. */
 bool orders_ignore(const struct orders *orders, const struct order *order)
 {
@@ -154,9 +167,8 @@ bool orders_ignore(const struct orders *orders, const struct order *order)
     if (order->epoch == 0 || lineage == NULL) {
         return order->epoch != 0;
     }
-    const bool has_had_epoch = order->epoch == lineage->epoch ||
-        is_in(lineage->earlier_epochs, lineage->n_earlier_epochs, order->epoch);
-    return !has_had_epoch && is_in(lineage->members, lineage->n_members, order->machine);
+    return !has_had(lineage, order->epoch) &&
+        is_in(lineage->members, lineage->n_members, order->machine);
 }
 
 /* ---- searching ---- */

@@ -561,7 +561,7 @@ static void a_lineage_is_saved_and_no_node_that_is_behind_replaces_it(void **sta
 {
     struct fixture *f = *state;
     revoke_in(f, BENCH);
-    hear(f->orders, BENCH, 0, 0xd1, 1);
+    hear(f->orders, BENCH, REAL, 0xd1, 1);
     hear(f->orders, REAL, 0, MACHINE, 9);
     copy_by_file(f->orders, f->other);
     assert_true(is_machine_revoked(f->other));
@@ -572,6 +572,18 @@ static void a_lineage_is_saved_and_no_node_that_is_behind_replaces_it(void **sta
     const size_t version = orders_version(f->other);
     hear(f->other, REAL, 0, 0xb2, 10);
     assert_true(is_machine_revoked(f->other) && orders_version(f->other) > version);
+}
+
+static void no_false_lineage_outlasts_the_true_one(void **state)
+{
+    static const uint64_t lies[][2] = {{UINT64_MAX, 0}, {UINT64_MAX, LATER}, {LATER, BENCH}};
+    struct fixture *f = *state;
+    revoke_in(f, REAL);
+    for (size_t i = 0; i < sizeof lies / sizeof *lies; i++) {
+        hear(f->orders, lies[i][0], lies[i][1], MACHINE, UINT64_MAX);
+        hear(f->orders, LATER, REAL, 0xd1, 1);
+        assert_true(is_machine_revoked(f->orders));
+    }
 }
 
 int main(void)
@@ -597,6 +609,7 @@ int main(void)
         TEST_WITH_FIXTURE(only_a_member_of_a_cluster_that_never_had_the_epoch_is_spared),
         TEST_WITH_FIXTURE(a_revocation_of_an_epoch_hides_no_later_one),
         TEST_WITH_FIXTURE(a_lineage_is_saved_and_no_node_that_is_behind_replaces_it),
+        TEST_WITH_FIXTURE(no_false_lineage_outlasts_the_true_one),
     };
     tls_library_init();
     return cmocka_run_group_tests(tests, NULL, NULL);
