@@ -1,6 +1,7 @@
 #include "cli/client/district_orders.h"
 
 #include "base/wall_clock.h"
+#include "cli/client/revoked_nodes.h"
 #include "rpc/orders/exchange.h"
 #include "rpc/orders/orders_file.h"
 
@@ -141,6 +142,7 @@ static bool exchange_with(
     struct order_exchange exchange;
     int status;
     order_exchange_begin(&exchange, orders);
+    exchange.keeps_lineage = revoked_nodes_only_look();
     do {
         struct rpc_answer answer;
         enum grpc_code code =

@@ -6,7 +6,22 @@
 static struct {
     uint64_t asked_epoch;
     bool is_open, is_explained;
+    bool may_look, may_stay;
 } way_back;
+
+void revoked_nodes_note_command(const char *name, int argc, char **argv)
+{
+    const bool lists = argc == 1 && strcmp(argv[0], "list") == 0 &&
+        (strcmp(name, "cert") == 0 || strcmp(name, "member") == 0);
+    way_back.may_stay = strcmp(name, "setup") == 0 && argc == 0;
+    way_back.may_look =
+        way_back.may_stay || lists || strcmp(name, "status") == 0 || strcmp(name, "check") == 0;
+}
+
+bool revoked_nodes_only_look(void)
+{
+    return way_back.is_open && !way_back.may_stay;
+}
 
 static bool has_revoked_in_epoch(const struct orders *orders)
 {
@@ -49,7 +64,8 @@ static void look_for_way_back(const struct context *context, uint64_t epoch)
 
 void revoked_nodes_prepare(const struct cli_session *session)
 {
-    if (session->context->own_endpoints && has_revoked_in_epoch(session->orders) &&
+    if (way_back.may_look && session->context->own_endpoints &&
+        has_revoked_in_epoch(session->orders) &&
         way_back.asked_epoch != orders_lineage(session->orders)->epoch) {
         look_for_way_back(session->context, orders_lineage(session->orders)->epoch);
     }

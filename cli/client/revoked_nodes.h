@@ -9,6 +9,12 @@
 
 #include "cli/client/session.h"
 
+/* The node may be stolen after all. So only commands that send nothing secret may go back. Call it
+ * before the command runs, with its name and its operands. */
+void revoked_nodes_note_command(const char *name, int argc, char **argv);
+/* Whether this command goes back only to look, and must not keep the lineage that it hears. */
+bool revoked_nodes_only_look(void);
+
 /* For a session that has just been opened. It may ask the nodes, by sessions of its own. */
 void revoked_nodes_prepare(const struct cli_session *session);
 

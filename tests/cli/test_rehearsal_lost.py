@@ -58,6 +58,10 @@ def rehearse(here, district, real, names):
     count.expect("  and the directory refuses them while the restored cluster answers",
                  wait_for(lambda: "is revoked" in district("status", "--endpoint", real[0].address).said))
     bench.power_off()
+    count.says("a command that only looks reaches them then", district("cert", "list", "--endpoint", addresses), 0,
+               "takes it for a rehearsal")
+    refused = district("level", "--endpoint", addresses, "--timeout", "2")
+    count.expect("  but no other", refused.code != 0 and "setup --endpoint" in refused.said, refused)
     count.says("afterwards --endpoint leads it back", district("setup", "--endpoint", real[0].address), 0,
                "3 of 3 nodes vote", "rehearsal")
 
