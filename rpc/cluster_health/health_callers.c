@@ -467,15 +467,14 @@ static void judge_end(
     health_judge_end(health, who(view, caller, name), caller->ends_ms, advice);
 }
 
-/* A witness whose certificate has ended long ago, and that does not call, was taken down. */
+/* A certificate that has ended long ago, and whose holder does not call, was given up. */
 static void judge_ending(
     struct health *health, const struct health_view *view, const Zhurnal__V1__OrdersStatus *orders)
 {
     const int64_t forgotten_ms = view->now_ms - FORGOTTEN_DAYS * (int64_t)MS_IN_DAY;
     for (size_t i = 0; orders != NULL && i < orders->n_ending; i++) {
         const caller_status *caller = orders->ending[i];
-        if (is_of_known_kind(caller) &&
-            (!is_witness(caller->principal) || caller->ends_ms > forgotten_ms)) {
+        if (is_of_known_kind(caller) && caller->ends_ms > forgotten_ms) {
             judge_end(health, view, caller);
         }
     }

@@ -57,10 +57,14 @@ def swap(district, a, b, c):
 
 
 def renew(district, machines):
+    guest = district.path.parent / "guest"
+    assert district("cert", "issue", "--auditor", "district-7", "--days", "30", "--out", guest).code == 0
     os.environ.update(clocks.moved("+29y"))
     restart(machines)
     count.expect("after 29 years cert renew ends well", wait_for(lambda: district("cert", "renew").code == 0))
     count.expect("  and can be repeated", "renewed" not in district("cert", "renew").out)
+    rows = [line for line in district("cert", "list").out.splitlines() if "district-7" in line]
+    count.expect("  a key that only has such a name stays expired", len(rows) == 1 and "expired" in rows[0], rows)
     os.environ["FAKETIME"] = "+31y"
     restart(machines)
     callers = [key.stem for key in district.path.glob("*.key") if key.with_suffix(".pem").exists() and key.stem != "ca"]

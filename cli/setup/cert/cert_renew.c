@@ -5,9 +5,11 @@
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"
-#include "cli/setup/district.h"
+#include "rpc/certs/district_name.h"
+#include "rpc/certs/pem_file.h"
 #include "rpc/orders/orders_file.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -231,12 +233,40 @@ static int renew_machines(struct renewal *renewal, struct error *err)
 
 /* ---- the directory's own certificates ---- */
 
-/* Their keys lie beside ca.key, here or in a spare copy. So nobody has to show them. */
-static bool is_of_district(const struct orders *orders, const struct order *order)
+/* setup names the file of a caller after its school, or else after its kind. */
+static bool is_in_directory(const char *directory, const struct certificate *certificate)
 {
-    const struct identity *identity = &order->certificate.identity;
-    return order->kind == ORDER_CERTIFICATE && identity->kind != IDENTITY_WITNESS &&
-        district_is_own_name(identity->name) && !orders_revoked(orders, identity);
+    const struct identity *identity = &certificate->identity;
+    char path[CLI_PATH_SIZE];
+    struct buffer pem = {0};
+    struct certificate found;
+    if (identity->school_count > 0) {
+        (void)snprintf(
+            path, sizeof path, "%s/school-%" PRIu64 ".pem", directory, identity->schools[0]);
+    } else {
+        (void)snprintf(
+            path, sizeof path, "%s/%s.pem", directory, identity_kind_text(identity->kind));
+    }
+    const bool is_there = pem_file_read(path, &pem, NULL) == STATUS_OK &&
+        certificate_parse(buffer_bytes(&pem), &found, NULL) == STATUS_OK &&
+        has_key_of(&found, certificate);
+    buffer_deinit(&pem);
+    return is_there;
+}
+
+/* Their keys lie beside ca.key, so nobody has to show them. That of a spare copy is known by its
+ * long life, and must be neither ended nor replaced. */
+static bool is_of_district(const struct renewal *renewal, const struct order *order)
+{
+    const struct orders *orders = renewal->round.district.orders;
+    const struct certificate *certificate = &order->certificate;
+    if (order->kind != ORDER_CERTIFICATE || !district_is_own_name(certificate->identity.name) ||
+        orders_revoked(orders, &certificate->identity)) {
+        return false;
+    }
+    return is_in_directory(renewal->round.context.tls, certificate) ||
+        (certificate_life_is_long(certificate->not_after_s - certificate->not_before_s) &&
+            certificate->not_after_s > renewal->now_s && has_newest_key(orders, certificate));
 }
 
 /* The set grows meanwhile. That moves orders only to later places, so none is missed. */
@@ -246,7 +276,7 @@ static int renew_district(struct renewal *renewal, struct error *err)
     for (size_t i = 0; i < orders_count(orders); i++) {
         const struct order *order = orders_at(orders, i);
         const struct identity *identity = &order->certificate.identity;
-        if (!is_of_district(orders, order) || order->certificate.not_after_s >= renewal->ends_s ||
+        if (!is_of_district(renewal, order) || order->certificate.not_after_s >= renewal->ends_s ||
             orders_longest(orders, &order->certificate, renewal->now_s) != NULL) {
             continue;
         }
