@@ -18,6 +18,7 @@ struct filling {
     Zhurnal__V1__OrdersStatus *out;
     const Zhurnal__Peer__V1__Membership *membership; /* NULL: none is known. */
     int64_t now_ms;
+    bool has_old_portal;
 };
 
 static void add_name(
@@ -81,11 +82,29 @@ static bool is_left_behind(
             certificate_life_is_long(of_node->not_after_s - of_node->not_before_s));
 }
 
+/* Whether a portal has lately reported that follows no revocation which names its epoch. */
+static bool has_old_portal(const struct filling *f, const struct callers *callers)
+{
+    static const char FIRST_THAT_FOLLOWS[] = "0.4.0";
+    for (size_t i = 0; i < callers->count; i++) {
+        const caller_status *caller = callers->list[i];
+        if (caller->portal != NULL && caller->reported_ms > f->now_ms - MS_IN_DAY &&
+            strverscmp(caller->portal->version, FIRST_THAT_FOLLOWS) < 0 &&
+            orders_revocation(f->orders, IDENTITY_FRONTEND, caller->principal->name) == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void look_at_certificate(struct filling *f, const struct certificate *certificate)
 {
     const struct identity *identity = &certificate->identity;
     Zhurnal__V1__OrdersStatus *out = f->out;
-    if (orders_revoked(f->orders, identity) || certificate->not_after_s * MS_IN_S <= f->now_ms) {
+    const struct order *revocation = orders_revocation(f->orders, identity->kind, identity->name);
+    const bool is_trusted = revocation == NULL ||
+        (revocation->epoch != 0 && identity->kind == IDENTITY_NODE && f->has_old_portal);
+    if (!is_trusted || certificate->not_after_s * MS_IN_S <= f->now_ms) {
         return;
     }
     if (is_paired_portal(identity)) {
@@ -331,6 +350,7 @@ bool cluster_fill_orders(
         f.membership = NULL;
     }
     orders_digest(f.orders, f.out->digest.data);
+    f.has_old_portal = has_old_portal(&f, &order_store->callers);
     look_at_orders(&f);
     look_at_configuration(&f, service->config);
     look_at_settings(&f, service, out->epoch);

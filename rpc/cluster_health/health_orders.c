@@ -98,7 +98,17 @@ void health_judge_orders(struct health *health, const char *name, const struct h
     const char *command = status->epoch > 1 ? "setup --lost" : "cert revoke node";
     for (size_t i = 0; i < orders->n_removed; i++) {
         const Zhurnal__V1__Principal *removed = orders->removed[i]->principal;
-        if (removed != NULL && is_long(orders->removed[i])) {
+        char caller[CALLER_SIZE];
+        if (removed == NULL) {
+            continue;
+        }
+        (void)snprintf(caller, sizeof caller, "node %s", removed->name);
+        if (has_revoked(status, caller)) {
+            warning(health,
+                "a portal of an older version still trusts a lost node. Upgrade it. Or, unless "
+                "this is a rehearsal, run: zhurnalctl cert revoke %s",
+                caller);
+        } else if (is_long(orders->removed[i])) {
             warning(health,
                 "a node was removed, but its certificate still holds. Unless this is a rehearsal "
                 "of a restore, run: zhurnalctl %s %s",

@@ -83,6 +83,11 @@ def burn(here, district, names, lost):
     count.says("a restore takes the revocations that were ignored", restore(district, spare, lost), 1, "new id")
     machine = bring_back(district, here / "e", "d2")
     count.expect("  they hold without --lost", names <= revoked(district), district("cert", "list"))
+    old = district("--as", "school-77", "call", "ExchangeOrders", '{"portal": {"version": "0.3.0"}}')
+    advice = f"cert revoke node {lost:0>16}"
+    count.expect("  check warns that an older portal does not follow them", advice in district("check").said, old)
+    count.expect("  until its advice is taken",
+                 district(*advice.split()).code == 0 and advice not in district("check").said)
     machine.power_off()
     machine = bring_back(district, here / "f", "d2")
     count.expect("  the earlier portal of a member's id is revoked in the cluster's own epoch",
