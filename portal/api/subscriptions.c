@@ -166,8 +166,10 @@ static void on_sent(void *arg, const struct courier_answer *answer)
     if (answer->outcome == COURIER_SENT) {
         answer_json(request, json_object());
     } else {
+        /* A device that is tried has just subscribed with our key. */
+        const bool is_push_denied = answer->outcome == COURIER_DENIED && answer->service[0] != '\0';
         const bool is_away = answer->outcome == COURIER_FAILED || answer->outcome == COURIER_DOWN ||
-            answer->outcome == COURIER_HELD;
+            answer->outcome == COURIER_HELD || is_push_denied;
         answer_code(request, is_away ? GRPC_UNAVAILABLE : GRPC_INVALID_ARGUMENT, answer->russian);
     }
 }

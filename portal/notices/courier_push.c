@@ -209,20 +209,34 @@ static void read_reason(const char *body, char reason[REASON_SIZE])
     json_decref(object);
 }
 
+/* All devices of a service get the same token. */
+static bool blames_token(const char *body)
+{
+    return strcasestr(body, "jwt") != NULL || strstr(body, "BadVapidPublicKey") != NULL ||
+        strstr(body, "BadAuthorizationHeader") != NULL;
+}
+
 /* It is never COURIER_DOWN, because a service has many hosts. */
 static enum courier_outcome outcome_of(long code, const char *body)
 {
-    enum { OK = 200, MOVED = 300, NOT_FOUND = 404, GONE = 410 };
+    enum {
+        OK = 200,
+        MOVED = 300,
+        UNAUTHORIZED = 401,
+        FORBIDDEN = 403,
+        NOT_FOUND = 404,
+        GONE = 410
+    };
     if (code >= OK && code < MOVED) {
         return COURIER_SENT;
     }
     if (code == NOT_FOUND || code == GONE) {
         return COURIER_WRONG_ADDRESS;
     }
-    /* In these words Apple and Google say that the device has subscribed with another key. */
-    return strstr(body, "VapidPkHashMismatch") != NULL || strstr(body, "do not correspond") != NULL
-        ? COURIER_DENIED
-        : COURIER_FAILED;
+    /* A device that has subscribed with another key gets 401 or 403, or this word from Apple. */
+    const bool is_denied = (code == UNAUTHORIZED || code == FORBIDDEN) && !blames_token(body);
+    return is_denied || strstr(body, "VapidPkHashMismatch") != NULL ? COURIER_DENIED
+                                                                    : COURIER_FAILED;
 }
 
 static void judge(const struct transfer *transfer, CURLcode result, struct courier_answer *answer)

@@ -97,6 +97,19 @@ void message_find(struct message *message, struct batch_list *batches, struct pa
     }
 }
 
+bool message_note_unclear(struct message *message)
+{
+    size_t spent = 0;
+    for (size_t i = 0; i < message->summary.count; i++) {
+        if (++message->items[i]->unclear >= PACING_UNCLEAR_ATTEMPTS_MAX) {
+            message->items[spent] = message->items[i];
+            message->notices[spent++] = message->notices[i];
+        }
+    }
+    message->summary.count = spent > 0 ? spent : message->summary.count;
+    return spent > 0;
+}
+
 /* After a restore another fact may have the same index, but its batch has another entry id. The
  * epoch would not do: a message that was cut off by the restore would come again under a new id. */
 void message_id(const struct message *message, char id[COURIER_ID_SIZE])

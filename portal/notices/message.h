@@ -31,6 +31,10 @@ void message_gather(
 /* The message that is under way to this address. */
 void message_find(struct message *message, struct batch_list *batches, struct pacing_key key);
 
+/* Counts an attempt in which the message may have gone out. True: that was the last one for some of
+ * its notices, and the message now has only these. */
+bool message_note_unclear(struct message *message);
+
 /* The id under which it goes out. It is the same each time that the same notices are sent. */
 void message_id(const struct message *message, char id[COURIER_ID_SIZE]);
 

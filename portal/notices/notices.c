@@ -443,7 +443,7 @@ static void finish_message(struct notices *n, const struct courier_answer *answe
 /* The answer may quote an address, so the log has only its number and our own words. A server that
  * takes nothing may fail for thousands of addresses, and is named once. */
 static void log_failure(const struct notices *n, const struct courier_answer *answer,
-    enum pacing_verdict verdict, bool was_failing)
+    enum pacing_verdict verdict, bool was_failing, unsigned last_code)
 {
     static const char *const fates[] = {[PACING_ENDED] = "is given up",
         [PACING_AGAIN] = "waits",
@@ -451,7 +451,7 @@ static void log_failure(const struct notices *n, const struct courier_answer *an
     const struct item *item = n->message.items[0];
     const char *name = courier_channel_name(item->key.channel);
     const bool has_service = answer->service[0] != '\0';
-    const bool is_news = answer->outcome != COURIER_DOWN && answer->code != item->result.code &&
+    const bool is_news = answer->outcome != COURIER_DOWN && answer->code != last_code &&
         !(was_failing && answer->outcome == COURIER_FAILED);
     if (verdict != PACING_AGAIN || is_news) {
         (void)fprintf(stderr,
@@ -467,25 +467,28 @@ static void log_failure(const struct notices *n, const struct courier_answer *an
     }
 }
 
-/* Ends the attempt at n->message. Its first notice has been in the most attempts. */
+/* Ends the attempt at n->message. */
 static void note_answer(struct notices *n, const struct courier_answer *answer)
 {
     struct item *first = n->message.items[0];
     const bool was_failing = pacing_is_failing(&n->pacing, first->key.server);
-    const enum pacing_verdict verdict =
-        pacing_note(&n->pacing, first->key, answer, &first->unclear, steady_clock_ms());
+    const unsigned last_code = first->result.code;
+    enum pacing_verdict verdict = pacing_note(&n->pacing, first->key, answer, steady_clock_ms());
+    for (size_t i = 0; i < n->message.summary.count; i++) {
+        n->message.items[i]->is_under_way = false;
+        n->message.items[i]->tried_ms = steady_clock_ms();
+        n->message.items[i]->result.code = answer->code;
+    }
+    if (answer->outcome == COURIER_UNCLEAR && message_note_unclear(&n->message)) {
+        verdict = PACING_ENDED;
+    }
     if (answer->outcome != COURIER_SENT) {
-        log_failure(n, answer, verdict, was_failing);
+        log_failure(n, answer, verdict, was_failing, last_code);
     } else if (first->has_checkpoint) {
         weekly_note_sent(n->weekly, first->notice->ref->person);
     }
     if (verdict == PACING_REST && unsent_rest_address(&n->unsent, first->notice, answer->code)) {
         pacing_forget(&n->pacing, first->key);
-    }
-    for (size_t i = 0; i < n->message.summary.count; i++) {
-        n->message.items[i]->is_under_way = false;
-        n->message.items[i]->tried_ms = steady_clock_ms();
-        n->message.items[i]->result.code = answer->code;
     }
     if (verdict != PACING_AGAIN) {
         finish_message(n, answer);

@@ -151,6 +151,19 @@ bool pacing_is_refused(const struct pacing *pacing, struct pacing_key key)
     return address != NULL && address->refusal != NULL;
 }
 
+/* Whether it has not refused an address that it served last. On a quiet day nothing else shows
+ * that a server works. */
+static bool serves_somebody(const struct pacing *pacing, const struct pacing_server *server)
+{
+    for (size_t i = 0; i < sizeof server->served / sizeof *server->served; i++) {
+        const struct pacing_key key = {.hash = server->served[i]};
+        if (key.hash != 0 && !pacing_is_refused(pacing, key)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Many addresses that are refused without a fault of their own have a common cause, such as their
  * mobile operator. */
 bool pacing_is_to_blame(const struct pacing *pacing, struct pacing_key key)
@@ -161,9 +174,11 @@ bool pacing_is_to_blame(const struct pacing *pacing, struct pacing_key key)
         return false;
     }
     const bool takes_others = server->accepted_ms > address->refused_since_ms;
-    return !address->refusal->blames_server ||
-        (takes_others &&
-            (address->refusal->blames_address || server->unblamed < PACING_REFUSALS_MAX));
+    if (!address->refusal->blames_address) {
+        return takes_others && server->unblamed < PACING_REFUSALS_MAX;
+    }
+    return !address->refusal->blames_server || takes_others ||
+        (serves_somebody(pacing, server) && !pacing_is_failing(pacing, key.server));
 }
 
 bool pacing_rests(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms)
@@ -247,6 +262,15 @@ static void count_against(
     server->refused_ms = now_ms;
 }
 
+/* A push service may have too few devices for PACING_REFUSALS_MAX. One device that it blames says
+ * nothing about the service. */
+static bool refuses_all_devices(const struct pacing *pacing, const struct pacing_address *address)
+{
+    const struct pacing_server *server = &pacing->servers[address->key.server];
+    return address->key.channel == COURIER_PUSH && !serves_somebody(pacing, server) &&
+        (server->refusals > 1 || !address->refusal->blames_address);
+}
+
 /* A server with wrong settings refuses everybody. So the address is to blame only while the server
  * takes the messages of others. */
 static bool keeps_failing(
@@ -269,6 +293,9 @@ static enum pacing_verdict note_refusal(struct pacing *pacing, struct pacing_add
         address->failures = 0;
     }
     address->refusal = rule;
+    if (refuses_all_devices(pacing, address)) {
+        server->refusals = PACING_REFUSALS_MAX;
+    }
     server->unblamed = count_unblamed(pacing, address->key.server);
     server->pause_ms = 0; /* It has answered. */
     if (rule->verdict == PACING_REST ||
@@ -284,7 +311,7 @@ static enum pacing_verdict note_refusal(struct pacing *pacing, struct pacing_add
 }
 
 enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
-    const struct courier_answer *answer, unsigned *unclear, uint64_t now_ms)
+    const struct courier_answer *answer, uint64_t now_ms)
 {
     struct pacing_server *server = &pacing->servers[key.server];
     if (answer->outcome == COURIER_HELD) {
@@ -293,8 +320,10 @@ enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
     }
     if (answer->outcome == COURIER_SENT) {
         pacing_forget(pacing, key);
-        *server = (struct pacing_server){
-            .accepted_ms = now_ms, .unblamed = count_unblamed(pacing, key.server)};
+        const uint64_t other = server->served[server->served[0] == key.hash ? 1 : 0];
+        *server = (struct pacing_server){.accepted_ms = now_ms,
+            .unblamed = count_unblamed(pacing, key.server),
+            .served = {key.hash, other}};
         return PACING_ENDED;
     }
     forget_old(pacing, now_ms);
@@ -305,9 +334,7 @@ enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
     }
     address->failed_ms = now_ms;
     if (answer->outcome != COURIER_DOWN) {
-        const enum pacing_verdict verdict = note_refusal(pacing, address, answer, now_ms);
-        *unclear += answer->outcome == COURIER_UNCLEAR;
-        return *unclear >= PACING_UNCLEAR_ATTEMPTS_MAX ? PACING_ENDED : verdict;
+        return note_refusal(pacing, address, answer, now_ms);
     }
     pause_server(server, key.hash, now_ms);
     address->due_ms = now_ms + doubled(PACING_PAUSE_MS, address->failures++);

@@ -45,6 +45,7 @@ struct pacing {
         unsigned refusals;           /* Of new addresses since then, */
         uint64_t refused_ms;         /* and the time of the last one. */
         unsigned unblamed;           /* Addresses that it refuses without blaming them. */
+        uint64_t served[2];          /* The last two addresses whose messages it took. 0: none. */
         uint64_t held_until_ms;
     } servers[PACING_SERVERS];
     struct pacing_address *addresses; /* Those that fail, sorted by their keys. */
@@ -71,9 +72,9 @@ bool pacing_has_failed(const struct pacing *pacing, struct pacing_key key);
 bool pacing_is_refused(const struct pacing *pacing, struct pacing_key key);
 /* Whether that is the fault of this address, so that no administrator can help. */
 bool pacing_is_to_blame(const struct pacing *pacing, struct pacing_key key);
-/* Takes the answer to an attempt. *unclear counts how often this message may have gone out. */
+/* Takes the answer to an attempt. After COURIER_UNCLEAR, also call message_note_unclear(). */
 enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
-    const struct courier_answer *answer, unsigned *unclear, uint64_t now_ms);
+    const struct courier_answer *answer, uint64_t now_ms);
 
 /* For a day after PACING_REST. */
 bool pacing_rests(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms);

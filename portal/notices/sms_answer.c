@@ -1,6 +1,7 @@
 #include "portal/notices/sms_answer.h"
 
 enum { SUCCESS = 200, MOVED = 300, BAD_REQUEST = 400, GONE = 410, UNPROCESSABLE = 422 };
+enum { BAD_GATEWAY = 502, GATEWAY_TIMEOUT = 504 };
 
 /* The published refusals of SMS.ru (status_code) and SMSC (error_code). The first row that fits
  * counts. A setting need not name them, so portals of older releases can still read it. */
@@ -43,6 +44,10 @@ static struct sms_meaning read_failure(
     /* A wrong template gets 400 for every message, and can be corrected. */
     if (is_refused || sms_setting_answer_has(answer->body, sms->refusal)) {
         return (struct sms_meaning){COURIER_LATER, "the provider refused the message"};
+    }
+    /* The provider's proxy may have passed the request on, and lost only the answer. */
+    if (!is_own && (answer->status == BAD_GATEWAY || answer->status == GATEWAY_TIMEOUT)) {
+        return (struct sms_meaning){COURIER_UNCLEAR, "the provider's proxy got no answer"};
     }
     if (answer->status >= MOVED) {
         return (struct sms_meaning){COURIER_FAILED, "the provider takes no messages"};

@@ -32,7 +32,7 @@ struct item {
     struct batch *batch;
     bool is_done, is_under_way;
     bool has_checkpoint;      /* Its e-mail that is under way has one (weekly.h). */
-    unsigned unclear;         /* Of pacing_note(). */
+    unsigned unclear;         /* How often it may have gone out. */
     struct spool_line result; /* With the notice's id from the beginning. */
     struct pacing_key key;
     uint64_t tried_ms; /* When it last failed. 0: never. */

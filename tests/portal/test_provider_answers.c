@@ -68,9 +68,9 @@ static const struct row {
             RU_NUMBER(232), RU_NUMBER(233)}},
     {SMS_RU, WAITS,
         {RU_NUMBER(203), RU_NUMBER(204), RU_NUMBER(205), RU_NUMBER(216), RU(210), RU(212), RU(220),
-            RU(221), RU(301), RU(302), RU(500), "400 ", "429 ", "502 "}},
+            RU(221), RU(301), RU(302), RU(500), "400 ", "429 ", "503 "}},
     {SMS_RU, ALL_WAIT, {AWAY, RU(200), RU_NUMBER(201), RU_NUMBER(206)}},
-    {SMS_RU, THRICE, {"200 <html>", CUT}},
+    {SMS_RU, THRICE, {"200 <html>", "502 ", "504 <html>", CUT}},
     {SMSC, ARRIVES, {"200 {\"id\": 9, \"cnt\": 1}"}},
     {SMSC, RESTS, {SMSC_ERROR(7)}},
     {SMSC, BLAMED, {SMSC_ERROR(8)}},
@@ -80,7 +80,7 @@ static const struct row {
     {OTHER_SMS, THRICE, {"200 {\"error_code\": 0}"}},
     {OWN_SMS, ARRIVES, {"200 {\"id\": \"a17\"}", "202 "}},
     {OWN_SMS, GIVEN_UP, {"400 {\"status\": \"ERROR\"}", "410 ", "422 "}},
-    {OWN_SMS, WAITS, {"302 ", "401 ", "404 ", "429 ", "500 ", "503 ", CUT}},
+    {OWN_SMS, WAITS, {"302 ", "401 ", "404 ", "429 ", "500 ", "502 ", "503 ", "504 ", CUT}},
     {OWN_SMS, ALL_WAIT, {AWAY}},
 
     {PUSH, ARRIVES, {"201 ", "202 "}},
@@ -89,13 +89,14 @@ static const struct row {
             "410 push subscription has unsubscribed or expired.\n",
             MOZILLA(404, 102, "Invalid URL endpoint"), MOZILLA(410, 106, "Invalid subscription")}},
     {PUSH, SUSPECTED,
-        {APPLE(400, "VapidPkHashMismatch"),
+        {APPLE(400, "VapidPkHashMismatch"), MOZILLA(401, 109, "Invalid authentication"), "403 ",
             "403 the VAPID credentials in the authorization header do not correspond"}},
     {PUSH, WAITS,
         {APPLE(400, "BadWebPushTopic"), APPLE(403, "BadJwtToken"), APPLE(413, "PayloadTooLarge"),
             APPLE(429, "TooManyRequests"), APPLE(500, "InternalServerError"),
             APPLE(503, "Shutdown"), "400 UnauthorizedRegistration",
-            MOZILLA(400, 112, "Invalid TTL"), MOZILLA(401, 109, "Invalid authentication"),
+            MOZILLA(400, 112, "Invalid TTL"), "403 invalid JWT provided\n",
+            APPLE(403, "BadVapidPublicKey"), APPLE(403, "BadAuthorizationHeader"),
             MOZILLA(502, 903, "Timed out"), "307 ", CUT, AWAY}},
 };
 
@@ -240,10 +241,9 @@ static bool is_named(struct pacing_key key, const struct courier_answer *answer)
         pacing_key_of(&config, COURIER_PUSH, "https://push.example/a" KEYS);
     struct pacing pacing = {.retry_ms = MS_IN_MINUTE};
     for (unsigned i = 0; i < PACING_REFUSALS_MAX; i++) {
-        unsigned unclear = 0;
-        (void)pacing_note(&pacing, neighbour(key, i), answer, &unclear, 1);
+        (void)pacing_note(&pacing, neighbour(key, i), answer, 1);
         assert_true(pacing_is_due(&pacing, elsewhere, 1));
-        (void)pacing_note(&pacing, elsewhere, &SENT, &unclear, 1);
+        (void)pacing_note(&pacing, elsewhere, &SENT, 1);
     }
     const bool is_failing = pacing_is_failing(&pacing, key.server);
     pacing_deinit(&pacing);
@@ -254,9 +254,8 @@ static bool is_named(struct pacing_key key, const struct courier_answer *answer)
 static enum fate fate_of(
     struct pacing *pacing, struct pacing_key key, const struct courier_answer *answer)
 {
-    unsigned unclear = 0, attempts = 1;
     uint64_t now_ms = 1;
-    enum pacing_verdict verdict = pacing_note(pacing, key, answer, &unclear, now_ms);
+    enum pacing_verdict verdict = pacing_note(pacing, key, answer, now_ms);
     if (!pacing_is_due(pacing, neighbour(key, 1), now_ms)) {
         assert_int_equal(verdict, PACING_AGAIN);
         return ALL_WAIT;
@@ -266,16 +265,16 @@ static enum fate fate_of(
             : answer->outcome == COURIER_SENT ? ARRIVES
                                               : GIVEN_UP;
     }
-    for (; verdict == PACING_AGAIN && !pacing_is_late(1, now_ms); attempts++) {
+    if (answer->outcome == COURIER_UNCLEAR) {
+        return THRICE; /* test_pacing.c counts them. */
+    }
+    while (verdict == PACING_AGAIN && !pacing_is_late(1, now_ms)) {
         now_ms += 2 * (uint64_t)MS_IN_HOUR;
         assert_true(pacing_is_due(pacing, key, now_ms));
-        (void)pacing_note(pacing, neighbour(key, 1), &SENT, &unclear, now_ms);
-        verdict = pacing_note(pacing, key, answer, &unclear, now_ms);
+        (void)pacing_note(pacing, neighbour(key, 1), &SENT, now_ms);
+        verdict = pacing_note(pacing, key, answer, now_ms);
     }
-    if (!pacing_is_late(1, now_ms)) {
-        assert_int_equal(attempts, PACING_UNCLEAR_ATTEMPTS_MAX);
-        return THRICE;
-    }
+    assert_true(pacing_is_late(1, now_ms));
     if (verdict == PACING_REST) {
         return is_named(key, answer) ? SUSPECTED : BLAMED;
     }
@@ -318,11 +317,45 @@ static void a_push_service_is_named_with_its_reason_and_no_device(void **state)
     }
 }
 
+/* The service has taken a push for each device. After a pause it refuses the last ones. */
+static void a_push_service_is_not_blamed_for_one_device(void **state)
+{
+    static const struct {
+        const char *answer;
+        unsigned devices, refused, pause_ms;
+        bool is_named;
+    } cases[] = {
+        {"403 ", 2, 1, MS_IN_HOUR, false},
+        {"401 ", 9, 1, MS_IN_HOUR, false},
+        {"401 ", 2, 2, 1, true},
+        {APPLE(403, "BadJwtToken"), 9, 1, MS_IN_HOUR, true},
+        {APPLE(403, "BadJwtToken"), 1, 1, 1, true},
+        {APPLE(403, "BadJwtToken"), 2, 2, 1, true},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct courier_answer answer;
+        struct pacing pacing = {.retry_ms = MS_IN_MINUTE};
+        const struct pacing_key key = ask(PUSH, cases[i].answer, &answer);
+        for (unsigned left = cases[i].devices; left > 0; left--) {
+            (void)pacing_note(&pacing, neighbour(key, left - 1), &SENT, 1);
+        }
+        for (unsigned turn = 0; turn < 10; turn++) {
+            (void)pacing_note(
+                &pacing, neighbour(key, turn % cases[i].refused), &answer, 1 + cases[i].pause_ms);
+        }
+        assert_int_equal(pacing_is_failing(&pacing, key.server), cases[i].is_named);
+        assert_int_equal(pacing_is_to_blame(&pacing, key), !cases[i].is_named);
+        pacing_deinit(&pacing);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_answer_has_its_fate),
         cmocka_unit_test(a_push_service_is_named_with_its_reason_and_no_device),
+        cmocka_unit_test(a_push_service_is_not_blamed_for_one_device),
     };
     (void)setenv("no_proxy", "*", 1); /* NOLINT(concurrency-mt-unsafe): no thread has begun. */
     tmpdir_use_memory();
