@@ -7,6 +7,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"
+#include "proto/credentials/push_setting.h"
 #include "rpc/cluster_health/health.h"
 #include "rpc/orders/settings.h"
 
@@ -65,7 +66,7 @@ static int check_replacement(
     const char *lost = old.smtp[0] != '\0' && mail->smtp[0] == '\0' ? "smtp"
         : old.sms[0] != '\0' && mail->sms[0] == '\0'                ? "sms"
         : old.app[0] != '\0' && mail->app[0] == '\0'                ? "app"
-        : old.push[0] != '\0' && mail->push[0] == '\0'              ? "push"
+        : push_setting_is_on(old.push) && mail->push[0] == '\0'     ? "push"
                                                                     : NULL;
     explicit_bzero(&old, sizeof old);
     if (status == STATUS_DENIED) {
@@ -170,7 +171,7 @@ static json_t *channels_of(enum setting_id id)
     }
     json_t *channels = json_pack("[s* s* s* s*]", mail.smtp[0] != '\0' ? "smtp" : NULL,
         mail.sms[0] != '\0' ? "sms" : NULL, mail.app[0] != '\0' ? "app" : NULL,
-        mail.push[0] != '\0' ? "push" : NULL);
+        push_setting_is_on(mail.push) ? "push" : NULL);
     explicit_bzero(&mail, sizeof mail);
     return channels;
 }

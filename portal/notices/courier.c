@@ -9,6 +9,7 @@
 #include "portal/notices/courier_push.h"
 #include "portal/notices/email.h"
 #include "portal/notices/sms_answer.h"
+#include "proto/credentials/push_setting.h"
 
 #include <jansson.h>
 
@@ -61,7 +62,7 @@ static const char *url_of(const struct portal_config *config, enum courier_chann
     case COURIER_APP:
         return config->app;
     case COURIER_PUSH:
-        return config->push;
+        return push_setting_is_on(config->push) ? config->push : "";
     case COURIER_CHANNELS:
         break;
     }

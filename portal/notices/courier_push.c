@@ -62,10 +62,10 @@ static bool read_contact(const char *setting, char contact[sizeof MAILTO + MAIL_
 void courier_push_check(const struct portal_config *config, struct config_file *file)
 {
     char contact[sizeof MAILTO + MAIL_ADDRESS_SIZE];
-    if (config->push[0] != '\0' && !read_contact(config->push, contact)) {
+    if (courier_has(config, COURIER_PUSH) && !read_contact(config->push, contact)) {
         config_fault(file, config_line(file, "notices", "push"),
             "push needs the address at which push services reach you, such as "
-            "mailto:admin@district.example");
+            "mailto:admin@district.example, or off");
     }
     if (!push_hosts_are_valid(config->push_hosts)) {
         config_fault(file, config_line(file, "notices", "push_hosts"),

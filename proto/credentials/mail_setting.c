@@ -2,6 +2,7 @@
 
 #include "base/mail_address.h"
 #include "proto/codec/guard.h"
+#include "proto/credentials/push_setting.h"
 
 #include <sodium.h>
 
@@ -140,11 +141,11 @@ static const char *fault_of(const struct mail_setting *mail)
     if (!is_provider(mail->sms) || !is_provider(mail->app)) {
         return "sms and app need a URL that begins with https://";
     }
-    if (mail->push[0] != '\0' &&
+    if (push_setting_is_on(mail->push) &&
         !(is_url(mail->push, "mailto:") &&
             mail_address_to_ascii(mail->push + strlen("mailto:"), ascii))) {
         return "push needs the address at which push services reach you, such as "
-               "mailto:admin@district.example";
+               "mailto:admin@district.example, or off";
     }
     if (has_wrong_port(mail->smtp) || has_wrong_port(mail->sms) || has_wrong_port(mail->app)) {
         return "the port of a URL is a number from 1 to 65535";

@@ -86,12 +86,17 @@ static bool judge_mailbox(struct health *health, const char *name,
 static const char *why_stuck(
     const Zhurnal__V1__PortalReport *report, unsigned channel, uint32_t lacking)
 {
-    if ((lacking & 1U << channel) != 0) {
+    const bool is_push = channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH;
+    const bool is_lacking = (lacking & 1U << channel) != 0;
+    if (is_lacking && is_push) {
+        return "families are subscribed, and its settings lack push. Add that line, or push = off, "
+               "by zhurnalctl set mail --from FILE, or under [notices] in its file";
+    }
+    if (is_lacking) {
         return "families are subscribed, and it has no server for that. Name one by zhurnalctl set "
                "mail --from FILE, or under [notices] in its file";
     }
-    return channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH &&
-            report->push_refusal[0] != '\0'
+    return is_push && report->push_refusal[0] != '\0'
         ? report->push_refusal
         : "read its log, and try zhurnal-portal notice there";
 }

@@ -116,6 +116,27 @@ def apple_refuses_everybody(stage):
     stage.expect_all("  and its pushes have waited", 3)
 
 
+def pushes_are_switched_off(stage):
+    portal, whole = stage.portals[0], stage.portals[0].more
+
+    def mark_with(more):
+        portal.more = more
+        portal.configure()
+        portal.stop()
+        portal.start()
+        mark(stage.school)
+    line = stage.apple.setting.splitlines()[0]
+    mark_with(whole.replace(line, ""))
+    wait_for(lambda: "push = off" in stage.district.check(), explain=stage.district.check)
+    mark_with(whole.replace(line, "push = off"))
+    wait_for(lambda: len(stage.gateway.taken) == 6 and "by push" not in stage.district.check() + portal.health()[1])
+    count.expect("push = off ends the warning of a missing line, and sends no push", not stage.google.requests)
+    stage.expect_all("  and none waits", 2)
+    mark_with(whole)
+    wait_for(lambda: len(stage.google.requests) == 3)
+    stage.expect_all("  and the subscriptions work again afterwards", 1)
+
+
 def clocks_are_wrong(stage, clock):
     refused = stage.refuse_sms(220, NUMBERS)
     cancel(stage.school, plan_lessons(stage.school), 1)
@@ -138,6 +159,7 @@ def main():
         an_operator_is_missing(stage)
         servers_hang_at_one_address(stage)
         apple_refuses_everybody(stage)
+        pushes_are_switched_off(stage)
         clocks_are_wrong(stage, clock)
     return count.end()
 

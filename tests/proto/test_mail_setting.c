@@ -36,6 +36,7 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
         parse(&mail, "\xef\xbb\xbf# SMS\r\n\r\n sms = https://m\r\n", NULL), STATUS_OK);
     assert_string_equal(mail.sms, "https://m");
     assert_int_equal(parse(&mail, "push = mailto:admin@district.example", NULL), STATUS_OK);
+    assert_int_equal(parse(&mail, "push = off", NULL), STATUS_OK);
 }
 
 static void any_password_comes_back_and_only_with_the_key(void **state)
