@@ -38,7 +38,7 @@ static int check_log_key(struct district_directory *district)
     if (is_old) {
         say("%s is an old copy: the nodes sign checkpoints with a newer key. Take " LOG_KEY_FILE
             " and " LOG_KEY_PUBLIC_FILE " from the newest copy, or make another key by zhurnalctl "
-                                        "cert log-key --new. The codes still hold",
+            "cert log-key --new. The codes still hold",
             district->context.tls);
     }
     return is_old ? EXIT_REFUSED : EXIT_OK;
