@@ -96,7 +96,7 @@ static void derive_utc_offset_set(struct derivation *d)
     const Zhurnal__V1__UtcOffsetSet *e = d->event->utc_offset_set;
     d->fact.utc_offset.from_ms = e->from_ms;
     d->fact.utc_offset.minutes = e->minutes;
-    d->fact.slot = d->facts->until_level_11 ? 0 : DEADLINES_ZONE_OF_LEVEL_12;
+    d->fact.utc_offset.is_from_level_12 = !d->facts->until_level_11;
     derive_add(d);
 }
 

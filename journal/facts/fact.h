@@ -109,6 +109,7 @@ struct fact {
         struct {
             int64_t from_ms;
             int32_t minutes;
+            bool is_from_level_12;
         } utc_offset;
         struct {
             uint32_t day_end_minutes, next_day_minutes;

@@ -67,7 +67,7 @@ static bool goes_by_one_zone(struct facts *facts, int64_t at_ms)
     const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(UTC_OFFSET_SET) && fact->slot == DEADLINES_ZONE_OF_LEVEL_12 &&
+        if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.is_from_level_12 &&
             fact->recorded_at_ms <= at_ms) {
             return false;
         }

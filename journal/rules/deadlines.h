@@ -16,9 +16,6 @@
 #include "journal/rules/event_table.h"
 #include "journal/rules/verdict.h"
 
-/* fact.slot of a UtcOffsetSet that was recorded at feature level 12 or later. */
-enum { DEADLINES_ZONE_OF_LEVEL_12 = 1 };
-
 struct deadline_question {
     enum event_limit limit;
     uint32_t
