@@ -210,7 +210,7 @@ campaign-views: $(B)/tests/storage/test_views_power all $(TOOLS) $(PRELOADS)
 	    V=1 SECONDS_EACH=$$((600 + 5 * $(VIEW_CUTS))) ZHURNAL_SEED=$$seed ZHURNAL_CUTS=$(VIEW_CUTS) \
 	    tests/run $(B) tests/process/test_views_power.py
 
-# A district of real processes lives through ROUNDS rounds. Each has every kind of step, and lasts two or three years.
+# A district of real processes lives through ROUNDS rounds. Each has every kind of step, and lasts up to three years.
 ROUNDS ?= 10
 campaign-life: all $(PRELOADS)
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \

@@ -15,6 +15,7 @@ from ports import free_port
 from waits import wait_for
 
 PLACES = 16  # For so many peers a node has room.
+ERASURE_DUE = 20 * DAY  # Then check warns.
 
 
 def found(life: Life) -> str:
@@ -158,13 +159,13 @@ def recovery(life: Life) -> str:
     lost, new = district.lose(former), [district.new_machine() for _ in former]
     life.promises.expect_warning("CRITICAL")
     left.kill("zhurnald")
-    backups = list(left.path.glob("backup/*.backup"))
+    backups = left.backups()
     recover = "zhurnalctl", "recover", "--data", left.data
     must(paired.run(*recover, "--yes", paired.run(*recover, input="").out.split(", ")[-1][:8]))
     left.power_on()
     district.set_up_again(new, lost)
     district.retire(former, new)
-    if district.find_obstacles("other-epoch"):  # These backups open all erasures again, so the manual has them deleted.
+    if district.erasures():  # These backups open all erasures again, so the manual has them deleted.
         for backup in backups:
             backup.unlink(missing_ok=True)
     return f"two machines are lost, and {left.name} goes on alone"
@@ -190,10 +191,6 @@ def renewal(life: Life) -> str:
 # ---- erasure ----
 
 def erasure(life: Life) -> str:
-    def find_open_acts() -> object:
-        life.district.pull_copy()
-        return [act for act in life.district.erasures() if not act["complete"]]
-
     def find_note() -> object:
         return search([note.encode()], *(machine.path for machine in life.district.machines)).hits
 
@@ -209,9 +206,14 @@ def erasure(life: Life) -> str:
     assert find_note(), "the search for the note is blind"
     life.clock.leap(DAY + HOUR)
     life.school.record("ROLE_HEAD", act)
-    for days in 0, 0, 7:
-        life.live_day(after_days=days)
-    life.clock.expect_soon("the erasure is complete", find_open_acts)
+    due = life.clock.today() + ERASURE_DUE
+    life.live_day()
+    life.clock.leap(6 * DAY)
+    while open_acts := [each for each in life.district.erasures() if not each["complete"]]:
+        assert life.clock.today() < due, f"the erasure is not complete: {open_acts}"
+        life.district.leap_to_backups(2 * DAY)
+        life.district.scrub()
+        life.district.pull_copy()
     life.clock.expect_soon("no machine has the erased note", find_note)
     return "a pupil's notes are blocked and erased"
 
