@@ -166,14 +166,17 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
     if (plan->address_order == 0 || plan->result.level == CHECK_LEVEL_UNKNOWN) {
         return ALERT_NONE;
     }
+    if (plan->has_new_server) { /* The administrator waits to learn whether it works. */
+        plan->is_failing = false;
+        return ALERT_TRY_SERVER;
+    }
     const struct due due = next_due(plan, now_ms);
     const int64_t from_ms = later(due.from_ms, plan->not_before_ms);
     if (plan->has_failed || now_ms < due.from_ms) {
         /* It also tries a server that has worked, to find a fault before an alert is needed. */
         const int64_t rest_ms = plan->has_failed ? 0 : ALERT_TRY_WAITS * plan->wait_ms;
         plan->is_failing = plan->is_failing && plan->has_failed;
-        return plan->has_new_server || now_ms >= plan->try_ms + rest_ms ? ALERT_TRY_SERVER
-                                                                        : ALERT_NONE;
+        return now_ms >= plan->try_ms + rest_ms ? ALERT_TRY_SERVER : ALERT_NONE;
     }
     /* The portals are further apart than their tries of a server that is coming back. */
     if (now_ms < from_ms + due.place * (plan->wait_ms * 3 / 2)) {

@@ -146,6 +146,7 @@ static void turn(unsigned portal)
     machine->step = alert_plan_next(plan, clock_of(machine));
     if (machine->step != ALERT_NONE) {
         alert_text_write(&machine->text, plan, machine->step, &origin);
+        plan->has_new_server = false;
     }
 }
 
@@ -259,6 +260,33 @@ static void broken_mail_is_known_without_an_alert_until_it_works(void **state)
         world.at[i].has_no_mail = false;
         pass(3 * MINUTE);
         expect(!world.at[i].plan.is_failing && world.count == 0);
+    }
+}
+
+static void set_mail(bool works)
+{
+    world.is_server_down = !works;
+    for (unsigned i = 0; i < MACHINES; i++) {
+        world.at[i].plan.has_new_server = true;
+    }
+}
+
+static void new_settings_are_tried_at_once_also_while_an_e_mail_is_due(void **state)
+{
+    (void)state;
+    begin(0, false);
+    for (unsigned i = 0; i < MACHINES; i++) {
+        world.at[i].plan.address_order++;
+    }
+    set_mail(false);
+    pass(3 * MINUTE);
+    for (unsigned i = 0; i < MACHINES; i++) {
+        expect(world.at[i].plan.is_failing);
+    }
+    set_mail(true);
+    pass(MINUTE / 2);
+    for (unsigned i = 0; i < MACHINES; i++) {
+        expect(!world.at[i].plan.is_failing);
     }
 }
 
@@ -468,6 +496,7 @@ int main(void)
         cmocka_unit_test(one_lost_machine_gives_one_alert_and_one_ok),
         cmocka_unit_test(the_loss_of_any_sender_is_told_after_one_wait),
         cmocka_unit_test(broken_mail_is_known_without_an_alert_until_it_works),
+        cmocka_unit_test(new_settings_are_tried_at_once_also_while_an_e_mail_is_due),
         cmocka_unit_test(a_machine_that_was_frozen_sends_no_old_news),
         cmocka_unit_test(the_last_machine_tells_of_the_two_others),
         cmocka_unit_test(a_partition_costs_one_alert_for_each_side),
