@@ -25,8 +25,11 @@ static const Zhurnal__V1__MemberStatus *member_of(const struct pairing *p, uint6
 
 static int refuse_clone(const struct newcomer *machine, const char *home)
 {
-    say("%s holds the data of the member at %s. Use an empty machine.", machine->name, home);
-    say("to empty a clone, end the join that waits there, and stop zhurnald and zhurnal-portal. "
+    /* Through a tunnel, a clone can be called by the name of its original. */
+    say("%s holds the data of the member at %s. Use an empty machine.",
+        machine->via[0] != '\0' ? machine->via : machine->name, home);
+    say("never empty the member's own machine. "
+        "To empty a clone, end the join that waits there, and stop zhurnald and zhurnal-portal. "
         "Move away /etc/zhurnal, and all that is in /var/lib/zhurnal and /var/lib/zhurnal-portal. "
         "Then run zhurnalctl join again, and use its new code");
     return EXIT_REFUSED;
@@ -175,8 +178,7 @@ static int check_place(const struct pairing *p)
         }
         if (member->voter || member_answers(cluster, member)) {
             say("%s would end the node at %s, which has come for the same place. Wait until that "
-                "one "
-                "votes, or first run: zhurnalctl member remove %" PRIx64,
+                "one votes, or first run: zhurnalctl member remove %" PRIx64,
                 name, member->address, member->node);
             return EXIT_REFUSED;
         }
@@ -215,8 +217,7 @@ static int check_repetition(const struct pairing *p)
     const Zhurnal__V1__MemberStatus *replaced = member_of(p, done->replaces);
     if (difference != NULL) {
         say("%s: this code was used already, and not for %s. Repeat the first command as it was, "
-            "or "
-            "run zhurnalctl join there again",
+            "or run zhurnalctl join there again",
             p->machine->name, difference);
         return EXIT_REFUSED;
     }

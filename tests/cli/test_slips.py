@@ -43,6 +43,8 @@ def refuse_clones(here, district, cluster, original, dead):
         for command in pairings(machine, dead):
             refuses(district, command, *said)
     refuses(district, ["member", "replace", original.address, "--with", clone], *said)
+    refuses(district, ["member", "add", f"{original.address}={clone.code}@{clone.address}"],
+            f"{clone.address} holds the data", "never empty the member's own machine")
     # No node answers here, and the second directory has never paired the original.
     other = District(shutil.copytree(district.path, here / "other", ignore=shutil.ignore_patterns("inventory")))
     other("setup")
