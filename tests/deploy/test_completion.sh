@@ -28,7 +28,7 @@ expect 'a command after --tls=DIR' member "$(offers zhurnalctl --tls '=' backup 
 expect 'the commands that help explains' member "$(offers zhurnalctl help mem)"
 expect 'the second word' 'remove replace' "$(offers zhurnalctl member re)"
 expect 'a second word in brackets' raise "$(offers zhurnalctl level r)"
-expect 'the second words of school' 'add close head list reopen' "$(offers zhurnalctl school '')"
+expect 'the second words of school' 'add change close head list reopen' "$(offers zhurnalctl school '')"
 expect 'the options of a command' '--why --with' "$(offers zhurnalctl member replace a1 --w)"
 expect 'the options of every command' --endpoint "$(offers zhurnalctl member --end)"
 expect 'the values of an option' 'json markdown table' "$(offers zhurnalctl events -o '')"
