@@ -4,6 +4,7 @@
 #include "cli/common/progress.h"
 #include "storage/files/file_store.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -158,6 +159,7 @@ static void restore_one(struct restoring *r, const struct stored_file *file)
     struct backup_files *files = r->files;
     struct error err;
     uint8_t *data = NULL;
+    assert(file != NULL);
     const struct stored_file *own = as_named(files->named, file);
     enum backup_copy_state state =
         own != NULL && file_store_check(&r->store, own, true) == STATUS_OK
