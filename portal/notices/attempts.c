@@ -1,5 +1,6 @@
 #include "portal/notices/attempts.h"
 
+#include "base/arena.h"
 #include "base/steady_clock.h"
 #include "portal/notices/courier_push.h"
 
@@ -13,6 +14,7 @@ enum {
     PLACES = PACING_SERVERS * COURIER_AT_ONCE_MAX,
     FIRST_OF_PUSHES = COURIER_PUSH * COURIER_AT_ONCE_MAX,
     TEXTS = 5,
+    TEXTS_LIMIT = 16 << 20, /* Bytes. Far more than any message has. */
 };
 
 struct place {
@@ -26,7 +28,7 @@ struct worker {
     struct courier *courier; /* Keeps its connection for the next message. */
     struct courier_push *to_wake;
     struct courier_message message;
-    char *texts[TEXTS]; /* What the message points to. */
+    struct arena texts; /* What the message points to. */
     struct courier_answer answer;
     atomic_bool has_ended;
 };
@@ -56,22 +58,12 @@ static bool copy_message(struct worker *worker, const struct courier_message *me
     struct courier_message *copy = &worker->message;
     const char **const texts[TEXTS] = {
         &copy->address, &copy->subject, &copy->text, &copy->sender_name, &copy->unsubscribe};
-    bool is_copied = true;
     *copy = *message;
     for (size_t i = 0; i < TEXTS; i++) {
-        worker->texts[i] = strdup(*texts[i] != NULL ? *texts[i] : "");
-        *texts[i] = worker->texts[i];
-        is_copied &= worker->texts[i] != NULL;
+        const char *text = *texts[i] != NULL ? *texts[i] : "";
+        *texts[i] = arena_copy(&worker->texts, text, strlen(text));
     }
-    return is_copied;
-}
-
-static void free_message(struct worker *worker)
-{
-    for (size_t i = 0; i < TEXTS; i++) {
-        free(worker->texts[i]);
-        worker->texts[i] = NULL;
-    }
+    return worker->texts.status == STATUS_OK;
 }
 
 static bool start_worker(struct attempts *a, size_t at, const struct courier_message *message)
@@ -81,9 +73,10 @@ static bool start_worker(struct attempts *a, size_t at, const struct courier_mes
         worker->courier = courier_open(a->config, a->stop);
     }
     worker->to_wake = a->pushes;
+    arena_init(&worker->texts, TEXTS_LIMIT);
     if (worker->courier == NULL || !copy_message(worker, message) ||
         uv_thread_create(&worker->thread, work, worker) != 0) {
-        free_message(worker);
+        arena_reset(&worker->texts);
         return false;
     }
     a->newest_worker = at;
@@ -95,7 +88,7 @@ static void join_worker(struct worker *worker)
 {
     (void)uv_thread_join(&worker->thread);
     atomic_store(&worker->has_ended, false);
-    free_message(worker);
+    arena_reset(&worker->texts);
 }
 
 /* ---- places ---- */
