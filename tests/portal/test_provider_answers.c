@@ -282,20 +282,25 @@ static enum fate fate_of(
     return WAITS;
 }
 
+static void check_fate(const struct row *row, const char *text)
+{
+    struct courier_answer answer;
+    struct pacing pacing = {.retry_ms = MS_IN_MINUTE};
+    const struct pacing_key key = ask(row->server, text, &answer);
+    const enum fate fate = fate_of(&pacing, key, &answer);
+    pacing_deinit(&pacing);
+    if (fate != row->fate) {
+        fail_msg("server %d, \"%s\": fate %d, not %d", row->server, text, fate, row->fate);
+    }
+    assert_true(fate == ARRIVES || (answer.reason != NULL && answer.russian != NULL));
+}
+
 static void each_answer_has_its_fate(void **state)
 {
     (void)state;
     for (const struct row *row = ROWS; row < ROWS + sizeof ROWS / sizeof *ROWS; row++) {
         for (const char *const *text = row->answers; *text != NULL; text++) {
-            struct courier_answer answer;
-            struct pacing pacing = {.retry_ms = MS_IN_MINUTE};
-            const struct pacing_key key = ask(row->server, *text, &answer);
-            const enum fate fate = fate_of(&pacing, key, &answer);
-            pacing_deinit(&pacing);
-            if (fate != row->fate) {
-                fail_msg("server %d, \"%s\": fate %d, not %d", row->server, *text, fate, row->fate);
-            }
-            assert_true(fate == ARRIVES || (answer.reason != NULL && answer.russian != NULL));
+            check_fate(row, *text);
         }
     }
 }
