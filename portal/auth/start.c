@@ -1,6 +1,7 @@
 #include "portal/auth/start.h"
 
 #include "base/arena.h"
+#include "base/buffer.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "proto/codec/json.h"
@@ -22,10 +23,36 @@ struct start_read {
 struct start {
     struct http_request *request;
     struct places *places;
-    json_t *object, *answers;
+    json_t *object;
+    struct buffer answers; /* The members of the object `start`, as JSON. */
+    bool lacks_memory;
     unsigned awaited;
     struct start_read reads[START_READS];
 };
+
+static void add_text(struct start *start, const char *text)
+{
+    start->lacks_memory |= buffer_append(&start->answers, text, strlen(text)) != STATUS_OK;
+}
+
+/* The answers stay text: to parse and write them again would take five times as long. */
+static void send_answers(struct start *start)
+{
+    const struct bytes answers = buffer_bytes(&start->answers);
+    char *session = json_dumps(start->object, JSON_COMPACT | JSON_EMBED);
+    char *text;
+    if (session == NULL || answers.size == 0 || start->lacks_memory ||
+        asprintf(&text, "{%s,\"start\":{%.*s}}", session, (int)answers.size,
+            (const char *)answers.data) < 0) {
+        (void)json_object_set_new(start->object, "start", json_object());
+        answer_json(start->request, start->object);
+    } else {
+        answer_text(start->request, text);
+        json_decref(start->object);
+        free(text);
+    }
+    free(session);
+}
 
 static void count_down(struct start *start)
 {
@@ -33,8 +60,8 @@ static void count_down(struct start *start)
         return;
     }
     places_give_back(start->places);
-    (void)json_object_set_new(start->object, "start", start->answers);
-    answer_json(start->request, start->object);
+    send_answers(start);
+    buffer_deinit(&start->answers);
     free(start);
 }
 
@@ -43,10 +70,15 @@ static void count_down(struct start *start)
 static void on_start_read(void *arg, const struct nodes_answer *answer)
 {
     struct start_read *read = arg;
-    if (answer->code == GRPC_OK && answer->as_of_ms == 0) {
-        (void)json_object_set_new(
-            read->start->answers, read->method.name, json_of(answer->message));
+    char *text = NULL;
+    if (answer->code == GRPC_OK && answer->as_of_ms == 0 &&
+        json_encode(answer->message, &text, NULL) == STATUS_OK) {
+        add_text(read->start, read->start->answers.size > 0 ? ",\"" : "\"");
+        add_text(read->start, read->method.name);
+        add_text(read->start, "\":");
+        add_text(read->start, text);
     }
+    free(text);
     count_down(read->start);
 }
 
@@ -99,11 +131,7 @@ void start_answer(struct portal *portal, struct http_request *request,
         return;
     }
     /* One more is awaited until all have begun, because a call may end at once. */
-    *start = (struct start){.request = request,
-        .places = places,
-        .object = object,
-        .answers = json_object(),
-        .awaited = 1};
+    *start = (struct start){.request = request, .places = places, .object = object, .awaited = 1};
     begin_reads(start, portal->cluster, session);
     count_down(start);
 }
