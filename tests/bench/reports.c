@@ -145,8 +145,8 @@ static void choose_arguments(struct bench *b)
 /* What the deputy's screens ask for: two weeks, and a quarter whose final marks are all missing. */
 static void measure_screens(struct bench *b)
 {
-    static const char *const names[] = {
-        "attendance", "gaps", "results", "results_pupils", "results_subjects", "results_teachers"};
+    static const char *const names[] = {"attendance", "gaps", "results", "results_counts",
+        "results_pupils", "results_subjects", "results_teachers"};
     sqlite3 *db = open_tables(b);
     char *sql =
         sqlite3_mprintf("DELETE FROM final_mark_set_all WHERE period = %lld", (long long)b->period);

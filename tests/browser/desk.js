@@ -60,6 +60,28 @@ const cellsOf = async row => (await row.locator('th, td').allTextContents()).map
 			}
 		],
 		[
+			'«Школа сегодня» counts the pupils whom results_pupils names, and asks for their names only at an older node',
+			async () => {
+				const named = report('results_pupils', 'period=quarter-2'),
+					count = standing => new Set(named.filter(row => row.Итог === standing).map(row => row['№'])).size,
+					wanted = `Не успевают: ${count('не успевает')}, с одной тройкой: ${count('одна тройка')}`;
+				assert.ok(count('одна тройка') > 0);
+				for (const isOld of [false, true]) {
+					const asked = new Set();
+					await go(deputy, 'account');
+					await deputy.route('**/RunReport', route => {
+						asked.add(route.request().postDataJSON().name);
+						return route.continue(isOld ? {postData: route.request().postData().replace('results_counts', 'unknown')} : {});
+					});
+					await go(deputy, 'control');
+					await counted(deputy);
+					await deputy.unroute('**/RunReport');
+					assert.ok((await deputy.locator('.desk .lines a').allTextContents()).map(plain).includes(wanted), wanted);
+					assert.equal(asked.has('results_pupils'), isOld);
+				}
+			}
+		],
+		[
 			'the deputy asks a class teacher from the table',
 			async () => {
 				await go(deputy, 'control');

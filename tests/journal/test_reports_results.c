@@ -218,6 +218,7 @@ static void failing_pupils_and_single_threes_are_named(void **state)
         "2 | 5А | Зотов | не успевает |  | Проект | незач |  | Исаева\n"
         "3 | 5Б | Ежова | есть н/а | на «4» и «5» | Математика | н/а |  | Магомадов\n"
         "4 | 5Б | Жуков | одна тройка | с тройками | Математика | 3 |  | Магомадов\n");
+    assert_string_equal(run(*state, "results_counts", QUARTER), "2 | 1\n");
 }
 
 static void a_pupil_who_moved_brings_his_marks_along(void **state)

@@ -6,6 +6,7 @@
 -- columns: learning_change, mean, mean_before, mean_change, estimated, empty_cells
 -- Success and quality count pupils. A pupil without any mark is in neither. The other two figures pool all marks.
 WITH wanted AS (SELECT class_id FROM class),
+with_before AS (SELECT true),
 -- include: cells
 -- include: standings
 -- include: class_lines

@@ -5,6 +5,7 @@
 -- A row for each pupil and subject. The number keeps pupils of the same name apart.
 WITH wanted AS (                -- a pupil may have got his marks of the period before in another class
     SELECT class_id FROM member WHERE pupil IN (SELECT pupil FROM member WHERE class_id = :class)),
+with_before AS (SELECT true),
 -- include: cells
 -- include: standings
 named AS MATERIALIZED (SELECT pupil, standing, name(pupil) AS name FROM standing WHERE is_now AND class_id = :class)

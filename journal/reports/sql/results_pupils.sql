@@ -4,6 +4,7 @@
 -- columns: number, class, pupil, standing, standing_before, subject, mark, estimated, teacher
 -- A row for each mark that is the cause. The number keeps pupils of the same name apart.
 WITH wanted AS (SELECT class_id FROM class),
+with_before AS (SELECT true),
 -- include: cells
 -- include: standings
 named AS MATERIALIZED (

@@ -6,6 +6,7 @@
 -- columns: mean_before, mean_change, estimated, empty_cells
 -- The row of a subject has no class. The rows of its classes follow. Subjects of the same name count as one.
 WITH wanted AS (SELECT class_id FROM class),
+with_before AS (SELECT true),
 -- include: cells
 of_class AS MATERIALIZED (
     SELECT is_now, class_id, subject,

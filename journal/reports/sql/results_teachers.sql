@@ -7,6 +7,7 @@
 -- The row of a teacher has no class. The rows of his classes follow. Marks from another school, and those of a page that
 -- nobody held, stand under no name.
 WITH wanted AS (SELECT class_id FROM class),
+with_before AS (SELECT true),
 -- include: cells
 of_page AS MATERIALIZED (
     SELECT is_now, period, class_id, subject, page,

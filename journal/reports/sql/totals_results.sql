@@ -2,6 +2,7 @@
 -- columns: rests_on, assessed, excellent, good, with_threes, failing, not_assessed, successful, without_threes, estimated
 -- columns: periods
 WITH wanted AS (SELECT class_id FROM class),
+with_before AS (SELECT false),
 -- include: cells
 -- include: standings
 -- include: class_lines

@@ -9,7 +9,8 @@ import {allClasses, caption, grouped, lateSection, rowsOf, twoNames} from './par
 
 const ALONE = 'ученик не в группе',
 	// So many days before a period ends, there is still time to help a pupil.
-	CLOSING_DAYS = 21;
+	CLOSING_DAYS = 21,
+	NOT_FOUND = 5;
 
 /** @type {(gap: Row, remarkFor: RemarkFor) => unknown} */
 function action(gap, remarkFor) {
@@ -56,15 +57,26 @@ export const gapsSection = remarkFor =>
 		];
 	});
 
+/** @param {string} period @returns {Promise<number[]>} how many pupils fail, and how many have a single three */
+async function countsOf(period) {
+	try {
+		const [row] = await rowsOf('results_counts', {period});
+		return [row['Не успевают'], row['С одной тройкой']];
+	} catch (error) {
+		if (/** @type {{code?: number}} */ (error).code !== NOT_FOUND) throw error;
+	}
+	// A node of release 0.4.0 has only the report that names these pupils.
+	const rows = await rowsOf('results_pupils', {period});
+	return ['не успевает', 'одна тройка'].map(standing => new Set(rows.filter(row => row.Итог === standing).map(row => row['№'])).size);
+}
+
 /** @param {any} period */
 function closing(period) {
 	const title = `${periodText(period)}: конец ${dayText(period.lastDay)}`;
 	return lateSection(title, async () => {
-		const rows = await rowsOf('results_pupils', {period: period.period}),
-			/** @type {(standing: string) => any} */
-			pupils = standing => new Set(rows.filter(row => row.Итог === standing).map(row => row['№'])).size,
+		const [failing, withOneThree] = await countsOf(period.period),
 			links = [
-				[`results/${period.period}`, `Не успевают: ${pupils('не успевает')}, с одной тройкой: ${pupils('одна тройка')}`],
+				[`results/${period.period}`, `Не успевают: ${failing}, с одной тройкой: ${withOneThree}`],
 				['report/marks', 'У кого мало отметок']
 			].map(([place, text]) => h('li', h('a', {href: `#/${place}`}, text)));
 		return [caption(title), h('ul.lines', links)];

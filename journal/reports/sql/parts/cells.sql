@@ -1,4 +1,5 @@
--- The final marks of :period and of the period before it, for the classes in the table `wanted`.
+-- The final marks of :period, for the classes in the table `wanted`. If the table `with_before` says so, also those of the
+-- period before it.
 -- A pupil counts in the class in which he is on the period's list_day(). Grade 1 has no marks.
 scope AS MATERIALIZED (         -- the period before is of the same kind and year, and may differ by grade
     SELECT c.class_id, p.period, p.first_day, p.last_day, list_day(p.period) AS list_day, p.period = :period AS is_now
@@ -9,7 +10,7 @@ scope AS MATERIALIZED (         -- the period before is of the same kind and yea
         WHERE b.year = n.year AND b.period_kind = n.period_kind AND b.last_day < n.first_day
           AND c.grade >= b.first_grade AND (b.last_grade = 0 OR c.grade <= b.last_grade)
         ORDER BY b.last_day DESC LIMIT 1))
-    WHERE n.period = :period AND c.class_id IN wanted),
+    WHERE n.period = :period AND c.class_id IN wanted AND (p.period = :period OR true IN with_before)),
 listed AS MATERIALIZED (
     SELECT s.*, m.pupil
     FROM member m JOIN scope s ON s.class_id = m.class_id AND s.list_day >= m.from_day AND s.list_day < m.until),
