@@ -124,10 +124,11 @@ static void part(struct daemon *d)
 }
 
 /* A school of many years is scanned in one piece, which a slow disk needs longer for than for any
- * other read. So are its computed tables of reports. The alarm still limits the stop. */
+ * other read. So are its computed tables of reports, which also have a low priority. The alarm
+ * still limits the stop. */
 static bool is_scanning_views(const struct daemon *d)
 {
-    return d->views_check.reads || d->reports_upkeep.works || d->service.failed_report.works ||
+    return d->views_check.reads || d->pool.lanes[POOL_REPORTS].active > 0 ||
         !scan_has_checked_all(&d->store.journal);
 }
 

@@ -123,8 +123,7 @@ static void repeat_if_due(struct failure *failure, void (*run)(struct pool_job *
     failure->works = true;
     failure->found = (struct error){0};
     failure->clock_ms = group_status(service->group).clock_ms;
-    failure->job =
-        (struct pool_job){.run = run, .done = on_repeated, .caller = &service->report_fills};
+    failure->job = (struct pool_job){.run = run, .done = on_repeated, .caller = &pool_reports};
     pool_give(service->pool, &failure->job);
 }
 

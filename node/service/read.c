@@ -54,7 +54,20 @@ static void fail(struct read *read)
     read_fail(read->call, read->request, &err);
 }
 
-/* The views are opened before the log, so the log holds every entry that they refer to. */
+struct opened_job {
+    void (*work)(struct pool_job *job, const struct journal_reader *reader);
+    struct pool_job *job;
+    const struct journal_reader *reader;
+};
+
+static void compute(void *arg)
+{
+    const struct opened_job *opened = arg;
+    opened->work(opened->job, opened->reader);
+}
+
+/* The views are opened before the log, so the log holds every entry that they refer to. Opening
+ * takes locks that all reads and writes need, so it never has a low priority. */
 void read_for_node(const struct service *service, int64_t now_ms,
     void (*work)(struct pool_job *job, const struct journal_reader *reader), struct pool_job *job)
 {
@@ -65,7 +78,7 @@ void read_for_node(const struct service *service, int64_t now_ms,
     log_reader_open(&log, group_log(service->group));
     const struct journal_reader reader = {
         .views = &views, .journal = journal, .log = &log, .now_ms = now_ms};
-    work(job, &reader);
+    pool_compute(job, compute, &(struct opened_job){work, job, &reader});
     (void)log_reader_close(&log);
     txn_abort(&views);
 }
@@ -89,6 +102,12 @@ static void on_run(struct pool_job *job)
     }
 }
 
+bool read_is_wanted(void *arg)
+{
+    const struct read *read = arg;
+    return rpc_call_is_open(read->call) && !pool_is_overdue(&read->job);
+}
+
 static void on_ran(struct pool_job *job)
 {
     struct read *read = (struct read *)job;
@@ -96,6 +115,8 @@ static void on_ran(struct pool_job *job)
     if (rpc_call_is_open(read->call)) {
         if (read->status == STATUS_OK) {
             read->hooks->done(read);
+        } else if (read->status == STATUS_CANCELLED && pool_is_overdue(job)) {
+            read_at(read, 0);
         } else {
             fail(read);
         }

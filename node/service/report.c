@@ -14,13 +14,6 @@ struct report_read {
     size_t sent;
 };
 
-/* Of struct query, on the pool. */
-static bool is_wanted(void *arg)
-{
-    const struct report_read *report = arg;
-    return rpc_call_is_open(report->read.call);
-}
-
 static int run_report(struct read *read, const struct journal_reader *reader)
 {
     struct report_read *report = (struct report_read *)read;
@@ -95,11 +88,10 @@ static void on_run(struct rpc_call *call, const ProtobufCMessage *message, struc
     struct report_read *report = read_begin(call, message, &hooks, sizeof *report);
     if (report != NULL) {
         report->school = request->school;
-        report->query = (struct query){.is_wanted = is_wanted,
+        report->query = (struct query){.is_wanted = read_is_wanted,
             .arg = report,
             .disk_budget = report->read.service->config->reports_disk};
-        /* All reports and fills share two threads, so that no diary waits behind them. */
-        read_count_as(&report->read, &report->read.service->report_fills);
+        read_count_as(&report->read, &pool_reports);
         read_start(&report->read, read_at_min_index);
     }
 }

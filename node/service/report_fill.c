@@ -51,9 +51,7 @@ void report_fill_go_on(struct service *service, uint64_t school)
     }
     fill = malloc(sizeof *fill);
     if (fill != NULL) {
-        /* All these fills count as one caller of the pool, so other reads keep their threads. */
-        *fill = (struct report_fill){
-            .job = {.run = on_run, .done = go_on, .caller = &service->report_fills},
+        *fill = (struct report_fill){.job = {.run = on_run, .done = go_on, .caller = &pool_reports},
             .service = service,
             .school = school,
             .has_more = true};

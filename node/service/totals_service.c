@@ -24,13 +24,6 @@ struct totals_service {
     struct totals totals;
 };
 
-/* Of struct query, on the pool. */
-static bool is_wanted(void *arg)
-{
-    const struct read *read = arg;
-    return rpc_call_is_open(read->call);
-}
-
 static int run_step(struct read *read, const struct journal_reader *reader)
 {
     struct totals_read *own = (struct totals_read *)read;
@@ -75,8 +68,7 @@ static void step_done(struct read *read)
         own->until_ms = now_ms + TOTALS_TURN_MS;
         own->step = COUNTING;
         TAILQ_INSERT_TAIL(&all->queue, own, link);
-        /* All reports and fills share their threads, so that no diary waits behind them. */
-        read_count_as(read, &read->service->report_fills);
+        read_count_as(read, &pool_reports);
     } else if (own->step == COUNTING) {
         if (own->call.failed_school != 0) {
             log_warn("the department's table lacks a school: school=%" PRIu64 " %s",
@@ -114,7 +106,7 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
         own->call = (struct totals_call){.request = request,
             .arena = &own->read.arena,
             .err = &own->read.err,
-            .query = {.is_wanted = is_wanted,
+            .query = {.is_wanted = read_is_wanted,
                 .arg = own,
                 .disk_budget = own->read.service->config->reports_disk}};
         read_start(&own->read, read_at_min_index);

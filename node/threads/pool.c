@@ -1,8 +1,23 @@
 #include "node/threads/pool.h"
 
+#include "base/steady_clock.h"
+#include "node/threads/pace.h"
+
 #include <assert.h>
 #include <stdbool.h>
 #include <stdio.h>
+
+const char pool_reports = 0;
+
+static const struct {
+    size_t threads, share; /* Of the lane, and of one caller in it. */
+    uint64_t stuck_ms;
+} LIMITS[POOL_LANES] = {
+    [POOL_OWN] = {SIZE_MAX, SIZE_MAX, POOL_STUCK_MS},
+    [POOL_CALLERS] = {POOL_CALLERS_MAX, POOL_SHARE, POOL_CALL_STUCK_MS},
+    [POOL_QUICK] = {POOL_QUICK_MAX, 1, POOL_CALL_STUCK_MS},
+    [POOL_REPORTS] = {POOL_REPORTS_MAX, POOL_REPORTS_MAX, POOL_REPORT_STUCK_MS},
+};
 
 static void on_run(uv_work_t *work)
 {
@@ -10,32 +25,27 @@ static void on_run(uv_work_t *work)
     job->run(job);
 }
 
-static struct pool_jobs *waiting_of(struct pool *pool, bool is_quick)
+static unsigned lane_of(const struct pool_job *job)
 {
-    return is_quick ? &pool->waiting_quick : &pool->waiting;
+    if (job->caller == NULL) {
+        return POOL_OWN;
+    }
+    return job->caller == &pool_reports ? POOL_REPORTS : job->is_quick ? POOL_QUICK : POOL_CALLERS;
 }
 
-static size_t *active_of(struct pool *pool, bool is_quick)
-{
-    return is_quick ? &pool->active_quick : &pool->active;
-}
-
-static void start_waiting(struct pool *pool, bool is_quick);
+static void start_waiting(struct pool *pool, unsigned number);
 
 static void on_done(uv_work_t *work, int rc)
 {
     struct pool_job *job = work->data;
     struct pool *pool = job->pool;
+    struct pool_lane *lane = &pool->lanes[lane_of(job)];
     assert(rc == 0); /* No job is ever cancelled. */
     (void)rc;
     pool->running--;
-    if (job->caller != NULL) {
-        TAILQ_REMOVE(&pool->started, job, link);
-        --*active_of(pool, job->is_quick);
-        start_waiting(pool, job->is_quick);
-    } else {
-        TAILQ_REMOVE(&pool->own, job, link);
-    }
+    lane->active--;
+    TAILQ_REMOVE(&lane->started, job, link);
+    start_waiting(pool, lane_of(job));
     job->done(job);
 }
 
@@ -43,33 +53,33 @@ static void start(struct pool_job *job)
 {
     job->work.data = job;
     job->started_ms = uv_now(job->pool->loop);
+    job->is_patient = steady_clock_ms() < job->patient_until_ms;
     int rc = uv_queue_work(job->pool->loop, &job->work, on_run, on_done);
     assert(rc == 0); /* It fails only without a function to run. */
     (void)rc;
 }
 
-static bool has_its_share(const struct pool *pool, const struct pool_job *wanted)
+static size_t count_started(const struct pool_lane *lane, const void *caller)
 {
-    unsigned count = 0;
+    size_t count = 0;
     const struct pool_job *job;
-    TAILQ_FOREACH (job, &pool->started, link) {
-        count += job->caller == wanted->caller && job->is_quick == wanted->is_quick;
+    TAILQ_FOREACH (job, &lane->started, link) {
+        count += job->caller == caller;
     }
-    return count >= (wanted->is_quick ? 1 : POOL_SHARE);
+    return count;
 }
 
-static void start_waiting(struct pool *pool, bool is_quick)
+static void start_waiting(struct pool *pool, unsigned number)
 {
-    struct pool_jobs *waiting = waiting_of(pool, is_quick);
-    size_t *active = active_of(pool, is_quick);
+    struct pool_lane *lane = &pool->lanes[number];
     struct pool_job *next;
-    for (struct pool_job *job = TAILQ_FIRST(waiting);
-         job != NULL && *active < (is_quick ? POOL_QUICK_MAX : POOL_CALLERS_MAX); job = next) {
+    for (struct pool_job *job = TAILQ_FIRST(&lane->waiting);
+         job != NULL && lane->active < LIMITS[number].threads; job = next) {
         next = TAILQ_NEXT(job, link);
-        if (!has_its_share(pool, job)) {
-            TAILQ_REMOVE(waiting, job, link);
-            TAILQ_INSERT_TAIL(&pool->started, job, link);
-            ++*active;
+        if (count_started(lane, job->caller) < LIMITS[number].share) {
+            TAILQ_REMOVE(&lane->waiting, job, link);
+            TAILQ_INSERT_TAIL(&lane->started, job, link);
+            lane->active++;
             start(job);
         }
     }
@@ -79,26 +89,53 @@ void pool_init(struct pool *pool, uv_loop_t *loop)
 {
     char threads[8];
     *pool = (struct pool){.loop = loop};
-    TAILQ_INIT(&pool->waiting);
-    TAILQ_INIT(&pool->waiting_quick);
-    TAILQ_INIT(&pool->started);
-    TAILQ_INIT(&pool->own);
+    for (unsigned i = 0; i < POOL_LANES; i++) {
+        TAILQ_INIT(&pool->lanes[i].waiting);
+        TAILQ_INIT(&pool->lanes[i].started);
+    }
     (void)snprintf(threads, sizeof threads, "%d", POOL_THREADS);
     (void)uv_os_setenv("UV_THREADPOOL_SIZE", threads);
 }
 
 void pool_give(struct pool *pool, struct pool_job *job)
 {
+    const unsigned number = lane_of(job);
     job->pool = pool;
     pool->running++;
-    if (job->caller == NULL) {
-        TAILQ_INSERT_TAIL(&pool->own, job, link);
-        start(job);
-    } else {
-        struct pool_jobs *waiting = waiting_of(pool, job->is_quick);
-        TAILQ_INSERT_TAIL(waiting, job, link);
-        start_waiting(pool, job->is_quick);
+    if (number == POOL_REPORTS && job->patient_until_ms == 0) {
+        job->patient_until_ms = steady_clock_ms() + POOL_PATIENCE_MS;
     }
+    TAILQ_INSERT_TAIL(&pool->lanes[number].waiting, job, link);
+    start_waiting(pool, number);
+}
+
+struct computing {
+    void (*work)(void *arg);
+    void *arg;
+};
+
+static void compute_patiently(void *arg)
+{
+    const struct computing *computing = arg;
+    pace_thread(PACE_PATIENT);
+    computing->work(computing->arg);
+}
+
+/* A thread of the pool could not get its priority back, so the work gets a new thread. */
+void pool_compute(const struct pool_job *job, void (*work)(void *arg), void *arg)
+{
+    struct computing computing = {work, arg};
+    uv_thread_t thread;
+    if (job->is_patient && uv_thread_create(&thread, compute_patiently, &computing) == 0) {
+        (void)uv_thread_join(&thread);
+    } else {
+        work(arg);
+    }
+}
+
+bool pool_is_overdue(const struct pool_job *job)
+{
+    return job->is_patient && steady_clock_ms() >= job->patient_until_ms;
 }
 
 static struct pool_stuck oldest_of(const struct pool_jobs *jobs, uint64_t limit_ms)
@@ -114,7 +151,10 @@ static struct pool_stuck oldest_of(const struct pool_jobs *jobs, uint64_t limit_
 
 struct pool_stuck pool_find_stuck(const struct pool *pool)
 {
-    const struct pool_stuck own = oldest_of(&pool->own, POOL_STUCK_MS);
-    const struct pool_stuck call = oldest_of(&pool->started, POOL_CALL_STUCK_MS);
-    return own.ms >= call.ms ? own : call;
+    struct pool_stuck longest = {0};
+    for (unsigned i = 0; i < POOL_LANES; i++) {
+        const struct pool_stuck stuck = oldest_of(&pool->lanes[i].started, LIMITS[i].stuck_ms);
+        longest = stuck.ms > longest.ms ? stuck : longest;
+    }
+    return longest;
 }

@@ -4,10 +4,13 @@
  * one caller with many slow reads does not delay the others. The node's own reads never wait, and
  * quick ones wait only for each other.
  *
+ * Reports have threads of their own too, and compute with a low priority. That might never end on
+ * a busy machine, so a report is patient only for POOL_PATIENCE_MS.
+ *
  * A job begins and ends its own read transactions, and reads at most a few MiB. Nothing that jobs
  * read may be closed before `running` is 0.
  *
- * Threads: all on the loop, except pool_job.run. */
+ * Threads: all on the loop, except pool_job.run and what it calls. */
 #ifndef NODE_THREADS_POOL_H
 #define NODE_THREADS_POOL_H
 
@@ -20,24 +23,32 @@ enum {
     POOL_SHARE = 2,       /* Threads of one caller. */
     POOL_CALLERS_MAX = 6, /* Of all callers. */
     POOL_QUICK_MAX = 2,   /* Further threads for quick jobs, one of each caller at a time. */
+    POOL_REPORTS_MAX = 2, /* Further threads for reports. */
     /* The last two are for the node's own reads and for lookups of names. */
-    POOL_THREADS = POOL_CALLERS_MAX + POOL_QUICK_MAX + 2,
+    POOL_THREADS = POOL_CALLERS_MAX + POOL_QUICK_MAX + POOL_REPORTS_MAX + 2,
     POOL_STUCK_MS = 15000,
-    POOL_CALL_STUCK_MS = 25000, /* The largest report computes for about ten seconds. */
+    POOL_CALL_STUCK_MS = 25000,
+    POOL_REPORT_STUCK_MS = 250000, /* A patient thread may get only a tenth of the time. */
+    POOL_PATIENCE_MS = 5000,
 };
+
+/* Its address is the caller of all reports, and of all work on their tables. */
+extern const char pool_reports;
 
 struct pool_job;
 TAILQ_HEAD(pool_jobs, pool_job);
 
+/* A job waits only for jobs of its own lane. */
+enum { POOL_OWN, POOL_CALLERS, POOL_QUICK, POOL_REPORTS, POOL_LANES };
+struct pool_lane {
+    size_t active;                     /* Jobs that are on a thread. */
+    struct pool_jobs waiting, started; /* Private. The oldest job is the first. */
+};
+
 struct pool {
     uv_loop_t *loop;
     size_t running; /* Jobs that are not done, including those that wait. */
-    size_t active;  /* Jobs of callers that are on a thread, without quick ones. */
-    size_t active_quick;
-    struct pool_jobs waiting; /* Private, like the next fields. */
-    struct pool_jobs waiting_quick;
-    struct pool_jobs started;
-    struct pool_jobs own; /* The jobs of the node itself. Both lists have the oldest first. */
+    struct pool_lane lanes[POOL_LANES];
 };
 
 /* Belongs to the pool until `done`. */
@@ -50,6 +61,8 @@ struct pool_job {
     bool is_quick;
     struct pool *pool; /* Private, like the next fields. */
     uint64_t started_ms;
+    uint64_t patient_until_ms; /* Of a report. It stays when the job is given again. */
+    bool is_patient;           /* In this run. */
     uv_work_t work;
     TAILQ_ENTRY(pool_job) link;
 };
@@ -57,6 +70,13 @@ struct pool_job {
 /* Call it before anything in the process uses libuv's pool: it sets the number of threads. */
 void pool_init(struct pool *pool, uv_loop_t *loop);
 void pool_give(struct pool *pool, struct pool_job *job);
+
+/* For pool_job.run: calls `work` with the job's priority, and waits for it. Other threads may keep
+ * a patient job from running for long. So `work` must take no lock that other lanes need. */
+void pool_compute(const struct pool_job *job, void (*work)(void *arg), void *arg);
+/* The job has a low priority, and its patience is over. If it is given again, it gets the usual
+ * priority. */
+bool pool_is_overdue(const struct pool_job *job);
 
 struct pool_stuck {
     const char *what; /* NULL: all jobs return. */

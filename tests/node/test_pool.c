@@ -52,7 +52,8 @@ static void on_timer(uv_timer_t *timer)
 
 static const char callers[4];
 
-/* So many callers take their whole share, and wait for more. The further job must end meanwhile. */
+/* So many callers take their whole share, and wait for more. So do reports, unless the further job
+ * is one. The further job must end meanwhile. */
 static void pass_slow_jobs(int slow_callers, const void *caller, bool is_quick)
 {
     struct fixture f = {0};
@@ -66,7 +67,8 @@ static void pass_slow_jobs(int slow_callers, const void *caller, bool is_quick)
     uv_timer_start(&timer, on_timer, LATE_MS, 0);
     pool_init(&f.pool, &f.loop);
     for (int i = 0; i < SLOW; i++) {
-        give(&f, &slow[i], &callers[i % slow_callers], true);
+        const bool is_report = i < SLOW / 2 && caller != &pool_reports;
+        give(&f, &slow[i], is_report ? &pool_reports : &callers[i % slow_callers], true);
     }
     give(&f, &other, caller, false);
     give(&f, &own, NULL, false);
@@ -98,11 +100,18 @@ static void a_quick_job_passes_the_slow_ones_of_all_callers(void **state)
     pass_slow_jobs(4, &callers[0], true);
 }
 
+static void a_report_passes_the_slow_jobs_of_all_callers(void **state)
+{
+    (void)state;
+    pass_slow_jobs(4, &pool_reports, false);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_slow_caller_delays_nobody_else),
         cmocka_unit_test(a_quick_job_passes_the_slow_ones_of_all_callers),
+        cmocka_unit_test(a_report_passes_the_slow_jobs_of_all_callers),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,7 @@
 /* Calls that read: one function and one row, and everything else is done for them. */
 #include "journal/scan.h"
 #include "node/service/read.h"
+#include "node/threads/pace.h"
 #include "rpc/client.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/ledger.h"
@@ -13,6 +14,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 enum { CLUSTER = 0xc1, LATE_MS = 20000, SHORT_MS = 200, INDEX_SHOWN = 4711 };
@@ -87,10 +89,40 @@ static void take_any(struct rpc_call *call, const ProtobufCMessage *message, str
     read_answer(call, message);
 }
 
+/* ---- a report that gets no processor while its priority is low ---- */
+
+static int report_nice[2]; /* Of each run. */
+
+static int run_starved(struct read *read, const struct journal_reader *reader)
+{
+    (void)reader;
+    report_nice[atomic_fetch_add(&answered, 1) > 0] = getpriority(PRIO_PROCESS, 0);
+    read->job.patient_until_ms = 1; /* Time has passed. */
+    return read_is_wanted(read) ? STATUS_OK : STATUS_CANCELLED;
+}
+
+static void starved_done(struct read *read)
+{
+    assert_int_equal(rpc_call_send_encoded(read->call, bytes_of("", 0)), STATUS_OK);
+    rpc_call_finish(read->call, GRPC_OK, NULL, bytes_of(NULL, 0));
+}
+
+static void take_report(
+    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    static const struct read_hooks hooks = {.run = run_starved, .done = starved_done};
+    struct read *read = read_begin(call, message, &hooks, sizeof *read);
+    (void)encoded;
+    assert_non_null(read);
+    read_count_as(read, &pool_reports);
+    read_start(read, read_at_min_index);
+}
+
 static struct read_method methods[] = {
     READ_METHOD(read_take_persons, "/test.Reads/Get", get_page, answer),
     READ_METHOD(take_any, "/test.Reads/Count", count_texts, answer_nothing),
     READ_METHOD(take_any, "/test.Reads/Credential", get_credential, answer_nothing),
+    READ_METHOD(take_report, "/test.Reads/Report", get_page, answer_nothing),
 };
 
 /* ---- the fixture ---- */
@@ -431,7 +463,7 @@ static void counts_of_texts_leave_the_portal_its_threads(void **state)
     while (f->pool.running < COUNTS + 2 && !f->late) {
         (void)uv_run(&f->loop, UV_RUN_ONCE);
     }
-    const size_t active = f->pool.active;
+    const size_t active = f->pool.lanes[POOL_CALLERS].active;
     assert_int_equal(sem_post(&blocker.go_on), 0);
     for (size_t i = 0; i <= COUNTS; i++) {
         while (!calls[i].over) {
@@ -441,6 +473,24 @@ static void counts_of_texts_leave_the_portal_its_threads(void **state)
     (void)sem_destroy(&blocker.go_on);
     assert_int_equal(active, POOL_SHARE + 1);
     assert_false(f->late);
+}
+
+static void an_overdue_report_runs_again_with_the_usual_priority(void **state)
+{
+    enum { NICE_MAX = 19 };
+    struct fixture *f = *state;
+    const Zhurnal__V1__GetPageRequest request = a_request(0);
+    const struct rpc_stream_options options = {.path = "/test.Reads/Report",
+        .response = &zhurnal__v1__get_page_response__descriptor,
+        .timeout_ms = LATE_MS,
+        .wait_for_ready = true};
+    const int usual = getpriority(PRIO_PROCESS, 0);
+    struct rpc_answer reply;
+    assert_int_equal(rpc_unary_sync(f->channel, &options, &request.base, &reply), GRPC_OK);
+    rpc_answer_deinit(&reply);
+    assert_int_equal(answered, 2);
+    assert_int_equal(report_nice[0], usual + PACE_NICE < NICE_MAX ? usual + PACE_NICE : NICE_MAX);
+    assert_int_equal(report_nice[1], usual);
 }
 
 /* A save may wait for it. */
@@ -461,7 +511,7 @@ static void the_check_of_a_session_is_a_quick_job(void **state)
     while (f->pool.running < 2 && !f->late) {
         (void)uv_run(&f->loop, UV_RUN_ONCE);
     }
-    const size_t quick = f->pool.active_quick;
+    const size_t quick = f->pool.lanes[POOL_QUICK].active;
     assert_int_equal(sem_post(&blocker.go_on), 0);
     while (!call.over) {
         (void)uv_run(&f->loop, UV_RUN_ONCE);
@@ -643,6 +693,7 @@ int main(void)
         TEST_WITH_FIXTURE(who_waits_for_an_index_is_answered_when_it_is_applied),
         TEST_WITH_FIXTURE(a_call_that_is_over_is_not_read_for),
         TEST_WITH_FIXTURE(counts_of_texts_leave_the_portal_its_threads),
+        TEST_WITH_FIXTURE(an_overdue_report_runs_again_with_the_usual_priority),
         TEST_WITH_FIXTURE(the_check_of_a_session_is_a_quick_job),
         TEST_WITH_FIXTURE(a_caller_may_leave_while_his_answer_is_made),
         TEST_WITH_FIXTURE(who_would_wait_for_a_node_that_applies_nothing_is_told_so),
