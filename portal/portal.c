@@ -180,5 +180,6 @@ void portal_free(struct portal *portal)
     person_limits_deinit(&portal->person_limits);
     person_limits_deinit(&portal->upload_limits);
     person_limits_deinit(&portal->fetch_limits);
+    person_limits_deinit(&portal->report_limits);
     explicit_bzero(&portal->keys, sizeof portal->keys);
 }

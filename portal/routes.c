@@ -59,6 +59,7 @@ static const struct route {
     enum route_users users;
     /* It takes its turn with the other reads (admit.h). So does any request in the background. */
     bool is_read;
+    bool is_report;
 } ROUTES[] = {
     {"/api/session", "POST", .take = entrance_take_password, .users = FOR_ANYBODY},
     {"/api/session", "DELETE", .take = entrance_take_end, .users = FOR_ANYBODY},
@@ -99,7 +100,10 @@ static const struct route {
     /* A save never waits. A watch stays open, and reports take turns at the node. */
     {"/api/JournalService/Append", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO},
     {"/api/" WATCH_CALL, "POST", .take = watch_take, .users = FOR_FAMILIES_TOO},
-    {"/api/ReportService/RunReport", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO},
+    {"/api/ReportService/RunReport", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,
+        .is_report = true},
+    {"/api/ReportService/GetTotals", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,
+        .is_report = true},
     {API, "POST", .take = calls_take, .users = FOR_FAMILIES_TOO, .is_read = true},
     {API, .take = take_unknown, .users = FOR_FAMILIES_TOO},
 };
@@ -193,7 +197,7 @@ void routes_take(struct portal *portal, struct http_request *request)
     const struct portal_session *reader =
         route != NULL ? find_reader(portal, request, route) : NULL;
     if (reader != NULL) {
-        admit_request(portal, request, reader, take_admitted);
+        admit_request(portal, request, reader, route->is_report, take_admitted);
     } else if (route != NULL) {
         take_admitted(portal, request);
     } else if (!manifest_take(portal, request)) {

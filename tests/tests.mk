@@ -57,7 +57,7 @@ $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(ca
 # Loaded into the nodes of a test: a disk that forgets what was not flushed, a crash inside LMDB, and clocks that stand
 # still. Loaded into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
 # For `make run`: a clock in the past. For a long life: clocks that the test sets.
-PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock past_clock set_clock)
+PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock past_clock set_clock note_locks)
 # tests/run loads this one into every script, if it is there. A sanitizer must be loaded first, and would refuse it.
 PRELOADS += $(if $(filter asan tsan,$(VARIANT)),,$(B)/cheap_hash.so)
 $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk | deps

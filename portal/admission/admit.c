@@ -14,6 +14,7 @@ struct admitted {
     struct read_turn turn; /* First: the queue returns a pointer to it. */
     struct portal *portal;
     struct http_request *request;
+    bool is_report;
     void (*then)(struct portal *, struct http_request *);
 };
 
@@ -41,9 +42,12 @@ static void log_refusals(uv_timer_t *timer)
     }
 }
 
-static void follow_turn(struct portal_admission *admission, const struct admitted *admitted)
+static void follow_turn(struct portal_admission *admission, struct admitted *admitted)
 {
     if (admitted->turn.state == READ_RUNS) {
+        if (admitted->is_report) {
+            read_queue_end(&admission->queue, &admitted->turn);
+        }
         admitted->then(admitted->portal, admitted->request);
     } else if (admitted->turn.state == READ_IS_REFUSED) {
         if (!uv_is_active((uv_handle_t *)&admission->log_timer)) {
@@ -57,9 +61,9 @@ static void follow_turn(struct portal_admission *admission, const struct admitte
 static void on_look_time(uv_timer_t *timer)
 {
     struct portal_admission *admission = timer->data;
-    const struct read_turn *turn;
+    struct read_turn *turn;
     while ((turn = read_queue_next(&admission->queue, uv_now(timer->loop))) != NULL) {
-        follow_turn(admission, (const struct admitted *)turn);
+        follow_turn(admission, (struct admitted *)turn);
     }
     if (admission->queue.all.waiting == 0) {
         (void)uv_timer_stop(timer);
@@ -79,7 +83,8 @@ static void on_over(void *arg)
 }
 
 void admit_request(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, void (*then)(struct portal *, struct http_request *))
+    const struct portal_session *session, bool is_report,
+    void (*then)(struct portal *, struct http_request *))
 {
     struct portal_admission *admission = portal->shared->admission;
     struct admitted *admitted = admission->is_closed ? NULL : malloc(sizeof *admitted);
@@ -91,6 +96,7 @@ void admit_request(struct portal *portal, struct http_request *request,
         .turn = {.kind = admit_is_background(request) ? READ_IN_BACKGROUND : READ_OF_SCREEN},
         .portal = portal,
         .request = request,
+        .is_report = is_report,
         .then = then};
     http_on_over(request, on_over, admitted);
     /* Whoever knows only her password has another share than the teacher herself. */

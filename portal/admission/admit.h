@@ -22,8 +22,10 @@ void admit_close(struct portal_admission *admission);
 bool admit_is_background(const struct http_request *request);
 
 /* Calls `then` when it is the request's turn, perhaps at once. Or it refuses the request. The
- * session need not be checked yet, and may end meanwhile. */
+ * session need not be checked yet, and may end meanwhile. A report gives its place back as it
+ * begins. */
 void admit_request(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, void (*then)(struct portal *, struct http_request *));
+    const struct portal_session *session, bool is_report,
+    void (*then)(struct portal *, struct http_request *));
 
 #endif

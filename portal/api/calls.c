@@ -128,15 +128,21 @@ static void on_over(void *places)
     places_give_back(places);
 }
 
-bool calls_admit(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, unsigned count)
+static bool take_places(struct portal *portal, struct person_limits *limits,
+    struct http_request *request, const struct portal_session *session, unsigned count)
 {
-    struct places *places = person_limits_take(
-        &portal->person_limits, session, count, request->body.size, uv_now(portal->loop));
+    struct places *places =
+        person_limits_take(limits, session, count, request->body.size, uv_now(portal->loop));
     if (places != NULL) {
         http_on_over(request, on_over, places);
     }
     return places != NULL;
+}
+
+bool calls_admit(struct portal *portal, struct http_request *request,
+    const struct portal_session *session, unsigned count)
+{
+    return take_places(portal, &portal->person_limits, request, session, count);
 }
 
 static void on_answer(void *arg, const struct nodes_answer *answer)
@@ -203,7 +209,9 @@ void calls_take_with(struct portal *portal, struct http_request *request, const 
         answer_error(request, &(struct answer_error){.code = GRPC_UNIMPLEMENTED});
         return;
     }
-    if (!calls_admit(portal, request, session, places)) {
+    struct person_limits *limits =
+        nodes_is_report(method.request) ? &portal->report_limits : &portal->person_limits;
+    if (!take_places(portal, limits, request, session, places)) {
         answer_error(request,
             &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED,
                 .message = "this person has too many requests open, or has sent too much",

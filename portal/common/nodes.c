@@ -139,6 +139,20 @@ static bool asks_for_fresh(const struct call *call)
         call->method.request != &zhurnal__v1__put_file_request__descriptor;
 }
 
+bool nodes_is_report(const ProtobufCMessageDescriptor *request)
+{
+    return request == &zhurnal__v1__run_report_request__descriptor ||
+        request == &zhurnal__v1__get_totals_request__descriptor;
+}
+
+static struct rpc_channel *channel_for(const struct call *call)
+{
+    const struct nodes_link *node = &call->cluster->nodes[call->node];
+    const bool has_both =
+        node->watch_channel != NULL && rpc_channel_state(node->watch_channel) == RPC_CHANNEL_READY;
+    return has_both && nodes_is_report(call->method.request) ? node->watch_channel : node->channel;
+}
+
 static void try_node(struct call *call, unsigned node)
 {
     char path[API_PATH_SIZE];
@@ -153,7 +167,7 @@ static void try_node(struct call *call, unsigned node)
     call->node = node;
     call->tried |= 1U << node;
     call->stream = rpc_unary_start_encoded(
-        call->cluster->nodes[node].channel, &options, bytes_of(call->request, call->request_size));
+        channel_for(call), &options, bytes_of(call->request, call->request_size));
     if (call->stream == NULL) {
         end(call, &no_memory);
     }

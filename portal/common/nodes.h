@@ -88,6 +88,9 @@ struct rpc_channel *nodes_channel(
 void nodes_close(struct nodes *cluster);
 void nodes_free(struct nodes *cluster);
 
+/* Nodes answer such a request with a low priority. So it must hold no place of other calls. */
+bool nodes_is_report(const ProtobufCMessageDescriptor *request);
+
 /* The request names its method. done is called once: later, or at once where there is no memory or
  * the cluster was closed. */
 void nodes_call(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);

@@ -19,7 +19,7 @@ struct nodes_link {
     struct nodes *cluster;
     char address[CONFIG_NAME_SIZE];
     struct rpc_channel *channel;       /* NULL: this place is not used. */
-    struct rpc_channel *watch_channel; /* So that watches keep no call out. May be NULL. */
+    struct rpc_channel *watch_channel; /* Watches and reports keep no call out. May be NULL. */
     unsigned closing;                  /* Channels that were closed, and may still call back. */
     char why[NODES_WHY_SIZE];          /* The last failure of the connection. */
     enum standing standing;
