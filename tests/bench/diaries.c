@@ -1,16 +1,19 @@
 /* Reads diaries at a node of this machine, 32 at a time.
  *
- *     bench_diaries TLS PORT SCHOOL FROM_DAY CALLS FIRST_READER READERS
+ *     bench_diaries TLS PORT SCHOOL FROM_DAY CALLS FIRST_READER READERS REPORTS
  *
  * TLS is a directory with ca.pem, auditor.pem and auditor.key. Each call asks for one week of the
  * next pupil of the school. After each round through the pupils it names the next of READERS
  * persons, from FIRST_READER on. So the caller chooses how many reads are the first of their hour.
+ * Meanwhile REPORTS reports are open all the time.
  *
- * Prints the microseconds that all calls took, and the bytes of an answer on average. */
+ * Prints the microseconds that all calls took, the bytes of an answer on average, and how many
+ * reports have ended. */
 #include "base/civil_day.h"
 #include "rpc/client.h"
 #include "rpc/tls/tls.h"
 #include <zhurnal/v1/journal.pb-c.h>
+#include <zhurnal/v1/report.pb-c.h>
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -25,7 +28,7 @@ struct load {
     const Zhurnal__V1__ListPersonsResponse *pupils;
     Zhurnal__V1__GetDiaryRequest request;
     uint64_t calls, first_reader, readers;
-    uint64_t sent, answered, bytes;
+    uint64_t sent, answered, bytes, reports;
 };
 
 static noreturn void give_up(const char *why)
@@ -108,9 +111,40 @@ static void send_next(struct load *load)
     }
 }
 
+static void ask_report(struct load *load);
+
+static void on_report_status(struct rpc_stream *stream, const struct rpc_result *result)
+{
+    struct load *load = rpc_stream_user(stream);
+    if (result->code != GRPC_OK) {
+        give_up(result->sentence);
+    }
+    load->reports++;
+    ask_report(load);
+}
+
+static void ask_report(struct load *load)
+{
+    const struct rpc_stream_options call = {
+        .timeout_ms = ANSWER_MS, .on_status = on_report_status, .user = load};
+    char name[] = "absent", parameter[] = "day";
+    Zhurnal__V1__RunReportRequest request = ZHURNAL__V1__RUN_REPORT_REQUEST__INIT;
+    Zhurnal__V1__Argument day = ZHURNAL__V1__ARGUMENT__INIT;
+    Zhurnal__V1__Argument *arguments[] = {&day};
+    day.name = parameter;
+    day.value = civil_day_of_number(civil_day_number(load->request.from_day) + 4);
+    request.school = load->request.school;
+    request.name = name;
+    request.arguments = arguments;
+    request.n_arguments = 1;
+    if (rpc_unary_start(load->channel, &call, &request.base) == NULL) {
+        give_up("out of memory");
+    }
+}
+
 int main(int argc, char **argv)
 {
-    enum { TLS = 1, PORT, SCHOOL, FROM_DAY, CALLS, FIRST_READER, READERS, ARGUMENTS };
+    enum { TLS = 1, PORT, SCHOOL, FROM_DAY, CALLS, FIRST_READER, READERS, REPORTS, ARGUMENTS };
     static uv_loop_t loop;
     static struct rpc_answer pupils;
     static Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
@@ -122,7 +156,8 @@ int main(int argc, char **argv)
     if (numbers[CALLS] == 0 || numbers[READERS] == 0 ||
         !civil_day_exists((uint32_t)numbers[FROM_DAY])) {
         (void)fputs(
-            "usage: bench_diaries TLS PORT SCHOOL FROM_DAY CALLS FIRST_READER READERS\n", stderr);
+            "usage: bench_diaries TLS PORT SCHOOL FROM_DAY CALLS FIRST_READER READERS REPORTS\n",
+            stderr);
         return 2;
     }
     (void)uv_loop_init(&loop);
@@ -135,6 +170,9 @@ int main(int argc, char **argv)
     load.request.from_day = (uint32_t)numbers[FROM_DAY];
     load.request.to_day = civil_day_of_number(civil_day_number(load.request.from_day) + 6);
     list_pupils(&load, &pupils);
+    for (uint64_t i = 0; i < numbers[REPORTS]; i++) {
+        ask_report(&load);
+    }
     const uint64_t begun_ns = uv_hrtime();
     for (int i = 0; i < AT_ONCE; i++) {
         send_next(&load);
@@ -142,7 +180,7 @@ int main(int argc, char **argv)
     while (load.answered < load.calls) {
         (void)uv_run(&loop, UV_RUN_ONCE);
     }
-    printf(
-        "%" PRIu64 " %" PRIu64 "\n", (uv_hrtime() - begun_ns) / NS_IN_US, load.bytes / load.calls);
+    printf("%" PRIu64 " %" PRIu64 " %" PRIu64 "\n", (uv_hrtime() - begun_ns) / NS_IN_US,
+        load.bytes / load.calls, load.reports);
     return EXIT_SUCCESS;
 }

@@ -6,10 +6,12 @@ import struct
 import subprocess
 import time
 
+import beside_reports
 import first_report
 import daily_backup
 import pairs
 import peak.part
+import peak.release
 import postgresql
 import power_cut
 import record
@@ -213,4 +215,5 @@ PARTS = {"peak": peak.part.measure, "writes": pairs.writes, "postgresql": postgr
          "first-report": first_report.measure}
 FORMER_NAMES = {"portal": "peak"}
 # These run only if they are named, and each writes a report of its own. The first may take half an hour and 30 GB.
-LONG_PARTS = {"ten-years": ten_years.ten_years, "trees": trees.cost, "record": record.cost}
+LONG_PARTS = {"ten-years": ten_years.ten_years, "trees": trees.cost, "record": record.cost,
+              "peak-release": peak.release.measure, "beside-reports": beside_reports.measure}

@@ -44,8 +44,8 @@ class Alone(Zhurnal):
     def diaries(self, school, first_reader, readers):
         node = self.nodes[0]
         before = node.cpu_us()
-        took_us, size = map(int, run("bench_diaries", self.tls, node.port, school, MONDAY, CALLS, first_reader,
-                                     readers).split())
+        took_us, size, _ = map(int, run("bench_diaries", self.tls, node.port, school, MONDAY, CALLS, first_reader,
+                                        readers, 0).split())
         return {"rate": CALLS * 1e6 / took_us, "cpu": (node.cpu_us() - before) / CALLS, "size": size}
 
 

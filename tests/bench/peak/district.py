@@ -43,10 +43,10 @@ def make_district(home, count, first_day):
 
 
 @contextlib.contextmanager
-def running_district(home, count, first_day, watches):
-    """Gives the site, a client of its portal, and the people by their kind."""
+def running_district(home, count, first_day, watches, name="peak"):
+    """Gives the site, a client of its portal, and the people by their kind. A kept district has this name."""
     folder = os.environ.get("ZHURNAL_DISTRICTS")
-    made = pathlib.Path(folder).resolve() / f"peak-{count}-{first_day}" if folder else home
+    made = pathlib.Path(folder).resolve() / f"{name}-{count}-{first_day}" if folder else home
     if not (made / "people.json").exists():
         with clock_at(16):
             make_district(made, count, first_day)

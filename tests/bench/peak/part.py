@@ -107,8 +107,12 @@ def figures_of(results):
     return ["| | |", "|---|---|", *(f"| {what} | {found} |" for what, found in findings(results)), "", *tables(mixes)]
 
 
+def read_settings():
+    return {key: os.environ.get(f"ZHURNAL_PEAK_{key}", value) for key, value in DEFAULTS.items()}
+
+
 def measure(bench):
-    settings = {key: os.environ.get(f"ZHURNAL_PEAK_{key}", value) for key, value in DEFAULTS.items()}
+    settings = read_settings()
     names, schools, results = settings["RUNS"].split(), int(settings["SCHOOLS"]), {}
     if not all(name in NAMED_RUNS or is_load(name) for name in names):
         raise Failure(f"ZHURNAL_PEAK_RUNS takes numbers, and these names: {' '.join(NAMED_RUNS)}")

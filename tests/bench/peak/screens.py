@@ -91,14 +91,21 @@ SAVE = Screen("A save", Request("POST", "api/JournalService/Append", "%(entry)s"
 PUPILS_RESULTS = report("results_pupils", {"period": "$period"})
 SCHOOL = request("GET", "api/school")
 RESULTS = Screen("«Успеваемость»", [(MESSAGES, SCHOOL, report("results", {"period": "$period"})), PUPILS_RESULTS])
-SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
-    MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
-    call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), call("ListPersons", staff=True, limit=1000),
-    call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202), SESSIONS,
-    call("GetControl"), SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
-    report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
-    report("silent_days", {"from": 20261125, "to": YESTERDAY}), PUPILS_RESULTS,
-    report("results_pupils", {"period": "$half_year"}))], follows=(3, RESULTS))
+
+
+def school_today(counting):
+    """`counting` names the report by which it counts the pupils who fail."""
+    return Screen("«Школа сегодня»", [START, (
+        MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
+        call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), call("ListPersons", staff=True, limit=1000),
+        call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202),
+        SESSIONS, call("GetControl"), SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
+        report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
+        report("silent_days", {"from": 20261125, "to": YESTERDAY}), report(counting, {"period": "$period"}),
+        report(counting, {"period": "$half_year"}))], follows=(3, RESULTS))
+
+
+SCHOOL_TODAY = school_today("results_counts")
 PRINT = Screen("A class's journal on paper", request("GET", "paper/journal/$class/0/ROLE_DEPUTY"))
 ARCHIVE = Screen("The year's archive", request("POST", "api/archive", {"year": "$year"}, "file"))
 
@@ -121,4 +128,5 @@ GROWING = [(FAMILY, "families", 12.5), (DIARY, "families", 8.5), (SUBJECTS, "fam
            (TEACHERS_WEEK, "teachers", 0.5), (TEACHERS_PAGE, "teachers", 2), (SAVE, "teachers", 8),
            (SIGN_IN, "returning", 1)]
 STEADY = [(SCHOOL_TODAY, "deputies", 1 / 3), (PRINT, "deputies", 0.1)]
+STEADY_OF_RELEASE = [(school_today("results_pupils"), *STEADY[0][1:]), *STEADY[1:]]  # As 0.4.0 asks.
 OPEN_TABS = [(FAMILY_TAB, "families", 2000), (TEACHER_TAB, "teachers", 400)]
