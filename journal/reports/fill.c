@@ -60,6 +60,12 @@ bool fill_run(struct fill *fill, const char *sql)
     return fill_check(fill, sqlite3_exec(fill->db, sql, NULL, NULL, NULL));
 }
 
+void fill_run_and_free(struct fill *fill, char *sql)
+{
+    (void)(sql != NULL ? fill_run(fill, sql) : fill_check(fill, SQLITE_NOMEM));
+    sqlite3_free(sql);
+}
+
 /* ---- opening ---- */
 
 int64_t fill_ask(struct fill *fill, sqlite3_stmt *statement)
@@ -119,7 +125,6 @@ static void prepare(struct fill *fill)
     static const char add_text[] = "INSERT INTO text VALUES (?,?,?)";
     static const char find_entry[] =
         "SELECT entry FROM entry WHERE entry_id = ? AND outcome = 'ACCEPTED'";
-    static const char find_kind[] = "SELECT kind, gone FROM event WHERE id = ?";
     static const char find_moved[] =
         "SELECT DISTINCT to_day FROM lesson_moved WHERE page = ? AND to_day NOT BETWEEN ? AND ?";
     static const char find_offset[] =
@@ -128,7 +133,6 @@ static void prepare(struct fill *fill)
         "school_registered))";
     (void)(fill_check(fill, rows_prepare(fill->db, add_entry, &fill->add_entry)) &&
         fill_check(fill, rows_prepare(fill->db, find_entry, &fill->find_entry)) &&
-        fill_check(fill, rows_prepare(fill->db, find_kind, &fill->find_kind)) &&
         fill_check(fill, rows_prepare(fill->db, find_moved, &fill->find_moved)) &&
         fill_check(fill, rows_prepare(fill->db, find_offset, &fill->find_offset)) &&
         (!fill->with_texts || fill_check(fill, rows_prepare(fill->db, add_text, &fill->add_text))));
@@ -143,6 +147,7 @@ static void read_progress(struct fill *fill)
         const void *origin = sqlite3_column_blob(row, 2);
         fill->upto = (uint64_t)sqlite3_column_int64(row, 0);
         fill->derived = (uint64_t)sqlite3_column_int64(row, 1);
+        fill->touches_all = fill->upto == 0 || fill->derived < fill->upto;
         if (origin != NULL && sqlite3_column_bytes(row, 2) == SHA256_SIZE) {
             memcpy(fill->origin, origin, SHA256_SIZE);
         }
@@ -245,6 +250,24 @@ static void add_entry(struct fill *fill, const struct record *record, const stru
     (void)fill_check(fill, rows_run(add));
 }
 
+static void change_other_kinds(
+    struct fill *fill, const Zhurnal__V1__Event *event, const struct row_head *head)
+{
+    if (event->kind_case == KIND(ENTRY_VOIDED)) {
+        fill->touches_all = true;
+        fill_void(fill, event->entry_voided->ref, head->id);
+    } else if (event->kind_case == KIND(ENTRY_CORRECTED)) {
+        fill->touches_all = true;
+        fill_unmerge(fill); /* It copies a row, which must have its own ids. */
+        fill_correct(fill, event->entry_corrected, head);
+    } else if (event->kind_case == KIND(PERSON_REMOVED)) {
+        fill->touches_all = true;
+        fill_remove(fill, event->person_removed->person, head->id);
+    } else if (event->kind_case == KIND(PERSONS_MERGED)) {
+        fill->touches_all = true;
+    }
+}
+
 static void add_event(struct fill *fill, const Zhurnal__V1__Event *event, struct row_head *head)
 {
     struct schema_table *table = schema_find(&fill->schema, (uint32_t)event->kind_case);
@@ -272,14 +295,7 @@ static void add_event(struct fill *fill, const Zhurnal__V1__Event *event, struct
     if (fill->is_of_level_1) {
         fill_retire_clashing(fill, table, head->id);
     }
-    if (event->kind_case == KIND(ENTRY_VOIDED)) {
-        fill_void(fill, event->entry_voided->ref, head->id);
-    } else if (event->kind_case == KIND(ENTRY_CORRECTED)) {
-        fill_unmerge(fill); /* It copies a row, which must have its own ids. */
-        fill_correct(fill, event->entry_corrected, head);
-    } else if (event->kind_case == KIND(PERSON_REMOVED)) {
-        fill_remove(fill, event->person_removed->person, head->id);
-    }
+    change_other_kinds(fill, event, head);
 }
 
 static void add_texts(struct fill *fill, const struct record *record)
@@ -398,6 +414,46 @@ void fill_add(struct fill *fill, const struct record *record, const struct verdi
     arena_reset(&fill->arena);
 }
 
+/* ---- closing ---- */
+
+/* Without statistics SQLite chooses joins that take a hundred times as long. */
+static void analyze(struct fill *fill)
+{
+    (void)fill_run(fill, "PRAGMA analysis_limit = 400");
+    if (fill->touches_all) {
+        (void)fill_run(fill, "ANALYZE");
+        return;
+    }
+    (void)fill_run(fill, "ANALYZE entry; ANALYZE event_count; ANALYZE corrected; ANALYZE renamed");
+    for (unsigned i = 0; i < fill->schema.kind_count; i++) {
+        const struct schema_table *kind = fill->schema.kinds[i];
+        if (fill_touches(fill, kind)) {
+            fill_run_and_free(fill, sqlite3_mprintf("ANALYZE %s_all", kind->name));
+            for (unsigned k = 0; k < kind->list_count; k++) {
+                fill_run_and_free(fill, sqlite3_mprintf("ANALYZE %s", kind->lists[k]->name));
+            }
+        }
+    }
+}
+
+/* The view `touched_event` is `event` with only the touched kinds. A statement on all kinds takes
+ * longer to prepare than a small report takes to run. The first SELECT only names the columns. */
+static void create_touched_view(struct fill *fill)
+{
+    sqlite3_str *sql = sqlite3_str_new(fill->db);
+    sqlite3_str_appendall(sql,
+        "CREATE TEMP VIEW touched_event AS SELECT '' AS kind, " SCHEMA_COMMON
+        " FROM entry_voided_all WHERE 0");
+    for (unsigned i = 0; i < fill->schema.kind_count; i++) {
+        const struct schema_table *kind = fill->schema.kinds[i];
+        if (fill_touches(fill, kind)) {
+            sqlite3_str_appendf(sql, " UNION ALL SELECT '%s', " SCHEMA_COMMON " FROM %s_all",
+                kind->name, kind->name);
+        }
+    }
+    fill_run_and_free(fill, sqlite3_str_finish(sql));
+}
+
 /* Runs derived.sql for the rows that it has not seen yet. */
 static void derive(struct fill *fill)
 {
@@ -433,10 +489,12 @@ static void keep(struct fill *fill, uint64_t upto, const struct journal_reader *
     if (upto == fill->upto && derived == fill->derived) {
         return;
     }
-    /* Without statistics SQLite chooses joins that take a hundred times as long. */
-    (void)(write_progress(fill, upto, derived) &&
-        fill_run(fill, "PRAGMA analysis_limit = 400; ANALYZE"));
+    if (!write_progress(fill, upto, derived)) {
+        return;
+    }
+    analyze(fill);
     if (derived > fill->derived) {
+        create_touched_view(fill);
         derive(fill);
         fill_merges(fill);
         fill_from_facts(fill, reader);

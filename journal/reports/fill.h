@@ -34,6 +34,8 @@ struct fill {
     bool is_of_level_1; /* The entry is. That level accepts what stands already. */
     uint64_t upto;      /* The last index that was read. */
     uint64_t derived;   /* The last index that the computed tables know. */
+    /* Rows of any kind may have changed after `derived`, and not only of the kinds added here. */
+    bool touches_all;
     /* As it was stored. What the caller puts here is stored with upto. */
     uint8_t origin[SHA256_SIZE];
     /* An export sets these before fill_add(): the record's ReplayResponse.hidden_events. */

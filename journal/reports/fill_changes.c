@@ -22,7 +22,11 @@ int64_t fill_find_row(void *arg, const void *ref)
 /* The table of a row, and what it is gone by. NULL: there is no such row. */
 static struct schema_table *table_of(struct fill *fill, int64_t id, int64_t *gone)
 {
+    static const char sql[] = "SELECT kind, gone FROM event WHERE id = ?";
     struct schema_table *table = NULL;
+    if (!fill_check(fill, rows_prepare(fill->db, sql, &fill->find_kind))) {
+        return NULL;
+    }
     (void)sqlite3_bind_int64(fill->find_kind, 1, id);
     int result = sqlite3_step(fill->find_kind);
     if (result == SQLITE_ROW) {

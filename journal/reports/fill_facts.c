@@ -266,8 +266,9 @@ static bool is_stale(struct fill *fill, const struct table_row *table)
     char sql[1024];
     const int64_t first = fill_row_id(fill->derived + 1, 0);
     snprintf(sql, sizeof sql,
-        "SELECT EXISTS (SELECT 1 FROM event WHERE kind IN (%s) AND max(id, ifnull(gone, 0)) >= "
-        "%" PRId64 ") OR EXISTS (SELECT 1 FROM event WHERE kind NOT IN (" DAILY ") AND id IN "
+        "SELECT EXISTS (SELECT 1 FROM touched_event WHERE kind IN (%s) AND "
+        "max(id, ifnull(gone, 0)) >= %" PRId64 ") OR "
+        "EXISTS (SELECT 1 FROM touched_event WHERE kind NOT IN (" DAILY ") AND id IN "
         "(SELECT ref FROM entry_voided_all WHERE id >= %" PRId64 "))",
         table->kinds, first, first);
     return fill_ask_once(fill, sql) != 0;

@@ -38,8 +38,9 @@ static void each_column(struct fill *fill, column_cb each)
 {
     for (unsigned i = 0; i < fill->schema.kind_count && fill->status == STATUS_OK; i++) {
         const struct schema_table *kind = fill->schema.kinds[i];
-        if (kind->kind == KIND(PERSONS_MERGED) || kind->kind == KIND(PERSON_REGISTERED) ||
-            kind->kind == KIND(PERSON_UPDATED) || kind->kind == KIND(CREDENTIAL_SET)) {
+        if (!fill_touches(fill, kind) || kind->kind == KIND(PERSONS_MERGED) ||
+            kind->kind == KIND(PERSON_REGISTERED) || kind->kind == KIND(PERSON_UPDATED) ||
+            kind->kind == KIND(CREDENTIAL_SET)) {
             continue;
         }
         each_of_table(fill, kind, kind, each);
@@ -49,26 +50,19 @@ static void each_column(struct fill *fill, column_cb each)
     }
 }
 
-/* Runs and frees what sqlite3_mprintf() has made. */
-static void run(struct fill *fill, char *sql)
-{
-    (void)(sql != NULL ? fill_run(fill, sql) : fill_check(fill, SQLITE_NOMEM));
-    sqlite3_free(sql);
-}
-
 static void restore(struct fill *fill, const struct column *c)
 {
-    run(fill,
+    fill_run_and_free(fill,
         sqlite3_mprintf("UPDATE %s AS t SET %s = r.was FROM renamed r WHERE r.place = '%s.%s' "
-                        "AND t.id = r.event AND %s = r.item",
-            c->table, c->name, c->table, c->name, c->item));
+                        "AND t.id = r.event AND %s = r.item;"
+                        "DELETE FROM renamed WHERE place = '%s.%s'",
+            c->table, c->name, c->table, c->name, c->item, c->table, c->name));
 }
 
 void fill_unmerge(struct fill *fill)
 {
     if (fill_ask_once(fill, "SELECT EXISTS (SELECT 1 FROM renamed)") != 0) {
         each_column(fill, restore);
-        (void)fill_run(fill, "DELETE FROM renamed");
     }
 }
 
@@ -76,7 +70,7 @@ void fill_unmerge(struct fill *fill)
  * were one person when the correction was recorded. Returns whether a row has changed. */
 static bool follow_corrections(struct fill *fill, const struct column *c)
 {
-    run(fill,
+    fill_run_and_free(fill,
         sqlite3_mprintf("UPDATE %s AS t SET %s = f.dropped FROM ("
                         "SELECT k.id AS event, m.dropped, m.person FROM merged_at m "
                         "CROSS JOIN %s o ON o.%s = m.dropped CROSS JOIN %s_all e ON e.id = o.id "
@@ -93,7 +87,7 @@ static void rename_column(struct fill *fill, const struct column *c)
 {
     while (follow_corrections(fill, c)) { /* One version after the other. */
     }
-    run(fill,
+    fill_run_and_free(fill,
         sqlite3_mprintf("INSERT INTO renamed SELECT '%s.%s', t.id, %s, m.dropped "
                         "FROM merged m CROSS JOIN %s t ON t.%s = m.dropped;"
                         "UPDATE %s AS t SET %s = m.person FROM merged m WHERE t.%s = m.dropped",

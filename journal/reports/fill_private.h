@@ -8,6 +8,8 @@
 /* Remembers the first failure. Returns true while there is none. */
 bool fill_check(struct fill *fill, int result);
 bool fill_run(struct fill *fill, const char *sql);
+/* Runs and frees a text that SQLite has allocated. NULL: it had no memory. */
+void fill_run_and_free(struct fill *fill, char *sql);
 /* The first column of the only row; 0: there is none. */
 int64_t fill_ask(struct fill *fill, sqlite3_stmt *statement);
 int64_t fill_ask_once(struct fill *fill, const char *sql);
@@ -15,6 +17,13 @@ int64_t fill_ask_once(struct fill *fill, const char *sql);
 static inline int64_t fill_row_id(uint64_t index, uint32_t event)
 {
     return (int64_t)(index << SCHEMA_EVENT_BITS | event);
+}
+
+/* False: no row of this kind has come or changed after fill->derived. A kind gets its statement
+ * `insert` with the first row that this fill adds. */
+static inline bool fill_touches(const struct fill *fill, const struct schema_table *kind)
+{
+    return fill->touches_all || kind->insert != NULL;
 }
 
 /* ---- fill_facts.c ---- */
@@ -27,7 +36,7 @@ void fill_from_facts(struct fill *fill, const struct journal_reader *reader);
 
 /* Puts the kept ids of merged persons into all tables. Call it after derived.sql. */
 void fill_merges(struct fill *fill);
-/* Gives all rows the ids back that their events named. */
+/* Gives the rows of the touched kinds the ids back that their events named. */
 void fill_unmerge(struct fill *fill);
 
 /* ---- fill_changes.c ---- */
