@@ -4,6 +4,7 @@
 #include "base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/disk/crc32c.h"
+#include "storage/views_dropped.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -32,6 +33,8 @@ enum {
 };
 
 static const char DAMAGED[] = "they were damaged";
+static const char OTHER_VERSION[] = "another version of zhurnald made them";
+static const char WENT_DOWN[] = "the machine went down while they were open";
 static const uint8_t magic[8] = "zhviews";
 static const struct bytes index_key = {.data = (const uint8_t *)"index", .size = 5};
 
@@ -158,16 +161,21 @@ static const char *why_untrusted(struct views *views, const struct stamp *now)
         /* The stamp is also missing after a kill while the views were opened. */
         return were_damaged ? DAMAGED : "they were left in an unknown state";
     }
-    if (found.schema != now->schema) {
-        return "another version of zhurnald made them";
-    }
     if (found.device != now->device || found.inode != now->inode) {
         return "they were copied";
+    }
+    if (found.schema != now->schema) {
+        return OTHER_VERSION;
     }
     views->may_be_clean = found.clean;
     bool same_boot =
         now->boot_id[0] != 0 && memcmp(found.boot_id, now->boot_id, sizeof now->boot_id) == 0;
-    return found.clean || same_boot ? NULL : "the machine went down while they were open";
+    return found.clean || same_boot ? NULL : WENT_DOWN;
+}
+
+bool views_dropped_harmlessly(const struct views *views)
+{
+    return views->why_dropped == OTHER_VERSION || views->why_dropped == WENT_DOWN;
 }
 
 /* The machine's boot id. Empty if it has none. */

@@ -148,8 +148,8 @@ static void read_progress(struct fill *fill)
         fill->upto = (uint64_t)sqlite3_column_int64(row, 0);
         fill->derived = (uint64_t)sqlite3_column_int64(row, 1);
         fill->touches_all = fill->upto == 0 || fill->derived < fill->upto;
-        if (origin != NULL && sqlite3_column_bytes(row, 2) == SHA256_SIZE) {
-            memcpy(fill->origin, origin, SHA256_SIZE);
+        if (origin != NULL && sqlite3_column_bytes(row, 2) == sizeof fill->origin) {
+            memcpy(&fill->origin, origin, sizeof fill->origin);
         }
     }
     (void)sqlite3_finalize(row);
@@ -476,7 +476,7 @@ static bool write_progress(struct fill *fill, uint64_t upto, uint64_t derived)
     if (fill_check(fill, sqlite3_prepare_v2(fill->db, sql, -1, &update, NULL))) {
         (void)sqlite3_bind_int64(update, 1, (int64_t)upto);
         (void)sqlite3_bind_int64(update, 2, (int64_t)derived);
-        (void)sqlite3_bind_blob(update, 3, fill->origin, SHA256_SIZE, SQLITE_STATIC);
+        (void)sqlite3_bind_blob(update, 3, &fill->origin, sizeof fill->origin, SQLITE_STATIC);
         (void)fill_check(fill, rows_run(update));
     }
     (void)sqlite3_finalize(update);
@@ -486,14 +486,15 @@ static bool write_progress(struct fill *fill, uint64_t upto, uint64_t derived)
 static void keep(struct fill *fill, uint64_t upto, const struct journal_reader *reader)
 {
     uint64_t derived = reader != NULL ? upto : fill->derived;
-    if (upto == fill->upto && derived == fill->derived) {
+    const bool computes = reader != NULL && (upto > fill->derived || fill->distrusts_facts);
+    if (upto == fill->upto && !computes) {
         return;
     }
     if (!write_progress(fill, upto, derived)) {
         return;
     }
     analyze(fill);
-    if (derived > fill->derived) {
+    if (computes) {
         create_touched_view(fill);
         derive(fill);
         fill_merges(fill);

@@ -27,6 +27,11 @@ struct fill_options {
     bool with_texts; /* Texts about persons too, in the table `text` and the view `person`. */
 };
 
+/* Where the tables of a node come from: see refresh.h. An export has zeros. */
+struct fill_origin {
+    uint8_t entries[SHA256_SIZE], format[SHA256_SIZE], build[SHA256_SIZE];
+};
+
 struct fill {
     sqlite3 *db;
     uint64_t school;
@@ -37,7 +42,9 @@ struct fill {
     /* Rows of any kind may have changed after `derived`, and not only of the kinds added here. */
     bool touches_all;
     /* As it was stored. What the caller puts here is stored with upto. */
-    uint8_t origin[SHA256_SIZE];
+    struct fill_origin origin;
+    /* The caller sets it: fill_close() fills all tables anew that come from its reader's facts. */
+    bool distrusts_facts;
     /* An export sets these before fill_add(): the record's ReplayResponse.hidden_events. */
     const uint32_t *hidden;
     size_t hidden_count;

@@ -2,11 +2,14 @@
 
 #include "base/version.h"
 #include "journal/reads/shared/reading.h"
+#include "journal/reports/catalogue.h"
 #include "journal/reports/fill.h"
+#include "journal/reports/table_files.h"
 #include "journal/school_entries.h"
 
 #include <inttypes.h>
 #include <link.h>
+#include <stdlib.h>
 
 enum { SCHOOLS = 2 }; /* The school, and school 0, which has registered it. */
 
@@ -19,8 +22,8 @@ static void open_entries(struct school_entries entries[SCHOOLS], struct txn *vie
 
 /* ---- the origin ---- */
 
-/* The linker's notes hold the build id, a hash of all code and SQL. So nobody has to remember to
- * raise a version when he changes what the tables hold. The first object is the program itself. */
+/* The linker's notes hold the build id, a hash of all code and SQL. The first object is the program
+ * itself. */
 static int hash_notes(struct dl_phdr_info *program, size_t size, void *sha)
 {
     (void)size;
@@ -35,35 +38,86 @@ static int hash_notes(struct dl_phdr_info *program, size_t size, void *sha)
     return 1;
 }
 
-static void origin_of(struct school_entries entries[SCHOOLS], uint8_t origin[SHA256_SIZE])
+static void hash_build(uint8_t hash[SHA256_SIZE])
 {
     struct sha256 sha;
     sha256_init(&sha);
     (void)dl_iterate_phdr(hash_notes, &sha);
     sha256_update(&sha, zhurnal_version, strlen(zhurnal_version));
+    sha256_final(&sha, hash);
+}
+
+static int hash_format(const struct schema *schema, uint8_t hash[SHA256_SIZE])
+{
+    struct sha256 sha;
+    const char *sources = catalogue_sql("fill_sources");
+    char *sql = schema_sql(schema);
+    if (sql == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    sha256_init(&sha);
+    sha256_update(&sha, sources, strlen(sources));
+    sha256_update(&sha, sql, strlen(sql));
+    sha256_final(&sha, hash);
+    free(sql);
+    return STATUS_OK;
+}
+
+static void hash_entries(struct school_entries entries[SCHOOLS], uint8_t hash[SHA256_SIZE])
+{
+    struct sha256 sha;
+    sha256_init(&sha);
     for (size_t i = 0; i < SCHOOLS; i++) {
         uint8_t root[SHA256_SIZE] = {0};
         school_entries_root(&entries[i], root);
         sha256_update_u64(&sha, entries[i].row.school);
         sha256_update(&sha, root, sizeof root);
     }
-    sha256_final(&sha, origin);
+    sha256_final(&sha, hash);
 }
 
-/* Another call may have filled the tables beyond the caller's transaction, so this begins its own.
- */
-static int check_origin(struct journal *journal, const struct fill *fill, bool *is_ours)
+static int check_origin(const struct journal_reader *reader, struct fill *fill, struct error *err)
 {
     struct school_entries entries[SCHOOLS];
-    uint8_t origin[SHA256_SIZE];
+    struct fill_origin own = fill->origin; /* The same build has the same format. */
+    open_entries(entries, reader->views, reader->journal, fill->school, fill->upto);
+    hash_entries(entries, own.entries);
+    hash_build(own.build);
+    int status = reader->views->status;
+    if (status == STATUS_OK && memcmp(own.build, fill->origin.build, SHA256_SIZE) != 0) {
+        status = hash_format(&fill->schema, own.format);
+    }
+    if (status != STATUS_OK) {
+        return error_set(err, status, "%s", status_text(status));
+    }
+    if (fill->upto == 0) {
+        fill->origin = own;
+    }
+    fill->distrusts_facts = memcmp(own.build, fill->origin.build, SHA256_SIZE) != 0;
+    fill->is_damaged = memcmp(own.entries, fill->origin.entries, SHA256_SIZE) != 0 ||
+        memcmp(own.format, fill->origin.format, SHA256_SIZE) != 0;
+    return fill->is_damaged
+        ? error_set(err, STATUS_IO, "the tables of reports are not those of this journal")
+        : STATUS_OK;
+}
+
+/* Whether the views have reached this index only after the reader began. A new transaction takes
+ * a lock that diaries need too, so it is the last thing to try. */
+static bool is_ahead(const struct journal_reader *reader, uint64_t index)
+{
+    struct journal *journal = reader->journal;
     struct txn views;
+    if (index <= journal_progress(reader->views, journal).index ||
+        reader->views->status != STATUS_OK) {
+        return false;
+    }
+    if (index <= atomic_load(&journal->views.env.progress)) {
+        return true;
+    }
     txn_begin_read(&views, &journal->views.env);
-    open_entries(entries, &views, journal, fill->school, fill->upto);
-    origin_of(entries, origin);
-    *is_ours = memcmp(origin, fill->origin, sizeof origin) == 0;
-    int status = views.status;
+    const bool is_reached = index <= journal_progress(&views, journal).index;
     txn_abort(&views);
-    return status;
+    return is_reached;
 }
 
 /* ---- a piece ---- */
@@ -92,7 +146,7 @@ static int add_entries(const struct journal_reader *reader, struct fill *fill, u
         school_entries_pass(entries, SCHOOLS);
     }
     *has_all = school_entries_next(entries, SCHOOLS) == SCHOOL_ENTRIES_END;
-    origin_of(entries, fill->origin);
+    hash_entries(entries, fill->origin.entries);
     int status =
         reader->views->status != STATUS_OK ? reader->views->status : log_reader_status(reader->log);
     status = status == STATUS_OK && !is_read ? STATUS_CORRUPT : status;
@@ -106,26 +160,20 @@ int refresh_piece(const struct journal_reader *reader, const char *path, uint64_
 {
     struct fill fill;
     const struct fill_options options = {.school = school};
-    bool is_ours = true;
     bool has_all = false;
     int status = fill_open(&fill, path, &options, err);
     uint64_t upto = fill.upto;
-    if (status == STATUS_OK && upto > 0) {
-        status = check_origin(reader->journal, &fill, &is_ours);
+    if (status == STATUS_OK && !is_ahead(reader, upto)) {
+        status = check_origin(reader, &fill, err);
+        status = status == STATUS_OK ? add_entries(reader, &fill, &upto, &has_all, err) : status;
     }
-    if (status == STATUS_OK && !is_ours) {
-        *result = REFRESH_UNUSABLE;
-        (void)fill_close(&fill, upto, NULL, NULL);
-        return error_set(err, STATUS_IO, "the tables of reports are not those of this journal");
-    }
-    /* If the call that is ahead has not completed the tables, this caller's next piece does. */
-    bool is_ahead = upto > journal_progress(reader->views, reader->journal).index;
-    if (status == STATUS_OK && !is_ahead) {
-        status = add_entries(reader, &fill, &upto, &has_all, err);
+    if (has_all && fill.distrusts_facts) {
+        table_file_forget_made(reader->journal->views.path, school);
+        hash_build(fill.origin.build);
     }
     fill.status = fill.status == STATUS_OK ? status : fill.status;
     int closed = fill_close(&fill, upto, has_all ? reader : NULL, status == STATUS_OK ? err : NULL);
-    bool is_complete = closed == STATUS_OK && (has_all || (is_ahead && fill.derived == upto));
+    bool is_complete = closed == STATUS_OK && has_all;
     *result = fill.is_damaged ? REFRESH_UNUSABLE : is_complete ? REFRESH_COMPLETE : REFRESH_PARTIAL;
     return closed == STATUS_BUSY ? STATUS_OK : status != STATUS_OK ? status : closed;
 }

@@ -1,9 +1,15 @@
 /* Brings the kept tables of a school up to date from the log, piece by piece.
  *
- * The tables store their origin: one hash of the program that has filled them, and of the roots of
- * the school's tree and the cluster's at the last entry that they have. They are used only if this
- * program computes the same hash from this node's views. So the tables of another version, of
- * another cluster, or with entries that a recovery has dropped, are never believed.
+ * The tables store their origin as three hashes, so nobody has to remember to raise a version.
+ *
+ * - entries: the roots of the school's tree and the cluster's at the last entry that they have.
+ *   Tables of another cluster, with other verdicts, or with entries that a recovery has dropped,
+ *   are never believed.
+ * - format: the SQL that creates the tables, and the source files that fill them (join.sh). Tables
+ *   of another format are never believed either.
+ * - build: the whole program. The tables of fill_facts.c depend on much of its code, so another
+ *   build computes them again before it answers. It keeps the rows of events, which cost far more,
+ *   until rounds.h has replaced them.
  *
  * Threads: any one, over read transactions. */
 #ifndef JOURNAL_REPORTS_REFRESH_H
@@ -17,7 +23,7 @@ enum { REFRESH_PIECE_ENTRIES = 4000 };
 
 enum refresh_result {
     REFRESH_COMPLETE, /* The tables have all that the reader has. */
-    REFRESH_PARTIAL,  /* Call again. */
+    REFRESH_PARTIAL,  /* Call again, with a new reader: the tables may be ahead of this one. */
     REFRESH_UNUSABLE, /* They are damaged, or of another origin: delete them. */
 };
 

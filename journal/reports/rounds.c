@@ -36,6 +36,19 @@ static uint64_t find_oldest(const struct journal_reader *reader, bool has_room)
     return oldest;
 }
 
+/* Finds tables of an unknown age, or whose renewal a stop has cut off. No clock decides here. */
+static uint64_t find_inherited(const struct journal_reader *reader)
+{
+    const char *directory = reader->journal->views.path;
+    for (uint64_t school = 0; next_school(reader, false, &school);) {
+        if (!table_file_is_busy(directory, school) &&
+            (table_file_made_ms(directory, school) == 0 || table_file_has_new(directory, school))) {
+            return school;
+        }
+    }
+    return 0;
+}
+
 static bool hold(const struct report_rounds *rounds, const struct journal_reader *reader,
     struct table_file *file)
 {
@@ -58,12 +71,17 @@ static bool take_next(
         }
     }
     rounds->is_first_done = true;
-    rounds->school = is_night ? find_oldest(reader, has_room) : 0;
-    if (rounds->school != 0 && hold(rounds, reader, &file)) {
-        rounds->has_discarded = table_file_discard(&file);
-        table_file_release(&file);
+    rounds->school = find_inherited(reader);
+    if (rounds->school == 0 && is_night) {
+        rounds->school = find_oldest(reader, has_room);
     }
-    return rounds->has_discarded;
+    if (rounds->school == 0 || !hold(rounds, reader, &file)) {
+        return false;
+    }
+    const bool has_begun = !table_file_exists(directory, rounds->school) ||
+        table_file_begin_new(&file, directory, rounds->school, reader->now_ms);
+    table_file_release(&file);
+    return has_begun;
 }
 
 /* True: more is left. */
@@ -75,10 +93,18 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
         rounds->failed_school = rounds->school;
         return false;
     }
-    const int status = refresh_piece(reader, file.path, rounds->school, &result, NULL);
+    const bool is_new =
+        rounds->is_first_done && table_file_has_new(reader->journal->views.path, rounds->school);
+    const int status =
+        refresh_piece(reader, is_new ? file.new_path : file.path, rounds->school, &result, NULL);
     bool has_more = status == STATUS_OK && result == REFRESH_PARTIAL;
-    if (status == STATUS_FULL || result == REFRESH_UNUSABLE) {
-        has_more = table_file_discard(&file) && status != STATUS_FULL && !rounds->has_discarded;
+    if (is_new && result == REFRESH_COMPLETE) {
+        has_more = !table_file_replace(&file);
+    } else if (status == STATUS_FULL || result == REFRESH_UNUSABLE ||
+        (is_new && status != STATUS_OK)) {
+        /* The disk may lack the room for old and new tables. The old must not stay for ever. */
+        has_more = table_file_discard(&file) && (is_new || status != STATUS_FULL) &&
+            !rounds->has_discarded;
         rounds->has_discarded = true;
     }
     table_file_release(&file);
@@ -90,7 +116,8 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
 
 bool rounds_step(struct report_rounds *rounds, const struct journal_reader *reader, bool is_night)
 {
-    if (!views_are_calm(&reader->journal->views) ||
+    rounds->is_calm = views_are_calm(&reader->journal->views);
+    if ((!rounds->is_calm && !is_night) ||
         (!rounds->is_filling && !take_next(rounds, reader, is_night))) {
         return false;
     }
@@ -102,6 +129,7 @@ bool rounds_step(struct report_rounds *rounds, const struct journal_reader *read
 
 uint64_t rounds_pause_ms(const struct report_rounds *rounds, uint64_t took_ms)
 {
-    const uint64_t percent = rounds->is_first_done ? ROUNDS_NIGHT_PERCENT : ROUNDS_FIRST_PERCENT;
+    const uint64_t percent =
+        rounds->is_first_done || !rounds->is_calm ? ROUNDS_NIGHT_PERCENT : ROUNDS_FIRST_PERCENT;
     return took_ms * (100 - percent) / percent;
 }

@@ -1,11 +1,13 @@
 /* Fills the tables that nobody has asked for, one school after another.
  *
  * The first round after a start brings all up to date, so that no deputy waits after an upgrade.
- * At night the oldest tables are deleted and filled anew. A page whose newest write the disk has
- * lost has a valid checksum, so only that ends its wrong answers.
+ * Then tables are renewed: new ones are filled beside them, and take their place when they are
+ * complete. That is done at once for those that have outlived an upgrade or a rebuild, and at night
+ * for the oldest. A page whose newest write the disk has lost has a valid checksum, so only that
+ * ends its wrong answers.
  *
- * Both wait while the views are busy. Under such a load they would take the processor from writes,
- * and would not catch up with the log.
+ * By day all this waits while the views are busy, because it would take the processor from writes.
+ * At night it goes on slowly, or a node that is never calm would never renew its tables.
  *
  * Threads: one at a time, over read transactions. */
 #ifndef JOURNAL_REPORTS_ROUNDS_H
@@ -13,7 +15,7 @@
 
 #include "journal/reads/shared/source.h"
 
-/* At night the work takes this share of the time of one thread. */
+/* The work takes this share of the time of one thread: the larger one in a calm first round. */
 enum { ROUNDS_NIGHT_PERCENT = 10, ROUNDS_FIRST_PERCENT = 50 };
 
 /* Set disk_budget at first, and the rest to zeros. */
@@ -21,7 +23,7 @@ struct report_rounds {
     uint64_t disk_budget;
     bool is_first_done;
     uint64_t school; /* The last one that was taken. */
-    bool is_filling, has_discarded;
+    bool is_filling, has_discarded, is_calm;
     uint64_t failed_school; /* The last one whose fill has failed. The caller may clear it. */
 };
 

@@ -23,6 +23,7 @@
 #define USE    "-use"
 #define MADE   "-made"
 #define BUSY   "-busy"
+#define NEW    "-new"
 
 enum { DECIMAL = 10, BLOCK_SIZE = 512, DISCARD_TRIES = 10, DISCARD_PAUSE_MS = 10 };
 
@@ -60,6 +61,7 @@ static void note_use(const struct table_file *file, int64_t at_ms)
 static bool open_lock(struct table_file *file, const char *directory, uint64_t school)
 {
     (void)path_of(file->path, directory, school, "");
+    (void)path_of(file->new_path, directory, school, NEW);
     file->lock = open_beside(directory, school, USE, O_RDWR | O_CREAT | O_EXCL);
     if (file->lock >= 0) {
         note_use(file, 0); /* Nobody has asked yet. */
@@ -90,6 +92,18 @@ bool table_file_exists(const char *directory, uint64_t school)
 {
     char path[DIRECTORY_PATH_SIZE];
     return path_of(path, directory, school, "") && access(path, F_OK) == 0;
+}
+
+bool table_file_has_new(const char *directory, uint64_t school)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    return path_of(path, directory, school, NEW) && access(path, F_OK) == 0;
+}
+
+void table_file_forget_made(const char *directory, uint64_t school)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    (void)(path_of(path, directory, school, MADE) && unlink(path) == 0);
 }
 
 int64_t table_file_made_ms(const char *directory, uint64_t school)
@@ -151,32 +165,66 @@ void table_file_release(struct table_file *file)
 }
 
 /* A power cut must not leave a database without its WAL file, or with that of another one. */
-static bool delete_if_unused(const struct table_file *file)
+static void delete_database(const char *database)
 {
     static const char *const companions[] = {"-wal", "-shm", "-journal"};
     char path[DIRECTORY_PATH_SIZE];
+    (void)unlink(database);
+    (void)directory_sync_parent(database);
+    for (size_t i = 0; i < sizeof companions / sizeof *companions; i++) {
+        (void)(join(path, database, companions[i]) && unlink(path) == 0);
+    }
+    (void)directory_sync_parent(database);
+}
+
+/* SQLite removes the WAL file when it has flushed all of it into the database. So new tables that
+ * still have one are not whole without it. */
+static bool delete_if_unused(const struct table_file *file, bool takes_new)
+{
+    char wal[DIRECTORY_PATH_SIZE];
     if (flock(file->lock, LOCK_EX | LOCK_NB) != 0) {
         return false;
     }
-    (void)unlink(file->path);
-    (void)directory_sync_parent(file->path);
-    for (size_t i = 0; i < sizeof companions / sizeof *companions; i++) {
-        (void)(join(path, file->path, companions[i]) && unlink(path) == 0);
+    delete_database(file->path);
+    if (takes_new && join(wal, file->new_path, "-wal") && access(wal, F_OK) != 0) {
+        (void)rename(file->new_path, file->path);
     }
-    (void)directory_sync_parent(file->path);
+    delete_database(file->new_path);
     return true;
 }
 
-bool table_file_discard(struct table_file *file)
+static bool delete_soon(const struct table_file *file, bool takes_new)
 {
     (void)flock(file->lock, LOCK_UN); /* Two who have seen damage must not wait for each other. */
     for (int i = 0; i < DISCARD_TRIES; i++) {
-        if (delete_if_unused(file)) {
+        if (delete_if_unused(file, takes_new)) {
             return true;
         }
         (void)sqlite3_sleep(DISCARD_PAUSE_MS);
     }
     return false;
+}
+
+bool table_file_discard(struct table_file *file)
+{
+    return delete_soon(file, false);
+}
+
+bool table_file_replace(struct table_file *file)
+{
+    return delete_soon(file, true);
+}
+
+bool table_file_begin_new(
+    const struct table_file *file, const char *directory, uint64_t school, int64_t now_ms)
+{
+    delete_database(file->new_path);
+    note_made(directory, school, now_ms);
+    /* If the time is not noted, the same tables would be renewed again and again. */
+    const int fd = table_file_made_ms(directory, school) == now_ms
+        ? open_beside(directory, school, NEW, O_WRONLY | O_CREAT | O_EXCL)
+        : -1;
+    return fd >= 0 && close(fd) == 0;
 }
 
 /* ---- all schools ---- */
@@ -252,7 +300,7 @@ void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms)
             !open_lock(&file, directory, survey.school)) {
             break;
         }
-        (void)delete_if_unused(&file);
+        (void)delete_if_unused(&file, false);
         table_file_release(&file);
         before = survey.bytes;
     }
@@ -271,7 +319,7 @@ bool table_files_have_room(const char *directory, uint64_t budget)
     return has_room;
 }
 
-void table_files_clear(const char *directory)
+static void delete_names_with(const char *directory, const char *part)
 {
     DIR *files = opendir(directory);
     bool has_deleted = false;
@@ -279,10 +327,20 @@ void table_files_clear(const char *directory)
         return;
     }
     for (const char *name = next_name(files); name != NULL; name = next_name(files)) {
-        has_deleted |= unlinkat(dirfd(files), name, 0) == 0;
+        has_deleted |= strstr(name, part) != NULL && unlinkat(dirfd(files), name, 0) == 0;
     }
     (void)closedir(files);
     if (has_deleted) {
         (void)directory_sync(directory);
     }
+}
+
+void table_files_clear(const char *directory)
+{
+    delete_names_with(directory, PREFIX);
+}
+
+void table_files_forget_made(const char *directory)
+{
+    delete_names_with(directory, MADE);
 }

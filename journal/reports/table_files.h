@@ -4,9 +4,10 @@
  *     reports-<school>-use    empty. Its time says when the tables were last asked for
  *     reports-<school>-made   when they were begun: milliseconds since 1970, u64 little-endian
  *     reports-<school>-busy   empty. Work that nobody has asked for has begun, and not ended
+ *     reports-<school>-new    the tables that will replace the first file, while they are filled
  *
- * Whoever uses the tables holds a shared lock on the second file, and whoever deletes them an
- * exclusive one. So a query never finds other tables than those that its caller has filled.
+ * Whoever uses the tables holds a shared lock on the second file, and whoever deletes or replaces
+ * them an exclusive one. So a query never finds other tables than those that its caller has filled.
  *
  * Threads: any. */
 #ifndef JOURNAL_REPORTS_TABLE_FILES_H
@@ -23,6 +24,7 @@ enum { TABLE_FILES_IDLE_MS = 60 * 60 * 1000 };
 
 struct table_file {
     char path[DIRECTORY_PATH_SIZE]; /* Of the tables, which may be missing. */
+    char new_path[DIRECTORY_PATH_SIZE];
     int lock;
 };
 
@@ -40,9 +42,20 @@ bool table_file_is_busy(const char *directory, uint64_t school);
 bool table_file_exists(const char *directory, uint64_t school);
 /* When the tables were last begun, even if they have gone since. 0: it is not known. */
 int64_t table_file_made_ms(const char *directory, uint64_t school);
+/* Tables whose age is not known still answer, and are renewed soon (rounds.h). */
+void table_file_forget_made(const char *directory, uint64_t school);
+void table_files_forget_made(const char *directory);
 
-/* Deletes the tables. The caller has closed them, and may only release the file afterwards.
- * False: others still use them. */
+/* Makes an empty file at new_path, and notes the time. Only one thread may use that file. */
+bool table_file_begin_new(
+    const struct table_file *file, const char *directory, uint64_t school, int64_t now_ms);
+bool table_file_has_new(const char *directory, uint64_t school);
+/* As table_file_discard(), but the new tables take the place of the old ones. After a failure of
+ * the disk there are none. */
+bool table_file_replace(struct table_file *file);
+
+/* Deletes the tables, the new ones too. The caller has closed them, and may only release the file
+ * afterwards. False: others still use them. */
 bool table_file_discard(struct table_file *file);
 
 /* Deletes idle tables, the longest unused first, until all together take at most `budget` bytes and

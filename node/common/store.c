@@ -4,6 +4,7 @@
 #include "node/common/logline.h"
 #include "storage/bad_page.h"
 #include "storage/disk/damage.h"
+#include "storage/views_dropped.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <assert.h>
@@ -251,7 +252,9 @@ static int open_views(struct store *store, size_t map_size, struct error *err)
         return error_set(err, STATUS_IO,
             "cannot flush the views in %s. Check the disk: the next start rebuilds them", path);
     }
-    if (store->applied == 0) {
+    if (views_dropped_harmlessly(&store->journal.views)) {
+        table_files_forget_made(path);
+    } else if (store->applied == 0) {
         /* What has cost the views may have harmed the tables of reports too. */
         table_files_clear(path);
     }

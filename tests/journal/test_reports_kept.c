@@ -2,6 +2,7 @@
 #include "base/buffer.h"
 #include "journal/reads/shared/night.h"
 #include "journal/reports/checked_pages.h"
+#include "journal/reports/fill.h"
 #include "journal/reports/refresh.h"
 #include "journal/reports/rounds.h"
 #include "journal/reports/table_files.h"
@@ -151,7 +152,7 @@ static void tables_that_are_ahead_of_a_reader_are_kept(void **state)
     fill_and_sign(f);
     log_reader_open(&log, &f->ledger.log);
     assert_int_equal(refresh_piece(&reader, path_of(f), LEDGER_SCHOOL, &result, &err), STATUS_OK);
-    assert_int_equal(result, REFRESH_COMPLETE);
+    assert_int_equal(result, REFRESH_PARTIAL);
     assert_int_equal(log_reader_close(&log), STATUS_OK);
     txn_abort(&views);
 }
@@ -414,7 +415,7 @@ static void register_school(struct rules_fixture *f, uint64_t school, int32_t of
     (void)rules_end(f);
 }
 
-static void the_first_round_replaces_only_the_tables_of_another_build(void **state)
+static void the_first_round_replaces_only_the_tables_of_another_origin(void **state)
 {
     struct rules_fixture *f = *state;
     fill_and_sign(f);
@@ -481,6 +482,133 @@ static void each_night_goes_on_with_the_oldest_tables(void **state)
     expect_lessons(f, 2);
     assert_int_equal(go_round(f, &rounds, WEDNESDAY, AT(5, 59), 9), 2);
     assert_int_equal(rounds_pause_ms(&rounds, 100), 900);
+}
+
+/* ---- renewal ---- */
+
+static void change_origin(const struct rules_fixture *f, size_t offset)
+{
+    char sql[160];
+    (void)snprintf(sql, sizeof sql,
+        "UPDATE filled SET origin = CAST(substr(origin, 1, %zu) || 'other' || substr(origin, %zu) "
+        "AS BLOB)",
+        offset, offset + sizeof "other");
+    assert_int_equal(ask(f, sql), 0);
+}
+
+static void inherit_tables(struct rules_fixture *f)
+{
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    fill_and_sign(f);
+    change_origin(f, offsetof(struct fill_origin, build));
+}
+
+static void another_build_keeps_the_events_and_computes_the_rest(void **state)
+{
+    static const char *const other_rules[] = {
+        "DELETE FROM member", "DELETE FROM on_page", "DELETE FROM teaching", "DELETE FROM planned"};
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, SET_UP_DAY, 2);
+    inherit_tables(f);
+    for (size_t i = 0; i < sizeof other_rules / sizeof *other_rules; i++) {
+        assert_int_equal(ask(f, other_rules[i]), 0);
+    }
+    report_check_export(f);
+    assert_true(are_kept(f));
+    /* It does so only once. */
+    assert_int_equal(ask(f, "DELETE FROM planned"), 0);
+    (void)report_run(f, &hours);
+    assert_int_equal(ask(f, "SELECT count(*) FROM planned"), 0);
+}
+
+static void another_format_is_not_believed(void **state)
+{
+    struct rules_fixture *f = *state;
+    inherit_tables(f);
+    change_origin(f, offsetof(struct fill_origin, format));
+    expect_lessons(f, 1);
+    assert_false(are_kept(f));
+}
+
+/* A running report keeps the new tables from taking their place. Returns their path. */
+static const char *begin_renewal(struct rules_fixture *f, struct report_rounds *rounds)
+{
+    static struct table_file running;
+    inherit_tables(f);
+    assert_int_equal(table_file_hold(&running, f->journal.views.path, LEDGER_SCHOOL, 0, NULL), 0);
+    assert_int_equal(go_round(f, rounds, MONDAY, AT(10, 0), 2), 2);
+    table_file_release(&running);
+    assert_int_equal(access(running.new_path, F_OK), 0);
+    return running.new_path;
+}
+
+static void expect_renewed(struct rules_fixture *f)
+{
+    assert_false(are_kept(f));
+    assert_false(table_file_has_new(f->journal.views.path, LEDGER_SCHOOL));
+    assert_int_equal(ask(f, "SELECT derived FROM filled"), f->ledger.last);
+}
+
+static void old_tables_answer_until_the_new_ones_are_complete(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct report_rounds rounds = {0};
+    (void)begin_renewal(f, &rounds);
+    rules_hold_lesson(f, LESSON + 1, MONDAY, 2);
+    expect_lessons(f, 2);
+    assert_true(are_kept(f));
+    assert_int_equal(go_round(f, &rounds, MONDAY, AT(11, 0), 9), 1);
+    expect_renewed(f);
+    expect_lessons(f, 2);
+}
+
+static void a_renewal_that_was_cut_off_begins_again(void **state)
+{
+    struct rules_fixture *f = *state;
+    write_file(begin_renewal(f, &(struct report_rounds){0}), "torn", 4);
+    table_file_set_busy(f->journal.views.path, LEDGER_SCHOOL, true); /* As after a crash. */
+    assert_int_equal(go_round(f, &(struct report_rounds){0}, MONDAY, AT(11, 0), 9), 0);
+    expect_lessons(f, 1);
+    assert_true(are_kept(f));
+    table_file_set_busy(f->journal.views.path, LEDGER_SCHOOL, false); /* As after a stop. */
+    assert_int_equal(go_round(f, &(struct report_rounds){0}, MONDAY, AT(12, 0), 9), 2);
+    expect_renewed(f);
+}
+
+static void a_renewal_that_fails_does_not_leave_the_old_tables(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct report_rounds rounds = {0};
+    assert_int_equal(truncate(begin_renewal(f, &rounds), CHECKED_PAGE_SIZE), 0);
+    assert_int_equal(go_round(f, &rounds, MONDAY, AT(11, 0), 9), 2);
+    expect_renewed(f);
+}
+
+static void a_node_that_is_never_calm_renews_slowly_at_night(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct report_rounds rounds = {0};
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    fill_and_sign(f);
+    assert_false(views_are_calm(&f->journal.views));
+    assert_int_equal(take_steps(f, &rounds, TUESDAY, AT(0, 59), 9), 0);
+    assert_int_equal(take_steps(f, &rounds, TUESDAY, AT(1, 1), 1), 1);
+    assert_int_equal(rounds_pause_ms(&rounds, 100), 900);
+    assert_int_equal(take_steps(f, &rounds, TUESDAY, AT(1, 2), 9), 1);
+    expect_renewed(f);
+}
+
+static void a_wrong_clock_costs_one_renewal(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct report_rounds rounds = {.is_first_done = true};
+    const int64_t true_ms = f->ledger.clock_ms;
+    fill_and_sign(f);
+    assert_int_equal(go_round(f, &rounds, 20361123, AT(2, 0), 9), 1);
+    f->ledger.clock_ms = true_ms;
+    assert_int_equal(go_round(f, &rounds, MONDAY, AT(10, 0), 9), 0);
+    assert_int_equal(go_round(f, &rounds, TUESDAY, AT(2, 0), 9), 1);
+    expect_renewed(f);
 }
 
 /* ---- planned lessons ---- */
@@ -567,7 +695,14 @@ int main(void)
         TEST(tables_are_not_deleted_under_another_call),
         TEST(tables_outlive_a_power_cut_during_a_fill),
         TEST(the_longest_unused_tables_go_first),
-        TEST(the_first_round_replaces_only_the_tables_of_another_build),
+        TEST(the_first_round_replaces_only_the_tables_of_another_origin),
+        TEST(another_build_keeps_the_events_and_computes_the_rest),
+        TEST(another_format_is_not_believed),
+        TEST(old_tables_answer_until_the_new_ones_are_complete),
+        TEST(a_renewal_that_was_cut_off_begins_again),
+        TEST(a_renewal_that_fails_does_not_leave_the_old_tables),
+        TEST(a_node_that_is_never_calm_renews_slowly_at_night),
+        TEST(a_wrong_clock_costs_one_renewal),
         TEST(a_round_waits_for_the_end_of_a_heavy_load),
         TEST(a_start_does_not_repeat_a_fill_that_has_crashed),
         TEST(rounds_add_no_tables_beyond_the_budget),

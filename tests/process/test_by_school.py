@@ -4,7 +4,6 @@ import contextlib
 import os
 import pathlib
 import random
-import shutil
 import sqlite3
 import sys
 import tempfile
@@ -12,10 +11,10 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import FIRST_DAY, HEAD, WAIT_S, Count, Node, append, log_pb2, refused, school_pb2  # noqa: E402
 from cluster import wait_for  # noqa: E402
+from other_build import use_other_build  # noqa: E402
 from zhurnal.v1 import report_pb2, report_pb2_grpc  # noqa: E402
 
 OTHERS = (501, 502)
-BUILD_ID_NOTE = bytes.fromhex("040000001400000003000000") + b"GNU\0"
 
 
 def mix_schools(node):
@@ -121,14 +120,8 @@ def lose_views(node, _):
 
 
 def upgrade(node, _):
-    """Puts a program with another build id first in the PATH."""
     node.stop()
-    program = bytearray(pathlib.Path(shutil.which("zhurnald")).read_bytes())
-    program[program.index(BUILD_ID_NOTE) + len(BUILD_ID_NOTE)] ^= 1
-    other = node.data.parent / "zhurnald"
-    other.write_bytes(program)
-    other.chmod(0o700)
-    os.environ["PATH"] = f"{other.parent}:{os.environ['PATH']}"
+    use_other_build(node.data.parent, other_format=True)
 
 
 def main():
@@ -142,8 +135,8 @@ def main():
         start_again(count, data, "kill -9", lambda node, _: node.kill(), True)
         a_fill_outlives_its_caller(count, data)
         start_again(count, data, "a flipped byte", damage, False)
-        start_again(count, data, "a rebuild of the views", lose_views, False)
-        start_again(count, data, "another build", upgrade, False)
+        start_again(count, data, "views in an unknown state", lose_views, False)
+        start_again(count, data, "a build with another format", upgrade, False)
     return count.end()
 
 
