@@ -583,6 +583,22 @@ static void counts_are_kept_for_some_minutes_or_until_something_changes(void **s
     assert_int_equal(ask_for(0), 4);
 }
 
+static void only_its_own_entries_make_a_school_count_anew(void **state)
+{
+    (void)state;
+    assert_int_equal(ask_for(TODAY), 4);
+    f->ledger.clock_ms += 3 * (int64_t)MS_IN_DAY;
+    assert_int_equal(ask_for(TODAY), 0);
+    TELL(
+        0, 0, SET_UP_DAY, "{'school_registered': {'school': %d, 'name': 'Лицей'}}", DEPARTMENT + 1);
+    assert_int_equal(ask_for(TODAY), 1);
+    enrol(TOWN, 5, 12, TODAY);
+    assert_int_equal(ask_for(TODAY), 1);
+    assert_value(TOWN, "pupils", 17);
+    f->ledger.clock_ms -= MS_IN_DAY;
+    assert_int_equal(ask_for(TODAY), 0);
+}
+
 static void the_rows_are_the_open_schools_by_name(void **state)
 {
     static const uint64_t order[] = {NEW, TINY, EAST, TOWN};
@@ -675,6 +691,7 @@ int main(void)
         TEST(pupils_left_in_last_years_classes_are_noted),
         TEST(rows_come_one_by_one_and_a_failure_spoils_only_its_own),
         TEST(counts_are_kept_for_some_minutes_or_until_something_changes),
+        TEST(only_its_own_entries_make_a_school_count_anew),
         TEST(the_rows_are_the_open_schools_by_name),
         TEST(a_full_official_name_is_abbreviated),
         TEST(only_the_department_and_auditors_of_all_schools_ask),
