@@ -11,8 +11,8 @@ from peak.crowd import Crowd
 from peak.district import running_district
 
 DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000", "WATCHES": "",
-            "RUNS": "calm saves 1 3 5 tabs september department 10 cold"}
-NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "cold")
+            "RUNS": "calm saves 1 3 5 tabs september department 10 upgraded cold"}
+NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "upgraded", "cold")
 AT_ONCE_S, SOON_S = 2, 30
 TIMED = (screens.FAMILY, screens.DIARY, screens.SAVE, screens.AFTER_SAVE, screens.SCHOOL_TODAY)
 KINDS = {"background": "reads in the background", "screen": "reads of screens", "sign-in": "sign-ins", "save": "saves"}
@@ -44,6 +44,8 @@ def labelled(name, figures):
         return {f"1×, {rate} first sign-ins a second": each for rate, each in figures.items()}
     if name == "department":
         return {"1×, with the department's table": figures["with"]}
+    if name == "upgraded":
+        return {"1×, after a restart": figures["warm"], "1×, after an upgrade": figures["upgraded"]}
     label = {"calm": "Calm", "cold": "1×, cold tables"}.get(name) or is_load(name) and f"{name}×"
     return {label: figures} if label else {}
 
@@ -94,6 +96,10 @@ def findings(results):
     if table := results.get("department"):
         yield "The department's table, counted anew at 1×", f"{table['table']:.1f} s"
         yield "p99 of a diary meanwhile, against none", p99_against(table["with"], table["without"], screens.DIARY)
+    if starts := results.get("upgraded"):
+        ours, theirs = (starts[key]["screens"][screens.SCHOOL_TODAY.name]["p50"] for key in ("upgraded", "warm"))
+        yield ("p50 of «Школа сегодня» after an upgrade that keeps the tables, against warm",
+               f"**{ours / theirs:.1f}** ({milliseconds(ours)} ms : {milliseconds(theirs)} ms)")
     for rate, each in results.get("september", {}).items():
         first = each["screens"].get(screens.FIRST_SIGN_IN.name, {"failed": 0, "count": 0})
         yield (f"First sign-ins that failed, at {rate} a second",

@@ -14,6 +14,7 @@ from peak.client import now
 from peak.crowd import Tally
 from peak.department import Table, found_department
 from peak.machines import FILL_S
+from other_build import use_other_build  # clusters has put tests/lib on the path.
 
 CALM = 0.4  # Times the usual peak, without open tabs and without the office.
 CALM_S = 120  # With fewer screens, one slow flush would be their p99.
@@ -184,13 +185,23 @@ class Runs:
         table.close()
         return figures | {"table": table.seconds[0]}
 
+    def upgraded(self):
+        """The same program starts again, and then another build with the same format of tables."""
+        return {"warm": self.after_start(lambda: None),
+                "upgraded": self.after_start(lambda: use_other_build(self.site.home))}
+
     def cold(self):
-        """All nodes start without the tables of reports, and each school's deputy comes once."""
+        def delete_tables():
+            for path in [path for node in self.site.nodes for path in node.data.rglob("reports-*")]:
+                path.unlink()
+        return self.after_start(delete_tables)
+
+    def after_start(self, change):
+        """All nodes start after this change, and each school's deputy comes once."""
         crowd, site = self.crowd, self.site
         self.open_tabs(0)
         site.stop_nodes()
-        for path in [path for node in site.nodes for path in node.data.rglob("reports-*")]:
-            path.unlink()
+        change()
         site.start_nodes()
         self.client.ask_all(head.call("GetAccess") for head in crowd.browsers["heads"])
         self.open_tabs(1)
