@@ -2,6 +2,7 @@
 
 #include "node/common/logline.h"
 #include "node/service/access.h"
+#include "node/threads/pace.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/values.h"
 #include <zhurnal/v1/account.pb-c.h>
@@ -78,7 +79,7 @@ void read_for_node(const struct service *service, int64_t now_ms,
     log_reader_open(&log, group_log(service->group));
     const struct journal_reader reader = {
         .views = &views, .journal = journal, .log = &log, .now_ms = now_ms};
-    pool_compute(job, compute, &(struct opened_job){work, job, &reader});
+    pace_patiently(job->patient_until_ms, compute, &(struct opened_job){work, job, &reader});
     (void)log_reader_close(&log);
     txn_abort(&views);
 }
@@ -105,7 +106,7 @@ static void on_run(struct pool_job *job)
 bool read_is_wanted(void *arg)
 {
     const struct read *read = arg;
-    return rpc_call_is_open(read->call) && !pool_is_overdue(&read->job);
+    return rpc_call_is_open(read->call);
 }
 
 static void on_ran(struct pool_job *job)
@@ -115,8 +116,6 @@ static void on_ran(struct pool_job *job)
     if (rpc_call_is_open(read->call)) {
         if (read->status == STATUS_OK) {
             read->hooks->done(read);
-        } else if (read->status == STATUS_CANCELLED && pool_is_overdue(job)) {
-            read_at(read, 0);
         } else {
             fail(read);
         }

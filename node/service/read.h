@@ -117,8 +117,7 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
 /* The read takes the threads of this caller of the pool, and not those of its certificate. */
 void read_count_as(struct read *read, const void *caller);
 
-/* For struct query, on the pool. arg is the read. If it returns false, hooks->run may end with
- * STATUS_CANCELLED. A report that was only overdue then runs again, with the usual priority. */
+/* For struct query, on the pool. arg is the read. */
 bool read_is_wanted(void *arg);
 
 /* STATUS_BUSY: as many calls as `most` are in the list, or a quarter with this caller's

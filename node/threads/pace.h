@@ -8,6 +8,8 @@
 #ifndef NODE_THREADS_PACE_H
 #define NODE_THREADS_PACE_H
 
+#include <stdint.h>
+
 enum pace {
     PACE_USUAL,
     PACE_PROMPT, /* Its work is short, and others wait for it. */
@@ -24,5 +26,10 @@ enum {
 
 /* For the calling thread. */
 void pace_thread(enum pace pace);
+
+/* Runs `work`, and waits for it. It is patient until steady_clock_ms() reaches until_ms, so it must
+ * take no lock that others need. Work that has begun by then gets the caller's priority, if the
+ * process has that privilege: deploy/zhurnald.service gives it. */
+void pace_patiently(uint64_t until_ms, void (*work)(void *arg), void *arg);
 
 #endif

@@ -1,7 +1,6 @@
 #include "node/threads/pool.h"
 
 #include "base/steady_clock.h"
-#include "node/threads/pace.h"
 
 #include <assert.h>
 #include <stdbool.h>
@@ -16,7 +15,7 @@ static const struct {
     [POOL_OWN] = {SIZE_MAX, SIZE_MAX, POOL_STUCK_MS},
     [POOL_CALLERS] = {POOL_CALLERS_MAX, POOL_SHARE, POOL_CALL_STUCK_MS},
     [POOL_QUICK] = {POOL_QUICK_MAX, 1, POOL_CALL_STUCK_MS},
-    [POOL_REPORTS] = {POOL_REPORTS_MAX, POOL_REPORTS_MAX, POOL_REPORT_STUCK_MS},
+    [POOL_REPORTS] = {POOL_REPORTS_MAX, POOL_REPORTS_MAX, POOL_PATIENCE_MS + POOL_CALL_STUCK_MS},
 };
 
 static void on_run(uv_work_t *work)
@@ -53,7 +52,6 @@ static void start(struct pool_job *job)
 {
     job->work.data = job;
     job->started_ms = uv_now(job->pool->loop);
-    job->is_patient = steady_clock_ms() < job->patient_until_ms;
     int rc = uv_queue_work(job->pool->loop, &job->work, on_run, on_done);
     assert(rc == 0); /* It fails only without a function to run. */
     (void)rc;
@@ -107,35 +105,6 @@ void pool_give(struct pool *pool, struct pool_job *job)
     }
     TAILQ_INSERT_TAIL(&pool->lanes[number].waiting, job, link);
     start_waiting(pool, number);
-}
-
-struct computing {
-    void (*work)(void *arg);
-    void *arg;
-};
-
-static void compute_patiently(void *arg)
-{
-    const struct computing *computing = arg;
-    pace_thread(PACE_PATIENT);
-    computing->work(computing->arg);
-}
-
-/* A thread of the pool could not get its priority back, so the work gets a new thread. */
-void pool_compute(const struct pool_job *job, void (*work)(void *arg), void *arg)
-{
-    struct computing computing = {work, arg};
-    uv_thread_t thread;
-    if (job->is_patient && uv_thread_create(&thread, compute_patiently, &computing) == 0) {
-        (void)uv_thread_join(&thread);
-    } else {
-        work(arg);
-    }
-}
-
-bool pool_is_overdue(const struct pool_job *job)
-{
-    return job->is_patient && steady_clock_ms() >= job->patient_until_ms;
 }
 
 static struct pool_stuck oldest_of(const struct pool_jobs *jobs, uint64_t limit_ms)

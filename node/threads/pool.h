@@ -10,7 +10,7 @@
  * A job begins and ends its own read transactions, and reads at most a few MiB. Nothing that jobs
  * read may be closed before `running` is 0.
  *
- * Threads: all on the loop, except pool_job.run and what it calls. */
+ * Threads: all on the loop, except pool_job.run. */
 #ifndef NODE_THREADS_POOL_H
 #define NODE_THREADS_POOL_H
 
@@ -27,8 +27,7 @@ enum {
     /* The last two are for the node's own reads and for lookups of names. */
     POOL_THREADS = POOL_CALLERS_MAX + POOL_QUICK_MAX + POOL_REPORTS_MAX + 2,
     POOL_STUCK_MS = 15000,
-    POOL_CALL_STUCK_MS = 25000,
-    POOL_REPORT_STUCK_MS = 250000, /* A patient thread may get only a tenth of the time. */
+    POOL_CALL_STUCK_MS = 25000, /* The largest report computes for about ten seconds. */
     POOL_PATIENCE_MS = 5000,
 };
 
@@ -59,10 +58,10 @@ struct pool_job {
     const char *what;   /* What it works on, for a warning. NULL: the data directory. */
     /* It reads a few rows, and a write may wait for it. So it does not wait behind slow jobs. */
     bool is_quick;
+    /* For pace_patiently(). The pool sets it when a report is first given. */
+    uint64_t patient_until_ms;
     struct pool *pool; /* Private, like the next fields. */
     uint64_t started_ms;
-    uint64_t patient_until_ms; /* Of a report. It stays when the job is given again. */
-    bool is_patient;           /* In this run. */
     uv_work_t work;
     TAILQ_ENTRY(pool_job) link;
 };
@@ -70,13 +69,6 @@ struct pool_job {
 /* Call it before anything in the process uses libuv's pool: it sets the number of threads. */
 void pool_init(struct pool *pool, uv_loop_t *loop);
 void pool_give(struct pool *pool, struct pool_job *job);
-
-/* For pool_job.run: calls `work` with the job's priority, and waits for it. Other threads may keep
- * a patient job from running for long. So `work` must take no lock that other lanes need. */
-void pool_compute(const struct pool_job *job, void (*work)(void *arg), void *arg);
-/* The job has a low priority, and its patience is over. If it is given again, it gets the usual
- * priority. */
-bool pool_is_overdue(const struct pool_job *job);
 
 struct pool_stuck {
     const char *what; /* NULL: all jobs return. */

@@ -1,4 +1,5 @@
 /* Threads that wait little for the processor, or let others go first. */
+#include "base/steady_clock.h"
 #include "node/threads/pace.h"
 #include "tests/lib/test.h"
 
@@ -30,10 +31,56 @@ static void who_is_patient_lets_others_go_first(void **state)
     assert_int_equal(getpriority(PRIO_PROCESS, 0), before + PACE_NICE);
 }
 
+static void note_priority(void *nice)
+{
+    *(int *)nice = getpriority(PRIO_PROCESS, 0);
+}
+
+static void work_is_patient_only_until_its_time(void **state)
+{
+    const int usual = getpriority(PRIO_PROCESS, 0);
+    int seen = usual;
+    (void)state;
+    pace_patiently(UINT64_MAX, note_priority, &seen);
+    assert_int_equal(seen, usual + PACE_NICE);
+    pace_patiently(steady_clock_ms(), note_priority, &seen);
+    assert_int_equal(seen, usual);
+}
+
+static void try_to_regain(void *status)
+{
+    *(int *)status = setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, 0) - PACE_NICE);
+}
+
+/* It gets nothing done until it has this priority, as on a machine that stays busy. */
+static void starve(void *nice)
+{
+    enum { LOOKS = 6000, PAUSE_US = 10000 };
+    for (int i = 0; i < LOOKS && getpriority(PRIO_PROCESS, 0) != *(int *)nice; i++) {
+        (void)usleep(PAUSE_US);
+    }
+    note_priority(nice);
+}
+
+static void work_that_is_overdue_gets_its_priority_back(void **state)
+{
+    enum { PATIENCE_MS = 50 };
+    int status = -1, seen = getpriority(PRIO_PROCESS, 0);
+    (void)state;
+    pace_patiently(UINT64_MAX, try_to_regain, &status);
+    if (status != 0) {
+        skip(); /* This process lacks the privilege. */
+    }
+    pace_patiently(steady_clock_ms() + PATIENCE_MS, starve, &seen);
+    assert_int_equal(seen, getpriority(PRIO_PROCESS, 0));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(turns_become_short_and_the_priority_stays),
+        cmocka_unit_test(work_is_patient_only_until_its_time),
+        cmocka_unit_test(work_that_is_overdue_gets_its_priority_back),
         cmocka_unit_test(who_is_patient_lets_others_go_first),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -106,12 +106,31 @@ static void a_report_passes_the_slow_jobs_of_all_callers(void **state)
     pass_slow_jobs(4, &pool_reports, false);
 }
 
+static void the_steps_of_a_report_share_one_time_of_patience(void **state)
+{
+    struct fixture f = {0};
+    struct job report = {0}, diary = {0};
+    (void)state;
+    assert_int_equal(uv_loop_init(&f.loop), 0);
+    pool_init(&f.pool, &f.loop);
+    give(&f, &report, &pool_reports, false);
+    give(&f, &diary, callers, false);
+    uv_run(&f.loop, UV_RUN_DEFAULT);
+    assert_true(report.job.patient_until_ms > 0 && diary.job.patient_until_ms == 0);
+    report.job.patient_until_ms = 1; /* Time has passed. */
+    give(&f, &report, &pool_reports, false);
+    uv_run(&f.loop, UV_RUN_DEFAULT);
+    assert_int_equal(report.job.patient_until_ms, 1);
+    assert_int_equal(uv_loop_close(&f.loop), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_slow_caller_delays_nobody_else),
         cmocka_unit_test(a_quick_job_passes_the_slow_ones_of_all_callers),
         cmocka_unit_test(a_report_passes_the_slow_jobs_of_all_callers),
+        cmocka_unit_test(the_steps_of_a_report_share_one_time_of_patience),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

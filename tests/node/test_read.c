@@ -1,7 +1,6 @@
 /* Calls that read: one function and one row, and everything else is done for them. */
 #include "journal/scan.h"
 #include "node/service/read.h"
-#include "node/threads/pace.h"
 #include "rpc/client.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/ledger.h"
@@ -14,7 +13,6 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 enum { CLUSTER = 0xc1, LATE_MS = 20000, SHORT_MS = 200, INDEX_SHOWN = 4711 };
@@ -89,40 +87,10 @@ static void take_any(struct rpc_call *call, const ProtobufCMessage *message, str
     read_answer(call, message);
 }
 
-/* ---- a report that gets no processor while its priority is low ---- */
-
-static int report_nice[2]; /* Of each run. */
-
-static int run_starved(struct read *read, const struct journal_reader *reader)
-{
-    (void)reader;
-    report_nice[atomic_fetch_add(&answered, 1) > 0] = getpriority(PRIO_PROCESS, 0);
-    read->job.patient_until_ms = 1; /* Time has passed. */
-    return read_is_wanted(read) ? STATUS_OK : STATUS_CANCELLED;
-}
-
-static void starved_done(struct read *read)
-{
-    assert_int_equal(rpc_call_send_encoded(read->call, bytes_of("", 0)), STATUS_OK);
-    rpc_call_finish(read->call, GRPC_OK, NULL, bytes_of(NULL, 0));
-}
-
-static void take_report(
-    struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
-{
-    static const struct read_hooks hooks = {.run = run_starved, .done = starved_done};
-    struct read *read = read_begin(call, message, &hooks, sizeof *read);
-    (void)encoded;
-    assert_non_null(read);
-    read_count_as(read, &pool_reports);
-    read_start(read, read_at_min_index);
-}
-
 static struct read_method methods[] = {
     READ_METHOD(read_take_persons, "/test.Reads/Get", get_page, answer),
     READ_METHOD(take_any, "/test.Reads/Count", count_texts, answer_nothing),
     READ_METHOD(take_any, "/test.Reads/Credential", get_credential, answer_nothing),
-    READ_METHOD(take_report, "/test.Reads/Report", get_page, answer_nothing),
 };
 
 /* ---- the fixture ---- */
@@ -475,24 +443,6 @@ static void counts_of_texts_leave_the_portal_its_threads(void **state)
     assert_false(f->late);
 }
 
-static void an_overdue_report_runs_again_with_the_usual_priority(void **state)
-{
-    enum { NICE_MAX = 19 };
-    struct fixture *f = *state;
-    const Zhurnal__V1__GetPageRequest request = a_request(0);
-    const struct rpc_stream_options options = {.path = "/test.Reads/Report",
-        .response = &zhurnal__v1__get_page_response__descriptor,
-        .timeout_ms = LATE_MS,
-        .wait_for_ready = true};
-    const int usual = getpriority(PRIO_PROCESS, 0);
-    struct rpc_answer reply;
-    assert_int_equal(rpc_unary_sync(f->channel, &options, &request.base, &reply), GRPC_OK);
-    rpc_answer_deinit(&reply);
-    assert_int_equal(answered, 2);
-    assert_int_equal(report_nice[0], usual + PACE_NICE < NICE_MAX ? usual + PACE_NICE : NICE_MAX);
-    assert_int_equal(report_nice[1], usual);
-}
-
 /* A save may wait for it. */
 static void the_check_of_a_session_is_a_quick_job(void **state)
 {
@@ -693,7 +643,6 @@ int main(void)
         TEST_WITH_FIXTURE(who_waits_for_an_index_is_answered_when_it_is_applied),
         TEST_WITH_FIXTURE(a_call_that_is_over_is_not_read_for),
         TEST_WITH_FIXTURE(counts_of_texts_leave_the_portal_its_threads),
-        TEST_WITH_FIXTURE(an_overdue_report_runs_again_with_the_usual_priority),
         TEST_WITH_FIXTURE(the_check_of_a_session_is_a_quick_job),
         TEST_WITH_FIXTURE(a_caller_may_leave_while_his_answer_is_made),
         TEST_WITH_FIXTURE(who_would_wait_for_a_node_that_applies_nothing_is_told_so),
