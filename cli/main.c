@@ -2,7 +2,6 @@
 #include "base/bytes.h"
 #include "base/version.h"
 #include "cli/client/present_nodes.h"
-#include "cli/client/revoked_nodes.h"
 #include "cli/client/session.h"
 #include "cli/common/command.h"
 #include "cli/common/options.h"
@@ -151,7 +150,6 @@ static int run(struct context *context, int argc, char **argv)
         (void)fputs(command->help, stdout);
         return EXIT_OK;
     case OPTIONS_READ:
-        revoked_nodes_note_command(command->name, argc - operands, argv + operands);
         if (asks_every_node(command)) {
             present_nodes_find(context);
         }

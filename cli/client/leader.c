@@ -1,9 +1,6 @@
 #include "cli/client/leader.h"
 
-#include "base/endpoint.h"
-
 #include <stdio.h>
-#include <string.h>
 
 int leader_open(struct leader_search *cluster, const struct context *context)
 {
@@ -28,29 +25,10 @@ void leader_close(struct leader_search *cluster)
 
 /* ---- addresses ---- */
 
-/* Adds the address where it is new. Returns ENDPOINTS_MAX if there is no room. */
-static unsigned endpoint_of(struct leader_search *cluster, const char *address)
-{
-    struct context *context = &cluster->context;
-    char host[ENDPOINT_SIZE];
-    int port;
-    for (unsigned i = 0; i < context->endpoint_count; i++) {
-        if (strcmp(context->endpoints[i], address) == 0) {
-            return i;
-        }
-    }
-    if (context->endpoint_count == ENDPOINTS_MAX || strlen(address) >= ENDPOINT_SIZE ||
-        !endpoint_split(address, host, sizeof host, &port)) {
-        return ENDPOINTS_MAX;
-    }
-    (void)snprintf(context->endpoints[context->endpoint_count], ENDPOINT_SIZE, "%s", address);
-    return context->endpoint_count++;
-}
-
 const Zhurnal__V1__StatusResponse *leader_ask(
     struct leader_search *cluster, const char *address, struct rpc_answer *answer)
 {
-    unsigned endpoint = endpoint_of(cluster, address);
+    unsigned endpoint = session_add_endpoint(&cluster->context, address);
     if (endpoint == ENDPOINTS_MAX) {
         *answer = (struct rpc_answer){.code = GRPC_UNAVAILABLE};
         (void)snprintf(answer->sentence, sizeof answer->sentence, "there are too many addresses");
@@ -109,7 +87,8 @@ static bool ask_named_leader(struct leader_search *cluster)
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
     const Zhurnal__V1__MemberStatus *leader =
         group == NULL ? NULL : leader_member(cluster, group->leader);
-    unsigned endpoint = leader == NULL ? ENDPOINTS_MAX : endpoint_of(cluster, leader->address);
+    unsigned endpoint =
+        leader == NULL ? ENDPOINTS_MAX : session_add_endpoint(&cluster->context, leader->address);
     return endpoint < ENDPOINTS_MAX && ask(cluster, endpoint);
 }
 

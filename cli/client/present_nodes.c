@@ -1,23 +1,16 @@
 #include "cli/client/present_nodes.h"
 
-#include "base/endpoint.h"
 #include "cli/client/leader.h"
 #include "cli/common/options.h"
 
-#include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
-/* Only setup writes an inventory. The environment may name other endpoints than the directory. */
-static bool are_districts(const struct context *context)
+/* The environment may name other endpoints than the directory. */
+static bool are_from_directory(const struct context *context)
 {
-    char path[CLI_PATH_SIZE];
     struct context filed = {.tls = context->tls};
-    if (context->tls == NULL || context->own_endpoints || context->endpoint_count == 0) {
-        return false;
-    }
-    (void)snprintf(path, sizeof path, "%s/inventory", context->tls);
-    bool are = access(path, F_OK) == 0 && options_from_directory(&filed) &&
+    bool are = !context->own_endpoints && context->endpoint_count > 0 &&
+        session_is_of_district(context) && options_from_directory(&filed) &&
         filed.endpoint_count == context->endpoint_count;
     for (unsigned i = 0; are && i < filed.endpoint_count; i++) {
         are = strcmp(filed.endpoints[i], context->endpoints[i]) == 0;
@@ -35,17 +28,6 @@ static bool has(const struct context *context, const char *address)
     return false;
 }
 
-/* A node and the one that replaces it may have one address. */
-static void add(struct context *context, const char *address)
-{
-    char host[ENDPOINT_SIZE];
-    int port;
-    if (!has(context, address) && context->endpoint_count < ENDPOINTS_MAX &&
-        strlen(address) < ENDPOINT_SIZE && endpoint_split(address, host, sizeof host, &port)) {
-        (void)snprintf(context->endpoints[context->endpoint_count++], ENDPOINT_SIZE, "%s", address);
-    }
-}
-
 /* A leader must not be able to hide a node that contradicts it. */
 static void keep_answering(struct context *context, struct leader_search *cluster)
 {
@@ -56,7 +38,7 @@ static void keep_answering(struct context *context, struct leader_search *cluste
             continue;
         }
         if (leader_ask(cluster, address, &answer) != NULL) {
-            add(context, address);
+            (void)session_add_endpoint(context, address);
         }
         rpc_answer_deinit(&answer);
     }
@@ -65,7 +47,7 @@ static void keep_answering(struct context *context, struct leader_search *cluste
 void present_nodes_find(struct context *context)
 {
     struct leader_search cluster;
-    if (!are_districts(context) || leader_open(&cluster, context) != EXIT_OK) {
+    if (!are_from_directory(context) || leader_open(&cluster, context) != EXIT_OK) {
         return;
     }
     const Zhurnal__V1__MemberStatus *leader =
@@ -75,7 +57,7 @@ void present_nodes_find(struct context *context)
         context->endpoint_count = 0;
         const Zhurnal__V1__GroupStatus *group = leader_group(&cluster);
         for (size_t i = 0; i < group->n_members; i++) {
-            add(context, group->members[i]->address);
+            (void)session_add_endpoint(context, group->members[i]->address);
         }
         keep_answering(context, &cluster);
     }

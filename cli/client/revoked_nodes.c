@@ -6,21 +6,17 @@
 static struct {
     uint64_t asked_epoch;
     bool is_open, is_explained;
-    bool may_look, may_stay;
+    enum way_back_use use;
 } way_back;
 
-void revoked_nodes_note_command(const char *name, int argc, char **argv)
+void revoked_nodes_allow(enum way_back_use use)
 {
-    const bool lists = argc == 1 && strcmp(argv[0], "list") == 0 &&
-        (strcmp(name, "cert") == 0 || strcmp(name, "member") == 0);
-    way_back.may_stay = strcmp(name, "setup") == 0 && argc == 0;
-    way_back.may_look =
-        way_back.may_stay || lists || strcmp(name, "status") == 0 || strcmp(name, "check") == 0;
+    way_back.use = use;
 }
 
 bool revoked_nodes_only_look(void)
 {
-    return way_back.is_open && !way_back.may_stay;
+    return way_back.is_open && way_back.use != WAY_BACK_TO_STAY;
 }
 
 static bool has_revoked_in_epoch(const struct orders *orders)
@@ -33,23 +29,6 @@ static bool has_revoked_in_epoch(const struct orders *orders)
     return false;
 }
 
-static bool answers_in(const struct context *context, uint64_t epoch)
-{
-    struct cli_session session;
-    bool answers = false;
-    if (context->endpoint_count == 0 || session_open(&session, context) != EXIT_OK) {
-        return false;
-    }
-    for (unsigned i = 0; i < context->endpoint_count && !answers; i++) {
-        struct rpc_answer answer;
-        const Zhurnal__V1__StatusResponse *status = session_status(&session, i, &answer);
-        answers = status != NULL && status->epoch == epoch;
-        rpc_answer_deinit(&answer);
-    }
-    session_close(&session);
-    return answers;
-}
-
 static void look_for_way_back(const struct context *context, uint64_t epoch)
 {
     struct context of_directory = *context;
@@ -58,13 +37,14 @@ static void look_for_way_back(const struct context *context, uint64_t epoch)
     way_back.is_open = false;
     way_back.is_explained = true; /* They also say nothing. */
     way_back.is_open = options_from_directory(&of_directory) && of_directory.endpoint_count > 0 &&
-        !answers_in(context, epoch) && !answers_in(&of_directory, epoch);
+        session_find_living(context, epoch).epoch == 0 &&
+        session_find_living(&of_directory, epoch).epoch == 0;
     way_back.is_explained = false;
 }
 
 void revoked_nodes_prepare(const struct cli_session *session)
 {
-    if (way_back.may_look && session->context->own_endpoints &&
+    if (way_back.use != WAY_BACK_NONE && session->context->own_endpoints &&
         has_revoked_in_epoch(session->orders) &&
         way_back.asked_epoch != orders_lineage(session->orders)->epoch) {
         look_for_way_back(session->context, orders_lineage(session->orders)->epoch);

@@ -10,8 +10,9 @@
 #include "cli/client/session.h"
 
 /* The node may be stolen after all. So only commands that send nothing secret may go back. Call it
- * before the command runs, with its name and its operands. */
-void revoked_nodes_note_command(const char *name, int argc, char **argv);
+ * before the command opens a session. */
+enum way_back_use { WAY_BACK_NONE, WAY_BACK_TO_LOOK, WAY_BACK_TO_STAY };
+void revoked_nodes_allow(enum way_back_use use);
 /* Whether this command goes back only to look, and must not keep the lineage that it hears. */
 bool revoked_nodes_only_look(void);
 

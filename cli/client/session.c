@@ -36,8 +36,7 @@ static bool has_file(const struct context *context, const char *name, const char
     return access(path, F_OK) == 0;
 }
 
-/* Whether --tls names a directory of setup. */
-static bool is_districts(const struct context *context)
+bool session_is_of_district(const struct context *context)
 {
     return context->tls != NULL && has_file(context, "ca", ".key") &&
         has_file(context, ENDPOINTS_FILE, "");
@@ -48,7 +47,7 @@ static void advise_on_caller(const struct context *context)
     static const char SCHOOL[] = "school-";
     const char *name = context->as != NULL ? context->as : context->usual;
     if (name != NULL && strncmp(name, SCHOOL, strlen(SCHOOL)) == 0 && context->cert == NULL &&
-        is_districts(context) && !has_file(context, name, ".pem")) {
+        session_is_of_district(context) && !has_file(context, name, ".pem")) {
         say("%s has no certificate %s. If it is an old copy, from before school add, bring it up "
             "to date: zhurnalctl --tls %s setup",
             context->tls, name, context->tls);
@@ -109,7 +108,7 @@ static bool is_revoked(struct rpc_channel *channel, const struct identity *serve
 
 void session_advise_on_endpoints(const struct context *context)
 {
-    if (has_called && !has_met_node && !context->own_endpoints && is_districts(context)) {
+    if (has_called && !has_met_node && !context->own_endpoints && session_is_of_district(context)) {
         say("no node of %s/" ENDPOINTS_FILE
             " has answered. If that is an old copy, the machines or the authority may have "
             "changed since. To teach it the present nodes: zhurnalctl --tls %s setup --endpoint "
@@ -132,7 +131,7 @@ struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoi
             session->slow_links ? links_timers(true)->connect_ms : CONNECT_TIMEOUT_MS,
         .is_refused = is_revoked,
         .user = session};
-    has_called = true;
+    has_called = has_called || !session->expects_silence;
     (void)endpoint_split(text, host, sizeof host, &options.port); /* There are only such. */
     if (rpc_channel_open(&session->channels[endpoint], &session->loop, &options, &err) !=
         STATUS_OK) {
@@ -141,13 +140,28 @@ struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoi
     return session->channels[endpoint];
 }
 
-static bool is_asked(const struct context *context,
-    const Zhurnal__V1__StatusResponse *const *answers, unsigned count,
-    const Zhurnal__V1__MemberStatus *member)
+unsigned session_add_endpoint(struct context *context, const char *address)
 {
+    char host[ENDPOINT_SIZE];
+    int port;
     for (unsigned i = 0; i < context->endpoint_count; i++) {
-        if (strcmp(context->endpoints[i], member->address) == 0 ||
-            (i < count && answers[i] != NULL && answers[i]->node == member->node)) {
+        if (strcmp(context->endpoints[i], address) == 0) {
+            return i;
+        }
+    }
+    if (context->endpoint_count == ENDPOINTS_MAX || strlen(address) >= ENDPOINT_SIZE ||
+        !endpoint_split(address, host, sizeof host, &port)) {
+        return ENDPOINTS_MAX;
+    }
+    (void)snprintf(context->endpoints[context->endpoint_count], ENDPOINT_SIZE, "%s", address);
+    return context->endpoint_count++;
+}
+
+static bool has_answered(
+    const Zhurnal__V1__StatusResponse *const *answers, unsigned count, uint64_t node)
+{
+    for (unsigned i = 0; i < count; i++) {
+        if (answers[i] != NULL && answers[i]->node == node) {
             return true;
         }
     }
@@ -157,18 +171,12 @@ static bool is_asked(const struct context *context,
 void session_add_members(
     struct context *context, const Zhurnal__V1__StatusResponse *const *answers, unsigned count)
 {
-    char host[ENDPOINT_SIZE];
-    int port;
     for (unsigned i = 0; i < count; i++) {
         bool has_group = answers[i] != NULL && answers[i]->n_groups > 0;
         for (size_t j = 0; has_group && j < answers[i]->groups[0]->n_members; j++) {
             const Zhurnal__V1__MemberStatus *member = answers[i]->groups[0]->members[j];
-            if (context->endpoint_count < ENDPOINTS_MAX &&
-                strlen(member->address) < ENDPOINT_SIZE &&
-                endpoint_split(member->address, host, sizeof host, &port) &&
-                !is_asked(context, answers, count, member)) {
-                (void)snprintf(context->endpoints[context->endpoint_count++], ENDPOINT_SIZE, "%s",
-                    member->address);
+            if (!has_answered(answers, count, member->node)) {
+                (void)session_add_endpoint(context, member->address);
             }
         }
     }
@@ -227,6 +235,27 @@ const Zhurnal__V1__StatusResponse *session_status(
         slow_down(session);
     }
     return status;
+}
+
+struct living_node session_find_living(const struct context *context, uint64_t epoch)
+{
+    struct cli_session session;
+    struct living_node found = {0};
+    if (context->endpoint_count == 0 || session_open(&session, context) != EXIT_OK) {
+        return found;
+    }
+    session.expects_silence = true;
+    for (unsigned i = 0; i < context->endpoint_count && found.epoch == 0; i++) {
+        struct rpc_answer answer;
+        const Zhurnal__V1__StatusResponse *status = session_status(&session, i, &answer);
+        if (status != NULL && (epoch == 0 || status->epoch == epoch)) {
+            found.epoch = status->epoch;
+            memcpy(found.address, context->endpoints[i], sizeof found.address);
+        }
+        rpc_answer_deinit(&answer);
+    }
+    session_close(&session);
+    return found;
 }
 
 static uint64_t readable_index(const Zhurnal__V1__GroupStatus *group)

@@ -23,6 +23,7 @@ struct cli_session {
     struct rpc_channel *channels[ENDPOINTS_MAX]; /* NULL: not needed so far. */
     unsigned current;                            /* The endpoint that answered last. */
     unsigned closing;
+    bool expects_silence;   /* Its calls give session_advise_on_endpoints() no cause. */
     bool slow_links;        /* A node has said so in its status. Then all get more time. */
     struct max_age max_age; /* Of all reads. Set it after session_open(). */
 };
@@ -30,6 +31,16 @@ struct cli_session {
 /* Returns EXIT_OK, or an exit code after it has said what is wrong. */
 int session_open(struct cli_session *session, const struct context *context);
 void session_close(struct cli_session *session);
+
+/* Whether --tls names a directory of setup. */
+bool session_is_of_district(const struct context *context);
+
+/* Looks for a node of this epoch (0: of any) among endpoints that may well be gone. */
+struct living_node {
+    uint64_t epoch; /* 0: none answers. */
+    char address[ENDPOINT_SIZE];
+};
+struct living_node session_find_living(const struct context *context, uint64_t epoch);
 
 /* After a command has failed: if it has met no node at the addresses of the district's directory,
  * says that these may be old. */
@@ -40,6 +51,8 @@ bool session_take_max_age(void *arg, const char *text);
 
 /* Returns NULL after it has said what is wrong. */
 struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoint);
+/* Adds the address if it is new. Returns its place, or ENDPOINTS_MAX if it cannot have one. */
+unsigned session_add_endpoint(struct context *context, const char *address);
 /* Adds the addresses of the members that these answers name, unless they have answered themselves.
  * An answer may be NULL. context is that of a session, which then calls them too. */
 void session_add_members(

@@ -3,6 +3,7 @@
 
 #include "base/hex.h"
 #include "base/node_name.h"
+#include "cli/client/revoked_nodes.h"
 #include "cli/setup/newcomer.h"
 
 #include <stdio.h>
@@ -218,6 +219,7 @@ static int run(const struct context *context, int argc, char **argv)
             "add ID=HOST:PORT, replace ID --with ID=HOST:PORT, remove ID or move ID=HOST:PORT");
         return EXIT_WRONG_USE;
     }
+    revoked_nodes_allow(action->run == run_list ? WAY_BACK_TO_LOOK : WAY_BACK_NONE);
     int code = leader_open(&member.cluster, context);
     if (code == EXIT_OK) {
         code = action->run(argc > 1 ? argv[1] : "");

@@ -1,4 +1,5 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
+#include "cli/client/revoked_nodes.h"
 #include "cli/client/sealed_settings.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/lost_machines.h"
@@ -236,26 +237,18 @@ static bool is_named(const char *address)
     return false;
 }
 
-/* Returns the epoch of a known node that answers, and sets its address. 0: none answers. */
-static uint64_t living_epoch(const char **address)
+/* Where join waits, no node is asked for. */
+static struct living_node find_living(void)
 {
-    const struct context *context = &setup.district.context;
-    struct cli_session session;
-    uint64_t epoch = 0;
-    if (context->endpoint_count == 0 || session_open(&session, context) != EXIT_OK) {
-        return 0;
-    }
-    for (unsigned i = 0; i < context->endpoint_count && epoch == 0; i++) {
-        struct rpc_answer answer;
-        if (!is_named(context->endpoints[i])) {
-            const Zhurnal__V1__StatusResponse *status = session_status(&session, i, &answer);
-            epoch = status != NULL ? status->epoch : 0;
-            *address = context->endpoints[i];
-            rpc_answer_deinit(&answer);
+    const struct context *known = &setup.district.context;
+    struct context others = *known;
+    others.endpoint_count = 0;
+    for (unsigned i = 0; i < known->endpoint_count; i++) {
+        if (!is_named(known->endpoints[i])) {
+            (void)session_add_endpoint(&others, known->endpoints[i]);
         }
     }
-    session_close(&session);
-    return epoch;
+    return session_find_living(&others, 0);
 }
 
 static int refuse_empty(void)
@@ -295,7 +288,6 @@ static int resume(void)
 {
     struct newcomer *restored = NULL;
     bool is_begun = false;
-    const char *address = "";
     for (struct newcomer *machine = setup.machines; machine < setup.machines + setup.count;
          machine++) {
         const Zhurnal__Pairing__V1__Offer *offer = machine->offer;
@@ -305,18 +297,18 @@ static int resume(void)
             restored = machine;
         }
     }
-    uint64_t epoch = living_epoch(&address);
+    const struct living_node living = find_living();
     if (restored == NULL) {
-        return epoch != 0 || is_begun ? EXIT_OK : refuse_empty();
+        return living.epoch != 0 || is_begun ? EXIT_OK : refuse_empty();
     }
-    if (epoch != 0 && epoch < restored->offer->epoch) {
+    if (living.epoch != 0 && living.epoch < restored->offer->epoch) {
         say("%s holds restored data, but the old node at %s still runs. Stop all old nodes first: "
             "otherwise two clusters take writes. If this is a rehearsal, leave them running, and "
             "rehearse on a network that does not reach them",
-            restored->name, address);
+            restored->name, living.address);
         return EXIT_REFUSED;
     }
-    if (epoch != 0) {
+    if (living.epoch != 0) {
         return EXIT_OK;
     }
     setup.first = restored;
@@ -506,6 +498,7 @@ static int run(const struct context *context, int argc, char **argv)
     if (setup.admin != NULL && !sealed_settings_is_address(setup.admin)) {
         return EXIT_WRONG_USE;
     }
+    revoked_nodes_allow(argc == 0 ? WAY_BACK_TO_STAY : WAY_BACK_NONE);
     int code = read_machines((const char *const *)argv, (size_t)argc);
     if (code == EXIT_OK) {
         code = district_enter(&setup.district, context, true);

@@ -1,6 +1,7 @@
 /* zhurnalctl cert list: the orders, and which certificates are in use. */
 #include "base/time_text.h"
 #include "base/time_units.h"
+#include "cli/client/revoked_nodes.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
@@ -276,6 +277,7 @@ static int say_who_is_missing(const struct order_round *round)
 int cert_list(const struct context *context)
 {
     static struct order_round round;
+    revoked_nodes_allow(WAY_BACK_TO_LOOK);
     int code = order_round_open(&round, context, false);
     if (code == EXIT_OK) {
         code = print_orders(&round);
