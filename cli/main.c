@@ -151,7 +151,7 @@ static int run(struct context *context, int argc, char **argv)
         return EXIT_OK;
     case OPTIONS_READ:
         if (asks_every_node(command)) {
-            present_nodes_find(context);
+            present_nodes_find(context, true);
         }
         return command->run(context, argc - operands, argv + operands);
     case OPTIONS_WRONG:

@@ -406,7 +406,7 @@ static int verify_with_nodes(const struct context *given)
     static struct context present; /* The copies point to it. */
     const struct context *context = &present;
     present = *given;
-    present_nodes_find(&present);
+    present_nodes_find(&present, true);
     int code = session_open(&verify.session, context);
     if (code != EXIT_OK) {
         return code;

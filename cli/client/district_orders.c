@@ -4,6 +4,7 @@
 #include "cli/client/revoked_nodes.h"
 #include "rpc/orders/exchange.h"
 #include "rpc/orders/orders_file.h"
+#include "storage/members.h"
 
 #include <stdio.h>
 #include <time.h>
@@ -136,8 +137,8 @@ int district_orders_save(struct district_orders *district)
 }
 
 /* Returns false with the reason in why. */
-static bool exchange_with(
-    struct orders *orders, struct cli_session *session, unsigned endpoint, struct error *why)
+static bool exchange_with(struct orders *orders, struct cli_session *session, unsigned endpoint,
+    bool gives, struct error *why)
 {
     struct order_exchange exchange;
     int status;
@@ -156,8 +157,28 @@ static bool exchange_with(
             status = error_set(why, STATUS_UNAVAILABLE, "%s", answer.sentence);
         }
         rpc_answer_deinit(&answer);
+        if (!gives) {
+            exchange.request.n_orders = 0;
+            exchange.again = exchange.request.n_wanted > 0;
+        }
     } while (status == STATUS_OK && exchange.again);
     return status == STATUS_OK;
+}
+
+void district_orders_fetch(struct cli_session *session, unsigned endpoint, uint64_t epoch)
+{
+    struct district_orders district;
+    struct error err;
+    if (district_orders_open(&district, session->context, false) == EXIT_OK &&
+        district.path[0] != '\0') {
+        const Zhurnal__V1__Lineage *lineage = orders_lineage(district.orders);
+        if (epoch == (lineage != NULL ? lineage->epoch : MEMBERS_FIRST_EPOCH) &&
+            exchange_with(district.orders, session, endpoint, false, &err) &&
+            orders_version(district.orders) != district.saved_version) {
+            (void)orders_save(district.orders, district.path, &err); /* It may be read-only. */
+        }
+    }
+    district_orders_close(&district);
 }
 
 int district_orders_exchange(struct district_orders *district, struct cli_session *session)
@@ -170,7 +191,7 @@ int district_orders_exchange(struct district_orders *district, struct cli_sessio
         unsigned i = turn < count ? turn : turn - count;
         if (turn < count || (district->has_all[i] && has[i] != orders_count(district->orders))) {
             district->has_all[i] =
-                exchange_with(district->orders, session, i, &district->why_not[i]);
+                exchange_with(district->orders, session, i, true, &district->why_not[i]);
             has[i] = orders_count(district->orders);
         }
     }

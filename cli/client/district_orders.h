@@ -46,4 +46,9 @@ int district_orders_save(struct district_orders *district);
  * that of saving. An endpoint that fails is no error: `reached` and `has_all` tell. */
 int district_orders_exchange(struct district_orders *district, struct cli_session *session);
 
+/* For commands that only look: adds the orders of a node, which is in this epoch, to the session's
+ * directory. Either of them may be a rehearsal's. So it gives the node nothing, and takes nothing
+ * from another epoch than the directory's. A failure is no error. */
+void district_orders_fetch(struct cli_session *session, unsigned endpoint, uint64_t epoch);
+
 #endif

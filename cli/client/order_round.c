@@ -47,7 +47,7 @@ int order_round_open(struct order_round *round, const struct context *context, b
     if (code != EXIT_OK) {
         return code;
     }
-    present_nodes_find(&round->context);
+    present_nodes_find(&round->context, false);
     round->is_online =
         context->endpoint_count > 0 && session_open(&round->session, &round->context) == EXIT_OK;
     return exchange(round);

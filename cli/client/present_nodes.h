@@ -6,7 +6,10 @@
 #include "cli/common/command.h"
 
 /* If the endpoints are those of the district's directory, and lead to a leader, this adds its
- * members, and drops the other endpoints that are silent. It writes no file. */
-void present_nodes_find(struct context *context);
+ * members, and drops the other endpoints that are silent.
+ *
+ * fetches_orders: the directory also gets the leader's orders. After a restore, only they can name
+ * a machine that is newer than the backup. */
+void present_nodes_find(struct context *context, bool fetches_orders);
 
 #endif

@@ -115,6 +115,12 @@ static int plan_former(struct lost_machines *lost, const char *name)
             : "this directory does not know which former member was at '%s': name it by its id",
         name);
     list_names(&lost->search);
+    if (match == FORMER_NONE && !lost->search.district->is_connected) {
+        say("if another copy of the directory has paired it after the backup, leave it out now. It "
+            "stays trusted until you run: zhurnalctl --tls COPY setup --endpoint NEW_HOST:PORT "
+            "--lost %s",
+            name);
+    }
     return EXIT_WRONG_USE;
 }
 

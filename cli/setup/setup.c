@@ -1,4 +1,5 @@
 /* zhurnalctl setup: makes a cluster of machines on which join waits. */
+#include "cli/client/present_nodes.h"
 #include "cli/client/revoked_nodes.h"
 #include "cli/client/sealed_settings.h"
 #include "cli/common/json_out.h"
@@ -306,6 +307,7 @@ static int resume(void)
             "otherwise two clusters take writes. If this is a rehearsal, leave them running, and "
             "rehearse on a network that does not reach them",
             restored->name, living.address);
+        present_nodes_find(&setup.district.context, true); /* So --lost can name them all. */
         return EXIT_REFUSED;
     }
     if (living.epoch != 0) {
