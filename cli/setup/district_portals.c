@@ -1,6 +1,7 @@
 /* Which portals and machines there are now, by the orders and the cluster. */
 #include "base/config/config_keys.h"
 #include "cli/setup/district.h"
+#include "cli/setup/former_members.h"
 #include "cli/setup/pairing/sub_name.h"
 
 #include <assert.h>
@@ -36,6 +37,7 @@ const struct paired_machine *district_portal(
         bool may_be_shared = machine->school == 0 &&
             (found == NULL || (found->school == 0 && (machine->letter != 0 || found->letter == 0)));
         if (district_has_portal(district, machine) &&
+            (found == NULL || !former_portal_is_stranger(district, machine->portal)) &&
             ((school != 0 && machine->school == school) || may_be_shared)) {
             found = machine;
         }

@@ -55,6 +55,25 @@ bool former_member_is_trusted(const struct district_directory *district, uint64_
         orders_revocation(orders, IDENTITY_NODE, id) == NULL;
 }
 
+bool former_portal_is_stranger(const struct district_directory *district, const char *name)
+{
+    const Zhurnal__V1__StatusResponse *status = district->cluster.status;
+    const char *dash = strchr(name, '-');
+    uint64_t id;
+    if (status == NULL || dash == NULL || !hex_parse_id(dash + 1, &id)) {
+        return false;
+    }
+    for (size_t i = 0; i < status->n_callers; i++) {
+        const Zhurnal__V1__Principal *caller = status->callers[i]->principal;
+        if (caller != NULL && strcmp(caller->name, name) == 0) {
+            return false;
+        }
+    }
+    const uint64_t node = orders_portal_node(id);
+    return former_member_is_trusted(district, node) &&
+        leader_member(&district->cluster, node) == NULL;
+}
+
 void former_members_trusted(const struct former_search *search, struct former_members *found)
 {
     const struct orders *orders = search->district->orders.orders;

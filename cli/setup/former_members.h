@@ -43,6 +43,10 @@ void former_members_trusted(const struct former_search *search, struct former_me
 /* Whether the node has a certificate of this authority, and is not revoked. */
 bool former_member_is_trusted(const struct district_directory *district, uint64_t node);
 
+/* Whether this portal has never called the leader, and the node on its machine is trusted but no
+ * member. That is so for the machines of a rehearsal, and in a rehearsal for the real ones. */
+bool former_portal_is_stranger(const struct district_directory *district, const char *name);
+
 /* Whether one of the machines that the command pairs has this node. */
 bool former_search_pairs(const struct former_search *search, uint64_t node);
 

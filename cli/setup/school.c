@@ -7,6 +7,7 @@
 #include "cli/common/options.h"
 #include "cli/common/text.h"
 #include "cli/school/import/import.h"
+#include "cli/setup/former_members.h"
 #include "cli/setup/newcomer.h"
 #include "cli/setup/old_copy.h"
 #include "cli/setup/time_zone.h"
@@ -300,6 +301,7 @@ static const struct order *next_portal_without(uint64_t school)
     for (size_t i = 0; i < orders_count(orders); i++) {
         const struct order *order = orders_at(orders, i);
         if (is_portal(orders, order) && order->certificate.identity.school_count == 0 &&
+            !former_portal_is_stranger(&adding.district, order->certificate.identity.name) &&
             !serves(orders, &order->certificate, school)) {
             return order;
         }

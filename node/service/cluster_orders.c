@@ -71,13 +71,13 @@ static bool is_paired_portal(const struct identity *identity)
 
 /* A recovery or a restore leaves all other nodes behind, also those that joined after the backup.
  * So the log cannot name them, but their certificates are older than the epoch. That rests on a
- * clock. Pairing makes a member at once, so its certificates count whatever their age. */
+ * clock. Pairing makes a member at once, so its certificates count whatever their age, and in
+ * the first epoch too: a rehearsal may have signed them. */
 static bool is_left_behind(
     const Zhurnal__Peer__V1__Membership *membership, const struct certificate *of_node)
 {
     const int64_t epoch_s = (int64_t)(membership->epoch >> MEMBERS_EPOCH_RANDOM_BITS) / MS_IN_S;
-    return membership->epoch != MEMBERS_FIRST_EPOCH &&
-        !members_have(membership, of_node->identity.node) &&
+    return !members_have(membership, of_node->identity.node) &&
         (of_node->not_before_s + CERTIFICATE_EARLY_S < epoch_s ||
             certificate_life_is_long(of_node->not_after_s - of_node->not_before_s));
 }

@@ -95,7 +95,9 @@ void health_judge_orders(struct health *health, const char *name, const struct h
     }
     judge_members(health, status, group);
     /* Only what setup revokes does no harm in a rehearsal. The first epoch is 1. */
-    const char *command = status->epoch > 1 ? "setup --lost" : "cert revoke node";
+    const char *advice = status->epoch > 1
+        ? "Unless this is a rehearsal of a restore, run: zhurnalctl setup --lost"
+        : "Unless it is joining now, run: zhurnalctl cert revoke node";
     for (size_t i = 0; i < orders->n_removed; i++) {
         const Zhurnal__V1__Principal *removed = orders->removed[i]->principal;
         char caller[CALLER_SIZE];
@@ -110,9 +112,9 @@ void health_judge_orders(struct health *health, const char *name, const struct h
                 caller);
         } else if (is_long(orders->removed[i])) {
             warning(health,
-                "a node was removed, but its certificate still holds. Unless this is a rehearsal "
-                "of a restore, run: zhurnalctl %s %s",
-                command, removed->name);
+                "a node was removed, but its certificate still holds. Or it has never joined, like "
+                "one of a past rehearsal. %s %s",
+                advice, removed->name);
         }
     }
     if (orders->failure[0] != '\0' && orders->unrecorded > 0) {

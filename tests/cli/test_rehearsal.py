@@ -23,7 +23,7 @@ def certified(district, revoked):
 
 
 def warned_of(district):
-    advice = r"still holds\. Unless this is a rehearsal of a restore, run: zhurnalctl setup --lost 0*(\w+)"
+    advice = r"still holds\. .* Unless this is a rehearsal of a restore, run: zhurnalctl setup --lost 0*(\w+)"
     return set(re.findall(advice, district("check").said))
 
 

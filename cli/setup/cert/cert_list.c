@@ -210,8 +210,9 @@ static void print_statement(const struct orders *orders, const struct order *ord
     if (order == orders_revocation(orders, identity->kind, identity->name)) {
         printf("%s %s is revoked since %s", kind_of(order), identity->name, date);
     } else if (orders_ignore(orders, order)) {
-        printf("This cluster ignores a revocation of %s %s from another epoch, of %s",
+        printf("This cluster ignores a revocation of %s %s from another epoch, of %s\n",
             kind_of(order), identity->name, date);
+        return; /* Its reason is not true here. */
     } else if (order == orders_recipient(orders)) {
         printf("The recipient of backups since %s is %s", date,
             hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key));
