@@ -135,7 +135,8 @@ void order_round_print(const struct order_round *round)
         (void)json_out_print(json_pack(
             "{si si}", "nodes", (int)order_round_count_nodes(round), "reached", (int)reached));
     } else if (reached > 0) {
-        printf("%u of %u nodes have the orders. Copy %s to its spare place again.\n", reached,
-            order_round_count_nodes(round), round->context.tls);
+        printf("%u of %u nodes have the orders. If %s is your main directory, copy it to its spare "
+               "place again.\n",
+            reached, order_round_count_nodes(round), round->context.tls);
     }
 }

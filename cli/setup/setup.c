@@ -11,6 +11,7 @@
 #include "cli/setup/slip_guard.h"
 #include "cli/setup/takeover.h"
 #include "rpc/orders/settings.h"
+#include "storage/members.h"
 
 #include <jansson.h>
 
@@ -434,7 +435,10 @@ static void report(void)
                "Then the directory has all keys.",
             district->context.tls);
     }
-    printf(" Keep it offline, with a copy in another building.\n");
+    printf("%s it offline, with a copy in another building.\n",
+        district->cluster.status->epoch == MEMBERS_FIRST_EPOCH
+            ? " Keep"
+            : " If it is a copy for a rehearsal, delete it afterwards.\nOtherwise keep");
     (void)shared_name_records(district, NULL);
     if (portal == NULL) {
         printf("To pair a portal for all schools: zhurnalctl portal add HOST=CODE --name NAME\n");

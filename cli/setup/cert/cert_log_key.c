@@ -217,8 +217,8 @@ static void print(struct giving *giving, unsigned nodes)
         printf("%u of %u nodes have it.\n", giving->reached, nodes);
     }
     if (giving->is_made) {
-        printf("Give %s/" LOG_KEY_PUBLIC_FILE
-               " to each auditor, and copy %s to its spare place again.\n",
+        printf("Give %s/" LOG_KEY_PUBLIC_FILE " to each auditor, and put it and " LOG_KEY_FILE
+               " into each other copy of %s.\n",
             giving->dir, giving->dir);
     }
 }
