@@ -3,7 +3,7 @@
  *     takeover_begin()    asks each machine what it holds. Nothing is signed
  *     takeover_sign()     fills the directory. No machine changes, and the codes hold on
  *     takeover_plan()     lets a machine stay what it was, when setup pairs it
- *     takeover_end()      removes the other members, and says what is left to do
+ *     takeover_end()      names the members that are shut out, and says what is left to do
  *
  * For an ordinary directory they do nothing. Functions return an exit code, and have said what is
  * wrong. Threads: one. */

@@ -2,12 +2,10 @@
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/common/text_buffer.h"
-#include "cli/setup/member.h"
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/orders/settings.h"
-#include "storage/members.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -38,45 +36,20 @@ bool takeover_is_absent(const struct takeover *t, const Zhurnal__V1__MemberStatu
         !orders_certify(orders, IDENTITY_NODE, hex_id(member->node, name));
 }
 
-/* A cluster never falls below three voters. NULL: nobody can be removed. */
-static const Zhurnal__V1__MemberStatus *next_to_remove(const struct takeover *t)
-{
-    const Zhurnal__V1__GroupStatus *group = leader_group(&t->district->cluster);
-    unsigned voters = 0;
-    for (size_t i = 0; i < group->n_members; i++) {
-        voters += group->members[i]->voter ? 1 : 0;
-    }
-    for (size_t i = 0; i < group->n_members; i++) {
-        const Zhurnal__V1__MemberStatus *member = group->members[i];
-        if (takeover_is_absent(t, member) && (!member->voter || voters > MEMBERS_VOTERS_MIN)) {
-            return member;
-        }
-    }
-    return NULL;
-}
-
-static int remove_others(const struct takeover *t)
+/* The command has not named them, so it does not remove them: they can still follow. */
+static int advise_on_absent(const struct takeover *t)
 {
     struct district_directory *district = t->district;
-    const Zhurnal__V1__MemberStatus *member;
     char fingerprint[FINGERPRINT_TEXT_SIZE];
     int code = district_await_leader(district);
-    while (code == EXIT_OK && (member = next_to_remove(t)) != NULL) {
-        Zhurnal__V1__ChangeMemberRequest request = ZHURNAL__V1__CHANGE_MEMBER_REQUEST__INIT;
-        request.change = ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_REMOVE;
-        request.node = member->node;
-        request.why = (char *)"it is not under the new authority";
-        say("removing the member %" PRIx64 " at %s, which was not named. Keep it switched off",
-            member->node, member->address);
-        code = member_change(&district->cluster, &request);
-        code = code == EXIT_OK ? district_await_leader(district) : code;
-    }
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
     for (size_t i = 0; code == EXIT_OK && i < group->n_members; i++) {
         if (takeover_is_absent(t, group->members[i])) {
-            say("the member %" PRIx64 " at %s is shut out, so one more loss stops the cluster. It "
+            say("the member %" PRIx64
+                " at %s is shut out, so one more loss may stop the cluster. It "
                 "still obeys the former authority: stop its node and portal. Then run zhurnalctl "
-                "join --new-authority %s there and setup again, or use zhurnalctl member replace",
+                "join --new-authority %s there and setup again, or use zhurnalctl member replace "
+                "or member remove",
                 group->members[i]->node, group->members[i]->address,
                 fingerprint_text(t->authority.key_sha256, fingerprint));
         }
@@ -248,7 +221,7 @@ int takeover_end(struct takeover *t)
     if (takeover == NULL || !district_has(district, TAKEOVER_FORMER)) {
         return EXIT_OK;
     }
-    int code = remove_others(t);
+    int code = advise_on_absent(t);
     if (code == EXIT_OK && takeover->has_new_portal_key) {
         (void)fputs(
             "All passwords and subscriptions have ended. Give each head the code below. The\n"

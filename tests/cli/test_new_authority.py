@@ -166,8 +166,9 @@ def stolen(here, old, cluster, machines):
     for machine in a, b:
         join(machine, "--new-authority", fingerprint)
     done = new("setup", a, b, d, "--stolen")
-    count.says("after a theft, a member that is not named is removed", done, 0, f"at {c.address}, which was not named",
-               "3 of 3 nodes vote", "families subscribe again", "frontend school-")
+    count.says("after a theft, a member that is not named is only shut out", done, 0, f"at {c.address} is shut out",
+               "3 of 4 nodes vote", "families subscribe again", "frontend school-", "member remove")
+    count.says("  it is removed when it is named", new("member", "remove", c.address), 0)
     count.expect("  and the others stay", set(new.members()) == {a.address, b.address, d.address})
     code = re.search(rf"School 77, \w+ \w+.*: login director, code ({CODE})", done.out)[1]
     heads = new("setup", "-o", "json").json().get("heads", [])
