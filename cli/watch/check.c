@@ -1,5 +1,6 @@
 /* zhurnalctl check: the same judgement as `status`, for Nagios, cron and the like. */
 #include "base/node_name.h"
+#include "cli/client/revoked_nodes.h"
 #include "cli/common/text.h"
 #include "cli/watch/survey.h"
 #include "rpc/orders/check_result.h"
@@ -69,6 +70,7 @@ static int run(const struct context *context, int argc, char **argv)
     static struct survey survey;
     static const struct survey_patience patience;
     (void)argc, (void)argv;
+    revoked_nodes_allow(WAY_BACK_TO_LOOK);
     if (survey_take(&survey, context, config, &patience) != EXIT_OK) {
         return CHECK_UNKNOWN;
     }

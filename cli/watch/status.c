@@ -2,6 +2,7 @@
 #include "base/bytes.h"
 #include "base/hex.h"
 #include "base/node_name.h"
+#include "cli/client/revoked_nodes.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
@@ -163,6 +164,7 @@ static int run(const struct context *context, int argc, char **argv)
 {
     static struct survey survey;
     (void)argc, (void)argv;
+    revoked_nodes_allow(WAY_BACK_TO_LOOK);
     int code = survey_take(&survey, context, config, &patience);
     if (code != EXIT_OK) {
         return code;

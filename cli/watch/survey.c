@@ -3,7 +3,6 @@
 #include "base/links.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
-#include "cli/client/revoked_nodes.h"
 #include "cli/watch/own_node.h"
 
 #include <time.h>
@@ -97,7 +96,6 @@ int survey_take(struct survey *survey, const struct context *context, const char
     if (config != NULL && !own_node_read(&survey->context, config)) {
         return EXIT_REFUSED;
     }
-    revoked_nodes_allow(WAY_BACK_TO_LOOK);
     int code = session_open(&survey->session, &survey->context);
     if (code != EXIT_OK) {
         return code;
