@@ -98,7 +98,9 @@ void health_judge_orders(struct health *health, const char *name, const struct h
     const char *advice = status->epoch > 1
         ? "Unless this is a rehearsal of a restore, run: zhurnalctl setup --lost"
         : "Unless it is joining now, run: zhurnalctl cert revoke node";
-    for (size_t i = 0; i < orders->n_removed; i++) {
+    /* A node that is cut off, or copies the log, would name the newest members too. */
+    const bool knows_members = group->leader != 0 && group->pulling_to_index == 0;
+    for (size_t i = 0; knows_members && i < orders->n_removed; i++) {
         const Zhurnal__V1__Principal *removed = orders->removed[i]->principal;
         char caller[CALLER_SIZE];
         if (removed == NULL) {

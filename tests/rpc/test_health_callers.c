@@ -308,6 +308,11 @@ static void a_removed_node_is_a_warning_only_with_a_long_certificate(void **stat
     assert_only_notice("removed-node");
     removed->ends_ms += 10000 * DAY_MS;
     assert_line("cert revoke node 00000000000000a3", HEALTH_WARNING);
+    c.group.pulling_to_index = 1;
+    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    for (unsigned i = 0; i < c.health.line_count; i++) {
+        assert_null(strstr(c.health.lines[i], "cert revoke"));
+    }
 }
 
 static void an_unencrypted_backup_is_a_notice_where_the_configuration_names_the_key(void **state)
