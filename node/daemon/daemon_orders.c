@@ -74,7 +74,8 @@ static bool read_epochs(struct daemon *d, struct arena *arena, Zhurnal__V1__Line
 }
 
 /* What the node cannot tell now stays as its file has it. The members of an earlier epoch, which a
- * new node meets in the log, must not count: their machines may be stolen. */
+ * new node meets in the log, must not count: their machines may be stolen. The members are
+ * compared each time, because a new leader may put another membership at the same index. */
 static void follow_lineage(struct daemon *d)
 {
     const Zhurnal__V1__Lineage *known = orders_lineage(d->order_store.orders);

@@ -338,8 +338,7 @@ static void look_at_disk(struct daemon *d)
         d->service.compared_ms = d->log_check.compared_ms;
         copied_log_turn(&d->copied_log, &d->service);
         d->backups.waits_for_log = d->copied_log.is_pending;
-        d->erasure_progress.waits_for_log = d->copied_log.is_pending;
-        erasure_progress_turn(&d->erasure_progress, now_ms);
+        erasure_progress_turn(&d->erasure_progress, d->copied_log.is_pending, now_ms);
         d->service.backup_ms = d->backups.newest_ms;
         d->service.clear_backups = d->backups.clear_count;
     }

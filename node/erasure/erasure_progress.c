@@ -165,7 +165,7 @@ void erasure_progress_init(struct erasure_progress *progress, struct service *se
     follow_scrubbed(progress);
 }
 
-void erasure_progress_turn(struct erasure_progress *progress, uint64_t now_ms)
+void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log, uint64_t now_ms)
 {
     struct service *service = progress->service;
     const Zhurnal__V1__ErasureStatus *out = &progress->status;
@@ -186,7 +186,7 @@ void erasure_progress_turn(struct erasure_progress *progress, uint64_t now_ms)
             progress->backups_act = 0;
         }
         /* Otherwise `check` would warn of old acts after each start. */
-        progress->own_index = least(progress->waits_for_log ? UINT64_MAX : out->log_index,
+        progress->own_index = least(waits_for_log ? UINT64_MAX : out->log_index,
             service->file_counts.compared ? out->files_index : UINT64_MAX);
         progress->job = (struct pool_job){
             .run = run, .done = done, .what = "the backups or the data directory"};

@@ -27,7 +27,6 @@ struct erasure_progress_found {
 
 /* Private but for the first field. It must stay until no job of the pool runs. */
 struct erasure_progress {
-    bool waits_for_log; /* The owner sets it while the scrubbed index is not known yet. */
     struct service *service;
     Zhurnal__V1__ErasureStatus status;
     struct backup_findings findings; /* A copy for the thread. */
@@ -46,8 +45,9 @@ struct erasure_progress {
 
 /* Sets service->erasure. */
 void erasure_progress_init(struct erasure_progress *progress, struct service *service);
-/* For each turn of the loop while the node runs. */
-void erasure_progress_turn(struct erasure_progress *progress, uint64_t now_ms);
+/* For each turn of the loop while the node runs. waits_for_log: the scrubbed index is not known
+ * yet. */
+void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log, uint64_t now_ms);
 
 /* When the schedule deletes a backup of which there are so many newer ones: milliseconds since 1970
  * UTC. newest_ms is the time of the newest one. Pure. */
