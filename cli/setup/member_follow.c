@@ -1,4 +1,6 @@
 /* Shows how a new node copies the log and gets its vote. */
+#include "cli/setup/member_follow.h"
+
 #include "base/node_name.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
@@ -13,22 +15,6 @@ enum { SILENT_LOOKS_MAX = 10 };
 enum { EXPLAIN_FIRST_MS = 5000, EXPLAIN_AGAIN_MS = 30000 };
 enum { PATIENCE_MS = 10 * 60 * MS_IN_S }; /* Without any progress. */
 
-struct following {
-    struct leader_search *cluster;
-    uint64_t node, replaced;
-    const char *name; /* Its id, or for a paired node its host. */
-    bool is_paired;
-    bool terminal;
-    uint64_t begun_ms, moved_ms, explain_ms;
-    /* What the new node had at first, and has now. */
-    bool seen, hinted, fetches;
-    uint64_t first_bytes, seen_ms;
-    uint64_t copied, total;
-    double rate;           /* In MB/s. */
-    unsigned silent_looks; /* In a row, since it votes. It may only be busy. */
-    uint32_t files_left;   /* So many files of homework it lacked at the last look. */
-};
-
 void member_print_all(const struct leader_search *cluster)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
@@ -42,7 +28,7 @@ void member_print_all(const struct leader_search *cluster)
 
 /* ---- progress ---- */
 
-static void print_progress(const struct following *f, bool last)
+static void print_progress(const struct member_following *f, bool last)
 {
     if (!f->terminal && !last) {
         return;
@@ -56,7 +42,7 @@ static void print_progress(const struct following *f, bool last)
     (void)fflush(stdout);
 }
 
-static void note_copy(struct following *f, const Zhurnal__V1__GroupStatus *its)
+static void note_copy(struct member_following *f, const Zhurnal__V1__GroupStatus *its)
 {
     static const double BYTES_IN_MB = 1e6;
     if (!f->seen) {
@@ -74,7 +60,7 @@ static void note_copy(struct following *f, const Zhurnal__V1__GroupStatus *its)
 }
 
 /* The leader does not know how much a node has fetched in bulk, so this asks the node itself. */
-static void look_at_new_node(struct following *f, const Zhurnal__V1__MemberStatus *member)
+static void look_at_new_node(struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
     const Zhurnal__V1__GroupStatus *group = leader_group(f->cluster);
@@ -97,7 +83,7 @@ static void look_at_new_node(struct following *f, const Zhurnal__V1__MemberStatu
 
 /* A node votes before it has the files of homework. If the next member were replaced by then, and
  * the one after it, the last copies would go with them. */
-static bool fetches_files(struct following *f, const Zhurnal__V1__MemberStatus *member)
+static bool fetches_files(struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
     const Zhurnal__V1__StatusResponse *its = leader_ask(f->cluster, member->address, &answer);
@@ -131,8 +117,7 @@ static const char *obstacle_of(const Zhurnal__V1__MemberStatus *member)
                                                : member->refused_by_node;
 }
 
-/* member is NULL while there is no leader. */
-static void explain_wait(const struct following *f, const Zhurnal__V1__MemberStatus *member)
+void member_explain_wait(const struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     char name[NODE_NAME_SIZE];
     printf("%s", f->terminal ? "\r\033[K" : "");
@@ -162,7 +147,7 @@ static void explain_wait(const struct following *f, const Zhurnal__V1__MemberSta
 /* ---- the end ---- */
 
 /* An earlier command may have added the node, and it may be dead since. */
-static bool answers(const struct following *f, const Zhurnal__V1__MemberStatus *member)
+static bool answers(const struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
     const Zhurnal__V1__StatusResponse *its = leader_ask(f->cluster, member->address, &answer);
@@ -171,7 +156,7 @@ static bool answers(const struct following *f, const Zhurnal__V1__MemberStatus *
     return itself;
 }
 
-static int refuse_dead(const struct following *f, const Zhurnal__V1__MemberStatus *member)
+static int refuse_dead(const struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     say("%s is a member already, but does not answer at %s: start it. If its data is lost, its id "
         "cannot be used again: zhurnalctl member replace %s --with NEW=HOST:PORT",
@@ -179,7 +164,7 @@ static int refuse_dead(const struct following *f, const Zhurnal__V1__MemberStatu
     return EXIT_REFUSED;
 }
 
-static int end(struct following *f)
+static int end(struct member_following *f)
 {
     char name[NODE_NAME_SIZE];
     const Zhurnal__V1__GroupStatus *group = leader_group(f->cluster);
@@ -199,7 +184,7 @@ static int end(struct following *f)
     return EXIT_OK;
 }
 
-static int give_up(const struct following *f)
+static int give_up(const struct member_following *f)
 {
     say("%s has made no progress for %d minutes. The cluster goes on by itself when the node "
         "answers: zhurnalctl member list shows how it stands",
@@ -207,7 +192,7 @@ static int give_up(const struct following *f)
     return EXIT_UNREACHABLE;
 }
 
-static int give_up_paired(const struct following *f, const Zhurnal__V1__MemberStatus *member)
+static int give_up_paired(const struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     say("the node on %s does not answer at %s. It must reach the other nodes, and they must reach "
         "it: journalctl -u zhurnald there says more. Then repeat this command. If that machine has "
@@ -217,7 +202,7 @@ static int give_up_paired(const struct following *f, const Zhurnal__V1__MemberSt
 }
 
 /* Looks at the leader's status. Returns the exit code, or GOES_ON. */
-static int look(struct following *f)
+static int look(struct member_following *f)
 {
     const struct leader_search *cluster = f->cluster;
     const Zhurnal__V1__MemberStatus *member = leader_member(cluster, f->node);
@@ -239,7 +224,7 @@ static int look(struct following *f)
     return f->is_paired && !f->seen && is_late ? give_up_paired(f, member) : GOES_ON;
 }
 
-static int follow(struct following *f)
+static int follow(struct member_following *f)
 {
     f->terminal = isatty(STDOUT_FILENO) == 1;
     f->begun_ms = f->moved_ms = steady_clock_ms();
@@ -252,7 +237,7 @@ static int follow(struct following *f)
         }
         if (steady_clock_ms() >= f->explain_ms) {
             f->explain_ms = steady_clock_ms() + EXPLAIN_AGAIN_MS;
-            explain_wait(f, has_leader ? leader_member(f->cluster, f->node) : NULL);
+            member_explain_wait(f, has_leader ? leader_member(f->cluster, f->node) : NULL);
         }
         uv_sleep(f->is_paired ? PAUSE_MS / 4 : PAUSE_MS);
     }
@@ -262,14 +247,14 @@ static int follow(struct following *f)
 int member_follow(struct leader_search *cluster, uint64_t node, uint64_t replaced)
 {
     char name[NODE_NAME_SIZE];
-    struct following f = {
+    struct member_following f = {
         .cluster = cluster, .node = node, .replaced = replaced, .name = node_name(node, name)};
     return follow(&f);
 }
 
 int member_await(struct leader_search *cluster, uint64_t node, uint64_t replaced, const char *host)
 {
-    struct following f = {
+    struct member_following f = {
         .cluster = cluster, .node = node, .replaced = replaced, .name = host, .is_paired = true};
     return follow(&f);
 }

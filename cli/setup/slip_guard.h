@@ -2,6 +2,9 @@
  * anything is signed, the guard finds whom the command would move or end, and refuses whatever the
  * command line has not named. It changes nothing, so all codes still hold after a refusal.
  *
+ * The forms of `member` without a code change only the node that they name. The leader refuses them
+ * another member's address or place.
+ *
  * Functions return an exit code, and have said what is wrong. Threads: one. */
 #ifndef CLI_SETUP_SLIP_GUARD_H
 #define CLI_SETUP_SLIP_GUARD_H
