@@ -82,17 +82,17 @@ void district_leave(struct district_directory *district)
     }
 }
 
+/* The inventory comes first. Otherwise an interruption would leave certificates of a machine that a
+ * repetition does not know, and check would warn of them. */
 int district_save(struct district_directory *district)
 {
     char path[CLI_PATH_SIZE];
     struct error err;
-    int code = district->orders.orders != NULL ? district_orders_save(&district->orders) : EXIT_OK;
-    if (code == EXIT_OK &&
-        inventory_write(&district->inventory, district_path(district, INVENTORY_FILE, path),
+    if (inventory_write(&district->inventory, district_path(district, INVENTORY_FILE, path),
             &err) != STATUS_OK) {
-        code = say_error(&err);
+        return say_error(&err);
     }
-    return code;
+    return district->orders.orders != NULL ? district_orders_save(&district->orders) : EXIT_OK;
 }
 
 /* ---- the cluster ---- */
