@@ -1,7 +1,8 @@
-/* The tables of a random school are updated after every few entries. They must have the rows of
- * tables that are filled at once, and give the same reports.
+/* The tables of a random school are updated by single entries and by many. They must have the rows
+ * of tables that are filled at once, and give the same reports.
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
+#include "journal/entry/kind.h"
 #include "journal/reports/table_files.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
@@ -12,7 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { SCHOOLS = 4, UPDATES_IN_ROUND = 10, ENTRIES_IN_UPDATE_MAX = 6 };
+enum { SCHOOLS = 2, ONE_EVENT_IN = 50, BATCH = 100 };
 
 static const struct report_call small = {
     .name = "movements", .arguments = {{"from", MONDAY}, {"to", MONDAY}}};
@@ -98,19 +99,43 @@ static void compare_with_fresh_tables(struct rules_fixture *f, uint64_t seed, bo
     free(fresh);
 }
 
+static bool changes_other_kinds(const struct recorded *recorded)
+{
+    const Zhurnal__V1__Event__KindCase kind = recorded->event->kind_case;
+    return kind == KIND(ENTRY_VOIDED) || kind == KIND(ENTRY_CORRECTED) ||
+        kind == KIND(PERSON_REMOVED) || kind == KIND(PERSONS_MERGED);
+}
+
+static void update_to(struct rules_fixture *f, uint64_t index)
+{
+    assert_int_equal(ledger_apply(&f->ledger, &f->journal, index, BATCH), STATUS_OK);
+    (void)report_run(f, &small);
+}
+
+/* The log is written first and applied again, so that an update can have a chosen entry alone.
+ * Other entries beside it would hide what it has failed to update. */
 static void run_school(uint64_t seed)
 {
     static struct random_school s;
     random_school_open(&s, seed);
+    uint64_t applied = s.f->ledger.last;
     while (s.round < ROUNDS) {
-        random_school_record(&s, ENTRIES_IN_ROUND - UPDATES_IN_ROUND * ENTRIES_IN_UPDATE_MAX);
-        for (unsigned i = 0; i < UPDATES_IN_ROUND; i++) {
-            (void)report_run(s.f, &small);
-            random_school_record(&s, 1 + random_below(&s.fields.random, ENTRIES_IN_UPDATE_MAX));
-        }
-        compare_with_fresh_tables(s.f, seed, s.round + 1 == ROUNDS);
+        random_school_record(&s, ENTRIES_IN_ROUND);
         random_school_end_round(&s);
     }
+    journal_close(&s.f->journal, true);
+    assert_int_equal(ledger_open_journal(&s.f->ledger, &s.f->journal, "views"), 0);
+    for (const struct recorded *each = s.accepted; each < s.accepted + s.count; each++) {
+        if (each->index > applied &&
+            (changes_other_kinds(each) || random_below(&s.fields.random, ONE_EVENT_IN) == 0)) {
+            applied = each->index;
+            update_to(s.f, applied - 1);
+            update_to(s.f, applied);
+            compare_with_fresh_tables(s.f, seed, false);
+        }
+    }
+    update_to(s.f, s.f->ledger.last);
+    compare_with_fresh_tables(s.f, seed, true);
     random_school_close(&s);
 }
 
