@@ -7,7 +7,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"
-#include "proto/credentials/push_setting.h"
+#include "proto/credentials/channel_setting.h"
 #include "rpc/cluster_health/health.h"
 #include "rpc/orders/settings.h"
 
@@ -63,11 +63,11 @@ static int check_replacement(
     const struct order *order = settings_held(set.round.district.orders, SETTING_MAIL);
     struct mail_setting old = {0};
     int status = order != NULL ? mail_setting_open(&old, key, order->sealed, NULL) : STATUS_OK;
-    const char *lost = old.smtp[0] != '\0' && mail->smtp[0] == '\0' ? "smtp"
-        : old.sms[0] != '\0' && mail->sms[0] == '\0'                ? "sms"
-        : old.app[0] != '\0' && mail->app[0] == '\0'                ? "app"
-        : push_setting_is_on(old.push) && mail->push[0] == '\0'     ? "push"
-                                                                    : NULL;
+    const char *lost = channel_setting_is_on(old.smtp) && mail->smtp[0] == '\0' ? "smtp"
+        : channel_setting_is_on(old.sms) && mail->sms[0] == '\0'                ? "sms"
+        : channel_setting_is_on(old.app) && mail->app[0] == '\0'                ? "app"
+        : channel_setting_is_on(old.push) && mail->push[0] == '\0'              ? "push"
+                                                                                : NULL;
     explicit_bzero(&old, sizeof old);
     if (status == STATUS_DENIED) {
         return error_set(err, status,
@@ -78,8 +78,8 @@ static int check_replacement(
         ? STATUS_OK
         : error_set(err, STATUS_INVALID,
               "the file replaces the whole setting, and has no %s, so those notices would be "
-              "given up. Add its lines, or run set mail --unset first",
-              lost);
+              "given up. Add its lines, write %s = off, or run set mail --unset first",
+              lost, lost);
 }
 
 static int seal(const char *directory, const struct mail_setting *mail)
@@ -169,9 +169,10 @@ static json_t *channels_of(enum setting_id id)
         !sealed_settings_mail(set.round.district.orders, set.round.context.tls, &mail)) {
         return NULL;
     }
-    json_t *channels = json_pack("[s* s* s* s*]", mail.smtp[0] != '\0' ? "smtp" : NULL,
-        mail.sms[0] != '\0' ? "sms" : NULL, mail.app[0] != '\0' ? "app" : NULL,
-        push_setting_is_on(mail.push) ? "push" : NULL);
+    json_t *channels = json_pack("[s* s* s* s*]", channel_setting_is_on(mail.smtp) ? "smtp" : NULL,
+        channel_setting_is_on(mail.sms) ? "sms" : NULL,
+        channel_setting_is_on(mail.app) ? "app" : NULL,
+        channel_setting_is_on(mail.push) ? "push" : NULL);
     explicit_bzero(&mail, sizeof mail);
     return channels;
 }

@@ -9,7 +9,7 @@
 #include "portal/notices/courier_push.h"
 #include "portal/notices/email.h"
 #include "portal/notices/sms_answer.h"
-#include "proto/credentials/push_setting.h"
+#include "proto/credentials/channel_setting.h"
 
 #include <jansson.h>
 
@@ -62,7 +62,7 @@ static const char *url_of(const struct portal_config *config, enum courier_chann
     case COURIER_APP:
         return config->app;
     case COURIER_PUSH:
-        return push_setting_is_on(config->push) ? config->push : "";
+        return config->push;
     case COURIER_CHANNELS:
         break;
     }
@@ -71,7 +71,12 @@ static const char *url_of(const struct portal_config *config, enum courier_chann
 
 bool courier_has(const struct portal_config *config, enum courier_channel channel)
 {
-    return url_of(config, channel)[0] != '\0';
+    return channel_setting_is_on(url_of(config, channel));
+}
+
+bool courier_is_off(const struct portal_config *config, enum courier_channel channel)
+{
+    return channel_setting_is_off(url_of(config, channel));
 }
 
 const char *courier_channel_name(enum courier_channel channel)
@@ -112,11 +117,11 @@ static struct url read_url(const char *text)
 static void check_further_keys(const struct portal_config *config, struct config_file *file)
 {
     const char *key;
-    const char *fault = sms_setting_fault(&config->of_sms, courier_has(config, COURIER_SMS), &key);
+    const char *fault = sms_setting_fault(&config->of_sms, config->sms[0] != '\0', &key);
     if (fault != NULL) {
         config_fault(file, config_line(file, "notices", key), "%s", fault);
     }
-    if (config->daily_limit != 0 && !courier_has(config, COURIER_EMAIL)) {
+    if (config->daily_limit != 0 && config->smtp[0] == '\0') {
         config_fault(file, config_line(file, "notices", "daily_limit"),
             "daily_limit needs smtp in the same file: give both here, or both to zhurnalctl set "
             "mail");
@@ -129,15 +134,16 @@ void courier_check(const struct portal_config *config, struct config_file *file)
         [COURIER_EMAIL] = "smtp", [COURIER_SMS] = "sms", [COURIER_APP] = "app"};
     int line = config_line(file, "notices", "push"); /* Of the last server. */
     for (int channel = COURIER_EMAIL; channel < COURIER_PUSH; channel++) {
-        if (!courier_has(config, (enum courier_channel)channel)) {
+        const char *value = url_of(config, (enum courier_channel)channel);
+        line = value[0] != '\0' ? config_line(file, "notices", names[channel]) : line;
+        if (!channel_setting_is_on(value)) {
             continue;
         }
-        struct url url = read_url(url_of(config, (enum courier_channel)channel));
+        struct url url = read_url(value);
         bool is_mail = channel == COURIER_EMAIL;
-        line = config_line(file, "notices", names[channel]);
         if (!url.is_valid || url.is_mail != is_mail) {
-            config_fault(file, line, "%s needs a URL that begins with %s://", names[channel],
-                is_mail ? "smtp:// or smtps" : "https");
+            config_fault(file, line, "%s needs a URL that begins with %s://, or off",
+                names[channel], is_mail ? "smtp:// or smtps" : "https");
         } else if (!is_mail && !url.is_secure && !url.is_local) {
             config_fault(file, line, "numbers would cross the network unencrypted: use https://");
         }

@@ -88,6 +88,8 @@ void courier_close(struct courier *courier);
 const char *courier_channel_name(enum courier_channel channel);
 /* Whether this portal can send there. */
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
+/* Whether the district has switched the channel off, so that its notices need not wait. */
+bool courier_is_off(const struct portal_config *config, enum courier_channel channel);
 /* Whether it looks like an address of the channel: parent@example.org, +79281234567. */
 bool courier_address_is_valid(enum courier_channel channel, const char *address);
 

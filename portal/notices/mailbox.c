@@ -5,6 +5,7 @@
 #include "base/time_units.h"
 #include "base/uuid.h"
 #include "proto/codec/guard.h"
+#include "proto/credentials/channel_setting.h"
 
 #include <sodium.h>
 #include <uv.h>
@@ -397,8 +398,9 @@ void mailbox_configure(struct mailbox *m, struct portal_config *config, int64_t 
 {
     uint8_t key[KEYS_KEY_SIZE] = {0};
     (void)keys_read(config->key, key, NULL); /* Without its key a portal does not start. */
-    const uint64_t id =
-        config->smtp[0] != '\0' ? name_texts(key, (const char *[]){config->sender, NULL}) : 0;
+    const uint64_t id = channel_setting_is_on(config->smtp)
+        ? name_texts(key, (const char *[]){config->sender, NULL})
+        : 0;
     const uint64_t settings =
         name_texts(key, (const char *[]){config->smtp, config->login, config->password, NULL});
     sodium_memzero(key, sizeof key);

@@ -11,7 +11,6 @@
 #include "portal/notices/unsent.h"
 #include "portal/notices/unsubscribe_link.h"
 #include "portal/notices/weekly.h"
-#include "proto/credentials/push_setting.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -675,12 +674,11 @@ static void run(void *arg)
     drop_all(n);
 }
 
-/* Pushes that are off are taken over too, or the nodes would find them overdue. */
+/* The notices of a channel that is off are taken over too, or the nodes would find them overdue. */
 static bool is_wanted(const struct portal_config *config)
 {
-    return courier_has(config, COURIER_EMAIL) || courier_has(config, COURIER_SMS) ||
-        courier_has(config, COURIER_APP) || courier_has(config, COURIER_PUSH) ||
-        push_setting_is_off(config->push);
+    return config->smtp[0] != '\0' || config->sms[0] != '\0' || config->app[0] != '\0' ||
+        config->push[0] != '\0';
 }
 
 int notices_start(struct notices **out, const struct portal_config *config, const struct keys *keys,

@@ -7,7 +7,6 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "proto/codec/draft_builder.h"
-#include "proto/credentials/push_setting.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
@@ -223,7 +222,8 @@ static bool add_items(
 {
     for (size_t i = 0; i < reply->n_notices; i++) {
         const Zhurnal__V1__Notice *notice = reply->notices[i];
-        const bool is_off = notice->ref->device != 0 && push_setting_is_off(unsent->config->push);
+        const bool is_off =
+            courier_is_off(unsent->config, (enum courier_channel)notice->ref->channel);
         if (is_off || notice->ref->index > batch->spool.through_index ||
             !is_proved(unsent, notice)) {
             continue;

@@ -2,7 +2,7 @@
 
 #include "base/mail_address.h"
 #include "proto/codec/guard.h"
-#include "proto/credentials/push_setting.h"
+#include "proto/credentials/channel_setting.h"
 
 #include <sodium.h>
 
@@ -112,7 +112,7 @@ static bool is_url(const char *url, const char *beginning)
 
 static bool is_provider(const char *url)
 {
-    return url[0] == '\0' || is_url(url, "https://") || is_url(url, "http://127.") ||
+    return !channel_setting_is_on(url) || is_url(url, "https://") || is_url(url, "http://127.") ||
         is_url(url, "http://localhost") || is_url(url, "http://[::1]");
 }
 
@@ -139,9 +139,9 @@ static const char *fault_of(const struct mail_setting *mail)
         return "daily_limit needs smtp, and a number of e-mails from 10 to 10000000";
     }
     if (!is_provider(mail->sms) || !is_provider(mail->app)) {
-        return "sms and app need a URL that begins with https://";
+        return "sms and app need a URL that begins with https://, or off";
     }
-    if (push_setting_is_on(mail->push) &&
+    if (channel_setting_is_on(mail->push) &&
         !(is_url(mail->push, "mailto:") &&
             mail_address_to_ascii(mail->push + strlen("mailto:"), ascii))) {
         return "push needs the address at which push services reach you, such as "
@@ -159,8 +159,11 @@ static const char *fault_of(const struct mail_setting *mail)
             ? NULL
             : "name the mail server, such as smtp = smtp://mail.school.example:587";
     }
+    if (channel_setting_is_off(mail->smtp)) {
+        return NULL;
+    }
     if (!is_url(mail->smtp, "smtp://") && !is_url(mail->smtp, "smtps://")) {
-        return "smtp needs a URL that begins with smtp:// or smtps://";
+        return "smtp needs a URL that begins with smtp:// or smtps://, or off";
     }
     return mail_address_to_ascii(mail->sender, ascii)
         ? NULL

@@ -83,18 +83,21 @@ static bool judge_mailbox(struct health *health, const char *name,
     return false;
 }
 
+#define LACKS(key)                                                                          \
+    "families are subscribed, and it has no server for that. Add the line " key ", or " key \
+    " = off, by zhurnalctl set mail --from FILE, or under [notices] in its file"
+
 static const char *why_stuck(
     const Zhurnal__V1__PortalReport *report, unsigned channel, uint32_t lacking)
 {
+    static const char *const lacks[] = {
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL] = LACKS("smtp"),
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS] = LACKS("sms"),
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP] = LACKS("app"),
+        [ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH] = LACKS("push")};
     const bool is_push = channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH;
-    const bool is_lacking = (lacking & 1U << channel) != 0;
-    if (is_lacking && is_push) {
-        return "families are subscribed, and its settings lack push. Add that line, or push = off, "
-               "by zhurnalctl set mail --from FILE, or under [notices] in its file";
-    }
-    if (is_lacking) {
-        return "families are subscribed, and it has no server for that. Name one by zhurnalctl set "
-               "mail --from FILE, or under [notices] in its file";
+    if ((lacking & 1U << channel) != 0) {
+        return lacks[channel];
     }
     return is_push && report->push_refusal[0] != '\0'
         ? report->push_refusal

@@ -37,6 +37,10 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
     assert_string_equal(mail.sms, "https://m");
     assert_int_equal(parse(&mail, "push = mailto:admin@district.example", NULL), STATUS_OK);
     assert_int_equal(parse(&mail, "push = off", NULL), STATUS_OK);
+    assert_int_equal(parse(&mail, "app = off", NULL), STATUS_OK);
+    assert_int_equal(parse(&mail, "sms = off\nsms_quiet = 21:00-07:30", NULL), STATUS_OK);
+    assert_int_equal(
+        parse(&mail, "smtp = off\nsender = a@b.example\ndaily_limit = 500", NULL), STATUS_OK);
 }
 
 static void any_password_comes_back_and_only_with_the_key(void **state)

@@ -1,0 +1,19 @@
+/* The keys smtp, sms, app and push, of the setting mail and of portal.conf. Pure; any thread. */
+#ifndef PROTO_CREDENTIALS_CHANNEL_SETTING_H
+#define PROTO_CREDENTIALS_CHANNEL_SETTING_H
+
+#include <stdbool.h>
+#include <string.h>
+
+/* The district has decided to send nothing this way. A key that is missing may only be lost. */
+static inline bool channel_setting_is_off(const char *value)
+{
+    return strcmp(value, "off") == 0;
+}
+
+static inline bool channel_setting_is_on(const char *value)
+{
+    return value[0] != '\0' && !channel_setting_is_off(value);
+}
+
+#endif
