@@ -104,6 +104,8 @@ void job_sign(struct paper *paper, const char *post, const char *name);
 int paper_school_ask(struct paper *paper, int (*then)(struct paper *paper, struct error *err));
 /* For a document that ends with this day. */
 const char *paper_school_name(const struct paper *paper, uint32_t last_day);
+/* Whether a planned name has begun since the last entry that the paper shows. */
+bool paper_school_has_new_name(const struct paper *paper);
 int32_t paper_school_offset(const struct paper *paper, int64_t at_ms);
 /* NULL: there is no such class in that year. */
 const Zhurnal__V1__ClassFormed *paper_school_class(const struct paper *paper, uint64_t class_id);

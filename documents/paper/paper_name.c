@@ -47,6 +47,9 @@ void paper_name_write(FILE *out, const char *address, const struct paper_name *n
     (void)fprintf(out, "%s%s%s%s.%" PRIu64 ".%" PRIu64 ".%" PRIu64 ".%" PRIu64 ".%" PRIu64, address,
         address[0] != '\0' ? "#/check?" : "", KEY, kind_names[name->kind], name->id, name->when,
         name->index, name->epoch, name->size);
+    if (name->printed_day != 0) {
+        (void)fprintf(out, ".%" PRIu32, name->printed_day);
+    }
 }
 
 /* Takes a dot and a number. */
@@ -63,6 +66,11 @@ static bool take_number(const char **at, uint64_t *number)
         }
     }
     return *at > first;
+}
+
+static bool is_day(uint64_t number)
+{
+    return number <= UINT32_MAX && civil_day_exists((uint32_t)number);
 }
 
 bool paper_name_find(struct bytes text, struct paper_name *name)
@@ -84,7 +92,8 @@ bool paper_name_find(struct bytes text, struct paper_name *name)
     for (size_t i = 0; ok && i < NUMBERS; i++) {
         ok = take_number(&at, numbers[i]);
     }
+    uint64_t day = 0;
+    name->printed_day = take_number(&at, &day) && is_day(day) ? (uint32_t)day : 0;
     return ok && name->id != 0 && name->index != 0 && name->size != 0 &&
-        (!paper_name_has_day(name->kind) ||
-            (name->when <= UINT32_MAX && civil_day_exists((uint32_t)name->when)));
+        (!paper_name_has_day(name->kind) || is_day(name->when));
 }

@@ -1,6 +1,6 @@
 /* The first line of a paper's QR code, which says what paper it is:
  *
- *     ADDRESS#/check?paper=KIND.ID.WHEN.INDEX.EPOCH.SIZE
+ *     ADDRESS#/check?paper=KIND.ID.WHEN.INDEX.EPOCH.SIZE[.DAY]
  *
  * Nobody signs it. Whoever edits it only names another true paper, so a reader must be shown which
  * one that is. Pure; any thread. */
@@ -39,6 +39,8 @@ struct paper_name {
     uint64_t index; /* It shows the journal as it stood then. */
     /* Of its checkpoint. A restore may give the index to another entry, and these two tell. */
     uint64_t epoch, size;
+    /* The day of printing, if the school's name has changed since that entry. Otherwise 0. */
+    uint32_t printed_day;
 };
 
 bool paper_name_has_day(enum paper_kind kind);

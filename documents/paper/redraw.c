@@ -22,7 +22,8 @@ static struct paper_name name_of(const struct paper *paper, const struct documen
         .when = paper_name_has_day(kind) ? document->from_day : document->period,
         .index = paper->as_of,
         .epoch = paper->epoch,
-        .size = paper->size};
+        .size = paper->size,
+        .printed_day = paper_school_has_new_name(paper) ? paper->today : 0};
 }
 
 bool redraw_write_code(const struct paper *paper, size_t i, FILE *out)

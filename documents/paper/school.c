@@ -48,10 +48,9 @@ static const Zhurnal__V1__SchoolYearOpened *year_of_day(const struct paper *pape
     return found;
 }
 
-static uint32_t today(const struct paper *paper)
+static uint32_t day_at(const struct paper *paper, int64_t at_ms)
 {
-    int64_t now_ms = paper->options.now_ms;
-    int64_t local_ms = now_ms + (int64_t)paper_school_offset(paper, now_ms) * MS_IN_MINUTE;
+    int64_t local_ms = at_ms + (int64_t)paper_school_offset(paper, at_ms) * MS_IN_MINUTE;
     return civil_day_of_number(local_ms / MS_IN_DAY);
 }
 
@@ -68,8 +67,9 @@ static int take_school(struct paper *paper, const ProtobufCMessage *reply, struc
         }
     }
     /* Only the day of printing says whose list it was. */
-    paper->today =
-        options->named.id != 0 && options->kind == PAPER_LIST ? options->day : today(paper);
+    paper->today = options->named.id != 0 && options->kind == PAPER_LIST
+        ? options->day
+        : day_at(paper, options->now_ms);
     options->day = options->day != 0 ? options->day : paper->today;
     paper->period = options->period != 0 ? paper_school_find_period(paper, options->period) : NULL;
     if (options->period != 0 && paper->period == NULL) {
@@ -116,8 +116,16 @@ int paper_school_ask(struct paper *paper, int (*then)(struct paper *paper, struc
 
 const char *paper_school_name(const struct paper *paper, uint32_t last_day)
 {
+    const uint32_t printed_day = paper->options.named.printed_day;
+    const uint32_t today = printed_day > paper->today ? printed_day : paper->today;
     return school_history_name(
-        school_history_of(paper->school), school_history_document_day(last_day, paper->today));
+        school_history_of(paper->school), school_history_document_day(last_day, today));
+}
+
+bool paper_school_has_new_name(const struct paper *paper)
+{
+    return paper_school_name(paper, 0) !=
+        paper_school_name(paper, day_at(paper, paper->school->index_ms));
 }
 
 int32_t paper_school_offset(const struct paper *paper, int64_t at_ms)

@@ -1,7 +1,7 @@
 /* Each printout, archive, export and answer that bears the school's name has that of its time. */
 #include "cli/audit/archive/tables_check.h"
 #include "documents/export/school_export.h"
-#include "documents/paper/paper.h"
+#include "documents/paper/job.h"
 #include "tests/lib/archive_fixture.h"
 #include "tests/lib/person_fixture.h"
 #include "tests/lib/test.h"
@@ -37,7 +37,8 @@ static void expect_name(const char *what, const char *text, enum name name)
     expect_in(what, bytes_of(text, strlen(text)), name);
 }
 
-static void expect_paper(struct paper_options options, enum name name)
+/* Returns what its first QR code names, if it has one. */
+static struct paper_name expect_paper(struct paper_options options, enum name name)
 {
     options.school = LEDGER_SCHOOL;
     options.now_ms = maker.f->ledger.clock_ms;
@@ -48,7 +49,17 @@ static void expect_paper(struct paper_options options, enum name name)
     }
     expect_name(paper_kind_name(options.kind), paper_markup(paper), name);
     assert_null(strstr(paper_markup(paper), "Изменена после подписи"));
+    struct paper_name coded = {0};
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = open_memstream(&text, &size);
+    assert_non_null(out);
+    assert_true(paper->checkpoint == NULL || redraw_write_code(paper, 0, out));
+    assert_int_equal(fclose(out), 0);
+    assert_int_equal(paper_name_find(bytes_of(text, size), &coded), size > 0);
+    free(text);
     paper_free(paper);
+    return coded;
 }
 
 /* The documents are about MONDAY, its quarter or its year. None has a name after today's. */
@@ -74,7 +85,11 @@ static void expect_papers(enum name today)
         assert_true(papers[kind].id != 0); /* A new kind needs a row. */
         const struct paper_options options = {
             .kind = kind, .id = papers[kind].id, .period = papers[kind].period, .day = MONDAY};
-        expect_paper(options, papers[kind].name < today ? papers[kind].name : today);
+        const enum name name = papers[kind].name < today ? papers[kind].name : today;
+        const struct paper_name coded = expect_paper(options, name);
+        struct paper_options named = {0};
+        paper_options_of_name(&named, &coded);
+        expect_paper(named, name);
     }
 }
 
@@ -200,6 +215,16 @@ static void a_printout_is_checked_with_the_name_that_it_has(void **state)
     expect_papers(OF_WEEK);
 }
 
+static void a_planned_name_is_checked_before_the_first_entry_of_its_day(void **state)
+{
+    struct rules_fixture *f = *state;
+    teach_and_sign(f);
+    rename_from(MONDAY, OF_WEEK);
+    rename_from(QUARTER_END, OF_QUARTER);
+    rules_wait_until(f, QUARTER_END, AT(7, 0));
+    expect_papers(OF_QUARTER);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -207,6 +232,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(each_document_has_the_name_of_its_time),
         TEST(a_printout_is_checked_with_the_name_that_it_has),
+        TEST(a_planned_name_is_checked_before_the_first_entry_of_its_day),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
