@@ -3,6 +3,7 @@
 #include "base/node_name.h"
 #include "base/time_text.h"
 #include "base/time_units.h"
+#include "base/zone_text.h"
 #include "cli/client/session.h"
 #include "cli/common/command.h"
 #include "cli/common/options.h"
@@ -207,10 +208,9 @@ static void set_title(struct reads_shown *shown, const Zhurnal__V1__ListReadsRes
 {
     const int minutes = reply->utc_offset_minutes;
     char pupil[READS_TEXT_SIZE / 2];
-    char zone[ROLE_SIZE] = "";
+    char zone[ZONE_TEXT_SIZE] = "";
     if (minutes != 0) {
-        (void)snprintf(zone, sizeof zone, "%c%02d:%02d", minutes < 0 ? '-' : '+',
-            abs(minutes) / MINUTES_IN_HOUR, abs(minutes) % MINUTES_IN_HOUR);
+        (void)zone_text(minutes, zone);
     }
     name_person(reply->pupil_name, shown->request->pupil, pupil, sizeof pupil);
     if (shown->request->pupil != 0) {

@@ -80,9 +80,13 @@ bool moment_parse_day(const char *text, uint32_t *day)
 {
     const bool has_dashes = strchr(text, '-') != NULL;
     int year, month, of_month;
-    if (!take_number(&text, 4, &year) || (has_dashes && *text++ != '-') ||
-        !take_number(&text, 2, &month) || (has_dashes && *text++ != '-') ||
-        !take_number(&text, 2, &of_month) || *text != '\0') {
+    const bool is_read = strchr(text, '.') != NULL
+        ? take_number(&text, 2, &of_month) && *text++ == '.' && take_number(&text, 2, &month) &&
+            *text++ == '.' && take_number(&text, 4, &year)
+        : take_number(&text, 4, &year) && (!has_dashes || *text++ == '-') &&
+            take_number(&text, 2, &month) && (!has_dashes || *text++ == '-') &&
+            take_number(&text, 2, &of_month);
+    if (!is_read || *text != '\0') {
         return false;
     }
     *day = (uint32_t)((year * 100 + month) * 100 + of_month);

@@ -2,6 +2,7 @@
  * It also reads the command line of school list, change, close and reopen. */
 #include "cli/setup/school.h"
 
+#include "base/zone_text.h"
 #include "cli/common/json_out.h"
 #include "cli/common/moment.h"
 #include "cli/common/options.h"
@@ -93,6 +94,18 @@ static bool read_name_and_zone(void)
         return false;
     }
     return true;
+}
+
+/* Every zone of the world is a number of quarters of an hour. */
+static bool doubt_zone(int32_t minutes)
+{
+    enum { QUARTER = 15 };
+    char zone[ZONE_TEXT_SIZE];
+    if (minutes % QUARTER != 0) {
+        say("no place has the zone %s: check its minutes, and give the right one to school change",
+            zone_text(minutes, zone));
+    }
+    return minutes % QUARTER != 0;
 }
 
 static bool read_facts(void)
@@ -393,12 +406,14 @@ static void print_school(const char *card)
 {
     const struct headed_school *school = &adding.school;
     const bool has_code = adding.code != NULL;
-    char address[SCHOOL_ADDRESS_SIZE] = "";
+    const int32_t minutes = adding.facts.utc_offset_minutes;
+    char address[SCHOOL_ADDRESS_SIZE] = "", zone[ZONE_TEXT_SIZE];
     const char *portal = school_address(&adding.district, school->id, address);
     if (adding.district.context.json) {
-        json_t *all =
-            json_pack("{soss*ss*ss*ss*}", "school", json_sprintf("%" PRIu64, school->id), "address",
-                portal, "login", has_code ? adding.login : NULL, "code", adding.code, "card", card);
+        json_t *all = json_pack("{soss*ss*ss*ss*so*}", "school",
+            json_sprintf("%" PRIu64, school->id), "address", portal, "login",
+            has_code ? adding.login : NULL, "code", adding.code, "card", card, "utcOffsetMinutes",
+            adding.facts.has_zone ? json_integer(minutes) : NULL);
         (void)json_out_print(all);
         return;
     }
@@ -409,6 +424,9 @@ static void print_school(const char *card)
         printf(", code %s\n", adding.code);
     } else {
         printf("the head signs in as before. For a new code, give --new-code\n");
+    }
+    if (adding.facts.has_zone) {
+        printf("Its time zone is %s.\n", zone_text(minutes, zone));
     }
     if (portal == NULL) {
         printf("To give it a portal: zhurnalctl portal add HOST=CODE --name NAME\n");
@@ -449,6 +467,10 @@ static int add(uint64_t id)
     }
     code = code == EXIT_OK ? certify_portals() : code;
     code = code == EXIT_OK ? school_check_key(&adding.district, id, &key) : code;
+    code = code == EXIT_OK ? school_get_zone(&adding.district, id, &adding.facts.utc_offset_minutes)
+                           : code;
+    adding.facts.has_zone = true;
+    (void)doubt_zone(adding.facts.utc_offset_minutes); /* Earlier releases took any zone. */
     /* Only --new-code ends a password. */
     code = code == EXIT_OK ? give_code(adding.new_code || key == KEY_FIT_UNUSED) : code;
     return code == EXIT_OK ? report() : code;
@@ -590,7 +612,7 @@ static int run_change(const struct context *context, int argc)
         say("--from is the first day of the change, such as 2027-09-01, not '%s'", adding.from);
         return EXIT_WRONG_USE;
     }
-    if (!read_name_and_zone()) {
+    if (!read_name_and_zone() || doubt_zone(adding.facts.utc_offset_minutes)) {
         return EXIT_WRONG_USE;
     }
     wish.name = adding.name != NULL ? adding.facts.name : NULL;
@@ -721,7 +743,8 @@ const struct command school_command = {
             "zhurnalctl school head --tls DIR --school ID --new-code\n"
             "    Prints a new code for today's head, who has forgotten the password.\n"
             "zhurnalctl school list --tls DIR\n"
-            "    Lists the schools, with their addresses, heads and days of closing.\n"
+            "    Lists the schools, with their addresses, heads, days of closing, zones and\n"
+            "    planned changes.\n"
             "zhurnalctl school change --tls DIR --school ID [--name NAME] [--zone ZONE]\n"
             "    Renames the school, or corrects its zone, from today or from the day of\n"
             "    --from on. Printouts of earlier days and all verdicts stay. To correct a\n"

@@ -88,6 +88,8 @@ enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
 int school_need_level(const struct district_directory *district, uint32_t needed, const char *what);
 /* Calls GetSchool as the auditor. The caller has the answer only with EXIT_OK. */
 int school_get(const struct district_directory *district, uint64_t id, struct rpc_answer *answer);
+/* The zone that holds now, by the cluster's clock. */
+int school_get_zone(const struct district_directory *district, uint64_t id, int32_t *minutes);
 /* As school_list_all(), and *listed points into the answer. It refuses an unknown school. */
 int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
     const Zhurnal__V1__ListedSchool **listed);

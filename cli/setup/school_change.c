@@ -3,20 +3,21 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
+#include "base/zone_text.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/setup/school.h"
 #include "journal/entry/kind.h"
+#include "journal/rules/change_day.h"
+#include "journal/rules/judge.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum {
-    LEVEL_OF_CHANGES = 12,
     ZONE_LEAD_MS = 5000, /* The journal refuses a zone that begins before its entry is recorded. */
     ZONES_MAX = 64,
 };
@@ -156,6 +157,11 @@ static void print_names(const struct change *c)
 {
     printf("School %" PRIu64 " is %snamed ", c->wish->school, c->renames ? "" : "already ");
     print_name(c->wish->name, c->from_day);
+    const char *former = school_history_name(c->history, c->from_day);
+    if (strcmp(former, c->wish->name) != 0) {
+        printf("This replaces the name ");
+        print_name(former, c->from_day);
+    }
     for (size_t i = 0; i < c->history.count; i++) {
         const Zhurnal__V1__Event *event = c->history.facts[i]->event;
         if (is_other_later_name(c, i)) {
@@ -168,11 +174,9 @@ static void print_names(const struct change *c)
 
 static void print_zone(const struct change *c)
 {
-    char date[CIVIL_DAY_TEXT_SIZE];
-    const int32_t minutes = c->wish->utc_offset_minutes;
-    printf("School %" PRIu64 " %shas the zone %c%02d:%02d from %s on.\n", c->wish->school,
-        c->zone_count > 0 ? "" : "already ", minutes < 0 ? '-' : '+',
-        abs(minutes) / MINUTES_IN_HOUR, abs(minutes) % MINUTES_IN_HOUR,
+    char date[CIVIL_DAY_TEXT_SIZE], zone[ZONE_TEXT_SIZE];
+    printf("School %" PRIu64 " %shas the zone %s from %s on.\n", c->wish->school,
+        c->zone_count > 0 ? "" : "already ", zone_text(c->wish->utc_offset_minutes, zone),
         civil_day_text(c->from_day, date));
     printf("Earlier entries keep their verdicts, and missed time limits stay missed.\n");
 }
@@ -181,6 +185,11 @@ static int settle(const struct district_directory *district, struct change *c)
 {
     char date[CIVIL_DAY_TEXT_SIZE];
     const struct school_changing *wish = c->wish;
+    if (!change_day_is_near(c->from_day, c->today)) {
+        say("--from is more than %d years from today: check its year. Nothing is changed",
+            CHANGE_DAY_YEARS_MAX);
+        return EXIT_REFUSED;
+    }
     c->renames = wish->name != NULL && needs_name(c);
     int code = wish->has_zone ? plan_zone(c) : EXIT_OK;
     const bool is_changed = c->renames || c->zone_count > 0;
@@ -203,11 +212,25 @@ static int settle(const struct district_directory *district, struct change *c)
     return EXIT_OK;
 }
 
+/* Two villages may have schools of one name, so this refuses nothing. */
+static void remark_on_namesakes(
+    const Zhurnal__V1__ListSchoolsResponse *all, const struct school_changing *wish)
+{
+    for (size_t i = 0; wish->name != NULL && i < all->n_schools; i++) {
+        if (all->schools[i]->school != wish->school &&
+            school_has_name(all->schools[i], wish->name)) {
+            say("school %" PRIu64 " has this name too, so families cannot tell them apart. To "
+                                  "correct that, repeat the command with another name",
+                all->schools[i]->school);
+        }
+    }
+}
+
 int school_change(struct district_directory *district, const struct school_changing *wish)
 {
     const Zhurnal__V1__ListedSchool *listed;
     struct rpc_answer answer;
-    int code = school_need_level(district, LEVEL_OF_CHANGES, "change its name or zone");
+    int code = school_need_level(district, LEVEL_OF_SIGNATURES, "change its name or zone");
     code = code == EXIT_OK ? school_list_one(district, wish->school, &answer, &listed) : code;
     if (code != EXIT_OK) {
         return code;
@@ -216,6 +239,7 @@ int school_change(struct district_directory *district, const struct school_chang
         .today = listed->today,
         .from_day = wish->from_day != 0 ? wish->from_day : listed->today,
         .now_ms = leader_group(&district->cluster)->clock_ms};
+    remark_on_namesakes((const void *)answer.message, wish);
     rpc_answer_deinit(&answer);
     code = school_get(district, wish->school, &answer);
     if (code == EXIT_OK) {

@@ -1,13 +1,11 @@
 /* Which school a school add means. A repetition with other facts must neither drop them, nor make a
  * second school. */
-#include "base/wall_clock.h"
+#include "base/zone_text.h"
 #include "cli/setup/school.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-
-enum { MINUTES_IN_HOUR = 60 };
 
 #define BY_CHANGE "zhurnalctl school change --school %" PRIu64
 
@@ -84,31 +82,22 @@ static int compare(const struct district_directory *district,
     const Zhurnal__V1__ListedSchool *listed, const struct school_facts *facts)
 {
     const uint64_t id = listed->school;
-    struct rpc_answer answer;
+    char zone[ZONE_TEXT_SIZE];
+    int32_t minutes = 0;
     if (facts->name[0] != '\0' && strcmp(listed->name, facts->name) != 0) {
         say("school %" PRIu64 " is «%s» already, not «%s». Give a new school another number by "
             "--school. To rename this one: " BY_CHANGE " --name NAME",
             id, listed->name, facts->name, id);
         return EXIT_REFUSED;
     }
-    if (!facts->has_zone) {
-        return EXIT_OK;
-    }
-    int code = school_get(district, id, &answer);
-    if (code != EXIT_OK) {
-        return code;
-    }
-    const int minutes =
-        school_history_offset(school_history_of((const void *)answer.message), wall_clock_ms());
-    rpc_answer_deinit(&answer);
-    if (minutes != facts->utc_offset_minutes) {
-        say("school %" PRIu64 " has the zone %c%02d:%02d already, and this command changes none. "
+    int code = facts->has_zone ? school_get_zone(district, id, &minutes) : EXIT_OK;
+    if (code == EXIT_OK && facts->has_zone && minutes != facts->utc_offset_minutes) {
+        say("school %" PRIu64 " has the zone %s already, and this command changes none. "
             "To correct it: " BY_CHANGE " --zone ZONE",
-            id, minutes < 0 ? '-' : '+', abs(minutes) / MINUTES_IN_HOUR,
-            abs(minutes) % MINUTES_IN_HOUR, id);
+            id, zone_text(minutes, zone), id);
         return EXIT_REFUSED;
     }
-    return EXIT_OK;
+    return code;
 }
 
 /* The number in its name, unless that is taken. Else the lowest free one. */

@@ -6,13 +6,12 @@
 #include "cli/common/text.h"
 #include "cli/setup/school.h"
 #include "journal/entry/kind.h"
+#include "journal/rules/judge.h"
 #include "proto/codec/draft_builder.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-
-enum { LEVEL_OF_CLOSING = 11 };
 
 /* A repetition on a later day must not move a closing whose day has come. */
 static uint32_t choose_day(const Zhurnal__V1__ListedSchool *listed, uint32_t given)
@@ -77,8 +76,8 @@ int school_close(struct district_directory *district, const struct school_closin
 {
     const Zhurnal__V1__ListedSchool *listed;
     struct rpc_answer answer;
-    int code =
-        wish->reason != NULL ? school_need_level(district, LEVEL_OF_CLOSING, "be closed") : EXIT_OK;
+    int code = wish->reason != NULL ? school_need_level(district, LEVEL_OF_SECOND_YEAR, "be closed")
+                                    : EXIT_OK;
     code = code == EXIT_OK ? school_list_one(district, wish->school, &answer, &listed) : code;
     if (code == EXIT_OK) {
         code = settle(district, wish, listed);

@@ -1,8 +1,12 @@
 /* zhurnalctl school list, and what the other commands need to know of all schools. */
 #include "base/civil_day.h"
+#include "base/time_units.h"
+#include "base/zone_text.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/school.h"
+#include "journal/entry/kind.h"
+#include "proto/words/school_history.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -26,6 +30,18 @@ int school_get(const struct district_directory *district, uint64_t id, struct rp
     request.school = id;
     request.min_index = leader_group(&district->cluster)->committed_index;
     return school_call(district, "auditor", &request.base, GRPC_OK, answer);
+}
+
+int school_get_zone(const struct district_directory *district, uint64_t id, int32_t *minutes)
+{
+    struct rpc_answer answer;
+    int code = school_get(district, id, &answer);
+    if (code == EXIT_OK) {
+        *minutes = school_history_offset(school_history_of((const void *)answer.message),
+            leader_group(&district->cluster)->clock_ms);
+        rpc_answer_deinit(&answer);
+    }
+    return code;
 }
 
 int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
@@ -146,30 +162,87 @@ static const char *as_cell(char *text)
     return text[0] != '\0' ? text : "-";
 }
 
+/* Today's zone, and the names and zones of later days. */
+struct outlook {
+    int32_t minutes;
+    json_t *planned;
+    char text[4 * SCHOOL_TEXT_SIZE];
+};
+
+/* It takes value. A change that was taken back and recorded again is listed once. */
+static void add_planned(
+    struct outlook *out, uint32_t day, const char *text, const char *key, json_t *value)
+{
+    char date[CIVIL_DAY_TEXT_SIZE], line[2 * SCHOOL_TEXT_SIZE];
+    const size_t used = strlen(out->text);
+    (void)snprintf(line, sizeof line, "%s: %s", civil_day_text(day, date), text);
+    if (strstr(out->text, line) == NULL) {
+        (void)snprintf(
+            out->text + used, sizeof out->text - used, "%s%s", used > 0 ? "; " : "", line);
+        (void)json_array_append_new(out->planned, json_pack("{ss sO}", "from", date, key, value));
+    }
+    json_decref(value);
+}
+
+static void look_ahead(
+    struct school_history history, uint32_t today, int64_t now_ms, struct outlook *out)
+{
+    char zone[ZONE_TEXT_SIZE];
+    out->minutes = school_history_offset(history, now_ms);
+    for (size_t i = 0; i < history.count; i++) {
+        const Zhurnal__V1__Event *event = history.facts[i]->event;
+        if (event->kind_case == KIND(SCHOOL_RENAMED) && event->day > today) {
+            const char *name = school_history_name(history, event->day);
+            if (strcmp(name, school_history_name(history, event->day - 1)) != 0) {
+                add_planned(out, event->day, name, "name", json_out_text(name));
+            }
+        } else if (event->kind_case == KIND(UTC_OFFSET_SET) &&
+            event->utc_offset_set->from_ms > now_ms) {
+            const int64_t from_ms = event->utc_offset_set->from_ms;
+            const int32_t minutes = school_history_offset(history, from_ms);
+            if (minutes != school_history_offset(history, from_ms - 1)) {
+                add_planned(out,
+                    civil_day_of_number((from_ms / MS_IN_MINUTE + minutes) / MINUTES_IN_DAY),
+                    zone_text(minutes, zone), "utcOffsetMinutes", json_integer(minutes));
+            }
+        }
+    }
+}
+
 static int show(const struct district_directory *district, const Zhurnal__V1__ListedSchool *listed,
     struct cli_table *table)
 {
     char heads[SCHOOL_TEXT_SIZE], place[SCHOOL_ADDRESS_SIZE], date[CIVIL_DAY_TEXT_SIZE];
+    char zone[ZONE_TEXT_SIZE];
+    struct rpc_answer answer;
     int code = read_heads(district, listed->school, heads);
+    code = code == EXIT_OK ? school_get(district, listed->school, &answer) : code;
     if (code != EXIT_OK) {
         return code;
     }
+    struct outlook outlook = {.planned = json_array()};
+    look_ahead(school_history_of((const void *)answer.message), listed->today,
+        leader_group(&district->cluster)->clock_ms, &outlook);
+    rpc_answer_deinit(&answer);
     /* Portals serve only the schools that school add has brought. */
     const char *address = district_has_school(district, listed->school)
         ? school_address(district, listed->school, place)
         : NULL;
     const char *day = listed->closed_day != 0 ? civil_day_text(listed->closed_day, date) : NULL;
     if (district->context.json) {
-        return json_out_print(json_pack("{so so ss* so* sb ss* so* so*}", "school",
+        return json_out_print(json_pack("{so so ss* so* sb ss* so* so* si so}", "school",
             json_out_decimal(listed->school), "name", json_out_text(listed->name), "address",
             address, "head", heads[0] != '\0' ? json_out_text(heads) : NULL, "closed",
             listed->closed, "closedDay", day, "closedReason",
             day != NULL ? json_out_text(listed->closed_reason) : NULL, "department",
-            listed->department ? json_true() : NULL));
+            listed->department ? json_true() : NULL, "utcOffsetMinutes", outlook.minutes, "planned",
+            outlook.planned));
     }
-    table_add(table, "%" PRIu64 "\t%s%s\t%s\t%s\t%s\t%s", listed->school, as_cell(listed->name),
-        listed->department ? " (the department)" : "", address != NULL ? address : "-",
-        as_cell(heads), day != NULL ? day : "-", as_cell(listed->closed_reason));
+    table_add(table, "%" PRIu64 "\t%s%s\t%s\t%s\t%s\t%s\t%s\t%s", listed->school,
+        as_cell(listed->name), listed->department ? " (the department)" : "",
+        address != NULL ? address : "-", as_cell(heads), day != NULL ? day : "-",
+        as_cell(listed->closed_reason), zone_text(outlook.minutes, zone), as_cell(outlook.text));
+    json_decref(outlook.planned);
     return EXIT_OK;
 }
 
@@ -182,7 +255,7 @@ int school_list(struct district_directory *district)
         return code;
     }
     const Zhurnal__V1__ListSchoolsResponse *all = (const void *)answer.message;
-    table_init(&table, ">school\tname\taddress\thead\tclosed from\twhy");
+    table_init(&table, ">school\tname\taddress\thead\tclosed from\twhy\tzone\tplanned");
     for (size_t i = 0; i < all->n_schools && code == EXIT_OK; i++) {
         code = show(district, all->schools[i], &table);
     }

@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
+#include "journal/rules/change_day.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/judge.h"
@@ -68,6 +69,11 @@ const struct event_row event_school_registered = {
     .scope = event_scope_of_school,
 };
 
+static bool is_day_near(struct judgement *j)
+{
+    return change_day_is_near(j->event->day, j->today) || judge_refuse(j, RULE_DAY_MISSING);
+}
+
 /* Each time limit walks over the changes of zone that are near it, so they must be few. */
 static bool has_room_for_offset(struct judgement *j, int64_t from_ms)
 {
@@ -88,7 +94,9 @@ static bool rule_utc_offset_set(struct judgement *j)
         return judge_refuse(j, RULE_IN_PAST);
     }
     return known_value(j, set->minutes >= OFFSET_MIN && set->minutes <= OFFSET_MAX) &&
-        (j->level < LEVEL_OF_SIGNATURES || has_room_for_offset(j, set->from_ms));
+        (j->level < LEVEL_OF_SIGNATURES ||
+            ((j->event->day <= j->today || is_day_near(j)) &&
+                has_room_for_offset(j, set->from_ms)));
 }
 
 static void derive_utc_offset_set(struct derivation *d)
@@ -139,7 +147,7 @@ static bool is_school_name(const char *name)
 
 static bool rule_school_renamed(struct judgement *j)
 {
-    return known_day(j) && known_value(j, is_school_name(j->event->school_renamed->name));
+    return is_day_near(j) && known_value(j, is_school_name(j->event->school_renamed->name));
 }
 
 const struct event_row event_school_renamed = {

@@ -3,6 +3,7 @@
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "base/uuid.h"
+#include "base/zone_text.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
@@ -338,7 +339,7 @@ static void add_members(struct writer *writer)
 static void write_extract(struct writer *writer, Zhurnal__V1__GetActResponse *out)
 {
     const Zhurnal__V1__Erasure *erasure = writer->facts->erasure;
-    const int minutes = abs(erasure->utc_offset_minutes);
+    char zone[ZONE_TEXT_SIZE];
     begin_sheet(writer, out,
         "Выгрузка из журнала регистрации событий в информационной системе персональных данных");
     add_subject(writer);
@@ -350,9 +351,8 @@ static void write_extract(struct writer *writer, Zhurnal__V1__GetActResponse *ou
     add_members(writer);
     char *preamble =
         text_of(writer, "Приложение к акту %s. %s.", act_number(writer), erasure->school_name);
-    char *footer = text_of(writer, "Время указано по часовому поясу школы, UTC%c%02d:%02d.",
-        erasure->utc_offset_minutes < 0 ? '-' : '+', minutes / MINUTES_IN_HOUR,
-        minutes % MINUTES_IN_HOUR);
+    char *footer = text_of(writer, "Время указано по часовому поясу школы, UTC%s.",
+        zone_text(erasure->utc_offset_minutes, zone));
     if (!writer->failed) {
         writer->sheet->preamble = preamble;
         writer->sheet->footer = footer;

@@ -45,7 +45,8 @@ static void a_moment_is_read_in_all_its_forms(void **state)
 static void a_day_is_read_whole_or_not_at_all(void **state)
 {
     static const char *const wrong[] = {"", "27-06-30", "2027-6-30", "2027-0630", "202706-30",
-        "2027-02-29", "20271301", "0000-01-01", "2027-06-30 ", "2027-06-30T12:00", "30.06.2027"};
+        "2027-02-29", "20271301", "0000-01-01", "2027-06-30 ", "2027-06-30T12:00", "30.06.27",
+        "06.30.2027", "30.06-2027", "30.06.2027."};
     char text[CIVIL_DAY_TEXT_SIZE];
     uint32_t day = 0;
     (void)state;
@@ -56,6 +57,8 @@ static void a_day_is_read_whole_or_not_at_all(void **state)
         assert_true(moment_parse_day(civil_day_text(civil_day_of_number(n), text), &day));
         assert_int_equal(day, civil_day_of_number(n));
     }
+    assert_true(moment_parse_day("01.09.2027", &day));
+    assert_int_equal(day, 20270901);
     assert_true(moment_parse_day("20270630", &day));
     assert_int_equal(day, 20270630);
 }

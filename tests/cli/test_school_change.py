@@ -27,6 +27,10 @@ def refuse(district):
     for words, code, text in [([], 2, "--name, --zone or both"),
                               (["--name", " "], 2, "--name is"),
                               (["--zone", "Mars"], 2, "--zone is"),
+                              (["--zone", "+03:07"], 2, "check its minutes"),
+                              (["--name", "Лицей", "--from", "1927-09-01"], 1, "check its year"),
+                              (["--name", "Лицей", *since(45 * 365)], 1, "check its year"),
+                              ([*OTHER_ZONE, *since(45 * 365)], 1, "check its year"),
                               (["--name", "Лицей", "--from", "2027-02-30"], 2, "--from is"),
                               (["--name", "Лицей", "--new-code"], 2, "use it like this"),
                               (["--name", "Лицей", *OTHER_ZONE, *since(-1)], 1, "without --from")]:
@@ -39,8 +43,15 @@ def refuse(district):
 def rename(district, machine):
     count.says("a name is planned", district(*CHANGE, "--name", "Гимназия", *since(9)), 0, "«Гимназия» from")
     count.expect("  and waits for its day", listed(district)["12"]["name"] == "Школа № 12")
+    count.says("  which the list shows", district("school", "list"), 0, f"{date(9)}: Гимназия", FIRST_ZONE[1])
+    count.expect("  also in JSON", listed(district)["12"]["planned"] == [{"from": str(date(9)), "name": "Гимназия"}])
+    count.expect("a day may have dots", not changes(district, "--name", "Гимназия", "--from", f"{date(9):%d.%m.%Y}"))
     count.says("an earlier one overrides it", district(*CHANGE, "--name", "Лицеи", *since(-3)), 0,
-               "takes back the name «Гимназия»")
+               "takes back the name «Гимназия»", "replaces the name «Школа № 12»")
+    count.says("school add shows the zone, and doubts an odd one",
+               district("school", "add", "--name", "Школа № 13", "--zone", "+03:07", "--head", "Исаев Умар"), 0,
+               "zone is +03:07", "check its minutes")
+    count.says("another school's name gets a remark", district(*CHANGE, "--name", "Школа № 13"), 0, "school 13 has")
     count.expect("a mistake is corrected", changes(district, "--name", "Лицей", *since(-3)))
     count.expect("a repetition records nothing", not changes(district, "--name", "Лицей"))
     count.expect("school list follows", listed(district)["12"]["name"] == "Лицей")
@@ -56,7 +67,10 @@ def move(district, browser):
 
     count.expect("the zone that held is no change, also for the past", not changes(district, *FIRST_ZONE, *since(-2)))
     count.expect("a zone is planned", changes(district, *OTHER_ZONE, *since(2)) and zones() == [OTHER * 60])
-    count.expect("  and taken back", changes(district, *FIRST_ZONE) and zones() == [HOURS * 60])
+    count.expect("  and listed",
+                 listed(district)["12"]["planned"] == [{"from": str(date(2)), "utcOffsetMinutes": OTHER * 60}])
+    count.expect("  and taken back", changes(district, *FIRST_ZONE) and zones() == [HOURS * 60]
+                 and not listed(district)["12"]["planned"])
     count.says("a zone is corrected", district(*CHANGE, *OTHER_ZONE), 0, f"has the zone {OTHER_ZONE[1]}")
     count.expect("  for all later days", zones() == [OTHER * 60] * 2)
     count.expect("a repetition records nothing", not changes(district, *OTHER_ZONE))

@@ -97,6 +97,7 @@ def close(district, stale, machine, browser):
                  again == {"school": "12", "closed": True, "closedDay": str(date(-2)), "changed": False}, again)
     count.expect("the list has all about the school", listed(stale)["12"] == {
         "school": "12", "name": "Школа № 12", "address": "https://journal.example/s/12/", "closed": True,
+        "utcOffsetMinutes": HOURS * 60, "planned": [],
         "head": "Исаева Малика Юсуповна", "closedDay": str(date(-2)), "closedReason": "Приказ № 41"}, listed(stale))
     count.says("  also as a table", district("school", "list"), 0, "closed from", str(date(-2)), "/s/13/")
 
