@@ -98,6 +98,16 @@ async function look(p, name) {
 			}
 		],
 		[
+			'the table of an earlier day has the name of that day',
+			async () => {
+				await head.press('.dayfield', 'ArrowDown');
+				await counted(head);
+				assert.match(plain(await head.textContent('h1')), /^Заречное роно/);
+				await head.press('.dayfield', 'ArrowUp');
+				await counted(head);
+			}
+		],
+		[
 			'paper and workbook have the table',
 			async () => {
 				const pdf = await head.pdf({preferCSSPageSize: true}),

@@ -1,6 +1,7 @@
 // node renaming.js OUTPUT: the head changes the school's name and time zone. It is Monday, 16 November 2026.
 const assert = require('node:assert/strict');
-const {open, flaws, run, settled, PHONE} = require('./lib.js');
+const {readFileSync} = require('node:fs');
+const {alter, open, flaws, run, settled, PHONE} = require('./lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -12,10 +13,18 @@ const {open, flaws, run, settled, PHONE} = require('./lib.js');
 	const openStep = title => head.click(`${row(title)} .done button`);
 	const type = (title, label, text) => head.fill(`${row(title)} label:has-text("${label}") input`, text);
 	const send = title => school.sends(head, () => head.click(`${row(title)} button.go`));
-	async function rename(name, day) {
+	const correct = name => head.click(`div.choice:has-text("${name}") >> text=Исправить`);
+	async function isAsked(title, text) {
+		await head.click(`${row(title)} button.go`);
+		await head.waitForSelector(`${row(title)} [role=alert]:has-text("${text}")`);
+	}
+	const isPast = day => day.split('.').reverse().join('') < '20261116';
+	async function rename(name, day, corrected) {
 		await openStep('Название');
+		if (corrected) await correct(corrected);
 		await type('Название', 'Новое', name);
 		await type('Название', 'какого', day);
+		if (!corrected && isPast(day)) await isAsked('Название', 'уже прошёл');
 		await send('Название');
 	}
 	async function move(minutes, day) {
@@ -29,8 +38,14 @@ const {open, flaws, run, settled, PHONE} = require('./lib.js');
 			await go(head, 'start');
 			const first = await textOf('h1');
 			await rename('Лецей № 7', '10.11.2026');
-			await rename('Лицей  № 7', '10.11.2026');
-			await rename('Гимназия № 7', '01.09.2027');
+			await rename('Гимназия № 7', '01.02.2027');
+			await rename('Лицей  № 7', '10.11.2026', 'Лецей');
+			await rename('Гимназия № 7', '01.09.2027', 'Гимназия');
+			await rename('Ошибка', '12.01.2026');
+			await openStep('Название');
+			await isAsked('Название', 'уже так называется');
+			await correct('Ошибка');
+			await school.sends(head, () => head.click('text=Убрать это название'));
 			assert.equal(await textOf('h1'), 'Лицей № 7');
 			assert.match(await textOf(row('Название')), /Лицей № 7; с 01.09.2027 – Гимназия № 7/);
 			for (const [day, name] of Object.entries({20261109: first, 20261110: 'Лицей № 7'})) {
@@ -38,6 +53,51 @@ const {open, flaws, run, settled, PHONE} = require('./lib.js');
 				await settled(head);
 				assert.equal((await textOf('p.printed')).slice(0, name.length), name);
 			}
+		},
+		async 'the form of results and a file of marks have the name of their last day'() {
+			await go(head, 'start');
+			await rename('Прогимназия', '01.09.2026');
+			await rename('Академия', '12.11.2026');
+			await rename('Колледж', '17.11.2026');
+			await go(head, 'results');
+			const periods = await head.locator('main select option').evaluateAll(all => all.map(option => option.value)),
+				names = new Set();
+			for (const period of periods) {
+				await go(head, `results/${period}`);
+				names.add(await textOf('article.form p'));
+			}
+			assert.deepEqual([...names].sort(), ['Академия', 'Прогимназия']);
+			for (const [leftDay, name] of Object.entries({0: 'Академия', 20261109: 'Прогимназия'})) {
+				const stop = await alter(head, 'GetReportCard', card => ({...card, leftDay: +leftDay}));
+				await go(head, 'papers');
+				const [saved] = await Promise.all([head.waitForEvent('download'), head.click('main tr button')]);
+				await stop();
+				assert.ok(readFileSync(await saved.path(), 'utf8').includes(name), name);
+			}
+		},
+		async 'a mistyped year is refused, and the name of another school gets a remark'() {
+			await head.route('**/api/schools', route => route.fulfill({json: {schools: [{name: 'Школа № 13', path: '/s/13/'}]}}));
+			await go(head, 'start');
+			// The form opens as in a portal of all schools.
+			await head.locator(`${row('Название')} .done button`).evaluate(button => {
+				history.replaceState(null, '', '/s/77/#/start');
+				button.click();
+				history.replaceState(null, '', '/#/start');
+			});
+			await openStep('пояс');
+			await type('Название', 'Новое', 'Школа  № 13');
+			await head.waitForSelector('[role=status]:has-text("другая школа")');
+			await head.selectOption(`${row('пояс')} select`, '300');
+			for (const [title, day] of [
+				['Название', '01.09.2072'],
+				['Название', '01.09.1927'],
+				['пояс', '01.09.2072']
+			]) {
+				await type(title, 'какого', day);
+				if (isPast(day)) await isAsked(title, 'уже прошёл');
+				await isAsked(title, 'проверьте год');
+			}
+			assert.ok(school.windows.errors.splice(0).every(text => /status of 400.*Append/.test(text)));
 		},
 		async 'a zone waits for its day, and an earlier one overrides it'() {
 			await go(head, 'start');
@@ -48,7 +108,10 @@ const {open, flaws, run, settled, PHONE} = require('./lib.js');
 				['2026-11-19T21:00:00.000Z', 120]
 			]);
 			assert.doesNotMatch(await textOf(row('пояс')), /Екатеринбург/);
-			assert.equal((await move(240, '16.11.2026')).length, 3);
+			const slip = await move(720, '16.11.2026');
+			assert.equal(slip.length, 3);
+			assert.match(await textOf(row('пояс')), /через минуту.*Камчатка/);
+			assert.deepEqual((await move(240, '16.11.2026'))[0], [slip[0][0], 240]);
 		},
 		async 'a zone of the past is refused in the form, which fits a phone'() {
 			await go(head, 'start');
@@ -60,6 +123,17 @@ const {open, flaws, run, settled, PHONE} = require('./lib.js');
 			if (process.env.PICTURES) await head.screenshot({path: `${process.env.PICTURES}/renaming.png`, fullPage: true});
 			await head.setViewportSize(PHONE.viewport);
 			assert.deepEqual(await flaws(head), []);
+		},
+		async 'below level 12 both steps say for what they wait'() {
+			const stop = await alter(head, 'GetAccess', access => ({...access, level: 11}));
+			await school.reload(head);
+			await go(head, 'start');
+			for (const title of ['Название', 'пояс']) {
+				await openStep(title);
+				assert.match(await textOf(row(title)), /когда администратор закончит обновление/);
+				assert.equal(await head.locator(`${row(title)} form`).count(), 0);
+			}
+			await stop();
 		},
 		async 'a deputy is offered neither'() {
 			const deputy = await visit('deputy');

@@ -25,8 +25,9 @@ def main():
     district, machine = District(home / "district"), Machine(home / "a")
     assert district("setup", machine, "--portal", "journal.example").code == 0
     add_schools(district, SCHOOLS | MORE)
-    code = district("department", "add", "--name", "Заречный район", "--zone", ZONE, "--head",
+    code = district("department", "add", "--name", "Заречное роно", "--zone", ZONE, "--head",
                     "Корнеева Татьяна Михайловна", "-o", "json").json()["code"]
+    assert district("school", "change", "--school", "1000", "--name", "Заречный район").code == 0
     wait_for(lambda: Browser(machine.portal_port, "/s/1000").ask("/health")[0] == 200)
     return subprocess.call(["node", here / "department.js", f"http://127.0.0.1:{machine.portal_port}/s/1000/", code])
 

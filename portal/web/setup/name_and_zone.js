@@ -1,7 +1,8 @@
 // The school's name and time zone, which its head changes from a day on.
 import {clock, dayInput, dayOf, midnightIn, moment, now, offsetAt, today} from '../lib/dates.js';
+import {press} from '../lib/form.js';
 import {me, nameOn, school} from '../lib/me.js';
-import {dayField, h, join, select, words} from '../lib/ui.js';
+import {dayField, fill, h, join, select, small, words} from '../lib/ui.js';
 import {stepForm} from './step.js';
 
 /** @typedef {import('./step.js').Setup} Setup */
@@ -10,6 +11,8 @@ const LEVEL = 12,
 	NAME_BYTES_MAX = 510,
 	// The journal refuses a zone that begins before its entry is recorded.
 	LEAD_MS = 60000,
+	// A zone that begins later than this can still be replaced.
+	REPLACE_MS = 10000,
 	CITIES = new Map(
 		'Калининград Москва Самара Екатеринбург Омск Красноярск Иркутск Якутск Владивосток Магадан Камчатка'
 			.split(' ')
@@ -19,6 +22,8 @@ const LEVEL = 12,
 /** @param {number} minutes */
 const zoneText = minutes => join([`UTC${minutes < 0 ? '−' : '+'}${clock(Math.abs(minutes))}`, CITIES.get(minutes)]);
 
+/** @param {string} typed */
+const tidy = typed => typed.trim().replace(/\s+/g, ' ');
 /** The days on which the name changes. @returns {number[]} */
 const nameDays = () =>
 	[...new Set(school.of('schoolRenamed').map(each => each.day))].filter(day => nameOn(day) !== nameOn(day - 1)).sort((a, b) => a - b);
@@ -27,26 +32,66 @@ const nameFrom = day => `с ${dayInput(day)} – ${nameOn(day)}`;
 /** The later moments for which a zone is recorded. @type {(ms: number) => number[]} */
 const zonesAfter = ms => [...new Set(school.of('utcOffsetSet').map(each => +each.fromMs))].filter(from => from > ms).sort((a, b) => a - b);
 
-/** @param {Setup['draw']} then */
-function nameForm(then) {
+/** Two villages may have schools of one name, so this refuses nothing. @param {HTMLInputElement} input */
+function namesakeRemark(input) {
+	if (location.pathname === '/') return null; // The portal of one school has no list of the others.
+	const remark = h('p.warn', {role: 'status'}),
+		/** @type {Promise<{schools?: {name: string, path: string}[]}>} */
+		listed = fetch('/api/schools')
+			.then(answer => answer.json())
+			.catch(() => ({}));
+	input.addEventListener('input', async () => {
+		const {schools = []} = await listed,
+			isTaken = schools.some(({name, path}) => name === tidy(input.value) && path !== location.pathname);
+		fill(remark, isTaken && 'Так уже называется другая школа. Родители не различат их в списке школ.');
+	});
+	return remark;
+}
+
+/**
+ * The entry that takes the name of one day out of the list, and puts others in. An event overrides the names of all later days,
+ * so those are recorded again.
+ * @param {number | undefined} dropped @param {{day: number, name: string}[]} added
+ */
+function renaming(dropped, ...added) {
+	const from = Math.min(dropped ?? Infinity, ...added.map(each => each.day)),
+		names = new Map([[from, nameOn(from - 1)]]);
+	for (const day of nameDays()) if (day > from && day !== dropped) names.set(day, nameOn(day));
+	for (const {day, name} of added) names.set(day, name);
+	return ['Название школы', ...[...names].sort(([a], [b]) => a - b).map(([day, name]) => ({day, schoolRenamed: {name}}))];
+}
+
+/** @param {Setup['draw']} then @param {number} [corrected] the day of the name that it replaces @returns {HTMLElement} */
+function nameForm(then, corrected) {
+	let confirmed = corrected;
 	/** @type {(typed: string, day: number) => unknown[]} */
 	const build = (typed, day) => {
-		const name = typed.replace(/\s+/g, ' ');
+		const name = tidy(typed);
 		if (!name) throw Error('Напишите название школы.');
 		if (new TextEncoder().encode(name).length > NAME_BYTES_MAX) throw Error('Название слишком длинное. Сократите его до 250 букв.');
-		return ['Название школы', {day, schoolRenamed: {name}}];
+		if (!corrected && name === nameOn(day)) throw Error('В этот день школа уже так называется. Чтобы перенести день, нажмите «Исправить».');
+		if (day < today() && day !== confirmed) {
+			confirmed = day;
+			throw Error(`День ${dayInput(day)} уже прошёл: название изменится и в прежних распечатках. Если день и год верны, нажмите кнопку ещё раз.`);
+		}
+		return renaming(corrected, {day, name});
 	};
-	const days = nameDays();
-	return stepForm({
-		fields: {'Новое название': words(NAME_BYTES_MAX, {value: school.name}), 'С какого дня': dayField(today())},
-		kids: [
-			h('p.then', 'Распечатки за прежние дни сохранят прежнее название. Чтобы исправить опечатку, запишите название ещё раз с того же дня.'),
-			days.length > 0 && h('p.dim', `Записано: сначала – ${nameOn(0)}; ${join(days.map(nameFrom), '; ')}. Новая запись заменит все названия с выбранного дня.`)
-		],
-		build,
-		then,
-		go: 'Переименовать'
-	});
+	const first = corrected ?? today(),
+		input = words(NAME_BYTES_MAX, {value: nameOn(first)}),
+		/** @param {number} day */
+		line = day => h('div.choice', h('span', nameFrom(day)), small('Исправить', () => box.replaceWith(nameForm(then, day)))),
+		form = stepForm({
+			fields: {'Новое название': input, 'С какого дня': dayField(first)},
+			kids: [namesakeRemark(input), h('p.then', 'Распечатки за недели, четверти и годы, которые закончились раньше, сохранят прежнее название.')],
+			build,
+			then,
+			back: () => then(),
+			go: corrected ? 'Записать исправление' : 'Переименовать'
+		}),
+		box = corrected
+			? h('div', form, press('Убрать это название', () => renaming(corrected), then))
+			: h('div', nameDays().length > 0 && h('p.dim', `Сначала – ${nameOn(0)}`), nameDays().map(line), form);
+	return box;
 }
 
 /** @param {Setup['draw']} then */
@@ -56,7 +101,8 @@ function zoneForm(then) {
 		if (day < today()) throw Error('Для прошедших дней пояс изменить нельзя. Укажите сегодняшний или будущий день.');
 		// The day must have begun in both zones. So the change neither cuts short the day before, nor brings it back.
 		const minutes = +chosen,
-			from = Math.max(Math.round(now()) + LEAD_MS, moment(day, 0), midnightIn(day, minutes)),
+			soonest = Math.min(Math.round(now()) + LEAD_MS, ...zonesAfter(now() + REPLACE_MS)),
+			from = Math.max(soonest, moment(day, 0), midnightIn(day, minutes)),
 			// A zone that is recorded for a later moment would end the new one.
 			moments = [from, ...zonesAfter(from)].filter(ms => offsetAt(ms) !== minutes);
 		if (!moments.length) throw Error('Этот пояс уже записан. Выберите другой.');
@@ -66,9 +112,13 @@ function zoneForm(then) {
 		zones = [...new Set([...CITIES.keys(), present])].map(minutes => [minutes, zoneText(minutes)]);
 	return stepForm({
 		fields: {'Часовой пояс': select(zones, {}, present), 'С какого дня': dayField(today())},
-		kids: h('p.then', 'По этому поясу считаются сроки записей. Прежние записи не изменятся, а пропущенный срок останется пропущенным.'),
+		kids: [
+			h('p.then', 'По этому поясу считаются сроки записей. Прежние записи не изменятся, а пропущенный срок останется пропущенным.'),
+			h('p.then', 'Он заменит пояса, записанные на более поздние дни. Чтобы отменить их, запишите нынешний пояс с сегодняшнего дня.')
+		],
 		build,
-		then
+		then,
+		back: () => then()
 	});
 }
 
@@ -82,7 +132,7 @@ export default function nameAndZoneSteps({draw}) {
 			.map(nameFrom),
 		zones = zonesAfter(now())
 			.filter(ms => offsetAt(ms) !== offsetAt(ms - 1))
-			.map(ms => `с ${dayInput(dayOf(ms))} – ${zoneText(offsetAt(ms))}`);
+			.map(ms => `${ms < now() + 2 * LEAD_MS ? 'через минуту после записи' : `с ${dayInput(dayOf(ms))}`} – ${zoneText(offsetAt(ms))}`);
 	return [
 		{key: 'name', title: 'Название школы', done: join([school.name || 'не задано', ...names], '; '), form: () => nameForm(draw)},
 		{key: 'zone', title: 'Часовой пояс', done: join([zoneText(offsetAt(now())), ...zones], '; '), form: () => zoneForm(draw)}

@@ -18,5 +18,5 @@ export {lackOf} from '../lib/lack.js';
 /** @param {string} kind */
 export const loadLink = (kind, text = 'Загрузить список') => h('a', {href: `#/load/${kind}/start`}, text);
 
-/** @type {(how: {fields?: object, kids?: unknown, build: Function, then: Function, go?: string}) => HTMLElement} */
+/** @type {(how: {fields?: object, kids?: unknown, build: Function, then: Function, go?: string, back?: Function}) => HTMLElement} */
 export const stepForm = how => form(/** @type {any} */ (how));
