@@ -20,6 +20,7 @@ enum {
 struct place {
     bool is_taken;
     struct pacing_key key;
+    uint64_t begun_ms;
 };
 
 /* Its thread owns it until has_ended. */
@@ -39,8 +40,7 @@ struct attempts {
     struct courier_push *pushes;
     struct place places[PLACES]; /* Those of one server stand together. */
     struct worker workers[FIRST_OF_PUSHES];
-    size_t newest_worker;
-    uint64_t newest_ms; /* When it began. */
+    size_t awaited; /* The place of the last e-mail or SMS that found its first place free. */
 };
 
 /* ---- workers ---- */
@@ -79,8 +79,7 @@ static bool start_worker(struct attempts *a, size_t at, const struct courier_mes
         arena_reset(&worker->texts);
         return false;
     }
-    a->newest_worker = at;
-    a->newest_ms = steady_clock_ms();
+    a->awaited = at % COURIER_AT_ONCE_MAX == 0 ? at : a->awaited;
     return true;
 }
 
@@ -96,9 +95,12 @@ static void join_worker(struct worker *worker)
 bool attempts_have_room(const struct attempts *a, struct pacing_key key, bool is_again)
 {
     const struct place *places = &a->places[(size_t)key.server * COURIER_AT_ONCE_MAX];
-    unsigned taken = 0;
+    const unsigned young_max = key.server < COURIER_PUSH ? 1 : ATTEMPTS_PUSHES_MAX;
+    const uint64_t now_ms = steady_clock_ms();
+    unsigned taken = 0, young = 0;
     for (size_t i = 0; i < COURIER_AT_ONCE_MAX; i++) {
-        if (places[i].is_taken && places[i].key.hash == key.hash) {
+        young += places[i].is_taken && now_ms - places[i].begun_ms < ATTEMPTS_PATIENCE_MS;
+        if (young == young_max || (places[i].is_taken && places[i].key.hash == key.hash)) {
             return false;
         }
         taken += places[i].is_taken;
@@ -120,7 +122,8 @@ bool attempts_begin(
         ? start_worker(a, at, message)
         : push_address_read(&address, message->address, a->config->push_hosts) &&
             courier_push_begin(a->pushes, at - FIRST_OF_PUSHES, &address, message->text);
-    a->places[at] = (struct place){.is_taken = has_begun, .key = key};
+    a->places[at] =
+        (struct place){.is_taken = has_begun, .key = key, .begun_ms = steady_clock_ms()};
     return has_begun;
 }
 
@@ -168,8 +171,8 @@ bool attempts_are_under_way(const struct attempts *a, bool with_pushes)
 
 unsigned attempts_patience_ms(const struct attempts *a)
 {
-    const uint64_t passed_ms = steady_clock_ms() - a->newest_ms;
-    return a->places[a->newest_worker].is_taken && passed_ms < ATTEMPTS_PATIENCE_MS
+    const uint64_t passed_ms = steady_clock_ms() - a->places[a->awaited].begun_ms;
+    return a->places[a->awaited].is_taken && passed_ms < ATTEMPTS_PATIENCE_MS
         ? (unsigned)(ATTEMPTS_PATIENCE_MS - passed_ms)
         : 0;
 }

@@ -14,6 +14,8 @@ enum {
     /* The next e-mail or SMS waits so long for the one before it. So a server that works sees one
      * connection, and a portal that is killed has cut off one message. */
     ATTEMPTS_PATIENCE_MS = 1000,
+    /* The same for pushes, of which so many go together. */
+    ATTEMPTS_PUSHES_MAX = 8,
 };
 
 struct attempts;
@@ -34,7 +36,7 @@ bool attempts_wait(
     struct attempts *attempts, unsigned ms, struct pacing_key *key, struct courier_answer *answer);
 
 bool attempts_are_under_way(const struct attempts *attempts, bool with_pushes);
-/* How much of ATTEMPTS_PATIENCE_MS is left. */
+/* How much of ATTEMPTS_PATIENCE_MS is left. Nothing waits here for a server that hangs already. */
 unsigned attempts_patience_ms(const struct attempts *attempts);
 
 #endif

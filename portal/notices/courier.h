@@ -19,7 +19,9 @@ enum {
     COURIER_SENTENCE_SIZE = 400,
     COURIER_PROVIDER_ID_SIZE = 64,
     COURIER_SERVICE_SIZE = 160,
-    COURIER_AT_ONCE_MAX = 8, /* So many notices of a school may be under way to one server. */
+    /* So many notices of a school may be under way to one server. That is more e-mails or SMS than
+     * can begin before the first one times out. */
+    COURIER_AT_ONCE_MAX = 64,
 };
 
 /* As in zhurnal.v1.NoticeChannel. */

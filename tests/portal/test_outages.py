@@ -3,6 +3,7 @@
 import contextlib
 import os
 import pathlib
+import re
 import sys
 import tempfile
 import threading
@@ -37,10 +38,8 @@ class OnePortal(Stage):
         more = settings(self.spool, self.mail, f"{released}{self.apple.setting.strip()} {self.google.host}\n")
         self.portals = [stack.enter_context(self.district.portal("a", [77], more))]
         wait_for(lambda: events_of(self.school, "notice_progress"))
-        for person, number in zip(PARENTS, NUMBERS):
-            parent = self.add_parent(person)
-            self.subscribe(parent, person, f"p{person}@example.org")
-            self.subscribe(parent, person, f"+{number}")
+        for person in PARENTS:
+            parent = self.add_family(person)
             wait_for(lambda: "push" in parent.api("GET", "notices")[1])
             for device, service in enumerate((self.apple, self.google), 1):
                 address = f"http://{service.host}/{person} {KEYS}"
@@ -48,6 +47,12 @@ class OnePortal(Stage):
                         "addressPart": 1, **parent.api("POST", "notices/push", {"address": address})[1]}
                 record(parent, {"subscriptionSet": wish},
                        personal=[{"subject": str(person), "basis": "BASIS_CONSENT", "text": address}])
+
+    def add_family(self, person):
+        parent = self.add_parent(person)
+        self.subscribe(parent, person, f"p{person}@example.org")
+        self.subscribe(parent, person, f"+7928000{person}")
+        return parent
 
     def has_waiting(self):
         return any((self.spool / "77").iterdir())
@@ -116,7 +121,7 @@ def apple_refuses_everybody(stage):
     stage.expect_all("  and its pushes have waited", 3)
 
 
-def pushes_are_switched_off(stage):
+def channels_are_switched_off(stage):
     portal, whole = stage.portals[0], stage.portals[0].more
 
     def mark_with(more):
@@ -132,6 +137,13 @@ def pushes_are_switched_off(stage):
     wait_for(lambda: len(stage.gateway.taken) == 6 and "by push" not in stage.district.check() + portal.health()[1])
     count.expect("push = off ends the warning of a missing line, and sends no push", not stage.google.requests)
     stage.expect_all("  and none waits", 2)
+    mark_with(re.sub(r"(?m)^(smtp|sms\w*) =.*", "", whole))
+    wait_for(lambda: all(f"{key} = off" in stage.district.check() for key in ("smtp", "sms"))
+             and len(stage.google.requests) == 3, explain=stage.district.check)
+    mark_with(re.sub(r"(?m)^(smtp|sms) =.*", r"\1 = off", whole) + "app = off\n")
+    wait_for(lambda: len(stage.google.requests) >= 6 and "cannot send" not in stage.district.check())
+    count.expect("so does off for the other channels", not stage.mail.messages)
+    stage.expect_all("  and nothing waits", 0)
     mark_with(whole)
     wait_for(lambda: len(stage.google.requests) == 3)
     stage.expect_all("  and the subscriptions work again afterwards", 1)
@@ -150,6 +162,26 @@ def clocks_are_wrong(stage, clock):
     stage.expect_all("tomorrow's cancelled lesson is told, although all clocks were 60 days ahead", 1)
 
 
+def servers_hang_at_many_addresses(stage):
+    more, hanging = range(3004, 3011), 9
+    for person in more:
+        stage.add_family(person)
+    released, held = threading.Event(), {"mail": [], "sms": []}
+
+    def hang_at_first(server, address):
+        held[server].append(address)
+        if len(held[server]) <= hanging:
+            released.wait()
+    stage.mail.answer = lambda command, to: hang_at_first("mail", to) if command == "END" else None
+    stage.gateway.code = lambda number: hang_at_first("sms", number)
+    mark(stage.school)
+    wait_for(lambda: stage.mail.messages and stage.gateway.taken)
+    released.set()
+    wait_for(lambda: not stage.has_waiting())
+    count.expect("the tenth address gets its messages before one of nine that hang has timed out",
+                 len(held["mail"]) == len(held["sms"]) == len(PARENTS) + len(more), held)
+
+
 def main():
     with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
         os.environ["FAKETIME_DONT_FAKE_MONOTONIC"] = "1"
@@ -159,8 +191,9 @@ def main():
         an_operator_is_missing(stage)
         servers_hang_at_one_address(stage)
         apple_refuses_everybody(stage)
-        pushes_are_switched_off(stage)
+        channels_are_switched_off(stage)
         clocks_are_wrong(stage, clock)
+        servers_hang_at_many_addresses(stage)
     return count.end()
 
 
