@@ -78,7 +78,7 @@ function nameForm(then, corrected) {
 	};
 	const first = corrected ?? today(),
 		input = words(NAME_BYTES_MAX, {value: nameOn(first)}),
-		/** @param {number} day */
+		/** @type {(day: number) => HTMLElement} */
 		line = day => h('div.choice', h('span', nameFrom(day)), small('Исправить', () => box.replaceWith(nameForm(then, day)))),
 		form = stepForm({
 			fields: {'Новое название': input, 'С какого дня': dayField(first)},
