@@ -438,6 +438,11 @@ const struct identity *rpc_call_identity(const struct rpc_call *call)
     return call->connection == NULL ? NULL : http2_connection_identity(call->connection);
 }
 
+uint64_t rpc_call_heard_ms(const struct rpc_call *call)
+{
+    return call->connection == NULL ? 0 : http2_connection_heard_ms(call->connection);
+}
+
 const void *rpc_call_caller(const struct rpc_call *call)
 {
     return call->caller;

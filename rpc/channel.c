@@ -480,6 +480,12 @@ uint64_t rpc_channel_round_trip_us(const struct rpc_channel *channel)
     return is_ready(channel) ? http2_connection_round_trip_us(channel->current->http2) : 0;
 }
 
+struct rpc_liveness rpc_channel_probe(struct rpc_channel *channel)
+{
+    return is_ready(channel) ? http2_connection_probe(channel->current->http2)
+                             : (struct rpc_liveness){0};
+}
+
 void rpc_channel_flush(struct rpc_channel *channel)
 {
     if (is_ready(channel)) {

@@ -1,6 +1,6 @@
-/* The followers of a leader whose process is gone do not wait for their time-out (rule 35).
+/* The followers of a leader that is gone do not wait for their time-out (rule 35).
  *
- * The sign may be false: a firewall or a proxy refuses connections too. So a follower does only
+ * The sign may be false: a firewall refuses too, and a cut link is silent. So a follower does only
  * what its time-out would do later. It forgets the leader, and asks for pre-votes. These change no
  * term, and each member that still has the leader refuses them.
  *

@@ -20,13 +20,16 @@ static void on_connected(void *arg, uint64_t node, bool connected)
     }
 }
 
-static void on_gone(void *arg, uint64_t node)
+static uint64_t on_leader(void *arg)
+{
+    return driver_of(arg) == NULL ? 0 : driver_status(driver_of(arg)).leader;
+}
+
+static void on_gone(void *arg, uint64_t node, const char *sign)
 {
     struct daemon *d = arg;
-    if (driver_of(d) != NULL && driver_status(driver_of(d)).leader == node) {
-        log_info("%" PRIx64 " has closed its connection and refuses a new one: this node does not "
-                 "wait for it as its leader",
-            node);
+    if (on_leader(d) == node) {
+        log_info("%" PRIx64 " %s: this node does not wait for it as its leader", node, sign);
         driver_gone(driver_of(d), node);
         d->woken = true;
     }
@@ -177,6 +180,7 @@ void daemon_denied(void *arg, uint64_t node, const char *why)
 const struct peers_hooks daemon_peers_hooks = {
     .connected = on_connected,
     .gone = on_gone,
+    .leader = on_leader,
     .next_frame = on_next_frame,
     .hello = on_hello,
     .membership = on_membership,

@@ -85,18 +85,18 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     free(forward);
 }
 
-/* On slow links a connection outlives its machine for long, while the others elect a new leader. A
- * leader that lives is heard with each heartbeat. */
-static bool is_silent(const struct link *link)
+/* A connection outlives a process that hangs, while the others elect a new leader. On fast links a
+ * busy leader may be silent for as long, so it is waited for until another one leads. */
+static bool is_silent(const struct link *link, uint64_t leader)
 {
     const struct peers *peers = link->peers;
-    return peers->options.slow_links &&
+    return (peers->options.slow_links || (leader != 0 && leader != link->node)) &&
         uv_now(peers->loop) - link->heard_ms > peers->timers->election_ms;
 }
 
-void forward_tick(struct link *link)
+void forward_tick(struct link *link, uint64_t leader, bool is_dead)
 {
-    if (!is_silent(link)) {
+    if (!is_dead && !is_silent(link, leader)) {
         return;
     }
     struct forward *forward;
@@ -114,7 +114,7 @@ int peers_forward(struct peers *peers, uint64_t node,
     void *arg)
 {
     struct link *link = peers_find(peers, node);
-    if (link == NULL || peers->stopping || is_silent(link)) {
+    if (link == NULL || peers->stopping || is_silent(link, node)) {
         return STATUS_UNAVAILABLE;
     }
     struct forward *forward = calloc(1, sizeof *forward);

@@ -1,6 +1,7 @@
 /* The connection that this node opens to a member: the channel, and the stream that carries the
  * hello and then Raft's frames. */
 #include "node/peers/peers_private.h"
+#include "node/peers/probe.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -165,7 +166,8 @@ static void look_if_gone(struct link *link, bool has_dialled)
         return;
     }
     if (has_dialled && peers->hooks->gone != NULL) {
-        peers->hooks->gone(peers->arg, link->node);
+        peers->hooks->gone(
+            peers->arg, link->node, "has closed its connection and refuses a new one");
     } else if (!has_dialled && link->incoming.ended_ms > link->hurried_ms) {
         link->hurried_ms = link->incoming.ended_ms;
         rpc_channel_hurry(link->raft);
@@ -222,7 +224,32 @@ struct rpc_channel *link_bulk(struct link *link)
     return link->bulk;
 }
 
-void link_tick(struct link *link)
+/* On a thin line acknowledgements queue behind a large frame, so each byte of that counts. */
+static bool is_overdue(const struct link *link)
+{
+    const struct rpc_call *call = link->incoming.call;
+    uint64_t now_ms = uv_now(link->peers->loop);
+    return now_ms - link->heard_ms >= PROBE_SILENCE_MS &&
+        (call == NULL || now_ms - rpc_call_heard_ms(call) >= PROBE_SILENCE_MS);
+}
+
+/* Writes may still wait for a former leader, if the other members have noticed its death first. */
+static bool look_if_dead(struct link *link, uint64_t leader)
+{
+    struct peers *peers = link->peers;
+    bool is_awaited = leader == link->node || !LIST_EMPTY(&link->forwards);
+    if (peers->options.slow_links || !is_awaited || !is_overdue(link)) {
+        link->pings = 0;
+        return false;
+    }
+    bool is_dead = probe_finds_dead(&link->pings, rpc_channel_probe(link->raft), PEERS_TICK_MS);
+    if (is_dead && leader == link->node) {
+        peers->hooks->gone(peers->arg, leader, "is silent, and its machine acknowledges nothing");
+    }
+    return is_dead;
+}
+
+void link_tick(struct link *link, uint64_t leader)
 {
     if (link->raft == NULL) {
         link_open(link);
@@ -231,7 +258,7 @@ void link_tick(struct link *link)
     uint64_t heard_ms = rpc_channel_heard_ms(link->raft);
     link->heard_ms = heard_ms > link->heard_ms ? heard_ms : link->heard_ms;
     uint64_t now_ms = uv_now(link->peers->loop);
-    forward_tick(link);
+    forward_tick(link, leader, look_if_dead(link, leader));
     if (rpc_channel_state(link->raft) != RPC_CHANNEL_READY) {
         return;
     }

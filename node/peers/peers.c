@@ -119,8 +119,9 @@ void peers_wake(struct peers *peers)
 static void on_timer(uv_timer_t *timer)
 {
     struct peers *peers = timer->data;
+    uint64_t leader = peers->hooks->leader == NULL ? 0 : peers->hooks->leader(peers->arg);
     for (unsigned i = 0; i < peers->count; i++) {
-        link_tick(peers->links[i]);
+        link_tick(peers->links[i], leader);
     }
     pull_tick(peers);
 }

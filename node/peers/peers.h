@@ -41,9 +41,11 @@ struct peers_options {
 struct peers_hooks {
     /* The node has accepted the hello, or that stream has ended. */
     void (*connected)(void *arg, uint64_t node, bool connected);
-    /* Optional. The node's stream has ended, and it refuses a new connection. Its process is
-     * probably dead, but a firewall or a proxy may be the reason too. */
-    void (*gone)(void *arg, uint64_t node);
+    /* Optional. The node's process or machine is probably dead, but the network may be the reason
+     * too. sign says what the node does, for the log. */
+    void (*gone)(void *arg, uint64_t node, const char *sign);
+    /* Optional, and needs gone. The leader, which is probed when it falls silent. 0: none. */
+    uint64_t (*leader)(void *arg);
     /* Gives the next frame for the node, as driver_next_frame() does. */
     bool (*next_frame)(
         void *arg, uint64_t node, void (*emit)(void *arg, struct bytes request), void *emit_arg);

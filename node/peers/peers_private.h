@@ -73,6 +73,7 @@ struct link {
     uint64_t newer_epoch; /* The member refuses this node, and is in this epoch. 0: it is not. */
     uint64_t heard_ms;    /* When data came last; 0: never. */
     uint32_t level_max;   /* From its hello. */
+    unsigned pings;       /* For probe.h. */
     LIST_HEAD(, forward) forwards; /* Writes that wait for its answer. */
     struct peer_place place;
     struct incoming incoming;
@@ -124,7 +125,7 @@ void peers_end_if_idle(struct peers *peers);
 void link_open(struct link *link);
 /* Sends waiting frames as long as the stream takes them. */
 void link_pump(struct link *link);
-void link_tick(struct link *link);
+void link_tick(struct link *link, uint64_t leader);
 void link_set_tls(struct link *link, struct tls_context *tls);
 /* The second connection, for Pull and Forward. NULL without memory. */
 struct rpc_channel *link_bulk(struct link *link);
@@ -132,8 +133,8 @@ struct rpc_channel *link_bulk(struct link *link);
 void link_leave(struct link *link);
 
 /* forward.c */
-/* Gives up the writes that wait for a leader which has fallen silent. */
-void forward_tick(struct link *link);
+/* Gives up the writes that wait for a leader which is dead, or has fallen silent. */
+void forward_tick(struct link *link, uint64_t leader, bool is_dead);
 
 /* place.c */
 /* Asks the member's address which process runs there. */

@@ -21,6 +21,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "rpc/liveness.h"
 
 #include <nghttp2/nghttp2.h>
 #include <uv.h>
@@ -131,6 +132,8 @@ bool http2_connection_untrusted(const struct http2_connection *connection);
 uint64_t http2_connection_heard_ms(const struct http2_connection *connection);
 /* The shortest of the last HTTP2_ROUND_TRIPS round trips. 0: not so many are measured. */
 uint64_t http2_connection_round_trip_us(const struct http2_connection *connection);
+/* See rpc_channel_probe(). */
+struct rpc_liveness http2_connection_probe(struct http2_connection *connection);
 /* The peer has closed without sending a byte, as a monitor or a load balancer does to see whether
  * the port is open. */
 bool http2_connection_was_probe(const struct http2_connection *connection);

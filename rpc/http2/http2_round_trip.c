@@ -4,6 +4,7 @@
 #include "base/time_units.h"
 #include "rpc/http2/http2_private.h"
 
+#include <netinet/tcp.h>
 #include <string.h>
 
 enum { PAUSE_MS = 60000 };
@@ -43,4 +44,22 @@ uint64_t http2_connection_round_trip_us(const struct http2_connection *connectio
         least = connection->trips.us[i] < least ? connection->trips.us[i] : least;
     }
     return least;
+}
+
+/* Data that waits for room at a peer which does not read is not on its way, and does not count. */
+struct rpc_liveness http2_connection_probe(struct http2_connection *connection)
+{
+    uv_os_fd_t fd;
+    struct tcp_info tcp = {0};
+    socklen_t size = sizeof tcp;
+    if (connection->state != HTTP2_OPEN || uv_fileno((uv_handle_t *)&connection->tcp, &fd) != 0 ||
+        getsockopt(fd, IPPROTO_TCP, TCP_INFO, &tcp, &size) != 0 ||
+        nghttp2_submit_ping(connection->session, NGHTTP2_FLAG_NONE, NULL) != 0) {
+        return (struct rpc_liveness){0};
+    }
+    http2_wake(connection);
+    uint64_t measured_us = http2_connection_round_trip_us(connection);
+    return (struct rpc_liveness){
+        .unacknowledged_ms = tcp.tcpi_unacked > 0 ? tcp.tcpi_last_ack_recv : 0,
+        .round_trip_us = measured_us > 0 ? measured_us : tcp.tcpi_rtt};
 }

@@ -1,5 +1,6 @@
-/* A leader's connections close and new ones are refused, truly or falsely (rule 35). All times are
- * simulated ones. */
+/* A leader's connections close and new ones are refused, or its machine acknowledges nothing, truly
+ * or falsely (rule 35). All times are simulated ones. */
+#include "node/peers/probe.h"
 #include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
 
@@ -240,6 +241,83 @@ static void the_death_of_a_follower_changes_nothing(void **state)
     assert_true(ends_well(sim));
 }
 
+/* ---- the probe ---- */
+
+static struct sim_options probing(unsigned nodes, uint64_t seed)
+{
+    struct sim_options options = options_of(nodes, seed);
+    options.refusals = false;
+    options.probes = true;
+    return options;
+}
+
+static void a_dead_machine_is_replaced_before_any_time_out(void **state)
+{
+    struct sim *sim = &((struct fixture *)*state)->sim;
+    assert_int_equal(quick_of(sim, probing(3, 0), ELECTION_MS * 3 / 4), SEEDS);
+    assert_int_equal(quick_of(sim, probing(5, 0), ELECTION_MS * 4 / 5), SEEDS);
+}
+
+/* No follower hears the leader for most of a time-out. So many of them do not reach its kernel
+ * either. Returns how many elections that costs. */
+static uint64_t elections_by_silence(
+    struct sim *sim, const struct sim_options *options, unsigned cut_off)
+{
+    struct sim_node *leader = begin(sim, options);
+    uint64_t term = status_of(sim, leader->id).term;
+    uint64_t alarms = sim->count.false_probes;
+    for (unsigned i = 1; i < options->nodes; i++) {
+        sim->links[leader->id - 1][after(leader, i)->id - 1].stalled = true;
+        cut(leader, after(leader, i), i <= cut_off ? BOTH : 0);
+    }
+    assert_true(sim_submit(leader, 1));
+    sim_run(sim, ELECTION_MS * 4 / 5);
+    assert_int_equal(sim->count.false_probes > alarms, cut_off > 0);
+    for (unsigned i = 0; i < options->nodes; i++) {
+        sim->links[leader->id - 1][i].stalled = false;
+    }
+    sim_net_mend(sim);
+    sim_run(sim, ELECTION_MS);
+    uint64_t elections = status_of(sim, leader->id).term - term;
+    assert_true(ends_well(sim));
+    return elections;
+}
+
+static void only_a_majority_of_false_probes_deposes_a_leader(void **state)
+{
+    struct sim *sim = &((struct fixture *)*state)->sim;
+    for (uint64_t seed = 1; seed <= 4; seed++) {
+        const struct sim_options options = probing(seed % 2 == 0 ? 3 : 5, seed);
+        for (unsigned cut_off = 0; cut_off < options.nodes; cut_off++) {
+            assert_int_equal(
+                elections_by_silence(sim, &options, cut_off), cut_off > options.nodes / 2);
+        }
+    }
+}
+
+/* Returns how many pings go out before the verdict. Only the one with this number is acknowledged.
+ */
+static unsigned pings_until_dead(uint64_t round_trip_ms, uint64_t apart_ms, unsigned acknowledged)
+{
+    struct rpc_liveness seen = {
+        .unacknowledged_ms = ELECTION_MS, .round_trip_us = round_trip_ms * US_IN_MS};
+    unsigned pings = 0, sent = 0;
+    while (!probe_finds_dead(&pings, seen, HEARTBEAT_MS)) {
+        seen.unacknowledged_ms = ++sent == acknowledged ? 1 : seen.unacknowledged_ms + apart_ms;
+    }
+    return sent;
+}
+
+static void the_wait_grows_with_the_round_trip_and_no_own_pause_shortens_it(void **state)
+{
+    (void)state;
+    assert_int_equal(pings_until_dead(0, HEARTBEAT_MS, 0), 3);
+    assert_int_equal(pings_until_dead(40, HEARTBEAT_MS, 0), 4);
+    assert_int_equal(pings_until_dead(200, HEARTBEAT_MS, 0), 11);
+    assert_int_equal(pings_until_dead(0, ELECTION_MS, 0), 3);
+    assert_int_equal(pings_until_dead(0, HEARTBEAT_MS, 3), 6);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -251,6 +329,9 @@ int main(void)
         TEST_WITH_FIXTURE(a_leader_that_was_taken_for_dead_confirms_nothing_more),
         TEST_WITH_FIXTURE(a_follower_that_notices_alone_delays_no_election),
         TEST_WITH_FIXTURE(the_death_of_a_follower_changes_nothing),
+        TEST_WITH_FIXTURE(a_dead_machine_is_replaced_before_any_time_out),
+        TEST_WITH_FIXTURE(only_a_majority_of_false_probes_deposes_a_leader),
+        cmocka_unit_test(the_wait_grows_with_the_round_trip_and_no_own_pause_shortens_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

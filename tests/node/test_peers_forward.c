@@ -4,6 +4,7 @@
 #include "tests/lib/steady_clock.h"
 #include "tests/node/wild_peer.h"
 
+#include <linux/filter.h>
 #include <signal.h>
 
 struct forwarded {
@@ -171,6 +172,92 @@ static void a_write_that_was_not_sent_is_reported_as_not_sent(void **state)
     assert_true(forwarded.not_sent);
 }
 
+/* ---- the probe, with the real kernel ---- */
+
+enum { TICKS_OF_A_PROBE = 7 };
+
+static void deafen(uv_handle_t *handle, void *is_deaf)
+{
+    struct sock_filter verdict = BPF_STMT(BPF_RET | BPF_K, *(bool *)is_deaf ? 0 : UINT32_MAX);
+    const struct sock_fprog filter = {.len = 1, .filter = &verdict};
+    uv_os_fd_t fd;
+    if (handle->type == UV_TCP && uv_fileno(handle, &fd) == 0) {
+        assert_int_equal(setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter), 0);
+    }
+}
+
+/* The kernel drops all packets for the wild peer, or takes them again. */
+static void set_deaf(struct fixture *f, bool is_deaf)
+{
+    uv_walk(&f->there, deafen, &is_deaf);
+}
+
+/* No connection ends for its silence here, so only the tick can end the write. */
+static void stop_leader_with(struct fixture *f, struct forwarded *forwarded)
+{
+    static struct links_timers timers;
+    timers = *links_timers(false);
+    timers.keepalive_timeout_ms = 2 * LATE_MS;
+    f->peers->timers = &timers;
+    f->leader = THEIRS;
+    introduce(f);
+    run_until_reached(f, &f->connects, 1);
+    pass_on(f, forwarded, UINT64_C(10) * LATE_MS);
+    run_until_reached(f, &f->calls, 1);
+    f->silent = true;
+}
+
+/* Before its verdict this node may still have the leader, or have given its vote to another. */
+static void expect_end_by_probe(struct fixture *f, uint64_t leader)
+{
+    struct forwarded forwarded;
+    stop_leader_with(f, &forwarded);
+    set_deaf(f, true);
+    f->leader = leader;
+    run_until(f, &forwarded.over);
+    set_deaf(f, false);
+    expect_unknown(&forwarded);
+    assert_int_equal(f->gones > 0, leader == THEIRS);
+}
+
+static void a_dead_machine_leaves_the_outcome_unknown(void **state)
+{
+    expect_end_by_probe(*state, THEIRS);
+}
+
+static void a_former_leader_is_probed_while_writes_wait_for_it(void **state)
+{
+    expect_end_by_probe(*state, 0);
+}
+
+static void slow_links_are_not_probed(void **state)
+{
+    struct fixture *f = *state;
+    struct forwarded forwarded;
+    stop_leader_with(f, &forwarded);
+    f->peers->options.slow_links = true;
+    set_deaf(f, true);
+    run_until(f, &forwarded.over);
+    set_deaf(f, false);
+    assert_int_equal(f->gones, 0);
+}
+
+static void a_stopped_leader_with_a_full_window_is_awaited_until_another_leads(void **state)
+{
+    static uint8_t much[1 << 20];
+    struct fixture *f = *state;
+    struct forwarded forwarded;
+    stop_leader_with(f, &forwarded);
+    struct rpc_stream *raft = peers_find(f->peers, THEIRS)->stream;
+    assert_int_equal(rpc_stream_send_encoded(raft, bytes_of(much, sizeof much)), STATUS_OK);
+    run_until_reached(f, &f->ticks, f->ticks + TICKS_OF_A_PROBE);
+    assert_int_equal(f->gones, 0);
+    assert_false(forwarded.over);
+    f->leader = OTHER;
+    run_until(f, &forwarded.over);
+    expect_unknown(&forwarded);
+}
+
 int main(void)
 {
     (void)signal(SIGPIPE, SIG_IGN); /* As every program that has sockets of libuv must. */
@@ -183,6 +270,10 @@ int main(void)
         TEST_WITH_FIXTURE(forwarded_writes_have_their_own_connection),
         TEST_WITH_FIXTURE(a_verdict_on_a_thousand_events_comes_through),
         TEST_WITH_FIXTURE(a_write_that_was_not_sent_is_reported_as_not_sent),
+        TEST_WITH_FIXTURE(a_dead_machine_leaves_the_outcome_unknown),
+        TEST_WITH_FIXTURE(a_former_leader_is_probed_while_writes_wait_for_it),
+        TEST_WITH_FIXTURE(slow_links_are_not_probed),
+        TEST_WITH_FIXTURE(a_stopped_leader_with_a_full_window_is_awaited_until_another_leads),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

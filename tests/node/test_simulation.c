@@ -44,6 +44,8 @@ static void report(const struct sim *sim, const struct lives *lives, double seco
         sim->count.messages, seconds);
     printf("%" PRIu64 " ages checked, %" PRIu64 " bad sectors, %" PRIu64 " doubts\n",
         sim->count.ages, sim->count.sectors, sim->count.doubts);
+    printf("probes found %" PRIu64 " dead leaders, and took %" PRIu64 " living ones for dead\n",
+        sim->count.true_probes, sim->count.false_probes);
 }
 
 static double now_s(void)

@@ -50,7 +50,9 @@ struct fixture {
     int port;
     struct peers *peers;
     bool server_stopped, peers_closed;
-    unsigned connects, disconnects, hellos, notes;
+    unsigned connects, disconnects, hellos, notes, gones;
+    uint64_t leader;
+    unsigned ticks; /* Each asks for the leader. */
     char note[NOTES_MAX][NOTE_SIZE];
     /* The wild peer. It has its own loop, so that the test can leave it silent. */
     uv_loop_t there;
@@ -59,6 +61,7 @@ struct fixture {
     struct rpc_server *wild;
     int wild_port;
     bool wild_stopped;
+    uint8_t wild_start[UUID_SIZE];                  /* The id of its process. */
     unsigned calls;                                 /* Number of calls that are kept open. */
     char caller[PEER_SIZE], raft_caller[PEER_SIZE]; /* The caller of the last call. */
     struct rpc_call *kept;                          /* Referenced. */
@@ -103,6 +106,19 @@ static void on_connected(void *arg, uint64_t node, bool connected)
     assert(node == THEIRS);
     f->connects += connected;
     f->disconnects += !connected;
+}
+
+static void on_gone(void *arg, uint64_t node, const char *sign)
+{
+    struct fixture *f = arg;
+    f->gones += node == THEIRS && strstr(sign, "acknowledges nothing") != NULL;
+}
+
+static uint64_t on_leader(void *arg)
+{
+    struct fixture *f = arg;
+    f->ticks++;
+    return f->leader;
 }
 
 static bool on_next_frame(
@@ -170,6 +186,8 @@ static void on_note(void *arg, uint64_t node, const char *what)
 }
 
 static const struct peers_hooks hooks = {.connected = on_connected,
+    .gone = on_gone,
+    .leader = on_leader,
     .next_frame = on_next_frame,
     .hello = on_hello,
     .receive = on_receive,
@@ -230,7 +248,18 @@ static void on_raft(struct rpc_call *call, const ProtobufCMessage *message, stru
     }
 }
 
+static void identify(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
+{
+    struct fixture *f = rpc_call_context(call);
+    (void)message;
+    (void)encoded;
+    Zhurnal__Peer__V1__IdentifyResponse response = ZHURNAL__PEER__V1__IDENTIFY_RESPONSE__INIT;
+    response.start = (ProtobufCBinaryData){.data = f->wild_start, .len = UUID_SIZE};
+    rpc_call_reply(call, &response.base);
+}
+
 static const struct rpc_method methods[] = {
+    {.path = "/zhurnal.peer.v1.PeerService/Identify", .kind = RPC_UNARY, .on_message = identify},
     {.path = "/zhurnal.peer.v1.PeerService/Raft", .kind = RPC_CLIENT_STREAM, .on_message = on_raft},
     {.path = "/zhurnal.peer.v1.PeerService/Forward", .kind = RPC_UNARY, .on_message = keep},
     {.path = "/zhurnal.peer.v1.PeerService/Pull", .kind = RPC_SERVER_STREAM, .on_message = keep},

@@ -48,6 +48,7 @@ struct sim_options {
     /* After each connection that breaks, its receiver takes the sender for gone: also if the
      * sender lives, and if its messages arrive again by then. */
     bool refusals;
+    bool probes; /* Followers probe the machine of a silent leader, as node/peers/probe.h says. */
     /* With fifo: all messages of a node leave by one line of this rate, and then take so long. */
     unsigned wire_bytes_a_ms, wire_delay_ms;
     /* The disk. */
@@ -216,12 +217,17 @@ struct sim_link {
     unsigned in_flight;
     uint64_t bytes;   /* Sent in this life. */
     uint64_t last_ms; /* With fifo: when the last message arrives. */
+    /* What the receiver knows of the sender, for its probe. */
+    uint64_t heard_ms, acknowledged_ms;
+    unsigned pings;
+    bool ping_is_lost;
 };
 
 enum sim_event_type {
     SIM_EVENT_DELIVER,
     SIM_EVENT_CONNECT,
     SIM_EVENT_GONE,
+    SIM_EVENT_PROBE,
     SIM_EVENT_DISK,
     SIM_EVENT_READ,
     SIM_EVENT_PULL,
@@ -300,7 +306,8 @@ struct sim {
         uint64_t entries_sent; /* In AppendEntries. */
         uint64_t cold_reads;
         uint64_t losses, refills, damaged, sectors, doubts;
-        uint64_t ages; /* That nodes have claimed, and that were checked. */
+        uint64_t true_probes, false_probes; /* Leaders that were found dead. */
+        uint64_t ages;                      /* That nodes have claimed, and that were checked. */
     } count;
 };
 
@@ -333,7 +340,8 @@ struct sim_options sim_chaos_of_losses(uint64_t seed, unsigned nodes);
 struct sim_options sim_chaos_of_damage(uint64_t seed, unsigned nodes);
 /* Power cuts leave garbage, and sectors of the write-ahead files are lost or misplaced. */
 struct sim_options sim_chaos_of_sectors(uint64_t seed, unsigned nodes);
-/* Adds refusals to two lives of three, and to some a preferred leader, on which not all agree. */
+/* Adds refusals and probes, each to two lives of three, and to some a preferred leader, on which
+ * not all agree. */
 struct sim_options sim_with_successions(struct sim_options options);
 /* Runs so many steps with faults. Then the faults end, and everything is checked. False: see
  * sim->violation. */
@@ -500,6 +508,8 @@ void sim_net_deliver(struct sim *sim, const struct sim_event *event);
 void sim_net_connect(struct sim *sim, const struct sim_event *event);
 /* The connection from the other node has closed, and a new one is refused. */
 void sim_net_gone(struct sim_node *node, uint64_t other);
+/* One tick of the probe. It schedules the next. */
+void sim_net_probe(struct sim_node *node);
 /* The node has started, or has ended. */
 void sim_net_node_up(struct sim_node *node);
 void sim_net_node_down(struct sim_node *node);

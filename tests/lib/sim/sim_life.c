@@ -137,6 +137,12 @@ static void happen(struct sim *sim, struct sim_event *event)
             sim_net_gone(node, event->from + 1);
         }
         break;
+    case SIM_EVENT_PROBE:
+        sim->rested += !sim->quiet; /* These ticks must not shorten the life. */
+        if (alive) {
+            sim_net_probe(node);
+        }
+        break;
     case SIM_EVENT_DISK:
         if (alive) {
             sim_disk_done(node);
@@ -314,6 +320,7 @@ struct sim_options sim_with_successions(struct sim_options options)
     for (unsigned i = 0; i < options.nodes && most > 0; i++) {
         options.prefer[i] = ONE_OF(&random, most, most, most, i + 1, 3);
     }
+    options.probes = random_below(&random, 3) > 0;
     return options;
 }
 
@@ -530,7 +537,8 @@ static uint64_t faults_end_ms(const struct sim *sim)
     uint64_t end_ms = sim->now_ms;
     for (size_t i = 0; i < sim->event_count; i++) {
         const struct sim_event *event = &sim->events[i];
-        if (event->type != SIM_EVENT_RESTART && event->at_ms > end_ms) {
+        if (event->type != SIM_EVENT_RESTART && event->type != SIM_EVENT_PROBE &&
+            event->at_ms > end_ms) {
             end_ms = event->at_ms;
         }
     }

@@ -1,4 +1,6 @@
 /* The queue of events, and the network. */
+#include "base/links.h"
+#include "node/peers/probe.h"
 #include "tests/lib/sim/sim.h"
 
 #include <assert.h>
@@ -115,6 +117,56 @@ void sim_net_gone(struct sim_node *node, uint64_t other)
     sim_settle(node);
 }
 
+static void probe_later(struct sim_node *node, uint64_t in_ms)
+{
+    const struct sim_event event = {.type = SIM_EVENT_PROBE,
+        .at_ms = node->sim->now_ms + in_ms,
+        .to = place_of(node),
+        .stamp = node->life};
+    sim_schedule(node->sim, &event);
+}
+
+/* The probe's times are made for real heartbeats, and most lives have quicker ones. */
+static uint64_t as_real_ms(const struct sim *sim, uint64_t ms)
+{
+    return ms * links_timers(false)->heartbeat_ms / sim->options.heartbeat_ms;
+}
+
+/* A stalled link stands for a stopped process, whose kernel acknowledges. */
+static struct rpc_liveness ping(struct sim *sim, unsigned from, unsigned to)
+{
+    struct sim_link *back = link_of(sim, to, from);
+    const struct rpc_liveness seen = {.unacknowledged_ms = back->ping_is_lost
+            ? as_real_ms(sim, sim->now_ms - back->acknowledged_ms)
+            : 0,
+        .round_trip_us = as_real_ms(sim, 2 * (uint64_t)sim->options.wire_delay_ms) * US_IN_MS};
+    back->ping_is_lost = !sim->nodes[to].up || back->cut || link_of(sim, from, to)->cut ||
+        sim_strikes(sim, 2 * sim->options.drop_permille);
+    if (!back->ping_is_lost) {
+        back->acknowledged_ms = sim->now_ms;
+    }
+    return seen;
+}
+
+void sim_net_probe(struct sim_node *node)
+{
+    struct sim *sim = node->sim;
+    const uint64_t leader = driver_status(node->driver).leader;
+    probe_later(node, sim->options.heartbeat_ms);
+    for (unsigned i = 0; i < sim->options.nodes; i++) {
+        struct sim_link *link = link_of(sim, i, place_of(node));
+        if (leader != i + 1 || leader == node->id ||
+            as_real_ms(sim, sim->now_ms - link->heard_ms) < PROBE_SILENCE_MS) {
+            link->pings = 0;
+        } else if (probe_finds_dead(&link->pings, ping(sim, place_of(node), i),
+                       links_timers(false)->heartbeat_ms)) {
+            sim->count.true_probes += !sim->nodes[i].up;
+            sim->count.false_probes += sim->nodes[i].up;
+            sim_net_gone(node, leader);
+        }
+    }
+}
+
 /* The receiver sees the end, dials, and is refused: that takes three trips. */
 static void refuse_later(struct sim *sim, unsigned from, unsigned to)
 {
@@ -167,6 +219,9 @@ void sim_net_connect(struct sim *sim, const struct sim_event *event)
 void sim_net_node_up(struct sim_node *node)
 {
     struct sim *sim = node->sim;
+    if (sim->options.probes) {
+        probe_later(node, 1 + random_below(&sim->random, sim->options.heartbeat_ms));
+    }
     for (unsigned i = 0; i < sim->options.nodes; i++) {
         if (i == place_of(node)) {
             continue;
@@ -342,6 +397,7 @@ void sim_net_receive(struct sim *sim, unsigned from, unsigned to, const struct s
         zhurnal__peer__v1__raft_request__unpack(NULL, message->size, message->data);
     assert(request != NULL && request->frame != NULL);
     sim_trace_frame(sim, from + 1, to + 1, request->frame);
+    link_of(sim, from, to)->heard_ms = sim->now_ms;
     link_of(sim, from, to)->answers += request->frame->answer != NULL;
     struct error err = {0};
     int status = sim_net_take(node, from + 1, request->frame, &err);
