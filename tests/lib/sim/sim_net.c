@@ -126,10 +126,10 @@ static void probe_later(struct sim_node *node, uint64_t in_ms)
     sim_schedule(node->sim, &event);
 }
 
-/* The probe's times are made for real heartbeats, and most lives have quicker ones. */
+/* The probe's times are made for the real time-out, and most lives have a shorter one. */
 static uint64_t as_real_ms(const struct sim *sim, uint64_t ms)
 {
-    return ms * links_timers(false)->heartbeat_ms / sim->options.heartbeat_ms;
+    return ms * links_timers(false)->election_ms / sim->options.election_ms;
 }
 
 /* A stalled link stands for a stopped process, whose kernel acknowledges. */
@@ -152,14 +152,14 @@ void sim_net_probe(struct sim_node *node)
 {
     struct sim *sim = node->sim;
     const uint64_t leader = driver_status(node->driver).leader;
-    probe_later(node, sim->options.heartbeat_ms);
+    const uint64_t tick_ms = links_timers(false)->heartbeat_ms;
+    probe_later(node, tick_ms * sim->options.election_ms / links_timers(false)->election_ms);
     for (unsigned i = 0; i < sim->options.nodes; i++) {
         struct sim_link *link = link_of(sim, i, place_of(node));
         if (leader != i + 1 || leader == node->id ||
             as_real_ms(sim, sim->now_ms - link->heard_ms) < PROBE_SILENCE_MS) {
             link->pings = 0;
-        } else if (probe_finds_dead(&link->pings, ping(sim, place_of(node), i),
-                       links_timers(false)->heartbeat_ms)) {
+        } else if (probe_finds_dead(&link->pings, ping(sim, place_of(node), i), tick_ms)) {
             sim->count.true_probes += !sim->nodes[i].up;
             sim->count.false_probes += sim->nodes[i].up;
             sim_net_gone(node, leader);
