@@ -147,8 +147,13 @@ void driver_begin_asking(struct driver *d, const struct log_bounds *bounds)
     }
 }
 
+static void answer(struct driver *d, struct driver_peer *peer, uint64_t question);
+
 void driver_note_connected(struct driver *d, struct driver_peer *peer, bool connected)
 {
+    if (connected && peer->lacks_answer) {
+        answer(d, peer, peer->question);
+    }
     if (connected && peer->hearing == DRIVER_UNHEARD) {
         wait_for(d, peer);
     } else if (!connected && peer->hearing == DRIVER_AHEAD) {
@@ -191,7 +196,9 @@ static void answer(struct driver *d, struct driver_peer *peer, uint64_t question
 {
     if (peer->loss != 0 || question != peer->question) {
         outbox_refused(&peer->outbox, 0);
+        peer->is_starting = peer->loss == 0;
     }
+    peer->lacks_answer = !peer->outbox.connected;
     peer->question = question;
     Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
     Zhurnal__Peer__V1__Remembered remembered = ZHURNAL__PEER__V1__REMEMBERED__INIT;
@@ -262,7 +269,8 @@ static void take_answer(
         return; /* It may still commit with a forgotten acknowledgement. It is asked again. */
     }
     peer->hearing = DRIVER_AHEAD;
-    d->ask_ms = d->hooks->now_ms(d->arg) + d->options.heartbeat_ms;
+    /* This node may take entries now, and its next question makes the leader send them. */
+    d->ask_ms = d->hooks->now_ms(d->arg);
     if (peer->newest.term > d->spent_term) {
         d->spent_term = peer->newest.term;
     }

@@ -340,6 +340,25 @@ static int receive_checked(struct driver *d, uint64_t from, const Zhurnal__Peer_
     return STATUS_MALFORMED;
 }
 
+/* The core tries a follower that was off once in a heartbeat, and needs up to two tries: one finds
+ * that it is back, and the next sends what it lacks. A follower that starts waits for neither. */
+static void serve_starting(
+    struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame)
+{
+    bool answers = frame->message_case == ZHURNAL__PEER__V1__FRAME__MESSAGE_APPEND_ENTRIES_RESULT &&
+        !frame->append_entries_result->stale;
+    bool waits = peer->is_starting &&
+        (answers ? frame->append_entries_result->rejected > 0 : frame->question != 0);
+    peer->is_starting = peer->is_starting && !answers;
+    if (waits && d->raft.state == RAFT_LEADER) {
+        /* The follower knows nothing of a snapshot that was sent before. */
+        const unsigned timeout_ms = d->raft.install_snapshot_timeout;
+        raft_set_install_snapshot_timeout(&d->raft, 0);
+        driver_heartbeat(d);
+        raft_set_install_snapshot_timeout(&d->raft, timeout_ms);
+    }
+}
+
 int driver_receive(
     struct driver *d, uint64_t from, const Zhurnal__Peer__V1__Frame *frame, struct error *err)
 {
@@ -366,6 +385,7 @@ int driver_receive(
     }
     if (status == STATUS_OK) {
         driver_hear_preferred(d, peer, frame->offer);
+        serve_starting(d, peer, frame);
         driver_pursue_transfer(d);
     }
     if (d->failed) {

@@ -162,14 +162,33 @@ static void note_refusal(struct peers *peers, struct link *link, const struct er
     }
 }
 
-static void take_hello(
-    struct peers *peers, struct rpc_call *call, const Zhurnal__Peer__V1__Hello *hello)
+/* The first hello after each start comes before the address was asked. A refusal would cost the
+ * member a pause. Returns false if the hello cannot wait. */
+static bool hold_hello(struct peer_place *place, struct rpc_call *call, struct bytes encoded)
+{
+    if (encoded.size == 0 || place->call != NULL) {
+        return false;
+    }
+    place->greeting = zhurnal__peer__v1__raft_request__unpack(NULL, encoded.size, encoded.data);
+    if (place->greeting != NULL) {
+        rpc_call_ref(call);
+        place->call = call;
+    }
+    return place->call != NULL;
+}
+
+/* encoded is empty if the hello has waited already. */
+static void take_hello(struct peers *peers, struct rpc_call *call,
+    const Zhurnal__Peer__V1__Hello *hello, struct bytes encoded)
 {
     struct error err = {0};
     int status = check_hello(peers, rpc_call_identity(call), hello, &err);
     struct link *link = peers_find(peers, hello->node);
     if (status == STATUS_OK) {
         status = place_check(link, hello->start, rpc_call_peer(call), &err);
+        if (status == STATUS_UNAVAILABLE && hold_hello(&link->place, call, encoded)) {
+            return;
+        }
     }
     if (status == STATUS_OK) {
         status = check_late(peers, &link->incoming, hello->session, &err);
@@ -210,6 +229,22 @@ static void take_hello(
     }
 }
 
+void incoming_resume(struct link *link)
+{
+    struct rpc_call *call = link->place.call;
+    if (call == NULL) {
+        return;
+    }
+    link->place.call = NULL;
+    if (link->leaving) {
+        rpc_call_abort(call);
+    } else if (rpc_call_is_open(call)) {
+        take_hello(link->peers, call, link->place.greeting->hello, bytes_of(NULL, 0));
+    }
+    zhurnal__peer__v1__raft_request__free_unpacked(link->place.greeting, NULL);
+    rpc_call_unref(call);
+}
+
 void peers_expel(struct peers *peers, uint64_t node, const char *why)
 {
     struct link *link = peers_find(peers, node);
@@ -233,14 +268,13 @@ static void take_frame(
 
 static void on_raft(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
-    (void)encoded;
     struct peers *peers = rpc_call_context(call);
     const Zhurnal__Peer__V1__RaftRequest *request = (const void *)message;
     bool greeted = rpc_call_user(call) != NULL;
     switch ((int)request->message_case) {
     case ZHURNAL__PEER__V1__RAFT_REQUEST__MESSAGE_HELLO:
         if (!greeted) {
-            take_hello(peers, call, request->hello);
+            take_hello(peers, call, request->hello, encoded);
             return;
         }
         break;

@@ -87,7 +87,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     bool accepted = link->accepted_ms > 0;
     link->stream = NULL;
     link->accepted_ms = 0;
-    /* At first the member may not know yet that this node is the one at its address (place.c). */
+    /* The member may not have learned yet that this node is the one at its address (place.c). */
     bool early = result->answered && result->code == GRPC_UNAVAILABLE && link->refusals < 2;
     link->retry_ms =
         uv_now(peers->loop) + (early ? PEERS_TICK_MS : (uint64_t)PEERS_RETRY_MS << link->refusals);
@@ -188,6 +188,7 @@ static void on_state(struct rpc_channel *channel, enum rpc_channel_state state, 
         link->newer_epoch = 0;
         note_unreachable(link, false, why);
         look_if_gone(link, link->dials);
+        incoming_resume(link);
     }
     link->dials = state == RPC_CHANNEL_CONNECTING;
 }
@@ -262,6 +263,9 @@ void link_tick(struct link *link, uint64_t leader)
     if (rpc_channel_state(link->raft) != RPC_CHANNEL_READY) {
         return;
     }
+    if (link->place.asking == NULL) {
+        incoming_resume(link); /* There was no memory to ask. */
+    }
     if (link->stream == NULL && now_ms >= link->retry_ms) {
         start_stream(link);
     } else if (link->accepted_ms > 0 && now_ms - link->accepted_ms >= PEERS_STEADY_MS) {
@@ -314,6 +318,7 @@ static void on_bulk_closed(void *arg)
 void link_leave(struct link *link)
 {
     link->leaving = true;
+    incoming_resume(link);
     if (link->incoming.call != NULL) {
         rpc_call_abort(link->incoming.call);
     }

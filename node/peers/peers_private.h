@@ -48,6 +48,8 @@ struct peer_place {
     uint8_t other[UUID_SIZE];  /* A process that sent a hello and may run elsewhere. */
     bool other_waits;          /* For an answer of the address. */
     bool other_is_elsewhere;
+    struct rpc_call *call; /* Its hello waits for the answer. A reference is held. NULL: none. */
+    Zhurnal__Peer__V1__RaftRequest *greeting; /* A copy of that hello. */
 };
 
 /* Another member. */
@@ -142,7 +144,7 @@ void place_ask(struct link *link);
 /* The connection to the address is lost. */
 void place_forget(struct link *link);
 /* Whether a hello comes from the process at the member's address. STATUS_UNAVAILABLE: that is not
- * known yet; the node will try again. STATUS_DENIED: it runs elsewhere. caller is host:port. */
+ * known yet, and the address is asked. STATUS_DENIED: it runs elsewhere. caller is host:port. */
 int place_check(
     struct link *link, ProtobufCBinaryData start, const char *caller, struct error *err);
 void place_serve(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded);
@@ -150,6 +152,8 @@ void place_serve(struct rpc_call *call, const ProtobufCMessage *message, struct 
 /* incoming.c, serve_pull.c */
 extern const struct rpc_method peers_methods[];
 extern const size_t peers_method_count;
+/* The member's address has answered or cannot be asked, so the hello that waits is judged. */
+void incoming_resume(struct link *link);
 /* Returns the caller if it is a member. Otherwise returns NULL and ends the call. */
 const struct identity *peers_caller(struct rpc_call *call);
 void peers_serve_pull(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded);

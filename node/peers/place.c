@@ -30,6 +30,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     struct link *link = rpc_stream_user(stream);
     if (link->place.asking == stream) {
         link->place.asking = NULL;
+        incoming_resume(link);
     }
 }
 

@@ -287,6 +287,50 @@ static void after_a_clock_was_set_back_a_node_can_return(void **state)
     assert_true(f->two.accepted);
 }
 
+static void the_first_hello_of_a_process_waits_for_what_its_address_says(void **state)
+{
+    struct fixture *f = *state;
+    uint8_t start[UUID_SIZE] = {1};
+    Zhurnal__Peer__V1__Hello hello = hello_of(f, 1);
+    hello.start = (ProtobufCBinaryData){.data = start, .len = UUID_SIZE};
+    introduce(f);
+    run_until(f, &peers_find(f->peers, THEIRS)->place.known);
+    greet(f, &f->one, hello);
+    expect_refused(&f->one, GRPC_PERMISSION_DENIED, "it runs on a copy");
+    f->wild_start[0] = start[0] = 2;
+    greet(f, &f->two, hello);
+    assert_true(f->two.accepted);
+    assert_int_equal(f->hellos, 1);
+}
+
+static void a_hello_is_refused_if_its_address_cannot_be_asked(void **state)
+{
+    struct fixture *f = *state;
+    Zhurnal__Peer__V1__Hello hello = hello_of(f, 1);
+    hello.start = (ProtobufCBinaryData){.data = f->wild_start, .len = UUID_SIZE};
+    peers_set_members(
+        f->peers, &(struct peers_member){.node = THEIRS, .address = "127.0.0.1:1"}, 1);
+    greet(f, &f->one, hello);
+    expect_refused(&f->one, GRPC_UNAVAILABLE, "still asks which process");
+}
+
+static void a_hello_that_waits_ends_when_its_member_leaves(void **state)
+{
+    struct fixture *f = *state;
+    uint8_t start[UUID_SIZE] = {1};
+    Zhurnal__Peer__V1__Hello hello = hello_of(f, 1);
+    hello.start = (ProtobufCBinaryData){.data = start, .len = UUID_SIZE};
+    introduce(f);
+    const struct peer_place *place = &peers_find(f->peers, THEIRS)->place;
+    run_until(f, &place->known);
+    open_stream(f, &f->one);
+    assert_int_equal(say_hello(&f->one, &hello), STATUS_OK);
+    run_until(f, &place->other_waits);
+    peers_set_members(f->peers, NULL, 0);
+    run_until(f, &f->one.over);
+    assert_int_equal(f->one.code, GRPC_CANCELLED);
+}
+
 int main(void)
 {
     /* As every program that has sockets of libuv must. */
@@ -303,6 +347,9 @@ int main(void)
         TEST_WITH_FIXTURE(a_newer_stream_ends_the_older),
         TEST_WITH_FIXTURE(an_older_stream_that_comes_late_is_refused),
         TEST_WITH_FIXTURE(after_a_clock_was_set_back_a_node_can_return),
+        TEST_WITH_FIXTURE(the_first_hello_of_a_process_waits_for_what_its_address_says),
+        TEST_WITH_FIXTURE(a_hello_is_refused_if_its_address_cannot_be_asked),
+        TEST_WITH_FIXTURE(a_hello_that_waits_ends_when_its_member_leaves),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

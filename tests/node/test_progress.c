@@ -61,6 +61,43 @@ static void a_long_uncommitted_tail_is_replaced_in_a_few_steps(void **state)
 
 /* ---- a node that is far behind, or silent ---- */
 
+/* It has missed one entry, more than a window, or so many that it pulls them. It was off for less
+ * or more than a time-out. */
+static void a_follower_that_starts_waits_for_no_heartbeat(void **state)
+{
+    enum { HEARTBEAT_MS = 1000, ELECTION_MS = 5000, SEEDS = 36 };
+    static const unsigned missed[] = {1, 20, 150};
+    struct sim *sim = &((struct fixture *)*state)->sim;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        const struct sim_options options = {.nodes = 3,
+            .seed = seed,
+            .fifo = true,
+            .delay_max_ms = 3,
+            .inflight_entries = 16,
+            .snapshot_each = 50,
+            .heartbeat_ms = HEARTBEAT_MS,
+            .election_ms = ELECTION_MS};
+        struct sim_node *leader = begin_with_leader(sim, &options);
+        assert_non_null(leader);
+        struct sim_node *follower = sim_node(sim, leader->id % 3 + 1);
+        uint64_t had = status_of(sim, follower->id).stored_index;
+        sim_crash(follower);
+        follower->life++; /* It stays off. */
+        for (unsigned i = 0; i < missed[seed % 3]; i++) {
+            assert_true(sim_submit(leader, 1));
+            sim_run(sim, 10);
+        }
+        sim_run(sim, seed % 2 * 3 * ELECTION_MS + random_below(&sim->random, HEARTBEAT_MS));
+        sim_start(follower);
+        sim_run(sim, HEARTBEAT_MS / 4);
+        const struct driver_status status = status_of(sim, follower->id);
+        if (status.stored_index <= had && status.install_to == 0) {
+            fail_msg("seed %" PRIu64 ": the follower still waits", seed);
+        }
+        assert_true(ends_well(sim));
+    }
+}
+
 static void a_node_that_was_off_catches_up_by_a_pull(void **state)
 {
     enum { ENTRIES = 100000, AT_ONCE = 64 };
@@ -321,6 +358,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(a_fast_stream_of_writes_is_committed),
         TEST_WITH_FIXTURE(a_long_uncommitted_tail_is_replaced_in_a_few_steps),
+        TEST_WITH_FIXTURE(a_follower_that_starts_waits_for_no_heartbeat),
         TEST_WITH_FIXTURE(a_node_that_was_off_catches_up_by_a_pull),
         TEST_WITH_FIXTURE(a_silent_peer_is_not_flooded),
         TEST_WITH_FIXTURE(a_follower_whose_refusal_is_lost_still_gets_its_entries),
