@@ -89,10 +89,10 @@ class Member(Node):
         return words in pathlib.Path(self.errors.name).read_text(encoding="utf-8")
 
 
-def found(here, ids=IDS, settings="", way_to=lambda port: port, level=None):
+def found(here, ids=IDS, settings="", way_to=lambda port: port, level=None, host="127.0.0.1"):
     """Founds a cluster in the directory `here`, and starts its nodes. All get these further settings.
-    way_to gives the port by which the others reach a node that listens on this one. Without a level, the cluster
-    begins at the highest."""
+    way_to gives the port by which the others reach a node that listens on this one, at the address `host`. Without a
+    level, the cluster begins at the highest."""
     ports = free_ports(len(ids))
     ctl("cert", "init", "--tls", here / "tls")
     ctl("cert", "issue", "--tls", here / "tls", "--operator", "o", "--out", here / "tls")
@@ -100,7 +100,7 @@ def found(here, ids=IDS, settings="", way_to=lambda port: port, level=None):
     ctl("cert", "issue", "--tls", here / "tls", "--founder", "d", "--out", here / "tls")
     ctl("cert", "issue", "--tls", here / "tls", "--frontend", "f", "--school", SCHOOL,
         "--out", here / "tls")
-    members = [f"--found={id}=127.0.0.1:{way_to(port)}" for id, port in zip(ids, ports)]
+    members = [f"--found={id}={host}:{way_to(port)}" for id, port in zip(ids, ports)]
     ctl("init", "--tls", here / "tls", *members, "-o", here / "founding")
     if level:
         founding = here / "founding"
