@@ -318,3 +318,13 @@ bench-release-here: all $(TOOLS) $(B)/replay_year
 	$(Q)/usr/bin/python3 -B tests/bench/instructions.py $(B)/replay_year $(LAST_RELEASE)/build/release/replay_year
 	$(Q)$(WITH_BUILD) exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
 	    $(LAST_RELEASE)/build/release
+
+# Counts needless elections beside the last release, or beside the programs in the directory BESIDE. Packets are lost
+# for LOSS_SECONDS.
+LOSS_SECONDS ?= 600
+.PHONY: bench-elections bench-elections-here
+bench-elections:
+	$(Q)$(MAKE) --no-print-directory VARIANT=release bench-elections-here
+bench-elections-here: all deps-test
+	$(Q)$(if $(BESIDE),true,tests/releases/build.sh $(O)/releases release $(LAST_FORMAT))
+	$(Q)exec /usr/bin/python3 -B tests/bench/elections.py $(LOSS_SECONDS) $(B) $(or $(BESIDE),$(LAST_RELEASE)/build/release)

@@ -252,6 +252,10 @@ class Etcd(Cluster):
     stored = "etcd_server_proposals_committed_total"  # It is set after the entries are saved.
     client = "bench_load", name
 
+    @staticmethod
+    def version():
+        return "etcd " + re.search(r"etcd Version: (\S+)", run("etcd", "--version").decode())[1]
+
     def __init__(self, certificates, home):
         super().__init__(certificates, home)
         self.peers = {id: f"https://127.0.0.1:{free_port()}" for id in IDS}

@@ -1,6 +1,7 @@
 """The parts of `make bench` that measure etcd too, on the same machine, in turns with zhurnal."""
 import functools
 import os
+import random
 import statistics
 import time
 
@@ -80,7 +81,7 @@ def writes(bench):
              for label, load, name in (
                  ("writes a second", "4 × 64", "rate"), ("time of a write", "1 × 1", "p50"),
                  ("CPU of a write", "4 × 64", "cpu"), ("memory of a node", "10 × 100", "memory"))]
-    return {"title": "Writes", "lines": lines, "chart": chart}
+    return {"title": "Writes", "beside": Etcd.version(), "lines": lines, "chart": chart}
 
 
 def flush_ms(home):
@@ -97,6 +98,9 @@ def flush_ms(home):
 
 # ---- nodes that come and go ----
 
+HEARTBEAT_S = 0.1
+
+
 def fail_over(bench, kind, fail, count):
     """Lets so many leaders fail. Returns how long each time nothing was recorded."""
     times = []
@@ -104,6 +108,9 @@ def fail_over(bench, kind, fail, count):
         generator.set_up()
         for _ in range(count):
             leader = cluster.leader()
+            for follower in cluster.followers():
+                first_entry_ms(generator, [follower], time.monotonic_ns)
+            time.sleep(random.uniform(0, HEARTBEAT_S))  # A leader may fail at any point between two ticks.
             times.append(first_entry_ms(generator, cluster.followers(), functools.partial(fail, leader)))
             leader.kill()
             leader.start()
@@ -117,19 +124,22 @@ def pause_after(bench, what, fail, count):
     pairs = in_turns(bench, functools.partial(fail_over, fail=fail, count=count))
     each = [sorted(ms for pair in pairs for ms in pair[side]) for side in (0, 1)]
     ours, theirs = (f"median {statistics.median(times):.0f} ms, longest {times[-1]:.0f} ms" for times in each)
-    return [f"From {what} to the next new entry, {len(each[0])} times each. A client tries the followers in turns.", "",
+    return [f"From {what} to the next new entry, {len(each[0])} times each. A client tries the followers in turns. "
+            "Each of them has forwarded a write before, which is the worse case.", "",
             "| zhurnal | etcd | Ratio of the medians |", "|---|---|---|",
             f"| {ours} | {theirs} | **{statistics.median(each[0]) / statistics.median(each[1]):.2f}** |"]
 
 
 def failover(bench):
-    return {"title": "Failover", "lines": pause_after(bench, "kill -9 of the leader", Node.kill, 5)}
+    return {"title": "Failover", "beside": Etcd.version(),
+            "lines": pause_after(bench, "kill -9 of the leader", Node.kill, 5)}
 
 
 def dead_machine(bench):
-    return {"title": "The leader's machine dies",
+    return {"title": "The leader's machine dies", "beside": Etcd.version(),
             "lines": [*pause_after(bench, "the moment at which the leader's packets vanish", Node.vanish, 4), "",
-                      "No connection is closed or refused, so both wait for an election time-out."]}
+                      "No connection is closed or refused. etcd waits for an election time-out. zhurnal notices that the "
+                      "leader's kernel acknowledges nothing."]}
 
 
 MISSED = 50000  # More than a leader keeps at hand.
@@ -159,7 +169,7 @@ def catch_up(bench):
     pairs = in_turns(bench, fall_behind)
     cells = (compared(pairs, form, lambda f, name=name: f[name])
              for name, form in (("applied", "{:,.0f}"), ("stored", "{:,.0f}"), ("cpu", "{:.0f} µs")))
-    return {"title": "A follower catches up",
+    return {"title": "A follower catches up", "beside": Etcd.version(),
             "lines": [f"It was off while {MISSED:,} entries were written. The time counts from its start. A follower "
                       "that has flushed all entries counts for a majority again. One that has applied them has caught up: "
                       "zhurnal has then judged each of them, and has updated its views. So few entries are "
