@@ -119,6 +119,8 @@ void session_advise_on_endpoints(const struct context *context)
 
 struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoint)
 {
+    /* The loop stands still between calls. With its old time, a living node would seem silent. */
+    uv_update_time(&session->loop);
     if (session->channels[endpoint] != NULL) {
         return session->channels[endpoint];
     }

@@ -91,6 +91,7 @@ def change_members(here, district, machines):
                            (["move", f"{node}={old}"], "give another"),
                            (["move", f"{members[old]}={first.address}"], "give another"),
                            (["remove", "127.0.0.1"], "several members")):
+        assert district.members() == members  # Otherwise the command might wait for a node that never comes.
         said = district("member", *command)
         count.expect(f"during a replacement, member {command[0]} spares the others",
                      said.code in (1, 2) and words in said.said, said)
