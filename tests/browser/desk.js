@@ -79,7 +79,8 @@ const cellsOf = async row => (await row.locator('th, td').allTextContents()).map
 					assert.ok((await deputy.locator('.desk .lines a').allTextContents()).map(plain).includes(wanted), wanted);
 					assert.equal(asked.has('results_pupils'), isOld);
 				}
-			}
+			},
+			true
 		],
 		[
 			'the deputy asks a class teacher from the table',
