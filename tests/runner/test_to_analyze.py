@@ -12,6 +12,7 @@ from paired import Count  # noqa: E402
 FILES = {"a/deep.def": "deep", "a/near.h": '#include "a/deep.def"', "a/user.c": '#include "a/near.h"',
          "a/other.c": "other", "a/table.c": "#include <event_kinds.def>",
          "a/call.h": "#include <a/b.pb-c.h>", "a/caller.c": '#include "a/call.h"',
+         "proto/a/b.proto": 'import "a/c.proto";',
          "Makefile": "SEEN_CFLAGS = -I. $(MORE)\nW = -Wall"}
 COMMIT = "git add -A && git -c user.name=test -c user.email=test@example.org commit -qm change"
 ALL = None
@@ -19,8 +20,8 @@ ALL = None
 
 def choose_files(change):
     here = pathlib.Path(tempfile.mkdtemp())
-    for folder in "a", ".ci":
-        (here / folder).mkdir()
+    for folder in "a", ".ci", "proto/a":
+        (here / folder).mkdir(parents=True)
     for name, text in FILES.items():
         (here / name).write_text(f"{text}\n")
     shutil.copy(ROOT / ".ci/to-analyze", here / ".ci")
@@ -38,7 +39,9 @@ for change, wanted in (("touch README.md", ["table"]),
                        ("rm a/other.c", ["table"]),
                        ("echo >>a/deep.def", ["table", "user"]),
                        ("mv a/near.h a/moved.h", ["table", "user"]),
-                       ("touch a/c.proto", ["caller", "table"]),
+                       ("echo >>proto/a/b.proto", ["caller", "table"]),
+                       ("touch proto/a/c.proto", ["caller", "table"]),
+                       ("touch proto/a/unused.proto", ["table"]),
                        ("echo 0123abcd >.ci/analyzed", ALL),
                        ("echo 'other: ; true' >>Makefile", ["table"]),
                        *((f"echo '{line}' >>Makefile", ALL)
