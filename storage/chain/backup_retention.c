@@ -43,14 +43,24 @@ static bool is_pushed_out(
     return kept >= retention->keep;
 }
 
+/* The sure time lags for a week after a power cut. So the later time of the maker's clock counts,
+ * as soon as the sure time has reached it. */
+static int64_t began_ms(const struct backup_retention *retention, const struct own_chain *chain)
+{
+    const int64_t shown_ms = chain->agreed_ms + chain->ahead_ms;
+    return chain->ahead_ms > SURE_TIME_JUMP_MS && shown_ms <= retention->agreed_ms
+        ? shown_ms
+        : chain->agreed_ms;
+}
+
 /* When the chain goes because of what it may hold. */
 static int64_t outdated_ms(const struct backup_retention *retention, const struct own_chain *chain)
 {
     int64_t first_ms = INT64_MAX - BACKUP_AFTER_SCRUB_MS;
     for (const struct own_chain *clean = retention->chains; clean < chain; clean++) {
         if (is_continued(clean) && clean->scrubbed > chain->scrubbed && clean->agreed_ms != 0 &&
-            clean->agreed_ms < first_ms) {
-            first_ms = clean->agreed_ms;
+            began_ms(retention, clean) < first_ms) {
+            first_ms = began_ms(retention, clean);
         }
     }
     return retention->makes_chains ? first_ms + BACKUP_AFTER_SCRUB_MS : INT64_MAX;

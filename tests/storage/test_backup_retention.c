@@ -116,6 +116,26 @@ static void older_chains_go_seven_days_after_a_scrub(void **state)
     assert_int_equal(backup_retention_next_ms(&retention), INT64_MAX);
 }
 
+static void a_power_cut_before_the_scrub_does_not_shorten_the_seven_days(void **state)
+{
+    (void)state;
+    struct backup_retention retention = given("FiFiSi", 3, 10);
+    retention.chains[0].ahead_ms = 2 * DAY_MS;
+    retention.chains[0].agreed_ms -= 2 * DAY_MS;
+    assert_stay(&retention, "FiFiSi", "FiFiSi");
+    assert_int_equal(backup_retention_next_ms(&retention), day(4 + BACKUP_AFTER_SCRUB_DAYS));
+}
+
+static void a_clock_that_is_far_off_does_not_change_the_seven_days(void **state)
+{
+    (void)state;
+    for (int64_t days = -400; days <= 400; days += 800) {
+        const struct backup_retention retention = given("FiFiSi", 3, 10);
+        retention.chains[0].ahead_ms = days * DAY_MS;
+        assert_int_equal(backup_retention_next_ms(&retention), day(4 + BACKUP_AFTER_SCRUB_DAYS));
+    }
+}
+
 static void a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one(void **state)
 {
     (void)state;
@@ -155,6 +175,8 @@ int main(void)
         cmocka_unit_test(a_chain_that_a_jump_has_begun_pushes_out_only_old_ones),
         cmocka_unit_test(a_damaged_chain_pushes_no_chain_out),
         cmocka_unit_test(older_chains_go_seven_days_after_a_scrub),
+        cmocka_unit_test(a_power_cut_before_the_scrub_does_not_shorten_the_seven_days),
+        cmocka_unit_test(a_clock_that_is_far_off_does_not_change_the_seven_days),
         cmocka_unit_test(a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one),
         cmocka_unit_test(a_chain_from_after_a_mend_waits_for_the_next_scrub),
         cmocka_unit_test(without_chains_a_scrub_shortens_nothing),
