@@ -124,8 +124,24 @@ void sure_time_encode(const struct sure_time *time, uint8_t out[SURE_TIME_SIZE])
     }
 }
 
+/* No real time or index is so large that a sum of a few could overflow. */
+static bool are_in_range(const uint8_t in[SURE_TIME_SIZE])
+{
+    const int64_t limit = INT64_MAX / 16;
+    for (const uint8_t *at = in; at < in + SURE_TIME_SIZE;) {
+        const int64_t number = take(&at);
+        if (number < -limit || number > limit) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool sure_time_decode(struct sure_time *time, const uint8_t in[SURE_TIME_SIZE])
 {
+    if (!are_in_range(in)) {
+        return false;
+    }
     time->began_boot_ms = take(&in);
     time->offset_ms = take(&in);
     time->sure_offset_ms = take(&in);
@@ -138,4 +154,25 @@ bool sure_time_decode(struct sure_time *time, const uint8_t in[SURE_TIME_SIZE])
         time->jumps[i].index = (uint64_t)take(&in);
     }
     return time->jump_count <= SURE_TIME_JUMPS_MAX;
+}
+
+/* ---- between members ---- */
+
+void sure_time_tell(const struct sure_time *time, int64_t boot_ms, uint8_t out[SURE_TIME_SIZE])
+{
+    struct sure_time told = *time;
+    sure_time_reboot(&told, boot_ms, 0);
+    sure_time_encode(&told, out);
+}
+
+void sure_time_hear(struct sure_time *time, int64_t boot_ms, const uint8_t in[SURE_TIME_SIZE])
+{
+    struct sure_time told;
+    if (!sure_time_decode(&told, in) || told.jump_count == 0) {
+        return;
+    }
+    sure_time_reboot(&told, 0, boot_ms);
+    if (time->jump_count == 0 || told.began_boot_ms < time->began_boot_ms - SURE_TIME_LONGER_MS) {
+        *time = told;
+    }
 }

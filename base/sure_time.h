@@ -5,7 +5,9 @@
  * the offset, and a jump of the calendar changes it. The sure time goes by the lowest offset of at
  * least a week, because the clocks were right at some moment of that week.
  *
- * Nothing measures how long a machine is switched off. So that time counts as a jump too.
+ * A machine cannot measure how long it is switched off, so that time counts as a jump too. But the
+ * members tell each other what they have seen, and each takes the list of jumps that covers most
+ * time.
  *
  * Pure: the caller reads the clocks. Threads: one. */
 #ifndef BASE_SURE_TIME_H
@@ -19,6 +21,7 @@ enum {
     SURE_TIME_JUMP_MS = 60000, /* A smaller change of the offset is no jump. */
     /* A late message makes the time look early for a moment. A jump back must last so long. */
     SURE_TIME_BACK_MS = 15000,
+    SURE_TIME_LONGER_MS = 10000, /* Another member's list must cover so much more time. */
     SURE_TIME_JUMPS_MAX = 16,
     SURE_TIME_SIZE = 8 * (6 + 3 * SURE_TIME_JUMPS_MAX),
 };
@@ -67,5 +70,11 @@ int64_t sure_time_age_ms(
 /* Each member of the struct as a little-endian u64. False: these bytes are no such struct. */
 void sure_time_encode(const struct sure_time *time, uint8_t out[SURE_TIME_SIZE]);
 bool sure_time_decode(struct sure_time *time, const uint8_t in[SURE_TIME_SIZE]);
+
+/* The same bytes for another member, as if CLOCK_BOOTTIME were 0 now. A delay on the way only makes
+ * things look younger. */
+void sure_time_tell(const struct sure_time *time, int64_t boot_ms, uint8_t out[SURE_TIME_SIZE]);
+/* Takes such bytes in place of `time`, if their member has watched the clocks for longer. */
+void sure_time_hear(struct sure_time *time, int64_t boot_ms, const uint8_t in[SURE_TIME_SIZE]);
 
 #endif

@@ -230,6 +230,7 @@ static int create_server(struct daemon *d, struct error *err)
         .identity = d->store.state.identity,
         .level_max = JOURNAL_LEVEL_MAX,
         .version = zhurnal_version,
+        .sure = &d->time_file.time,
         .slow_links = d->config->slow_links,
         .log = &d->store.log};
     d->server = rpc_server_create(&d->loop, &options);

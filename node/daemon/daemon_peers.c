@@ -1,4 +1,5 @@
 /* Connects peers/ with the group. */
+#include "base/steady_clock.h"
 #include "node/daemon/daemon_private.h"
 #include "node/service/append.h"
 
@@ -50,6 +51,9 @@ static int on_hello(void *arg, const Zhurnal__Peer__V1__Hello *hello, struct err
     }
     d->woken = true;
     int status = admission_hello(&d->admission, hello->node, hello->directory.data, err);
+    if (status == STATUS_OK && hello->sure_time.len == SURE_TIME_SIZE) {
+        sure_time_hear(&d->time_file.time, (int64_t)steady_clock_boot_ms(), hello->sure_time.data);
+    }
     if (status == STATUS_OK && driver_of(d) != NULL &&
         hello->membership_index > driver_status(driver_of(d)).membership_index) {
         const ProtobufCBinaryData *told = &hello->membership;

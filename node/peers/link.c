@@ -1,5 +1,7 @@
 /* The connection that this node opens to a member: the channel, and the stream that carries the
  * hello and then Raft's frames. */
+#include "base/steady_clock.h"
+#include "base/sure_time.h"
 #include "node/peers/peers_private.h"
 #include "node/peers/probe.h"
 
@@ -127,6 +129,11 @@ static int send_hello(struct link *link)
     hello.session = ++peers->session;
     hello.version = (char *)peers->options.version;
     hello.start = (ProtobufCBinaryData){.data = peers->start, .len = sizeof peers->start};
+    uint8_t sure[SURE_TIME_SIZE];
+    if (peers->options.sure != NULL) {
+        sure_time_tell(peers->options.sure, (int64_t)steady_clock_boot_ms(), sure);
+        hello.sure_time = (ProtobufCBinaryData){.data = sure, .len = sizeof sure};
+    }
     struct payload *membership = peers->hooks->membership == NULL
         ? NULL
         : peers->hooks->membership(peers->arg, &hello.membership_index);

@@ -1,4 +1,5 @@
 /* The sure time under clocks that jump, with restarts and reboots. */
+#include "base/integer.h"
 #include "base/sure_time.h"
 #include "base/time_units.h"
 #include "tests/lib/test.h"
@@ -132,6 +133,57 @@ static void a_wrong_first_reading_is_gone_when_the_time_is_proven(void **state)
     assert_int_equal(lag_ms(&m), 0);
 }
 
+static void greet(const struct machine *from, struct machine *to)
+{
+    uint8_t bytes[SURE_TIME_SIZE];
+    sure_time_tell(&from->time, from->boot_ms, bytes);
+    sure_time_hear(&to->time, to->boot_ms, bytes);
+}
+
+/* Two machines are off in turns, under right and wrong clocks. One that comes back may be a new
+ * one, and may have a reading before it hears the other. */
+static void no_time_is_lost_while_any_machine_runs(void **state)
+{
+    (void)state;
+    for (unsigned way = 0; way < 8; way++) {
+        const int64_t wrong_ms = way % 2 == 1 ? 400 * DAY_MS : 0;
+        struct machine machines[] = {started(0), started(0)};
+        const int64_t recorded_ms = machines[0].true_ms;
+        machines[0].index = machines[1].index = 1;
+        for (unsigned day = 1; day <= 4; day++) {
+            struct machine *on = &machines[day % 2], *off = &machines[1 - day % 2];
+            live(on, wrong_ms, 24);
+            reboot(off, DAY_MS);
+            if (way / 2 % 2 == 1) {
+                off->time = (struct sure_time){0};
+            }
+            if (way / 4 == 1) {
+                live(off, wrong_ms, 0);
+            }
+            greet(off, on);
+            greet(on, off);
+            live(off, wrong_ms, 0);
+            assert_int_equal(lag_ms(off), 0);
+            assert_int_equal(
+                sure_time_age_ms(&off->time, 1, recorded_ms, off->boot_ms), day * DAY_MS);
+        }
+    }
+}
+
+static void bytes_with_an_impossible_number_are_not_taken(void **state)
+{
+    (void)state;
+    const struct machine m = started(0);
+    uint8_t bytes[SURE_TIME_SIZE];
+    for (size_t at = 0; at < sizeof bytes; at += sizeof(int64_t)) {
+        struct sure_time time = {0};
+        sure_time_tell(&m.time, m.boot_ms, bytes);
+        put_u64_le(bytes + at, INT64_MAX);
+        sure_time_hear(&time, 0, bytes);
+        assert_int_equal(sure_time_age_ms(&time, 1, START_MS, 0), INT64_MAX);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -140,6 +192,8 @@ int main(void)
         cmocka_unit_test(clocks_that_come_back_without_a_reset_end_the_week_too),
         cmocka_unit_test(a_summer_without_power_counts_after_a_week),
         cmocka_unit_test(a_wrong_first_reading_is_gone_when_the_time_is_proven),
+        cmocka_unit_test(no_time_is_lost_while_any_machine_runs),
+        cmocka_unit_test(bytes_with_an_impossible_number_are_not_taken),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

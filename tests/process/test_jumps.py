@@ -31,13 +31,16 @@ def backups(node):
     return set(node.data.with_suffix(".backups").glob("*.backup"))
 
 
-def restart(nodes, day, wrong_days=0):
-    """So many days have passed since the founding. Returns the leader when each node has saved a backup."""
+def restart(nodes, day, wrong_days=0, new=()):
+    """So many days have passed since the founding. The `new` nodes have not watched the clocks before. Returns the
+    leader when each node has saved a backup."""
     for node in nodes:
         node.stop()
+    for node in new:
+        (node.data / "time").unlink()
     for node in nodes:
         node.environment = {**os.environ, **clocks.moved(f"+{day + wrong_days}d"),
-                            "TIME_PASSES": str(-wrong_days * DAY_S)}
+                            "TIME_PASSES": str(-(wrong_days + node.days_off) * DAY_S)}
         node.start()
     shown_s = time.time() + (day + wrong_days) * DAY_S
     wait_for(lambda: all(abs(node.status().backup_ms / 1000 - shown_s) < DAY_S / 2 for node in nodes))
@@ -79,6 +82,20 @@ def erase(node, block_id):
     return files.record(node, request)
 
 
+def switch_off(nodes, day):
+    """The 72 hours pass while all machines but the first are off. Then only those run."""
+    first, *others = nodes
+    blocked = block(first)
+    for node in others:
+        node.days_off = 3
+    restart(nodes, day + 3)
+    wait_for(lambda: not any(m.unreachable or m.refused_by_member for m in first.status().groups[0].members))
+    wait_for(lambda: agree(nodes))
+    first.stop()
+    count.expect("the time counts in which another machine ran", erase(await_leader(others), blocked))
+    first.start()
+
+
 def live(here, nodes):
     first = nodes[0]
     files.record.index = 0
@@ -86,6 +103,7 @@ def live(here, nodes):
     files.put(first, UPLOAD)
     days = [put_day(node, 1070) for node in nodes]
     for node in nodes:
+        node.days_off = 0
         with node.config.open("a", encoding="utf-8") as config:
             config.write(f"[backup]\ndirectory = {node.data.with_suffix('.backups')}\n")
             config.write("keep = 3\n" if node.id == "a2" else "keep = 1\nfull_every = 30d\n")
@@ -95,7 +113,7 @@ def live(here, nodes):
     saved = [path for node in nodes if node.id != "a2" for path in backups(node)] + [max(backups(n)) for n in nodes]
 
     for day, wrong_days in (8, 100), (9, 200), (10, 300):
-        restart(nodes, day, wrong_days)
+        restart(nodes, day, wrong_days, new=nodes[2:])
         leader = sweep(nodes)
         count.expect(f"{wrong_days} days ahead, the file stays", all(files.holds(node, UPLOAD) for node in nodes))
         count.expect("so does the day of reads", all(path.exists() for path in days))
@@ -107,6 +125,8 @@ def live(here, nodes):
     wait_for(lambda: "time goes on" in ctl(first, "clock", "reset", "--why", "a wrong time server"))
     count.expect("a block is erased after its 72 hours", erase(first, early_block))
     count.expect("one from the future 72 hours after the reset", erase(restart(nodes, 14), late_block))
+    if len(nodes) > 1:
+        switch_off(nodes, 14)
 
     restart(nodes, 45)
     sweep(nodes)
