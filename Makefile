@@ -134,7 +134,7 @@ $(GEN)/descriptors.c: $(addprefix proto/,$(PROTOS)) | deps
 	$(Q){ echo 'const unsigned char proto_descriptors[] = {'; od -An -v -tu1 $@.binpb | sed 's/[0-9]\+/&,/g'; \
 	    echo '}; const unsigned proto_descriptors_size = sizeof proto_descriptors;'; } >$@
 # The programs hold all reports as one file: name, NUL, text, NUL, and so on.
-$(REPORTS): journal/reports/join.sh $(wildcard journal/reports/sql/*.sql journal/reports/sql/parts/*.sql)
+$(REPORTS): journal/reports/join.sh $(wildcard journal/reports/sql/*.sql journal/reports/sql/parts/*.sql journal/reports/*.[ch])
 	@mkdir -p $(GEN)
 	$(Q)$< >$@
 # The files that are the same in every archive of a school year, in that form too.
