@@ -43,6 +43,9 @@ struct attempts {
     size_t awaited; /* The place of the last e-mail or SMS that found its first place free. */
 };
 
+/* The taken places of each server, in all schools of this portal. */
+static atomic_uint taken_by_all[PACING_SERVERS];
+
 /* ---- workers ---- */
 
 static void work(void *arg)
@@ -105,6 +108,9 @@ bool attempts_have_room(const struct attempts *a, struct pacing_key key, bool is
         }
         taken += places[i].is_taken;
     }
+    if (taken_by_all[key.server] >= ATTEMPTS_OF_ALL_MAX) {
+        return taken == 0;
+    }
     return is_again ? taken < ATTEMPTS_AGAIN_MAX : taken < COURIER_AT_ONCE_MAX;
 }
 
@@ -113,10 +119,9 @@ bool attempts_begin(
 {
     struct push_address address;
     size_t at = (size_t)key.server * COURIER_AT_ONCE_MAX;
-    assert(attempts_have_room(a, key, false));
-
     while (a->places[at].is_taken) {
         at++;
+        assert(at % COURIER_AT_ONCE_MAX != 0);
     }
     const bool has_begun = at < FIRST_OF_PUSHES
         ? start_worker(a, at, message)
@@ -124,7 +129,14 @@ bool attempts_begin(
             courier_push_begin(a->pushes, at - FIRST_OF_PUSHES, &address, message->text);
     a->places[at] =
         (struct place){.is_taken = has_begun, .key = key, .begun_ms = steady_clock_ms()};
+    taken_by_all[key.server] += has_begun;
     return has_begun;
+}
+
+static void free_place(struct place *place)
+{
+    taken_by_all[place->key.server] -= place->is_taken;
+    place->is_taken = false;
 }
 
 /* NULL: none has ended. */
@@ -153,7 +165,7 @@ bool attempts_wait(
         }
         courier_push_sleep(a->pushes, (unsigned)(until_ms - now_ms));
     }
-    place->is_taken = false;
+    free_place(place);
     *key = place->key;
     return true;
 }
@@ -204,6 +216,9 @@ void attempts_close(struct attempts *a)
             join_worker(&a->workers[at]);
         }
         courier_close(a->workers[at].courier);
+    }
+    for (size_t at = 0; at < PLACES; at++) {
+        free_place(&a->places[at]);
     }
     courier_push_close(a->pushes);
     free(a);

@@ -16,6 +16,9 @@ enum {
     ATTEMPTS_PATIENCE_MS = 1000,
     /* The same for pushes, of which so many go together. */
     ATTEMPTS_PUSHES_MAX = 8,
+    /* A server that hangs for everybody must not use up the portal's threads and connections. While
+     * all schools together have so many messages under way to it, each has only one place. */
+    ATTEMPTS_OF_ALL_MAX = 400,
 };
 
 struct attempts;

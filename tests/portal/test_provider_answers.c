@@ -355,12 +355,40 @@ static void a_push_service_is_not_blamed_for_one_device(void **state)
     }
 }
 
+/* No answer is fetched, so each push keeps its place. */
+static void a_server_that_hangs_for_all_schools_gets_few_connections(void **state)
+{
+    enum { LAST = ATTEMPTS_OF_ALL_MAX / ATTEMPTS_PUSHES_MAX };
+    static const uint8_t push_key[PUSH_SECRET_SIZE] = {1};
+    struct attempts *schools[LAST + 1];
+    char device[sizeof config.sms + sizeof KEYS];
+    (void)state;
+    open_mock(PUSH, AWAY);
+    (void)snprintf(device, sizeof device, "%s" KEYS, config.sms);
+    const struct courier_message message = {
+        .channel = COURIER_PUSH, .address = device, .text = "text"};
+    const struct pacing_key key = pacing_key_of(&config, message.channel, device);
+    for (size_t i = 0; i <= LAST; i++) {
+        schools[i] = attempts_open(&config, push_key, NULL);
+        for (unsigned k = 0; k < (i < LAST ? ATTEMPTS_PUSHES_MAX : 1); k++) {
+            assert_true(attempts_have_room(schools[i], neighbour(key, k), false));
+            assert_true(attempts_begin(schools[i], neighbour(key, k), &message));
+        }
+    }
+    for (size_t i = 0; i <= LAST; i++) {
+        assert_int_equal(attempts_have_room(schools[LAST], neighbour(key, 1), false), i > 0);
+        attempts_close(schools[i]);
+    }
+    (void)close(mock.listener);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_answer_has_its_fate),
         cmocka_unit_test(a_push_service_is_named_with_its_reason_and_no_device),
         cmocka_unit_test(a_push_service_is_not_blamed_for_one_device),
+        cmocka_unit_test(a_server_that_hangs_for_all_schools_gets_few_connections),
     };
     (void)setenv("no_proxy", "*", 1); /* NOLINT(concurrency-mt-unsafe): no thread has begun. */
     tmpdir_use_memory();
