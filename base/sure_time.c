@@ -165,6 +165,30 @@ void sure_time_tell(const struct sure_time *time, int64_t boot_ms, uint8_t out[S
     sure_time_encode(&told, out);
 }
 
+static bool goes_back(const struct sure_time *time, unsigned jump)
+{
+    const bool is_last = jump + 1 == time->jump_count;
+    const int64_t after_ms = is_last ? time->offset_ms : time->jumps[jump + 1].offset_before_ms;
+    return after_ms < time->jumps[jump].offset_before_ms;
+}
+
+/* A member that was stopped notes a jump back late or never, and its list makes entries look too
+ * old. By its run time a jump may be later only by the time that `time` has lost. */
+static bool has_seen_jumps_back(const struct sure_time *told, const struct sure_time *time)
+{
+    const int64_t lost_ms = time->began_boot_ms - told->began_boot_ms;
+    bool has_seen = true;
+    for (unsigned i = 0; i < time->jump_count && has_seen; i++) {
+        has_seen = !goes_back(time, i);
+        for (unsigned k = 0; k < told->jump_count && !has_seen; k++) {
+            const int64_t later_ms = told->jumps[k].run_ms - time->jumps[i].run_ms;
+            has_seen = goes_back(told, k) && later_ms >= -SURE_TIME_JUMP_MS &&
+                later_ms <= lost_ms + SURE_TIME_JUMP_MS;
+        }
+    }
+    return has_seen;
+}
+
 void sure_time_hear(struct sure_time *time, int64_t boot_ms, const uint8_t in[SURE_TIME_SIZE])
 {
     struct sure_time told;
@@ -172,7 +196,8 @@ void sure_time_hear(struct sure_time *time, int64_t boot_ms, const uint8_t in[SU
         return;
     }
     sure_time_reboot(&told, 0, boot_ms);
-    if (time->jump_count == 0 || told.began_boot_ms < time->began_boot_ms - SURE_TIME_LONGER_MS) {
+    const bool is_longer = told.began_boot_ms < time->began_boot_ms - SURE_TIME_LONGER_MS;
+    if (time->jump_count == 0 || (is_longer && has_seen_jumps_back(&told, time))) {
         *time = told;
     }
 }

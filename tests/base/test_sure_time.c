@@ -170,6 +170,28 @@ static void no_time_is_lost_while_any_machine_runs(void **state)
     }
 }
 
+/* The other node runs, or is stopped for two hours on a machine that stays on. */
+static void a_list_that_lacks_a_jump_back_is_not_taken(void **state)
+{
+    (void)state;
+    for (unsigned hours_stopped = 0; hours_stopped <= 2; hours_stopped += 2) {
+        struct machine other = started(0), own = started(0);
+        live(&other, 4 * DAY_MS, 1);
+        live(&own, 4 * DAY_MS, 1);
+        const int64_t recorded_ms = own.true_ms;
+        live(&own, 0, 1);
+        reboot(&own, MS_IN_HOUR);
+        other.true_ms += (int64_t)hours_stopped * MS_IN_HOUR;
+        other.boot_ms += (int64_t)hours_stopped * MS_IN_HOUR;
+        other.index = hours_stopped;
+        greet(&other, &own);
+        live(&other, 0, 2 - hours_stopped);
+        greet(&other, &own);
+        assert_int_equal(sure_time_age_ms(&own.time, 1, recorded_ms, own.boot_ms),
+            hours_stopped > 0 ? MS_IN_HOUR : 2 * MS_IN_HOUR);
+    }
+}
+
 static void bytes_with_an_impossible_number_are_not_taken(void **state)
 {
     (void)state;
@@ -193,6 +215,7 @@ int main(void)
         cmocka_unit_test(a_summer_without_power_counts_after_a_week),
         cmocka_unit_test(a_wrong_first_reading_is_gone_when_the_time_is_proven),
         cmocka_unit_test(no_time_is_lost_while_any_machine_runs),
+        cmocka_unit_test(a_list_that_lacks_a_jump_back_is_not_taken),
         cmocka_unit_test(bytes_with_an_impossible_number_are_not_taken),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
