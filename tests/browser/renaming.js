@@ -24,7 +24,7 @@ const {alter, open, flaws, run, settled, PHONE} = require('./lib.js');
 		if (corrected) await correct(corrected);
 		await type('Название', 'Новое', name);
 		await type('Название', 'какого', day);
-		if (!corrected && isPast(day)) await isAsked('Название', 'уже прошёл');
+		if (isPast(day)) await isAsked('Название', 'уже прошёл');
 		await send('Название');
 	}
 	async function move(minutes, day) {
@@ -45,6 +45,9 @@ const {alter, open, flaws, run, settled, PHONE} = require('./lib.js');
 			await openStep('Название');
 			await isAsked('Название', 'уже так называется');
 			await correct('Ошибка');
+			await type('Название', 'какого', '01.12.2026');
+			await isAsked('Название', '12.01.2026 уже прошёл');
+			await head.click('text=Убрать это название');
 			await school.sends(head, () => head.click('text=Убрать это название'));
 			assert.equal(await textOf('h1'), 'Лицей № 7');
 			assert.match(await textOf(row('Название')), /Лицей № 7; с 01.09.2027 – Гимназия № 7/);

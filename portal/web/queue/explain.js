@@ -33,6 +33,6 @@ export async function explainRefusal(entry, refusal) {
 	} else if (rule === 'RULE_STANDS_ALREADY' && events.every(e => e.pupilEnrolled || e.pupilMoved || e.pupilLeft)) {
 		refusal.message = 'у ученика есть приказ от более позднего дня: удалите его и запишите приказы по порядку';
 	} else if (rule === 'RULE_DAY_MISSING' && events.some(e => e.schoolRenamed || e.utcOffsetSet)) {
-		refusal.message = 'этот день слишком далеко от сегодняшнего: проверьте год';
+		refusal.message = 'этот день слишком далеко от сегодняшнего: проверьте год. Очень давние записи исправить нельзя';
 	}
 }

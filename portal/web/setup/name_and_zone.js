@@ -48,13 +48,16 @@ function namesakeRemark(input) {
 	return remark;
 }
 
+/** @type {(dropped: number | undefined, added: {day: number}[]) => number} */
+const firstDay = (dropped, added) => Math.min(dropped ?? Infinity, ...added.map(each => each.day));
+
 /**
  * The entry that takes the name of one day out of the list, and puts others in. An event overrides the names of all later days,
  * so those are recorded again.
  * @param {number | undefined} dropped @param {{day: number, name: string}[]} added
  */
 function renaming(dropped, ...added) {
-	const from = Math.min(dropped ?? Infinity, ...added.map(each => each.day)),
+	const from = firstDay(dropped, added),
 		names = new Map([[from, nameOn(from - 1)]]);
 	for (const day of nameDays()) if (day > from && day !== dropped) names.set(day, nameOn(day));
 	for (const {day, name} of added) names.set(day, name);
@@ -63,18 +66,22 @@ function renaming(dropped, ...added) {
 
 /** @param {Setup['draw']} then @param {number} [corrected] the day of the name that it replaces @returns {HTMLElement} */
 function nameForm(then, corrected) {
-	let confirmed = corrected;
+	let confirmed = '';
+	/** An entry that changes old printouts needs a second press. @type {typeof renaming} */
+	const confirmedRenaming = (dropped, ...added) => {
+		const from = firstDay(dropped, added),
+			asked = JSON.stringify(added);
+		if (from >= today() || asked === confirmed) return renaming(dropped, ...added);
+		confirmed = asked;
+		throw Error(`День ${dayInput(from)} уже прошёл: название изменится и в прежних распечатках. Если это верно, нажмите кнопку ещё раз.`);
+	};
 	/** @type {(typed: string, day: number) => unknown[]} */
 	const build = (typed, day) => {
 		const name = tidy(typed);
 		if (!name) throw Error('Напишите название школы.');
 		if (new TextEncoder().encode(name).length > NAME_BYTES_MAX) throw Error('Название слишком длинное. Сократите его до 250 букв.');
 		if (!corrected && name === nameOn(day)) throw Error('В этот день школа уже так называется. Чтобы перенести день, нажмите «Исправить».');
-		if (day < today() && day !== confirmed) {
-			confirmed = day;
-			throw Error(`День ${dayInput(day)} уже прошёл: название изменится и в прежних распечатках. Если день и год верны, нажмите кнопку ещё раз.`);
-		}
-		return renaming(corrected, {day, name});
+		return confirmedRenaming(corrected, {day, name});
 	};
 	const first = corrected ?? today(),
 		input = words(NAME_BYTES_MAX, {value: nameOn(first)}),
@@ -89,7 +96,7 @@ function nameForm(then, corrected) {
 			go: corrected ? 'Записать исправление' : 'Переименовать'
 		}),
 		box = corrected
-			? h('div', form, press('Убрать это название', () => renaming(corrected), then))
+			? h('div', form, press('Убрать это название', () => confirmedRenaming(corrected), then))
 			: h('div', nameDays().length > 0 && h('p.dim', `Сначала – ${nameOn(0)}`), nameDays().map(line), form);
 	return box;
 }
