@@ -220,7 +220,7 @@ static void remark_on_namesakes(
         if (all->schools[i]->school != wish->school &&
             school_has_name(all->schools[i], wish->name)) {
             say("school %" PRIu64 " has this name too, so families cannot tell them apart. To "
-                                  "correct that, repeat the command with another name",
+                "correct that, repeat the command with another name",
                 all->schools[i]->school);
         }
     }
