@@ -351,7 +351,8 @@ static void serve_starting(
         (answers ? frame->append_entries_result->rejected > 0 : frame->question != 0);
     peer->is_starting = peer->is_starting && !answers;
     if (waits && d->raft.state == RAFT_LEADER) {
-        /* The follower knows nothing of a snapshot that was sent before. */
+        /* The follower knows nothing of a snapshot that was sent before. Another one that is
+         * installing gets that short message again too, and ignores it. */
         const unsigned timeout_ms = d->raft.install_snapshot_timeout;
         raft_set_install_snapshot_timeout(&d->raft, 0);
         driver_heartbeat(d);
