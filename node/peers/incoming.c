@@ -266,6 +266,15 @@ static void take_frame(
     }
 }
 
+static bool has_held_hello(const struct peers *peers, const struct rpc_call *call)
+{
+    bool is_held = false;
+    for (unsigned i = 0; i < peers->count; i++) {
+        is_held = is_held || peers->links[i]->place.call == call;
+    }
+    return is_held;
+}
+
 static void on_raft(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     struct peers *peers = rpc_call_context(call);
@@ -273,7 +282,7 @@ static void on_raft(struct rpc_call *call, const ProtobufCMessage *message, stru
     bool greeted = rpc_call_user(call) != NULL;
     switch ((int)request->message_case) {
     case ZHURNAL__PEER__V1__RAFT_REQUEST__MESSAGE_HELLO:
-        if (!greeted) {
+        if (!greeted && !has_held_hello(peers, call)) {
             take_hello(peers, call, request->hello, encoded);
             return;
         }

@@ -331,6 +331,21 @@ static void a_hello_that_waits_ends_when_its_member_leaves(void **state)
     assert_int_equal(f->one.code, GRPC_CANCELLED);
 }
 
+static void a_second_hello_cannot_overtake_one_that_waits(void **state)
+{
+    struct fixture *f = *state;
+    Zhurnal__Peer__V1__Hello first = hello_of(f, 2), second = hello_of(f, 1);
+    introduce(f);
+    run_until(f, &peers_find(f->peers, THEIRS)->place.known);
+    f->wild_start[0] = 2;
+    first.start = (ProtobufCBinaryData){.data = f->wild_start, .len = UUID_SIZE};
+    open_stream(f, &f->one);
+    assert_int_equal(say_hello(&f->one, &first), STATUS_OK);
+    assert_int_equal(say_hello(&f->one, &second), STATUS_OK);
+    run_until(f, &f->one.over);
+    assert_int_equal(f->one.code, GRPC_INVALID_ARGUMENT);
+}
+
 int main(void)
 {
     /* As every program that has sockets of libuv must. */
@@ -350,6 +365,7 @@ int main(void)
         TEST_WITH_FIXTURE(the_first_hello_of_a_process_waits_for_what_its_address_says),
         TEST_WITH_FIXTURE(a_hello_is_refused_if_its_address_cannot_be_asked),
         TEST_WITH_FIXTURE(a_hello_that_waits_ends_when_its_member_leaves),
+        TEST_WITH_FIXTURE(a_second_hello_cannot_overtake_one_that_waits),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
