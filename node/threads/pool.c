@@ -123,7 +123,9 @@ struct pool_stuck pool_find_stuck(const struct pool *pool)
     struct pool_stuck longest = {0};
     for (unsigned i = 0; i < POOL_LANES; i++) {
         const struct pool_stuck stuck = oldest_of(&pool->lanes[i].started, LIMITS[i].stuck_ms);
-        longest = stuck.ms > longest.ms ? stuck : longest;
+        if (stuck.ms > longest.ms) {
+            longest = stuck;
+        }
     }
     return longest;
 }
