@@ -169,6 +169,10 @@ uint64_t driver_deadline(const struct driver *d)
     uint64_t deadline = sooner(core_ms, d->marker_due_ms);
     deadline = sooner(deadline, d->ask_ms);
     deadline = sooner(deadline, d->gone.due_ms);
+    if (d->raft.state == RAFT_LEADER) {
+        /* Each message that it sends puts the core's time-out off, but a tick has more to do. */
+        deadline = sooner(deadline, d->ticked_ms + d->options.election_timeout_ms);
+    }
     if (d->transfer_until_ms > 0 && raft_transferee(&d->raft) == 0) {
         deadline = sooner(deadline, d->transfer_until_ms - d->options.election_timeout_ms);
     }

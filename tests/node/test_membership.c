@@ -1,4 +1,5 @@
 /* Nodes come, go and are replaced, while others are dead: each case by script. */
+#include "node/consensus/driver_private.h"
 #include "tests/lib/handmade.h"
 #include "tests/lib/sim/sim_fixture.h"
 #include "tests/lib/test.h"
@@ -94,6 +95,27 @@ static void a_dead_leader_is_replaced(void **state)
 {
     struct fixture *f = *state;
     replace_a_dead_node(&f->sim, true);
+}
+
+/* Each question of a node that starts causes a heartbeat, which puts the next tick off. */
+static void a_node_is_promoted_while_others_keep_asking_the_leader(void **state)
+{
+    struct fixture *f = *state;
+    struct sim *sim = &f->sim;
+    const struct sim_options options = {.nodes = 2, .founders = 1, .seed = 3};
+    struct sim_node *leader = begin_with_leader(sim, &options);
+    assert_non_null(leader);
+    sim->links[1][0].stalled = true;
+    assert_int_equal(sim_ask_change(settled_leader(sim), MEMBERS_ADD, 2, 0, NULL), STATUS_OK);
+    sim_run(sim, 5 * (uint64_t)SIM_ELECTION_MS);
+    sim->links[1][0].stalled = false;
+    for (int i = 0; i < 400; i++) {
+        driver_heartbeat(leader->driver);
+        sim_settle(leader);
+        sim_run(sim, sim->options.heartbeat_ms / 2);
+    }
+    assert_string_equal(members_of(sim), "12");
+    sim_end(sim);
 }
 
 /* The leader is missing in the memberships through which the new node steps. */
@@ -369,6 +391,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(a_dead_node_is_replaced),
         TEST_WITH_FIXTURE(a_dead_leader_is_replaced),
+        TEST_WITH_FIXTURE(a_node_is_promoted_while_others_keep_asking_the_leader),
         TEST_WITH_FIXTURE(a_node_joins_after_more_former_members_than_places),
         TEST_WITH_FIXTURE(a_leader_that_is_replaced_hands_over_first),
         TEST_WITH_FIXTURE(a_replacement_goes_on_when_its_leader_dies),
