@@ -417,6 +417,10 @@ static void print_school(const char *card)
         (void)json_out_print(all);
         return;
     }
+    /* Not on the standard output, whose last word scripts take for the code. */
+    if (adding.facts.has_zone) {
+        say("the school's time zone is %s", zone_text(minutes, zone));
+    }
     printf("School %" PRIu64 ": %s%s", school->id, address, portal != NULL ? "  " : "");
     if (has_code) {
         printf("login ");
@@ -424,9 +428,6 @@ static void print_school(const char *card)
         printf(", code %s\n", adding.code);
     } else {
         printf("the head signs in as before. For a new code, give --new-code\n");
-    }
-    if (adding.facts.has_zone) {
-        printf("Its time zone is %s.\n", zone_text(minutes, zone));
     }
     if (portal == NULL) {
         printf("To give it a portal: zhurnalctl portal add HOST=CODE --name NAME\n");
