@@ -1,4 +1,5 @@
 """Notices through a real Exim: what its mail has, and that its own faults lose none of them."""
+import datetime
 import pathlib
 import re
 import subprocess
@@ -6,7 +7,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, HEAD, Count, Node, append_surely, school_pb2  # noqa: E402
+from alone import HEAD, Count, Node, append_surely, school_pb2  # noqa: E402
 from exim import Exim  # noqa: E402
 from test_notices import EMAIL, events_of, mark, subscribe  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
@@ -71,7 +72,8 @@ def faults_of_the_server(count, node, portal, exim, log):
 
 def a_new_name(count, node, exim):
     before, request = exim.count(), node.request(HEAD, school_pb2.ROLE_HEAD)
-    request.draft.events.add(day=FIRST_DAY).school_renamed.name = "Лицей"
+    last_week = datetime.date.today() - datetime.timedelta(days=7)
+    request.draft.events.add(day=int(f"{last_week:%Y%m%d}")).school_renamed.name = "Лицей"
     append_surely(node.channel("frontend"), request)
     mark(node)
     wait_for(lambda: exim.count() > before)
