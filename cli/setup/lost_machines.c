@@ -284,7 +284,7 @@ static void advise_on_former(const struct district_directory *district)
         if (principal != NULL && hex_parse_id(principal->name, &node) &&
             former_member_is_trusted(district, node)) {
             say("node %" PRIx64 " at %s is no member, but is still trusted. Unless this is a "
-                                "rehearsal, revoke it and its portal:",
+                "rehearsal, revoke it and its portal:",
                 node, former_member_address(district, node, address));
             print_revoking(&district->context, node);
         }
