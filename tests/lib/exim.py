@@ -1,6 +1,7 @@
 """Debian's Exim on loopback, from tests/unpack. It keeps what it accepts in its queue, and has no way to deliver."""
 import email
 import email.policy
+import fcntl
 import os
 import pathlib
 import socket
@@ -75,12 +76,18 @@ class Exim:
             session.kill()
             session.wait()
 
+    def message(self, name):
+        # Exim holds this lock for a moment after the message is in the queue, and shows no locked message.
+        with open(self.home / f"spool/input/{name}-D", "rb") as body:
+            fcntl.lockf(body, fcntl.LOCK_SH)
+        text = subprocess.run([*self.command, "-Mvc", name], env=self.environment, check=True,
+                              stdout=subprocess.PIPE).stdout
+        return email.message_from_bytes(text, policy=email.policy.default)
+
     def messages(self):
         """All of the queue, the oldest first."""
         heads = sorted((self.home / "spool/input").glob("*-H"), key=lambda path: path.stat().st_mtime_ns)
-        texts = [subprocess.run([*self.command, "-Mvc", head.name[:-2]], env=self.environment, check=True,
-                                stdout=subprocess.PIPE).stdout for head in heads]
-        return [email.message_from_bytes(text, policy=email.policy.default) for text in texts]
+        return [self.message(head.name[:-2]) for head in heads]
 
     def count(self):
         return len(list((self.home / "spool/input").glob("*-H")))
