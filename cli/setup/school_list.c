@@ -169,19 +169,29 @@ struct outlook {
     char text[4 * SCHOOL_TEXT_SIZE];
 };
 
+static bool is_planned(const struct outlook *outlook, const json_t *change)
+{
+    for (size_t i = 0; i < json_array_size(outlook->planned); i++) {
+        if (json_equal(json_array_get(outlook->planned, i), change)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* It takes value. A change that was taken back and recorded again is listed once. */
 static void add_planned(
     struct outlook *out, uint32_t day, const char *text, const char *key, json_t *value)
 {
-    char date[CIVIL_DAY_TEXT_SIZE], line[2 * SCHOOL_TEXT_SIZE];
-    const size_t used = strlen(out->text);
-    (void)snprintf(line, sizeof line, "%s: %s", civil_day_text(day, date), text);
-    if (strstr(out->text, line) == NULL) {
-        (void)snprintf(
-            out->text + used, sizeof out->text - used, "%s%s", used > 0 ? "; " : "", line);
-        (void)json_array_append_new(out->planned, json_pack("{ss sO}", "from", date, key, value));
+    char date[CIVIL_DAY_TEXT_SIZE];
+    json_t *change = json_pack("{ss so}", "from", civil_day_text(day, date), key, value);
+    if (!is_planned(out, change)) {
+        const size_t used = strlen(out->text);
+        (void)snprintf(out->text + used, sizeof out->text - used, "%s%s: %s", used > 0 ? "; " : "",
+            date, text);
+        (void)json_array_append(out->planned, change);
     }
-    json_decref(value);
+    json_decref(change);
 }
 
 static void look_ahead(
