@@ -144,6 +144,7 @@ static bool exchange_with(struct orders *orders, struct cli_session *session, un
     int status;
     order_exchange_begin(&exchange, orders);
     exchange.keeps_lineage = revoked_nodes_only_look();
+    exchange.only_takes = !gives;
     do {
         struct rpc_answer answer;
         enum grpc_code code =
@@ -157,10 +158,6 @@ static bool exchange_with(struct orders *orders, struct cli_session *session, un
             status = error_set(why, STATUS_UNAVAILABLE, "%s", answer.sentence);
         }
         rpc_answer_deinit(&answer);
-        if (!gives) {
-            exchange.request.n_orders = 0;
-            exchange.again = exchange.request.n_wanted > 0;
-        }
     } while (status == STATUS_OK && exchange.again);
     return status == STATUS_OK;
 }

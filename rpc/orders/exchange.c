@@ -126,11 +126,13 @@ int order_exchange_take(struct order_exchange *exchange,
         return STATUS_OK;
     }
     if (!was_equal) {
-        give(exchange, response, true); /* A revocation must not wait behind certificates. */
-        give(exchange, response, false);
         want(exchange, response);
     }
-    exchange->again = true;
+    if (!was_equal && !exchange->only_takes) {
+        give(exchange, response, true); /* A revocation must not wait behind certificates. */
+        give(exchange, response, false);
+    }
+    exchange->again = !exchange->only_takes || exchange->request.n_wanted > 0;
     return STATUS_OK;
 }
 

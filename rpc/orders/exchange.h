@@ -28,6 +28,8 @@ struct order_exchange {
     bool again; /* The two sets still differ: call once more. */
     /* A node sets it after order_exchange_begin(), because it has a lineage of its own. */
     bool keeps_lineage;
+    /* Set it after order_exchange_begin() to fetch the node's orders, and give it none. */
+    bool only_takes;
 
     /* Private. */
     struct orders *orders;

@@ -253,20 +253,23 @@ static void saving_keeps_what_another_process_has_saved(void **state)
 
 /* ---- GIVE_BACK ---- */
 
+enum manner { BOTH_GIVE, CALLER_ONLY_TAKES, NODE_WITHHOLDS };
+
 /* Returns the number of calls, or the status of a failure. */
-static int exchange(struct orders *caller, struct orders *node, bool node_is_honest)
+static int exchange(struct orders *caller, struct orders *node, enum manner manner)
 {
     struct order_exchange exchange;
     int calls = 0;
     int status;
     order_exchange_begin(&exchange, caller);
+    exchange.only_takes = manner == CALLER_ONLY_TAKES;
     do {
         struct arena arena;
         Zhurnal__V1__ExchangeOrdersResponse response;
         arena_init(&arena, 1 << 20);
         assert_int_equal(
             order_exchange_answer(node, &exchange.request, &arena, &response, NULL), STATUS_OK);
-        response.n_orders = node_is_honest ? response.n_orders : 0;
+        response.n_orders = manner == NODE_WITHHOLDS ? 0 : response.n_orders;
         status = order_exchange_take(&exchange, &response, NULL);
         arena_reset(&arena);
         calls++;
@@ -293,6 +296,16 @@ static size_t deal(const struct orders *all, struct orders *sides[2], const unsi
     return count;
 }
 
+static void a_caller_that_only_takes_gives_nothing(void **state)
+{
+    struct fixture *f = *state;
+    revoke_operator(&f->signer, "duty");
+    revoke_operator(&(struct orders_signer){.orders = f->other, .authority = f->authority}, "own");
+    assert_int_equal(exchange(f->other, f->orders, CALLER_ONLY_TAKES), 2);
+    assert_int_equal(orders_count(f->other), 2);
+    assert_int_equal(orders_count(f->orders), 1);
+}
+
 static void any_two_sets_become_their_union(void **state)
 {
     enum { ORDERS = 2 * ORDER_EXCHANGE_BATCH + 3 };
@@ -307,10 +320,10 @@ static void any_two_sets_become_their_union(void **state)
     for (size_t round = 0; round < sizeof shares / sizeof *shares; round++) {
         struct orders *sides[] = {empty_set(f->authority), empty_set(f->authority)};
         size_t count = deal(f->orders, sides, shares[round], &random);
-        assert_in_range(exchange(sides[0], sides[1], true), 1, 4);
+        assert_in_range(exchange(sides[0], sides[1], BOTH_GIVE), 1, 4);
         assert_int_equal(orders_count(sides[0]), count);
         assert_same_sets(sides[0], sides[1]);
-        assert_int_equal(exchange(sides[0], sides[1], true), 1);
+        assert_int_equal(exchange(sides[0], sides[1], BOTH_GIVE), 1);
         orders_destroy(sides[0]);
         orders_destroy(sides[1]);
     }
@@ -320,7 +333,7 @@ static void a_node_that_holds_back_does_not_keep_its_caller(void **state)
 {
     struct fixture *f = *state;
     revoke_operator(&f->signer, "a");
-    assert_int_equal(exchange(f->other, f->orders, false), STATUS_MALFORMED);
+    assert_int_equal(exchange(f->other, f->orders, NODE_WITHHOLDS), STATUS_MALFORMED);
 }
 
 /* ---- renewal ---- */
@@ -597,6 +610,7 @@ int main(void)
         TEST_WITH_FIXTURE(the_last_recipient_holds_whatever_the_clock_and_the_way),
         TEST_WITH_FIXTURE(damage_costs_only_the_line_that_it_hits),
         TEST_WITH_FIXTURE(saving_keeps_what_another_process_has_saved),
+        TEST_WITH_FIXTURE(a_caller_that_only_takes_gives_nothing),
         TEST_WITH_FIXTURE(any_two_sets_become_their_union),
         TEST_WITH_FIXTURE(a_node_that_holds_back_does_not_keep_its_caller),
         TEST_WITH_FIXTURE(a_machine_takes_only_a_longer_certificate_for_its_key_that_has_begun),
