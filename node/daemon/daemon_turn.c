@@ -1,5 +1,6 @@
 /* Runs once in each turn of the loop, before the loop waits. The group works off all that has come
  * in. Then peers, health and the node's log follow its new state. */
+#include "base/links.h"
 #include "base/steady_clock.h"
 #include "base/time_text.h"
 #include "base/time_units.h"
@@ -36,6 +37,15 @@ static void follow_health(struct daemon *d, const struct group_status *status)
 
 /* ---- the log ---- */
 
+/* Says why an election comes. A leader that hands over, or is killed, has just been heard. */
+static void log_silence(const struct daemon *d, uint64_t leader)
+{
+    const int64_t silent_ms = d->peers != NULL ? peers_standing(d->peers, leader).heard_ms_ago : 0;
+    if (silent_ms > (int64_t)links_timers(d->config->slow_links)->election_ms / 2) {
+        log_info("the leader %" PRIx64 " has sent nothing for %" PRId64 " ms", leader, silent_ms);
+    }
+}
+
 static void log_role(struct daemon *d, const struct driver_status *driver)
 {
     static const char *const roles[] = {
@@ -49,6 +59,10 @@ static void log_role(struct daemon *d, const struct driver_status *driver)
     if (logged->leader == driver->leader && logged->term == driver->term &&
         logged->role == driver->role) {
         return;
+    }
+    if (logged->role == DRIVER_FOLLOWER && logged->leader != 0 &&
+        driver->leader != logged->leader) {
+        log_silence(d, logged->leader);
     }
     if (driver->leader != 0) {
         (void)snprintf(leader, sizeof leader, "%" PRIx64, driver->leader);

@@ -26,6 +26,19 @@ def stops(count, sites):
     count.expect("a leader or a follower whose process stops raises no alarm", sites.alarms() == 0, sites.alarms())
 
 
+def hang_once(sites):
+    leader, followers = sites.settle()
+    leader.process.send_signal(signal.SIGSTOP)
+    await_leader(followers)
+    leader.process.send_signal(signal.SIGCONT)
+    sites.settle()
+    return any(node.said(f"the leader {leader.id} has sent nothing for") for node in followers)
+
+
+def hang(count, sites):
+    count.expect("the log says why a leader whose process hangs is replaced", any(hang_once(sites) for _ in range(TRIES)))
+
+
 def cut_once(count, sites):
     leader, (lonely, other) = sites.settle()
     term, own, others = sites.term(), sites.alarms([lonely]), sites.alarms([leader, other])
@@ -78,7 +91,7 @@ def losses(count, sites):
 def main():
     enter_namespace()
     count = Count()
-    for round_trip_s, parts in (0, (stops, cut_follower, death)), (ROUND_TRIP_S, (losses, death)):
+    for round_trip_s, parts in (0, (stops, hang, cut_follower, death)), (ROUND_TRIP_S, (losses, death)):
         with tempfile.TemporaryDirectory() as here, district(pathlib.Path(here), round_trip_s) as sites:
             for part in parts:
                 part(count, sites)
