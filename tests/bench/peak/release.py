@@ -1,5 +1,6 @@
 """The part `peak-release` of `make bench`: five times the usual peak, in turns with the programs of a release."""
 import contextlib
+import math
 import os
 import pathlib
 import resource
@@ -11,7 +12,7 @@ from peak import part, runs, screens
 from peak.crowd import Crowd
 from peak.district import running_district
 
-TIMES, SECONDS = 5, 15
+SECONDS = 15
 
 
 def start_side(stack, bench, name, settings):
@@ -24,28 +25,44 @@ def start_side(stack, bench, name, settings):
     return side
 
 
-def measure(bench):
-    """Both districts run all the time. The one whose turn it is not has neither requests nor open tabs."""
-    settings, programs = part.read_settings(), pathlib.Path(os.environ.get("ZHURNAL_RELEASE", "")).resolve()
-    if not all((programs / name).exists() for name in ("zhurnald", "zhurnal-portal", "zhurnalctl", "district")):
-        raise Failure("let ZHURNAL_RELEASE name a folder with the three programs of a release, and its `district`")
-    resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+def cell(rounds, key):
+    """A screen that fails has no time, so there may be no ratio."""
+    failed = [sum(math.isinf(figures[key]) for figures in side) for side in zip(*rounds)]
+    if any(failed):
+        return f"too many screens have failed in {failed[0]} : {failed[1]} of {len(rounds)} rounds"
+    return pairs.compared(rounds, "{:,.0f} ms", lambda figures: 1000 * figures[key])
 
+
+def compare(bench, ours, theirs, load):
+    """Yields the rows of one load. The district whose turn it is not has neither requests nor open tabs."""
     def turn(_, side):
         steady = screens.STEADY if side is ours else screens.STEADY_OF_RELEASE
-        side.open_tabs(TIMES)
-        figures = side.measure(SECONDS, side.arrivals(screens.GROWING, TIMES), side.arrivals(steady))
+        side.open_tabs(load)
+        figures = side.measure(SECONDS, side.arrivals(screens.GROWING, load), side.arrivals(steady))
         side.open_tabs(0)
-        bench.say(part.tables({"this tree" if side is ours else "the release": figures})[2])
+        for line in part.tables({"this tree" if side is ours else "the release": figures}):
+            if line.startswith(("| this tree", "| the release")):
+                bench.say(line)
         return figures["screens"]
+    both = pairs.in_turns(bench, turn, (ours, theirs))
+    for name in (screen.name for screen in part.TIMED):
+        if rounds := [(new[name], old[name]) for new, old in both if name in new and name in old]:
+            yield f"| {load:g}× | {name} | {cell(rounds, 'p50')} | {cell(rounds, 'p99')} |"
+
+
+def measure(bench):
+    settings, programs = part.read_settings(), pathlib.Path(os.environ.get("ZHURNAL_RELEASE", "")).resolve()
+    loads = os.environ.get("ZHURNAL_PEAK_LOADS", "5").split()
+    if not all((programs / name).exists() for name in ("zhurnald", "zhurnal-portal", "zhurnalctl", "district")):
+        raise Failure("let ZHURNAL_RELEASE name a folder with the three programs of a release, and its `district`")
+    if not loads or not all(map(part.is_load, loads)):
+        raise Failure('ZHURNAL_PEAK_LOADS takes numbers, such as "2 5"')
+    resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     with contextlib.ExitStack() as stack:
         ours = start_side(stack, bench, "peak", settings)
         stack.enter_context(unittest.mock.patch.dict(os.environ, PATH=f"{programs}:{os.environ['PATH']}"))
-        both = pairs.in_turns(bench, turn, (ours, start_side(stack, bench, "release", settings)))
-    lines = [f"{TIMES}× in {settings['SCHOOLS']} schools. The ratios are this tree : the release.", "",
-             "| Screen | p50 | p99 |", "|---|---|---|"]
-    for name in (screen.name for screen in part.TIMED):
-        if times := [(new[name], old[name]) for new, old in both if name in new and name in old]:
-            cells = (pairs.compared(times, "{:,.0f} ms", lambda f, of=key: 1000 * f[of]) for key in ("p50", "p99"))
-            lines.append(f"| {name} | {' | '.join(cells)} |")
-    return {"title": "The worst hour beside a release", "lines": lines}
+        theirs = start_side(stack, bench, "release", settings)
+        rows = [row for load in loads for row in compare(bench, ours, theirs, float(load))]
+    return {"title": "The worst hour beside a release", "lines": [
+        f"The district has {settings['SCHOOLS']} schools. The ratios are this tree : the release.", "",
+        "| Load | Screen | p50 | p99 |", "|---|---|---|---|", *rows]}

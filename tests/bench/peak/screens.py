@@ -128,5 +128,5 @@ GROWING = [(FAMILY, "families", 12.5), (DIARY, "families", 8.5), (SUBJECTS, "fam
            (TEACHERS_WEEK, "teachers", 0.5), (TEACHERS_PAGE, "teachers", 2), (SAVE, "teachers", 8),
            (SIGN_IN, "returning", 1)]
 STEADY = [(SCHOOL_TODAY, "deputies", 1 / 3), (PRINT, "deputies", 0.1)]
-STEADY_OF_RELEASE = [(school_today("results_pupils"), *STEADY[0][1:]), *STEADY[1:]]  # As 0.4.0 asks.
+STEADY_OF_RELEASE = [(school_today("results_pupils"), *STEADY[0][1:]), *STEADY[1:]]  # As 0.3.0 asks.
 OPEN_TABS = [(FAMILY_TAB, "families", 2000), (TEACHER_TAB, "teachers", 400)]
