@@ -36,7 +36,7 @@ def hang_once(sites):
 
 
 def hang(count, sites):
-    count.expect("the log says why a leader whose process hangs is replaced", any(hang_once(sites) for _ in range(TRIES)))
+    count.expect("the log says why a hanging leader is replaced", any(hang_once(sites) for _ in range(TRIES)))
 
 
 def cut_once(count, sites):
