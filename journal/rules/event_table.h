@@ -78,6 +78,8 @@ enum event_flag {
     /* These two say "none", so that a test can tell it from a field that was forgotten. */
     EVENT_HAS_NO_LIMIT = 1 << 12, /* From level 12 on a row has either this flag or a `limit`. */
     EVENT_HAS_NO_FLAGS = 1 << 13,
+    /* Below level 12 only families record it, whatever else `by` has. */
+    EVENT_WAS_OF_FAMILIES = 1 << 15,
 };
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
