@@ -402,7 +402,7 @@ static void lead_to_whole(struct fact *fact, const struct fact *old)
     if (old->kind == KIND(HOMEWORK_SET)) {
         bool is_whole = old->text.whole_index == 0;
         fact->text.whole_index = is_whole ? old->index : old->text.whole_index;
-        fact->text.whole_offset = is_whole ? old->offset : old->text.whole_offset;
+        fact->text.whole_offset = (is_whole ? old->offset : old->text.whole_offset) & INT32_MAX;
     }
 }
 

@@ -27,6 +27,8 @@ static struct lesson_text first_of(const Zhurnal__V1__Event *event)
         return TEXT(event->homework_set, text);
     case KIND(WORK_SET):
         return TEXT(event->work_set, title);
+    case KIND(WORK_PLANNED):
+        return TEXT(event->work_planned, title);
     case KIND(NOTE_ADDED):
         return TEXT(event->note_added, text);
     case KIND(ENTRY_CORRECTED):
@@ -54,7 +56,8 @@ bool lesson_texts_at(const Zhurnal__V1__Event *event, size_t i, struct lesson_te
 bool lesson_texts_are_in(uint32_t kind)
 {
     return kind == KIND(LESSON_HELD) || kind == KIND(HOMEWORK_SET) || kind == KIND(WORK_SET) ||
-        kind == KIND(NOTE_ADDED) || kind == KIND(PLAN_SET) || kind == KIND(ENTRY_CORRECTED);
+        kind == KIND(WORK_PLANNED) || kind == KIND(NOTE_ADDED) || kind == KIND(PLAN_SET) ||
+        kind == KIND(ENTRY_CORRECTED);
 }
 
 struct lesson_text_count lesson_texts_count(const Zhurnal__V1__Event *event)

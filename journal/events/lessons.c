@@ -225,6 +225,7 @@ static void derive_homework_set(struct derivation *d)
 {
     const Zhurnal__V1__HomeworkSet *e = d->event->homework_set;
     d->fact.text.due_day = e->due_day;
+    d->fact.text.is_before_level_12 = d->facts->until_level_11;
     add_text(d, e->lesson);
 }
 

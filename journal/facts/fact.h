@@ -67,6 +67,7 @@ enum fact_row_kind {
     ROW_DISOWNINGS = 41, /* (accounts_period()): the same, of the whole school. */
     ROW_AUTHORED = 42,   /* It holds no facts: see journal/authored.h. */
     ROW_RESETS = 43,     /* It holds no facts: see clock_resets.h. */
+    ROW_PLANNED = 44,    /* (page): its planned works. */
     ROW_KINDS,
 };
 
@@ -232,8 +233,10 @@ struct fact {
         struct {
             uint64_t lesson, page, pupil;
             uint32_t due_day; /* Of homework alone. */
+            /* Only such homework may announce a work (reads/shared/planned_works.h). */
+            bool is_before_level_12 : 1;
             /* Of homework whose text an EntryCorrected gave: the HomeworkSet that says the rest. */
-            uint32_t whole_offset;
+            uint32_t whole_offset : 31;
             uint64_t whole_index;
         } text;
         /* WorkSet, WrittenWorkChecked. */
@@ -243,6 +246,11 @@ struct fact {
             uint8_t work_kind, weight, marks;
             bool reweighed; /* It replaces another one: marks that stand may have its old weight. */
         } work;
+        struct {
+            uint64_t page;
+            uint32_t due_day;
+            uint8_t work_kind, weight;
+        } planned;
         struct {
             uint64_t lesson, page, pupil, work; /* The lesson is the work's, where there is one. */
             uint8_t number, mark_kind, weight;

@@ -6,6 +6,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/schedule.h"
 #include "journal/rules/deadlines.h"
 
@@ -114,8 +115,8 @@ static bool put_substitute(
 static bool may_give_homework(struct hours *h, const struct schedule_lesson *lesson)
 {
     return lesson->held == 0 ||
-        source_find(h->source, facts_of(&h->source->facts, ROW_LESSON, lesson->held, 0),
-            KIND(HOMEWORK_SET)) == NULL;
+        !planned_works_has_task(
+            h->source, facts_of(&h->source->facts, ROW_LESSON, lesson->held, 0));
 }
 
 /* What the days so far leave to the page's next lesson. */
@@ -198,8 +199,10 @@ static bool add_planned(
     if (!hour->cancelled && left->n_carried > 0) {
         hour->carried = left->carried;
         hour->n_carried = left->n_carried;
-        *left = (struct left){0};
-        hour->homework_awaited = false;
+        for (size_t i = 0; i < left->n_carried; i++) {
+            hour->homework_awaited = hour->homework_awaited && left->carried[i]->is_announcement;
+        }
+        *left = (struct left){.is_awaited = hour->homework_awaited};
     }
     put_times(h, schedule->opened, hour);
     put_moves(lesson, hour);
@@ -304,7 +307,8 @@ static bool join_homework(struct hours *h, const struct diary_line *line, uint32
             (hour->cancelled != found->cancelled ? found->cancelled : hour->slot < found->slot)) {
             found = hour;
         }
-        hour->homework_awaited = false;
+        hour->homework_awaited = hour->homework_awaited &&
+            !planned_works_has_task(h->source, days_on(&h->source->facts, hour->page, hour->day));
     }
     found = found != NULL ? found : add_hour(h, line->stay->opened, line->day, 0);
     if (found != NULL) {

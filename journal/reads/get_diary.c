@@ -9,6 +9,7 @@
 #include "journal/reads/diary_hours.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/diary_cache.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/results.h"
 #include "proto/words/promotion.h"
 
@@ -131,6 +132,17 @@ static int read_lines(struct diary *d)
     d->reply->next_day = cut.next_day;
     d->lines.n_at = d->reply->n_lessons;
     return STATUS_OK;
+}
+
+static int read_planned_works(struct diary *d)
+{
+    struct planned_works works = {0};
+    struct day_span days = d->days;
+    days.to = d->reply->next_day != 0 ? d->reply->next_day - 1 : days.to;
+    const bool ok = planned_works_of_pupil(d->source, d->pupil, days, &works);
+    d->reply->planned_works = works.at;
+    d->reply->n_planned_works = works.n_at;
+    return ok ? STATUS_OK : reading_no_memory(d->reading);
 }
 
 /* ---- hours ---- */
@@ -310,5 +322,8 @@ int reads_get_diary(struct reading *reading, const void *request, void *reply)
         find_pages(&d, &periods, &pages) && read_head(&d, &pages) && read_results(&d, &periods) &&
         add_lines(&d, &pages);
     status = ok ? read_lines(&d) : reading_no_memory(reading);
+    if (status == STATUS_OK && (asked->with_hours || asked->with_planned_works)) {
+        status = read_planned_works(&d);
+    }
     return status == STATUS_OK && asked->with_hours ? read_hours(&d) : status;
 }

@@ -4,6 +4,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
 #include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/spans.h"
 
@@ -403,6 +404,17 @@ static int read_lessons(struct response *r)
     return status;
 }
 
+static int read_planned_works(struct response *r)
+{
+    struct planned_works works = {0};
+    struct day_span days = r->days;
+    days.to = r->page->next_day != 0 ? r->page->next_day - 1 : days.to;
+    const bool ok = planned_works_add(r->source, r->opened, days, &works);
+    r->page->planned_works = works.at;
+    r->page->n_planned_works = works.n_at;
+    return ok ? STATUS_OK : reading_no_memory(r->reading);
+}
+
 /* ---- the call ---- */
 
 static int read_page(struct response *r, bool with_former_plans)
@@ -416,7 +428,8 @@ static int read_page(struct response *r, bool with_former_plans)
         const bool ok = read_results(r) && (!with_former_plans || read_former_plans(r));
         status = ok ? STATUS_OK : reading_no_memory(r->reading);
     }
-    return status == STATUS_OK ? read_lessons(r) : status;
+    status = status == STATUS_OK ? read_lessons(r) : status;
+    return status == STATUS_OK ? read_planned_works(r) : status;
 }
 
 int reads_get_page(struct reading *reading, const void *request, void *reply)

@@ -21,7 +21,7 @@ static int64_t later(int64_t a, int64_t b)
 }
 
 /* Level 1 opened years without days, and pages without years: those have no bounds. */
-static bool is_in_year(struct judgement *j, uint64_t year, uint32_t day)
+bool lessons_is_in_year(struct judgement *j, uint64_t year, uint32_t day)
 {
     const struct fact *opened = days_find_year(j->facts, year);
     return opened == NULL || opened->year.last_day == 0 ||
@@ -59,7 +59,7 @@ static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct l
     if (!closing_check_day(j, day)) {
         return false;
     }
-    if (!is_in_year(j, place->page->page.year, day)) {
+    if (!lessons_is_in_year(j, place->page->page.year, day)) {
         return judge_refuse_about(j, RULE_OUTSIDE_YEAR, place->page->page.year);
     }
     struct rights_grant grant = {0};

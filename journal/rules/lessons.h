@@ -25,6 +25,8 @@ struct lessons_found {
     struct event_verdict limit;
 };
 
+/* Whether the school year has this day. */
+bool lessons_is_in_year(struct judgement *j, uint64_t year, uint32_t day);
 /* The page must stand, take an entry of this day, and be the writer's. */
 bool lessons_open_page(
     struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place);

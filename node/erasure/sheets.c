@@ -165,7 +165,7 @@ static void add_subject(struct writer *writer)
 static bool is_of_lessons(const Zhurnal__V1__TextCount *count)
 {
     static const char *const kinds[] = {
-        "HomeworkSet", "LessonHeld", "WorkSet", "NoteAdded", "PlanSet"};
+        "HomeworkSet", "LessonHeld", "WorkSet", "WorkPlanned", "NoteAdded", "PlanSet"};
     bool found = false;
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
         found |= strcmp(count->kind, kinds[i]) == 0;

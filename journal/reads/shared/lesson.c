@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/work_checking.h"
 
 #include <assert.h>
@@ -50,6 +51,7 @@ Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct 
         ? source_stated_part(source, fact, set->text_part, &homework->text_state)
         : source_copy(source, set->text);
     homework->due_day = set->due_day;
+    homework->is_announcement = planned_works_announced_by(source, fact) != 0;
     homework->n_pupils = set->n_pupils;
     homework->pupils = set->pupils;
     homework->n_attachments = set->n_attachments;

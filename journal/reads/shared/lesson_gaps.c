@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/work_checking.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
@@ -123,6 +124,7 @@ bool lesson_gaps_add(
     return (has(&s, KIND(ATTENDANCE_TAKEN)) ||
                add_duty(&s, GAP(ROLL_CALL), KIND(ATTENDANCE_TAKEN))) &&
         (lesson->topic[0] != '\0' || add_duty(&s, GAP(TOPIC), KIND(LESSON_HELD))) &&
-        (has(&s, KIND(HOMEWORK_SET)) || add_duty(&s, GAP(HOMEWORK), KIND(HOMEWORK_SET))) &&
+        (planned_works_has_task(source, s.facts) ||
+            add_duty(&s, GAP(HOMEWORK), KIND(HOMEWORK_SET))) &&
         add_works(&s);
 }

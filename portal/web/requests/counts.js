@@ -32,7 +32,7 @@ const NOUNS = {
 	CommentAdded: ['комментарий', 'комментария', 'комментариев'],
 	MessageSent: ['сообщение', 'сообщения', 'сообщений'],
 	HomeworkSet: ['задание или имя файла', 'задания или имени файла', 'заданий или имён файлов'],
-	...Object.fromEntries(['LessonHeld', 'WorkSet', 'NoteAdded', 'PlanSet'].map(kind => [kind, OF_LESSON])),
+	...Object.fromEntries(['LessonHeld', 'WorkSet', 'WorkPlanned', 'NoteAdded', 'PlanSet'].map(kind => [kind, OF_LESSON])),
 	SubscriptionSet: ['адрес для уведомлений', 'адреса для уведомлений', 'адресов для уведомлений'],
 	[CONTACT]: ['пароль или код', 'пароля или кода', 'паролей или кодов'],
 	[NOTE]: ['справка или пояснение', 'справки или пояснения', 'справок или пояснений']
