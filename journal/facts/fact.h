@@ -64,10 +64,11 @@ enum fact_row_kind {
     ROW_DRAWS = 38,     /* (person, index of the card): the sessions that have drawn its numbers. */
     ROW_SESSIONS = 39,  /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
     ROW_DISOWNED = 40,  /* (person): EntriesDisowned. */
-    ROW_DISOWNINGS = 41, /* (accounts_period()): the same, of the whole school. */
-    ROW_AUTHORED = 42,   /* It holds no facts: see journal/authored.h. */
-    ROW_RESETS = 43,     /* It holds no facts: see clock_resets.h. */
-    ROW_PLANNED = 44,    /* (page): its planned works. */
+    ROW_DISOWNINGS = 41,   /* (accounts_period()): the same, of the whole school. */
+    ROW_AUTHORED = 42,     /* It holds no facts: see journal/authored.h. */
+    ROW_RESETS = 43,       /* It holds no facts: see clock_resets.h. */
+    ROW_PLANNED = 44,      /* (page): its planned works. */
+    ROW_MESSAGE_ACTS = 45, /* (index of an entry): withdrawals and reminders of its messages. */
     ROW_KINDS,
 };
 
@@ -296,12 +297,16 @@ struct fact {
             uint32_t revision;
         } closing;
         /* MessageSent, one for each that it is for, and one for its author; MessageRead;
-         * DiaryAcknowledged. */
+         * MessageWithdrawn; ReminderSent; DiaryAcknowledged. */
         struct {
             uint64_t of;            /* The class or person in whose row it stands. */
-            uint64_t message;       /* Of a MessageRead or an answer: the message's index */
+            uint64_t message;       /* The message that it refers to: its index */
             uint16_t message_event; /* and its event. */
-            bool is_of_work; /* `of` has written or got the message as a member of the staff. */
+            bool is_of_work;  /* `of` has written or got the message as a member of the staff. */
+            uint8_t audience; /* Who reads it through `of`: see messages.h. */
+            uint8_t role, author_role; /* The zhurnal.v1.Role of `of`, or 0; and of the author. */
+            bool is_for_families;      /* The message names a class or pupils. */
+            uint32_t message_day;      /* Of a withdrawal or a reminder: the day of its message. */
         } message;
         struct {
             uint64_t node;

@@ -1,0 +1,477 @@
+/* Messages: who may send, answer and withdraw them. facts/messages.h says who reads them. */
+#include "journal/facts/messages.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/derive.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/rules/judge.h"
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+enum { RECIPIENTS_MAX = 1000 };
+enum { REMINDER_PAUSE_MS = 24 * 60 * 60 * 1000 }; /* A reminder may cost an SMS for each family. */
+
+static uint64_t actor(const struct judgement *j)
+{
+    return j->entry->draft->actor->person;
+}
+
+static uint64_t class_on(struct judgement *j, uint64_t pupil, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(j->facts, pupil, day);
+    return enrolled != NULL ? enrolled->move.to : 0;
+}
+
+static uint64_t class_of(struct judgement *j, uint64_t pupil)
+{
+    return class_on(j, pupil, j->today);
+}
+
+/* ---- whom one may write to ---- */
+
+static bool teaches_class(struct judgement *j, uint64_t class_id)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PAGES_OF, class_id, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(PAGE_OPENED) && list.at[i].gone_index == 0 &&
+            people_teaching(j->facts, actor(j), list.at[i].page.page, j->today) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool may_write_to_class(struct judgement *j, uint64_t class_id)
+{
+    switch ((int)j->entry->draft->actor->role) {
+    case ROLE(HEAD):
+    case ROLE(DEPUTY):
+        return true;
+    case ROLE(CLASS_TEACHER):
+        return people_class_teacher(j->facts, actor(j), class_id, j->today) != NULL;
+    case ROLE(SUBJECT_TEACHER):
+        return teaches_class(j, class_id);
+    default:
+        return false;
+    }
+}
+
+static bool may_write_about(struct judgement *j, uint64_t pupil)
+{
+    uint64_t class_id = class_of(j, pupil);
+    return (class_id != 0 && may_write_to_class(j, class_id)) ||
+        ((int)j->entry->draft->actor->role == ROLE(SUBJECT_TEACHER) &&
+            people_teaches_pupil(j->facts, actor(j), pupil, j->today));
+}
+
+static bool may_write_to_guardian(struct judgement *j, uint64_t guardian)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, guardian, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
+            fact->guardian.guardian == guardian &&
+            people_guardian(j->facts, guardian, fact->guardian.pupil, j->today) != NULL &&
+            may_write_about(j, fact->guardian.pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_staff(struct judgement *j, uint64_t person)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        bool is_post = fact->kind == KIND(TEACHING_ASSIGNED) ||
+            fact->kind == KIND(CLASS_TEACHER_ASSIGNED) || fact->kind == KIND(ROLE_GRANTED) ||
+            fact->kind == KIND(ACTING_HEAD_APPOINTED) ||
+            (fact->kind == KIND(SUBSTITUTION_SET) && fact->substitution.substitute == person);
+        if (is_post && fact->gone_index == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The pupil whose guardian the fact makes the actor. 0: none, or the guardian is restricted. */
+static uint64_t own_child(struct judgement *j, const struct fact *fact)
+{
+    uint64_t pupil = fact->kind == KIND(GUARDIAN_LINKED) ? fact->guardian.pupil : 0;
+    const struct fact *link =
+        pupil != 0 ? people_guardian(j->facts, actor(j), pupil, j->today) : NULL;
+    return link != NULL && !link->guardian.restricted ? pupil : 0;
+}
+
+/* Whether the person is the pupil's class teacher, or teaches him. */
+static bool is_teacher_of(struct judgement *j, uint64_t person, uint64_t pupil)
+{
+    uint64_t class_id = class_of(j, pupil);
+    return class_id != 0 &&
+        (people_class_teacher(j->facts, person, class_id, j->today) != NULL ||
+            (j->level >= LEVEL_OF_PROMISES &&
+                people_teaches_pupil(j->facts, person, pupil, j->today)));
+}
+
+static bool has_own_child(struct judgement *j, uint64_t person)
+{
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, actor(j), 0);
+    for (size_t i = 0; i < list.count; i++) {
+        uint64_t pupil = own_child(j, &list.at[i]);
+        if (pupil != 0 && is_teacher_of(j, person, pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool may_write_to_staff(struct judgement *j, uint64_t person)
+{
+    switch ((int)j->entry->draft->actor->role) {
+    case ROLE(GUARDIAN):
+        return has_own_child(j, person);
+    case ROLE(PUPIL):
+        return is_teacher_of(j, person, actor(j));
+    default:
+        return is_staff(j, person);
+    }
+}
+
+/* ---- who received a message ---- */
+
+/* Whoever has left the staff no longer has the letters of his work, not even as a parent. */
+static bool has_left_work(struct judgement *j)
+{
+    return j->level >= LEVEL_OF_SECOND_YEAR && !people_is_at_work(j->facts, actor(j), j->today);
+}
+
+static bool stands_with(struct judgement *j, uint64_t of)
+{
+    const struct fact_row row = {
+        .school = j->facts->school, .kind = ROW_MESSAGES, .a = of, .b = fact_month(j->named->day)};
+    const struct fact *sent =
+        of != 0 ? facts_find_in(facts_row(j->facts, &row), j->named->index, j->named->event) : NULL;
+    return sent != NULL && !(sent->message.is_of_work && has_left_work(j));
+}
+
+/* By himself, through his class, or through a child. */
+static bool received_until_level_11(struct judgement *j)
+{
+    uint64_t person = actor(j);
+    uint32_t day = j->level >= LEVEL_OF_PLACES ? j->named->day : j->today;
+    if (stands_with(j, person) || stands_with(j, class_on(j, person, day))) {
+        return true;
+    }
+    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        uint64_t pupil = own_child(j, &list.at[i]);
+        if (pupil != 0 && (stands_with(j, pupil) || stands_with(j, class_on(j, pupil, day)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool check_received(struct judgement *j)
+{
+    if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
+        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+    }
+    const struct message_reader reader = {.facts = j->facts, .person = actor(j), .today = j->today};
+    const bool is_received = j->level >= LEVEL_OF_SIGNATURES ? messages_ways(&reader, j->named) != 0
+                                                             : received_until_level_11(j);
+    return is_received || judge_refuse(j, RULE_NO_RECIPIENT);
+}
+
+/* ---- messages ---- */
+
+static bool check_recipients(struct judgement *j, const Zhurnal__V1__MessageSent *sent)
+{
+    bool may = sent->class_id == 0 || may_write_to_class(j, sent->class_id);
+    for (size_t i = 0; may && i < sent->n_pupils; i++) {
+        may = may_write_about(j, sent->pupils[i]);
+    }
+    for (size_t i = 0; may && i < sent->n_guardians; i++) {
+        may = may_write_to_guardian(j, sent->guardians[i]);
+    }
+    for (size_t i = 0; may && i < sent->n_staff; i++) {
+        may = may_write_to_staff(j, sent->staff[i]);
+    }
+    return may || judge_refuse(j, RULE_NO_RECIPIENT);
+}
+
+/* Members of a family do not write to each other here. A guardian who is restricted later could
+ * else go on writing to the child. */
+static bool check_answer(struct judgement *j)
+{
+    return check_received(j) &&
+        (j->level < LEVEL_OF_SIGNATURES || j->named->message.is_of_work ||
+            messages_is_of_staff((uint32_t)j->entry->draft->actor->role) ||
+            judge_refuse(j, RULE_NO_RECIPIENT));
+}
+
+static bool rule_message_sent(struct judgement *j)
+{
+    const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
+    int role = (int)j->entry->draft->actor->role;
+    bool only_answers = (role == ROLE(PUPIL) && j->level < LEVEL_OF_SIGNATURES) ||
+        (role == ROLE(GUARDIAN) && j->level < LEVEL_OF_LETTERS);
+    size_t named = sent->n_pupils + sent->n_guardians + sent->n_staff + (sent->class_id != 0);
+    if (sent->text_part == 0) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    if (messages_is_of_staff((uint32_t)role) && has_left_work(j)) {
+        return judge_refuse_about(j, RULE_ROLE_NOT_HELD, actor(j));
+    }
+    if ((sent->for_pupils || sent->for_class_teacher) && sent->class_id == 0 &&
+        sent->n_pupils == 0) {
+        return judge_refuse(j, RULE_NO_RECIPIENT);
+    }
+    if (sent->reply_to != NULL) {
+        return named == 0 ? check_answer(j) : judge_refuse(j, RULE_NO_RECIPIENT);
+    }
+    if (only_answers || named == 0 || named > RECIPIENTS_MAX) {
+        return judge_refuse(j, RULE_NO_RECIPIENT);
+    }
+    return check_recipients(j, sent);
+}
+
+static const Zhurnal__V1__EventRef *answered_message(const Zhurnal__V1__Event *event)
+{
+    return event->message_sent->reply_to;
+}
+
+static void add_for_each(struct derivation *d, const uint64_t *ids, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        d->fact.message.of = ids[i];
+        derive_add(d);
+    }
+}
+
+/* role 0: any of the staff. */
+static void add_persons(struct derivation *d, const uint64_t *ids, size_t count, uint8_t role)
+{
+    d->fact.message.role = role;
+    d->fact.message.is_of_work = messages_is_of_staff(role);
+    d->fact.message.audience =
+        role == ROLE(PUPIL) ? AUDIENCE_PERSON | AUDIENCE_GUARDIANS : AUDIENCE_PERSON;
+    add_for_each(d, ids, count);
+}
+
+/* The pupils of a group may come from several classes. Each class gets one fact. */
+static void add_class_teachers(struct derivation *d, const Zhurnal__V1__MessageSent *e)
+{
+    d->fact.message.audience = AUDIENCE_OF_CLASS | AUDIENCE_CLASS_TEACHER;
+    for (size_t i = 0; i < e->n_pupils; i++) {
+        uint64_t class_id =
+            messages_class_of(d->facts, &d->fact, merges_kept(d->facts, e->pupils[i]));
+        const struct fact_list row =
+            facts_of(d->facts, ROW_MESSAGES, class_id, fact_month(d->fact.day));
+        add_for_each(d, &class_id, facts_find_in(row, d->fact.index, d->fact.event) == NULL);
+    }
+}
+
+static void add_families(struct derivation *d, const Zhurnal__V1__MessageSent *e)
+{
+    const uint8_t family =
+        e->for_pupils ? AUDIENCE_GUARDIANS | AUDIENCE_PERSON : AUDIENCE_GUARDIANS;
+    d->fact.message.role = ROLE(PUPIL);
+    d->fact.message.is_of_work = false;
+    d->fact.message.audience =
+        (uint8_t)(family | AUDIENCE_OF_CLASS | (e->for_class_teacher ? AUDIENCE_CLASS_TEACHER : 0));
+    add_for_each(d, &e->class_id, 1);
+    d->fact.message.audience = family;
+    add_for_each(d, e->pupils, e->n_pupils);
+    if (e->for_class_teacher) {
+        add_class_teachers(d, e);
+    }
+}
+
+/* A message has a fact for its author, and one for each recipient. An answer goes to the author of
+ * the message that it answers. Level 1 took an answer to any event, and that is no letter of work.
+ */
+static void derive_message_sent(struct derivation *d)
+{
+    const Zhurnal__V1__MessageSent *e = d->event->message_sent;
+    const struct fact *answered = d->target.fact;
+    const uint8_t answered_role = answered != NULL && answered->kind == KIND(MESSAGE_SENT)
+        ? answered->message.role
+        : ROLE(GUARDIAN);
+    d->fact.message.message = d->target.index;
+    d->fact.message.message_event = (uint16_t)d->target.event;
+    d->fact.message.author_role = derive_byte(d->target.role);
+    d->fact.message.is_for_families = e->class_id != 0 || e->n_pupils > 0;
+    add_persons(d, &d->fact.author, 1, d->fact.message.author_role);
+    add_persons(d, &d->target.author, d->target.author != d->fact.author, answered_role);
+    add_families(d, e);
+    add_persons(d, e->guardians, e->n_guardians, ROLE(GUARDIAN));
+    add_persons(d, e->staff, e->n_staff, 0);
+}
+
+static void rows_of_message(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_MESSAGES, fact->message.of, fact_month(fact->day));
+}
+
+static struct event_scope scope_of_message(const struct fact *fact)
+{
+    (void)fact;
+    return (struct event_scope){.is_message = true};
+}
+
+const struct event_row event_message_sent = {
+    .kind = KIND(MESSAGE_SENT),
+    .level = 1,
+    .by = BY_STAFF | BY_FAMILY,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .persons = {PERSONS_RECORD, PERSON_AT(message.of), PERSON_AT(author)},
+    .texts = TEXTS_OF_RECIPIENTS,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "ListMessages",
+    .needs = "whom it is for",
+    .meaning = "a message (сообщение) to families or staff; a pupil and his guardians write to his "
+               "teachers",
+    .russian = "Сообщение",
+    .rule = rule_message_sent,
+    .refers_to = answered_message,
+    .derive = derive_message_sent,
+    .stored_in = rows_of_message,
+    .scope = scope_of_message,
+};
+
+static bool rule_message_read(struct judgement *j)
+{
+    return check_received(j);
+}
+
+static const Zhurnal__V1__EventRef *read_message(const Zhurnal__V1__Event *event)
+{
+    return event->message_read->ref;
+}
+
+static void derive_message_read(struct derivation *d)
+{
+    d->fact.message.of = d->fact.author;
+    d->fact.message.message = d->target.index;
+    d->fact.message.message_event = (uint16_t)d->target.event;
+    derive_add(d);
+}
+
+const struct event_row event_message_read = {
+    .kind = KIND(MESSAGE_READ),
+    .level = 2,
+    .by = BY_ALL_WHO_RECORD | BY_FAMILY,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "ListMessages",
+    .needs = "the message",
+    .meaning = "its reader has seen it",
+    .russian = "Прочтение сообщения",
+    .rule = rule_message_read,
+    .refers_to = read_message,
+    .derive = derive_message_read,
+    .stored_in = rows_of_message,
+    .scope = scope_of_message,
+};
+
+/* ---- what an author does with his message ---- */
+
+static bool check_own_message(struct judgement *j)
+{
+    if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
+        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+    }
+    if (j->named->author != actor(j) || (j->named->message.is_of_work && has_left_work(j))) {
+        return judge_refuse(j, RULE_NOT_OWN_MESSAGE);
+    }
+    return messages_withdrawal(j->facts, j->named) == NULL ||
+        judge_refuse(j, RULE_MESSAGE_WITHDRAWN);
+}
+
+static void derive_act(struct derivation *d)
+{
+    d->fact.message.of = d->target.author;
+    d->fact.message.message = d->target.index;
+    d->fact.message.message_event = (uint16_t)d->target.event;
+    d->fact.message.message_day = d->target.fact != NULL ? d->target.fact->day : 0;
+    derive_add(d);
+}
+
+static void rows_of_act(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_MESSAGE_ACTS, fact->message.message, 0);
+}
+
+static bool rule_message_withdrawn(struct judgement *j)
+{
+    return check_own_message(j) &&
+        (j->entry->recorded_at_ms - j->named->recorded_at_ms <= MESSAGES_WITHDRAW_MS ||
+            judge_refuse(j, RULE_TOO_LATE_TO_WITHDRAW));
+}
+
+static const Zhurnal__V1__EventRef *withdrawn_message(const Zhurnal__V1__Event *event)
+{
+    return event->message_withdrawn->ref;
+}
+
+const struct event_row event_message_withdrawn = {
+    .kind = KIND(MESSAGE_WITHDRAWN),
+    .level = LEVEL_OF_SIGNATURES,
+    .by = BY_STAFF | BY_FAMILY,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
+    .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "ListMessages",
+    .needs = "the message",
+    .meaning = "its author takes it back (отзыв) within 24 hours; the log keeps the text",
+    .russian = "Отзыв сообщения",
+    .rule = rule_message_withdrawn,
+    .refers_to = withdrawn_message,
+    .derive = derive_act,
+    .stored_in = rows_of_act,
+    .scope = scope_of_message,
+};
+
+static bool rule_reminder_sent(struct judgement *j)
+{
+    if (!check_own_message(j)) {
+        return false;
+    }
+    if (!j->named->message.is_for_families) {
+        return judge_refuse(j, RULE_NO_RECIPIENT);
+    }
+    const struct fact *last = messages_reminder(j->facts, j->named);
+    return last == NULL || j->entry->recorded_at_ms - last->recorded_at_ms >= REMINDER_PAUSE_MS ||
+        judge_refuse(j, RULE_REMINDED_ALREADY);
+}
+
+static const Zhurnal__V1__EventRef *reminded_message(const Zhurnal__V1__Event *event)
+{
+    return event->reminder_sent->ref;
+}
+
+const struct event_row event_reminder_sent = {
+    .kind = KIND(REMINDER_SENT),
+    .level = LEVEL_OF_SIGNATURES,
+    .by = BY_STAFF,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
+    .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "ListMessages",
+    .needs = "the message",
+    .meaning = "its author reminds (напоминание) the families that have not read it",
+    .russian = "Напоминание о сообщении",
+    .rule = rule_reminder_sent,
+    .refers_to = reminded_message,
+    .derive = derive_act,
+    .stored_in = rows_of_act,
+    .scope = scope_of_message,
+};

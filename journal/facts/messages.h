@@ -1,0 +1,71 @@
+/* Who reads a message. The rules, ListMessages, history, watches and notices all ask here.
+ *
+ * A MessageSent has a fact for its author and one for each addressee. Each stands in the row of a
+ * person or a class, and its audience says who reads it there. The pupils of a class are those of
+ * the message's day. Guardians, class teachers and members of the staff are those of today.
+ *
+ * `sent` is any fact of the message. Give the facts of now, also for a reader of the past.
+ * Threads: those of the facts' transaction. */
+#ifndef JOURNAL_FACTS_MESSAGES_H
+#define JOURNAL_FACTS_MESSAGES_H
+
+#include "journal/facts/facts.h"
+
+enum { MESSAGES_WITHDRAW_MS = 24 * 60 * 60 * 1000 };
+
+/* The bits of message.audience in a fact. */
+enum message_audience {
+    AUDIENCE_PERSON = 1 << 0,    /* `of` himself. */
+    AUDIENCE_GUARDIANS = 1 << 1, /* His guardians who are not restricted. */
+    AUDIENCE_OF_CLASS = 1 << 2,  /* `of` is a class, and those two bits hold for each pupil. */
+    AUDIENCE_CLASS_TEACHER = 1 << 3,
+};
+
+/* The ways in which a person reads a message, as bits. */
+enum message_way {
+    WAY_IN_PERSON = 1 << 0,   /* He has written it, or it is for him. */
+    WAY_AS_GUARDIAN = 1 << 1, /* It is for the guardians of his child, and not for the child. */
+    WAY_WITH_CHILD = 1 << 2,  /* His child has written it, or it is for the child. */
+    WAY_AS_CLASS_TEACHER = 1 << 3,
+};
+
+struct message_reader {
+    struct facts *facts;
+    uint64_t person;
+    uint32_t role; /* The zhurnal.v1.Role in which he reads; 0: in any. */
+    uint32_t today;
+};
+
+/* The ways in which the reader gets the message. 0: he must not know of it. */
+unsigned messages_ways(const struct message_reader *reader, const struct fact *sent);
+/* The same through this one fact of it. */
+unsigned messages_ways_by_fact(const struct message_reader *reader, const struct fact *fact);
+/* Whether a withdrawal has taken the text from somebody who reads in these ways. */
+bool messages_is_withheld(struct facts *facts, const struct fact *sent, unsigned ways);
+
+/* Calls each() for every person and class in whose rows the reader may find messages, maybe twice.
+ * False: each() has returned false. */
+typedef bool (*messages_row_cb)(void *arg, uint64_t of);
+bool messages_each_row(const struct message_reader *reader, messages_row_cb each, void *arg);
+
+/* Its MessageWithdrawn, and its newest ReminderSent. NULL: there is none. */
+const struct fact *messages_withdrawal(struct facts *facts, const struct fact *sent);
+const struct fact *messages_reminder(struct facts *facts, const struct fact *sent);
+/* The message that one of those two refers to. NULL: the transaction has failed. */
+const struct fact *messages_of_act(struct facts *facts, const struct fact *act);
+
+/* Whether the person has recorded a MessageRead of it. */
+bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t person);
+/* How far the pupil's family is with the message: as far as the guardian who is furthest. */
+enum message_receipt { RECEIPT_NEVER_SIGNED_IN, RECEIPT_UNREAD, RECEIPT_READ };
+enum message_receipt messages_receipt(
+    struct facts *facts, const struct fact *sent, uint64_t pupil, uint32_t today);
+
+/* For a fact of the reader's ROW_PERSON: the child whose messages it lets him read. 0: none. */
+uint64_t messages_child(const struct message_reader *reader, const struct fact *fact);
+/* The pupil's class on the day of the message. 0: he had none. */
+uint64_t messages_class_of(struct facts *facts, const struct fact *sent, uint64_t pupil);
+/* Whether what one writes or gets in this role is a letter of work. */
+bool messages_is_of_staff(uint32_t role);
+
+#endif
