@@ -4,7 +4,6 @@
 #include "base/integer.h"
 #include "storage/bad_page.h"
 #include "storage/disk/crc32c.h"
-#include "storage/views_dropped.h"
 
 #include <assert.h>
 #include <errno.h>

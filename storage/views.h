@@ -91,6 +91,10 @@ struct views_options {
 int views_open(struct views *views, const char *path, const struct views_options *options,
     uint64_t *index, struct error *err);
 
+/* True if views_open() has dropped them for an upgrade, or for a power cut while they were busy.
+ * Every other cause may be damage, or somebody who has deleted or copied files. */
+bool views_dropped_harmlessly(const struct views *views);
+
 /* While a scan is open, LMDB uses no page again: the file grows with each write, and never shrinks.
  * So if the disk or the map has less than VIEWS_LITTLE_ROOM left, a write waits for each scan
  * during which VIEWS_SCAN_ROOM was written. A crash inside a scan counts as damage (bad_page.h). */

@@ -4,7 +4,6 @@
 #include "node/common/logline.h"
 #include "storage/bad_page.h"
 #include "storage/disk/damage.h"
-#include "storage/views_dropped.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <assert.h>
