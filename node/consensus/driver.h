@@ -172,8 +172,8 @@ void driver_written(struct driver *driver, struct driver_write *write);
  * connected. The node need not be a member: this node's log may not know it yet. */
 void driver_connected(struct driver *driver, uint64_t node, bool connected);
 
-/* The node's connection has closed, and it refuses a new one. If it is the leader, an election
- * begins without a time-out. It does no harm if the node lives. */
+/* The node refuses connections, or its machine acknowledges nothing. If it is the leader, an
+ * election begins without a time-out. It does no harm if the node lives. */
 void driver_gone(struct driver *driver, uint64_t node);
 
 /* Gives the next message for a peer to emit, which copies it: an encoded RaftRequest. False: there

@@ -42,7 +42,8 @@ static void log_silence(const struct daemon *d, uint64_t leader)
 {
     const int64_t silent_ms = d->peers != NULL ? peers_standing(d->peers, leader).heard_ms_ago : 0;
     if (silent_ms > (int64_t)links_timers(d->config->slow_links)->election_ms / 2) {
-        log_info("the leader %" PRIx64 " has sent nothing for %" PRId64 " ms", leader, silent_ms);
+        log_info(
+            "this node has not heard its leader %" PRIx64 " for %" PRId64 " ms", leader, silent_ms);
     }
 }
 

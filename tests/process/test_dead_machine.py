@@ -32,7 +32,7 @@ def hang_once(sites):
     await_leader(followers)
     leader.process.send_signal(signal.SIGCONT)
     sites.settle()
-    return any(node.said(f"the leader {leader.id} has sent nothing for") for node in followers)
+    return any(node.said(f"this node has not heard its leader {leader.id} for") for node in followers)
 
 
 def hang(count, sites):
