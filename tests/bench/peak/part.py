@@ -10,7 +10,7 @@ from peak import runs, screens
 from peak.crowd import Crowd
 from peak.district import running_district
 
-DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000", "WATCHES": "",
+DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000", "WATCHES": "", "LOADS": "5",
             "RUNS": "calm saves 1 3 5 tabs september department 10 upgraded cold"}
 NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "upgraded", "cold")
 AT_ONCE_S, SOON_S = 2, 30
@@ -50,19 +50,27 @@ def labelled(name, figures):
     return {label: figures} if label else {}
 
 
+def row_of_times(label, each):
+    failed, count = (sum(screen[key] for screen in each["screens"].values()) for key in ("failed", "count"))
+    cells = " | ".join(times_of(each, screen) for screen in TIMED)
+    return f"| {label} | {cells} | {failed:,} of {count:,} |"
+
+
+def row_of_costs(label, each):
+    cpu = each["cpu"]
+    return (f"| {label} | {each['rate']:,.0f} | {each['tabs']:,}; {each['watching']:,} | {cpu['portal']:.0%}; "
+            f"{cpu['nodes']:.0%} | {each['memory']:.0f} MB | {cpu['generator']:.0%}; "
+            f"{milliseconds(each['late'])} ms |")
+
+
 def tables(mixes):
     times = [f"| Load | {' | '.join(screen.name for screen in TIMED)} | Screens that failed |",
              "|---" * (len(TIMED) + 2) + "|"]
     costs = ["| Load | Answers a second | Open tabs; with a watch | CPU of portal; nodes | Memory of the portal | "
              "CPU of the generator; p99 of its delay |", "|---" * 6 + "|"]
     for label, each in mixes.items():
-        failed, count = (sum(screen[key] for screen in each["screens"].values()) for key in ("failed", "count"))
-        cells = " | ".join(times_of(each, screen) for screen in TIMED)
-        times.append(f"| {label} | {cells} | {failed:,} of {count:,} |")
-        cpu = each["cpu"]
-        costs.append(f"| {label} | {each['rate']:,.0f} | {each['tabs']:,}; {each['watching']:,} | {cpu['portal']:.0%}; "
-                     f"{cpu['nodes']:.0%} | {each['memory']:.0f} MB | {cpu['generator']:.0%}; "
-                     f"{milliseconds(each['late'])} ms |")
+        times.append(row_of_times(label, each))
+        costs.append(row_of_costs(label, each))
     return [*times, "", *costs] if mixes else []
 
 

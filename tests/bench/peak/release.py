@@ -40,9 +40,9 @@ def compare(bench, ours, theirs, load):
         side.open_tabs(load)
         figures = side.measure(SECONDS, side.arrivals(screens.GROWING, load), side.arrivals(steady))
         side.open_tabs(0)
-        for line in part.tables({"this tree" if side is ours else "the release": figures}):
-            if line.startswith(("| this tree", "| the release")):
-                bench.say(line)
+        label = "this tree" if side is ours else "the release"
+        bench.say(part.row_of_times(label, figures))
+        bench.say(part.row_of_costs(label, figures))
         return figures["screens"]
     both = pairs.in_turns(bench, turn, (ours, theirs))
     for name in (screen.name for screen in part.TIMED):
@@ -52,7 +52,7 @@ def compare(bench, ours, theirs, load):
 
 def measure(bench):
     settings, programs = part.read_settings(), pathlib.Path(os.environ.get("ZHURNAL_RELEASE", "")).resolve()
-    loads = os.environ.get("ZHURNAL_PEAK_LOADS", "5").split()
+    loads = settings["LOADS"].split()
     if not all((programs / name).exists() for name in ("zhurnald", "zhurnal-portal", "zhurnalctl", "district")):
         raise Failure("let ZHURNAL_RELEASE name a folder with the three programs of a release, and its `district`")
     if not loads or not all(map(part.is_load, loads)):
