@@ -76,7 +76,7 @@ const struct event_row event_absence_reported = {
     .persons = {PERSONS_RECORD, PERSON_AT(excuse.pupil), PERSON_AT(author)},
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,
-    .shown_by = "ListAbsences",
+    .shown_by = "GetDiary ListAbsences",
     .needs = "the own child",
     .meaning = "the child stays away (сообщение о болезни); an AbsenceExcused confirms it. "
                "A correction without days takes it back",

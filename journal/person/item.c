@@ -6,6 +6,7 @@
 #include "journal/entry/lesson_texts.h"
 #include "journal/person/concern.h"
 #include "journal/person/wording.h"
+#include "journal/reads/shared/excuses.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
@@ -306,19 +307,10 @@ static void add_named_field(struct making *m, const ProtobufCMessage *message, c
 
 /* ---- roll calls ---- */
 
-/* Of the newest AbsenceExcused in force for that day. */
 static const char *reason_of_absence(struct making *m, uint32_t day)
 {
-    const struct fact_list list = facts_of(&m->answer->facts, ROW_PERSON, m->whom->person.at[0], 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(ABSENCE_EXCUSED) && source_holds(m->answer, fact) &&
-            fact->excuse.from_day <= day &&
-            (fact->excuse.to_day == 0 || day <= fact->excuse.to_day)) {
-            return words_of(WORDS_ABSENCE_REASON, fact->excuse.reason)->screen;
-        }
-    }
-    return "не указана";
+    const uint8_t reason = excuses_reason(m->answer, m->whom->person.at[0], day);
+    return reason != 0 ? words_of(WORDS_ABSENCE_REASON, reason)->screen : "не указана";
 }
 
 /* Returns the fact that tells the item's state. */

@@ -7,6 +7,7 @@
 #include "journal/facts/notices.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/diary_hours.h"
+#include "journal/reads/diary_missed.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/diary_cache.h"
 #include "journal/reads/shared/planned_works.h"
@@ -325,5 +326,9 @@ int reads_get_diary(struct reading *reading, const void *request, void *reply)
     if (status == STATUS_OK && (asked->with_hours || asked->with_planned_works)) {
         status = read_planned_works(&d);
     }
-    return status == STATUS_OK && asked->with_hours ? read_hours(&d) : status;
+    status = status == STATUS_OK && asked->with_hours ? read_hours(&d) : status;
+    if (status == STATUS_OK && !diary_missed_read(d.source, d.pupil, &d.lines, d.reply)) {
+        return reading_no_memory(reading);
+    }
+    return status;
 }

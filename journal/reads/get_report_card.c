@@ -6,6 +6,7 @@
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
+#include "journal/reads/shared/excuses.h"
 #include "proto/words/collate.h"
 
 #include <stdlib.h>
@@ -122,23 +123,6 @@ static bool add_periods(struct response *r)
     return ok;
 }
 
-/* The newest excuse of a day holds, as in the reports. */
-static uint8_t reason_of(struct response *r, uint32_t day)
-{
-    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, r->pupil, 0);
-    const struct fact *newest = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(ABSENCE_EXCUSED) && source_holds(r->source, fact) &&
-            fact->excuse.from_day <= day &&
-            (fact->excuse.to_day == 0 || day <= fact->excuse.to_day) &&
-            (newest == NULL || fact->index >= newest->index)) {
-            newest = fact;
-        }
-    }
-    return newest != NULL ? newest->excuse.reason : 0;
-}
-
 static bool count_absence(void *arg, const struct fact *fact)
 {
     struct response *r = arg;
@@ -147,7 +131,7 @@ static bool count_absence(void *arg, const struct fact *fact)
         !source_holds(r->source, fact)) {
         return true;
     }
-    const uint8_t reason = reason_of(r, fact->day);
+    const uint8_t reason = excuses_reason(r->source, r->pupil, fact->day);
     for (size_t i = 0; i < r->reply->n_periods; i++) {
         Zhurnal__V1__CardPeriod *in = r->reply->periods[i];
         if (in->period->period_kind <= PERIOD(YEAR) && in->period->first_day <= fact->day &&

@@ -19,6 +19,9 @@ enum {
     LESSON_COMMENTS = 11,
     LESSON_ATTENDANCE_REF = 14,
     LESSON_ATTENDANCE_TIMELINESS = 19,
+    /* The field of AttendanceException, and its value. */
+    EXCEPTION_CODE = 2,
+    ABSENT = ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT,
 };
 
 /* The fields of a line in the order in which they are kept. Most stay together, so that a diary
@@ -261,8 +264,20 @@ static bool was_called(struct source *source, const struct diary_line *line, uin
     return roll.index != 0 && reading_was_called(source, line->stay->opened, &roll, pupil);
 }
 
+static bool says_absent(struct bytes exception)
+{
+    struct wire_reader reader = wire_reader_of(exception);
+    struct wire_field field;
+    while (wire_next(&reader, &field)) {
+        if (field.number == EXCEPTION_CODE) {
+            return field.value == ABSENT;
+        }
+    }
+    return false;
+}
+
 /* Copies the fields that are about the pupil. False: a text about him is missing. */
-static bool take_own(struct bytes fields, uint64_t pupil, uint8_t **at)
+static bool take_own(struct bytes fields, uint64_t pupil, uint8_t **at, bool *is_missed)
 {
     struct wire_reader reader = wire_reader_of(fields);
     struct wire_field field;
@@ -273,14 +288,15 @@ static bool take_own(struct bytes fields, uint64_t pupil, uint8_t **at)
         if (field.number == LESSON_COMMENTS) {
             return false;
         }
+        *is_missed = *is_missed || (field.number == LESSON_ATTENDANCE && says_absent(field.bytes));
         *at = copy(*at, field.whole);
     }
     return true;
 }
 
 /* The DiaryLesson of this pupil, encoded. room has record_size() and WIRE_HEAD_MAX bytes. */
-static bool take(struct source *source, const struct diary_line *line, uint64_t pupil,
-    uint8_t *room, size_t *size)
+static bool take(
+    struct source *source, struct diary_line *line, uint64_t pupil, uint8_t *room, size_t *size)
 {
     const uint32_t *sizes = line->record->sizes;
     const uint8_t *pieces = (const uint8_t *)(line->record + 1);
@@ -293,7 +309,7 @@ static bool take(struct source *source, const struct diary_line *line, uint64_t 
         at = copy(at, bytes_of(pieces, sizes[PIECE_ROLL]));
     }
     pieces += sizes[PIECE_ROLL];
-    if (!take_own(bytes_of(pieces, sizes[PIECE_PUPILS]), pupil, &at)) {
+    if (!take_own(bytes_of(pieces, sizes[PIECE_PUPILS]), pupil, &at, &line->is_missed)) {
         return false;
     }
     size_t lesson_size = (size_t)(at - lesson);
@@ -303,11 +319,21 @@ static bool take(struct source *source, const struct diary_line *line, uint64_t 
     return true;
 }
 
+static Zhurnal__V1__DiaryLesson *read_alone(
+    struct source *source, struct diary_line *line, uint64_t pupil)
+{
+    Zhurnal__V1__DiaryLesson *read = diary_line_read(source, line, pupil);
+    for (size_t i = 0; read != NULL && i < read->lesson->n_attendance; i++) {
+        line->is_missed = line->is_missed || (int)read->lesson->attendance[i]->code == ABSENT;
+    }
+    return read;
+}
+
 Zhurnal__V1__DiaryLesson *diary_cache_read_line(
-    struct source *source, const struct diary_line *line, uint64_t pupil)
+    struct source *source, struct diary_line *line, uint64_t pupil)
 {
     if (line->record == NULL) {
-        return diary_line_read(source, line, pupil);
+        return read_alone(source, line, pupil);
     }
     size_t size;
     uint8_t *room = arena_alloc(source->arena, record_size(line->record) + WIRE_HEAD_MAX);
@@ -315,7 +341,7 @@ Zhurnal__V1__DiaryLesson *diary_cache_read_line(
         return NULL;
     }
     if (!take(source, line, pupil, room, &size)) {
-        return diary_line_read(source, line, pupil);
+        return read_alone(source, line, pupil);
     }
     Zhurnal__V1__DiaryLesson *lesson = source_new(source, &zhurnal__v1__diary_lesson__descriptor);
     return lesson != NULL && source_put_fields(source, &lesson->base, bytes_of(room, size)) ? lesson

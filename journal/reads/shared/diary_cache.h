@@ -15,8 +15,8 @@ bool diary_cache_add_lines(
     struct source *source, struct page_stay *stay, struct day_span days, struct diary_lines *lines);
 
 /* As diary_line_read(), to be encoded: most of the message stands in fields that protobuf-c does
- * not know and writes as they are. */
+ * not know and writes as they are. So it notes in the line whether the lesson was missed. */
 Zhurnal__V1__DiaryLesson *diary_cache_read_line(
-    struct source *source, const struct diary_line *line, uint64_t pupil);
+    struct source *source, struct diary_line *line, uint64_t pupil);
 
 #endif

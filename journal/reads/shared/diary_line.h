@@ -13,6 +13,7 @@ struct diary_line {
     uint8_t slot;
     bool has_due;    /* The first line of the page on that day shows the homework. */
     bool is_outside; /* The pupil was not there on that day: only a mark of his is worth a line. */
+    bool is_missed;  /* The pupil was absent. diary_cache_read_line() finds that out. */
     const struct diary_record
         *record; /* As all pupils share it (diary_cache.h); NULL: it is not made. */
 };
