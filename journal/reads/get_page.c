@@ -348,9 +348,26 @@ static const struct fact *next_lesson(
     return next;
 }
 
+/* The list is of the day on which the homework is due. */
+static int add_earlier_homework(struct response *r, struct fact_list list)
+{
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind != KIND(HOMEWORK_SET) || fact->day >= r->days.from ||
+            !source_holds(r->source, fact)) {
+            continue;
+        }
+        Zhurnal__V1__PageHomework *homework = reading_homework(r->source, fact);
+        if (!SOURCE_ADD(r->source, r->page, earlier_homework, homework)) {
+            return reading_no_memory(r->reading);
+        }
+    }
+    return STATUS_OK;
+}
+
 static int add_day(struct response *r, struct lessons *lessons, struct fact_list list)
 {
-    int status = STATUS_OK;
+    int status = add_earlier_homework(r, list);
     for (const struct fact *held = next_lesson(r, list, NULL);
          held != NULL && status == STATUS_OK && r->page->next_day == 0;
          held = next_lesson(r, list, held)) {

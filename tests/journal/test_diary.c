@@ -262,6 +262,28 @@ static void test_carries_homework_to_the_next_lesson_that_takes_place(void **sta
     assert_string_equal(carried_to(f, BORIS, FIFTH, 0), "");
 }
 
+static bool is_homework_awaited(struct rules_fixture *f, uint64_t pupil, uint32_t day)
+{
+    Zhurnal__V1__GetDiaryRequest request = diary_of(pupil);
+    request.with_hours = true;
+    request.from_day = request.to_day = day;
+    const Zhurnal__V1__GetDiaryResponse *diary = views_read_as(f, HEAD, 0, DIARY, &request);
+    return diary->hours[0]->homework_awaited;
+}
+
+static void test_homework_for_some_tells_the_others_nothing(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, SET_UP_DAY, 2);
+    rules_set_homework(begin_lesson(f), "№ 420", VERA);
+    assert_int_equal(rules_end(f), 0);
+    assert_true(is_homework_awaited(f, ANNA, MONDAY + 7));
+
+    rules_set_homework(rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY), "№ 412", 0);
+    assert_int_equal(rules_end(f), 0);
+    assert_false(is_homework_awaited(f, ANNA, MONDAY + 7));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -276,6 +298,8 @@ int main(void)
             test_says_the_level_of_its_index, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(test_carries_homework_to_the_next_lesson_that_takes_place,
             rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            test_homework_for_some_tells_the_others_nothing, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(test_is_of_a_pupil, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             test_fresh_tables_give_the_same_page_and_diary, rules_set_up, rules_tear_down),

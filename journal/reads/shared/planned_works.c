@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "journal/facts/homework.h"
 #include "journal/reads/shared/schedule.h"
 
 #include <string.h>
@@ -45,11 +46,19 @@ Zhurnal__V1__WorkKind planned_works_announced_by(struct source *source, const st
     return WORK(UNSPECIFIED);
 }
 
+static bool is_for_all(struct source *source, const struct fact *homework)
+{
+    Zhurnal__V1__HomeworkSet set = ZHURNAL__V1__HOMEWORK_SET__INIT;
+    homework_get_pupils(&source->facts, homework, &set);
+    return set.n_pupils == 0;
+}
+
 bool planned_works_has_task(struct source *source, struct fact_list list)
 {
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(HOMEWORK_SET) && source_holds(source, fact) &&
+            is_for_all(source, fact) &&
             planned_works_announced_by(source, fact) == WORK(UNSPECIFIED)) {
             return true;
         }

@@ -11,7 +11,7 @@
 /* The kind of work that this HomeworkSet announces. 0: it is a task. */
 Zhurnal__V1__WorkKind planned_works_announced_by(
     struct source *source, const struct fact *homework);
-/* Whether the list has homework in force that is no announcement. */
+/* Whether the list has homework in force that is for all pupils, and is no announcement. */
 bool planned_works_has_task(struct source *source, struct fact_list list);
 
 /* It begins zeroed. */
