@@ -4,9 +4,13 @@ import {when} from '../lib/dates.js';
 import {isOwn} from '../lib/device.js';
 import {me} from '../lib/me.js';
 import {storeName} from '../lib/place.js';
-import {fill, h, initials} from '../lib/ui.js';
+import {button, fill, h, initials} from '../lib/ui.js';
+import {isRecognised, recognise, updateRecognised} from './recognised.js';
 
 /** @typedef {Record<string, any>} Json */
+
+// So many questions stand at once. The next one comes with an answer.
+const QUESTIONS = 3;
 
 /** @param {string} about whose sessions */
 const seenName = about => storeName(`seen-${me.person}-${about}`);
@@ -16,6 +20,8 @@ const seenMs = about => +localStorage[seenName(about)] || 0;
 const newsMs = s => +(s.unfinished ? s.beganAtMs : s.lastAtMs) || 0;
 /** @param {Json} s */
 export const isUnseen = s => s.session !== me.session && newsMs(s) > seenMs(me.person);
+/** It has recorded on a device of which she has said nothing yet. Looking at it is no answer. @param {Json} s */
+export const isInQuestion = s => s.browser && s.entries > 0 && !s.disowned && !isRecognised(s);
 /** This browser's user has had these sessions before her eyes. @param {string} about @param {Json[]} sessions */
 export function noteSeen(about, sessions) {
 	localStorage[seenName(about)] = Math.max(0, ...sessions.map(newsMs));
@@ -29,29 +35,50 @@ export const needsPassword = disownings => disownings.some(d => d.person === me.
 const line = (isNew, text, path = 'sessions') =>
 	h(isNew ? 'p.behind' : 'p.dim', text, ' ', h('a', {href: `#/account/${path}`}, 'Посмотреть'));
 
+/** The first session of each kind. @type {(sessions: Json[], kindOf: (s: Json) => string) => Json[]} */
+const oneOfEach = (sessions, kindOf) => sessions.filter((s, i) => sessions.findIndex(x => kindOf(x) === kindOf(s)) === i);
 /** Names each device: the newest may be her own, and must not cover an older one. @param {string} what @param {Json[]} sessions */
-function devicesLine(what, sessions) {
-	const named = sessions.filter((s, i) => sessions.findIndex(x => deviceOf(x) === deviceOf(s)) === i).map(s => `${deviceOf(s)} (${when(newsMs(s))})`);
-	return named.length > 0 && line(true, `${what}: ${named.join('; ')}.`);
+function devicesLine(what, sessions, isNew = true) {
+	const named = oneOfEach(sessions, deviceOf).map(s => `${deviceOf(s)} (${when(newsMs(s))})`);
+	return named.length > 0 && line(isNew, `${what}: ${named.join('; ')}.`);
 }
-/** @param {Json[]} sessions */
-function ownLines(sessions) {
+const RECORDED = 'От вашего имени записывали с другого устройства';
+
+/** @param {Json} s @param {Json[]} sessions @param {() => void} redraw */
+function question(s, sessions, redraw) {
+	const el = devicesLine(RECORDED, [s]),
+		hasNamesake = sessions.some(x => x.device === s.device && isRecognised(x)),
+		disown = async () => (await import('./own.js')).askToDisown(s, () => location.assign('#/account/sessions'));
+	function agree() {
+		recognise(s);
+		redraw();
+	}
+	if (hasNamesake) el.append(h('small', 'Оно называется так же, как ваше, но этому браузеру не знакомо.'));
+	el.append(h('span.choice', button('Это я', agree), button('Это не я', disown)));
+	return el;
+}
+/** @param {Json[]} sessions @param {() => void} redraw */
+function ownLines(sessions, redraw) {
 	const browser = sessions.find(s => s.session === me.session)?.browser,
 		isHere = (/** @type {Json} */ s) => browser && s.browser === browser,
 		// Before her first session, her own entries named none either: the portal or the cluster was older. Nor does the entry of
 		// her first code, which the administrator's command records in her name.
 		firstMs = Math.min(...sessions.filter(s => s.session).map(s => +(s.beganAtMs || s.firstAtMs) || Infinity)),
 		others = sessions.filter(s => s.session !== me.session && newsMs(s) > (s.session ? 0 : firstMs)).sort((a, b) => newsMs(b) - newsMs(a)),
-		news = others.filter(s => isUnseen(s) && (!isHere(s) || s.unfinished || s.disowned));
-	if (news.length)
-		return [
-			devicesLine('Кто-то ввёл ваш пароль, но не ввёл код с карточки', news.filter(s => s.unfinished && !isHere(s))),
-			devicesLine('Здесь вводили ваш пароль без кода с карточки, например для дневника', news.filter(s => s.unfinished && isHere(s))),
-			devicesLine('От вашего имени записывали с другого устройства', news.filter(s => !s.unfinished))
-		];
-	// At a shared computer a stranger has the same browser, and can look at the list too. Only she knows when she was here.
-	const last = !isOwn() && others.find(s => s.entries);
-	return last && line(false, `До этого входа от вашего имени записывали ${when(newsMs(last))}.`);
+		unfinished = others.filter(s => s.unfinished && isUnseen(s)),
+		elsewhere = unfinished.filter(s => !isHere(s));
+	const lines = [
+		...oneOfEach(others.filter(isInQuestion), s => s.browser).slice(0, QUESTIONS).map(s => question(s, sessions, redraw)),
+		devicesLine('Кто-то ввёл ваш пароль, но не ввёл код с карточки', elsewhere, !elsewhere.every(isRecognised)),
+		devicesLine('Здесь вводили ваш пароль без кода с карточки, например для дневника', unfinished.filter(isHere)),
+		// A program names no device that she could recognise. And the one who has said «Это не я» may be the forger.
+		devicesLine(RECORDED, others.filter(s => !s.unfinished && isUnseen(s) && (!s.browser || s.disowned)))
+	];
+	if (lines.some(Boolean)) return lines;
+	// After 30 days a session is listed without its sign-in, and so without its device. It must not become news then.
+	noteSeen(me.person, sessions);
+	// At a shared computer a stranger has the same browser, and can press «Это я» too. Only she knows where she was, and when.
+	return !isOwn() && devicesLine('До этого входа от вашего имени записывали', others.filter(s => s.entries), false);
 }
 /** One for each colleague. It stays for as long as the journal lists it. @param {Json[]} disownings */
 const headLines = disownings =>
@@ -63,5 +90,8 @@ const headLines = disownings =>
 export default async function notice(box) {
 	if (link.state) return;
 	const {sessions = [], disownings = []} = await fresh('ListSessions');
-	fill(box, needsPassword(disownings) && line(true, 'Вашим паролем пользовался кто-то ещё. Смените его.'), ownLines(sessions), headLines(disownings));
+	updateRecognised(sessions, disownings);
+	const draw = () =>
+		fill(box, needsPassword(disownings) && line(true, 'Вашим паролем пользовался кто-то ещё. Смените его.'), ownLines(sessions, draw), headLines(disownings));
+	draw();
 }

@@ -6,7 +6,8 @@ import {me} from '../lib/me.js';
 import {askEach, silentLines} from '../lib/portals.js';
 import {makeEntry} from '../lib/store.js';
 import {dialog, field, fill, h, join, select, small} from '../lib/ui.js';
-import {deviceOf, isUnseen, needsPassword, noteSeen} from './notice.js';
+import {deviceOf, isInQuestion, isUnseen, needsPassword, noteSeen} from './notice.js';
+import {isRecognised, recognise, updateRecognised} from './recognised.js';
 import {eventWords, eventsOf, sessionRow, spanOf, startOf} from './rows.js';
 
 /** @typedef {import('./notice.js').Json} Json */
@@ -32,9 +33,10 @@ function joined(open, recorded) {
 		(a, b) => +(b.session === me.session) - +(a.session === me.session) || startOf(b) - startOf(a)
 	);
 }
-/** Each portal that knows the session is told, or it would learn of the end only within a minute. @param {Json[]} answers @param {string} id */
-async function closeAt(answers, id) {
-	const knowing = answers.filter(({body}) => body.sessions.some((/** @type {Json} */ s) => s.id === id)).map(({at}) => at),
+/** Each portal that knows the session is told, or it would learn of the end only within a minute. @param {string} id */
+async function closeEverywhere(id) {
+	const {answers} = await askEach('GET', 'sessions'),
+		knowing = answers.filter(({body}) => body.sessions.some((/** @type {Json} */ s) => s.id === id)).map(({at}) => at),
 		closed = await askEach('DELETE', `sessions/${id}`, undefined, knowing);
 	if (!closed.answers.length) await session.close(id);
 }
@@ -46,8 +48,8 @@ async function firstForeign(s) {
 		later = events.filter((e, i) => i > 0 && e.index !== events[i - 1].index);
 	return later.length > 0 && select([['', 'Все записи этого входа'], ...later.map(e => [e.index, `Начиная с этой: ${text(e)}`])]);
 }
-/** @param {Json} s @param {() => Promise<unknown>} then */
-async function askToDisown(s, then) {
+/** @param {Json} s @param {() => unknown} then */
+export async function askToDisown(s, then) {
 	const from = await firstForeign(s);
 	async function disown() {
 		const entriesDisowned = s.session
@@ -58,6 +60,7 @@ async function askToDisown(s, then) {
 			throw error.offline ? Error('Нет связи со школой. Попробуйте ещё раз.') : error;
 		});
 		el.close();
+		if (s.session && !s.endedAtMs) await closeEverywhere(s.session).catch(() => {});
 		await then();
 	}
 	const el = dialog(
@@ -83,27 +86,32 @@ export default function ownSessions(askForPassword) {
 	const el = h('div');
 	async function draw(isJustSaid = false) {
 		const [own, {answers, silent}, journal] = await Promise.all([session.list(), askEach('GET', 'sessions'), staffRole() ? fresh('ListSessions') : {}]),
-			{sessions = [], disownings = []} = /** @type {Json} */ (journal),
-			all = joined(merged([own, ...answers.map(answer => answer.body)]), sessions),
-			unfolded = all.filter(s => isUnseen(s) && s.entries <= UNFOLDED_ENTRIES).slice(0, UNFOLDED),
+			{sessions = [], disownings = []} = /** @type {Json} */ (journal);
+		if (staffRole()) updateRecognised(sessions, disownings);
+		const all = joined(merged([own, ...answers.map(answer => answer.body)]), sessions),
+			unfolded = all.filter(s => (isUnseen(s) || isInQuestion(s)) && s.entries <= UNFOLDED_ENTRIES).slice(0, UNFOLDED),
 			browser = sessions.find((/** @type {Json} */ s) => s.session === me.session)?.browser;
 		/** @param {Json} s */
 		function row(s) {
 			const isThis = s.session === me.session;
 			async function afterDisowning() {
-				if (s.open) await closeAt(answers, s.session).catch(() => {});
 				if (isThis) location.hash = '#/signin';
 				else await draw(true);
 			}
+			function agree() {
+				recognise(s);
+				return draw();
+			}
 			const notes = [
-					isThis ? 'Этот браузер' : browser && s.browser === browser && 'Прежний вход здесь',
+					isThis ? 'Этот браузер' : browser && s.browser === browser ? 'Прежний вход здесь' : isRecognised(s) && 'Знакомое устройство',
 					s.open && !isThis && `Вход открыт${s.open.stays ? ' на полгода' : ''}, был здесь ${when(s.open.seenMs)}`,
 					s.open?.isKnownDevice && 'Своё устройство, входит без кода',
 					s.open?.address,
 					s.endedAtMs && `Закрыт ${when(+s.endedAtMs)}`
 				],
 				acts = [
-					s.open && !isThis && small('Закрыть вход', () => closeAt(answers, s.session).then(() => draw())),
+					s.open && !isThis && small('Закрыть вход', () => closeEverywhere(s.session).then(() => draw())),
+					isInQuestion(s) && small('Это я', agree),
 					// Somebody else may have said it of a part, so the button stays.
 					staffRole() && (!isThis || s.entries > 0) && small('Это не я', () => askToDisown(s, afterDisowning))
 				];
