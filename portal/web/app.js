@@ -1,5 +1,6 @@
 // The frame: who is here, where they can go, and whether everything is recorded.
 import {h, fill, dialog, button, empty} from './lib/ui.js';
+import './lib/amber.js';
 import * as api from './lib/api.js';
 import * as device from './lib/device.js';
 import * as drafts from './lib/drafts.js';
@@ -247,6 +248,7 @@ async function show() {
 	role = role && mayGo.includes(role) && has(role, place) ? role : mayGo.find(r => has(r, place)) || mayGo[0];
 	me.role = roleOf(role);
 	document.body.className = `at-${place} role-${role}`;
+	document.body.classList.toggle('first-screen', place === ROLES[role].places[0] || place === home());
 	frame({staff: 'people', subject: 'subjects', requests: 'genuine', year: 'start', council: 'start', debts: 'results'}[place] || place);
 	// The family's first screen asks by itself, because it shows the messages.
 	import('./lib/unread.js').then(badge => mine === turn && (place === 'home' ? badge.drawBadges() : badge.lookForUnread())).catch(() => {});
