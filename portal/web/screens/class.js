@@ -6,10 +6,12 @@ import {classOf, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, paper, pe
 import {letter} from '../lib/letter.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
-import {DEBT, FAILING, FAIR, WORDS, markWord, rankOf, scaleOf} from '../lib/marks.js';
+import {DEBT, FAILING, FAIR, WORDS, markText, markWord, rankOf, scaleOf} from '../lib/marks.js';
 import {readStandings} from '../lib/standings.js';
 
-const rank = result => rankOf(result.mean, scaleOf(subjectOf(result.subject)));
+// As in the standings, a final mark takes the place of the mean. In hundredths; 0 if it is no number.
+const valueOf = ({finalMark, mean}) => (finalMark ? finalMark.number * 100 : mean) || 0;
+const rank = result => rankOf(valueOf(result), scaleOf(subjectOf(result.subject)));
 const GROUPS = [
 	['Не успевают', o => o.standing === 'не успевает'],
 	['Одна тройка', o => o.standing === 'одна тройка'],
@@ -91,6 +93,7 @@ export default async function overview(root, id, when) {
 			h('p.dim', 'Жирные – за работы с весом больше 1.'),
 			h(
 				'dl',
+				r.finalMark && [h('dt', 'Отметка за период'), h('dd', markText(r.finalMark))],
 				h('dt', 'Пропущено уроков предмета'),
 				h('dd', r.absences || 'нет'),
 				r.debts > 0 && [h('dt', 'Долгов'), h('dd', r.debts)]
@@ -100,11 +103,11 @@ export default async function overview(root, id, when) {
 	}
 	const look = (o, [subject]) => {
 		const r = o.results.get(subject);
-		return o.looks?.[subject] || (!r?.mean || rank(r) > FAIR ? '' : !o.looks && rank(r) === FAILING ? 'fail' : 'three');
+		return o.looks?.[subject] || (!r || !valueOf(r) || rank(r) > FAIR ? '' : !o.looks && rank(r) === FAILING ? 'fail' : 'three');
 	};
 	const cell = (o, s) => {
 		const r = o.results.get(s[0]) || {},
-			m = r.mean || 0;
+			text = markText(r.finalMark) || hundredths(r.mean);
 		const pick = e => {
 			body.querySelectorAll('.here').forEach(x => x.classList.remove('here'));
 			e.target.parentNode.classList.add('here');
@@ -113,7 +116,7 @@ export default async function overview(root, id, when) {
 		return h(
 			'td',
 			{class: look(o, s) || null},
-			h('button', {'aria-label': `${o.name}, ${s[1]}: ${hundredths(m)}`, onclick: pick}, hundredths(m)),
+			h('button', {'aria-label': `${o.name}, ${s[1]}: ${r.finalMark ? 'за период ' : ''}${text}`, onclick: pick}, text),
 			r.debts > 0 && h('i.debt', {title: 'Долг'}, '•')
 		);
 	};
@@ -168,7 +171,7 @@ export default async function overview(root, id, when) {
 	root.append(
 		h(
 			'header.pagehead',
-			h('h1', ownClass('class', classId), h('span', join(['средние', period?.name]))),
+			h('h1', ownClass('class', classId), h('span', join([answer.results?.some(r => r.finalMark) ? 'итоги и средние' : 'средние', period?.name]))),
 			classTabs('class', classId, period?.period),
 			h('div.chips', chips),
 			paper('list', classId, 0, 'Список'),
