@@ -39,6 +39,9 @@ function awayOf({fromDay, toDay, stays = [{fromDay, toDay}], plans = []}) {
 	});
 }
 
+// Whether an event gives homework to some pupils by name.
+export const isForSome = event => event.homeworkSet?.pupils?.length > 0;
+
 export const isOnPage = ({pupils = []}, id, day) => pupils.some(p => p.person === id && onPage({away: awayOf(p)}, day));
 
 // answer: of GetPage, overlaid. planned: lessons of the timetable. pencil: of roll calls, by day and slot.

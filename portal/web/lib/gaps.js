@@ -1,5 +1,5 @@
 // What a teacher still has to record: the gaps that GetTimetable names, less what is on its way from this browser.
-import {workOf} from './book.js';
+import {isForSome, workOf} from './book.js';
 import {moment, now, today, until} from './dates.js';
 import {isPast, lessonLimit} from './limits.js';
 import {gradeOf, me, subjectOf} from './me.js';
@@ -53,7 +53,7 @@ export function withEntries(lessons, entries, pages) {
 				closed = [
 					lessonHeld?.topic && 'GAP_KIND_TOPIC',
 					attendanceTaken && 'GAP_KIND_ROLL_CALL',
-					homeworkSet && 'GAP_KIND_HOMEWORK'
+					homeworkSet && !isForSome(event) && 'GAP_KIND_HOMEWORK'
 				];
 			if (lessonHeld) Object.assign(l, {lesson: lessonHeld.lesson, topic: lessonHeld.topic});
 			if (workSet) ofWork.set(workSet.work, l);

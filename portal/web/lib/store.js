@@ -85,14 +85,18 @@ export function onPageOf(pupil, said) {
 	);
 }
 
+// So is homework for some pupils. The subject of a text about several persons is its author.
+const subjectOfTask = ({pupils = []} = {}) => (pupils.length > 1 ? me.person : pupils[0]);
+
 // pupil: as for onPageOf(). Only the request has these texts apart, so tables draw the entry as on any page.
 export function makeEntry({role, events: said, pupil = '', files = [], ...more}) {
 	const parts = [],
 		number = (key, value) => (value instanceof About ? parts.push({...value}) : value),
 		events = JSON.parse(JSON.stringify(said, number)).map(e => ({day: today(), ...e})),
-		personal = [...parts];
+		personal = [...parts],
+		apart = events.map(e => onPageOf(pupil || subjectOfTask(e.homeworkSet), e));
 	const id = more.id || btoa(String.fromCharCode(...newId())); // As JSON carries bytes.
-	const request = {draft: {entryId: id, actor: {role}, events: JSON.parse(JSON.stringify(onPageOf(pupil, events), number))}};
+	const request = {draft: {entryId: id, actor: {role}, events: JSON.parse(JSON.stringify(apart, number))}};
 	if (parts.length) request.personal = parts;
 	return {
 		id,
@@ -261,9 +265,9 @@ async function deliver(entry) {
 		entry.isUploaded = true;
 		await keep(entry);
 	}
-	// The journal would take these twice.
-	const mayDouble = entry.state === 'waiting' && entry.events.some(e => !e.replaces && (e.homeworkSet || e.workSet || e.commentAdded)),
-		page = mayDouble && (await readDay(entry)),
+	// The journal would take these twice. And a voided work would take along marks that another device has put meanwhile.
+	const needsLook = e => (e.entryVoided ? entry.works?.length : !e.replaces && (e.homeworkSet || e.workSet || e.commentAdded)),
+		page = entry.state === 'waiting' && entry.events.some(needsLook) && (await readDay(entry)),
 		joining = () => rest.load().catch(unreached);
 	if (!list.includes(entry)) return undefined;
 	return (page ? (await joining()).sendUnlessDouble(entry, page) : api.send('JournalService/Append', entry.text)).catch(async error => {
@@ -352,7 +356,7 @@ api.onRestore(() => {
 // What somebody has written in an entry.
 export const textsIn = ({events, personal}) => [
 	...events.map(({homeworkSet, lessonHeld}) => homeworkSet?.text || lessonHeld?.topic),
-	...personal.map(p => p.text)
+	...new Set(personal.map(p => p.text))
 ];
 
 // What could not be kept in the browser's store waits here for its author, as long as the window is open.

@@ -9,14 +9,14 @@ import {parallelsOf, promiseOf} from './parallel.js';
 
 /** @typedef {import('./model.js').Json} Json */
 
-const MOST = {topic: 500, homework: 2000};
+export const MOST = {topic: 500, homework: 2000};
 
 /**
  * The elements stay while the form is open, so that nothing moves under a finger. draw() brings them up to date.
  * @param {import('./model.js').Page} page
  * @param {import('./lesson.js').Lessons} lessons
  * @param {Json} lesson
- * @param {{roll: Node, more: unknown, save: () => void, leave: () => void, erase: () => void}} host
+ * @param {{roll: Node, some: Node, more: unknown, save: () => void, leave: () => void, erase: () => void}} host
  */
 export function makeForm(page, lessons, lesson, host) {
 	const form = lessons.formOf(lesson),
@@ -97,6 +97,7 @@ export function makeForm(page, lessons, lesson, host) {
 		attach.error,
 		attach.list,
 		h('div.line', attach.button, due),
+		host.some,
 		parallels.map(same),
 		h('div.record', h('button.go', 'Записать урок', h('kbd', 'Ctrl'), h('kbd', 'Enter'))),
 		h(

@@ -1,5 +1,5 @@
 // Topic, homework and roll call of a page's lessons: their drafts, and the entries that record them.
-import {isAnnounced} from '../lib/book.js';
+import {isAnnounced, isForSome} from '../lib/book.js';
 import {addDays, dayText} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {lessonLimit, markLimit} from '../lib/limits.js';
@@ -100,7 +100,7 @@ export function makeLessons(page) {
 	function restore(form, {refused, attendanceTaken: isTaken, place}) {
 		for (const {lessonHeld, homeworkSet: set, attendanceTaken} of refused.events) {
 			if (lessonHeld?.topic) form.topic = lessonHeld.topic;
-			if (set && !isAnnounced(set))
+			if (set && !set.pupils && !isAnnounced(set))
 				Object.assign(form, {
 					homework: set.text,
 					dueDay: String(set.dueDay),
@@ -225,7 +225,7 @@ export function makeLessons(page) {
 			events.push(
 				instead(lesson.given?.ref, text && {homeworkSet: {lesson: lesson.lesson, text, dueDay: +form.dueDay, ...named}})
 			);
-		const isOfLesson = (/** @type {Json} */ e) => e.lessonHeld || e.homeworkSet || e.attendanceTaken;
+		const isOfLesson = (/** @type {Json} */ e) => e.lessonHeld || (e.homeworkSet && !isForSome(e)) || e.attendanceTaken;
 		// A file of a parallel class has no bytes here. This homework has it only if this teacher uploads it too.
 		const mustGoUp = (/** @type {Json} */ file) => file.blob || !was.files.some(old => old.sha256 === file.sha256);
 		if (lesson.refused && lesson.refused.events.every(isOfLesson)) store.dismiss(lesson.refused);

@@ -1,15 +1,17 @@
 // One lesson beside the journal's table, or beside the week: its form, or what is recorded of it.
 import {showFiles} from '../lib/attachments.js';
-import {nameOf, onPage, surname} from '../lib/book.js';
-import {dayText, shortDay, today, until} from '../lib/dates.js';
+import {isForSome, nameOf, onPage, surname} from '../lib/book.js';
+import {dayText, today, until} from '../lib/dates.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {ABSENT, ATT, LATE} from '../lib/marks.js';
+import {me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {richText} from '../lib/text.js';
-import {fill, h, join, newLines, small} from '../lib/ui.js';
+import {button, fill, h, join, newLines, small} from '../lib/ui.js';
 import {makeForm} from './form.js';
-import {isTouched, textOf, withBytes} from './lesson.js';
+import {isTouched, textOf} from './lesson.js';
 import {copyHomework} from './parallel.js';
+import {makeDue, stampOf, task} from './tasks.js';
 
 /** @typedef {import('./model.js').Json} Json */
 /**
@@ -26,6 +28,10 @@ import {copyHomework} from './parallel.js';
  * @property {(lesson: Json) => unknown} [toPupils] leads to where the absent are marked
  * @property {(lesson: Json, isOpen: boolean) => unknown} [more] stands at the end
  */
+
+// The dialog is no part of a first page. It comes with the first press, before the network can go.
+const loadDialog = () => import('./for_some.js');
+for (const kind of ['click', 'keydown']) addEventListener(kind, () => loadDialog().catch(() => {}), {once: true});
 
 /** @type {Record<string, string>} */
 const SENT = {saving: 'записывается…', waiting: 'ждёт сети'};
@@ -72,12 +78,15 @@ export function rollOf(page, lesson) {
  */
 export function makeLessonBox(page, lessons, host) {
 	const top = h('div.top'),
+		due = makeDue(page),
 		body = h('div.body'),
+		some = h('div.some.fold'),
 		roll = h('div.roll.fold');
 	/** @type {ReturnType<typeof makeForm> | null} */
 	let open = null,
 		drawnFacts = '',
 		drawnTop = '',
+		drawnSome = '',
 		drawnRoll = '';
 
 	function takeRoll() {
@@ -123,7 +132,8 @@ export function makeLessonBox(page, lessons, host) {
 				lessons.forget(l);
 				store.dismiss(l.refused);
 			};
-		const written = newLines([who, ...(open ? [] : store.textsIn(l.refused))]);
+		const isInFields = open && !l.refused.events.some(isForSome),
+			written = newLines([who, ...(isInFields ? [] : store.textsIn(l.refused))]);
 		return h('p.bad', h('b', 'Не записано. '), l.refused.why, written, ' ', small('Понятно, убрать', drop));
 	}
 	/** @param {Json} l */
@@ -132,25 +142,27 @@ export function makeLessonBox(page, lessons, host) {
 			limit = lessonLimit(l.day);
 		return l.day < today() && join([lack, isPast(limit) ? 'Срок прошёл.' : `Срок – ${until(limit)}.`], ' ');
 	}
-	/** @param {Json} x a homework */
-	const task = x =>
-		h(
-			'div',
-			richText(x.text),
-			x.dueDay && h('span.dim', ` к ${shortDay(x.dueDay)}`),
-			showFiles(x.attachments && withBytes(x.attachments, x.by?.files), {role: page.may?.role})
-		);
-	/** @type {(l: Json, due: Json[], may: boolean) => Node} */
-	function facts(l, due, may) {
+	/** Homework for some pupils. @param {Json} l @param {boolean} may */
+	function drawSome(l, may) {
+		const given = (l.homework || []).filter((/** @type {Json} */ x) => x.text && x.pupils?.length),
+			// Below level 11 the queue makes no personal text of it.
+			mayGive = may && me.level >= 11 && !page.here.pupil,
+			now = stampOf(given, mayGive);
+		if (now === drawnSome) return;
+		drawnSome = now;
+		/** @type {(text: string, old?: Json) => unknown} */
+		const opener = (text, old) => mayGive && button(text, () => askForSome(old), 'button.quiet.small');
+		/** @param {Json} x */
+		const line = x => h(sent(x.by) ? 'div.pencil' : 'div', task(page, host.book(), x), h('p', sent(x.by), ' ', !x.textState && opener('Исправить или убрать', x)));
+		fill(some, given.map(line), h('p', opener('Задать отдельным ученикам')));
+	}
+	/** @param {Json} [old] */
+	const askForSome = async old => (await loadDialog()).default(page, lessons, host, old);
+	/** @type {(l: Json, may: boolean) => Node} */
+	function facts(l, may) {
 		const form = lessons.formOf(l),
-			homework = (l.homework || []).filter((/** @type {Json} */ x) => x.text),
+			homework = (l.homework || []).filter((/** @type {Json} */ x) => x.text && !x.pupils?.length),
 			works = (l.works || []).filter((/** @type {Json} */ w) => !w.isVoided),
-			before =
-				due.length > 0 &&
-				said(
-					'К этому уроку',
-					due.map(x => richText(x.text))
-				),
 			draft = !may &&
 				!l.refused &&
 				(isTouched(form) || !!page.pencil.get(l.place)?.size) && [
@@ -158,7 +170,7 @@ export function makeLessonBox(page, lessons, host) {
 					h('dd', small('Стереть черновик', erase))
 				];
 		if (l.day > today())
-			return h('dl', l.planTopic && said('Тема по плану', l.planTopic), before, draft, host.more?.(l, false));
+			return h('dl', l.planTopic && said('Тема по плану', l.planTopic), draft, host.more?.(l, false));
 		/** @param {Json} w */
 		const work = w =>
 			h(
@@ -174,9 +186,9 @@ export function makeLessonBox(page, lessons, host) {
 			sent(l.by) ? 'dl.pencil' : 'dl',
 			sent(l.by) && h('dd', `Урок ${sent(l.by)}`),
 			said('Тема', l.topic || 'Не записана'),
-			before,
 			works.length > 0 && said(works.length > 1 ? 'Работы' : 'Работа', works.map(work)),
-			said('Задано', homework.length ? homework.map(task) : 'Не записано'),
+			said('Задано', homework.length ? homework.map((/** @type {Json} */ x) => task(page, host.book(), x)) : 'Не записано'),
+			h('dd', some),
 			said('Перекличка', l.attendanceTaken ? rollText(host.book(), codesOf(l.attendance)) || 'Все на месте' : 'Не записана'),
 			(l.notes || []).map((/** @type {Json} */ n) => said('Заметка', n.text)),
 			draft,
@@ -212,29 +224,24 @@ export function makeLessonBox(page, lessons, host) {
 		const isInUse = open?.form === form && document.activeElement?.matches('.lessonbox :is(textarea, select)');
 		if (may && (!isDone || page.editing === l.place || isInUse)) {
 			if (open?.form !== form) {
-				open = makeForm(page, lessons, l, {roll, more: host.more?.(l, true), save: () => save(), leave: host.leave, erase});
+				open = makeForm(page, lessons, l, {roll, some, more: host.more?.(l, true), save: () => save(), leave: host.leave, erase});
 				fill(body, open.el);
 				drawnFacts = '';
 			}
 			open.draw();
 			drawRoll(l);
 		} else {
-			const due = host
-					.book()
-					.lessons.flatMap((/** @type {Json} */ x) => x.homework || [])
-					.filter((/** @type {Json} */ x) => x.dueDay === l.day && x.text),
-				// An entry stands for its state, and marks are not shown here.
-				now = JSON.stringify([l, due, may, isTouched(form)], (key, value) =>
-					/^(by|rollBy|refused)$/.test(key) ? value?.state : key === 'marks' && Array.isArray(value) ? undefined : value
-				);
+			const now = stampOf(l, may, isTouched(form));
 			open = null;
-			if (now !== drawnFacts) fill(body, facts(l, due, may));
+			if (now !== drawnFacts) fill(body, facts(l, may));
 			drawnFacts = now;
 		}
+		due.draw(host.book(), l);
+		drawSome(l, may);
 		const late = open && lateness(l),
 			now = JSON.stringify([l.place, l.refused?.id, late, !open]);
 		if (now !== drawnTop) fill(top, host.head(l), l.refused && refusal(l), late && h('p.warn', late));
 		drawnTop = now;
 	}
-	return {parts: [top, body], draw, edit, save: () => save(), takeRoll};
+	return {parts: [top, due.el, body], draw, edit, save: () => save(), takeRoll};
 }

@@ -9,6 +9,7 @@ import {subjectOf} from '../lib/me.js';
 import {button, fill, go, h, keepYear} from '../lib/ui.js';
 import {draftKey} from './lesson.js';
 import {rollOf, sent} from './lessonbox.js';
+import {makeDue} from './tasks.js';
 
 /** @typedef {import('./model.js').Json} Json */
 /** @typedef {'pupils' | 'form' | 'period'} View */
@@ -28,6 +29,7 @@ const CAPTIONS = {[ABSENT]: 'нет на уроке', [LATE]: 'опоздани�
 export function makePhone(page, grid, write, panel) {
 	const {body} = document,
 		head = h('div.lessonhead'),
+		due = makeDue(page),
 		dock = h('div.dock');
 	/** @type {View} */
 	let view = 'period',
@@ -93,6 +95,7 @@ export function makePhone(page, grid, write, panel) {
 			roll = l && rollOf(page, l),
 			done = l && roll?.isTaken && stateOf(l),
 			now = JSON.stringify([view, l?.place, may, roll, done]);
+		if (l && NARROW.matches && view === 'pupils') due.draw(grid.book(), l);
 		pad.hidden = !page.may;
 		if (now === drawn) return;
 		drawn = now;
@@ -156,6 +159,7 @@ export function makePhone(page, grid, write, panel) {
 	fit();
 	return {
 		head,
+		due: due.el,
 		parts: [pad, dock],
 		draw,
 		show,

@@ -1,9 +1,9 @@
 // From a key press to an entry of the journal. What is typed is pencil until the cursor leaves its cell.
-import {h, hundredths, join} from '../lib/ui.js';
-import {today} from '../lib/dates.js';
+import {button, h, hundredths, join, many} from '../lib/ui.js';
+import {dayText, today} from '../lib/dates.js';
 import {isOverall, me, subjectOf} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {cellText, dayOf, isFinal, mean, NO_MARKS, proposal, rollAt, whyAway, workOf} from '../lib/book.js';
+import {cellText, dayOf, isFinal, mean, nameOf, NO_MARKS, proposal, rollAt, whyAway, workOf} from '../lib/book.js';
 import {
 	ABSENT,
 	DEBT,
@@ -25,6 +25,7 @@ import {CAME_LATER, REASSESSED, SLIP, instead} from './lesson.js';
 const KEY = {н: ABSENT, y: ABSENT, n: ABSENT, о: LATE, j: LATE, o: LATE, '.': DEBT, ',': DEBT, ю: DEBT, '/': DEBT},
 	PASS = {'+': PASSED, '=': PASSED, '-': FAILED};
 const WHY = [SLIP, REASSESSED, 'Работа над ошибками'],
+	WHY_COLUMN = [SLIP, 'Не тот столбец'],
 	WHY_FINAL = ['Итоговая работа', 'Сданы долги', 'Последние отметки другие'],
 	WHY_OVERALL = ['Решение педсовета', 'По отметкам из личного дела'];
 
@@ -334,10 +335,33 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 			no = grid.shut();
 		if (at.draft !== undefined || (rollAt(b, at.i, at.j).attPencil && !cellText(cell))) return undo();
 		if (cell.refused) return drop();
+		if (!no && !cell.att && b.cols[at.j].work && !columnMarks().length) return eraseColumn();
 		if (!cellText(cell)) return cell.att && !no ? absent(cell.att) : undefined;
 		if (no) return tell(no);
 		at.draft = '';
-		return beside.ask(turn(b.pupils[at.i], cellText(cell), 'убрать'), WHY, write, undo);
+		const whole = (b.cols[at.j].work || columnMarks().length > 1) && button('Убрать весь столбец', eraseColumn, 'button.quiet');
+		return beside.ask(turn(b.pupils[at.i], cellText(cell), 'убрать'), WHY, write, undo, whole);
+	}
+	function columnMarks() {
+		const {cells, pupils} = grid.book();
+		return cells.flatMap((row, i) => row[at.j].marks.filter(m => m?.text && m.ref).map(m => ({...m, pupil: pupils[i].id})));
+	}
+	// One entry takes back the marks that the question has counted. Each has its own copy of the reason, which is erased with its pupil.
+	function eraseColumn() {
+		undo();
+		const {lesson, work, period} = grid.book().cols[at.j],
+			marks = columnMarks(),
+			name = lesson ? join([dayText(lesson.day), work && nameOf(work)]) : period.name,
+			count = many(marks.length, 'отметка', 'отметки', 'отметок'),
+			stays = h('span.dim', ' Прежние записи останутся в истории.', lesson && ' Тема, пропуски и комментарии не изменятся.');
+		const put = why => {
+			const events = marks.map(m => ({day: lesson?.day || m.day, ...instead(m.ref, undefined, why, m.pupil)}));
+			if (work) events.push(instead(work.ref, undefined, why));
+			last = null;
+			record(lesson || {isHeld: true}, events, `убран столбец, ${name}`, !lesson ? periodLimit(period) : work ? 0 : markLimit(lesson.day));
+			grid.focus();
+		};
+		beside.ask([h('b', 'Убрать весь столбец?'), h('br'), `${name}: ${count}.`, stays], WHY_COLUMN, put, undo);
 	}
 	function drop() {
 		const {refused} = grid.cell();

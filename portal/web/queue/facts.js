@@ -28,6 +28,20 @@ export const filesOf = homework => homework.attachments || [];
 /** What the form writes for a homework that has only files. @param {Json} homework */
 export const wordsOf = ({text = ''}) => (/^Задание (на фото|в файле)$/.test(text) ? '' : text);
 
+/** Empty: the homework is for all. @param {Json} homework @returns {string[]} */
+export const pupilsOf = ({pupils = []}) => [...pupils].sort();
+/** Two tasks for a pupil do not contradict each other, unless she corrects one. @type {Kind['isRival']} */
+const isRivalForSome = (mine, theirs, entry, event) =>
+	event.replaces
+		? pupilsOf(theirs).some(pupil => mine.pupils.includes(pupil) || mine.text === theirs.text)
+		: mine.text === theirs.text && mine.dueDay === theirs.dueDay && String(pupilsOf(mine)) === String(pupilsOf(theirs));
+/** A lesson may give homework for several days, and announce works besides. @type {Kind['isRival']} */
+const isRivalForAll = (mine, theirs, entry, event) =>
+	!theirs.pupils?.length &&
+	(isAnnounced(mine) || isAnnounced(theirs)
+		? mine.text === theirs.text && mine.dueDay === theirs.dueDay
+		: mine.dueDay === theirs.dueDay || mine.text === theirs.text || event.replaces);
+
 /** By the field of Event. @type {Record<string, Kind>} */
 export const KINDS = {
 	lessonHeld: {
@@ -46,15 +60,12 @@ export const KINDS = {
 	},
 	homeworkSet: {
 		standing: lesson => lesson.homework,
-		// A lesson may give homework for several days, and announce works besides.
-		isRival: (mine, theirs, entry, event) =>
-			!theirs.pupils?.length &&
-			(isAnnounced(mine) || isAnnounced(theirs)
-				? mine.text === theirs.text && mine.dueDay === theirs.dueDay
-				: mine.dueDay === theirs.dueDay || mine.text === theirs.text || event.replaces),
-		value: fact => [fact.text, fact.dueDay, filesOf(fact).map(file => file.sha256).sort()],
-		text: (fact, page, other) =>
-			join([fact.text, ...filesOf(fact).map(file => file.name), fact.dueDay !== other?.dueDay && `к ${dayText(fact.dueDay)}`], '\n'),
+		isRival: (mine, ...more) => (mine.pupils?.length ? isRivalForSome : isRivalForAll)(mine, ...more),
+		value: fact => [fact.text, fact.dueDay, pupilsOf(fact), filesOf(fact).map(file => file.sha256).sort()],
+		text(fact, page, other) {
+			const names = join(pupilsOf(fact).map(pupil => pupilName(page, pupil)));
+			return join([names, fact.text, ...filesOf(fact).map(file => file.name), fact.dueDay !== other?.dueDay && `к ${dayText(fact.dueDay)}`], '\n');
+		},
 		title: () => 'Домашнее задание'
 	},
 	workSet: {

@@ -76,11 +76,15 @@ function standingAt({lesson, page}, ref) {
 		}
 	return undefined;
 }
+/** A voided work takes its marks along. So it stays while it has one that the entry does not name. @type {(scene: Scene, work: Json) => boolean} */
+const hasOtherMarks = ({entry, lesson}, {work}) =>
+	lesson.marks?.some((/** @type {Json} */ m) => m.work === work && !entry.events.some((/** @type {Json} */ e) => isSame(targetOf(e), m.ref)));
 /** @type {(scene: Scene, event: Json) => Step | undefined} */
 function judgeVoid(scene, event) {
 	const {ref} = event.entryVoided,
-		last = scene.histories.get(refKey(ref))?.at(-1)?.fact;
-	if (standingAt(scene, ref)) return {outcome: 'new', event, kind: ''};
+		last = scene.histories.get(refKey(ref))?.at(-1)?.fact,
+		named = standingAt(scene, ref);
+	if (named) return {outcome: named.kind === 'workSet' && hasOtherMarks(scene, named.theirs) ? 'moot' : 'new', event, kind: ''};
 	if (last?.event.entryVoided) return {outcome: 'moot', event, kind: ''};
 	const found = last && standingAt(scene, last.ref);
 	return found && {outcome: 'conflict', event, ...found};

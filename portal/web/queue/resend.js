@@ -1,10 +1,11 @@
 // Makes new entries of a refused one. A refusal uses up an entry's id, and only a verdict makes it certain. So an entry that
 // was sent gets a new id nowhere but in rejoin().
 import * as api from '../lib/api.js';
+import {isForSome} from '../lib/book.js';
 import {me} from '../lib/me.js';
 import {isSame} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
-import {KINDS, filesOf, slotOf} from './facts.js';
+import {KINDS, filesOf, pupilsOf, slotOf} from './facts.js';
 import {compare, eventsOf, filesOfBoth, refKey, replacing, targetOf} from './join.js';
 
 /** @typedef {import('./facts.js').Json} Json */
@@ -131,7 +132,7 @@ async function readFor(entry) {
 	return {page, histories};
 }
 /** @param {Json} event */
-const namesPupils = event => event.markSet || event.commentAdded || event.attendanceTaken;
+const namesPupils = event => event.markSet || event.commentAdded || event.attendanceTaken || isForSome(event);
 /** The first entry of this one's lesson that is refused. @param {Json} entry */
 function causeOf(entry) {
 	const queue = store.entries(),
@@ -217,6 +218,7 @@ export async function choose(entry, text) {
 		// A correction keeps the day.
 		/** @type {Json} */ event = {...said, day: theirs?.day || said.day};
 	if (text) event.homeworkSet = {...said.homeworkSet, text, attachments: filesOfBoth(theirs, said.homeworkSet)};
+	if (text && isForSome(said)) event.homeworkSet.pupils = [...new Set([theirs, said.homeworkSet].flatMap(pupilsOf))];
 	const chosen = said.entryVoided ? {...event, entryVoided: {...said.entryVoided, ref: theirs.ref}} : replacing(event, theirs?.ref);
 	if (store.entries().includes(entry)) await carryOut(entry, {...unchanged(entry), steps: [{outcome: 'new', event: chosen, kind: ''}]}, {});
 }

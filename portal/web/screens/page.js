@@ -118,7 +118,7 @@ export default async function page(root, id, day, slot) {
 		else drafts.remove(markKey);
 	}
 	document.querySelector('.bar .pagehead').after(phone.head);
-	root.append(...[signature.el, h('div.sheet', grid.el, panel.el), ...phone.parts, beside.el, beside.live].filter(Boolean));
+	root.append(...[signature.el, phone.due, h('div.sheet', grid.el, panel.el), ...phone.parts, beside.el, beside.live].filter(Boolean));
 	grid.show(me.book());
 	grid.begin();
 	const b = grid.book(),
