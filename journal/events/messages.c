@@ -353,11 +353,13 @@ static const Zhurnal__V1__EventRef *read_message(const Zhurnal__V1__Event *event
     return event->message_read->ref;
 }
 
-static void derive_message_read(struct derivation *d)
+static void derive_act(struct derivation *d)
 {
     d->fact.message.of = d->fact.author;
+    d->fact.message.message_author = d->target.author;
     d->fact.message.message = d->target.index;
     d->fact.message.message_event = (uint16_t)d->target.event;
+    d->fact.message.message_day = d->target.fact != NULL ? d->target.fact->day : 0;
     derive_add(d);
 }
 
@@ -375,7 +377,7 @@ const struct event_row event_message_read = {
     .russian = "Прочтение сообщения",
     .rule = rule_message_read,
     .refers_to = read_message,
-    .derive = derive_message_read,
+    .derive = derive_act,
     .stored_in = rows_of_message,
     .scope = scope_of_message,
 };
@@ -392,15 +394,6 @@ static bool check_own_message(struct judgement *j)
     }
     return messages_withdrawal(j->facts, j->named) == NULL ||
         judge_refuse(j, RULE_MESSAGE_WITHDRAWN);
-}
-
-static void derive_act(struct derivation *d)
-{
-    d->fact.message.of = d->target.author;
-    d->fact.message.message = d->target.index;
-    d->fact.message.message_event = (uint16_t)d->target.event;
-    d->fact.message.message_day = d->target.fact != NULL ? d->target.fact->day : 0;
-    derive_add(d);
 }
 
 static void rows_of_act(struct fact_rows *rows, const struct fact *fact)

@@ -306,7 +306,9 @@ struct fact {
             uint8_t audience; /* Who reads it through `of`: see messages.h. */
             uint8_t role, author_role; /* The zhurnal.v1.Role of `of`, or 0; and of the author. */
             bool is_for_families;      /* The message names a class or pupils. */
-            uint32_t message_day;      /* Of a withdrawal or a reminder: the day of its message. */
+            /* Of a reading, a withdrawal or a reminder: when and by whom its message was sent. */
+            uint32_t message_day;
+            uint64_t message_author;
         } message;
         struct {
             uint64_t node;

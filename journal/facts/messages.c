@@ -46,7 +46,7 @@ uint64_t messages_child(const struct message_reader *reader, const struct fact *
 static bool reads_work(const struct message_reader *reader)
 {
     return messages_is_of_staff(reader->role) &&
-        people_is_at_work(reader->facts, reader->person, reader->today);
+        (reader->reads_all || people_is_at_work(reader->facts, reader->person, reader->today));
 }
 
 static bool leads_class(const struct message_reader *reader, uint64_t class_id)
@@ -182,16 +182,17 @@ const struct fact *messages_of_act(struct facts *facts, const struct fact *act)
 {
     const struct fact_row row = {.school = facts->school,
         .kind = ROW_MESSAGES,
-        .a = merges_kept(facts, act->message.of),
+        .a = merges_kept(facts, act->message.message_author),
         .b = fact_month(act->message.message_day)};
     return facts_find_in(facts_row(facts, &row), act->message.message, act->message.message_event);
 }
 
 /* No member of the staff can write to a child and then hide it from the parents. */
-bool messages_is_withheld(struct facts *facts, const struct fact *sent, unsigned ways)
+bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent)
 {
-    return !((ways & WAY_WITH_CHILD) != 0 && messages_is_of_staff(sent->message.author_role)) &&
-        messages_withdrawal(facts, sent) != NULL;
+    return !reader->reads_all && messages_withdrawal(reader->facts, sent) != NULL &&
+        !(messages_is_of_staff(sent->message.author_role) &&
+            (messages_ways(reader, sent) & WAY_WITH_CHILD) != 0);
 }
 
 /* A facts_walk would copy the person's rows anew for each message of a list. */

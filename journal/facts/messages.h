@@ -34,14 +34,16 @@ struct message_reader {
     uint64_t person;
     uint32_t role; /* The zhurnal.v1.Role in which he reads; 0: in any. */
     uint32_t today;
+    bool reads_all; /* An auditor asks: neither a dismissal nor a withdrawal hides a text. */
 };
 
 /* The ways in which the reader gets the message. 0: he must not know of it. */
 unsigned messages_ways(const struct message_reader *reader, const struct fact *sent);
 /* The same through this one fact of it. */
 unsigned messages_ways_by_fact(const struct message_reader *reader, const struct fact *fact);
-/* Whether a withdrawal has taken the text from somebody who reads in these ways. */
-bool messages_is_withheld(struct facts *facts, const struct fact *sent, unsigned ways);
+/* Whether a withdrawal has taken the text from this reader. He then gets MESSAGES_WITHHELD. */
+bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent);
+#define MESSAGES_WITHHELD "Сообщение отозвано"
 
 /* Calls each() for every person and class in whose rows the reader may find messages, maybe twice.
  * False: each() has returned false. */

@@ -7,6 +7,7 @@
 #include "journal/person/concern.h"
 #include "journal/person/heading.h"
 #include "journal/person/item.h"
+#include "journal/reads/shared/addressees.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 #include "journal/school_entries.h"
@@ -290,6 +291,8 @@ int reads_export_person(struct reading *reading, const void *request, void *repl
     }
     uint64_t person = merges_kept(facts, asked->person);
     bool ok = whom_init(&e.whom, e.answer, person, guardian, reading->access.today);
+    e.whom.reader = addressees_actor(reading);
+    e.whom.reader.reads_all = read_rights_to_report(&reading->access, BY_HEAD, 0);
     if (ok && asked->after_index == 0) {
         e.reply->heading = heading_of(e.answer, &e.whom);
         ok = e.reply->heading != NULL;

@@ -5,6 +5,7 @@
 #define JOURNAL_PERSON_WHOM_H
 
 #include "journal/facts/merges.h"
+#include "journal/facts/messages.h"
 #include "journal/reads/shared/source.h"
 
 struct whom_ids {
@@ -21,6 +22,8 @@ struct whom {
     struct whom_ids siblings;  /* The other pupils whose guardian `guardian` ever was. */
     struct whom_ids children;  /* The pupils whose data the person may read today, as a guardian. */
     struct whom_ids own_pages; /* The pages that were opened for this pupil alone. */
+    /* Who asks. The head gets withdrawn texts, as an auditor does. */
+    struct message_reader reader;
 };
 
 /* Both ids are kept ones, and guardian may be 0. False: no memory. */

@@ -2,6 +2,7 @@
 #include "journal/authored.h"
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/recorded.h"
@@ -116,7 +117,9 @@ static bool add_version(struct response *r, const struct fact *fact)
     if (version == NULL || !SOURCE_ADD(r->source, r->reply, versions, version)) {
         return false;
     }
-    version->fact = quote_fact(r->source, fact, true);
+    const struct message_reader actor = addressees_actor(r->reading);
+    version->fact = quote_fact(
+        r->source, fact, fact->kind != KIND(MESSAGE_SENT) || !messages_is_withheld(&actor, fact));
     version->index = fact->index;
     version->recorded_at_ms = fact->recorded_at_ms;
     version->author = fact->author;

@@ -1,64 +1,49 @@
 /* ListMessages: what the actor has sent and received. */
-#include "journal/reads/list_messages.h"
-
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/pages.h"
+#include "journal/reads/message_persons.h"
+#include "journal/reads/shared/addressees.h"
+#include "journal/rules/event_table.h"
+#include "journal/rules/judge.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-
 enum { LIMIT_USUAL = 50, LIMIT_MAX = 500, TOKEN_SIZE = 32 };
 
 /* ---- which ---- */
 
-static bool has_message(const struct message_list *list, const struct fact *fact)
-{
-    for (size_t i = 0; i < list->n_at; i++) {
-        if (list->at[i]->index == fact->index && list->at[i]->event == fact->event) {
-            return true;
-        }
-    }
-    return false;
-}
+struct message_list {
+    struct source *source;
+    struct message_reader actor;
+    const struct fact **at; /* The facts of MessageSent by which the actor reads. */
+    size_t n_at;
+    const struct fact **reads; /* The actor's own MessageRead. */
+    size_t n_reads;
+};
 
-/* What stands in a pupil's own row is for his guardians, unless he wrote it, or it answers him. */
-static bool is_for_guardians(struct reading *reading, const struct fact *fact)
+/* A messages_row_cb. */
+static bool add_row(void *arg, uint64_t of)
 {
-    uint64_t person = reading->access.person;
-    return fact->author != person && fact->message.message == 0 &&
-        source_find(&reading->source, facts_of(&reading->source.facts, ROW_PUPIL, person, 0),
-            KIND(PUPIL_ENROLLED)) != NULL;
-}
-
-/* What a person or a class received on one of the days. */
-static bool add_row(struct reading *reading, uint64_t of, struct day_span days,
-    struct message_list *list, bool is_own)
-{
+    struct message_list *list = arg;
     struct facts_walk walk;
     struct fact_row row;
     struct fact_list facts;
     bool ok = true;
-    const bool reads_work = !is_own || read_rights_to_work_letters(&reading->access);
-    facts_walk_open(&walk, &reading->source.facts, ROW_MESSAGES, of, fact_month(days.from));
-    while (ok && facts_walk_next(&walk, &row, &facts) && row.b <= fact_month(days.to)) {
+    facts_walk_open(&walk, &list->source->facts, ROW_MESSAGES, of, 0);
+    while (ok && facts_walk_next(&walk, &row, &facts)) {
         for (size_t i = 0; ok && i < facts.count; i++) {
             const struct fact *fact = &facts.at[i];
-            if (fact->day < days.from || fact->day > days.to ||
-                !source_holds(&reading->source, fact)) {
+            if (!source_holds(list->source, fact)) {
                 continue;
             }
-            if (fact->kind == KIND(MESSAGE_SENT) && !has_message(list, fact) &&
-                !(is_own && is_for_guardians(reading, fact)) &&
-                (reads_work || !fact->message.is_of_work)) {
-                ok = SOURCE_ADD(&reading->source, list, at, fact);
-            } else if (fact->kind == KIND(MESSAGE_READ) && is_own) {
-                ok = SOURCE_ADD(&reading->source, list, reads, fact);
+            if (fact->kind == KIND(MESSAGE_SENT) &&
+                messages_ways_by_fact(&list->actor, fact) != 0) {
+                ok = SOURCE_ADD(list->source, list, at, fact);
+            } else if (fact->kind == KIND(MESSAGE_READ) && of == list->actor.person) {
+                ok = SOURCE_ADD(list->source, list, reads, fact);
             }
         }
     }
@@ -66,114 +51,7 @@ static bool add_row(struct reading *reading, uint64_t of, struct day_span days,
     return ok;
 }
 
-static bool is_child(const struct read_rights *access, const Zhurnal__V1__Grant *grant)
-{
-    return grant->role == (int)ROLE(GUARDIAN) &&
-        (access->role == 0 || access->role == ROLE(GUARDIAN));
-}
-
-/* To the child's guardians by name, and to those of the class in which the child was that day. */
-static bool add_child(struct reading *reading, uint64_t pupil, struct message_list *list)
-{
-    const struct day_span always = {0, READING_LAST_DAY};
-    const struct fact_list person = facts_of(&reading->source.facts, ROW_PUPIL, pupil, 0);
-    bool ok = add_row(reading, pupil, always, list, false);
-    for (size_t i = 0; ok && i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
-        bool is_begin = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED);
-        struct day_span stay;
-        if (is_begin && pages_stay_in(&reading->source, pupil, fact->move.to, always, &stay)) {
-            ok = add_row(reading, fact->move.to, stay, list, false);
-        }
-    }
-    return ok;
-}
-
-bool list_messages_find(struct reading *reading, struct message_list *list)
-{
-    const struct day_span always = {0, READING_LAST_DAY};
-    const struct read_rights *access = &reading->access;
-    bool ok = add_row(reading, access->person, always, list, true);
-    for (size_t i = 0; ok && i < access->count; i++) {
-        ok = !is_child(access, access->grants[i]) ||
-            add_child(reading, access->grants[i]->pupil, list);
-    }
-    return ok;
-}
-
 /* ---- one message ---- */
-
-static bool names(const Zhurnal__V1__MessageSent *sent, uint64_t pupil)
-{
-    for (size_t i = 0; i < sent->n_pupils; i++) {
-        if (sent->pupils[i] == pupil) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Of a guardian's letter: the author's children in the teacher's class, or on his pages. */
-static size_t find_children(struct reading *reading, const struct fact *fact, uint64_t teacher,
-    bool is_class_teacher, uint64_t *pupils)
-{
-    struct facts *now = reading->access.facts;
-    const struct fact_list list = facts_of(now, ROW_PERSON, fact->author, 0);
-    size_t count = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        if (link->kind != KIND(GUARDIAN_LINKED) || link->gone_index != 0 ||
-            link->guardian.guardian != fact->author) {
-            continue;
-        }
-        uint64_t pupil = link->guardian.pupil;
-        const struct fact *enrolled = people_enrolment(now, pupil, fact->day);
-        if (enrolled != NULL &&
-            (is_class_teacher
-                    ? people_class_teacher(now, teacher, enrolled->move.to, fact->day) != NULL
-                    : people_teaches_pupil(now, teacher, pupil, fact->day)) &&
-            read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, pupil)) {
-            pupils[count++] = pupil;
-        }
-    }
-    return count;
-}
-
-/* Pupils whom the message names and the actor knows; of one to a class, the actor's own children.
- */
-static bool put_pupils(struct reading *reading, const struct fact *fact,
-    const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message)
-{
-    const struct read_rights *access = &reading->access;
-    const struct day_span day = {fact->day, fact->day};
-    size_t count = 0;
-    size_t links = facts_of(access->facts, ROW_PERSON, fact->author, 0).count;
-    message->pupils = arena_alloc(
-        reading->source.arena, (sent->n_pupils + access->count + links + 1) * sizeof(uint64_t));
-    if (message->pupils == NULL) {
-        return false;
-    }
-    for (size_t i = 0; i < sent->n_pupils; i++) {
-        if (read_rights_to_person(access, READ_RIGHTS_ROSTER, sent->pupils[i])) {
-            message->pupils[count++] = sent->pupils[i];
-        }
-    }
-    for (size_t i = 0; i < access->count && sent->class_id != 0; i++) {
-        uint64_t pupil = access->grants[i]->pupil;
-        struct day_span stay;
-        if (is_child(access, access->grants[i]) && !names(sent, pupil) &&
-            pages_stay_in(&reading->source, pupil, sent->class_id, day, &stay)) {
-            message->pupils[count++] = pupil;
-        }
-    }
-    if (sent->n_staff == 1) {
-        uint64_t *rest = message->pupils + count;
-        size_t led = find_children(reading, fact, sent->staff[0], true, rest);
-        count += led > 0 ? led : find_children(reading, fact, sent->staff[0], false, rest);
-    }
-    message->n_pupils = count;
-    return true;
-}
 
 static bool put_staff_names(
     struct source *source, const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message)
@@ -197,8 +75,45 @@ static int64_t read_at_ms(const struct message_list *list, const struct fact *se
     return 0;
 }
 
-static Zhurnal__V1__Message *read_message(
-    struct reading *reading, const struct message_list *list, const struct fact *fact)
+/* Whether the actor reads in a role in which he can also write. */
+static bool may_write(const struct read_rights *access)
+{
+    const unsigned writers = event_table_find(KIND(MESSAGE_SENT))->by;
+    bool may = false;
+    for (size_t i = 0; i < access->count && !may; i++) {
+        const uint32_t role = (uint32_t)access->grants[i]->role;
+        may = (access->role == 0 || access->role == role) && (writers >> role & 1) != 0;
+    }
+    return may;
+}
+
+/* What has become of the message, and what the actor can do with it. */
+static void put_state(
+    struct reading *reading, const struct fact *fact, unsigned ways, Zhurnal__V1__Message *message)
+{
+    const struct read_rights *access = &reading->access;
+    const struct fact *withdrawal = messages_withdrawal(access->facts, fact);
+    const struct fact *reminder = messages_reminder(access->facts, fact);
+    const bool is_own = fact->author == access->person;
+    const bool is_guardian = (ways & (WAY_AS_GUARDIAN | WAY_WITH_CHILD)) != 0;
+    if (withdrawal != NULL) {
+        message->withdrawn_at_ms = withdrawal->recorded_at_ms;
+    } else if (is_own && source_level(&reading->source) >= LEVEL_OF_SIGNATURES) {
+        message->withdraw_until_ms = fact->recorded_at_ms + MESSAGES_WITHDRAW_MS;
+    }
+    if (reminder != NULL && (is_own || (is_guardian && message->read_at_ms == 0))) {
+        message->reminded_at_ms = reminder->recorded_at_ms;
+    }
+    message->looks_on =
+        (ways & (WAY_IN_PERSON | WAY_AS_GUARDIAN)) == 0 && !(is_guardian && message->announcement);
+    message->may_answer = !is_own && may_write(access) &&
+        (messages_is_of_staff(fact->message.author_role)
+                ? people_is_at_work(access->facts, fact->author, access->today)
+                : !message->looks_on);
+}
+
+static Zhurnal__V1__Message *read_message(struct reading *reading, const struct message_list *list,
+    const struct fact *fact, bool with_persons)
 {
     static const Zhurnal__V1__MessageSent erased = ZHURNAL__V1__MESSAGE_SENT__INIT;
     struct source *source = &reading->source;
@@ -209,16 +124,27 @@ static Zhurnal__V1__Message *read_message(
     const Zhurnal__V1__Event *event = source_event(source, fact);
     const Zhurnal__V1__MessageSent *sent =
         event->kind_case == KIND(MESSAGE_SENT) ? event->message_sent : &erased;
+    const unsigned ways = messages_ways(&list->actor, fact);
     message->ref = source_ref(source, fact);
     message->recorded_at_ms = fact->recorded_at_ms;
     message->author = fact->author;
-    message->text = source_stated_part(source, fact, sent->text_part, &message->text_state);
+    message->author_role = (Zhurnal__V1__Role)fact->message.author_role;
+    message->text_withheld = messages_is_withheld(&list->actor, fact);
+    message->text = message->text_withheld
+        ? source_copy(source, MESSAGES_WITHHELD)
+        : source_stated_part(source, fact, sent->text_part, &message->text_state);
     message->reply_to = sent->reply_to;
     message->class_id = sent->class_id;
+    message->announcement =
+        sent->class_id != 0 || sent->n_pupils + sent->n_guardians + sent->n_staff > 1;
+    message->for_pupils = sent->for_pupils;
+    message->for_class_teacher = sent->for_class_teacher;
     message->read_at_ms = read_at_ms(list, fact);
     message->author_name = source_person_name(source, fact->author);
+    put_state(reading, fact, ways, message);
     return message->ref != NULL && message->text != NULL && message->author_name != NULL &&
-            put_pupils(reading, fact, sent, message) &&
+            message_persons_put_pupils(reading, fact, sent, message) &&
+            (!with_persons || message_persons_put(reading, fact, ways, message)) &&
             (fact->author != reading->access.person || put_staff_names(source, sent, message))
         ? message
         : NULL;
@@ -249,11 +175,22 @@ static size_t find_start(const struct message_list *list, const char *token)
     return start;
 }
 
-static void keep_unread(struct message_list *list, uint64_t person)
+static bool is_unread(const struct message_list *list, const struct fact *fact)
+{
+    return fact->author != list->actor.person && read_at_ms(list, fact) == 0 &&
+        !messages_is_withheld(&list->actor, fact);
+}
+
+/* Leaves one fact of each message. */
+static void put_in_order(struct message_list *list, bool unread_only)
 {
     size_t count = 0;
+    if (list->n_at > 1) {
+        qsort(list->at, list->n_at, sizeof *list->at, by_time);
+    }
     for (size_t i = 0; i < list->n_at; i++) {
-        if (list->at[i]->author != person && read_at_ms(list, list->at[i]) == 0) {
+        if ((count == 0 || by_time(&list->at[count - 1], &list->at[i]) != 0) &&
+            (!unread_only || is_unread(list, list->at[i]))) {
             list->at[count++] = list->at[i];
         }
     }
@@ -264,24 +201,23 @@ int reads_list_messages(struct reading *reading, const void *request, void *repl
 {
     const Zhurnal__V1__ListMessagesRequest *asked = request;
     Zhurnal__V1__ListMessagesResponse *out = reply;
-    struct message_list list = {0};
+    struct message_list list = {.source = &reading->source, .actor = addressees_actor(reading)};
     if (reading->access.person == 0) {
         return error_set(reading->err, STATUS_INVALID,
             "messages are listed for one person: name him in actor.person");
     }
-    bool ok = list_messages_find(reading, &list);
-    if (asked->unread_only) {
-        keep_unread(&list, reading->access.person);
+    if (!messages_each_row(&list.actor, add_row, &list)) {
+        return reading_no_memory(reading);
     }
-    if (list.n_at > 1) {
-        qsort(list.at, list.n_at, sizeof *list.at, by_time);
-    }
+    put_in_order(&list, asked->unread_only);
+    bool ok = true;
     size_t limit = asked->limit != 0 ? asked->limit : LIMIT_USUAL;
     limit = limit < LIMIT_MAX ? limit : LIMIT_MAX;
     size_t start = find_start(&list, asked->token);
     size_t end = list.n_at - start > limit ? start + limit : list.n_at;
     for (size_t i = start; ok && i < end; i++) {
-        Zhurnal__V1__Message *message = read_message(reading, &list, list.at[i]);
+        Zhurnal__V1__Message *message =
+            read_message(reading, &list, list.at[i], asked->with_persons);
         if (message != NULL && !reading_has_room(reading, &message->base)) {
             end = i;
             break;

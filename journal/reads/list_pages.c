@@ -1,4 +1,5 @@
 /* ListPages: the pages of a teacher, a class or a pupil on one day. */
+#include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/pages.h"
 
@@ -36,6 +37,17 @@ static bool find_pages(struct reading *reading, const Zhurnal__V1__ListPagesRequ
     }
 }
 
+/* 0: the request is about no class, and about no pupil who has one. */
+static uint64_t find_class(
+    struct reading *reading, const Zhurnal__V1__ListPagesRequest *request, uint32_t day)
+{
+    if (request->of_case == ZHURNAL__V1__LIST_PAGES_REQUEST__OF_PUPIL) {
+        const struct fact *enrolled = people_enrolment(&reading->source.facts, request->pupil, day);
+        return enrolled != NULL ? enrolled->move.to : 0;
+    }
+    return request->of_case == ZHURNAL__V1__LIST_PAGES_REQUEST__OF_CLASS_ID ? request->class_id : 0;
+}
+
 int reads_list_pages(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__ListPagesRequest *asked = request;
@@ -59,8 +71,9 @@ int reads_list_pages(struct reading *reading, const void *request, void *reply)
         ok = SOURCE_ADD(&reading->source, out, pages, page);
     }
     pages_sort(out->pages, out->n_pages);
-    if (asked->of_case == ZHURNAL__V1__LIST_PAGES_REQUEST__OF_CLASS_ID) {
-        ok = ok && pages_class_teachers(&reading->source, asked->class_id, day, &class_teachers);
+    const uint64_t class_id = find_class(reading, asked, day.from);
+    if (class_id != 0) {
+        ok = ok && pages_class_teachers(&reading->source, class_id, day, &class_teachers);
         out->class_teachers = class_teachers.at;
         out->n_class_teachers = class_teachers.n_at;
     }

@@ -4,6 +4,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/recorded.h"
@@ -98,21 +99,35 @@ static bool add_for_pupils(
     return ok;
 }
 
-/* A message, or a family's report of an absence, is a change for those who may read it. */
-static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t pupil)
+/* A family's report of an absence is for the family, the class teacher and the heads. */
+static bool concerns_pupil(const struct read_rights *access, uint64_t pupil)
 {
-    const struct read_rights *access = &r->reading->access;
-    const struct day_span day = {fact->day, fact->day};
-    uint64_t of = fact->message.of;
-    bool found = of == access->person ||
-        (pupil != 0 && read_rights_to_anything(access, READ_RIGHTS_CLASS) &&
-            read_rights_to_person(access, READ_RIGHTS_DIARY, pupil));
+    bool found = read_rights_to_anything(access, READ_RIGHTS_CLASS) &&
+        read_rights_to_person(access, READ_RIGHTS_DIARY, pupil);
     for (size_t i = 0; i < access->count && !found; i++) {
-        uint64_t child = access->grants[i]->pupil;
-        struct day_span stay;
-        found = child != 0 && (of == child || pages_stay_in(r->source, child, of, day, &stay));
+        found = access->grants[i]->pupil == pupil;
     }
     return found;
+}
+
+/* A message is a change for those who read it. That it was read is one for its author. */
+static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t pupil)
+{
+    struct message_reader actor = addressees_actor(r->reading);
+    actor.role = 0; /* A browser stores the answers of all roles of its person. */
+    switch (fact->kind) {
+    case KIND(MESSAGE_SENT):
+        return messages_ways_by_fact(&actor, fact) != 0;
+    case KIND(MESSAGE_READ):
+        return actor.person == fact->author ||
+            actor.person == merges_kept(actor.facts, fact->message.message_author);
+    case KIND(MESSAGE_WITHDRAWN):
+    case KIND(REMINDER_SENT):
+        fact = messages_of_act(actor.facts, fact);
+        return fact != NULL && messages_ways(&actor, fact) != 0;
+    default:
+        return pupil != 0 && concerns_pupil(&r->reading->access, pupil);
+    }
 }
 
 /* Of a request about personal data, or of its answer. */

@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/pages.h"
 
@@ -80,10 +81,10 @@ bool event_scope_may_read(
         return true;
     }
     if (scope->is_message || scope->is_for_head) {
-        bool is_of_work = fact->kind == KIND(MESSAGE_SENT) && fact->message.is_of_work;
+        const struct message_reader actor = addressees_actor(reading);
         return access->reads_all ||
             (fact->author != 0 && fact->author == access->person &&
-                (!is_of_work || read_rights_to_work_letters(access)));
+                (fact->kind != KIND(MESSAGE_SENT) || messages_ways_by_fact(&actor, fact) != 0));
     }
     if (scope->page != 0 &&
         read_rights_to_page(access, pages_find(&reading->source, scope->page))) {

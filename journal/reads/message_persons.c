@@ -1,0 +1,267 @@
+#include "journal/reads/message_persons.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/addressees.h"
+#include "journal/reads/shared/recorded.h"
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+/* ---- the field `pupils` ---- */
+
+static bool is_child(const struct read_rights *access, const Zhurnal__V1__Grant *grant)
+{
+    return grant->role == (int)ROLE(GUARDIAN) &&
+        (access->role == 0 || access->role == ROLE(GUARDIAN));
+}
+
+static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (ids[i] == id) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct letter {
+    uint64_t guardian, teacher;
+    uint32_t day;
+};
+
+/* What a member of the staff has to do with a pupil; the closest first. */
+enum tie { TIE_CLASS, TIE_PAGE, TIE_SCHOOL, TIE_NONE };
+
+static enum tie tie_of(struct facts *facts, const struct letter *letter, uint64_t pupil)
+{
+    const struct fact *enrolled = people_enrolment(facts, pupil, letter->day);
+    if (enrolled == NULL) {
+        return TIE_NONE;
+    }
+    if (people_class_teacher(facts, letter->teacher, enrolled->move.to, letter->day) != NULL) {
+        return TIE_CLASS;
+    }
+    return people_teaches_pupil(facts, letter->teacher, pupil, letter->day) ? TIE_PAGE : TIE_SCHOOL;
+}
+
+/* A guardian's letter names no child. It is about those who are closest to the teacher. */
+static size_t find_children(
+    struct reading *reading, const struct letter *letter, enum tie loosest, uint64_t *pupils)
+{
+    struct facts *now = reading->access.facts;
+    const struct fact_list list = facts_of(now, ROW_PERSON, letter->guardian, 0);
+    size_t count = 0;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *link = &list.at[i];
+        if (link->kind != KIND(GUARDIAN_LINKED) || link->gone_index != 0 ||
+            link->guardian.guardian != letter->guardian) {
+            continue;
+        }
+        const uint64_t pupil = link->guardian.pupil;
+        const enum tie tie = tie_of(now, letter, pupil);
+        if (tie <= loosest && !has_id(pupils, count, pupil) &&
+            read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, pupil)) {
+            count = tie < loosest ? 0 : count;
+            loosest = tie;
+            pupils[count++] = pupil;
+        }
+    }
+    return count;
+}
+
+bool message_persons_put_pupils(struct reading *reading, const struct fact *fact,
+    const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message)
+{
+    const struct read_rights *access = &reading->access;
+    size_t count = 0;
+    size_t links = facts_of(access->facts, ROW_PERSON, fact->author, 0).count;
+    message->pupils = arena_alloc(
+        reading->source.arena, (sent->n_pupils + access->count + links + 1) * sizeof(uint64_t));
+    if (message->pupils == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < sent->n_pupils; i++) {
+        uint64_t pupil = merges_kept(access->facts, sent->pupils[i]);
+        if (read_rights_to_person(access, READ_RIGHTS_ROSTER, pupil) &&
+            !has_id(message->pupils, count, pupil)) {
+            message->pupils[count++] = pupil;
+        }
+    }
+    for (size_t i = 0; i < access->count && sent->class_id != 0; i++) {
+        uint64_t pupil = access->grants[i]->pupil;
+        if (is_child(access, access->grants[i]) && !has_id(message->pupils, count, pupil) &&
+            messages_class_of(access->facts, fact, pupil) == sent->class_id) {
+            message->pupils[count++] = pupil;
+        }
+    }
+    if (sent->n_staff == 1) {
+        const struct letter letter = {fact->author, sent->staff[0], fact->day};
+        count += find_children(reading, &letter, TIE_PAGE, message->pupils + count);
+    }
+    message->n_pupils = count;
+    return true;
+}
+
+/* ---- the other side ---- */
+
+struct making {
+    struct reading *reading;
+    struct source *source;
+    const struct fact *sent;
+    Zhurnal__V1__Message *message;
+    /* The two sides of a conversation between school and home. 0: it lacks this side. */
+    uint64_t teacher, guardian, pupil;
+    struct pupil_ids counted; /* A merge may make one pupil of two whom the message names. */
+    size_t counted_room;
+};
+
+static void note_side(struct making *m, uint64_t person, uint32_t role)
+{
+    uint64_t *side = role == ROLE(PUPIL) ? &m->pupil
+        : role == ROLE(GUARDIAN)         ? &m->guardian
+                                         : &m->teacher;
+    *side = *side != 0 ? *side : person;
+}
+
+static Zhurnal__V1__MessagePupil *new_pupil(struct making *m, uint64_t id)
+{
+    Zhurnal__V1__MessagePupil *pupil =
+        source_new(m->source, &zhurnal__v1__message_pupil__descriptor);
+    if (pupil == NULL) {
+        return NULL;
+    }
+    pupil->pupil = id;
+    pupil->name = source_person_name(m->source, id);
+    pupil->class_id = messages_class_of(&m->source->facts, m->sent, id);
+    return pupil->name != NULL ? pupil : NULL;
+}
+
+static bool add_other(struct making *m, uint64_t person, uint32_t role)
+{
+    Zhurnal__V1__Receipts *receipts = m->message->receipts;
+    Zhurnal__V1__Correspondent *other =
+        source_new(m->source, &zhurnal__v1__correspondent__descriptor);
+    if (!SOURCE_ADD(m->source, m->message, others, other)) {
+        return false;
+    }
+    other->person = person;
+    other->role = (Zhurnal__V1__Role)role;
+    other->name = source_person_name(m->source, person);
+    if (receipts != NULL) {
+        receipts->addressees++;
+        receipts->read += messages_is_read_by(&m->source->facts, m->sent, person);
+    }
+    return other->name != NULL;
+}
+
+static bool add_family(struct making *m, Zhurnal__V1__Receipts *receipts, uint64_t id)
+{
+    struct pupil_ids *counted = &m->counted;
+    counted->at =
+        arena_grow(m->source->arena, counted->at, counted->count, sizeof id, &m->counted_room);
+    if (counted->at == NULL) {
+        return false;
+    }
+    counted->at[counted->count++] = id;
+    receipts->addressees++;
+    const enum message_receipt receipt =
+        messages_receipt(&m->source->facts, m->sent, id, m->reading->access.today);
+    if (receipt == RECEIPT_READ) {
+        receipts->read++;
+        return true;
+    }
+    Zhurnal__V1__MessagePupil *pupil = new_pupil(m, id);
+    if (pupil != NULL) {
+        pupil->never_signed_in = receipt == RECEIPT_NEVER_SIGNED_IN;
+    }
+    return SOURCE_ADD(m->source, receipts, unread, pupil);
+}
+
+/* A recorded_cb. */
+static bool add_addressees(void *arg, uint32_t k, const struct fact *fact)
+{
+    struct making *m = arg;
+    Zhurnal__V1__Receipts *receipts = m->message->receipts;
+    const unsigned audience = fact->message.audience;
+    struct pupil_ids pupils;
+    (void)k;
+    if (fact->message.of == fact->author) {
+        return true;
+    }
+    note_side(m, fact->message.of, fact->message.role);
+    if (audience == AUDIENCE_PERSON ||
+        ((audience & AUDIENCE_PERSON) != 0 && !m->message->announcement)) {
+        return add_other(m, fact->message.of, fact->message.role);
+    }
+    bool ok = addressees_pupils(m->source, fact, &pupils);
+    for (size_t i = 0; ok && receipts != NULL && i < pupils.count; i++) {
+        ok = has_id(m->counted.at, m->counted.count, pupils.at[i]) ||
+            add_family(m, receipts, pupils.at[i]);
+    }
+    return ok;
+}
+
+/* ---- the pupils whom it concerns ---- */
+
+static bool add_about(struct making *m, uint64_t id)
+{
+    const struct day_span day = {m->sent->day, m->sent->day};
+    struct page_list pages = {0};
+    Zhurnal__V1__MessagePupil *pupil = new_pupil(m, id);
+    bool ok = SOURCE_ADD(m->source, m->message, about, pupil) &&
+        pages_of_teacher(m->source, m->teacher, day, &pages);
+    for (size_t i = 0; ok && i < pages.n_at; i++) {
+        if (people_on_page(&m->source->facts, pages.at[i]->opened, id, day.from) != NULL) {
+            char *name = source_subject_name(m->source, pages.at[i]->opened->page.subject);
+            ok = SOURCE_ADD(m->source, pupil, subject_names, name);
+        }
+    }
+    return ok;
+}
+
+static bool put_about(struct making *m, unsigned ways)
+{
+    struct pupil_ids ids = {m->message->pupils, m->message->n_pupils};
+    bool ok = true;
+    if (m->message->announcement) {
+        ids.count = (ways & (WAY_AS_GUARDIAN | WAY_WITH_CHILD)) != 0 ? ids.count : 0;
+    } else if (m->pupil != 0) {
+        ids = (struct pupil_ids){&m->pupil, 1};
+    } else if (ways != WAY_AS_CLASS_TEACHER) {
+        const struct letter letter = {m->guardian, m->teacher, m->sent->day};
+        size_t links = facts_of(&m->source->facts, ROW_PERSON, m->guardian, 0).count;
+        ids.at = arena_alloc(m->source->arena, (links + 1) * sizeof *ids.at);
+        ok = ids.at != NULL;
+        ids.count = ok ? find_children(m->reading, &letter, TIE_SCHOOL, ids.at) : 0;
+    }
+    for (size_t i = 0; ok && i < ids.count; i++) {
+        ok = add_about(m, ids.at[i]);
+    }
+    return ok;
+}
+
+bool message_persons_put(
+    struct reading *reading, const struct fact *fact, unsigned ways, Zhurnal__V1__Message *message)
+{
+    struct making m = {
+        .reading = reading, .source = &reading->source, .sent = fact, .message = message};
+    const uint32_t role = fact->message.author_role;
+    note_side(&m, fact->author, role);
+    /* A teacher who reads as a parent gets nothing about the other families. */
+    if (fact->author == reading->access.person && (ways & WAY_IN_PERSON) != 0) {
+        message->receipts = source_new(m.source, &zhurnal__v1__receipts__descriptor);
+        if (message->receipts == NULL) {
+            return false;
+        }
+    }
+    if (message->receipts != NULL || (role == ROLE(PUPIL) && message->looks_on)) {
+        return recorded_each_of_event(m.source, fact, add_addressees, &m) && put_about(&m, ways);
+    }
+    if ((fact->message.audience & AUDIENCE_OF_CLASS) == 0) {
+        note_side(&m, fact->message.of, fact->message.role);
+    }
+    return add_other(&m, fact->author, role) && put_about(&m, ways);
+}

@@ -1,0 +1,17 @@
+/* For ListMessages: with whom the actor talks in a message, which pupils it concerns, and who has
+ * read it. Both functions return false where there is no memory. Threads: the source's. */
+#ifndef JOURNAL_READS_MESSAGE_PERSONS_H
+#define JOURNAL_READS_MESSAGE_PERSONS_H
+
+#include "journal/reads/shared/reading.h"
+
+/* Fills `pupils`: those whom the message names and the actor knows; of one to a class, the actor's
+ * own children. */
+bool message_persons_put_pupils(struct reading *reading, const struct fact *fact,
+    const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message);
+/* Fills `others`, `about` and `receipts`, after all other fields. The actor reads the message by
+ * this fact, and in these ways (facts/messages.h). */
+bool message_persons_put(
+    struct reading *reading, const struct fact *fact, unsigned ways, Zhurnal__V1__Message *message);
+
+#endif

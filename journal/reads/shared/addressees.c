@@ -1,0 +1,113 @@
+#include "journal/reads/shared/addressees.h"
+
+#include "journal/entry/kind.h"
+#include "journal/reads/shared/recorded.h"
+
+struct message_reader addressees_actor(const struct reading *reading)
+{
+    const struct read_rights *access = &reading->access;
+    return (struct message_reader){.facts = access->facts,
+        .person = access->person,
+        .role = access->role,
+        .today = access->today,
+        .reads_all = access->reads_all};
+}
+
+bool addressees_pupils(struct source *source, const struct fact *fact, struct pupil_ids *pupils)
+{
+    const uint64_t of = fact->message.of;
+    struct pupil_ids ever = {0};
+    *pupils = ever;
+    if ((fact->message.audience & AUDIENCE_GUARDIANS) == 0) {
+        return true;
+    }
+    if ((fact->message.audience & AUDIENCE_OF_CLASS) == 0) {
+        pupils->at = arena_alloc(source->arena, sizeof of);
+        if (pupils->at != NULL) {
+            pupils->at[pupils->count++] = of;
+        }
+        return pupils->at != NULL;
+    }
+    bool ok = pages_pupils_of_row(source, facts_of(&source->facts, ROW_CLASS, of, 0), &ever);
+    pupils->at = ever.at;
+    for (size_t i = 0; ok && i < ever.count; i++) {
+        if (messages_class_of(&source->facts, fact, ever.at[i]) == of) {
+            pupils->at[pupils->count++] = ever.at[i];
+        }
+    }
+    return ok;
+}
+
+struct search {
+    struct source *source;
+    struct message_reader reader; /* Each candidate in turn. */
+    addressees_cb each;
+    void *arg;
+};
+
+static bool try_person(struct search *s, const struct fact *fact, uint64_t person, unsigned way)
+{
+    s->reader.person = person;
+    return person == fact->author || (messages_ways_by_fact(&s->reader, fact) & way) == 0 ||
+        s->each(s->arg, person, 0, fact->message.is_of_work || way == WAY_AS_CLASS_TEACHER);
+}
+
+static bool try_guardians(struct search *s, const struct fact *fact, uint64_t pupil)
+{
+    const struct fact_list list = facts_of(s->reader.facts, ROW_PERSON, pupil, 0);
+    bool ok = true;
+    for (size_t i = 0; ok && i < list.count; i++) {
+        s->reader.person = list.at[i].guardian.guardian;
+        ok = messages_child(&s->reader, &list.at[i]) != pupil || s->reader.person == fact->author ||
+            s->each(s->arg, s->reader.person, pupil, false);
+    }
+    return ok;
+}
+
+static bool try_all(struct search *s, const struct fact *fact)
+{
+    const struct fact_list posts = facts_of(s->reader.facts, ROW_CLASS, fact->message.of, 0);
+    struct pupil_ids pupils;
+    bool ok = addressees_pupils(s->source, fact, &pupils) &&
+        (pupils.count > 0 || try_person(s, fact, fact->message.of, WAY_IN_PERSON));
+    for (size_t i = 0; ok && i < pupils.count; i++) {
+        ok = try_guardians(s, fact, pupils.at[i]) &&
+            try_person(s, fact, pupils.at[i], WAY_IN_PERSON);
+    }
+    for (size_t i = 0; ok && i < posts.count; i++) {
+        ok = posts.at[i].kind != KIND(CLASS_TEACHER_ASSIGNED) ||
+            try_person(s, fact, posts.at[i].post.person, WAY_AS_CLASS_TEACHER);
+    }
+    return ok;
+}
+
+/* A recorded_cb. */
+static bool try_unread(void *arg, uint32_t k, const struct fact *fact)
+{
+    struct search *s = arg;
+    struct pupil_ids pupils;
+    bool ok = addressees_pupils(s->source, fact, &pupils);
+    (void)k;
+    for (size_t i = 0; ok && i < pupils.count; i++) {
+        ok = messages_receipt(s->reader.facts, fact, pupils.at[i], s->reader.today) ==
+                RECEIPT_READ ||
+            try_guardians(s, fact, pupils.at[i]);
+    }
+    return ok;
+}
+
+bool addressees_each(
+    struct reading *reading, const struct fact *fact, addressees_cb each, void *arg)
+{
+    struct facts *now = reading->access.facts;
+    struct search s = {.source = &reading->source,
+        .reader = {.facts = now, .today = reading->access.today},
+        .each = each,
+        .arg = arg};
+    const struct fact *sent = fact->kind == KIND(REMINDER_SENT) ? messages_of_act(now, fact) : fact;
+    if (sent == NULL || messages_withdrawal(now, sent) != NULL) {
+        return true;
+    }
+    return sent == fact ? try_all(&s, fact)
+                        : recorded_each_of_event(s.source, sent, try_unread, &s);
+}
