@@ -12,7 +12,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { LEVEL_OF_HOURS = 10, LEVEL_OF_CARRIED = 11, LAST_WEEKDAY = 7, COLUMNS = 5 };
+enum { LEVEL_OF_HOURS = 10, LEVEL_OF_CARRIED = 11, LEVEL_OF_PLANNED = 12 };
+enum { LAST_WEEKDAY = 7, COLUMNS = 5 };
 
 /* Of the short text: a lesson of the timetable, of the journal, or of both. */
 struct line {
@@ -219,20 +220,42 @@ static void write_task(struct html *html, const Zhurnal__V1__PageHomework *homew
     }
 }
 
-/* A paper that was printed below level 11 keeps its text, and so its hash. */
+/* The words of reports never change, so the hash of the text stays. */
+static void write_works(struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
+{
+    for (size_t i = 0; w->diary->level >= LEVEL_OF_PLANNED && i < w->diary->n_planned_works; i++) {
+        const Zhurnal__V1__PlannedWork *work = w->diary->planned_works[i];
+        if (work->page == hour->page && work->day == hour->day && work->slot == hour->slot) {
+            html_begin(html, "b", NULL);
+            html_format(html, "По плану: %s", words_of(WORDS_WORK_KIND, work->work_kind)->report);
+            html_text(html, work->title[0] != '\0' ? ". " : "");
+            html_text(html, work->title);
+            html_text(html, "\n");
+            html_end(html, "b");
+        }
+    }
+}
+
+/* A paper that was printed at an earlier level keeps its text, and so its hash. */
 static void write_homework(
     struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
     const Zhurnal__V1__DiaryLesson *line = line_at(w, hour->due_line);
     const size_t carried = w->diary->level >= LEVEL_OF_CARRIED ? hour->n_carried : 0;
+    const bool has_works = w->diary->level >= LEVEL_OF_PLANNED;
+    size_t written = 0;
     for (size_t i = 0; i < carried; i++) {
-        html_text(html, i > 0 ? "\n" : "");
-        html_text(html, "С урока, которого не было: ");
-        write_task(html, hour->carried[i]);
+        if (!has_works || !hour->carried[i]->is_announcement) {
+            html_text(html, written++ > 0 ? "\n" : "");
+            html_text(html, "С урока, которого не было: ");
+            write_task(html, hour->carried[i]);
+        }
     }
     for (size_t i = 0; line != NULL && i < line->n_due; i++) {
-        html_text(html, carried + i > 0 ? "\n" : "");
-        write_task(html, line->due[i]);
+        if (!has_works || !line->due[i]->is_announcement) {
+            html_text(html, written++ > 0 ? "\n" : "");
+            write_task(html, line->due[i]);
+        }
     }
 }
 
@@ -254,6 +277,7 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
     html_put(html, "td", "room", hour->cancelled ? "" : hour->room);
     html_begin(html, "td", "text");
     write_changes(html, hour);
+    write_works(html, w, hour);
     write_homework(html, w, hour);
     for (size_t i = 0; held != NULL && i < held->lesson->n_comments; i++) {
         html_begin(html, "em", NULL);

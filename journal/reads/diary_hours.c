@@ -15,6 +15,7 @@
 enum {
     BACK_DAYS = 28,   /* So far the lesson before an hour is sought. */
     AHEAD_DAYS = 120, /* So far the next school day is sought: the summer is shorter. */
+    LEVEL_OF_PLANNED = 12,
 };
 
 typedef Zhurnal__V1__DiaryHour Hour;
@@ -329,6 +330,31 @@ static bool join_lines(struct hours *h, const struct diary_lines *lines)
     return ok;
 }
 
+static bool has_hour(const struct hours *h, const Zhurnal__V1__PlannedWork *work)
+{
+    bool has = false;
+    for (size_t i = 0; i < h->reply->n_hours && !has; i++) {
+        const Hour *hour = h->reply->hours[i];
+        has = hour->page == work->page && hour->day == work->day && hour->slot == work->slot;
+    }
+    return has;
+}
+
+/* A work gets an hour of its own if its lesson is cancelled, or has gone to another subject.
+ * Diaries that were printed below level 12 have no such hours, and must keep their hashes. */
+static bool join_works(struct hours *h)
+{
+    const size_t count = h->reply->level >= LEVEL_OF_PLANNED ? h->reply->n_planned_works : 0;
+    bool ok = true;
+    for (size_t i = 0; ok && i < count; i++) {
+        Zhurnal__V1__PlannedWork *work = h->reply->planned_works[i];
+        work->slot = has_hour(h, work) ? work->slot : 0;
+        const struct fact *opened = has_hour(h, work) ? NULL : pages_find(h->source, work->page);
+        ok = opened == NULL || add_hour(h, opened, work->day, 0) != NULL;
+    }
+    return ok;
+}
+
 /* ---- the next school day ---- */
 
 static bool has_planned(const struct schedule_day *lessons)
@@ -370,7 +396,8 @@ bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span day
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         ok = add_stay(&h, pages.at[i], days.from);
     }
-    ok = ok && join_lines(&h, lines) && (reply->next_day != 0 || find_next_day(&h, days.to));
+    ok = ok && join_lines(&h, lines) && join_works(&h) &&
+        (reply->next_day != 0 || find_next_day(&h, days.to));
     if (ok && reply->n_hours > 1) {
         qsort(reply->hours, reply->n_hours, sizeof *reply->hours, by_time);
     }

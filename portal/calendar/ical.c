@@ -117,21 +117,40 @@ static void put_move(struct ical *ical, const char *title, uint32_t day, uint32_
 static void put_homework(
     struct ical *ical, const char *title, const Zhurnal__V1__PageHomework *homework)
 {
+    if (homework->is_announcement) { /* It is among the planned works too. */
+        return;
+    }
     put_paragraph(ical, title, homework->text);
     if (homework->n_attachments > 0) {
         put_paragraph(ical, "", "К заданию есть файлы. Они открываются в дневнике.");
     }
 }
 
-static void put_description(
-    struct ical *ical, const Zhurnal__V1__DiaryHour *hour, const Zhurnal__V1__DiaryLesson *line)
+static void put_works(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *diary,
+    const Zhurnal__V1__DiaryHour *hour)
 {
+    for (size_t i = 0; i < diary->n_planned_works; i++) {
+        const Zhurnal__V1__PlannedWork *work = diary->planned_works[i];
+        if (work->page == hour->page && work->day == hour->day && work->slot == hour->slot) {
+            put_paragraph(ical, "По плану: ", words_of(WORDS_WORK_KIND, work->work_kind)->screen);
+            put_text(ical, work->title[0] != '\0' ? ". " : "");
+            put_text(ical, work->title);
+        }
+    }
+}
+
+static void put_description(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *diary,
+    const Zhurnal__V1__DiaryHour *hour)
+{
+    const bool has_due = hour->due_line != 0 && hour->due_line <= diary->n_lessons;
+    const Zhurnal__V1__DiaryLesson *line = has_due ? diary->lessons[hour->due_line - 1] : NULL;
     ical->paragraphs = 0;
     put_move(ical, "Перенесён на ", hour->moved_to_day, hour->moved_to_slot);
     put_move(ical, "Перенесён с ", hour->moved_from_day, hour->moved_from_slot);
     if (hour->replaced_page != 0) {
         put_paragraph(ical, "Вместо урока: ", hour->replaced_subject_name);
     }
+    put_works(ical, diary, hour);
     for (size_t i = 0; i < hour->n_carried; i++) {
         put_homework(ical, "С урока, которого не было: ", hour->carried[i]);
     }
@@ -181,7 +200,6 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
     const Zhurnal__V1__DiaryHour *hour, const struct ical_of *of)
 {
     char uid[TEXT_SIZE];
-    bool has_due = hour->due_line != 0 && hour->due_line <= diary->n_lessons;
     snprintf(uid, sizeof uid, "%" PRIu32 "-%" PRIu32 "-%" PRIx64 "-%" PRIx64 "-%" PRIx64 "@zhurnal",
         hour->day, hour->slot, hour->replaced_page != 0 ? hour->replaced_page : hour->page,
         of->pupil, of->school);
@@ -197,7 +215,7 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
         put_text(ical, hour->room);
         end(ical);
     }
-    put_description(ical, hour, has_due ? diary->lessons[hour->due_line - 1] : NULL);
+    put_description(ical, diary, hour);
     put_line(ical, "STATUS", hour->cancelled ? "CANCELLED" : "CONFIRMED");
     put_line(ical, "END", "VEVENT");
 }

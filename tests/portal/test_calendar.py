@@ -195,6 +195,20 @@ def on_paper(count, browser):
         count.expect(f"the printed diary has {what}", words in text)
 
 
+def planned_works(count, node, portal, browser, path):
+    """Monday has its lesson, Tuesday's has gone to another subject, and Thursday has none."""
+    for after in (0, 1, 3):
+        work = {"page": PAGE_ID, "dueDay": day(after), "workKind": "WORK_KIND_DICTATION", "title": f"<Дроби {after}>"}
+        record(node, TEACHER, "SUBJECT_TEACHER", {"workPlanned": work})
+    events = week_of(fetch(portal, path)[1])
+    page = browser.ask("GET", f"/paper/diary/{PUPIL}/{day()}/ROLE_GUARDIAN")[1].decode()
+    for after, slot in ((0, 2), (1, 0), (3, 0)):
+        text = f"По плану: Диктант. <Дроби {after}>"
+        places = [uid.split("-")[:2] for uid, event in events.items() if text in event.get("DESCRIPTION", "")]
+        count.expect("a planned work stands once in the calendar", places == [[str(day(after)), str(slot)]], places)
+        count.expect("and once on paper", page.count(f"По плану: диктант. &lt;Дроби {after}&gt;") == 1)
+
+
 def endings(count, node, portal, mother, path):
     def link(**more):
         linked = {"guardian": GUARDIAN, "pupil": PUPIL, "guardianKind": "GUARDIAN_KIND_PARENT", **more}
@@ -250,6 +264,7 @@ def main():
             path = address(node, mother, GUARDIAN, "GUARDIAN")
             contents(count, node, portal, path)
             on_paper(count, mother)
+            planned_works(count, node, portal, mother, path)
         with Portal(node, directory) as portal:
             count.expect("another portal of the school takes the address", fetch(portal, path)[0] == 200)
             endings(count, node, portal, portal.signed_in(GUARDIAN, "мать"), path)
