@@ -23,7 +23,8 @@ export function sparkline(marks) {
 
 const WIDTH = 328,
 	LEFT = 30,
-	TOP = 10,
+	// The caption of the zone stands above the chart, where no line can cross it.
+	TOP = 38,
 	HEIGHT = 84,
 	MARKS_AT = TOP + HEIGHT + 34,
 	// So many marks have room for their labels. Of more, the chart shows the last ones.
@@ -53,9 +54,9 @@ export function trendChart(marks, goal, highest, isOpen) {
 	const y = value => TOP + (HEIGHT * (high - value)) / (high - low);
 	const last = shown.length - 1,
 		end = last + wished,
+		// The mean stands under the last point. A line that has risen comes from there, so the figure then moves to the right.
+		hasRisen = means[last - 1] < mean,
 		zoneTop = y(Math.min(high, goal.border + 100)),
-		// The zone's name stands at the edge that the beginning of the line leaves free.
-		isLineHigh = means.slice(0, 1 + Math.ceil(end / 4)).some(value => y(value) < zoneTop + 16),
 		ticks = Array.from({length: (high - low) / 50 + 1}, (_, i) => low + 50 * i),
 		story = `Средняя была ${hundredths(means[0])} и стала ${hundredths(mean)}. «${goal.mark}» начинается с ${hundredths(goal.border)}.`;
 	return svg(
@@ -66,7 +67,8 @@ export function trendChart(marks, goal, highest, isOpen) {
 			svg('path', {class: value === goal.border ? 'c-rule' : 'c-grid', d: `M${LEFT} ${y(value)}H${WIDTH}`}),
 			label(0, y(value) + 4, hundredths(value).slice(0, -1), '', 'start')
 		]),
-		label(LEFT + 4, isLineHigh ? y(goal.border) - 4 : zoneTop + 12, `выходит «${goal.mark}»`, '', 'start'),
+		svg('rect', {class: 'c-zone c-key', x: LEFT, y: 2, width: 16, height: 11}),
+		label(LEFT + 22, 12, `выходит «${goal.mark}»`, '', 'start'),
 		svg('polyline', {class: 'c-line', points: pointsText(means.map((value, i) => [x(i), y(value)]))}),
 		wished > 0 && svg('path', {class: 'c-if', d: `M${x(last)} ${y(mean)}L${x(end)} ${y(reached)}`}),
 		wished > 0 && svg('circle', {class: 'c-goal', cx: x(end), cy: y(reached), r: 4}),
@@ -76,7 +78,7 @@ export function trendChart(marks, goal, highest, isOpen) {
 			label(x(i), MARKS_AT, weight > 1 ? `${number}×${weight}` : String(number), 'c-strong')
 		]),
 		...Array.from({length: wished}, (_, i) => label(x(last + 1 + i), MARKS_AT, `${highest}?`, 'c-blue')),
-		label(x(last), y(mean) + 18, hundredths(mean), 'c-strong c-halo'),
+		label(x(last), y(mean) + 18, hundredths(mean), 'c-strong c-halo', hasRisen ? 'start' : 'middle'),
 		label(LEFT, MARKS_AT + 18, shown[0].when, '', 'start'),
 		label(Math.max(x(last), WIDTH / 2 + LEFT) + 16, MARKS_AT + 18, shown[last].when, '', 'end')
 	);
