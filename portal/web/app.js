@@ -23,7 +23,7 @@ const ROLES = {
 		more: ['export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'year', 'council', 'debts', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
-	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'notices', 'calendar', 'privacy']},
+	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'missed', 'notices', 'calendar', 'privacy']},
 	department: {of: ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY'], places: ['district', 'colleagues'], more: ['codes']}
 };
 // A screen is a module. Its title, and its style sheets.
@@ -37,6 +37,7 @@ const SCREENS = {
 	week: ['Дневник', 'diary'],
 	subjects: ['Предметы', 'diary'],
 	subject: ['Предмет', 'diary'],
+	missed: ['Пропуски', 'diary'],
 	calendar: ['Календарь', 'diary'],
 	messages: ['Сообщения', 'diary'],
 	control: ['Сегодня', 'office', 'desk'],
@@ -249,7 +250,7 @@ async function show() {
 	me.role = roleOf(role);
 	document.body.className = `at-${place} role-${role}`;
 	document.body.classList.toggle('first-screen', place === ROLES[role].places[0] || place === home());
-	frame({staff: 'people', subject: 'subjects', requests: 'genuine', year: 'start', council: 'start', debts: 'results'}[place] || place);
+	frame({staff: 'people', subject: 'subjects', missed: 'subjects', requests: 'genuine', year: 'start', council: 'start', debts: 'results'}[place] || place);
 	// The family's first screen asks by itself, because it shows the messages.
 	import('./lib/unread.js').then(badge => mine === turn && (place === 'home' ? badge.drawBadges() : badge.lookForUnread())).catch(() => {});
 	if (me.notes && place === ROLES[role].places[0])

@@ -164,7 +164,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				assert.deepEqual((await texts(mother, '.fresh li')).slice(0, 4), [
 					'Лапина В. С. В пятницу едем в музей.',
 					'долг Алгебра ответ на уроке',
-					'Н История пропуск урока, вчера',
+					'Н История пропуск урока, вчера. Причина неизвестна',
 					'3 Английский язык ответ на уроке, вес 2'
 				]);
 				assert.deepEqual(await texts(mother, '.bar nav .unread'), ['1 не прочитано']);

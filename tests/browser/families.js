@@ -219,7 +219,7 @@ const {open, flaws, checkScreen, run, needs} = require('./lib.js');
 				assert.equal(await days(20260914), '14 15 16 17 18');
 				for (const day of [20260926, 20260920]) await miss(day);
 				assert.equal(await days(20260921), '21 22 23 24 25 26');
-				assert.match(await guardian.textContent('#d20260926'), /Математика.*Пропуск урока.*Сообщить причину/);
+				assert.match(await guardian.textContent('#d20260926'), /Пропущен 1.урок.*Сообщить причину.*Математика.*Пропуск урока/);
 				assert.equal(await days(20260914), '14 15 16 17 18 20');
 				assert.deepEqual(await flaws(guardian), []);
 			}

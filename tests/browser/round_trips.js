@@ -11,8 +11,8 @@ const TODAY = 20261118;
 const READS = /\/api\/(?!.*WatchChanges)/;
 const START = ['session?start'];
 const FOUR_WEEKS = 'GetDiary 1102–1129';
-const familyWave = diary => [diary, 'GetPerson', 'GetPerson', 'GetPerson', 'ListAbsences', 'ListMessages'];
-const otherChildren = diary => ({later: [[diary], [diary]]});
+const ofEachChild = (...reads) => [...reads, ...reads, ...reads];
+const familyWave = diary => [...ofEachChild(diary, 'GetPerson', 'ListAbsences'), 'ListMessages'];
 const TEACHER_WAVE = ['GetControl', 'GetTimetable', 'ListAbsences', 'ListMessages', 'ListPages', 'ListSessions'];
 
 function nameOf(request) {
@@ -89,10 +89,10 @@ function nameOf(request) {
 
 	const tests = [
 		[
-			'a family, on its own device and on a shared computer; the other children follow',
+			'all children of a family, on its own device and on a shared computer',
 			async () => {
 				for (const p of [phone, shared]) {
-					await inWaves(p, restart(p), [START, familyWave(FOUR_WEEKS)], otherChildren(FOUR_WEEKS));
+					await inWaves(p, restart(p), [START, familyWave(FOUR_WEEKS)]);
 					assert.match(await p.innerText('main'), /498, 505/);
 				}
 				assert.deepEqual(await shared.evaluate(() => window.rows('pages')), []);
@@ -116,8 +116,8 @@ function nameOf(request) {
 				await atSharedComputer();
 				await shared.fill('#n', 'mother');
 				await shared.fill('#s', PASSWORD);
-				const how = {isDrawn: () => shared.waitForSelector('.diary'), ...otherChildren(FOUR_WEEKS)};
-				await inWaves(shared, () => shared.click('button[type=submit]'), [START, [FOUR_WEEKS, 'ListAbsences', 'ListMessages']], how);
+				const how = {isDrawn: () => shared.waitForSelector('.diary')};
+				await inWaves(shared, () => shared.click('button[type=submit]'), [START, [...ofEachChild(FOUR_WEEKS, 'ListAbsences'), 'ListMessages']], how);
 			}
 		],
 		[
@@ -163,7 +163,7 @@ function nameOf(request) {
 				for (const day of [19, 20, 23, 24, 25, 26, 27]) await record({day: 20261100 + day, calendarDaySet: {noLessons: true}});
 				await school.catchUp(deputy);
 				const fiveWeeks = 'GetDiary 1102–1206';
-				await inWaves(phone, restart(phone), [START, familyWave(fiveWeeks)], otherChildren(fiveWeeks));
+				await inWaves(phone, restart(phone), [START, familyWave(fiveWeeks)]);
 				assert.match(await phone.innerText('main'), /В\sпонедельник\s30\sноября/);
 			}
 		]

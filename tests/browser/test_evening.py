@@ -132,7 +132,9 @@ def fill(node, deputy):
         1,
         homework=[(text + "javascript:alert(1) https://school.example@other.example", 20261119)],
     )
-    hold(node, ALGEBRA, 20261118, 2, homework=[("№ 498, 505 (а, б)", 20261119), ("Контрольная работа", 20261125)])
+    hold(node, ALGEBRA, 20261118, 2, homework=[("№ 498, 505 (а, б)", 20261119)])
+    planned = {"page": ALGEBRA, "dueDay": 20261125, "workKind": "WORK_KIND_TEST"}
+    record(node, LAPINA, "SUBJECT_TEACHER", 20261118, {"workPlanned": planned})
     hold(node, HISTORY, 20261117, 1, homework=[("Не задано", 20261119)])
     hold(node, CHEMISTRY, 20261117, 1, homework=[("Формулы", 20261120), ("Задача 3", 20261123)])
     late = [

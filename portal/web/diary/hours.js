@@ -1,23 +1,27 @@
 // A pupil's week as a list of hours. The journal has joined the timetable with what is recorded (GetDiary, with_hours).
-import {isAnnounced} from '../lib/book.js';
 import {moment, now, today} from '../lib/dates.js';
 import {subjectOf} from '../lib/me.js';
 
 /**
  * @typedef {{entryId: string, event?: number}} Ref
- * @typedef {{text?: string, dueDay?: number, ref: Ref, recordedAtMs: string, attachments?: {name?: string}[]}} Homework
- * @typedef {{mark?: {markKind?: string, number?: number}, weight?: number, work?: string, ref?: Ref, corrections?: number,
+ * @typedef {{text?: string, dueDay?: number, ref: Ref, recordedAtMs: string, attachments?: {name?: string}[],
+ *   isAnnouncement?: boolean}} Homework
+ * @typedef {{mark?: {markKind?: string, number?: number}, weight?: number, work?: string, slot?: number, ref?: Ref, corrections?: number,
  *   recordedAtMs?: string}} Mark
  * @typedef {{work: string, workKind?: string, title?: string}} Work
+ * @typedef {{page: string, subjectName: string, day: number, slot?: number, workKind?: string, title?: string,
+ *   recordedAtMs: string}} PlannedWork
  * @typedef {{day: number, topic?: string, marks?: Mark[], works?: Work[], comments?: {text?: string, recordedAtMs: string}[],
- *   attendance?: {code: string, lateMinutes?: number}[]}} Lesson
+ *   attendance?: {code: string, lateMinutes?: number}[], homework?: Homework[]}} Lesson
  * @typedef {{day: number, slot?: number, fromMinute?: number, toMinute?: number, room?: string, page: string, subject: string,
  *   subjectName: string, line?: number, dueLine?: number, homeworkAwaited?: boolean, cancelled?: boolean, movedToDay?: number,
  *   movedToSlot?: number, movedFromDay?: number, movedFromSlot?: number, substituteName?: string, replacedSubjectName?: string,
- *   absenceAtMs?: string, carried?: Homework[]}} Planned
- * @typedef {Planned & {lesson?: Lesson, due: Homework[]}} Hour
- * @typedef {{subject: string, period: string, mean?: number, debts?: number, finalMark?: Mark['mark'], day?: number}} Result
- * @typedef {{index: string, className?: string, lessons?: {subjectName: string, lesson?: Lesson, due?: Homework[]}[],
+ *   absenceAtMs?: string, teacherName?: string, carried?: Homework[]}} Planned
+ * @typedef {{day: number, wholeDay?: boolean, absenceReason?: string, reported?: boolean}} MissedDay
+ * @typedef {{subjectName: string, lesson?: Lesson, due?: Homework[]}} Line
+ * @typedef {Planned & {lesson?: Lesson, missedDay?: MissedDay, due: Homework[], tests: PlannedWork[]}} Hour
+ * @typedef {{subject: string, period: string, mean?: number, debts?: number, absences?: number, finalMark?: Mark['mark'], day?: number}} Result
+ * @typedef {{index: string, className?: string, lessons?: Line[], missedDays?: MissedDay[], plannedWorks?: PlannedWork[],
  *   hours?: Planned[], results?: Result[], nextSchoolDay?: number, acknowledgedWeeks?: number[], acknowledgedAtMs?: string[],
  *   wasConditional?: boolean, nextDay?: number, storedAtMs?: number}} Diary
  * @typedef {Omit<Diary, 'hours'> & {hours: Hour[], monday: number}} Week
@@ -29,13 +33,15 @@ const USUAL_END = 15 * 60;
 
 /** @type {(id: string) => {name?: string, homework?: boolean, scale?: string}} */
 export const subjectById = subjectOf;
+/** A name inside a sentence: «алгебра», but «ОБЖ». @param {string} name */
+export const inSentence = name => name.replace(/^\p{Lu}(?!\p{Lu})/u, letter => letter.toLowerCase());
 
 /** A teacher says in these words that there is no homework. @param {Homework} homework */
 const isNothing = ({text = '', attachments}) => !attachments?.length && /^(не задано)?\.?$/i.test(text.trim());
+/** @param {Homework} homework */
+export const isTask = homework => !homework.isAnnouncement && !isNothing(homework);
 /** What there is to do for this hour. @param {Hour} hour */
-export const tasksOf = hour => hour.due.filter(homework => !isAnnounced(homework) && !isNothing(homework));
-/** The tests that are announced for this hour. @param {Hour} hour */
-export const testsOf = hour => hour.due.filter(isAnnounced);
+export const tasksOf = hour => hour.due.filter(isTask);
 
 /**
  * When the school begins and ends on a day. isChanged: the first lesson is not the usual one.

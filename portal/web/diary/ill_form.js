@@ -1,13 +1,12 @@
 // A guardian tells the school that a child stays away, or changes what he has told.
 import {addDays, dayText, monday, today} from '../lib/dates.js';
-import {children, choose} from '../lib/family.js';
+import {children, choose, isParentOf} from '../lib/family.js';
 import {alert, attempt} from '../lib/form.js';
 import {me, schoolDays} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {button, column, dayField, field, go, h, redirect, select} from '../lib/ui.js';
 import {ILLNESS, readReports} from './illness.js';
 import {shortName} from './kids.js';
-import {isParentOf} from './lesson.js';
 
 // As the journal's rule has them.
 const BACK_DAYS = 31,
@@ -25,7 +24,8 @@ export default async function illForm(root, id, sentAtMs) {
 		old = sentAtMs ? (await readReports(pupil)).find(r => r.recordedAtMs === sentAtMs && r.author === me.person) : undefined;
 	if (!(me.level >= 11) || !isParentOf(pupil) || (sentAtMs && !old)) return redirect(`#/home/${pupil}`);
 	const offered = all.filter(child => (old ? child.id === pupil : isParentOf(child.id))),
-		ticks = offered.map(child => h('input', {type: 'checkbox', checked: child.id === pupil})),
+		// From «Все» no child is ticked, so that the wrong one is not reported by a slip.
+		ticks = offered.map(child => h('input', {type: 'checkbox', checked: child.id === id})),
 		to = dayField(old?.toDay || today()),
 		from = dayField(old?.fromDay || today(), (/** @type {any} */ day = 0) => day > to.day && to.set(day)),
 		reason = select(REASONS, {}, old?.absenceReason),
@@ -66,7 +66,7 @@ export default async function illForm(root, id, sentAtMs) {
 			store.dismiss(entry);
 			throw Error(entry.why);
 		}
-		go('home', chosen[0].id);
+		go('home', id === pupil ? chosen[0].id : id);
 	}
 	column(
 		root,
@@ -89,7 +89,7 @@ export default async function illForm(root, id, sentAtMs) {
 			field('Классному руководителю, если нужно', text),
 			h('p.dim', 'Диагноз писать не нужно. Другие учителя узнают только дни, а ваш текст не увидят.'),
 			alert(),
-			h('p.choice', h('button.go', 'Сообщить в школу'), h('a', {href: `#/home/${pupil}`}, 'Отмена'))
+			h('p.choice', h('button.go', 'Сообщить в школу'), h('a', {href: `#/home/${id}`}, 'Отмена'))
 		)
 	);
 	return undefined;

@@ -1,6 +1,7 @@
-// «Главная»: the button «Ребёнок заболел», and what has become of the family's reports.
+// «Главная»: whether «Ребёнок заболел» is offered, and what has become of the family's reports.
 import {call} from '../lib/api.js';
 import {addDays, spanText, today, when} from '../lib/dates.js';
+import {isParentOf} from '../lib/family.js';
 import {press} from '../lib/form.js';
 import {me} from '../lib/me.js';
 import {entries} from '../lib/store.js';
@@ -8,7 +9,6 @@ import {richText} from '../lib/text.js';
 import {h, initials} from '../lib/ui.js';
 import {reportsFrom} from '../lib/unread.js';
 import {ABSENCE_REASON} from '../lib/words.js';
-import {isParentOf} from './lesson.js';
 
 /** @typedef {import('../lib/reported.js').Report} Report */
 
@@ -80,5 +80,5 @@ export function illnessPart(child, reports, changed) {
 		reports.map(card)
 	];
 	const mayTell = isParentOf(child.id) && !unsent.length && !reports.some(r => r.author === me.person && r.toDay >= today());
-	return {cards, offer: mayTell && h('p.calm', h('a.press', {href: `#/home/${child.id}/ill`}, 'Ребёнок заболел'))};
+	return {cards, mayTell};
 }

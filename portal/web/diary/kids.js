@@ -5,7 +5,6 @@ import {fill, h, join} from '../lib/ui.js';
 
 /**
  * @typedef {{id: string, name: string, given: string, className: string, teacher?: string,
- *   excused: {fromDay: number, toDay: number}[],
  *   brought: {subject: string, period: string, marks?: {markKind?: string, number?: number}[]}[]}} Child
  */
 
@@ -14,19 +13,20 @@ export const shortName = child => join([child.given, child.className]);
 
 /**
  * @param {Child[]} all
- * @param {Child} chosen
+ * @param {Child | null} chosen null on «Все»
  * @param {(child: Child) => string} hrefOf the same screen for another child
- * @param {{note?: unknown, withNews?: string[]}} [more] withNews: the ids of the children who get a dot
+ * @param {{note?: unknown, withNews?: string[], hrefOfAll?: string}} [more] withNews: the ids of the children who get a dot
  */
-export function kids(all, chosen, hrefOf, {note, withNews = []} = {}) {
+export function kids(all, chosen, hrefOf, {note, withNews = [], hrefOfAll} = {}) {
 	const names = all.map(child =>
 		child === chosen
 			? h('b', {'aria-current': all.length > 1 && 'true'}, shortName(child))
 			: h('a.other', {href: hrefOf(child)}, shortName(child), withNews.includes(child.id) && dot('есть новое'))
 	);
+	if (hrefOfAll && all.length > 1) names.unshift(chosen ? h('a', {href: hrefOfAll}, 'Все') : h('b', {'aria-current': 'true'}, 'Все'));
 	return h(
 		'header.dhead',
-		h('h1.sr', chosen.name),
+		h('h1.sr', chosen ? chosen.name : 'Все дети'),
 		h('nav.kids', {'aria-label': 'Дети'}, names, otherSchools().map(({href, name}) => h('a.school', {href}, name))),
 		note && h('span.aside', note)
 	);

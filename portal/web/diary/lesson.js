@@ -1,33 +1,38 @@
-// A lesson's line: number and time, subject and room, what has changed, homework, and a mark or a tick at the right edge.
+// A lesson's line: number and time, subject and room, what has changed, topic, homework, and a mark or a tick at the right edge.
 import {showFiles} from '../lib/attachments.js';
 import {nameOf} from '../lib/book.js';
-import {clock, dayText, today} from '../lib/dates.js';
+import {clock, daysBetween, dayText, today, WD, weekday} from '../lib/dates.js';
 import {dot, peek} from '../lib/family.js';
 import {history} from '../lib/history.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
-import {grantsOf} from '../lib/me.js';
 import {richText} from '../lib/text.js';
 import {h, initials} from '../lib/ui.js';
-import {spanOf, subjectById, tasksOf, testsOf} from './hours.js';
+import {isMissed, lateText, missedPart} from './absence.js';
+import {isTask, spanOf, subjectById, tasksOf} from './hours.js';
 import {isDone, setDone} from './ticks.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour
  * @typedef {import('./kids.js').Child} Child
- * @typedef {{child: Child, since: number, onTick?: () => void}} View since: what was recorded later is new
+ * @typedef {{child: Child, since: number, week?: import('./hours.js').Week, onTick?: () => void}} View since: what was recorded later is new
  */
 
-/** @param {string} pupil */
-export const isParentOf = pupil =>
-	grantsOf('ROLE_GUARDIAN').some((/** @type {{pupil: string}} */ grant) => grant.pupil === pupil);
 /** @param {{recordedAtMs?: string}} fact @param {number} since */
 const isNew = (fact, since) => +(fact.recordedAtMs || 0) > since;
-/** @param {{code: string, lateMinutes?: number}} absence */
-export const absenceText = ({code, lateMinutes}) =>
-	code === 'ATTENDANCE_CODE_LATE' ? `Опоздание${lateMinutes ? ` на ${lateMinutes} мин` : ''}` : 'Пропуск урока';
 
 /** @param {Hour} hour @param {number} day @param {number} [slot] */
 const placeText = (hour, day, slot) => `${day === hour.day ? '' : `${dayText(day)}, `}${slot}-\u2060й урок`;
+
+/** The works that were held, and those that are still only planned. @param {Hour} hour */
+function works(hour) {
+	const held = (hour.lesson?.works || []).filter(work => work.workKind !== 'WORK_KIND_ANSWER'),
+		planned = hour.tests.filter(test => !held.some(work => work.workKind === test.workKind));
+	return [...held, ...planned].map(work => {
+		// A frame around a long title would break into several.
+		const [kind, ...about] = nameOf(work).split(': ');
+		return [' ', h('span.test', kind), about.length > 0 && h('p.aside', about.join(': '))];
+	});
+}
 
 /** @param {Hour} hour */
 function title(hour) {
@@ -38,18 +43,10 @@ function title(hour) {
 			h('span.change', hour.movedToDay ? 'урок перенесён' : 'урок отменён'),
 			hour.movedToDay && h('p.aside', `на ${placeText(hour, hour.movedToDay, hour.movedToSlot)}`)
 		];
-	const works = (hour.lesson?.works || []).filter(work => work.workKind !== 'WORK_KIND_ANSWER').map(nameOf),
-		names = works.length ? works : testsOf(hour).map(test => test.text);
-	return [
-		h('b.subj', hour.subjectName),
-		' ',
-		hour.room && h('span.aside', /^\d/.test(hour.room) ? `каб. ${hour.room}` : hour.room),
-		names.map(name => {
-			// A frame around a long title would break into several.
-			const [kind, ...about] = name.split(': ');
-			return [' ', h('span.test', kind), about.length > 0 && h('p.aside', about.join(': '))];
-		})
-	];
+	// Whoever has missed a lesson needs its teacher, and no longer its room.
+	const room = /^\d/.test(hour.room || '') ? `каб. ${hour.room}` : hour.room,
+		note = hour.teacherName ? initials(hour.teacherName) : room;
+	return [h('b.subj', hour.subjectName), ' ', note && h('span.aside', note), works(hour)];
 }
 
 /** @param {Hour} hour */
@@ -66,26 +63,46 @@ const changes = hour => [
 		)
 ];
 
+/** @param {Hour} hour @param {number} since */
+const dueTasks = (hour, since) =>
+	tasksOf(hour).map(task => [
+		hour.carried?.includes(task) && h('p.aside', `Задано на ${dayText(task.dueDay || 0)}, но урока не было:`),
+		h('p.hw', richText(task.text), isNew(task, since) && [' ', dot('новое')]),
+		showFiles(task.attachments)
+	]);
+
+/** The first grade gets no homework. @param {Hour} hour @param {Child} child */
+const isUnsaid = (hour, child) => hour.homeworkAwaited && subjectById(hour.subject).homework && parseInt(child.className, 10) !== 1;
+/** Whether the teacher may still give homework for this hour. @param {Hour} hour @param {Child} child */
+export const isAwaited = (hour, child) => isUnsaid(hour, child) && hour.day >= today() && !hour.lesson;
+
 /** @param {Hour} hour @param {View} view */
 function homework(hour, {child, since}) {
-	const tasks = tasksOf(hour);
-	if (tasks.length)
-		return tasks.map(task => [
-			hour.carried?.includes(task) && h('p.aside', `Задано на ${dayText(task.dueDay || 0)}, но урока не было:`),
-			h('p.hw', richText(task.text), isNew(task, since) && [' ', dot('новое')]),
-			showFiles(task.attachments)
-		]);
-	if (hour.cancelled || testsOf(hour).length) return null;
-	// The first grade gets no homework.
-	if (!hour.homeworkAwaited || !subjectById(hour.subject).homework || parseInt(child.className, 10) === 1)
-		return h('p.dim', 'Не задано');
-	return hour.day >= today() && !hour.lesson && h('p.dim', 'Задание ещё не записано');
+	if (tasksOf(hour).length) return dueTasks(hour, since);
+	if (isAwaited(hour, child)) return h('p.dim', 'Задание ещё не записано');
+	return !hour.cancelled && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
+}
+
+/** What the child would have copied from the board. @param {Hour} hour */
+const setTasks = hour =>
+	(hour.lesson?.homework || []).filter(isTask).map(({text, dueDay, attachments}) => {
+		const due = dueDay && (daysBetween(hour.day, dueDay) > 7 ? dayText(dueDay) : `${WD[weekday(dueDay)]} ${dueDay % 100}`);
+		return [h('p', richText(text), due && [' ', h('span.aside', `к ${due}`)]), showFiles(attachments)];
+	});
+
+/** A missed lesson has two kinds of homework, so each gets a name. @param {Hour} hour @param {View} view */
+function content(hour, view) {
+	/** @type {(name: string, parts?: string | unknown[]) => HTMLElement[]} */
+	const row = (name, parts) => (parts?.length ? [h('dt', name), h('dd', parts)] : []),
+		rows = row('Тема', hour.lesson?.topic);
+	if (isMissed(hour)) rows.push(...row('Задали', setTasks(hour)), ...row('К уроку', dueTasks(hour, view.since)));
+	return [!isMissed(hour) && homework(hour, view), rows.length > 0 && h('dl', rows)];
 }
 
 /** @param {Hour} hour @param {number} since */
 function got(hour, since) {
 	const marks = hour.lesson?.marks || [],
-		[absence] = hour.lesson?.attendance || [],
+		[absence] = (!hour.missedDay?.wholeDay && hour.lesson?.attendance) || [],
 		fixed = marks.filter(m => m.corrections),
 		text = marks.map(m => markWord(m.mark)).join(' '),
 		weights = new Set(marks.map(m => m.weight || 1)),
@@ -95,6 +112,7 @@ function got(hour, since) {
 	return h(
 		'div.got',
 		absence && h('i.att', {'aria-hidden': 'true'}, ATT[absence.code]),
+		absence && isMissed(hour) && h('span.sr', 'Пропуск урока'),
 		text &&
 			(fixed.length
 				? h('button.fixed', {title: 'Исправлена. Что было раньше?', onclick: show}, text)
@@ -114,7 +132,7 @@ function tick(hour, {child, onTick}) {
 	const tasks = tasksOf(hour),
 		box = h('input', {
 			type: 'checkbox',
-			id: `done-${hour.day}-${hour.slot || 0}-${hour.page}`,
+			id: `done-${child.id}-${hour.day}-${hour.slot || 0}-${hour.page}`,
 			'aria-label': `Сделано: ${hour.subjectName}`,
 			checked: isDone(child.id, tasks),
 			onchange: () => {
@@ -125,10 +143,9 @@ function tick(hour, {child, onTick}) {
 	return h('label.tick', box);
 }
 
-/** @param {Hour} hour @param {View} view @param {boolean} asksWhy */
-function line(hour, view, asksWhy) {
-	const [absence] = hour.lesson?.attendance || [],
-		comments = (hour.lesson?.comments || []).filter(comment => comment.text);
+/** @param {Hour} hour @param {View} view */
+function line(hour, view) {
+	const comments = (hour.lesson?.comments || []).filter(comment => comment.text);
 	return h(
 		hour.cancelled ? 'li.hour.off' : 'li.hour',
 		h(
@@ -140,31 +157,24 @@ function line(hour, view, asksWhy) {
 			'div.what',
 			title(hour),
 			changes(hour),
-			homework(hour, view),
+			content(hour, view),
 			comments.map(comment => h('p.told', richText(comment.text), isNew(comment, view.since) && [' ', dot('новое')])),
-			absence &&
-				h(
-					'p.dim',
-					absenceText(absence),
-					asksWhy && ['. ', h('a', {href: `#/messages/${view.child.id}/${hour.day}`}, 'Сообщить причину')]
-				)
+			lateText(hour) && h('p.dim', lateText(hour))
 		),
 		h('div.edge', got(hour, view.since), hasTick(hour) && tick(hour, view))
 	);
 }
 
-/**
- * The lines of one day. A parent is asked for the reason of an absence once a day, unless the school knows it.
- * @param {Hour[]} hours
- * @param {View} view
- */
-export function lessonList(hours, view) {
-	const {child} = view,
-		missed = hours.find(hour => hour.lesson?.attendance?.[0]?.code === 'ATTENDANCE_CODE_ABSENT'),
-		isKnown = !missed || child.excused.some(excuse => excuse.fromDay <= missed.day && missed.day <= excuse.toDay),
-		asksWhy = !isKnown && !!child.teacher && isParentOf(child.id);
-	return h('ol.sheet', ...hours.map(hour => line(hour, view, asksWhy && hour === missed)));
-}
+/** The short line of «Все»: only what there is to do. @param {Hour} hour @param {View} view */
+export const dueLine = (hour, view) =>
+	h(
+		'li.hour.due-line',
+		h('div.what', h('b.subj', hour.subjectName), works(hour), ' ', homework(hour, view)),
+		h('div.edge', hasTick(hour) && tick(hour, view))
+	);
+
+/** @param {Hour[]} hours of one day @param {View} view */
+export const lessonList = (hours, view) => [missedPart(hours, view), h('ol.sheet', ...hours.map(hour => line(hour, view)))];
 
 /** «Школа с 9:15», or '' if neither the time nor a change is known. @param {Hour[]} hours of one day */
 export function startText(hours) {

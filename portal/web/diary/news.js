@@ -3,10 +3,10 @@ import {nameOf} from '../lib/book.js';
 import {addDays, dayText, moment, today} from '../lib/dates.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {school} from '../lib/me.js';
-import {h, initials, join, many} from '../lib/ui.js';
+import {h, initials, join} from '../lib/ui.js';
 import {svg} from '../lib/svg.js';
-import {subjectById} from './hours.js';
-import {absenceText} from './lesson.js';
+import {isMissed, lateText, lessonsText, reasonText} from './absence.js';
+import {hoursOn, inSentence, subjectById} from './hours.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour
@@ -52,50 +52,48 @@ export const messageNews = messages =>
 
 /** The missed lessons of a day are one item. @param {string} pupil @param {Hour[]} hours @param {IsNews} isNews @returns {Item[]} */
 function absences(pupil, hours, isNews) {
-	const told = hours.flatMap(hour => (hour.lesson?.attendance || []).map(absence => ({...absence, hour})));
-	return told.flatMap(one => {
-		const {day, subjectName} = one.hour,
-			same = told.filter(x => x.hour.day === day && x.code === one.code && one.code === 'ATTENDANCE_CODE_ABSENT');
-		if (same.length ? same.find(x => isNews(day, x.hour.absenceAtMs)) !== one : !isNews(day, one.hour.absenceAtMs)) return [];
-		const [title, text] =
-			same.length > 1
-				? ['Пропуск', many(same.length, 'урок', 'урока', 'уроков')]
-				: [subjectName, absenceText(one).toLowerCase()];
-		return [
-			{
-				rank: TROUBLE,
-				day,
-				href: `#/week/${pupil}/${day}`,
-				sign: warning(ATT[one.code]),
-				title,
-				text: join([text, whenText(day)])
-			}
-		];
+	const told = hours.filter(hour => hour.lesson?.attendance?.length && isNews(hour.day, hour.absenceAtMs));
+	return told.flatMap(hour => {
+		const {day, subjectName: title, missedDay} = hour,
+			item = {rank: TROUBLE, day, href: `#/week/${pupil}/${day}`, sign: warning(ATT[hour.lesson?.attendance?.[0].code || ''])};
+		if (!isMissed(hour)) return {...item, title, text: join([inSentence(lateText(hour)), whenText(day)])};
+		if (hoursOn(told, day).find(isMissed) !== hour) return [];
+		const count = hoursOn(hours, day).filter(isMissed).length,
+			what = missedDay?.wholeDay ? 'весь день' : count > 1 ? lessonsText(count) : 'пропуск урока';
+		return {...item, title: count > 1 ? 'Пропуск' : title, text: join([join([what, whenText(day)]), reasonText(missedDay)], '. ')};
 	});
+}
+
+/** Two marks of one work belong together, but a debt stands alone. @param {import('./hours.js').Mark[]} all of one lesson */
+function byWork(all) {
+	const keys = all.map((m, i) => (m.work ? `${m.work} ${markText(m.mark) === DEBT}` : i));
+	return [...new Set(keys)].map(key => all.filter((_, i) => keys[i] === key).sort((a, b) => (a.slot || 0) - (b.slot || 0)));
 }
 
 /** @param {string} pupil @param {Hour} hour @param {IsNews} isNews @returns {Item[]} */
 function marks(pupil, {day, subject, subjectName: title, lesson}, isNews) {
 	const inDiary = `#/week/${pupil}/${day}`,
 		comments = (lesson?.comments || []).filter(comment => comment.text && isNews(day, comment.recordedAtMs));
-	const given = (lesson?.marks || [])
-		.filter(m => isNews(day, m.recordedAtMs))
-		.map(({mark, work: id, weight = 1, corrections}) => {
-			const work = lesson?.works?.find(w => w.work === id),
+	const given = byWork(lesson?.marks || [])
+		.filter(ofWork => ofWork.some(m => isNews(day, m.recordedAtMs)))
+		.map(ofWork => {
+			const [{mark, work: id, weight = 1}] = ofWork,
+				sign = cell(ofWork.map(m => markWord(m.mark)).join('/')),
+				work = lesson?.works?.find(w => w.work === id),
 				name = work ? nameOf(work) : 'ответ на уроке',
 				text = join([
-					name[0].toLowerCase() + name.slice(1),
+					inSentence(name),
 					weight > 1 && `вес\u00a0${weight}`,
-					corrections && 'исправлена',
+					ofWork.some(m => m.corrections) && 'исправлена',
 					whenText(day)
 				]);
 			return markText(mark) === DEBT
 				? {rank: TROUBLE, day, href: inDiary, sign: warning(markWord(mark)), title, text}
-				: {rank: MARK, day, href: `#/subject/${pupil}/${subject}/${day}`, sign: cell(markWord(mark)), title, text};
+				: {rank: MARK, day, href: `#/subject/${pupil}/${subject}/${day}`, sign, title, text};
 		});
 	return [
 		...given,
-		...comments.map(({text = ''}) => ({rank: MARK, day, href: inDiary, sign: () => h('b.dim', '« »'), title, text}))
+		...comments.map(({text = ''}) => ({rank: MARK, day, href: inDiary, sign: () => h('i.aside', 'отзыв'), title, text}))
 	];
 }
 
@@ -125,6 +123,9 @@ function finals(pupil, weeks, isNews) {
 	});
 }
 
+/** @param {Item} a @param {Item} b */
+export const byImportance = (a, b) => a.rank - b.rank || b.day - a.day;
+
 /**
  * @param {string} pupil
  * @param {Week[]} weeks
@@ -138,9 +139,9 @@ export function diaryNews(pupil, weeks, isNews) {
 			...finals(pupil, weeks, isNews),
 			...hours.flatMap(hour => marks(pupil, hour, isNews))
 		];
-	return items.sort((a, b) => a.rank - b.rank || b.day - a.day);
+	return items.sort(byImportance);
 }
 
-/** @param {Pick<Item, 'href' | 'sign' | 'title'> & {text: unknown}} item */
-export const newsLine = ({href, sign, title, text}) =>
-	h('li', h('a', {href}, sign(), ' ', h('span', h('b', title), ' ', h('i.dim', text))));
+/** @param {Pick<Item, 'href' | 'sign' | 'title'> & {text: unknown, who?: string}} item who: the child, on «Все» */
+export const newsLine = ({href, sign, title, text, who}) =>
+	h('li', h('a', {href}, sign(), ' ', h('span', h('b', who || title), who && ` ${inSentence(title)},`, ' ', h('i.dim', text))));

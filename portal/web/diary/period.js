@@ -1,8 +1,8 @@
 // A pupil's marks of one period, by subject.
 import {call, whole} from '../lib/api.js';
-import {isAnnounced, nameOf} from '../lib/book.js';
+import {nameOf} from '../lib/book.js';
 import {monday, addDays, today} from '../lib/dates.js';
-import {endsOf, isEnd, periodFor, school} from '../lib/me.js';
+import {endsOf, isEnd, me, periodFor, school} from '../lib/me.js';
 import {byText} from '../lib/ui.js';
 import {subjectById} from './hours.js';
 
@@ -10,7 +10,7 @@ import {subjectById} from './hours.js';
  * @typedef {import('./hours.js').Diary} Diary
  * @typedef {import('./hours.js').Mark & {day: number, what: string, comment?: string}} Given day is 0 for another school's mark
  * @typedef {{period: string, name: string, periodKind: string, firstDay: number, lastDay: number}} Period
- * @typedef {{name: string, id: string, marks: Given[], tests: import('./hours.js').Homework[],
+ * @typedef {{name: string, id: string, marks: Given[], tests: {text?: string, dueDay?: number}[],
  *   results: import('./hours.js').Result[]}} Subject
  */
 
@@ -28,7 +28,8 @@ export function periodRequest(child, day) {
 	// A child who had no class in the chosen year has no periods there either.
 	const {firstDay = 0, lastDay = 0} = period || (school.years.length > 1 && school.year) || {};
 	const request = {pupil: child.id, fromDay: firstDay, toDay: Math.max(lastDay, ...finals.map(p => p.lastDay))};
-	return {grade, period, isYear, finals, request};
+	// Below level 12 a portal of an older release may answer, and it would refuse the field.
+	return {grade, period, isYear, finals, request: me.level >= 12 ? {...request, withPlannedWorks: true} : request};
 }
 
 /** @param {import('./hours.js').Lesson} lesson @returns {Given[]} */
@@ -67,9 +68,11 @@ export async function readPeriod(child, day) {
 	}
 	for (const {subjectName, lesson, due = []} of diary.lessons || []) {
 		const one = subject(subjectName);
-		if (lesson && lesson.day >= today()) one.tests.push(...due.filter(isAnnounced));
+		if (lesson && lesson.day >= today() && !diary.plannedWorks) one.tests.push(...due.filter(homework => homework.isAnnouncement));
 		if (lesson && !isYear) one.marks.push(...marksAt(lesson));
 	}
+	for (const work of diary.plannedWorks || [])
+		if (work.day >= today()) subject(work.subjectName).tests.push({text: nameOf(work), dueDay: work.day});
 	for (const result of diary.results || []) subject(subjectById(result.subject).name || '').results.push(result);
 	return {...found, diary, subjects: [...subjects.values()].sort(byText((/** @type {Subject} */ s) => s.name))};
 }

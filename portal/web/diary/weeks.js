@@ -23,9 +23,9 @@ const recentKey = (pupil, monday) => [me.person, pupil, monday].join();
 /** @param {string} pupil @param {number} first a Monday @param {number} last a Monday */
 const requestFor = (pupil, first, last = first) => ({pupil, fromDay: first, toDay: addDays(last, 6), withHours: true});
 
-/** When the newest mark, comment or homework of these hours was recorded. @param {Hour[]} hours */
+/** When the newest mark, comment, homework or planned work of these hours was recorded. @param {Hour[]} hours */
 export const newestMs = hours =>
-	Math.max(0, ...hours.flatMap(({lesson, due}) => [...(lesson?.marks || []), ...(lesson?.comments || []), ...due].map(x => +(x.recordedAtMs || 0))));
+	Math.max(0, ...hours.flatMap(({lesson, due, tests}) => [...(lesson?.marks || []), ...(lesson?.comments || []), ...due, ...tests].map(x => +(x.recordedAtMs || 0))));
 
 /** @param {string} pupil @param {number} monday @param {Diary} diary of that week @returns {Week} */
 function weekOf(pupil, monday, diary) {
@@ -38,6 +38,8 @@ function weekOf(pupil, monday, diary) {
 	const hours = planned.map(hour => ({
 		...hour,
 		lesson: lines[(hour.line || 0) - 1]?.lesson,
+		tests: (diary.plannedWorks || []).filter(work => work.page === hour.page && work.day === hour.day && work.slot === hour.slot),
+		missedDay: diary.missedDays?.find(missed => missed.day === hour.day),
 		due: [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])]
 	}));
 	if (!diary.storedAtMs) recent.set(recentKey(pupil, monday), {index: diary.index, readAt: Date.now(), ms: newestMs(hours)});
@@ -62,12 +64,16 @@ function cutWeek(diary, monday) {
 	const sunday = addDays(monday, 6),
 		lines = diary.lessons || [],
 		[first, end] = [monday, addDays(monday, 7)].map(day => lines.filter(line => (line.lesson?.day || 0) < day).length);
+	/** @param {{day: number}} dated */
+	const isInWeek = ({day}) => monday <= day && day <= sunday;
 	return {
 		...diary,
 		lessons: lines.slice(first, end),
 		hours: diary.hours
-			?.filter(hour => monday <= hour.day && hour.day <= sunday)
+			?.filter(isInWeek)
 			.map(hour => ({...hour, line: hour.line && hour.line - first, dueLine: hour.dueLine && hour.dueLine - first})),
+		missedDays: diary.missedDays?.filter(isInWeek),
+		plannedWorks: diary.plannedWorks?.filter(isInWeek),
 		nextSchoolDay: diary.hours?.find(hour => hour.day > sunday && hour.slot)?.day || diary.nextSchoolDay
 	};
 }

@@ -8,22 +8,22 @@ import {storeName} from './place.js';
 let list = [],
 	whose = '',
 	chosen = '';
-const ids = () => [...new Set(grantsOf('ROLE_GUARDIAN', 'ROLE_PUPIL').map(g => g.pupil))];
+export const childIds = () => [...new Set(grantsOf('ROLE_GUARDIAN', 'ROLE_PUPIL').map(g => g.pupil))];
+export const isParentOf = pupil => grantsOf('ROLE_GUARDIAN').some(grant => grant.pupil === pupil);
 // Of the chosen year, for a pupil who is in none of its classes today.
 const lastClass = stays => stays.map(s => !(s.toDay < s.fromDay) && classOf(s.classId).name).findLast(Boolean) || '';
-// [{id, name, given, className, teacher, excused, brought}]: the children of a guardian, or the pupil; the class teacher;
-// days with a reason; marks of another school.
+// [{id, name, given, className, teacher, brought}]: the children of a guardian, or the pupil; the class teacher;
+// marks of another school.
 export async function children(read = call) {
-	const wanted = [me.person, school.year?.year, ...ids()].join();
+	const wanted = [me.person, school.year?.year, ...childIds()].join();
 	if (whose !== wanted) {
-		const persons = await Promise.all(ids().map(person => read('GetPerson', {person})));
+		const persons = await Promise.all(childIds().map(person => read('GetPerson', {person})));
 		list = persons.map(({person, facts = [], stays = []}) => ({
 			id: person.person,
 			name: fullName(person),
 			given: person.givenName || person.surname,
 			className: classOf(person.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId).name || lastClass(stays),
 			teacher: facts.map(f => f.event.classTeacherAssigned?.teacher).find(Boolean),
-			excused: facts.map(f => f.event.absenceExcused).filter(Boolean),
 			brought: facts.map(f => f.event.marksBrought).filter(Boolean)
 		}));
 		whose = wanted;
@@ -31,7 +31,7 @@ export async function children(read = call) {
 	return list;
 }
 // The one that an address names, else the one of the last time.
-export const choose = id => (chosen = [id, chosen].find(x => ids().includes(x)) || ids()[0]);
+export const choose = id => (chosen = [id, chosen].find(x => childIds().includes(x)) || childIds()[0]);
 export const dot = text => h('i.dot', h('span.sr', text));
 
 // A visit lasts as long as the window, or until the first screen was not opened for so long.

@@ -14,7 +14,7 @@ const INSTEAD = {control: 'journals', home: 'subjects', topics: 'today'};
 const WITH_ID = ['class', 'papers', 'absences', 'results', 'signoff', 'plan', 'groups', 'council'];
 // Which part of an address is a day.
 /** @type {Record<string, number>} */
-const DAY_AT = {today: 0, week: 1, subjects: 1, subject: 2};
+const DAY_AT = {today: 0, week: 1, subjects: 1, missed: 1, subject: 2};
 
 /** @returns {Year | undefined} */
 const namedYear = () => school.years.find(y => y.year === addressYear());

@@ -1,25 +1,25 @@
-// The family's first screen: what is new, and then the day to prepare for.
+// The family's first screen: what is new, and then the day to prepare for. Without a child in its address it is about all.
 import {BACKGROUND, watch, whole} from '../lib/api.js';
-import {addDays, clock, daysBetween, dayText, monday, now, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
-import {children, choose, dot, lastSeen, noteVisit, visitOf} from '../lib/family.js';
+import {addDays, monday, now, spanText, today, when} from '../lib/dates.js';
+import {childIds, children, choose, dot, isParentOf, lastSeen, noteVisit, visitOf} from '../lib/family.js';
 import {hasLessons} from '../lib/limits.js';
 import {me, school, schoolDays} from '../lib/me.js';
 import {having, watch as watchEntries} from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
 import {lookForUnread, unread} from '../lib/unread.js';
-import {daysAhead, hoursOn, lastBell, spanOf, tasksOf, testsOf} from '../diary/hours.js';
+import {allDays} from '../diary/all.js';
+import {laterPart, ownDays} from '../diary/days.js';
+import {hoursOn, lastBell} from '../diary/hours.js';
 import {illnessPart, readReports} from '../diary/illness.js';
 import {kids, redraw} from '../diary/kids.js';
-import {hasTick, isParentOf, lessonList, startText} from '../diary/lesson.js';
-import {diaryNews, messageNews, newsLine} from '../diary/news.js';
+import {byImportance, diaryNews, messageNews, newsLine} from '../diary/news.js';
 import {periodRequest} from '../diary/period.js';
 import {inTurn, orElse} from '../diary/renew.js';
-import {isDone} from '../diary/ticks.js';
 import {readerWith, readWeek, readWeeks} from '../diary/weeks.js';
 import {retakesOf} from '../year/later.js';
 
 /**
- * @typedef {import('../diary/hours.js').Hour} Hour
+ * @typedef {import('../diary/days.js').Shown} Shown
  * @typedef {import('../diary/hours.js').Week} Week
  * @typedef {import('../diary/kids.js').Child} Child
  */
@@ -27,12 +27,9 @@ import {retakesOf} from '../year/later.js';
 // A test is checked within ten days, and its marks stand at the day on which it was written.
 const WEEKS_BACK = [-14, -7],
 	NEWS_SHOWN = 4,
-	// More days without a lesson are holidays, and not a long weekend or a short timetable.
-	HOLIDAY_DAYS = 7,
 	SUMMER_DAYS = 120,
 	// The kinds of a lesson, its roll call, homework, works and marks. They change no message and no report of an absence.
-	ONLY_IN_DIARY = [123, 126, 129, 130, 131, 132],
-	ON_DAY = ['В воскресенье', 'В понедельник', 'Во вторник', 'В среду', 'В четверг', 'В пятницу', 'В субботу'];
+	ONLY_IN_DIARY = [123, 126, 129, 130, 131, 132];
 
 /** By the school's calendar, which may not be that of the pupil's class. */
 function nextSchoolDay() {
@@ -59,7 +56,7 @@ async function weeksAround(pupil, {read, more} = {}) {
 		weeks = all.filter(week => usual.includes(week.monday)),
 		hours = weeks.flatMap(week => week.hours),
 		next = weeks.at(-1)?.nextSchoolDay;
-	if (!next || daysAhead(hours).some(day => hoursOn(hours, day).some(hour => hour.slot))) return weeks;
+	if (!next || hours.some(hour => hour.day > today() && hour.slot)) return weeks;
 	const later = all.find(week => week.monday === monday(next)) || (await readWeek(pupil, monday(next), read || readerWith(more)).catch(orElse(null, more)));
 	return later ? [...weeks, later] : weeks;
 }
@@ -81,119 +78,70 @@ export async function ahead(read, {days, periodsOf}) {
 	}
 }
 
-/** @param {number} day @param {Hour[]} hours @param {import('../diary/lesson.js').View} view */
-function dayPart(day, hours, view) {
-	const name = WEEKDAY[weekday(day)].toLowerCase(),
-		title = [`Сегодня, ${name}`, `Завтра, ${name}`][daysBetween(today(), day)] || ON_DAY[weekday(day)],
-		{isOff, isChanged, toMinute} = spanOf(hours),
-		start = startText(hours),
-		tasks = hours.filter(hasTick).map(tasksOf),
-		progress = h('output.aside.end');
-	const count = () =>
-		fill(progress, tasks.length > 0 && `сделано ${tasks.filter(x => isDone(view.child.id, x)).length} из ${tasks.length}`);
-	count();
-	return h(
-		day === today() ? 'section.dday.is' : 'section.dday',
-		{id: `d${day}`},
-		h('h2', title, ' ', h('span', dayText(day))),
-		h(
-			'p.times',
-			start && h(isOff || isChanged ? 'b.warn' : 'b', start),
-			toMinute > 0 && h('span', ` до ${clock(toMinute)}`),
-			progress
-		),
-		lessonList(hours, {...view, onTick: count})
-	);
-}
-
-/** The days on which the pupil has school, as far as they are known. @param {Week[]} weeks */
-const schoolDaysOf = weeks =>
-	[
-		...new Set([
-			...weeks.flatMap(week => week.hours.filter(hour => hour.slot).map(hour => hour.day)),
-			weeks.at(-1)?.nextSchoolDay || 0
-		])
-	].filter(Boolean);
-
-/** Tests, changes and holidays after the day that is shown. @param {string} pupil @param {Week[]} weeks @param {number} after */
-function laterPart(pupil, weeks, after) {
-	const days = schoolDaysOf(weeks);
-	/** @param {number} day @param {string} title @param {unknown} text @param {number} [opens] */
-	const item = (day, title, text, opens = day) => ({
-		day,
-		title,
-		text,
-		href: `#/week/${pupil}/${opens}`,
-		sign: () => h('i.aside', `${WD[weekday(day)]} ${day % 100}`)
-	});
-	const items = weeks
-		.flatMap(week => week.hours.filter(hour => hour.day > after))
-		.flatMap(hour =>
-			hour.cancelled
-				? [item(hour.day, hour.subjectName, h('span.change', hour.movedToDay ? 'урок перенесён' : 'урок отменён'))]
-				: testsOf(hour).map(test => item(hour.day, hour.subjectName, h('span.test', test.text)))
-		);
-	for (const [i, day] of days.entries())
-		if (day >= after && days[i + 1] && daysBetween(day, days[i + 1]) > HOLIDAY_DAYS)
-			items.push(item(addDays(day, 1), 'Каникулы', `в школу ${dayText(days[i + 1])}`, days[i + 1]));
-	items.sort((a, b) => a.day - b.day);
-	return items.length > 0 && h('section.later', h('h2.over-line', 'Дальше'), h('ul.sheet.news', items.map(newsLine)));
-}
-
-/** @param {Week[]} weeks @param {number[]} shown */
-function holidayPart(weeks, shown) {
-	const days = schoolDaysOf(weeks),
-		next = days.find(day => day >= (shown[0] || today())),
-		last = days.findLast(day => day < (next || 0)) || weeks[0].monday;
-	if (!shown.length && !next) return h('p.calm', 'В ближайшие дни уроков и заданий нет.');
-	return (
-		next &&
-		next > today() &&
-		last < today() &&
-		daysBetween(last, next) > HOLIDAY_DAYS &&
-		h('p.calm', h('b', 'Каникулы.'), ` В школу ${dayText(next)}.`)
-	);
-}
-
-/** The last week that is over, if a parent has not signed it. @param {string} pupil @param {Week[]} weeks */
-function signPart(pupil, weeks) {
+/** The last week that is over, if a parent has not signed it. @param {Shown} shown @param {boolean} isNamed */
+function signPart({child: {id: pupil, given}, weeks}, isNamed) {
 	const week = weeks.findLast(w => schoolDays(w.monday).at(-1) <= today() && w.hours.some(hour => hour.lesson));
 	if (!week || !isParentOf(pupil) || week.acknowledgedWeeks?.includes(week.monday)) return null;
-	const text = `Подписать дневник за ${spanText(week.monday, schoolDays(week.monday).at(-1))}`;
+	const text = `${isNamed ? `${given}: подписать` : 'Подписать'} дневник за ${spanText(week.monday, schoolDays(week.monday).at(-1))}`;
 	return h('p.calm', h('a.press', {href: `#/week/${pupil}/${week.monday}/sign`}, text));
 }
 
-/** @param {number} since */
-const sinceText = since => `с прошлого раза (${when(since)})`;
+/** @param {Shown[]} shown @param {(() => void) | false} unfold shows all items; false if they are shown */
+function newsPart(shown, unfold) {
+	const ofDiaries = shown.flatMap(({child, visit, weeks}) => {
+			const found = diaryNews(child.id, weeks, (day, ms = 0) => (visit.isFirst ? day > addDays(today(), -7) : +ms > visit.since));
+			return found.map(item => ({...item, who: shown.length > 1 ? child.given : ''}));
+		}),
+		items = [...messageNews(unread()), ...ofDiaries.sort(byImportance)],
+		rest = unfold ? items.splice(NEWS_SHOWN).length : 0,
+		visits = shown.map(one => one.visit),
+		since = visits.some(visit => visit.isFirst) ? 'за неделю' : `с прошлого раза (${when(Math.min(...visits.map(visit => visit.since)))})`;
+	if (!items.length) return h('p.over-line.fresh', `Ничего нового ${since}`);
+	return h(
+		'section.fresh',
+		h('h2.over-line', dot(''), ` Новое ${since}`),
+		h('ul.sheet.news', items.map(newsLine), rest > 0 && h('li', button(`ещё ${rest}`, unfold, 'button.quiet')))
+	);
+}
+
+/** A diary that does not open has no weeks, so that it does not hide the others. @param {string[]} pupils @returns {Promise<Week[][]>} */
+async function openDiaries(pupils) {
+	const reads = pupils.map(pupil => weeksAround(pupil)),
+		opened = await Promise.all(reads.map(read => read.catch(() => [])));
+	return opened.some(weeks => weeks.length) ? opened : Promise.all(reads);
+}
 
 /** @param {HTMLElement} root @param {string} [id] @param {string} [part] @param {string} [sentAtMs] */
 export default async function home(root, id, part, sentAtMs) {
 	if (part === 'ill') return (await import('../diary/ill_form.js')).default(root, id, sentAtMs);
-	const pupil = choose(id),
-		visit = visitOf(pupil),
+	/** @type {string[]} */
+	const pupils = childIds().includes(id) ? [choose(id)] : childIds(),
+		isAll = pupils.length > 1,
+		visits = pupils.map(visitOf),
 		askedMs = now(),
 		box = h('div.diary.home'),
 		illness = h('div'),
 		illnessOffer = h('div');
 	const messages = lookForUnread();
-	/** @type {import('../lib/reported.js').Report[]} */
-	let reports = [],
-		isLeft = false;
+	/** @type {import('../lib/reported.js').Report[][]} */
+	const reports = pupils.map(() => []);
+	let isLeft = false;
 	// The lessons do not wait for these, and without an answer they stay as they are.
-	const loadReports = inTurn(async more => {
-		if (isLeft) return;
-		reports = await readReports(pupil, readerWith(more));
-		if (box.isConnected) drawIllness();
-	});
-	const opening = Promise.all([children(), weeksAround(pupil)]);
-	loadReports();
-	/** @type {[Child[], Week[]]} */
+	const reportLoaders = pupils.map((pupil, i) =>
+		inTurn(async more => {
+			if (isLeft) return;
+			reports[i] = await readReports(pupil, readerWith(more));
+			if (box.isConnected) drawIllness();
+		})
+	);
+	const opening = Promise.all([children(), openDiaries(pupils)]);
+	for (const loadReports of reportLoaders) loadReports();
+	/** @type {[Child[], Week[][]]} */
 	const [all, opened] = await opening;
-	const child = all.find(c => c.id === pupil) || all[0],
-		debts = opened.some(week => week.wasConditional) && retakesOf('forFamily', undefined, child.id);
-	let weeks = opened,
-		readMs = now(),
-		isUnfolded = false,
+	/** @type {Shown[]} */
+	const shown = pupils.map((pupil, i) => ({child: all.find(c => c.id === pupil) || all[0], visit: visits[i], weeks: opened[i], readMs: now()})),
+		debts = shown.map(({child, weeks}) => weeks.some(week => week.wasConditional) && retakesOf('forFamily', undefined, child.id));
+	let isUnfolded = false,
 		timer = 0;
 	/** @type {string[]} */
 	const withNews = [];
@@ -202,74 +150,52 @@ export default async function home(root, id, part, sentAtMs) {
 		const state = JSON.stringify([reports, having('waiting').length]);
 		if (state === drawnIllness) return;
 		drawnIllness = state;
-		const {cards, offer} = illnessPart(child, reports, loadReports);
-		fill(illness, cards);
-		fill(illnessOffer, offer);
+		const parts = shown.map(({child}, i) => illnessPart(child, reports[i], reportLoaders[i])),
+			href = `#/home/${isAll ? 'all' : pupils[0]}/ill`;
+		fill(illness, parts.map(one => one.cards));
+		fill(illnessOffer, parts.some(one => one.mayTell) && h('p.calm', h('a.press', {href}, 'Ребёнок заболел')));
 	}
 
-	function newsPart() {
-		const items = [
-				...messageNews(unread()),
-				...diaryNews(pupil, weeks, (day, ms = 0) => (visit.isFirst ? day > addDays(today(), -7) : +ms > visit.since))
-			],
-			rest = isUnfolded ? 0 : items.length - NEWS_SHOWN;
-		const unfold = () => {
-			isUnfolded = true;
-			draw();
-			box.querySelectorAll('.fresh a')[NEWS_SHOWN]?.focus();
-		};
-		if (!items.length) return h('p.over-line.fresh', `Ничего нового ${visit.isFirst ? 'за неделю' : sinceText(visit.since)}`);
-		return h(
-			'section.fresh',
-			h('h2.over-line', dot(''), visit.isFirst ? ' Новое за неделю' : ` Новое ${sinceText(visit.since)}`),
-			h(
-				'ul.sheet.news',
-				items.slice(0, items.length - Math.max(rest, 0)).map(newsLine),
-				rest > 0 && h('li', button(`ещё ${rest}`, unfold, 'button.quiet'))
-			)
-		);
+	function unfold() {
+		isUnfolded = true;
+		draw();
+		box.querySelectorAll('.fresh a')[NEWS_SHOWN]?.focus();
+	}
+	function header() {
+		const readMs = Math.min(...shown.flatMap(one => one.weeks.map(week => week.storedAtMs || one.readMs))),
+			note = `обновлено ${when(readMs).replace('сегодня,', 'в')}`;
+		return kids(all, isAll ? null : shown[0].child, c => `#/home/${c.id}`, {note, withNews, hrefOfAll: '#/home'});
 	}
 	function draw() {
-		const hours = weeks.flatMap(week => week.hours),
-			days = daysAhead(hours),
-			next = days.at(-1) === today() && schoolDaysOf(weeks).find(day => day > today()),
-			time = when(Math.min(readMs, ...weeks.map(week => week.storedAtMs || readMs))).replace('сегодня,', 'в');
 		redraw(
 			box,
-			kids(all, child, c => `#/home/${c.id}`, {note: `обновлено ${time}`, withNews}),
+			header(),
 			me.lacksRoles && h('p.calm', 'Этот вход открывает только дневник. ', h('a', {href: '#/signin'}, 'Войти для работы')),
-			newsPart(),
-			h(
-				'div.ahead',
-				illness,
-				debts,
-				holidayPart(weeks, days),
-				days.map(day => dayPart(day, hoursOn(hours, day), {child, since: visit.since})),
-				next && h('p.calm', h('a.press', {href: `#/week/${pupil}/${next}`}, `Задания на ${dayText(next)}`)),
-				illnessOffer
-			),
-			h('div.rest', laterPart(pupil, weeks, days.at(-1) || today()), signPart(pupil, weeks))
+			newsPart(shown, !isUnfolded && unfold),
+			h('div.ahead', illness, debts, isAll ? allDays(shown) : ownDays(shown[0]), illnessOffer),
+			h('div.rest', !isAll && laterPart(shown[0]), shown.map(one => signPart(one, isAll)))
 		);
-		// At the last bell the screen turns to the next day.
+		// At a child's last bell the screen turns to the next day.
+		const bells = shown.map(({weeks}) => lastBell(today(), hoursOn(weeks.flatMap(week => week.hours), today()))).filter(ms => ms > now());
 		clearTimeout(timer);
-		if (days[0] === today() && !isLeft)
-			timer = window.setTimeout(draw, lastBell(days[0], hoursOn(hours, days[0])) - now() + 1000);
+		if (bells.length && !isLeft) timer = window.setTimeout(draw, Math.min(...bells) - now() + 1000);
 	}
 	const lookAtOthers = inTurn(async more => {
-		for (const {id: other} of all.filter(c => c !== child && !withNews.includes(c.id))) {
+		for (const {id: other} of all.filter(c => !pupils.includes(c.id) && !withNews.includes(c.id))) {
 			const theirs = isLeft ? [] : await weeksAround(other, {more}).catch(orElse([], more)),
 				seen = lastSeen(other);
 			if (diaryNews(other, theirs, (_, ms = 0) => +ms > seen && +ms <= now() + 1000).length) withNews.push(other);
 		}
-		box.querySelector('.kids')?.replaceWith(kids(all, child, c => `#/home/${c.id}`, {withNews}).querySelector('.kids'));
+		box.querySelector('.dhead')?.replaceWith(header());
 	});
-	const loadWeeks = inTurn(async more => {
-		if (isLeft) return;
-		weeks = await weeksAround(pupil, {more});
-		readMs = now();
-		draw();
-		lookAtOthers(more);
-	});
+	const weekLoaders = shown.map(one =>
+		inTurn(async more => {
+			if (isLeft) return;
+			Object.assign(one, {weeks: await weeksAround(one.child.id, {more}), readMs: now()});
+			draw();
+			lookAtOthers(more);
+		})
+	);
 	const loadMessages = inTurn(async more => {
 		if (isLeft) return;
 		const before = JSON.stringify(unread());
@@ -279,24 +205,24 @@ export default async function home(root, id, part, sentAtMs) {
 	/** @param {{kind?: number}[]} [changes] what the watch has told. Without them somebody waits. */
 	function load(changes) {
 		const more = changes && BACKGROUND;
-		loadWeeks(more);
+		for (const loadWeeks of weekLoaders) loadWeeks(more);
 		if (changes?.every(({kind = 0}) => ONLY_IN_DIARY.includes(kind))) return;
-		loadReports(more);
+		for (const loadReports of reportLoaders) loadReports(more);
 		loadMessages(more);
 	}
 	// An installed app stays open for days.
 	const onReturn = () =>
-		document.hidden || (visitOf(pupil).began === visit.began ? load() : dispatchEvent(new HashChangeEvent('hashchange')));
+		document.hidden || (pupils.every((pupil, i) => visitOf(pupil).began === visits[i].began) ? load() : dispatchEvent(new HashChangeEvent('hashchange')));
 
 	draw();
 	root.append(box);
 	const unwatch = watchEntries(drawIllness);
-	if (!weeks.some(week => week.storedAtMs)) noteVisit(pupil, askedMs);
+	for (const {child, weeks} of shown) if (weeks.length && !weeks.some(week => week.storedAtMs)) noteVisit(child.id, askedMs);
 	const told = unread().length;
 	messages.then(() => unread().length === told || draw());
 	lookAtOthers();
 	document.addEventListener('visibilitychange', onReturn);
-	const afterIndex = Math.min(...weeks.map(week => +week.index)),
+	const afterIndex = Math.min(...opened.flat().map(week => +week.index)),
 		stop = watch({actor: {role: me.role}, afterIndex}, (/** @type {number} */ _, /** @type {{kind?: number}[]} */ changes) => load(changes));
 	return () => {
 		isLeft = true;

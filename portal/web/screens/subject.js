@@ -1,6 +1,6 @@
 // One subject in a period: the running mean, the way to the next final mark, and what each mark was for.
 import {addDays, dayText, today} from '../lib/dates.js';
-import {children, choose, dot, visitOf} from '../lib/family.js';
+import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
 import {markWord, scaleOf, WORDS} from '../lib/marks.js';
 import {me, periodAt} from '../lib/me.js';
 import {meanOf, sumsOf} from '../lib/mean.js';
@@ -10,7 +10,6 @@ import {call} from '../lib/api.js';
 import {trendChart} from '../diary/chart.js';
 import {subjectById} from '../diary/hours.js';
 import {shortName} from '../diary/kids.js';
-import {isParentOf} from '../diary/lesson.js';
 import {counted, lessonsLeft, readPeriod} from '../diary/period.js';
 import {ENOUGH, nextGoal} from '../diary/trend.js';
 
@@ -154,8 +153,7 @@ export default async function subject(root, id, subjectId, day = '') {
 			h('section.calm.goal', verdict),
 			marks.length > 0 && markTable(marks, visitOf(pupil).since),
 			numbers.length > 1 && h('p.calm.aside', sumText(numbers)),
-			isParentOf(pupil) &&
-				level >= 10 &&
+			level >= (isParentOf(pupil) ? 10 : 12) &&
 				h('p.calm', h('a.press', {href: `#/messages/${pupil}/subject/${subjectId}`}, 'Написать учителю'))
 		)
 	);

@@ -74,7 +74,7 @@ export default async function subjects(root, id, day = '') {
 		h(
 			'div.diary',
 			kids(all, child, c => `#/subjects/${c.id}/${day}`, {note: period?.name}),
-			h('div.periods', periodTabs('subjects', pupil, grade, period)),
+			h('div.periods', periodTabs('subjects', pupil, grade, period), !isYear && h('a', {href: `#/missed/${pupil}/${day}`}, 'Пропуски')),
 			grade === 1 || !list.length
 				? h('p.sheet.calm', grade === 1 ? 'В первом классе отметок не ставят.' : 'Уроков и отметок пока нет.')
 				: isYear

@@ -4,10 +4,10 @@ import {addDays, dayText, monday, spanText, today, WD, weekday, WEEKDAY, when} f
 import {BACKGROUND, watch} from '../lib/api.js';
 import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
-import {children, choose, dot, visitOf} from '../lib/family.js';
+import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
 import {daysAhead, hoursOn, spanOf} from '../diary/hours.js';
 import {kids, redraw} from '../diary/kids.js';
-import {isParentOf, lessonList, startText} from '../diary/lesson.js';
+import {lessonList, startText} from '../diary/lesson.js';
 import {inTurn} from '../diary/renew.js';
 import {newestMs, newestMsOfWeek, readerWith, readWeek} from '../diary/weeks.js';
 
@@ -64,7 +64,7 @@ export default async function week(root, id, day, part) {
 				h('span', dayText(d), d === today() && ', сегодня'),
 				(isOff || isChanged) && [' ', h('b.warn.end', startText(hours))]
 			),
-			hours.length ? lessonList(hours, {child, since}) : h('p.sheet.calm.dim', 'Уроков нет')
+			hours.length ? lessonList(hours, {child, since, week: diary}) : h('p.sheet.calm.dim', 'Уроков нет')
 		);
 	}
 	function draw() {
@@ -85,7 +85,12 @@ export default async function week(root, id, day, part) {
 			begins &&
 				h('p.calm', 'На этой неделе уроков нет. ', h('a', {href: `#/week/${pupil}/${begins}`}, `В школу ${dayText(begins)}`)),
 			h('div.leaves', h('div', list.slice(0, 3)), h('div', list.slice(3), sign())),
-			h('p.calm.links', paper('diary', pupil, first), h('a', {href: '#/calendar'}, 'Расписание в календаре телефона'))
+			h(
+				'p.calm.links',
+				paper('diary', pupil, first),
+				h('a', {href: `#/missed/${pupil}/${openDay}`}, 'Пропуски'),
+				h('a', {href: '#/calendar'}, 'Расписание в календаре телефона')
+			)
 		);
 		markArrows();
 	}

@@ -71,6 +71,7 @@ export function forFamily({label}, [p]) {
 	}
 	return h(
 		'section.due.owed',
+		h('small', p.name),
 		h('b', `Перевод условный: задолженность за ${label} год`),
 		openDebts(p).map(debt => h('p', `${debtText(debt)}. ${deadline(debt)}`))
 	);

@@ -1,0 +1,167 @@
+// node children.js OUTPUT: «Все», missed days and planned works, in the school of test_evening.py. PICTURES=DIR saves the screens.
+const assert = require('node:assert/strict');
+const {open, bytes, checkScreen, needs, run, settled, PHONE} = require('./lib.js');
+
+const [UMAR, AMINA] = ['101', '102'];
+const [SPORT, ENGLISH, ALGEBRA, HISTORY, PHYSICS] = ['511', '512', '514', '515', '516'];
+const [YESTERDAY, TODAY, TOMORROW] = [20261117, 20261118, 20261119];
+const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ').trim();
+
+/** In the page: the captions that a line of the chart runs through, for all rows of five marks. */
+async function crossedCaptions() {
+	const app = document.querySelector('script[src$="app.js"]').src,
+		[{trendChart}, {nextGoal}, {scaleOf}] = await Promise.all(['diary/chart', 'diary/trend', 'lib/marks'].map(name => import(new URL(`${name}.js`, app)))),
+		crossed = [];
+	for (let row = 0; row < 4 ** 5; row++) {
+		const marks = [0, 2, 4, 6, 8].map(shift => ({number: 2 + ((row >> shift) & 3), weight: 1, when: ''})),
+			chart = trendChart(marks, nextGoal(marks, scaleOf({scale: 'SCALE_FIVE'})), 5, true);
+		document.querySelector('.trend').replaceWith(chart);
+		const points = [...chart.querySelector('.c-line').points],
+			along = points.slice(1).flatMap((to, i) => Array.from({length: 20}, (_, k) => ['x', 'y'].map(axis => to[axis] + ((points[i][axis] - to[axis]) * k) / 20)));
+		for (const text of chart.querySelectorAll('text')) {
+			const box = text.getBBox();
+			if (along.some(([x, y]) => x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height))
+				crossed.push(`${marks.map(m => m.number)}: ${text.textContent}`);
+		}
+	}
+	return crossed.slice(0, 5);
+}
+
+(async () => {
+	const school = await open(process.argv[2]),
+		{visit, go} = school;
+	let mother, deputy, lapina, isaeva;
+	async function setUp() {
+		[mother, deputy, lapina, isaeva] = [await visit('mother', PHONE), await visit('deputy'), await visit('lapina'), await visit('isaeva')];
+	}
+	const texts = async selector => (await mother.locator(selector).allInnerTexts()).map(plain);
+	async function record(p, event, role = 'SUBJECT_TEACHER') {
+		const {status, body} = await school.record(p, `ROLE_${role}`, {day: TODAY, ...event});
+		assert.equal(status, 200, body.message);
+	}
+	const miss = (p, lesson) => record(p, {attendanceTaken: {lesson, exceptions: [{pupil: UMAR, code: 'ATTENDANCE_CODE_ABSENT'}]}});
+	async function show(place) {
+		await go(mother, 'account');
+		await go(mother, place);
+		await settled(mother);
+	}
+	async function look(name) {
+		for (const width of process.env.PICTURES ? [1366, 390] : []) {
+			await mother.setViewportSize({width, height: 900});
+			await mother.screenshot({path: `${process.env.PICTURES}/${name}-${width}.png`});
+		}
+		await checkScreen(mother, name);
+	}
+
+	const tests = [
+		[
+			'a parent of several children begins at «Все», which has a line only where there is work',
+			async () => {
+				assert.ok((await bytes(mother)) <= 100000);
+				assert.deepEqual(await texts('.kids [aria-current]'), ['Все']);
+				await record(lapina, {workPlanned: {page: HISTORY, dueDay: TOMORROW, workKind: 'WORK_KIND_TEST', title: 'Смута'}});
+				await record(lapina, {homeworkSet: {lesson: `${ALGEBRA}18`, dueDay: TOMORROW, text: 'Сочинение'}});
+				await record(deputy, {day: TOMORROW, lessonCancelled: {page: SPORT, slot: 1}}, 'DEPUTY');
+				await mother.waitForSelector('.child .warn');
+				await mother.check('[aria-label="Сделано: Алгебра"]');
+				assert.deepEqual((await texts('.dday h2, .child')).slice(0, 7), [
+					'Сегодня, среда 18 ноября',
+					'Амина 18:00–19:40',
+					'Завтра, четверг 19 ноября',
+					'Умар с 9:15 до 12:20 сделано 1 из 2',
+					'Амина 18:00–18:40',
+					'В пятницу 20 ноября',
+					'Хава сделано 0 из 1'
+				]);
+				assert.deepEqual((await texts(`#d${TOMORROW} li`)).slice(1, 4), [
+					'Алгебра № 498, 505 (а, б) Сочинение',
+					'История Контрольная работа Смута',
+					'1-й урок отменён. Физика: задание ещё не записано'
+				]);
+				await show(`subjects/${UMAR}`);
+				assert.ok((await texts('.subjects em')).includes('Контрольная работа: Смута, 19 ноября'));
+			}
+		],
+		[
+			'a held lesson has its topic, a missed one also what was set, and a missed day says so once',
+			async () => {
+				await record(lapina, {lessonHeld: {lesson: '9001', page: PHYSICS, slot: 3, topic: 'Сила трения'}});
+				await record(lapina, {homeworkSet: {lesson: '9001', dueDay: 20261120, text: '§ 14'}});
+				await miss(isaeva, `${ENGLISH}18`);
+				await miss(lapina, `${ALGEBRA}18`);
+				await show(`week/${UMAR}`);
+				assert.deepEqual(await texts('.missed b, .att'), ['Пропущено 2 урока', 'Н', 'Н']);
+				assert.equal((await texts(`#d${TODAY} .what`))[2], 'Физика каб. 30 Тема Сила трения');
+				await miss(lapina, '9001');
+				await show(`week/${UMAR}`);
+				assert.deepEqual(await texts('.missed.asks, .att'), ['Пропущен весь день За II четверть 3 урока Сообщить причину']);
+				assert.equal((await texts(`#d${TODAY} .what`))[2], 'Физика Лапина В. С. Тема Сила трения Задали § 14 к пт 20');
+				await look('missed');
+			}
+		],
+		[
+			'the news of «Все» name the child, and have one line for a missed day and one for two marks of a work',
+			async () => {
+				needs('a held lesson');
+				await record(lapina, {day: YESTERDAY, workSet: {work: '9002', lesson: `${HISTORY}17`, workKind: 'WORK_KIND_DICTATION', marks: 2, weight: 1}});
+				for (const slot of [2, 1])
+					await record(lapina, {day: YESTERDAY, markSet: {pupil: UMAR, work: '9002', slot, mark: {markKind: 'MARK_KIND_NUMBER', number: 2 * slot}}});
+				await show('home');
+				assert.deepEqual(await texts('.fresh li'), ['Н Умар пропуск, весь день. Причина неизвестна', '2/4 Умар история, диктант, вчера']);
+				await look('all');
+			}
+		],
+		[
+			'the list of absences follows what family and school say, and then the diary asks no more',
+			async () => {
+				needs('a held lesson');
+				const exceptions = [{pupil: UMAR, code: 'ATTENDANCE_CODE_LATE', lateMinutes: 5}];
+				await record(lapina, {day: YESTERDAY, attendanceTaken: {lesson: `${HISTORY}17`, exceptions}});
+				await show('home');
+				await mother.click('text=Ребёнок заболел');
+				await mother.waitForSelector('.ill');
+				assert.equal(await mother.locator('.ill input:checked').count(), 0);
+				await mother.getByLabel('Умар').check();
+				await school.sends(mother, () => mother.click('.ill .go'));
+				await mother.waitForSelector('.home:has(.child) .reported');
+				await show(`week/${UMAR}`);
+				assert.deepEqual(await texts('.missed:not(.asks)'), ['Пропущен весь день За II четверть 3 урока Семья сообщила причину']);
+				await record(lapina, {absenceExcused: {pupil: UMAR, fromDay: TODAY, absenceReason: 'ABSENCE_REASON_ILLNESS'}}, 'CLASS_TEACHER');
+				await mother.waitForSelector('.missed >> text=Болезнь');
+				await mother.click('.missed small a');
+				await mother.waitForSelector('.news');
+				assert.deepEqual(await texts('main h2, .news li'), [
+					'Пропуски 3 урока, 1 опоздание',
+					'ср 18 ноября 3 урока. Болезнь Английский язык, Алгебра, Физика',
+					'вт 17 ноября 1 опоздание История: опоздание на 5 мин'
+				]);
+				await look('absences');
+			}
+		],
+		[
+			'a diary that does not open leaves the other children on «Все»',
+			async () => {
+				await mother.route('**/GetDiary', route =>
+					route.request().postDataJSON().pupil === AMINA ? route.fulfill({status: 403, json: {code: 7}}) : route.continue()
+				);
+				await show('home');
+				await mother.unroute('**/GetDiary');
+				assert.match((await texts('.ahead'))[0], /№ 498.*Амина: дневник не открылся/);
+			},
+			'requests fail'
+		],
+		[
+			'the line of the chart crosses none of its captions',
+			async () => {
+				await show(`subjects/${UMAR}`);
+				await mother.click('.subjects >> text=Английский');
+				await mother.waitForSelector('.trend');
+				if (process.env.PICTURES) await look('chart');
+				assert.deepEqual(await mother.evaluate(crossedCaptions), []);
+			}
+		]
+	];
+	const isGood = await run(tests, school.windows, setUp);
+	await school.close();
+	process.exit(isGood ? 0 : 1);
+})();
