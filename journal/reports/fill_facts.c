@@ -212,7 +212,7 @@ struct table_row {
 #define DAILY                                                                                   \
     "'lesson_held', 'attendance_taken', 'homework_set', 'work_set', 'mark_set', 'note_added', " \
     "'final_mark_set', 'comment_added', 'absence_excused', 'message_sent', 'staff_away', "      \
-    "'substitution_set', 'lesson_cancelled', 'lesson_moved'"
+    "'substitution_set', 'lesson_cancelled', 'lesson_moved', 'work_planned'"
 
 static const struct table_row tables[] = {
     {.name = "member",

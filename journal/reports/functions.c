@@ -5,6 +5,7 @@
 #include "journal/entry/lesson_texts.h"
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/results.h"
 #include "journal/reads/shared/work_checking.h"
 #include "journal/reads/unusual_acts.h"
@@ -342,6 +343,52 @@ static void on_unusual_act(sqlite3_context *context, int count, sqlite3_value **
     arena_reset(&arena);
 }
 
+/* ---- planned works ---- */
+
+static void append_work(sqlite3_str *json, const Zhurnal__V1__PlannedWork *work)
+{
+    sqlite3_str_appendf(json, "[%u,%u,\"%s\",\"", work->day, work->slot,
+        words_of(WORDS_WORK_KIND, work->work_kind)->screen);
+    for (const char *at = work->title; *at != '\0'; at++) {
+        if ((unsigned char)*at < ' ' || *at == '"' || *at == '\\') {
+            sqlite3_str_appendf(json, "\\u%04x", (unsigned char)*at);
+        } else {
+            sqlite3_str_appendchar(json, 1, *at);
+        }
+    }
+    sqlite3_str_appendall(json, "\"]");
+}
+
+static void on_planned_works(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct source *of_query = ((struct functions *)sqlite3_user_data(context))->source;
+    const struct day_span days = {
+        (uint32_t)sqlite3_value_int64(values[1]), (uint32_t)sqlite3_value_int64(values[2])};
+    struct planned_works works = {0};
+    struct source own;
+    struct arena arena;
+    (void)count;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    source_init(&own, of_query->reader, of_query->facts.school, of_query->facts.as_of, &arena);
+    const struct fact *page = pages_find(&own, (uint64_t)sqlite3_value_int64(values[0]));
+    const bool ok = page == NULL || planned_works_add(&own, page, days, &works);
+    sqlite3_str *json = sqlite3_str_new(NULL);
+    sqlite3_str_appendall(json, "[");
+    for (size_t i = 0; ok && i < works.n_at; i++) {
+        sqlite3_str_appendall(json, i > 0 ? "," : "");
+        append_work(json, works.at[i]);
+    }
+    sqlite3_str_appendall(json, "]");
+    char *text = sqlite3_str_finish(json);
+    if (ok && text != NULL && arena.status == STATUS_OK) {
+        sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
+    } else {
+        sqlite3_result_error_nomem(context);
+    }
+    sqlite3_free(text);
+    arena_reset(&arena);
+}
+
 /* ---- means ---- */
 
 static void on_mean(sqlite3_context *context, int count, sqlite3_value **values)
@@ -400,7 +447,8 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
         {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_act}, {"mean", 3, on_mean},
-        {"mark_of_mean", 1, on_mark_of_mean}, {"period_title", 2, on_period_title}};
+        {"mark_of_mean", 1, on_mark_of_mean}, {"period_title", 2, on_period_title},
+        {"planned_works", 3, on_planned_works}};
     *functions = (struct functions){.source = source};
     pupil_means_init(&functions->means, source);
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);

@@ -29,6 +29,10 @@
  *
  *     checked_day(lesson, work)  the day on which the checking ended; NULL: it has not
  *
+ * Which works are announced, reads/shared/planned_works.h says:
+ *
+ *     planned_works(page, from, to)  in JSON: [[day, slot, "Диктант", title], …]
+ *
  * The terms for keeping texts are those of rules/retention.h, and a term is named as there:
  *
  *     retention_due(term, day), retention_text(term)  the first day after the term; its words

@@ -210,6 +210,7 @@ static const struct question QUESTIONS[] = {
     HEAD_ASKS(list_absences, "'pupil': 41, 'from_day': 20261123,"),
     HEAD_ASKS(list_files, ""),
     HEAD_ASKS(list_messages, ""),
+    HEAD_ASKS(list_other_works, "'page': 130,"),
     HEAD_ASKS(list_pages, "'class_id': 110, 'day': 20261123,"),
     HEAD_ASKS(list_persons, "'surname': 'Алиева',"),
     HEAD_ASKS(list_persons, "'surname': 'Данные',"),
@@ -577,6 +578,7 @@ static const char *const OWN_TEXTS[][3] = {
     {"'work_set': {'work': 7, 'lesson': 1002, 'work_kind': 1, 'weight': 1, 'marks': 1,", "title",
         "}"},
     {"'note_added': {'lesson': 1002,", "text", "}"},
+    {"'work_planned': {'page': 132, 'due_day': 20261127, 'work_kind': 2,", "title", "}"},
     {"'plan_set': {'page': 132, 'topics': [{'number': 1,", "topic", "}]}"},
     {"'plan_set': {'page': 132, 'topics': [{'number': 1, 'topic': 'Сила',", "homework", "}]}"},
 };

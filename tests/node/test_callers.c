@@ -88,6 +88,8 @@ static const struct {
     /* In the order of enum caller. */
     {JOURNAL("Append", append), {OUT, OUT, OUT, OK, NO, NO, NO, OK, NO, NO, NO}},
     {JOURNAL("GetPage", get_page), {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
+    {JOURNAL("ListOtherWorks", list_other_works),
+        {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {JOURNAL("GetAccess", get_access), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("GetSchool", get_school), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListPersons", list_persons), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
