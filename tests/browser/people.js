@@ -485,10 +485,9 @@ async function readsHelp(p, heading) {
 			'a test that is announced stands in the diary',
 			async () => {
 				await atLesson();
-				await teacher.click('summary >> text=Добавить работу');
-				await teacher.selectOption('[aria-label="Вид работы"]', {label: 'Контрольная работа'});
-				await teacher.selectOption('[aria-label="Когда"]', {index: 1});
-				await teacher.click('.more >> text="Добавить"');
+				await teacher.click('text=Объявить работу');
+				await teacher.locator('.tests input').first().check();
+				await teacher.click('.planning .go');
 				await state(teacher, 'Всё записано');
 				await go(guardian, 'subjects');
 				assert.equal(await guardian.locator('em >> text=/Контрольная работа, \\d/').count(), 1);

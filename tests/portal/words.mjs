@@ -33,10 +33,8 @@ const cases = {
 	},
 	'a reworded kind of work is still recognised by its recorded name'() {
 		for (const text of ['Проверочная работа', 'Контрольная работа']) {
-			assert.ok(book.isAnnounced({text}));
 			assert.equal(book.nameOf({workKind: 'WORK_KIND_TEST', title: text}), 'Проверочная работа');
 		}
-		assert.ok(!book.isAnnounced({text: 'упр. 12'}));
 		assert.equal(book.nameOf({workKind: 'WORK_KIND_TEST', title: 'Дроби'}), 'Проверочная работа: Дроби');
 	},
 	'the five-point scale has its numbers and thresholds'() {

@@ -128,6 +128,8 @@ async function page(read, about) {
 	for (const {firstDay, lastDay} of periods.length ? periods : [{firstDay: school.year?.firstDay || 0, lastDay: 0}])
 		await whole('GetPage', {page: id, fromDay: firstDay, toDay: lastDay}, /** @type {any} */ (read));
 	if (year && year.lastDay <= lastSunday()) await read('GetPage', {page: id, fromDay: year.firstDay, toDay: 0});
+	for (const {firstDay, lastDay} of periods)
+		if (me.level >= 12 && lastDay > today()) await read('ListOtherWorks', {page: id, fromDay: firstDay, toDay: lastDay});
 	await read('GetControl', {page: id});
 }
 /** @param {Read} read @param {Message[]} grants of her pages, which she has from two weeks before the first lesson there */

@@ -7,7 +7,7 @@ import {meanOf} from './mean.js';
 import {WORK_KIND} from './words.js';
 
 // What a teacher may choose for a lesson: kind, weight, marks that a pupil gets for it, name, short name, recorded names.
-// A name is recorded as the title of a work and as its announcement, so journals hold every name that a release has used.
+// A name is recorded as the title of a work, so journals hold every name that a release has used.
 // Those follow the numbers here, and stay when the kind is reworded in proto/words/words.def.
 export const WORKS = [
 	['WORK_KIND_INDEPENDENT', 2, 1, 'Самостоятельная работа'],
@@ -27,8 +27,6 @@ export function nameOf(work) {
 		title = work.title?.toLowerCase();
 	return title && !recorded.some(x => x.toLowerCase() === title) ? `${name}: ${work.title}` : name;
 }
-// A work of a lesson to come is announced as homework for that day, by its name alone.
-export const isAnnounced = homework => WORKS.some(w => w[5].includes(homework.text));
 
 // The days before, between and after a pupil's stays on the page. A page that an earlier release has stored has no stays.
 function awayOf({fromDay, toDay, stays = [{fromDay, toDay}], plans = []}) {
@@ -46,7 +44,8 @@ export const isOnPage = ({pupils = []}, id, day) => pupils.some(p => p.person ==
 
 // answer: of GetPage, overlaid. planned: lessons of the timetable. pencil: of roll calls, by day and slot.
 // periods: those whose final marks have a column. A year has no lessons here: its quarters stand in their place.
-export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map(), isMarked = true}) {
+// idOf(key): the id for the column of an announced work. Only who writes on the page gives it.
+export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map(), isMarked = true, idOf}) {
 	const pupils = (answer.pupils || []).map(p => ({
 		id: p.person,
 		name: p.name || 'Без имени', // The journal takes a person without one.
@@ -59,13 +58,16 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 			...l,
 			isHeld: !l.isRefused,
 			slot: l.slot || 0,
-			given: (l.homework || []).find(x => !x.pupils?.length && x.text && !isAnnounced(x))
+			given: (l.homework || []).find(x => !x.pupils?.length && x.text && !x.isAnnouncement)
 		}));
 	for (const p of planned) {
 		const held = lessons.find(l => l.day === p.day && l.slot === p.slot);
 		if (held) Object.assign(held, {planTopic: p.planTopic, planNumber: held.planNumber || p.planNumber});
 		else lessons.push({...p, isHeld: false});
 	}
+	// An entry on its way may be of another period.
+	const isShown = ({day}) => !isYear && (!period || (period.firstDay <= day && day <= period.lastDay)),
+		announced = (answer.plannedWorks || []).filter(isShown).map(work => announce(work, lessons, isMarked && idOf));
 	// Two windows may begin a lesson, each with an id of its own. The place stays when one of them is recorded.
 	for (const l of lessons) l.place = `${l.day}/${l.slot}`;
 	for (const l of lessons) l.planHomework = answer.plan?.find(t => t.number === l.planNumber)?.homework;
@@ -77,6 +79,7 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 	const book = {
 		pupils,
 		lessons,
+		announced,
 		cols,
 		period,
 		minimum: marksMinimum(period?.lastDay || today()),
@@ -103,9 +106,30 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 	return book;
 }
 
+// Puts a planned work into `announced` of its lesson. From its day on it is also in `unset`, as the WorkSet that the lesson's next
+// entry brings along.
+function announce(planned, lessons, idOf) {
+	const {day, slot = 0, workKind} = planned,
+		[, usualWeight, marks, name] = workOf(workKind),
+		weight = planned.weight || usualWeight,
+		ofDay = lessons.filter(l => l.day === day),
+		[column] = ofDay.flatMap(lesson => (lesson.works || []).filter(w => w.workKind === workKind && !w.isVoided).map(work => ({lesson, work}))),
+		hasMarks = column?.lesson.marks?.some(m => m.work === column.work.work && m.mark),
+		// A page without a timetable has no lessons to come, so none is missing there.
+		isMissing = day > today() ? lessons.some(l => !l.isHeld && l.slot) : day === today() || !planned.isFromHomework,
+		isLost = isMissing && !slot && !planned.by && !ofDay.some(l => l.slot);
+	let lesson = ofDay.find(l => l.slot === slot) || ofDay[0];
+	if (!lesson && day > today()) lessons.push((lesson = {day, slot, isHeld: false}));
+	if (lesson) (lesson.announced ||= []).push({...planned, weight});
+	const isDue = lesson && (day === today() || (day < today() && !lesson.isHeld));
+	if (idOf && isDue && !column && !lesson.unset?.some(w => w.workKind === workKind))
+		(lesson.unset ||= []).push({work: idOf(`${day}/${workKind}`), lesson: lesson.lesson, workKind, weight, marks, title: planned.title || name});
+	return {...planned, weight, column, hasMarks, isLost};
+}
+
 function columns(lesson) {
-	const works = (lesson.works || []).filter(w => !w.isVoided);
-	const answers = !works.length || (lesson.marks || []).some(m => !+(m.work || 0)) || lesson.day === today();
+	const works = [...(lesson.works || []).filter(w => !w.isVoided), ...(lesson.unset || [])];
+	const answers = !works.length || (lesson.marks || []).some(m => !+(m.work || 0)) || lesson.day === today() || lesson.unset;
 	return [
 		...(answers ? [{key: `${lesson.place}/0`, lesson, work: null, weight: 1, two: false}] : []),
 		...works.map(w => ({key: `${lesson.place}/${w.work}`, lesson, work: w, weight: w.weight || 1, two: w.marks === 2}))

@@ -53,7 +53,7 @@ export function withEntries(lessons, entries, pages) {
 				closed = [
 					lessonHeld?.topic && 'GAP_KIND_TOPIC',
 					attendanceTaken && 'GAP_KIND_ROLL_CALL',
-					homeworkSet && !isForSome(event) && 'GAP_KIND_HOMEWORK'
+					homeworkSet && !entry.plans && !isForSome(event) && 'GAP_KIND_HOMEWORK'
 				];
 			if (lessonHeld) Object.assign(l, {lesson: lessonHeld.lesson, topic: lessonHeld.topic});
 			if (workSet) ofWork.set(workSet.work, l);

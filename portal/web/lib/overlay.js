@@ -8,6 +8,7 @@ export const isSame = (a, b) => a && b && a.entryId === b.entryId && (a.event ||
 export function overlay(answer, entries) {
 	answer.lessons ||= [];
 	answer.results ||= [];
+	answer.plannedWorks ||= [];
 	for (const entry of entries) {
 		if (entry.state === 'recorded' && +entry.index <= +answer.index) continue;
 		entry.events.forEach((event, i) => apply(answer, entry, event, {entryId: entry.id, event: i + 1}));
@@ -36,6 +37,10 @@ function putInto(answer, list, fact, c, isIt) {
 	else if (lesson) put((lesson[list] ||= []), fact, c, isIt);
 }
 
+function plan(answer, work, c) {
+	if (c.by.state !== 'refused') put(answer.plannedWorks, {...work, day: work.dueDay, announcedDay: c.event.day}, c);
+}
+
 const KINDS = {
 	lessonHeld(answer, held, c) {
 		const old = lessonOf(answer, held.lesson) || answer.lessons.find(l => l.day === c.event.day && l.slot === held.slot),
@@ -53,7 +58,11 @@ const KINDS = {
 		if (c.by.state === 'refused') lesson.refused = c.by;
 		else Object.assign(lesson, {attendanceTaken: true, attendance: taken.exceptions || [], attendanceRef: c.ref, rollBy: c.by});
 	},
-	homeworkSet: (answer, set, c) => putInto(answer, 'homework', set, c),
+	homeworkSet(answer, set, c) {
+		if (c.by.plans) plan(answer, {workKind: c.by.plans, dueDay: set.dueDay, isFromHomework: true}, c);
+		else putInto(answer, 'homework', set, c);
+	},
+	workPlanned: plan,
 	workSet: (answer, set, c) => putInto(answer, 'works', set, c, w => w.work === set.work),
 	writtenWorkChecked(answer, checked, c) {
 		for (const w of answer.lessons.flatMap(l => l.works || []))
@@ -82,6 +91,7 @@ const KINDS = {
 	},
 	entryVoided(answer, voided, c) {
 		if (c.by.state === 'refused') return;
+		answer.plannedWorks = answer.plannedWorks.filter(w => !isSame(w.ref, voided.ref));
 		for (const lesson of answer.lessons) {
 			for (const list of [lesson.marks, lesson.comments, lesson.homework, lesson.works]) {
 				const at = (list || []).findIndex(x => isSame(x.ref, voided.ref));

@@ -280,7 +280,8 @@ async function deliver(entry) {
 export function passRefusal(error) {
 	if (error.offline || error.code === 8 || error.code === 16) throw error;
 }
-export const readDay = ({page, events: [{day}]}) => api.fresh('GetPage', {page, fromDay: day, toDay: day}).catch(passRefusal);
+// A planned work stands on a later day than its event.
+export const readDay = ({page, plans, events: [{day}]}) => api.fresh('GetPage', {page, fromDay: day, toDay: plans ? 0 : day}).catch(passRefusal);
 function arrive(id, index) {
 	const entry = find(id);
 	gone.add(id);
@@ -355,7 +356,7 @@ api.onRestore(() => {
 });
 // What somebody has written in an entry.
 export const textsIn = ({events, personal}) => [
-	...events.map(({homeworkSet, lessonHeld}) => homeworkSet?.text || lessonHeld?.topic),
+	...events.map(({homeworkSet, lessonHeld, workPlanned}) => homeworkSet?.text || lessonHeld?.topic || workPlanned?.title),
 	...new Set(personal.map(p => p.text))
 ];
 

@@ -1,5 +1,4 @@
 // Homework for a lesson to come. The journal records homework at the lesson where it is given, so this takes the last one.
-import {isAnnounced} from '../lib/book.js';
 import {dayText, today} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
@@ -16,7 +15,7 @@ import {instead} from './lesson.js';
  */
 export function homeworkFor(page, lessons, book, coming) {
 	/** @param {Json} x */
-	const isDue = x => x.dueDay === coming.day && x.text && !x.pupils?.length && !isAnnounced(x);
+	const isDue = x => x.dueDay === coming.day && x.text && !x.pupils?.length && !x.isAnnouncement;
 	function find() {
 		/** @type {Json[]} */
 		const held = book().lessons.filter((/** @type {Json} */ l) => l.isHeld && l.day <= today()).reverse(),

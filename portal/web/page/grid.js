@@ -38,6 +38,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 	});
 
 	const when = lesson => (lesson.day > today() ? 'future' : lesson.day === today() ? 'today' : '');
+	const plannedAt = ({lesson}) => (lesson?.day > today() ? lesson.announced?.[0] : undefined);
 
 	// Three lines of heads: month, day, work. A lesson with two works has two columns under one day. A year has no lessons,
 	// and one line.
@@ -59,13 +60,15 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 				h('b', l.day % 100)
 			);
 		});
-		heads = works.map((c, j) =>
-			h(
+		heads = works.map((c, j) => {
+			const planned = plannedAt(c),
+				work = c.work || planned;
+			return h(
 				'th',
-				{class: `work ${when(c.lesson)}${c.two ? ' two' : ''}`, onclick: () => go(at.i, j)},
-				c.work ? [h('span', workOf(c.work.workKind)[4]), h('span', c.weight > 1 ? `×${c.weight}` : '')] : h('span.sr', 'ответы')
-			)
-		);
+				{class: `work ${when(c.lesson)}${c.two ? ' two' : ''}${planned ? ' planned' : ''}`, onclick: () => go(at.i, j)},
+				work ? [h('span', workOf(work.workKind)[4]), h('span', work.weight > 1 ? `×${work.weight}` : '')] : h('span.sr', 'ответы')
+			);
+		});
 		dayRow.append(...days);
 		workRow.append(...heads);
 		if (!b.isYear && b.isMarked) months.append(h('td.month.corner', {colspan: b.cols.length - works.length + 1}));
@@ -204,7 +207,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 		const [i, j] = find(was);
 		if (i < 0 || j < 0) at.draft = undefined;
 		Object.assign(at, {i: Math.max(0, i), j: j < 0 ? Math.min(at.j, last()) : j});
-		const columns = b.cols.map(c => [c.key, c.weight, c.two, c.lesson?.slot]),
+		const columns = b.cols.map(c => [c.key, c.weight, c.two, c.lesson?.slot, plannedAt(c)?.ref]),
 			next = JSON.stringify([b.pupils.map(p => [p.id, p.away]), columns, today(), only()?.place]);
 		if (next !== shape) {
 			shape = next;

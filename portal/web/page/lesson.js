@@ -1,5 +1,5 @@
 // Topic, homework and roll call of a page's lessons: their drafts, and the entries that record them.
-import {isAnnounced, isForSome} from '../lib/book.js';
+import {isForSome} from '../lib/book.js';
 import {addDays, dayText} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {lessonLimit, markLimit} from '../lib/limits.js';
@@ -100,7 +100,7 @@ export function makeLessons(page) {
 	function restore(form, {refused, attendanceTaken: isTaken, place}) {
 		for (const {lessonHeld, homeworkSet: set, attendanceTaken} of refused.events) {
 			if (lessonHeld?.topic) form.topic = lessonHeld.topic;
-			if (set && !set.pupils && !isAnnounced(set))
+			if (set && !set.pupils)
 				Object.assign(form, {
 					homework: set.text,
 					dueDay: String(set.dueDay),
@@ -167,13 +167,15 @@ export function makeLessons(page) {
 		}
 	});
 	/**
-	 * A lesson begins to exist with the first thing that is written in it.
+	 * A lesson begins to exist with the first thing that is written in it, and so does the column of a work that was announced.
 	 * @type {(lesson: Json, events: Json[], what: string, due: number, files?: Json[]) => void}
 	 */
 	function record(lesson, events, what, due, files) {
+		/** @type {Json[]} */
+		const unset = (lesson.unset || []).filter((/** @type {Json} */ w) => !events.some(e => e.workSet?.workKind === w.workKind));
 		store.append({
 			role: page.may?.role,
-			events: [...(lesson.isHeld ? [] : [held(lesson)]), ...events].map(e => ({day: lesson.day, ...e})),
+			events: [...(lesson.isHeld ? [] : [held(lesson)]), ...unset.map(workSet => ({workSet})), ...events].map(e => ({day: lesson.day, ...e})),
 			what: `${page.title}: ${what}`,
 			due,
 			page: page.id,
@@ -225,7 +227,7 @@ export function makeLessons(page) {
 			events.push(
 				instead(lesson.given?.ref, text && {homeworkSet: {lesson: lesson.lesson, text, dueDay: +form.dueDay, ...named}})
 			);
-		const isOfLesson = (/** @type {Json} */ e) => e.lessonHeld || (e.homeworkSet && !isForSome(e)) || e.attendanceTaken;
+		const isOfLesson = (/** @type {Json} */ e) => e.lessonHeld || (e.homeworkSet && !isForSome(e)) || e.attendanceTaken || (e.workSet && lesson.unset);
 		// A file of a parallel class has no bytes here. This homework has it only if this teacher uploads it too.
 		const mustGoUp = (/** @type {Json} */ file) => file.blob || !was.files.some(old => old.sha256 === file.sha256);
 		if (lesson.refused && lesson.refused.events.every(isOfLesson)) store.dismiss(lesson.refused);

@@ -124,7 +124,8 @@ export async function openPage(here, day) {
 			period,
 			periods: isYear ? [...periodsOf(grade), ...endsOf(grade)] : [period],
 			pencil,
-			isMarked
+			isMarked,
+			idOf: may && ((/** @type {string} */ key) => idOf(`${id}/${key}`))
 		};
 		const mayBegin = !isYear && !isOtherYear() && !locked(period) && grants.some(g => holds(g));
 		return {...makeBook(overlay(structuredClone(answer), entries()), how), title, locked, mayBegin};

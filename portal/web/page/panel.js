@@ -5,11 +5,11 @@ import {dayText, shortDay, today, weekday, WEEKDAY, when} from '../lib/dates.js'
 import * as drafts from '../lib/drafts.js';
 import {hideLink} from '../lib/hide_link.js';
 import {history} from '../lib/history.js';
-import {cellText, dayOf, isFinal, isShort, mean, NO_MARKS, onPage, proposal, rollAt, surname, whyAway, WORKS} from '../lib/book.js';
+import {cellText, dayOf, isFinal, isShort, mean, NO_MARKS, onPage, proposal, rollAt, surname, whyAway, workOf, WORKS} from '../lib/book.js';
 import {ABSENT, DEBT, EXEMPT, FAILED, NOT_ASSESSED, PASSED, WORDS, rangeOf, spelled} from '../lib/marks.js';
-import {isPast, lessonLimit} from '../lib/limits.js';
 import {homeworkFor} from './coming.js';
 import {makeLessonBox, said, sent} from './lessonbox.js';
+import {kindAndWeight, makePlanning} from './planning.js';
 
 const KEYS = {
 	Н: 'не был',
@@ -35,13 +35,14 @@ export function makePanel(page, lessons, grid, write, host) {
 	const mark = h('section.cellbox'),
 		lesson = h('section.lessonbox'),
 		el = h('aside.panel', {'aria-label': 'Урок и отметка'}, mark, lesson, page.may && pageActs());
+	const planning = makePlanning(page, lessons, grid);
 	const box = makeLessonBox(page, lessons, {
 		...host,
 		book: grid.book,
 		lesson: () => grid.book().cols[grid.at.j].lesson,
 		shut: grid.shut,
 		leave: grid.focus,
-		head: l => h('h2', h('span', `${WEEKDAY[weekday(l.day)]}, ${dayText(l.day)}`), h('span.dim', `${l.slot}-й урок`)),
+		head: l => h('h2', h('span', `${WEEKDAY[weekday(l.day)]}, ${dayText(l.day)}`), l.slot > 0 && h('span.dim', `${l.slot}-й урок`)),
 		more
 	});
 
@@ -183,18 +184,16 @@ export function makePanel(page, lessons, grid, write, host) {
 	function drawLesson() {
 		const b = grid.book();
 		if (lesson.classList.toggle('of-period', isFinal(b, grid.at.j))) return fill(lesson, results(b));
-		if (lesson.firstChild !== box.parts[0]) fill(lesson, box.parts);
+		if (lesson.firstChild !== box.parts[0]) fill(lesson, box.parts[0], planning.el, box.parts.slice(1));
+		planning.draw();
 		return box.draw();
 	}
 	// What stands under a lesson here, and not beside the week.
 	function more(l, isOpen) {
 		const b = grid.book(),
 			may = !grid.shut();
-		if (isOpen) return h('div.fold', works(l), keys());
-		if (l.day > today()) {
-			const last = b.lessons.findLast(x => x.isHeld && x.day <= today() && !isPast(lessonLimit(x.day)));
-			return page.may && b.mayBegin && said('Задать', [h('div', homeworkFor(page, lessons, grid.book, l), last ? works(last, l.day) : 'Контрольную объявляют на уроке до неё.')]);
-		}
+		if (isOpen) return h('div.fold', works(l), planning.offer(), keys());
+		if (l.day > today()) return page.may && b.mayBegin && said('Задать', h('div', homeworkFor(page, lessons, grid.book, l), planning.offer()));
 		const unchecked = (l.works || []).filter(w => !w.isVoided && w.workKind !== 'WORK_KIND_ANSWER' && !w.checkedDay && !w.by);
 		return [
 			may &&
@@ -203,28 +202,15 @@ export function makePanel(page, lessons, grid, write, host) {
 					'dd.checked',
 					small('Проверка закончена', () => write.checked(l, unchecked))
 				),
-			may && l.day === today() && h('dd', page.isMarked && works(l), keys())
+			may && h('dd', l.day === today() && page.isMarked && works(l), planning.offer(), l.day === today() && keys())
 		];
 	}
-	// A work of this lesson; or one of a lesson to come, which this lesson announces.
-	function works(l, day = l.day) {
-		const kinds = WORKS.map((w, i) => [i, w[3]]),
-			days = [...new Set([l.day, ...page.nextDays(l), day])],
-			weights = [1, 2, 3, 4, 5].map(n => [n, `вес ${n}`]);
-		const whenText = d => (d === l.day ? 'на этом уроке' : `объявить на ${shortDay(d)}`),
-			weight = chooser('Вес', weights, WORKS[0][1]),
-			kind = chooser('Вид работы', kinds, 0, i => {
-				weight.value = WORKS[i][1];
-			}),
-			on = chooser(
-				'Когда',
-				days.map(d => [d, whenText(d)]),
-				day
-			),
+	function works(l) {
+		const [kind, weight] = kindAndWeight(WORKS[0][0]),
 			// The lesson may have been recorded since these fields were drawn.
 			now = () => grid.book().lessons.find(x => x.place === l.place),
-			add = button('Добавить', () => write.addWork(now(), WORKS[kind.value], +weight.value, +on.value));
-		return h('details.more', h('summary', 'Добавить работу'), h('div.pair', kind, weight), h('div.pair', on, add));
+			add = button('Добавить', () => write.addWork(now(), workOf(kind.value), +weight.value));
+		return h('details.more', h('summary', 'Добавить работу'), h('div.pair', kind, weight), h('p', add));
 	}
 	// Marks of a period: what stands beside them decides nothing for the teacher.
 	function results(b) {

@@ -101,7 +101,7 @@ export function makePhone(page, grid, write, panel) {
 		drawn = now;
 		dock.hidden = !l;
 		if (!l || !roll) return;
-		const when = `${WD[weekday(l.day)]} ${l.day % 100}, ${l.slot}-й урок`,
+		const when = `${WD[weekday(l.day)]} ${l.day % 100}${l.slot ? `, ${l.slot}-й урок` : ''}`,
 			absent = roll.codes.filter((/** @type {string[]} */ [, code]) => code === ABSENT).length,
 			toForm = (/** @type {string} */ look) => button('Тема и задание', () => turn('form'), look);
 		fill(

@@ -35,7 +35,7 @@ export function task(page, book, {pupils = [], text, dueDay, attachments, by}, d
 function dueAt(page, book, {day}) {
 	/** @type {Json[]} */
 	const lessons = book.lessons,
-		after = lessons.filter(l => l.day < day).at(-1)?.day || 0;
+		after = lessons.filter(l => l.day < day && (l.isHeld || l.slot)).at(-1)?.day || 0;
 	return [...(page.answer().earlierHomework || []), ...lessons.flatMap(l => l.homework || [])].filter(
 		x => x.text && !x.isAnnouncement && after < x.dueDay && x.dueDay <= day
 	);

@@ -94,7 +94,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 				isFree = (c, n) =>
 					c.lesson === now && n !== j && (!c.work || c.work.workKind === answers[0]) && !cellText(b.cells[i][n]),
 				free = b.cols.findIndex(isFree);
-			if (free < 0) addWork(now, answers, 1, now.day, i);
+			if (free < 0) addWork(now, answers, 1, i);
 			else grid.go(i, free);
 			const key = b.cols[j].key;
 			type(k);
@@ -335,6 +335,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 			no = grid.shut();
 		if (at.draft !== undefined || (rollAt(b, at.i, at.j).attPencil && !cellText(cell))) return undo();
 		if (cell.refused) return drop();
+		if (b.cols[at.j].lesson?.unset?.includes(b.cols[at.j].work)) return tell('Это столбец объявленной работы. Чтобы убрать его, перенесите или отмените её.');
 		if (!no && !cell.att && b.cols[at.j].work && !columnMarks().length) return eraseColumn();
 		if (!cellText(cell)) return cell.att && !no ? absent(cell.att) : undefined;
 		if (no) return tell(no);
@@ -383,14 +384,10 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 		if (grid.shut()) tell(grid.shut());
 		else if (commit(saveLesson)) save();
 	}
-	function addWork(lesson, [workKind, , marks, title], weight, dueDay, row = 0) {
-		const work = store.newNumber(),
-			event =
-				dueDay > lesson.day
-					? {homeworkSet: {lesson: lesson.lesson, text: title, dueDay}}
-					: {workSet: {work, lesson: lesson.lesson, workKind, weight, marks, title}};
-		record(lesson, [event], title.toLowerCase(), lessonLimit(lesson.day));
-		if (event.workSet) grid.go(row, grid.column(`${lesson.place}/${work}`));
+	function addWork(lesson, [workKind, , marks, title], weight, row = 0) {
+		const work = store.newNumber();
+		record(lesson, [{workSet: {work, lesson: lesson.lesson, workKind, weight, marks, title}}], title.toLowerCase(), lessonLimit(lesson.day));
+		grid.go(row, grid.column(`${lesson.place}/${work}`));
 	}
 	const checked = (lesson, works) =>
 		record(

@@ -18,6 +18,7 @@ const NOUN = {
 	attendanceTaken: 'перекличку',
 	homeworkSet: 'задание',
 	workSet: 'вес',
+	workPlanned: 'работу',
 	commentAdded: 'комментарий'
 };
 /** @param {string} kind */

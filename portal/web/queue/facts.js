@@ -1,14 +1,16 @@
 // The facts of a page, as an event says them and as GetPage shows them: which two speak of the same, and what each says.
-import {isAnnounced, nameOf} from '../lib/book.js';
+import {nameOf} from '../lib/book.js';
 import {dayText} from '../lib/dates.js';
 import {ATT, markWord} from '../lib/marks.js';
+import {isSame} from '../lib/overlay.js';
 import {join} from '../lib/ui.js';
 
 /** @typedef {Record<string, any>} Json What a call answers, or an entry of the queue. */
 /**
  * @typedef {object} Kind
  * @property {(lesson: Json, page: Json) => Json[] | undefined} standing the facts in force, with the fields of the event
- * @property {(mine: Json, theirs: Json, entry: Json, event: Json) => unknown} isRival whether only one of both may stand
+ * @property {(mine: Json, theirs: Json, entry: Json, event: Json, latest?: Json) => unknown} isRival whether only one of both
+ *   may stand. latest: the ref of the last version of what the event corrects, if its history was read
  * @property {(fact: Json, page: Json, other?: Json) => string} text for people, who see it beside the other
  * @property {(fact: Json) => unknown} [value] what is compared, where the text is not enough
  * @property {(fact: Json, page: Json, lesson: Json) => string} title
@@ -38,7 +40,7 @@ const isRivalForSome = (mine, theirs, entry, event) =>
 /** A lesson may give homework for several days, and announce works besides. @type {Kind['isRival']} */
 const isRivalForAll = (mine, theirs, entry, event) =>
 	!theirs.pupils?.length &&
-	(isAnnounced(mine) || isAnnounced(theirs)
+	(entry.plans || theirs.isAnnouncement
 		? mine.text === theirs.text && mine.dueDay === theirs.dueDay
 		: mine.dueDay === theirs.dueDay || mine.text === theirs.text || event.replaces);
 
@@ -79,6 +81,14 @@ export const KINDS = {
 				(works ? !works.includes(theirs.work) : mine.workKind !== 'WORK_KIND_ANSWER')),
 		text: fact => `вес ${fact.weight || 1}`,
 		title: fact => nameOf(fact)
+	},
+	workPlanned: {
+		standing: (lesson, page) =>
+			page.plannedWorks?.flatMap((/** @type {Json} */ w) => (w.isFromHomework ? [] : {...w, dueDay: w.day, day: w.announcedDay})),
+		isRival: (mine, theirs, entry, event, latest) =>
+			event.replaces ? isSame(theirs.ref, latest) : mine.dueDay === theirs.dueDay && mine.workKind === theirs.workKind,
+		text: fact => join([dayText(fact.dueDay), fact.title, fact.weight && `вес ${fact.weight}`]),
+		title: ({workKind}) => nameOf({workKind})
 	},
 	writtenWorkChecked: {
 		standing: lesson => lesson.works?.filter((/** @type {Json} */ w) => w.checkedDay).map((/** @type {Json} */ w) => ({work: w.work})),

@@ -94,7 +94,8 @@ function judgeFact(scene, event, kind) {
 	const {entry, lesson, page} = scene,
 		mine = event[kind],
 		standing = KINDS[kind].standing(lesson, page) || [],
-		rivals = standing.filter(fact => KINDS[kind].isRival(mine, fact, entry, event)),
+		latest = event.replaces && scene.histories.get(refKey(event.replaces))?.at(-1)?.fact.ref,
+		rivals = standing.filter(fact => KINDS[kind].isRival(mine, fact, entry, event, latest)),
 		same = rivals.find(fact => isEqual(kind, mine, fact, page)),
 		theirs = same || rivals.find(fact => fact.dueDay === mine.dueDay) || rivals[0];
 	if (standing.some(fact => isSame(fact.ref, event.replaces))) return {outcome: 'new', event, kind};

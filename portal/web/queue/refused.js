@@ -23,7 +23,7 @@ export const isMark = entry => entry.events.some((/** @type {Json} */ e) => e.ma
 /** Whether these entries stand or fall together. @param {Json[]} group */
 const isLesson = group =>
 	group.some(
-		entry => entry.page && entry.events.some((/** @type {Json} */ e) => (e.lessonHeld && !e.replaces) || (isOverdue(entry) && !e.finalMarkSet))
+		entry => entry.page && entry.events.some((/** @type {Json} */ e) => (e.lessonHeld && !e.replaces) || (isOverdue(entry) && !e.finalMarkSet && !entry.plans))
 	);
 function sorted() {
 	const groups = byLesson(refused());

@@ -41,12 +41,12 @@ export function nextId(id, part = 0) {
  * @returns {Json}
  */
 function successor(old, events, part = 0) {
-	const {role, pupil, page, works, due, href, at, n} = old,
+	const {role, pupil, page, works, plans, due, href, at, n} = old,
 		what = events.every(e => e.lessonHeld) ? old.what.replace(/: .*/, ': урок и его тема') : old.what,
 		named = events.flatMap(e => filesOf(e.homeworkSet || {})).map(file => file.sha256),
 		files = (old.files || []).filter((/** @type {Json} */ file) => named.includes(file.sha256)),
 		slot = slotOf(old, store.entries()),
-		same = {role, pupil, page, slot, works, what, due, href, at, n: n + part / 1000, hasWaited: old.hasWaited || old.state === 'waiting'};
+		same = {role, pupil, page, slot, works, plans, what, due, href, at, n: n + part / 1000, hasWaited: old.hasWaited || old.state === 'waiting'};
 	return store.makeEntry({...same, id: nextId(old.id, part), events, files, state: 'saving', joins: (old.joins || 0) + 1, conflict: null});
 }
 
@@ -122,7 +122,7 @@ async function readFor(entry) {
 	const page = entry.page && (await store.readDay(/** @type {any} */ (entry))),
 		histories = new Map(),
 		/** @type {Json[]} */
-		events = entry.events.filter((/** @type {Json} */ e) => e.entryVoided || (e.attendanceTaken && e.replaces));
+		events = entry.events.filter((/** @type {Json} */ e) => e.entryVoided || ((e.attendanceTaken || e.workPlanned) && e.replaces));
 	if (!page) return undefined;
 	for (const named of events.flatMap(e => targetOf(e) || [])) {
 		const open = store.entries().find(e => e.id === named.entryId && e.conflict),

@@ -1,0 +1,222 @@
+// Beside the table: a work is announced, moved or cancelled. Its days show what else the class is to write.
+import {call, timetable} from '../lib/api.js';
+import {nameOf, workOf, WORKS} from '../lib/book.js';
+import {addDays, dayText, month, shortDay, today, WD, weekday} from '../lib/dates.js';
+import * as drafts from '../lib/drafts.js';
+import {lessonLimit} from '../lib/limits.js';
+import {holds, me, school} from '../lib/me.js';
+import * as store from '../lib/store.js';
+import {chooser, fill, h, join, small} from '../lib/ui.js';
+import {instead} from './lesson.js';
+import {said, sent} from './lessonbox.js';
+
+/** @typedef {import('./model.js').Json} Json */
+/** @typedef {import('./model.js').Page} Page */
+/** @typedef {{workKind: string, weight: number, title: string, dueDay: number}} Plan */
+
+const TEST = 'WORK_KIND_TEST',
+	DAYS_AT_ONCE = 62;
+// Below this level the journal takes an announcement only as homework, whose text is the work's name.
+const hasEvent = () => me.level >= 12;
+/** Lighter works are shown, and warn of nothing. @param {Json} work */
+const isTest = work => workOf(work.workKind)[1] >= workOf(TEST)[1];
+/** @param {Json} work */
+const keyOf = work => `${work.day}/${work.workKind}`;
+/** @param {string} text */
+const lower = text => text.replace(/^.(?=[а-яё])/, c => c.toLowerCase());
+/** @type {(page: Page, day: number) => boolean} */
+const mayPlan = (page, day) => !!page.may?.grants.some(g => (g.role === 'ROLE_SUBJECT_TEACHER' && holds(g)) || (day >= today() && holds(g, day)));
+/** @param {Json} book @returns {Json | undefined} */
+const lastHeld = book => book.lessons.findLast((/** @type {Json} */ l) => l.isHeld);
+
+/** A new kind brings its usual weight. @param {string} workKind @param {number} [chosen] */
+export function kindAndWeight(workKind, chosen) {
+	const weight = chooser('Вес', [1, 2, 3, 4, 5].map(n => [n, `вес ${n}`]), chosen || workOf(workKind)[1]),
+		kind = chooser('Вид работы', WORKS.map(w => [w[0], w[3]]), workKind, () => {
+			weight.value = workOf(kind.value)[1];
+		});
+	return [kind, weight];
+}
+
+/** Records the plan in place of the old work; without a plan, cancels that. @type {(page: Page, old?: Json, plan?: Plan) => void} */
+function record(page, old, plan) {
+	const at = lastHeld(page.book()),
+		name = workOf((plan || old)?.workKind)[3],
+		isCorrection = old && plan && !old.isFromHomework,
+		entry = {role: page.may?.role, page: page.id, pupil: page.here.pupil, plans: (plan || old)?.workKind},
+		events = old ? [{day: old.announcedDay, ...instead(old.ref, isCorrection ? {workPlanned: {page: page.id, ...plan}} : '')}] : [];
+	/** @type {Json} */
+	const anew = hasEvent()
+		? {workPlanned: {page: page.id, ...plan}}
+		: {day: at?.day, homeworkSet: {lesson: at?.lesson, text: name, dueDay: plan?.dueDay}};
+	store.append({
+		...entry,
+		events: plan && !isCorrection ? [...events, anew] : events,
+		what: `${page.title}: ${lower(name)} ${plan ? dayText(plan.dueDay) : `${dayText(old?.day)}, отмена`}`,
+		due: plan && at && !hasEvent() ? lessonLimit(at.day) : 0
+	});
+}
+
+/** The lessons to come in the period, and the class's other works if they can be read. @param {Page} page */
+async function readDays(page) {
+	const {firstDay, lastDay} = page.period || school.year,
+		others = hasEvent() && call('ListOtherWorks', {page: page.id, fromDay: firstDay, toDay: lastDay}).catch(() => null),
+		reads = [],
+		all = [];
+	for (let day = Math.max(firstDay, addDays(today(), 1)); day <= lastDay; day = addDays(day, 1)) all.push(day);
+	// Without a network the next three weeks are known, which the page itself has read.
+	for (let i = 0; i < all.length; i += DAYS_AT_ONCE)
+		reads.push(timetable({fromDay: all[i], toDay: all[i + DAYS_AT_ONCE - 1] || lastDay}).catch(() => []));
+	const lessons = [page.timetable, ...(await Promise.all(reads))].flat().filter(l => l.page?.page === page.id && !+l.lesson),
+		answer = await others;
+	return {
+		// A page without a timetable may have a lesson on any working day.
+		days: all.filter(day => mayPlan(page, day) && (lessons.length ? lessons.some(l => l.day === day) : weekday(day))),
+		/** @type {Json[] | null} */ others: answer ? answer.works || [] : null
+	};
+}
+
+/**
+ * @param {Page} page
+ * @param {Json | undefined} old the work that is changed
+ * @param {Plan} plan follows the fields
+ * @param {{typed: () => void, done: (plan?: Plan) => void, close: (() => void) | false}} host
+ */
+function makeForm(page, old, plan, host) {
+	const [kind, weight] = kindAndWeight(plan.workKind, plan.weight),
+		title = h('input.wide', {maxlength: 200, value: plan.title}),
+		[warning, note, rows, go] = [h('p.warn.do', {role: 'status'}), h('p.dim'), h('tbody'), h('button.go')],
+		/** @type {Json[]} */ own = page.book().announced;
+	/** @type {Json[] | null} */
+	let others = null;
+	/** @param {number} day */
+	const on = day => (others || []).filter(w => w.day === day);
+	function draw() {
+		const day = plan.dueDay,
+			isMove = !!old && day !== old.day,
+			isTaken = day !== old?.day && own.some(w => w.day === day && w.workKind === plan.workKind),
+			// While a free day is chosen, the clash of its present day says why she moves it.
+			crowded = [day, old?.day].find(d => on(d).some(isTest)),
+			clashes = [...new Set(on(crowded).filter(isTest).map(w => lower(w.subjectName)))],
+			to = day ? `на ${WD[weekday(day)]} ${dayText(day)}` : '';
+		if (isTaken) fill(warning, 'Такую работу вы на этот день уже объявили.');
+		else fill(warning, clashes.length > 0 && `${dayText(crowded)} у ${page.name} ещё одна контрольная: ${join(clashes)}. Лучше выбрать другой день.`);
+		fill(go, !day ? 'Выберите день' : !old ? `Объявить ${to}` : isMove ? `Перенести ${to}` : 'Записать');
+		go.disabled = !day || isTaken || (!!old && !isMove && plan.title === (old.title || ''));
+		fill(note, isMove ? 'Семьи узнают о переносе сегодня.' : 'Семьи видят работу в дневнике.', page.isMarked && ' Столбец для отметок появится в день работы сам.');
+		for (const tr of rows.children) tr.classList.toggle('on', tr.querySelector('input').checked);
+	}
+	/** @param {number} day */
+	function row(day) {
+		const names = join([...new Set(on(day).map(w => (isTest(w) ? w.subjectName : `${w.subjectName} (${workOf(w.workKind)[4]})`)))]),
+			mine = own.some(w => w.day === day) && h('b', names ? ' и ваша' : 'ваша'),
+			radio = h('input', {type: 'radio', name: 'day', value: day, checked: day === plan.dueDay}),
+			label = month(day) === month(today()) ? `${WD[weekday(day)]} ${day % 100}` : shortDay(day),
+			free = day === page.period?.lastDay ? 'последний день' : others && 'свободно';
+		return h('tr', h('th', {scope: 'row'}, h('label', radio, label)), names || mine ? h('td', names, mine) : h('td.dim', free));
+	}
+	function read() {
+		const dueDay = +rows.querySelector(':checked')?.value || plan.dueDay;
+		Object.assign(plan, {title: title.value.trim(), dueDay}, !old && {workKind: kind.value, weight: +weight.value});
+		host.typed();
+		draw();
+	}
+	/** @param {Event} e */
+	function onsubmit(e) {
+		e.preventDefault();
+		host.done(plan);
+	}
+	const caption = h('p.dim.do', `Контрольные ${page.name} до конца ${page.period?.periodKind === 'PERIOD_KIND_QUARTER' ? 'четверти' : 'периода'}`),
+		list = h('div.tests', h('table', {'aria-label': 'День работы'}, rows)),
+		sure = small('Да, отменить работу', () => host.done()),
+		cancel = small('Отменить работу', () => {
+			cancel.replaceWith(sure);
+			sure.focus();
+		});
+	readDays(page).then(found => {
+		others = found.others;
+		if (!others) fill(caption, 'Другие контрольные класса сейчас не видны.');
+		if (!found.days.length) fill(caption, 'В этом периоде у вас здесь больше нет уроков.');
+		fill(rows, [...new Set([...found.days, plan.dueDay])].filter(Boolean).sort(), row);
+		draw();
+		list.scrollTop = rows.querySelector('.on')?.offsetTop - list.offsetHeight / 2;
+	});
+	draw();
+	return h(
+		'form',
+		{onsubmit, oninput: read, onchange: read},
+		old ? summary(old, workOf(old.workKind)[3]) : h('div.pair', kind, weight),
+		hasEvent() && h('label', 'О чём она', title),
+		[warning, caption, list, go, note],
+		h('p.do', old && cancel, ' ', host.close && small('Закрыть', host.close))
+	);
+}
+
+/** @param {Json} work @param {string} name */
+const summary = (work, name) =>
+	h(
+		sent(work.by) ? 'dl.pencil' : 'dl',
+		said(join([`Объявлена ${dayText(work.announcedDay)}`, sent(work.by)]), h('span', h('b', name), `, вес ${work.weight}`)),
+		work.isLost && h('dd', `${dayText(work.day)} урока нет.`)
+	);
+
+/** @param {Page} page @param {import('./lesson.js').Lessons} lessons @param {Json} grid */
+export function makePlanning(page, lessons, grid) {
+	const el = h('div.planning'),
+		lesson = () => grid.book().cols[grid.at.j].lesson,
+		draftKey = () => `plan/${page.id}/${lesson().place}`;
+	// At which lesson she has opened a form, and for which work. A new one has the key ''.
+	/** @type {{place: string, key: string} | null} */
+	let asked = null,
+		drawn = '';
+	/** @param {string} key */
+	function open(key) {
+		asked = {place: lesson().place, key};
+		draw();
+		el.querySelector('select, input')?.focus();
+	}
+	const forget = () => drafts.get(draftKey()) && drafts.remove(draftKey());
+	function close() {
+		asked = null;
+		forget();
+		draw();
+		grid.focus();
+	}
+	/** @type {(old?: Json, plan?: Plan) => void} */
+	function done(old, plan) {
+		close();
+		record(page, old, plan);
+		// The roll call has made it a column, which would stay empty.
+		if (old?.column && plan?.dueDay !== old.day)
+			lessons.record(old.column.lesson, [instead(old.column.work.ref, '')], 'столбец работы убран', 0);
+		const j = grid.book().cols.findIndex((/** @type {Json} */ c) => c.lesson?.day === plan?.dueDay);
+		if (plan && j >= 0 && !(lesson()?.day <= today())) grid.go(grid.at.i, j);
+	}
+	/** @type {(old: Json | undefined, mayClose: boolean) => Node} */
+	function form(old, mayClose) {
+		const key = old ? keyOf(old) : '',
+			draft = drafts.get(draftKey())?.value,
+			{workKind = TEST, weight = workOf(TEST)[1], title = '', day = lesson().day > today() ? lesson().day : 0} = old || {},
+			/** @type {Plan} */ plan = draft?.key === key ? draft.plan : {workKind, weight, title, dueDay: day},
+			about = {what: `работа ${page.name}`, name: page.name, href: `#/page/${page.id}/${lesson().place}`},
+			typed = () => (plan.title === title ? forget() : drafts.set(draftKey(), {...about, value: {key, plan}, text: plan.title}));
+		return makeForm(page, old, plan, {typed, done: next => done(old, next), close: mayClose && close});
+	}
+	const isOpen = () => !grid.book().locked(page.period) && (hasEvent() || !!lastHeld(grid.book()));
+	function draw() {
+		const l = lesson(),
+			may = (/** @type {Json} */ w) => isOpen() && mayPlan(page, w.day),
+			// A work without a lesson is named at each lesson, until she has moved or cancelled it.
+			/** @type {Json[]} */ works = grid.book().announced.filter((/** @type {Json} */ w) => may(w) && !w.hasMarks && (w.day === l.day || w.isLost)),
+			first = l.day > today() && works.find(w => w.day === l.day),
+			key = asked && asked.place === l.place ? asked.key : drafts.get(draftKey())?.value.key,
+			shown = key === '' ? undefined : works.find(w => keyOf(w) === key) || first,
+			now = JSON.stringify([l.place, key === '', works.map(w => [w.ref, w.day, sent(w.by), w.isLost, w.column?.work.ref, w === shown])]);
+		if (now === drawn) return;
+		drawn = now;
+		const line = (/** @type {Json} */ w) => h('div', w.day === l.day && works.length === 1 ? '' : summary(w, nameOf(w)), h('p', small('Перенести или отменить работу', () => open(keyOf(w)))));
+		fill(el, (key === '' || shown) && form(shown || undefined, key === '' || shown !== first), works.filter(w => w !== shown), line);
+	}
+	const hasDays = () => isOpen() && (page.period || school.year)?.lastDay > today();
+	return {el, draw, offer: () => page.may && hasDays() && h('p.do', small('Объявить работу', () => open('')))};
+}

@@ -1,0 +1,135 @@
+// node planning.js OUTPUT: a teacher announces, moves and cancels a work, in the school of test_evening.py, where 7А has a test
+// in algebra on 25 November. PICTURES=DIR saves screens.
+const assert = require('node:assert/strict');
+const {alter, flaws, open, run, settled, PHONE} = require('./lib.js');
+
+const [ALGEBRA, HISTORY, PHYSICS, TODAY] = ['514', '515', '516', 20261118];
+const textOf = async (p, selector) => (await p.innerText(selector)).replaceAll('\u2060', '').replace(/\s+/g, ' ').trim();
+const kinds = events => events.map(e => Object.keys(e).at(-1));
+
+(async () => {
+	const school = await open(process.argv[2]),
+		{visit, go, ask, sends, state} = school;
+	let laptop, phone;
+	async function setUp() {
+		laptop = await visit('lapina', {viewport: {width: 1366, height: 768}});
+		phone = await visit('lapina', {...PHONE, viewport: {width: 390, height: 780}});
+	}
+	async function look(p, name) {
+		if (process.env.PICTURES) await p.screenshot({path: `${process.env.PICTURES}/${name}.png`});
+		assert.deepEqual(await flaws(p), [], name);
+	}
+	async function record(p, role, event) {
+		const {status, body} = await school.record(p, role, {day: TODAY, ...event});
+		assert.equal(status, 200, body.message);
+	}
+	const plan = (page, dueDay) => record(laptop, 'ROLE_SUBJECT_TEACHER', {workPlanned: {page, dueDay, workKind: 'WORK_KIND_DICTATION'}}),
+		read = async page => (await ask(phone, 'GetPage', {page})).body,
+		planned = async page => ((await read(page)).plannedWorks || []).map(w => `${w.day % 100} ${w.title || ''}`.trim()),
+		choose = (p, day) => p.check(`.tests [value="202611${day}"]`),
+		send = p => sends(p, () => p.click('.planning .go'));
+	async function cancel(p) {
+		await p.click('text="Отменить работу"');
+		await sends(p, () => p.click('text=Да, отменить работу'));
+	}
+
+	const tests = [
+		[
+			'a work needs no lesson before it, a clash only warns, and of two moves she chooses one',
+			async () => {
+				await go(laptop, `page/${PHYSICS}/20261119`);
+				await laptop.click('text=Объявить работу');
+				await laptop.fill('.planning .wide', 'Сила трения');
+				await school.reload(laptop);
+				await choose(laptop, 25);
+				assert.match(await textOf(laptop, '.planning .warn'), /^25 ноября у 7А ещё одна контрольная: алгебра/);
+				assert.deepEqual(kinds(await send(laptop)), ['workPlanned']);
+				assert.equal(await textOf(laptop, '.work.planned.here'), 'к/р ×3');
+				await choose(laptop, 26);
+				await look(laptop, '3-tests');
+
+				await laptop.context().setOffline(true);
+				await laptop.click('.planning .go');
+				await laptop.waitForSelector('.planning >> text=/ждёт.сети/');
+				await choose(laptop, 27);
+				await laptop.click('.planning .go');
+				await go(phone, `page/${PHYSICS}/20261125/3`);
+				await phone.tap('.dock .go');
+				await choose(phone, 20);
+				await look(phone, '3-tests-phone');
+				await send(phone);
+				await laptop.context().setOffline(false);
+				await state(laptop, '1 запись расходится');
+				await laptop.click('.state');
+				await laptop.click('.conflict .option >> text=/27.ноября/');
+				await sends(laptop, () => laptop.click('.conflict .go'));
+				assert.deepEqual(await planned(PHYSICS), ['27 Сила трения']);
+				await go(laptop, `page/${PHYSICS}/20261127`);
+				await cancel(laptop);
+				assert.deepEqual(await planned(PHYSICS), []);
+			}
+		],
+		[
+			'on its day the first entry makes it a column, and a move takes an empty column away',
+			async () => {
+				await plan(PHYSICS, TODAY);
+				await go(laptop, `page/${PHYSICS}/${TODAY}`);
+				assert.deepEqual(kinds(await sends(laptop, () => laptop.click('.roll button'))), ['lessonHeld', 'workSet', 'attendanceTaken']);
+				await laptop.click('text=Перенести или отменить работу');
+				await choose(laptop, 19);
+				await send(laptop);
+				await state(laptop, 'Всё записано');
+				assert.equal((await read(PHYSICS)).lessons[0].works, undefined);
+
+				await plan(ALGEBRA, TODAY);
+				await go(laptop, `page/${ALGEBRA}/${TODAY}`);
+				for (const key of ['ArrowRight', 'Delete']) await laptop.keyboard.press(key);
+				assert.match(await textOf(laptop, '.pop'), /объявленной работы/);
+				for (const wanted of [['workSet', 'markSet', 'markSet'], ['markSet', 'markSet']]) {
+					await laptop.keyboard.type('54');
+					assert.deepEqual(kinds(await sends(laptop, () => laptop.keyboard.press('Enter'))), wanted);
+				}
+			}
+		],
+		[
+			'a work of a cancelled lesson is named to the teacher, and in the schedule of the deputy',
+			async () => {
+				const deputy = await visit('deputy', {viewport: {width: 1366, height: 768}});
+				await plan(HISTORY, 20261124);
+				await record(deputy, 'ROLE_DEPUTY', {day: 20261124, lessonCancelled: {page: HISTORY, slot: 1}});
+				await go(deputy, 'report/tests');
+				assert.match(await textOf(deputy, 'main table'), /24\.11\.2026.*История Диктант.*урока нет/);
+				await look(deputy, '3-tests-schedule');
+				await go(laptop, `page/${HISTORY}`);
+				assert.match(await textOf(laptop, '.planning'), /24 ноября урока нет/);
+				await laptop.click('text=Перенести или отменить работу');
+				await choose(laptop, 26);
+				await send(laptop);
+				assert.deepEqual(await planned(HISTORY), ['26']);
+			}
+		],
+		[
+			'at level 11 a work is announced as homework, and at level 12 such a work can be moved',
+			async () => {
+				const restore = await alter(laptop, 'GetAccess', answer => ({...answer, level: 11}));
+				await go(laptop, `page/${HISTORY}/20261119`);
+				await school.reload(laptop);
+				await laptop.click('text=Объявить работу');
+				const [{day, homeworkSet}] = await send(laptop);
+				assert.deepEqual([day, homeworkSet.text, homeworkSet.dueDay], [20261117, 'Контрольная работа', 20261119]);
+				await restore();
+
+				const {ref} = (await read(HISTORY)).lessons[0].homework.at(-1),
+					old = {ref, day: 20261119, slot: 4, announcedDay: day, workKind: 'WORK_KIND_TEST', isFromHomework: true};
+				await alter(laptop, 'GetPage', answer => ({...answer, plannedWorks: [old]}));
+				await school.reload(laptop);
+				await choose(laptop, 26);
+				assert.deepEqual(kinds(await send(laptop)), ['entryVoided', 'workPlanned']);
+				await settled(laptop);
+			}
+		]
+	];
+	const good = await run(tests, school.windows, setUp);
+	await school.close();
+	process.exit(good ? 0 : 1);
+})();
