@@ -73,7 +73,7 @@ async function crossedCaptions() {
 					'В пятницу 20 ноября',
 					'Хава сделано 0 из 1'
 				]);
-				assert.deepEqual((await texts(`#d${TOMORROW} li`)).slice(1, 4), [
+				assert.deepEqual((await texts(`#d${TOMORROW} li`)).slice(1, 4).map(line => line.replaceAll(' новое', '')), [
 					'Алгебра № 498, 505 (а, б) Сочинение',
 					'История Контрольная работа Смута',
 					'1-й урок отменён. Физика: задание ещё не записано'
