@@ -348,10 +348,13 @@ static const struct fact *next_lesson(
     return next;
 }
 
+/* This list has no continuation, so it must fit beside a full portion of lessons. */
+enum { EARLIER_HOMEWORK_MAX = 100 };
+
 /* The list is of the day on which the homework is due. */
 static int add_earlier_homework(struct response *r, struct fact_list list)
 {
-    for (size_t i = 0; i < list.count; i++) {
+    for (size_t i = 0; i < list.count && r->page->n_earlier_homework < EARLIER_HOMEWORK_MAX; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind != KIND(HOMEWORK_SET) || fact->day >= r->days.from ||
             !source_holds(r->source, fact)) {
