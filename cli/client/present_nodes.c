@@ -19,7 +19,7 @@ static bool are_from_directory(const struct context *context)
     return are;
 }
 
-static bool has(const struct context *context, const char *address)
+static bool has_endpoint(const struct context *context, const char *address)
 {
     for (unsigned i = 0; i < context->endpoint_count; i++) {
         if (strcmp(context->endpoints[i], address) == 0) {
@@ -35,7 +35,7 @@ static void keep_answering(struct context *context, struct leader_search *cluste
     for (unsigned i = 0; i < cluster->named; i++) {
         const char *address = cluster->context.endpoints[i];
         struct rpc_answer answer;
-        if (has(context, address)) {
+        if (has_endpoint(context, address)) {
             continue;
         }
         if (leader_ask(cluster, address, &answer) != NULL) {
