@@ -87,6 +87,8 @@ configure_mail() {
     mkdir -m 0700 "$home/mail" "$home/spool"
     printf '[notices]\nspool = %s\nsmtp = smtp://127.0.0.1:%s\nsender = journal@school.example\n' \
         "$home/spool" "${port[mail]}" >>"$home/portal.conf"
+    # E-mails link to this address.
+    sed -i "s|^listen = \(.*\)|&\naddress = http://\1|" "$home/portal.conf"
 }
 
 start_mail() {

@@ -22,6 +22,7 @@ struct year {
     unsigned number;
     int64_t last_ms;
     unsigned finals, failed;
+    unsigned planned, written_as_planned;
     unsigned thin; /* Final marks that come from fewer than three marks, as after an illness. */
     struct {
         uint64_t class_id;
@@ -113,6 +114,19 @@ static void note_final(struct year *year, const Zhurnal__V1__Event *event)
     year->failed += set->mark->number == 2;
 }
 
+static struct slot *plan_of(struct year *year, uint64_t page, uint32_t day, unsigned kind)
+{
+    return slot_of(year, pair(pair(page, day), kind));
+}
+
+static void note_work(struct year *year, const Zhurnal__V1__Event *event)
+{
+    const Zhurnal__V1__WorkSet *set = event->work_set;
+    const uint64_t page = slot_of(year, set->lesson)->page;
+    slot_of(year, set->work)->page = page;
+    year->written_as_planned += plan_of(year, page, event->day, set->work_kind)->page == page;
+}
+
 static void note_letter(struct year *year, const Zhurnal__V1__AppendRequest *request)
 {
     uint64_t class_id = request->draft->events[0]->message_sent->class_id;
@@ -139,8 +153,11 @@ static void note_entry(struct year *year, const struct school_entry *entry)
         if (event->kind_case == KIND(LESSON_HELD)) {
             note_lesson(year, entry, event);
         } else if (event->kind_case == KIND(WORK_SET)) {
-            slot_of(year, event->work_set->work)->page =
-                slot_of(year, event->work_set->lesson)->page;
+            note_work(year, event);
+        } else if (event->kind_case == KIND(WORK_PLANNED)) {
+            const Zhurnal__V1__WorkPlanned *work = event->work_planned;
+            plan_of(year, work->page, work->due_day, work->work_kind)->page = work->page;
+            year->planned++;
         } else if (event->kind_case == KIND(MARK_SET)) {
             note_mark(year, event, mark_of(year, entry->entry_id, i + 1));
         } else if (event->kind_case == KIND(ENTRY_VOIDED)) {
@@ -182,6 +199,8 @@ static void live_through(unsigned number, bool is_last_year)
         }
     }
     assert_true(year->finals > 5000 && year->letter_count > 20);
+    assert_true(year->planned > 100);
+    assert_int_equal(year->written_as_planned, year->planned);
     assert_in_range(year->thin, 0, year->finals / 100);
     assert_int_equal(year->failed > 0, is_last_year);
     while (year->letter_count > 0) {

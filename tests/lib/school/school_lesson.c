@@ -149,6 +149,9 @@ static void write_entries(struct writing *w)
     } else if (writing_has_marks(w)) {
         writing_set_lesson_marks(w);
     }
+    if (w->school->options.in_good_order) {
+        writing_announce_work(w);
+    }
 }
 
 static void label_lesson(const struct writing *w, const char *what, bool has_works, char *label)

@@ -190,10 +190,13 @@ static const struct {
 
 enum { WORK_TEST, WORK_DICTATION, WORK_COMPOSITION, WORK_LABORATORY, WORK_INDEPENDENT };
 
-static unsigned choose_work(struct writing *w)
+/* A school in good order announces its works, so their kinds must be known before the lesson. */
+static unsigned choose_work(struct writing *w, unsigned lesson)
 {
-    if (draw_chance(&w->stream, 500)) {
-        return draw_chance(&w->stream, 500) ? WORK_TEST : WORK_INDEPENDENT;
+    struct random_stream of_lesson = draw_stream(w->page->id + lesson, STREAM_DAY);
+    struct random_stream *stream = w->school->options.in_good_order ? &of_lesson : &w->stream;
+    if (draw_chance(stream, 500)) {
+        return draw_chance(stream, 500) ? WORK_TEST : WORK_INDEPENDENT;
     }
     switch (w->subject->department) {
     case DEPARTMENT_RUSSIAN:
@@ -214,6 +217,50 @@ static unsigned choose_work(struct writing *w)
     return WORK_TEST;
 }
 
+/* The day of the page's lesson that comes so many after this one. 0: it is not before last_day. */
+static uint32_t day_of_later_lesson(const struct writing *w, unsigned ahead, uint32_t last_day)
+{
+    unsigned slot = w->action->slot + 1;
+    for (uint32_t day = w->action->day; day < last_day; slot = 1) {
+        for (; slot <= CALENDAR_SLOTS; slot++) {
+            ahead -= school_is_lesson(w->school, w->action->page, calendar_weekday(day), slot);
+            if (ahead == 0) {
+                return day;
+            }
+        }
+        day = school_day_after(day, w->school->options.week_days);
+    }
+    return 0;
+}
+
+/* No work is announced for a quarter's last week, in which the final marks end all marking. */
+void writing_announce_work(struct writing *w)
+{
+    enum { LESSONS_AHEAD = 4, WEEK = 7 };
+    struct text_lesson lesson = writing_text_lesson(w);
+    lesson.number += LESSONS_AHEAD;
+    if (!writing_may_follow(w) || w->page->pupil != NOBODY ||
+        !writing_is_work_due(w, lesson.number)) {
+        return;
+    }
+    uint32_t last_day = 0;
+    for (unsigned quarter = 0; last_day < w->action->day; quarter++) {
+        last_day = calendar_quarter(w->school->year, quarter, w->school->options.week_days).last;
+    }
+    const uint32_t due_day = day_of_later_lesson(w, LESSONS_AHEAD, last_day);
+    if (due_day == 0 || calendar_ordinal(last_day) - calendar_ordinal(due_day) < WEEK) {
+        return;
+    }
+    char title[TEXT_SIZE];
+    text_work_title(&lesson, lesson.number / WORK_EVERY + 1, title);
+    Zhurnal__V1__WorkPlanned *e = DRAFT_ADD(w->draft, work_planned, WORK_PLANNED);
+    e->page = w->page->id;
+    e->due_day = due_day;
+    e->work_kind = works[choose_work(w, lesson.number)].kind;
+    e->weight = 2;
+    e->title = draft_text(w->draft, title);
+}
+
 /* A work is marked in the evening, one to six days later. */
 static int64_t draw_checked_at(struct writing *w)
 {
@@ -226,7 +273,7 @@ static int64_t draw_checked_at(struct writing *w)
 
 void writing_set_work(struct writing *w)
 {
-    unsigned kind = choose_work(w);
+    unsigned kind = choose_work(w, w->action->number);
     const struct text_lesson lesson = writing_text_lesson(w);
     char title[TEXT_SIZE];
     text_work_title(&lesson, w->action->number / WORK_EVERY + 1, title);

@@ -48,6 +48,7 @@ Zhurnal__V1__MarkSet *writing_add_mark(
 /* Counts a mark for the pupil's next final mark, in place of an old one. 0: no number. */
 void writing_tally(struct writing *w, unsigned number, unsigned old_mark, unsigned new_mark);
 void writing_set_lesson_marks(struct writing *w);
+void writing_announce_work(struct writing *w);
 void writing_set_work(struct writing *w);
 void writing_work_marks(struct writing *w, char *label);
 
