@@ -73,7 +73,7 @@ static void expect_awaited(struct rules_fixture *f, bool is_awaited)
 static const char *schedule(struct rules_fixture *f)
 {
     const struct report_call call = {.name = "tests", .arguments = {{"period", QUARTER}}};
-    return strchr(report_run(f, &call), '\n') + 1;
+    return report_run(f, &call);
 }
 
 static struct rules_fixture *after_monday(void **state)
