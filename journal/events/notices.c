@@ -31,9 +31,10 @@ static bool is_channel(Zhurnal__V1__NoticeChannel channel, uint32_t device)
 static bool are_topics(
     const struct judgement *j, const Zhurnal__V1__NoticeTopic *topics, size_t count)
 {
-    const Zhurnal__V1__NoticeTopic last = j->level >= LEVEL_OF_SECOND_YEAR
-        ? ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE
-        : ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MESSAGE;
+    const Zhurnal__V1__NoticeTopic last = j->level >= LEVEL_OF_SIGNATURES
+        ? ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_SUBSTITUTION
+        : j->level >= LEVEL_OF_SECOND_YEAR ? ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE
+                                           : ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MESSAGE;
     bool are_known = true;
     for (size_t i = 0; i < count && are_known; i++) {
         are_known = topics[i] >= ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_MARK && topics[i] <= last;
@@ -116,8 +117,8 @@ static struct event_scope scope_of_subscription(const struct fact *fact)
 const struct event_row event_subscription_set = {
     .kind = KIND(SUBSCRIPTION_SET),
     .level = 4,
-    .by = BY_FAMILY,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_SECRET_PARTS,
+    .by = BY_FAMILY | BY_ALL_WHO_RECORD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_SECRET_PARTS | EVENT_WAS_OF_FAMILIES,
     .persons = {PERSONS_UNMERGED},
     .texts = TEXTS_OF_AUTHOR,
     .after_signing = SIGNED_HARMLESS,
@@ -149,8 +150,8 @@ static void derive_subscription_ended(struct derivation *d)
 const struct event_row event_subscription_ended = {
     .kind = KIND(SUBSCRIPTION_ENDED),
     .level = 4,
-    .by = BY_FAMILY,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .by = BY_FAMILY | BY_ALL_WHO_RECORD,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_WAS_OF_FAMILIES,
     .persons = {PERSONS_UNMERGED},
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,

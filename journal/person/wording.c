@@ -283,6 +283,7 @@ static const struct {
     {"NOTICE_TOPIC_ABSENCE", "пропуски"},
     {"NOTICE_TOPIC_HOMEWORK", "домашние задания"},
     {"NOTICE_TOPIC_MESSAGE", "сообщения"},
+    {"NOTICE_TOPIC_SUBSTITUTION", "замены"},
     {"NOTICE_TOPIC_TIMETABLE", "отмена и перенос уроков"},
     {"PRINTOUT_KIND_PAGE", "страница журнала"},
     {"PRINTOUT_KIND_DIARY", "дневник"},

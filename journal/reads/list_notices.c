@@ -2,17 +2,25 @@
  * them, at once or in a digest. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
+#include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/clock_resets.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
+#include "journal/reads/absence_sms.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/diary_hours.h"
+#include "journal/reads/outlooks.h"
+#include "journal/reads/shared/addressees.h"
+#include "journal/reads/shared/excuses.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/recorded.h"
 #include "journal/reads/subscribers.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/lessons.h"
+#include "proto/words/words.h"
 
 enum {
     /* An answer ends after so many entries or notices, or so much memory. */
@@ -22,10 +30,8 @@ enum {
     /* Whoever records so much at once imports old records: further notices of the entry are left
      * out. */
     NOTICES_OF_ENTRY_MAX = 2000,
-    HOMEWORK_LETTERS = 300,
     /* If no digest could be sent for so long, the next one leaves out what was recorded earlier. */
     DIGEST_DAYS_MAX = 7,
-    NOON = 12, /* A later digest leaves out what was for that day's lessons. */
 };
 
 #define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
@@ -40,6 +46,8 @@ struct response {
     Zhurnal__V1__Notice draft; /* What all notices of a fact have in common. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
     bool knows_start;          /* The draft says when its pupil comes to school. */
+    const struct fact *fact;
+    bool is_news; /* Otherwise the fact is an absence that only an SMS may tell of. */
 };
 
 /* ---- what a fact says ---- */
@@ -53,7 +61,11 @@ static Zhurnal__V1__NoticeTopic topic_of(const struct fact *fact)
     case KIND(ATTENDANCE_TAKEN):
         return fact->attendance.pupil != 0 ? TOPIC(ABSENCE) : TOPIC(UNSPECIFIED);
     case KIND(HOMEWORK_SET):
+    case KIND(WORK_PLANNED):
         return TOPIC(HOMEWORK);
+    case KIND(SUBSTITUTION_SET):
+        return TOPIC(SUBSTITUTION);
+    case KIND(REMINDER_SENT):
     case KIND(MESSAGE_SENT):
     case KIND(COMMENT_ADDED):
         return TOPIC(MESSAGE);
@@ -96,6 +108,11 @@ static uint64_t page_of(const struct fact *fact)
     case KIND(LESSON_CANCELLED):
     case KIND(LESSON_MOVED):
         return fact->change.page;
+    case KIND(WORK_PLANNED):
+        return fact->planned.page;
+    case KIND(SUBSTITUTION_SET):
+        return fact->substitution.held_page != 0 ? fact->substitution.held_page
+                                                 : fact->substitution.page;
     default:
         return 0;
     }
@@ -112,17 +129,54 @@ static bool put_mark(struct response *r, uint8_t kind, uint8_t number)
     return mark != NULL;
 }
 
-/* The first letters of a text. */
-static char *shorten(struct source *source, const char *text)
+/* When the entry that is read now was recorded, by the school's clocks. 0: it cannot be read. */
+static int64_t entry_time_ms(const struct response *r)
 {
-    size_t size = 0;
-    for (size_t letters = 0; text[size] != '\0'; size++) {
-        bool begins_letter = ((unsigned char)text[size] & 0xC0) != 0x80;
-        if (begins_letter && letters++ == HOMEWORK_LETTERS) {
-            break;
-        }
+    struct facts *facts = &r->source->facts;
+    const struct bytes payload = source_payload(r->source, r->index);
+    return payload.size > 0 ? subscribers_school_time_ms(facts,
+                                  clock_resets_cap(facts, r->index, entry_recorded_at(payload)))
+                            : 0;
+}
+
+static void put_work_of_mark(struct response *r, const struct fact *mark)
+{
+    const struct fact *work = mark->mark.work != 0
+        ? source_find(
+              r->source, facts_of(&r->source->facts, ROW_WORK, mark->mark.work, 0), KIND(WORK_SET))
+        : NULL;
+    if (work != NULL) {
+        r->draft.work = mark->mark.work;
+        r->draft.work_kind = (Zhurnal__V1__WorkKind)work->work.work_kind;
+        r->draft.slot = mark->slot;
     }
-    return arena_copy(source->arena, text, size);
+}
+
+/* A work that is moved keeps the day of its first announcement, but is news of another day. */
+static bool put_plan(struct response *r, const struct fact *fact)
+{
+    const Zhurnal__V1__Event *event = source_event(r->source, fact);
+    const char *text = words_of(WORDS_WORK_KIND, fact->planned.work_kind)->screen;
+    if (r->asked->with_works_and_substitutions) {
+        r->draft.work_kind = (Zhurnal__V1__WorkKind)fact->planned.work_kind;
+        text = event->kind_case == KIND(WORK_PLANNED) ? event->work_planned->title : "";
+    }
+    r->draft.day = civil_day_of_number(entry_time_ms(r) / MS_IN_DAY);
+    r->draft.due_day = fact->planned.due_day;
+    r->draft.homework = subscribers_shorten(r->source, text);
+    return r->draft.homework != NULL;
+}
+
+/* A pupil's own page is named by his surname, which no notice has. */
+static bool put_substitution(struct response *r, const struct fact *fact, const struct fact *opened)
+{
+    r->draft.is_for_staff = true;
+    r->draft.day = fact->substitution.from_day;
+    r->draft.slot = fact->slot;
+    if (opened != NULL && opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        r->draft.class_name = pages_owner_name(r->source, opened);
+    }
+    return r->draft.class_name != NULL;
 }
 
 static bool put_homework(struct response *r, const struct fact *fact)
@@ -134,9 +188,13 @@ static bool put_homework(struct response *r, const struct fact *fact)
     const Zhurnal__V1__HomeworkSet *set = event->homework_set;
     const char *text =
         set->text_part != 0 ? source_part(r->source, fact, set->text_part) : set->text;
+    if (r->asked->with_works_and_substitutions) {
+        r->draft.work_kind = planned_works_announced_by(r->source, fact);
+        text = r->draft.work_kind != 0 ? "" : text;
+    }
     r->draft.due_day = set->due_day;
     r->draft.files = (uint32_t)set->n_attachments;
-    r->draft.homework = text != NULL ? shorten(r->source, text) : NULL;
+    r->draft.homework = text != NULL ? subscribers_shorten(r->source, text) : NULL;
     return r->draft.homework != NULL;
 }
 
@@ -147,8 +205,11 @@ static uint32_t last_day_of(const struct fact *fact)
     if (topic_of(fact) == TOPIC(TIMETABLE)) {
         return fact->change.to_day > fact->day ? fact->change.to_day : fact->day;
     }
+    if (fact->kind == KIND(SUBSTITUTION_SET)) {
+        return fact->substitution.to_day;
+    }
     if (fact->kind != KIND(HOMEWORK_SET)) {
-        return 0;
+        return fact->kind == KIND(WORK_PLANNED) ? fact->planned.due_day : 0;
     }
     return fact->text.due_day != 0 || !civil_day_exists(fact->day)
         ? fact->text.due_day
@@ -181,18 +242,24 @@ static bool put_start(struct response *r)
     return ok;
 }
 
+static char *subject_of(const struct response *r, uint64_t page)
+{
+    const struct fact *opened = pages_find(r->source, page);
+    return source_subject_name(r->source, opened != NULL ? opened->page.subject : 0);
+}
+
 static bool put_fact(struct response *r, const struct fact *fact)
 {
-    const struct fact *opened = pages_find(r->source, page_of(fact));
     r->draft.topic = topic_of(fact);
     r->draft.day = fact->day;
     r->draft.last_day = last_day_of(fact);
     r->draft.recorded_at_ms = r->draft.taken_back ? 0 : fact->recorded_at_ms;
     r->draft.is_comment = fact->kind == KIND(COMMENT_ADDED);
-    r->draft.subject_name =
-        source_subject_name(r->source, opened != NULL ? opened->page.subject : 0);
+    r->draft.is_reminder = fact->kind == KIND(REMINDER_SENT);
+    r->draft.subject_name = subject_of(r, page_of(fact));
     switch (fact->kind) {
     case KIND(MARK_SET):
+        put_work_of_mark(r, fact);
         return put_mark(r, fact->mark.mark_kind, fact->mark.number);
     case KIND(FINAL_MARK_SET):
         r->draft.for_period = true;
@@ -203,6 +270,10 @@ static bool put_fact(struct response *r, const struct fact *fact)
         return true;
     case KIND(HOMEWORK_SET):
         return put_homework(r, fact);
+    case KIND(WORK_PLANNED):
+        return put_plan(r, fact);
+    case KIND(SUBSTITUTION_SET):
+        return put_substitution(r, fact, pages_find(r->source, page_of(fact)));
     case KIND(LESSON_CANCELLED):
     case KIND(LESSON_MOVED):
         r->draft.slot = fact->slot;
@@ -241,18 +312,47 @@ static bool knows_origin(const struct response *r, const struct fact *subscripti
         : r->origin_index < r->index;
 }
 
+/* Whether the fact is about lessons that are over when the next digest of this hour comes. */
+static bool misses_digest(const struct response *r, uint32_t hour)
+{
+    const bool is_homework = r->draft.topic == TOPIC(HOMEWORK);
+    const uint32_t days[] = {is_homework ? r->draft.due_day : r->draft.day,
+        is_homework ? r->draft.former_due_day : r->draft.moved_to_day};
+    if (r->draft.last_day == 0) {
+        return false;
+    }
+    const int64_t at_ms = entry_time_ms(r);
+    const int64_t digest_ms = at_ms + MS_IN_DAY - (at_ms - (int64_t)hour * MS_IN_HOUR) % MS_IN_DAY;
+    /* Homework that is written down after its lesson helps nobody. */
+    const int64_t useful_ms = is_homework ? OUTLOOKS_NOON_MS : MS_IN_DAY;
+    bool misses = false;
+    for (size_t i = 0; i < sizeof days / sizeof *days && !misses; i++) {
+        const int64_t day_ms =
+            civil_day_exists(days[i]) ? civil_day_number(days[i]) * MS_IN_DAY : 0;
+        misses = at_ms < day_ms + useful_ms && day_ms + OUTLOOKS_NOON_MS <= digest_ms;
+    }
+    return misses;
+}
+
 static bool is_wanted(const struct response *r, const struct fact *subscription)
 {
     const Zhurnal__V1__DigestProgress *digest = r->asked->digest;
+    const bool is_at_once = (subscription->subscription.topics >> r->draft.topic & 1) != 0;
+    const bool is_in_digest = (subscription->subscription.digest_topics >> r->draft.topic & 1) != 0;
+    if (r->asked->only !=
+        NULL) { /* It is taken over, so a new hour of the digest must not drop it. */
+        return r->asked->only->person == subscription->subscription.person &&
+            (is_at_once || is_in_digest);
+    }
     if (r->draft.taken_back && !knows_origin(r, subscription)) {
         return false;
     }
     if (digest == NULL) {
-        return (subscription->subscription.topics >> r->draft.topic & 1) != 0 &&
-            subscription->subscription.since_index < r->index;
+        return subscription->subscription.since_index < r->index &&
+            (is_at_once ||
+                (is_in_digest && misses_digest(r, subscription->subscription.digest_hour)));
     }
-    return (subscription->subscription.digest_topics >> r->draft.topic & 1) != 0 &&
-        subscription->subscription.digest_hour == digest->hour &&
+    return is_in_digest && subscription->subscription.digest_hour == digest->hour &&
         notices_digest_start(subscription, digest->from_index) < r->index;
 }
 
@@ -260,37 +360,35 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
 static bool add_notice(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
+    uint64_t page = 0;
     if (!is_wanted(r, subscription) || r->reply->n_notices - r->first >= NOTICES_OF_ENTRY_MAX) {
+        return true;
+    }
+    const bool is_of_day = r->asked->digest == NULL && absence_sms_covers(r->fact) &&
+        subscription->subscription.channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
+    if (is_of_day &&
+        !absence_sms_find(r->source, r->fact, r->draft.taken_back,
+            subscription->subscription.since_index, &page)) {
+        return false;
+    }
+    if (is_of_day ? page == 0 : !r->is_news) {
         return true;
     }
     if (r->draft.topic == TOPIC(TIMETABLE) && !r->knows_start && !put_start(r)) {
         return false;
     }
-    Zhurnal__V1__NoticeRef *ref = source_new(r->source, &zhurnal__v1__notice_ref__descriptor);
-    if (ref == NULL) {
-        return false;
-    }
-    *ref = *r->draft.ref;
-    ref->person = subscription->subscription.person;
-    ref->channel = (Zhurnal__V1__NoticeChannel)subscription->subscription.channel;
-    ref->device = subscription->subscription.device;
-    /* Of what went with a voided lesson, a pupil's mark is told in place of the rest. */
-    Zhurnal__V1__Notice *other = find_notice(r, ref);
-    if (other != NULL && other->topic <= r->draft.topic) {
-        return true;
-    }
-    Zhurnal__V1__Notice *notice =
-        other != NULL ? other : source_new(r->source, &zhurnal__v1__notice__descriptor);
+    Zhurnal__V1__Notice *notice = subscribers_notice(r->source, subscription, &r->draft);
     if (notice == NULL) {
         return false;
     }
-    const Zhurnal__V1__SubscriptionSet *set = subscribers_event(r->source, subscription);
-    *notice = r->draft;
-    notice->ref = ref;
     notice->corrected = !notice->taken_back && knows_origin(r, subscription);
-    notice->code = set->code;
-    notice->address = source_part(r->source, subscription, set->address_part);
-    return notice->address != NULL &&
+    notice->subject_name = is_of_day ? subject_of(r, page) : notice->subject_name;
+    /* Of what went with a voided lesson, a pupil's mark is told in place of the rest. */
+    Zhurnal__V1__Notice *other = find_notice(r, notice->ref);
+    if (other != NULL && other->topic > notice->topic) {
+        *other = *notice;
+    }
+    return notice->subject_name != NULL &&
         (other != NULL || SOURCE_ADD(r->source, r->reply, notices, notice));
 }
 
@@ -306,12 +404,6 @@ static bool add_for_pupil(struct response *r, uint64_t pupil)
     return r->draft.given_name != NULL && subscribers_of_pupil(r->reading, pupil, add_notice, r);
 }
 
-static struct fact_list members_of(struct response *r, const struct fact *opened)
-{
-    bool is_class = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
-    return facts_of(&r->source->facts, is_class ? ROW_CLASS : ROW_GROUP, opened->page.owner, 0);
-}
-
 static bool add_for_page(struct response *r, const struct fact *fact)
 {
     const struct fact *opened = pages_find(r->source, page_of(fact));
@@ -322,9 +414,10 @@ static bool add_for_page(struct response *r, const struct fact *fact)
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         return add_for_pupil(r, opened->page.owner);
     }
-    bool ok = pages_pupils_of_row(r->source, members_of(r, opened), &ids);
+    bool ok = pages_pupils_ever(r->source, opened, &ids);
+    const uint32_t day = fact->kind == KIND(WORK_PLANNED) ? fact->planned.due_day : fact->day;
     for (size_t i = 0; ok && i < ids.count; i++) {
-        ok = people_on_page(&r->source->facts, opened, ids.at[i], fact->day) == NULL ||
+        ok = people_on_page(&r->source->facts, opened, ids.at[i], day) == NULL ||
             add_for_pupil(r, ids.at[i]);
     }
     return ok;
@@ -343,30 +436,13 @@ static bool add_homework(struct response *r, const struct fact *fact)
     return ok;
 }
 
-/* Messages to a class or a pupil are for guardians; an answer is for whom it answers. */
-static bool add_message(struct response *r, const struct fact *fact)
+/* Of addressees_cb. */
+static bool add_reader(void *arg, uint64_t person, uint64_t pupil, bool is_of_work)
 {
-    uint64_t of = fact->message.of;
-    const struct day_span day = {fact->day, fact->day};
-    struct facts *facts = &r->source->facts;
-    struct pupil_ids ids = {0};
-    struct day_span stay;
-    if (of == fact->author ||
-        (fact->message.is_of_work && dismissals_is_gone(facts, of, r->reading->access.today))) {
-        return true;
-    }
-    if (fact->message.message != 0) {
-        return subscribers_person(r->reading, of, add_notice, r);
-    }
-    bool ok = pages_pupils_of_row(r->source, facts_of(facts, ROW_CLASS, of, 0), &ids);
-    for (size_t i = 0; ok && i < ids.count; i++) {
-        ok = !pages_stay_in(r->source, ids.at[i], of, day, &stay) ||
-            subscribers_guardians(r->reading, ids.at[i], add_notice, r);
-    }
-    bool is_pupil = people_enrolment(facts, of, fact->day) != NULL;
-    return ok &&
-        (is_pupil ? subscribers_guardians(r->reading, of, add_notice, r)
-                  : subscribers_person(r->reading, of, add_notice, r));
+    struct response *r = arg;
+    (void)pupil;
+    r->draft.is_for_staff = is_of_work;
+    return subscribers_person(r->reading, person, add_notice, r);
 }
 
 /* ---- what is news ---- */
@@ -395,6 +471,10 @@ static bool says_same(const struct fact *a, const struct fact *b)
     if (topic_of(a) == TOPIC(TIMETABLE)) {
         return a->change.to_day == b->change.to_day && a->change.to_slot == b->change.to_slot;
     }
+    if (a->kind == KIND(WORK_PLANNED)) {
+        return a->planned.due_day == b->planned.due_day &&
+            a->planned.work_kind == b->planned.work_kind;
+    }
     return a->kind == KIND(ATTENDANCE_TAKEN) && a->attendance.code == b->attendance.code &&
         a->attendance.late_minutes == b->attendance.late_minutes;
 }
@@ -417,30 +497,6 @@ static uint64_t origin_of(struct response *r, const struct fact *fact)
     return index;
 }
 
-/* Whether the family itself has told the school of this absence. */
-static bool is_reported(struct response *r, const struct fact *fact)
-{
-    if (fact->kind != KIND(ATTENDANCE_TAKEN) || !civil_day_exists(fact->day) ||
-        fact->attendance.code != ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT) {
-        return false;
-    }
-    struct facts_walk walk;
-    struct fact_row row;
-    struct fact_list list;
-    bool is_found = false;
-    facts_walk_open(&walk, &r->source->facts, ROW_MESSAGES, fact->attendance.pupil,
-        fact_month(civil_day_of_number(civil_day_number(fact->day) - ABSENCES_AHEAD_DAYS)));
-    while (!is_found && facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; i < list.count && !is_found; i++) {
-            const struct fact *report = &list.at[i];
-            is_found = report->kind == KIND(ABSENCE_REPORTED) && report->gone_index == 0 &&
-                report->excuse.from_day <= fact->day && fact->day <= report->excuse.to_day;
-        }
-    }
-    facts_walk_close(&walk);
-    return is_found;
-}
-
 static bool is_past(const struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__DigestProgress *digest = r->asked->digest;
@@ -448,7 +504,7 @@ static bool is_past(const struct response *r, const struct fact *fact)
     const int64_t sure_ms = r->source->reader->now_ms - r->source->reader->unsure_ms;
     const int64_t school_ms = r->reply->school_time_ms - r->source->reader->unsure_ms;
     const uint32_t today = civil_day_of_number(school_ms / MS_IN_DAY);
-    const bool is_afternoon = digest != NULL && school_ms % MS_IN_DAY / MS_IN_HOUR >= NOON;
+    const bool is_afternoon = digest != NULL && school_ms % MS_IN_DAY >= OUTLOOKS_NOON_MS;
     const bool is_too_old = digest != NULL && fact->index == r->index &&
         sure_ms - fact->recorded_at_ms > (int64_t)DIGEST_DAYS_MAX * MS_IN_DAY;
     return is_too_old ||
@@ -456,32 +512,45 @@ static bool is_past(const struct response *r, const struct fact *fact)
 }
 
 /* False: there is nothing to tell. What was corrected since tells of itself. Families know what
- * the office copies from the former journal. */
-static bool is_news(struct response *r, const struct fact *fact)
+ * the office copies from the former journal, and the absences that they have reported. */
+static bool find_news(struct response *r, const struct fact *fact)
 {
+    const Zhurnal__V1__NoticeTopic topic = topic_of(fact);
     const bool is_comment = fact->kind == KIND(COMMENT_ADDED);
-    if (topic_of(fact) == TOPIC(UNSPECIFIED) || imports_made(fact) || is_past(r, fact) ||
-        (!r->asked->with_all_topics && (is_comment || topic_of(fact) == TOPIC(TIMETABLE))) ||
-        is_reported(r, fact)) {
+    const bool is_absence = absence_sms_covers(fact);
+    if (topic == TOPIC(UNSPECIFIED) || imports_made(fact) || is_past(r, fact) ||
+        (!r->asked->with_all_topics && (is_comment || topic == TOPIC(TIMETABLE))) ||
+        (!r->asked->with_works_and_substitutions && topic == TOPIC(SUBSTITUTION)) ||
+        (is_absence && excuses_is_reported(r->source, fact->attendance.pupil, fact->day))) {
         return false;
     }
     if (fact->index != r->index) {
-        r->draft.taken_back = true;
+        r->draft.taken_back = r->is_news = true;
         return !is_comment && fact->gone_index == r->index && other_version(r, fact, false) == NULL;
     }
     const struct fact *before = other_version(r, fact, true);
-    return (before == NULL || !says_same(before, fact)) && holds_still(r, fact);
+    if (topic == TOPIC(HOMEWORK) && before != NULL && last_day_of(before) != last_day_of(fact)) {
+        r->draft.former_due_day = last_day_of(before);
+    }
+    r->is_news = (before == NULL || !says_same(before, fact)) && holds_still(r, fact);
+    return r->is_news || is_absence;
 }
 
 static bool add_concerned(struct response *r, const struct fact *fact)
 {
     switch (fact->kind) {
     case KIND(MESSAGE_SENT):
-        return add_message(r, fact);
+    case KIND(REMINDER_SENT):
+        return addressees_each(r->reading, fact, add_reader, r);
+    case KIND(SUBSTITUTION_SET):
+        return dismissals_is_gone(
+                   &r->source->facts, fact->substitution.substitute, r->reading->access.today) ||
+            subscribers_person(r->reading, fact->substitution.substitute, add_notice, r);
     case KIND(HOMEWORK_SET):
         return add_homework(r, fact);
     case KIND(LESSON_CANCELLED):
     case KIND(LESSON_MOVED):
+    case KIND(WORK_PLANNED):
         return add_for_page(r, fact);
     default:
         return add_for_pupil(r, pupil_of(fact));
@@ -495,15 +564,17 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
     const struct fact said = *fact; /* Rows may move while others are read. */
     zhurnal__v1__notice__init(&r->draft);
-    if (!is_news(r, &said)) {
+    if (!find_news(r, &said)) {
         return true;
     }
     ref.index = r->index;
     ref.event = k;
     r->draft.ref = &ref;
+    r->fact = &said;
     r->origin_index = origin_of(r, &said);
     bool ok = put_fact(r, &said) && add_concerned(r, &said);
     r->draft.ref = NULL;
+    r->fact = NULL;
     return ok;
 }
 
@@ -523,8 +594,12 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
     out->through_index = asked->after_index != 0 ? asked->after_index
         : digest != NULL                         ? subscribers_digests_start(&source->facts, digest)
                                                  : out->progress_index;
+    if (digest != NULL && asked->outlooks_from_person != 0) {
+        return outlooks_read(source, asked, out) ? STATUS_OK : reading_no_memory(reading);
+    }
+    const size_t entries = asked->only != NULL ? 1 : ENTRIES_MAX;
     bool ok = !asked->with_due_digest || subscribers_put_due_digest(source, out);
-    for (size_t i = 0; ok && i < ENTRIES_MAX && out->through_index < last &&
+    for (size_t i = 0; ok && i < entries && out->through_index < last &&
          out->n_notices < NOTICES_MAX && source->arena->used < ARENA_MAX;
          i++) {
         r.index = ++out->through_index;

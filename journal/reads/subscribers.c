@@ -13,12 +13,46 @@
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 
-const Zhurnal__V1__SubscriptionSet *subscribers_event(
+enum { HOMEWORK_LETTERS = 300 };
+
+static const Zhurnal__V1__SubscriptionSet *event_of(
     struct source *source, const struct fact *subscription)
 {
     static const Zhurnal__V1__SubscriptionSet erased = ZHURNAL__V1__SUBSCRIPTION_SET__INIT;
     const Zhurnal__V1__Event *event = source_event(source, subscription);
     return event->kind_case == KIND(SUBSCRIPTION_SET) ? event->subscription_set : &erased;
+}
+
+Zhurnal__V1__Notice *subscribers_notice(
+    struct source *source, const struct fact *subscription, const Zhurnal__V1__Notice *draft)
+{
+    Zhurnal__V1__Notice *notice = source_new(source, &zhurnal__v1__notice__descriptor);
+    Zhurnal__V1__NoticeRef *ref = source_new(source, &zhurnal__v1__notice_ref__descriptor);
+    const Zhurnal__V1__SubscriptionSet *set = event_of(source, subscription);
+    if (notice == NULL || ref == NULL) {
+        return NULL;
+    }
+    *ref = *draft->ref;
+    ref->person = subscription->subscription.person;
+    ref->channel = (Zhurnal__V1__NoticeChannel)subscription->subscription.channel;
+    ref->device = subscription->subscription.device;
+    *notice = *draft;
+    notice->ref = ref;
+    notice->code = set->code;
+    notice->address = source_part(source, subscription, set->address_part);
+    return notice->address != NULL ? notice : NULL;
+}
+
+char *subscribers_shorten(struct source *source, const char *text)
+{
+    size_t size = 0;
+    for (size_t letters = 0; text[size] != '\0'; size++) {
+        bool begins_letter = ((unsigned char)text[size] & 0xC0) != 0x80;
+        if (begins_letter && letters++ == HOMEWORK_LETTERS) {
+            break;
+        }
+    }
+    return arena_copy(source->arena, text, size);
 }
 
 /* A push belongs to a browser that is signed in, so it ends with the password or the session. */
@@ -68,30 +102,27 @@ bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb
     return ok && (!reading->with_push || each_push(&reading->source, person, each, arg));
 }
 
-bool subscribers_guardians(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg)
+bool subscribers_link_holds(struct facts *facts, const struct fact *fact, uint32_t today)
 {
-    struct facts *facts = &reading->source.facts;
-    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
-    bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(GUARDIAN_LINKED) || fact->guardian.pupil != pupil) {
-            continue;
-        }
-        /* The newest link counts, and each guardian once. */
-        const struct fact *link =
-            people_guardian(facts, fact->guardian.guardian, pupil, reading->access.today);
-        bool is_this = link != NULL && link->index == fact->index && link->event == fact->event;
-        ok = !is_this || link->guardian.restricted ||
-            subscribers_person(reading, link->guardian.guardian, each, arg);
-    }
-    return ok;
+    const struct fact *link = fact->kind == KIND(GUARDIAN_LINKED)
+        ? people_guardian(facts, fact->guardian.guardian, fact->guardian.pupil, today)
+        : NULL;
+    return link != NULL && link->index == fact->index && link->event == fact->event &&
+        !link->guardian.restricted;
 }
 
 bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg)
 {
-    return subscribers_person(reading, pupil, each, arg) &&
-        subscribers_guardians(reading, pupil, each, arg);
+    struct facts *facts = &reading->source.facts;
+    bool ok = subscribers_person(reading, pupil, each, arg);
+    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *link = &list.at[i];
+        ok = !subscribers_link_holds(facts, link, reading->access.today) ||
+            link->guardian.pupil != pupil ||
+            subscribers_person(reading, link->guardian.guardian, each, arg);
+    }
+    return ok;
 }
 
 /* ---- digests ---- */
@@ -104,8 +135,7 @@ int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms)
     return at_ms + (int64_t)deadlines_offset_minutes(facts, at_ms) * MS_IN_MINUTE;
 }
 
-/* The school's next subscription that has a digest; NULL: there is no more. */
-static const struct fact *next_with_digest(struct facts_walk *walk)
+const struct fact *subscribers_next_with_digest(struct facts_walk *walk)
 {
     struct fact_row row;
     struct fact_list list;
@@ -151,7 +181,8 @@ bool subscribers_put_due_digest(struct source *source, Zhurnal__V1__ListNoticesR
         return true;
     }
     facts_walk_open(&walk, facts, ROW_SUBSCRIPTION, 0, 0);
-    while (reply->due_digest_day == 0 && (subscription = next_with_digest(&walk)) != NULL) {
+    while (reply->due_digest_day == 0 &&
+        (subscription = subscribers_next_with_digest(&walk)) != NULL) {
         hour = subscription->subscription.digest_hour;
         reply->due_digest_day = due_day_of(facts, subscription, reply->school_time_ms);
     }
@@ -175,7 +206,7 @@ uint64_t subscribers_digests_start(struct facts *facts, const Zhurnal__V1__Diges
     const struct fact *subscription;
     uint64_t start = digests->through_index;
     facts_walk_open(&walk, facts, ROW_SUBSCRIPTION, 0, 0);
-    while ((subscription = next_with_digest(&walk)) != NULL) {
+    while ((subscription = subscribers_next_with_digest(&walk)) != NULL) {
         const uint64_t own = notices_digest_start(subscription, digests->from_index);
         if (subscription->subscription.digest_hour == digests->hour && own < start) {
             start = own;
@@ -197,7 +228,7 @@ static bool add(void *arg, const struct fact *fact)
 {
     struct response *r = arg;
     Zhurnal__V1__Subscription *own = source_new(r->source, &zhurnal__v1__subscription__descriptor);
-    const Zhurnal__V1__SubscriptionSet *set = subscribers_event(r->source, fact);
+    const Zhurnal__V1__SubscriptionSet *set = event_of(r->source, fact);
     if (!SOURCE_ADD(r->source, r->reply, subscriptions, own)) {
         return false;
     }

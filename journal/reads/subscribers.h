@@ -4,20 +4,26 @@
 
 #include "journal/reads/shared/reading.h"
 
-/* The SubscriptionSet of the fact; it is empty where it was erased. */
-const Zhurnal__V1__SubscriptionSet *subscribers_event(
-    struct source *source, const struct fact *subscription);
+/* A copy of the draft, addressed to this subscription. NULL: no memory. */
+Zhurnal__V1__Notice *subscribers_notice(
+    struct source *source, const struct fact *subscription, const Zhurnal__V1__Notice *draft);
+/* As much of a homework's text as a subscriber is sent. NULL: no memory. */
+char *subscribers_shorten(struct source *source, const char *text);
+
+/* Whether the fact is the newest GuardianLinked of its two persons, and lets the guardian read. */
+bool subscribers_link_holds(struct facts *facts, const struct fact *fact, uint32_t today);
 
 /* A subscription that is in force. False ends the search. */
 typedef bool (*subscribers_cb)(void *arg, const struct fact *subscription);
 
 /* Those of the pupil and of his guardians. False: each() returned false. */
 bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg);
-bool subscribers_guardians(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg);
 bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb each, void *arg);
 
 /* What the school's clocks show at that moment, in milliseconds since 1970. */
 int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms);
+/* The next subscription of a walk through ROW_SUBSCRIPTION that has a digest; NULL: none. */
+const struct fact *subscribers_next_with_digest(struct facts_walk *walk);
 /* Fills in due_digest and its day, if there is one. False: no memory. */
 bool subscribers_put_due_digest(struct source *source, Zhurnal__V1__ListNoticesResponse *reply);
 /* The entry after which the oldest of these digests begins. */

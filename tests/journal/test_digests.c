@@ -1,6 +1,7 @@
 /* ListNotices: daily digests, changes of the timetable, comments, and what is no news. */
 #include "journal/reads/overdue_notices.h"
 #include "tests/lib/clock_reset.h"
+#include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -37,7 +38,8 @@ static const Zhurnal__V1__ListNoticesResponse *list(
 /* As "mark 5 corrected; homework; ". Valid until the next call. */
 static const char *describe(const Zhurnal__V1__ListNoticesResponse *reply)
 {
-    static const char *const topics[] = {"", "mark", "absence", "homework", "message", "change"};
+    static const char *const topics[] = {
+        "", "mark", "absence", "homework", "message", "change", "substitution"};
     static char text[TEXT_SIZE];
     text[0] = '\0';
     for (size_t i = 0; i < reply->n_notices; i++) {
@@ -58,7 +60,7 @@ static const Zhurnal__V1__ListNoticesResponse *list_after(
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     request.after_index = index;
-    request.with_all_topics = with_all_topics;
+    request.with_all_topics = request.with_works_and_substitutions = with_all_topics;
     return list(f, &request);
 }
 
@@ -337,6 +339,211 @@ static void homework_counts_its_files(void **state)
     assert_int_equal(list_after(f, f->ledger.last - 1, true)->notices[0]->files, 1);
 }
 
+/* ---- what a digest would tell too late ---- */
+
+#define PLAN "'work_planned': {'page': 130, 'work_kind': 2, 'due_day': %d}"
+
+static void what_the_next_digest_would_tell_too_late_is_told_at_once(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 3);
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, ANNA, MONDAY, SUBSCRIBE("'digest_topics': [1], 'digest_hour': 18"));
+    STORY(f, VERA, MONDAY, DIGEST, 7);
+    const struct rules_event task = STORY(f, TEACHER, MONDAY, HOMEWORK, TUESDAY);
+    assert_string_equal(newest(f), "");
+    go_to(f, MONDAY, AT(18, 0));
+    assert_int_equal(story_void(f, TEACHER, MONDAY, task), 0);
+    assert_string_equal(newest(f), "homework taken back; ");
+    STORY(f, TEACHER, MONDAY, HOMEWORK, TUESDAY);
+    assert_string_equal(newest(f), "homework; ");
+    struct rules_event work = STORY(f, TEACHER, MONDAY, "{" PLAN "}", NEXT_MONDAY);
+    assert_string_equal(newest(f), "");
+    go_to(f, NEXT_MONDAY - 1, AT(19, 0));
+    work = STORY(f, TEACHER, MONDAY, CORRECTED(PLAN), 20261207, story_ref(work));
+    assert_string_equal(newest(f), "homework corrected; ");
+    assert_int_equal(story_void(f, TEACHER, MONDAY, work), 0);
+    assert_string_equal(newest(f), "");
+    STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
+    assert_string_equal(newest(f), "change; ");
+}
+
+static void a_planned_work_is_homework_to_an_older_front_end(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 3);
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    const struct rules_event work = STORY(f, TEACHER, MONDAY, "{" PLAN "}", NEXT_MONDAY);
+    assert_int_equal(list_after(f, f->ledger.last - 1, true)->notices[0]->work_kind, 2);
+    assert_string_equal(
+        list_after(f, f->ledger.last - 1, false)->notices[0]->homework, "Контрольная работа");
+    assert_int_equal(story_void(f, TEACHER, MONDAY, work), 0);
+    assert_string_equal(newest(f), "homework taken back; ");
+}
+
+/* ---- outlooks ---- */
+
+static const Zhurnal__V1__ListNoticesResponse *outlooks(struct rules_fixture *f, uint64_t from)
+{
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    Zhurnal__V1__DigestProgress digests = ZHURNAL__V1__DIGEST_PROGRESS__INIT;
+    digests.hour = 18;
+    digests.through_index = request.after_index = f->ledger.last;
+    request.digest = &digests;
+    request.outlooks_from_person = from;
+    return list(f, &request);
+}
+
+static void an_outlook_has_the_next_school_day_and_only_its_topics(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 2);
+    STORY(f, TEACHER, MONDAY, HOMEWORK, NEXT_MONDAY);
+    STORY(f, TEACHER, MONDAY,
+        "{'homework_set': {'lesson': 1000, 'text_part': 1, 'pupils': [42], 'due_day': 20261130}}");
+    STORY(f, TEACHER, MONDAY, "{" PLAN "}", NEXT_MONDAY);
+    STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
+    go_to(f, MONDAY, AT(18, 0));
+    for (int topic = 1; topic <= 5; topic++) {
+        STORY(f, GUARDIAN, MONDAY, SUBSCRIBE("'digest_topics': [%d], 'digest_hour': 18"), topic);
+        const Zhurnal__V1__Outlook *outlook = outlooks(f, 1)->notices[0]->outlook;
+        assert_int_equal(outlook->lacks_reason, topic == 2);
+        assert_int_equal(outlook->n_days, topic == 3);
+        assert_true(topic != 3 || outlook->days[0]->n_lines == 1);
+    }
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    go_to(f, NEXT_MONDAY, AT(7, 0));
+    const Zhurnal__V1__OutlookDay *day = outlooks(f, 1)->notices[0]->outlook->days[0];
+    assert_int_equal(day->day, NEXT_MONDAY);
+    assert_int_equal(day->first_slot, 2);
+    assert_int_equal(day->n_lines, 2);
+    assert_true(day->lines[0]->cancelled);
+    assert_int_equal(day->lines[1]->work_kind, 2);
+    assert_string_equal(day->lines[1]->homework, "§ 14");
+    STORY(f, SECRETARY, NEXT_MONDAY, STORY_LINK, GUARDIAN, ANNA, "true");
+    assert_int_equal(outlooks(f, 1)->n_notices, 0);
+}
+
+static void outlooks_come_in_pages_and_each_once(void **state)
+{
+    enum { FIRST = 500, GUARDIANS = 25 };
+    struct rules_fixture *f = *state;
+    uint64_t expected = FIRST, from = 1;
+    for (int person = FIRST; person < FIRST + GUARDIANS; person++) {
+        STORY(f, SECRETARY, MONDAY, STORY_PERSON "," STORY_LINK, person, person, ANNA + person % 3,
+            "false");
+        STORY(f, (uint64_t)person, MONDAY, DIGEST, 18);
+    }
+    for (int page = 0; page < 2; page++) {
+        const Zhurnal__V1__ListNoticesResponse *reply = outlooks(f, from);
+        for (size_t i = 0; i < reply->n_notices; i++) {
+            assert_int_equal(reply->notices[i]->ref->person, expected++);
+        }
+        from = reply->next_person;
+    }
+    assert_int_equal(from, 0);
+    assert_int_equal(expected, FIRST + GUARDIANS);
+}
+
+/* ---- a missed day ---- */
+
+#define CALL_AT "'attendance_taken': {'lesson': %d, 'exceptions': [%s]}"
+
+/* Roll calls of three lessons come and are corrected in any order. A front end reads each entry at
+ * once, and another one all since the day was last without an absence. */
+static void a_missed_day_is_one_sms(void **state)
+{
+    struct rules_fixture *f = *state;
+    struct random_stream random = {.state = 1};
+    struct rules_event calls[3] = {0};
+    unsigned missed = 0;
+    STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 1, PAGE, 1);
+    STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 2, PAGE, 3);
+    STORY(f, GUARDIAN, MONDAY,
+        "{'subscription_set': {'channel': 2, 'address_part': 1, 'topics': [2]}}");
+    uint64_t clean_index = f->ledger.last;
+    for (int step = 0; step < 80; step++) {
+        const int i = (int)random_below(&random, 3);
+        const bool is_absent = random_below(&random, 2) == 0, was_missed = missed != 0;
+        const char *who = is_absent ? ANNA_IS(1) : "";
+        if (calls[i].number == 0) {
+            calls[i] = STORY(f, TEACHER, MONDAY, "{" CALL_AT "}", LESSON + i, who);
+        } else if (is_absent || step % 2 == 0) {
+            calls[i] =
+                STORY(f, TEACHER, MONDAY, CORRECTED(CALL_AT), LESSON + i, who, story_ref(calls[i]));
+        } else {
+            assert_int_equal(story_void(f, TEACHER, MONDAY, calls[i]), 0);
+            calls[i].number = 0;
+        }
+        missed = is_absent ? missed | 1U << i : missed & ~(1U << i);
+        const char *change = was_missed ? "absence taken back; " : "absence; ";
+        assert_string_equal(newest(f), was_missed == (missed != 0) ? "" : change);
+        clean_index = missed == 0 ? f->ledger.last : clean_index;
+        assert_string_equal(
+            describe(list_after(f, clean_index, false)), missed != 0 ? "absence; " : "");
+    }
+}
+
+/* ---- messages, and the staff ---- */
+
+#define OF_WORK SUBSCRIBE("'topics': [4, 6]")
+#define SUBSTITUTE                                                                             \
+    "'substitution_set': {'absent': 21, 'substitute': %d, 'page': 130, 'from_day': 20261130, " \
+    "'to_day': 20261130}"
+
+static void a_message_is_told_to_its_readers_until_it_is_withdrawn(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, SUBSCRIBE("'topics': [4], 'digest_topics': [4], 'digest_hour': 18"));
+    STORY(f, ANNA, MONDAY, AT_ONCE);
+    STORY(f, TEACHER, MONDAY, OF_WORK);
+    STORY(f, TEACHER, MONDAY, "{'message_sent': {'class_id': 110, 'text_part': 1}}");
+    assert_string_equal(newest(f), "message; ");
+    const uint64_t before = f->ledger.last;
+    const struct rules_event sent = STORY(f, TEACHER, MONDAY,
+        "{'message_sent': {'class_id': 110, 'text_part': 1, 'for_pupils': true}}");
+    assert_string_equal(newest(f), "message; message; ");
+    STORY(f, TEACHER, MONDAY, "{'reminder_sent': {'ref': %s}}", story_ref(sent));
+    assert_string_equal(newest(f), "message; ");
+    assert_true(list_after(f, f->ledger.last - 1, true)->notices[0]->is_reminder);
+    STORY(f, TEACHER, MONDAY, "{'message_withdrawn': {'ref': %s}}", story_ref(sent));
+    assert_string_equal(describe(list_after(f, before, true)), "");
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "message; ");
+}
+
+static void a_dismissed_teacher_hears_only_of_her_child(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, SECRETARY, MONDAY, STORY_LINK, OTHER_TEACHER, ANNA, "false");
+    STORY(f, OTHER_TEACHER, MONDAY, SUBSCRIBE("'topics': [1, 4, 6]"));
+    const uint64_t before = f->ledger.last;
+    STORY(f, DEPUTY, MONDAY, "{" SUBSTITUTE "}", OTHER_TEACHER);
+    STORY(f, DEPUTY, MONDAY, "{'message_sent': {'staff': [22], 'text_part': 1}}");
+    STORY(f, TEACHER, MONDAY, "{" MARK(4) "}");
+    STORY(f, TEACHER, MONDAY, "{'message_sent': {'class_id': 110, 'text_part': 1}}");
+    assert_string_equal(
+        describe(list_after(f, before, true)), "substitution; message; mark 4; message; ");
+    assert_string_equal(describe(list_after(f, before, false)), "message; mark 4; message; ");
+    STORY(f, HEAD, MONDAY, "{'staff_dismissed': {'person': 22, 'last_day': 20261123}}");
+    go_to(f, TUESDAY, AT(9, 0));
+    assert_string_equal(describe(list_after(f, before, true)), "mark 4; message; ");
+}
+
+static void the_staff_subscribe_from_level_12_on(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, 11);
+    assert_int_equal(story_try(f, OTHER_TEACHER, MONDAY, AT_ONCE), RULE_ROLE_MAY_NOT);
+    assert_int_equal(story_try(f, GUARDIAN, MONDAY, OF_WORK), RULE_VALUE_MISSING);
+    rules_raise_level(f, 12);
+    STORY(f, OTHER_TEACHER, MONDAY, OF_WORK);
+    const struct rules_event set = STORY(f, DEPUTY, MONDAY, "{" SUBSTITUTE "}", OTHER_TEACHER);
+    assert_string_equal(list_after(f, f->ledger.last - 1, true)->notices[0]->class_name, "5А");
+    assert_int_equal(story_void(f, DEPUTY, MONDAY, set), 0);
+    assert_string_equal(newest(f), "substitution taken back; ");
+}
+
 /* ---- what is overdue ---- */
 
 /* The answer must not depend on whether the node has looked before. */
@@ -441,6 +648,15 @@ int main(void)
         TEST(a_reported_absence_is_not_told_back),
         TEST(past_homework_is_no_news),
         TEST(homework_counts_its_files),
+        TEST(what_the_next_digest_would_tell_too_late_is_told_at_once),
+        TEST(a_planned_work_is_homework_to_an_older_front_end),
+        TEST(an_outlook_has_the_next_school_day_and_only_its_topics),
+        TEST(outlooks_come_in_pages_and_each_once),
+        TEST(a_missed_day_is_one_sms),
+        TEST(a_message_is_told_to_its_readers_until_it_is_withdrawn),
+        TEST(a_dismissed_teacher_hears_only_of_her_child),
+        cmocka_unit_test_setup_teardown(
+            the_staff_subscribe_from_level_12_on, rules_set_up_at_level_4, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

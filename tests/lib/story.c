@@ -29,6 +29,9 @@ static Zhurnal__V1__Role role_of(uint64_t person)
         return ROLE(SUBJECT_TEACHER);
     case CLASS_TEACHER:
         return ROLE(CLASS_TEACHER);
+    case ANNA:
+    case VERA:
+        return ROLE(PUPIL);
     default:
         return ROLE(GUARDIAN);
     }

@@ -1,0 +1,288 @@
+#include "journal/reads/outlooks.h"
+
+#include "base/civil_day.h"
+#include "base/time_units.h"
+#include "journal/entry/kind.h"
+#include "journal/facts/notices.h"
+#include "journal/facts/people.h"
+#include "journal/reads/diary_hours.h"
+#include "journal/reads/diary_missed.h"
+#include "journal/reads/shared/contacts.h"
+#include "journal/reads/shared/diary_cache.h"
+#include "journal/reads/shared/planned_works.h"
+#include "journal/reads/subscribers.h"
+#include "proto/words/fold.h"
+
+#include <string.h>
+
+enum {
+    /* An answer ends with the person who brings it to so many outlooks, or so much memory. */
+    OUTLOOKS_MAX = 20,
+    ARENA_MAX = 8 << 20,
+    DAYS_WITHOUT_TIMETABLE = 7, /* So far homework is sought if no lesson is planned. */
+};
+
+#define HAS(topics, name) (((topics) >> ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name & 1) != 0)
+
+typedef Zhurnal__V1__DiaryHour Hour;
+typedef Zhurnal__V1__OutlookLine Line;
+
+struct child {
+    struct source *source;
+    const struct fact *subscription;
+    uint64_t pupil;
+    Zhurnal__V1__GetDiaryResponse diary;
+    struct planned_works works;
+    Zhurnal__V1__OutlookDay *day; /* The one that is being filled. */
+};
+
+/* The lines that GetDiary takes from its cache are encoded, so these are read anew. */
+static bool read_diary(struct child *c, struct day_span days, bool with_next_day)
+{
+    struct page_list pages = {0};
+    struct diary_lines lines = {0};
+    zhurnal__v1__get_diary_response__init(&c->diary);
+    c->diary.next_day = with_next_day ? 0 : days.to;
+    bool ok = pages_of_pupil(c->source, c->pupil, days, &pages);
+    for (size_t i = 0; ok && i < pages.n_at; i++) {
+        ok = diary_line_add_all(c->source, pages.at[i], &lines);
+    }
+    for (size_t i = 0; ok && i < lines.n_at; i++) {
+        Zhurnal__V1__DiaryLesson *lesson = diary_cache_read_line(c->source, lines.at[i], c->pupil);
+        if (lesson != NULL && lines.at[i]->lesson == 0 && lesson->n_due == 0) {
+            continue; /* Its homework is for others. */
+        }
+        lines.at[c->diary.n_lessons] = lines.at[i];
+        ok = SOURCE_ADD(c->source, &c->diary, lessons, lesson);
+    }
+    lines.n_at = c->diary.n_lessons;
+    return ok && diary_hours_read(c->source, c->pupil, days, &lines, &c->diary) &&
+        diary_missed_read(c->source, c->pupil, &lines, &c->diary);
+}
+
+/* ---- the lines of a day ---- */
+
+static bool add_line(struct child *c, const Line *line)
+{
+    Line *copy = source_new(c->source, &zhurnal__v1__outlook_line__descriptor);
+    if (copy != NULL) {
+        *copy = *line;
+    }
+    return line->homework != NULL && SOURCE_ADD(c->source, c->day, lines, copy);
+}
+
+/* Adds the works of this hour, or (NULL) all that are left of the day. */
+static bool add_works(struct child *c, const Hour *hour)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < c->works.n_at; i++) {
+        const Zhurnal__V1__PlannedWork *work = c->works.at[i];
+        if (work != NULL && work->day == c->day->day &&
+            (hour == NULL || (work->page == hour->page && work->slot == hour->slot))) {
+            Line line = ZHURNAL__V1__OUTLOOK_LINE__INIT;
+            line.slot = work->slot;
+            line.subject_name = work->subject_name;
+            line.work_kind = work->work_kind;
+            line.work_title = work->title;
+            c->works.at[i] = NULL;
+            ok = add_line(c, &line);
+        }
+    }
+    return ok;
+}
+
+/* A teacher says in these words that there is no homework. */
+static bool is_task(const Zhurnal__V1__PageHomework *homework)
+{
+    char text[FOLD_SIZE];
+    (void)fold_name(homework->text, text);
+    const bool is_nothing =
+        text[0] == '\0' || strcmp(text, "не задано") == 0 || strcmp(text, "не задано.") == 0;
+    return !homework->is_announcement && (!is_nothing || homework->n_attachments > 0);
+}
+
+/* The first grade gets no homework. */
+static bool is_awaited(struct child *c, const Hour *hour)
+{
+    const struct fact *defined = source_find(c->source,
+        facts_of(&c->source->facts, ROW_SUBJECT, hour->subject, 0), KIND(SUBJECT_DEFINED));
+    if (!hour->homework_awaited || hour->line != 0 || defined == NULL) {
+        return false;
+    }
+    const Zhurnal__V1__Event *event = source_event(c->source, defined);
+    return event->kind_case == KIND(SUBJECT_DEFINED) && event->subject_defined->homework &&
+        pages_pupil_grade(c->source, c->pupil, hour->day) != 1;
+}
+
+static bool add_hour(struct child *c, const Hour *hour)
+{
+    const Zhurnal__V1__DiaryLesson *lesson =
+        hour->due_line != 0 ? c->diary.lessons[hour->due_line - 1] : NULL;
+    const size_t first = c->day->n_lines;
+    Line line = ZHURNAL__V1__OUTLOOK_LINE__INIT;
+    line.slot = hour->slot;
+    line.subject_name = hour->subject_name;
+    if (hour->cancelled) {
+        const unsigned topics =
+            c->subscription->subscription.topics | c->subscription->subscription.digest_topics;
+        line.cancelled = true;
+        line.moved = hour->moved_to_day != 0;
+        return !HAS(topics, TIMETABLE) || add_line(c, &line);
+    }
+    if (c->day->first_slot == 0) {
+        c->day->first_slot = hour->slot;
+        c->day->first_minute = hour->from_minute;
+    }
+    bool ok = add_works(c, hour);
+    bool has_work = ok && c->day->n_lines > first; /* The first task stands in its line. */
+    for (size_t i = 0; ok && i < hour->n_carried + (lesson != NULL ? lesson->n_due : 0); i++) {
+        const Zhurnal__V1__PageHomework *homework = lesson == NULL || i < hour->n_carried
+            ? hour->carried[i]
+            : lesson->due[i - hour->n_carried];
+        if (is_task(homework)) {
+            Line task = has_work ? *c->day->lines[--c->day->n_lines] : line;
+            task.homework = subscribers_shorten(c->source, homework->text);
+            task.files = (uint32_t)homework->n_attachments;
+            has_work = false;
+            ok = add_line(c, &task);
+        }
+    }
+    line.homework_awaited = c->day->n_lines == first && is_awaited(c, hour);
+    for (size_t i = 0; ok && i < first; i++) { /* A double lesson says it once. */
+        line.homework_awaited = line.homework_awaited &&
+            (c->day->lines[i]->cancelled ||
+                strcmp(c->day->lines[i]->subject_name, line.subject_name) != 0);
+    }
+    return ok && (!line.homework_awaited || add_line(c, &line));
+}
+
+static bool add_days(struct child *c, uint32_t after, Zhurnal__V1__Outlook *outlook)
+{
+    const uint32_t school_day = c->diary.next_school_day;
+    const struct day_span days = {pages_day_beside(after, 1),
+        school_day != 0 ? school_day
+                        : civil_day_of_number(civil_day_number(after) + DAYS_WITHOUT_TIMETABLE)};
+    bool ok =
+        read_diary(c, days, false) && planned_works_of_pupil(c->source, c->pupil, days, &c->works);
+    for (uint32_t day = days.from; ok && day <= days.to; day = pages_day_beside(day, 1)) {
+        c->day = source_new(c->source, &zhurnal__v1__outlook_day__descriptor);
+        if (c->day == NULL) {
+            return false;
+        }
+        c->day->day = day;
+        for (size_t i = 0; ok && i < c->diary.n_hours; i++) {
+            ok = c->diary.hours[i]->day != day || add_hour(c, c->diary.hours[i]);
+        }
+        ok = ok && add_works(c, NULL) &&
+            ((c->day->n_lines == 0 && day != school_day) ||
+                SOURCE_ADD(c->source, outlook, days, c->day));
+    }
+    return ok;
+}
+
+/* ---- one child ---- */
+
+static bool ends_with(struct bytes text, const char *end)
+{
+    const size_t size = strlen(end);
+    return text.size > size && memcmp(text.data + text.size - size, end, size) == 0;
+}
+
+static bool fill(struct child *c, uint64_t class_id, Zhurnal__V1__Notice *notice)
+{
+    const unsigned topics = c->subscription->subscription.digest_topics;
+    Zhurnal__V1__Outlook *outlook = source_new(c->source, &zhurnal__v1__outlook__descriptor);
+    struct source_name name;
+    if (outlook == NULL ||
+        !read_diary(c, (struct day_span){notice->day, notice->day}, HAS(topics, HOMEWORK))) {
+        return false;
+    }
+    source_name_of(c->source, c->pupil, &name);
+    notice->outlook = outlook;
+    notice->given_name = source_text(c->source, name.given_name);
+    outlook->is_boy = ends_with(name.patronymic, "ич");
+    outlook->is_girl = ends_with(name.patronymic, "вна") || ends_with(name.patronymic, "чна");
+    outlook->class_name = source_class_name(c->source, class_id);
+    if (HAS(topics, ABSENCE) && c->diary.n_missed_days > 0) {
+        outlook->missed_whole_day = c->diary.missed_days[0]->whole_day;
+        outlook->lacks_reason = c->diary.missed_days[0]->absence_reason == 0;
+    }
+    return notice->given_name != NULL && outlook->class_name != NULL &&
+        (!HAS(topics, HOMEWORK) || add_days(c, notice->day, outlook));
+}
+
+/* ---- the subscribers ---- */
+
+struct response {
+    struct source *source;
+    Zhurnal__V1__ListNoticesResponse *reply;
+    Zhurnal__V1__Notice draft;
+    uint32_t today;
+};
+
+static bool add_child(struct response *r, const struct fact *subscription, uint64_t pupil)
+{
+    const struct fact *enrolment = people_enrolment(&r->source->facts, pupil, r->today);
+    struct child c = {.source = r->source, .subscription = subscription, .pupil = pupil};
+    if (enrolment == NULL) {
+        return true;
+    }
+    r->draft.ref->pupil = pupil;
+    Zhurnal__V1__Notice *notice = subscribers_notice(r->source, subscription, &r->draft);
+    return SOURCE_ADD(r->source, r->reply, notices, notice) && fill(&c, enrolment->move.to, notice);
+}
+
+static bool add_children(struct response *r, const struct fact *subscription)
+{
+    const uint64_t person = subscription->subscription.person;
+    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, person, 0);
+    bool ok = add_child(r, subscription, person);
+    for (size_t i = 0; ok && i < list.count; i++) {
+        const struct fact *link = &list.at[i];
+        ok = !subscribers_link_holds(&r->source->facts, link, r->today) ||
+            link->guardian.guardian != person || add_child(r, subscription, link->guardian.pupil);
+    }
+    return ok;
+}
+
+static bool has_outlooks(
+    const struct fact *subscription, const Zhurnal__V1__DigestProgress *digests)
+{
+    const uint8_t channel = subscription->subscription.channel;
+    return subscription->subscription.digest_hour == digests->hour &&
+        notices_digest_start(subscription, digests->from_index) <= digests->through_index &&
+        (channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL ||
+            channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP);
+}
+
+bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
+    Zhurnal__V1__ListNoticesResponse *reply)
+{
+    Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
+    struct response r = {.source = source, .reply = reply, .draft = ZHURNAL__V1__NOTICE__INIT};
+    struct facts_walk walk;
+    const struct fact *subscription;
+    uint64_t last = 0;
+    bool ok = true;
+    ref.index = asked->digest->through_index;
+    ref.event = UINT16_MAX;
+    r.today = civil_day_of_number(reply->school_time_ms / MS_IN_DAY);
+    r.draft.ref = &ref;
+    r.draft.day = civil_day_of_number((reply->school_time_ms - OUTLOOKS_NOON_MS) / MS_IN_DAY);
+    facts_walk_open(&walk, &source->facts, ROW_SUBSCRIPTION, 0, 0);
+    while (ok && (subscription = subscribers_next_with_digest(&walk)) != NULL) {
+        const uint64_t person = subscription->subscription.person;
+        if (person < asked->outlooks_from_person || !has_outlooks(subscription, asked->digest)) {
+            continue;
+        }
+        if (last != 0 && person != last &&
+            (reply->n_notices >= OUTLOOKS_MAX || source->arena->used >= ARENA_MAX)) {
+            reply->next_person = person;
+            break;
+        }
+        last = person;
+        ok = contacts_is_hidden(source, subscription) || add_children(&r, subscription);
+    }
+    facts_walk_close(&walk);
+    return ok;
+}

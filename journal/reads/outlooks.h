@@ -1,0 +1,16 @@
+/* What a digest says of each child beside its news: whether the day was missed, and what is due on
+ * the next school day. It is taken from the hours of the diary. Threads: the source's. */
+#ifndef JOURNAL_READS_OUTLOOKS_H
+#define JOURNAL_READS_OUTLOOKS_H
+
+#include "journal/reads/shared/reading.h"
+
+/* From noon on, a digest takes the lessons of its day for over. */
+enum { OUTLOOKS_NOON_MS = 12 * 3600 * 1000 };
+
+/* Answers a request that has outlooks_from_person. The reply has its times already. False: no
+ * memory. */
+bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
+    Zhurnal__V1__ListNoticesResponse *reply);
+
+#endif
