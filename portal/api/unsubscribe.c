@@ -45,6 +45,8 @@ static void answer_page(const struct portal *portal, struct http_request *reques
 
 /* ---- ending the subscription ---- */
 
+enum { LEVEL_OF_STAFF_NOTICES = 12 };
+
 struct ending {
     struct portal *portal;
     struct http_request *request;
@@ -67,7 +69,7 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     if (answer->code == GRPC_OK) {
         end(ending, PAGE_ENDED);
     } else if (answer->code == GRPC_PERMISSION_DENIED && ending->role == 0) {
-        end(ending, PAGE_NOTHING_TO_END); /* Who has no child at the school gets no notices. */
+        end(ending, PAGE_NOTHING_TO_END); /* Who has no role at the school gets no notices. */
     } else if (!answer->is_unknown && !ending->has_tried) {
         ending->has_tried = true; /* A second click may have been faster. */
         nodes_newest(ending->portal->cluster, on_newest, ending);
@@ -138,7 +140,9 @@ static void on_newest(void *arg, uint64_t index)
 static void on_family(void *arg, const struct family_found *found)
 {
     struct ending *ending = arg;
-    ending->role = (Zhurnal__V1__Role)found->role;
+    const bool is_staff =
+        found->role == 0 && ending->portal->shared->level >= LEVEL_OF_STAFF_NOTICES;
+    ending->role = (Zhurnal__V1__Role)(is_staff ? found->subscriber_role : found->role);
     if (found->code == GRPC_OK) {
         nodes_newest(ending->portal->cluster, on_newest, ending);
     } else {

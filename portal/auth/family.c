@@ -72,6 +72,9 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     }
     for (size_t i = 0; i < access->n_grants; i++) {
         Zhurnal__V1__Role role = access->grants[i]->role;
+        if (role != ZHURNAL__V1__ROLE__ROLE_TECH && role != ZHURNAL__V1__ROLE__ROLE_AUDITOR) {
+            search->found.subscriber_role = (uint8_t)role;
+        }
         if (!family_has_role((int)role)) {
             search->found.is_staff = true;
         } else if (search->found.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {

@@ -8,9 +8,10 @@
 #include "portal/notices/courier.h"
 
 struct family_found {
-    enum grpc_code code; /* Otherwise than GRPC_OK: the journal has not answered. */
-    uint8_t role;        /* ROLE_GUARDIAN, else ROLE_PUPIL, else 0. */
-    bool is_staff;       /* The person has another role than these. */
+    enum grpc_code code;     /* Otherwise than GRPC_OK: the journal has not answered. */
+    uint8_t role;            /* ROLE_GUARDIAN, else ROLE_PUPIL, else 0. */
+    bool is_staff;           /* The person has another role than these. */
+    uint8_t subscriber_role; /* Any role in which the person may subscribe. 0: there is none. */
     /* The confirmed e-mail address of a parent who has no role of the staff, unless the office has
      * given a code since. Otherwise empty. */
     char address[COURIER_ADDRESS_SIZE];

@@ -23,7 +23,7 @@ const ROLES = {
 		more: ['export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'year', 'council', 'debts', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
-	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'missed', 'notices', 'calendar', 'privacy']},
+	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'missed', 'calendar', 'privacy']},
 	department: {of: ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY'], places: ['district', 'colleagues'], more: ['codes']}
 };
 // A screen is a module. Its title, and its style sheets.
@@ -83,7 +83,9 @@ const home = () => {
 	const [first] = roles();
 	return !first ? '' : first === 'head' && !school.classes.length ? 'start' : ROLES[first].places[0];
 };
-const has = (role, place) => ['account', 'check', ...ROLES[role].places, ...(ROLES[role].more || [])].includes(place);
+// The staff may subscribe from level 12 on.
+const hasNotices = role => role === 'family' || (role !== 'department' && me.level >= 12);
+const has = (role, place) => ['account', 'check', hasNotices(role) && 'notices', ...ROLES[role].places, ...(ROLES[role].more || [])].includes(place);
 const HOME = storeName('home');
 // Whoever has to sign in again in the middle of the work comes back to the same screen. So does the link of a QR code.
 let interrupted = null;
@@ -155,7 +157,8 @@ function frame(place) {
 				roles()
 					.filter(x => x !== role && x !== other)
 					.map(x => h('a', {href: `#/${ROLES[x].places[0]}`}, `Я – ${nameOf(x)}`)),
-				role === 'family' && [link('notices'), link('calendar')],
+				hasNotices(role) && link('notices'),
+				role === 'family' && link('calendar'),
 				me.role === 'ROLE_GUARDIAN' && link('privacy'),
 				me.role === 'ROLE_HEAD' && [role !== 'department' && link('requests'), me.level >= 11 && h('a', {href: '#/codes/cards'}, 'Защита входа')],
 				role === 'head' && link('files'),

@@ -94,16 +94,19 @@ function showPush(event) {
 	return worker.registration.showNotification(title, {tag: SCOPE, renotify: !silent, lang: 'ru', silent, icon: `${SCOPE}${FOLDER}icons/192.png`});
 }
 
-/** The browser lists the windows of all schools. The app of this one changes its screen, and is not loaded anew. */
-async function openDiary() {
+/**
+ * The browser lists the windows of all schools. The app of this one changes its screen, and is not loaded anew.
+ * @param {boolean} isForStaff They have no diary, and come to their first screen.
+ */
+async function openDiary(isForStaff) {
 	const windows = await worker.clients.matchAll({type: 'window'}),
 		open = windows.find((/** @type {{url: string}} */ {url}) => url.split('#')[0] === SCOPE),
-		diary = `${SCOPE}#/home`;
+		diary = `${SCOPE}#/${isForStaff ? '' : 'home'}`;
 	return open ? Promise.all([open.navigate(diary), open.focus()]) : worker.clients.openWindow(diary);
 }
 
 worker.addEventListener('push', (/** @type {any} */ event) => event.waitUntil(showPush(event)));
 worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
 	event.notification.close();
-	event.waitUntil(openDiary());
+	event.waitUntil(openDiary(event.notification.title === 'В журнале есть новое'));
 });

@@ -96,6 +96,30 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 				await says(`${address}, подтверждён`);
 				assert.doesNotMatch(await parent.textContent('main'), /сводк|перенос/i);
 			}
+		],
+		[
+			'a teacher subscribes to her messages and substitutions, but not below level 12',
+			async () => {
+				const teacher = await visit('teacher', PHONE);
+				await go(teacher, 'notices');
+				await teacher.fill('[autocomplete=email]', 'teacher@example.org');
+				assert.deepEqual(await teacher.locator('.when tbody th').allTextContents(), ['Сообщения', 'Мои замены']);
+				await teacher.click('text=Подписаться');
+				await teacher.waitForSelector('text=Код, который пришёл на');
+				console.log('code');
+				await teacher.fill('[autocomplete=one-time-code]', (await lines.next()).value);
+				await teacher.click('text=Подписаться');
+				await teacher.waitForSelector('text=Подписка записана');
+				assert.deepEqual(await flaws(teacher), []);
+				assert.equal(await teacher.locator('a[href="#/notices"]').count(), 1);
+				for (const width of process.env.PICTURES ? [1366, 390] : []) {
+					await teacher.setViewportSize({width, height: 900});
+					await teacher.screenshot({path: `${process.env.PICTURES}/staff-notices-${width}.png`});
+				}
+				await alter(teacher, 'GetAccess', access => ({...access, level: 11}));
+				await school.reload(teacher);
+				await teacher.waitForSelector('text=Такой страницы нет');
+			}
 		]
 	];
 	await run(tests, school.windows, setUp);

@@ -9,7 +9,7 @@ import tempfile
 
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib"), str(here.parent / "portal")]
-from alone import Count, Node  # noqa: E402
+from alone import TEACHER, Count, Node  # noqa: E402
 from npm import skip_without_package  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
 from test_notices import NUMBER, events_of, mark, settings  # noqa: E402
@@ -24,7 +24,8 @@ ADDRESS, ASCII_ADDRESS = "parent@почта.рф", "parent@xn--80a1acny.xn--p1ai
 def browse(count, node, portal, directory, mail, provider):
     """notices.js asks for the code that has arrived by a line «code» or «sms», and says what is good by «ok» or «FAIL»."""
     output = pathlib.Path(directory, "output")
-    output.write_text(f"http://127.0.0.1:{portal.port}/\n  parent  {portal.code(GUARDIAN, 'parent')}\n", encoding="utf-8")
+    output.write_text(f"http://127.0.0.1:{portal.port}/\n  parent  {portal.code(GUARDIAN, 'parent')}\n"
+                      f"  teacher  {portal.code(TEACHER, 'teacher')}\n", encoding="utf-8")
     browser = subprocess.Popen(["node", here / "notices.js", output, ADDRESS], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                text=True)
     for line in browser.stdout:

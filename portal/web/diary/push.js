@@ -12,6 +12,13 @@ import {storeName} from '../lib/place.js';
 /** @typedef {{key: string, devices: Subscription[], nextDevice: number}} Pushes As GET /api/notices has them. */
 
 export const PUSH = 'NOTICE_CHANNEL_PUSH';
+const FAMILY = ['ROLE_GUARDIAN', 'ROLE_PUPIL'],
+	STAFF = ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE', 'ROLE_CLASS_TEACHER', 'ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY'];
+/** @param {string[]} roles */
+const heldOf = roles => roles.find(role => /** @type {string[]} */ (me.roles).includes(role));
+/** The roles in which this person may subscribe. */
+export const familyRole = () => heldOf(FAMILY),
+	staffRole = () => (me.level >= 12 ? heldOf(STAFF) : undefined);
 // By this app.js knows whether a sign-in concerns this module. It holds what remember() has noted.
 const MARK = storeName('push');
 
@@ -42,7 +49,7 @@ export function remember({address, topics, digestTopics, digestHour}) {
 
 /** @param {Device & Wishes} subscription */
 function record({address, device, topics, digestTopics, digestHour, code}) {
-	const role = ['ROLE_GUARDIAN', 'ROLE_PUPIL'].find(family => /** @type {string[]} */ (me.roles).includes(family)),
+	const role = familyRole() ?? staffRole(),
 		addressPart = about(me.person, address, 'BASIS_CONSENT');
 	if (role) append({role, what: 'Уведомления', events: [{subscriptionSet: {channel: PUSH, device, topics, digestTopics, digestHour, code, addressPart}}]});
 }
@@ -153,7 +160,7 @@ export function deviceBox(way, put) {
 				'form',
 				{onsubmit: turn},
 				h('div.pair', h('div', h('h2', title), h('small', state)), h(way.now ? 'button.quiet' : 'button.go', {type: 'submit'}, way.now ? 'Выключить' : 'Включить')),
-				!way.now && h('small', 'Придёт только «В дневнике есть новое», без имён и отметок. Это сообщение идёт через зарубежный сервер браузера.'),
+				!way.now && h('small', `Придёт только «${familyRole() ? 'В дневнике есть новое' : 'В журнале есть новое'}», без имён и отметок. Это сообщение идёт через зарубежный сервер браузера.`),
 				alert()
 			)
 		);

@@ -5,7 +5,7 @@ import {about, record} from '../lib/store.js';
 import {isStaying, me} from '../lib/me.js';
 import {alert, attempt, form} from '../lib/form.js';
 import {children} from '../lib/family.js';
-import {PUSH, deviceBox, ownSubscription, remember} from '../diary/push.js';
+import {PUSH, deviceBox, familyRole, ownSubscription, remember, staffRole} from '../diary/push.js';
 
 /** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
 /** @typedef {{address: string, code: string, device?: number, beforeCode?: boolean, restsUntilDay?: number}} Address */
@@ -15,6 +15,7 @@ const EMAIL = 'NOTICE_CHANNEL_EMAIL',
 	SMS = 'NOTICE_CHANNEL_SMS',
 	ABSENCE = 'NOTICE_TOPIC_ABSENCE',
 	TIMETABLE = 'NOTICE_TOPIC_TIMETABLE',
+	SUBSTITUTION = 'NOTICE_TOPIC_SUBSTITUTION',
 	MESSAGE = 'NOTICE_TOPIC_MESSAGE';
 const CHANNELS = {
 	// In a field of the type email, Chrome turns почта.рф into xn--80a1acny.xn--p1ai.
@@ -26,20 +27,29 @@ const TOPICS = {
 	[TIMETABLE]: 'Отмена и перенос уроков',
 	[MESSAGE]: 'Сообщения и комментарии',
 	NOTICE_TOPIC_MARK: 'Отметки',
-	NOTICE_TOPIC_HOMEWORK: 'Задания'
+	NOTICE_TOPIC_HOMEWORK: 'Задания',
+	[SUBSTITUTION]: 'Мои замены'
 };
 const HOURS = [16, 18, 20],
 	USUAL_HOUR = 18;
 
 // The journal knows digests and changes of the timetable from level 11 on.
 const hasDigests = () => me.level >= 11;
-const allTopics = () => Object.keys(TOPICS).filter(topic => topic !== TIMETABLE || hasDigests());
+/** @param {string} topic */
+function isOffered(topic) {
+	if (topic === SUBSTITUTION) return !!staffRole();
+	return topic === MESSAGE || (!!familyRole() && (topic !== TIMETABLE || hasDigests()));
+}
+const allTopics = () => Object.keys(TOPICS).filter(isOffered);
+/** @param {string} topic */
+const titleOf = topic => (topic === MESSAGE && !familyRole() ? 'Сообщения' : TOPICS[topic]);
 
-/** A cancelled lesson cannot wait for the evening. @param {string} channel @returns {Wishes} */
+/** A cancelled lesson cannot wait for the evening, and a teacher's work cannot either. @param {string} channel @returns {Wishes} */
 function usualWishes(channel) {
-	if (channel === SMS) return {topics: allTopics().filter(topic => [ABSENCE, TIMETABLE].includes(topic)), digestTopics: []};
+	if (channel === SMS) return {topics: [ABSENCE, TIMETABLE, SUBSTITUTION].filter(isOffered), digestTopics: []};
 	if (!hasDigests()) return {topics: allTopics(), digestTopics: []};
-	const topics = channel === PUSH ? [ABSENCE, TIMETABLE, MESSAGE] : [TIMETABLE];
+	const more = channel === PUSH ? [ABSENCE, MESSAGE] : staffRole() ? [MESSAGE] : [],
+		topics = allTopics().filter(topic => [TIMETABLE, SUBSTITUTION, ...more].includes(topic));
 	return {topics, digestTopics: allTopics().filter(topic => !topics.includes(topic))};
 }
 
@@ -177,8 +187,8 @@ function whenTable(way, change) {
 		onchange = () => change({topics: chosen('topics'), digestTopics: chosen('digestTopics')});
 	const row = (/** @type {string} */ topic) => {
 		const now = way.topics.includes(topic) ? 'topics' : way.digestTopics.includes(topic) ? 'digestTopics' : '';
-		return h('tr', h('th', {scope: 'row'}, TOPICS[topic]), times, ([value, text]) =>
-			h('td', h('label', h('input', {type: 'radio', name: `${way.channel} ${topic}`, value, 'aria-label': `${TOPICS[topic]}: ${text}`, checked: value === now})))
+		return h('tr', h('th', {scope: 'row'}, titleOf(topic)), times, ([value, text]) =>
+			h('td', h('label', h('input', {type: 'radio', name: `${way.channel} ${topic}`, value, 'aria-label': `${titleOf(topic)}: ${text}`, checked: value === now})))
 		);
 	};
 	const table = h(
@@ -197,8 +207,8 @@ function whenTable(way, change) {
 function smsTicks(way, change) {
 	const urgent = [ABSENCE, TIMETABLE],
 		// Another choice was made in an earlier release or another program, and stays as it is.
-		isUsual = hasDigests() && (!way.topics.length || String([...way.topics].sort()) === String(urgent)),
-		groups = isUsual ? [{text: 'Пропуски и отмена уроков', topics: urgent}] : allTopics().map(t => ({text: TOPICS[t], topics: [t]})),
+		isUsual = hasDigests() && !staffRole() && (!way.topics.length || String([...way.topics].sort()) === String(urgent)),
+		groups = isUsual ? [{text: 'Пропуски и отмена уроков', topics: urgent}] : allTopics().map(t => ({text: titleOf(t), topics: [t]})),
 		ticks = groups.map(({topics}) => h('input', {type: 'checkbox', checked: way.topics.includes(topics[0])})),
 		digest = h('input', {type: 'checkbox', checked: way.digestTopics.length > 0}),
 		onchange = () =>
@@ -238,7 +248,8 @@ function channelSection(way, hour, smsQuiet) {
 	/** @param {Wishes} wishes */
 	function change(wishes) {
 		const before = {topics: way.topics, digestTopics: way.digestTopics};
-		Object.assign(way, wishes);
+		// A teacher who is signed in only as a parent keeps the topics of her work.
+		for (const when of ['topics', 'digestTopics']) way[when] = [...wishes[when], ...before[when].filter(topic => !isOffered(topic))];
 		return recordChange(
 			way.say,
 			() => (way.now ? [subscriptionSet(way, way.now, hour())] : []),
@@ -270,7 +281,7 @@ function hourSection(ways, digest) {
 			() => (choice.value = String((digest.hour = before)))
 		);
 	}
-	return h('section', h('div.pair', h('div', h('h2', 'Сводка за день'), h('small', 'Одна на всех детей')), choice), say);
+	return h('section', h('div.pair', h('div', h('h2', 'Сводка за день'), familyRole() && h('small', 'Одна на всех детей')), choice), say);
 }
 
 /** @param {HTMLElement} root */
@@ -293,7 +304,7 @@ export default async function screen(root) {
 		['Уведомления', names.length > 0 && [' ', h('span.dim', names.join(', ').replace(/, ([^,]*)$/, ' и $1'))]],
 		h(
 			'div.notices',
-			first || h('section', h('p', 'Писем и SMS школа пока не рассылает. Всё новое есть в дневнике.')),
+			first || h('section', h('p', `Писем и SMS школа пока не рассылает. Всё новое есть в ${familyRole() ? 'дневнике' : 'журнале'}.`)),
 			first && hasDigests() && hourSection(ways, digest),
 			others,
 			first && !channels.includes(SMS) && h('section', h('p', h('b', 'SMS'), ' школа не подключила.')),
