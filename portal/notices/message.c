@@ -13,7 +13,8 @@ static bool is_in_digest(const struct item *item)
 /* It is urgent, so it never hides among the marks of a backlog. */
 static bool is_change(const struct item *item)
 {
-    return item->notice->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE;
+    return item->notice->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE ||
+        item->notice->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_SUBSTITUTION;
 }
 
 /* It has no text of its own, so it stands for all that waits. */

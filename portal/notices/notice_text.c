@@ -6,6 +6,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <utf8proc.h>
 
 enum { MONTH = 100 };
 
@@ -29,6 +30,28 @@ void notice_add(char out[NOTICE_TEXT_SIZE], const char *format, ...)
     out[end > used ? end : used] = '\0';
 }
 
+void notice_add_as(const char *text, enum notice_letters letters, char out[NOTICE_TEXT_SIZE])
+{
+    const uint8_t *at = (const uint8_t *)text;
+    int32_t letter = 0, next = 0;
+    utf8proc_ssize_t size;
+    while (*at != '\0' && (size = utf8proc_iterate(at, -1, &letter)) > 0) {
+        uint8_t changed[sizeof letter + 1] = {0};
+        at += size;
+        if (letters != NOTICE_SMALL) {
+            letter = utf8proc_toupper(letter);
+        } else if (utf8proc_iterate(at, -1, &next) > 0 && utf8proc_tolower(next) == next) {
+            letter = utf8proc_tolower(letter);
+        }
+        (void)utf8proc_encode_char(letter, changed);
+        notice_add(out, "%s", (const char *)changed);
+        if (letters != NOTICE_ALL_CAPITALS) {
+            break;
+        }
+    }
+    notice_add(out, "%s", (const char *)at);
+}
+
 const char *notice_date(uint32_t day, bool is_short, char out[NOTICE_DATE_SIZE])
 {
     const unsigned month = day / MONTH % MONTH;
@@ -46,20 +69,73 @@ bool notice_is_letter(const Zhurnal__V1__Notice *notice)
     return notice->topic == TOPIC(MESSAGE) && !notice->is_comment;
 }
 
+const char *notice_lesson(const Zhurnal__V1__Notice *notice)
+{
+    return notice->topic == TOPIC(SUBSTITUTION) && notice->subject_name[0] == '\0'
+        ? "Уроки коллеги"
+        : notice->subject_name;
+}
+
+void notice_add_mark(const char *before, const Zhurnal__V1__Mark *mark, char out[NOTICE_TEXT_SIZE])
+{
+    if (mark != NULL && mark->number != 0) {
+        notice_add(out, "%s%u", before, (unsigned)mark->number);
+    } else if (mark != NULL) {
+        notice_add(out, "%s%s", before, words_of(WORDS_MARK_KIND, mark->mark_kind)->notice);
+    }
+}
+
 static void add_mark(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
-    const Zhurnal__V1__Mark *mark = notice->mark;
-    const char *what = notice->for_period ? "итоговая отметка" : "отметка";
+    notice_add(out, "%sотметка", notice->for_period ? "итоговая " : "");
     if (notice->taken_back) {
-        notice_add(out, "%s отменена", what);
+        notice_add(out, " отменена");
+    } else {
+        notice_add_mark(notice->corrected ? " исправлена: " : " ", notice->mark, out);
+    }
+}
+
+void notice_add_work(Zhurnal__V1__WorkKind kind, const char *title, char out[NOTICE_TEXT_SIZE])
+{
+    const char *name = words_of(WORDS_WORK_KIND, kind)->screen;
+    notice_add_as(name[0] != '\0' ? name : "работа", NOTICE_SMALL, out);
+    if (title[0] != '\0') {
+        notice_add(out, " (%s)", title);
+    }
+}
+
+/* These verbs fit a work of any gender. */
+static void add_plan(const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
+{
+    char day[NOTICE_DATE_SIZE];
+    notice_add(out, "%s ", words_of(WORDS_WORK_KIND, notice->work_kind)->report);
+    if (notice->taken_back) {
+        notice_add(out, "%s отменяется", notice_date(notice->due_day, is_short, day));
         return;
     }
-    notice_add(out, "%s%s ", what, notice->corrected ? " исправлена:" : "");
-    if (mark != NULL && mark->number != 0) {
-        notice_add(out, "%u", (unsigned)mark->number);
-    } else if (mark != NULL) {
-        notice_add(out, "%s", words_of(WORDS_MARK_KIND, mark->mark_kind)->notice);
+    const bool is_moved = notice->corrected && notice->former_due_day != 0;
+    if (is_moved) {
+        notice_add(out, "%s ", notice_date(notice->former_due_day, is_short, day));
     }
+    notice_add(out, "%s %s", is_moved ? "переносится на" : "будет",
+        notice_date(notice->due_day, is_short, day));
+}
+
+static void add_substitution(
+    const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
+{
+    char day[NOTICE_DATE_SIZE];
+    notice_add(out, "%s",
+        notice->taken_back      ? "ваша замена отменена"
+            : notice->corrected ? "ваша замена изменена"
+                                : "у вас замена");
+    if (notice->last_day > notice->day) {
+        notice_add(out, ", по %s", notice_date(notice->last_day, is_short, day));
+    }
+    if (notice->slot != 0) {
+        notice_add(out, ", %u-й урок", (unsigned)notice->slot);
+    }
+    notice_add(out, "%s%s", notice->class_name[0] != '\0' ? ", " : "", notice->class_name);
 }
 
 static void add_absence(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
@@ -132,6 +208,10 @@ void notice_add_fact(const Zhurnal__V1__Notice *notice, bool is_short, char out[
         add_mark(notice, out);
     } else if (notice->topic == TOPIC(ABSENCE)) {
         add_absence(notice, out);
+    } else if (notice->topic == TOPIC(SUBSTITUTION)) {
+        add_substitution(notice, is_short, out);
+    } else if (notice->work_kind != 0) {
+        add_plan(notice, is_short, out);
     } else if (notice->topic == TOPIC(HOMEWORK)) {
         add_homework(notice, is_short, out);
     } else if (notice->topic == TOPIC(TIMETABLE)) {
@@ -145,15 +225,17 @@ void notice_add_line(
     const Zhurnal__V1__Notice *notice, uint32_t known_day, char out[NOTICE_TEXT_SIZE])
 {
     char day[NOTICE_DATE_SIZE];
-    notice_add(out, "%s", notice->subject_name);
-    if (notice->day != known_day) {
+    notice_add(out, "%s", notice_lesson(notice));
+    const bool is_plan = notice->topic == TOPIC(HOMEWORK) && notice->work_kind != 0;
+    if (notice->day != known_day && !is_plan) {
         notice_add(out, ", %s", notice_date(notice->day, false, day));
     }
     notice_add(out, ": ");
     notice_add_fact(notice, false, out);
     if (notice->is_comment) {
         notice_add(out, ". Прочитайте его в дневнике.");
-    } else if (notice->topic == TOPIC(HOMEWORK) && !notice->taken_back) {
+    } else if (notice->topic == TOPIC(HOMEWORK) && !notice->taken_back &&
+        (!is_plan || notice->homework[0] != '\0')) {
         notice_add(
             out, ": %s", notice->homework[0] != '\0' ? notice->homework : "смотрите в дневнике");
     }
@@ -169,8 +251,12 @@ static void begin_with_name(const Zhurnal__V1__Notice *notice, char out[NOTICE_T
 
 const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
-    if (notice_is_letter(notice)) {
-        snprintf(out, NOTICE_TEXT_SIZE, "Вам сообщение из школы. Прочитайте его в дневнике.");
+    if (notice->is_reminder) {
+        snprintf(out, NOTICE_TEXT_SIZE, NOTICE_REMINDER);
+    } else if (notice_is_letter(notice)) {
+        snprintf(out, NOTICE_TEXT_SIZE, "%s",
+            notice->is_for_staff ? "Вам сообщение. Прочитайте его в журнале."
+                                 : "Вам сообщение из школы. Прочитайте его в дневнике.");
     } else {
         begin_with_name(notice, out);
         notice_add_line(notice, 0, out);
@@ -182,12 +268,13 @@ const char *notice_subject(const Zhurnal__V1__Notice *notice, char out[NOTICE_TE
 {
     char day[NOTICE_DATE_SIZE];
     if (notice_is_letter(notice)) {
-        snprintf(out, NOTICE_TEXT_SIZE, "Сообщение из школы");
+        snprintf(out, NOTICE_TEXT_SIZE, "%s %s", notice->is_reminder ? "Напоминание" : "Сообщение",
+            notice->is_for_staff ? "в журнале" : "из школы");
         return out;
     }
     begin_with_name(notice, out);
-    notice_add(out, "%s", notice->subject_name);
-    if (notice->topic == TOPIC(TIMETABLE)) {
+    notice_add(out, "%s", notice_lesson(notice));
+    if (notice->topic == TOPIC(TIMETABLE) || notice->topic == TOPIC(SUBSTITUTION)) {
         notice_add(out, ", %s", notice_date(notice->day, false, day));
     }
     notice_add(out, ": ");
@@ -195,16 +282,15 @@ const char *notice_subject(const Zhurnal__V1__Notice *notice, char out[NOTICE_TE
     return out;
 }
 
-const char *notice_footer(const char *school, const char *link, char out[NOTICE_TEXT_SIZE])
+const char *notice_footer(const char *portal, bool is_for_staff, const char *school,
+    const char *link, char out[NOTICE_TEXT_SIZE])
 {
     out[0] = '\0';
-    notice_add(out, "\r\n\r\n-- \r\nЭлектронный дневник%s%s\r\n",
-        school[0] != '\0' ? ": " : " школы", school);
-    notice_add(out, "Вы получили это письмо, потому что подписались на уведомления. ");
-    if (link[0] != '\0') {
-        notice_add(out, "Чтобы отписаться, откройте ссылку:\r\n%s\r\n", link);
-    } else {
-        notice_add(out, "Чтобы отписаться, откройте в дневнике раздел «Уведомления».\r\n");
+    if (portal[0] != '\0') {
+        notice_add(out, "\r\n\r\nОткрыть %s: %s", is_for_staff ? "журнал" : "дневник", portal);
     }
+    notice_add(out, "\r\n\r\n-- \r\n%s. Отписаться: %s\r\n",
+        school[0] != '\0' ? school : "Электронный дневник школы",
+        link[0] != '\0' ? link : "раздел «Уведомления» в меню.");
     return out;
 }

@@ -6,6 +6,7 @@
 #include "base/wall_clock.h"
 #include "portal/notices/attempts.h"
 #include "portal/notices/backlog.h"
+#include "portal/notices/digest.h"
 #include "portal/notices/message.h"
 #include "portal/notices/pacing.h"
 #include "portal/notices/unsent.h"
@@ -514,7 +515,9 @@ static bool is_wanted_still(struct notices *n, struct message *message)
         while (message->notices[first]->ref->pupil != notice->ref->pupil) {
             first++;
         }
-        codes[i] = first < i ? codes[first] : unsent_check(&n->unsent, notice);
+        codes[i] = first < i && notice->ref->pupil != 0
+            ? codes[first]
+            : unsent_check(&n->unsent, message->items[i]);
         if (codes[i] == GRPC_NOT_FOUND || unsent_is_past(&n->unsent, notice)) {
             message->items[unwanted++] = message->items[i];
         } else if (codes[i] != GRPC_OK) {
@@ -522,11 +525,14 @@ static bool is_wanted_still(struct notices *n, struct message *message)
             return false;
         }
     }
+    if (unwanted == 0 && !digest_has_news(&message->summary)) {
+        unwanted = message->summary.count;
+    }
     finish(n, message->items, unwanted);
     return unwanted == 0 && !unsent_is_outdated(&n->unsent);
 }
 
-/* An e-mail also says who sends it, and how to end the subscription. */
+/* An e-mail also links to the portal, and says who sends it and how to end the subscription. */
 static bool begin_email(struct notices *n, struct item *first, struct courier_message message)
 {
     const Zhurnal__V1__NoticeRef *ref = first->notice->ref;
@@ -542,7 +548,9 @@ static bool begin_email(struct notices *n, struct item *first, struct courier_me
     }
     first->has_checkpoint = weekly_text(n->weekly, &n->unsent, ref, checkpoint);
     snprintf(text, sizeof text, "%s%s%s", message.text,
-        notice_footer(n->unsent.school_name, link, footer), checkpoint);
+        notice_footer(
+            n->config->address, first->notice->is_for_staff, n->unsent.school_name, link, footer),
+        checkpoint);
     message.text = text;
     message.unsubscribe = link;
     message.sender_name = n->unsent.school_name;
@@ -560,7 +568,9 @@ static bool begin_message(struct notices *n)
     struct courier_message message = {.channel = first->key.channel,
         .address = first->notice->address,
         .subject = summary_subject(summary, subject)};
-    message.text = message.channel == COURIER_PUSH ? "В дневнике есть новое"
+    const char *push =
+        first->notice->is_for_staff ? "В журнале есть новое" : "В дневнике есть новое";
+    message.text = message.channel == COURIER_PUSH ? push
         : message.channel == COURIER_SMS ? summary_sms(summary, n->unsent.school_name, text)
                                          : summary_text(summary, text);
     message_id(&n->message, message.id);
@@ -584,6 +594,7 @@ static void hand_over(struct notices *n, struct item *item)
         return;
     }
     message_gather(&n->message, is_late ? NULL : &n->batches, item, wall_clock_ms());
+    n->message.summary.today = unsent_school_day(&n->unsent);
     if (!is_wanted_still(n, &n->message)) {
         return;
     }

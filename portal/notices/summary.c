@@ -1,5 +1,7 @@
 #include "portal/notices/summary.h"
 
+#include "portal/notices/digest.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -11,6 +13,7 @@ typedef Zhurnal__V1__Notice Notice;
 
 /* In the order in which they are told. */
 enum heading {
+    SUBSTITUTIONS,
     CHANGES,
     MARKS,
     ABSENCES,
@@ -19,21 +22,23 @@ enum heading {
     COMMENTS,
     TAKEN_BACK,
     LETTERS,
+    REMINDERS,
     HEADINGS
 };
 
 static const struct {
-    const char *title;
     const char *one, *few, *many; /* After 1, after 2 and after 5. */
 } words[HEADINGS] = {
-    [CHANGES] = {"Расписание", "изменение уроков", "изменения уроков", "изменений уроков"},
-    [MARKS] = {"Отметки", "отметка", "отметки", "отметок"},
-    [ABSENCES] = {"Пропуски", "пропуск", "пропуска", "пропусков"},
-    [DELAYS] = {"Опоздания", "опоздание", "опоздания", "опозданий"},
-    [HOMEWORK] = {"Задания", "задание", "задания", "заданий"},
-    [COMMENTS] = {"Комментарии", "комментарий", "комментария", "комментариев"},
-    [TAKEN_BACK] = {"Исправления", "исправление", "исправления", "исправлений"},
-    [LETTERS] = {NULL, "сообщение", "сообщения", "сообщений"},
+    [SUBSTITUTIONS] = {"замена", "замены", "замен"},
+    [CHANGES] = {"изменение уроков", "изменения уроков", "изменений уроков"},
+    [MARKS] = {"отметка", "отметки", "отметок"},
+    [ABSENCES] = {"пропуск", "пропуска", "пропусков"},
+    [DELAYS] = {"опоздание", "опоздания", "опозданий"},
+    [HOMEWORK] = {"задание", "задания", "заданий"},
+    [COMMENTS] = {"комментарий", "комментария", "комментариев"},
+    [TAKEN_BACK] = {"исправление", "исправления", "исправлений"},
+    [LETTERS] = {"сообщение", "сообщения", "сообщений"},
+    [REMINDERS] = {"напоминание", "напоминания", "напоминаний"},
 };
 
 static enum heading heading_of(const Notice *notice)
@@ -41,11 +46,17 @@ static enum heading heading_of(const Notice *notice)
     if (notice->topic == TOPIC(TIMETABLE)) {
         return CHANGES;
     }
+    if (notice->is_reminder) {
+        return REMINDERS;
+    }
     if (notice->topic == TOPIC(MESSAGE)) {
         return notice->is_comment ? COMMENTS : LETTERS;
     }
     if (notice->taken_back) {
         return TAKEN_BACK;
+    }
+    if (notice->topic == TOPIC(SUBSTITUTION)) {
+        return SUBSTITUTIONS;
     }
     if (notice->topic == TOPIC(ABSENCE)) {
         return notice->absence == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE ? DELAYS
@@ -58,7 +69,7 @@ static size_t count_under(const struct summary *summary, enum heading heading)
 {
     size_t count = 0;
     for (size_t i = 0; i < summary->count; i++) {
-        count += heading_of(summary->notices[i]) == heading;
+        count += summary->notices[i]->outlook == NULL && heading_of(summary->notices[i]) == heading;
     }
     return count;
 }
@@ -73,15 +84,14 @@ static void add_count(size_t count, enum heading heading, char out[NOTICE_TEXT_S
                                                : words[heading].many);
 }
 
-/* Whether notice i is the first one about its pupil. */
-static bool begins_pupil(const struct summary *summary, size_t i)
+bool summary_begins_pupil(const struct summary *summary, size_t i)
 {
     const uint64_t pupil = summary->notices[i]->ref->pupil;
     size_t first = 0;
     while (summary->notices[first]->ref->pupil != pupil) {
         first++;
     }
-    return pupil != 0 && first == i;
+    return first == i;
 }
 
 /* «Майя, Лев и Ян» */
@@ -90,9 +100,11 @@ static const char *names_of(const struct summary *summary, char out[NOTICE_TEXT_
     const char *last = "";
     out[0] = '\0';
     for (size_t i = 0; i < summary->count; i++) {
-        if (begins_pupil(summary, i) && summary->notices[i]->given_name[0] != '\0') {
+        const Notice *notice = summary->notices[i];
+        if (summary_begins_pupil(summary, i) && notice->given_name[0] != '\0' &&
+            notice->outlook == NULL) {
             notice_add(out, "%s%s", out[0] != '\0' ? ", " : "", last);
-            last = summary->notices[i]->given_name;
+            last = notice->given_name;
         }
     }
     notice_add(out, "%s%s", out[0] != '\0' ? " и " : "", last);
@@ -130,98 +142,53 @@ static bool is_of_changes(const struct summary *summary)
 
 /* ---- e-mail ---- */
 
-static void put_title(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
-{
-    snprintf(out, NOTICE_TEXT_SIZE, "%s ",
-        summary->digest_day != 0     ? "Сводка за"
-            : is_of_changes(summary) ? "Расписание на"
-                                     : "Записи за");
-    add_days(summary, false, out);
-}
-
-const char *summary_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+void summary_add_counts(
+    const struct summary *summary, bool with_homework, char out[NOTICE_TEXT_SIZE])
 {
     char names[NOTICE_TEXT_SIZE];
-    const char *before = ": ";
-    if (is_single(summary)) {
-        return notice_subject(summary->notices[0], out);
-    }
-    put_title(summary, out);
-    if (names_of(summary, names)[0] != '\0') {
-        notice_add(out, ". %s", names);
-    }
+    const char *before = names_of(summary, names)[0] != '\0' ? ": " : "";
+    notice_add(out, "%s", names);
     for (enum heading heading = 0; heading < HEADINGS; heading++) {
         const size_t count = count_under(summary, heading);
-        if (count > 0) {
+        if (count > 0 && (with_homework || heading != HOMEWORK)) {
             notice_add(out, "%s", before);
             add_count(count, heading, out);
             before = ", ";
         }
     }
+}
+
+void summary_add_letters(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    const size_t letters = count_under(summary, LETTERS);
+    if (letters > 0) {
+        notice_add(out, "Вам ");
+        add_count(letters, LETTERS, out);
+        notice_add(out, ".");
+    }
+    if (count_under(summary, REMINDERS) > 0) {
+        notice_add(out, "%s" NOTICE_REMINDER, letters > 0 ? " " : "");
+    }
+}
+
+const char *summary_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    if (is_single(summary)) {
+        return notice_subject(summary->notices[0], out);
+    }
+    if (summary->digest_day != 0) {
+        return digest_subject(summary, out);
+    }
+    snprintf(out, NOTICE_TEXT_SIZE, "%s ", is_of_changes(summary) ? "Расписание на" : "Записи за");
+    add_days(summary, false, out);
+    notice_add(out, ". ");
+    summary_add_counts(summary, true, out);
     return out;
-}
-
-struct body {
-    char *text;
-    size_t size;
-    bool is_full;
-};
-
-static void add_to_body(struct body *body, const char *before, const char *line)
-{
-    static const char rest[] = "\r\n\r\nОстальное смотрите в дневнике.";
-    const size_t room = SUMMARY_TEXT_SIZE - body->size;
-    if (!body->is_full) {
-        body->is_full = strlen(before) + strlen(line) + sizeof rest > room;
-        body->size += (size_t)snprintf(body->text + body->size, room, "%s%s",
-            body->is_full ? rest : before, body->is_full ? "" : line);
-    }
-}
-
-static void add_pupil(const struct summary *summary, const Notice *first, struct body *body)
-{
-    char line[NOTICE_TEXT_SIZE];
-    add_to_body(body, first->given_name[0] != '\0' ? "\r\n\r\n" : "", first->given_name);
-    for (enum heading heading = 0; heading < LETTERS; heading++) {
-        bool has_title = false;
-        for (size_t i = 0; i < summary->count; i++) {
-            const Notice *notice = summary->notices[i];
-            if (notice->ref->pupil != first->ref->pupil || heading_of(notice) != heading) {
-                continue;
-            }
-            if (!has_title) {
-                add_to_body(body, "\r\n  ", words[heading].title);
-                has_title = true;
-            }
-            line[0] = '\0';
-            notice_add_line(notice, heading == CHANGES ? 0 : summary->digest_day, line);
-            add_to_body(body, "\r\n  – ", line);
-        }
-    }
 }
 
 const char *summary_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE])
 {
-    char line[NOTICE_TEXT_SIZE];
-    struct body body = {.text = out};
-    if (is_single(summary)) {
-        return notice_text(summary->notices[0], out);
-    }
-    put_title(summary, line);
-    add_to_body(&body, "", line);
-    const size_t letters = count_under(summary, LETTERS);
-    if (letters > 0) {
-        line[0] = '\0';
-        add_count(letters, LETTERS, line);
-        notice_add(line, " из школы. Прочитайте в дневнике.");
-        add_to_body(&body, "\r\n\r\nВам ", line);
-    }
-    for (size_t i = 0; i < summary->count; i++) {
-        if (begins_pupil(summary, i)) {
-            add_pupil(summary, summary->notices[i], &body);
-        }
-    }
-    return out;
+    return is_single(summary) ? notice_text(summary->notices[0], out) : digest_text(summary, out);
 }
 
 /* ---- SMS ---- */
@@ -272,13 +239,13 @@ static void add_single_sms(const Notice *notice, char out[NOTICE_TEXT_SIZE])
     char fact[NOTICE_TEXT_SIZE] = "";
     const bool is_homework = notice->topic == TOPIC(HOMEWORK);
     notice_add_fact(notice, true, fact);
-    if (!is_homework || notice->taken_back) {
+    if (!is_homework || (notice->taken_back && notice->work_kind == 0)) {
         notice_add(out, "%s ", notice_date(notice->day, true, date));
     }
     size_t room = room_beside(out, letters_of(fact) + strlen(", "));
     room = is_homework && room > BEFORE_HOMEWORK ? BEFORE_HOMEWORK : room;
     if (!notice->changes_start && room >= SUBJECT_MIN) {
-        add_cut(notice->subject_name, room, out);
+        add_cut(notice_lesson(notice), room, out);
         notice_add(out, ", ");
     }
     add_cut(fact, room_beside(out, 0), out);

@@ -16,16 +16,26 @@ struct summary {
     const Zhurnal__V1__Notice *const *notices;
     size_t count;
     uint32_t digest_day; /* 0: it is no digest. */
+    uint32_t today;      /* By the school's clocks. 0: it is not known. */
 };
 
 /* Each returns out. */
 
-/* «Сводка за 12 октября. Майя и Лев: 3 отметки, 4 задания» */
+/* «Записи за 1–12 октября. Майя и Лев: 3 отметки, 4 задания» */
 const char *summary_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE]);
-/* All notices, by child and by topic. What does not fit is left to the diary. */
 const char *summary_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE]);
 /* «Школа 38. Майя: за 1-12.10 отметок 14, пропусков 2. См. дневник» The school's name may be "". */
 const char *summary_sms(
     const struct summary *summary, const char *school, char out[NOTICE_TEXT_SIZE]);
+
+/* ---- pieces, for digest.h ---- */
+
+/* Whether notice i is the first one about its pupil, or the first one about none. */
+bool summary_begins_pupil(const struct summary *summary, size_t i);
+/* «Майя и Лев: 3 отметки, 4 задания» */
+void summary_add_counts(
+    const struct summary *summary, bool with_homework, char out[NOTICE_TEXT_SIZE]);
+/* «Вам 2 сообщения.», if there are any. */
+void summary_add_letters(const struct summary *summary, char out[NOTICE_TEXT_SIZE]);
 
 #endif

@@ -240,9 +240,25 @@ static bool add_items(
     return true;
 }
 
+/* The spool of an earlier release has no lines for outlooks. They must not follow a digest that has
+ * gone out as a second one. */
+static void end_outlooks(struct batch *batch, const Zhurnal__V1__NoticeRef *sent)
+{
+    for (size_t i = 0; i < batch->count; i++) {
+        struct item *item = &batch->items[i];
+        if (item->notice->outlook != NULL && !item->is_done &&
+            item->notice->ref->person == sent->person &&
+            item->notice->ref->channel == sent->channel) {
+            item->is_done = true;
+            batch->open--;
+        }
+    }
+}
+
 /* Of spool_read(). */
 static void note_done(void *arg, const struct spool_line *line)
 {
+    enum { CODES_OF_CLASS = 100, ACCEPTED = 2 }; /* In SMTP and in HTTP. */
     struct batch *batch = arg;
     for (size_t i = 0; i < batch->count; i++) {
         struct item *item = &batch->items[i];
@@ -250,6 +266,9 @@ static void note_done(void *arg, const struct spool_line *line)
             item->is_done = true;
             item->result = *line;
             batch->open--;
+            if (line->has_failed || line->code / CODES_OF_CLASS == ACCEPTED) {
+                end_outlooks(batch, item->notice->ref);
+            }
         }
     }
 }
@@ -260,6 +279,7 @@ static enum grpc_code list_notices(struct unsent *unsent, Zhurnal__V1__ListNotic
     request->school = unsent->config->school;
     request->min_index = unsent->min_index;
     request->with_all_topics = true;
+    request->with_works_and_substitutions = true;
     request->with_push = true;
     enum grpc_code code = nodes_blocking_call(&unsent->caller, &request->base, arena, reply);
     const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
@@ -313,8 +333,11 @@ bool unsent_read(struct unsent *unsent, struct batch *batch)
     request.digest = batch->spool.digest_hour != 0 ? &digests : NULL;
     request.after_index = request.digest != NULL ? 0 : batch->spool.from_index;
     const bool is_first = request.digest == NULL && request.after_index == 0;
-    while (!is_first && request.after_index < batch->spool.through_index) {
+    uint64_t next_person = request.digest != NULL ? 1 : 0; /* Whose outlooks come next. */
+    while (!is_first && (request.after_index < batch->spool.through_index || next_person != 0)) {
         const void *message;
+        request.outlooks_from_person =
+            request.after_index < batch->spool.through_index ? 0 : next_person;
         if (unsent_is_outdated(unsent)) {
             return false; /* The log may never come to these indexes. */
         }
@@ -323,6 +346,7 @@ bool unsent_read(struct unsent *unsent, struct batch *batch)
         const size_t before = batch->count;
         if (code == GRPC_OK && add_items(unsent, batch, reply)) {
             request.after_index = reply->through_index;
+            next_person = request.outlooks_from_person != 0 ? reply->next_person : next_person;
             continue;
         }
         batch->count = before;
@@ -387,13 +411,39 @@ static enum grpc_code check_access(struct unsent *unsent, const Zhurnal__V1__Not
     return code == GRPC_OK && !may ? GRPC_NOT_FOUND : code;
 }
 
-enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *notice)
+/* Whether the journal still lists it: a message may be withdrawn, or its reader dismissed.
+ * GRPC_NOT_FOUND: no. */
+static enum grpc_code check_listed(struct unsent *unsent, const struct item *item)
 {
-    const Zhurnal__V1__NoticeRef *ref = notice->ref;
+    Zhurnal__V1__DigestProgress digests = digests_of(&item->batch->spool);
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    char id[COURIER_ID_SIZE];
+    struct arena arena;
+    const void *message;
+    request.digest = digests.hour != 0 ? &digests : NULL;
+    request.only = item->notice->ref;
+    request.after_index = request.only->index - 1;
+    arena_init(&arena, UNSENT_ARENA_LIMIT);
+    enum grpc_code code = list_notices(unsent, &request, &arena, &message);
+    const Zhurnal__V1__ListNoticesResponse *reply = message;
+    bool is_listed = false;
+    for (size_t i = 0; code == GRPC_OK && i < reply->n_notices && !is_listed; i++) {
+        make_id(unsent, reply->notices[i]->ref, id);
+        is_listed = strcmp(id, item->result.id) == 0;
+    }
+    arena_reset(&arena);
+    return code == GRPC_OK && !is_listed ? GRPC_NOT_FOUND : code;
+}
+
+enum grpc_code unsent_check(struct unsent *unsent, const struct item *item)
+{
+    const Zhurnal__V1__NoticeRef *ref = item->notice->ref;
     uint64_t index;
-    enum grpc_code code = check_subscription(unsent, notice, &index);
-    bool is_of_another = ref->pupil != 0 && ref->pupil != ref->person;
-    return code == GRPC_OK && is_of_another ? check_access(unsent, ref) : code;
+    enum grpc_code code = check_subscription(unsent, item->notice, &index);
+    if (code != GRPC_OK || ref->pupil == ref->person) {
+        return code;
+    }
+    return ref->pupil != 0 ? check_access(unsent, ref) : check_listed(unsent, item);
 }
 
 bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notice, unsigned code)

@@ -76,8 +76,8 @@ enum grpc_code unsent_take_over(
 bool unsent_read(struct unsent *unsent, struct batch *batch);
 
 /* Whether the notice is still to be sent: the subscription holds with this address, which does not
- * rest, and the subscriber may read about the pupil. GRPC_NOT_FOUND: no. */
-enum grpc_code unsent_check(struct unsent *unsent, const Zhurnal__V1__Notice *notice);
+ * rest, and the subscriber may read about the pupil, or the message. GRPC_NOT_FOUND: no. */
+enum grpc_code unsent_check(struct unsent *unsent, const struct item *item);
 
 /* Records an AddressRested, or a PushEnded for a device. False: the journal has not taken it, as it
  * does below level 11. */

@@ -118,7 +118,7 @@ def an_ordinary_day(node, here, clock, portals, mail):
     await_digests(node, here, 1)
     count.expect("three portals send one digest, although one was lost and one restarted", len(mail.messages) == 1)
     digest = mail.messages.pop()
-    count.expect("its subject names the children", digest["Subject"].endswith(". Лев и Майя: 3 отметки"),
+    count.expect("its subject names the children", digest["Subject"] == "Лев и Майя: 3 отметки",
                  digest["Subject"])
     count.expect("a corrected mark has its last value, and nobody has a surname",
                  re.findall(r"отметка (\d)", digest.text) == ["4", "5", "3"] and "Ёлк" not in digest.text, digest.text)
@@ -145,7 +145,7 @@ def killed_at_the_hour(node, here, clock, portals, mail):
         portal.__enter__()
     await_digests(node, here, 3)
     count.expect("a digest that was taken over outlasts a kill",
-                 [each["Subject"].split(". ")[1] for each in mail.messages] == ["Майя и Лев: 2 отметки"])
+                 [each["Subject"] for each in mail.messages] == ["Майя и Лев: 2 отметки"])
 
 
 def a_backlog(node, clock, portals, provider):

@@ -41,7 +41,7 @@ def a_notice(count, node, portal, exim):
                  notice["To"] == ASCII_ADDRESS
                  and notice["From"] == "Школа <journal@xn--80atdl2c.xn--p1ai>", notice["From"])
     count.expect("a notice names the school and the way to end it",
-                 re.search(f"отметка 4.*дневник: Школа.*отписаться.*{link}", text, re.DOTALL), text)
+                 re.search(f"отметка 4.*дневник: {PORTAL}.*Школа. Отписаться: {link}", text, re.DOTALL), text)
     count.expect("a notice has List-Unsubscribe, and a code has none",
                  link.startswith(f"{PORTAL}unsubscribe/")
                  and notice["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"

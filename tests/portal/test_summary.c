@@ -1,5 +1,6 @@
 /* Which notices make one message, and what it says by e-mail and by SMS. */
 #include "portal/notices/backlog.h"
+#include "portal/notices/digest.h"
 #include "portal/notices/message.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -60,6 +61,7 @@ static void cancel_first_lesson(void)
 
 /* ---- what it says ---- */
 
+/* As it is from an older node, which has no outlooks. */
 static void a_digest_has_all_children(void **state)
 {
     (void)state;
@@ -70,20 +72,73 @@ static void a_digest_has_all_children(void **state)
     add(NULL, TOPIC(MESSAGE), MONDAY);
     add(maya, TOPIC(MESSAGE), MONDAY)->is_comment = true;
     cancel_first_lesson();
-    summary.digest_day = MONDAY;
+    summary.digest_day = summary.today = MONDAY;
     assert_string_equal(summary_subject(&summary, text),
-        "Сводка за 12 октября. Майя и Лев: 1 изменение уроков, 2 отметки, 1 задание, "
-        "1 комментарий, 1 сообщение");
+        "Майя и Лев: 1 изменение уроков, 2 отметки, 1 задание, 1 комментарий, 1 сообщение");
     assert_string_equal(summary_text(&summary, text),
-        "Сводка за 12 октября\r\n\r\n"
-        "Вам 1 сообщение из школы. Прочитайте в дневнике.\r\n\r\n"
-        "Майя\r\n"
-        "  Отметки\r\n  – Алгебра: отметка 4\r\n"
-        "  Задания\r\n  – Алгебра: домашнее задание на 13 октября, с файлом: § 14\r\n"
-        "  Комментарии\r\n  – Алгебра: комментарий учителя. Прочитайте его в дневнике.\r\n\r\n"
-        "Лев\r\n"
-        "  Расписание\r\n  – Алгебра, 13 октября: 1-й урок отменён, приходить к 8:50\r\n"
-        "  Отметки\r\n  – Алгебра, 9 октября: отметка исправлена: 4");
+        "МАЙЯ\r\nСегодня:\r\n"
+        "  Алгебра: домашнее задание на 13 октября, с файлом: § 14\r\n"
+        "  Алгебра: отметка 4\r\n"
+        "  Алгебра: комментарий учителя. Прочитайте его в дневнике.\r\n\r\n"
+        "ЛЕВ\r\n9 октября: алгебра: отметка исправлена: 4.\r\n"
+        "Завтра: алгебра: 1-й урок отменён, приходить к 8:50.\r\n\r\n"
+        "Вам 1 сообщение.");
+}
+
+static void a_digest_says_what_is_due_next(void **state)
+{
+    (void)state;
+    Zhurnal__V1__OutlookLine line = ZHURNAL__V1__OUTLOOK_LINE__INIT, *lines[] = {&line};
+    Zhurnal__V1__OutlookDay day = {.day = TUESDAY, .first_slot = 2, .n_lines = 1, .lines = lines};
+    Zhurnal__V1__OutlookDay *days[] = {&day};
+    Zhurnal__V1__Outlook outlook = ZHURNAL__V1__OUTLOOK__INIT;
+    line.subject_name = algebra;
+    line.homework = task;
+    outlook.days = days;
+    outlook.n_days = 1;
+    Zhurnal__V1__Notice *notice = add(maya, TOPIC(UNSPECIFIED), MONDAY);
+    notice->outlook = &outlook;
+    for (summary.today = MONDAY - 1; summary.today <= TUESDAY + 1; summary.today++) {
+        assert_int_equal(
+            digest_has_news(&summary), summary.today == MONDAY || summary.today == TUESDAY);
+    }
+    summary.digest_day = summary.today = MONDAY;
+    assert_string_equal(summary_subject(&summary, text), "Что задано на завтра");
+    line.work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST;
+    assert_string_equal(summary_subject(&summary, text), "Майя: завтра контрольная");
+
+    add(maya, TOPIC(HOMEWORK), MONDAY)->due_day = TUESDAY + 1;
+    add(maya, TOPIC(ABSENCE), MONDAY)->absence =
+        ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
+    assert_string_equal(summary_text(&summary, text),
+        "МАЙЯ\r\nСегодня: пропущен урок (алгебра).\r\n"
+        "Завтра, во вторник: приходить на 2-й урок.\r\n  Алгебра, контрольная работа: § 14");
+    assert_string_equal(
+        summary_subject(&summary, text), "Майя: пропущен урок. Майя: завтра контрольная");
+    outlook.is_girl = outlook.missed_whole_day = true;
+    assert_string_equal(
+        summary_subject(&summary, text), "Майя пропустила день. Завтра у неё контрольная");
+    notice->outlook = NULL;
+}
+
+static void works_and_substitutions_have_their_words(void **state)
+{
+    Zhurnal__V1__Notice *notice = add(maya, TOPIC(HOMEWORK), MONDAY);
+    notice->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST;
+    notice->due_day = 20261020;
+    assert_string_equal(
+        summary_text(&summary, text), "Майя. Алгебра: контрольная будет 20 октября: § 14");
+    notice->corrected = true;
+    notice->former_due_day = TUESDAY;
+    assert_string_equal(summary_subject(&summary, text),
+        "Майя. Алгебра: контрольная 13 октября переносится на 20 октября");
+    notice->taken_back = true;
+    assert_string_equal(
+        summary_sms(&summary, "", text), "Майя: Алгебра, контрольная 20.10 отменяется");
+    set_up(state);
+    add(NULL, TOPIC(SUBSTITUTION), TUESDAY);
+    assert_string_equal(
+        summary_text(&summary, text), "Алгебра, 13 октября: у вас замена, 1-й урок");
 }
 
 static void a_single_notice_has_its_fact_in_the_subject(void **state)
@@ -177,7 +232,7 @@ static void any_sms_has_at_most_70_letters(void **state)
         for (size_t left = seed % 2 != 0 ? 1 : 1 + random_below(&random, seed % 50 == 0 ? 200 : 20);
              left > 0; left--) {
             Zhurnal__V1__Notice *notice = add(names[random_below(&random, 2)],
-                (Zhurnal__V1__NoticeTopic)(1 + random_below(&random, 5)),
+                (Zhurnal__V1__NoticeTopic)(1 + random_below(&random, 6)),
                 random_below(&random, 2) != 0 ? 20260928 : MONDAY);
             notice->subject_name = subject;
             notice->homework = homework;
@@ -255,6 +310,8 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
     const struct CMUnitTest tests[] = {
         TEST(a_digest_has_all_children),
+        TEST(a_digest_says_what_is_due_next),
+        TEST(works_and_substitutions_have_their_words),
         TEST(a_single_notice_has_its_fact_in_the_subject),
         TEST(an_sms_says_when_to_come),
         TEST(an_sms_says_when_to_come_if_that_holds_for_all_children),

@@ -144,9 +144,9 @@ def its_journal_is_in_order(run, yesterday):
 
 def a_digest_lands(run, day):
     folder = pathlib.Path(run.find("Digests ").split(maxsplit=1)[1])
-    text = wait_for(lambda: next((text for path in folder.glob("*.txt") if f"за {day}" in (text := path.read_text())), None))
+    text = wait_for(lambda: next((text for path in folder.glob("*.txt") if day in (text := path.read_text())), None))
     check("a digest about both children lands in the folder that it names",
-          all(words in text for words in (f"Subject: Сводка за {day}.", "Бекхан", "Танзила", "домашнее задание")), text)
+          all(words in text for words in ("БЕКХАН", "ТАНЗИЛА", "школа с ")), text)
 
 
 def sign_in_teacher(run):
@@ -198,7 +198,7 @@ with tempfile.TemporaryDirectory() as temporary:
     first.process.stdout.readline()
     check("a second run is refused while the first one starts", is_refused(home, "another make run"))
     with first:
-        a_digest_lands(first, "16 сентября")
+        a_digest_lands(first, "Сегодня, в четверг:")
         its_commands_work(first)
         sign_in_teacher(first)
     table = [line.split()[0] for line in first.lines[-11:] if line]
@@ -214,7 +214,7 @@ with tempfile.TemporaryDirectory() as temporary:
         check("the second run has the ports of the first", second.exports == first.exports, second.exports)
         its_journal_is_in_order(second, 20260926)
         the_teacher_went_on(second)
-        a_digest_lands(second, "26 сентября")
+        a_digest_lands(second, "Завтра, в понедельник:")
         code, said = second.type("zhurnalctl --as auditor verify --compare none")
         check("verify finds no fault", code == 0, said)
         a_node_is_killed(second)

@@ -67,13 +67,12 @@ class Promises:
         self.clock.expect_soon(f"check warns of '{pattern}'", find_silence)
 
     def expect_digest(self, mails_before: int) -> None:
-        """After a leap of days yesterday's digest is late, and may already bring today's mark, with its date."""
+        """After a leap of days yesterday's digest is late, and may already bring today's mark."""
         def find_silence() -> object:
             mails = self.school.mails()[mails_before:]
-            has_come = any(re.search(rf"Сводка за {day} .* отмет|, {day} \w+: отметка", mail) for mail in mails)
+            has_come = any(re.search(r"Сегодня:\s+.*отметка", mail) for mail in mails)
             return not has_come and f"the parent has got only {mails}"
 
-        day = self.clock.today().day
         self.clock.expect_soon("the day's digest comes", find_silence)
 
     def expect_nothing_lost(self) -> None:

@@ -1,0 +1,397 @@
+#include "portal/notices/digest.h"
+
+#include "base/civil_day.h"
+#include "base/time_units.h"
+#include "proto/words/words.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
+
+typedef Zhurnal__V1__Notice Notice;
+typedef Zhurnal__V1__OutlookDay Day;
+typedef Zhurnal__V1__OutlookLine Line;
+
+/* ---- one child ---- */
+
+struct child {
+    const struct summary *summary;
+    uint64_t pupil; /* 0: the subscriber himself, with his substitutions. */
+    const char *name;
+    Zhurnal__V1__Outlook outlook; /* The newest one, without the days that are over. */
+    uint32_t day;                 /* Of the outlook. 0: there is none. */
+};
+
+/* False: notice i is not the first one about its child. */
+static bool find_child(const struct summary *summary, size_t i, struct child *child)
+{
+    if (!summary_begins_pupil(summary, i)) {
+        return false;
+    }
+    *child = (struct child){.summary = summary,
+        .pupil = summary->notices[i]->ref->pupil,
+        .name = summary->notices[i]->given_name,
+        .outlook = ZHURNAL__V1__OUTLOOK__INIT};
+    for (; i < summary->count; i++) {
+        const Notice *notice = summary->notices[i];
+        if (notice->ref->pupil == child->pupil && notice->outlook != NULL &&
+            notice->day >= child->day) {
+            child->outlook = *notice->outlook;
+            child->day = notice->day;
+        }
+    }
+    while (child->outlook.n_days > 0 && child->outlook.days[0]->day < summary->today) {
+        child->outlook.days++;
+        child->outlook.n_days--;
+    }
+    return true;
+}
+
+static int64_t days_until(const struct summary *summary, uint32_t day)
+{
+    return civil_day_exists(day) && summary->today != 0
+        ? civil_day_number(day) - civil_day_number(summary->today)
+        : INT64_MAX;
+}
+
+/* «завтра», «21 декабря» */
+static const char *day_name(const struct summary *summary, uint32_t day, char out[NOTICE_DATE_SIZE])
+{
+    static const char *const near[] = {"вчера", "сегодня", "завтра"};
+    const int64_t days = days_until(summary, day);
+    return days >= -1 && days <= 1 ? near[days + 1] : notice_date(day, false, out);
+}
+
+static bool has_task(const Line *line)
+{
+    return line->homework[0] != '\0' || line->files != 0;
+}
+
+/* Whether it is an absence on the outlook's day. Those are told in one line. */
+static bool is_missed(const struct child *child, const Notice *notice)
+{
+    return notice->ref->pupil == child->pupil && notice->day == child->day && !notice->taken_back &&
+        notice->absence == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
+}
+
+static size_t count_missed(const struct child *child)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < child->summary->count; i++) {
+        count += is_missed(child, child->summary->notices[i]);
+    }
+    return count;
+}
+
+bool digest_has_news(const struct summary *summary)
+{
+    bool has = false;
+    for (size_t i = 0; i < summary->count && !has; i++) {
+        const Zhurnal__V1__Outlook *outlook = summary->notices[i]->outlook;
+        has = outlook == NULL;
+        for (size_t k = 0; !has && k < outlook->n_days; k++) {
+            const Day *day = outlook->days[k];
+            const bool is_near = day->day >= summary->today && days_until(summary, day->day) <= 1;
+            for (size_t n = 0; is_near && !has && n < day->n_lines; n++) {
+                has = has_task(day->lines[n]) || day->lines[n]->work_kind != 0;
+            }
+        }
+    }
+    return has;
+}
+
+/* ---- the subject ---- */
+
+static const char *full_stop(const char *text)
+{
+    return text[0] != '\0' ? ". " : "";
+}
+
+/* What a parent must not overlook: missed lessons, and the next work. */
+static void add_headlines(const struct child *child, char out[NOTICE_TEXT_SIZE])
+{
+    char date[NOTICE_DATE_SIZE];
+    const Zhurnal__V1__Outlook *outlook = &child->outlook;
+    const size_t missed = count_missed(child);
+    const bool has_gender = outlook->is_boy || outlook->is_girl;
+    if (missed > 0) {
+        const bool is_one = outlook->missed_whole_day || missed == 1;
+        const char *verb = outlook->is_boy ? " пропустил" : " пропустила";
+        const char *neutral = is_one ? ": пропущен" : ": пропущены";
+        notice_add(out, "%s%s%s %s%s", full_stop(out), child->name, has_gender ? verb : neutral,
+            outlook->missed_whole_day ? "день" : "урок", is_one ? "" : "и");
+    }
+    const Day *day = outlook->n_days > 0 ? outlook->days[outlook->n_days - 1] : NULL;
+    for (size_t i = 0; day != NULL && i < day->n_lines; i++) {
+        if (day->lines[i]->work_kind == 0) {
+            continue;
+        }
+        const char *when = day_name(child->summary, day->day, date);
+        notice_add(out, "%s", full_stop(out));
+        if (missed > 0 && has_gender) {
+            notice_add_as(when, NOTICE_CAPITAL, out);
+            notice_add(out, " у %s", outlook->is_boy ? "него" : "неё");
+        } else {
+            notice_add(out, "%s: %s", child->name, when);
+        }
+        notice_add(out, " %s", words_of(WORDS_WORK_KIND, day->lines[i]->work_kind)->report);
+        return;
+    }
+}
+
+const char *digest_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    char date[NOTICE_DATE_SIZE];
+    struct child child;
+    uint32_t next_day = UINT32_MAX;
+    out[0] = '\0';
+    for (size_t i = 0; i < summary->count; i++) {
+        if (find_child(summary, i, &child)) {
+            add_headlines(&child, out);
+            if (child.outlook.n_days > 0 && child.outlook.days[0]->day < next_day) {
+                next_day = child.outlook.days[0]->day;
+            }
+        }
+    }
+    if (out[0] == '\0') {
+        summary_add_counts(summary, next_day == UINT32_MAX, out);
+        if (next_day != UINT32_MAX) {
+            notice_add(
+                out, "%sЧто задано на %s", full_stop(out), day_name(summary, next_day, date));
+        }
+    }
+    return out;
+}
+
+/* ---- what has happened ---- */
+
+struct body {
+    char *text;
+    size_t size;
+    bool is_full;
+};
+
+static void add_to_body(struct body *body, const char *before, const char *line)
+{
+    static const char rest[] = "\r\n\r\nОстальное смотрите в дневнике.";
+    const size_t room = SUMMARY_TEXT_SIZE - body->size;
+    before = body->size > 0 ? before : "";
+    if (!body->is_full) {
+        body->is_full = strlen(before) + strlen(line) + sizeof rest > room;
+        body->size += (size_t)snprintf(body->text + body->size, room, "%s%s",
+            body->is_full ? rest : before, body->is_full ? "" : line);
+    }
+}
+
+/* Whether an outlook says it. Homework for a later day stands in a later digest. */
+static bool is_left_to_outlook(const struct child *child, const Notice *notice)
+{
+    if (child->outlook.n_days == 0) {
+        return false;
+    }
+    const uint32_t next_day = child->outlook.days[child->outlook.n_days - 1]->day;
+    const bool is_new = !notice->taken_back && !notice->corrected;
+    if (notice->topic == TOPIC(TIMETABLE)) {
+        return is_new && notice->day == next_day && notice->moved_to_day == 0;
+    }
+    return notice->due_day != 0 &&
+        (notice->work_kind == 0 || (is_new && notice->due_day == next_day));
+}
+
+static bool is_new_mark_for_work(const Notice *notice)
+{
+    return notice->work != 0 && !notice->corrected && !notice->taken_back;
+}
+
+static bool share_line(const struct child *child, const Notice *a, const Notice *b)
+{
+    return (is_missed(child, a) && is_missed(child, b)) ||
+        (is_new_mark_for_work(a) && is_new_mark_for_work(b) && a->work == b->work &&
+            a->ref->pupil == b->ref->pupil);
+}
+
+static bool begins_line(const struct child *child, size_t i)
+{
+    const Notice *notice = child->summary->notices[i];
+    bool begins = notice->ref->pupil == child->pupil && notice->outlook == NULL &&
+        !notice_is_letter(notice) && !is_left_to_outlook(child, notice);
+    for (size_t k = 0; begins && k < i; k++) {
+        begins = !share_line(child, notice, child->summary->notices[k]);
+    }
+    return begins;
+}
+
+/* «пропущены уроки (алгебра, физика), причина неизвестна» */
+static void add_missed(const struct child *child, char out[NOTICE_TEXT_SIZE])
+{
+    const char *before = count_missed(child) == 1 ? "пропущен урок (" : "пропущены уроки (";
+    for (size_t i = 0; i < child->summary->count && !child->outlook.missed_whole_day; i++) {
+        if (is_missed(child, child->summary->notices[i])) {
+            notice_add(out, "%s", before);
+            notice_add_as(child->summary->notices[i]->subject_name, NOTICE_SMALL, out);
+            before = ", ";
+        }
+    }
+    notice_add(out, "%s%s", child->outlook.missed_whole_day ? "пропущен весь день" : ")",
+        child->outlook.lacks_reason ? ", причина неизвестна" : "");
+}
+
+/* «Русский язык, диктант: 2/4» */
+static void add_marks(const struct child *child, const Notice *notice, char out[NOTICE_TEXT_SIZE])
+{
+    const Notice *first = notice, *last = notice;
+    for (size_t i = 0; i < child->summary->count; i++) {
+        const Notice *other = child->summary->notices[i];
+        if (share_line(child, notice, other)) {
+            first = other->slot < first->slot ? other : first;
+            last = other->slot > last->slot ? other : last;
+        }
+    }
+    notice_add(out, "%s, ", notice->subject_name);
+    notice_add_work(notice->work_kind, "", out);
+    notice_add_mark(": ", first->mark, out);
+    if (last != first) {
+        notice_add_mark("/", last->mark, out);
+    }
+}
+
+/* A single fact stands behind its day, and several stand under it. */
+static void add_past_day(const struct child *child, uint32_t day, struct body *body)
+{
+    const struct summary *summary = child->summary;
+    char date[NOTICE_DATE_SIZE];
+    char line[NOTICE_TEXT_SIZE] = "";
+    size_t count = 0;
+    for (size_t i = 0; i < summary->count; i++) {
+        count += summary->notices[i]->day == day && begins_line(child, i);
+    }
+    notice_add_as(day_name(summary, day, date), NOTICE_CAPITAL, line);
+    notice_add(line, ":");
+    add_to_body(body, "\r\n", line);
+    for (size_t i = 0; i < summary->count; i++) {
+        const Notice *notice = summary->notices[i];
+        if (notice->day != day || !begins_line(child, i)) {
+            continue;
+        }
+        char fact[NOTICE_TEXT_SIZE] = "";
+        if (is_missed(child, notice)) {
+            add_missed(child, fact);
+        } else if (is_new_mark_for_work(notice)) {
+            add_marks(child, notice, fact);
+        } else {
+            notice_add_line(notice, day, fact);
+        }
+        line[0] = '\0';
+        notice_add_as(fact, count == 1 ? NOTICE_SMALL : NOTICE_CAPITAL, line);
+        const char *stop = strrchr(line, '.');
+        notice_add(line, "%s", count == 1 && (stop == NULL || stop[1] != '\0') ? "." : "");
+        add_to_body(body, count == 1 ? " " : "\r\n  ", line);
+    }
+}
+
+/* The first day after this one that has a line. 0: there is none. */
+static uint32_t day_after(const struct child *child, uint32_t after)
+{
+    uint32_t next = 0;
+    for (size_t i = 0; i < child->summary->count; i++) {
+        const uint32_t day = child->summary->notices[i]->day;
+        next = day > after && (next == 0 || day < next) && begins_line(child, i) ? day : next;
+    }
+    return next;
+}
+
+/* ---- what is due ---- */
+
+/* «Завтра, в среду: школа с 9:15, 1-й урок отменён.» */
+static void add_start(const struct summary *summary, const Day *day, char out[NOTICE_TEXT_SIZE])
+{
+    char date[NOTICE_DATE_SIZE];
+    notice_add_as(day_name(summary, day->day, date), NOTICE_CAPITAL, out);
+    notice_add(out, ", %s:", words_of(WORDS_WEEKDAY, civil_day_weekday(day->day))->notice);
+    if (day->first_slot == 0) {
+        notice_add(out, "%s", day->n_lines == 0 || day->lines[0]->cancelled ? " уроков нет." : "");
+        return;
+    }
+    if (day->first_minute == 0) {
+        notice_add(out, " приходить на %u-й урок", (unsigned)day->first_slot);
+    } else {
+        notice_add(out, " школа с %u:%02u", (unsigned)day->first_minute / MINUTES_IN_HOUR,
+            (unsigned)day->first_minute % MINUTES_IN_HOUR);
+    }
+    bool is_free = true;
+    for (size_t i = 0; i < day->n_lines; i++) {
+        const Line *line = day->lines[i];
+        is_free = is_free && line->cancelled;
+        if (line->cancelled) {
+            notice_add(
+                out, ", %u-й урок %s", (unsigned)line->slot, line->moved ? "перенесён" : "отменён");
+        }
+    }
+    notice_add(out, ".%s", is_free ? " Ничего не задано." : "");
+}
+
+static void add_tasks(const Day *day, bool are_awaited, struct body *body)
+{
+    for (size_t i = 0; i < day->n_lines; i++) {
+        const Line *line = day->lines[i];
+        if (line->cancelled || (bool)line->homework_awaited != are_awaited) {
+            continue;
+        }
+        char text[NOTICE_TEXT_SIZE] = "";
+        notice_add(text, "%s", line->subject_name);
+        if (line->work_kind != 0) {
+            notice_add(text, "%s", has_task(line) ? ", " : ": ");
+            notice_add_work(line->work_kind, line->work_title, text);
+        }
+        if (are_awaited) {
+            notice_add(text, ": задание ещё не записано");
+        } else if (has_task(line)) {
+            notice_add(text, ": %s", line->homework[0] != '\0' ? line->homework : "задание");
+        }
+        if (line->files != 0) {
+            notice_add(text, " (%s в дневнике)", line->files == 1 ? "файл" : "файлы");
+        }
+        add_to_body(body, "\r\n  ", text);
+    }
+}
+
+static void add_child(const struct child *child, struct body *body)
+{
+    const Zhurnal__V1__Outlook *outlook = &child->outlook;
+    char line[NOTICE_TEXT_SIZE] = "";
+    uint32_t day = day_after(child, 0);
+    if (day == 0 && outlook->n_days == 0) {
+        return;
+    }
+    notice_add_as(child->pupil != 0 ? child->name : "Ваши замены", NOTICE_ALL_CAPITALS, line);
+    notice_add(line, "%s%s", line[0] != '\0' && outlook->class_name[0] != '\0' ? ", " : "",
+        outlook->class_name);
+    add_to_body(body, "\r\n\r\n", line);
+    for (; day != 0; day = day_after(child, day)) {
+        add_past_day(child, day, body);
+    }
+    for (size_t i = 0; i < outlook->n_days; i++) {
+        line[0] = '\0';
+        add_start(child->summary, outlook->days[i], line);
+        add_to_body(body, "\r\n", line);
+        add_tasks(outlook->days[i], false, body);
+        add_tasks(outlook->days[i], true, body);
+    }
+}
+
+const char *digest_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE])
+{
+    char letters[NOTICE_TEXT_SIZE] = "";
+    struct body body = {.text = out};
+    struct child child;
+    out[0] = '\0';
+    for (size_t i = 0; i < summary->count; i++) {
+        if (find_child(summary, i, &child)) {
+            add_child(&child, &body);
+        }
+    }
+    summary_add_letters(summary, letters);
+    add_to_body(&body, letters[0] != '\0' ? "\r\n\r\n" : "", letters);
+    return out;
+}
