@@ -39,7 +39,7 @@ const SCREENS = {
 	subject: ['Предмет', 'diary'],
 	missed: ['Пропуски', 'diary'],
 	calendar: ['Календарь', 'diary'],
-	messages: ['Сообщения', 'diary'],
+	messages: ['Сообщения', 'diary', 'talk'],
 	control: ['Сегодня', 'office', 'desk'],
 	results: ['Успеваемость', 'desk'],
 	overall: ['Расчёт итоговых', 'desk', 'overall'],

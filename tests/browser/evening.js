@@ -3,6 +3,7 @@ const assert = require('node:assert/strict');
 const {execFileSync} = require('node:child_process');
 const {readFileSync} = require('node:fs');
 const {open, bytes, checkScreen, needs, run, settled, PHONE} = require('./lib.js');
+const {compose, openRow} = require('./talk_lib.js');
 
 const [UMAR, AMINA, KHAVA, LAPINA, SUBSTITUTE] = ['101', '102', '103', '201', '203'];
 const [SPORT, ENGLISH, ALGEBRA, HISTORY] = ['511', '512', '514', '515'];
@@ -172,7 +173,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await mother.click('.fresh button');
 				await mother.waitForSelector('.fresh >> text=Путает формы');
 				await mother.click('.fresh >> text=музей');
-				await mother.waitForSelector('.msg >> text=музей');
+				await mother.waitForSelector('.says >> text=музей');
 				await mother.waitForSelector('.bar .unread', {state: 'detached'});
 			}
 		],
@@ -212,13 +213,13 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await mother.click('text="Написать учителю"');
 				await mother.fill('main textarea', 'Можно пересдать?');
 				await school.sends(mother, () => mother.click('text="Отправить"'));
-				await mother.waitForSelector('.msg h2 >> text=/Вы.написали: Исаева/');
+				await mother.waitForSelector('.talk h2 >> text=Исаева');
 				await check(mother, 'messages');
 				await go(isaeva, 'today');
 				await isaeva.waitForSelector('.bar .unread:visible');
 				await go(isaeva, 'messages');
-				assert.match((await texts(isaeva, '.msg h2'))[0], /^Мусаева Петимат: 7А, Умар/);
-				await isaeva.click('text=Ответить');
+				assert.match((await texts(isaeva, '.inbox a'))[0], /^Мусаева П\. Мусаев Умар, 7А/);
+				await openRow(isaeva, 'пересдать');
 				await isaeva.fill('main textarea', 'Да, в четверг.');
 				await school.sends(isaeva, () => isaeva.click('text="Отправить"'));
 				await go(isaeva, 'today');
@@ -227,7 +228,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await go(mother, 'week');
 				await mother.waitForSelector('.bar nav .unread');
 				await go(mother, 'messages');
-				await mother.waitForSelector('.msg >> text=/Да, в.четверг/');
+				await openRow(mother, 'Да, в четверг');
 			}
 		],
 		[
@@ -240,8 +241,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 					await go(p, 'people');
 					await p.waitForSelector('.me summary .unread:visible');
 					await go(p, 'messages');
-					await p.waitForSelector('.msg >> text=ключ');
-					await settled(p);
+					await openRow(p, 'ключ');
 				}
 				await secretary.context().close();
 			}
@@ -388,8 +388,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				assert.deepEqual(await links.evaluateAll(all => all.map(a => a.href)), ['https://www.example.org/a']);
 
 				await go(isaeva, 'messages');
-				await isaeva.click('text=Написать одной семье');
-				await isaeva.getByLabel('Ученик').selectOption({label: 'Мусаев Умар'});
+				await compose(isaeva, 'Мусаев Умар');
 				await isaeva.fill('main textarea', 'Выздоравливайте.');
 				await check(isaeva, 'one-family');
 				const [{messageSent}] = await school.sends(isaeva, () => isaeva.click('text="Отправить"'));

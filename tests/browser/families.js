@@ -1,6 +1,7 @@
 // node families.js OUTPUT: what passes between school and home. It is Monday, 16 November 2026, in the second quarter.
 const assert = require('node:assert/strict');
 const {open, flaws, checkScreen, run, needs} = require('./lib.js');
+const {compose, follow, openRow, rowOf, say, texts} = require('./talk_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -19,17 +20,14 @@ const {open, flaws, checkScreen, run, needs} = require('./lib.js');
 	const absences = async () => (await teacher.locator('.talks li small').allTextContents()).map(plain);
 	const write = async (p, name, text) => {
 		await go(p, 'messages');
-		await p.click('text=Написать семьям');
-		const names = await p.locator('main select option').allTextContents();
-		await p.locator('main select').selectOption({label: names.find(n => plain(n) === name)});
-		await p.fill('main textarea', text);
-		await p.click('text="Отправить"');
-		await p.waitForSelector(`.msg p >> text=${text}`);
+		await compose(p, 'Всем', name);
+		const names = await p.locator('main select').first().locator('option').allTextContents();
+		await say(p, text);
 		return names.slice(1).map(plain);
 	};
 	const reads = async text => {
 		await go(guardian, 'messages');
-		return guardian.locator(`.msg p >> text=${text}`).count();
+		return rowOf(guardian, text).count();
 	};
 	const tests = [
 		[
@@ -106,15 +104,14 @@ const {open, flaws, checkScreen, run, needs} = require('./lib.js');
 			'the head writes to one class or to all, and finds the text once',
 			async () => {
 				assert.deepEqual(await write(head, 'Все классы', 'Завтра карантин'), ['5А', '5Б', 'Все классы']);
-				assert.equal(await head.locator('.msg').count(), 1);
+				assert.equal(await head.locator('.inbox a').count(), 1);
 				assert.deepEqual(await flaws(head), []);
 				assert.equal(await reads('Завтра карантин'), 1, 'with a child in each class');
-				await guardian.locator('.msg:has-text("карантин") >> text=Ответить').first().click();
-				await guardian.fill('main textarea', 'До какого дня?');
-				await guardian.click('text="Отправить"');
-				await guardian.waitForSelector('.msg p >> text=До какого дня?');
+				await openRow(guardian, 'карантин');
+				await follow(guardian, guardian.getByText('Ответить'));
+				await say(guardian, 'До какого дня?');
 				await reload(head);
-				assert.match(plain(await head.textContent('.msg')), /карантин.*До какого дня/);
+				assert.match(plain(await head.textContent('.talk')), /карантин.*До какого дня/);
 				await write(head, '5А', 'Собрание в среду');
 				assert.equal(await reads('Собрание в среду'), 1);
 			}
@@ -125,62 +122,59 @@ const {open, flaws, checkScreen, run, needs} = require('./lib.js');
 				needs('a teacher writes');
 				needs('the head writes');
 				await go(guardian, 'messages');
-				const title = async (p, text) => plain(await p.textContent(`.msg:has-text("${text}") h2`));
-				assert.match(await title(guardian, 'Собрание в среду'), /: 5А, \S+$/);
-				assert.match(await title(guardian, 'Завтра контрольная'), /: 5Б, \S+$/);
-				assert.match(await title(guardian, 'карантин'), /: 5А, \S+; 5Б, \S+$|: 5Б, \S+; 5А, \S+$/);
+				const title = async (p, text) => plain(await rowOf(p, text).locator('span').first().textContent());
+				assert.match(await title(guardian, 'Собрание в среду'), /для 5А, \S+$/);
+				assert.match(await title(guardian, 'Завтра контрольная'), /для 5Б, \S+$/);
+				assert.match(await title(guardian, 'карантин'), /директор, для всех классов, \S+, \S+$/);
 				await go(head, 'messages');
-				assert.equal(await title(head, 'Собрание в среду'), 'Вы написали: 5А');
-				assert.equal(await title(head, 'карантин'), 'Вы написали: все классы');
-				await guardian.locator('text=/Написать классному руководителю/').first().click();
-				await guardian.fill('main textarea', 'Придём в десять');
-				await guardian.click('text="Отправить"');
-				await guardian.waitForSelector('.msg p >> text=Придём в десять');
+				assert.equal(await title(head, 'Собрание в среду'), '5А родителям');
+				assert.equal(await title(head, 'карантин'), 'Для всех классов родителям');
+				await compose(guardian, 'Классный руководитель');
+				await say(guardian, 'Придём в десять');
 				await go(teacher, 'messages');
-				assert.match(await title(teacher, 'Придём в десять'), /: 5[АБ], \S+/);
+				assert.match(await title(teacher, 'Придём в десять'), / Дадаев\S* \S+, 5[АБ]/);
 			}
 		],
 		[
 			'two families answer one announcement, and each answer of the teacher reaches only the family that it is for',
 			async () => {
 				const first = {p: guardian, name: 'Дадаева Петимат Алиевна', got: []},
-					second = {p: await visit('neighbour'), name: 'Воскресенская Александра Константиновна', got: []},
-					thread = (p, text) => p.locator('.msg', {hasText: text});
-				// Presses «Ответить» below this text. Gives the label of the form.
-				async function answer(p, below, text) {
+					second = {p: await visit('neighbour'), name: 'Воскресенская Александра Константиновна', got: []};
+				async function answer(p, text) {
 					await go(p, 'messages');
-					await thread(p, below).locator('text=Ответить').click();
-					const label = await thread(p, below).locator('textarea').evaluate(field => field.labels[0].textContent);
-					await p.fill('main textarea', text);
-					await school.sends(p, () => p.click('text="Отправить"'));
-					return plain(label);
+					await openRow(p, 'экскурсия');
+					await follow(p, p.getByText('Ответить'));
+					await say(p, text);
 				}
-				async function answerFamily(family, below, text) {
-					const label = await answer(teacher, below, `Ответ: ${text}`);
+				async function answerFamily(family, text) {
+					await go(teacher, 'messages');
+					await openRow(teacher, new RegExp(`^${family.name.split(' ')[0]}`));
+					const label = await say(teacher, `Ответ: ${text}`);
 					family.got.unshift(`Ответ: ${text}`);
 					for (const {p, name, got} of [first, second]) {
-						const texts = (await ask(p, 'ListMessages', {})).body.messages.map(m => m.text);
-						assert.deepEqual(texts.filter(x => x.startsWith('Ответ: ')), got, name);
+						const all = (await ask(p, 'ListMessages', {})).body.messages.map(m => m.text);
+						assert.deepEqual(all.filter(x => x.startsWith('Ответ: ')), got, name);
 					}
-					assert.equal(label, `Ответить: ${family.name}`);
+					assert.equal(label, `Кому: ${family.name}. Другие родители этого не увидят.`);
 				}
 				await write(teacher, '5А', 'Завтра экскурсия');
-				await answer(first.p, 'экскурсия', 'Ислам заболел');
-				await answer(second.p, 'экскурсия', 'Спасибо');
-				await answerFamily(first, 'заболел', 'выздоравливайте');
-				await answerFamily(first, 'заболел', 'нужна справка');
-				await answerFamily(second, 'Спасибо', 'пожалуйста');
+				await answer(first.p, 'Ислам заболел');
+				await answer(second.p, 'Спасибо');
+				await answerFamily(first, 'выздоравливайте');
+				await answerFamily(first, 'нужна справка');
+				await answerFamily(second, 'пожалуйста');
 				// Now they write in the other order.
-				await answer(second.p, 'экскурсия', 'Сколько стоит?');
-				await answer(first.p, 'экскурсия', 'Справку принесём');
-				await answerFamily(second, 'Сколько', 'бесплатно');
-				await answerFamily(first, 'принесём', 'жду');
+				await answer(second.p, 'Сколько стоит?');
+				await answer(first.p, 'Справку принесём');
+				await answerFamily(second, 'бесплатно');
+				await answerFamily(first, 'жду');
 
-				await go(teacher, 'messages');
-				const said = await thread(teacher, 'экскурсия').evaluateAll(all =>
-					all.map(el => [...el.querySelectorAll(':scope > p')].map(p => p.textContent.slice(p.firstChild.textContent.length)).join(' / '))
-				);
-				assert.deepEqual(said.map(plain), [
+				const said = [];
+				for (const last of ['жду', 'бесплатно']) {
+					await openRow(teacher, last);
+					said.push((await texts(teacher, '.talk .lines')).join(' / ').replace('Придём в десять / ', ''));
+				}
+				assert.deepEqual(said, [
 					'Завтра экскурсия / Ислам заболел / Ответ: выздоравливайте / Ответ: нужна справка / Справку принесём / Ответ: жду',
 					'Завтра экскурсия / Спасибо / Ответ: пожалуйста / Сколько стоит? / Ответ: бесплатно'
 				]);

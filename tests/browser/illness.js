@@ -43,7 +43,7 @@ const texts = async (p, selector) => (await p.locator(selector).allInnerTexts())
 				await look(lapina, 'asking');
 				await sends(lapina, () => lapina.click('text="Отправить"'));
 				await go(mother, 'messages');
-				assert.match((await texts(mother, '.msg'))[0], /Мусаев Умар: пропуск 17 ноября/);
+				assert.match((await texts(mother, '.inbox .last'))[0], /Мусаев Умар: пропуск 17 ноября/);
 
 				await go(mother, `home/${UMAR}/ill`);
 				await report('17.11.2026', '17.11.2026', 'Был у зубного');

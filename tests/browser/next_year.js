@@ -1,6 +1,7 @@
 // node next_year.js OUTPUT: the class teacher of 5Б has been that of 6Б since September. It is 16 November 2026.
 const assert = require('node:assert/strict');
 const {open, run} = require('./lib.js');
+const {compose} = require('./talk_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -30,7 +31,7 @@ const {open, run} = require('./lib.js');
 			'a letter to its families',
 			async () => {
 				await go(teacher, 'messages');
-				await teacher.click('text=Написать семьям');
+				await compose(teacher);
 				assert.match((await teacher.locator('main option').allTextContents())[1], /^6Б/);
 			}
 		],

@@ -5,6 +5,7 @@ const {mkdtempSync, readdirSync, readFileSync} = require('node:fs');
 const {tmpdir} = require('node:os');
 const {join} = require('node:path');
 const {checkScreen, open, run, settled, PHONE} = require('./lib.js');
+const {compose, openRow} = require('./talk_lib.js');
 const {count, hasWorker, installHelpers, isPrepared, says, startBrowser, startNetwork, stored, until} = require('./network.js');
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -383,20 +384,20 @@ function foundIn(profile, texts) {
 				await p.waitForSelector('.absences form >> text=Ждёт отправки');
 				await look(p, 'offline-reason');
 				await go('messages');
-				await p.click('text=Написать семьям');
+				await compose(p, 'Всем');
 				await p.fill('textarea', 'Завтра собрание');
 				await p.click('text="Отправить"');
-				await p.waitForSelector('.write >> text=Ждёт отправки');
+				await p.waitForSelector('.says >> text=Ждёт отправки');
 				await stored(p);
 				await reopen('messages');
-				await p.waitForSelector('.msg:has-text("Ждёт отправки") >> text=Завтра собрание');
+				await p.waitForSelector('.inbox a:has-text("Ждёт отправки") >> text=Завтра собрание');
 				await look(p, 'offline-message');
 				await p.click('.state');
 				await p.waitForSelector('dialog h2 >> text=Что не записано');
 				network.turn('up');
 				await p.waitForSelector('dialog h2 >> text=Всё записано');
-				await p.waitForSelector('.msg:has-text("Вы написали") >> text=Завтра собрание');
-				assert.equal(await p.locator('.msg:has-text("Завтра собрание")').count(), 1);
+				await p.waitForSelector('.inbox a:has-text(" из ") >> text=Завтра собрание');
+				assert.equal(await p.locator('.inbox a:has-text("Завтра собрание")').count(), 1);
 			},
 			'requests fail'
 		],
@@ -444,7 +445,7 @@ function foundIn(profile, texts) {
 				await signIn('teacher');
 				const {key} = await (await p.request.get(`${network.address}api/session`)).json();
 				await go('messages');
-				await p.click('text=Написать семьям');
+				await compose(p, 'Всем');
 				await p.fill('textarea', 'Тайное письмо');
 				const lesson = await markOffline(8),
 					pupil = await p.locator('main tbody th').first().getAttribute('title'),
@@ -467,9 +468,10 @@ function foundIn(profile, texts) {
 				await school.signIn(p, 'teacher');
 				await says(p, /^Черновики: /);
 				await go('messages');
+				await openRow(p, 'Черновик');
 				assert.equal(await p.inputValue('textarea'), 'Тайное письмо');
 				await p.click('text="Отправить"');
-				await p.waitForSelector('.msg >> text=Тайное письмо');
+				await p.waitForSelector('.says >> text=Тайное письмо');
 				await says(p, /^Черновик: урок/);
 				assert.deepEqual(await marksOf(lesson), [5]);
 			},
@@ -569,7 +571,7 @@ function foundIn(profile, texts) {
 				assert.ok(diary.length > 0);
 				await go('messages');
 				await settled(p);
-				await p.click('text=/^Написать/');
+				await compose(p, 'Классный руководитель');
 				network.turn('cut');
 				await p.fill('textarea', 'Умар болен');
 				await p.click('text="Отправить"');

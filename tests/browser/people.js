@@ -1,6 +1,7 @@
 // node people.js OUTPUT: the people of the lifelike school at work. OUTPUT is what lifelike.sh has printed.
 const assert = require('node:assert/strict');
 const {open, bytes, flaws, run, settled, hold, PHONE} = require('./lib.js');
+const {compose} = require('./talk_lib.js');
 
 const SCREENS = {
 	teacher: ['today', 'page', 'messages'],
@@ -343,7 +344,7 @@ async function readsHelp(p, heading) {
 						return appends.next();
 					},
 					refuse = route => route.fulfill({status: 409, json: {code: 9, ru: 'Сейчас нельзя.'}});
-				await teacher.click('text=Написать семьям');
+				await compose(teacher, 'Всем');
 				await teacher.fill('textarea', 'Завтра в музей');
 				await refuse(await send());
 				await teacher.waitForSelector('form .bad >> text=Сейчас нельзя');
@@ -597,9 +598,9 @@ async function readsHelp(p, heading) {
 				await ready(guardian);
 				await guardian.keyboard.type('была у врача');
 				await guardian.click('text="Отправить"');
-				await guardian.waitForSelector('.msg >> text=/пропуск.*врача/');
+				await guardian.waitForSelector('.says >> text=/пропуск.*врача/');
 				await go(teacher, 'messages');
-				await teacher.waitForSelector('.msg >> text=/пропуск.*врача/');
+				await teacher.waitForSelector('.inbox >> text=/пропуск.*врача/');
 			}
 		],
 		[

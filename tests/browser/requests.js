@@ -4,6 +4,7 @@ const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
 const {createInterface} = require('node:readline');
 const {PHONE, checkScreen, needs, open, run, settled} = require('./lib.js');
+const {compose} = require('./talk_lib.js');
 
 const [UMAR, AMINA, KHAVA, CLASSMATE, LAPINA, ALGEBRA] = ['101', '102', '103', '104', '201', '514'];
 const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
@@ -196,11 +197,10 @@ async function download(where) {
 				assert.match(await comments(UMAR, 20261118), /Болеет астмой/);
 
 				await go(head, 'messages');
-				await press(head, 'Написать семьям');
-				await head.selectOption('main select', '7А');
+				await compose(head, 'Всем', '7А');
 				await head.fill('main textarea', 'Не тем семьям');
 				await sends(head, () => press(head, 'Отправить'));
-				await follow(head, () => head.locator('.msg', {hasText: 'семьям'}).getByRole('link').click(), '.matter');
+				await follow(head, () => head.locator('.says', {hasText: 'семьям'}).getByRole('link').click(), '.matter');
 				assert.match(await textOf(head.locator('.matter')), /Скрываем 1 сообщение\./);
 			}
 		],

@@ -1,6 +1,7 @@
 // node second_year.js OUTPUT: in August the head opens the next school year in the portal. It is 10 August 2027.
 const assert = require('node:assert/strict');
 const {open, run, needs} = require('./lib.js');
+const {compose} = require('./talk_lib.js');
 const {assign, column} = require('./teaching_lib.js');
 const {decide, openStep, press} = require('./year_lib.js');
 
@@ -91,8 +92,8 @@ const {decide, openStep, press} = require('./year_lib.js');
 			'letters go to the classes in which the pupils are today',
 			async () => {
 				await go(head, 'messages');
-				await head.click('text=Написать семьям');
-				const names = await head.locator('main option').allTextContents();
+				await compose(head);
+				const names = await head.locator('main select').first().locator('option').allTextContents();
 				assert.deepEqual(names, ['Выберите', '5А', '5Б', 'Все классы']);
 			}
 		],

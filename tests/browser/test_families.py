@@ -9,7 +9,7 @@ from test_import import enrol, two_years
 from test_portal import Portal
 
 
-def main():
+def main(script="families.js", **people):
     if not has_browser():
         return SKIPPED
     set_clock(AUTUMN)
@@ -24,8 +24,8 @@ def main():
         bring_in(node, directory, school)
         guardian = next(link["guardian"] for link in facts(node, "guardianLinked") if link["pupil"] == "101")
         with Portal(node, directory) as portal:
-            return run("families.js", directory, portal, teacher=201, english=202, guardian=guardian, neighbour=301,
-                       **office(node, "head", "secretary"))
+            return run(script, directory, portal, teacher=201, english=202, guardian=guardian, neighbour=301,
+                       **office(node, "head", "secretary"), **people)
 
 
 if __name__ == "__main__":

@@ -24,7 +24,7 @@ function askButton(name, teachers) {
 		isPost = grant => grant.role === 'ROLE_CLASS_TEACHER' && grant.classId === classId && holds(grant),
 		teacher = teachers.find(person => person.grants?.some(isPost));
 	if (!teacher) return '';
-	const write = () => dialog(fullName(teacher), letter('Сообщение', {staff: [teacher.person]}, undefined, `${name}: `));
+	const write = () => dialog(fullName(teacher), letter('Сообщение', {staff: [teacher.person]}, fullName(teacher), `${name}: `));
 	return button(initials(fullName(teacher)), write, 'button.quiet');
 }
 

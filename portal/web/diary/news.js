@@ -4,6 +4,7 @@ import {addDays, dayText, moment, today} from '../lib/dates.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {school} from '../lib/me.js';
 import {h, initials, join} from '../lib/ui.js';
+import {addressOf} from '../lib/unread.js';
 import {svg} from '../lib/svg.js';
 import {isMissed, lateText, lessonsText, reasonText} from './absence.js';
 import {hoursOn, inSentence, subjectById} from './hours.js';
@@ -44,7 +45,7 @@ export const messageNews = messages =>
 		.map(({authorName, text = ''}) => ({
 			rank: MESSAGE,
 			day: today(),
-			href: '#/messages',
+			href: messages.length > 1 ? '#/messages' : addressOf(messages[0]),
 			sign: envelope,
 			title: join([authorName ? initials(authorName) : 'Школа', messages.length > 1 && `и ещё ${messages.length - 1}:`], ' '),
 			text

@@ -5,44 +5,38 @@ import * as drafts from './drafts.js';
 import {form} from './form.js';
 import {me} from './me.js';
 
+/** @returns {HTMLTextAreaElement} */
+export const messageField = (value = '') => h('textarea', {rows: 3, required: true, maxlength: 2000, placeholder: 'Сообщение', value});
+/** @param {string} name of who will read it @param {string} [note] */
+export const readersLine = (name, note) => [h('span.dim', 'Кому:'), ' ', h('b', name), note && ['. ', h('span.dim', note)]];
+
+/** A text for one pupil's family is erased with that pupil, and any other with its author. @param {{pupils?: string[]}} to @param {string} text */
+export const messageEvent = (to, text) => ({messageSent: {...to, textPart: about(to.pupils?.length === 1 ? to.pupils[0] : me.person, text)}});
+
 /**
- * A button, and in its place the message to write.
+ * For screens other than «Сообщения»: a button, and in its place the message to write.
  * @param {string} title
- * @param {any} to whom it is for, or a function that gives a list of such
- * @param {(box?: unknown) => unknown} [then]
+ * @param {Record<string, string[]>} to whom it is for, as in MessageSent
+ * @param {string} name the same in words
  * @param {string} [value] A text to begin with opens the form.
- * @param {Record<string, any>} [more] fields before the text
  */
-export function letter(title, to, then = () => {}, value = '', more = {}) {
+export function letter(title, to, name, value = '') {
 	const box = h('div.write'),
-		// The recipient's name after a colon is left out, so that a draft opens again when that name has changed.
-		key = `message/${title.split(':')[0]}/${to.call ? '' : JSON.stringify(to)}`,
+		key = `message/${title}/${JSON.stringify(to)}`,
 		close = () => fill(box, button(title, open));
 	function open() {
-		const [before = value, ...chosen] = drafts.get(key)?.value || [],
-			text = h('textarea', {rows: 3, required: true, maxlength: 2000, value: before}),
-			fields = [text, ...Object.values(more)],
+		const text = messageField(drafts.get(key)?.value[0] ?? value),
 			drop = () => drafts.remove(key),
-			keep = () =>
-				text.value.trim()
-					? drafts.set(key, {value: fields.map(f => f.value), what: 'сообщение', href: location.hash, text: text.value})
-					: drop(),
+			keep = () => (text.value.trim() ? drafts.set(key, {value: [text.value], what: 'сообщение', href: location.hash, text: text.value}) : drop()),
 			back = () => {
 				drop();
 				close();
 			},
-			build = async (/** @type {string[]} */ ...said) => [
-				'Сообщение',
-				...(to.call ? await to() : [to]).map((/** @type {{pupils?: string[]}} */ x) => {
-					const [child = me.person, ...others] = x.pupils || [];
-					return {messageSent: {...x, textPart: about(others.length ? me.person : child, said.at(-1))}};
-				})
-			],
-			sent = () => then(fill(box, h('p.dim', `Отправлено: «${text.value.trim()}»`), button(title, open)));
+			build = () => ['Сообщение', messageEvent(to, text.value)],
+			then = () => fill(box, h('p.dim', `Отправлено: «${text.value.trim()}»`), button(title, open));
 		/** @type {any} */
-		const how = {fields: {...more, [title]: text}, build, then: sent, go: 'Отправить', back, draft: {drop, keep}},
+		const how = {kids: h('label', readersLine(name), text), build, then, go: 'Отправить', back, draft: {drop, keep}},
 			el = form(how);
-		for (const [i, x] of chosen.entries()) if (fields[i + 1]) fields[i + 1].value = x;
 		el.addEventListener('input', keep);
 		fill(box, el);
 		text.focus();

@@ -51,7 +51,7 @@ export function reportCard(report, {calls, excused}, then) {
 		more.replaceChildren(line(fields, 'Записать', excuse, then));
 	};
 	const reply = () => {
-		more.replaceChildren(letter('Ответить', {guardians: [report.author]}, undefined, 'Здравствуйте! '));
+		more.replaceChildren(letter('Ответить', {guardians: [report.author]}, report.authorName, 'Здравствуйте! '));
 		more.querySelector('textarea').focus();
 	};
 	return h(

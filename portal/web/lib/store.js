@@ -317,6 +317,8 @@ async function sendOne(entry) {
 		await vault.remove(id).catch(() => {});
 		tabs.postMessage({person, ids: [id], index});
 		arrive(id, index);
+	} else if (entry.needlessIf?.includes(rule)) {
+		await dismiss(entry);
 	} else {
 		await keep(Object.assign(entry, {state: 'refused', why: answer.message, code, rule, isAgain: false}));
 		entry.resolve?.(entry);

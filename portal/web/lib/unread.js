@@ -23,16 +23,18 @@ let whose = '',
 	askedMs = 0,
 	turn = 0;
 
-/** @param {Ref} ref */
-const keyOf = ref => `${ref.entryId}/${ref.event || 0}`;
+/** @param {Ref} ref @returns {string} how an address names this message */
+export const idOf = ref => `${ref.entryId.replaceAll('/', '_').replaceAll('+', '-').replaceAll('=', '')}.${ref.event || 0}`;
+/** @param {Record<string, any>} message @param {'open' | 'answer'} [verb] */
+export const addressOf = ({ref}, verb = 'open') => `#/messages/${verb}/${idOf(ref)}`;
 
 /** The newest first. One text for several classes counts once. @returns {Message[]} */
 export function unread() {
 	/** @type {{state: string, events: {messageRead?: {ref: Ref}}[]}[]} */
 	const sent = entries();
 	const events = sent.filter(entry => entry.state !== 'refused').flatMap(entry => entry.events),
-		read = new Set(events.map(({messageRead}) => messageRead && keyOf(messageRead.ref))),
-		list = whose === me.person ? known.filter(m => m.author !== me.person && !m.readAtMs && !read.has(keyOf(m.ref))) : [];
+		read = new Set(events.map(({messageRead}) => messageRead && idOf(messageRead.ref))),
+		list = whose === me.person ? known.filter(m => m.author !== me.person && !m.readAtMs && !read.has(idOf(m.ref))) : [];
 	return list.filter((m, i) => list.findIndex(x => x.ref.entryId === m.ref.entryId) === i);
 }
 

@@ -183,7 +183,7 @@ function item(a, explained) {
 	}
 	function ask() {
 		const text = `Здравствуйте! ${name}: пропуск ${days}. Сообщите, пожалуйста, причину.`;
-		fill(asking, letter('Спросить семью', {pupils: [pupil]}, undefined, text));
+		fill(asking, letter('Спросить семью', {pupils: [pupil]}, `${name} – родителям`, text));
 		asking.classList.add('open');
 		asking.querySelector('textarea').focus();
 	}

@@ -68,7 +68,7 @@ function missingMarks(p) {
 	const teachers = new Map(p.missing.flatMap(page => page.teachers || []).map(t => [t.person, initials(t.name)])),
 		subjects = p.missing.map(page => page.subjectName),
 		text = `${p.className}: к педсовету нужны все ${p.lacksOverall ? 'итоговые' : 'годовые'} отметки. ${join(subjects)}.`,
-		remind = () => dialog(join([...teachers.values()]), letter('Напоминание', {staff: [...teachers.keys()]}, undefined, text));
+		remind = () => dialog(join([...teachers.values()]), letter('Напоминание', {staff: [...teachers.keys()]}, join([...teachers.values()]), text));
 	return [
 		h('b.warn', `${lackText(p)}: ${firstOf(subjects)}`),
 		teachers.size > 0 && h('small', firstOf([...teachers.values()]), ' ', small('Напомнить учителю', remind))

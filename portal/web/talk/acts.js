@@ -1,0 +1,65 @@
+// What one does with a message that is there: reading it, withdrawing it, and reminding of it. All goes through the queue.
+import {now, when} from '../lib/dates.js';
+import {me} from '../lib/me.js';
+import {append, dismiss} from '../lib/store.js';
+import {button, dialog, h} from '../lib/ui.js';
+import {drawBadges} from '../lib/unread.js';
+import {writingRoles} from './audience.js';
+import {isFamily, isMine, knowsTalks, queued} from './threads.js';
+
+/** @typedef {import('./threads.js').Json} Json */
+/** @typedef {import('./threads.js').Message} Message */
+
+const READS_AT_ONCE = 100,
+	REMINDER_PAUSE_MS = 24 * 3600000;
+/** @param {string} kind @param {Json[]} parts */
+const eventsOf = (kind, parts) => parts.map(({ref}) => ({[kind]: {ref}}));
+
+/** @param {Json[]} parts */
+export function markRead(parts) {
+	for (let i = 0; i < parts.length; i += READS_AT_ONCE) {
+		const events = eventsOf('messageRead', parts.slice(i, i + READS_AT_ONCE));
+		append({role: me.role, what: 'Прочитано', events, needlessIf: ['RULE_NO_RECIPIENT']});
+	}
+	drawBadges();
+}
+
+/**
+ * A message that waits is never sent again. But an earlier attempt may have recorded it, so its withdrawal goes all the same.
+ * @param {Message} m @param {string} role
+ */
+function withdraw({parts, entry}, role) {
+	append({role, what: 'Отзыв сообщения', events: eventsOf('messageWithdrawn', parts), needlessIf: ['RULE_EVENT_UNKNOWN', 'RULE_MESSAGE_WITHDRAWN']});
+	if (entry && entry.state !== 'recorded') dismiss(entry);
+}
+/** The button, or what has become of the withdrawal. @param {Message} m */
+export function withdrawal(m) {
+	const [role] = writingRoles(m.authorRole),
+		sent = queued('messageWithdrawn', m);
+	if (m.textWithheld) return false;
+	if (m.withdrawnAtMs || sent?.state === 'recorded') return h('b', 'Отозвано автором');
+	if (sent) return h('span.warn', 'Отзыв ждёт отправки');
+	if (!isMine(m) || !knowsTalks() || !role || !(m.entry ? m.entry.state !== 'refused' : now() < m.withdrawUntilMs)) return false;
+	const lines = [
+			m.entry?.state === 'waiting'
+				? 'Оно больше не будет отправляться. Если оно успело дойти, журнал отзовёт его, когда вернётся сеть.'
+				: 'Вместо текста получатели увидят, что сообщение отозвано. В журнале школы текст сохранится.',
+			(m.forPupils || m.others[0]?.role === 'ROLE_PUPIL') && 'Всё, что дошло до ученика, его родители смогут прочитать и после отзыва.',
+			m.withdrawUntilMs && `Отзыв должен дойти до школы не позже: ${when(+m.withdrawUntilMs)}.`
+		],
+		/** @type {any[]} */ answers = [['Оставить'], ['Да, отозвать', () => withdraw(m, role)]];
+	return button('Отозвать', () => dialog('Отозвать сообщение?', lines.map(line => line && h('p', line)), answers), 'button.quiet.small');
+}
+
+/** The button, or when the families were reminded. @param {Message} m an own announcement */
+export function reminder(m) {
+	const parts = m.parts.filter(part => part.receipts?.unread),
+		role = writingRoles(m.authorRole).find(one => !isFamily(one));
+	if (!parts.length || !knowsTalks() || !role || queued('messageWithdrawn', m)) return false;
+	const sent = queued('reminderSent', parts[0]),
+		lastMs = Math.max(sent?.at || 0, ...parts.map(part => part.remindedAtMs || 0)),
+		remind = () => append({role, what: 'Напоминание', events: eventsOf('reminderSent', parts), needlessIf: ['RULE_REMINDED_ALREADY']});
+	if (sent && sent.state !== 'recorded') return h('p.choice.warn', 'Напоминание ждёт отправки.');
+	if (now() - lastMs < REMINDER_PAUSE_MS) return h('p.choice.dim', `Вы напомнили ${when(lastMs)}. Повторить можно через сутки.`);
+	return h('p.choice', button('Напомнить этим семьям', remind));
+}

@@ -1,0 +1,91 @@
+// Whom this person can write to: the families of classes and groups, and the teachers of a child.
+import {call, persons, whole} from '../lib/api.js';
+import {today} from '../lib/dates.js';
+import {children} from '../lib/family.js';
+import {classOf, gradeOf, grantsOf, holds, me, periodAt, school} from '../lib/me.js';
+import {fullName, initials, join} from '../lib/ui.js';
+import {isFamily, knowsTalks} from './threads.js';
+
+/** @typedef {import('./threads.js').Json} Json */
+/**
+ * @typedef {object} Circle
+ * @property {string} id
+ * @property {string} name
+ * @property {string} role in which she writes there
+ * @property {() => Promise<Json[]>} members its pupils, or the child's teachers: {person, name}, a teacher with {id, label}
+ * @property {string[]} [classes] whom an announcement is for. That of a group names its members instead.
+ * @property {Json} [child] as a MessagePupil
+ */
+
+const LEVEL_OF_SUBJECT_LETTERS = 10;
+
+/** The present period of a page, as an own device stores it. @param {Json} about @returns {Promise<Json>} */
+export function readPeriod(about) {
+	const period = periodAt(gradeOf(about), today());
+	return whole('GetPage', {page: about.page, fromDay: period?.firstDay || school.year?.firstDay, toDay: period?.lastDay || 0});
+}
+/** @returns {Promise<Json[]>} */
+export const taughtPages = async () => (grantsOf('ROLE_SUBJECT_TEACHER').length && (await call('ListPages')).pages) || [];
+
+/** @param {{pupils?: Json[]}} answer */
+const present = ({pupils = []}) => pupils.filter(p => (p.stays || [p]).some((/** @type {Json} */ stay) => holds(stay)));
+// An own device stores no list of today. Without a network the pupils come from the period that it stores.
+/** @param {Json} about */
+const ofPage = about =>
+	call('GetPage', {page: about.page, fromDay: today(), toDay: today()})
+		.catch(() => readPeriod(about))
+		.then(present);
+/** @param {string} classId */
+const ofClass = classId =>
+	persons({classId, role: 'ROLE_PUPIL'}).then(
+		all => all.map(p => ({person: p.person, name: fullName(p)})),
+		() => call('GetClass', {classId, period: periodAt(classOf(classId).grade, today())?.period}).then(present)
+	);
+
+/** Her own class is first. @returns {Promise<Circle[]>} */
+async function families() {
+	/** @type {Map<string, Circle>} */
+	const all = new Map();
+	/** @type {(name: string, role: string, members: Circle['members'], classes?: string[]) => unknown} */
+	const add = (name, role, members, classes) => all.has(name) || all.set(name, {id: name, name, role, members, classes}),
+		addClass = (classId = '', role = '', members = () => ofClass(classId)) => add(classOf(classId).name, role, members, [classId]);
+	if (/HEAD|DEPUTY/.test(me.role)) {
+		const classes = school.classes.map(c => c.classId);
+		for (const classId of classes) addClass(classId, me.role);
+		if (classes.length) add('Все классы', me.role, async () => [], classes);
+		return [...all.values()];
+	}
+	for (const g of /** @type {Json[]} */ (grantsOf('ROLE_CLASS_TEACHER'))) if (holds(g)) addClass(g.classId, g.role);
+	for (const about of await taughtPages())
+		if (about.classId) addClass(about.classId, 'ROLE_SUBJECT_TEACHER', () => ofPage(about));
+		else add(about.className, 'ROLE_SUBJECT_TEACHER', () => ofPage(about));
+	return [...all.values()];
+}
+
+/** The class teacher is first. @param {Json} child of children() */
+async function teachersOf(child) {
+	/** @type {Record<string, Json[]>} */
+	const {pages = [], classTeachers} = me.level >= LEVEL_OF_SUBJECT_LETTERS ? await call('ListPages', {pupil: child.id}).catch(() => ({})) : {},
+		/** @type {(t: Json, id: string, post: string) => Json} */
+		one = ({person, name = ''}, id, post) => ({person, name: name || post, id: `${person}/${id}`, label: join([post, initials(name)], ': ')}),
+		// A node of an earlier release does not tell her name.
+		leading = classTeachers || (child.teacher ? [{person: child.teacher}] : []);
+	return [
+		...leading.map(t => one(t, 'class', 'Классный руководитель')),
+		...pages.flatMap(p => (p.teachers || []).map((/** @type {Json} */ t) => one(t, p.subject, p.subjectName)))
+	];
+}
+
+/** @returns {Promise<Circle[]>} */
+export async function circles() {
+	const ofChildren = (await children())
+		.filter(c => c.id !== me.person || knowsTalks())
+		.map(c => ({
+			id: c.id,
+			name: isFamily(me.role) ? c.given : `Мой ребёнок: ${c.given}`,
+			role: c.id === me.person ? 'ROLE_PUPIL' : 'ROLE_GUARDIAN',
+			members: () => teachersOf(c),
+			child: {pupil: c.id, name: c.name}
+		}));
+	return [...(isFamily(me.role) ? [] : await families()), ...ofChildren];
+}

@@ -1,0 +1,161 @@
+// Draws the list of threads, a conversation and an announcement.
+import {dayOf, daysBetween, shortDay, today, WD, weekday, when} from '../lib/dates.js';
+import * as drafts from '../lib/drafts.js';
+import {dot} from '../lib/family.js';
+import {hideLink} from '../lib/hide_link.js';
+import {markWord} from '../lib/marks.js';
+import {classOf, gradeOf, me, periodAt} from '../lib/me.js';
+import {time} from '../lib/status.js';
+import {richText} from '../lib/text.js';
+import {h, hundredths, initials, join, many} from '../lib/ui.js';
+import {addressOf} from '../lib/unread.js';
+import {reminder, withdrawal} from './acts.js';
+import {mayAnswer} from './audience.js';
+import {readPeriod, taughtPages} from './circles.js';
+import {circleOf, isFamily, isMine, lastOf, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
+
+/** @typedef {import('./threads.js').Json} Json */
+/** @typedef {import('./threads.js').Message} Message */
+/** @typedef {import('./threads.js').Thread} Thread */
+
+const capital = (text = '') => text.charAt(0).toUpperCase() + text.slice(1);
+/** @param {Thread} thread */
+export const draftKey = thread => `talk/${thread.key}`;
+/** @param {Message} m @returns {number[]} how many have read it, and of how many */
+const receiptsOf = m => ['read', 'addressees'].map(field => m.parts.reduce((sum, part) => sum + (part.receipts?.[field] || 0), 0));
+
+/** How far an own message has come. @param {Message} m @param {(text: string) => string} [spell] */
+function progress(m, spell = text => text) {
+	const [read, all] = receiptsOf(m);
+	if (m.entry?.state === 'refused') return h('span.bad', spell('не отправлено'));
+	if (m.entry?.state === 'waiting') return h('span.warn', spell('ждёт отправки'));
+	if (!all || m.withdrawnAtMs) return false;
+	return m.announcement ? (read < all ? `${read} из ${all}` : `все ${all}`) : read === all && spell('прочитано');
+}
+
+// ---- the list ----
+
+/** «15:20», «пт» or «9 дек» @param {number} ms */
+function shortTime(ms) {
+	const day = dayOf(ms);
+	return day === today() ? time(ms) : daysBetween(day, today()) < WD.length ? WD[weekday(day)] : shortDay(day).replace(/^\S+\s/, '');
+}
+/** @param {Thread} thread @param {boolean} isOpen */
+function row(thread, isOpen) {
+	const {short, more} = titleOf(thread),
+		last = lastOf(thread),
+		unread = unreadIn(thread.said),
+		draft = !isOpen && drafts.get(draftKey(thread)),
+		before = unread.some(m => m.remindedAtMs) ? 'Напоминание: ' : isMine(last) && !last.announcement && 'Вы: ';
+	return h(
+		unread.length ? 'a.new' : 'a',
+		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'aria-current': isOpen && 'true'},
+		h('span', h('b', short), ' ', h('span.dim', more)),
+		h('time', shortTime(+last.recordedAtMs)),
+		h('span.last', draft ? `Черновик: ${draft.text}` : [before, last.text]),
+		h('span.note', unread.length ? dot('новое') : progress(last))
+	);
+}
+/** @param {Thread[]} threads @param {string} [openKey] the key of the draft that belongs to what is open */
+export function inbox(threads, openKey) {
+	/** @type {(title: string, links: Node[]) => unknown} */
+	const part = (title, links) => links.length > 0 && [title && h('h2', title), h('ul.inbox', links.map(a => h('li', a)))],
+		rows = (/** @type {Thread[]} */ some) => some.map(t => row(t, draftKey(t) === openKey)),
+		loose = drafts
+			.all()
+			.filter(d => d.href.startsWith('#/messages') && d.key !== openKey && !threads.some(t => draftKey(t) === d.key))
+			.map(d => h('a', {href: `#/messages/draft/${encodeURIComponent(d.key)}`}, h('span.last', `Черновик: ${d.text}`)));
+	if (!threads.length && !loose.length) return h('p', 'Сообщений пока нет.');
+	if (isFamily(me.role)) return part('', [...loose, ...rows(threads)]);
+	return [
+		part('Черновики', loose),
+		part('Разговоры', rows(threads.filter(t => t.kind !== 'announcement'))),
+		part('Объявления', rows(threads.filter(t => t.kind === 'announcement')))
+	];
+}
+
+// ---- the open thread ----
+
+/** @param {Thread} thread @returns {string[]} its heading, and the line below it */
+export function heading(thread) {
+	const {name, more} = titleOf(thread),
+		[m] = thread.said;
+	if (thread.kind !== 'announcement') return [name, thread.other.role === 'ROLE_GUARDIAN' && thread.about.length ? `Родитель: ${more}` : capital(more)];
+	const line = [!isMine(m) && name, readersOf(m), m.forClassTeacher && 'видит и классный руководитель', when(+m.recordedAtMs)];
+	return [`Объявление для ${circleOf(m)}`, line.filter(Boolean).map(capital).join('. ')];
+}
+/** «Русский язык: 3 2 4, средняя 3,22», for each page on which she teaches this pupil. @param {Json} about a MessagePupil */
+export async function marksOf({pupil, classId, subjectNames = []}) {
+	const {grade} = classOf(classId),
+		pages = (await taughtPages()).filter(p => subjectNames.includes(p.subjectName) && (p.classId ? p.classId === classId : gradeOf(p) === grade)),
+		/** @type {(list?: Json[]) => Json[]} */ his = (list = []) => list.filter(x => (x.pupil || x.person) === pupil);
+	return (await Promise.all(pages.map(readPeriod)))
+		.filter(page => his(page.pupils).length)
+		.map(({page, subjectName, lessons = [], results}) => {
+			const marks = his(lessons.flatMap((/** @type {Json} */ l) => l.marks || [])).map(m => markWord(m.mark)),
+				mean = his(results).find(r => r.period === periodAt(grade, today())?.period)?.mean,
+				text = join([marks.join(' ') || 'отметок нет', mean && `средняя ${hundredths(mean)}`]);
+			return [`. ${subjectName}: ${text}. `, h('a', {href: `#/page/${page}`}, 'Открыть журнал')];
+		});
+}
+
+/** @param {Message} m @param {unknown[]} notes */
+function says(m, ...notes) {
+	const all = [...notes, m.entry?.why, withdrawal(m)].filter(Boolean);
+	return h(
+		isMine(m) && !m.announcement ? 'p.says.mine' : unreadIn([m]).length ? 'p.says.new' : 'p.says',
+		h('small', all.map((note, i) => [i > 0 && '. ', note]), !m.entry && hideLink(/** @type {any} */ (m))),
+		m.textWithheld ? h('span.dim', m.text) : richText(m.text)
+	);
+}
+/** @param {Message} m */
+const quote = m =>
+	h('p.about', h('small', `В ответ на ${m.announcement ? `объявление для ${circleOf(m)}` : 'сообщение'}, ${when(+m.recordedAtMs)}`), richText(m.text));
+/** @param {Message | undefined} m @param {string} text */
+const answerLink = (m, text) => m && mayAnswer(m) && h('p.choice', h('a.press', {href: addressOf(m, 'answer')}, text));
+
+/** @param {Thread} thread @param {Message} [answered] what the form below it answers */
+export function conversation({kind, said, other}, answered) {
+	const shown = new Set(said),
+		quoteOnce = (/** @type {Message | undefined} */ m) => m && !shown.has(m) && shown.add(m) && quote(m),
+		isWatched = kind === 'watched',
+		author = (/** @type {Message} */ m) => (isMine(m) ? 'Вы' : isWatched && initials(m.authorName || ''));
+	return [
+		said.map(m => [quoteOnce(m.above), says(m, join([author(m), when(+m.recordedAtMs)]), progress(m, capital))]),
+		quoteOnce(answered),
+		isWatched && answerLink(said.findLast(m => m.author === other.person), 'Ответить от себя')
+	];
+}
+
+/** @param {unknown[][]} rows */
+const table = rows => rows.length > 0 && h('table', h('tbody', rows.map(([name, text]) => h('tr', h('th', {scope: 'row'}, name), h('td', text)))));
+/** @param {Message} m */
+function receipts(m) {
+	const [read, all] = receiptsOf(m),
+		line = (/** @type {Json} */ p) => [
+			join([shortName(p.name), (m.parts.length > 1 || !m.classId) && classOf(p.classId).name]),
+			h('span.warn', p.neverSignedIn ? 'родители ещё не входили в журнал' : 'не прочитали')
+		],
+		count = readersOf(m) ? many(read, 'семья', 'семьи', 'семей') : String(read);
+	if (!all || m.withdrawnAtMs) return false;
+	return [
+		h('h3', `${count.endsWith('семья') ? 'Прочитала' : 'Прочитали'} ${count} из ${all}`),
+		table(m.parts.flatMap(part => part.receipts?.unread || []).map(line)),
+		reminder(m)
+	];
+}
+/** @param {Message} m @param {Thread[]} threads */
+export function announcement(m, threads) {
+	if (!isMine(m)) return [says(m), answerLink(m, 'Ответить')];
+	const answers = threads.flatMap(thread => {
+		const answer = thread.said.find(x => x.above === m),
+			more = thread.other.role === 'ROLE_PUPIL' ? 'ученик' : pupilsText(thread.about);
+		return answer ? [[[h('a', {href: addressOf(answer)}, titleOf(thread).short), h('small', more)], answer.text]] : [];
+	});
+	return [
+		says(m, m.entry && progress(m, capital)),
+		receipts(m),
+		answers.length > 0 && [h('h3', `Ответили: ${answers.length}`), table(answers)],
+		h('p.choice.dim', 'Каждый ответ открывается как отдельный разговор.')
+	];
+}

@@ -1,0 +1,158 @@
+// The form of a message: under a conversation, and behind «Написать», where its readers are chosen.
+import * as drafts from '../lib/drafts.js';
+import {alert, attempt} from '../lib/form.js';
+import {messageEvent, messageField, readersLine} from '../lib/letter.js';
+import {me} from '../lib/me.js';
+import * as store from '../lib/store.js';
+import {button, choice, field, fill, h} from '../lib/ui.js';
+import {addressOf, idOf} from '../lib/unread.js';
+import {toAll, toFamily, toPerson} from './audience.js';
+import {isFamily, knowsTalks} from './threads.js';
+
+/** @typedef {import('./threads.js').Json} Json */
+/** @typedef {import('./audience.js').Audience} Audience */
+/**
+ * What a form begins with, and what its draft keeps.
+ * @typedef {object} Begun
+ * @property {string} [text]
+ * @property {string} [circle] the id of a Circle
+ * @property {string} [who] ALL, a pupil, or a teacher as «person/subject». «/subject» is whoever teaches it.
+ * @property {boolean} [forPupils]
+ * @property {boolean} [isOld] see toAll()
+ * @property {string} [answered] the id of the message that it answers
+ */
+
+const ALL = 'all';
+
+/** Earlier releases had a form for each kind of message. Its title and its addressee are in the key. @param {string} key @returns {Begun | undefined} */
+export function begunIn(key) {
+	const value = drafts.get(key)?.value;
+	if (!Array.isArray(value)) return value;
+	const [text, first = '', pupil = ''] = value,
+		{replyTo, staff} = JSON.parse(/\{.*/.exec(key)?.[0] || '{}');
+	if (replyTo) return {text, answered: idOf(replyTo)};
+	if (key.includes('семьям')) return {text, circle: first, who: ALL, isOld: true};
+	return key.includes('семье') ? {text, circle: first, who: pupil} : {text, who: staff ? `${staff[0]}/class` : first};
+}
+
+/** Waits until the entry is recorded or refused, or has to wait for the network. @param {Json} entry */
+async function settled(entry) {
+	let stop = () => false;
+	await new Promise(done => (stop = store.watch(() => entry.state === 'saving' || done(entry))));
+	stop();
+}
+
+/**
+ * @param {string} key of its draft
+ * @param {Begun} begun Its caller may change it.
+ * @param {unknown[]} fields stand before the text
+ * @returns {{el: HTMLFormElement, address: (to?: Audience, hint?: string) => void}} It sends to those whom address() has shown last.
+ */
+export function messageForm(key, begun, ...fields) {
+	/** @type {Audience | undefined} */
+	let audience;
+	const text = messageField(begun.text),
+		readers = h('span.readers-line'),
+		go = h('button.go', 'Отправить'),
+		href = location.hash;
+	function keep() {
+		if (text.value.trim()) drafts.set(key, {value: {...begun, text: text.value}, what: 'сообщение', href, text: text.value});
+		else drafts.remove(key);
+	}
+	async function send() {
+		if (!audience) throw Error(readers.textContent);
+		if (!text.value.trim()) throw Error('Напишите текст сообщения.');
+		const {role, to, shown} = audience,
+			/** @type {Json} */ entry = store.append({role, what: 'Сообщение', events: to.map(one => messageEvent(one, text.value)), shown});
+		drafts.remove(key);
+		text.readOnly = true;
+		await settled(entry);
+		text.readOnly = false;
+		// Whoever has gone on meanwhile finds a refusal under «Не записано».
+		if (!el.isConnected) return;
+		if (entry.state === 'refused') {
+			keep();
+			store.dismiss(entry);
+			throw Error(entry.why);
+		}
+		text.value = '';
+		if (href.startsWith('#/messages/open/')) text.focus();
+		else location.replace(addressOf({ref: {entryId: entry.id, event: 1}}));
+	}
+	function erase() {
+		drafts.remove(key);
+		location.replace('#/messages');
+	}
+	const acts = h('p.acts', go, !href.startsWith('#/messages/open/') && button('Отмена', erase)),
+		el = h('form', {onsubmit: attempt(send), oninput: keep}, fields, h('label', readers, text), alert(), acts);
+	return {
+		el,
+		address(to, hint) {
+			audience = to;
+			fill(readers, to ? readersLine(to.name, to.note) : h('span.dim', hint));
+		}
+	};
+}
+
+/** @param {import('./circles.js').Circle} circle @param {Json[]} members @param {Begun} begun @returns {Audience | undefined} */
+function audienceIn(circle, members, {who, forPupils = false, isOld}) {
+	const {role, child, classes} = circle,
+		// A pupil's own page has one family.
+		member = who === ALL && !classes && members.length === 1 ? members[0] : members.find(m => (m.id || m.person) === who);
+	if (!member) {
+		const whom = classes?.map(classId => ({classId})) || (members.length && [{pupils: members.map(m => m.person)}]);
+		return who === ALL && !child && whom ? toAll(circle, whom, {forPupils, isOld}) : undefined;
+	}
+	const {person, name} = member,
+		pupil = {pupil: person, name, classId: classes?.[0]};
+	if (child) return toPerson(role, {person, name}, [child]);
+	return forPupils ? toPerson(role, {person, name, role: 'ROLE_PUPIL'}, [pupil]) : toFamily(role, pupil);
+}
+
+/**
+ * No reader is chosen beforehand: a text about one child must never go to the class by a slip.
+ * @param {import('./circles.js').Circle[]} circles @param {string} key of its draft @param {Begun} begun
+ */
+export async function newMessage(circles, key, begun) {
+	for (const c of circles) if (!begun.circle && begun.who && c.child && (await c.members()).some(m => m.id === begun.who)) begun.circle = c.id;
+	// The office says each time which class it means.
+	if (!/HEAD|DEPUTY/.test(me.role)) begun.circle ??= circles[0]?.id;
+	const where = choice(circles.map(c => [c.id, c.name]), begun.circle),
+		who = choice([]),
+		pupils = h('input', {type: 'checkbox', checked: begun.forPupils}),
+		pupilsText = h('span'),
+		pupilsBox = h('label.own', pupils, pupilsText),
+		whereBox = (circles.length > 1 || !circles[0]?.child || !where.value) && field(isFamily(me.role) ? 'Ребёнок' : 'Класс', where),
+		form = messageForm(key, begun, whereBox, field('Кому', who), pupilsBox),
+		circle = () => circles.find(c => c.id === where.value);
+	/** @type {Json[] | undefined} */
+	let members = [];
+	function show() {
+		const chosen = circle();
+		pupilsBox.hidden = !knowsTalks() || !who.value || !!chosen?.child;
+		fill(pupilsText, who.value === ALL ? 'И ученикам' : 'Самому ученику');
+		form.address(chosen && audienceIn(chosen, members || [], begun), members ? 'Выберите, кому написать.' : 'Список учеников не открылся: нужна сеть.');
+	}
+	async function offer() {
+		const chosen = circle(),
+			option = (value = '', text = '') => h('option', {value, selected: value === begun.who}, text);
+		members = [];
+		fill(who, option('', 'Выберите'), chosen?.classes && option(ALL, 'Всем: объявление'));
+		show();
+		const found = chosen ? await chosen.members().catch(() => undefined) : [];
+		if (chosen !== circle()) return;
+		members = found;
+		if (begun.who?.startsWith('/')) begun.who = found?.find(m => m.id?.endsWith(begun.who))?.id;
+		if (found?.length && !chosen?.classes && !chosen?.child) who.append(option(ALL, 'Всем: объявление'));
+		who.append(...(found || []).map(m => option(m.id || m.person, m.label || m.name)));
+		show();
+	}
+	/** @param {HTMLElement} el @param {() => Begun} changed @param {() => unknown} then */
+	const follow = (el, changed, then) => el.addEventListener('input', () => Object.assign(begun, changed()) && then());
+	follow(where, () => ({circle: where.value, who: ''}), offer);
+	follow(who, () => ({who: who.value}), show);
+	follow(pupils, () => ({forPupils: pupils.checked}), show);
+	const offered = offer();
+	if (begun.who) await offered;
+	return form.el;
+}
