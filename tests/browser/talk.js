@@ -62,7 +62,7 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 			'each form names exactly those who then read its text',
 			async () => {
 				for (const [p, whom, text, named, expected] of [
-					[teacher, ['Всем', '5А'], 'Собрание в пятницу', /5А – всем родителям\. Ответы/, 'teacher mother neighbour'],
+					[teacher, ['Всем', '5А'], 'Собрание в пятницу', /5А – всем родителям\./, 'teacher mother neighbour'],
 					[teacher, ['Всем', '5А', true], 'В четверг диктант', /5А – всем родителям и ученикам\./, 'teacher mother neighbour pupil'],
 					[english, ['Всем', '5Б'], 'Возьмите словари', /родителям\. Увидит и классный руководитель/, 'teacher english mother'],
 					[english, ['Дадаев Ислам', 'группа'], 'Он не учит слова', /Ислам.* – родителям\. Сам ученик.*не увидят/, 'english mother'],

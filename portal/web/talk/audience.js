@@ -1,5 +1,5 @@
 // Who will read a text. The sentence of a form and the fields of its events are made together here, so that they cannot differ.
-import {grantsOf, holds, me} from '../lib/me.js';
+import {grantsOf, me} from '../lib/me.js';
 import {join} from '../lib/ui.js';
 import {isFamily, isMine, knowsTalks, lastOf} from './threads.js';
 
@@ -45,8 +45,8 @@ export const toFamily = (role, pupil) => ({
  * @returns {Audience}
  */
 export function toAll({name, role}, whom, {forPupils, isOld}) {
-	const leads = (/** @type {Json} */ {classId}) => grantsOf('ROLE_CLASS_TEACHER').some((/** @type {Json} */ g) => holds(g) && g.classId === classId),
-		forClassTeacher = knowsTalks() && !isOld && !whom.every(leads),
+	// A class teacher's own announcement is no exception, because a class may have two.
+	const forClassTeacher = knowsTalks() && !isOld,
 		teachers = whom.length === 1 && whom[0].classId ? 'Увидит и классный руководитель.' : 'Увидят и классные руководители.';
 	return {
 		name: `${name} – всем родителям${forPupils ? ' и ученикам' : ''}`,

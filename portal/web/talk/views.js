@@ -59,8 +59,8 @@ function row(thread, isOpen) {
 /** @param {Thread[]} threads @param {string} [openKey] the key of the draft that belongs to what is open */
 export function inbox(threads, openKey) {
 	/** @type {(title: string, links: Node[]) => unknown} */
-	const part = (title, links) => links.length > 0 && [title && h('h2', title), h('ul.inbox', links.map(a => h('li', a)))],
-		rows = (/** @type {Thread[]} */ some) => some.map(t => row(t, draftKey(t) === openKey)),
+	const part = (title, links) => links.length > 0 && [title && h('h2', title), h('ul.inbox', links.map(a => h('li', a)))];
+	const rows = (/** @type {Thread[]} */ some) => some.map(t => row(t, draftKey(t) === openKey)),
 		loose = drafts
 			.all()
 			.filter(d => d.href.startsWith('#/messages') && d.key !== openKey && !threads.some(t => draftKey(t) === d.key))
