@@ -67,7 +67,8 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 				await go(laptop, `page/${PHYSICS}/20261127`);
 				await cancel(laptop);
 				assert.deepEqual(await planned(PHYSICS), []);
-			}
+			},
+			true
 		],
 		[
 			'on its day the first entry makes it a column, and a move takes an empty column away',

@@ -21,6 +21,7 @@ export const WORKS = [
 	const {name, short} = WORK_KIND[kind];
 	return [kind, weight, marks, name, short, [name, ...recorded]];
 });
+/** @type {(kind: string) => any[]} */
 export const workOf = kind => WORKS.find(w => w[0] === kind) || WORKS.at(-1);
 export function nameOf(work) {
 	const [, , , name, , recorded] = workOf(work.workKind),

@@ -83,6 +83,8 @@ export function makePanel(page, lessons, grid, write, host) {
 			final = isFinal(b, j),
 			typed = draft !== undefined,
 			lines = [];
+		// A lesson to come has no marks, and the form of its work needs the room.
+		mark.hidden = b.cols[j].lesson?.day > today() && !!b.cols[j].lesson.announced;
 		const line = (...x) => lines.push(h('li', x)),
 			warn = text => lines.push(h('li.warn', text)),
 			first = c.marks.find(Boolean),
