@@ -357,7 +357,7 @@ static void a_guardian_writes_first_to_the_childs_teachers(void **state)
     reply(f, TEACHER, ROLE(SUBJECT_TEACHER), &letter);
     assert_int_equal(rules_end(f), 0);
     assert_int_equal(write_to(f, GUARDIAN, ROLE(GUARDIAN), DEPUTY), RULE_NO_RECIPIENT);
-    assert_int_equal(write_to(f, ANNA, ROLE(PUPIL), CLASS_TEACHER), RULE_NO_RECIPIENT);
+    assert_int_equal(write_to(f, ANNA, ROLE(PUPIL), CLASS_TEACHER), 0);
     write_message(f, GUARDIAN, ROLE(GUARDIAN))->class_id = CLASS;
     assert_int_equal(rules_end(f), RULE_NO_RECIPIENT);
     rules_move_pupil(f, ANNA, CLASS, OTHER_CLASS, TUESDAY);
@@ -411,7 +411,7 @@ static void only_a_recipient_has_read_a_message(void **state)
         uint64_t person;
         Zhurnal__V1__Role role;
         enum rule rule;
-    } cases[] = {{GUARDIAN, ROLE(GUARDIAN), 0}, {BORIS, ROLE(PUPIL), 0},
+    } cases[] = {{GUARDIAN, ROLE(GUARDIAN), 0}, {BORIS, ROLE(PUPIL), RULE_NO_RECIPIENT},
         {SECRETARY, ROLE(SECRETARY), RULE_NO_RECIPIENT}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct school_draft *draft = rules_begin(f, cases[i].person, cases[i].role, MONDAY);

@@ -145,6 +145,7 @@ static void write_home(struct example_school *s)
     struct school_draft *draft = rules_begin(s->f, HEAD, ROLE(HEAD), MONDAY);
     Zhurnal__V1__MessageSent *sent = DRAFT_ADD(draft, message_sent, MESSAGE_SENT);
     sent->class_id = CLASS;
+    sent->for_pupils = true;
     sent->n_staff = sizeof staff / sizeof *staff;
     sent->staff = staff;
     sent->text_part = add_text(draft, HEAD);
@@ -152,6 +153,21 @@ static void write_home(struct example_school *s)
     draft = rules_begin(s->f, CLASS_TEACHER, ROLE(CLASS_TEACHER), MONDAY);
     rules_excuse(draft, ANNA, MONDAY, MONDAY);
     s->excuse = record(s->f);
+}
+
+/* What MessageWithdrawn and ReminderSent name. Those who may not write name a refused entry. */
+static void write_in_each_role(struct example_school *s)
+{
+    for (size_t column = 0; column < EXAMPLE_AUTHORS; column++) {
+        Zhurnal__V1__MessageSent sent = ZHURNAL__V1__MESSAGE_SENT__INIT;
+        Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
+        sent.text_part = 1;
+        event.kind_case = KIND(MESSAGE_SENT);
+        event.message_sent = &sent;
+        (void)examples_draft(s, &event, column, example_authors[column].person);
+        (void)rules_end(s->f);
+        s->own_messages[column] = rules_event(s->f, 1);
+    }
 }
 
 /* What SubscriptionEnded, PushEnded and PrintoutEnded end. */
@@ -271,6 +287,9 @@ void examples_open_school(struct example_school *s, int kind)
     control(s);
     write_home(s);
     serve_home(s);
+    if (kind == KIND(MESSAGE_WITHDRAWN) || kind == KIND(REMINDER_SENT)) {
+        write_in_each_role(s);
+    }
     if (kind == KIND(FILE_DELETED)) {
         store_file(s->f);
     }
@@ -324,6 +343,12 @@ static void complete(struct example_school *s, struct school_draft *draft, size_
         break;
     case KIND(MESSAGE_READ):
         event->message_read->ref = rules_ref(draft, &s->message);
+        break;
+    case KIND(MESSAGE_WITHDRAWN):
+        event->message_withdrawn->ref = rules_ref(draft, &s->own_messages[column]);
+        break;
+    case KIND(REMINDER_SENT):
+        event->reminder_sent->ref = rules_ref(draft, &s->own_messages[column]);
         break;
     case KIND(ENTRY_CORRECTED):
         event->entry_corrected->ref = rules_ref(draft, voidable(s, column));

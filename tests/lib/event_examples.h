@@ -36,6 +36,7 @@ struct example_school {
     struct rules_fixture *f;
     uint64_t subscription_index; /* The guardian's. */
     struct rules_event message, request, block;
+    struct rules_event own_messages[EXAMPLE_AUTHORS];
     /* What each column may void. */
     struct rules_event free_day, homework, substitutes_homework, excuse;
 };

@@ -88,6 +88,8 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
         const char *field;
         int kind, named;
     } rows[] = {{"ref", KIND(MESSAGE_READ), KIND(MESSAGE_SENT)},
+        {"ref", KIND(MESSAGE_WITHDRAWN), KIND(MESSAGE_SENT)},
+        {"ref", KIND(REMINDER_SENT), KIND(MESSAGE_SENT)},
         {"reply_to", KIND(MESSAGE_SENT), KIND(MESSAGE_SENT)},
         {"request", KIND(REQUEST_ANSWERED), KIND(DATA_REQUESTED)},
         {"blocked", KIND(TEXTS_ERASED), KIND(TEXTS_BLOCKED)},

@@ -28,6 +28,7 @@ const KINDS = {
 	page_signed_off: 'подпись страницы',
 	entry_voided: 'отмена записи',
 	message_sent: 'сообщение',
+	message_withdrawn: 'отзыв сообщения',
 	person_registered: 'карточки людей',
 	pupil_enrolled: 'зачисление',
 	pupil_left: 'выбытие',
