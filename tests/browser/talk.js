@@ -116,7 +116,8 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 				await shows(teacher, '.says', 'Справку');
 				await shows(mother, '.says', /Прочитано.*Справку/);
 				await teacher.keyboard.type(' Жду');
-				await shows(teacher, '.talk header', /Родитель: Дадаев Ислам, 5А\. Математика.*Открыть журнал/);
+				await settled(teacher);
+				assert.match((await texts(teacher, '.talk header'))[0], /Дадаев Ислам, 5А.*Математика, Ислам: .*Открыть журнал/);
 				await look(teacher, '1-talk');
 				await openRow(teacher, 'Спасибо');
 				assert.equal(await teacher.inputValue('textarea'), '');

@@ -27,7 +27,7 @@ async function say(p, text) {
 	await p.fill('.talk textarea', text);
 	const [readers] = await texts(p, '.readers-line');
 	await p.click('text="Отправить"');
-	await p.locator('main[data-ready*="/open/"] .says', {hasText: text}).waitFor();
+	await p.locator('main[data-ready*="/open/"] .says', {hasText: text}).last().waitFor();
 	await settled(p);
 	return readers;
 }

@@ -23,7 +23,8 @@ import {begunIn, messageForm, newMessage} from '../talk/writing.js';
 
 const SHOWN = 100,
 	// One text for all classes is a message for each.
-	SHOWN_TO_OFFICE = 500;
+	SHOWN_TO_OFFICE = 500,
+	REST_MS = 2000;
 
 /** So many of the newest messages, if there are. Long texts may need several answers. @param {Read} read @param {Json} [more] @returns {Promise<Json>} */
 async function newest(read, more) {
@@ -97,7 +98,8 @@ function threadPane(id, isAnswer, key = '') {
 		update(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads)));
 		if (!thread) return key;
 		if (isTalk && wasAtEnd) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
-		if (!before && isFamily(thread.other.role) && thread.about.length === 1) marksOf(thread.about[0]).then(all => fill(marks, all), () => {});
+		const {about, other} = thread;
+		if (!before && isFamily(other.role)) Promise.all(about.map(p => marksOf(p, about.length > 1))).then(lines => fill(marks, lines), () => {});
 		const unread = unreadIn(thread.said).filter(part => !document.hidden && el.isConnected && !marked.has(refKey(part.ref)));
 		for (const part of unread) marked.add(refKey(part.ref));
 		if (unread.length) markRead(unread);
@@ -150,6 +152,8 @@ export default async function messages(root, ...path) {
 		if (isLeft) return;
 		draw();
 		await lookForUnread(more);
+		// Each family that opens an announcement is a change for its author, and a school has hundreds.
+		if (more) await new Promise(done => setTimeout(done, REST_MS));
 	});
 	// The queue also tells of each key that is pressed in a draft.
 	function followQueue() {

@@ -7,7 +7,7 @@ import {markWord} from '../lib/marks.js';
 import {classOf, gradeOf, me, periodAt} from '../lib/me.js';
 import {time} from '../lib/status.js';
 import {richText} from '../lib/text.js';
-import {h, hundredths, initials, join, many} from '../lib/ui.js';
+import {byText, h, hundredths, initials, join, many} from '../lib/ui.js';
 import {addressOf} from '../lib/unread.js';
 import {reminder, withdrawal} from './acts.js';
 import {mayAnswer} from './audience.js';
@@ -46,13 +46,14 @@ function row(thread, isOpen) {
 		last = lastOf(thread),
 		unread = unreadIn(thread.said),
 		draft = !isOpen && drafts.get(draftKey(thread)),
-		before = unread.some(m => m.remindedAtMs) ? 'Напоминание: ' : isMine(last) && !last.announcement && 'Вы: ';
+		author = isMine(last) ? !last.announcement && 'Вы' : last.author !== thread.other.person && pupilsText(thread.about),
+		before = unread.some(m => m.remindedAtMs) ? 'Напоминание' : author;
 	return h(
 		unread.length ? 'a.new' : 'a',
 		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'aria-current': isOpen && 'true'},
 		h('span', h('b', short), ' ', h('span.dim', more)),
 		h('time', shortTime(+last.recordedAtMs)),
-		h('span.last', draft ? `Черновик: ${draft.text}` : [before, last.text]),
+		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, last.text], ': ')),
 		h('span.note', unread.length ? dot('новое') : progress(last))
 	);
 }
@@ -84,8 +85,8 @@ export function heading(thread) {
 	const line = [!isMine(m) && name, readersOf(m), m.forClassTeacher && 'видит и классный руководитель', when(+m.recordedAtMs)];
 	return [`Объявление для ${circleOf(m)}`, line.filter(Boolean).map(capital).join('. ')];
 }
-/** «Русский язык: 3 2 4, средняя 3,22», for each page on which she teaches this pupil. @param {Json} about a MessagePupil */
-export async function marksOf({pupil, classId, subjectNames = []}) {
+/** «Русский язык: 3 2 4, средняя 3,22», for each page on which she teaches this pupil. @param {Json} about @param {boolean} isNamed */
+export async function marksOf({pupil, name = '', classId, subjectNames = []}, isNamed) {
 	const {grade} = classOf(classId),
 		pages = (await taughtPages()).filter(p => subjectNames.includes(p.subjectName) && (p.classId ? p.classId === classId : gradeOf(p) === grade)),
 		/** @type {(list?: Json[]) => Json[]} */ his = (list = []) => list.filter(x => (x.pupil || x.person) === pupil);
@@ -95,7 +96,7 @@ export async function marksOf({pupil, classId, subjectNames = []}) {
 			const marks = his(lessons.flatMap((/** @type {Json} */ l) => l.marks || [])).map(m => markWord(m.mark)),
 				mean = his(results).find(r => r.period === periodAt(grade, today())?.period)?.mean,
 				text = join([marks.join(' ') || 'отметок нет', mean && `средняя ${hundredths(mean)}`]);
-			return [`. ${subjectName}: ${text}. `, h('a', {href: `#/page/${page}`}, 'Открыть журнал')];
+			return [`. ${join([subjectName, isNamed && name.split(' ')[1]])}: ${text}. `, h('a', {href: `#/page/${page}`}, 'Открыть журнал')];
 		});
 }
 
@@ -129,6 +130,7 @@ export function conversation({kind, said, other}, answered) {
 
 /** @param {unknown[][]} rows */
 const table = rows => rows.length > 0 && h('table', h('tbody', rows.map(([name, text]) => h('tr', h('th', {scope: 'row'}, name), h('td', text)))));
+const byName = byText((/** @type {Json} */ p) => p.name || '');
 /** @param {Message} m */
 function receipts(m) {
 	const [read, all] = receiptsOf(m),
@@ -140,7 +142,7 @@ function receipts(m) {
 	if (!all || m.withdrawnAtMs) return false;
 	return [
 		h('h3', `${count.endsWith('семья') ? 'Прочитала' : 'Прочитали'} ${count} из ${all}`),
-		table(m.parts.flatMap(part => part.receipts?.unread || []).map(line)),
+		table(m.parts.flatMap(part => [...(part.receipts?.unread || [])].sort(byName)).map(line)),
 		reminder(m)
 	];
 }
