@@ -97,7 +97,9 @@ bool message_persons_put_pupils(struct reading *reading, const struct fact *fact
             message->pupils[count++] = pupil;
         }
     }
-    if (sent->n_staff == 1) {
+    if (fact->message.author_role == ROLE(PUPIL)) {
+        message->pupils[count++] = fact->author;
+    } else if (sent->n_staff == 1) {
         const struct letter letter = {fact->author, sent->staff[0], fact->day};
         count += find_children(reading, &letter, TIE_PAGE, message->pupils + count);
     }

@@ -6,7 +6,7 @@
 #include "journal/reads/shared/reading.h"
 
 /* Fills `pupils`: those whom the message names and the actor knows; of one to a class, the actor's
- * own children. */
+ * own children; of a pupil's letter, its author. */
 bool message_persons_put_pupils(struct reading *reading, const struct fact *fact,
     const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message);
 /* Fills `others`, `about` and `receipts`, after all other fields. The actor reads the message by

@@ -155,6 +155,7 @@ static bool is_of_family(struct asker asker, uint64_t pupil)
 
 /* Adds the pupils of each field `pupil` or `pupils`, at any depth. For the staff a page stands for
  * its pupils, so a teacher who hears of many marks does not count as a reader of the whole school.
+ * In the same way a class stands for the receipts of a message to it.
  * A family hears only of its own child, and must not count as a reader of the classmates. */
 static void add_pupils(
     struct asker asker, const ProtobufCMessage *message, struct read_objects *objects)
@@ -169,7 +170,10 @@ static void add_pupils(
         }
         const struct values values = values_of(message, field);
         for (size_t k = 0; k < values.count; k++) {
-            if (is_nested) {
+            if (field->descriptor == &zhurnal__v1__receipts__descriptor &&
+                values_named(message, "class_id") != 0) {
+                add_id(objects, READ_OBJECT_CLASS, values_named(message, "class_id"));
+            } else if (is_nested) {
                 add_pupils(asker, values_pointer(values, k), objects);
             } else if (values_number(values, k) != 0) {
                 const uint64_t page = values_named(message, "page");

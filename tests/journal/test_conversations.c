@@ -1,6 +1,7 @@
 /* Conversations and announcements: their persons, receipts, reminders and withdrawals.
  * test_message_readers.c checks who reads them. */
 #include "journal/person/export_person.h"
+#include "journal/reads/read_objects.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -231,6 +232,32 @@ static void export_and_erasure_cover_a_pupils_conversation(void **state)
     assert_int_equal(left, 0);
 }
 
+static struct read_objects recorded;
+
+/* A reading_cb. */
+static int list_and_record(struct reading *reading, const void *request, void *reply)
+{
+    int status = reads_list_messages(reading, request, reply);
+    recorded =
+        *read_objects_of_answer(reading->source.reader, request, reply, reading->source.arena);
+    return status;
+}
+
+static void the_record_of_reads_has_a_pupil_who_wrote_and_the_class_of_receipts(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__ListMessagesRequest request = ZHURNAL__V1__LIST_MESSAGES_REQUEST__INIT;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    STORY(f, TEACHER, MONDAY, TO_CLASS);
+    assert_int_equal(anna_writes(f, TEACHER), 0);
+    (void)views_read_as(f, TEACHER, 0, VIEWS_CALL(list_messages, list_and_record), &request);
+    assert_int_equal(recorded.at[0].id, ANNA);
+    request.with_persons = true;
+    (void)views_read_as(f, TEACHER, 0, VIEWS_CALL(list_messages, list_and_record), &request);
+    assert_int_equal(recorded.count, 2);
+    assert_int_equal(recorded.at[1].id, CLASS);
+}
+
 static void level_11_gives_a_message_no_new_reader(void **state)
 {
     struct rules_fixture *f = *state;
@@ -257,6 +284,7 @@ int main(void)
         CASE(a_message_is_withdrawn_for_24_hours),
         CASE(the_head_and_auditors_keep_a_withdrawn_text),
         CASE(export_and_erasure_cover_a_pupils_conversation),
+        CASE(the_record_of_reads_has_a_pupil_who_wrote_and_the_class_of_receipts),
         cmocka_unit_test_setup_teardown(
             level_11_gives_a_message_no_new_reader, rules_set_up_at_level_4, rules_tear_down),
     };
