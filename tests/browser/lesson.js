@@ -29,7 +29,7 @@ async function amberAround(selector) {
 	let laptop, phone;
 	async function setUp() {
 		laptop = await visit('lapina', {viewport: {width: 1366, height: 768}});
-		console.log(`     the first page of the teacher: ${await bytes(laptop)} bytes`);
+		assert.ok((await bytes(laptop)) <= 100000);
 		phone = await visit('lapina', {...PHONE, ...ANDROID, viewport: {width: 390, height: 780}});
 	}
 	async function look(p, name) {
@@ -92,7 +92,7 @@ async function amberAround(selector) {
 						await laptop.waitForSelector('.some >> text=ждёт сети');
 					})
 				);
-				assert.deepEqual([events[1].homeworkSet.text, events[1].homeworkSet.textPart], [undefined, 1]);
+				assert.deepEqual([events.at(-1).homeworkSet.text, events.at(-1).homeworkSet.textPart], [undefined, 1]);
 				assert.deepEqual([await given(), await laptop.inputValue('.hw')], [[['Карточка 2', PETR]], '']);
 				const {lessons} = (await ask(laptop, 'GetTimetable', {fromDay: TODAY, toDay: TODAY, withGaps: true})).body;
 				assert.match(JSON.stringify(lessons.find(l => l.slot === 3).gaps), /HOMEWORK/, 'the class still has none');
@@ -152,7 +152,7 @@ async function amberAround(selector) {
 				const left = await lessonOn(HISTORY, day);
 				assert.deepEqual([left.works?.map(w => w.work), left.marks?.map(m => m.pupil)], [['9102'], [PETR]]);
 
-				const [{period}] = (await ask(phone, 'GetPage', {page: HISTORY, fromDay: day, toDay: day})).body.results;
+				const {period} = (await ask(phone, 'GetPage', {page: HISTORY, fromDay: day, toDay: day})).body.results.at(-1);
 				await record(phone, TODAY, ...[UMAR, PETR].map(pupil => ({finalMarkSet: {pupil, page: HISTORY, period, mark: mark(5), mean: pupil === PETR ? 500 : 0}})));
 				await go(laptop, 'class');
 				assert.equal(await textOf(laptop, '[aria-label^="Соколов Пётр, История"]'), '5', '«Мой класс» shows the final mark');

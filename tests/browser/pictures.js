@@ -44,7 +44,7 @@ async function teacher(school) {
 	await p.fill('.topic', 'Повторение перед контрольной работой');
 	await p.fill('.hw', '§ 14, ответить на вопросы');
 	await p.setInputFiles('input[type=file]', `${__dirname}/../demo/board.jpg`);
-	await p.waitForSelector('.file img');
+	await p.waitForSelector('form .file img');
 	await p.waitForSelector('.upload', {state: 'hidden'});
 	const box = await p.locator('.lessonbox').boundingBox();
 	await save(p, 'lesson', {...box, height: (await downTo(p, '.lessonbox .more', 2)).height - box.y});

@@ -234,10 +234,10 @@ module.exports = (school, window) => {
 					].map(([name, text]) => [name, Buffer.from(text)]);
 				for (const [, bytes] of files) assert.equal((await put(teacher, bytes)).status(), 200);
 				await lessonOn(own, 10, [...files.map(file => named(...file)), named('lost.jpg', Buffer.from('never uploaded'))]);
-				await teacher.waitForSelector('.file >> text=/файла.в.журнале.нет/');
-				await teacher.waitForSelector('.file[aria-busy]', {state: 'detached'});
+				await teacher.waitForSelector('.body .file >> text=/файла.в.журнале.нет/');
+				await teacher.waitForSelector('.body .file[aria-busy]', {state: 'detached'});
 				assert.deepEqual(
-					[await teacher.locator('.file img').count(), await teacher.locator('.file .link').count()],
+					[await teacher.locator('.body .file img').count(), await teacher.locator('.body .file .link').count()],
 					[0, files.length]
 				);
 				const tab = await school.page(teacher.context());

@@ -8,6 +8,7 @@ import {me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {button, fill, h, join, newLines, small} from '../lib/ui.js';
+import askForSome from './for_some.js';
 import {makeForm} from './form.js';
 import {isTouched, textOf} from './lesson.js';
 import {copyHomework} from './parallel.js';
@@ -28,10 +29,6 @@ import {makeDue, stampOf, task} from './tasks.js';
  * @property {(lesson: Json) => unknown} [toPupils] leads to where the absent are marked
  * @property {(lesson: Json, isOpen: boolean) => unknown} [more] stands at the end
  */
-
-// The dialog is no part of a first page. It comes with the first press, before the network can go.
-const loadDialog = () => import('./for_some.js');
-for (const kind of ['click', 'keydown']) addEventListener(kind, () => loadDialog().catch(() => {}), {once: true});
 
 /** @type {Record<string, string>} */
 const SENT = {saving: 'записывается…', waiting: 'ждёт сети'};
@@ -151,13 +148,11 @@ export function makeLessonBox(page, lessons, host) {
 		if (now === drawnSome) return;
 		drawnSome = now;
 		/** @type {(text: string, old?: Json) => unknown} */
-		const opener = (text, old) => mayGive && button(text, () => askForSome(old), 'button.quiet.small');
+		const opener = (text, old) => mayGive && button(text, () => askForSome(page, lessons, host, old), 'button.quiet.small');
 		/** @param {Json} x */
 		const line = x => h(sent(x.by) ? 'div.pencil' : 'div', task(page, host.book(), x), h('p', sent(x.by), ' ', !x.textState && opener('Исправить или убрать', x)));
 		fill(some, given.map(line), h('p', opener('Задать отдельным ученикам')));
 	}
-	/** @param {Json} [old] */
-	const askForSome = async old => (await loadDialog()).default(page, lessons, host, old);
 	/** @type {(l: Json, may: boolean) => Node} */
 	function facts(l, may) {
 		const form = lessons.formOf(l),

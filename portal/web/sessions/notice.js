@@ -49,7 +49,9 @@ function question(s, sessions, redraw) {
 	const el = devicesLine(RECORDED, [s]),
 		hasNamesake = sessions.some(x => x.device === s.device && isRecognised(x)),
 		disown = async () => (await import('./own.js')).askToDisown(s, () => location.assign('#/account/sessions'));
-	function agree() {
+	/** The next question moves under the pointer, and a double click must not answer it too. @param {MouseEvent} click */
+	function agree(click) {
+		if (click.detail > 1) return;
 		recognise(s);
 		redraw();
 	}
@@ -76,7 +78,7 @@ function ownLines(sessions, redraw) {
 	];
 	if (lines.some(Boolean)) return lines;
 	// After 30 days a session is listed without its sign-in, and so without its device. It must not become news then.
-	noteSeen(me.person, sessions);
+	if (others.some(isUnseen)) noteSeen(me.person, others);
 	// At a shared computer a stranger has the same browser, and can press «Это я» too. Only she knows where she was, and when.
 	return !isOwn() && devicesLine('До этого входа от вашего имени записывали', others.filter(s => s.entries), false);
 }
