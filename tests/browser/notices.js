@@ -96,7 +96,9 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 				await says(`${address}, подтверждён`);
 				assert.doesNotMatch(await parent.textContent('main'), /сводк|перенос/i);
 			}
-		],
+		]
+	];
+	const ofStaff = [
 		[
 			'a teacher subscribes to her messages and substitutions, but not below level 12',
 			async () => {
@@ -116,13 +118,14 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 					await teacher.setViewportSize({width, height: 900});
 					await teacher.screenshot({path: `${process.env.PICTURES}/staff-notices-${width}.png`});
 				}
+				await go(teacher, 'account');
 				await alter(teacher, 'GetAccess', access => ({...access, level: 11}));
 				await school.reload(teacher);
-				await teacher.waitForSelector('text=Такой страницы нет');
+				assert.equal(await teacher.locator('a[href="#/notices"]').count(), 0);
 			}
 		]
 	];
-	await run(tests, school.windows, setUp);
+	await run(process.env.OF_STAFF ? ofStaff : tests, school.windows, setUp);
 	await school.close();
 	process.stdin.destroy();
 })();

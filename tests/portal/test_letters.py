@@ -59,7 +59,8 @@ class School:
         for kind, fields in events.items():
             request.draft.events.add(day=day, **{kind: fields})
         for subject, text in texts:
-            request.personal.add(subject=subject, text=text, basis="BASIS_CONSENT" if subject == person else "BASIS_LAW")
+            request.personal.add(subject=subject, text=text,
+                                 basis="BASIS_CONSENT" if subject == person else "BASIS_LAW")
         self.index = append_surely(self.node.channel("frontend"), request).index
         return {"entry_id": request.draft.entry_id, "event": 1}
 
@@ -76,8 +77,10 @@ class School:
         self.record(DEPUTY, day_in(-9), bell_schedule_set=dict(weekdays=[2, 3], bells=bells))
         for page, name in enumerate(("История", "Физика", "Алгебра", "Английский язык", "Русский язык"), HISTORY):
             self.record(DEPUTY, FIRST_DAY,
-                        subject_defined=dict(subject=page + 10, name=name, marked=True, homework=True, scale="SCALE_FIVE"),
-                        page_opened=dict(page=page, class_id=CLASS if page == RUSSIAN else EIGHTH, subject=page + 10, year=YEAR),
+                        subject_defined=dict(subject=page + 10, name=name, marked=True, homework=True,
+                                             scale="SCALE_FIVE"),
+                        page_opened=dict(page=page, class_id=CLASS if page == RUSSIAN else EIGHTH,
+                                         subject=page + 10, year=YEAR),
                         teaching_assigned=dict(teacher=TEACHER, page=page, from_day=FIRST_DAY))
         for page, slot in (HISTORY, 1), (PHYSICS, 2), (ALGEBRA, 3), (ENGLISH, 4), (RUSSIAN, 1), (PAGE_ID, 2):
             self.record(DEPUTY, timetable_set=dict(page=page, hours=[dict(weekday=day, slot=slot) for day in (2, 3)]))
@@ -97,7 +100,8 @@ class School:
     def subscribe(self, portal, person, channel, address, read_text, **wishes):
         portal.signed_in(person, f"user{person}").ask("POST", "/api/notices", {"channel": channel, "address": address})
         code = re.search(r"\d{6}", read_text())[0]
-        self.record(person, texts=[(person, address)], subscription_set=dict(channel=channel, address_part=1, code=code, **wishes))
+        self.record(person, texts=[(person, address)],
+                    subscription_set=dict(channel=channel, address_part=1, code=code, **wishes))
 
 
 def hold_mail(mail):
@@ -120,7 +124,8 @@ def a_missed_day(school, portal, provider):
 
 
 def the_digest(school, here, clock, mail, provider):
-    school.record(TEACHER, work_set=dict(work=2000, lesson=1000 + RUSSIAN, work_kind="WORK_KIND_DICTATION", weight=1, marks=2))
+    school.record(TEACHER,
+                  work_set=dict(work=2000, lesson=1000 + RUSSIAN, work_kind="WORK_KIND_DICTATION", weight=1, marks=2))
     for slot, number in (2, 4), (1, 2):
         school.record(TEACHER, mark_set=dict(pupil=PUPIL, work=2000, slot=slot, mark=dict(mark_kind=1, number=number)))
     clock.set(TUESDAY, 17)
@@ -138,7 +143,8 @@ def the_digest(school, here, clock, mail, provider):
     count.expect("a withdrawal cancels the SMS that waits in the quiet hours", not provider.requests, provider.requests)
     digest, = mail.messages
     text = f"Subject: {digest['Subject']}\n\n{digest.text}".replace("\r\n", "\n")
-    count.expect("the digest says what happened and what is due, without the withdrawn message", text.startswith(DIGEST), text)
+    count.expect("the digest says what happened and what is due, without the withdrawn message",
+                 text.startswith(DIGEST), text)
     pathlib.Path(os.environ.get("DIGEST", os.devnull)).write_text(text, encoding="utf-8")
     mail.messages.clear()
 
@@ -189,7 +195,8 @@ def main():
             school.set_up()
             school.subscribe(portal, GUARDIAN, EMAIL, ADDRESS, lambda: mail.messages.pop().text,
                              topics=[TIMETABLE], digest_topics=[MARK, ABSENCE, HOMEWORK, MESSAGE], digest_hour=18)
-            school.subscribe(portal, GUARDIAN, SMS, NUMBER, lambda: provider.requests.pop()["text"], topics=[ABSENCE, MESSAGE])
+            school.subscribe(portal, GUARDIAN, SMS, NUMBER, lambda: provider.requests.pop()["text"],
+                             topics=[ABSENCE, MESSAGE])
             await_rest(node, 1, portal)
             a_missed_day(school, portal, provider)
             the_digest(school, here, clock, mail, provider)

@@ -238,7 +238,7 @@ async function recordChange(say, build, undo) {
 /** @param {string} hours As the school has set them: 21:00-07:30. */
 function quietHours(hours) {
 	const [from, to] = hours.split('-').map(time => time.replace(/^0/, ''));
-	return h('p', h('small', `С ${from} до ${to} SMS не приходят: их пришлют позже.`, hasDigests() && ' Об отмене первого урока сообщат сразу.'));
+	return h('p', h('small', `С ${from} до ${to} SMS не приходят: их пришлют позже.`, isOffered(TIMETABLE) && ' Об отмене первого урока сообщат сразу.'));
 }
 
 /** @param {Way} way @param {() => number} hour @param {string} [smsQuiet] */
