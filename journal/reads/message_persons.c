@@ -1,7 +1,6 @@
 #include "journal/reads/message_persons.h"
 
 #include "journal/entry/kind.h"
-#include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/recorded.h"
@@ -84,7 +83,7 @@ bool message_persons_put_pupils(struct reading *reading, const struct fact *fact
         return false;
     }
     for (size_t i = 0; i < sent->n_pupils; i++) {
-        uint64_t pupil = merges_kept(access->facts, sent->pupils[i]);
+        uint64_t pupil = sent->pupils[i];
         if (read_rights_to_person(access, READ_RIGHTS_ROSTER, pupil) &&
             !has_id(message->pupils, count, pupil)) {
             message->pupils[count++] = pupil;
