@@ -136,7 +136,7 @@ async function wrongCopies() {
 				await record(mother, 'GUARDIAN', {messageSent: {staff: [LAPINA], textPart: 1}}, [{subject: MOTHER, text: 'Добрый день', basis: 'BASIS_LAW'}]);
 				lapina = await own('lapina');
 				assert.deepEqual(repeated(lapina), []);
-				assert.equal(lapina.reads.length, 55, lapina.reads.join('\n'));
+				assert.equal(lapina.reads.length, 64, lapina.reads.join('\n'));
 				assert.deepEqual(await readsAhead(mother, 0), []);
 				// The badge of «Пропуски» asks on each screen.
 				assert.deepEqual(await readsAhead(lapina, 0), ['ListAbsences']);

@@ -139,7 +139,7 @@ export async function find(prefix) {
 // ---- answers of the journal ----
 
 /** @typedef {Record<string, any>} Message */
-const STORED = /^(Get(Access|School|Person|Page|Control|Timetable|Diary|Class)|List(Pages|Messages|Absences))$/;
+const STORED = /^(Get(Access|School|Person|Page|Control|Timetable|Diary|Class)|List(Pages|Messages|Absences|OtherWorks))$/;
 /** @param {string} method */
 export const stores = method => owner !== null && STORED.test(method);
 
