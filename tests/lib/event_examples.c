@@ -185,9 +185,13 @@ static void subscribe(struct rules_fixture *f, uint64_t person, int role, uint32
     (void)record(f);
 }
 
-static void serve_home(struct example_school *s)
+static void serve_home(struct example_school *s, int kind)
 {
     struct rules_fixture *f = s->f;
+    for (int role = ROLE(HEAD); kind == KIND(SUBSCRIPTION_ENDED) && role <= ROLE(SECRETARY);
+         role++) {
+        subscribe(f, example_authors[role - 1].person, role, 0);
+    }
     subscribe(f, ANNA, ROLE(PUPIL), 0);
     subscribe(f, GUARDIAN, ROLE(GUARDIAN), 1);
     subscribe(f, GUARDIAN, ROLE(GUARDIAN), 0);
@@ -286,7 +290,7 @@ void examples_open_school(struct example_school *s, int kind)
     teach(s);
     control(s);
     write_home(s);
-    serve_home(s);
+    serve_home(s, kind);
     if (kind == KIND(MESSAGE_WITHDRAWN) || kind == KIND(REMINDER_SENT)) {
         write_in_each_role(s);
     }
