@@ -39,7 +39,7 @@ const line = (isNew, text, path = 'sessions') =>
 const oneOfEach = (sessions, kindOf) => sessions.filter((s, i) => sessions.findIndex(x => kindOf(x) === kindOf(s)) === i);
 /** Names each device: the newest may be her own, and must not cover an older one. @param {string} what @param {Json[]} sessions */
 function devicesLine(what, sessions, isNew = true) {
-	const named = oneOfEach(sessions, deviceOf).map(s => `${deviceOf(s)} (${when(newsMs(s))})`);
+	const named = oneOfEach(sessions, s => s.browser || deviceOf(s)).map(s => `${deviceOf(s)} (${when(newsMs(s))})`);
 	return named.length > 0 && line(isNew, `${what}: ${named.join('; ')}.`);
 }
 const RECORDED = 'От вашего имени записывали с другого устройства';
