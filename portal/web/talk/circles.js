@@ -42,6 +42,13 @@ const ofClass = classId =>
 		() => call('GetClass', {classId, period: periodAt(classOf(classId).grade, today())?.period}).then(present)
 	);
 
+/** Two groups may have one name, and a text for one must not go to the other. @param {Json} page @param {Json[]} pages */
+function groupName(page, pages) {
+	const ownerOf = (/** @type {Json} */ p) => p.classId || p.group || p.pupil,
+		owners = [...new Set(pages.filter(p => p.className === page.className).map(ownerOf))];
+	return owners.length > 1 ? `${page.className} (№ ${owners.indexOf(ownerOf(page)) + 1}, ${page.grade} класс, ${page.subjectName})` : page.className;
+}
+
 /** Her own class is first. @returns {Promise<Circle[]>} */
 async function families() {
 	/** @type {Map<string, Circle>} */
@@ -56,9 +63,10 @@ async function families() {
 		return [...all.values()];
 	}
 	for (const g of /** @type {Json[]} */ (grantsOf('ROLE_CLASS_TEACHER'))) if (holds(g)) addClass(g.classId, g.role);
-	for (const about of await taughtPages())
+	const pages = await taughtPages();
+	for (const about of pages)
 		if (about.classId) addClass(about.classId, 'ROLE_SUBJECT_TEACHER', () => ofPage(about));
-		else add(about.className, 'ROLE_SUBJECT_TEACHER', () => ofPage(about));
+		else add(groupName(about, pages), 'ROLE_SUBJECT_TEACHER', () => ofPage(about));
 	return [...all.values()];
 }
 
