@@ -26,13 +26,17 @@ const SHOWN = 100,
 	SHOWN_TO_OFFICE = 500,
 	REST_MS = 2000;
 
+/** Below level 12 an older portal may answer, or may have stored the copy. It does not know withPersons. @param {Read} read @param {Json} request */
+const listed = (read, request) =>
+	read('ListMessages', {...request, withPersons: true}).catch(error => (knowsTalks() ? Promise.reject(error) : read('ListMessages', request)));
+
 /** So many of the newest messages, if there are. Long texts may need several answers. @param {Read} read @param {Json} [more] @returns {Promise<Json>} */
 async function newest(read, more) {
-	const request = {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? SHOWN_TO_OFFICE : SHOWN, withPersons: true, ...more},
-		answer = {messages: [], ...(await read('ListMessages', request))};
+	const request = {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? SHOWN_TO_OFFICE : SHOWN, ...more},
+		answer = {messages: [], ...(await listed(read, request))};
 	while (answer.nextToken && answer.messages.length < request.limit) {
 		const limit = request.limit - answer.messages.length,
-			{messages = [], nextToken} = await read('ListMessages', {...request, limit, token: answer.nextToken});
+			{messages = [], nextToken} = await listed(read, {...request, limit, token: answer.nextToken});
 		Object.assign(answer, {messages: [...answer.messages, ...messages], nextToken});
 	}
 	return answer;
