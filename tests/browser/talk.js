@@ -139,6 +139,7 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 				assert.equal(await readers('Разбери пример 2'), 'mother');
 				await read(mother, 'Разбери');
 				assert.match((await texts(mother, '.says')).join(), /Дадаев.*пятое.*Отозвано автором Разбери/);
+				assert.match((await mother.locator('.last').allTextContents()).join(), /Отозвано:\sРазбери/);
 				assert.equal(await mother.locator('textarea').count(), 0);
 				await look(mother, '1-watched');
 				await follow(mother, mother.getByText('Ответить от себя'));

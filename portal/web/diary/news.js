@@ -4,7 +4,7 @@ import {addDays, dayText, moment, today} from '../lib/dates.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {school} from '../lib/me.js';
 import {h, initials, join} from '../lib/ui.js';
-import {addressOf} from '../lib/unread.js';
+import {addressOf, previewOf} from '../lib/unread.js';
 import {svg} from '../lib/svg.js';
 import {isMissed, lateText, lessonsText, reasonText} from './absence.js';
 import {hoursOn, inSentence, subjectById} from './hours.js';
@@ -42,13 +42,13 @@ const whenText = day => (day === today() ? '' : day === addDays(today(), -1) ? '
 export const messageNews = messages =>
 	messages
 		.slice(0, 1)
-		.map(({authorName, text = ''}) => ({
+		.map(({authorName}) => ({
 			rank: MESSAGE,
 			day: today(),
 			href: messages.length > 1 ? '#/messages' : addressOf(messages[0]),
 			sign: envelope,
 			title: join([authorName ? initials(authorName) : 'Школа', messages.length > 1 && `и ещё ${messages.length - 1}:`], ' '),
-			text
+			text: previewOf(messages[0])
 		}));
 
 /** The missed lessons of a day are one item. @param {string} pupil @param {Hour[]} hours @param {IsNews} isNews @returns {Item[]} */

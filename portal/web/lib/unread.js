@@ -27,6 +27,8 @@ let whose = '',
 export const idOf = ref => `${ref.entryId.replaceAll('/', '_').replaceAll('+', '-').replaceAll('=', '')}.${ref.event || 0}`;
 /** @param {Record<string, any>} message @param {'open' | 'answer'} [verb] */
 export const addressOf = ({ref}, verb = 'open') => `#/messages/${verb}/${idOf(ref)}`;
+/** Guardians keep the text of some withdrawn messages, and must not take it for news. @param {Record<string, any>} message */
+export const previewOf = ({text = '', withdrawnAtMs, textWithheld}) => (withdrawnAtMs && !textWithheld ? `Отозвано: ${text}` : text);
 
 /** The newest first. One text for several classes counts once. @returns {Message[]} */
 export function unread() {

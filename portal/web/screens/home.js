@@ -218,8 +218,8 @@ export default async function home(root, id, part, sentAtMs) {
 	root.append(box);
 	const unwatch = watchEntries(drawIllness);
 	for (const {child, weeks} of shown) if (weeks.length && !weeks.some(week => week.storedAtMs)) noteVisit(child.id, askedMs);
-	const told = unread().length;
-	messages.then(() => unread().length === told || draw());
+	const told = JSON.stringify(unread());
+	messages.then(() => JSON.stringify(unread()) === told || draw());
 	lookAtOthers();
 	document.addEventListener('visibilitychange', onReturn);
 	const afterIndex = Math.min(...opened.flat().map(week => +week.index)),

@@ -8,7 +8,7 @@ import {classOf, gradeOf, me, periodAt} from '../lib/me.js';
 import {time} from '../lib/status.js';
 import {richText} from '../lib/text.js';
 import {byText, h, hundredths, initials, join, many} from '../lib/ui.js';
-import {addressOf} from '../lib/unread.js';
+import {addressOf, previewOf} from '../lib/unread.js';
 import {reminder, withdrawal} from './acts.js';
 import {mayAnswer} from './audience.js';
 import {readPeriod, taughtPages} from './circles.js';
@@ -53,7 +53,7 @@ function row(thread, isOpen) {
 		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'aria-current': isOpen && 'true'},
 		h('span', h('b', short), ' ', h('span.dim', more)),
 		h('time', shortTime(+last.recordedAtMs)),
-		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, last.text], ': ')),
+		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, previewOf(last)], ': ')),
 		h('span.note', unread.length ? dot('новое') : progress(last))
 	);
 }
@@ -111,7 +111,7 @@ function says(m, ...notes) {
 }
 /** @param {Message} m */
 const quote = m =>
-	h('p.about', h('small', `В ответ на ${m.announcement ? `объявление для ${circleOf(m)}` : 'сообщение'}, ${when(+m.recordedAtMs)}`), richText(m.text));
+	h('p.about', h('small', `В ответ на ${m.announcement ? `объявление для ${circleOf(m)}` : 'сообщение'}, ${when(+m.recordedAtMs)}`), richText(previewOf(m)));
 /** @param {Message | undefined} m @param {string} text */
 const answerLink = (m, text) => m && mayAnswer(m) && h('p.choice', h('a.press', {href: addressOf(m, 'answer')}, text));
 
