@@ -214,6 +214,9 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
         if (s->looks_back && below(s, 2) == 0) {
             event->day = civil_day_of_number(civil_day_number(MONDAY) - 30 + (int)below(s, 70));
         }
+        if (event->kind_case == KIND(WORK_PLANNED)) { /* The example's day is soon over. */
+            event->work_planned->due_day = s->fields.today;
+        }
         follow_accepted(s, event);
     }
     /* Chance alone seldom gives a push all that it needs. */
