@@ -332,7 +332,9 @@ static bool prepare(struct planted *p)
     every_value(&event->base, move_to_own_page, &has_page);
     p->is_on_own_page = has_page && p->variant != PLANTED_AS_IT_IS;
     p->pupil = has_boris ? BORIS : ANNA;
-    while ((p->row->by >> (p->column + 1) & 1) == 0) {
+    /* The texts of a subscription are its author's, so the pupil herself records it. */
+    const unsigned by = (p->row->flags & EVENT_WAS_OF_FAMILIES) != 0 ? BY_FAMILY : p->row->by;
+    while ((by >> (p->column + 1) & 1) == 0) {
         p->column++;
     }
     if (p->variant == PLANTED_AMONG_PAGES) {
