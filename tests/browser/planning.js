@@ -113,15 +113,15 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 			'at level 11 a work is announced as homework, and at level 12 such a work can be moved',
 			async () => {
 				const restore = await alter(laptop, 'GetAccess', answer => ({...answer, level: 11}));
-				await go(laptop, `page/${HISTORY}/20261119`);
+				await go(laptop, `page/${ALGEBRA}/20261119`);
 				await school.reload(laptop);
 				await laptop.click('text=Объявить работу');
 				const [{day, homeworkSet}] = await send(laptop);
-				assert.deepEqual([day, homeworkSet.text, homeworkSet.dueDay], [20261117, 'Контрольная работа', 20261119]);
+				assert.deepEqual([day, homeworkSet.text, homeworkSet.dueDay], [TODAY, 'Контрольная работа', 20261119]);
 				await restore();
 
-				const {ref} = (await read(HISTORY)).lessons[0].homework.at(-1),
-					old = {ref, day: 20261119, slot: 4, announcedDay: day, workKind: 'WORK_KIND_TEST', isFromHomework: true};
+				const {ref} = (await read(ALGEBRA)).lessons[0].homework.at(-1),
+					old = {ref, day: 20261119, slot: 3, announcedDay: day, workKind: 'WORK_KIND_TEST', isFromHomework: true};
 				await alter(laptop, 'GetPage', answer => ({...answer, plannedWorks: [old]}));
 				await school.reload(laptop);
 				await choose(laptop, 26);

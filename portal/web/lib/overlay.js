@@ -3,6 +3,8 @@
 // What was refused stands beside, as `refused`: for a mark its entry and the mark, for the rest of a lesson the entry.
 
 export const isSame = (a, b) => a && b && a.entryId === b.entryId && (a.event || 0) === (b.event || 0);
+// Earlier releases gave the entry of an announcement no `plans`, but named it after its text, and no other homework so.
+export const announces = (entry, {text = ''}) => !!entry.plans || !!entry.what?.endsWith(`: ${text.toLowerCase()}`);
 
 // answer: of GetPage; it is changed. entries: of this page, the oldest first.
 export function overlay(answer, entries) {
@@ -60,7 +62,7 @@ const KINDS = {
 	},
 	homeworkSet(answer, set, c) {
 		if (c.by.plans) plan(answer, {workKind: c.by.plans, dueDay: set.dueDay, isFromHomework: true}, c);
-		else putInto(answer, 'homework', set, c);
+		else putInto(answer, 'homework', {...set, isAnnouncement: announces(c.by, set)}, c);
 	},
 	workPlanned: plan,
 	workSet: (answer, set, c) => putInto(answer, 'works', set, c, w => w.work === set.work),

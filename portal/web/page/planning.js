@@ -3,7 +3,7 @@ import {call, timetable} from '../lib/api.js';
 import {nameOf, workOf, WORKS} from '../lib/book.js';
 import {addDays, dayText, month, shortDay, today, WD, weekday} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
-import {lessonLimit} from '../lib/limits.js';
+import {isPast, lessonLimit} from '../lib/limits.js';
 import {holds, me, school} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {chooser, fill, h, join, small} from '../lib/ui.js';
@@ -27,7 +27,7 @@ const lower = text => text.replace(/^.(?=[а-яё])/, c => c.toLowerCase());
 /** @type {(page: Page, day: number) => boolean} */
 const mayPlan = (page, day) => !!page.may?.grants.some(g => (g.role === 'ROLE_SUBJECT_TEACHER' && holds(g)) || (day >= today() && holds(g, day)));
 /** @param {Json} book @returns {Json | undefined} */
-const lastHeld = book => book.lessons.findLast((/** @type {Json} */ l) => l.isHeld);
+const lastHeld = book => book.lessons.findLast((/** @type {Json} */ l) => l.isHeld && !isPast(lessonLimit(l.day)));
 
 /** A new kind brings its usual weight. @param {string} workKind @param {number} [chosen] */
 export function kindAndWeight(workKind, chosen) {

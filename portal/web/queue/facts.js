@@ -2,7 +2,7 @@
 import {nameOf} from '../lib/book.js';
 import {dayText} from '../lib/dates.js';
 import {ATT, markWord} from '../lib/marks.js';
-import {isSame} from '../lib/overlay.js';
+import {announces, isSame} from '../lib/overlay.js';
 import {join} from '../lib/ui.js';
 
 /** @typedef {Record<string, any>} Json What a call answers, or an entry of the queue. */
@@ -40,7 +40,7 @@ const isRivalForSome = (mine, theirs, entry, event) =>
 /** A lesson may give homework for several days, and announce works besides. @type {Kind['isRival']} */
 const isRivalForAll = (mine, theirs, entry, event) =>
 	!theirs.pupils?.length &&
-	(entry.plans || theirs.isAnnouncement
+	(announces(entry, mine) || theirs.isAnnouncement
 		? mine.text === theirs.text && mine.dueDay === theirs.dueDay
 		: mine.dueDay === theirs.dueDay || mine.text === theirs.text || event.replaces);
 
