@@ -54,7 +54,7 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 	async function reconnect(p) {
 		await p.unrouteAll();
 		await p.evaluate(() => dispatchEvent(new Event('online')));
-		await school.state(p, 'Всё записано');
+		await p.locator('.state', {hasText: /Жд[ёу]т|Записывается|Не.записано/}).waitFor({state: 'detached'});
 	}
 
 	const tests = [
@@ -178,6 +178,14 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 				await withdraw(teacher, 'Не вам');
 				await reconnect(teacher);
 				assert.equal(await readers('Не вам'), '');
+
+				// A shared device stores nothing, but goes on with the list that is open.
+				await go(neighbour, 'messages');
+				await neighbour.route('**/api/**', route => route.abort());
+				await openRow(neighbour, 'Математика');
+				await say(neighbour, 'Поняла');
+				await reconnect(neighbour);
+				assert.equal(await readers('Поняла'), 'teacher neighbour');
 			},
 			'requests fail'
 		],

@@ -1,7 +1,7 @@
 // «Сообщения»: the list of conversations and announcements, and the one that is open. ../talk/README.md has its addresses.
 import {inTurn} from '../diary/renew.js';
-import {BACKGROUND, call, watch} from '../lib/api.js';
-import {dayText} from '../lib/dates.js';
+import {BACKGROUND, call, setLink, watch} from '../lib/api.js';
+import {dayText, now} from '../lib/dates.js';
 import {grantsOf, me} from '../lib/me.js';
 import {EVENTS} from '../lib/rows.js';
 import {refKey} from '../lib/spans.js';
@@ -127,14 +127,33 @@ async function paneAt(path) {
 	return {el: paneOf(h('h2', 'Новое сообщение'), await newMessage(all, key, begun)), draw: () => key};
 }
 
-// Each thread has an address of its own, so the screen opens anew with each. It remembers how far the list was scrolled, and
-// the older messages that were unread: they must not vanish when they are read.
-let visit = {person: '', top: 0, older: /** @type {Json[]} */ ([])};
+/**
+ * Each thread has an address of its own, so the screen opens anew with each. This lasts until she goes to another screen.
+ * `top`: how far the list is scrolled. `older`: the older messages that were unread, which must not vanish when they are read.
+ * @type {{top: number, older?: Json[], answer?: Json}}
+ */
+let visit = {top: 0};
+addEventListener('hashchange', () => location.hash.startsWith('#/messages') || (visit = {top: 0}));
+
+/** A shared computer stores no copy. If the network goes, the threads of the open list still open. @param {object} [more] headers */
+async function readMessages(more) {
+	const ours = visit,
+		read = /** @type {Read} */ ((method, request) => call(method, request, undefined, more));
+	try {
+		const answer = await newest(read);
+		ours.older ??= await olderUnread(read, answer);
+		ours.answer = {storedAtMs: now(), ...answer};
+		return answer;
+	} catch (error) {
+		if (more || !ours.answer || !(/** @type {Json} */ (error).offline)) throw error;
+		setLink({asOf: ours.answer.storedAtMs});
+		return ours.answer;
+	}
+}
 
 /** @param {HTMLElement} root @param {string[]} path */
 export default async function messages(root, ...path) {
-	const read = /** @type {Read} */ (call),
-		[first, pane] = await Promise.all([newest(read), paneAt(path)]),
+	const [first, pane] = await Promise.all([readMessages(), paneAt(path)]),
 		mayWrite = writingRoles().some(role => role !== 'ROLE_PUPIL' || knowsTalks()),
 		list = h('div'),
 		top = h('header', h('h1', 'Сообщения'), mayWrite && button('Написать', () => go('messages', 'new'))),
@@ -142,17 +161,15 @@ export default async function messages(root, ...path) {
 	let answer = first,
 		isLeft = false,
 		queue = '';
-	if (visit.person !== me.person) visit = {person: me.person, top: 0, older: []};
-	if (path[0] !== 'answer' || !visit.older.length) visit.older = await olderUnread(read, answer);
 	function draw() {
 		const known = new Set(answer.messages.map((/** @type {Json} */ m) => refKey(m.ref))),
-			all = messagesOf({...answer, messages: [...answer.messages, ...visit.older.filter(m => !known.has(refKey(m.ref)))]}),
+			all = messagesOf({...answer, messages: [...answer.messages, ...(visit.older || []).filter(m => !known.has(refKey(m.ref)))]}),
 			threads = threadsOf(all);
 		update(list, inbox(threads, pane?.draw(all, threads)), answer.nextToken && h('p.dim', 'Показаны последние сообщения и все непрочитанные.'));
 	}
 	const load = inTurn(async more => {
 		if (isLeft) return;
-		answer = await newest((method, request) => call(method, request, undefined, more));
+		answer = await readMessages(more);
 		if (isLeft) return;
 		draw();
 		await lookForUnread(more);
