@@ -8,6 +8,8 @@
 struct absences {
     struct source *source;
     uint64_t pupil, since_index;
+    struct fact
+        untold; /* The last one found that is older than the subscription, or repeats such a one. */
     struct fact **at;
     size_t n_at;
 };
@@ -22,8 +24,12 @@ bool absence_sms_covers(const struct fact *fact)
 static bool collect(void *arg, const struct fact *fact)
 {
     struct absences *all = arg;
-    if (!absence_sms_covers(fact) || fact->attendance.pupil != all->pupil ||
-        fact->index <= all->since_index) {
+    if (!absence_sms_covers(fact) || fact->attendance.pupil != all->pupil) {
+        return true;
+    }
+    if (fact->index <= all->since_index ||
+        (fact->index == all->untold.gone_index && fact->event == all->untold.gone_event)) {
+        all->untold = *fact;
         return true;
     }
     struct fact *copy = arena_alloc(all->source->arena, sizeof *copy);
@@ -35,6 +41,7 @@ static bool collect(void *arg, const struct fact *fact)
 
 static bool is_first(const struct absences *all, const struct fact *absence)
 {
+    bool counts = false;
     for (size_t i = 0; i < all->n_at; i++) {
         const struct fact *other = all->at[i];
         const bool is_earlier = other->index != absence->index ? other->index < absence->index
@@ -42,8 +49,21 @@ static bool is_first(const struct absences *all, const struct fact *absence)
         if (is_earlier && (other->gone_index == 0 || other->gone_index >= absence->index)) {
             return false;
         }
+        counts = counts || (other->index == absence->index && other->event == absence->event);
     }
-    return true;
+    return counts;
+}
+
+/* The absence that has brought the day's newest SMS. NULL: none has. */
+static const struct fact *find_told(const struct absences *all)
+{
+    const struct fact *told = NULL;
+    for (size_t i = 0; i < all->n_at; i++) {
+        if ((told == NULL || all->at[i]->index > told->index) && is_first(all, all->at[i])) {
+            told = all->at[i];
+        }
+    }
+    return told;
 }
 
 static bool is_last(const struct absences *all, const struct fact *absence)
@@ -85,7 +105,7 @@ bool absence_sms_find(struct source *source, const struct fact *absence, bool is
     }
     const struct fact *told = NULL;
     if (ok && (is_gone ? is_last(&all, absence) : is_first(&all, absence))) {
-        told = is_gone ? absence : find_standing(&all, absence);
+        told = is_gone ? find_told(&all) : find_standing(&all, absence);
     }
     *page = told != NULL ? told->attendance.page : 0;
     return ok;

@@ -46,8 +46,8 @@ struct response {
     Zhurnal__V1__Notice draft; /* What all notices of a fact have in common. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
     bool knows_start;          /* The draft says when its pupil comes to school. */
-    const struct fact *fact;
-    bool is_news; /* Otherwise the fact is an absence that only an SMS may tell of. */
+    struct fact absence; /* That the fact says, or turns into a delay. Otherwise it is zeroed. */
+    bool is_news;        /* Otherwise the fact is an absence that only an SMS may tell of. */
 };
 
 /* ---- what a fact says ---- */
@@ -353,7 +353,8 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
                 (is_in_digest && misses_digest(r, subscription->subscription.digest_hour)));
     }
     return is_in_digest && subscription->subscription.digest_hour == digest->hour &&
-        notices_digest_start(subscription, digest->from_index) < r->index;
+        notices_digest_start(subscription, digest->from_index) < r->index &&
+        !misses_digest(r, digest->hour);
 }
 
 /* Of subscribers_cb. */
@@ -364,10 +365,10 @@ static bool add_notice(void *arg, const struct fact *subscription)
     if (!is_wanted(r, subscription) || r->reply->n_notices - r->first >= NOTICES_OF_ENTRY_MAX) {
         return true;
     }
-    const bool is_of_day = r->asked->digest == NULL && absence_sms_covers(r->fact) &&
+    const bool is_of_day = r->asked->digest == NULL && absence_sms_covers(&r->absence) &&
         subscription->subscription.channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
     if (is_of_day &&
-        !absence_sms_find(r->source, r->fact, r->draft.taken_back,
+        !absence_sms_find(r->source, &r->absence, r->absence.index != r->index,
             subscription->subscription.since_index, &page)) {
         return false;
     }
@@ -382,7 +383,9 @@ static bool add_notice(void *arg, const struct fact *subscription)
         return false;
     }
     notice->corrected = !notice->taken_back && knows_origin(r, subscription);
-    notice->subject_name = is_of_day ? subject_of(r, page) : notice->subject_name;
+    notice->subject_name = is_of_day && (int)notice->absence == r->absence.attendance.code
+        ? subject_of(r, page)
+        : notice->subject_name;
     /* Of what went with a voided lesson, a pupil's mark is told in place of the rest. */
     Zhurnal__V1__Notice *other = find_notice(r, notice->ref);
     if (other != NULL && other->topic > notice->topic) {
@@ -442,7 +445,8 @@ static bool add_reader(void *arg, uint64_t person, uint64_t pupil, bool is_of_wo
     struct response *r = arg;
     (void)pupil;
     r->draft.is_for_staff = is_of_work;
-    return subscribers_person(r->reading, person, add_notice, r);
+    return (r->asked->only != NULL && r->asked->only->person != person) ||
+        subscribers_person(r->reading, person, add_notice, r);
 }
 
 /* ---- what is news ---- */
@@ -524,6 +528,7 @@ static bool find_news(struct response *r, const struct fact *fact)
         (is_absence && excuses_is_reported(r->source, fact->attendance.pupil, fact->day))) {
         return false;
     }
+    r->absence = is_absence ? *fact : (struct fact){0};
     if (fact->index != r->index) {
         r->draft.taken_back = r->is_news = true;
         return !is_comment && fact->gone_index == r->index && other_version(r, fact, false) == NULL;
@@ -531,6 +536,9 @@ static bool find_news(struct response *r, const struct fact *fact)
     const struct fact *before = other_version(r, fact, true);
     if (topic == TOPIC(HOMEWORK) && before != NULL && last_day_of(before) != last_day_of(fact)) {
         r->draft.former_due_day = last_day_of(before);
+    }
+    if (!is_absence && before != NULL && absence_sms_covers(before)) {
+        r->absence = *before;
     }
     r->is_news = (before == NULL || !says_same(before, fact)) && holds_still(r, fact);
     return r->is_news || is_absence;
@@ -564,17 +572,15 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
     const struct fact said = *fact; /* Rows may move while others are read. */
     zhurnal__v1__notice__init(&r->draft);
-    if (!find_news(r, &said)) {
+    if ((r->asked->only != NULL && r->asked->only->event != k) || !find_news(r, &said)) {
         return true;
     }
     ref.index = r->index;
     ref.event = k;
     r->draft.ref = &ref;
-    r->fact = &said;
     r->origin_index = origin_of(r, &said);
     bool ok = put_fact(r, &said) && add_concerned(r, &said);
     r->draft.ref = NULL;
-    r->fact = NULL;
     return ok;
 }
 

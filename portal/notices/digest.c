@@ -84,19 +84,32 @@ static size_t count_missed(const struct child *child)
     return count;
 }
 
+static bool has_news(const struct child *child)
+{
+    const struct summary *summary = child->summary;
+    uint32_t last_day = UINT32_MAX; /* Homework for a later day stands in a later digest. */
+    bool has = false;
+    for (size_t i = 0; i < child->outlook.n_days; i++) {
+        const Day *day = child->outlook.days[i];
+        last_day = day->day;
+        for (size_t k = 0; !has && k < day->n_lines && days_until(summary, day->day) <= 1; k++) {
+            has = has_task(day->lines[k]) || day->lines[k]->work_kind != 0;
+        }
+    }
+    for (size_t i = 0; !has && i < summary->count; i++) {
+        const Notice *notice = summary->notices[i];
+        has = notice->ref->pupil == child->pupil && notice->outlook == NULL &&
+            (notice->due_day <= last_day || notice->work_kind != 0);
+    }
+    return has;
+}
+
 bool digest_has_news(const struct summary *summary)
 {
+    struct child child;
     bool has = false;
     for (size_t i = 0; i < summary->count && !has; i++) {
-        const Zhurnal__V1__Outlook *outlook = summary->notices[i]->outlook;
-        has = outlook == NULL;
-        for (size_t k = 0; !has && k < outlook->n_days; k++) {
-            const Day *day = outlook->days[k];
-            const bool is_near = day->day >= summary->today && days_until(summary, day->day) <= 1;
-            for (size_t n = 0; is_near && !has && n < day->n_lines; n++) {
-                has = has_task(day->lines[n]) || day->lines[n]->work_kind != 0;
-            }
-        }
+        has = find_child(summary, i, &child) && has_news(&child);
     }
     return has;
 }

@@ -485,6 +485,48 @@ static void a_missed_day_is_one_sms(void **state)
     }
 }
 
+static void an_sms_corrects_only_what_an_sms_has_told(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event old = STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    STORY(f, GUARDIAN, MONDAY,
+        "{'subscription_set': {'channel': 2, 'address_part': 1, 'topics': [2]}}");
+    STORY(f, TEACHER, MONDAY, CORRECTED(ROLL_CALL(ANNA_IS(1) ", {'pupil': 42, 'code': 1}")),
+        story_ref(old));
+    assert_string_equal(newest(f), "");
+    STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 1, PAGE, 3);
+    STORY(f, OTHER_TEACHER, MONDAY, STORY_LESSON, LESSON + 2, OTHER_PAGE, 4);
+    const struct rules_event told =
+        STORY(f, TEACHER, MONDAY, "{" CALL_AT "}", LESSON + 1, ANNA_IS(1));
+    assert_string_equal(newest(f), "absence; ");
+    const struct rules_event silent =
+        STORY(f, OTHER_TEACHER, MONDAY, "{" CALL_AT "}", LESSON + 2, ANNA_IS(1));
+    STORY(f, TEACHER, MONDAY, CORRECTED(CALL_AT), LESSON + 1, ANNA_IS(2), story_ref(told));
+    assert_string_equal(newest(f), "");
+    assert_int_equal(story_void(f, OTHER_TEACHER, MONDAY, silent), 0);
+    assert_string_equal(newest(f), "absence taken back; ");
+    assert_string_equal(
+        list_after(f, f->ledger.last - 1, true)->notices[0]->subject_name, "Математика");
+}
+
+static void a_digest_does_not_repeat_what_could_not_wait_for_it(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 3);
+    go_to(f, NEXT_MONDAY, AT(7, 0));
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, DEPUTY, NEXT_MONDAY,
+        "{'lesson_moved': {'page': 130, 'slot': 3, 'to_day': 20261203, 'to_slot': 5}}");
+    assert_string_equal(newest(f), "change; ");
+    Zhurnal__V1__NoticeRef ref = *list_after(f, f->ledger.last - 1, true)->notices[0]->ref;
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    request.after_index = ref.index - 1;
+    request.with_all_topics = true;
+    request.only = &ref;
+    assert_string_equal(describe(list(f, &request)), "change; ");
+    assert_string_equal(digest_at(f, NEXT_MONDAY, AT(18, 0)), "");
+}
+
 /* ---- messages, and the staff ---- */
 
 #define OF_WORK SUBSCRIBE("'topics': [4, 6]")
@@ -653,6 +695,8 @@ int main(void)
         TEST(an_outlook_has_the_next_school_day_and_only_its_topics),
         TEST(outlooks_come_in_pages_and_each_once),
         TEST(a_missed_day_is_one_sms),
+        TEST(an_sms_corrects_only_what_an_sms_has_told),
+        TEST(a_digest_does_not_repeat_what_could_not_wait_for_it),
         TEST(a_message_is_told_to_its_readers_until_it_is_withdrawn),
         TEST(a_dismissed_teacher_hears_only_of_her_child),
         cmocka_unit_test_setup_teardown(

@@ -108,6 +108,9 @@ static void a_digest_says_what_is_due_next(void **state)
     assert_string_equal(summary_subject(&summary, text), "Майя: завтра контрольная");
 
     add(maya, TOPIC(HOMEWORK), MONDAY)->due_day = TUESDAY + 1;
+    day.n_lines = 0;
+    assert_false(digest_has_news(&summary));
+    day.n_lines = 1;
     add(maya, TOPIC(ABSENCE), MONDAY)->absence =
         ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
     assert_string_equal(summary_text(&summary, text),
