@@ -152,7 +152,8 @@ async function amberAround(selector) {
 				const left = await lessonOn(HISTORY, day);
 				assert.deepEqual([left.works?.map(w => w.work), left.marks?.map(m => m.pupil)], [['9102'], [PETR]]);
 
-				const {period} = (await ask(phone, 'GetPage', {page: HISTORY, fromDay: day, toDay: day})).body.results.at(-1);
+				await phone.evaluate(installHelpers);
+				const {period} = await phone.evaluate(async on => (await window.lib('me')).periodAt(7, on), day);
 				await record(phone, TODAY, ...[UMAR, PETR].map(pupil => ({finalMarkSet: {pupil, page: HISTORY, period, mark: mark(5), mean: pupil === PETR ? 500 : 0}})));
 				await go(laptop, 'class');
 				assert.equal(await textOf(laptop, '[aria-label^="Соколов Пётр, История"]'), '5', '«Мой класс» shows the final mark');
