@@ -163,7 +163,7 @@ module.exports = (school, window) => {
 				assert.equal(uploads, 3, 'a file that is at the school is not sent again with its entry');
 
 				await school.reload(teacher);
-				const [saved] = await Promise.all([teacher.waitForEvent('download'), teacher.click('dd .file .link')]);
+				const [saved] = await Promise.all([teacher.waitForEvent('download'), teacher.click('.body dd .file .link')]);
 				assert.ok(readFileSync(await saved.path()).equals(sheet));
 			},
 			'requests fail'
@@ -187,7 +187,7 @@ module.exports = (school, window) => {
 						return new Response(new ReadableStream({pull}, {highWaterMark: 0}), answer);
 					};
 				});
-				await teacher.click('dd .file .link');
+				await teacher.click('.body dd .file .link');
 				const [saved] = await Promise.all([teacher.waitForEvent('download'), teacher.click('dd .file >> text=Повторить')]);
 				assert.ok(readFileSync(await saved.path()).equals(sheet));
 				assert.deepEqual(await teacher.evaluate(() => globalThis.ranges), ['', 'bytes=1000-', 'bytes=1000-']);
@@ -274,7 +274,7 @@ module.exports = (school, window) => {
 				assert.equal((await get(window(), sheet, ROLE)).status(), 409);
 				await go(window(), `page/${other}/20261215/9`);
 				await school.reload(window());
-				await window().click('dd .file .link');
+				await window().click('.body dd .file .link');
 				await window().waitForSelector('.file >> text=/файла.в.журнале.нет/');
 				await settled(head);
 			},

@@ -186,7 +186,7 @@ export function makePanel(page, lessons, grid, write, host) {
 	function drawLesson() {
 		const b = grid.book();
 		if (lesson.classList.toggle('of-period', isFinal(b, grid.at.j))) return fill(lesson, results(b));
-		if (lesson.firstChild !== box.parts[0]) fill(lesson, box.parts[0], planning.el, box.parts.slice(1));
+		if (lesson.firstChild !== box.parts[0]) fill(lesson, box.parts.slice(0, -1), planning.el, box.parts.at(-1));
 		planning.draw();
 		return box.draw();
 	}
