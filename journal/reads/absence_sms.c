@@ -8,8 +8,8 @@
 struct absences {
     struct source *source;
     uint64_t pupil, since_index;
-    struct fact
-        untold; /* The last one found that is older than the subscription, or repeats such a one. */
+    /* The last one found that is older than the subscription, or repeats such a one. */
+    struct fact untold;
     struct fact **at;
     size_t n_at;
 };
