@@ -85,7 +85,7 @@ const TODAY = 20270524;
 				await head.route('**/RunReport', route => route.fulfill({body: 'cut'}), {times: 1});
 				await head.route('**/GetClass', async route => {
 					const json = await (await route.fetch()).json();
-					await route.fulfill({json: {...json, results: [{...json.results[0], mean: 249}]}});
+					await route.fulfill({json: {...json, results: [{...json.results[0], finalMark: undefined, mean: 249}]}});
 				});
 				await school.reload(head);
 				await head.waitForSelector('text=Не удалось узнать');
