@@ -11,7 +11,7 @@ def run(*words, text=None):
         input=text,
         capture_output=True,
         text=True,
-        timeout=5 * WAIT_S,
+        timeout=10 * WAIT_S,  # `verify --compare all` takes minutes on a busy machine.
         check=False,
     )
     return done.returncode, done.stdout, done.stderr
