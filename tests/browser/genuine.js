@@ -27,7 +27,7 @@ async function scan(paper, dpis) {
 	for (const dpi of dpis) {
 		execFileSync('pdftoppm', ['-r', dpi, '-H', 3 * dpi, '-gray', '-singlefile', '-png', '-', `${folder}/scan`], {input});
 		const read = spawnSync('zbarimg', ['-q', '--raw', '--nodbus', '-1', `${folder}/scan.png`], {encoding: 'utf8'});
-		assert.equal(read.stdout, text, `${paper.url()} at ${dpi} dpi`);
+		assert.equal(read.stdout, text, `${paper.url()} at ${dpi} dpi: zbarimg ends with ${read.signal ?? read.status} ${read.stderr}`);
 	}
 	return text;
 }
