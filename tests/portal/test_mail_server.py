@@ -79,7 +79,7 @@ def a_new_name(count, node, exim):
     wait_for(lambda: exim.count() > before)
     notice = exim.messages()[-1]
     count.expect("the next notice of a renamed school has its new name",
-                 notice["From"].startswith("Лицей <") and "дневник: Лицей" in notice.get_content())
+                 notice["From"].startswith("Лицей <") and "Лицей. Отписаться" in notice.get_content())
 
 
 def a_wrong_address(count, node, portal, exim):
