@@ -82,7 +82,7 @@ export function laterPart({child, weeks}) {
 }
 
 /** @param {Week[]} weeks @param {number[]} shown */
-function holidayPart(weeks, shown) {
+export function holidayPart(weeks, shown) {
 	const days = schoolDaysOf(weeks),
 		next = days.find(day => day >= (shown[0] || today())),
 		last = days.findLast(day => day < (next || 0)) || weeks[0].monday;
