@@ -412,38 +412,33 @@ static enum grpc_code check_access(struct unsent *unsent, const Zhurnal__V1__Not
 }
 
 /* Whether the journal still lists it: a message may be withdrawn, or its reader dismissed.
- * GRPC_NOT_FOUND: no. */
-static enum grpc_code check_listed(struct unsent *unsent, const struct item *item)
+ * GRPC_NOT_FOUND: no. An older node ignores `only`, and knows no withdrawals. It never says no: it
+ * reads on to the entry that took the notice over, or fills its answer. */
+static enum grpc_code check_listed(struct unsent *unsent, Zhurnal__V1__NoticeRef *ref)
 {
-    Zhurnal__V1__DigestProgress digests = digests_of(&item->batch->spool);
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
-    char id[COURIER_ID_SIZE];
     struct arena arena;
     const void *message;
-    request.digest = digests.hour != 0 ? &digests : NULL;
-    request.only = item->notice->ref;
-    request.after_index = request.only->index - 1;
+    request.only = ref;
+    request.after_index = ref->index - 1;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
     enum grpc_code code = list_notices(unsent, &request, &arena, &message);
     const Zhurnal__V1__ListNoticesResponse *reply = message;
-    bool is_listed = false;
-    for (size_t i = 0; code == GRPC_OK && i < reply->n_notices && !is_listed; i++) {
-        make_id(unsent, reply->notices[i]->ref, id);
-        is_listed = strcmp(id, item->result.id) == 0;
-    }
+    const bool is_gone =
+        code == GRPC_OK && reply->n_notices == 0 && reply->through_index == ref->index;
     arena_reset(&arena);
-    return code == GRPC_OK && !is_listed ? GRPC_NOT_FOUND : code;
+    return is_gone ? GRPC_NOT_FOUND : code;
 }
 
 enum grpc_code unsent_check(struct unsent *unsent, const struct item *item)
 {
-    const Zhurnal__V1__NoticeRef *ref = item->notice->ref;
+    Zhurnal__V1__NoticeRef *ref = item->notice->ref;
     uint64_t index;
     enum grpc_code code = check_subscription(unsent, item->notice, &index);
     if (code != GRPC_OK || ref->pupil == ref->person) {
         return code;
     }
-    return ref->pupil != 0 ? check_access(unsent, ref) : check_listed(unsent, item);
+    return ref->pupil != 0 ? check_access(unsent, ref) : check_listed(unsent, ref);
 }
 
 bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notice, unsigned code)

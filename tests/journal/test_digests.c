@@ -14,6 +14,7 @@ enum { THURSDAY = 20261126, NEXT_MONDAY = 20261130, TEXT_SIZE = 1000 };
 #define SUBSCRIBE(wishes) "{'subscription_set': {'channel': 1, 'address_part': 1, " wishes "}}"
 #define DIGEST            SUBSCRIBE("'digest_topics': [1, 2, 3, 4, 5], 'digest_hour': %d")
 #define AT_ONCE           SUBSCRIBE("'topics': [1, 2, 3, 4, 5]")
+#define BY_SMS(list)      "{'subscription_set': {'channel': 2, 'address_part': 1, 'topics': [" list "]}}"
 #define CORRECTED(event)  "{" event ", 'replaces': %s, 'correction_reason': 1}"
 #define MARK(number) \
     "'mark_set': {'pupil': 41, 'lesson': 1000, 'mark': {'mark_kind': 1, 'number': " #number "}}"
@@ -460,8 +461,7 @@ static void a_missed_day_is_one_sms(void **state)
     unsigned missed = 0;
     STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 1, PAGE, 1);
     STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 2, PAGE, 3);
-    STORY(f, GUARDIAN, MONDAY,
-        "{'subscription_set': {'channel': 2, 'address_part': 1, 'topics': [2]}}");
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("2"));
     uint64_t clean_index = f->ledger.last;
     for (int step = 0; step < 80; step++) {
         const int i = (int)random_below(&random, 3);
@@ -489,8 +489,7 @@ static void an_sms_corrects_only_what_an_sms_has_told(void **state)
 {
     struct rules_fixture *f = *state;
     const struct rules_event old = STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
-    STORY(f, GUARDIAN, MONDAY,
-        "{'subscription_set': {'channel': 2, 'address_part': 1, 'topics': [2]}}");
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("2"));
     STORY(f, TEACHER, MONDAY, CORRECTED(ROLL_CALL(ANNA_IS(1) ", {'pupil': 42, 'code': 1}")),
         story_ref(old));
     assert_string_equal(newest(f), "");
@@ -552,6 +551,23 @@ static void a_message_is_told_to_its_readers_until_it_is_withdrawn(void **state)
     STORY(f, TEACHER, MONDAY, "{'message_withdrawn': {'ref': %s}}", story_ref(sent));
     assert_string_equal(describe(list_after(f, before, true)), "");
     assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "message; ");
+}
+
+static void a_waiting_notice_outlasts_another_hour_but_not_its_topic(void **state)
+{
+    struct rules_fixture *f = *state;
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("4"));
+    request.after_index = f->ledger.last;
+    STORY(f, TEACHER, MONDAY, "{'message_sent': {'class_id': 110, 'text_part': 1}}");
+    Zhurnal__V1__NoticeRef ref = *list(f, &request)->notices[0]->ref;
+    request.only = &ref;
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 20);
+    assert_string_equal(describe(list(f, &request)), "message; ");
+    STORY(f, GUARDIAN, MONDAY, SUBSCRIBE("'topics': [1]"));
+    assert_string_equal(describe(list(f, &request)), "");
+    assert_int_equal(list(f, &request)->through_index, ref.index);
 }
 
 static void a_dismissed_teacher_hears_only_of_her_child(void **state)
@@ -698,6 +714,7 @@ int main(void)
         TEST(an_sms_corrects_only_what_an_sms_has_told),
         TEST(a_digest_does_not_repeat_what_could_not_wait_for_it),
         TEST(a_message_is_told_to_its_readers_until_it_is_withdrawn),
+        TEST(a_waiting_notice_outlasts_another_hour_but_not_its_topic),
         TEST(a_dismissed_teacher_hears_only_of_her_child),
         cmocka_unit_test_setup_teardown(
             the_staff_subscribe_from_level_12_on, rules_set_up_at_level_4, rules_tear_down),
