@@ -4,14 +4,20 @@
 #include "journal/facts/days.h"
 #include "journal/reads/shared/pages.h"
 
-/* All absences of the pupil's day, also those that stand no more. */
 struct absences {
-    struct source *source;
-    uint64_t pupil, since_index;
-    /* The last one found that is older than the subscription, or repeats such a one. */
-    struct fact untold;
     struct fact **at;
     size_t n_at;
+};
+
+/* When an absence was first recorded. */
+enum part { BEFORE_SUBSCRIPTION, BEFORE_NEWEST_VERSION, SINCE_NEWEST_VERSION, PARTS };
+
+/* All absences of the pupil's day, also those that stand no more. */
+struct missed_day {
+    struct source *source;
+    uint64_t pupil;
+    const struct fact *subscription;
+    struct absences parts[PARTS];
 };
 
 bool absence_sms_covers(const struct fact *fact)
@@ -20,28 +26,41 @@ bool absence_sms_covers(const struct fact *fact)
         fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
 }
 
+/* A corrected roll call repeats an absence, which then stays in its part. */
+static enum part part_of(const struct missed_day *day, const struct fact *absence)
+{
+    for (enum part part = 0; part < PARTS; part++) {
+        for (size_t i = 0; i < day->parts[part].n_at; i++) {
+            const struct fact *older = day->parts[part].at[i];
+            if (older->gone_index == absence->index && older->gone_event == absence->event) {
+                return part;
+            }
+        }
+    }
+    if (absence->index <= day->subscription->subscription.since_index) {
+        return BEFORE_SUBSCRIPTION;
+    }
+    return absence->index <= day->subscription->index ? BEFORE_NEWEST_VERSION
+                                                      : SINCE_NEWEST_VERSION;
+}
+
 /* Of facts_each_cb. */
 static bool collect(void *arg, const struct fact *fact)
 {
-    struct absences *all = arg;
-    if (!absence_sms_covers(fact) || fact->attendance.pupil != all->pupil) {
+    struct missed_day *day = arg;
+    if (!absence_sms_covers(fact) || fact->attendance.pupil != day->pupil) {
         return true;
     }
-    if (fact->index <= all->since_index ||
-        (fact->index == all->untold.gone_index && fact->event == all->untold.gone_event)) {
-        all->untold = *fact;
-        return true;
-    }
-    struct fact *copy = arena_alloc(all->source->arena, sizeof *copy);
+    struct absences *part = &day->parts[part_of(day, fact)];
+    struct fact *copy = arena_alloc(day->source->arena, sizeof *copy);
     if (copy != NULL) {
         *copy = *fact;
     }
-    return SOURCE_ADD(all->source, all, at, copy);
+    return SOURCE_ADD(day->source, part, at, copy);
 }
 
 static bool is_first(const struct absences *all, const struct fact *absence)
 {
-    bool counts = false;
     for (size_t i = 0; i < all->n_at; i++) {
         const struct fact *other = all->at[i];
         const bool is_earlier = other->index != absence->index ? other->index < absence->index
@@ -49,9 +68,8 @@ static bool is_first(const struct absences *all, const struct fact *absence)
         if (is_earlier && (other->gone_index == 0 || other->gone_index >= absence->index)) {
             return false;
         }
-        counts = counts || (other->index == absence->index && other->event == absence->event);
     }
-    return counts;
+    return true;
 }
 
 /* The absence that has brought the day's newest SMS. NULL: none has. */
@@ -93,19 +111,22 @@ static const struct fact *find_standing(const struct absences *all, const struct
 }
 
 bool absence_sms_find(struct source *source, const struct fact *absence, bool is_gone,
-    uint64_t since_index, uint64_t *page)
+    const struct fact *subscription, uint64_t *page)
 {
     const uint32_t day = absence->day;
-    struct absences all = {
-        .source = source, .pupil = absence->attendance.pupil, .since_index = since_index};
+    struct missed_day all = {
+        .source = source, .pupil = absence->attendance.pupil, .subscription = subscription};
     struct page_list pages = {0};
     bool ok = pages_of_marks(source, all.pupil, (struct day_span){day, day}, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         ok = days_results(&source->facts, pages.at[i]->opened->page.page, day, day, collect, &all);
     }
     const struct fact *told = NULL;
-    if (ok && (is_gone ? is_last(&all, absence) : is_first(&all, absence))) {
-        told = is_gone ? find_told(&all) : find_standing(&all, absence);
+    const enum part part = part_of(&all, absence);
+    const struct absences *own = &all.parts[part];
+    if (ok && part != BEFORE_SUBSCRIPTION &&
+        (is_gone ? is_last(own, absence) : is_first(own, absence))) {
+        told = is_gone ? find_told(own) : find_standing(own, absence);
     }
     *page = told != NULL ? told->attendance.page : 0;
     return ok;

@@ -10,9 +10,10 @@
 bool absence_sms_covers(const struct fact *fact);
 
 /* Sets *page to that of the lesson which the SMS names, or to 0 if this absence brings no SMS.
- * is_gone: the question is about its end. Absences up to since_index were never told, and do not
- * count. False: no memory. */
+ * is_gone: the question is about its end. Absences before the subscription were never told, and do
+ * not count. With its newest version the day begins anew: the older one may have lacked the topic,
+ * or had another number. False: no memory. */
 bool absence_sms_find(struct source *source, const struct fact *absence, bool is_gone,
-    uint64_t since_index, uint64_t *page);
+    const struct fact *subscription, uint64_t *page);
 
 #endif

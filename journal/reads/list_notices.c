@@ -369,8 +369,8 @@ static bool add_notice(void *arg, const struct fact *subscription)
     const bool is_of_day = r->asked->digest == NULL && absence_sms_covers(&r->absence) &&
         subscription->subscription.channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
     if (is_of_day &&
-        !absence_sms_find(r->source, &r->absence, r->absence.index != r->index,
-            subscription->subscription.since_index, &page)) {
+        !absence_sms_find(
+            r->source, &r->absence, r->absence.index != r->index, subscription, &page)) {
         return false;
     }
     if (is_of_day ? page == 0 : !r->is_news) {

@@ -508,6 +508,34 @@ static void an_sms_corrects_only_what_an_sms_has_told(void **state)
         list_after(f, f->ledger.last - 1, true)->notices[0]->subject_name, "Математика");
 }
 
+static void a_family_that_turns_absences_on_hears_of_the_next_one(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 1, PAGE, 3);
+    STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 2, PAGE, 4);
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("1"));
+    STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    assert_string_equal(newest(f), "");
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("1, 2"));
+    STORY(f, TEACHER, MONDAY, "{" CALL_AT "}", LESSON + 1, ANNA_IS(1));
+    assert_string_equal(newest(f), "absence; ");
+    STORY(f, TEACHER, MONDAY, "{" CALL_AT "}", LESSON + 2, ANNA_IS(1));
+    assert_string_equal(newest(f), "");
+}
+
+static void a_changed_subscription_loses_no_sms_and_no_correction(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("2"));
+    const uint64_t before = f->ledger.last;
+    struct rules_event call = STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("1, 2"));
+    call = STORY(f, TEACHER, MONDAY, CORRECTED(ROLL_CALL(ANNA_IS(1))), story_ref(call));
+    assert_string_equal(describe(list_after(f, before, true)), "absence; ");
+    assert_int_equal(story_void(f, TEACHER, MONDAY, call), 0);
+    assert_string_equal(newest(f), "absence taken back; ");
+}
+
 static void a_digest_does_not_repeat_what_could_not_wait_for_it(void **state)
 {
     struct rules_fixture *f = *state;
@@ -712,6 +740,8 @@ int main(void)
         TEST(outlooks_come_in_pages_and_each_once),
         TEST(a_missed_day_is_one_sms),
         TEST(an_sms_corrects_only_what_an_sms_has_told),
+        TEST(a_family_that_turns_absences_on_hears_of_the_next_one),
+        TEST(a_changed_subscription_loses_no_sms_and_no_correction),
         TEST(a_digest_does_not_repeat_what_could_not_wait_for_it),
         TEST(a_message_is_told_to_its_readers_until_it_is_withdrawn),
         TEST(a_waiting_notice_outlasts_another_hour_but_not_its_topic),
