@@ -312,7 +312,7 @@ static bool knows_origin(const struct response *r, const struct fact *subscripti
         : r->origin_index < r->index;
 }
 
-/* Whether the fact is about lessons that are over when the next digest of this hour comes. */
+/* Whether the fact is about a day that has begun when the next digest of this hour comes. */
 static bool misses_digest(const struct response *r, uint32_t hour)
 {
     const bool is_homework = r->draft.topic == TOPIC(HOMEWORK);
@@ -329,7 +329,8 @@ static bool misses_digest(const struct response *r, uint32_t hour)
     for (size_t i = 0; i < sizeof days / sizeof *days && !misses; i++) {
         const int64_t day_ms =
             civil_day_exists(days[i]) ? civil_day_number(days[i]) * MS_IN_DAY : 0;
-        misses = at_ms < day_ms + useful_ms && day_ms + OUTLOOKS_NOON_MS <= digest_ms;
+        misses = at_ms < day_ms + useful_ms &&
+            day_ms + (int64_t)OUTLOOKS_SCHOOL_HOUR * MS_IN_HOUR <= digest_ms;
     }
     return misses;
 }

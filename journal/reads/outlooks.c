@@ -255,6 +255,15 @@ static bool has_outlooks(
             channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP);
 }
 
+/* The day after which an outlook begins. A digest that is delayed keeps its day until noon. */
+static uint32_t day_told(uint32_t hour, int64_t school_ms)
+{
+    const int64_t hour_ms = (int64_t)hour * MS_IN_HOUR;
+    const bool is_during_lessons = hour >= OUTLOOKS_SCHOOL_HOUR && hour_ms < OUTLOOKS_NOON_MS;
+    return civil_day_of_number(
+        (school_ms - (is_during_lessons ? hour_ms : OUTLOOKS_NOON_MS)) / MS_IN_DAY);
+}
+
 bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply)
 {
@@ -268,7 +277,7 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
     ref.event = UINT16_MAX;
     r.today = civil_day_of_number(reply->school_time_ms / MS_IN_DAY);
     r.draft.ref = &ref;
-    r.draft.day = civil_day_of_number((reply->school_time_ms - OUTLOOKS_NOON_MS) / MS_IN_DAY);
+    r.draft.day = day_told(asked->digest->hour, reply->school_time_ms);
     facts_walk_open(&walk, &source->facts, ROW_SUBSCRIPTION, 0, 0);
     while (ok && (subscription = subscribers_next_with_digest(&walk)) != NULL) {
         const uint64_t person = subscription->subscription.person;

@@ -7,6 +7,8 @@
 
 /* From noon on, a digest takes the lessons of its day for over. */
 enum { OUTLOOKS_NOON_MS = 12 * 3600 * 1000 };
+/* From this hour on, a digest comes too late to prepare a child for its own day. */
+enum { OUTLOOKS_SCHOOL_HOUR = 8 };
 
 /* Answers a request that has outlooks_from_person. The reply has its times already. False: no
  * memory. */

@@ -384,11 +384,12 @@ static void a_planned_work_is_homework_to_an_older_front_end(void **state)
 
 /* ---- outlooks ---- */
 
-static const Zhurnal__V1__ListNoticesResponse *outlooks(struct rules_fixture *f, uint64_t from)
+static const Zhurnal__V1__ListNoticesResponse *outlooks(
+    struct rules_fixture *f, uint32_t hour, uint64_t from)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     Zhurnal__V1__DigestProgress digests = ZHURNAL__V1__DIGEST_PROGRESS__INIT;
-    digests.hour = 18;
+    digests.hour = hour;
     digests.through_index = request.after_index = f->ledger.last;
     request.digest = &digests;
     request.outlooks_from_person = from;
@@ -408,14 +409,14 @@ static void an_outlook_has_the_next_school_day_and_only_its_topics(void **state)
     go_to(f, MONDAY, AT(18, 0));
     for (int topic = 1; topic <= 5; topic++) {
         STORY(f, GUARDIAN, MONDAY, SUBSCRIBE("'digest_topics': [%d], 'digest_hour': 18"), topic);
-        const Zhurnal__V1__Outlook *outlook = outlooks(f, 1)->notices[0]->outlook;
+        const Zhurnal__V1__Outlook *outlook = outlooks(f, 18, 1)->notices[0]->outlook;
         assert_int_equal(outlook->lacks_reason, topic == 2);
         assert_int_equal(outlook->n_days, topic == 3);
         assert_true(topic != 3 || outlook->days[0]->n_lines == 1);
     }
     STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
     go_to(f, NEXT_MONDAY, AT(7, 0));
-    const Zhurnal__V1__OutlookDay *day = outlooks(f, 1)->notices[0]->outlook->days[0];
+    const Zhurnal__V1__OutlookDay *day = outlooks(f, 18, 1)->notices[0]->outlook->days[0];
     assert_int_equal(day->day, NEXT_MONDAY);
     assert_int_equal(day->first_slot, 2);
     assert_int_equal(day->n_lines, 2);
@@ -423,7 +424,26 @@ static void an_outlook_has_the_next_school_day_and_only_its_topics(void **state)
     assert_int_equal(day->lines[1]->work_kind, 2);
     assert_string_equal(day->lines[1]->homework, "§ 14");
     STORY(f, SECRETARY, NEXT_MONDAY, STORY_LINK, GUARDIAN, ANNA, "true");
-    assert_int_equal(outlooks(f, 1)->n_notices, 0);
+    assert_int_equal(outlooks(f, 18, 1)->n_notices, 0);
+}
+
+static void a_digest_during_lessons_is_too_late_for_its_own_day(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 3);
+    go_to(f, NEXT_MONDAY - 1, AT(19, 0));
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    const uint64_t before = f->ledger.last;
+    STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
+    STORY(f, TEACHER, MONDAY, HOMEWORK, NEXT_MONDAY);
+    for (int hour = 7; hour <= 12; hour++) {
+        STORY(f, GUARDIAN, MONDAY, DIGEST, hour);
+        go_to(f, NEXT_MONDAY, AT(hour, 0));
+        assert_string_equal(
+            describe(list_after(f, before, true)), hour == 7 ? "" : "change; homework; ");
+        assert_int_equal(outlooks(f, (uint32_t)hour, 1)->notices[0]->outlook->days[0]->day,
+            hour == 7 ? NEXT_MONDAY : 20261207);
+    }
 }
 
 static void outlooks_come_in_pages_and_each_once(void **state)
@@ -437,7 +457,7 @@ static void outlooks_come_in_pages_and_each_once(void **state)
         STORY(f, (uint64_t)person, MONDAY, DIGEST, 18);
     }
     for (int page = 0; page < 2; page++) {
-        const Zhurnal__V1__ListNoticesResponse *reply = outlooks(f, from);
+        const Zhurnal__V1__ListNoticesResponse *reply = outlooks(f, 18, from);
         for (size_t i = 0; i < reply->n_notices; i++) {
             assert_int_equal(reply->notices[i]->ref->person, expected++);
         }
@@ -737,6 +757,7 @@ int main(void)
         TEST(what_the_next_digest_would_tell_too_late_is_told_at_once),
         TEST(a_planned_work_is_homework_to_an_older_front_end),
         TEST(an_outlook_has_the_next_school_day_and_only_its_topics),
+        TEST(a_digest_during_lessons_is_too_late_for_its_own_day),
         TEST(outlooks_come_in_pages_and_each_once),
         TEST(a_missed_day_is_one_sms),
         TEST(an_sms_corrects_only_what_an_sms_has_told),
