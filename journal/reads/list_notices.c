@@ -316,12 +316,15 @@ static bool knows_origin(const struct response *r, const struct fact *subscripti
 static bool misses_digest(const struct response *r, uint32_t hour)
 {
     const bool is_homework = r->draft.topic == TOPIC(HOMEWORK);
-    const uint32_t days[] = {is_homework ? r->draft.due_day : r->draft.day,
-        is_homework ? r->draft.former_due_day : r->draft.moved_to_day};
-    if (r->draft.last_day == 0) {
+    const bool is_substitution = r->draft.topic == TOPIC(SUBSTITUTION);
+    if (r->draft.last_day == 0 && !is_substitution) {
         return false;
     }
     const int64_t at_ms = entry_time_ms(r);
+    const uint32_t today = civil_day_of_number(at_ms / MS_IN_DAY);
+    const uint32_t first_day = is_substitution && r->draft.day < today ? today : r->draft.day;
+    const uint32_t days[] = {is_homework ? r->draft.due_day : first_day,
+        is_homework ? r->draft.former_due_day : r->draft.moved_to_day};
     const int64_t digest_ms = at_ms + MS_IN_DAY - (at_ms - (int64_t)hour * MS_IN_HOUR) % MS_IN_DAY;
     /* Homework that is written down after its lesson helps nobody. */
     const int64_t useful_ms = is_homework ? OUTLOOKS_NOON_MS : MS_IN_DAY;

@@ -91,7 +91,7 @@ static const char *digest_at(struct rules_fixture *f, uint32_t day, int64_t ms)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     go_to(f, day, ms);
-    request.with_all_topics = request.with_due_digest = true;
+    request.with_all_topics = request.with_works_and_substitutions = request.with_due_digest = true;
     const Zhurnal__V1__ListNoticesResponse *reply = list(f, &request);
     if (reply->due_digest == NULL) {
         return "none";
@@ -618,6 +618,20 @@ static void a_waiting_notice_outlasts_another_hour_but_not_its_topic(void **stat
     assert_int_equal(list(f, &request)->through_index, ref.index);
 }
 
+static void a_substitution_that_has_begun_waits_for_no_digest(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, OTHER_TEACHER, MONDAY, SUBSCRIBE("'digest_topics': [6], 'digest_hour': 18"));
+    const struct rules_event set = STORY(f, DEPUTY, MONDAY,
+        "{'substitution_set': {'absent': 21, 'substitute': 22, 'from_day': %d, 'to_day': %d}}",
+        TUESDAY, THURSDAY);
+    assert_string_equal(newest(f), "");
+    assert_string_equal(digest_at(f, MONDAY, AT(18, 0)), "substitution; ");
+    go_to(f, WEDNESDAY, AT(19, 0));
+    assert_int_equal(story_void(f, DEPUTY, MONDAY, set), 0);
+    assert_string_equal(newest(f), "substitution taken back; ");
+}
+
 static void a_dismissed_teacher_hears_only_of_her_child(void **state)
 {
     struct rules_fixture *f = *state;
@@ -766,6 +780,7 @@ int main(void)
         TEST(a_digest_does_not_repeat_what_could_not_wait_for_it),
         TEST(a_message_is_told_to_its_readers_until_it_is_withdrawn),
         TEST(a_waiting_notice_outlasts_another_hour_but_not_its_topic),
+        TEST(a_substitution_that_has_begun_waits_for_no_digest),
         TEST(a_dismissed_teacher_hears_only_of_her_child),
         cmocka_unit_test_setup_teardown(
             the_staff_subscribe_from_level_12_on, rules_set_up_at_level_4, rules_tear_down),
