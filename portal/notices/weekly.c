@@ -75,7 +75,7 @@ bool weekly_text(int file, struct unsent *unsent, const Zhurnal__V1__NoticeRef *
         checkpoint_parse(bytes_of(note, strlen(note)), &checkpoint, &err) == STATUS_OK) {
         (void)snprintf(out, WEEKLY_TEXT_SIZE,
             "\r\nНиже отпечаток журнала на сегодня. Сохраните письмо: потом отпечаток можно "
-            "сверить с журналом (в дневнике: «Проверить распечатку»).\r\n\r\n%s",
+            "сверить с журналом (в меню: «Проверить распечатку»).\r\n\r\n%s",
             note);
     }
     arena_reset(&arena);

@@ -163,7 +163,8 @@ def a_teacher(school, portal, mail):
     school.record(GUARDIAN, texts=[(GUARDIAN, "Саид болеет")], message_sent=dict(staff=[TEACHER], text_part=1))
     await_rest(school.node, school.index, portal)
     text = mail.messages.pop().text
-    count.expect("a teacher hears of a parent's message", "Открыть журнал: https://journal.example/" in text, text)
+    count.expect("a teacher hears of a parent's message, and of no diary",
+                 "Открыть журнал: https://journal.example/" in text and "дневник" not in text, text)
     Browser(portal.port).ask("POST", re.search(r"/unsubscribe/\S+", text)[0], {})
     count.expect("her link ends the subscription", len(events_of(school.node, "subscription_ended")) == 1)
 
