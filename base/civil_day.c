@@ -10,18 +10,23 @@ static bool is_leap(uint32_t year)
     return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
 }
 
-bool civil_day_exists(uint32_t day)
+static bool is_in_its_month(uint32_t day)
 {
     static const uint8_t days[MONTHS] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
     uint32_t year = day / YEAR;
     uint32_t month = day / DAY % DAY;
     uint32_t of_month = day % DAY;
-    if (year < 1 || year > YEAR_MAX || month < 1 || month > MONTHS) {
+    if (month < 1 || month > MONTHS) {
         return false;
     }
     uint32_t last = days[month - 1];
     last += month == FEBRUARY && is_leap(year);
     return of_month >= 1 && of_month <= last;
+}
+
+bool civil_day_exists(uint32_t day)
+{
+    return day / YEAR >= 1 && day / YEAR <= YEAR_MAX && is_in_its_month(day);
 }
 
 /* Years begin in March here, so that the leap day is the last one. An era has 400 years. */
@@ -40,9 +45,11 @@ static int64_t month_begins(int64_t month_from_march)
     return (153 * month_from_march + 2) / 5;
 }
 
+/* An event may name the first or the last day that exists, and rules count on from there. So this
+ * takes back every result of civil_day_of_number(), also one beyond the ends of the calendar. */
 int64_t civil_day_number(uint32_t day)
 {
-    assert(civil_day_exists(day));
+    assert(day > MARCH * DAY && is_in_its_month(day));
 
     int64_t month = day / DAY % DAY;
     int64_t year = day / YEAR - (month < MARCH);

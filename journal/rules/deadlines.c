@@ -9,7 +9,6 @@ enum {
     NOON = 12 * 60,
     ZONES_APART_MS = 26 * MS_IN_HOUR, /* At most: from -12:00 to +14:00. */
     DAYS_OFF_MAX = 30, /* In a row: a calendar that says more is not followed further. */
-    LAST_DAY = 99991231,
     /* The regulation's own, in force where a school says nothing. */
     CHECKING_DAYS = 7,
     COMPOSITION_DAYS = 10,
@@ -188,9 +187,7 @@ uint32_t deadlines_last_checking_day(struct facts *facts, const struct deadline_
     bool is_long = work->is_composition &&
         (work->of_any_grade || is_senior_page(facts, work->page, work->day));
     uint32_t days = is_long ? policy.composition_days : policy.checking_days;
-    /* Level 1 took a work of any day, also of the last one that there is. */
-    const uint32_t last_day = civil_day_of_number(civil_day_number(work->day) + days);
-    return civil_day_exists(last_day) ? last_day : LAST_DAY;
+    return civil_day_of_number(civil_day_number(work->day) + days);
 }
 
 /* ---- the next day ---- */

@@ -21,11 +21,27 @@ static void other_numbers_are_none(void **state)
     }
 }
 
+/* The time limit of a work of 30 December 9999 must not stop a node. */
+static void days_are_counted_beyond_both_ends(void **state)
+{
+    (void)state;
+    for (int64_t step = 1; step <= 300; step++) {
+        const int64_t numbers[] = {
+            civil_day_number(10101) - step, civil_day_number(99991231) + step};
+        for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
+            const uint32_t day = civil_day_of_number(numbers[i]);
+            assert_false(civil_day_exists(day));
+            assert_int_equal(civil_day_number(day), numbers[i]);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(days_of_the_calendar_are_days),
         cmocka_unit_test(other_numbers_are_none),
+        cmocka_unit_test(days_are_counted_beyond_both_ends),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

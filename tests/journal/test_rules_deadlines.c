@@ -284,20 +284,6 @@ static void a_work_is_set_and_checked_once(void **state)
     assert_int_equal(rules_end(f), RULE_STANDS_ALREADY);
 }
 
-/* Level 1 took a work of any day. */
-static void the_time_for_checking_ends_with_the_calendar(void **state)
-{
-    struct rules_fixture *f = *state;
-    const struct deadline_work work = {.page = PAGE, .day = 99991230};
-    struct facts facts;
-    struct txn txn;
-    journal_begin(&txn, &f->journal);
-    facts_init(&facts, &txn, f->journal.facts, &f->arena, LEDGER_SCHOOL);
-    const uint32_t last_day = deadlines_last_checking_day(&facts, &work);
-    assert_int_equal(journal_commit(&txn, &f->journal), STATUS_OK);
-    assert_int_equal(last_day, 99991231);
-}
-
 static void until_a_work_is_checked_its_marks_are_on_time(void **state)
 {
     struct rules_fixture *f = *state;
@@ -597,7 +583,6 @@ int main(void)
         TEST(a_day_has_few_changes_of_zone),
         TEST(a_written_works_marks_are_due_when_it_is_checked),
         TEST(a_work_is_set_and_checked_once),
-        TEST(the_time_for_checking_ends_with_the_calendar),
         TEST(until_a_work_is_checked_its_marks_are_on_time),
         TEST(an_answer_has_a_lesson_marks_limits),
         TEST(a_composition_has_two_marks),
