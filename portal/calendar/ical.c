@@ -11,12 +11,13 @@
 #include <string.h>
 #include <time.h>
 
-enum { LINE_OCTETS = 75, TEXT_SIZE = 160 };
+enum { LINE_OCTETS = 75, TEXT_SIZE = 160, LEVEL_OF_PLANNED = 12 };
 
 struct ical {
     FILE *out;
     size_t column;     /* The octets of the present line. */
     size_t paragraphs; /* Of the present description. */
+    bool has_works;    /* Each planned work has an hour. Otherwise it is shown as its homework. */
 };
 
 /* ---- content lines ---- */
@@ -117,7 +118,7 @@ static void put_move(struct ical *ical, const char *title, uint32_t day, uint32_
 static void put_homework(
     struct ical *ical, const char *title, const Zhurnal__V1__PageHomework *homework)
 {
-    if (homework->is_announcement) { /* It is among the planned works too. */
+    if (ical->has_works && homework->is_announcement) {
         return;
     }
     put_paragraph(ical, title, homework->text);
@@ -129,7 +130,7 @@ static void put_homework(
 static void put_works(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *diary,
     const Zhurnal__V1__DiaryHour *hour)
 {
-    for (size_t i = 0; i < diary->n_planned_works; i++) {
+    for (size_t i = 0; ical->has_works && i < diary->n_planned_works; i++) {
         const Zhurnal__V1__PlannedWork *work = diary->planned_works[i];
         if (work->page == hour->page && work->day == hour->day && work->slot == hour->slot) {
             put_paragraph(ical, "По плану: ", words_of(WORDS_WORK_KIND, work->work_kind)->screen);
@@ -243,7 +244,8 @@ char *ical_write(const Zhurnal__V1__GetDiaryResponse *diary, const struct ical_o
     char *text = NULL;
     size_t size;
     size_t events = 0;
-    struct ical ical = {.out = open_memstream(&text, &size)};
+    struct ical ical = {
+        .out = open_memstream(&text, &size), .has_works = diary->level >= LEVEL_OF_PLANNED};
     if (ical.out == NULL) {
         return NULL;
     }
