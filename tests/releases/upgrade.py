@@ -21,7 +21,7 @@ SCHOOL = ["--seed", 7, "--grades", "5-11", "--parallels", 1, "--fill", 6]
 IDS = ("a1", "a2", "a3")
 BATCH = 20  # So many entries are sent during each step, and as many after it.
 SAME_FORMAT = 3  # Releases from this one on read all that today's nodes store, until the level is raised.
-SAME_LEVEL = 4  # Releases from this one on know today's newest level.
+SAME_LEVEL = 5  # Releases from this one on know today's newest level.
 
 
 def framed(message):
