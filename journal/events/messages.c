@@ -154,11 +154,13 @@ static bool stands_with(struct judgement *j, uint64_t of)
         .school = j->facts->school, .kind = ROW_MESSAGES, .a = of, .b = fact_month(j->named->day)};
     const struct fact *sent =
         of != 0 ? facts_find_in(facts_row(j->facts, &row), j->named->index, j->named->event) : NULL;
-    return sent != NULL && !(sent->message.is_of_work && has_left_work(j));
+    return sent != NULL && (sent->message.audience & (AUDIENCE_PERSON | AUDIENCE_GUARDIANS)) != 0 &&
+        !(sent->message.is_of_work && has_left_work(j));
 }
 
-/* By himself, through his class, or through a child. */
-static bool received_until_level_11(struct judgement *j)
+/* By himself, through his class, or through a child. A pupil need not be a reader: he answers for
+ * his family. Below level 12 that is all that he can write, and front ends rely on it. */
+static bool has_received(struct judgement *j)
 {
     uint64_t person = actor(j);
     uint32_t day = j->level >= LEVEL_OF_PLACES ? j->named->day : j->today;
@@ -181,9 +183,9 @@ static bool check_received(struct judgement *j)
         return judge_refuse(j, RULE_EVENT_UNKNOWN);
     }
     const struct message_reader reader = {.facts = j->facts, .person = actor(j), .today = j->today};
-    const bool is_received = j->level >= LEVEL_OF_SIGNATURES ? messages_ways(&reader, j->named) != 0
-                                                             : received_until_level_11(j);
-    return is_received || judge_refuse(j, RULE_NO_RECIPIENT);
+    return has_received(j) ||
+        (j->level >= LEVEL_OF_SIGNATURES && messages_ways(&reader, j->named) != 0) ||
+        judge_refuse(j, RULE_NO_RECIPIENT);
 }
 
 /* ---- messages ---- */

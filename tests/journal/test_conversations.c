@@ -114,6 +114,27 @@ static void an_answer_to_an_announcement_opens_a_conversation(void **state)
         RULE_NO_RECIPIENT);
 }
 
+static enum rule pupil_answers(struct rules_fixture *f, uint64_t pupil, struct rules_event message)
+{
+    struct school_draft *draft = rules_begin(f, pupil, ROLE(PUPIL), MONDAY);
+    Zhurnal__V1__MessageSent *sent = DRAFT_ADD(draft, message_sent, MESSAGE_SENT);
+    sent->text_part = draft_part(draft, pupil, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Ответ");
+    sent->reply_to = rules_ref(draft, &message);
+    return rules_end(f);
+}
+
+static void a_pupil_answers_for_her_family_and_reads_only_her_answer(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    const struct rules_event sent = STORY(f, TEACHER, MONDAY,
+        "{'message_sent': {'pupils': [41], 'for_class_teacher': true, 'text_part': 1}}");
+    assert_int_equal(pupil_answers(f, BORIS, sent), RULE_NO_RECIPIENT);
+    assert_int_equal(pupil_answers(f, ANNA, sent), 0);
+    assert_int_equal(list(f, ANNA, false)->n_messages, 1);
+    STORY(f, CLASS_TEACHER, MONDAY, REPLY, story_ref(sent));
+}
+
 static void the_author_sees_who_has_read_and_reminds_the_others(void **state)
 {
     enum { MOTHER = 32, NEXT_MONTH = 20261201 };
@@ -280,6 +301,7 @@ int main(void)
         CASE(a_pupil_talks_with_her_teacher_and_her_guardian_looks_on),
         CASE(a_pupil_learns_who_her_class_teacher_is),
         CASE(an_answer_to_an_announcement_opens_a_conversation),
+        CASE(a_pupil_answers_for_her_family_and_reads_only_her_answer),
         CASE(the_author_sees_who_has_read_and_reminds_the_others),
         CASE(a_message_is_withdrawn_for_24_hours),
         CASE(the_head_and_auditors_keep_a_withdrawn_text),

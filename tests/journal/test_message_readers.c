@@ -370,7 +370,9 @@ static void answer(struct school *s)
                                                               : AS_GUARDIAN;
         const struct letter l = {.from = pick_party(s, side), .to = answered->from};
         if (l.from.person != l.to.person && send_letter(s, l, answered)) {
-            expect(s, s->is_old || sight_of(s, answered, l.from.person, false) != SEES_NOTHING,
+            expect(s,
+                is_for_family(s, answered, l.from.person) ||
+                    sight_of(s, answered, l.from.person, false) != SEES_NOTHING,
                 "answer", l.from.person, i);
             return;
         }

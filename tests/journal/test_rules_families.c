@@ -411,7 +411,7 @@ static void only_a_recipient_has_read_a_message(void **state)
         uint64_t person;
         Zhurnal__V1__Role role;
         enum rule rule;
-    } cases[] = {{GUARDIAN, ROLE(GUARDIAN), 0}, {BORIS, ROLE(PUPIL), RULE_NO_RECIPIENT},
+    } cases[] = {{GUARDIAN, ROLE(GUARDIAN), 0}, {BORIS, ROLE(PUPIL), 0},
         {SECRETARY, ROLE(SECRETARY), RULE_NO_RECIPIENT}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct school_draft *draft = rules_begin(f, cases[i].person, cases[i].role, MONDAY);
