@@ -11,6 +11,7 @@ import {lookForUnread} from '../lib/unread.js';
 import {markRead} from '../talk/acts.js';
 import {audienceOf, writingRoles} from '../talk/audience.js';
 import {circles} from '../talk/circles.js';
+import {readList} from '../talk/reading.js';
 import {findMessage, isFamily, knowsTalks, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
 import {announcement, conversation, draftKey, heading, inbox, marksOf} from '../talk/views.js';
 import {begunIn, messageForm, newMessage} from '../talk/writing.js';
@@ -21,32 +22,11 @@ import {begunIn, messageForm, newMessage} from '../talk/writing.js';
 /** @typedef {import('../lib/ahead.js').Read} Read */
 /** What is open beside the list. draw() gives the key of its draft. @typedef {{el: HTMLElement, draw: (all: Message[], threads: Thread[]) => string}} Pane */
 
-const SHOWN = 100,
-	// One text for all classes is a message for each.
-	SHOWN_TO_OFFICE = 500,
-	REST_MS = 2000;
-
-/** Below level 12 an older portal may answer, or may have stored the copy. It does not know withPersons. @param {Read} read @param {Json} request */
-const listed = (read, request) =>
-	read('ListMessages', {...request, withPersons: true}).catch(error => (knowsTalks() ? Promise.reject(error) : read('ListMessages', request)));
-
-/** So many of the newest messages, if there are. Long texts may need several answers. @param {Read} read @param {Json} [more] @returns {Promise<Json>} */
-async function newest(read, more) {
-	const request = {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? SHOWN_TO_OFFICE : SHOWN, ...more},
-		answer = {messages: [], ...(await listed(read, request))};
-	while (answer.nextToken && answer.messages.length < request.limit) {
-		const limit = request.limit - answer.messages.length,
-			{messages = [], nextToken} = await listed(read, {...request, limit, token: answer.nextToken});
-		Object.assign(answer, {messages: [...answer.messages, ...messages], nextToken});
-	}
-	return answer;
-}
-/** The older messages that are unread, because the badge counts those too. @param {Read} read @param {Json} answer @returns {Promise<Json[]>} */
-const olderUnread = async (read, answer) => (answer.nextToken ? (await newest(read, {unreadOnly: true, limit: SHOWN})).messages : []);
+const REST_MS = 2000;
 
 /** Lets an own device store the messages. @param {Read} read */
 export async function ahead(read) {
-	await olderUnread(read, await newest(read));
+	await readList(read);
 	for (const {pupil} of me.level >= 10 ? grantsOf('ROLE_GUARDIAN', 'ROLE_PUPIL') : []) await read('ListPages', {pupil});
 }
 
@@ -129,19 +109,19 @@ async function paneAt(path) {
 
 /**
  * Each thread has an address of its own, so the screen opens anew with each. This lasts until she goes to another screen.
- * `top`: how far the list is scrolled. `older`: the older messages that were unread, which must not vanish when they are read.
- * @type {{top: number, older?: Json[], answer?: Json}}
+ * `top`: how far the list is scrolled. `steps`: how far back it goes, see readList().
+ * @type {{top: number, steps: number, answer?: Json}}
  */
-let visit = {top: 0};
-addEventListener('hashchange', () => location.hash.startsWith('#/messages') || (visit = {top: 0}));
+let visit = {top: 0, steps: 0};
+addEventListener('hashchange', () => location.hash.startsWith('#/messages') || (visit = {top: 0, steps: 0}));
 
 /** A shared computer stores no copy. If the network goes, the threads of the open list still open. @param {object} [more] headers */
 async function readMessages(more) {
 	const ours = visit,
 		read = /** @type {Read} */ ((method, request) => call(method, request, undefined, more));
 	try {
-		const answer = await newest(read);
-		ours.older ??= await olderUnread(read, answer);
+		const answer = await readList(read, ours.steps, ours.answer?.olderUnread);
+		ours.steps = Math.max(ours.steps, answer.steps);
 		ours.answer = {storedAtMs: now(), ...answer};
 		return answer;
 	} catch (error) {
@@ -162,10 +142,14 @@ export default async function messages(root, ...path) {
 		isLeft = false,
 		queue = '';
 	function draw() {
-		const known = new Set(answer.messages.map((/** @type {Json} */ m) => refKey(m.ref))),
-			all = messagesOf({...answer, messages: [...answer.messages, ...(visit.older || []).filter(m => !known.has(refKey(m.ref)))]}),
-			threads = threadsOf(all);
-		update(list, inbox(threads, pane?.draw(all, threads)), answer.nextToken && h('p.dim', 'Показаны последние сообщения и все непрочитанные.'));
+		const all = messagesOf(answer),
+			threads = threadsOf(all),
+			earlier = answer.nextToken && h('p', button('Показать более ранние', showEarlier));
+		update(list, inbox(threads, pane?.draw(all, threads)), earlier);
+	}
+	function showEarlier() {
+		visit.steps = answer.steps + 1;
+		load();
 	}
 	const load = inTurn(async more => {
 		if (isLeft) return;

@@ -82,7 +82,7 @@ export function messagesOf({messages, index}) {
 	return list;
 }
 /** @param {Message[]} list @param {string} id */
-export const findMessage = (list, id) => list.find(m => m.parts.some(part => idOf(part.ref) === id));
+export const findMessage = (list, id) => list.findLast(m => m.parts.some(part => idOf(part.ref) === id));
 
 /** @param {Message} m @returns {[Thread['kind'], string]} */
 function placeOf(m) {

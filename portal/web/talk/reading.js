@@ -1,0 +1,54 @@
+// Which messages «Сообщения» asks the journal for. All are read anew each time, because any text may be withdrawn.
+import {grantsOf} from '../lib/me.js';
+import {refKey} from '../lib/spans.js';
+import {knowsTalks} from './threads.js';
+
+/** @typedef {import('./threads.js').Json} Json */
+/** @typedef {import('../lib/ahead.js').Read} Read */
+
+const FEW = 100,
+	MANY = 500;
+
+/**
+ * Below level 12 an older portal may answer, or may have stored the copy. It does not know withPersons.
+ * @param {Read} read @param {Json} request
+ */
+const listed = (read, request) =>
+	read('ListMessages', {...request, withPersons: true}).catch(error =>
+		knowsTalks() ? Promise.reject(error) : read('ListMessages', request)
+	);
+
+/** Long texts may need several answers. @param {Read} read @param {Json} request @returns {Promise<Json>} */
+async function readToLimit(read, request) {
+	const answer = {messages: [], ...(await listed(read, request))},
+		limit = request.limit - answer.messages.length;
+	if (!answer.nextToken || limit <= 0) return answer;
+	return joined(answer, await readToLimit(read, {...request, limit, token: answer.nextToken}));
+}
+/** @type {(answer: Json, next: Json) => Json} */
+const joined = (answer, {messages, nextToken}) => ({...answer, messages: [...answer.messages, ...messages], nextToken});
+
+/** @param {Json[]} messages @param {Json[]} others */
+function without(messages, others) {
+	const keys = new Set(others.map(m => refKey(m.ref)));
+	return messages.filter(m => !keys.has(refKey(m.ref)));
+}
+
+/**
+ * The newest messages, and the older ones that are unread, because the badge counts those too.
+ * @param {Read} read
+ * @param {number} wantedSteps how many steps to go further back
+ * @param {Json[]} shown `olderUnread` of the answer before. It goes back to those that are read or withdrawn by now.
+ * @returns {Promise<Json>} an answer of ListMessages, with `olderUnread` and the number of `steps`
+ */
+export async function readList(read, wantedSteps = 0, shown = []) {
+	// The office's text for all classes is a message for each.
+	let answer = await readToLimit(read, {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? MANY : FEW}),
+		steps = 0;
+	const unread = answer.nextToken ? (await readToLimit(read, {unreadOnly: true, limit: FEW})).messages : [],
+		sought = without(shown, unread);
+	for (; answer.nextToken && (steps < wantedSteps || without(sought, answer.messages).length); steps++)
+		answer = joined(answer, await readToLimit(read, {limit: MANY, token: answer.nextToken}));
+	const olderUnread = without(unread, answer.messages);
+	return {...answer, messages: [...answer.messages, ...olderUnread], olderUnread, steps};
+}
