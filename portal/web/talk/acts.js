@@ -1,7 +1,7 @@
 // What one does with a message that is there: reading it, withdrawing it, and reminding of it. All goes through the queue.
 import {now, when} from '../lib/dates.js';
 import {me} from '../lib/me.js';
-import {append, dismiss} from '../lib/store.js';
+import {append, dismiss, makeEntry} from '../lib/store.js';
 import {button, dialog, h} from '../lib/ui.js';
 import {drawBadges} from '../lib/unread.js';
 import {writingRoles} from './audience.js';
@@ -25,12 +25,17 @@ export function markRead(parts) {
 }
 
 /**
- * A message that waits is never sent again. But an earlier attempt may have recorded it, so its withdrawal goes all the same.
+ * A message that waits is never sent again. But an earlier attempt may have recorded it, or may still be on its way.
+ * So the withdrawal first goes under the message's own id: that is refused, and a refusal uses the id up.
  * @param {Message} m @param {string} role
  */
 function withdraw({parts, entry}, role) {
-	append({role, what: 'Отзыв сообщения', events: eventsOf('messageWithdrawn', parts), needlessIf: ['RULE_EVENT_UNKNOWN', 'RULE_MESSAGE_WITHDRAWN']});
-	if (entry && entry.state !== 'recorded') dismiss(entry);
+	const needlessIf = ['RULE_EVENT_UNKNOWN', 'RULE_MESSAGE_WITHDRAWN', 'RULE_ENTRY_ID_TAKEN'],
+		said = {role, what: 'Отзыв сообщения', events: eventsOf('messageWithdrawn', parts), needlessIf},
+		isWaiting = entry && entry.state !== 'recorded';
+	if (isWaiting) append({...said, what: 'Отмена отправки', text: makeEntry({...said, id: entry.id}).text});
+	append(said);
+	if (isWaiting) dismiss(entry);
 }
 /** The button, or what has become of the withdrawal. @param {Message} m */
 export function withdrawal(m) {
