@@ -5,6 +5,7 @@ import {clock, daysBetween, dayText, today, WD, weekday} from '../lib/dates.js';
 import {dot, peek} from '../lib/family.js';
 import {history} from '../lib/history.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
+import {me} from '../lib/me.js';
 import {richText} from '../lib/text.js';
 import {h, initials} from '../lib/ui.js';
 import {isMissed, lateText, missedPart} from './absence.js';
@@ -63,11 +64,18 @@ const changes = hour => [
 		)
 ];
 
-/** @param {Hour} hour @param {number} since */
-const dueTasks = (hour, since) =>
+/** A pupil asks his teacher about homework that he still has to do. @param {Hour} hour @param {Child} child */
+function askLink(hour, child) {
+	if (child.id !== me.person || me.level < 12 || !hasTick(hour)) return false;
+	const href = `#/messages/${child.id}/subject/${hour.subject}/${hour.day}`;
+	return [' ', h('a.aside', {href, 'aria-label': `Спросить: ${hour.subjectName}`}, 'Спросить')];
+}
+
+/** @param {Hour} hour @param {View} view */
+const dueTasks = (hour, {child, since}) =>
 	tasksOf(hour).map(task => [
 		hour.carried?.includes(task) && h('p.aside', `Задано на ${dayText(task.dueDay || 0)}, но урока не было:`),
-		h('p.hw', richText(task.text), isNew(task, since) && [' ', dot('новое')]),
+		h('p.hw', richText(task.text), isNew(task, since) && [' ', dot('новое')], askLink(hour, child)),
 		showFiles(task.attachments)
 	]);
 
@@ -78,7 +86,7 @@ export const isAwaited = (hour, child) => isUnsaid(hour, child) && hour.day >= t
 
 /** @param {Hour} hour @param {View} view */
 function homework(hour, {child, since}) {
-	if (tasksOf(hour).length) return dueTasks(hour, since);
+	if (tasksOf(hour).length) return dueTasks(hour, {child, since});
 	if (isAwaited(hour, child)) return h('p.dim', 'Задание ещё не записано');
 	return !hour.cancelled && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
 }
@@ -95,7 +103,7 @@ function content(hour, view) {
 	/** @type {(name: string, parts?: string | unknown[]) => HTMLElement[]} */
 	const row = (name, parts) => (parts?.length ? [h('dt', name), h('dd', parts)] : []),
 		rows = row('Тема', hour.lesson?.topic);
-	if (isMissed(hour)) rows.push(...row('Задали', setTasks(hour)), ...row('К уроку', dueTasks(hour, view.since)));
+	if (isMissed(hour)) rows.push(...row('Задали', setTasks(hour)), ...row('К уроку', dueTasks(hour, view)));
 	return [!isMissed(hour) && homework(hour, view), rows.length > 0 && h('dl', rows)];
 }
 

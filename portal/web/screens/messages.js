@@ -1,7 +1,8 @@
 // «Сообщения»: the list of conversations and announcements, and the one that is open. ../talk/README.md has its addresses.
 import {inTurn} from '../diary/renew.js';
-import {BACKGROUND, call, setLink, watch} from '../lib/api.js';
-import {dayText, now} from '../lib/dates.js';
+import {readerWith} from '../diary/weeks.js';
+import {BACKGROUND, setLink, watch} from '../lib/api.js';
+import {now} from '../lib/dates.js';
 import {grantsOf, me} from '../lib/me.js';
 import {EVENTS} from '../lib/rows.js';
 import {refKey} from '../lib/spans.js';
@@ -10,11 +11,12 @@ import {button, fill, go, h} from '../lib/ui.js';
 import {lookForUnread} from '../lib/unread.js';
 import {markRead} from '../talk/acts.js';
 import {audienceOf, writingRoles} from '../talk/audience.js';
+import {begunAt, begunIn} from '../talk/begun.js';
 import {circles} from '../talk/circles.js';
 import {readList} from '../talk/reading.js';
 import {findMessage, isFamily, knowsTalks, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
 import {announcement, conversation, draftKey, heading, inbox, marksOf} from '../talk/views.js';
-import {begunIn, messageForm, newMessage} from '../talk/writing.js';
+import {messageForm, newMessage} from '../talk/writing.js';
 
 /** @typedef {import('../talk/threads.js').Json} Json */
 /** @typedef {import('../talk/threads.js').Message} Message */
@@ -94,7 +96,7 @@ function threadPane(id, isAnswer, key = '') {
 
 /** @param {string[]} path @returns {Promise<Pane | undefined>} */
 async function paneAt(path) {
-	const [first, second = '', subject] = path;
+	const [first, second = ''] = path;
 	if (!first) return undefined;
 	if (first === 'open' || first === 'answer') return threadPane(second, first === 'answer');
 	const key = first === 'draft' ? decodeURIComponent(second) : `talk/${path.join('/')}`,
@@ -102,8 +104,7 @@ async function paneAt(path) {
 	if (kept?.answered) return threadPane(kept.answered, true, key);
 	const all = await circles(),
 		child = all.find(c => c.id === first)?.child,
-		aboutDay = child && +second && {who: '/class', text: `${child.name}, пропуск ${dayText(+second)}: `},
-		begun = kept || (child ? {circle: first, ...(subject ? {who: `/${subject}`, text: 'Здравствуйте! '} : aboutDay || {})} : {});
+		begun = kept || (child ? await begunAt(child, path) : {});
 	return {el: paneOf(h('h2', 'Новое сообщение'), await newMessage(all, key, begun)), draw: () => key};
 }
 
@@ -117,10 +118,9 @@ addEventListener('hashchange', () => location.hash.startsWith('#/messages') || (
 
 /** A shared computer stores no copy. If the network goes, the threads of the open list still open. @param {object} [more] headers */
 async function readMessages(more) {
-	const ours = visit,
-		read = /** @type {Read} */ ((method, request) => call(method, request, undefined, more));
+	const ours = visit;
 	try {
-		const answer = await readList(read, ours.steps, ours.answer?.olderUnread);
+		const answer = await readList(readerWith(more), ours.steps, ours.answer?.olderUnread);
 		ours.steps = Math.max(ours.steps, answer.steps);
 		ours.answer = {storedAtMs: now(), ...answer};
 		return answer;

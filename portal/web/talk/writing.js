@@ -5,35 +5,14 @@ import {messageEvent, messageField, readersLine} from '../lib/letter.js';
 import {me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {button, choice, field, fill, h} from '../lib/ui.js';
-import {addressOf, idOf} from '../lib/unread.js';
+import {addressOf} from '../lib/unread.js';
 import {toAll, toFamily, toPerson} from './audience.js';
+import {ALL} from './begun.js';
 import {isFamily, knowsTalks} from './threads.js';
 
 /** @typedef {import('./threads.js').Json} Json */
 /** @typedef {import('./audience.js').Audience} Audience */
-/**
- * What a form begins with, and what its draft keeps.
- * @typedef {object} Begun
- * @property {string} [text]
- * @property {string} [circle] the id of a Circle
- * @property {string} [who] ALL, a pupil, or a teacher as «person/subject». «/subject» is whoever teaches it.
- * @property {boolean} [forPupils]
- * @property {boolean} [isOld] see toAll()
- * @property {string} [answered] the id of the message that it answers
- */
-
-const ALL = 'all';
-
-/** Earlier releases had a form for each kind of message. Its title and its addressee are in the key. @param {string} key @returns {Begun | undefined} */
-export function begunIn(key) {
-	const value = drafts.get(key)?.value;
-	if (!Array.isArray(value)) return value;
-	const [text, first = '', pupil = ''] = value,
-		{replyTo, staff} = JSON.parse(/\{.*/.exec(key)?.[0] || '{}');
-	if (replyTo) return {text, answered: idOf(replyTo)};
-	if (key.includes('семьям')) return {text, circle: first, who: ALL, isOld: true};
-	return key.includes('семье') ? {text, circle: first, who: pupil} : {text, who: staff ? `${staff[0]}/class` : first};
-}
+/** @typedef {import('./begun.js').Begun} Begun */
 
 /** Waits until the entry is recorded or refused, or has to wait for the network. @param {Json} entry */
 async function settled(entry) {

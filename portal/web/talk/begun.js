@@ -1,0 +1,48 @@
+// What the form of a message begins with: a draft, or what a link of the diary is about.
+import {hoursOn, tasksOf} from '../diary/hours.js';
+import {readWeek} from '../diary/weeks.js';
+import {dayText, monday} from '../lib/dates.js';
+import * as drafts from '../lib/drafts.js';
+import {join} from '../lib/ui.js';
+import {idOf} from '../lib/unread.js';
+
+/**
+ * What a form begins with, and what its draft keeps.
+ * @typedef {object} Begun
+ * @property {string} [text]
+ * @property {string} [circle] the id of a Circle
+ * @property {string} [who] ALL, a pupil, or a teacher as «person/subject». «/subject» is whoever teaches it.
+ * @property {boolean} [forPupils]
+ * @property {boolean} [isOld] see toAll()
+ * @property {string} [answered] the id of the message that it answers
+ */
+
+export const ALL = 'all';
+const QUOTED_LETTERS = 200;
+
+/** Earlier releases had a form for each kind of message. Its title and its addressee are in the key. @param {string} key @returns {Begun | undefined} */
+export function begunIn(key) {
+	const value = drafts.get(key)?.value;
+	if (!Array.isArray(value)) return value;
+	const [text, first = '', pupil = ''] = value,
+		{replyTo, staff} = JSON.parse(/\{.*/.exec(key)?.[0] || '{}');
+	if (replyTo) return {text, answered: idOf(replyTo)};
+	if (key.includes('семьям')) return {text, circle: first, who: ALL, isOld: true};
+	return key.includes('семье') ? {text, circle: first, who: pupil} : {text, who: staff ? `${staff[0]}/class` : first};
+}
+
+/** It becomes a part of the message's text. @param {string} pupil @param {string} subject @param {number} day */
+async function homeworkQuote(pupil, subject, day) {
+	const week = await readWeek(pupil, monday(day)).catch(() => undefined),
+		hours = hoursOn(week?.hours || [], day).filter(hour => hour.subject === subject),
+		letters = [...join(hours.flatMap(tasksOf).map(task => task.text), '; ')],
+		quote = letters.slice(0, QUOTED_LETTERS).join('') + (letters.length > QUOTED_LETTERS ? '…' : '');
+	return `Задание на ${dayText(day)}${quote && `: «${quote}»`}.\n`;
+}
+
+/** @param {import('./threads.js').Json} child @param {string[]} path see README.md @returns {Promise<Begun>} */
+export async function begunAt({pupil, name}, [circle, missedDay, subject, dueDay]) {
+	if (+missedDay) return {circle, who: '/class', text: `${name}, пропуск ${dayText(+missedDay)}: `};
+	if (!subject) return {circle};
+	return {circle, who: `/${subject}`, text: +dueDay ? await homeworkQuote(pupil, subject, +dueDay) : 'Здравствуйте! '};
+}
