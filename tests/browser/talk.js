@@ -1,10 +1,30 @@
 // node talk.js OUTPUT: conversations and announcements. The school is in test_families.py. PICTURES=FOLDER saves the screens.
 const assert = require('node:assert/strict');
-const {open, alter, flaws, run, needs, settled} = require('./lib.js');
+const {randomBytes} = require('node:crypto');
+const {open, alter, flaws, hold, run, needs, settled} = require('./lib.js');
 const {installHelpers, stored, until} = require('./network.js');
 const {compose, follow, openRow, rowOf, say, texts} = require('./talk_lib.js');
 
 const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: true};
+const TODAY = 20261116,
+	TEACHER = 'ROLE_SUBJECT_TEACHER';
+
+/** Runs in the page. Stores rows as release d136e7ea does, without any script of today's portal. */
+async function storeAsRelease(rows) {
+	const session = await (await fetch('/api/session')).json(),
+		secret = Uint8Array.from(atob(session.key), c => c.charCodeAt(0)),
+		key = await crypto.subtle.importKey('raw', secret, 'AES-GCM', false, ['encrypt']),
+		done = request => new Promise(resolve => (request.onsuccess = () => resolve(request.result))),
+		db = await done(indexedDB.open('zhurnal', 1));
+	for (const row of rows) {
+		const iv = crypto.getRandomValues(new Uint8Array(12)),
+			bytes = new TextEncoder().encode(JSON.stringify(row.data)),
+			data = await crypto.subtle.encrypt({name: 'AES-GCM', iv}, key, bytes),
+			writing = db.transaction('entries', 'readwrite');
+		writing.objectStore('entries').put({...row, iv, data});
+		await new Promise(resolve => (writing.oncomplete = resolve));
+	}
+}
 
 (async () => {
 	const school = await open(process.argv[2]),
@@ -55,6 +75,20 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 		await p.unrouteAll();
 		await p.evaluate(() => dispatchEvent(new Event('online')));
 		await p.locator('.state', {hasText: /Жд[ёу]т|Записывается|Не.записано/}).waitFor({state: 'detached'});
+	}
+	/** Records one entry without a form, and gives the reference of its first event. */
+	async function record(p, role, events, text) {
+		const entryId = randomBytes(16).toString('base64'),
+			personal = text && [{subject: await school.person(p), text, basis: 'BASIS_LAW'}],
+			draft = {entryId, actor: {role}, events: events.map(event => ({day: TODAY, ...event}))},
+			{status, body} = await ask(p, 'Append', {draft, personal});
+		assert.equal(status, 200, body.message);
+		school.knows(body.index);
+		return {entryId, event: 1};
+	}
+	function send(p, to, text, times = 1) {
+		const role = [mother, neighbour].includes(p) ? 'ROLE_GUARDIAN' : TEACHER;
+		return record(p, role, Array(times).fill({messageSent: {...to, textPart: 1}}), text);
 	}
 
 	const tests = [
@@ -190,6 +224,105 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 			'requests fail'
 		],
 		[
+			'a request that arrives after the withdrawal of its message records nothing',
+			async () => {
+				await go(teacher, 'messages');
+				const appends = await hold(teacher, '**/Append'),
+					writing = write(teacher, ['Всем', '5А'], 'Застряло в пути'),
+					late = await appends.next();
+				await teacher.route('**/api/**', route => route.abort());
+				await late.abort();
+				await writing;
+				await withdraw(teacher, 'Застряло');
+				await reconnect(teacher);
+				const {body} = await ask(teacher, 'Append', late.request().postDataJSON());
+				assert.deepEqual([body.rule, await readers('Застряло в пути')], ['RULE_ENTRY_ID_TAKEN', '']);
+			},
+			'requests fail'
+		],
+		[
+			'a pupil asks about a homework from his diary, and the teacher sees which one',
+			async () => {
+				await record(teacher, TEACHER, [
+					{lessonHeld: {lesson: '70', page: '511', slot: 1, topic: 'Дроби'}},
+					{homeworkSet: {lesson: '70', text: '§ 31, задания 2–5', dueDay: TODAY + 2}}
+				]);
+				await go(pupil, 'week');
+				await look(pupil, '1-homework');
+				await follow(pupil, pupil.getByRole('link', {name: 'Спросить: Математика'}));
+				await pupil.keyboard.type('Все четыре?');
+				await pupil.click('text="Отправить"');
+				await shows(pupil, '.says', 'Все четыре');
+				await look(pupil, '1-question');
+				await read(teacher, 'Все четыре');
+				const question = (await texts(teacher, '.says .lines')).at(-1);
+				assert.equal(question, 'Задание на 18 ноября: «§ 31, задания 2–5». Все четыре?');
+			}
+		],
+		[
+			'groups of one name in different classes each get only their own texts',
+			async () => {
+				const head = await school.visit('head'),
+					year = '2026',
+					{subject} = (await ask(english, 'ListPages', {})).body.pages.find(p => p.page === '514');
+				for (const [group, page, pupils] of [['81', '811', ['103', '107']], ['82', '821', ['102', '104']]])
+					await record(head, 'ROLE_HEAD', [
+						{groupFormed: {group, year, name: 'Хор'}},
+						...pupils.map(id => ({groupJoined: {group, pupil: id}})),
+						{pageOpened: {page, group, subject, year}},
+						{teachingAssigned: {page, teacher: '202', fromDay: TODAY}}
+					]);
+				await write(english, ['Всем', 'Хор (№ 1'], 'Спевка в среду');
+				await write(english, ['Всем', 'Хор (№ 2'], 'Спевка в четверг');
+				assert.equal(await readers('Спевка в среду'), 'teacher english neighbour');
+				assert.equal(await readers('Спевка в четверг'), 'teacher english mother');
+			}
+		],
+		[
+			'what the forms of release d136e7ea have written stands in the right conversations',
+			async () => {
+				const toClass = await send(teacher, {classId: '51'}, 'Было: классу'),
+					toFamily = await send(teacher, {pupils: ['101']}, 'Было: семье');
+				await send(teacher, {pupils: ['101', '107']}, 'Было: группе');
+				await send(mother, {replyTo: toClass}, 'Было: заболел');
+				const thanks = await send(neighbour, {replyTo: toClass}, 'Было: спасибо');
+				// That release showed both answers in one thread, and answered the last.
+				await send(teacher, {replyTo: thanks}, 'Было: выздоравливайте');
+				await send(mother, {replyTo: toFamily}, 'Было: поняла');
+				await send(mother, {staff: ['201']}, 'Было: вопрос');
+				for (const [p, title, said] of [
+					[teacher, 'Объявление для 5А', ['классу']],
+					[teacher, 'Объявление для 2 семей', ['группе']],
+					[teacher, 'Родителям', ['семье']],
+					[teacher, 'Дадаева Петимат Алиевна', ['заболел', 'поняла', 'вопрос']],
+					[teacher, 'Воскресенская Александра Константиновна', ['спасибо', 'выздоравливайте']],
+					[mother, 'Объявление для группы', ['группе']],
+					[mother, 'Магомадова Луиза Ахмедовна', ['семье', 'заболел', 'поняла', 'вопрос']],
+					[neighbour, 'Магомадова Луиза Ахмедовна', ['спасибо', 'выздоравливайте']]
+				]) {
+					await read(p, `Было: ${said.at(-1)}`);
+					const shown = await texts(p, '.talk h2, .says .lines:has-text("Было:")');
+					assert.deepEqual(shown, [title, ...said.map(text => `Было: ${text}`)]);
+				}
+			}
+		],
+		[
+			'marks and announcements that wait in a browser of release d136e7ea arrive, and gain no reader',
+			async () => {
+				await go(english, 'messages');
+				await english.route('**/Append', route => route.abort());
+				await english.evaluate(storeAsRelease, require('./talk_queue_d136e7ea.json'));
+				await school.reload(english);
+				await shows(english, '.inbox a', /5Б родителям.*Ждало класс.*ждёт отправки/);
+				await shows(english, '.inbox a', /Для\s2\sсемей.*Ждало группу.*ждёт отправки/);
+				await reconnect(english);
+				for (const text of ['Ждало класс', 'Ждало группу']) assert.equal(await readers(text), 'english mother');
+				const [{marks}] = (await ask(english, 'GetPage', {page: '513'})).body.lessons;
+				assert.deepEqual(marks.map(m => [m.pupil, m.mark.number]), [['101', 4], ['102', 5]]);
+			},
+			'requests fail'
+		],
+		[
 			'the draft of each form of earlier releases opens, and goes to the same readers',
 			async () => {
 				needs('each form');
@@ -237,9 +370,8 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 		[
 			'staff see in a window of any width that a message waits',
 			async () => {
-				const head = await school.visit('head'),
-					messageSent = {staff: [await school.person(head), '201'], textPart: 1};
-				await school.record(english, 'ROLE_SUBJECT_TEACHER', {day: 20261116, messageSent}, [{subject: '202', text: 'Ключ', basis: 'BASIS_LAW'}]);
+				const head = await school.visit('head');
+				await send(english, {staff: [await school.person(head), '201']}, 'Ключ');
 				for (const p of [head, teacher]) {
 					await go(p, 'account');
 					await p.waitForSelector('.bar .unread', {state: 'attached'});
@@ -248,6 +380,37 @@ const PHONE = {viewport: {width: 390, height: 780}, hasTouch: true, isMobile: tr
 						assert.equal(await p.locator('.bar .unread:visible').count(), 1, `${width} px`);
 					}
 				}
+			}
+		],
+		[
+			'earlier messages come on request, and an old unread one stays when it is read, but not its withdrawn text',
+			async () => {
+				const toHer = {pupils: ['103', '107']},
+					earlier = neighbour.getByRole('button', {name: 'Показать более ранние'}),
+					wrong = await send(teacher, toHer, 'Старая ошибка');
+				await send(teacher, toHer, 'Старая новость');
+				await send(neighbour, {staff: ['201']}, 'Много слов', 100);
+				async function comeBack() {
+					await go(neighbour, 'account');
+					await go(neighbour, 'messages');
+				}
+				await comeBack();
+				await shows(neighbour, '.inbox a', 'Старая ошибка');
+				await record(teacher, TEACHER, [{messageWithdrawn: {ref: wrong}}]);
+				await rowOf(neighbour, 'Старая ошибка').waitFor({state: 'detached'});
+
+				await comeBack();
+				await openRow(neighbour, 'Старая новость');
+				await go(neighbour, 'messages');
+				assert.equal(await rowOf(neighbour, 'Старая новость').count(), 1);
+
+				await comeBack();
+				assert.equal(await rowOf(neighbour, 'Старая новость').count(), 0);
+				await look(neighbour, '1-earlier');
+				await earlier.click();
+				await earlier.waitFor({state: 'detached'});
+				await openRow(neighbour, 'Старая новость');
+				await shows(neighbour, '.says', 'Старая новость');
 			}
 		]
 	];
