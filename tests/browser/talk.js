@@ -128,12 +128,21 @@ async function storeAsRelease(rows) {
 				await say(mother, 'Ислам у врача. Можно позже?');
 				await shows(teacher, '.talk td', 'у врача');
 				await shows(teacher, '.talk h3', 'Прочитала 1 семья из');
-				assert.ok((await texts(teacher, '.talk tr')).includes('Воскресенский не прочитали'));
+				assert.ok((await texts(teacher, '.talk tr')).includes('Воскресенский родители не прочитали'));
 				await look(teacher, '1-announcement');
 				await sends(teacher, () => teacher.click('text=Напомнить этим семьям'));
 				await shows(teacher, '.talk', 'Вы напомнили');
 				await go(neighbour, 'messages');
 				assert.equal((await texts(neighbour, '.inbox .last'))[0], 'Напоминание: В четверг диктант');
+
+				const family = (_, i) => ({name: 'Воскресенский Александр', neverSignedIn: i < 3}),
+					receipts = {addressees: 25, unread: Array.from({length: 25}, family)};
+				await alter(teacher, 'ListMessages', all => ({...all, messages: all.messages?.map(m => ({...m, receipts}))}));
+				await read(teacher, 'диктант');
+				await look(teacher, '1-whole-class');
+				const {y} = await teacher.locator('.talk td', {hasText: 'у врача'}).boundingBox();
+				assert.ok(y < teacher.viewportSize().height, 'a whole class leaves room for the answers');
+				await teacher.unrouteAll({behavior: 'wait'});
 			}
 		],
 		[
@@ -250,6 +259,9 @@ async function storeAsRelease(rows) {
 				await go(pupil, 'week');
 				await look(pupil, '1-homework');
 				await follow(pupil, pupil.getByRole('link', {name: 'Спросить: Математика'}));
+				await pupil.click('text="Отправить"');
+				await shows(pupil, '[role=alert]', 'Допишите');
+				await pupil.focus('textarea');
 				await pupil.keyboard.type('Все четыре?');
 				await pupil.click('text="Отправить"');
 				await shows(pupil, '.says', 'Все четыре');

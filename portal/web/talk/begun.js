@@ -10,6 +10,7 @@ import {idOf} from '../lib/unread.js';
  * What a form begins with, and what its draft keeps.
  * @typedef {object} Begun
  * @property {string} [text]
+ * @property {string} [opening] the first words, which a link has given. They are not sent alone.
  * @property {string} [circle] the id of a Circle
  * @property {string} [who] ALL, a pupil, or a teacher as «person/subject». «/subject» is whoever teaches it.
  * @property {boolean} [forPupils]
@@ -42,7 +43,8 @@ async function homeworkQuote(pupil, subject, day) {
 
 /** @param {import('./threads.js').Json} child @param {string[]} path see README.md @returns {Promise<Begun>} */
 export async function begunAt({pupil, name}, [circle, missedDay, subject, dueDay]) {
-	if (+missedDay) return {circle, who: '/class', text: `${name}, пропуск ${dayText(+missedDay)}: `};
+	if (+missedDay) return {circle, who: '/class', opening: `${name}, пропуск ${dayText(+missedDay)}: `};
 	if (!subject) return {circle};
-	return {circle, who: `/${subject}`, text: +dueDay ? await homeworkQuote(pupil, subject, +dueDay) : 'Здравствуйте! '};
+	const opening = +dueDay ? await homeworkQuote(pupil, subject, +dueDay) : 'Здравствуйте! ';
+	return {circle, who: `/${subject}`, opening};
 }

@@ -3,7 +3,7 @@ import {call, persons, whole} from '../lib/api.js';
 import {today} from '../lib/dates.js';
 import {children} from '../lib/family.js';
 import {classOf, gradeOf, grantsOf, holds, me, periodAt, school} from '../lib/me.js';
-import {fullName, initials, join} from '../lib/ui.js';
+import {byText, fullName, initials, join} from '../lib/ui.js';
 import {isFamily, knowsTalks} from './threads.js';
 
 /** @typedef {import('./threads.js').Json} Json */
@@ -63,7 +63,7 @@ async function families() {
 		return [...all.values()];
 	}
 	for (const g of /** @type {Json[]} */ (grantsOf('ROLE_CLASS_TEACHER'))) if (holds(g)) addClass(g.classId, g.role);
-	const pages = await taughtPages();
+	const pages = (await taughtPages()).sort(byText((/** @type {Json} */ p) => p.className || ''));
 	for (const about of pages)
 		if (about.classId) addClass(about.classId, 'ROLE_SUBJECT_TEACHER', () => ofPage(about));
 		else add(groupName(about, pages), 'ROLE_SUBJECT_TEACHER', () => ofPage(about));

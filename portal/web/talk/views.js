@@ -18,6 +18,7 @@ import {circleOf, isFamily, isMine, lastOf, pupilsText, readersOf, shortName, ti
 /** @typedef {import('./threads.js').Message} Message */
 /** @typedef {import('./threads.js').Thread} Thread */
 
+const UNREAD_ROWS = 6;
 const capital = (text = '') => text.charAt(0).toUpperCase() + text.slice(1);
 /** @param {Thread} thread */
 export const draftKey = thread => `talk/${thread.key}`;
@@ -82,7 +83,8 @@ export function heading(thread) {
 	const {name, more} = titleOf(thread),
 		[m] = thread.said;
 	if (thread.kind !== 'announcement') return [name, thread.other.role === 'ROLE_GUARDIAN' && thread.about.length ? `Родитель: ${more}` : capital(more)];
-	const line = [!isMine(m) && name, readersOf(m), m.forClassTeacher && 'видит и классный руководитель', when(+m.recordedAtMs)];
+	const isShared = isMine(m) && m.forClassTeacher && m.authorRole !== 'ROLE_CLASS_TEACHER',
+		line = [!isMine(m) && name, readersOf(m), isShared && 'видит и классный руководитель', when(+m.recordedAtMs)];
 	return [`Объявление для ${circleOf(m)}`, line.filter(Boolean).map(capital).join('. ')];
 }
 /** «Русский язык: 3 2 4, средняя 3,22», for each page on which she teaches this pupil. @param {Json} about @param {boolean} isNamed */
@@ -131,18 +133,25 @@ export function conversation({kind, said, other}, answered) {
 /** @param {unknown[][]} rows */
 const table = rows => rows.length > 0 && h('table', h('tbody', rows.map(([name, text]) => h('tr', h('th', {scope: 'row'}, name), h('td', text)))));
 const byName = byText((/** @type {Json} */ p) => p.name || '');
+/** A row for each family of a whole class would push the answers off the screen. @param {Message} m */
+function unreadFamilies(m) {
+	const pupils = m.parts.flatMap(part => [...(part.receipts?.unread || [])].sort(byName)),
+		isMixed = m.parts.length > 1 || !m.classId,
+		nameOf = (/** @type {Json} */ p) => join([shortName(p.name), isMixed && classOf(p.classId).name]),
+		stateOf = (/** @type {Json} */ p) => `родители ${p.neverSignedIn ? 'ещё не входили в журнал' : 'не прочитали'}`;
+	if (pupils.length <= UNREAD_ROWS) return table(pupils.map(p => [nameOf(p), h('span.warn', stateOf(p))]));
+	return [...new Set(pupils.map(stateOf))].map(state =>
+		h('p', h('span.warn', `${capital(state)}: `), join(pupils.filter(p => stateOf(p) === state).map(nameOf), '; '))
+	);
+}
 /** @param {Message} m */
 function receipts(m) {
 	const [read, all] = receiptsOf(m),
-		line = (/** @type {Json} */ p) => [
-			join([shortName(p.name), (m.parts.length > 1 || !m.classId) && classOf(p.classId).name]),
-			h('span.warn', p.neverSignedIn ? 'родители ещё не входили в журнал' : 'не прочитали')
-		],
 		count = readersOf(m) ? many(read, 'семья', 'семьи', 'семей') : String(read);
 	if (!all || m.withdrawnAtMs) return false;
 	return [
 		h('h3', `${count.endsWith('семья') ? 'Прочитала' : 'Прочитали'} ${count} из ${all}`),
-		table(m.parts.flatMap(part => [...(part.receipts?.unread || [])].sort(byName)).map(line)),
+		unreadFamilies(m),
 		reminder(m)
 	];
 }

@@ -30,7 +30,7 @@ async function settled(entry) {
 export function messageForm(key, begun, ...fields) {
 	/** @type {Audience | undefined} */
 	let audience;
-	const text = messageField(begun.text),
+	const text = messageField(begun.text ?? begun.opening),
 		readers = h('span.readers-line'),
 		go = h('button.go', 'Отправить'),
 		href = location.hash;
@@ -41,6 +41,7 @@ export function messageForm(key, begun, ...fields) {
 	async function send() {
 		if (!audience) throw Error(readers.textContent);
 		if (!text.value.trim()) throw Error('Напишите текст сообщения.');
+		if (text.value.trim() === begun.opening?.trim()) throw Error('Допишите сообщение: здесь только его начало.');
 		const {role, to, shown} = audience,
 			/** @type {Json} */ entry = store.append({role, what: 'Сообщение', events: to.map(one => messageEvent(one, text.value)), shown});
 		drafts.remove(key);
