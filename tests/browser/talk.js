@@ -276,7 +276,7 @@ async function storeAsRelease(rows) {
 			async () => {
 				const head = await school.visit('head'),
 					year = '2026',
-					{subject} = (await ask(english, 'ListPages', {})).body.pages.find(p => p.page === '514');
+					{subject} = (await ask(english, 'ListPages', {})).body.pages.find(p => p.page === '513');
 				for (const [group, page, pupils] of [['81', '811', ['103', '107']], ['82', '821', ['102', '104']]])
 					await record(head, 'ROLE_HEAD', [
 						{groupFormed: {group, year, name: 'Хор'}},
