@@ -173,6 +173,9 @@ async function storeAsRelease(rows) {
 			"a withdrawn text is gone for its readers, but a mother keeps it in her child's conversation",
 			async () => {
 				needs('each form');
+				await read(mother, 'пятое');
+				await follow(mother, mother.getByText('Ответить от себя'));
+				assert.match((await texts(mother, '.readers-line'))[0], /Магомадова/, 'before the teacher has answered');
 				await read(teacher, 'пятое');
 				assert.match(await say(teacher, 'Разбери пример 2'), /ученик и его родители/);
 				await read(pupil, 'Разбери');

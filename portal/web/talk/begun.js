@@ -12,7 +12,8 @@ import {idOf} from '../lib/unread.js';
  * @property {string} [text]
  * @property {string} [opening] the first words, which a link has given. They are not sent alone.
  * @property {string} [circle] the id of a Circle
- * @property {string} [who] ALL, a pupil, or a teacher as «person/subject». «/subject» is whoever teaches it.
+ * @property {string} [who] ALL, a pupil, or a teacher as «person/subject». «/subject» is whoever teaches it,
+ *   and «person/» is she with any subject.
  * @property {boolean} [forPupils]
  * @property {boolean} [isOld] see toAll()
  * @property {string} [answered] the id of the message that it answers
@@ -42,9 +43,9 @@ async function homeworkQuote(pupil, subject, day) {
 }
 
 /** @param {import('./threads.js').Json} child @param {string[]} path see README.md @returns {Promise<Begun>} */
-export async function begunAt({pupil, name}, [circle, missedDay, subject, dueDay]) {
-	if (+missedDay) return {circle, who: '/class', opening: `${name}, пропуск ${dayText(+missedDay)}: `};
-	if (!subject) return {circle};
-	const opening = +dueDay ? await homeworkQuote(pupil, subject, +dueDay) : 'Здравствуйте! ';
-	return {circle, who: `/${subject}`, opening};
+export async function begunAt({pupil, name}, [circle, what, id, dueDay]) {
+	if (+what) return {circle, who: '/class', opening: `${name}, пропуск ${dayText(+what)}: `};
+	if (what !== 'subject') return {circle, who: id && `${id}/`};
+	const opening = +dueDay ? await homeworkQuote(pupil, id, +dueDay) : 'Здравствуйте! ';
+	return {circle, who: `/${id}`, opening};
 }

@@ -114,19 +114,28 @@ function says(m, ...notes) {
 /** @param {Message} m */
 const quote = m =>
 	h('p.about', h('small', `В ответ на ${m.announcement ? `объявление для ${circleOf(m)}` : 'сообщение'}, ${when(+m.recordedAtMs)}`), richText(previewOf(m)));
-/** @param {Message | undefined} m @param {string} text */
-const answerLink = (m, text) => m && mayAnswer(m) && h('p.choice', h('a.press', {href: addressOf(m, 'answer')}, text));
+/** @param {string} href @param {string} text */
+const pressLink = (href, text) => h('p.choice', h('a.press', {href}, text));
+/** @param {Message} m @param {string} text */
+const answerLink = (m, text) => mayAnswer(m) && pressLink(addressOf(m, 'answer'), text);
+/** Leads from her child's conversation to her own, also before the teacher has answered. @param {Thread} thread */
+function ownTalkLink({said, other, about: [child]}) {
+	const last = said.findLast(m => m.author === other.person),
+		text = 'Ответить от себя';
+	return last ? answerLink(last, text) : child && pressLink(`#/messages/${child.pupil}/teacher/${other.person}`, text);
+}
 
 /** @param {Thread} thread @param {Message} [answered] what the form below it answers */
-export function conversation({kind, said, other}, answered) {
-	const shown = new Set(said),
+export function conversation(thread, answered) {
+	const {kind, said} = thread,
+		shown = new Set(said),
 		quoteOnce = (/** @type {Message | undefined} */ m) => m && !shown.has(m) && shown.add(m) && quote(m),
 		isWatched = kind === 'watched',
 		author = (/** @type {Message} */ m) => (isMine(m) ? 'Вы' : isWatched && initials(m.authorName || ''));
 	return [
 		said.map(m => [quoteOnce(m.above), says(m, join([author(m), when(+m.recordedAtMs)]), progress(m, capital))]),
 		quoteOnce(answered),
-		isWatched && answerLink(said.findLast(m => m.author === other.person), 'Ответить от себя')
+		isWatched && ownTalkLink(thread)
 	];
 }
 

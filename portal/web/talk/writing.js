@@ -123,6 +123,7 @@ export async function newMessage(circles, key, begun) {
 		if (chosen !== circle()) return;
 		members = found;
 		if (begun.who?.startsWith('/')) begun.who = found?.find(m => m.id?.endsWith(begun.who))?.id;
+		if (begun.who?.endsWith('/')) begun.who = found?.find(m => m.id?.startsWith(begun.who))?.id;
 		if (found?.length && !chosen?.classes && !chosen?.child) who.append(option(ALL, 'Всем: объявление'));
 		who.append(...(found || []).map(m => option(m.id || m.person, m.label || m.name)));
 		show();
