@@ -456,8 +456,33 @@ static void write_marks(struct paper *paper, struct work *w)
 
 /* ---- topics ---- */
 
-static void write_topic(struct html *html, const Zhurnal__V1__PageLesson *lesson)
+static const char *name_of_pupil(const struct work *w, uint64_t person)
 {
+    const Zhurnal__V1__PagePupil *pupil = find_pupil(w->pupils, w->pupil_count, person);
+    return pupil != NULL ? pupil->name : "";
+}
+
+static void write_homework(
+    struct paper *paper, const struct work *w, const Zhurnal__V1__PageHomework *homework)
+{
+    struct html *html = &paper->html;
+    char name[WORDS_NAME_SIZE];
+    html_text(html, homework->text);
+    if (homework->n_pupils == 0 || paper->level < PAPER_LEVEL_OF_SIGNATURES) {
+        return;
+    }
+    for (size_t i = 0; i < homework->n_pupils; i++) {
+        words_first(name_of_pupil(w, homework->pupils[i]), 2, name);
+        html_text(html, i == 0 ? " (только " : ", ");
+        html_text(html, name[0] != '\0' ? name : "выбывший ученик");
+    }
+    html_text(html, ")");
+}
+
+static void write_topic(
+    struct paper *paper, const struct work *w, const Zhurnal__V1__PageLesson *lesson)
+{
+    struct html *html = &paper->html;
     char day[WORDS_SIZE];
     html_begin(html, "tr", NULL);
     html_begin(html, "td", "no");
@@ -476,7 +501,7 @@ static void write_topic(struct html *html, const Zhurnal__V1__PageLesson *lesson
     html_begin(html, "td", "text");
     for (size_t i = 0; i < lesson->n_homework; i++) {
         html_text(html, i > 0 ? "; " : "");
-        html_text(html, lesson->homework[i]->text);
+        write_homework(paper, w, lesson->homework[i]);
     }
     html_end(html, "td");
     html_end(html, "tr");
@@ -497,19 +522,13 @@ static void write_topics(struct paper *paper, const struct work *w)
     html_end(html, "thead");
     html_begin(html, "tbody", NULL);
     for (size_t i = 0; i < w->lesson_count; i++) {
-        write_topic(html, w->lessons[i]);
+        write_topic(paper, w, w->lessons[i]);
     }
     html_end(html, "tbody");
     html_end(html, "table");
 }
 
 /* ---- corrections: the former mark stays legible ---- */
-
-static const char *name_of_pupil(const struct work *w, uint64_t person)
-{
-    const Zhurnal__V1__PagePupil *pupil = find_pupil(w->pupils, w->pupil_count, person);
-    return pupil != NULL ? pupil->name : "";
-}
 
 /* In the teacher's words, or one of those that the journal offers. */
 static const char *reason_of(const Zhurnal__V1__Fact *fact)

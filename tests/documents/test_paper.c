@@ -57,6 +57,7 @@ struct nodes {
     unsigned revision;     /* Of the summary sheets that were issued. */
     const char *printouts; /* JSON */
     int64_t now_ms;
+    uint32_t level;       /* Whose form the papers have. */
     uint64_t as_of;       /* Of the diary that was asked for last. */
     uint32_t to_day;      /* Of the page. */
     const char *proof;    /* JSON. NULL: the cluster has no key. */
@@ -281,6 +282,7 @@ static struct paper *print_period(
         .id = id,
         .period = period,
         .now_ms = nodes->now_ms,
+        .level = nodes->level,
         .school = 77,
         .person = 11,
         .role = ZHURNAL__V1__ROLE__ROLE_HEAD,
@@ -425,6 +427,23 @@ static void a_composition_is_named_as_one(void **state)
     assert_int_equal(count_in(paper, "соч"), 1);
     assert_int_equal(count_in(paper, "изл"), 0);
     paper_free(paper);
+}
+
+static void homework_for_some_names_them_from_level_12_on(void **state)
+{
+    struct nodes *nodes = *state;
+    (void)snprintf(nodes->page, TEXT_MAX, "%s",
+        "{\"className\": \"7Б\", \"pupils\": [{\"person\": 41, \"name\": \"Алиева Анна\"}], "
+        "\"lessons\": [{\"day\": 20261105, \"homework\": [{\"text\": \"№ 2\", "
+        "\"pupils\": [41, 42]}, {\"text\": \"§ 14\"}]}]}");
+    const char *const cells[] = {
+        ">№ 2; § 14<", ">№ 2 (только Алиева Анна, выбывший ученик); § 14<"};
+    for (uint32_t i = 0; i < 2; i++) {
+        nodes->level = PAPER_LEVEL_OF_SIGNATURES - 1 + i;
+        struct paper *paper = print(nodes, PAPER_PAGE, PAGE, false);
+        assert_int_equal(count_in(paper, cells[i]), 1);
+        paper_free(paper);
+    }
 }
 
 static void an_empty_page_says_so(void **state)
@@ -674,6 +693,7 @@ int main(void)
         TEST(pupils_of_one_name_have_their_patronymic),
         TEST(the_former_mark_stays_legible),
         TEST(a_composition_is_named_as_one),
+        TEST(homework_for_some_names_them_from_level_12_on),
         TEST(an_empty_page_says_so),
         TEST(the_footer_has_the_hash_of_the_text),
         TEST(papers_keep_their_hashes),

@@ -8,6 +8,7 @@ import {empty, fill, h, hundredths, initials, join} from '../lib/ui.js';
 import {makeGrid} from './grid.js';
 import {said} from './lessonbox.js';
 import {CHANGED} from './signature.js';
+import {task} from './tasks.js';
 
 /** @typedef {Record<string, any>} Json */
 
@@ -79,7 +80,7 @@ export default async function signedPage(root, here, id) {
 	if (!root.isConnected) return undefined;
 	function moved() {
 		const l = book.cols[grid.at.j].lesson,
-			homework = l?.homework?.map((/** @type {Json} */ x) => x.text);
+			homework = l?.homework?.map((/** @type {Json} */ x) => task({may: null}, book, x));
 		fill(lesson, l && [h('h2', dayText(l.day)), h('dl', said('Тема', l.topic || '–'), homework && said('Задано', homework))]);
 	}
 	/** @type {Record<string, number[]>} */

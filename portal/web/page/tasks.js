@@ -15,7 +15,7 @@ export const stampOf = (...facts) =>
 		/^(by|rollBy|refused)$/.test(key) ? value?.state : key === 'marks' && Array.isArray(value) ? undefined : value
 	);
 
-/** The task names its day unless that is `day`. @type {(page: Page, book: Json, homework: Json, day?: number) => Node} */
+/** The task names its day unless that is `day`. @type {(page: Pick<Page, 'may'>, book: Json, homework: Json, day?: number) => Node} */
 export function task(page, book, {pupils = [], text, dueDay, attachments, by}, day) {
 	/** @param {string} id */
 	const named = id => {
