@@ -1,7 +1,7 @@
 // «Все»: the next school day of each child, with only the lessons for which there is something to do.
 import {clock, today} from '../lib/dates.js';
 import {h, join} from '../lib/ui.js';
-import {daySection, holidayPart, progressOf} from './days.js';
+import {dayOfReturn, daySection, holidayPart, progressOf} from './days.js';
 import {daysAhead, hoursOn, inSentence, spanOf, tasksOf} from './hours.js';
 import {dueLine, isAwaited} from './lesson.js';
 
@@ -60,10 +60,7 @@ export function allDays(all) {
 		}),
 		days = [...new Set(plans.flatMap(plan => plan.days))].sort(),
 		// Holidays are named if all children have them. They end with the first child's return.
-		holidays = plans
-			.filter(plan => plan.days.length)
-			.sort((a, b) => a.days[0] - b.days[0])
-			.map(plan => holidayPart(plan.shown.weeks, plan.days));
+		returns = plans.filter(plan => plan.days.length).map(plan => dayOfReturn(plan.shown.weeks, plan.days));
 	/** @param {Shown} shown */
 	const withoutDays = ({child, weeks}) =>
 		h(
@@ -73,7 +70,7 @@ export function allDays(all) {
 			weeks.length ? 'в ближайшие дни уроков и заданий нет.' : h('a', {href: `#/home/${child.id}`}, 'дневник не открылся, попробуйте ещё раз')
 		);
 	return [
-		holidays.every(Boolean) && holidays[0],
+		returns.length > 0 && holidayPart(Math.min(...returns)),
 		days.map(day => daySection(day, plans.map(plan => plan.days.includes(day) && childPart(plan.shown, hoursOn(plan.hours, day))))),
 		plans.map(plan => !plan.days.length && withoutDays(plan.shown))
 	];

@@ -81,20 +81,15 @@ export function laterPart({child, weeks}) {
 	return items.length > 0 && h('section.later', h('h2.over-line', 'Дальше'), h('ul.sheet.news', items.map(newsLine)));
 }
 
-/** @param {Week[]} weeks @param {number[]} shown */
-export function holidayPart(weeks, shown) {
+/** The first school day after today's holidays, or 0 outside holidays. @param {Week[]} weeks @param {number[]} shown */
+export function dayOfReturn(weeks, shown) {
 	const days = schoolDaysOf(weeks),
-		next = days.find(day => day >= (shown[0] || today())),
-		last = days.findLast(day => day < (next || 0)) || weeks[0].monday;
-	if (!shown.length && !next) return h('p.calm', 'В ближайшие дни уроков и заданий нет.');
-	return (
-		next &&
-		next > today() &&
-		last < today() &&
-		daysBetween(last, next) > HOLIDAY_DAYS &&
-		h('p.calm', h('b', 'Каникулы.'), ` В школу ${dayText(next)}.`)
-	);
+		next = days.find(day => day >= (shown[0] || today())) || 0,
+		last = days.findLast(day => day < next) || weeks[0].monday;
+	return next > today() && last < today() && daysBetween(last, next) > HOLIDAY_DAYS ? next : 0;
 }
+/** @param {number} day of return */
+export const holidayPart = day => day > 0 && h('p.calm', h('b', 'Каникулы.'), ` В школу ${dayText(day)}.`);
 
 /** One child's days to prepare for, with all their lessons. @param {Shown} shown */
 export function ownDays(shown) {
@@ -103,7 +98,8 @@ export function ownDays(shown) {
 		days = daysAhead(hours),
 		next = days.at(-1) === today() && schoolDaysOf(weeks).find(day => day > today());
 	return [
-		holidayPart(weeks, days),
+		!days.length && schoolDaysOf(weeks).every(day => day < today()) && h('p.calm', 'В ближайшие дни уроков и заданий нет.'),
+		holidayPart(dayOfReturn(weeks, days)),
 		days.map(day => dayPart(day, hoursOn(hours, day), shown)),
 		next && h('p.calm', h('a.press', {href: `#/week/${child.id}/${next}`}, `Задания на ${dayText(next)}`))
 	];
