@@ -9,7 +9,7 @@ import {subjectOf} from '../lib/me.js';
  * @typedef {{mark?: {markKind?: string, number?: number}, weight?: number, work?: string, slot?: number, ref?: Ref, corrections?: number,
  *   recordedAtMs?: string}} Mark
  * @typedef {{work: string, workKind?: string, title?: string}} Work
- * @typedef {{page: string, subjectName: string, day: number, slot?: number, workKind?: string, title?: string,
+ * @typedef {{page: string, subject: string, subjectName: string, day: number, slot?: number, workKind?: string, title?: string,
  *   recordedAtMs: string}} PlannedWork
  * @typedef {{day: number, topic?: string, marks?: Mark[], works?: Work[], comments?: {text?: string, recordedAtMs: string}[],
  *   attendance?: {code: string, lateMinutes?: number}[], homework?: Homework[]}} Lesson

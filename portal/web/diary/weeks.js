@@ -27,6 +27,9 @@ const requestFor = (pupil, first, last = first) => ({pupil, fromDay: first, toDa
 export const newestMs = hours =>
 	Math.max(0, ...hours.flatMap(({lesson, due, tests}) => [...(lesson?.marks || []), ...(lesson?.comments || []), ...due, ...tests].map(x => +(x.recordedAtMs || 0))));
 
+/** @type {(work: import('./hours.js').PlannedWork, hour: import('./hours.js').Planned) => boolean} */
+const isAt = (work, hour) => work.page === hour.page && work.day === hour.day && work.slot === hour.slot;
+
 /** @param {string} pupil @param {number} monday @param {Diary} diary of that week @returns {Week} */
 function weekOf(pupil, monday, diary) {
 	const lines = diary.lessons || [];
@@ -35,10 +38,15 @@ function weekOf(pupil, monday, diary) {
 	const planned =
 		diary.hours ||
 		lines.map(({subjectName, lesson}, i) => ({day: lesson?.day || monday, page: '', subject: '', subjectName, line: i + 1, dueLine: i + 1}));
-	const hours = planned.map(hour => ({
+	// A work without its lesson gets an hour of its own. Below level 12 the node adds none, so that old papers keep their text.
+	const works = (diary.plannedWorks || []).map(work => (planned.some(hour => isAt(work, hour)) ? work : {...work, slot: undefined})),
+		all = [...planned];
+	for (const work of works) if (!all.some(hour => isAt(work, hour))) all.push(work);
+	all.sort((a, b) => a.day - b.day);
+	const hours = all.map(hour => ({
 		...hour,
 		lesson: lines[(hour.line || 0) - 1]?.lesson,
-		tests: (diary.plannedWorks || []).filter(work => work.page === hour.page && work.day === hour.day && work.slot === hour.slot),
+		tests: works.filter(work => isAt(work, hour)),
 		missedDay: diary.missedDays?.find(missed => missed.day === hour.day),
 		due: [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])]
 	}));
