@@ -1,6 +1,6 @@
 // node children.js OUTPUT: «Все», missed days and planned works, in the school of test_evening.py. PICTURES=DIR saves the screens.
 const assert = require('node:assert/strict');
-const {open, bytes, checkScreen, needs, run, settled, PHONE} = require('./lib.js');
+const {alter, open, bytes, checkScreen, needs, run, settled, PHONE} = require('./lib.js');
 
 const [UMAR, AMINA] = ['101', '102'];
 const [SPORT, ENGLISH, ALGEBRA, HISTORY, PHYSICS] = ['511', '512', '514', '515', '516'];
@@ -132,10 +132,36 @@ async function crossedCaptions() {
 				await mother.waitForSelector('.news');
 				assert.deepEqual(await texts('main h2, .news li'), [
 					'Пропуски 3 урока, 1 опоздание',
-					'ср 18 ноября 3 урока. Болезнь Английский язык, Алгебра, Физика',
+					'ср 18 ноября пропущено 3 урока. Болезнь Английский язык, Алгебра, Физика',
 					'вт 17 ноября 1 опоздание История: опоздание на 5 мин'
 				]);
 				await look('absences');
+			}
+		],
+		[
+			'a test at a cancelled lesson is shown once, also at level 11, where the node gives it no hour',
+			async () => {
+				const day = 20261125,
+					withoutHour = diary => ({...diary, hours: diary.hours?.filter(hour => hour.slot)});
+				await record(deputy, {day, lessonCancelled: {page: ALGEBRA, slot: 2}}, 'DEPUTY');
+				for (const change of [diary => diary, withoutHour]) {
+					const restore = await alter(mother, 'GetDiary', change);
+					await show(`week/${UMAR}/${day}`);
+					await restore();
+					assert.deepEqual(await texts(`#d${day} .what:has(.test)`), ['Алгебра Контрольная работа']);
+				}
+			}
+		],
+		[
+			'«Все» names the holidays only if all children have them, until the first one returns',
+			async () => {
+				for (const [first, wanted] of [[20261123, ['Каникулы. В школу 23 ноября.']], [TODAY, []]]) {
+					const isLeft = hour => hour.slot && hour.day >= (hour.subjectName === 'Чтение' ? 20261125 : first),
+						restore = await alter(mother, 'GetDiary', diary => ({...diary, hours: diary.hours?.filter(isLeft), plannedWorks: []}));
+					await show('home');
+					await restore();
+					assert.deepEqual(await texts('.calm:has-text("Каникулы")'), wanted);
+				}
 			}
 		],
 		[

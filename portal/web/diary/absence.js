@@ -18,6 +18,8 @@ export function lateText({lesson}) {
 }
 /** @param {number} count */
 export const lessonsText = count => many(count, 'урок', 'урока', 'уроков');
+/** @param {number} count of one day */
+export const missedText = count => `${count > 1 ? 'Пропущено' : 'Пропущен'} ${lessonsText(count)}`;
 
 /** A node of an older release tells no missed days, and then nothing is said of the reason. @param {MissedDay} [missed] */
 export function reasonText(missed) {
@@ -51,7 +53,7 @@ export function missedPart(hours, view) {
 		asksWhy && missedDay ? 'p.missed.asks' : 'p.missed',
 		h(
 			'span',
-			h('b', missedDay?.wholeDay ? 'Пропущен весь день' : `${count > 1 ? 'Пропущено' : 'Пропущен'} ${lessonsText(count)}`),
+			h('b', missedDay?.wholeDay ? 'Пропущен весь день' : missedText(count)),
 			h('small', periodLink(day, view))
 		),
 		asksWhy ? h('a.press', {href: `#/messages/${child.id}/${day}`}, 'Сообщить причину') : h('span.aside', reasonText(missedDay))

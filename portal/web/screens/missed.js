@@ -3,16 +3,16 @@ import {dayText, WD, weekday} from '../lib/dates.js';
 import {children, choose} from '../lib/family.js';
 import {periodTabs} from '../lib/me.js';
 import {h, join, many} from '../lib/ui.js';
-import {isMissed, lateText, lessonsText, reasonText} from '../diary/absence.js';
+import {isMissed, lateText, lessonsText, missedText, reasonText} from '../diary/absence.js';
 import {kids} from '../diary/kids.js';
 import {readPeriod} from '../diary/period.js';
 
 /** @typedef {import('../diary/hours.js').Line} Line */
 
 /** «7 уроков, 1 опоздание». @param {Line[]} lines */
-function countText(lines) {
+function countText(lines, ofMissed = lessonsText) {
 	const [missed, late] = [lines.filter(isMissed).length, lines.filter(lateText).length];
-	return join([missed && lessonsText(missed), late && many(late, 'опоздание', 'опоздания', 'опозданий')]);
+	return join([missed && ofMissed(missed), late && many(late, 'опоздание', 'опоздания', 'опозданий')]);
 }
 
 /** @param {string} pupil @param {number} day @param {Line[]} lines of that day @param {import('../diary/hours.js').MissedDay} [missed] */
@@ -24,7 +24,7 @@ function dayLine(pupil, day, lines, missed) {
 			'a',
 			{href: `#/week/${pupil}/${day}`},
 			h('i.aside', WD[weekday(day)]),
-			h('div', h('b', dayText(day)), ' ', join([countText(lines), reasonText(missed)], '. '), h('small', join([...new Set(subjects)])))
+			h('div', h('b', dayText(day)), ' ', join([countText(lines, missedText).toLowerCase(), reasonText(missed)], '. '), h('small', join([...new Set(subjects)])))
 		)
 	);
 }
