@@ -78,8 +78,7 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 				assert.deepEqual(kinds(await sends(laptop, () => laptop.click('.roll button'))), ['lessonHeld', 'workSet', 'attendanceTaken']);
 				await laptop.click('text=Перенести или отменить работу');
 				await choose(laptop, 19);
-				await send(laptop);
-				await state(laptop, 'Всё записано');
+				assert.deepEqual(kinds(await send(laptop)), ['entryVoided', 'workPlanned']);
 				assert.equal((await read(PHYSICS)).lessons[0].works, undefined);
 
 				await plan(ALGEBRA, TODAY);
@@ -91,6 +90,28 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 					assert.deepEqual(kinds(await sends(laptop, () => laptop.keyboard.press('Enter'))), wanted);
 				}
 			}
+		],
+		[
+			'a move that has waited leaves the column, if another device has put a mark there',
+			async () => {
+				const teach = event => record(phone, 'ROLE_SUBJECT_TEACHER', event),
+					[lesson, work, workKind] = [`${ALGEBRA}18`, '9100', 'WORK_KIND_LABORATORY'];
+				await teach({day: TODAY - 7, lessonHeld: {lesson: '9001', page: ALGEBRA, slot: 2}});
+				await teach({day: TODAY - 7, workPlanned: {page: ALGEBRA, dueDay: TODAY, workKind, title: 'Графики'}});
+				await teach({workSet: {work, lesson, workKind, weight: 1}});
+				await go(laptop, `page/${ALGEBRA}/${TODAY}`);
+				await laptop.click('text=Перенести или отменить работу');
+				await choose(laptop, 27);
+				await laptop.context().setOffline(true);
+				await laptop.click('.planning .go');
+				await state(laptop, 'Нет сети');
+				await teach({markSet: {pupil: '101', work, slot: 1, mark: {markKind: 'MARK_KIND_NUMBER', number: 5}}});
+				await laptop.context().setOffline(false);
+				await state(laptop, 'Всё записано');
+				assert.ok((await read(ALGEBRA)).lessons.at(-1).marks?.some(m => m.work === work));
+				assert.ok((await planned(ALGEBRA)).includes('27 Графики'));
+			},
+			true
 		],
 		[
 			'a work of a cancelled lesson is named to the teacher, and in the schedule of the deputy',
@@ -110,6 +131,34 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 			}
 		],
 		[
+			'near the end of a quarter she plans for the next one, and finds the work there before it begins',
+			async () => {
+				const {facts} = (await ask(laptop, 'GetSchool', {})).body,
+					second = facts.map(f => f.event.periodDefined).find(p => p?.lastDay === 20261130),
+					periodDefined = {...second, period: '9200', number: 3, firstDay: 20261214, lastDay: 20261230};
+				await record(await visit('deputy'), 'ROLE_DEPUTY', {periodDefined});
+				await plan(HISTORY, 20261217);
+				await go(laptop, `page/${PHYSICS}/20261120`);
+				await school.reload(laptop);
+				await laptop.click('text=Объявить работу');
+				await laptop.check('.tests [value="20261217"]');
+				assert.match(await textOf(laptop, '.planning .warn'), /^17 декабря у 7А ещё одна контрольная: история/);
+				await send(laptop);
+				await laptop.waitForSelector('.planning a[href$="20261217"]');
+				await laptop.click('text=Объявить работу');
+				assert.match(await textOf(laptop, '.tests tr:has([value="20261217"])'), /История и ваша/);
+				await look(laptop, '3-tests-two-quarters');
+				await laptop.click('.planning >> text=Закрыть');
+				await laptop.click('text=/Работы на.III/');
+				await laptop.waitForSelector('.lessonbox h2 >> text=/16.декабря/');
+				await laptop.keyboard.press('ArrowRight');
+				await laptop.waitForSelector('.tests [value="20261217"]:checked');
+				await look(laptop, '3-tests-next-quarter');
+				await cancel(laptop);
+				assert.ok(!(await planned(PHYSICS)).includes('17'));
+			}
+		],
+		[
 			'at level 11 a work is announced as homework, and at level 12 such a work can be moved',
 			async () => {
 				const restore = await alter(laptop, 'GetAccess', answer => ({...answer, level: 11}));
@@ -120,7 +169,7 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 				assert.deepEqual([day, homeworkSet.text, homeworkSet.dueDay], [TODAY, 'Контрольная работа', 20261119]);
 				await restore();
 
-				const {ref} = (await read(ALGEBRA)).lessons[0].homework.at(-1),
+				const {ref} = (await read(ALGEBRA)).lessons.at(-1).homework.at(-1),
 					old = {ref, day: 20261119, slot: 3, announcedDay: day, workKind: 'WORK_KIND_TEST', isFromHomework: true};
 				await alter(laptop, 'GetPage', answer => ({...answer, plannedWorks: [old]}));
 				await school.reload(laptop);

@@ -40,7 +40,9 @@ function grantsFor(id) {
  * @returns {Promise<Json[][]>} those of this teacher on all pages, those of the page's own teacher, and the class's of today
  */
 async function readPlan(here, period, isSubstitute) {
-	const toDay = period && period.lastDay < today() ? period.lastDay : addDays(today(), 21),
+	// She plans works for the next period before the holidays, so its table has at least its first week.
+	const firstWeekEnd = period?.number > 1 ? addDays(period?.firstDay, 6) : 0,
+		toDay = period && period.lastDay < today() ? period.lastDay : Math.max(addDays(today(), 21), firstWeekEnd),
 		read = (/** @type {string=} */ teacher) => timetable({teacher, fromDay: addDays(toDay, -61), toDay}),
 		[own, theirs, ofClass] = await Promise.all([
 			read(undefined),

@@ -193,7 +193,8 @@ export function makePanel(page, lessons, grid, write, host) {
 	// What stands under a lesson here, and not beside the week.
 	function more(l, isOpen) {
 		const b = grid.book(),
-			may = !grid.shut();
+			may = !grid.shut(),
+			isNow = may && l.day === today();
 		if (isOpen) return h('div.fold', works(l), planning.offer(), keys());
 		if (l.day > today()) return page.may && b.mayBegin && said('Задать', h('div', homeworkFor(page, lessons, grid.book, l), planning.offer()));
 		const unchecked = (l.works || []).filter(w => !w.isVoided && w.workKind !== 'WORK_KIND_ANSWER' && !w.checkedDay && !w.by);
@@ -204,7 +205,7 @@ export function makePanel(page, lessons, grid, write, host) {
 					'dd.checked',
 					small('Проверка закончена', () => write.checked(l, unchecked))
 				),
-			may && h('dd', l.day === today() && page.isMarked && works(l), planning.offer(), l.day === today() && keys())
+			page.may && h('dd', isNow && page.isMarked && works(l), planning.offer(), isNow && keys())
 		];
 	}
 	function works(l) {
@@ -212,7 +213,7 @@ export function makePanel(page, lessons, grid, write, host) {
 			// The lesson may have been recorded since these fields were drawn.
 			now = () => grid.book().lessons.find(x => x.place === l.place),
 			add = button('Добавить', () => write.addWork(now(), workOf(kind.value), +weight.value));
-		return h('details.more', h('summary', 'Добавить работу'), h('div.pair', kind, weight), h('p', add));
+		return h('details.more', h('summary', 'Добавить работу в этот урок'), h('div.pair', kind, weight), h('p', add));
 	}
 	// Marks of a period: what stands beside them decides nothing for the teacher.
 	function results(b) {

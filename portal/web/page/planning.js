@@ -1,10 +1,10 @@
 // Beside the table: a work is announced, moved or cancelled. Its days show what else the class is to write.
-import {call, timetable} from '../lib/api.js';
+import {call, timetable, whole} from '../lib/api.js';
 import {nameOf, workOf, WORKS} from '../lib/book.js';
 import {addDays, dayText, month, shortDay, today, WD, weekday} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
-import {holds, me, school} from '../lib/me.js';
+import {holds, me, periodsOf, school} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {chooser, fill, h, join, small} from '../lib/ui.js';
 import {instead} from './lesson.js';
@@ -15,7 +15,9 @@ import {said, sent} from './lessonbox.js';
 /** @typedef {{workKind: string, weight: number, title: string, dueDay: number}} Plan */
 
 const TEST = 'WORK_KIND_TEST',
-	DAYS_AT_ONCE = 62;
+	DAYS_AT_ONCE = 62,
+	// So long before a period ends, she can plan for the next one.
+	DAYS_BEFORE_END = 14;
 // Below this level the journal takes an announcement only as homework, whose text is the work's name.
 const hasEvent = () => me.level >= 12;
 /** Lighter works are shown, and warn of nothing. @param {Json} work */
@@ -38,8 +40,11 @@ export function kindAndWeight(workKind, chosen) {
 	return [kind, weight];
 }
 
-/** Records the plan in place of the old work; without a plan, cancels that. @type {(page: Page, old?: Json, plan?: Plan) => void} */
-function record(page, old, plan) {
+/**
+ * Records the plan in place of the old work; without a plan, cancels that.
+ * @type {(page: Page, lessons: import('./lesson.js').Lessons, old?: Json, plan?: Plan) => void}
+ */
+function record(page, lessons, old, plan) {
 	const at = lastHeld(page.book()),
 		name = workOf((plan || old)?.workKind)[3],
 		isCorrection = old && plan && !old.isFromHomework,
@@ -49,6 +54,17 @@ function record(page, old, plan) {
 	const anew = hasEvent()
 		? {workPlanned: {page: page.id, ...plan}}
 		: {day: at?.day, homeworkSet: {lesson: at?.lesson, text: name, dueDay: plan?.dueDay}};
+	// The roll call has made it a column, which would stay empty.
+	if (old?.column && plan?.dueDay !== old.day) {
+		const {lesson, work} = old.column,
+			removal = {day: lesson.day, ...instead(work.ref, '')};
+		// The queue looks for another device's marks in one lesson of an entry, and homework belongs to another lesson.
+		if (old.isFromHomework) lessons.record(lesson, [removal], 'столбец работы убран', 0);
+		else {
+			events.unshift(removal);
+			Object.assign(entry, {slot: lesson.slot, works: [work.work]});
+		}
+	}
 	store.append({
 		...entry,
 		events: plan && !isCorrection ? [...events, anew] : events,
@@ -57,10 +73,21 @@ function record(page, old, plan) {
 	});
 }
 
-/** The lessons to come in the period, and the class's other works if they can be read. @param {Page} page */
-async function readDays(page) {
-	const {firstDay, lastDay} = page.period || school.year,
-		others = hasEvent() && call('ListOtherWorks', {page: page.id, fromDay: firstDay, toDay: lastDay}).catch(() => null),
+/** @type {(page: Page, period: Json) => boolean} */
+const isOther = (page, {period}) => period !== page.period?.period;
+/** The periods in which she can choose a day. @param {Page} page @returns {Json[]} */
+function periodsToPlan(page) {
+	const all = page.period && hasEvent() ? periodsOf(page.grade) : [page.period || school.year],
+		coming = all.filter(period => period?.lastDay > today());
+	return coming.filter((period, i) => !i || !isOther(page, period) || coming[i - 1].lastDay <= addDays(today(), DAYS_BEFORE_END));
+}
+
+/** The lessons to come in a period, and its works if they can be read. @param {Page} page @param {Json} period */
+async function readDays(page, period) {
+	const {firstDay, lastDay} = period,
+		request = {page: page.id, fromDay: firstDay, toDay: lastDay},
+		others = hasEvent() && call('ListOtherWorks', request).catch(() => null),
+		unseen = isOther(page, period) && whole('GetPage', request).catch(() => null),
 		reads = [],
 		all = [];
 	for (let day = Math.max(firstDay, addDays(today(), 1)); day <= lastDay; day = addDays(day, 1)) all.push(day);
@@ -72,6 +99,7 @@ async function readDays(page) {
 	return {
 		// A page without a timetable may have a lesson on any working day.
 		days: all.filter(day => mayPlan(page, day) && (lessons.length ? lessons.some(l => l.day === day) : weekday(day))),
+		/** @type {Json[]} */ own: (await unseen)?.plannedWorks || [],
 		/** @type {Json[] | null} */ others: answer ? answer.works || [] : null
 	};
 }
@@ -86,11 +114,12 @@ function makeForm(page, old, plan, host) {
 	const [kind, weight] = kindAndWeight(plan.workKind, plan.weight),
 		title = h('input.wide', {maxlength: 200, value: plan.title}),
 		[warning, note, rows, go] = [h('p.warn.do', {role: 'status'}), h('p.dim'), h('tbody'), h('button.go')],
+		periods = periodsToPlan(page),
 		/** @type {Json[]} */ own = page.book().announced;
-	/** @type {Json[] | null} */
-	let others = null;
+	/** @type {Awaited<ReturnType<typeof readDays>>[]} */
+	let parts = [];
 	/** @param {number} day */
-	const on = day => (others || []).filter(w => w.day === day);
+	const on = day => parts.flatMap(part => part.others || []).filter(w => w.day === day);
 	function draw() {
 		const day = plan.dueDay,
 			isMove = !!old && day !== old.day,
@@ -112,7 +141,8 @@ function makeForm(page, old, plan, host) {
 			mine = own.some(w => w.day === day) && h('b', names ? ' и ваша' : 'ваша'),
 			radio = h('input', {type: 'radio', name: 'day', value: day, checked: day === plan.dueDay}),
 			label = month(day) === month(today()) ? `${WD[weekday(day)]} ${day % 100}` : shortDay(day),
-			free = day === page.period?.lastDay ? 'последний день' : others && 'свободно';
+			isKnown = parts.some(part => part.others && part.days.includes(day)),
+			free = periods.some(period => period.lastDay === day) ? 'последний день' : isKnown && 'свободно';
 		return h('tr', h('th', {scope: 'row'}, h('label', radio, label)), names || mine ? h('td', names, mine) : h('td.dim', free));
 	}
 	function read() {
@@ -126,18 +156,20 @@ function makeForm(page, old, plan, host) {
 		e.preventDefault();
 		host.done(plan);
 	}
-	const caption = h('p.dim.do', `Контрольные ${page.name} до конца ${page.period?.periodKind === 'PERIOD_KIND_QUARTER' ? 'четверти' : 'периода'}`),
+	const caption = h('p.dim.do', `Контрольные ${page.name}`, periods.length > 0 && ` по ${dayText(periods.at(-1)?.lastDay)}`),
 		list = h('div.tests', h('table', {'aria-label': 'День работы'}, rows)),
 		sure = small('Да, отменить работу', () => host.done()),
 		cancel = small('Отменить работу', () => {
 			cancel.replaceWith(sure);
 			sure.focus();
 		});
-	readDays(page).then(found => {
-		others = found.others;
-		if (!others) fill(caption, 'Другие контрольные класса сейчас не видны.');
-		if (!found.days.length) fill(caption, 'В этом периоде у вас здесь больше нет уроков.');
-		fill(rows, [...new Set([...found.days, plan.dueDay])].filter(Boolean).sort(), row);
+	Promise.all(periods.map(period => readDays(page, period))).then(found => {
+		const days = found.flatMap(part => part.days);
+		parts = found;
+		own.push(...found.flatMap(part => part.own));
+		if (!found.some(part => part.others)) fill(caption, 'Другие контрольные класса сейчас не видны.');
+		if (!days.length) fill(caption, 'В этом периоде у вас здесь больше нет уроков.');
+		fill(rows, [...new Set([...days, plan.dueDay])].filter(Boolean).sort(), row);
 		draw();
 		list.scrollTop = rows.querySelector('.on')?.offsetTop - list.offsetHeight / 2;
 	});
@@ -145,7 +177,7 @@ function makeForm(page, old, plan, host) {
 	return h(
 		'form',
 		{onsubmit, oninput: read, onchange: read},
-		old ? summary(old, workOf(old.workKind)[3]) : h('div.pair', kind, weight),
+		old ? summary(old, workOf(old.workKind)[3]) : [h('h3', 'Какую работу объявить'), h('div.pair', kind, weight)],
 		hasEvent() && h('label', 'О чём она', title),
 		[warning, caption, list, go, note],
 		h('p.do', old && cancel, ' ', host.close && small('Закрыть', host.close))
@@ -175,6 +207,8 @@ export function makePlanning(page, lessons, grid) {
 		draw();
 		el.querySelector('select, input')?.focus();
 	}
+	/** It also opens a period that has not begun, whose tab is disabled. @param {number} day @param {string} text */
+	const link = (day, text) => h('p.do', h('a', {href: `#/page/${page.id}/${day}`}, text));
 	const forget = () => drafts.get(draftKey()) && drafts.remove(draftKey());
 	function close() {
 		asked = null;
@@ -185,12 +219,10 @@ export function makePlanning(page, lessons, grid) {
 	/** @type {(old?: Json, plan?: Plan) => void} */
 	function done(old, plan) {
 		close();
-		record(page, old, plan);
-		// The roll call has made it a column, which would stay empty.
-		if (old?.column && plan?.dueDay !== old.day)
-			lessons.record(old.column.lesson, [instead(old.column.work.ref, '')], 'столбец работы убран', 0);
+		record(page, lessons, old, plan);
 		const j = grid.book().cols.findIndex((/** @type {Json} */ c) => c.lesson?.day === plan?.dueDay);
 		if (plan && j >= 0 && !(lesson()?.day <= today())) grid.go(grid.at.i, j);
+		else if (plan) el.append(link(plan.dueDay, `${nameOf(plan)}, ${dayText(plan.dueDay)}`));
 	}
 	/** @type {(old: Json | undefined, mayClose: boolean) => Node} */
 	function form(old, mayClose) {
@@ -217,6 +249,13 @@ export function makePlanning(page, lessons, grid) {
 		const line = (/** @type {Json} */ w) => h('div', w.day === l.day && works.length === 1 ? '' : summary(w, nameOf(w)), h('p', small('Перенести или отменить работу', () => open(keyOf(w)))));
 		fill(el, (key === '' || shown) && form(shown || undefined, key === '' || shown !== first), works.filter(w => w !== shown), line);
 	}
-	const hasDays = () => isOpen() && (page.period || school.year)?.lastDay > today();
-	return {el, draw, offer: () => page.may && hasDays() && h('p.do', small('Объявить работу', () => open('')))};
+	function offer() {
+		const periods = page.may ? periodsToPlan(page) : [],
+			next = periods.find(period => period.firstDay > today() && isOther(page, period));
+		return [
+			periods.length > 0 && isOpen() && h('p.do', small('Объявить работу', () => open(''))),
+			next && link(next.firstDay, `Работы на ${next.name}`)
+		];
+	}
+	return {el, draw, offer};
 }
