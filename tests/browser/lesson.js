@@ -4,7 +4,7 @@ const assert = require('node:assert/strict');
 const {alter, bytes, flaws, open, run, settled, PHONE} = require('./lib.js');
 const {installHelpers} = require('./network.js');
 
-const [UMAR, PETR, ALGEBRA, HISTORY, PHYSICS, TODAY] = ['101', '104', '514', '515', '516', 20261118];
+const [UMAR, PETR, ENGLISH, ALGEBRA, HISTORY, PHYSICS, TODAY] = ['101', '104', '512', '514', '515', '516', 20261118];
 const ROLE = 'ROLE_SUBJECT_TEACHER';
 const ANDROID = {userAgent: 'Mozilla/5.0 (Linux; Android 13) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/120.0 Mobile Safari/537.36'};
 const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ').trim();
@@ -21,6 +21,16 @@ async function amberAround(selector) {
 		painted = shown('body *').filter(el => isAmber(getComputedStyle(el))),
 		[area] = shown(selector);
 	return {hasAmber: painted.some(el => area?.contains(el)), outside: painted.filter(el => !area?.contains(el)).map(el => el.outerHTML.slice(0, 80))};
+}
+
+/** After a reload the school is a department, in whose two schools every fourth pupil is ill. */
+async function pretendDepartment(p) {
+	const row = {name: 'Школа', cells: [{decimal: '2500', alarming: true}, {}]},
+		columns = ['ill_percent', 'absence_note'].map(name => ({name, heading: name, group: 'Болеют'})),
+		sections = [{name: 'today', title: 'Сегодня', columns: [0, 1]}];
+	await alter(p, 'GetSchool', answer => ({...answer, department: true}));
+	await p.evaluate(() => history.replaceState(null, '', '#/district'));
+	await p.route('**/GetTotals', route => route.fulfill({json: {day: TODAY, columns, sections, rows: [row, row], sum: row}}));
 }
 
 (async () => {
@@ -49,6 +59,18 @@ async function amberAround(selector) {
 		await act();
 		await state(laptop, 'Нет сети');
 		await laptop.context().setOffline(false);
+	}
+	async function warnings(p = laptop) {
+		await go(p, 'today');
+		await p.waitForSelector('.traces p');
+		await settled(p);
+		return (await p.locator('.traces .behind').allInnerTexts()).map(plain);
+	}
+	const agree = p => p.click('.traces button:text-is("Это я")');
+	async function signInAnew(p, who) {
+		await p.click('.me summary');
+		await p.click('.me >> text=Выйти');
+		await school.signIn(p, who);
 	}
 
 	const tests = [
@@ -168,14 +190,7 @@ async function amberAround(selector) {
 		[
 			'her browser asks once about a device, also after a new sign-in there, and a forger does not pass by its name',
 			async () => {
-				const write = p => record(p, TODAY, {homeworkSet: {lesson: `${ALGEBRA}18`, text: '№ 1', dueDay: TODAY + 2}}),
-					agree = p => p.click('.traces button:text-is("Это я")');
-				async function warnings(p = laptop) {
-					await go(p, 'today');
-					await p.waitForSelector('.traces p');
-					await settled(p);
-					return (await p.locator('.traces .behind').allInnerTexts()).map(plain);
-				}
+				const write = p => record(p, TODAY, {homeworkSet: {lesson: `${ALGEBRA}18`, text: '№ 1', dueDay: TODAY + 2}});
 				await write(phone);
 				await go(laptop, 'account');
 				assert.match(String(await warnings()), /Android.*Это я Это не я/, 'looking is no answer');
@@ -190,9 +205,7 @@ async function amberAround(selector) {
 
 				await warnings(phone);
 				await look(phone, 'new-device');
-				await phone.click('.me summary');
-				await phone.click('.me >> text=Выйти');
-				await school.signIn(phone, 'lapina');
+				await signInAnew(phone, 'lapina');
 				await write(phone);
 				assert.deepEqual(await warnings(), []);
 				assert.match(await textOf(laptop, '.traces .dim'), /Android/, 'a shared computer still names it');
@@ -215,6 +228,27 @@ async function amberAround(selector) {
 			'requests fail'
 		],
 		[
+			'two browsers of one name are two questions, and a shared computer keeps the answers of each person apart',
+			async () => {
+				const [shared, ...twins] = [await visit('isaeva'), await visit('isaeva', ANDROID), await visit('isaeva', ANDROID)];
+				for (const p of [shared, ...twins]) await record(p, TODAY, {homeworkSet: {lesson: `${ENGLISH}18`, text: '№ 2', dueDay: TODAY + 1}});
+				assert.equal((await warnings(shared)).length, 2);
+				await shared.dblclick('.traces button:text-is("Это я")');
+				assert.deepEqual((await warnings(shared)).map(line => /называется так же/.test(line)), [true]);
+				await agree(shared);
+				const {sessions} = (await ask(shared, 'ListSessions', {})).body;
+
+				await signInAnew(shared, 'lapina');
+				const restore = await alter(shared, 'ListSessions', () => ({sessions: sessions.filter(s => /Android/.test(s.device))}));
+				assert.equal((await warnings(shared)).length, 2, 'a colleague cannot answer for her');
+				await restore();
+				await signInAnew(shared, 'isaeva');
+				assert.deepEqual(await warnings(shared), [], 'the computer has a new number, and knows its former one');
+				assert.equal((await textOf(shared, '.traces .dim')).match(/Android/g).length, 2);
+			},
+			'requests fail'
+		],
+		[
 			'with all warnings raised, the first screen of each role has one amber area, and the next one follows it',
 			async () => {
 				const FRAME = ['.old', '.attention', '.access-notes', '.state.warn'],
@@ -224,13 +258,16 @@ async function amberAround(selector) {
 				for (const [who, place, areas] of [
 					['lapina', 'today', ['.traces .behind', ...COMMON, '.due', '.plan']],
 					['lapina', 'class', COMMON],
+					['head', 'control', ['.traces .behind', ...FRAME]],
+					['head', 'district', [...COMMON, '.district table']],
 					['deputy', 'control', ['.traces .behind', ...FRAME]],
 					['secretary', 'people', ['.traces .behind', ...COMMON]],
 					['mother', 'home', COMMON],
 					['pupil', 'home', COMMON]
 				]) {
 					const p = who === 'lapina' ? laptop : await visit(who);
-					if (place === 'class') await school.reload(p);
+					if (place === 'district') await pretendDepartment(p);
+					if (place === 'class' || place === 'district') await school.reload(p);
 					await alter(p, 'ListSessions', () => ({sessions}));
 					await p.route('**/api/school', route => route.fulfill({json: {needsAttention: true}}));
 					await p.evaluate(installHelpers);
@@ -247,6 +284,7 @@ async function amberAround(selector) {
 						await p.locator(area).evaluateAll(all => all.forEach(el => (el.hidden = true)));
 					}
 					assert.deepEqual((await p.evaluate(amberAround, '[data-gravest]')).outside, [], `${who}, ${place}: the screen's own signs`);
+					if (p !== laptop) await p.context().close();
 				}
 			}
 		]
