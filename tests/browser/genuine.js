@@ -20,12 +20,13 @@ const shows = (p, selector, text) =>
 		[selector, text]
 	);
 const memory = p => p.evaluate(() => JSON.parse(localStorage.checkpoints ?? 'null'));
-// Prints the paper, and reads its QR code from the top 3 inches at each resolution.
+// Prints the paper, and reads its QR code from the top right corner at each resolution. zbarimg averages the brightness over a share
+// of the picture, so in the sheet's whole width it misses about one good code in a hundred at 150 dpi.
 async function scan(paper, dpis) {
 	const input = await paper.pdf({preferCSSPageSize: true}),
 		text = await paper.locator('desc').textContent();
 	for (const dpi of dpis) {
-		execFileSync('pdftoppm', ['-r', dpi, '-H', 3 * dpi, '-gray', '-singlefile', '-png', '-', `${folder}/scan`], {input});
+		execFileSync('pdftoppm', ['-r', dpi, '-x', Math.round(6.26 * dpi), '-H', 2 * dpi, '-gray', '-singlefile', '-png', '-', `${folder}/scan`], {input});
 		const read = spawnSync('zbarimg', ['-q', '--raw', '--nodbus', '-1', `${folder}/scan.png`], {encoding: 'utf8'});
 		assert.equal(read.stdout, text, `${paper.url()} at ${dpi} dpi: zbarimg ends with ${read.signal ?? read.status} ${read.stderr}`);
 	}
