@@ -276,11 +276,16 @@ static void add_past_day(const struct child *child, uint32_t day, struct body *b
     char date[NOTICE_DATE_SIZE];
     char line[NOTICE_TEXT_SIZE] = "";
     size_t count = 0;
+    bool has_only_works = true; /* A parent must not think that they were written on this day. */
     for (size_t i = 0; i < summary->count; i++) {
-        count += summary->notices[i]->day == day && begins_line(child, i);
+        const Notice *notice = summary->notices[i];
+        if (notice->day == day && begins_line(child, i)) {
+            count++;
+            has_only_works = has_only_works && notice->due_day != 0 && notice->work_kind != 0;
+        }
     }
     notice_add_as(day_name(summary, day, date), NOTICE_CAPITAL, line);
-    notice_add(line, ":");
+    notice_add(line, "%s:", has_only_works ? " объявлено" : "");
     add_to_body(body, "\r\n", line);
     for (size_t i = 0; i < summary->count; i++) {
         const Notice *notice = summary->notices[i];

@@ -131,6 +131,8 @@ static void works_and_substitutions_have_their_words(void **state)
     notice->due_day = 20261020;
     assert_string_equal(
         summary_text(&summary, text), "Майя. Алгебра: контрольная будет 20 октября: § 14");
+    assert_string_equal(digest_text(&summary, text),
+        "МАЙЯ\r\n12 октября объявлено: алгебра: контрольная будет 20 октября: § 14.");
     notice->corrected = true;
     notice->former_due_day = TUESDAY;
     assert_string_equal(summary_subject(&summary, text),
