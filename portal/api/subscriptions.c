@@ -185,7 +185,7 @@ static void send_code(struct portal *portal, struct http_request *request,
             "Сейчас отправляется много кодов. Попробуйте через минуту.");
         return;
     }
-    snprintf(text, sizeof text, "Код %s. Введите его в дневнике, чтобы получать %s", code,
+    snprintf(text, sizeof text, "Код %s. Введите его в журнале, чтобы получать %s", code,
         channel == COURIER_SMS
             ? "SMS из школы."
             : "сюда уведомления из школы. Если вы этого не просили, ничего делать не нужно.");

@@ -109,7 +109,7 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 				await teacher.click('text=Подписаться');
 				await teacher.waitForSelector('text=Код, который пришёл на');
 				console.log('code');
-				await teacher.fill('[autocomplete=one-time-code]', (await lines.next()).value);
+				await teacher.fill('[autocomplete=one-time-code]', (await lines.next()).value.replace(/.../g, '$& '));
 				await teacher.click('text=Подписаться');
 				await teacher.waitForSelector('text=Подписка записана');
 				assert.deepEqual(await flaws(teacher), []);

@@ -105,7 +105,7 @@ function subscriptionSet({channel, topics, digestTopics}, {address, code, device
 function addressForm({channel, now}, subscribe, back) {
 	const [title, label, props] = CHANNELS[channel],
 		address = h('input', {...props, required: true, value: now?.address || ''}),
-		code = h('input', {inputmode: 'numeric', autocomplete: 'one-time-code', pattern: '\\d{6}', required: true}),
+		code = h('input', {inputmode: 'numeric', autocomplete: 'one-time-code', required: true}),
 		ask = h('div'),
 		secret = password('p');
 	let sentTo = '';
@@ -113,6 +113,8 @@ function addressForm({channel, now}, subscribe, back) {
 		const to = channel === SMS ? fullNumber(address.value) : address.value.trim();
 		if (to === now?.address) return subscribe({address: to, code: now.code});
 		if (sentTo === to) {
+			code.value = code.value.replace(/\D/g, '');
+			if (code.value.length !== 6) throw Error('В коде шесть цифр.');
 			await send('notices', {channel, address: to, code: code.value});
 			return subscribe({address: to, code: code.value});
 		}
