@@ -217,6 +217,16 @@ const cellsOf = async row => (await row.locator('th, td').allTextContents()).map
 				assert.deepEqual((await cellsOf(deputy.locator('.list tfoot tr'))).slice(0, 3), ['Всего', '', String(sum)]);
 				assert.match((await paperOf(deputy)).text, new RegExp(`по 17\\.12\\.2026.*Всего ${sum} `));
 			}
+		],
+		[
+			'each sheet of a long report has the headings of the columns, and its number',
+			async () => {
+				await go(deputy, 'report/gaps');
+				await deputy.locator('.list tbody').evaluate(body => (body.innerHTML = body.rows[0].outerHTML.repeat(100)));
+				const {text} = await paperOf(deputy),
+					[first] = await cellsOf(deputy.locator('.list thead tr'));
+				assert.match(text, new RegExp(`Составлен 17\\.12\\.2026.*Лист 1 из \\d+ ${first} `));
+			}
 		]
 	];
 	const good = await run(tests, school.windows, async () => {

@@ -1,6 +1,6 @@
 // Any report: the journal names its parameters and columns, and this screen has no code for any one of them.
 import {chooser, column, dayField, fill, go, h, many, select} from '../lib/ui.js';
-import {addDays, dayInput} from '../lib/dates.js';
+import {addDays, dayInput, today} from '../lib/dates.js';
 import {reportBook, runReport, send} from '../lib/api.js';
 import {classes, me, nameUntil, periodAt, periodText, school, shownDay, teachers} from '../lib/me.js';
 import {csv, save, table} from '../lib/table.js';
@@ -89,6 +89,7 @@ export default async function report(root, name, ...days) {
 		const {to, day, period} = asked(),
 			lastDay = to || day || school.periods.find(p => p.period === period)?.lastDay || shownDay();
 		fill(caption, `${nameUntil(lastDay)}. `, h('b', now.title), fields, f => ` ${NAMES[f.name] || f.name} ${f.text()}`);
+		caption.append(`. Составлен ${dayInput(today())}`);
 		fill(note, rows.length ? many(rows.length, 'строка', 'строки', 'строк') : '');
 		fill(box, rows.length ? table(columns, rows, now.title) : h('p', 'Таких записей нет.'));
 	}
