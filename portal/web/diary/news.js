@@ -35,21 +35,26 @@ const warning = text => () => h('b.warn.aside', text);
 const whenText = day => (day === today() ? '' : day === addDays(today(), -1) ? 'вчера' : dayText(day));
 
 /**
- * All unread messages are one item, so that they leave room for absences and marks.
+ * All unread messages are one item, so that they leave room for absences and marks. It shows a reminder first, and a child's own
+ * conversation last.
  * @param {import('../lib/unread.js').Message[]} messages the newest first
  * @returns {Item[]}
  */
-export const messageNews = messages =>
-	messages
-		.slice(0, 1)
-		.map(({authorName}) => ({
+export function messageNews(messages) {
+	const shown = messages.find(m => m.remindedAtMs) || messages.find(m => !m.looksOn) || messages[0];
+	if (!shown) return [];
+	const author = shown.authorName ? initials(shown.authorName) : 'Школа';
+	return [
+		{
 			rank: MESSAGE,
 			day: today(),
-			href: messages.length > 1 ? '#/messages' : addressOf(messages[0]),
+			href: messages.length > 1 ? '#/messages' : addressOf(shown),
 			sign: envelope,
-			title: join([authorName ? initials(authorName) : 'Школа', messages.length > 1 && `и ещё ${messages.length - 1}:`], ' '),
-			text: previewOf(messages[0])
-		}));
+			title: join([author, shown.looksOn && !shown.forClassTeacher && '(переписка ученика)', messages.length > 1 && `и ещё ${messages.length - 1}:`], ' '),
+			text: previewOf(shown)
+		}
+	];
+}
 
 /** The missed lessons of a day are one item. @param {string} pupil @param {Hour[]} hours @param {IsNews} isNews @returns {Item[]} */
 function absences(pupil, hours, isNews) {

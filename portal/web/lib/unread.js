@@ -6,16 +6,19 @@
 import {BACKGROUND, fresh, link} from './api.js';
 import {grantsOf, holds, me} from './me.js';
 import {addDays, today} from './dates.js';
+import {findAnswer} from './device.js';
 import {entries} from './store.js';
 import {h} from './ui.js';
 
 /**
  * @typedef {{entryId: string, event?: number}} Ref
- * @typedef {{ref: Ref, author: string, authorName?: string, text?: string, recordedAtMs: string, readAtMs?: string}} Message
+ * @typedef {{ref: Ref, author: string, authorName?: string, text?: string, recordedAtMs: string, readAtMs?: string,
+ *   remindedAtMs?: string, looksOn?: boolean, forClassTeacher?: boolean}} Message
  */
 
 const AGAIN_MS = 60000,
-	MOST = 99;
+	MOST = 99,
+	REQUEST = {unreadOnly: true, limit: MOST + 1};
 /** @type {Message[]} */
 let known = [];
 let whose = '',
@@ -67,7 +70,7 @@ async function countReported(more) {
 }
 
 /**
- * Asks the school, and draws the badges. Without an answer they stay as they are.
+ * Asks the school, and draws the badges. Without an answer they stay as they are, or as an own device has stored them.
  * @param {object} [more] headers. With BACKGROUND it fails without an answer, so that its caller can repeat it.
  * @returns {Promise<void>}
  */
@@ -76,9 +79,10 @@ export async function lookForUnread(more) {
 		mine = ++turn;
 	askedMs = Date.now();
 	drawBadges();
-	if (link.state && more !== BACKGROUND) return;
-	const reads = [fresh('ListMessages', {unreadOnly: true, limit: MOST + 1}, undefined, undefined, more), countReported(more)],
-		[answer, count = 0] = await Promise.all(more === BACKGROUND ? reads : reads.map(read => read.catch(() => {})));
+	const isAsked = !link.state || more === BACKGROUND,
+		reads = isAsked ? [fresh('ListMessages', REQUEST, undefined, undefined, more), countReported(more)] : [],
+		[given, count = 0] = await Promise.all(more === BACKGROUND ? reads : reads.map(read => read.catch(() => {}))),
+		answer = given || (whose !== person && (await findAnswer('ListMessages', REQUEST)));
 	if (!answer || person !== me.person || (mine !== turn && whose === person)) return;
 	known = answer.messages || [];
 	reported = count;
