@@ -92,6 +92,13 @@ const texts = async (p, selector) => (await p.locator(selector).allInnerTexts())
 				assert.match(longer, /18–23 ноября .* Есть справка/);
 				assert.match(noted, /18–19 ноября .*Справка/, 'the note does not grow with the illness');
 			}
+		],
+		[
+			'an absence that is too old for a report is explained in a letter',
+			async () => {
+				await mother.evaluate(hash => (location.hash = hash), `#/home/${UMAR}/reason/20261001`);
+				await mother.waitForFunction(() => /пропуск.1.октября/.test(document.querySelector('textarea')?.value));
+			}
 		]
 	];
 	const isGood = await run(tests, school.windows, setUp);

@@ -596,11 +596,11 @@ async function readsHelp(p, heading) {
 				await go(guardian, 'week');
 				await guardian.click('text=Сообщить причину');
 				await ready(guardian);
-				await guardian.keyboard.type('была у врача');
-				await guardian.click('text="Отправить"');
-				await guardian.waitForSelector('.says >> text=/пропуск.*врача/');
-				await go(teacher, 'messages');
-				await teacher.waitForSelector('.inbox >> text=/пропуск.*врача/');
+				await guardian.fill('.ill textarea', 'была у врача');
+				await guardian.click('text=Сообщить в школу');
+				await guardian.waitForSelector('.missed >> text=/сообщила.причину/');
+				await go(teacher, 'absences');
+				await teacher.waitForSelector('.reported >> text=/врача/');
 			}
 		],
 		[

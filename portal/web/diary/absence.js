@@ -56,6 +56,6 @@ export function missedPart(hours, view) {
 			h('b', missedDay?.wholeDay ? 'Пропущен весь день' : missedText(count)),
 			h('small', periodLink(day, view))
 		),
-		asksWhy ? h('a.press', {href: `#/messages/${child.id}/${day}`}, 'Сообщить причину') : h('span.aside', reasonText(missedDay))
+		asksWhy ? h('a.press', {href: `#/home/${child.id}/reason/${day}`}, 'Сообщить причину') : h('span.aside', reasonText(missedDay))
 	);
 }

@@ -1,4 +1,4 @@
-// A guardian tells the school that a child stays away, or changes what he has told.
+// A guardian tells the school that a child stays away or why he was away, or changes what he has told.
 import {addDays, dayText, monday, today} from '../lib/dates.js';
 import {children, choose, isParentOf} from '../lib/family.js';
 import {alert, attempt} from '../lib/form.js';
@@ -12,22 +12,27 @@ import {shortName} from './kids.js';
 const BACK_DAYS = 31,
 	AHEAD_DAYS = 92;
 const REASONS = [
-	[ILLNESS, 'Болеет'],
+	[ILLNESS, 'Болезнь'],
 	['ABSENCE_REASON_VALID', 'Другая причина']
 ];
 
-/** @param {HTMLElement} root @param {string} [id] @param {string} [sentAtMs] of the report to change */
-export default async function illForm(root, id, sentAtMs) {
+/**
+ * @param {HTMLElement} root @param {string | undefined} id
+ * @param {{sentAtMs?: string, missedDay?: number}} about the report to change, or the day of the diary to explain
+ */
+export default async function illForm(root, id, {sentAtMs, missedDay}) {
+	// Where the journal takes no report, a letter to the class teacher does.
+	if (missedDay && (!(me.level >= 11) || missedDay < addDays(today(), -BACK_DAYS))) return redirect(`#/messages/${id}/${missedDay}`);
 	const pupil = choose(id),
 		/** @type {import('./kids.js').Child[]} */
 		all = await children(),
 		old = sentAtMs ? (await readReports(pupil)).find(r => r.recordedAtMs === sentAtMs && r.author === me.person) : undefined;
 	if (!(me.level >= 11) || !isParentOf(pupil) || (sentAtMs && !old)) return redirect(`#/home/${pupil}`);
-	const offered = all.filter(child => (old ? child.id === pupil : isParentOf(child.id))),
+	const offered = all.filter(child => (old || missedDay ? child.id === pupil : isParentOf(child.id))),
 		// From «Все» no child is ticked, so that the wrong one is not reported by a slip.
 		ticks = offered.map(child => h('input', {type: 'checkbox', checked: child.id === id})),
-		to = dayField(old?.toDay || today()),
-		from = dayField(old?.fromDay || today(), (/** @type {any} */ day = 0) => day > to.day && to.set(day)),
+		to = dayField(old?.toDay || missedDay || today()),
+		from = dayField(old?.fromDay || missedDay || today(), (/** @type {any} */ day = 0) => day > to.day && to.set(day)),
 		reason = select(REASONS, {}, old?.absenceReason),
 		text = h('textarea', {rows: 2, maxlength: 500, value: old?.textState ? '' : old?.text || ''});
 	/** @type {(label: string, days: () => number[]) => HTMLElement} */
@@ -66,30 +71,33 @@ export default async function illForm(root, id, sentAtMs) {
 			store.dismiss(entry);
 			throw Error(entry.why);
 		}
-		go('home', id === pupil ? chosen[0].id : id);
+		if (missedDay && entry.state !== 'waiting') go('week', pupil, missedDay);
+		else go('home', id === pupil ? chosen[0].id : id);
 	}
 	column(
 		root,
-		'Ребёнок заболел',
+		missedDay ? 'Причина пропуска' : 'Ребёнок заболел',
 		h(
 			'form.ill',
 			{onsubmit: attempt(send)},
-			h('fieldset.choice', h('legend', 'Кто не придёт'), offered, (/** @type {any} */ child, /** @type {number} */ i) =>
+			h('fieldset.choice', h('legend', missedDay ? 'Кого не было' : 'Кто не придёт'), offered, (/** @type {any} */ child, /** @type {number} */ i) =>
 				h('label.press', ticks[i], shortName(child))
 			),
 			field('С какого дня', from.el),
 			field('По какой день', to.el),
-			h(
-				'p.choice',
-				!old && [offer('Только сегодня', () => [today(), today()]), offer('Только завтра', () => [tomorrow, tomorrow])],
-				offer('До конца недели', weekEnd)
-			),
-			h('p.dim', 'Срок можно будет продлить или сократить.'),
+			!missedDay && [
+				h(
+					'p.choice',
+					!old && [offer('Только сегодня', () => [today(), today()]), offer('Только завтра', () => [tomorrow, tomorrow])],
+					offer('До конца недели', weekEnd)
+				),
+				h('p.dim', 'Срок можно будет продлить или сократить.')
+			],
 			field('Причина', reason),
 			field('Классному руководителю, если нужно', text),
 			h('p.dim', 'Диагноз писать не нужно. Другие учителя узнают только дни, а ваш текст не увидят.'),
 			alert(),
-			h('p.choice', h('button.go', 'Сообщить в школу'), h('a', {href: `#/home/${id}`}, 'Отмена'))
+			h('p.choice', h('button.go', 'Сообщить в школу'), h('a', {href: missedDay ? `#/week/${pupil}/${missedDay}` : `#/home/${id}`}, 'Отмена'))
 		)
 	);
 	return undefined;

@@ -111,9 +111,10 @@ async function openDiaries(pupils) {
 	return opened.some(weeks => weeks.length) ? opened : Promise.all(reads);
 }
 
-/** @param {HTMLElement} root @param {string} [id] @param {string} [part] @param {string} [sentAtMs] */
-export default async function home(root, id, part, sentAtMs) {
-	if (part === 'ill') return (await import('../diary/ill_form.js')).default(root, id, sentAtMs);
+/** @param {HTMLElement} root @param {string} [id] @param {string} [part] @param {string} [which] a report or a day */
+export default async function home(root, id, part, which) {
+	if (part === 'ill' || part === 'reason')
+		return (await import('../diary/ill_form.js')).default(root, id, part === 'ill' ? {sentAtMs: which} : {missedDay: Number(which)});
 	/** @type {string[]} */
 	const pupils = childIds().includes(id) ? [choose(id)] : childIds(),
 		isAll = pupils.length > 1,
