@@ -107,8 +107,22 @@ async function storeAsRelease(rows) {
 					assert.match(await write(p, whom, text), named);
 					assert.equal(await readers(text), expected, text);
 				}
-				await compose(english, 'Всем');
+			}
+		],
+		[
+			'a slip in the form neither adds the pupils nor loses the text',
+			async () => {
+				await go(english, 'messages');
+				await compose(english, 'Дадаева');
+				await english.check('.talk [type=checkbox]');
+				await english.locator('.talk select').last().selectOption('all');
+				assert.match((await texts(english, '.readers-line'))[0], /всем родителям\./);
 				await look(english, '1-new');
+				await english.fill('textarea', 'Долго писал');
+				await english.click('text="Отмена"');
+				await follow(english, english.getByText('Да, удалить'));
+				await english.locator('.talk').waitFor({state: 'detached'});
+				assert.equal(await rowOf(english, 'Черновик').count(), 0);
 			}
 		],
 		[
@@ -266,12 +280,22 @@ async function storeAsRelease(rows) {
 				await shows(pupil, '[role=alert]', 'Допишите');
 				await pupil.focus('textarea');
 				await pupil.keyboard.type('Все четыре?');
+				assert.equal(await pupil.textContent('.talk [role=alert]'), '');
 				await pupil.click('text="Отправить"');
 				await shows(pupil, '.says', 'Все четыре');
 				await look(pupil, '1-question');
 				await read(teacher, 'Все четыре');
 				const question = (await texts(teacher, '.says .lines')).at(-1);
 				assert.equal(question, 'Задание на 18 ноября: «§ 31, задания 2–5». Все четыре?');
+			}
+		],
+		[
+			'an announcement for all classes counts its readers by class',
+			async () => {
+				const head = await school.visit('head');
+				await write(head, ['Всем', 'Все классы'], 'Карантин');
+				await read(neighbour, 'Карантин');
+				await shows(head, '.talk', /5А:\s1\sиз.*Ислам.*5Б:\s0\sиз.*Раяна/);
 			}
 		],
 		[

@@ -1,4 +1,5 @@
 // Sorts the journal's messages, and those that are on their way, into conversations and announcements.
+import {inSentence} from '../diary/hours.js';
 import {classOf, me, ROLE, school} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {entries} from '../lib/store.js';
@@ -145,7 +146,7 @@ export function titleOf({kind, other, about, said: [first]}) {
 	if (kind === 'family') return plain('Родителям', pupils);
 	if (!other.name) return plain('Ваше сообщение', pupils);
 	if (other.role === 'ROLE_PUPIL') return {...plain(other.name, join([role, classOf(about[0]?.classId).name])), short: shortName(other.name)};
-	const subjects = join([...new Set(about.flatMap(p => p.subjectNames || []))]).toLowerCase(),
+	const subjects = join([...new Set(about.flatMap(p => p.subjectNames || []))].map(inSentence)),
 		more = {
 			announcement: () => [/HEAD|DEPUTY/.test(other.role) && role, `для ${circleOf(first)}`, pupils],
 			watched: () => [pupils, 'переписка ученика'],

@@ -142,11 +142,10 @@ export function conversation(thread, answered) {
 /** @param {unknown[][]} rows */
 const table = rows => rows.length > 0 && h('table', h('tbody', rows.map(([name, text]) => h('tr', h('th', {scope: 'row'}, name), h('td', text)))));
 const byName = byText((/** @type {Json} */ p) => p.name || '');
-/** A row for each family of a whole class would push the answers off the screen. @param {Message} m */
-function unreadFamilies(m) {
-	const pupils = m.parts.flatMap(part => [...(part.receipts?.unread || [])].sort(byName)),
-		isMixed = m.parts.length > 1 || !m.classId,
-		nameOf = (/** @type {Json} */ p) => join([shortName(p.name), isMixed && classOf(p.classId).name]),
+/** A row for each family of a whole class would push the answers off the screen. @param {Json} part */
+function unreadFamilies(part) {
+	const pupils = [...(part.receipts?.unread || [])].sort(byName),
+		nameOf = (/** @type {Json} */ p) => join([shortName(p.name), !part.classId && classOf(p.classId).name]),
 		stateOf = (/** @type {Json} */ p) => `родители ${p.neverSignedIn ? 'ещё не входили в журнал' : 'не прочитали'}`;
 	if (pupils.length <= UNREAD_ROWS) return table(pupils.map(p => [nameOf(p), h('span.warn', stateOf(p))]));
 	return [...new Set(pupils.map(stateOf))].map(state =>
@@ -156,11 +155,13 @@ function unreadFamilies(m) {
 /** @param {Message} m */
 function receipts(m) {
 	const [read, all] = receiptsOf(m),
+		total = (/** @type {Json} */ {classId, receipts: its = {}}) =>
+			h('h3', `${classOf(classId).name}: ${its.read || 0} из ${its.addressees || 0}`),
 		count = readersOf(m) ? many(read, 'семья', 'семьи', 'семей') : String(read);
 	if (!all || m.withdrawnAtMs) return false;
 	return [
 		h('h3', `${count.endsWith('семья') ? 'Прочитала' : 'Прочитали'} ${count} из ${all}`),
-		unreadFamilies(m),
+		m.parts.map(part => [m.parts.length > 1 && total(part), unreadFamilies(part)]),
 		reminder(m)
 	];
 }

@@ -4,7 +4,7 @@ import {alert, attempt} from '../lib/form.js';
 import {messageEvent, messageField, readersLine} from '../lib/letter.js';
 import {me} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {button, choice, field, fill, h} from '../lib/ui.js';
+import {button, choice, dialog, field, fill, h} from '../lib/ui.js';
 import {addressOf} from '../lib/unread.js';
 import {toAll, toFamily, toPerson} from './audience.js';
 import {ALL} from './begun.js';
@@ -32,9 +32,11 @@ export function messageForm(key, begun, ...fields) {
 	let audience;
 	const text = messageField(begun.text ?? begun.opening),
 		readers = h('span.readers-line'),
+		error = alert(),
 		go = h('button.go', 'Отправить'),
 		href = location.hash;
 	function keep() {
+		fill(error);
 		if (text.value.trim()) drafts.set(key, {value: {...begun, text: text.value}, what: 'сообщение', href, text: text.value});
 		else drafts.remove(key);
 	}
@@ -63,8 +65,10 @@ export function messageForm(key, begun, ...fields) {
 		drafts.remove(key);
 		location.replace('#/messages');
 	}
-	const acts = h('p.acts', go, !href.startsWith('#/messages/open/') && button('Отмена', erase)),
-		el = h('form', {onsubmit: attempt(send), oninput: keep}, fields, h('label', readers, text), alert(), acts);
+	const /** @type {any[]} */ answers = [['Оставить'], ['Да, удалить', erase]],
+		cancel = () => (drafts.get(key) ? dialog('Удалить набранный текст?', [], answers) : erase()),
+		acts = h('p.acts', go, !href.startsWith('#/messages/open/') && button('Отмена', cancel)),
+		el = h('form', {onsubmit: attempt(send), oninput: keep}, fields, h('label', readers, text), error, acts);
 	return {
 		el,
 		address(to, hint) {
@@ -99,7 +103,7 @@ export async function newMessage(circles, key, begun) {
 	if (!/HEAD|DEPUTY/.test(me.role)) begun.circle ??= circles[0]?.id;
 	const where = choice(circles.map(c => [c.id, c.name]), begun.circle),
 		who = choice([]),
-		pupils = h('input', {type: 'checkbox', checked: begun.forPupils}),
+		pupils = h('input', {type: 'checkbox'}),
 		pupilsText = h('span'),
 		pupilsBox = h('label.own', pupils, pupilsText),
 		whereBox = (circles.length > 1 || !circles[0]?.child || !where.value) && field(isFamily(me.role) ? 'Ребёнок' : 'Класс', where),
@@ -109,6 +113,7 @@ export async function newMessage(circles, key, begun) {
 	let members = [];
 	function show() {
 		const chosen = circle();
+		pupils.checked = !!begun.forPupils;
 		pupilsBox.hidden = !knowsTalks() || !who.value || !!chosen?.child;
 		fill(pupilsText, who.value === ALL ? 'И ученикам' : 'Самому ученику');
 		form.address(chosen && audienceIn(chosen, members || [], begun), members ? 'Выберите, кому написать.' : 'Список учеников не открылся: нужна сеть.');
@@ -131,7 +136,7 @@ export async function newMessage(circles, key, begun) {
 	/** @param {HTMLElement} el @param {() => Begun} changed @param {() => unknown} then */
 	const follow = (el, changed, then) => el.addEventListener('input', () => Object.assign(begun, changed()) && then());
 	follow(where, () => ({circle: where.value, who: ''}), offer);
-	follow(who, () => ({who: who.value}), show);
+	follow(who, () => ({who: who.value, forPupils: false}), show);
 	follow(pupils, () => ({forPupils: pupils.checked}), show);
 	const offered = offer();
 	if (begun.who) await offered;
