@@ -362,6 +362,17 @@ async function storeAsRelease(rows) {
 			'requests fail'
 		],
 		[
+			'a teacher with several pages of a pupil sees only his means above the conversation',
+			async () => {
+				needs('groups of one name');
+				needs('marks and announcements');
+				await send(mother, {staff: ['202']}, 'Как успехи?');
+				await read(english, 'Как успехи');
+				await shows(english, '.talk header', /Раяна\s5,00/);
+				assert.doesNotMatch((await texts(english, '.talk header'))[0], /отметок нет/);
+			}
+		],
+		[
 			'the draft of each form of earlier releases opens, and goes to the same readers',
 			async () => {
 				needs('each form');

@@ -94,11 +94,15 @@ export async function marksOf({pupil, name = '', classId, subjectNames = []}, is
 		/** @type {(list?: Json[]) => Json[]} */ his = (list = []) => list.filter(x => (x.pupil || x.person) === pupil);
 	return (await Promise.all(pages.map(readPeriod)))
 		.filter(page => his(page.pupils).length)
-		.map(({page, subjectName, lessons = [], results}) => {
+		.map(({page, subjectName, lessons = [], results}, _, all) => {
 			const marks = his(lessons.flatMap((/** @type {Json} */ l) => l.marks || [])).map(m => markWord(m.mark)),
 				mean = his(results).find(r => r.period === periodAt(grade, today())?.period)?.mean,
+				title = join([subjectName, isNamed && name.split(' ')[1]]),
+				link = (words = '') => h('a', {href: `#/page/${page}`}, words),
 				text = join([marks.join(' ') || 'отметок нет', mean && `средняя ${hundredths(mean)}`]);
-			return [`. ${join([subjectName, isNamed && name.split(' ')[1]])}: ${text}. `, h('a', {href: `#/page/${page}`}, 'Открыть журнал')];
+			// A teacher of a primary class has six subjects.
+			if (all.length > 1) return mean ? ['. ', link(title), ` ${hundredths(mean)}`] : [];
+			return [`. ${title}: ${text}. `, link('Открыть журнал')];
 		});
 }
 
