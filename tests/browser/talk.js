@@ -368,8 +368,8 @@ async function storeAsRelease(rows) {
 				needs('marks and announcements');
 				await send(mother, {staff: ['202']}, 'Как успехи?');
 				await read(english, 'Как успехи');
-				await shows(english, '.talk header', /Раяна\s5,00/);
-				assert.doesNotMatch((await texts(english, '.talk header'))[0], /отметок нет/);
+				await shows(english, '.talk header', /язык\s5,00/);
+				assert.doesNotMatch((await texts(english, '.talk header'))[0], /Открыть журнал/);
 			}
 		],
 		[
