@@ -2,10 +2,13 @@
 const {execFileSync} = require('node:child_process');
 const {writeFileSync} = require('node:fs');
 const {open, settled, PHONE} = require('./lib.js');
+const {compose, follow, openRow, say} = require('./talk_lib.js');
 
 // portal/http/help.sh shows each picture at half its size, so it is sharp on a phone and on paper.
 const SHARP = {deviceScaleFactor: 2};
 const desk = (width, height) => ({viewport: {width, height}, ...SHARP});
+// The help's column has 828 px, so it shrinks a wide picture anyway. More pixels than twice that only cost bytes.
+const wide = (width, height) => ({viewport: {width, height}, deviceScaleFactor: 1.5});
 
 // Saves the window, or the part of it that clip names. The portal holds these files, so pngquant makes them small.
 async function save(p, name, clip) {
@@ -18,6 +21,12 @@ async function save(p, name, clip) {
 async function downTo(p, selector, margin = 0) {
 	const {y, height} = await p.locator(selector).boundingBox();
 	return {x: 0, y: 0, width: p.viewportSize().width, height: y + height + margin};
+}
+
+async function pupilsOf(school, p, grade) {
+	const {facts} = (await school.ask(p, 'GetSchool', {})).body,
+		{classId} = facts.flatMap(f => f.event.classFormed || []).find(c => c.grade === grade && c.letter === 'А');
+	return (await school.ask(p, 'ListPersons', {classId, role: 'ROLE_PUPIL'})).body.persons;
 }
 
 async function teacher(school) {
@@ -51,7 +60,7 @@ async function teacher(school) {
 }
 
 async function classTeacher(school) {
-	const p = await school.visit('class-teacher', desk(1100, 472));
+	const p = await school.visit('class-teacher', wide(1100, 472));
 	await school.go(p, 'class');
 	await p.waitForSelector('.chips:not(:has-text("…"))');
 	await p.click('.over tbody tr >> nth=2 >> button >> nth=0');
@@ -62,8 +71,11 @@ async function classTeacher(school) {
 }
 
 async function deputy(school) {
-	const p = await school.visit('deputy', desk(1280, 560));
+	const p = await school.visit('deputy', wide(1280, 560));
 	await p.locator('text=Считается…').first().waitFor({state: 'detached'});
+	// This school's weeks were recorded at one moment, which looks like an outage.
+	await p.getByRole('button', {name: 'Не нужно'}).click();
+	await p.mouse.move(0, 0);
 	await save(p, 'control');
 	await school.go(p, 'results');
 	await p.locator('text=Считается…').first().waitFor({state: 'detached'});
@@ -118,9 +130,7 @@ async function secretary(school) {
 // The list has the first pupils of a class of the school, one of them with another date of birth, and a newcomer.
 async function lists(school) {
 	const p = await school.visit('secretary', desk(1000, 700)),
-		{facts} = (await school.ask(p, 'GetSchool', {})).body,
-		{classId} = facts.flatMap(f => f.event.classFormed || []).find(c => c.grade === 5 && c.letter === 'А'),
-		{persons} = (await school.ask(p, 'ListPersons', {classId, role: 'ROLE_PUPIL'})).body;
+		persons = await pupilsOf(school, p, 5);
 	const rows = persons.map((x, i) => {
 		const [year, month, day] = (x.birthDate || '2015-03-07').split('-');
 		return [[x.surname, x.givenName, x.patronymic].join(' '), `${day}.${i === 1 ? '03' : month}.${year.slice(2)}`, '5 а', ''];
@@ -138,7 +148,7 @@ async function lists(school) {
 
 async function family(school) {
 	const p = await school.visit('guardian', {...PHONE, viewport: {width: 360, height: 595}, ...SHARP});
-	await p.setViewportSize({width: 360, height: 760});
+	await p.setViewportSize({width: 360, height: 724});
 	await save(p, 'home');
 	await p.setViewportSize({width: 360, height: 595});
 	await school.go(p, 'week');
@@ -150,8 +160,34 @@ async function family(school) {
 	await save(p, 'subject');
 }
 
+async function messages(school) {
+	const [p, parent] = [await school.visit('teacher', wide(1100, 520)), await school.visit('guardian')];
+	await school.go(p, 'messages');
+	await compose(p, 'Всем');
+	await say(p, 'В субботу идём в краеведческий музей. Сбор у школы в 10:00.');
+	await school.go(parent, 'messages');
+	await openRow(parent, 'краеведческий');
+	await follow(parent, parent.getByText('Ответить'));
+	await say(parent, 'Здравствуйте! Можно прийти сразу к музею?');
+	await openRow(p, 'Можно прийти');
+	await say(p, 'Да, ждём вас у входа в 10:20.');
+	await p.mouse.move(0, 0);
+	await save(p, 'messages');
+}
+
+// The guardian gets a second child, so this comes last.
+async function allChildren(school) {
+	const [office, p] = [await school.visit('secretary'), await school.visit('guardian', {...PHONE, ...desk(360, 894)})],
+		[{person: pupil}] = await pupilsOf(school, office, 2),
+		guardianLinked = {guardian: await school.person(p), pupil, guardianKind: 'GUARDIAN_KIND_PARENT'};
+	await school.record(office, 'ROLE_SECRETARY', {day: 20261217, guardianLinked});
+	await school.reload(p);
+	await p.waitForSelector('.child');
+	await save(p, 'all');
+}
+
 (async () => {
 	const school = await open(process.argv[2]);
-	for (const draw of [family, teacher, classTeacher, deputy, yearEnd, secretary, lists]) await draw(school);
+	for (const draw of [family, teacher, classTeacher, deputy, yearEnd, secretary, lists, messages, allChildren]) await draw(school);
 	await school.close();
 })();
