@@ -35,8 +35,8 @@ async function crossedCaptions() {
 		[mother, deputy, lapina, isaeva] = [await visit('mother', PHONE), await visit('deputy'), await visit('lapina'), await visit('isaeva')];
 	}
 	const texts = async selector => (await mother.locator(selector).allInnerTexts()).map(plain);
-	async function record(p, event, role = 'SUBJECT_TEACHER') {
-		const {status, body} = await school.record(p, `ROLE_${role}`, {day: TODAY, ...event});
+	async function record(p, event, role = 'SUBJECT_TEACHER', personal = []) {
+		const {status, body} = await school.record(p, `ROLE_${role}`, {day: TODAY, ...event}, personal);
 		assert.equal(status, 200, body.message);
 	}
 	const miss = (p, lesson) => record(p, {attendanceTaken: {lesson, exceptions: [{pupil: UMAR, code: 'ATTENDANCE_CODE_ABSENT'}]}});
@@ -136,6 +136,15 @@ async function crossedCaptions() {
 					'вт 17 ноября 1 опоздание История: опоздание на 5 мин'
 				]);
 				await look('absences');
+			}
+		],
+		[
+			'homework for some pupils says that it is personal',
+			async () => {
+				const homeworkSet = {lesson: `${HISTORY}17`, dueDay: 20261124, pupils: [UMAR], textPart: 1};
+				await record(lapina, {day: YESTERDAY, homeworkSet}, 'SUBJECT_TEACHER', [{subject: UMAR, text: 'Доклад', basis: 'BASIS_LAW'}]);
+				await show(`week/${UMAR}/20261124`);
+				assert.match(String(await texts('#d20261124 .hw')), /^Личное задание: Доклад/);
 			}
 		],
 		[

@@ -5,7 +5,7 @@ import {subjectOf} from '../lib/me.js';
 /**
  * @typedef {{entryId: string, event?: number}} Ref
  * @typedef {{text?: string, dueDay?: number, ref: Ref, recordedAtMs: string, attachments?: {name?: string}[],
- *   isAnnouncement?: boolean}} Homework
+ *   isAnnouncement?: boolean, pupils?: string[]}} Homework
  * @typedef {{mark?: {markKind?: string, number?: number}, weight?: number, work?: string, slot?: number, ref?: Ref, corrections?: number,
  *   recordedAtMs?: string}} Mark
  * @typedef {{work: string, workKind?: string, title?: string}} Work

@@ -71,11 +71,12 @@ function askLink(hour, child) {
 	return [' ', h('a.aside', {href, 'aria-label': `Спросить: ${hour.subjectName}`}, 'Спросить')];
 }
 
+const personal = () => h('span.aside', 'Личное задание: ');
 /** @param {Hour} hour @param {View} view */
 const dueTasks = (hour, {child, since}) =>
 	tasksOf(hour).map(task => [
 		hour.carried?.includes(task) && h('p.aside', `Задано на ${dayText(task.dueDay || 0)}, но урока не было:`),
-		h('p.hw', richText(task.text), isNew(task, since) && [' ', dot('новое')], askLink(hour, child)),
+		h('p.hw', task.pupils && personal(), richText(task.text), isNew(task, since) && [' ', dot('новое')], askLink(hour, child)),
 		showFiles(task.attachments)
 	]);
 
@@ -93,9 +94,9 @@ function homework(hour, {child, since}) {
 
 /** What the child would have copied from the board. @param {Hour} hour */
 const setTasks = hour =>
-	(hour.lesson?.homework || []).filter(isTask).map(({text, dueDay, attachments}) => {
+	(hour.lesson?.homework || []).filter(isTask).map(({text, dueDay, attachments, pupils}) => {
 		const due = dueDay && (daysBetween(hour.day, dueDay) > 7 ? dayText(dueDay) : `${WD[weekday(dueDay)]} ${dueDay % 100}`);
-		return [h('p', richText(text), due && [' ', h('span.aside', `к ${due}`)]), showFiles(attachments)];
+		return [h('p', pupils && personal(), richText(text), due && [' ', h('span.aside', `к ${due}`)]), showFiles(attachments)];
 	});
 
 /** A missed lesson has two kinds of homework, so each gets a name. @param {Hour} hour @param {View} view */
