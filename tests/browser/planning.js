@@ -54,6 +54,7 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 				await choose(laptop, 27);
 				await laptop.click('.planning .go');
 				await go(phone, `page/${PHYSICS}/20261125/3`);
+				assert.deepEqual([await textOf(phone, '.dock'), await phone.isVisible('.pad')], ['Тема и задание', false]);
 				await phone.tap('.dock .go');
 				await choose(phone, 20);
 				await look(phone, '3-tests-phone');

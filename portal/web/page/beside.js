@@ -57,6 +57,7 @@ export function makeBeside(anchor) {
 				done(why);
 			} else {
 				choose(n);
+				input.placeholder = 'Выберите или напишите причину';
 				input.focus();
 			}
 		};

@@ -193,10 +193,9 @@ export function makePanel(page, lessons, grid, write, host) {
 	// What stands under a lesson here, and not beside the week.
 	function more(l, isOpen) {
 		const b = grid.book(),
-			may = !grid.shut(),
-			isNow = may && l.day === today();
+			may = !grid.shut();
 		if (isOpen) return h('div.fold', works(l), planning.offer(), keys());
-		if (l.day > today()) return page.may && b.mayBegin && said('Задать', h('div', homeworkFor(page, lessons, grid.book, l), planning.offer()));
+		if (l.day > today()) return page.may && b.mayBegin && [h('dt.sr', 'Задать'), h('dd', homeworkFor(page, lessons, grid.book, l), planning.offer())];
 		const unchecked = (l.works || []).filter(w => !w.isVoided && w.workKind !== 'WORK_KIND_ANSWER' && !w.checkedDay && !w.by);
 		return [
 			may &&
@@ -205,7 +204,7 @@ export function makePanel(page, lessons, grid, write, host) {
 					'dd.checked',
 					small('Проверка закончена', () => write.checked(l, unchecked))
 				),
-			page.may && h('dd', isNow && page.isMarked && works(l), planning.offer(), isNow && keys())
+			page.may && h('dd', may && page.isMarked && works(l), planning.offer(), may && l.day === today() && keys())
 		];
 	}
 	function works(l) {

@@ -96,7 +96,7 @@ export function makePhone(page, grid, write, panel) {
 			done = l && roll?.isTaken && stateOf(l),
 			now = JSON.stringify([view, l?.place, may, roll, done]);
 		if (l && NARROW.matches && view === 'pupils') due.draw(grid.book(), l);
-		pad.hidden = !page.may;
+		pad.hidden = !page.may || (view === 'pupils' && l?.day > today());
 		if (now === drawn) return;
 		drawn = now;
 		dock.hidden = !l;
@@ -121,6 +121,7 @@ export function makePhone(page, grid, write, panel) {
 				dock,
 				button(`Открыть урок: ${l.day === today() ? `сегодня, ${l.slot}-й` : when}`, () => turn('pupils'), 'button.go')
 			);
+		else if (l.day > today()) fill(dock, toForm('button.go'));
 		else if (may && !roll.isTaken) fill(dock, button(roll.press, panel.takeRoll, 'button.go'), toForm('button'));
 		else if (may && done) fill(dock, h('p', h('button.quiet', {onclick: () => turn('form')}, done, h('small', 'Тема и задание'))), onward(l));
 		else

@@ -130,9 +130,9 @@ function makeForm(page, old, plan, host) {
 			to = day ? `на ${WD[weekday(day)]} ${dayText(day)}` : '';
 		if (isTaken) fill(warning, 'Такую работу вы на этот день уже объявили.');
 		else fill(warning, clashes.length > 0 && `${dayText(crowded)} у ${page.name} ещё одна контрольная: ${join(clashes)}. Лучше выбрать другой день.`);
-		fill(go, !day ? 'Выберите день' : !old ? `Объявить ${to}` : isMove ? `Перенести ${to}` : 'Записать');
 		go.disabled = !day || isTaken || (!!old && !isMove && plan.title === (old.title || ''));
-		fill(note, isMove ? 'Семьи узнают о переносе сегодня.' : 'Семьи видят работу в дневнике.', page.isMarked && ' Столбец для отметок появится в день работы сам.');
+		fill(go, go.disabled ? (old ? 'Для переноса выберите день' : 'Выберите день') : !old ? `Объявить ${to}` : isMove ? `Перенести ${to}` : 'Записать');
+		fill(note, isMove ? 'Семьи увидят новый день в дневнике.' : 'Семьи видят работу в дневнике.', page.isMarked && ' Столбец для отметок появится в день работы сам.');
 		for (const tr of rows.children) tr.classList.toggle('on', tr.querySelector('input').checked);
 	}
 	/** @param {number} day */

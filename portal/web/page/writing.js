@@ -354,7 +354,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 			marks = columnMarks(),
 			name = lesson ? join([dayText(lesson.day), work && nameOf(work)]) : period.name,
 			count = many(marks.length, 'отметка', 'отметки', 'отметок'),
-			stays = h('span.dim', ' Прежние записи останутся в истории.', lesson && ' Тема, пропуски и комментарии не изменятся.');
+			stays = h('span.dim', ' Отметки исчезнут из таблицы и из дневников. Если они нужны, сначала поставьте их в верный столбец.', lesson && ' Тема, пропуски и комментарии не изменятся.');
 		const put = why => {
 			const events = marks.map(m => ({day: lesson?.day || m.day, ...instead(m.ref, undefined, why, m.pupil)}));
 			if (work) events.push(instead(work.ref, undefined, why));
