@@ -1,6 +1,7 @@
 // node lesson.js OUTPUT: the teacher's lesson and the warnings of first screens, in the school of test_evening.py.
 // PICTURES=DIR saves screens.
 const assert = require('node:assert/strict');
+const {amberAround} = require('./amber.js');
 const {alter, bytes, flaws, open, run, settled, PHONE} = require('./lib.js');
 const {installHelpers} = require('./network.js');
 
@@ -10,18 +11,6 @@ const ANDROID = {userAgent: 'Mozilla/5.0 (Linux; Android 13) AppleWebKit/537.36 
 const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ').trim();
 const textOf = async (p, selector) => plain(await p.innerText(selector));
 const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
-
-/** In the page: how many elements are painted amber inside the first visible area, and which are outside it. */
-async function amberAround(selector) {
-	await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
-	const rgb = hex => `rgb(${hex.match(/\w\w/g).map(x => parseInt(x, 16)).join(', ')})`,
-		ambers = ['', '-line', '-soft'].map(kind => rgb(getComputedStyle(document.body).getPropertyValue(`--amber${kind}`))),
-		shown = what => [...document.querySelectorAll(what)].filter(el => el.getClientRects().length),
-		isAmber = style => ['color', 'backgroundColor', 'borderLeftColor', 'boxShadow', 'stroke'].some(key => ambers.some(x => style[key].includes(x))),
-		painted = shown('body *').filter(el => isAmber(getComputedStyle(el))),
-		[area] = shown(selector);
-	return {hasAmber: painted.some(el => area?.contains(el)), outside: painted.filter(el => !area?.contains(el)).map(el => el.outerHTML.slice(0, 80))};
-}
 
 /** After a reload the school is a department, in whose two schools every fourth pupil is ill. */
 async function pretendDepartment(p) {
