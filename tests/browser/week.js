@@ -143,7 +143,7 @@ async function tuesday() {
 	await send(teacher, /Мусаева Петимат/, 'Конечно, берите');
 
 	await arrive(pupil, '2-pupil');
-	await pupil.sees('.later li:has-text("Алгебра")', /^пт 20 Алгебра Контрольная работа: Одночлены$/);
+	await pupil.sees('.later li:has-text("Алгебра")', /^пт 20 Алгебра Контрольная работа: Одночлены новое$/);
 	await compose(pupil, 'Алгебра');
 	await pupil.look('2-asking');
 	await send(pupil, /Лапина.*Увидят учитель и ваши родители/, 'Как решать пятое?');
@@ -159,6 +159,9 @@ async function wednesday() {
 	await school.cell(teacher.p, UMAR).click();
 	await teacher.type('Н');
 	await recordLesson('Деление степеней', '№ 428', 'Остальные на месте');
+	await stored(teacher.p);
+	await arrive(teacher, '3-unread', '.state.warn');
+	await teacher.sees('.bar nav .unread', /^1 /);
 	await read(teacher, 'пятое');
 	await send(teacher, /Умар.*ученик и его родители/, 'Надо было слушать');
 	await teacher.sees('.says', /Ждёт отправки.*Надо было слушать/);
@@ -206,11 +209,12 @@ async function thursday() {
 	await teacher.type('3', 'Enter', '4', 'Enter');
 	await recordLesson('Повторение', '№ 440');
 
-	await arrive(pupil, '4-pupil', '.fresh');
+	await arrive(pupil, '4-pupil');
 	await read(pupil, 'Разбери');
 	await pupil.sees('.talk', /^(?!.*слушать).*пятое.*отозвано.*Разбери/);
 	await pupil.look('4-withdrawn');
 	await arrive(mother, '4-mother');
+	await mother.sees('.fresh li', /и ещё 3: Конечно, берите/); // The newer ones are for her son.
 	await read(mother, /переписка.ученика/);
 	await mother.sees('.says', /пятое.*Отозвано автором Надо было слушать.*Разбери/);
 	await mother.look('4-watched');

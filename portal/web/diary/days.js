@@ -1,6 +1,7 @@
 // The days on «Главная»: the one to prepare for, holidays, and what comes later.
 import {nameOf} from '../lib/book.js';
 import {addDays, clock, daysBetween, dayText, monday, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
+import {dot} from '../lib/family.js';
 import {fill, h} from '../lib/ui.js';
 import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
 import {hasTick, lessonList, startText} from './lesson.js';
@@ -56,7 +57,7 @@ const schoolDaysOf = weeks =>
 	].filter(Boolean);
 
 /** Tests, changes and holidays after the day that is shown. @param {Shown} shown */
-export function laterPart({child, weeks}) {
+export function laterPart({child, visit, weeks}) {
 	const days = schoolDaysOf(weeks),
 		after = daysAhead(weeks.flatMap(week => week.hours)).at(-1) || today();
 	/** @param {number} day @param {string} title @param {unknown} text @param {number} [opens] */
@@ -67,12 +68,14 @@ export function laterPart({child, weeks}) {
 		href: `#/week/${child.id}/${opens}`,
 		sign: () => h('i.aside', `${WD[weekday(day)]} ${day % 100}`)
 	});
+	/** A work that was moved is new too. @param {import('./hours.js').PlannedWork} test */
+	const testText = test => [nameOf(test), !visit.isFirst && +test.recordedAtMs > visit.since && [' ', dot('новое')]];
 	const items = weeks
 		.flatMap(week => week.hours.filter(hour => hour.day > after))
 		.flatMap(hour =>
 			hour.cancelled
 				? [item(hour.day, hour.subjectName, h('span.change', hour.movedToDay ? 'урок перенесён' : 'урок отменён'))]
-				: hour.tests.map(test => item(hour.day, hour.subjectName, nameOf(test)))
+				: hour.tests.map(test => item(hour.day, hour.subjectName, testText(test)))
 		);
 	for (const [i, day] of days.entries())
 		if (day >= after && days[i + 1] && daysBetween(day, days[i + 1]) > HOLIDAY_DAYS)

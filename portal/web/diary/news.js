@@ -29,8 +29,8 @@ const envelope = () =>
 	);
 /** A mark stands in a cell, so that it is not read as a lesson's number. @param {string} text */
 const cell = text => () => h('b.cell', text);
-/** @param {string} text */
-const warning = text => () => h('b.warn.aside', text);
+/** @param {string} text @param {unknown} [isSettled] then it is not amber */
+const warning = (text, isSettled) => () => h(isSettled ? 'b.aside' : 'b.warn.aside', text);
 /** @param {number} day */
 const whenText = day => (day === today() ? '' : day === addDays(today(), -1) ? 'вчера' : dayText(day));
 
@@ -61,7 +61,8 @@ function absences(pupil, hours, isNews) {
 	const told = hours.filter(hour => hour.lesson?.attendance?.length && isNews(hour.day, hour.absenceAtMs));
 	return told.flatMap(hour => {
 		const {day, subjectName: title, missedDay} = hour,
-			item = {rank: TROUBLE, day, href: `#/week/${pupil}/${day}`, sign: warning(ATT[hour.lesson?.attendance?.[0].code || ''])};
+			sign = warning(ATT[hour.lesson?.attendance?.[0].code || ''], /REASON_(ILLNESS|VALID)/.test(missedDay?.absenceReason || '')),
+			item = {rank: TROUBLE, day, href: `#/week/${pupil}/${day}`, sign};
 		if (!isMissed(hour)) return {...item, title, text: join([inSentence(lateText(hour)), whenText(day)])};
 		if (hoursOn(told, day).find(isMissed) !== hour) return [];
 		const count = hoursOn(hours, day).filter(isMissed).length,
