@@ -1,18 +1,10 @@
 #!/usr/bin/env python3
-"""A school has no line from Monday 12 October 2026 to Monday 2 November. Its first quarter ends on 23 October.
-
-A node that runs alone believes no jump of its clock. So the script asks for a later day by the file that
-ZHURNAL_LATER names, and node and portal start again on that day."""
-import concurrent.futures
+"""A school has no line from Monday 12 October 2026 to Monday 2 November. Its first quarter ends on 23 October."""
 import datetime
-import os
-import pathlib
 import sys
-import tempfile
 
-from little_school import SKIPPED, bring_in, has_browser, office, run, set_clock
-from alone import Node
-from test_portal import Portal
+from later_days import run_over_days
+from little_school import bring_in, office
 
 LAST_CONTACT = datetime.datetime(2026, 10, 12, 12, tzinfo=datetime.timezone.utc)
 TEACHER, SUBSTITUTE = 201, 202
@@ -58,41 +50,10 @@ def tables():
     }
 
 
-def await_later_day(script, later):
-    """Gives the time that the script has asked for, or None when it has ended."""
-    while not later.exists():
-        if concurrent.futures.wait([script], timeout=0.05).done:
-            return None
-    return datetime.datetime.fromtimestamp(int(later.read_text(encoding="utf-8")) / 1000, datetime.timezone.utc)
-
-
-def main():
-    if not has_browser():
-        return SKIPPED
-    set_clock(LAST_CONTACT)
-    with tempfile.TemporaryDirectory() as directory, concurrent.futures.ThreadPoolExecutor() as pool:
-        later = pathlib.Path(directory, "later")
-        os.environ["ZHURNAL_LATER"] = str(later)
-        with Node(f"{directory}/data", empty=True) as node:
-            bring_in(node, directory, tables())
-            with Portal(node, directory) as portal:
-                people = {"teacher": TEACHER, "substitute": SUBSTITUTE, **office(node, "deputy")}
-                script = pool.submit(run, "three_weeks.js", directory, portal, **people)
-                moment = await_later_day(script, later)
-            node.stop()
-        config = pathlib.Path(portal.config)
-        while moment:
-            set_clock(moment)
-            before = f"node = 127.0.0.1:{node.port}"
-            with Node(f"{directory}/data", empty=True) as node:
-                text = config.read_text(encoding="utf-8").replace(before, f"node = 127.0.0.1:{node.port}")
-                config.write_text(text, encoding="utf-8")
-                with portal:
-                    later.unlink()
-                    moment = await_later_day(script, later)
-                node.stop()
-        return script.result()
+def found(node, directory):
+    bring_in(node, directory, tables())
+    return {"teacher": TEACHER, "substitute": SUBSTITUTE, **office(node, "deputy")}
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(run_over_days("three_weeks.js", LAST_CONTACT, found))

@@ -1,10 +1,10 @@
 // node three_weeks.js OUTPUT: 21 days without a line. A teacher sets marks at school and homework at home, and a colleague
 // substitutes once. test_three_weeks.py describes the school.
 const assert = require('node:assert/strict');
-const {existsSync, mkdtempSync, renameSync, writeFileSync} = require('node:fs');
+const {mkdtempSync} = require('node:fs');
 const {tmpdir} = require('node:os');
 const {join} = require('node:path');
-const {setTimeout: pause} = require('node:timers/promises');
+const {moveSchoolTo} = require('./later_days.js');
 const {needs, open, run, settled} = require('./lib.js');
 const {count, installHelpers, isPrepared, says, startBrowser, startNetwork, stored} = require('./network.js');
 const {bounded} = require('./windows.js');
@@ -33,15 +33,6 @@ const schoolDays = Array.from({length: DAYS}, (x, i) => i + 1).filter(n => n % 7
 function lessonOf(of, n) {
 	const row = k => (n + of.slot + k) % MARKS.length;
 	return {...of, day: dayOf(n), absent: row(0), marked: [row(1), row(2)], topic: `Тема ${of.slot}.${n}`, homework: `Упр. ${of.slot}.${n}`};
-}
-async function moveSchoolTo(n, address) {
-	const file = process.env.ZHURNAL_LATER;
-	writeFileSync(`${file}.new`, String(timeOf(n)));
-	renameSync(`${file}.new`, file);
-	for (let tries = 0; existsSync(file) || !(await fetch(`${address}health`, {headers: {connection: 'close'}})).ok; tries++) {
-		assert.ok(tries < 1200, `waited in vain for day ${n} of the school`);
-		await pause(100);
-	}
 }
 
 (async () => {
@@ -133,7 +124,7 @@ async function moveSchoolTo(n, address) {
 	async function haveMoment(device) {
 		const {network, p} = device;
 		let entries = 0;
-		await moveSchoolTo(MOMENT, school.address);
+		await moveSchoolTo(timeOf(MOMENT), school.address);
 		const isOver = new Promise(done => {
 			network.instead = (request, answer) => {
 				if (!request.url.endsWith('/Append')) return;
@@ -233,7 +224,7 @@ async function moveSchoolTo(n, address) {
 		// Two have arrived in the moment of network. The answer to the third was lost, so it still waits.
 		assert.deepEqual(waiting, [entries - lessons - 3 - 2, lessons - 1, 4]);
 
-		await moveSchoolTo(DAYS, school.address);
+		await moveSchoolTo(timeOf(DAYS), school.address);
 		await Promise.all(devices.map(signInAgain));
 		for (const {p} of [atSchool, atHome]) await says(p, /Всё записано$/);
 		const {p: substitute} = ofSubstitute;
