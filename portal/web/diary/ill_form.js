@@ -53,7 +53,7 @@ export default async function illForm(root, id, {sentAtMs, missedDay}) {
 		const chosen = offered.filter((child, i) => ticks[i].checked),
 			day = old?.day || today(),
 			[fromDay, toDay] = [from.day, to.day];
-		if (!chosen.length) throw Error('Отметьте, кто не придёт.');
+		if (!chosen.length) throw Error(`Отметьте, ${missedDay ? 'кого не было' : 'кто не придёт'}.`);
 		if (toDay < fromDay) throw Error('Последний день не может быть раньше первого.');
 		if (fromDay < addDays(day, -BACK_DAYS) || toDay > addDays(day, AHEAD_DAYS))
 			throw Error(`Можно назвать дни с ${dayText(addDays(day, -BACK_DAYS))} по ${dayText(addDays(day, AHEAD_DAYS))}.`);
