@@ -96,9 +96,9 @@ class Upgrade:
         return wait_for(lines, "status does not end with 0")
 
     def notices(self):
-        """Without those about the machine and the example configuration, which no upgrade changes."""
+        """Without those about the machine, the example configuration and the old portal, which all stay here."""
         return [notice["kind"] for notice in self.settle()[0]["notices"]
-                if notice["kind"] not in ("clear-disk", "no-recipient", "no-copy", "no-alerts")]
+                if notice["kind"] not in ("clear-disk", "no-recipient", "no-copy", "no-alerts", "old-portals")]
 
     def lead_by(self, wanted):
         """Restarts whoever else leads. Old and new nodes must both lead once while the versions are mixed."""
