@@ -378,6 +378,25 @@ static void each_bad_result_is_one_line_while_it_lasts(void **state)
     ONLY_WHILE(p->report.version, old, later, "knows no cards");
 }
 
+static void a_portal_that_is_older_than_the_nodes_is_a_notice(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < NODES; i++) {
+        c.status[i].version = (char *)"0.10.0";
+    }
+    /* The nodes of the fixture share their callers, so each would list the portal again. */
+    c.status[B].n_callers = c.status[C].n_callers = 0;
+    c.portal[A].report.version = (char *)"0.10.0";
+    c.portal[C].report.version = (char *)"0.11.0";
+    assert_true(is_well());
+    assert_int_equal(c.health.notice_count, 0);
+    c.portal[B].report.version = (char *)"0.9.0";
+    assert_true(is_well());
+    assert_int_equal(c.health.notice_count, 1);
+    assert_string_equal(c.health.notices[0].kind, "old-portals");
+    assert_string_equal(strchr(c.health.notices[0].text, ':'), ": portal-b has 0.9.0");
+}
+
 static void a_school_that_a_restore_has_lost_is_to_be_added(void **state)
 {
     (void)state;
@@ -402,6 +421,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_school_that_does_not_exist_misses_nothing),
         TEST_WITH_FIXTURE(an_https_certificate_is_named_with_a_quarter_of_its_life_left),
         TEST_WITH_FIXTURE(each_bad_result_is_one_line_while_it_lasts),
+        TEST_WITH_FIXTURE(a_portal_that_is_older_than_the_nodes_is_a_notice),
         TEST_WITH_FIXTURE(a_school_that_a_restore_has_lost_is_to_be_added),
         TEST_WITH_FIXTURE(many_schools_fit_into_the_line),
     };
