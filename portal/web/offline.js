@@ -76,9 +76,9 @@ async function whatWaits({person, key}) {
 	}
 	/** @type {Map<string, number>} */
 	const counts = new Map();
-	for (const {page, what, state} of await read('entries')) {
+	for (const {page, what, state, events} of await read('entries')) {
 		const title = page ? what.split(':')[0] : 'Вне страниц журнала';
-		if (state !== 'recorded') counts.set(title, (counts.get(title) || 0) + 1);
+		if (state !== 'recorded' && !events?.[0]?.messageRead) counts.set(title, (counts.get(title) || 0) + 1);
 	}
 	const drafts = (await read('drafts')).filter(({draft}) => draft && !draft.isQuiet).length;
 	return [

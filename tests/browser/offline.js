@@ -571,10 +571,6 @@ function foundIn(profile, texts) {
 				assert.ok(diary.length > 0);
 				await go('messages');
 				await settled(p);
-				// Sending opens the conversation, and what is unread there would make a second entry.
-				for (const href of await p.locator('.inbox .new').evaluateAll(all => all.map(a => a.hash))) await go(href.slice(2));
-				await settled(p);
-				await go('messages');
 				await compose(p, 'Классный руководитель');
 				network.turn('cut');
 				await p.fill('textarea', 'Умар болен');

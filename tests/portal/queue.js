@@ -69,6 +69,13 @@ const cases = {
 		const {tab, pupils} = await leftBehind(true);
 		assert.deepEqual([pupils(), tab.says()], [['a'], 'Всё записано']);
 	},
+	async 'a read receipt waits without being counted'() {
+		const {world, tab} = await offline(),
+			receipt = tab.write([{messageRead: {ref: {entryId: 'a', event: 1}}}], {page: undefined});
+		tab.write([held('1')]);
+		await world.run(1);
+		assert.deepEqual([receipt.state, tab.status.count(), tab.says()], ['waiting', 1, 'Нет сети. Ждёт 1 запись']);
+	},
 	async 'a lesson of two devices joins, with its work, its corrections and its personal texts'() {
 		const {tab, journal, arrive} = await offline(),
 			begun = tab.write([held('1'), mark('1', 'a', 3)], {slot: 3});

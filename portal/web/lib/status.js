@@ -15,7 +15,7 @@ const isSingular = (/** @type {number} */ n) => n % 10 === 1 && n % 100 !== 11;
 export const time = (/** @type {number} */ ms) => when(ms).replace('сегодня, ', '');
 const isFamily = () => /GUARDIAN|PUPIL/.test(me.role);
 /** @returns {Entry[]} */
-export const unsent = () => [...store.having('waiting'), ...store.having('saving')];
+export const unsent = () => [...store.having('waiting'), ...store.having('saving')].filter(store.isListed);
 export const count = () => store.having('refused').length + unsent().length + drafts.all().length;
 /** The first time limit. @param {Entry[]} list */
 export const limit = list => Math.min(...list.map(e => e.due || Infinity));
@@ -54,7 +54,8 @@ function draftsText(isShort) {
 }
 /** @returns {[look: string, text: string]} What is in order has no colour. */
 export function sentence() {
-	const [refused, waiting, saving] = ['refused', 'waiting', 'saving'].map(store.having),
+	const [refused, saving] = ['refused', 'saving'].map(store.having),
+		waiting = store.having('waiting').filter(store.isListed),
 		isOut = store.status.signedOut && me.person !== '',
 		cause = isOut ? 'Войдите снова' : CAUSES[(waiting.length && store.status.cause) || link.state],
 		age = link.asOf > 0 && (!waiting.length || isFamily()) && `${cause ? 'д' : 'Д'}анные на ${time(link.asOf)}`,

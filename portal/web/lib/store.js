@@ -39,6 +39,8 @@ const find = id => list.find(e => e.id === id),
 // At a shared computer, what another session has left in a role of the staff goes only after she has seen it.
 const isForeign = e => !device.isOwn() && e.session !== me.session && !/GUARDIAN|PUPIL/.test(JSON.parse(e.text).draft.actor.role);
 export const foreign = () => list.filter(e => isUnsent(e) && isForeign(e));
+// She has not written that she has read a message, so that waits without a word.
+export const isListed = e => !e.events[0]?.messageRead || isForeign(e);
 export const adopt = seen => replace(seen, seen.map(e => Object.assign(e, {session: me.session})));
 
 // UUIDv7: 48 bits of time, then chance.
@@ -287,7 +289,7 @@ function arrive(id, index) {
 	gone.add(id);
 	api.knows(index);
 	if (entry?.state === 'recorded') return;
-	if (entry?.state === 'waiting' || entry?.hasWaited) arrived.push(entry);
+	if ((entry?.state === 'waiting' || entry?.hasWaited) && isListed(entry)) arrived.push(entry);
 	if (entry) Object.assign(entry, {state: 'recorded', index}).resolve?.(entry);
 	tell();
 }
