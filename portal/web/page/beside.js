@@ -44,7 +44,7 @@ export function makeBeside(anchor) {
 		place();
 	}
 	// A reason: one of some, or own words. Enter takes it, arrows choose, Esc takes back what was typed.
-	function ask(head, reasons, done, cancel, more) {
+	function ask(head, reasons, done, cancel, {more, verb = 'Записать'} = {}) {
 		// Under a finger one touch is the answer, so nothing is chosen before it.
 		let n = isTouch() ? -1 : 0;
 		const isOwn = () => /[^\d\s]/.test(input.value), // A digit is the next mark, and no reason.
@@ -103,7 +103,7 @@ export function makeBeside(anchor) {
 			h('p', head),
 			h('div.reasons', list),
 			input,
-			h('p.choice', button('Записать', take, 'button.go'), button('Отмена', giveUp)),
+			h('p.choice', button(verb, take, 'button.go'), button('Отмена', giveUp)),
 			more
 		);
 		choose(n);

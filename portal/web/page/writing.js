@@ -341,7 +341,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 		if (no) return tell(no);
 		at.draft = '';
 		const whole = (b.cols[at.j].work || columnMarks().length > 1) && button('Убрать весь столбец', eraseColumn, 'button.quiet');
-		return beside.ask(turn(b.pupils[at.i], cellText(cell), 'убрать'), WHY, write, undo, whole);
+		return beside.ask(turn(b.pupils[at.i], cellText(cell), 'убрать'), WHY, write, undo, {more: whole});
 	}
 	function columnMarks() {
 		const {cells, pupils} = grid.book();
@@ -362,7 +362,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 			record(lesson || {isHeld: true}, events, `убран столбец, ${name}`, !lesson ? periodLimit(period) : work ? 0 : markLimit(lesson.day));
 			grid.focus();
 		};
-		beside.ask([h('b', 'Убрать весь столбец?'), h('br'), `${name}: ${count}.`, stays], WHY_COLUMN, put, undo);
+		beside.ask([h('b', 'Убрать весь столбец?'), h('br'), `${name}: ${count}.`, stays], WHY_COLUMN, put, undo, {verb: 'Убрать столбец'});
 	}
 	function drop() {
 		const {refused} = grid.cell();
