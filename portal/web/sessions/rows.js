@@ -61,9 +61,12 @@ export function spanOf(s) {
 		[first, last] = [when(from), when(to)];
 	return first === last ? first : dayOf(from) === dayOf(to) ? `${first}–${last.split(', ')[1]}` : `${first} – ${last}`;
 }
-/** @param {Json} s */
-const workOf = s =>
-	s.unfinished ? h('span.warn', 'Пароль подошёл, но код с карточки не введён') : s.entries ? many(s.entries, 'запись', 'записи', 'записей') : 'Только просмотр';
+/** The journal counts entries, and one entry may be many rows. @param {Json} s */
+function workOf(s) {
+	if (s.unfinished) return h('span.warn', 'Пароль подошёл, но код с карточки не введён');
+	return s.entries ? `Записывали ${many(s.entries, 'раз', 'раза', 'раз')}` : 'Только просмотр';
+}
+const NO_DEVICE = 'Устройство не указано: так записывают прежние версии журнала и программы, которые подключила школа';
 
 /**
  * @param {Json} s a SessionSummary
@@ -84,7 +87,7 @@ export function sessionRow(s, {person, notes = [], acts = [], isOpen = false, ha
 		h(
 			'div',
 			h('b', deviceOf(s)),
-			h('small', join([spanOf(s), s.oneTime && 'Вход по коду с листка', ...notes], '. ')),
+			h('small', join([spanOf(s), !s.session && NO_DEVICE, s.oneTime && 'Вход по коду с листка', ...notes], '. ')),
 			hasWork && h('p', workOf(s), s.disowned && ['. ', h('b.warn', 'Сказано: «Это не я»')])
 		),
 		h('div.do', s.entries > 0 && turn, acts),
