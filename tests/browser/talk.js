@@ -107,6 +107,8 @@ async function storeAsRelease(rows) {
 					assert.match(await write(p, whom, text), named);
 					assert.equal(await readers(text), expected, text);
 				}
+				await school.reload(neighbour);
+				await shows(neighbour, '.talk header', 'Классный руководитель');
 			}
 		],
 		[
@@ -141,7 +143,7 @@ async function storeAsRelease(rows) {
 				await follow(mother, mother.getByText('Ответить'));
 				await say(mother, 'Ислам у врача. Можно позже?');
 				await shows(teacher, '.talk td', 'у врача');
-				await shows(teacher, '.talk h3', 'Прочитала 1 семья из');
+				await shows(teacher, '.talk h3', 'Прочитали родители 1 ученика из');
 				assert.ok((await texts(teacher, '.talk tr')).includes('Воскресенский родители не прочитали'));
 				await look(teacher, '1-announcement');
 				await sends(teacher, () => teacher.click('text=Напомнить этим семьям'));
@@ -242,7 +244,7 @@ async function storeAsRelease(rows) {
 				// A shared device stores nothing, but goes on with the list that is open.
 				await go(neighbour, 'messages');
 				await neighbour.route('**/api/**', route => route.abort());
-				await openRow(neighbour, 'Математика');
+				await openRow(neighbour, 'классный руководитель');
 				await say(neighbour, 'Поняла');
 				await reconnect(neighbour);
 				assert.equal(await readers('Поняла'), 'teacher neighbour');
@@ -331,7 +333,7 @@ async function storeAsRelease(rows) {
 				await send(mother, {staff: ['201']}, 'Было: вопрос');
 				for (const [p, title, said] of [
 					[teacher, 'Объявление для 5А', ['классу']],
-					[teacher, 'Объявление для 2 семей', ['группе']],
+					[teacher, 'Объявление для семей 2 учеников', ['группе']],
 					[teacher, 'Родителям', ['семье']],
 					[teacher, 'Дадаева Петимат Алиевна', ['заболел', 'поняла', 'вопрос']],
 					[teacher, 'Воскресенская Александра Константиновна', ['спасибо', 'выздоравливайте']],
@@ -353,7 +355,7 @@ async function storeAsRelease(rows) {
 				await english.evaluate(storeAsRelease, require('./talk_queue_d136e7ea.json'));
 				await school.reload(english);
 				await shows(english, '.inbox a', /5Б родителям.*Ждало класс.*ждёт отправки/);
-				await shows(english, '.inbox a', /Для\s2\sсемей.*Ждало группу.*ждёт отправки/);
+				await shows(english, '.inbox a', /Для\sсемей\s2\sучеников.*Ждало группу.*ждёт отправки/);
 				await reconnect(english);
 				for (const text of ['Ждало класс', 'Ждало группу']) assert.equal(await readers(text), 'english mother');
 				const [{marks}] = (await ask(english, 'GetPage', {page: '513'})).body.lessons;
@@ -457,7 +459,12 @@ async function storeAsRelease(rows) {
 				await comeBack();
 				assert.equal(await rowOf(neighbour, 'Старая новость').count(), 0);
 				await look(neighbour, '1-earlier');
-				await earlier.click();
+				await settled(neighbour);
+				const [asked] = await Promise.all([
+					neighbour.waitForRequest(r => r.url().endsWith('/ListMessages') && !r.postDataJSON().unreadOnly),
+					earlier.click()
+				]);
+				assert.ok(asked.postDataJSON().token, 'what is shown is not read again');
 				await earlier.waitFor({state: 'detached'});
 				await openRow(neighbour, 'Старая новость');
 				await shows(neighbour, '.says', 'Старая новость');

@@ -132,13 +132,13 @@ async function tuesday() {
 	await teacher.press('Перенести …');
 
 	await read(teacher, 'музей');
-	await teacher.sees('.talk', /Прочитала 1 семья из 2 Соколов Пётр .*Ответили: 1 .*сестру/);
+	await teacher.sees('.talk', /Прочитали родители 1 ученика из 2 Соколов Пётр .*Ответили: 1 .*сестру/);
 	await teacher.sees('.says button', /^$/); // After 24 hours it cannot be withdrawn.
 	await teacher.look('2-who-has-read');
 	await teacher.press('Напомнить этим семьям');
 	const father = await ownDevice('father', school.address, PHONE, 'family');
 	await read(father, /Напоминание:.*музей/);
-	await teacher.sees('.talk', /Прочитали 2 семьи из 2/);
+	await teacher.sees('.talk', /Прочитали родители 2 учеников из 2/);
 	await read(teacher, 'сестру');
 	await send(teacher, /Мусаева Петимат/, 'Конечно, берите');
 
@@ -203,7 +203,7 @@ async function thursday() {
 	await teacher.press('Убрать весь столбец');
 	await teacher.p.fill('.ask input', 'Не тот день');
 	await teacher.look('4-column');
-	await teacher.type('Enter');
+	await teacher.press('Убрать столбец');
 	await teacher.sees('tbody .avg', /^\D+$/);
 	await openLesson();
 	await teacher.type('3', 'Enter', '4', 'Enter');

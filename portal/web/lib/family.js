@@ -30,6 +30,8 @@ export async function children(read = call) {
 	}
 	return list;
 }
+// As children() has last read it.
+export const isClassTeacherOf = (pupil, person) => list.some(c => c.id === pupil && c.teacher && c.teacher === person);
 // The one that an address names, else the one of the last time.
 export const choose = id => (chosen = [id, chosen].find(x => childIds().includes(x)) || childIds()[0]);
 export const dot = text => h('i.dot', h('span.sr', text));

@@ -3,6 +3,7 @@ import {inTurn} from '../diary/renew.js';
 import {readerWith} from '../diary/weeks.js';
 import {BACKGROUND, setLink, watch} from '../lib/api.js';
 import {now} from '../lib/dates.js';
+import {children} from '../lib/family.js';
 import {grantsOf, me} from '../lib/me.js';
 import {EVENTS} from '../lib/rows.js';
 import {refKey} from '../lib/spans.js';
@@ -13,7 +14,7 @@ import {markRead} from '../talk/acts.js';
 import {audienceOf, writingRoles} from '../talk/audience.js';
 import {begunAt, begunIn} from '../talk/begun.js';
 import {circles} from '../talk/circles.js';
-import {readList} from '../talk/reading.js';
+import {readEarlier, readList} from '../talk/reading.js';
 import {findMessage, isFamily, knowsTalks, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
 import {announcement, conversation, draftKey, heading, inbox, marksOf} from '../talk/views.js';
 import {messageForm, newMessage} from '../talk/writing.js';
@@ -116,11 +117,16 @@ async function paneAt(path) {
 let visit = {top: 0, steps: 0};
 addEventListener('hashchange', () => location.hash.startsWith('#/messages') || (visit = {top: 0, steps: 0}));
 
-/** A shared computer stores no copy. If the network goes, the threads of the open list still open. @param {object} [more] headers */
-async function readMessages(more) {
-	const ours = visit;
+/**
+ * A shared computer stores no copy. If the network goes, the threads of the open list still open.
+ * @param {object} [more] headers
+ * @param {Json} [current] an answer that still holds, and lacks only the next step
+ */
+async function readMessages(more, current) {
+	const ours = visit,
+		read = readerWith(more);
 	try {
-		const answer = await readList(readerWith(more), ours.steps, ours.answer?.olderUnread);
+		const answer = await (current ? readEarlier(read, current) : readList(read, ours.steps, ours.answer?.olderUnread));
 		ours.steps = Math.max(ours.steps, answer.steps);
 		ours.answer = {storedAtMs: now(), ...answer};
 		return answer;
@@ -133,13 +139,15 @@ async function readMessages(more) {
 
 /** @param {HTMLElement} root @param {string[]} path */
 export default async function messages(root, ...path) {
-	const [first, pane] = await Promise.all([readMessages(), paneAt(path)]),
+	// The titles of threads learn from children() who is a class teacher.
+	const [first, pane] = await Promise.all([readMessages(), paneAt(path), children().catch(() => {})]),
 		mayWrite = writingRoles().some(role => role !== 'ROLE_PUPIL' || knowsTalks()),
 		list = h('div'),
 		top = h('header', h('h1', 'Сообщения'), mayWrite && button('Написать', () => go('messages', 'new'))),
 		nav = h('nav', {'aria-label': 'Переписка', onscroll: () => (visit.top = nav.scrollTop)}, top, list);
 	let answer = first,
 		isLeft = false,
+		hasChanged = false,
 		queue = '';
 	function draw() {
 		const all = messagesOf(answer),
@@ -153,24 +161,31 @@ export default async function messages(root, ...path) {
 	}
 	const load = inTurn(async more => {
 		if (isLeft) return;
-		answer = await readMessages(more);
+		const lacksOnlyStep = !more && !hasChanged && answer.nextToken && answer.steps < visit.steps;
+		hasChanged = false;
+		answer = await readMessages(more, lacksOnlyStep ? answer : undefined);
 		if (isLeft) return;
 		draw();
 		await lookForUnread(more);
 		// Each family that opens an announcement is a change for its author, and a school has hundreds.
 		if (more) await new Promise(done => setTimeout(done, REST_MS));
 	});
+	/** @param {object} [more] headers */
+	function reload(more) {
+		hasChanged = true;
+		load(more);
+	}
 	// The queue also tells of each key that is pressed in a draft.
 	function followQueue() {
 		const before = queue;
 		queue = JSON.stringify(store.entries().map(e => [e.id, e.state]));
 		if (queue === before) return;
 		draw();
-		if (before && store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead)) load();
+		if (before && store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead)) reload();
 	}
 	/** @param {number} _ @param {{kind?: number}[]} [changes] */
 	function followJournal(_, changes) {
-		if (!changes || changes.some(({kind = 0}) => /\*|ListMessages/.test(EVENTS[kind]?.shownBy ?? '*'))) load(changes && BACKGROUND);
+		if (!changes || changes.some(({kind = 0}) => /\*|ListMessages/.test(EVENTS[kind]?.shownBy ?? '*'))) reload(changes && BACKGROUND);
 	}
 	root.append(h(pane ? 'div.post.opened' : 'div.post', nav, pane?.el));
 	const stops = [store.watch(followQueue), watch({afterIndex: answer.index}, followJournal)];

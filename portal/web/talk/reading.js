@@ -1,4 +1,4 @@
-// Which messages «Сообщения» asks the journal for. All are read anew each time, because any text may be withdrawn.
+// Which messages «Сообщения» asks the journal for. A change reads all anew, because any text may be withdrawn.
 import {grantsOf} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {knowsTalks} from './threads.js';
@@ -34,6 +34,19 @@ function without(messages, others) {
 	return messages.filter(m => !keys.has(refKey(m.ref)));
 }
 
+/** @param {Json} answer @param {Json[]} unread @returns {Json} */
+function withUnread(answer, unread) {
+	const olderUnread = without(unread, answer.messages);
+	return {...answer, messages: [...answer.messages, ...olderUnread], olderUnread};
+}
+
+/** Goes one step further back, and reads only that. @param {Read} read @param {Json} answer of readList() */
+export async function readEarlier(read, answer) {
+	const {messages, olderUnread, steps, nextToken} = answer,
+		next = await readToLimit(read, {limit: MANY, token: nextToken});
+	return withUnread(joined({...answer, messages: without(messages, olderUnread), steps: steps + 1}, next), olderUnread);
+}
+
 /**
  * The newest messages, and the older ones that are unread, because the badge counts those too.
  * @param {Read} read
@@ -43,12 +56,11 @@ function without(messages, others) {
  */
 export async function readList(read, wantedSteps = 0, shown = []) {
 	// The office's text for all classes is a message for each.
-	let answer = await readToLimit(read, {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? MANY : FEW}),
-		steps = 0;
-	const unread = answer.nextToken ? (await readToLimit(read, {unreadOnly: true, limit: FEW})).messages : [],
+	const newest = await readToLimit(read, {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? MANY : FEW}),
+		unread = newest.nextToken ? (await readToLimit(read, {unreadOnly: true, limit: FEW})).messages : [],
 		sought = without(shown, unread);
-	for (; answer.nextToken && (steps < wantedSteps || without(sought, answer.messages).length); steps++)
-		answer = joined(answer, await readToLimit(read, {limit: MANY, token: answer.nextToken}));
-	const olderUnread = without(unread, answer.messages);
-	return {...answer, messages: [...answer.messages, ...olderUnread], olderUnread, steps};
+	let answer = withUnread({...newest, steps: 0}, unread);
+	while (answer.nextToken && (answer.steps < wantedSteps || without(sought, answer.messages).length))
+		answer = await readEarlier(read, answer);
+	return answer;
 }

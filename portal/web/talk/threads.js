@@ -1,5 +1,6 @@
 // Sorts the journal's messages, and those that are on their way, into conversations and announcements.
 import {inSentence} from '../diary/hours.js';
+import {isClassTeacherOf} from '../lib/family.js';
 import {classOf, me, ROLE, school} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {entries} from '../lib/store.js';
@@ -127,11 +128,13 @@ export function pupilsText(about) {
 		isFamily(me.role) ? name.split(' ')[1] || name : join([shortName(name), classOf(classId).name]);
 	return join(about.filter(p => p.pupil !== me.person).map(one), isFamily(me.role) ? ', ' : '; ');
 }
+/** The journal counts pupils, and two of them may be of one family. @param {number} count */
+export const ofPupils = count => many(count, 'ученика', 'учеников', 'учеников');
 /** Whom an announcement is for, as it stands after «для». @param {Message} m */
 export function circleOf(m) {
 	const classes = m.parts.map(part => classOf(part.classId).name);
 	if (m.classId) return classes.length > 1 && classes.length === school.classes.length ? 'всех классов' : join(classes) || 'класса';
-	if (m.pupils) return isMine(m) ? many(m.pupils.length, 'семьи', 'семей', 'семей') : 'группы';
+	if (m.pupils) return isMine(m) ? `семей ${ofPupils(m.pupils.length)}` : 'группы';
 	return (isMine(m) && join(m.others.map((/** @type {Json} */ p) => initials(p.name || '')))) || 'нескольких человек';
 }
 /** @param {Json} m an announcement */
@@ -146,11 +149,13 @@ export function titleOf({kind, other, about, said: [first]}) {
 	if (kind === 'family') return plain('Родителям', pupils);
 	if (!other.name) return plain('Ваше сообщение', pupils);
 	if (other.role === 'ROLE_PUPIL') return {...plain(other.name, join([role, classOf(about[0]?.classId).name])), short: shortName(other.name)};
-	const subjects = join([...new Set(about.flatMap(p => p.subjectNames || []))].map(inSentence)),
+	const postsFor = (/** @type {Json} */ {pupil, subjectNames = []}) =>
+			isClassTeacherOf(pupil, other.person) ? [ROLE.ROLE_CLASS_TEACHER] : subjectNames.map(inSentence),
+		posts = join([...new Set(about.flatMap(postsFor))]),
 		more = {
 			announcement: () => [/HEAD|DEPUTY/.test(other.role) && role, `для ${circleOf(first)}`, pupils],
 			watched: () => [pupils, 'переписка ученика'],
-			person: () => (isFamily(other.role) ? [pupils || role] : [subjects || role, pupils])
+			person: () => (isFamily(other.role) ? [pupils || role] : [posts || role, pupils])
 		}[kind]();
 	return {name: other.name, short: initials(other.name), more: join(more)};
 }

@@ -7,12 +7,12 @@ import {markWord} from '../lib/marks.js';
 import {classOf, gradeOf, me, periodAt} from '../lib/me.js';
 import {time} from '../lib/status.js';
 import {richText} from '../lib/text.js';
-import {byText, h, hundredths, initials, join, many} from '../lib/ui.js';
+import {byText, h, hundredths, initials, join} from '../lib/ui.js';
 import {addressOf, previewOf} from '../lib/unread.js';
 import {reminder, withdrawal} from './acts.js';
 import {mayAnswer} from './audience.js';
 import {readPeriod, taughtPages} from './circles.js';
-import {circleOf, isFamily, isMine, lastOf, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
+import {circleOf, isFamily, isMine, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
 
 /** @typedef {import('./threads.js').Json} Json */
 /** @typedef {import('./threads.js').Message} Message */
@@ -161,10 +161,10 @@ function receipts(m) {
 	const [read, all] = receiptsOf(m),
 		total = (/** @type {Json} */ {classId, receipts: its = {}}) =>
 			h('h3', `${classOf(classId).name}: ${its.read || 0} из ${its.addressees || 0}`),
-		count = readersOf(m) ? many(read, 'семья', 'семьи', 'семей') : String(read);
+		count = readersOf(m) ? `родители ${ofPupils(read)}` : read;
 	if (!all || m.withdrawnAtMs) return false;
 	return [
-		h('h3', `${count.endsWith('семья') ? 'Прочитала' : 'Прочитали'} ${count} из ${all}`),
+		h('h3', `Прочитали ${count} из ${all}`),
 		m.parts.map(part => [m.parts.length > 1 && total(part), unreadFamilies(part)]),
 		reminder(m)
 	];
