@@ -85,14 +85,13 @@ void notice_add_mark(const char *before, const Zhurnal__V1__Mark *mark, char out
     }
 }
 
+/* «отменена» stands first, because an SMS may lose its end. */
 static void add_mark(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
-    notice_add(out, "%sотметка", notice->for_period ? "итоговая " : "");
-    if (notice->taken_back) {
-        notice_add(out, " отменена");
-    } else {
-        notice_add_mark(notice->corrected ? " исправлена: " : " ", notice->mark, out);
-    }
+    notice_add(out, "%s%sотметка", notice->taken_back ? "отменена " : "",
+        notice->for_period ? "итоговая " : "");
+    notice_add_mark(
+        notice->corrected && !notice->taken_back ? " исправлена: " : " ", notice->mark, out);
 }
 
 void notice_add_work(Zhurnal__V1__WorkKind kind, const char *title, char out[NOTICE_TEXT_SIZE])

@@ -152,6 +152,7 @@ static void a_corrected_mark_and_a_voided_one_are_told(void **state)
     reply = read_newest(f);
     assert_int_equal(reply->n_notices, 1);
     assert_true(reply->notices[0]->taken_back);
+    assert_int_equal(reply->notices[0]->mark->number, 5);
 }
 
 static void void_event(struct rules_fixture *f, const struct rules_event *event)

@@ -37,7 +37,8 @@ static void a_mark_is_a_sentence(void **state)
     assert_string_equal(
         notice_text(&notice, text), "Марьям. Алгебра, 23 ноября: отметка исправлена: 4");
     notice.taken_back = true;
-    assert_string_equal(notice_text(&notice, text), "Марьям. Алгебра, 23 ноября: отметка отменена");
+    assert_string_equal(
+        notice_text(&notice, text), "Марьям. Алгебра, 23 ноября: отменена отметка 4");
     notice.corrected = notice.taken_back = false;
     notice.for_period = true;
     mark.mark_kind = MARK(PASSED);
@@ -77,6 +78,8 @@ static void a_message_stays_in_the_diary(void **state)
     (void)state;
     assert_string_equal(
         notice_text(&notice, text), "Вам сообщение из школы. Прочитайте его в дневнике.");
+    notice.is_for_staff = true;
+    assert_string_equal(notice_text(&notice, text), "Вам сообщение. Прочитайте его в журнале.");
 }
 
 /* RFC 5322: at most 998 bytes a line, and 78 are better. */
