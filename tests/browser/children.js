@@ -139,6 +139,18 @@ async function crossedCaptions() {
 			}
 		],
 		[
+			'an excuse calms the absences of its day, and a lateness stays amber',
+			async () => {
+				needs('the list of absences');
+				const exceptions = [{pupil: UMAR, code: 'ATTENDANCE_CODE_LATE'}];
+				await record(lapina, {lessonHeld: {lesson: '9003', page: PHYSICS, slot: 4, topic: 'Сила упругости'}});
+				await record(lapina, {attendanceTaken: {lesson: '9003', exceptions}});
+				await show(`home/${UMAR}`);
+				assert.deepEqual(await texts(`.fresh [href$="${TODAY}"] b.aside`), ['Н', 'ОП']);
+				assert.deepEqual(await texts(`.fresh [href$="${TODAY}"] .warn`), ['ОП']);
+			}
+		],
+		[
 			'homework for some pupils says that it is personal',
 			async () => {
 				const homeworkSet = {lesson: `${HISTORY}17`, dueDay: 20261124, pupils: [UMAR], textPart: 1};

@@ -61,7 +61,8 @@ function absences(pupil, hours, isNews) {
 	const told = hours.filter(hour => hour.lesson?.attendance?.length && isNews(hour.day, hour.absenceAtMs));
 	return told.flatMap(hour => {
 		const {day, subjectName: title, missedDay} = hour,
-			sign = warning(ATT[hour.lesson?.attendance?.[0].code || ''], /REASON_(ILLNESS|VALID)/.test(missedDay?.absenceReason || '')),
+			isExcused = isMissed(hour) && /REASON_(ILLNESS|VALID)/.test(missedDay?.absenceReason || ''),
+			sign = warning(ATT[hour.lesson?.attendance?.[0].code || ''], isExcused),
 			item = {rank: TROUBLE, day, href: `#/week/${pupil}/${day}`, sign};
 		if (!isMissed(hour)) return {...item, title, text: join([inSentence(lateText(hour)), whenText(day)])};
 		if (hoursOn(told, day).find(isMissed) !== hour) return [];
