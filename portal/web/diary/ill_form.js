@@ -17,24 +17,20 @@ const REASONS = [
 ];
 
 /**
- * @param {HTMLElement} root @param {string | undefined} id
- * @param {{sentAtMs?: string, missedDay?: number}} about the report to change, or the day of the diary to explain
+ * @typedef {import('./kids.js').Child} Child
+ * @typedef {ReturnType<typeof dayField>} DayField
+ * @typedef {object} Occasion how the form for a missed day differs from that for the days ahead
+ * @property {string} title
+ * @property {string} who stands over the children
+ * @property {Child[]} offered
+ * @property {number} firstDay of a new report
+ * @property {Awaited<ReturnType<typeof readReports>>[number]} [old] the report to change
+ * @property {typeof spanButtons} [shortcuts]
+ * @property {string} [back] the screen to return to, if that is not «Главная»
  */
-export default async function illForm(root, id, {sentAtMs, missedDay}) {
-	// Where the journal takes no report, a letter to the class teacher does.
-	if (missedDay && (!(me.level >= 11) || missedDay < addDays(today(), -BACK_DAYS))) return redirect(`#/messages/${id}/${missedDay}`);
-	const pupil = choose(id),
-		/** @type {import('./kids.js').Child[]} */
-		all = await children(),
-		old = sentAtMs ? (await readReports(pupil)).find(r => r.recordedAtMs === sentAtMs && r.author === me.person) : undefined;
-	if (!(me.level >= 11) || !isParentOf(pupil) || (sentAtMs && !old)) return redirect(`#/home/${pupil}`);
-	const offered = all.filter(child => (old || missedDay ? child.id === pupil : isParentOf(child.id))),
-		// From «Все» no child is ticked, so that the wrong one is not reported by a slip.
-		ticks = offered.map(child => h('input', {type: 'checkbox', checked: child.id === id})),
-		to = dayField(old?.toDay || missedDay || today()),
-		from = dayField(old?.fromDay || missedDay || today(), (/** @type {any} */ day = 0) => day > to.day && to.set(day)),
-		reason = select(REASONS, {}, old?.absenceReason),
-		text = h('textarea', {rows: 2, maxlength: 500, value: old?.textState ? '' : old?.text || ''});
+
+/** @param {DayField} from @param {DayField} to @param {boolean} isNew false: a report is being changed */
+function spanButtons(from, to, isNew) {
 	/** @type {(label: string, days: () => number[]) => HTMLElement} */
 	const offer = (label, days) =>
 		button(label, () => {
@@ -48,12 +44,30 @@ export default async function illForm(root, id, {sentAtMs, missedDay}) {
 				begun = Math.max(first, today());
 			return [first, [0, 7].map(n => schoolDays(addDays(monday(begun), n)).at(-1)).find(day => day >= begun)];
 		};
+	return [
+		h(
+			'p.choice',
+			isNew && [offer('Только сегодня', () => [today(), today()]), offer('Только завтра', () => [tomorrow, tomorrow])],
+			offer('До конца недели', weekEnd)
+		),
+		h('p.dim', 'Срок можно будет продлить или сократить.')
+	];
+}
+
+/** @param {HTMLElement} root @param {string | undefined} id @param {Occasion} occasion */
+function showForm(root, id, {title, who, offered, firstDay, old, shortcuts, back}) {
+	// From «Все» no child is ticked, so that the wrong one is not reported by a slip.
+	const ticks = offered.map(child => h('input', {type: 'checkbox', checked: child.id === id})),
+		to = dayField(old?.toDay || firstDay),
+		from = dayField(old?.fromDay || firstDay, (/** @type {any} */ day = 0) => day > to.day && to.set(day)),
+		reason = select(REASONS, {}, old?.absenceReason),
+		text = h('textarea', {rows: 2, maxlength: 500, value: old?.textState ? '' : old?.text || ''});
 
 	async function send() {
 		const chosen = offered.filter((child, i) => ticks[i].checked),
 			day = old?.day || today(),
 			[fromDay, toDay] = [from.day, to.day];
-		if (!chosen.length) throw Error(`Отметьте, ${missedDay ? 'кого не было' : 'кто не придёт'}.`);
+		if (!chosen.length) throw Error(`Отметьте, ${who.toLowerCase()}.`);
 		if (toDay < fromDay) throw Error('Последний день не может быть раньше первого.');
 		if (fromDay < addDays(day, -BACK_DAYS) || toDay > addDays(day, AHEAD_DAYS))
 			throw Error(`Можно назвать дни с ${dayText(addDays(day, -BACK_DAYS))} по ${dayText(addDays(day, AHEAD_DAYS))}.`);
@@ -71,34 +85,47 @@ export default async function illForm(root, id, {sentAtMs, missedDay}) {
 			store.dismiss(entry);
 			throw Error(entry.why);
 		}
-		if (missedDay && entry.state !== 'waiting') go('week', pupil, missedDay);
-		else go('home', id === pupil ? chosen[0].id : id);
+		if (back && entry.state !== 'waiting') go(back);
+		else go('home', offered.some(child => child.id === id) ? chosen[0].id : id);
 	}
 	column(
 		root,
-		missedDay ? 'Причина пропуска' : 'Ребёнок заболел',
+		title,
 		h(
 			'form.ill',
 			{onsubmit: attempt(send)},
-			h('fieldset.choice', h('legend', missedDay ? 'Кого не было' : 'Кто не придёт'), offered, (/** @type {any} */ child, /** @type {number} */ i) =>
+			h('fieldset.choice', h('legend', who), offered, (/** @type {any} */ child, /** @type {number} */ i) =>
 				h('label.press', ticks[i], shortName(child))
 			),
 			field('С какого дня', from.el),
 			field('По какой день', to.el),
-			!missedDay && [
-				h(
-					'p.choice',
-					!old && [offer('Только сегодня', () => [today(), today()]), offer('Только завтра', () => [tomorrow, tomorrow])],
-					offer('До конца недели', weekEnd)
-				),
-				h('p.dim', 'Срок можно будет продлить или сократить.')
-			],
+			shortcuts?.(from, to, !old),
 			field('Причина', reason),
 			field('Классному руководителю, если нужно', text),
 			h('p.dim', 'Диагноз писать не нужно. Другие учителя узнают только дни, а ваш текст не увидят.'),
 			alert(),
-			h('p.choice', h('button.go', 'Сообщить в школу'), h('a', {href: missedDay ? `#/week/${pupil}/${missedDay}` : `#/home/${id}`}, 'Отмена'))
+			h('p.choice', h('button.go', 'Сообщить в школу'), h('a', {href: back ? `#/${back}` : `#/home/${id}`}, 'Отмена'))
 		)
 	);
-	return undefined;
+}
+
+/**
+ * @param {HTMLElement} root @param {string | undefined} id
+ * @param {{sentAtMs?: string, missedDay?: number}} about the report to change, or the day of the diary to explain
+ */
+export default async function illForm(root, id, {sentAtMs, missedDay}) {
+	// Where the journal takes no report, a letter to the class teacher does.
+	if (missedDay && (!(me.level >= 11) || missedDay < addDays(today(), -BACK_DAYS))) return redirect(`#/messages/${id}/${missedDay}`);
+	const pupil = choose(id),
+		/** @type {Child[]} */
+		all = await children(),
+		old = sentAtMs ? (await readReports(pupil)).find(r => r.recordedAtMs === sentAtMs && r.author === me.person) : undefined;
+	if (!(me.level >= 11) || !isParentOf(pupil) || (sentAtMs && !old)) return redirect(`#/home/${pupil}`);
+	const own = all.filter(child => child.id === pupil);
+	if (missedDay) {
+		const back = `week/${pupil}/${missedDay}`;
+		return showForm(root, id, {title: 'Причина пропуска', who: 'Кого не было', offered: own, firstDay: missedDay, back});
+	}
+	const offered = old ? own : all.filter(child => isParentOf(child.id));
+	return showForm(root, id, {title: 'Ребёнок заболел', who: 'Кто не придёт', offered, firstDay: today(), old, shortcuts: spanButtons});
 }
