@@ -4,7 +4,7 @@ import {addDays, clock, daysBetween, dayText, monday, today, WD, weekday, WEEKDA
 import {dot} from '../lib/family.js';
 import {fill, h} from '../lib/ui.js';
 import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
-import {hasTick, lessonList, startText} from './lesson.js';
+import {hasTick, isNew, lessonList, startText} from './lesson.js';
 import {newsLine} from './news.js';
 import {isDone} from './ticks.js';
 
@@ -69,7 +69,7 @@ export function laterPart({child, visit, weeks}) {
 		sign: () => h('i.aside', `${WD[weekday(day)]} ${day % 100}`)
 	});
 	/** A work that was moved is new too. @param {import('./hours.js').PlannedWork} test */
-	const testText = test => [nameOf(test), !visit.isFirst && +test.recordedAtMs > visit.since && [' ', dot('новое')]];
+	const testText = test => [nameOf(test), !visit.isFirst && isNew(test, visit.since) && [' ', dot('новое')]];
 	const items = weeks
 		.flatMap(week => week.hours.filter(hour => hour.day > after))
 		.flatMap(hour =>

@@ -19,7 +19,7 @@ import {isDone, setDone} from './ticks.js';
  */
 
 /** @param {{recordedAtMs?: string}} fact @param {number} since */
-const isNew = (fact, since) => +(fact.recordedAtMs || 0) > since;
+export const isNew = (fact, since) => +(fact.recordedAtMs || 0) > since;
 
 /** @param {Hour} hour @param {number} day @param {number} [slot] */
 const placeText = (hour, day, slot) => `${day === hour.day ? '' : `${dayText(day)}, `}${slot}-\u2060й урок`;
