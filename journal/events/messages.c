@@ -177,6 +177,8 @@ static bool has_received(struct judgement *j)
     return false;
 }
 
+/* Neither test covers the other. Only has_received() lets a pupil answer for his family, and only
+ * messages_ways() knows the class teacher's copy of an announcement. */
 static bool check_received(struct judgement *j)
 {
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
