@@ -342,6 +342,28 @@ static void a_substitutes_limits_run_from_when_he_was_named(void **state)
     assert_int_equal(rules_end_at(f, THURSDAY, AT(12, 0)), RULE_RIGHT_ENDED);
 }
 
+/* Level 1 took a work of any day. A substitute's right ends with the time for checking it, which
+ * here lies beyond the last day that exists. */
+static void the_time_for_checking_may_end_after_the_year_9999(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_hold_lesson(f, LESSON, TUESDAY, 1);
+    Zhurnal__V1__WorkSet *work = DRAFT_ADD(begin(f, 99991230), work_set, WORK_SET);
+    work->work = WORK;
+    work->lesson = LESSON;
+    work->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST;
+    assert_int_equal(rules_end(f), 0);
+    rules_raise_level(f, JOURNAL_LEVEL_MAX);
+    add_substitution(f, TUESDAY);
+    assert_int_equal(rules_end(f), 0);
+    struct school_draft *draft = rules_begin(f, OTHER_TEACHER, ROLE(SUBSTITUTE), TUESDAY);
+    Zhurnal__V1__WrittenWorkChecked *checked =
+        DRAFT_ADD(draft, written_work_checked, WRITTEN_WORK_CHECKED);
+    checked->work = WORK;
+    checked->finished_day = 20261224;
+    assert_int_equal(rules_end_at(f, checked->finished_day, AT(9, 0)), 0);
+}
+
 static void enrol(struct rules_fixture *f, uint32_t day)
 {
     struct school_draft *draft = rules_begin(f, SECRETARY, ROLE(SECRETARY), day);
@@ -587,6 +609,8 @@ int main(void)
         TEST(an_answer_has_a_lesson_marks_limits),
         TEST(a_composition_has_two_marks),
         TEST(a_substitutes_limits_run_from_when_he_was_named),
+        cmocka_unit_test_setup_teardown(the_time_for_checking_may_end_after_the_year_9999,
+            rules_set_up_whole_at_level_1, rules_tear_down),
         TEST(marks_of_a_pupil_enrolled_late_are_not_late),
         TEST(a_corrected_assignment_extends_nothing),
         TEST(an_outage_moves_the_limits_of_its_days),
