@@ -281,7 +281,8 @@ static bool find_change(struct filling *f, const struct table_row *table)
     struct fill *fill = f->fill;
     sqlite3_stmt *ask = NULL;
     f->from_day = 0;
-    bool has_changed = fill->distrusts_facts || is_stale(fill, table);
+    const bool is_first = fill->derived == 0;
+    bool has_changed = is_first || fill->distrusts_facts || is_stale(fill, table);
     if (!has_changed && table->changed_from != NULL &&
         fill_check(fill,
             sqlite3_prepare_v2(fill->db, catalogue_sql(table->changed_from), -1, &ask, NULL))) {
