@@ -22,7 +22,7 @@
 
 enum {
     SCHOOLS = 6,
-    MORE_SCHOOLS_MAX = 20, /* Until each event was accepted, and each call answered. */
+    MORE_SCHOOLS_MAX = 60, /* Until each event was accepted, and each call answered. */
     READS_IN_ROUND = 300,
     DISK_MAX = 40 << 20, /* For the views, which reserve 32 MiB, and the tables of reports. */
 };
@@ -237,7 +237,9 @@ static void record_after_reads(struct random_school *s)
     random_school_record(s, ENTRIES_IN_ROUND / STEPS);
     for (unsigned step = 1; step < STEPS; step++) {
         const uint64_t index = s->f->ledger.last;
+        const struct random_fields of_entries = s->fields;
         const size_t count = read_present(s, reads);
+        s->fields = of_entries;
         random_school_record(s, ENTRIES_IN_ROUND / STEPS);
         for (size_t i = changes_all_answers(s, index) ? count : 0; i < count; i++) {
             repeat_read(s, &reads[i], index);
@@ -247,10 +249,12 @@ static void record_after_reads(struct random_school *s)
 
 /* ---- a school ---- */
 
+/* Reads leave the random numbers as they were, so a school has the same entries without them. */
 static void run_round(struct random_school *s)
 {
     struct report report;
     record_after_reads(s);
+    const struct random_fields of_entries = s->fields;
     for (unsigned i = 0; i < READS_IN_ROUND; i++) {
         const unsigned k = below(s, READ_CALLS);
         answers_of_call[k] +=
@@ -262,6 +266,7 @@ static void run_round(struct random_school *s)
             run_report(s, &report);
         }
     }
+    s->fields = of_entries;
     disk_used = 0;
     assert_int_equal(
         ftw(s->f->journal.views.path, count_file, 4), 0); // NOLINT(concurrency-mt-unsafe)
@@ -278,7 +283,8 @@ static void expect_same_rebuild(struct rules_fixture *f)
     journal_close(&other, true);
 }
 
-static void run_school(uint64_t seed)
+/* Returns how many events the school has accepted. */
+static unsigned run_school(uint64_t seed)
 {
     static struct random_school s;
     random_school_open(&s, seed);
@@ -290,10 +296,35 @@ static void run_school(uint64_t seed)
     random_school_begin_step("export", NULL);
     report_check_export(s.f);
     random_school_close(&s);
+    return s.count;
 }
 
-/* A test whose entries are all refused would show nothing. NULL: everything has succeeded once. */
-static const char *find_untried(void)
+static unsigned count_accepted_kinds(void)
+{
+    unsigned count = 0;
+    for (uint32_t kind = 0; kind < KINDS_MAX; kind++) {
+        count += random_school_accepted[kind] > 0;
+    }
+    return count;
+}
+
+/* Few schools have a rare event. Recording alone shows which, in a tenth of the time. */
+static void run_school_if_it_has_a_new_kind(uint64_t seed)
+{
+    static struct random_school s;
+    const unsigned kinds = count_accepted_kinds();
+    random_school_open(&s, seed);
+    while (s.round < ROUNDS) {
+        random_school_record(&s, ENTRIES_IN_ROUND);
+        random_school_end_round(&s);
+    }
+    random_school_close(&s);
+    if (count_accepted_kinds() > kinds) {
+        assert_int_equal(run_school(seed), s.count);
+    }
+}
+
+static const char *find_untried_kind(void)
 {
     for (uint32_t kind = 0; kind < KINDS_MAX; kind++) {
         /* These schools have pupils, so none becomes the department. */
@@ -302,6 +333,15 @@ static const char *find_untried(void)
             random_school_accepted[kind] == 0) {
             return event_table_name(kind);
         }
+    }
+    return NULL;
+}
+
+/* A test whose entries are all refused would show nothing. NULL: everything has succeeded once. */
+static const char *find_untried(void)
+{
+    if (find_untried_kind() != NULL) {
+        return find_untried_kind();
     }
     for (unsigned i = 0; i < READ_CALLS; i++) {
         if (answers_of_call[i] == 0) {
@@ -324,7 +364,12 @@ static void no_events_break_a_node(void **state)
                      "random_school.c",
                 find_untried());
         }
-        run_school(from_environment("ZHURNAL_SEED", 1) + i);
+        const uint64_t seed = from_environment("ZHURNAL_SEED", 1) + i;
+        if (i >= schools && find_untried_kind() != NULL) {
+            run_school_if_it_has_a_new_kind(seed);
+        } else {
+            (void)run_school(seed);
+        }
     }
 }
 
