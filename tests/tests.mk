@@ -10,6 +10,9 @@ TESTS    := $(patsubst %.c,$(B)/%,$(wildcard tests/*/test_*.c))
 # A script that make starts finds the build as under tests/run.
 WITH_BUILD = PATH="$(abspath $(B)):$$PATH" ZHURNAL_BUILD="$(abspath $(B))"
 
+# Each start of school_day tries up to two million changes of a timetable.
+$(B)/tests/lib/school/school_timetable.o: ALL_CFLAGS += -O3
+
 $(B)/libtests.a: $(TEST_LIB)
 	$(call say,AR,$@)
 	@rm -f $@ && mkdir -p $(@D)

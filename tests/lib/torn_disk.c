@@ -1,27 +1,36 @@
 #include "tests/lib/torn_disk.h"
 
 #include <assert.h>
-#include <stdlib.h>
+#include <sys/mman.h>
 
 enum { SECTOR = 512 };
+
+/* Each simulated node fills many megabytes at its start. With small pages, that would take most of
+ * the time of a short test. */
+static uint8_t *map_zeros(size_t size)
+{
+    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    assert(memory != MAP_FAILED);
+    (void)madvise(memory, size, MADV_HUGEPAGE);
+    return memory;
+}
 
 void torn_disk_open(
     struct torn_disk *disk, size_t size, struct random_stream *random, struct fault *fault)
 {
-    *disk = (struct torn_disk){.written = calloc(1, size),
-        .flushed = calloc(1, size),
-        .replaced = calloc(1, size),
+    *disk = (struct torn_disk){.written = map_zeros(size),
+        .flushed = map_zeros(size),
+        .replaced = map_zeros(size),
         .size = size,
         .random = random,
         .fault = fault};
-    assert(disk->written != NULL && disk->flushed != NULL && disk->replaced != NULL);
 }
 
 void torn_disk_close(struct torn_disk *disk)
 {
-    free(disk->written);
-    free(disk->flushed);
-    free(disk->replaced);
+    (void)munmap(disk->written, disk->size);
+    (void)munmap(disk->flushed, disk->size);
+    (void)munmap(disk->replaced, disk->size);
     *disk = (struct torn_disk){0};
 }
 
@@ -54,14 +63,17 @@ static int disk_write(void *arg, uint64_t offset, const void *data, size_t size)
     struct torn_disk *disk = arg;
     assert(offset + size <= disk->size && offset % SECTOR == 0 && size % SECTOR == 0);
 
-    bool fails = fault_next(disk->fault);
     add_range(&disk->dirty, offset, offset + size);
+    if (!fault_next(disk->fault)) {
+        memcpy(disk->written + offset, data, size);
+        return STATUS_OK;
+    }
     for (size_t at = 0; at < size; at += SECTOR) {
-        if (!fails || random_below(disk->random, 2) == 0) {
+        if (random_below(disk->random, 2) == 0) {
             memcpy(disk->written + offset + at, (const uint8_t *)data + at, SECTOR);
         }
     }
-    return fails ? STATUS_IO : STATUS_OK;
+    return STATUS_IO;
 }
 
 static int disk_flush(void *arg)
