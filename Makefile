@@ -68,9 +68,10 @@ GUARD_x86_64   := -fcf-protection
 GUARD_aarch64  := -mbranch-protection=standard
 # Assertions are on in every variant: never define NDEBUG.
 # Nobody starts a debugger in CI, and -g1 compiles and links faster than -g.
-FLAGS_debug    := -Og $(if $(CI),-g1,-g)
+DEBUG_INFO     := $(if $(CI),-g1,-g)
+FLAGS_debug    := -Og $(DEBUG_INFO)
 # Messages are filled through their descriptors, with other pointer types than they are read with: no strict aliasing.
-FLAGS_release  := -O3 -flto=auto -fno-strict-aliasing -fno-plt -g -D_FORTIFY_SOURCE=3 \
+FLAGS_release  := -O3 -flto=auto -fno-strict-aliasing -fno-plt $(DEBUG_INFO) -D_FORTIFY_SOURCE=3 \
                   -fstack-protector-strong -fstack-clash-protection $(GUARD_$(CPU)) -fPIE
 # Reports need only the numbers of lines, and -g1 compiles faster than -g.
 FLAGS_asan     := -O1 -g1 -fsanitize=address,undefined -fno-sanitize-recover=all \

@@ -38,13 +38,15 @@ def run_ci(fault, choice="exit 1", command=(".ci/run",)):
 
 
 count = Count()
-GOALS = ["lint-quick", "test", "test-system", "test-on-13", "sanitize", "bench-programs", "test-packages"]
+GOALS = ["lint-quick", "test-on-13", "test", "sanitize", "bench-programs", "test-packages"]
 for fault, code, steps, last in (
-        ("none", 0, 7, ["15 passed, 0 failed"]),
+        ("none", 0, 6, ["12 passed, 0 failed"]),
         ("lint-quick", 1, 1, ["== FAILED: make -k lint-quick", "a.c:1: error: wrong", "0 passed, 1 failed"]),
-        ("test", 1, 2, ["== FAILED: make test", "FAILED a/test_b: the sum", "1 passed, 2 failed"]),
-        ("test-on-13", 1, 4, ["== FAILED: .ci/debian13", "a.c:1: error: wrong", "6 passed, 1 failed"]),
-        ("sanitize", 1, 5, ["== FAILED: make O=build/later sanitize", "a.c:1: error: wrong", "9 passed, 1 failed"])):
+        ("test-on-13", 1, 2, ["== FAILED: .ci/debian13 sh -c make demo && make test", "a.c:1: error: wrong",
+                              "0 passed, 1 failed"]),
+        ("test", 1, 3, ["== FAILED: make TIERS=quick system LEFT_OUT=%.c test", "FAILED a/test_b: the sum",
+                        "4 passed, 2 failed"]),
+        ("sanitize", 1, 4, ["== FAILED: make O=build/later sanitize", "a.c:1: error: wrong", "6 passed, 1 failed"])):
     got, goals, lines = run_ci(fault)
     count.expect(f"the steps and the last lines with the fault {fault}",
                  (got, goals, lines[-len(last):]) == (code, GOALS[:steps], last), got, goals, lines)
