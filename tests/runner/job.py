@@ -66,6 +66,14 @@ class Job:
             stdin=subprocess.DEVNULL, stdout=self.log, stderr=self.log, env=environment, process_group=0)
         return self.process.pid
 
+    def kill_detached(self) -> None:
+        """Ends the servers that the test has started by setsid. Only its own processes have this variable."""
+        own = f"ZHURNAL_MEMORY={self.memory}".encode()
+        for process in filter(str.isdecimal, os.listdir("/proc")):
+            with contextlib.suppress(OSError):  # It has ended, or is another user's.
+                if own in pathlib.Path("/proc", process, "environ").read_bytes().split(b"\0"):
+                    os.kill(int(process), signal.SIGKILL)
+
     def finish(self) -> None:
         """Waits for the end, and sets code, output, wall_s and cpu_s."""
         # Until the process is reaped, the id of its group can be nobody else's.
@@ -75,6 +83,8 @@ class Job:
         _, status, usage = os.wait4(self.process.pid, 0)
         self.code = self.process.returncode = os.waitstatus_to_exitcode(status)
         self.wall_s, self.cpu_s = time.monotonic() - self.began, usage.ru_utime + usage.ru_stime
+        if self.code != 0:
+            self.kill_detached()
         with self.log, self.reservation:
             self.log.seek(0)
             self.output = self.log.read().decode(errors="replace")

@@ -95,6 +95,9 @@ def check_queue():
 def check_stops():
     start({"a/leaves.sh": "sleep 600 & echo $! >left"}).communicate()
     count.expect("what a test leaves running is ended", wait_for(lambda: has_ended("left")))
+    detached = "setsid bash -c 'echo $$ >detached; exec sleep 600' & until [ -s detached ]; do sleep 0.1; done; exit 1"
+    start({"a/detaches.sh": detached}).communicate()
+    count.expect("so is a server of a failed test that has left its group", wait_for(lambda: has_ended("detached")))
     process = start({"node/test_simulation": "sleep 600 & echo $! >new; mv new waits; wait", "a/next": ">next"},
                     JOBS="1")
     wait_for((here / "waits").exists)
