@@ -141,14 +141,14 @@ test-all: deps
 	+$(Q)tests/run-steps $(ALL_STEPS)
 
 # The C test programs under AddressSanitizer and UndefinedBehaviorSanitizer, with fewer simulated lives.
-# `make asan` runs all tests so, but those in a browser.
+# LEFT_OUT counts here too. `make asan` runs all tests so, but those in a browser.
 test-programs: $(TESTS)
 sanitize:
 	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 ZHURNAL_WALK_REPORTS=0 \
 	    $(MAKE) --no-print-directory VARIANT=asan V=$(V) sanitize-here
 .PHONY: sanitize-here
-sanitize-here: $(TESTS)
-	$(Q)tests/run $(B) $(TESTS)
+sanitize-here: $(filter-out $(call runnable,$(LEFT_OUT)),$(TESTS))
+	$(Q)tests/run $(B) $^
 
 # Builds each released commit from the git history, and upgrades a cluster of it.
 .PHONY: test-upgrade

@@ -15,6 +15,9 @@ MAKE = """goal=${!#}
 case $2 in VARIANT=*) sleep 0.2; echo "$*" >>built; exit 2 ;; esac
 [ "$1" != O=build/later ] || cat built
 if [ $goal = lint-c ]; then echo "$*"; else echo $goal >>goals; fi
+[ $goal != sanitize ] || echo "sanitizers: $*"
+[ $goal != test-on-13 ] || printf '%s 9.0 s %s s of CPU  1 passed\\n' a/test_short 0.4 a/test_slow 12.0 \\
+    a/test_script.py 12.0 node/test_simulation 12.0
 case $goal:$FAULT in
 test:test) printf 'FAILED a/test_b: the sum\\n1 passed, 2 failed\\n'; exit 2 ;;
 $FAULT:*) echo 'a.c:1: error: wrong'; exit 2 ;;
@@ -54,6 +57,11 @@ lines = run_ci("none")[2]
 BUILT = ["O=build/later VARIANT=asan test-programs", "O=build/later VARIANT=release all"]
 count.expect("two steps use what was built beside the tests, and wait for it",
              [line for line in lines if "VARIANT=" in line] == 2 * BUILT, lines)
+count.expect("the sanitizers get every program", "sanitizers: O=build/later sanitize" in lines, lines)
+lines = run_ci("none", command=("env", "SECONDS=3000", ".ci/run"))[2]
+count.expect("a late run repeats no slow program but the simulation, and says so at its end",
+             "sanitizers: O=build/later LEFT_OUT=tests/a/test_slow.c sanitize" in lines
+             and "make sanitize" in lines[-3], lines)
 got, goals, lines = run_ci("lint-c")
 count.expect("a fault of the analyzers fails the run",
              got == 1 and lines[-3:-1] == ["== FAILED: make lint-cppcheck lint-c", "a.c:1: error: wrong"], lines)
