@@ -114,7 +114,8 @@ const {alter, open, flaws, run, settled, PHONE} = require('./lib.js');
 			const slip = await move(720, '16.11.2026');
 			assert.equal(slip.length, 3);
 			assert.match(await textOf(row('пояс')), /через минуту.*Камчатка/);
-			assert.deepEqual((await move(240, '16.11.2026'))[0], [slip[0][0], 240]);
+			// The browser's estimate of the server's clock may step back. The right zone then also begins a moment earlier.
+			assert.equal(new Map(await move(240, '16.11.2026')).get(slip[0][0]), 240);
 		},
 		async 'a zone of the past is refused in the form, which fits a phone'() {
 			await go(head, 'start');
