@@ -187,6 +187,7 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 				for (const days of [/11.сентября/, /11.декабря/]) {
 					await remove(days);
 					await sends(head, () => head.click('.acts .go'));
+					assert.equal(await head.locator('.moves li', {hasText: days}).count(), 0);
 				}
 				assert.doesNotMatch(plain(await head.textContent('.moves')), /на дому/);
 			}

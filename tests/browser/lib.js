@@ -111,6 +111,7 @@ async function open(output, launching) {
 	async function sends(p, act) {
 		const [answer] = await Promise.all([p.waitForResponse(r => r.url().endsWith('/Append') && r.status() < 500), act()]);
 		assert.equal(answer.status(), 200, await answer.text());
+		await p.waitForFunction(() => !window.probe.isFormBusy);
 		await settled(p);
 		return answer.request().postDataJSON().draft.events;
 	}

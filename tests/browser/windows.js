@@ -1,6 +1,7 @@
 // The windows of one Chromium: how to wait for them, to keep their requests back, and to leave nothing to the next test.
 const {EventEmitter, on} = require('node:events');
 const {existsSync} = require('node:fs');
+const {setTimeout: sleep} = require('node:timers/promises');
 const {chromium} = require('playwright-core');
 
 // The whole browser draws its own toolbar for each window, which takes a second of the processor. The shell has none.
@@ -16,6 +17,8 @@ const QUIET = [
 const NO_WORKER = {serviceWorkers: 'block'};
 // Only a test that fails waits so long.
 const PATIENCE_MS = 90000;
+// Delays each script and call by up to so long. This shows a test that passes only while the machine is fast.
+const DELAY_MS = Number(process.env.DELAY_MS || 0);
 
 /**
  * @template T
@@ -36,7 +39,7 @@ function bounded(promise, what, ms = PATIENCE_MS) {
 function installProbe() {
 	const {fetch: ask, setTimeout: later, clearTimeout: cancel} = window,
 		{json} = Response.prototype,
-		probe = {unanswered: 0, heard: 0, timers: new Map()};
+		probe = {unanswered: 0, isFormBusy: false, heard: 0, timers: new Map()};
 	window.probe = probe;
 	// The count falls a task later: by then the page has drawn the answer, or has asked for more.
 	const counted = promise => {
@@ -59,6 +62,18 @@ function installProbe() {
 	Response.prototype.json = function read() {
 		return counted(json.call(this));
 	};
+	// A form may load a module before it draws the screen anew, and that is no fetch. Its button is disabled until it is done.
+	let submitted = null;
+	window.addEventListener('submit', e => {
+		const go = e.target.querySelector('[type=submit]');
+		submitted?.disconnect();
+		probe.isFormBusy = !!go?.disabled && !e.target.matches('.conflict'); // That one is replaced, and never enabled again.
+		if (!probe.isFormBusy) return;
+		submitted = new MutationObserver(() => {
+			probe.isFormBusy = false;
+		});
+		submitted.observe(go, {attributeFilter: ['disabled']});
+	});
 	// After three seconds a mark in pencil is recorded, and after five a sign-out stops waiting. A busy machine may take as
 	// long between two keys. So these timers wait for elapse().
 	window.setTimeout = (act, ms, ...values) => {
@@ -156,6 +171,15 @@ async function observe(context, errors) {
 	await context.addInitScript(installProbe);
 }
 
+/** @param {import('playwright-core').BrowserContext} context */
+async function delayRequests(context) {
+	if (!DELAY_MS) return;
+	await context.route(/\.js$|\/api\/JournalService\//, async route => {
+		await sleep(DELAY_MS * Math.random());
+		await route.fallback().catch(() => {});
+	});
+}
+
 /** Starts Chromium. errors gathers what its pages report. */
 async function launch(how = {}) {
 	const browser = await chromium.launch({executablePath: PROGRAM, args: QUIET, timeout: PATIENCE_MS, ...how}),
@@ -171,6 +195,7 @@ async function launch(how = {}) {
 		async open(options = {}) {
 			const context = await browser.newContext({viewport: {width: 1366, height: 768}, locale: 'en-US', ...NO_WORKER, ...options});
 			await observe(context, errors);
+			await delayRequests(context);
 			return context.newPage();
 		},
 		// The windows that are open now serve all tests.
@@ -184,6 +209,7 @@ async function launch(how = {}) {
 			for (const p of shared) {
 				await settled(p);
 				await Promise.all([p.unrouteAll(), p.context().unrouteAll(), p.context().setOffline(false)]);
+				await delayRequests(p.context());
 			}
 		},
 		// After a test that has failed. What it still tries to do in a window ends with that window.
