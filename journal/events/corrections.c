@@ -46,7 +46,7 @@ static bool rule_entry_voided(struct judgement *j)
         j->level >= LEVEL_OF_SIGNATURES && (BY_HEADS & 1U << role) != 0 &&
         !imports_made(j->replaced);
     j->is_import = !is_by_heads && imports_are_open(j, row);
-    if ((row->by & 1U << role) == 0 && !j->is_import && !is_by_heads) {
+    if ((event_table_by(row, j->level) & 1U << role) == 0 && !j->is_import && !is_by_heads) {
         return judge_refuse(j, RULE_ROLE_MAY_NOT);
     }
     if (is_by_heads && j->event->entry_voided->reason == 0) {

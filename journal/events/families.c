@@ -52,8 +52,9 @@ static bool may_void_excuse(struct judgement *j)
 const struct event_row event_absence_excused = {
     .kind = KIND(ABSENCE_EXCUSED),
     .level = 2,
-    .by = BY_CLASS_TEACHER | BY_SECRETARY,
-    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON | EVENT_IS_IMPORTED,
+    .by = BY_CLASS_TEACHER | BY_OFFICE,
+    .flags =
+        EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON | EVENT_IS_IMPORTED | EVENT_WAS_NOT_OF_HEADS,
     .persons = {PERSONS_RECORD, PERSON_AT(excuse.pupil)},
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,

@@ -1,6 +1,7 @@
 #include "journal/rules/event_table.h"
 
 #include "journal/entry/kind.h"
+#include "journal/rules/judge.h"
 
 #include <assert.h>
 
@@ -32,6 +33,17 @@ bool event_table_known(uint32_t kind, uint32_t level)
 {
     const struct event_row *row = event_table_find(kind);
     return row != NULL && row->level <= level && (level > row->gap_until || level == row->level);
+}
+
+uint32_t event_table_by(const struct event_row *row, uint32_t level)
+{
+    if (level >= LEVEL_OF_SIGNATURES) {
+        return row->by;
+    }
+    if ((row->flags & EVENT_WAS_OF_FAMILIES) != 0) {
+        return BY_FAMILY;
+    }
+    return (row->flags & EVENT_WAS_NOT_OF_HEADS) != 0 ? row->by & ~(uint32_t)BY_HEADS : row->by;
 }
 
 uint16_t event_table_giving(uint32_t role)

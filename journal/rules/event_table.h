@@ -78,6 +78,8 @@ enum event_flag {
     /* These two say "none", so that a test can tell it from a field that was forgotten. */
     EVENT_HAS_NO_LIMIT = 1 << 12, /* From level 12 on a row has either this flag or a `limit`. */
     EVENT_HAS_NO_FLAGS = 1 << 13,
+    /* Below level 12 the head and the deputies only copy it from a former journal. */
+    EVENT_WAS_NOT_OF_HEADS = 1 << 14,
     /* Below level 12 only families record it, whatever else `by` has. */
     EVENT_WAS_OF_FAMILIES = 1 << 15,
 };
@@ -206,6 +208,8 @@ const struct event_row *event_table_find(uint32_t kind);
 
 /* Whether the level knows the event. */
 bool event_table_known(uint32_t kind, uint32_t level);
+/* Who may record it at that level: enum event_by. */
+uint32_t event_table_by(const struct event_row *row, uint32_t level);
 
 /* The event that gives a role which nobody grants; 0: none does. */
 uint16_t event_table_giving(uint32_t role);

@@ -15,12 +15,22 @@ uint32_t imports_kept_from(struct facts *facts)
     return 0;
 }
 
+/* What the heads record for the former journal's days stays a copy, although they may now record
+ * such an event anyway: a load of old marks takes back only its copies. */
+static bool stays_copy(struct judgement *j, const struct event_row *row, uint32_t role)
+{
+    return (row->flags & EVENT_WAS_NOT_OF_HEADS) != 0 && (role & BY_HEADS) != 0 &&
+        j->event->kind_case == row->kind && j->event->replaces == NULL &&
+        j->event->day < imports_kept_from(j->facts);
+}
+
 /* Below level 10 no school has a JournalStarted. */
 bool imports_are_open(struct judgement *j, const struct event_row *row)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     uint32_t role = actor != NULL ? 1U << actor->role : 0;
-    return (role & BY_OFFICE) != 0 && (role & row->by) == 0 &&
+    return (role & BY_OFFICE) != 0 &&
+        ((role & event_table_by(row, j->level)) == 0 || stays_copy(j, row, role)) &&
         (row->flags & EVENT_IS_IMPORTED) != 0 && imports_kept_from(j->facts) != 0;
 }
 

@@ -98,10 +98,7 @@ bool rights_check_role(struct judgement *j)
     }
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     uint32_t role = (uint32_t)actor->role;
-    const bool is_of_families =
-        (j->row->flags & EVENT_WAS_OF_FAMILIES) != 0 && j->level < LEVEL_OF_SIGNATURES;
-    const uint32_t by = is_of_families ? BY_FAMILY : j->row->by;
-    if ((by & 1U << role) == 0 && !j->is_import) {
+    if ((event_table_by(j->row, j->level) & 1U << role) == 0 && !j->is_import) {
         return judge_refuse(j, RULE_ROLE_MAY_NOT);
     }
     if (holds_role(j, actor->person, role)) {

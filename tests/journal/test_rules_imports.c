@@ -55,6 +55,10 @@ static void old_marks_count_like_all_others_and_are_no_teachers(void **state)
     assert_int_equal(page->lessons[0]->marks[0]->timeliness, IMPORTED);
     STORY(f, HEAD, OLD_DAY,
         "{'absence_excused': {'pupil': 42, 'from_day': 20261116, 'absence_reason': 2}}");
+    assert_int_equal(f->verdict.events[0].timeliness, IMPORTED);
+    STORY(f, HEAD, MONDAY,
+        "{'absence_excused': {'pupil': 42, 'from_day': 20261123, 'absence_reason': 2}}");
+    assert_int_not_equal(f->verdict.events[0].timeliness, IMPORTED);
     assert_int_equal(
         story_try(f, CLASS_TEACHER, OLD_DAY, STORY_MARK, VERA, OLD, 5), RULE_ROLE_MAY_NOT);
     assert_int_equal(story_try(f, HEAD, OLD_DAY, STORY_MARK, VERA, OLD, 6), RULE_NOT_ON_SCALE);
