@@ -10,6 +10,7 @@
 #include "journal/reads/diary_missed.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/diary_cache.h"
+#include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/results.h"
 #include "proto/words/promotion.h"
@@ -133,6 +134,20 @@ static int read_lines(struct diary *d)
     d->reply->next_day = cut.next_day;
     d->lines.n_at = d->reply->n_lessons;
     return STATUS_OK;
+}
+
+static int read_voided_marks(struct diary *d)
+{
+    struct voided_marks list = {0};
+    bool ok = true;
+    for (size_t i = 0; ok && i < d->lines.n_at; i++) {
+        const struct diary_line *line = d->lines.at[i];
+        ok = reading_voided_marks(
+            d->source, line->stay->opened->page.page, line->lesson, d->pupil, &list);
+    }
+    d->reply->voided_marks = list.at;
+    d->reply->n_voided_marks = list.n_at;
+    return ok ? STATUS_OK : reading_no_memory(d->reading);
 }
 
 static int read_planned_works(struct diary *d)
@@ -323,6 +338,7 @@ int reads_get_diary(struct reading *reading, const void *request, void *reply)
         find_pages(&d, &periods, &pages) && read_head(&d, &pages) && read_results(&d, &periods) &&
         add_lines(&d, &pages);
     status = ok ? read_lines(&d) : reading_no_memory(reading);
+    status = status == STATUS_OK && asked->with_voided_marks ? read_voided_marks(&d) : status;
     if (status == STATUS_OK && (asked->with_hours || asked->with_planned_works)) {
         status = read_planned_works(&d);
     }

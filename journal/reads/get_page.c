@@ -452,6 +452,18 @@ static int read_page(struct response *r, bool with_former_plans)
     return status == STATUS_OK ? read_planned_works(r) : status;
 }
 
+static int read_voided_marks(struct response *r)
+{
+    struct voided_marks list = {0};
+    bool ok = true;
+    for (size_t i = 0; ok && i < r->page->n_lessons; i++) {
+        ok = reading_voided_marks(r->source, r->id, r->page->lessons[i]->lesson, 0, &list);
+    }
+    r->page->voided_marks = list.at;
+    r->page->n_voided_marks = list.n_at;
+    return ok ? STATUS_OK : reading_no_memory(r->reading);
+}
+
 int reads_get_page(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__GetPageRequest *asked = request;
@@ -471,5 +483,6 @@ int reads_get_page(struct reading *reading, const void *request, void *reply)
             r.id, reading->source.facts.school);
     }
     int status = reading_check_days(reading, &r.days);
-    return status == STATUS_OK ? read_page(&r, asked->with_former_plans) : status;
+    status = status == STATUS_OK ? read_page(&r, asked->with_former_plans) : status;
+    return status == STATUS_OK && asked->with_voided_marks ? read_voided_marks(&r) : status;
 }

@@ -207,16 +207,13 @@ uint32_t reading_weight(struct source *source, uint64_t page, const struct fact 
     return mark->mark.weight;
 }
 
-static bool add_mark(struct viewing *v, const struct fact *fact)
+static Zhurnal__V1__PageMark *read_mark(
+    struct source *source, uint64_t page, struct fact_list row, const struct fact *fact)
 {
-    if (v->pupil != 0 && v->pupil != fact->mark.pupil) {
-        return true;
-    }
-    Zhurnal__V1__PageMark *mark = arena_alloc(v->source->arena, sizeof *mark);
-    Zhurnal__V1__Mark *value = arena_alloc(v->source->arena, sizeof *value);
-    v->lesson->marks = source_grow(v->source, v->lesson->marks, v->lesson->n_marks);
-    if (mark == NULL || value == NULL || v->lesson->marks == NULL) {
-        return false;
+    Zhurnal__V1__PageMark *mark = arena_alloc(source->arena, sizeof *mark);
+    Zhurnal__V1__Mark *value = arena_alloc(source->arena, sizeof *value);
+    if (mark == NULL || value == NULL) {
+        return NULL;
     }
     zhurnal__v1__mark__init(value);
     value->mark_kind = (Zhurnal__V1__MarkKind)fact->mark.mark_kind;
@@ -226,14 +223,22 @@ static bool add_mark(struct viewing *v, const struct fact *fact)
     mark->work = fact->mark.work;
     mark->slot = fact->slot;
     mark->mark = value;
-    mark->weight = reading_weight(v->source, v->opened->page.page, fact);
-    mark->ref = source_ref(v->source, fact);
-    mark->corrections = corrections_of(v->facts, fact);
+    mark->weight = reading_weight(source, page, fact);
+    mark->ref = source_ref(source, fact);
+    mark->corrections = corrections_of(row, fact);
     mark->author = fact->author;
     mark->recorded_at_ms = fact->recorded_at_ms;
     mark->timeliness = (Zhurnal__V1__Timeliness)fact->timeliness;
-    v->lesson->marks[v->lesson->n_marks++] = mark;
-    return mark->ref != NULL;
+    return mark->ref != NULL ? mark : NULL;
+}
+
+static bool add_mark(struct viewing *v, const struct fact *fact)
+{
+    if (v->pupil != 0 && v->pupil != fact->mark.pupil) {
+        return true;
+    }
+    Zhurnal__V1__PageMark *mark = read_mark(v->source, v->opened->page.page, v->facts, fact);
+    return SOURCE_ADD(v->source, v->lesson, marks, mark);
 }
 
 static bool add_comment(struct viewing *v, const struct fact *fact)
@@ -338,4 +343,36 @@ Zhurnal__V1__PageLesson *reading_lesson(
         ok = !source_holds(source, &v.facts.at[i]) || add_fact(&v, &v.facts.at[i]);
     }
     return ok ? v.lesson : NULL;
+}
+
+/* ---- marks that were taken back ---- */
+
+static bool find_void(struct source *source, const struct fact *fact, struct fact *found)
+{
+    return fact->gone_index != 0 && fact->gone_index <= source_index(source) &&
+        source_find_event(source, fact->gone_index, fact->gone_event, found) &&
+        source_event(source, found)->kind_case == KIND(ENTRY_VOIDED);
+}
+
+bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson, uint64_t pupil,
+    struct voided_marks *list)
+{
+    const struct fact_list row = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    for (size_t i = 0; i < row.count; i++) {
+        const struct fact *fact = &row.at[i];
+        struct fact by;
+        if (fact->kind != KIND(MARK_SET) || (pupil != 0 && pupil != fact->mark.pupil) ||
+            !find_void(source, fact, &by)) {
+            continue;
+        }
+        Zhurnal__V1__PageMark *mark = read_mark(source, page, row, fact);
+        Zhurnal__V1__VoidedMark *voided = source_new(source, &zhurnal__v1__voided_mark__descriptor);
+        if (mark == NULL || !SOURCE_ADD(source, list, at, voided)) {
+            return false;
+        }
+        voided->lesson = lesson;
+        voided->mark = mark;
+        voided->voided_at_ms = by.recorded_at_ms;
+    }
+    return true;
 }

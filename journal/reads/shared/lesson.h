@@ -10,6 +10,14 @@
 Zhurnal__V1__PageLesson *reading_lesson(
     struct source *source, const struct fact *held, const struct fact *opened, uint64_t pupil);
 
+struct voided_marks {
+    Zhurnal__V1__VoidedMark **at;
+    size_t n_at;
+};
+/* Adds the lesson's marks that were taken back. pupil is as above. False: no memory. */
+bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson, uint64_t pupil,
+    struct voided_marks *list);
+
 /* Whether the roll call of the lesson, an AttendanceTaken, speaks of the pupil: he was on the page
  * when it was recorded. If his enrolment was dated back later, nobody said whether he was there. */
 bool reading_was_called(
