@@ -238,14 +238,17 @@ static void add_use(
     void *arg, const ProtobufCMessage *holder, const ProtobufCFieldDescriptor *field, uint32_t part)
 {
     struct search *s = arg;
-    (void)field;
     if (!s->has_persons) {
         s->has_persons = true;
         find_persons(s);
     }
-    s->use.since_level_12 = find_other_person(s, holder);
-    s->use.part = part;
-    s->each(s->arg, &s->use);
+    struct text_use use = s->use;
+    use.since_level_12 = find_other_person(s, holder);
+    use.part = part;
+    if (form_names_a_phone(field)) {
+        use.category = CATEGORY(CONTACT);
+    }
+    s->each(s->arg, &use);
 }
 
 /* The reason of a correction has the category of its event: that of a corrected name often repeats

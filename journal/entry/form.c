@@ -81,6 +81,11 @@ bool form_names_a_part(const ProtobufCFieldDescriptor *field)
     return length > tail && strcmp(field->name + length - tail, suffix) == 0;
 }
 
+bool form_names_a_phone(const ProtobufCFieldDescriptor *field)
+{
+    return strcmp(field->name, "phone_part") == 0;
+}
+
 void form_each_part(const ProtobufCMessage *message, form_part_cb each, void *arg)
 {
     for (unsigned i = 0; i < message->descriptor->n_fields; i++) {

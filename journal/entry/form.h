@@ -22,6 +22,8 @@ int form_check(struct submission *submission, struct arena *arena, struct error 
 bool form_names_a_person(const ProtobufCFieldDescriptor *field);
 /* Whether this field of the type uint32 holds the number of a part. */
 bool form_names_a_part(const ProtobufCFieldDescriptor *field);
+/* Whether that part is a telephone. It stands beside names, but is a contact. */
+bool form_names_a_phone(const ProtobufCFieldDescriptor *field);
 
 /* Gives each part that the message names, at any depth, with the message and field that name it. */
 typedef void (*form_part_cb)(void *arg, const ProtobufCMessage *message,

@@ -37,6 +37,7 @@ static void derive_person_registered(struct derivation *d)
     d->fact.person.given_name = e->given_name_part;
     d->fact.person.patronymic = e->patronymic_part;
     d->fact.person.birth_date = e->birth_date_part;
+    d->fact.person.phone = e->phone_part;
     derive_add(d);
 }
 
@@ -99,6 +100,7 @@ static void derive_person_updated(struct derivation *d)
     d->fact.person.given_name = e->given_name_part;
     d->fact.person.patronymic = e->patronymic_part;
     d->fact.person.birth_date = e->birth_date_part;
+    d->fact.person.phone = e->phone_part;
     derive_add(d);
 }
 

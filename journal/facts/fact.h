@@ -171,7 +171,7 @@ struct fact {
         /* PersonRegistered, PersonUpdated: numbers of parts, 0 where it says nothing. */
         struct {
             uint64_t person;
-            uint32_t surname, given_name, patronymic, birth_date;
+            uint32_t surname, given_name, patronymic, birth_date, phone;
         } person;
         struct {
             uint64_t person, dropped;

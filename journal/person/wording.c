@@ -113,6 +113,7 @@ static const struct wording_field FIELDS[] = {
     FIELD("given_name_part", PART, "Имя"),
     FIELD("patronymic_part", PART, "Отчество"),
     FIELD("birth_date_part", PART, "Дата рождения"),
+    FIELD("phone_part", PART, "Телефон"),
     FIELD("document_part", PART, "Документ"),
     FIELD("destination_part", PART, "Куда"),
     FIELD("address_part", PART, "Адрес"),

@@ -6,6 +6,7 @@
 #include "journal/facts/protection.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/roster_marks.h"
+#include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/spans.h"
@@ -165,6 +166,8 @@ static Zhurnal__V1__Person *names_said(struct source *source, const struct fact 
     said->given_name = source_open_part(source, fact, fact->person.given_name);
     said->patronymic = source_open_part(source, fact, fact->person.patronymic);
     said->birth_date = source_open_part(source, fact, fact->person.birth_date);
+    said->phone = source_open_part(source, fact, fact->person.phone);
+    said->phone_state = source_part_state(source, fact, fact->person.phone);
     return source->arena->status == STATUS_OK ? said : NULL;
 }
 
@@ -227,7 +230,7 @@ static bool add_person(struct roster_answer *a, uint64_t id)
     person->given_name = source_text(a->source, name.given_name);
     person->patronymic = source_text(a->source, name.patronymic);
     person->birth_date = source_text(a->source, name.birth_date);
-    if (a->source->arena->status != STATUS_OK) {
+    if (!contacts_read_phone(a->source, person) || a->source->arena->status != STATUS_OK) {
         return false;
     }
     a->size += protobuf_c_message_get_packed_size(&person->base);

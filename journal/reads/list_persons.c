@@ -96,6 +96,17 @@ static bool read_employment(struct source *source, Zhurnal__V1__Person *person)
     return dismissal == NULL || person->dismissal != NULL;
 }
 
+static bool read_contacts(struct reading *reading, Zhurnal__V1__Person *person)
+{
+    if (read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER)) {
+        const struct fact *set = accounts_of_person(&reading->source.facts, person->person);
+        person->has_password =
+            set != NULL && !set->credential.one_time && !contacts_is_hidden(&reading->source, set);
+    }
+    return !reading_may_read_phone(reading, person->person) ||
+        contacts_read_phone(&reading->source, person);
+}
+
 static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
 {
     struct source_name name;
@@ -109,12 +120,81 @@ static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
             ok = add_merged(&reading->source, ids.at[i], person);
         }
     }
-    if (read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER)) {
-        const struct fact *set = accounts_of_person(&reading->source.facts, person->person);
-        person->has_password =
-            set != NULL && !set->credential.one_time && !contacts_is_hidden(&reading->source, set);
+    return ok && person->birth_date != NULL && read_contacts(reading, person) &&
+        card_answers_person(reading, person);
+}
+
+/* ---- a pupil's family ---- */
+
+/* Whether this fact of the pupil's row links him on that day to a guardian whom the actor may know.
+ */
+static bool is_shown_link(
+    struct reading *reading, uint64_t pupil, const struct fact *fact, uint32_t day)
+{
+    if (fact->kind != KIND(GUARDIAN_LINKED) || fact->guardian.pupil != pupil) {
+        return false;
     }
-    return ok && person->birth_date != NULL && card_answers_person(reading, person);
+    const uint64_t guardian = fact->guardian.guardian;
+    const struct fact *link = people_guardian(&reading->source.facts, guardian, pupil, day);
+    return link != NULL && link->index == fact->index && link->event == fact->event &&
+        reading_may_read_private(reading, pupil) &&
+        reading_may_read_person(reading, READ_RIGHTS_ROSTER, guardian);
+}
+
+static bool add_guardian(
+    struct reading *reading, const struct fact *link, Zhurnal__V1__Person *pupil)
+{
+    struct source *source = &reading->source;
+    Zhurnal__V1__PupilGuardian *guardian =
+        source_new(source, &zhurnal__v1__pupil_guardian__descriptor);
+    Zhurnal__V1__Person own = ZHURNAL__V1__PERSON__INIT;
+    own.person = link->guardian.guardian;
+    if (!SOURCE_ADD(source, pupil, guardians, guardian) || !read_contacts(reading, &own)) {
+        return false;
+    }
+    guardian->person = own.person;
+    guardian->name = source_stated_name(source, own.person, &guardian->name_state);
+    guardian->phone = own.phone;
+    guardian->has_password = own.has_password;
+    guardian->restricted = link->guardian.restricted;
+    return guardian->name != NULL;
+}
+
+static bool read_stay(struct source *source, Zhurnal__V1__Person *pupil, uint32_t day)
+{
+    const struct fact_list row = facts_of(&source->facts, ROW_PUPIL, pupil->person, 0);
+    struct span_list stays = {0};
+    bool ok = true;
+    for (size_t i = 0; ok && i < row.count; i++) {
+        const bool is_of_class =
+            row.at[i].kind == KIND(PUPIL_ENROLLED) || row.at[i].kind == KIND(PUPIL_MOVED);
+        ok = !is_of_class || spans_add_stay(source, row, &row.at[i], &stays);
+    }
+    for (size_t i = 0; ok && i < stays.n_at; i++) {
+        Zhurnal__V1__Span *stay = stays.at[i];
+        const uint32_t last_day = stay->to_day != 0 ? stay->to_day : UINT32_MAX;
+        if (stay->from_day <= day && day <= last_day) {
+            pupil->stay = stay;
+            break;
+        }
+        if (stay->from_day <= last_day &&
+            (pupil->stay == NULL || stay->from_day > pupil->stay->from_day)) {
+            pupil->stay = stay;
+        }
+    }
+    return ok;
+}
+
+static bool read_family(struct reading *reading, Zhurnal__V1__Person *pupil, uint32_t day)
+{
+    const struct fact_list row = facts_of(&reading->source.facts, ROW_PERSON, pupil->person, 0);
+    bool ok = !reading_may_read_private(reading, pupil->person) ||
+        read_stay(&reading->source, pupil, day);
+    for (size_t i = 0; ok && i < row.count; i++) {
+        ok = !is_shown_link(reading, pupil->person, &row.at[i], day) ||
+            add_guardian(reading, &row.at[i], pupil);
+    }
+    return ok;
 }
 
 /* ---- GetPerson ---- */
@@ -254,6 +334,7 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
     out->person = read_names(&reading->source, id);
     bool ok = out->person != NULL && read_own_facts(reading, out->person) &&
         read_grants(reading, out->person, reading->access.today) &&
+        (!asked->with_family || read_family(reading, out->person, reading->access.today)) &&
         quote_person(reading, id, &facts) && access_notes_add(reading, out) &&
         (!reading_may_read_private(reading, id) ||
             (quote_class_teacher(reading, id, &facts) && read_spans(&reading->source, id, out)));
@@ -283,6 +364,20 @@ static bool is_called(const Zhurnal__V1__Person *person, const char *asked)
     return fold_begins(name, asked) || fold_begins(person->given_name, asked);
 }
 
+static bool has_guardian_so_called(struct listing *l, uint64_t pupil)
+{
+    const struct fact_list row = facts_of(&l->source->facts, ROW_PERSON, pupil, 0);
+    bool found = false;
+    for (size_t i = 0; i < row.count && !found; i++) {
+        if (is_shown_link(l->reading, pupil, &row.at[i], l->day)) {
+            const Zhurnal__V1__Person *guardian =
+                read_names(l->source, row.at[i].guardian.guardian);
+            found = guardian != NULL && is_called(guardian, l->asked->surname);
+        }
+    }
+    return found;
+}
+
 /* Without a surname only those who have a role on the day: it finds those who left, too. */
 static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
 {
@@ -292,8 +387,10 @@ static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
             person->grants[i]->role == l->asked->role;
     }
     bool needs_role = l->asked->role != ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED ||
-        (l->asked->surname[0] == 0 && !l->asked->staff);
-    return (has_role || !needs_role) && is_called(person, l->asked->surname);
+        (l->asked->surname[0] == 0 && !l->asked->staff && !l->asked->not_enrolled);
+    return (has_role || !needs_role) &&
+        (is_called(person, l->asked->surname) ||
+            (l->asked->with_family && has_guardian_so_called(l, person->person)));
 }
 
 static bool is_of_staff(struct facts *facts, uint64_t id)
@@ -305,6 +402,13 @@ static bool is_of_staff(struct facts *facts, uint64_t id)
             facts_of(facts, ROW_PUPIL, id, 0).count == 0);
 }
 
+static bool is_pupil_without_class(struct listing *l, uint64_t id)
+{
+    const struct fact_list row = facts_of(&l->source->facts, ROW_PUPIL, id, 0);
+    return source_find(l->source, row, KIND(PUPIL_ENROLLED)) != NULL &&
+        people_enrolment(&l->source->facts, id, l->day) == NULL;
+}
+
 static bool add_person(struct listing *l, uint64_t id)
 {
     for (size_t i = 0; i < l->n_persons && l->asked->class_id != 0; i++) {
@@ -313,6 +417,7 @@ static bool add_person(struct listing *l, uint64_t id)
         }
     }
     if ((l->asked->staff && !is_of_staff(&l->source->facts, id)) ||
+        (l->asked->not_enrolled && !is_pupil_without_class(l, id)) ||
         !read_rights_to_person(&l->reading->access, READ_RIGHTS_ROSTER, id)) {
         return true;
     }
@@ -410,7 +515,8 @@ static int put_answer(struct listing *l, Zhurnal__V1__ListPersonsResponse *out)
     bool ok = true;
     size_t end = l->n_persons - start > limit ? start + limit : l->n_persons;
     for (size_t i = start; ok && i < end; i++) {
-        ok = read_own_facts(l->reading, l->persons[i]);
+        ok = read_own_facts(l->reading, l->persons[i]) &&
+            (!l->asked->with_family || read_family(l->reading, l->persons[i], l->day));
         end = ok && !reading_has_room(l->reading, &l->persons[i]->base) ? i : end;
     }
     out->persons = end > start ? l->persons + start : NULL;
@@ -437,7 +543,8 @@ int reads_list_persons(struct reading *reading, const void *request, void *reply
     if (status != STATUS_OK) {
         return status;
     }
-    if (!(l.asked->class_id != 0 ? add_class(&l) : add_school(&l))) {
+    if (!(l.asked->class_id != 0 ? add_class(&l) : add_school(&l)) ||
+        l.source->arena->status != STATUS_OK) {
         return reading_no_memory(reading);
     }
     if (l.n_persons > 1) {

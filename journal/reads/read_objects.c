@@ -173,6 +173,9 @@ static void add_pupils(
             if (field->descriptor == &zhurnal__v1__receipts__descriptor &&
                 values_named(message, "class_id") != 0) {
                 add_id(objects, READ_OBJECT_CLASS, values_named(message, "class_id"));
+            } else if (field->descriptor == &zhurnal__v1__pupil_guardian__descriptor) {
+                add_id(
+                    objects, READ_OBJECT_PERSON, values_named(values_pointer(values, k), "person"));
             } else if (is_nested) {
                 add_pupils(asker, values_pointer(values, k), objects);
             } else if (values_number(values, k) != 0) {

@@ -8,6 +8,7 @@
 #include "journal/rules/event_table.h"
 #include "tests/lib/archive_fixture.h"
 #include "tests/lib/environment.h"
+#include "tests/lib/person_fixture.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -651,6 +652,18 @@ static void it_agrees_in_random_schools_under_writes(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
+static void no_file_has_a_telephone(void **state)
+{
+    struct rules_fixture *f = teach(state);
+    PERSON_SAYS(f, SECRETARY, SECRETARY, "31:Юсупова|31:+7 900 765-43-21",
+        "{'person_updated': {'person': 31, 'surname_part': 1, 'phone_part': 2}}");
+    expect_agreement(YEAR);
+    assert_true(has_text("entries", "Юсупова"));
+    for (size_t i = 0; i < file_count; i++) {
+        assert_false(has_text(files[i].name, "765-43-21"));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -673,6 +686,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             only_the_first_format_computes_who_is_where, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test(it_agrees_in_random_schools_under_writes),
+        cmocka_unit_test_setup_teardown(no_file_has_a_telephone, rules_set_up, rules_tear_down),
     };
     arena_init(&edited, SIZE_MAX);
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);

@@ -28,3 +28,30 @@ bool contacts_is_hidden(struct source *source, const struct fact *fact)
     }
     return false;
 }
+
+/* A program that knows no telephones corrects a card without one, and must not lose it by that. */
+static bool holds_in_some_version(
+    struct source *source, struct fact_list row, const struct fact *fact)
+{
+    while (fact != NULL && !source_holds(source, fact)) {
+        const struct fact *next = facts_find_in(row, fact->gone_index, fact->gone_event);
+        fact = next != NULL && next->kind == fact->kind ? next : NULL;
+    }
+    return fact != NULL;
+}
+
+bool contacts_read_phone(struct source *source, Zhurnal__V1__Person *person)
+{
+    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person->person, 0);
+    for (size_t i = row.count; i > 0; i--) {
+        const struct fact *fact = &row.at[i - 1];
+        const bool is_card =
+            fact->kind == KIND(PERSON_REGISTERED) || fact->kind == KIND(PERSON_UPDATED);
+        if (is_card && fact->person.phone != 0 && holds_in_some_version(source, row, fact)) {
+            person->phone = source_open_part(source, fact, fact->person.phone);
+            person->phone_state = source_part_state(source, fact, fact->person.phone);
+            break;
+        }
+    }
+    return person->phone != NULL;
+}

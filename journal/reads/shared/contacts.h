@@ -1,4 +1,4 @@
-/* What a block of a person's contacts ends: his password or code, his subscriptions, and the
+/* A person's contacts, which a block ends: his telephone, password or code, subscriptions, and the
  * addresses of his calendars. If the block is voided, they hold again.
  *
  * Threads: those of the source's transactions. Failures are the transactions'. */
@@ -6,8 +6,12 @@
 #define JOURNAL_READS_SHARED_CONTACTS_H
 
 #include "journal/reads/shared/source.h"
+#include <zhurnal/v1/journal.pb-c.h>
 
 /* The fact is of a CredentialSet, a SubscriptionSet or a CalendarAddressSet. */
 bool contacts_is_hidden(struct source *source, const struct fact *fact);
+
+/* Sets `phone` and `phone_state`. The caller checks the right to them. False: no memory. */
+bool contacts_read_phone(struct source *source, Zhurnal__V1__Person *person);
 
 #endif

@@ -23,7 +23,7 @@ static void add_number(void *arg, const ProtobufCMessage *message,
 {
     struct numbers *numbers = arg;
     (void)message;
-    if (number > SUBMISSION_PARTS_MAX || numbers->has_failed ||
+    if (number > SUBMISSION_PARTS_MAX || numbers->has_failed || form_names_a_phone(field) ||
         (numbers->hides_reasons && strstr(field->name, "reason") != NULL)) {
         return;
     }

@@ -7,7 +7,7 @@
 
 /* with_parts: the actor may read the texts about persons that the event names. A family gets
  * the text of a reason only if the event is about one person: why a lesson was cancelled is the
- * affair of the staff. NULL: no memory. */
+ * affair of the staff. A telephone is never quoted, like all contacts. NULL: no memory. */
 Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bool with_parts);
 
 struct quote_list {

@@ -352,6 +352,21 @@ bool read_rights_to_private(const struct read_rights *access, uint64_t person)
         read_rights_to_person(access, READ_RIGHTS_DIARY, person);
 }
 
+bool read_rights_to_phone(const struct read_rights *access, uint64_t person)
+{
+    const struct fact_list list = facts_of(access->facts, ROW_PERSON, person, 0);
+    bool may = read_rights_to_all(access, READ_RIGHTS_ROSTER) || person == access->person;
+    for (size_t i = 0; i < list.count && !may; i++) {
+        const uint64_t pupil = list.at[i].guardian.pupil;
+        if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
+            people_guardian(access->facts, person, pupil, access->today) != NULL) {
+            const struct fact *enrolled = people_enrolment(access->facts, pupil, access->today);
+            may = enrolled != NULL && read_rights_as_class_teacher(access, enrolled->move.to);
+        }
+    }
+    return may;
+}
+
 bool read_rights_as_family(const struct read_rights *access, uint64_t pupil)
 {
     bool is = false;

@@ -66,6 +66,8 @@ bool read_rights_to_person(
 /* Birth dates, excuses and documents of a person are for the office, the class teacher and the
  * family. */
 bool read_rights_to_private(const struct read_rights *access, uint64_t person);
+/* A telephone is for the office, its owner, and today's class teacher of the owner's child. */
+bool read_rights_to_phone(const struct read_rights *access, uint64_t person);
 /* Whether the actor holds one of these roles (1 << role) for the whole school, or for this class;
  * class_id 0: the report is about more than a class. */
 bool read_rights_to_report(const struct read_rights *access, uint32_t roles, uint64_t class_id);

@@ -135,15 +135,25 @@ bool reading_may_read_person(struct reading *reading, enum read_rights_thing thi
     return may;
 }
 
-bool reading_may_read_private(struct reading *reading, uint64_t person)
+static bool may_read_each_id(struct reading *reading, uint64_t person,
+    bool (*has_right)(const struct read_rights *access, uint64_t person))
 {
     const struct merges_ids ids = merges_ids_of(&reading->source.facts, person);
     bool may = true;
     for (size_t i = 0; may && i < ids.count; i++) {
-        may =
-            read_rights_to_private(&reading->access, merges_kept(reading->access.facts, ids.at[i]));
+        may = has_right(&reading->access, merges_kept(reading->access.facts, ids.at[i]));
     }
     return may;
+}
+
+bool reading_may_read_private(struct reading *reading, uint64_t person)
+{
+    return may_read_each_id(reading, person, read_rights_to_private);
+}
+
+bool reading_may_read_phone(struct reading *reading, uint64_t person)
+{
+    return may_read_each_id(reading, person, read_rights_to_phone);
 }
 
 int reading_no_memory(struct reading *reading)

@@ -60,11 +60,12 @@ int reading_fit(const struct journal_reader *reader, struct arena *arena,
 void reading_begin(struct reading *reading, const struct journal_reader *reader,
     const ProtobufCMessage *request, struct arena *arena, struct error *err);
 
-/* As read_rights_to_person() and read_rights_to_private(), for each id that is this person in the
+/* As the questions of read_rights.h with the same endings, for each id that is this person in the
  * answer. As of a past index it may hold the records of an id that is another child's again. */
 bool reading_may_read_person(
     struct reading *reading, enum read_rights_thing thing, uint64_t person);
 bool reading_may_read_private(struct reading *reading, uint64_t person);
+bool reading_may_read_phone(struct reading *reading, uint64_t person);
 
 /* ---- for the calls; each returns its status ---- */
 
