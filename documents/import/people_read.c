@@ -320,6 +320,7 @@ static void add_listed(struct lists *l, const struct listed_person *listed)
         parent->roles = BIT(GUARDIAN);
         parent->child = person;
         parent->doubt = listed->parents[i].doubt;
+        parent->phone = listed->parents[i].phone;
         parent->is_skipped = parent->is_skipped || person->is_skipped;
         (void)people_link(l, parent->place, parent, person);
     }

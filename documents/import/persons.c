@@ -8,7 +8,7 @@
 
 enum { YEAR = 10000 };
 
-/* ---- names ---- */
+/* ---- names and telephones ---- */
 
 static void texts_of(
     struct lists *l, const struct list_person *person, const char *texts[LIKE_PARTS])
@@ -67,6 +67,41 @@ static bool is_taken(
     return strcmp(job_ask(l, note, job_key(l, "old", person->place, text), "journal"), "file") == 0;
 }
 
+/* The telephone to record, or "". An old file brings back none that was changed or erased since. */
+static const char *new_phone(struct lists *l, const struct list_person *person)
+{
+    const Zhurnal__V1__Person *held = person->held;
+    if (person->phone == NULL || !holdings_is_of_level_12(l) ||
+        (held != NULL && strcmp(held->phone, person->phone) == 0)) {
+        return "";
+    }
+    bool is_old =
+        held != NULL && held->phone_state != ZHURNAL__V1__TEXT_STATE__TEXT_STATE_UNSPECIFIED;
+    HOLDINGS_EACH (at, l, PERSON_REGISTERED, person->id, 0) {
+        const Zhurnal__V1__Person *said = ((const held_fact *)at->thing)->names;
+        is_old = is_old ||
+            (said != NULL &&
+                (said->phone_state != ZHURNAL__V1__TEXT_STATE__TEXT_STATE_UNSPECIFIED ||
+                    strcmp(said->phone, person->phone) == 0));
+    }
+    if (is_old) {
+        (void)people_note(l, SECTION_KEPT, person,
+            SAY(l,
+                "the telephone was changed or removed in the journal, so the file's is not taken",
+                "Телефон в журнале уже изменили или удалили. Номер из файла не записан"));
+    }
+    return is_old ? "" : person->phone;
+}
+
+static const char *with_phone(struct lists *l, const char *text, const char *old, const char *phone)
+{
+    if (phone[0] == '\0') {
+        return text;
+    }
+    return job_format(l, SAY(l, "%s%stelephone: %s%s%s", "%s%sТелефон: %s%s%s"), text,
+        text[0] != '\0' ? "; " : "", old, old[0] != '\0' ? " → " : "", phone);
+}
+
 static void update(struct lists *l, struct list_person *person)
 {
     struct planned *item =
@@ -96,6 +131,9 @@ static void update(struct lists *l, struct list_person *person)
                     part_name(l, part), shown(l, old, part)));
         }
     }
+    const char *phone = new_phone(l, person);
+    updated->phone_part = plan_part(l, item, person->id, phone);
+    changes = with_phone(l, changes, person->held->phone, phone);
     if (item->part_count == 0) {
         plan_stands(l, THING_PERSONS);
     } else if (plan_add(l, item)) {
@@ -140,9 +178,12 @@ void persons_register(struct lists *l, struct list_person *person)
     registered->given_name_part = plan_part(l, item, person->id, texts[LIKE_GIVEN]);
     registered->patronymic_part = plan_part(l, item, person->id, texts[LIKE_PATRONYMIC]);
     registered->birth_date_part = plan_part(l, item, person->id, texts[LIKE_BORN]);
+    const char *phone = new_phone(l, person);
+    registered->phone_part = plan_part(l, item, person->id, phone);
     (void)plan_add(l, item);
     person->is_touched = true;
-    person->news = people_note(l, SECTION_NEW, person, role_text(l, person));
+    person->news =
+        people_note(l, SECTION_NEW, person, with_phone(l, role_text(l, person), "", phone));
 }
 
 /* ---- pupils for whom the files name no class ---- */
@@ -211,6 +252,10 @@ void persons_plan(struct lists *l)
     for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
         if (p->is_pupil && p->homeroom == NULL && p->row != NULL && persons_counts(p)) {
             imply_class(l, p);
+        }
+        /* A mother's number may stand only in the row of her second child. */
+        if (!p->is_skipped && people_first(p)->phone == NULL) {
+            people_first(p)->phone = p->phone;
         }
     }
     for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {

@@ -36,7 +36,7 @@ static const struct table_field fields[PEOPLE_FIELDS] = {
         "кл. руководство|кл. рук-во|руководит классом", false},
     [PEOPLE_ID] = {"sourcedId", "Идентификатор", NULL, false},
     /* No heading names these by itself: see settle_rest() and people_settle_order(). */
-    [PEOPLE_PHONE] = {"familyPhone", "Телефон (только для сверки)", NULL, true},
+    [PEOPLE_PHONE] = {"familyPhone", "Телефон родителя", NULL, true},
     [PEOPLE_GIVEN_FIRST] = {"givenNameFirst", "Имя Фамилия", NULL, false},
     [PEOPLE_GROUP] = {"studyGroup", "Учебная группа", NULL, true},
 };

@@ -17,6 +17,7 @@ struct listed_parent {
     struct place place;
     struct person_name name;
     const char *doubt; /* The text of the file, if it does not look like a name. Otherwise NULL. */
+    const char *phone; /* «+7 900 123-45-67», or NULL. */
 };
 
 /* For value_has(): the words of a heading that say no more than "group". */

@@ -1,4 +1,4 @@
-/* The parents in a row of a list of people, and their telephones. */
+/* The parents in a row of a list of people. */
 #include "documents/tables/people_private.h"
 #include "proto/words/fold.h"
 
@@ -6,8 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <utf8proc.h>
-
-enum { PHONE_DIGITS = 10, LOCAL_PHONE_DIGITS = 5 };
 
 bool people_is_same_name(const struct person_name *a, const struct person_name *b)
 {
@@ -36,7 +34,9 @@ static void add_parent(
     struct people_reading *r, struct listed_person *person, struct listed_parent parent)
 {
     for (size_t i = 0; i < person->parent_count; i++) {
-        if (people_is_same_name(&person->parents[i].name, &parent.name)) {
+        struct listed_parent *known = &person->parents[i];
+        if (people_is_same_name(&known->name, &parent.name)) {
+            known->phone = known->phone != NULL ? known->phone : parent.phone;
             return;
         }
     }
@@ -49,16 +49,6 @@ static void add_parent(
     }
 }
 
-static void add_phone(struct listed_person *person, uint64_t phone)
-{
-    for (size_t i = 0; i < LISTED_PHONES_MAX; i++) {
-        if (person->phones[i] == 0 || person->phones[i] == phone) {
-            person->phones[i] = phone;
-            return;
-        }
-    }
-}
-
 void people_take_over(
     struct people_reading *r, struct listed_person *known, const struct listed_person *again)
 {
@@ -67,35 +57,12 @@ void people_take_over(
         add_parent(r, known, again->parents[i]);
     }
     for (size_t i = 0; i < LISTED_PHONES_MAX && again->phones[i] != 0; i++) {
-        add_phone(known, again->phones[i]);
+        people_add_phone(known, again->phones[i]);
     }
     while (*end != NULL) {
         end = &(*end)->next;
     }
     *end = again->groups;
-}
-
-/* «+7 (900) 123-45-67» and 89001234567 are one number. «8 900 000-00-00» only fills a form. */
-static void read_phones(const char *text, unsigned digits_min, struct listed_person *person)
-{
-    enum { DECIMAL = 10, SAME_DIGITS = 11111, LAST_FIVE = 100000 };
-    const uint64_t without_country = UINT64_C(10000000000);
-    while ((text = strpbrk(text, "0123456789")) != NULL) {
-        const unsigned most = *text == '7' || *text == '8' ? PHONE_DIGITS + 1 : PHONE_DIGITS;
-        uint64_t number = 0;
-        unsigned digits = 0;
-        for (; isdigit((unsigned char)*text) ||
-             (*text != '\0' && digits < most && strchr(" ()-", *text) != NULL);
-             text++) {
-            if (isdigit((unsigned char)*text)) {
-                number = (number * DECIMAL + (unsigned)(*text - '0')) % without_country;
-                digits++;
-            }
-        }
-        if (digits >= digits_min && number % LAST_FIVE % SAME_DIGITS != 0) {
-            add_phone(person, number);
-        }
-    }
 }
 
 /* Keeps the words of a name, and drops «мать:», a telephone and an address of e-mail. */
@@ -228,9 +195,11 @@ static void read_parent_cell(
     const char *whole = sheet_spread(r->sheet, row, column);
     size_t words = person_name_words(whole);
     bool is_one = words > 0 && words <= 3;
+    size_t first = person->parent_count; /* Of the parents who were named last. */
     for (const char *text = is_one ? whole : sheet_lines(r->sheet, row, column); text != NULL;) {
         text = people_next_piece(text, is_one ? "" : ",;/\n", piece);
         const char *rest = value_is_none(piece) ? "" : only_name(piece, buffer);
+        const size_t count = person->parent_count;
         while (rest[0] != '\0') {
             const char *joint = strstr(rest, " и ");
             size_t size = joint != NULL ? (size_t)(joint - rest) : strlen(rest);
@@ -244,6 +213,8 @@ static void read_parent_cell(
             take_parent(r, person, parent, result, name);
             rest += size + (joint != NULL ? strlen(" и ") : rest[size] != '\0');
         }
+        first = person->parent_count > count ? count : first;
+        people_read_phones_beside(r, piece, person, first);
     }
 }
 
@@ -276,10 +247,6 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
     for (size_t column = 0; column < r->sheet->width; column++) {
         int field = r->table->fields[column];
         const char *text = sheet_spread(r->sheet, row, column);
-        if (field == PEOPLE_PHONE || field == PEOPLE_PARENT) {
-            read_phones(sheet_lines(r->sheet, row, column),
-                field == PEOPLE_PHONE ? LOCAL_PHONE_DIGITS : PHONE_DIGITS, person);
-        }
         if ((field != PEOPLE_PARENT && field != PEOPLE_PARENT_SURNAME) || value_is_none(text) ||
             people_bars_parent(r, row, column)) {
             continue;
@@ -302,4 +269,5 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
             take_parent(r, person, parent, result, text);
         }
     }
+    people_read_phones(r, row, person);
 }

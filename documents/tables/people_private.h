@@ -124,6 +124,16 @@ void people_take_over(
     struct people_reading *r, struct listed_person *known, const struct listed_person *again);
 void people_read_parents(struct people_reading *r, size_t row, struct listed_person *person);
 
+/* ---- people_phones.c ---- */
+
+/* Adds a number by which brothers and sisters are found. */
+void people_add_phone(struct listed_person *person, uint64_t phone);
+/* Reads a piece of a cell of parents. Its numbers are those of the parents from `first` on. */
+void people_read_phones_beside(
+    struct people_reading *r, const char *piece, struct listed_person *person, size_t first);
+/* Reads the row's columns of telephones, after its parents. */
+void people_read_phones(struct people_reading *r, size_t row, struct listed_person *person);
+
 /* ---- people_rows.c ---- */
 
 /* Sets r->of_rows, the kinds of r->table, and those for the finder. */

@@ -458,6 +458,55 @@ static void classes_stand_beside_or_below_each_other(void **state)
     }
 }
 
+static void each_telephone_goes_to_its_parent(void **state)
+{
+    /* The headings and cells behind the pupil's, the parents' numbers, and a warning. */
+    static const char *const cases[][4] = {
+        {"Мать;Телефон", "Ким Ада;8 (900) 123-45-67", "+7 900 123-45-67;"},
+        {"Мать;Тел.", "Ким Ада;+7\u00a0900\u00a0123–45–67", "+7 900 123-45-67;"},
+        {"Мать;Тел.", "Ким Ада;900.120.00.00", "+7 900 120-00-00;"},
+        {"Мать;Тел.", "Ким Ада;(8712) 22-33-45", "+7 871 222-33-45;"},
+        {"Мать;Тел.", "Ким Ада;23456", "2-34-56;"},
+        {"Мать;Тел.", "Ким Ада;+375 29 123-45-67", "+375291234567;"},
+        {"Мать;Тел.", "Ким Ада;2-34-56, 89001234567 89007654321", "+7 900 123-45-67;"},
+        {"Мать;Тел.", "Ким Ада;8 900 000-00-00", ";"},
+        {"Мать;Тел.", "Ким Ада;8900123456", ";", "too few"},
+        {"Мать;Тел.", "Ким Ада;890012345678901234567890", ";", "too many"},
+        {"Мать;Тел.", "Ким Ада;8,90012E+10", ";", "too few"},
+        {"Мать;Тел.", "Ким Ада;89001234567 (бабушка)", ";"},
+        {"Мать;Телефон ученика", "Ким Ада;89001234567", ";"},
+        {"Телефон;Мать", "89001234567;Ким Ада", ";"},
+        {"Телефон родителя;Мать", "89001234567;Ким Ада", "+7 900 123-45-67;"},
+        {"Мать;Тел.;Отец;Тел.", "Ким Ада;;Ким Лев;23456", ";2-34-56;"},
+        {"Мать;Тел.;Отец;Тел.", "Ким Ада;;;23456", ";", "whose"},
+        {"Мать;Отец;Тел. матери;Тел. отца", "Ким Ада;Ким Лев;;23456", ";2-34-56;"},
+        {"Родитель 1;Родитель 2;Телефон родителя 2", "Ким Ада;Ким Лев;23456", ";2-34-56;"},
+        {"Мать;Отец;Тел.", "Ким Ада;Ким Лев;23456", "2-34-56;;"},
+        {"Мать;Отец;Тел.", "Ким Ада;Ким Лев;23456, 65432", "2-34-56;6-54-32;"},
+        {"Мать;Отец;Тел.", "Ким Ада;Ким Лев;папа 23456 мама 65432", "6-54-32;2-34-56;"},
+        {"Родители;Тел.", "Ким Ада Львовна, Ким Лев Ильич;23456 (папа)", ";2-34-56;"},
+        {"Родители", "Ким Ада, Ким Лев, тел. 9001234567", ";+7 900 123-45-67;"},
+        {"Родители", "мать: Ким Ада 8-900-123-45-67, Ким Лев", "+7 900 123-45-67;;"},
+        {"Мать", "Ким Ада, 01.02.1985, 4510 123456", ";"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *text = TEXT("ФИО;%s\nКим Ян;%s\n", cases[i][0], cases[i][1]);
+        const char *phones = "";
+        assert_int_equal(read_bytes(NULL, bytes_of_text(text)), STATUS_OK);
+        (void)people();
+        assert_int_equal(list.count, 1);
+        for (size_t k = 0; k < list.at[0].parent_count; k++) {
+            const char *phone = list.at[0].parents[k].phone;
+            phones = TEXT("%s%s;", phones, phone != NULL ? phone : "");
+        }
+        if (strcmp(phones, cases[i][2]) != 0 ||
+            (cases[i][3] != NULL && strstr(said(NOTE_WARNING), cases[i][3]) == NULL)) {
+            fail_msg("%s gives %s %s", text, phones, said(NOTE_WARNING));
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -476,6 +525,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_person_may_say_what_columns_and_rows_mean),
         TEST_WITH_FIXTURE(any_layout_gives_the_same_people),
         TEST_WITH_FIXTURE(classes_stand_beside_or_below_each_other),
+        TEST_WITH_FIXTURE(each_telephone_goes_to_its_parent),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -325,6 +325,12 @@ bool holdings_is_of_level_11(const struct lists *l)
     return l->holdings->level >= LEVEL;
 }
 
+bool holdings_is_of_level_12(const struct lists *l)
+{
+    enum { LEVEL = 12 };
+    return l->holdings->level >= LEVEL;
+}
+
 /* ---- people ---- */
 
 const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id)

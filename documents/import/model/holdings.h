@@ -118,6 +118,8 @@ bool holdings_was_finished(const struct lists *l, uint64_t load);
 bool holdings_is_of_level_10(const struct lists *l);
 /* Whether it knows the council's decisions, and why a pupil leaves. */
 bool holdings_is_of_level_11(const struct lists *l);
+/* Whether it knows telephones. */
+bool holdings_is_of_level_12(const struct lists *l);
 
 /* A pupil's time in a class or group, or a teacher's time in a post. */
 struct held_span {

@@ -52,7 +52,7 @@ struct list_person {
     const char *text, *key, *skip;
     const struct roster_row *row;       /* NULL in a plain list. */
     const struct listed_person *listed; /* Only in a plain list, and not of a parent there. */
-    const char *doubt;                  /* As in struct listed_parent. */
+    const char *doubt, *phone;          /* As in struct listed_parent. */
     struct likeness likeness;
     struct list_class *homeroom;     /* The last class that the file names for a pupil. */
     struct list_person *child;       /* Of a parent who stands in a pupil's row. */

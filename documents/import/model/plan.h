@@ -32,7 +32,7 @@ enum plan_thing { PLAN_THINGS(PLAN_THING) THING_COUNT };
 /* Who may record an event. Each may record what those before may, but for the founder. */
 enum plan_rank { RANK_OFFICE, RANK_DEPUTY, RANK_HEAD, RANK_HEAD_HERSELF, RANK_FOUNDER };
 
-enum { PLANNED_PARTS_MAX = 4 };
+enum { PLANNED_PARTS_MAX = 5 };
 
 struct planned {
     enum plan_thing thing; /* LESSONS and FINALS share no entry with anything else. */
