@@ -46,13 +46,25 @@ static bool is_for_all(const Zhurnal__V1__CalendarDaySet *set)
     return set->n_class_ids == 0 && set->n_grades == 0;
 }
 
+/* A file has neither reasons nor distance days. Loading it again must not take them away. */
+static bool says_same_day(
+    struct lists *l, const Zhurnal__V1__Event *held, const Zhurnal__V1__Event *of_file)
+{
+    Zhurnal__V1__Event event = *held;
+    Zhurnal__V1__CalendarDaySet set = *held->calendar_day_set;
+    set.remote = false;
+    set.reason = of_file->calendar_day_set->reason;
+    event.calendar_day_set = &set;
+    return plan_says_same(l, &event, of_file);
+}
+
 /* Whether the file says of the fact's day what the fact says. */
 static bool file_has(struct lists *l, const Zhurnal__V1__Event *event)
 {
     const struct lookup_key key = LOOKUP_KEY(MODEL_DAYS, event->day, 0);
     for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
          at = at->next) {
-        if (plan_says_same(l, ((const struct planned *)at->thing)->event, event)) {
+        if (says_same_day(l, event, ((const struct planned *)at->thing)->event)) {
             return true;
         }
     }
@@ -69,7 +81,7 @@ static bool plan_day(struct lists *l, struct planned *item)
     for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CALENDAR_DAY_SET), day, 0);
          at != NULL; at = at->next) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
-        if (plan_says_same(l, e, item->event)) {
+        if (says_same_day(l, e, item->event)) {
             same = same == NULL || !held_is_in_force(same) ? at->thing : same;
         } else if (held_is_in_force(at->thing) && !file_has(l, e) &&
             lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_MENDED, day, (uintptr_t)e)) == NULL) {

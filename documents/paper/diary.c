@@ -200,6 +200,9 @@ static void write_changes(struct html *html, const Zhurnal__V1__DiaryHour *hour)
     } else if (hour->moved_from_day != 0) {
         write_move(html, "Перенесён с", hour->moved_from_day, hour->moved_from_slot);
     }
+    if (hour->remote != NULL && hour->slot != 0 && !hour->cancelled) {
+        html_put(html, "b", NULL, "Дистанционно. ");
+    }
     if (hour->substitute_name[0] != '\0') {
         html_begin(html, "b", NULL);
         html_text(html, "Замена: ");

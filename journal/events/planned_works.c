@@ -89,7 +89,7 @@ const struct event_row event_work_planned = {
     .persons = {PERSONS_NONE},
     .texts = TEXTS_OF_PAGE,
     .after_signing = SIGNED_HARMLESS,
-    .shown_by = "GetPage GetDiary ListOtherWorks",
+    .shown_by = "GetPage GetTimetable GetDiary ListOtherWorks",
     .needs = "the page, and its teacher of today or of `due_day`",
     .meaning = "a work (контрольная) is announced for `due_day`; a correction moves it, and a void "
                "cancels it",

@@ -12,11 +12,14 @@
 #include "journal/rules/references.h"
 #include "proto/words/school_year.h"
 
+#include <string.h>
+
 enum {
     OFFSET_MIN = -12 * 60, /* The clocks of the world, from UTC. */
     OFFSET_MAX = 14 * 60,
     OFFSETS_IN_DAY_MAX = 20,
     SCHOOL_NAME_MAX = 510, /* Bytes. */
+    DAY_REASON_MAX = 400,
     POLICY_DAYS_MAX = 366,
     SHIFTS_MAX = 3,
 };
@@ -498,6 +501,8 @@ static bool rule_calendar_day_set(struct judgement *j)
         known_value(j,
             set->as_weekday <= KNOWN_WEEKDAYS && set->no_lessons == (set->as_weekday == 0) &&
                 are_grades(set->grades, set->n_grades)) &&
+        known_value(
+            j, !(set->remote && set->no_lessons) && strlen(set->reason) <= DAY_REASON_MAX) &&
         check_classes(j, set->class_ids, set->n_class_ids);
 }
 
@@ -506,6 +511,7 @@ static void derive_calendar_day_set(struct derivation *d)
     const Zhurnal__V1__CalendarDaySet *e = d->event->calendar_day_set;
     d->fact.calendar.whole_school = e->n_class_ids == 0 && e->n_grades == 0;
     d->fact.calendar.no_lessons = e->no_lessons;
+    d->fact.calendar.remote = e->remote;
     d->fact.calendar.as_weekday = derive_byte(e->as_weekday);
     derive_add(d);
 }
@@ -526,7 +532,8 @@ const struct event_row event_calendar_day_set = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "",
-    .meaning = "a day without lessons (выходной, карантин), or with those of another weekday",
+    .meaning = "a day without lessons (выходной, карантин), with those of another weekday, or at a "
+               "distance",
     .russian = "День календаря",
     .rule = rule_calendar_day_set,
     .derive = derive_calendar_day_set,

@@ -6,10 +6,56 @@
 #include "journal/rules/closing.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/references.h"
 
 /* ---- cancelled and moved ---- */
 
-/* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. */
+static bool leaves(const struct fact *fact, uint32_t day, uint32_t slot)
+{
+    return (fact->kind == KIND(LESSON_CANCELLED) || fact->kind == KIND(LESSON_MOVED)) &&
+        fact->day == day && fact->slot == slot;
+}
+
+static bool arrives(const struct fact *fact, uint32_t day, uint32_t slot)
+{
+    return fact->kind == KIND(LESSON_MOVED) && fact->change.to_day == day &&
+        fact->change.to_slot == slot;
+}
+
+/* Whether a later change of the same page concerns this bell. The list is of that day. */
+static bool is_followed_at(
+    struct fact_list list, const struct fact *change, uint32_t day, uint32_t slot)
+{
+    for (size_t i = list.count; i > 0; i--) {
+        const struct fact *fact = &list.at[i - 1];
+        if (fact->index == change->index && fact->event == change->event) {
+            break;
+        }
+        if (fact->gone_index == 0 && (leaves(fact, day, slot) || arrives(fact, day, slot))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Changes are taken back from the last one. Otherwise a lesson that was moved twice would stand at
+ * two bells, or two lessons at one. */
+static bool is_change_followed(struct judgement *j, const struct fact *change)
+{
+    const uint64_t page = change->change.page;
+    const uint32_t to_day = change->change.to_day;
+    if (j->level < LEVEL_OF_SIGNATURES) {
+        return references_has_end(j, change);
+    }
+    return is_followed_at(
+               days_on(j->facts, page, change->day), change, change->day, change->slot) ||
+        (change->kind == KIND(LESSON_MOVED) &&
+            is_followed_at(
+                days_on(j->facts, page, to_day), change, to_day, change->change.to_slot));
+}
+
+/* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. From
+ * level 12 on only the last change counts, because a lesson may have been moved here since. */
 static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
 {
     if (known_page(j, page) == NULL || !known_day(j)) {
@@ -28,7 +74,9 @@ static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
             fact->kind == KIND(LESSON_MOVED);
         bool is_of_day = fact->day == j->event->day || j->level < LEVEL_OF_PLACES;
         if (is_taken && is_of_day && fact->gone_index == 0 && fact->slot == slot &&
-            !judge_replaces(j, fact)) {
+            !judge_replaces(j, fact) &&
+            (j->level < LEVEL_OF_SIGNATURES || fact->kind == KIND(LESSON_HELD) ||
+                !is_followed_at(list, fact, fact->day, slot))) {
             return judge_refuse_clash(j, fact);
         }
     }
@@ -76,6 +124,7 @@ const struct event_row event_lesson_cancelled = {
     .stored_in = rows_of_cancelled,
     .scope = scope_of_change,
     .same_key = event_key_is_row,
+    .is_referred_to = is_change_followed,
 };
 
 static bool rule_lesson_moved(struct judgement *j)
@@ -89,6 +138,11 @@ static bool rule_lesson_moved(struct judgement *j)
     }
     if (moved->to_day < j->today) {
         return judge_refuse(j, moved->to_day == 0 ? RULE_DAY_MISSING : RULE_IN_PAST);
+    }
+    if (j->level >= LEVEL_OF_SIGNATURES && j->replaced != NULL &&
+        !arrives(j->replaced, moved->to_day, moved->to_slot) &&
+        is_change_followed(j, j->replaced)) {
+        return judge_refuse(j, RULE_REFERRED_TO);
     }
     return closing_check_day(j, moved->to_day);
 }
@@ -128,6 +182,7 @@ const struct event_row event_lesson_moved = {
     .stored_in = rows_of_moved,
     .scope = scope_of_change,
     .same_key = event_key_is_row,
+    .is_referred_to = is_change_followed,
 };
 
 /* ---- substitutes ---- */

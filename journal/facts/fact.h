@@ -131,6 +131,7 @@ struct fact {
         struct {
             bool whole_school, no_lessons;
             uint8_t as_weekday;
+            bool remote;
         } calendar;
         struct {
             uint64_t class_id, year;

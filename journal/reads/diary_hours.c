@@ -46,7 +46,9 @@ static Hour *add_hour(struct hours *h, const struct fact *opened, uint32_t day, 
     hour->page = opened->page.page;
     hour->subject = opened->page.subject;
     hour->subject_name = source_subject_name(h->source, opened->page.subject);
-    return hour->subject_name != NULL ? hour : NULL;
+    return hour->subject_name != NULL && bells_find_remote(&h->bells, opened, day, &hour->remote)
+        ? hour
+        : NULL;
 }
 
 static void put_times(struct hours *h, const struct fact *opened, Hour *hour)
@@ -69,19 +71,11 @@ static void put_times(struct hours *h, const struct fact *opened, Hour *hour)
 
 static void put_moves(const struct schedule_lesson *lesson, Hour *hour)
 {
-    for (size_t i = 0; i < lesson->n_changes; i++) {
-        const struct fact *fact = lesson->changes[i];
-        if (fact->kind != KIND(LESSON_MOVED)) {
-            continue;
-        }
-        if (fact->day != hour->day || fact->slot != hour->slot) {
-            hour->moved_from_day = fact->day;
-            hour->moved_from_slot = fact->slot;
-        } else if (hour->cancelled) {
-            hour->moved_to_day = fact->change.to_day;
-            hour->moved_to_slot = fact->change.to_slot;
-        }
-    }
+    const struct schedule_moves moves = schedule_moves_of(lesson);
+    hour->moved_from_day = moves.from_day;
+    hour->moved_from_slot = moves.from_slot;
+    hour->moved_to_day = moves.to_day;
+    hour->moved_to_slot = moves.to_slot;
 }
 
 /* A substitute may hold another subject. The hour is then one of that page. */
@@ -187,14 +181,17 @@ static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, 
 static bool add_planned(
     struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, struct left *left)
 {
+    const bool may_show = lesson->is_planned || left->n_carried > 0;
+    if (may_show && !schedule_drop_held_instead(schedule, lesson)) {
+        return false;
+    }
     if (!lesson->is_planned && (lesson->held == 0 || left->n_carried == 0)) {
         return true;
     }
     Hour *hour = add_hour(h, schedule->opened, lesson->day, lesson->slot);
-    if (hour == NULL) {
+    if (hour == NULL || !schedule_find_room(schedule, lesson, &hour->room)) {
         return false;
     }
-    hour->room = lesson->room != NULL ? lesson->room : hour->room;
     hour->cancelled = lesson->is_cancelled && lesson->held == 0;
     hour->homework_awaited = left->is_awaited && !hour->cancelled;
     if (!hour->cancelled && left->n_carried > 0) {
@@ -272,7 +269,7 @@ static bool join_lesson(struct hours *h, const struct diary_line *line, uint32_t
     for (size_t i = 0; i < h->reply->n_hours && found == NULL; i++) {
         Hour *hour = h->reply->hours[i];
         bool is_this = hour->day == line->day && hour->slot == line->slot &&
-            hour->page == opened->page.page && hour->line == 0;
+            hour->page == opened->page.page && hour->line == 0 && !hour->cancelled;
         found = is_this ? hour : NULL;
     }
     if (found == NULL) {

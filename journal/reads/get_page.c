@@ -435,6 +435,37 @@ static int read_planned_works(struct response *r)
     return ok ? STATUS_OK : reading_no_memory(r->reading);
 }
 
+/* The first day from this one on that is a distance day for anybody. UINT32_MAX: there is none. */
+static uint32_t next_remote_day(struct response *r, uint32_t from)
+{
+    const struct fact_list list = facts_of(&r->source->facts, ROW_CALENDAR, 0, 0);
+    uint32_t next = UINT32_MAX;
+    for (size_t i = 0; i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(CALENDAR_DAY_SET) && fact->calendar.remote && fact->day >= from &&
+            fact->day < next) {
+            next = fact->day;
+        }
+    }
+    return next;
+}
+
+/* The calendar is read from the log, so it is opened only if there is such a day. */
+static int read_remote_days(struct response *r)
+{
+    struct bells bells;
+    struct day_span days = day_span_common(r->days, year_of(r));
+    days.to = r->page->next_day != 0 ? r->page->next_day - 1 : days.to;
+    uint32_t day = next_remote_day(r, days.from);
+    bool ok = day > days.to || bells_open(&bells, r->source);
+    for (; ok && day <= days.to; day = next_remote_day(r, day + 1)) {
+        Zhurnal__V1__RemoteDay *remote = NULL;
+        ok = bells_find_remote(&bells, r->opened, day, &remote) &&
+            (remote == NULL || SOURCE_ADD(r->source, r->page, remote_days, remote));
+    }
+    return ok ? STATUS_OK : reading_no_memory(r->reading);
+}
+
 /* ---- the call ---- */
 
 static int read_page(struct response *r, bool with_former_plans)
@@ -449,6 +480,7 @@ static int read_page(struct response *r, bool with_former_plans)
         status = ok ? STATUS_OK : reading_no_memory(r->reading);
     }
     status = status == STATUS_OK ? read_lessons(r) : status;
+    status = status == STATUS_OK ? read_remote_days(r) : status;
     return status == STATUS_OK ? read_planned_works(r) : status;
 }
 

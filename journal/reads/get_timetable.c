@@ -9,6 +9,7 @@
 #include "journal/reads/shared/lesson_gaps.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/plan.h"
+#include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/schedule.h"
 #include "journal/rules/imports.h"
@@ -19,7 +20,7 @@
 /* Whose timetable is asked for, by the generated names. */
 #define OF(name) ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_##name
 
-enum { DAYS_MAX = 62 };
+enum { DAYS_MAX = 62, SCHOOL_DAYS_MAX = 7 };
 
 /* A page whose lessons are shown. */
 struct planned_page {
@@ -39,6 +40,8 @@ struct timetable {
     struct day_span days;
     uint64_t teacher; /* Whose it is; 0: a class's or a pupil's. */
     bool with_gaps;
+    bool is_whole_school;       /* It has no topics: they would cost all lessons of the year. */
+    struct planned_works works; /* Of the page that is being read. */
     struct planned_page **pages;
     size_t n_pages;
     struct bells bells;
@@ -63,7 +66,9 @@ static bool add_page(struct timetable *t, const struct fact *opened, struct day_
         .substitution = substitution,
         .schedule = {.source = t->source, .bells = &t->bells, .opened = opened}};
     page->summary = pages_summary(t->source, page->shown, days);
-    plan_open(&page->plan, t->source, opened);
+    if (!t->is_whole_school) {
+        plan_open(&page->plan, t->source, opened);
+    }
     return page->summary != NULL && SOURCE_ADD(t->source, t, pages, page);
 }
 
@@ -138,6 +143,7 @@ static bool find_pages(struct timetable *t, const Zhurnal__V1__GetTimetableReque
     case OF(TEACHER):
         return add_teacher(t, asked->teacher);
     case OF(AWAY):
+    case OF(WHOLE_SCHOOL):
         return add_school(t);
     default:
         return add_teacher(t, t->reading->access.person);
@@ -149,6 +155,8 @@ static bool find_pages(struct timetable *t, const Zhurnal__V1__GetTimetableReque
 struct holder {
     struct schedule_holder who;
     bool is_away;
+    Zhurnal__V1__PageTeacher *teacher; /* Of the page: he himself, or the one whom he replaces. */
+    struct page_teachers all;          /* A page with two teachers has two holders. */
 };
 
 static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t day, uint32_t slot)
@@ -167,9 +175,38 @@ static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t da
 static uint64_t recorded_lesson(struct timetable *t, const struct planned_page *page,
     const struct schedule_lesson *lesson, const struct schedule_holder *who)
 {
-    return lesson->held == 0 && who->page != page->opened
+    return lesson->held == 0 && !lesson->is_cancelled && who->page != page->opened
         ? lesson_held_on(t->source, who->page->page.page, lesson->day, lesson->slot)
         : lesson->held;
+}
+
+/* Whether the page is there for this lesson. */
+static bool is_shown(const struct planned_page *page, const struct fact *substitution)
+{
+    return page->substitution == NULL ||
+        (substitution != NULL && substitution->index == page->substitution->index &&
+            substitution->event == page->substitution->event);
+}
+
+static bool has_person(const struct page_teachers *list, uint64_t person)
+{
+    bool has = false;
+    for (size_t i = 0; i < list->n_at && !has; i++) {
+        has = list->at[i]->person == person;
+    }
+    return has;
+}
+
+static bool add_person(struct timetable *t, struct page_teachers *list, uint64_t person)
+{
+    Zhurnal__V1__PageTeacher *teacher =
+        source_new(t->source, &zhurnal__v1__page_teacher__descriptor);
+    if (!SOURCE_ADD(t->source, list, at, teacher)) {
+        return false;
+    }
+    teacher->person = person;
+    teacher->name = source_stated_name(t->source, person, &teacher->name_state);
+    return teacher->name != NULL;
 }
 
 /* Who is to record the lesson: of two teachers of the page the one who is substituted, or who asks.
@@ -180,16 +217,22 @@ static bool find_holder(struct timetable *t, struct planned_page *page,
     const struct day_span day = {lesson->day, lesson->day};
     struct page_teachers teachers = {0};
     bool ok = pages_teachers(t->source, page->opened, day, &teachers);
+    struct page_teachers all = {0};
     *holder = (struct holder){.who.page = page->opened};
-    for (size_t i = 0; ok && i < teachers.n_at && holder->who.substitution == NULL; i++) {
-        struct holder one;
-        ok = schedule_find_holder(&page->schedule, lesson, teachers.at[i]->person, &one.who);
+    for (size_t i = 0; ok && i < teachers.n_at; i++) {
+        struct holder one = {.teacher = teachers.at[i]};
+        ok = schedule_find_holder(&page->schedule, lesson, one.teacher->person, &one.who) &&
+            (has_person(&all, one.who.person) || add_person(t, &all, one.who.person));
         one.is_away = people_away(&t->source->facts, one.who.person, day.from, day.to);
-        if (i == 0 || one.who.substitution != NULL || holder->is_away ||
-            (one.who.person == t->teacher && !one.is_away)) {
+        const bool is_chosen =
+            holder->who.substitution != NULL && is_shown(page, holder->who.substitution);
+        if (!is_chosen &&
+            (i == 0 || one.who.substitution != NULL || holder->is_away ||
+                (one.who.person == t->teacher && !one.is_away))) {
             *holder = one;
         }
     }
+    holder->all = all;
     return ok;
 }
 
@@ -215,6 +258,76 @@ static void put_limit(
     }
 }
 
+/* A family must not learn the name of another child from the name of a page. */
+static bool put_page(struct timetable *t, const struct fact *opened, uint32_t day,
+    Zhurnal__V1__PageSummary **summary)
+{
+    if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL &&
+        !read_rights_to_all(&t->reading->access, READ_RIGHTS_STAFF)) {
+        return true;
+    }
+    *summary = pages_summary(t->source, opened, (struct day_span){day, day});
+    return *summary != NULL;
+}
+
+static bool put_substitution(struct timetable *t, const struct planned_page *page,
+    const struct holder *holder, Zhurnal__V1__PlannedLesson *lesson)
+{
+    if (holder->who.substitution == NULL) {
+        return true;
+    }
+    lesson->substitute = holder->who.person;
+    lesson->replaced_teacher = holder->teacher;
+    lesson->substitution = source_ref(t->source, holder->who.substitution);
+    return lesson->substitution != NULL &&
+        (holder->who.page->page.page == page->opened->page.page ||
+            (put_page(t, page->opened, lesson->day, &lesson->replaced_page) &&
+                put_page(t, holder->who.page, lesson->day, &lesson->held_page)));
+}
+
+/* Whoever has recorded a lesson is paid for it, whatever was planned. Lessons from a former journal
+ * are recorded by the office. */
+static bool put_holders(
+    struct timetable *t, const struct holder *holder, Zhurnal__V1__PlannedLesson *lesson)
+{
+    const bool is_recorded =
+        lesson->lesson != 0 && lesson->day >= imports_kept_from(&t->source->facts);
+    const uint64_t recorder = is_recorded ? schedule_recorder(t->source, lesson->lesson) : 0;
+    struct page_teachers all = lesson->cancelled ? (struct page_teachers){0} : holder->all;
+    bool ok = true;
+    if (recorder != 0 && !has_person(&all, recorder)) {
+        all = (struct page_teachers){0};
+        ok = add_person(t, &all, recorder);
+    }
+    lesson->holders = all.at;
+    lesson->n_holders = all.n_at;
+    return ok;
+}
+
+static void put_moves(const struct schedule_lesson *found, Zhurnal__V1__PlannedLesson *lesson)
+{
+    const struct schedule_moves moves = schedule_moves_of(found);
+    lesson->moved_from_day = moves.from_day;
+    lesson->moved_from_slot = moves.from_slot;
+    lesson->moved_to_day = moves.to_day;
+    lesson->moved_to_slot = moves.to_slot;
+}
+
+/* A work is not written at a lesson that has gone to another subject. */
+static bool put_works(
+    struct timetable *t, const struct schedule_holder *who, Zhurnal__V1__PlannedLesson *lesson)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < t->works.n_at; i++) {
+        Zhurnal__V1__PlannedWork *work = t->works.at[i];
+        if (work->day == lesson->day && work->slot == lesson->slot &&
+            work->page == who->page->page.page) {
+            ok = SOURCE_ADD(t->source, lesson, planned_works, work);
+        }
+    }
+    return ok;
+}
+
 static bool add_lesson(struct timetable *t, struct planned_page *page,
     const struct schedule_lesson *found, const struct holder *holder)
 {
@@ -227,12 +340,13 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
     lesson->day = found->day;
     lesson->slot = found->slot;
     lesson->page = page->summary;
-    lesson->room = found->room != NULL ? found->room : lesson->room;
     lesson->cancelled = found->is_cancelled;
-    lesson->substitute = who->substitution != NULL ? who->person : 0;
+    put_moves(found, lesson);
     lesson->lesson = recorded_lesson(t, page, found, who);
     bells_find(&t->bells, page->opened, found->day, lesson);
-    put_limit(t, lesson, who);
+    if (!t->is_whole_school) {
+        put_limit(t, lesson, who);
+    }
     if (lesson->lesson == 0 && !lesson->cancelled) {
         if (holder->is_away && read_rights_to_private(&t->reading->access, who->person)) {
             lesson->absent = who->person;
@@ -245,7 +359,10 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
             lesson->plan_topic = topic;
         }
     }
-    bool ok = !t->with_gaps || lesson_gaps_add(t->source, who, lesson);
+    bool ok = put_substitution(t, page, holder, lesson) && put_holders(t, holder, lesson) &&
+        put_works(t, who, lesson) && schedule_find_room(&page->schedule, found, &lesson->room) &&
+        bells_find_remote(&t->bells, page->opened, found->day, &lesson->remote) &&
+        (!t->with_gaps || lesson_gaps_add(t->source, who, lesson));
     for (size_t i = 0; ok && i < found->n_changes; i++) {
         Zhurnal__V1__EventRef *ref = source_ref(t->source, found->changes[i]);
         ok = SOURCE_ADD(t->source, lesson, changes, ref);
@@ -267,11 +384,12 @@ static int by_slot(const void *left, const void *right)
     int order = compare(a->day, b->day);
     order = order != 0 ? order : compare(a->slot, b->slot);
     order = order != 0 ? order : compare(a->page->page, b->page->page);
+    order = order != 0 ? order : compare(a->n_holders == 0, b->n_holders == 0);
     return order != 0 ? order : compare(b->substitute, a->substitute);
 }
 
 /* A substitute with a subject of his own writes on a page that may be his anyway: he sees the
- * lesson once. */
+ * lesson once, and one that does not take place never hides it. */
 static void sort_lessons(Zhurnal__V1__GetTimetableResponse *reply)
 {
     size_t count = 0;
@@ -289,23 +407,19 @@ static void sort_lessons(Zhurnal__V1__GetTimetableResponse *reply)
     reply->n_lessons = count;
 }
 
-/* Whether the page is there for this lesson. */
-static bool is_shown(const struct planned_page *page, const struct fact *substitution)
-{
-    return page->substitution == NULL ||
-        (substitution != NULL && substitution->index == page->substitution->index &&
-            substitution->event == page->substitution->event);
-}
-
 static bool read_day(struct timetable *t, struct planned_page *page, uint32_t day)
 {
     struct schedule_day lessons;
     bool ok = schedule_read_day(&page->schedule, day, &lessons);
     for (size_t i = 0; ok && i < lessons.n_at; i++) {
         struct holder holder;
-        ok = find_holder(t, page, lessons.at[i], &holder) &&
-            (!is_shown(page, holder.who.substitution) ||
-                add_lesson(t, page, lessons.at[i], &holder));
+        struct schedule_lesson *lesson = lessons.at[i];
+        ok = schedule_drop_held_instead(&page->schedule, lesson) &&
+            find_holder(t, page, lesson, &holder);
+        if (ok && (lesson->is_planned || lesson->is_cancelled || lesson->held != 0) &&
+            is_shown(page, holder.who.substitution)) {
+            ok = add_lesson(t, page, lesson, &holder);
+        }
     }
     return ok;
 }
@@ -342,6 +456,10 @@ static bool read_page(struct timetable *t, struct planned_page *page)
 {
     int64_t last = civil_day_number(page->days.to);
     bool ok = pass_earlier_topics(t, page);
+    t->works = (struct planned_works){.bells = t->works.bells};
+    if (ok && t->teacher != 0 && read_rights_to_page(&t->reading->access, page->opened)) {
+        ok = planned_works_add(t->source, page->opened, page->days, &t->works);
+    }
     for (int64_t day = civil_day_number(page->days.from); ok && day <= last; day++) {
         ok = read_day(t, page, civil_day_of_number(day));
     }
@@ -363,16 +481,58 @@ static bool add_hours(struct timetable *t, const struct planned_page *page)
     return set == NULL || SOURCE_ADD(t->source, t->reply, hours, quote_fact(t->source, set, false));
 }
 
-/* ---- those who are away ---- */
+/* ---- the whole school ---- */
 
-static bool answer_away(struct timetable *t)
+static void add_class(Zhurnal__V1__PageSummary *summary, uint64_t class_id)
+{
+    for (size_t i = 0; i < summary->n_class_ids; i++) {
+        if (summary->class_ids[i] == class_id) {
+            return;
+        }
+    }
+    summary->class_ids[summary->n_class_ids++] = class_id;
+}
+
+static bool put_classes(struct timetable *t, const struct planned_page *page)
+{
+    Zhurnal__V1__PageSummary *summary = page->summary;
+    struct pupil_ids pupils = {0};
+    struct page_list stays = {0};
+    bool ok = summary->class_id != 0 || pages_pupils_ever(t->source, page->opened, &pupils);
+    summary->class_ids =
+        arena_alloc(t->source->arena, (pupils.count + 1) * sizeof *summary->class_ids);
+    ok = ok && summary->class_ids != NULL;
+    if (ok && summary->class_id != 0) {
+        add_class(summary, summary->class_id);
+    }
+    for (size_t i = 0; ok && i < pupils.count; i++) {
+        const size_t first = stays.n_at;
+        ok = pages_add_stays(t->source, page->opened, pupils.at[i], t->days, &stays);
+        const struct fact *entered = ok && stays.n_at > first
+            ? people_enrolment(&t->source->facts, pupils.at[i], stays.at[first]->days.from)
+            : NULL;
+        if (entered != NULL) {
+            add_class(summary, entered->move.to);
+        }
+    }
+    return ok;
+}
+
+static bool answer_school(struct timetable *t, const Zhurnal__V1__GetTimetableRequest *asked)
 {
     struct away_pages pages = {0};
     bool ok = true;
     for (size_t i = 0; ok && i < t->n_pages; i++) {
-        ok = SOURCE_ADD(t->source, &pages, at, t->pages[i]->summary);
+        ok = SOURCE_ADD(t->source, &pages, at, t->pages[i]->summary) &&
+            (!t->is_whole_school || put_classes(t, t->pages[i]));
     }
-    return ok && away_answer(t->source, &pages, t->days.from, t->reply);
+    if (t->is_whole_school) {
+        t->reply->pages = pages.at;
+        t->reply->n_pages = pages.n_at;
+    }
+    return ok &&
+        (!read_rights_to_all(&t->reading->access, READ_RIGHTS_ROSTER) ||
+            away_answer(t->source, &pages, asked, t->reply));
 }
 
 /* ---- the call ---- */
@@ -393,6 +553,7 @@ static bool may_read(
         return read_rights_to_person(access, READ_RIGHTS_ROSTER, request->pupil);
     case OF(CLASS_ID):
     case OF(TEACHER):
+    case OF(WHOLE_SCHOOL):
         return false;
     default:
         return access->person != 0;
@@ -406,17 +567,19 @@ int reads_get_timetable(struct reading *reading, const void *request, void *repl
         .source = &reading->source,
         .days = {asked->from_day, asked->to_day},
         .with_gaps = asked->with_gaps && asked->of_case == OF(_NOT_SET),
+        .is_whole_school = asked->of_case == OF(WHOLE_SCHOOL),
         .reply = reply};
+    const int days_max = t.is_whole_school ? SCHOOL_DAYS_MAX : DAYS_MAX;
     if (!may_read(&reading->access, asked)) {
         return reading_refuse(reading);
     }
     if (!civil_day_exists(asked->from_day) || !civil_day_exists(asked->to_day) ||
         asked->from_day > asked->to_day ||
-        civil_day_number(asked->to_day) - civil_day_number(asked->from_day) >= DAYS_MAX) {
+        civil_day_number(asked->to_day) - civil_day_number(asked->from_day) >= days_max) {
         return error_set(reading->err, STATUS_INVALID,
             "from_day %" PRIu32 ", to_day %" PRIu32
             ": name both, as 20261123, and at most %d days at once",
-            asked->from_day, asked->to_day, (int)DAYS_MAX);
+            asked->from_day, asked->to_day, days_max);
     }
     bool ok = bells_open(&t.bells, t.source) && find_pages(&t, asked);
     for (size_t i = 0; ok && i < t.n_pages; i++) {
@@ -424,6 +587,8 @@ int reads_get_timetable(struct reading *reading, const void *request, void *repl
             (asked->of_case != OF(CLASS_ID) || add_hours(&t, t.pages[i]));
     }
     sort_lessons(t.reply);
-    ok = ok && (asked->of_case != OF(AWAY) || answer_away(&t));
+    if (ok && (t.is_whole_school || asked->of_case == OF(AWAY))) {
+        ok = answer_school(&t, asked);
+    }
     return ok ? STATUS_OK : reading_no_memory(reading);
 }

@@ -41,7 +41,7 @@ bool references_marks_of_others(struct judgement *j, uint64_t lesson, uint64_t w
     return false;
 }
 
-static bool has_end(struct judgement *j, const struct fact *begun)
+bool references_has_end(struct judgement *j, const struct fact *begun)
 {
     const struct fact_list list = event_table_first_row(j->facts, begun);
     bool is_later = false;
@@ -60,5 +60,5 @@ static bool has_end(struct judgement *j, const struct fact *begun)
 bool references_exist(struct judgement *j, const struct fact *fact)
 {
     const struct event_row *row = event_table_find(fact->kind);
-    return row->is_referred_to != NULL ? row->is_referred_to(j, fact) : has_end(j, fact);
+    return row->is_referred_to != NULL ? row->is_referred_to(j, fact) : references_has_end(j, fact);
 }

@@ -6,6 +6,9 @@
 
 /* Asks `is_referred_to` in the row of the fact's kind, or else looks for a fact that `ends` it. */
 bool references_exist(struct judgement *j, const struct fact *fact);
+/* What references_exist() asks of a kind without is_referred_to. The row that it reads counts
+ * against the limit of the entry, so a kind that gains that function asks this at older levels. */
+bool references_has_end(struct judgement *j, const struct fact *fact);
 
 /* Whether this row has a fact in force that another event than that of `fact` has left. */
 bool references_in_row(

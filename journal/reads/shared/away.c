@@ -11,7 +11,8 @@
 struct response {
     struct source *source;
     const struct away_pages *pages;
-    struct page_teachers staff; /* Each teacher of the pages once. */
+    struct page_teachers staff;   /* Each teacher of the pages once, by id. */
+    struct candidate *candidates; /* One for each of them. */
     /* Of the whole school. */
     Zhurnal__V1__PlannedLesson **lessons;
     size_t n_lessons;
@@ -19,31 +20,11 @@ struct response {
 
 /* ---- who teaches, and when ---- */
 
-static bool has_teacher(const Zhurnal__V1__PageSummary *page, uint64_t person)
+static int by_person(const void *left, const void *right)
 {
-    for (size_t i = 0; i < page->n_teachers; i++) {
-        if (page->teachers[i]->person == person) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool teaches(const struct response *r, uint64_t person, uint64_t subject)
-{
-    for (size_t i = 0; i < r->pages->n_at; i++) {
-        if (r->pages->at[i]->subject == subject && has_teacher(r->pages->at[i], person)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool holds(const Zhurnal__V1__PlannedLesson *lesson, uint64_t person)
-{
-    return !lesson->cancelled &&
-        (lesson->substitute != 0 ? lesson->substitute == person
-                                 : has_teacher(lesson->page, person));
+    const uint64_t a = (*(Zhurnal__V1__PageTeacher *const *)left)->person;
+    const uint64_t b = (*(Zhurnal__V1__PageTeacher *const *)right)->person;
+    return (a > b) - (a < b);
 }
 
 /* Classes of two shifts have other times at the same bell. */
@@ -61,27 +42,47 @@ static bool is_away(const struct response *r, uint64_t person, uint32_t day)
 
 /* ---- who can take a lesson ---- */
 
-enum { BUSY, AT_HOME, AT_SCHOOL, OF_SUBJECT };
+enum { AT_HOME, AT_SCHOOL, OF_SUBJECT, BUSY };
 
 struct candidate {
     const Zhurnal__V1__PageTeacher *teacher;
-    int rank; /* The highest comes first. */
+    int rank; /* The highest that is true of him. */
 };
 
-static int rank_of(
-    const struct response *r, const Zhurnal__V1__PlannedLesson *lesson, uint64_t person)
+static void raise_ranks(
+    struct response *r, Zhurnal__V1__PageTeacher **teachers, size_t count, int rank)
 {
-    int rank = AT_HOME;
-    for (size_t i = 0; i < r->n_lessons; i++) {
-        const Zhurnal__V1__PlannedLesson *own = r->lessons[i];
-        if (own->day == lesson->day && holds(own, person)) {
-            if (overlaps(own, lesson)) {
-                return BUSY;
-            }
-            rank = AT_SCHOOL;
+    for (size_t i = 0; i < count; i++) {
+        Zhurnal__V1__PageTeacher **found =
+            bsearch(&teachers[i], r->staff.at, r->staff.n_at, sizeof *r->staff.at, by_person);
+        if (found != NULL && r->candidates[found - r->staff.at].rank < rank) {
+            r->candidates[found - r->staff.at].rank = rank;
         }
     }
-    return teaches(r, person, lesson->page->subject) ? OF_SUBJECT : rank;
+}
+
+/* One pass over the school ranks everybody. A pass for each teacher would cost the square of its
+ * size. */
+static void rank_staff(struct response *r, const Zhurnal__V1__PlannedLesson *lesson)
+{
+    for (size_t i = 0; i < r->staff.n_at; i++) {
+        const uint64_t person = r->staff.at[i]->person;
+        const bool is_out = is_away(r, person, lesson->day) ||
+            dismissals_is_gone(&r->source->facts, person, lesson->day);
+        r->candidates[i] = (struct candidate){r->staff.at[i], is_out ? BUSY : AT_HOME};
+    }
+    for (size_t i = 0; i < r->n_lessons; i++) {
+        const Zhurnal__V1__PlannedLesson *own = r->lessons[i];
+        if (own->day == lesson->day) {
+            raise_ranks(r, own->holders, own->n_holders, overlaps(own, lesson) ? BUSY : AT_SCHOOL);
+        }
+    }
+    for (size_t i = 0; i < r->pages->n_at; i++) {
+        const Zhurnal__V1__PageSummary *page = r->pages->at[i];
+        if (page->subject == lesson->page->subject) {
+            raise_ranks(r, page->teachers, page->n_teachers, OF_SUBJECT);
+        }
+    }
 }
 
 static int by_rank(const void *left, const void *right)
@@ -91,47 +92,46 @@ static int by_rank(const void *left, const void *right)
     return a->rank != b->rank ? b->rank - a->rank : collate(a->teacher->name, b->teacher->name);
 }
 
-static bool add_free(const struct response *r, Zhurnal__V1__PlannedLesson *lesson)
+static bool add_free(struct response *r, Zhurnal__V1__PlannedLesson *lesson)
 {
     size_t count = 0;
-    struct candidate *free_ones = arena_alloc(r->source->arena, r->staff.n_at * sizeof *free_ones);
-    lesson->free_teachers =
-        arena_alloc(r->source->arena, r->staff.n_at * sizeof *lesson->free_teachers);
-    if (free_ones == NULL || lesson->free_teachers == NULL) {
-        return false;
+    if (r->staff.n_at == 0) {
+        return true;
     }
+    rank_staff(r, lesson);
     for (size_t i = 0; i < r->staff.n_at; i++) {
-        const Zhurnal__V1__PageTeacher *teacher = r->staff.at[i];
-        int rank = is_away(r, teacher->person, lesson->day) ||
-                dismissals_is_gone(&r->source->facts, teacher->person, lesson->day)
-            ? BUSY
-            : rank_of(r, lesson, teacher->person);
-        if (rank != BUSY) {
-            free_ones[count++] = (struct candidate){teacher, rank};
+        if (r->candidates[i].rank != BUSY) {
+            r->candidates[count++] = r->candidates[i];
         }
     }
-    if (count > 1) {
-        qsort(free_ones, count, sizeof *free_ones, by_rank);
+    qsort(r->candidates, count, sizeof *r->candidates, by_rank);
+    lesson->free_teachers = arena_alloc(r->source->arena, count * sizeof *lesson->free_teachers);
+    for (size_t i = 0; lesson->free_teachers != NULL && i < count; i++) {
+        lesson->free_teachers[lesson->n_free_teachers++] = r->candidates[i].teacher->person;
     }
-    for (size_t i = 0; i < count; i++) {
-        lesson->free_teachers[lesson->n_free_teachers++] = free_ones[i].teacher->person;
-    }
-    return true;
+    return lesson->free_teachers != NULL;
 }
 
 /* ---- the answer ---- */
 
-static bool add_staff(struct response *r, const Zhurnal__V1__PageSummary *page)
+static bool find_staff(struct response *r)
 {
+    struct page_teachers all = {0};
     bool ok = true;
-    for (size_t i = 0; ok && i < page->n_teachers; i++) {
-        bool is_new = true;
-        for (size_t k = 0; k < r->staff.n_at && is_new; k++) {
-            is_new = r->staff.at[k]->person != page->teachers[i]->person;
+    for (size_t i = 0; i < r->pages->n_at; i++) {
+        for (size_t k = 0; ok && k < r->pages->at[i]->n_teachers; k++) {
+            ok = SOURCE_ADD(r->source, &all, at, r->pages->at[i]->teachers[k]);
         }
-        ok = !is_new || SOURCE_ADD(r->source, &r->staff, at, page->teachers[i]);
     }
-    return ok;
+    if (ok && all.n_at > 1) {
+        qsort(all.at, all.n_at, sizeof *all.at, by_person);
+    }
+    for (size_t i = 0; ok && i < all.n_at; i++) {
+        ok = (i > 0 && all.at[i]->person == all.at[i - 1]->person) ||
+            SOURCE_ADD(r->source, &r->staff, at, all.at[i]);
+    }
+    r->candidates = arena_alloc(r->source->arena, r->staff.n_at * sizeof *r->candidates);
+    return ok && r->candidates != NULL;
 }
 
 /* Also those that lie ahead: the office may take them back. */
@@ -158,24 +158,25 @@ static bool is_missed(const struct response *r, const Zhurnal__V1__PlannedLesson
     return is && !lesson->cancelled;
 }
 
-bool away_answer(struct source *source, const struct away_pages *pages, uint32_t from_day,
-    Zhurnal__V1__GetTimetableResponse *reply)
+bool away_answer(struct source *source, const struct away_pages *pages,
+    const Zhurnal__V1__GetTimetableRequest *asked, Zhurnal__V1__GetTimetableResponse *reply)
 {
     struct response r = {
         .source = source, .pages = pages, .lessons = reply->lessons, .n_lessons = reply->n_lessons};
-    bool ok = true;
-    for (size_t i = 0; ok && i < pages->n_at; i++) {
-        ok = add_staff(&r, pages->at[i]);
-    }
+    const bool keeps_all = asked->of_case != ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_AWAY;
+    bool ok = find_staff(&r);
     for (size_t i = 0; ok && i < r.staff.n_at; i++) {
-        ok = add_absences(&r, r.staff.at[i]->person, from_day, reply);
+        ok = add_absences(&r, r.staff.at[i]->person, asked->from_day, reply);
     }
     reply->lessons = NULL;
     reply->n_lessons = 0;
     for (size_t i = 0; ok && i < r.n_lessons; i++) {
-        ok = !is_missed(&r, r.lessons[i]) ||
-            (SOURCE_ADD(source, reply, lessons, r.lessons[i]) &&
-                (r.lessons[i]->absent == 0 || add_free(&r, r.lessons[i])));
+        Zhurnal__V1__PlannedLesson *lesson = r.lessons[i];
+        const bool needs_free = lesson->absent != 0 || lesson->page->page == asked->free_for_page;
+        if (keeps_all || is_missed(&r, lesson)) {
+            ok =
+                SOURCE_ADD(source, reply, lessons, lesson) && (!needs_free || add_free(&r, lesson));
+        }
     }
     return ok;
 }

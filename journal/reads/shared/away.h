@@ -11,10 +11,9 @@ struct away_pages {
     size_t n_at; /* As SOURCE_ADD() wants it. */
 };
 
-/* Makes the answer out of the timetable of the whole school, with all its pages: only the lessons
- * of those who are away stay. Absences that ended before from_day are left out. False: no memory.
- */
-bool away_answer(struct source *source, const struct away_pages *pages, uint32_t from_day,
-    Zhurnal__V1__GetTimetableResponse *reply);
+/* Adds the absences and the free teachers to the timetable of the whole school, which has these
+ * pages. If `away` is asked for, only the lessons of those who are away stay. False: no memory. */
+bool away_answer(struct source *source, const struct away_pages *pages,
+    const Zhurnal__V1__GetTimetableRequest *asked, Zhurnal__V1__GetTimetableResponse *reply);
 
 #endif

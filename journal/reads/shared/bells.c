@@ -142,15 +142,35 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
             continue;
         }
         const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
+        const bool ignores_classes = bells->ignores_days_off_of_classes && set->no_lessons;
+        if (ignores_classes && set->n_class_ids > 0 && set->n_grades == 0) {
+            continue;
+        }
         const struct audience audience = {.class_ids = set->class_ids,
-            .n_class_ids = set->n_class_ids,
+            .n_class_ids = ignores_classes ? 0 : set->n_class_ids,
             .grades = set->grades,
             .n_grades = set->n_grades};
         if (is_for(bells, &audience, opened)) {
             found.weekday = set->no_lessons ? 0 : set->as_weekday;
+            found.remote = e->fact->calendar.remote ? set->reason : NULL;
         }
     }
     return found;
+}
+
+bool bells_find_remote(
+    struct bells *bells, const struct fact *opened, uint32_t day, Zhurnal__V1__RemoteDay **remote)
+{
+    char *reason = civil_day_exists(day) ? bells_day(bells, opened, day).remote : NULL;
+    if (reason == NULL) {
+        return true;
+    }
+    *remote = source_new(bells->source, &zhurnal__v1__remote_day__descriptor);
+    if (*remote != NULL) {
+        (*remote)->day = day;
+        (*remote)->reason = reason;
+    }
+    return *remote != NULL;
 }
 
 static bool rings_on(const Zhurnal__V1__BellScheduleSet *set, uint32_t weekday)

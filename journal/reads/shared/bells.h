@@ -25,6 +25,8 @@ struct bells {
     struct bells_event **events; /* CalendarDaySet and BellScheduleSet. */
     size_t n_events;
     struct bells_classes classes; /* Of the page that was asked about last. */
+    /* Set it after opening, to get the days as if no single class had a day off. */
+    bool ignores_days_off_of_classes;
 };
 
 /* False: no memory. */
@@ -33,9 +35,14 @@ bool bells_open(struct bells *bells, struct source *source);
 struct bells_day {
     uint32_t weekday; /* By whose timetable there are lessons, 1 … 7; 0: there are none. */
     uint32_t week;    /* Of the school year: 1 is odd, 2 is even. */
+    char *remote;     /* The reason of a distance day, which may be "". NULL: it is none. */
 };
 /* A day of this page. */
 struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint32_t day);
+
+/* Leaves *remote as it is unless this is a distance day of the page. False: no memory. */
+bool bells_find_remote(
+    struct bells *bells, const struct fact *opened, uint32_t day, Zhurnal__V1__RemoteDay **remote);
 
 /* Sets from_minute and to_minute by the lesson's slot. */
 void bells_find(struct bells *bells, const struct fact *opened, uint32_t day,

@@ -12,6 +12,8 @@
 
 #include <stdlib.h>
 
+enum { ROOM_MOVES = 32 }; /* Older levels took moves that form a circle. */
+
 /* ---- the lessons of a day ---- */
 
 /* The lesson at this bell, which is new where none is there yet. NULL: no memory. */
@@ -102,6 +104,12 @@ static int by_slot(const void *left, const void *right)
     return (a->slot > b->slot) - (a->slot < b->slot);
 }
 
+bool schedule_read_timetable(struct schedule *schedule, uint32_t day, struct schedule_day *lessons)
+{
+    *lessons = (struct schedule_day){0};
+    return closing_is_before(&schedule->source->facts, day) || add_planned(schedule, day, lessons);
+}
+
 bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_day *lessons)
 {
     struct source *source = schedule->source;
@@ -118,6 +126,63 @@ bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_
         qsort(lessons->at, lessons->n_at, sizeof *lessons->at, by_slot);
     }
     return ok;
+}
+
+/* *lesson is NULL if the page has nothing at this bell. */
+static bool read_slot(
+    struct schedule *s, uint32_t day, uint32_t slot, struct schedule_lesson **lesson)
+{
+    struct schedule_day lessons;
+    const bool ok = schedule_read_day(s, day, &lessons);
+    *lesson = NULL;
+    for (size_t i = 0; ok && i < lessons.n_at; i++) {
+        *lesson = lessons.at[i]->slot == slot ? lessons.at[i] : *lesson;
+    }
+    return ok;
+}
+
+/* ---- moves ---- */
+
+struct schedule_moves schedule_moves_of(const struct schedule_lesson *lesson)
+{
+    struct schedule_moves moves = {0};
+    for (size_t i = 0; i < lesson->n_changes; i++) {
+        const struct fact *fact = lesson->changes[i];
+        if (fact->kind == KIND(SUBSTITUTION_SET)) {
+            continue;
+        }
+        if (fact->day != lesson->day || fact->slot != lesson->slot) {
+            moves.from_day = fact->day;
+            moves.from_slot = fact->slot;
+        } else if (lesson->is_cancelled && lesson->held == 0) { /* A cancellation has zeros. */
+            moves.to_day = fact->change.to_day;
+            moves.to_slot = fact->change.to_slot;
+        }
+    }
+    return moves;
+}
+
+bool schedule_find_room(
+    struct schedule *schedule, const struct schedule_lesson *lesson, char **room)
+{
+    for (int i = 0; i < ROOM_MOVES && lesson != NULL; i++) {
+        if (lesson->room != NULL) {
+            *room = lesson->room;
+            break;
+        }
+        /* The timetable has nothing at this bell, so the first change has brought the lesson. */
+        const struct fact *move = lesson->n_changes > 0 ? lesson->changes[0] : NULL;
+        if (move == NULL || move->kind != KIND(LESSON_MOVED) ||
+            source_level(schedule->source) < LEVEL_OF_SIGNATURES) {
+            break;
+        }
+        struct schedule_lesson *origin;
+        if (!read_slot(schedule, move->day, move->slot, &origin)) {
+            return false;
+        }
+        lesson = origin;
+    }
+    return true;
 }
 
 /* ---- who holds a lesson ---- */
@@ -173,6 +238,68 @@ bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *les
         : NULL;
     holder->page = held != NULL ? held : schedule->opened;
     return true;
+}
+
+uint64_t schedule_recorder(struct source *source, uint64_t lesson)
+{
+    const struct fact_list list = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    for (size_t i = 0; i < list.count; i++) {
+        if (list.at[i].kind == KIND(LESSON_HELD)) {
+            return list.at[i].author;
+        }
+    }
+    return 0;
+}
+
+static bool drop_if_replaces(
+    struct schedule *s, struct schedule_lesson *lesson, const struct fact *opened, uint64_t absent)
+{
+    struct schedule other = {.source = s->source, .bells = s->bells, .opened = opened};
+    struct schedule_lesson *replaced;
+    struct schedule_holder holder;
+    bool ok = read_slot(&other, lesson->day, lesson->slot, &replaced);
+    if (ok && replaced != NULL && !replaced->is_cancelled && replaced->held == 0) {
+        ok = schedule_find_holder(&other, replaced, absent, &holder);
+        lesson->held = holder.page->page.page == s->opened->page.page ? 0 : lesson->held;
+    }
+    return ok;
+}
+
+static bool drop_by_substitution(
+    struct schedule *s, struct schedule_lesson *lesson, const struct fact *set)
+{
+    const uint64_t absent = set->substitution.absent;
+    const struct fact *named = pages_find(s->source, set->substitution.page);
+    if (named != NULL) {
+        return drop_if_replaces(s, lesson, named, absent);
+    }
+    struct page_list pages = {0};
+    bool ok =
+        pages_of_teacher(s->source, absent, (struct day_span){lesson->day, lesson->day}, &pages);
+    for (size_t i = 0; ok && i < pages.n_at; i++) {
+        ok = drop_if_replaces(s, lesson, pages.at[i]->opened, absent);
+    }
+    return ok;
+}
+
+bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesson *lesson)
+{
+    struct source *source = schedule->source;
+    if (lesson->held == 0 || (lesson->is_planned && !lesson->is_cancelled) ||
+        source_level(source) < LEVEL_OF_SIGNATURES) {
+        return true;
+    }
+    const struct fact_list list =
+        facts_of(&source->facts, ROW_PERSON, schedule_recorder(source, lesson->held), 0);
+    bool ok = true;
+    for (size_t i = 0; ok && lesson->held != 0 && i < list.count; i++) {
+        const struct fact *fact = &list.at[i];
+        if (fact->kind == KIND(SUBSTITUTION_SET) && source_holds(source, fact) &&
+            fact->substitution.held_page == schedule->opened->page.page) {
+            ok = drop_by_substitution(schedule, lesson, fact);
+        }
+    }
+    return ok;
 }
 
 /* ---- until when it is to be recorded ---- */

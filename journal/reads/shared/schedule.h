@@ -33,8 +33,21 @@ struct schedule_day {
     size_t n_at;
 };
 
+/* Only what the timetable and the calendar plan, in no order. */
+bool schedule_read_timetable(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
 /* Every bell of the day at which the page has a lesson that is planned, cancelled or held. */
 bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
+
+struct schedule_moves {
+    uint32_t from_day, from_slot; /* 0: no lesson was moved here. */
+    uint32_t to_day, to_slot;     /* 0: it was not moved away. */
+};
+struct schedule_moves schedule_moves_of(const struct schedule_lesson *lesson);
+
+/* From feature level 12 on a moved lesson keeps its room. Leaves *room as it is if there is none.
+ */
+bool schedule_find_room(
+    struct schedule *schedule, const struct schedule_lesson *lesson, char **room);
 
 struct schedule_holder {
     uint64_t person;
@@ -46,6 +59,14 @@ struct schedule_holder {
  * substitute's own. Adds the substitutions to the lesson's changes. */
 bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *lesson,
     uint64_t teacher, struct schedule_holder *holder);
+
+/* Who recorded this lesson first, whoever has corrected it since. */
+uint64_t schedule_recorder(struct source *source, uint64_t lesson);
+
+/* A substitute who holds another subject records it on that subject's page. From feature level 12
+ * on a list of lessons has it only where the replaced lesson stood. So this sets `held` to 0 if the
+ * lesson is such a record. */
+bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesson *lesson);
 
 /* Something that a holder has yet to record for a lesson. */
 struct schedule_duty {
