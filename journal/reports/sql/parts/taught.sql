@@ -1,7 +1,8 @@
 -- The lessons from :from to :to. is_other: a substitute held it. on_leave: whose page she had taken over for some time.
 -- is_hour: it is the first of the teacher's lessons at that bell, so two groups or grades together are one hour.
+-- include: held_instead
 lesson_by AS MATERIALIZED (
-    SELECT l.id, l.teacher, l.day, l.slot, l.page, t.page IS NULL AS is_guest,
+    SELECT l.id, l.teacher, l.day, l.slot, l.page, t.page IS NULL OR l.id IN held_instead AS is_guest,
            iif(t.to_day < 99991231, (
                SELECT u.teacher FROM teaching u JOIN staff_away a ON a.person = u.teacher
                WHERE u.page = l.page AND u.teacher <> l.teacher AND u.from_day <= t.from_day AND u.to_day > t.to_day
