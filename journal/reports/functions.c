@@ -7,6 +7,7 @@
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/results.h"
+#include "journal/reads/shared/schedule.h"
 #include "journal/reads/shared/work_checking.h"
 #include "journal/reads/unusual_acts.h"
 #include "journal/reports/due_texts.h"
@@ -343,7 +344,20 @@ static void on_unusual_act(sqlite3_context *context, int count, sqlite3_value **
     arena_reset(&arena);
 }
 
-/* ---- planned works ---- */
+/* ---- planned works and lessons ---- */
+
+/* Ends the list, and frees it. */
+static void give_list(sqlite3_context *context, sqlite3_str *json, bool ok)
+{
+    sqlite3_str_appendall(json, "]");
+    char *text = sqlite3_str_finish(json);
+    if (ok && text != NULL) {
+        sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
+    } else {
+        sqlite3_result_error_nomem(context);
+    }
+    sqlite3_free(text);
+}
 
 static void append_work(sqlite3_str *json, const Zhurnal__V1__PlannedWork *work)
 {
@@ -378,14 +392,46 @@ static void on_planned_works(sqlite3_context *context, int count, sqlite3_value 
         sqlite3_str_appendall(json, i > 0 ? "," : "");
         append_work(json, works.at[i]);
     }
-    sqlite3_str_appendall(json, "]");
-    char *text = sqlite3_str_finish(json);
-    if (ok && text != NULL && arena.status == STATUS_OK) {
-        sqlite3_result_text(context, text, -1, SQLITE_TRANSIENT);
-    } else {
-        sqlite3_result_error_nomem(context);
+    give_list(context, json, ok && arena.status == STATUS_OK);
+    arena_reset(&arena);
+}
+
+static bool append_timetable(sqlite3_str *json, struct schedule *schedule, struct day_span days)
+{
+    enum { YEAR_DAYS = 2 * 366 }; /* Older feature levels took school years of centuries. */
+    bool ok = true;
+    uint32_t day = days.from;
+    for (int i = 0; ok && i < YEAR_DAYS && day <= days.to && civil_day_exists(day); i++) {
+        struct schedule_day lessons;
+        ok = schedule_read_timetable(schedule, day, &lessons);
+        for (size_t k = 0; k < lessons.n_at; k++) {
+            sqlite3_str_appendf(json, "%s%u", sqlite3_str_length(json) > 1 ? "," : "", day);
+        }
+        day = pages_day_beside(day, 1);
     }
-    sqlite3_free(text);
+    return ok;
+}
+
+static void on_timetable_days(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    struct functions *functions = sqlite3_user_data(context);
+    struct source *of_query = functions->source;
+    const struct day_span days = {
+        (uint32_t)sqlite3_value_int64(values[1]), (uint32_t)sqlite3_value_int64(values[2])};
+    struct source own;
+    struct arena arena;
+    (void)count;
+    bool ok = functions->bells.source != NULL || bells_open(&functions->bells, of_query);
+    functions->bells.ignores_days_off_of_classes = true;
+    arena_init(&arena, JOURNAL_ARENA_LIMIT);
+    source_init(&own, of_query->reader, of_query->facts.school, of_query->facts.as_of, &arena);
+    struct schedule schedule = {.source = &own,
+        .bells = &functions->bells,
+        .opened = pages_find(&own, (uint64_t)sqlite3_value_int64(values[0]))};
+    sqlite3_str *json = sqlite3_str_new(NULL);
+    sqlite3_str_appendall(json, "[");
+    ok = ok && (schedule.opened == NULL || append_timetable(json, &schedule, days));
+    give_list(context, json, ok && arena.status == STATUS_OK);
     arena_reset(&arena);
 }
 
@@ -448,7 +494,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
         {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_act}, {"mean", 3, on_mean},
         {"mark_of_mean", 1, on_mark_of_mean}, {"period_title", 2, on_period_title},
-        {"planned_works", 3, on_planned_works}};
+        {"planned_works", 3, on_planned_works}, {"timetable_days", 3, on_timetable_days}};
     *functions = (struct functions){.source = source};
     pupil_means_init(&functions->means, source);
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);

@@ -33,6 +33,11 @@
  *
  *     planned_works(page, from, to)  in JSON: [[day, slot, "Диктант", title], …]
  *
+ * What the timetable plans before any change, reads/shared/schedule.h says:
+ *
+ *     timetable_days(page, from, to)  in JSON, the day of each lesson. A day off of single classes
+ *                                     keeps its lessons here
+ *
  * The terms for keeping texts are those of rules/retention.h, and a term is named as there:
  *
  *     retention_due(term, day), retention_text(term)  the first day after the term; its words
@@ -48,6 +53,7 @@
  *
  *     is_in_period(page, period)         whether the page is to be signed for the period
  *     changes_page(entry, page, period)  whether the entry has changed what the page says then
+ *     differs_from_signed(page, period)  whether it says something else than was signed last
  *     pages_around(entry, pupil)         the pupil's pages before and after the entry, in JSON
  *     is_result_signed(entry, pupil, subject, period)  before the entry, as rules/locks.h says
  *
@@ -62,6 +68,7 @@
 #ifndef JOURNAL_REPORTS_FUNCTIONS_H
 #define JOURNAL_REPORTS_FUNCTIONS_H
 
+#include "journal/reads/shared/bells.h"
 #include "journal/reports/pupil_means.h"
 
 #include <sqlite3.h>
@@ -76,6 +83,7 @@ struct functions {
         const char *name;
     } names[FUNCTIONS_NAMES];
     struct pupil_means means;
+    struct bells bells; /* They are read when timetable_days() is first called. */
 };
 
 /* functions outlives the connection. Returns an SQLite result code. */

@@ -127,6 +127,25 @@ static void on_is_in_period(sqlite3_context *context, int count, sqlite3_value *
     }
 }
 
+static void on_differs_from_signed(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    const struct source *of_query = sqlite3_user_data(context);
+    struct snapshot snapshot;
+    struct source *now = open_snapshot(&snapshot, context, of_query->facts.as_of);
+    const struct fact *page = pages_find(now, (uint64_t)sqlite3_value_int64(values[0]));
+    const struct fact *period = results_find_period(now, (uint64_t)sqlite3_value_int64(values[1]));
+    const struct fact *signing = page != NULL && period != NULL
+        ? locks_find_signing(&now->facts, page, period->period.period)
+        : NULL;
+    bool differs = false;
+    (void)count;
+    const bool ok =
+        signing == NULL || signed_page_differs(now, page, period, signing->index, &differs);
+    if (close_snapshot(&snapshot, ok)) {
+        sqlite3_result_int(context, differs);
+    }
+}
+
 int signed_changes_add_functions(sqlite3 *db, struct source *source)
 {
     static const struct {
@@ -138,6 +157,7 @@ int signed_changes_add_functions(sqlite3 *db, struct source *source)
         {"pages_around", 2, on_pages_around},
         {"is_result_signed", 4, on_is_result_signed},
         {"is_in_period", 2, on_is_in_period},
+        {"differs_from_signed", 2, on_differs_from_signed},
     };
     int result = SQLITE_OK;
     for (size_t i = 0; result == SQLITE_OK && i < sizeof functions / sizeof *functions; i++) {

@@ -41,7 +41,7 @@ static void every_file_is_a_report_that_runs(void **state)
         (void)report_run(f, &call);
         count++;
     }
-    assert_int_equal(count, 28);
+    assert_int_equal(count, 30);
 }
 
 /* ---- rights ---- */

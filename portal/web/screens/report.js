@@ -29,7 +29,8 @@ function pick(options, change, value) {
 
 // The address may name the days: #/report/movements/20270526/20270930.
 export default async function report(root, name, ...days) {
-	const reports = (await send('ReportService/ListReports', {actor: {role: me.role}})).reports || [];
+	const all = (await send('ReportService/ListReports', {actor: {role: me.role}})).reports || [],
+		reports = all.filter(r => r.name !== 'journals'); // Its columns are for programs.
 	const now = reports.find(r => r.name === name) || reports[0];
 	const box = h('div'),
 		note = h('output.dim'),
