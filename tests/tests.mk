@@ -224,7 +224,8 @@ campaign-life: all $(PRELOADS)
 # Schools that record random events of all kinds, with absurd values; and others that do so after their pages were signed.
 SCHOOLS ?= 1000
 .PHONY: campaign-events
-campaign-events: $(B)/tests/journal/test_random_events $(B)/tests/journal/test_signed_pages $(B)/tests/journal/test_reports_updates
+campaign-events: $(B)/tests/journal/test_random_events $(B)/tests/journal/test_signed_pages $(B)/tests/journal/test_reports_updates \
+    $(B)/tests/journal/test_timetable_random
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign-events SEED=$$seed SCHOOLS=$(SCHOOLS)"; \
 	    for test in $^; do ZHURNAL_SEED=$$seed ZHURNAL_SCHOOLS=$(SCHOOLS) $$test || exit 1; done
