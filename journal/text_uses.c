@@ -238,6 +238,11 @@ static void add_use(
     void *arg, const ProtobufCMessage *holder, const ProtobufCFieldDescriptor *field, uint32_t part)
 {
     struct search *s = arg;
+    const bool is_phone = form_names_a_phone(field);
+    /* An older node does not know the field, and all nodes must erase the same texts. */
+    if (is_phone && entry_stamped_level(s->of->payload) < LEVEL_OF_SIGNATURES) {
+        return;
+    }
     if (!s->has_persons) {
         s->has_persons = true;
         find_persons(s);
@@ -245,7 +250,7 @@ static void add_use(
     struct text_use use = s->use;
     use.since_level_12 = find_other_person(s, holder);
     use.part = part;
-    if (form_names_a_phone(field)) {
+    if (is_phone) {
         use.category = CATEGORY(CONTACT);
     }
     s->each(s->arg, &use);

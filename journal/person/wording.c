@@ -299,7 +299,7 @@ static const struct {
     {"REQUEST_OUTCOME_DONE", "выполнен"},
     {"REQUEST_OUTCOME_REFUSED", "отказано"},
     {"TEXT_CATEGORY_NAME", "имя и дата рождения"},
-    {"TEXT_CATEGORY_CONTACT", "адреса и пароли"},
+    {"TEXT_CATEGORY_CONTACT", "телефон, адреса и пароли"},
     {"TEXT_CATEGORY_NOTE", "замечания, сообщения и пояснения"},
     {"ERASURE_REASON_WITHDRAWN", "согласие отозвано"},
     {"ERASURE_REASON_EXPIRED", "срок хранения истёк"},

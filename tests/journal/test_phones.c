@@ -118,6 +118,7 @@ static void it_is_due_and_blocked_as_a_contact(void **state)
         .name = "retention", .person = HEAD, .arguments = {{"day", 20261225}}};
     STORY(f, SECRETARY, TUESDAY, "{'pupil_left': {'pupil': 41, 'class_id': 110}}");
     PERSON_HAS(report_run(f, &call), "30 дней после ухода из школы | 31 | CONTACT");
+    PERSON_HAS(report_run(f, &call), "родитель | телефон, адреса и пароли | 1 |");
     STORY(f, HEAD, MONDAY, BLOCK, "NOTE");
     assert_string_equal(card(f, 0)->phone, PHONE);
     STORY(f, HEAD, MONDAY, BLOCK, "CONTACT");
@@ -145,6 +146,11 @@ static void it_is_ignored_below_level_12(void **state)
     give_phone(f);
     rules_raise_level(f, 12);
     assert_string_equal(card(f, 0)->phone, "");
+    /* For the nodes of the last release it is a part that no event names. */
+    struct report_call call = {
+        .name = "retention", .person = HEAD, .arguments = {{"day", 20361225}}};
+    PERSON_HAS(report_run(f, &call), "| 31 | NOTE");
+    PERSON_LACKS(report_run(f, &call), "| 31 | CONTACT");
 }
 
 int main(void)

@@ -51,13 +51,16 @@ withdrawn AS ( -- a block takes all contacts of its entry, so none of them may b
     WHERE t.category = 'CONTACT' AND s.ended <= :day AND entry NOT IN (SELECT id >> 10 FROM credential_set)
       AND t.person NOT IN (SELECT person FROM by_leaving WHERE category = 'CONTACT')
     GROUP BY t.entry, t.person),
+with_phone AS (
+    SELECT person FROM person_registered_all WHERE phone_part <> 0 UNION SELECT person FROM person_updated_all WHERE phone_part <> 0),
 due AS (
     SELECT * FROM by_leaving UNION ALL SELECT * FROM withdrawn UNION ALL SELECT * FROM notes WHERE person <> 0
     UNION ALL SELECT NULL, category, sum(texts), min(due), why, max(before_index), NULL FROM notes
     GROUP BY category HAVING count(*) > 1 OR min(person) = 0)
 SELECT ifnull(nullif(name(d.person), ''), iif(d.person IS NULL, 'Все люди сразу', 'Человек без имени')) AS "Чьи тексты",
        o.who AS "Кто это",
-       CASE d.category WHEN 'NAME' THEN 'имя и дата рождения' WHEN 'CONTACT' THEN 'адреса и пароли'
+       CASE d.category WHEN 'NAME' THEN 'имя и дата рождения'
+            WHEN 'CONTACT' THEN iif(d.entry_id IS NULL AND d.person IN with_phone, 'телефон, ', '') || 'адреса и пароли'
             ELSE 'замечания, сообщения и пояснения' END AS "Что",
        d.texts AS "Текстов", date_text(d.due) AS "Пора с", d.why AS "Почему",
        d.person AS "Человек №", d.category AS "Категория", d.before_index AS "До записи №", d.entry_id AS "Запись"

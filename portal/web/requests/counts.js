@@ -15,7 +15,7 @@ export const NAME = 'TEXT_CATEGORY_NAME',
 /** @type {Record<string, string>} */
 export const CATEGORY = {
 	[NOTE]: 'Комментарии, сообщения, справки, личные задания',
-	[CONTACT]: 'Адреса и пароль',
+	[CONTACT]: 'Телефон, адреса и пароль',
 	[NAME]: 'Имя и дата рождения'
 };
 /** @type {Record<string, string>} */
@@ -34,6 +34,7 @@ const NOUNS = {
 	HomeworkSet: ['задание или имя файла', 'задания или имени файла', 'заданий или имён файлов'],
 	...Object.fromEntries(['LessonHeld', 'WorkSet', 'WorkPlanned', 'NoteAdded', 'PlanSet'].map(kind => [kind, OF_LESSON])),
 	SubscriptionSet: ['адрес для уведомлений', 'адреса для уведомлений', 'адресов для уведомлений'],
+	phone: ['телефон', 'телефона', 'телефонов'],
 	[CONTACT]: ['пароль или код', 'пароля или кода', 'паролей или кодов'],
 	[NOTE]: ['справка или пояснение', 'справки или пояснения', 'справок или пояснений']
 };
@@ -58,7 +59,8 @@ export async function count(blocks) {
 }
 
 /** @param {Count | Text} of */
-export const nounOf = ({kind = '', category}) => NOUNS[kind] || NOUNS[category];
+export const nounOf = ({kind = '', category}) =>
+	category === CONTACT && kind.startsWith('Person') ? NOUNS.phone : NOUNS[kind] || NOUNS[category];
 
 /** @param {Count[]} counts */
 export const total = counts => counts.reduce((sum, c) => sum + c.texts, 0);
