@@ -155,6 +155,7 @@ static void take_parent(struct people_reading *r, struct listed_person *person,
         parent.doubt = notes_excerpt(r->notes, text);
         add_parent(r, person, parent);
     } else {
+        r->has_unread_parent = true;
         notes_add(r->notes, NOTE_WARNING, parent.place,
             NOTES_IN(r->notes,
                 "'%s' is not read as a parent: it is not the surname and given name of one person",
@@ -236,6 +237,7 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
     bool has_parents = table_column(r->table, PEOPLE_PARENT) != SHEET_WHOLE ||
         table_column(r->table, PEOPLE_PARENT_SURNAME) != SHEET_WHOLE;
     r->list->has_parents |= has_parents;
+    r->has_unread_parent = false;
     /* A remark in a column of its own may be about either parent. */
     for (size_t column = 0; has_parents && column < r->sheet->rows[row].count; column++) {
         const int field = r->table->fields[column];
@@ -247,8 +249,11 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
     for (size_t column = 0; column < r->sheet->width; column++) {
         int field = r->table->fields[column];
         const char *text = sheet_spread(r->sheet, row, column);
-        if ((field != PEOPLE_PARENT && field != PEOPLE_PARENT_SURNAME) || value_is_none(text) ||
-            people_bars_parent(r, row, column)) {
+        if ((field != PEOPLE_PARENT && field != PEOPLE_PARENT_SURNAME) || value_is_none(text)) {
+            continue;
+        }
+        if (people_bars_parent(r, row, column)) {
+            r->has_unread_parent = true;
             continue;
         }
         struct listed_parent parent = {.place = sheet_place(r->sheet, row, column)};

@@ -33,7 +33,8 @@ void people_add_phone(struct listed_person *person, uint64_t phone)
 static unsigned named_by(const char *text)
 {
     if (value_has(text,
-            "баб|бабушк*|дед|дедушк*|тётя|тёти|дядя|дяди|брат|брата|сестра|сестры|раб|рабочий") ||
+            "баб|бабушк*|дед|дедушк*|тётя|тёти|дядя|дяди|брат|брата|сестра|сестры|раб|рабочий|"
+            "работа|отчим*|мачех*|няня|няни|сосед|соседка|соседи") ||
         (value_has(text, PEOPLE_PUPIL_WORDS) && !value_has(text, PEOPLE_PARENT_WORDS))) {
         return STRANGER;
     }
@@ -88,7 +89,7 @@ static unsigned who_is(const struct phone_cell *cell, const struct listed_parent
 static struct listed_parent *find_owner(struct phone_cell *cell, unsigned named)
 {
     struct listed_parent *parents = cell->child->parents;
-    const size_t count = cell->end - cell->first;
+    const size_t count = cell->r->has_unread_parent ? 0 : cell->end - cell->first;
     if (named == 0) {
         return count > 0 ? &parents[cell->first + cell->plain_count++ % count] : NULL;
     }
@@ -141,7 +142,8 @@ static void read_piece(struct phone_cell *cell, const char *text)
         const unsigned named = owners_lead
             ? named_between(text, number.begin)
             : named_between(number.end, has_next ? next.begin : strchr(number.end, '\0'));
-        take_number(cell, &number, named != 0 && !has_name ? named : cell->named);
+        const bool is_named = named == STRANGER || (named != 0 && !has_name);
+        take_number(cell, &number, is_named ? named : cell->named);
         text = number.end;
     }
 }
@@ -192,7 +194,8 @@ void people_read_phones(struct people_reading *r, size_t row, struct listed_pers
             .child = person,
             .place = sheet_place(r->sheet, row, column),
             .is_column = true,
-            .named = named_by_heading(heading)};
+            .named = named_by_heading(heading),
+            .plain_count = value_has(heading, "2") ? 1 : 0}; /* «Телефон 2» */
         if (from != SHEET_WHOLE) {
             choose_parents(&cell, from, column);
         } else if (value_has(heading, PEOPLE_PARENT_WORDS)) {

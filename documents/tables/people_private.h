@@ -74,6 +74,7 @@ struct people_reading {
     bool carries_class; /* The class stands only in the first row of each. */
     size_t last;        /* 1 + the index of the person of the row before, or 0. */
     size_t rows, rows_since_total;
+    bool has_unread_parent; /* In the row that is being read. A telephone there may be his. */
     enum people_others others;
     bool signs;           /* The people of this list only sign another. */
     bool is_after_leaver; /* The last person above has left. */

@@ -487,6 +487,10 @@ static void each_telephone_goes_to_its_parent(void **state)
         {"Родители;Тел.", "Ким Ада Львовна, Ким Лев Ильич;23456 (папа)", ";2-34-56;"},
         {"Родители", "Ким Ада, Ким Лев, тел. 9001234567", ";+7 900 123-45-67;"},
         {"Родители", "мать: Ким Ада 8-900-123-45-67, Ким Лев", "+7 900 123-45-67;;"},
+        {"Мать;Отец;Телефон 1;Телефон 2", "Ким Ада;Ким Лев;23456;65432", "2-34-56;6-54-32;"},
+        {"Мать;Отец;Тел.", "Ким Ада (лишена прав);Ким Лев;23456, 65432", ";", "whose"},
+        {"Родители", "Ким Ада Львовна, Пётр 89001234567", ";", "whose"},
+        {"Мать;Тел.", "Ким Ада;89001234567 няня", ";"},
         {"Мать", "Ким Ада, 01.02.1985, 4510 123456", ";"},
     };
     (void)state;
@@ -504,6 +508,27 @@ static void each_telephone_goes_to_its_parent(void **state)
             (cases[i][3] != NULL && strstr(said(NOTE_WARNING), cases[i][3]) == NULL)) {
             fail_msg("%s gives %s %s", text, phones, said(NOTE_WARNING));
         }
+    }
+}
+
+static void any_way_to_type_a_number_gives_that_number(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= 300; seed++) {
+        struct random_stream r = {seed};
+        begin_anew();
+        const char *digits = TEXT("9%09u", random_below(&r, 1000000000));
+        const char *typed = PICK(&r, "", "8", "7", "+7", "тел. 8");
+        for (const char *at = digits; *at != '\0'; at++) {
+            typed =
+                TEXT("%s%s%c", typed, PICK(&r, "", "", " ", "-", "–", " (", ") ", "\u00a0"), *at);
+        }
+        const char *text = TEXT("ФИО;Мать;Телефон\nКим Ян;Ким Ада;%s\n", typed);
+        assert_int_equal(read_bytes(NULL, bytes_of_text(text)), STATUS_OK);
+        (void)people();
+        assert_non_null(list.at[0].parents[0].phone);
+        assert_string_equal(list.at[0].parents[0].phone,
+            TEXT("+7 %.3s %.3s-%.2s-%s", digits, digits + 3, digits + 6, digits + 8));
     }
 }
 
@@ -526,6 +551,7 @@ int main(void)
         TEST_WITH_FIXTURE(any_layout_gives_the_same_people),
         TEST_WITH_FIXTURE(classes_stand_beside_or_below_each_other),
         TEST_WITH_FIXTURE(each_telephone_goes_to_its_parent),
+        TEST_WITH_FIXTURE(any_way_to_type_a_number_gives_that_number),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

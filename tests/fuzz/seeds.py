@@ -362,6 +362,7 @@ def write_lists():
     tables = "\f".join(lists.BASE[name] for name in (
         "orgs", "academicSessions", "holidays", "bells", "courses", "users", "classes", "enrollments", "timetable"))
     for text in (tables, tables + "\fpropertyName,value\noneroster.version,1.2\n",
+                 "ФИО;Мать;Отец;Телефон\nКим Ян;Ким Ада 8-900-123-45-67;Ким Лев;папа +375 29 1234567, 2-34-56\n",
                  "ФИО;Дата рождения;Класс;Родитель\nКим Ада;05.05.2014;6А;Ким Ия\nКим Ян;01.02.13;6 б;Ким Ия\n"):
         write("lists", text.encode())
     write("lists", (pathlib.Path(__file__).resolve().parents[2] / "deploy/school.json").read_bytes())
