@@ -93,6 +93,34 @@ const TODAY = 20261116,
 			}
 		],
 		[
+			"the secretary records a mother's telephone, sees it on the child's card, and takes it away",
+			async () => {
+				async function type(text) {
+					await go(secretary, `people/${MOTHER}`);
+					await secretary.click('text=Указать телефон');
+					await secretary.fill('.acts input', text);
+				}
+				for (const typed of ['8900123456', '+7 900 123-45', '23456, 65432', 'нет']) {
+					await type(typed);
+					await secretary.click('.acts .go');
+					await secretary.waitForSelector('.acts [role=alert]:has-text("один номер")');
+				}
+				for (const [typed, phone] of [
+					['(8712) 22-33-45', '+7 871 222-33-45'],
+					['23456', '2-34-56'],
+					['', undefined],
+					['8 (900) 123–45–67', '+7 900 123-45-67']
+				]) {
+					await type(typed);
+					await sends(secretary, '.acts .go');
+					assert.equal((await personOf(MOTHER)).phone, phone);
+				}
+				await go(secretary, `people/${DOUBLE}`);
+				assert.match(await plain(secretary, '.kin li'), /Инна Львовна ?\+7 900 123-45-67/);
+				await look(secretary, 'phone');
+			}
+		],
+		[
 			'a card without records is removed, and one with marks stays',
 			async () => {
 				await go(secretary, `people/${STRAY}`);

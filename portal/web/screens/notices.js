@@ -5,6 +5,7 @@ import {about, record} from '../lib/store.js';
 import {isStaying, me} from '../lib/me.js';
 import {alert, attempt, form} from '../lib/form.js';
 import {children} from '../lib/family.js';
+import {fullNumber, readable} from '../lib/phone.js';
 import {PUSH, deviceBox, familyRole, ownSubscription, remember, staffRole} from '../diary/push.js';
 
 /** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
@@ -53,10 +54,6 @@ function usualWishes(channel) {
 	return {topics, digestTopics: allTopics().filter(topic => !topics.includes(topic))};
 }
 
-/** In Russia people write 8 for +7, or leave it out. @param {string} typed */
-const fullNumber = typed => typed.replace(/[^+\d]/g, '').replace(/^(?:[78]|(?=9))(\d{10})$/, '+7$1');
-/** @param {string} address */
-const readable = address => address.replace(/^\+7(\d{3})(\d{3})(\d\d)(\d\d)$/, '+7 $1 $2-$3-$4');
 
 export const PAPER = [
 	['', 'не нужен'],

@@ -302,13 +302,13 @@ export default async function people(root, id) {
 				person !== me.person && !p.nameState && button('Код входа', () => go('codes', person)),
 				me.role === 'ROLE_HEAD' && me.level >= 10 && button('Выписка и удаление', () => go('requests', 'person', person)),
 				h('h3.whole', 'Если в карточке ошибка'),
-				repairs(p, mending, me.level)
+				repairs(p, mending, me.level, !isChild && kin.length > 0)
 			);
 		showActs();
 		show(
 			h('h2', fullName(p)),
 			note && h('p.warn', note),
-			h('p.dim', isOtherYear() && 'Сегодня: ', join([what(p), p.birthDate && `${born(p.birthDate)} г. р.`])),
+			h('p.dim', isOtherYear() && 'Сегодня: ', join([what(p), p.birthDate && `${born(p.birthDate)} г. р.`, p.phone])),
 			p.dismissal &&
 				h('p', `${dismissalText(p)}. `, me.role !== 'ROLE_SECRETARY' && h('a', {href: '#/staff'}, 'Страницы без учителя')),
 			(isChild || kin.length > 0) && [
@@ -318,6 +318,7 @@ export default async function people(root, id) {
 					return h(
 						'li',
 						name,
+						k.phone && [h('span.number', k.phone), ' '],
 						links.get(k.person).restricted ? h('span.warn', 'дневник закрыт ') : ' ',
 						small('Убрать', () => unlink(k))
 					);

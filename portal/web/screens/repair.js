@@ -1,9 +1,10 @@
-// Mistakes in the lists, mended on a person's card: the name, the date of birth, a person too many, and the name of a class.
+// Mistakes in the lists, mended on a card: a name, a date of birth, a telephone, a person too many, and the name of a class.
 import {button, fullName, h, words} from '../lib/ui.js';
 import {dayInput, parseDay, today} from '../lib/dates.js';
 import {about, nothingAbout} from '../lib/store.js';
 import {form} from '../lib/form.js';
 import {refresh, school} from '../lib/me.js';
+import {readPhone} from '../lib/phone.js';
 
 /**
  * @typedef {object} Person As GetPerson gives it.
@@ -13,6 +14,7 @@ import {refresh, school} from '../lib/me.js';
  * @property {string} [givenName]
  * @property {string} [patronymic]
  * @property {string} [birthDate]
+ * @property {string} [phone]
  * @property {{role: string, classId?: string}[]} [grants]
  * @property {(Person & {merge: {ref: object, event: {day: number}}})[]} [merged]
  */
@@ -98,6 +100,22 @@ function setBirthDate(p, card) {
  * @param {Person} p
  * @param {Card} card
  */
+function setPhone(p, card) {
+	/** @param {string} text */
+	const build = text => {
+		const phonePart = part(p, text && readPhone(text), p.phone);
+		if (!phonePart) throw Error('В журнале уже записано так.');
+		return [`Телефон: ${fullName(p)}`, {personUpdated: {person: p.person, phonePart}}];
+	};
+	const fields = {Телефон: h('input', {type: 'tel', maxlength: 40, autocomplete: 'off', value: p.phone || ''})},
+		kids = h('p.then', 'Чтобы убрать номер из карточки, оставьте поле пустым.');
+	card.put(ask({title: 'Указать телефон', fields, kids, build, then: () => card.open(p.person), back: card.back}));
+}
+
+/**
+ * @param {Person} p
+ * @param {Card} card
+ */
 function remove(p, card) {
 	card.put(
 		ask({
@@ -120,14 +138,16 @@ function remove(p, card) {
  * @param {Person} p
  * @param {Card} card
  * @param {number} level The feature level of the journal.
+ * @param {boolean} isGuardian Also a restricted one, or that of a child who comes later.
  * @returns {HTMLElement[]} The buttons of all repairs that this journal knows.
  */
-export function repairs(p, card, level) {
+export function repairs(p, card, level, isGuardian) {
 	const isStaff = p.grants?.some(g => g.role !== 'ROLE_PUPIL' && g.role !== 'ROLE_GUARDIAN');
 	const merge = async () => (await import('./merge.js')).merge(p, card);
 	return [
 		button('Исправить имя', () => rename(p, card)),
 		button('Исправить дату рождения', () => setBirthDate(p, card)),
+		...(level >= 12 && (isGuardian || p.phone) ? [button('Указать телефон', () => setPhone(p, card))] : []),
 		...(level >= 10 ? [button('Объединить с двойником', merge)] : []),
 		...(level >= 10 && !isStaff ? [button('Удалить карточку', () => remove(p, card))] : [])
 	];
