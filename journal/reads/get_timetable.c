@@ -221,14 +221,16 @@ static bool find_holder(struct timetable *t, struct planned_page *page,
     *holder = (struct holder){.who.page = page->opened};
     for (size_t i = 0; ok && i < teachers.n_at; i++) {
         struct holder one = {.teacher = teachers.at[i]};
+        const size_t n_changes = lesson->n_changes;
         ok = schedule_find_holder(&page->schedule, lesson, one.teacher->person, &one.who) &&
             (has_person(&all, one.who.person) || add_person(t, &all, one.who.person));
         one.is_away = people_away(&t->source->facts, one.who.person, day.from, day.to);
         const bool is_chosen =
             holder->who.substitution != NULL && is_shown(page, holder->who.substitution);
-        if (!is_chosen &&
-            (i == 0 || one.who.substitution != NULL || holder->is_away ||
-                (one.who.person == t->teacher && !one.is_away))) {
+        if (is_chosen) {
+            lesson->n_changes = n_changes; /* Programs void the last change to end `substitute`. */
+        } else if (i == 0 || one.who.substitution != NULL || holder->is_away ||
+            (one.who.person == t->teacher && !one.is_away)) {
             *holder = one;
         }
     }
@@ -258,12 +260,14 @@ static void put_limit(
     }
 }
 
-/* A family must not learn the name of another child from the name of a page. */
+/* A family must not learn the name of another child from the name of a page. Nor does anybody
+ * who asks about a pupil or a class, because the record of reads then names only these. */
 static bool put_page(struct timetable *t, const struct fact *opened, uint32_t day,
     Zhurnal__V1__PageSummary **summary)
 {
-    if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL &&
-        !read_rights_to_all(&t->reading->access, READ_RIGHTS_STAFF)) {
+    const bool names_pupils = (t->teacher != 0 || t->is_whole_school) &&
+        read_rights_to_all(&t->reading->access, READ_RIGHTS_STAFF);
+    if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL && !names_pupils) {
         return true;
     }
     *summary = pages_summary(t->source, opened, (struct day_span){day, day});

@@ -91,7 +91,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				assert.deepEqual(await texts(mother, `#d${TOMORROW} .hour`), lines);
 				assert.match(
 					(await texts(mother, '#d20261121'))[0],
-					/^Суббота 21 ноября.* 1-й История перенос раньше: 19 ноября, 4-й урок/
+					/^Суббота 21 ноября.* 1-й История каб\. 17 перенос раньше: 19 ноября, 4-й урок/
 				);
 				assert.deepEqual(await texts(mother, '.strip [aria-current]'), ['ср 18']);
 				await check(mother, 'week');

@@ -130,6 +130,8 @@ static void each_of_two_teachers_has_his_substitute(void **state)
     assert_int_equal(lesson->page->page, PAGE);
     assert_int_equal(lesson->n_holders, 2);
     assert_int_equal(lesson->substitution->event, 3);
+    lesson = read_school(f, DEPUTY)->lessons[0];
+    assert_int_equal(lesson->changes[lesson->n_changes - 1]->event, lesson->substitution->event);
     STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON, PAGE, 1); /* He has come after all. */
     assert_string_equal(read_school(f, DEPUTY)->lessons[0]->holders[0]->name, "Магомадов");
 }
@@ -166,6 +168,16 @@ static void another_subject_is_a_substitution(void **state)
     hold_history_instead(*state);
     expect_row(
         *state, "hours", "Исаева | История | 0 | 1 | 0\nМагомадов | Математика | 0 | 0 | 1\n");
+}
+
+static void a_lesson_stays_if_its_substitution_replaces_nobody(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, MONDAY,
+        "{'substitution_set': {'absent': 23, 'substitute': 22, 'page': 130, 'held_page': 131,"
+        "'slot': 1, 'from_day': 20261123, 'to_day': 20261123}}");
+    STORY(f, OTHER_TEACHER, MONDAY, STORY_LESSON, LESSON, OTHER_PAGE, 1);
+    assert_int_equal(read_school(f, DEPUTY)->lessons[1]->lesson, LESSON);
 }
 
 static void level_11_keeps_its_verdicts_and_answers(void **state)
@@ -338,6 +350,7 @@ int main(void)
         TEST(a_work_is_shown_at_its_lesson_to_the_readers_of_the_page),
         TEST(a_move_is_not_corrected_after_the_next_one),
         TEST(another_subject_is_a_substitution),
+        TEST(a_lesson_stays_if_its_substitution_replaces_nobody),
         cmocka_unit_test_setup_teardown(
             level_11_keeps_its_verdicts_and_answers, rules_set_up_at_level_4, rules_tear_down),
         TEST(a_distance_day_is_labelled_for_its_classes),

@@ -20,6 +20,9 @@ bool bells_open(struct bells *bells, struct source *source)
         if (event != NULL) {
             *event = (struct bells_event){&list.at[i], source_event(source, &list.at[i])};
         }
+        if (list.at[i].kind == KIND(CALENDAR_DAY_SET) && list.at[i].calendar.remote) {
+            bells->has_remote_days = true;
+        }
         ok = SOURCE_ADD(source, bells, events, event);
     }
     return ok;
@@ -161,7 +164,8 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
 bool bells_find_remote(
     struct bells *bells, const struct fact *opened, uint32_t day, Zhurnal__V1__RemoteDay **remote)
 {
-    char *reason = civil_day_exists(day) ? bells_day(bells, opened, day).remote : NULL;
+    const bool may_be_remote = bells->has_remote_days && civil_day_exists(day);
+    char *reason = may_be_remote ? bells_day(bells, opened, day).remote : NULL;
     if (reason == NULL) {
         return true;
     }

@@ -25,6 +25,7 @@ struct bells {
     struct bells_event **events; /* CalendarDaySet and BellScheduleSet. */
     size_t n_events;
     struct bells_classes classes; /* Of the page that was asked about last. */
+    bool has_remote_days;
     /* Set it after opening, to get the days as if no single class had a day off. */
     bool ignores_days_off_of_classes;
 };

@@ -187,15 +187,21 @@ bool schedule_find_room(
 
 /* ---- who holds a lesson ---- */
 
+static bool is_at_bell(
+    const struct schedule *s, const struct fact *fact, const struct schedule_lesson *lesson)
+{
+    return fact->kind == KIND(SUBSTITUTION_SET) && source_holds(s->source, fact) &&
+        fact->substitution.from_day <= lesson->day &&
+        (fact->substitution.to_day == 0 || fact->substitution.to_day >= lesson->day) &&
+        (fact->slot == 0 || fact->slot == lesson->slot);
+}
+
 static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
     const struct schedule_lesson *lesson, const struct schedule_holder *absent)
 {
     uint64_t page = fact->substitution.page;
-    return fact->kind == KIND(SUBSTITUTION_SET) && source_holds(s->source, fact) &&
-        fact->substitution.absent == absent->person && fact->substitution.from_day <= lesson->day &&
-        (fact->substitution.to_day == 0 || fact->substitution.to_day >= lesson->day) &&
+    return is_at_bell(s, fact, lesson) && fact->substitution.absent == absent->person &&
         (page == s->opened->page.page || (page == 0 && absent->substitution == NULL)) &&
-        (fact->slot == 0 || fact->slot == lesson->slot) &&
         dismissals_allow(&s->source->facts, fact, lesson->day);
 }
 
@@ -251,15 +257,28 @@ uint64_t schedule_recorder(struct source *source, uint64_t lesson)
     return 0;
 }
 
+static bool are_of_two_classes(const struct fact *a, const struct fact *b)
+{
+    return a->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID &&
+        b->page.owner_kind == a->page.owner_kind && a->page.owner != b->page.owner;
+}
+
+/* The rules take any substitution. The lesson must not vanish if no other one shows it. */
 static bool drop_if_replaces(
-    struct schedule *s, struct schedule_lesson *lesson, const struct fact *opened, uint64_t absent)
+    struct schedule *s, struct schedule_lesson *lesson, const struct fact *opened)
 {
     struct schedule other = {.source = s->source, .bells = s->bells, .opened = opened};
     struct schedule_lesson *replaced;
-    struct schedule_holder holder;
+    struct page_teachers teachers = {0};
     bool ok = read_slot(&other, lesson->day, lesson->slot, &replaced);
-    if (ok && replaced != NULL && !replaced->is_cancelled && replaced->held == 0) {
-        ok = schedule_find_holder(&other, replaced, absent, &holder);
+    if (!ok || replaced == NULL || replaced->is_cancelled || replaced->held != 0 ||
+        are_of_two_classes(opened, s->opened)) {
+        return ok;
+    }
+    ok = pages_teachers(s->source, opened, (struct day_span){lesson->day, lesson->day}, &teachers);
+    for (size_t i = 0; ok && i < teachers.n_at; i++) {
+        struct schedule_holder holder;
+        ok = schedule_find_holder(&other, replaced, teachers.at[i]->person, &holder);
         lesson->held = holder.page->page.page == s->opened->page.page ? 0 : lesson->held;
     }
     return ok;
@@ -271,13 +290,13 @@ static bool drop_by_substitution(
     const uint64_t absent = set->substitution.absent;
     const struct fact *named = pages_find(s->source, set->substitution.page);
     if (named != NULL) {
-        return drop_if_replaces(s, lesson, named, absent);
+        return drop_if_replaces(s, lesson, named);
     }
     struct page_list pages = {0};
     bool ok =
         pages_of_teacher(s->source, absent, (struct day_span){lesson->day, lesson->day}, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
-        ok = drop_if_replaces(s, lesson, pages.at[i]->opened, absent);
+        ok = drop_if_replaces(s, lesson, pages.at[i]->opened);
     }
     return ok;
 }
@@ -294,7 +313,7 @@ bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesso
     bool ok = true;
     for (size_t i = 0; ok && lesson->held != 0 && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SUBSTITUTION_SET) && source_holds(source, fact) &&
+        if (is_at_bell(schedule, fact, lesson) &&
             fact->substitution.held_page == schedule->opened->page.page) {
             ok = drop_by_substitution(schedule, lesson, fact);
         }
