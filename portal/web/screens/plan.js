@@ -102,7 +102,7 @@ export default async function plan(root, id = school.classes[0]?.classId, day = 
 				'table.week',
 				heads(
 					'№',
-					days.map(d => join([`${WD[weekday(d)]} ${d % 100}`, heldAs(d) && `уроки за ${WD[heldAs(d) % 7]}`]))
+					days.map(d => join([`${WD[weekday(d)]} ${d % 100}`, number(d) % 7 !== weekday(d) && `уроки за ${WD[heldAs(d) % 7]}`]))
 				),
 				h('tbody', slots, slot => h('tr', h('th', slot), days, d => cell(d, slot)))
 			)

@@ -7,7 +7,7 @@ import {choice, dayField, field, h, join} from '../lib/ui.js';
 import {publicHolidays} from './holidays.js';
 import {loadLink, stepForm} from './step.js';
 
-/** @typedef {{day: number, ref: object, noLessons?: boolean, asWeekday?: number, classIds?: string[], grades?: number[]}} Day */
+/** @typedef {{day: number, ref: object, noLessons?: boolean, asWeekday?: number, remote?: boolean, classIds?: string[], grades?: number[]}} Day */
 /** @typedef {{of: string, days: Day[]}} Run Days of the same classes that follow each other, but for a weekend. */
 
 const GRADES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
@@ -78,7 +78,7 @@ function freeRuns() {
 }
 /** @param {Run} run */
 const runText = ({of, days}) => join([spanText(days[0].day, days.at(-1)?.day), of], ' – ');
-const workingDays = () => calendarDays().filter(set => set.asWeekday);
+const workingDays = () => calendarDays().filter(set => set.asWeekday && !set.remote);
 
 /** Holidays, a quarantine of some classes, days of frost. @param {() => unknown} draw */
 function freeForm(draw) {
