@@ -261,16 +261,23 @@ static bool add_all(struct filling *f, const struct table_row *table)
     return ok;
 }
 
+static bool are_all_stale(struct fill *fill)
+{
+    char sql[1024];
+    snprintf(sql, sizeof sql,
+        "SELECT EXISTS (SELECT 1 FROM touched_event WHERE kind NOT IN (" DAILY ") AND id IN "
+        "(SELECT ref FROM entry_voided_all WHERE id >= %" PRId64 "))",
+        fill_row_id(fill->derived + 1, 0));
+    return fill->derived == 0 || fill->distrusts_facts || fill_ask_once(fill, sql) != 0;
+}
+
 static bool is_stale(struct fill *fill, const struct table_row *table)
 {
     char sql[1024];
-    const int64_t first = fill_row_id(fill->derived + 1, 0);
     snprintf(sql, sizeof sql,
         "SELECT EXISTS (SELECT 1 FROM touched_event WHERE kind IN (%s) AND "
-        "max(id, ifnull(gone, 0)) >= %" PRId64 ") OR "
-        "EXISTS (SELECT 1 FROM touched_event WHERE kind NOT IN (" DAILY ") AND id IN "
-        "(SELECT ref FROM entry_voided_all WHERE id >= %" PRId64 "))",
-        table->kinds, first, first);
+        "max(id, ifnull(gone, 0)) >= %" PRId64 ")",
+        table->kinds, fill_row_id(fill->derived + 1, 0));
     return fill_ask_once(fill, sql) != 0;
 }
 
@@ -281,8 +288,7 @@ static bool find_change(struct filling *f, const struct table_row *table)
     struct fill *fill = f->fill;
     sqlite3_stmt *ask = NULL;
     f->from_day = 0;
-    const bool is_first = fill->derived == 0;
-    bool has_changed = is_first || fill->distrusts_facts || is_stale(fill, table);
+    bool has_changed = is_stale(fill, table);
     if (!has_changed && table->changed_from != NULL &&
         fill_check(fill,
             sqlite3_prepare_v2(fill->db, catalogue_sql(table->changed_from), -1, &ask, NULL))) {
@@ -322,8 +328,11 @@ void fill_from_facts(struct fill *fill, const struct journal_reader *reader)
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
     source_init(&school, reader, fill->school, 0, &arena);
     bool ok = bells_open(&f.bells, &school);
+    const bool fills_all = fill->status == STATUS_OK && are_all_stale(fill);
     for (size_t i = 0; ok && fill->status == STATUS_OK && i < sizeof tables / sizeof *tables; i++) {
-        ok = !find_change(&f, &tables[i]) || fill_anew(&f, &tables[i]);
+        if (fills_all || find_change(&f, &tables[i])) {
+            ok = fill_anew(&f, &tables[i]);
+        }
     }
     int status = source_status(&school);
     status = status == STATUS_OK && (!ok || arena.status != STATUS_OK) ? STATUS_NO_MEMORY : status;
