@@ -87,7 +87,7 @@ const textOf = async (p, selector) => plain(await p.innerText(selector));
 				assert.deepEqual(lines, [
 					'Кто-то ввёл ваш пароль, но не ввёл код с карточки: iPhone, Safari. Посмотреть',
 					'Здесь вводили ваш пароль без кода с карточки, например для дневника: Linux, Chrome. Посмотреть',
-					'От вашего имени записывали с другого устройства: Школьная программа «later»; Windows, Edge. Посмотреть'
+					'От вашего имени записывали с другого устройства: Другая программа «later»; Windows, Edge. Посмотреть'
 				]);
 				await go(p, 'account');
 				assert.equal(await p.locator('.sessions > li', {hasText: 'Windows'}).locator('button').first().innerText(), 'Показать');

@@ -333,7 +333,7 @@ async function storeAsRelease(rows) {
 				await send(mother, {staff: ['201']}, 'Было: вопрос');
 				for (const [p, title, said] of [
 					[teacher, 'Объявление для 5А', ['классу']],
-					[teacher, 'Объявление для семей 2 учеников', ['группе']],
+					[teacher, 'Объявление для группы из 2 учеников', ['группе']],
 					[teacher, 'Родителям', ['семье']],
 					[teacher, 'Дадаева Петимат Алиевна', ['заболел', 'поняла', 'вопрос']],
 					[teacher, 'Воскресенская Александра Константиновна', ['спасибо', 'выздоравливайте']],
@@ -355,7 +355,7 @@ async function storeAsRelease(rows) {
 				await english.evaluate(storeAsRelease, require('./talk_queue_d136e7ea.json'));
 				await school.reload(english);
 				await shows(english, '.inbox a', /5Б родителям.*Ждало класс.*ждёт отправки/);
-				await shows(english, '.inbox a', /Для\sсемей\s2\sучеников.*Ждало группу.*ждёт отправки/);
+				await shows(english, '.inbox a', /Для\sгруппы\sиз\s2\sучеников.*Ждало группу.*ждёт отправки/);
 				await reconnect(english);
 				for (const text of ['Ждало класс', 'Ждало группу']) assert.equal(await readers(text), 'english mother');
 				const [{marks}] = (await ask(english, 'GetPage', {page: '513'})).body.lessons;

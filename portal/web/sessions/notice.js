@@ -27,7 +27,7 @@ export function noteSeen(about, sessions) {
 	localStorage[seenName(about)] = Math.max(0, ...sessions.map(newsMs));
 }
 /** @param {Json} s */
-export const deviceOf = s => (s.session ? s.device || 'Неизвестное устройство' : `Школьная программа «${s.frontEnd}»`);
+export const deviceOf = s => (s.session ? s.device || 'Неизвестное устройство' : `Другая программа «${s.frontEnd}»`);
 /** @param {Json[]} disownings */
 export const needsPassword = disownings => disownings.some(d => d.person === me.person && !d.credentialAtMs);
 

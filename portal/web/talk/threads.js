@@ -134,7 +134,7 @@ export const ofPupils = count => many(count, 'ученика', 'учеников
 export function circleOf(m) {
 	const classes = m.parts.map(part => classOf(part.classId).name);
 	if (m.classId) return classes.length > 1 && classes.length === school.classes.length ? 'всех классов' : join(classes) || 'класса';
-	if (m.pupils) return isMine(m) ? `семей ${ofPupils(m.pupils.length)}` : 'группы';
+	if (m.pupils) return isMine(m) ? `группы из ${ofPupils(m.pupils.length)}` : 'группы';
 	return (isMine(m) && join(m.others.map((/** @type {Json} */ p) => initials(p.name || '')))) || 'нескольких человек';
 }
 /** @param {Json} m an announcement */
