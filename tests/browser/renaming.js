@@ -115,7 +115,9 @@ const {alter, open, flaws, run, settled, PHONE} = require('./lib.js');
 			assert.equal(slip.length, 3);
 			assert.match(await textOf(row('пояс')), /через минуту.*Камчатка/);
 			// The browser's estimate of the server's clock may step back. The right zone then also begins a moment earlier.
-			assert.equal(new Map(await move(240, '16.11.2026')).get(slip[0][0]), 240);
+			const right = await move(240, '16.11.2026');
+			assert.equal(new Map(right).get(slip[0][0]), 240);
+			assert.ok(Date.parse(slip[0][0]) - Date.parse(right[0][0]) <= 60000);
 		},
 		async 'a zone of the past is refused in the form, which fits a phone'() {
 			await go(head, 'start');

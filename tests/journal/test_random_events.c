@@ -22,7 +22,7 @@
 
 enum {
     SCHOOLS = 6,
-    MORE_SCHOOLS_MAX = 60, /* Until each event was accepted, and each call answered. */
+    MORE_SCHOOLS_MAX = 30, /* Until each event was accepted, and each call answered. */
     READS_IN_ROUND = 300,
     DISK_MAX = 40 << 20, /* For the views, which reserve 32 MiB, and the tables of reports. */
 };

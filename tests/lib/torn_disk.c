@@ -5,8 +5,8 @@
 
 enum { SECTOR = 512 };
 
-/* Each simulated node fills many megabytes at its start. With small pages, that would take most of
- * the time of a short test. */
+/* Each simulated node fills many megabytes at its start. With small pages, that would take a
+ * third of the time of a short test. No sanitizer guards this memory, so assert the bounds. */
 static uint8_t *map_zeros(size_t size)
 {
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
