@@ -116,7 +116,7 @@ const TODAY = 20261116,
 					assert.equal((await personOf(MOTHER)).phone, phone);
 				}
 				await go(secretary, `people/${DOUBLE}`);
-				assert.match(await plain(secretary, '.kin li'), /Инна Львовна ?\+7 900 123-45-67/);
+				assert.match(await plain(secretary, '.kin li'), /Инна Львовна.*\+7 900 123-45-67/);
 				await look(secretary, 'phone');
 			}
 		],

@@ -318,9 +318,9 @@ export default async function people(root, id) {
 					return h(
 						'li',
 						name,
-						k.phone && [h('span.number', k.phone), ' '],
 						links.get(k.person).restricted ? h('span.warn', 'дневник закрыт ') : ' ',
-						small('Убрать', () => unlink(k))
+						small('Убрать', () => unlink(k)),
+						k.phone && h('div', k.phone)
 					);
 				})
 			],
