@@ -130,7 +130,7 @@ static void take_number(struct phone_cell *cell, const struct phone_number *numb
 /* The owners stand either before their numbers, «мама 8900… папа 8901…», or behind them. */
 static void read_piece(struct phone_cell *cell, const char *text)
 {
-    struct phone_number next;
+    struct phone_number next = {0};
     bool has_next = phone_number_find(text, cell->is_column, &next);
     const bool owners_lead = has_next && named_between(text, next.begin) != 0;
     /* A word such as «мать» beside a parent's name is about that parent. */

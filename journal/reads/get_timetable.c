@@ -297,10 +297,11 @@ static bool put_holders(
     const bool is_recorded =
         lesson->lesson != 0 && lesson->day >= imports_kept_from(&t->source->facts);
     const uint64_t recorder = is_recorded ? schedule_recorder(t->source, lesson->lesson) : 0;
-    struct page_teachers all = lesson->cancelled ? (struct page_teachers){0} : holder->all;
+    const struct page_teachers nobody = {0};
+    struct page_teachers all = lesson->cancelled ? nobody : holder->all;
     bool ok = true;
     if (recorder != 0 && !has_person(&all, recorder)) {
-        all = (struct page_teachers){0};
+        all = nobody;
         ok = add_person(t, &all, recorder);
     }
     lesson->holders = all.at;
