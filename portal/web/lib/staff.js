@@ -1,12 +1,16 @@
-// Who works in the school, who has no lessons, and which pages have no teacher. Only the office may read it.
+// Who works in the school, and who is away. Only the office may read it.
 import {call, persons} from './api.js';
 import {addDays} from './dates.js';
-import {readYear, yearDay} from './me.js';
+import {school, yearDay} from './me.js';
 import {fullName} from './ui.js';
 
 /** @typedef {Record<string, any>} Json */
-/** @typedef {{year: string, firstDay: number, lastDay: number}} Year */
-/** A page without a teacher, or a class without a class teacher, from a day on. @typedef {{page?: Json, klass?: Json, day: number}} Vacancy */
+/** @typedef {{person: string, fromDay: number, toDay: number}} Absence as StaffAway has it */
+
+// From so many days on a substitute will probably have to give final marks, so she needs the pages themselves.
+const LONG_DAYS = 14;
+// A leave to care for a child touches up to four school years.
+const YEARS_OF_LEAVE = 4;
 
 /** All who have or had a post, and new persons. @param {number} [day] of their roles @returns {Promise<Json[]>} */
 export const staff = day => persons({staff: true, day});
@@ -25,35 +29,17 @@ export const employed = async day => (await staff()).filter(p => worksOn(p, day)
 /** @param {string} teacher @param {number} day @returns {Promise<Json[]>} */
 export const pagesOf = async (teacher, day) => (await call('ListPages', {teacher, day})).pages || [];
 
-/** @param {Year} year @param {number} day @returns {Promise<{klass: Json, pages: Json[], classTeachers: Json[]}[]>} */
-export async function classesOn(year, day) {
-	const {classes, of} = await readYear(year.year),
-		open = classes.filter(c => !of('classClosed').some(closed => closed.classId === c.classId && closed.day < day));
-	return Promise.all(
-		open.map(async klass => ({klass, pages: [], classTeachers: [], ...(await call('ListPages', {classId: klass.classId, day}))}))
-	);
+/** @param {{fromDay: number, toDay: number}} absence */
+export const isLongAbsence = ({fromDay, toDay}) => toDay >= addDays(fromDay, LONG_DAYS);
+/** @param {Absence[]} away @param {string} person @param {number} day */
+export const absenceOn = (away, person, day) => away.find(a => a.person === person && a.fromDay <= day && day <= a.toDay);
+/** Those that have not ended before the day, of all who have a page on it. @param {number} day @returns {Promise<Absence[]>} */
+export async function absencesFrom(day) {
+	const {absences = []} = await call('GetTimetable', {away: true, fromDay: day, toDay: day});
+	return absences.map((/** @type {Json} */ fact) => fact.event.staffAway);
 }
-
-/** Teachers who are not dismissed, and have neither a page nor a class in the year. @param {Year} year */
-export async function withoutPages(year) {
-	const day = yearDay(year),
-		[all, classes] = await Promise.all([staff(day), classesOn(year, day)]),
-		busy = new Set(classes.flatMap(c => [...c.classTeachers, ...c.pages.flatMap(p => p.teachers || [])]).map(t => t.person)),
-		others = all.filter(p => p.hadPost && !p.nameState && !dismissalOf(p) && !officeRoles(p).length && !busy.has(p.person));
-	// A group without pupils belongs to no class yet, and some subjects begin in the second half of the year.
-	const pages = await Promise.all(others.map(p => Promise.all([day, year.lastDay].map(d => pagesOf(p.person, d)))));
-	return others.filter((p, i) => !pages[i].flat().length);
-}
-
-/** Also what a dismissal will leave later in the year. @param {Year} year @returns {Promise<Vacancy[]>} */
-export async function vacancies(year) {
-	const first = yearDay(year),
-		later = (await staff()).flatMap(p => (p.dismissal ? addDays(p.dismissal.event.staffDismissed.lastDay, 1) : [])),
-		found = new Map();
-	for (const day of new Set([first, ...later.filter(d => first < d && d <= year.lastDay).sort()]))
-		for (const {klass, pages, classTeachers} of await classesOn(year, day)) {
-			if (!classTeachers.length && !found.has(`class ${klass.classId}`)) found.set(`class ${klass.classId}`, {klass, day});
-			for (const page of pages) if (!page.teachers?.length && !found.has(page.page)) found.set(page.page, {page, day});
-		}
-	return [...found.values()];
+/** Also of those who have had no page since an earlier year. */
+export async function allAbsences() {
+	const all = await Promise.all(school.years.slice(-YEARS_OF_LEAVE).map(year => absencesFrom(yearDay(year))));
+	return [...new Map(all.flat().map(a => [`${a.person} ${a.fromDay} ${a.toDay}`, a])).values()];
 }

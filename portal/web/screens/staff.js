@@ -1,24 +1,24 @@
-// «Сотрудники»: pages without a teacher, teachers without pages, and who is dismissed.
-import {shortForm} from '../lib/form.js';
-import {ROLE, school, shownDay, yearDay} from '../lib/me.js';
-import {classesOn, dismissalOf, officeRoles, staff, vacancies, withoutPages, worksOn} from '../lib/staff.js';
-import {choice, column, fill, fullName, h, join, small} from '../lib/ui.js';
-import {dateText, dismissalText, staffActs} from '../staff/dismissal.js';
+// «Сотрудники»: pages without a teacher, stand-ins who are needed no more, teachers without pages, and who is dismissed.
+import {today} from '../lib/dates.js';
+import {ROLE, school, shownDay} from '../lib/me.js';
+import {allAbsences, dismissalOf, isLongAbsence, officeRoles, staff} from '../lib/staff.js';
+import {column, fill, fullName, h, join, small} from '../lib/ui.js';
+import {daysText, dismissalText, staffActs} from '../staff/dismissal.js';
+import {holdsOn, readPosts, surplus, vacancies, withoutPages} from '../staff/posts.js';
+import {surplusList, vacancyLists} from '../staff/vacancies.js';
 
 /** @typedef {import('../lib/staff.js').Json} Json */
 
-/** @param {string} title @param {unknown[]} rows @param {string} [hint] */
-const section = (title, rows, hint) =>
-	rows.length > 0 && h('section', h('h2', title, ' ', h('span.dim', rows.length)), hint && h('p.dim', hint), h('ul.talks', rows));
+/** @param {string} title @param {number} count @param {unknown} list @param {string} [hint] */
+const section = (title, count, list, hint) =>
+	count > 0 && h('section', h('h2', title, ' ', h('span.dim', count)), hint && h('p.dim', hint), list);
 
-/** @param {Json} p @param {Awaited<ReturnType<typeof classesOn>>} classes */
-function workOf(p, classes) {
-	const has = (/** @type {Json[]} */ teachers = []) => teachers.some(t => t.person === p.person);
-	return join([
-		...officeRoles(p).map(role => /** @type {Json} */ (ROLE)[role]),
-		...new Set(classes.flatMap(c => c.pages.filter(page => has(page.teachers)).map(page => page.subjectName))),
-		...classes.filter(c => has(c.classTeachers)).map(c => `классный руководитель ${c.klass.name}`)
-	]);
+/** @param {Json} p @param {import('../staff/posts.js').Posts | undefined} read @param {import('../lib/staff.js').Absence[]} away */
+function workOf(p, read, away) {
+	const held = read?.posts.filter(post => post.spans.some(s => s.person === p.person && holdsOn(read.year, s, read.year.day))),
+		work = [...officeRoles(p).map(role => /** @type {Json} */ (ROLE)[role]), ...new Set(held?.map(post => post.work))],
+		leaves = away.filter(a => a.person === p.person && a.toDay >= today() && isLongAbsence(a));
+	return join([join(work), ...leaves.map(a => `Нет ${daysText(a)}`)], '. ');
 }
 
 /** @param {Json} p @param {string} work @param {() => unknown} then */
@@ -31,16 +31,15 @@ function personRow(p, work, then) {
 	return h('li', name, h('span', join([work, p.dismissal && dismissalText(p)], '. ')), h('span.do', acts), place);
 }
 
-/** @param {import('../lib/staff.js').Vacancy} vacancy @param {Json[]} all @param {() => unknown} then */
-function vacancyRow({page, klass, day}, all, then) {
-	const name = page ? `${page.className}, ${page.subjectName}` : `${klass?.name}, классный руководитель`,
-		who = choice(all.filter(p => worksOn(p, day)).map(p => [p.person, fullName(p)]));
-	who.setAttribute('aria-label', `Учитель: ${name}`);
-	const build = () => {
-		const post = {teacher: who.value, fromDay: day};
-		return [name, page ? {teachingAssigned: {...post, page: page.page}} : {classTeacherAssigned: {...post, classId: klass?.classId}}];
-	};
-	return h('li', h('b', name), h('span.warn', `с ${dateText(day)}`), shortForm('form.do', build, then, who, h('button', 'Назначить')));
+/** What is to be decided in one year. @param {string} label of the year @param {import('../staff/vacancies.js').Office} office */
+function postSections(label, office) {
+	const vacant = vacancies(office.posts, office.away),
+		doubled = surplus(office.posts, office.away),
+		hint = 'Учитель на месте, а замена продолжается. Пока она не закончена, страницы и класс ведут оба.';
+	return [
+		section(`Без учителя в ${label}`, vacant.length, vacancyLists(office, vacant)),
+		section(`Лишние замены в ${label}`, doubled.length, surplusList(office, doubled), hint)
+	];
 }
 
 /** @param {HTMLElement} root */
@@ -50,20 +49,18 @@ export default async function staffScreen(root) {
 	async function draw() {
 		// Whoever leaves in June also leaves the pages of the next year.
 		const years = school.years.filter(y => y.firstDay >= year.firstDay),
-			[all, idle, classes, open] = await Promise.all([
-				staff(shownDay()),
-				year ? withoutPages(year) : [],
-				year ? classesOn(year, yearDay()) : [],
-				Promise.all(years.map(vacancies))
-			]);
-		const rows = (/** @type {Json[]} */ some) => some.map(p => personRow(p, workOf(p, classes), draw)),
+			[all, away, ...read] = await Promise.all([staff(shownDay()), allAbsences(), ...years.map(y => readPosts(y.year))]),
+			idle = year ? withoutPages(read[0], all, away) : [],
 			named = all.filter(p => !p.nameState);
+		/** @param {string} title @param {Json[]} some @param {string} [hint] */
+		const people = (title, some, hint) =>
+			section(title, some.length, h('ul.talks', some.map(p => personRow(p, workOf(p, read[0], away), draw))), hint);
 		fill(
 			list,
-			years.map((y, i) => section(`Без учителя в ${y.label}`, open[i].map(v => vacancyRow(v, all, draw)))),
-			section(`Без уроков в ${year?.label}`, rows(idle), 'Пока учитель не уволен, ему открыты его прежние страницы.'),
-			section('Работают', rows(named.filter(p => !dismissalOf(p) && !idle.some(x => x.person === p.person)))),
-			section('Уволены', rows(named.filter(dismissalOf).sort((a, b) => dismissalOf(b)?.lastDay - dismissalOf(a)?.lastDay)))
+			read.map((posts, i) => postSections(years[i].label, {posts, staff: all, away, then: draw})),
+			people(`Без уроков в ${year?.label}`, idle, 'Пока учитель не уволен, ему открыты его прежние страницы.'),
+			people('Работают', named.filter(p => !dismissalOf(p) && !idle.includes(p))),
+			people('Уволены', named.filter(dismissalOf).sort((a, b) => dismissalOf(b)?.lastDay - dismissalOf(a)?.lastDay))
 		);
 	}
 	await draw();

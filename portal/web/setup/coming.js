@@ -2,11 +2,12 @@
 import {call, persons} from '../lib/api.js';
 import {addDays, monday} from '../lib/dates.js';
 import {inYear, isEnd, me, yearDay} from '../lib/me.js';
-import {withoutPages} from '../lib/staff.js';
+import {allAbsences, staff} from '../lib/staff.js';
 import {fullName, initials, join, many} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {hasBells} from './bells.js';
 import {lackOf} from './step.js';
+import {readPosts, withoutPages} from '../staff/posts.js';
 import {teachingState} from '../teaching/state.js';
 import {firstOf, isWaiting, pupilCount, READY_BY} from '../year/results.js';
 
@@ -83,7 +84,7 @@ async function timetable({year, classes}) {
 }
 
 /** @param {Year} year @param {object[]} idle @returns {State} */
-const staff = ({year}, idle) => ({
+const staffState = ({year}, idle) => ({
 	isDone: !idle.length,
 	text: idle.length
 		? `Без уроков в новом году: ${firstOf(idle.map(p => initials(fullName(p))))}`
@@ -126,7 +127,7 @@ async function states(ending, coming, old) {
 			having('ROLE_PUPIL'),
 			having('ROLE_GUARDIAN'),
 			having('ROLE_SUBJECT_TEACHER'),
-			withoutPages(year),
+			Promise.all([readPosts(year.year), staff(yearDay(year)), allAbsences()]).then(read => withoutPages(...read)),
 			teachingState(coming),
 			timetable(coming)
 		]),
@@ -146,7 +147,7 @@ async function states(ending, coming, old) {
 				['Загрузить из файла', inYear(year.year, '#/load/timetable/year')]
 			]
 		},
-		staff: isTaught && staff(year, idle),
+		staff: isTaught && staffState(year, idle),
 		groups: isTaught && {...groups, links: [[groups.isDone ? 'Изменить' : 'Разделить', inYear(year.year, '#/groups')]]},
 		// A load that is recorded first would differ from the file on many pages.
 		timetable: isTaught || hours.isDone ? hours : {...hours, text: 'Если файл готов, загрузите его до нагрузки: он назначит учителей'},

@@ -2,7 +2,7 @@
 import {addDays, dayText, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
 import {me, school} from '../lib/me.js';
-import {dismissalOf, officeRoles, pagesOf} from '../lib/staff.js';
+import {absenceOn, allAbsences, dismissalOf, isLongAbsence, officeRoles, pagesOf} from '../lib/staff.js';
 import {dayField, fill, fullName, h, join} from '../lib/ui.js';
 
 /** @typedef {import('../lib/staff.js').Json} Json */
@@ -10,6 +10,8 @@ import {dayField, fill, fullName, h, join} from '../lib/ui.js';
 
 /** @param {number} day */
 export const dateText = day => `${dayText(day)} ${Math.floor(day / 10000)}`;
+/** @param {{fromDay: number, toDay?: number}} days */
+export const daysText = ({fromDay, toDay}) => join([`с ${dateText(fromDay)}`, toDay && `по ${dateText(toDay)}`], ' ');
 
 /** @param {Json} p */
 export function dismissalText(p) {
@@ -19,11 +21,14 @@ export function dismissalText(p) {
 
 /** The pages that only this person teaches after the day, a line for each year. @param {Json} p @param {number} lastDay */
 async function lostPages(p, lastDay) {
+	const long = (await allAbsences()).filter(isLongAbsence);
 	const lines = school.years
 		.filter(year => year.lastDay > lastDay)
 		.map(async year => {
-			const pages = await pagesOf(p.person, Math.max(year.firstDay, addDays(lastDay, 1))),
-				names = pages.filter(page => page.teachers.length === 1).map(page => `${page.className}, ${page.subjectName}`);
+			const day = Math.max(year.firstDay, addDays(lastDay, 1)),
+				stays = (/** @type {Json} */ t) => t.person !== p.person && !absenceOn(long, t.person, day),
+				pages = await pagesOf(p.person, day),
+				names = pages.filter(page => !page.teachers.some(stays)).map(page => `${page.className}, ${page.subjectName}`);
 			return names.length > 0 && h('p.then.warn', `Без учителя в ${year.label} останутся: ${join(names, '; ')}.`);
 		});
 	return Promise.all(lines);

@@ -32,7 +32,7 @@ export async function lessonsOf(teacher, first, last) {
 }
 
 /** Two shifts have other times at the same bell. @param {Json} a @param {Json} b */
-const overlap = (a, b) =>
+export const overlap = (a, b) =>
 	a.day === b.day && (a.toMinute && b.toMinute ? a.fromMinute < b.toMinute && b.fromMinute < a.toMinute : a.slot === b.slot);
 
 /**

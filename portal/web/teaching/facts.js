@@ -159,11 +159,24 @@ export async function readTeaching(of = school) {
 	return year;
 }
 
-/** The year before the chosen one, if the school has one. */
+/**
+ * The posts for which this one stands in. A stand-in is appointed later, and only for days that they have too.
+ * @param {Year} year @param {Span} post @param {Span[]} all of its page or class
+ */
+export function replacedBy(year, post, all) {
+	const {teachingAssigned, classTeacherAssigned} = post.begun?.event || {},
+		isOuter = (/** @type {Span} */ s) => s.begun.index < post.begun.index && s.to >= Math.min(post.to, year.lastDay);
+	return (teachingAssigned || classTeacherAssigned)?.toDay ? all.filter(s => s.from <= post.from && isOuter(s)) : [];
+}
+
+/** The year before the chosen one, if the school has one. Its stand-ins are left out, because no class goes on with them. */
 export async function readYearBefore() {
 	const {years, year} = /** @type {any} */ (school),
-		before = years.findLast((/** @type {Year} */ y) => y.firstDay < year.firstDay);
-	return before ? {...(await readTeaching(await readYear(before.year))), day: before.lastDay} : undefined;
+		last = years.findLast((/** @type {Year} */ y) => y.firstDay < year.firstDay);
+	if (!last) return undefined;
+	const before = await readTeaching(await readYear(last.year)),
+		spans = (/** @type {string} */ id) => before.spans(id).filter((s, i, all) => !replacedBy(before, s, all).length);
+	return {...before, day: before.lastDay, spans};
 }
 
 /** Who holds a page or a class at the end of the year, or else who still holds it. @param {Year} year @param {string} id */

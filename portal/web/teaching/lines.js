@@ -6,6 +6,8 @@ import {forming, hasDivisions, settling} from './divisions.js';
 
 /**
  * @typedef {import('./facts.js').Year} Year
+ * @typedef {import('./facts.js').Span} Span
+ * @typedef {{page?: string, classId?: string}} Of what a post is held for
  * @typedef {object} Line
  * @property {string} subject or LEADER
  * @property {string[]} classIds
@@ -67,23 +69,29 @@ export const isChanged = (year, line) =>
 	hasOtherHours(line) ||
 	teachersOf(year, postOf(line)).sort().join() !== [...line.teachers].sort().join();
 
+/** @param {Of} of */
+const kindOf = of => (of.page ? 'teaching' : 'classTeacher');
+/** @param {Of} of @param {string} teacher @param {number} fromDay @param {number} [toDay] @returns {object} */
+export const beginning = (of, teacher, fromDay, toDay) => ({[`${kindOf(of)}Assigned`]: {teacher, ...of, fromDay, toDay}});
+/** The events that take a post away from a day on. @param {Year} year @param {Of} of @param {Span} span @param {number} day */
+export const ending = (year, of, span, day) =>
+	day <= Math.max(span.from, year.firstDay)
+		? voidingSpan(span)
+		: [{[`${kindOf(of)}Ended`]: {teacher: span.person, ...of, lastDay: addDays(day, -1)}}];
+
 /** @param {Year} year @param {Line} line @param {string} id of its page or class @param {number} day @returns {object[]} */
 function staffing(year, line, id, day) {
-	const [kind, of] = line.subject === LEADER ? ['classTeacher', {classId: id}] : ['teaching', {page: id}],
+	const of = line.subject === LEADER ? {classId: id} : {page: id},
 		held = teachersOf(year, postOf(line)),
 		posts = year.spans(postOf(line)).filter(s => s.to >= Math.max(day, s.from)),
 		ended = held.every(t => line.teachers.includes(t)) ? [] : posts.filter(s => !line.teachers.includes(s.person));
 	return [
-		...ended.flatMap(s =>
-			day <= Math.max(s.from, year.firstDay)
-				? voidingSpan(s)
-				: {[`${kind}Ended`]: {teacher: s.person, ...of, lastDay: addDays(day, -1)}}
-		),
+		...ended.flatMap(s => ending(year, of, s, day)),
 		...line.teachers
 			.filter(teacher => !held.includes(teacher))
 			.map(teacher => {
 				const going = posts.find(s => s.person === teacher && s.from <= day);
-				return {[`${kind}Assigned`]: {teacher, ...of, fromDay: going ? addDays(going.to, 1) : day}};
+				return beginning(of, teacher, going ? addDays(going.to, 1) : day);
 			})
 	];
 }
