@@ -3,7 +3,7 @@ import {button, byText, dayField, empty, fill, fullName, h, heads, initials, joi
 import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
-import {employed} from '../lib/staff.js';
+import {absenceOn, allAbsences, employed, isLongAbsence} from '../lib/staff.js';
 import {isTurning} from '../lib/years.js';
 import {named, told} from './people.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
@@ -41,7 +41,8 @@ export default async function teaching(root, id) {
 		root.append(empty('Нагрузка', 'В этом году ещё нет классов.', h('a', {href: '#/start/classes'}, 'Добавить классы')));
 		return;
 	}
-	const [first, before, people] = await Promise.all([readTeaching(), readYearBefore(), employed(yearDay())]),
+	const [first, before, people, away] = await Promise.all([readTeaching(), readYearBefore(), employed(yearDay()), allAbsences()]),
+		isAway = (/** @type {string} */ person) => !!absenceOn(away.filter(isLongAbsence), person, first.day),
 		staff = /** @type {Map<string, string>} */ (new Map(people)),
 		names = new Map(staff),
 		draftKey = `teaching/${first.year}`,
@@ -81,7 +82,7 @@ export default async function teaching(root, id) {
 	}
 	async function take(/** @type {typeof first} */ read) {
 		year = read;
-		proposed = before ? propose(year, before, new Set(staff.keys())) : [];
+		proposed = before ? propose(year, before, new Set([...staff.keys()].filter(person => !isAway(person)))) : [];
 		merge();
 		const unnamed = distinct(
 			lines.flatMap(l => [...l.teachers, ...(l.former || []), ...year.spans(postOf(l)).map(s => s.person)])
@@ -118,6 +119,7 @@ export default async function teaching(root, id) {
 			year,
 			lines,
 			staff: new Map([...staff.keys(), ...Object.keys(draft.people)].map(person => [person, nameOf(person)])),
+			isAway,
 			nameOf,
 			told,
 			change,

@@ -15,6 +15,7 @@ import {actForm} from './recording.js';
  * @property {import('./facts.js').Year} year
  * @property {Line[]} lines
  * @property {Map<string, string>} staff the names of those who can get a page
+ * @property {(person: string) => boolean} isAway for long
  * @property {(person: string) => string} nameOf
  * @property {(person: string, name: string, isNew: boolean) => void} addPerson
  * @property {(person: object) => Promise<string>} told a name, with what tells it from namesakes
@@ -122,8 +123,9 @@ function otherActs(table, line) {
 }
 
 /** @param {Table} table @param {Line} line */
-function notes({year, staff, nameOf}, line) {
-	const former = (line.former || []).map(t => initials(nameOf(t)) + (staff.has(t) ? '' : ', больше не работает')),
+function notes({year, staff, isAway, nameOf}, line) {
+	const note = (/** @type {string} */ t) => (staff.has(t) ? isAway(t) && 'долго отсутствует' : 'больше не работает'),
+		former = (line.former || []).map(t => join([initials(nameOf(t)), note(t)])),
 		posts = year.spans(postOf(line)).filter(s => s.from <= s.to && (s.from > year.firstDay || s.to < year.lastDay));
 	return [
 		former.length > 0 && `В прошлом году: ${join(former, '; ')}`,
@@ -169,7 +171,7 @@ function alike({year, lines, nameOf}, line) {
 
 /** @param {Table} table @param {Line} line */
 export function cellForm(table, line) {
-	const {lines, staff, nameOf, change, light} = table;
+	const {lines, staff, isAway, nameOf, change, light} = table;
 	if (line.isRemoved)
 		return h(
 			'div.card',
@@ -182,7 +184,7 @@ export function cellForm(table, line) {
 			.flatMap(l => (l.subject === line.subject ? l.teachers : []))
 			.sort((a, b) => hoursOf(lines, a) - hoursOf(lines, b)),
 		near = line.subject === LEADER ? inClass.filter(t => !leads(t)) : inSubject.length ? inSubject : inClass,
-		offered = distinct([...line.teachers, ...near.filter(t => staff.has(t))]).slice(0, OFFERED_MAX),
+		offered = distinct([...line.teachers, ...near.filter(t => staff.has(t) && !isAway(t))]).slice(0, OFFERED_MAX),
 		radio = (/** @type {string} */ value) =>
 			h('input', {
 				type: 'radio',

@@ -64,14 +64,14 @@ function taughtLines(before) {
 	return lines.filter(l => !l.page?.isOver || !going.some(g => g.subject === l.subject && overlap(g.classIds, l.classIds)));
 }
 
-/** Lines for the classes that have no page yet. @param {Year} year @param {Year} before @param {Set<string>} employed @returns {Line[]} */
-export function propose(year, before, employed) {
+/** Lines for the classes that have no page yet. @param {Year} year @param {Year} before @param {Set<string>} present who can begin to teach @returns {Line[]} */
+export function propose(year, before, present) {
 	const old = taughtLines(before),
 		held = recordedLines(year),
 		selves = new Map(year.classes.map(c => [c.classId, formerSelf(year, before, c)])),
 		models = new Map(year.classes.map(c => [c.classId, sameGrade(before, c)])),
 		isFresh = (/** @type {string} */ id) => !year.pages.some(p => p.owner === id),
-		staffed = (/** @type {string[]} */ former) => ({former, teachers: former.filter(t => employed.has(t))}),
+		staffed = (/** @type {string[]} */ former) => ({former, teachers: former.filter(t => present.has(t))}),
 		// A timetable that was loaded first has opened the pages, but names no class teachers.
 		hasLeaders = year.classes.some(c => year.spans(c.classId).length);
 
