@@ -5,6 +5,7 @@ import {persons} from '../lib/api.js';
 import {hasLessons} from '../lib/limits.js';
 import {holds, school} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
+import {absenceOn, absencesFrom} from '../lib/staff.js';
 import {bars} from './charts.js';
 import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from './parts.js';
 
@@ -16,6 +17,12 @@ const TOTAL = 'Всего',
 	ILL_PERCENT = 20,
 	// A few pupils learn at home. If fewer than these had a roll call, a whole group lacks one.
 	CALLED_SHARE = 0.75;
+
+/** Nobody is asked who is away today. */
+async function presentClassTeachers() {
+	const [all, away] = await Promise.all([persons({role: 'ROLE_CLASS_TEACHER'}), absencesFrom(today())]);
+	return all.filter(p => !absenceOn(away, p.person, today()));
+}
 
 /** @type {(name: string, teachers: any[]) => unknown} */
 function askButton(name, teachers) {
@@ -134,7 +141,7 @@ export default () =>
 	lateSection('Кого из учеников нет', async () => {
 		const [all, teachers, ofToday] = await Promise.all([
 				rowsOf('attendance', {from: addDays(today(), -13), to: today()}),
-				persons({role: 'ROLE_CLASS_TEACHER'}),
+				presentClassTeachers(),
 				hasLessons(today()) && rowsOf('absent', {day: today()})
 			]),
 			total = all.at(-1),
