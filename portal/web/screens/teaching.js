@@ -284,6 +284,7 @@ export default async function teaching(root, id) {
 				'b',
 				changed.length ? `Ещё не записано: ${where}. ` : year.pages.length ? 'Нагрузка записана. ' : 'Нагрузки пока нет. '
 			),
+			!year.pages.length && !before && 'Часы можно не вписывать: журнал возьмёт их из расписания. ',
 			vacant.length > 0 && [
 				'Нет учителя: ',
 				vacant

@@ -128,6 +128,7 @@ export default async function classSteps(setup) {
 			form: () => [
 				behind.length > 0 && promotion(before?.year.year, behind),
 				h('p', 'Подойдёт ваш обычный список из Excel: ФИО, класс, дата рождения, родители.'),
+				h('p', 'Если списка нет, впишите там же имена вручную, по одному в строке.'),
 				h('p', loadLink('pupils'))
 			],
 			more: 'Добавить',
