@@ -196,7 +196,8 @@ function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = 
 			})
 	};
 }
-export const periodText = p => (p.firstGrade ? `${p.name}, ${p.firstGrade}–${p.lastGrade} классы` : p.name);
+const gradesText = p => (p.firstGrade === p.lastGrade ? `${p.firstGrade} класс` : `${p.firstGrade}–${p.lastGrade} классы`);
+export const periodText = p => (p.firstGrade ? `${p.name}, ${gradesText(p)}` : p.name);
 // Where GetClass finds no period, there are no averages yet.
 export function noPeriod(error) {
 	throw error.code === 5 ? Error('Учебные периоды ещё не заданы. Их записывает завуч.') : error;
