@@ -1,7 +1,7 @@
 // A line a subject, with all its marks of a period: how they came, not only what they make.
 import {h, hundredths, many} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
-import {periodsOf, periodTabs, paper} from '../lib/me.js';
+import {inYear, periodsOf, periodTabs, paper, school} from '../lib/me.js';
 import {table} from '../lib/table.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
@@ -62,6 +62,12 @@ function line(subject, period, href, since) {
 	);
 }
 
+// A child who is in no class of this year may have finished the school, or left it.
+function lastYearLink(child) {
+	const before = !child.className && school.years.findLast(year => year.firstDay < school.year.firstDay);
+	return before && [' ', h('a', {href: inYear(before.year, `#/subjects/${child.id}`)}, `Открыть ${before.label} учебный год`)];
+}
+
 export default async function subjects(root, id, day = '') {
 	const pupil = choose(id),
 		all = await children(),
@@ -76,7 +82,7 @@ export default async function subjects(root, id, day = '') {
 			kids(all, child, c => `#/subjects/${c.id}/${day}`, {note: period?.name}),
 			h('div.periods', periodTabs('subjects', pupil, grade, period), !isYear && h('a', {href: `#/missed/${pupil}/${day}`}, 'Пропуски')),
 			grade === 1 || !list.length
-				? h('p.sheet.calm', grade === 1 ? 'В первом классе отметок не ставят.' : 'Уроков и отметок пока нет.')
+				? h('p.sheet.calm', grade === 1 ? 'В первом классе отметок не ставят.' : 'Уроков и отметок пока нет.', lastYearLink(child))
 				: isYear
 					? [yearTable(found), h('p.calm.links', paper('card', pupil, period.period, 'Табель'))]
 					: [
