@@ -153,7 +153,9 @@ async function pretendDepartment(p) {
 				await phone.tap('.pad >> text=Стереть');
 				await look(phone, 'column');
 				await phone.tap('.ask >> text=Убрать весь столбец');
-				assert.equal((await sends(phone, () => phone.tap('.reasons button'))).length, 3);
+				await phone.tap('.reasons button');
+				assert.ok(await phone.isVisible('.ask .go'), 'one touch does not take a whole column away');
+				assert.equal((await sends(phone, () => phone.tap('.ask .go'))).length, 3);
 				await go(laptop, `page/${HISTORY}/${day}/1`);
 				await withoutNetwork(async () => {
 					await takeBack();

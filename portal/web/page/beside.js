@@ -44,8 +44,8 @@ export function makeBeside(anchor) {
 		place();
 	}
 	// A reason: one of some, or own words. Enter takes it, arrows choose, Esc takes back what was typed.
-	function ask(head, reasons, done, cancel, {more, verb = 'Записать'} = {}) {
-		// Under a finger one touch is the answer, so nothing is chosen before it.
+	function ask(head, reasons, done, cancel, {more, verb = 'Записать', needsButton = false} = {}) {
+		// Under a finger one touch is the answer, so nothing is chosen before it. With needsButton it only chooses.
 		let n = isTouch() ? -1 : 0;
 		const isOwn = () => /[^\d\s]/.test(input.value), // A digit is the next mark, and no reason.
 			show = () => list.forEach((x, y) => x.classList.toggle('on', y === n && !isOwn())),
@@ -72,8 +72,8 @@ export function makeBeside(anchor) {
 					tabindex: -1,
 					onclick: () => {
 						choose(k);
-						if (isTouch()) take();
-						else input.focus();
+						if (!isTouch()) input.focus();
+						else if (!needsButton) take();
 					}
 				},
 				r

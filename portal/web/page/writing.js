@@ -362,7 +362,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 			record(lesson || {isHeld: true}, events, `убран столбец, ${name}`, !lesson ? periodLimit(period) : work ? 0 : markLimit(lesson.day));
 			grid.focus();
 		};
-		beside.ask([h('b', 'Убрать весь столбец?'), h('br'), `${name}: ${count}.`, stays], WHY_COLUMN, put, undo, {verb: 'Убрать столбец'});
+		beside.ask([h('b', 'Убрать весь столбец?'), h('br'), `${name}: ${count}.`, stays], WHY_COLUMN, put, undo, {verb: 'Убрать столбец', needsButton: true});
 	}
 	function drop() {
 		const {refused} = grid.cell();
