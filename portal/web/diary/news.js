@@ -4,7 +4,7 @@ import {addDays, dayText, moment, today} from '../lib/dates.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {school} from '../lib/me.js';
 import {h, initials, join} from '../lib/ui.js';
-import {addressOf, previewOf} from '../lib/unread.js';
+import {addressOf, previewOf, remindedMs} from '../lib/unread.js';
 import {svg} from '../lib/svg.js';
 import {isMissed, lateText, lessonsText, reasonText} from './absence.js';
 import {hoursOn, inSentence, subjectById} from './hours.js';
@@ -41,7 +41,7 @@ const whenText = day => (day === today() ? '' : day === addDays(today(), -1) ? '
  * @returns {Item[]}
  */
 export function messageNews(messages) {
-	const shown = messages.find(m => m.remindedAtMs) || messages.find(m => !m.looksOn) || messages[0];
+	const shown = messages.find(remindedMs) || messages.find(m => !m.looksOn) || messages[0];
 	if (!shown) return [];
 	const author = shown.authorName ? initials(shown.authorName) : 'Школа';
 	return [

@@ -13,7 +13,7 @@ import {h} from './ui.js';
 /**
  * @typedef {{entryId: string, event?: number}} Ref
  * @typedef {{ref: Ref, author: string, authorName?: string, text?: string, recordedAtMs: string, readAtMs?: string,
- *   remindedAtMs?: string, looksOn?: boolean, forClassTeacher?: boolean}} Message
+ *   remindedAtMs?: string, withdrawnAtMs?: string, looksOn?: boolean, forClassTeacher?: boolean}} Message
  */
 
 const AGAIN_MS = 60000,
@@ -32,6 +32,8 @@ export const idOf = ref => `${ref.entryId.replaceAll('/', '_').replaceAll('+', '
 export const addressOf = ({ref}, verb = 'open') => `#/messages/${verb}/${idOf(ref)}`;
 /** Guardians keep the text of some withdrawn messages, and must not take it for news. @param {Record<string, any>} message */
 export const previewOf = ({text = '', withdrawnAtMs, textWithheld}) => (withdrawnAtMs && !textWithheld ? `Отозвано: ${text}` : text);
+/** A withdrawal ends the reminder too. @param {{remindedAtMs?: string, withdrawnAtMs?: string}} m */
+export const remindedMs = m => (m.withdrawnAtMs ? 0 : Number(m.remindedAtMs || 0));
 
 /** The newest first. One text for several classes counts once. @returns {Message[]} */
 export function unread() {

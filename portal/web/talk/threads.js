@@ -5,7 +5,7 @@ import {classOf, me, ROLE, school} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {entries} from '../lib/store.js';
 import {initials, join, many} from '../lib/ui.js';
-import {idOf} from '../lib/unread.js';
+import {idOf, remindedMs} from '../lib/unread.js';
 
 /** @typedef {Record<string, any>} Json */
 /**
@@ -109,7 +109,7 @@ export function threadsOf(list) {
 		threads.set(key, thread);
 	}
 	// A reminder lifts a message for those who have not read it.
-	const timeOf = (/** @type {Thread} */ t) => Math.max(lastOf(t).recordedAtMs, ...unreadIn(t.said).map(m => m.remindedAtMs || 0));
+	const timeOf = (/** @type {Thread} */ t) => Math.max(lastOf(t).recordedAtMs, ...unreadIn(t.said).map(remindedMs));
 	return [...threads.values()].reverse().sort((a, b) => timeOf(b) - timeOf(a));
 }
 /** The conversation in which an answer to this message will stand. @param {Thread[]} threads @param {Message} m @returns {Thread} */

@@ -8,7 +8,7 @@ import {classOf, gradeOf, me, periodAt} from '../lib/me.js';
 import {time} from '../lib/status.js';
 import {richText} from '../lib/text.js';
 import {byText, h, hundredths, initials, join} from '../lib/ui.js';
-import {addressOf, previewOf} from '../lib/unread.js';
+import {addressOf, previewOf, remindedMs} from '../lib/unread.js';
 import {reminder, withdrawal} from './acts.js';
 import {mayAnswer} from './audience.js';
 import {readPeriod, taughtPages} from './circles.js';
@@ -48,7 +48,7 @@ function row(thread, isOpen) {
 		unread = unreadIn(thread.said),
 		draft = !isOpen && drafts.get(draftKey(thread)),
 		author = isMine(last) ? !last.announcement && 'Вы' : last.author !== thread.other.person && pupilsText(thread.about),
-		before = unread.some(m => m.remindedAtMs) ? 'Напоминание' : author;
+		before = unread.some(remindedMs) ? 'Напоминание' : author;
 	return h(
 		unread.length ? 'a.new' : 'a',
 		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'aria-current': isOpen && 'true'},
