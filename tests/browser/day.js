@@ -353,7 +353,7 @@ function killLeader() {
 			await p.waitForSelector('text=Нет связи со школой');
 			await p.context().setOffline(false);
 			await p.click('text=Попробовать снова');
-			await p.waitForSelector('table.week');
+			await p.waitForSelector('.lessons-grid');
 			await p.context().setOffline(true);
 			await p.click('.me summary');
 			await p.click('.menu >> text=Выйти');

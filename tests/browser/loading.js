@@ -466,16 +466,16 @@ const PASTED = {
 			'a lesson that is added on the screen warns of its teacher and its room',
 			async () => {
 				await go(deputy, `plan/${idOf('5Б')}/20261116`);
-				await deputy.click('.week tbody tr >> nth=1 >> td >> nth=2 >> button');
-				await deputy.selectOption('.writing select', {label: 'Математика'});
-				await deputy.fill('.writing input', '12');
-				await deputy.click('.writing .go');
-				await deputy.waitForSelector('.writing [role=alert]:not(:empty)');
+				await deputy.click('.lessons-grid tbody tr >> nth=1 >> td >> nth=2 >> button');
+				await deputy.selectOption('.popup select', {label: '5Б, Математика'});
+				await deputy.fill('.popup input', '12');
+				await deputy.click('.popup .go');
+				await deputy.waitForSelector('.popup [role=alert]:not(:empty)');
 				assert.match(
-					await text(deputy, '.writing [role=alert]'),
+					await text(deputy, '.popup [role=alert]'),
 					/Кабинет 12 занят: 5А, Математика\. Магомадова Л\. А\. в это время ведёт урок: 5А, Математика/
 				);
-				const [{timetableSet}] = await school.sends(deputy, () => deputy.click('.writing .go'));
+				const [{timetableSet}] = await school.sends(deputy, () => deputy.click('.popup .go'));
 				assert.deepEqual(timetableSet.hours.at(-1), {weekday: 3, slot: 2, room: '12'});
 			}
 		],

@@ -1,8 +1,9 @@
 // node office.js OUTPUT: the office at work: timetable, groups, codes, the end of a period, and what is printed.
 const assert = require('node:assert/strict');
 const {execFileSync} = require('node:child_process');
-const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
+const {open, flaws, run, needs, settled, elapse, hold, PHONE} = require('./lib.js');
 const {fillIn} = require('./teaching_lib.js');
+const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -94,7 +95,7 @@ const {fillIn} = require('./teaching_lib.js');
 				await go(deputy, 'account');
 				await settled(deputy);
 				for (const [place, call] of [
-					['plan', 'ListPages'],
+					['plan', 'GetTimetable'],
 					['page', 'ListPages'],
 					[`page/${page.page}`, 'GetPage']
 				]) {
@@ -113,251 +114,148 @@ const {fillIn} = require('./teaching_lib.js');
 			}
 		],
 		[
-			'the morning begins with who is away, and a teacher who is free takes the lesson',
-			async () => {
-				const plans = await plansOf(20261217, 20261218),
-					ill = plans.find(p => p.lessons.some(l => l.day === 20261218 && !+l.absent)),
-					[surname] = ill.lessons[0].page.teachers[0].name.split(' '),
-					rows = tag => deputy.locator('.talks li', {has: deputy.locator(tag, {hasText: `${surname} `})}),
-					missed = rows('span:not(.substitute)').filter({hasText: 'нужна замена'});
-				await go(deputy, 'control');
-				await deputy.click('text=Нет учителя');
-				await deputy.locator('.writing select').selectOption(ill.person);
-				await deputy.locator('.writing .dayfield').first().fill('18.12.2026'); // The last day follows.
-				await deputy.click('.writing >> text=Записать');
-				await missed.first().waitFor();
-				const count = await missed.count();
-				assert.equal(count, ill.lessons.filter(l => l.day === 20261218).length);
-				const [{substitutionSet}] = await sends(deputy, () => missed.first().locator('text=Назначить').click()),
-					{absent, substitute: teacher, slot} = substitutionSet,
-					{lessons = []} = (await school.ask(deputy, 'GetTimetable', {teacher, fromDay: 20261218, toDay: 20261218})).body;
-				await deputy.waitForSelector('.talks >> text=замена:');
-				assert.equal(await missed.count(), count - 1);
-				assert.doesNotMatch(await deputy.textContent('main'), /NaN/);
-				assert.equal(absent, ill.person);
-				assert.equal(lessons.filter(l => l.slot === slot && l.page.teachers[0].person === teacher).length, 0);
-				await rows('b').locator('text=Отменить').click();
-				await missed.first().waitFor({state: 'detached'});
-			}
-		],
-		[
-			'who will be away next week is named with the lessons, the timetable offers who is free first, and it is taken back',
+			'«Сегодня» names who will be away next week, and leads to the lessons',
 			async () => {
 				const day = 20261222,
-					{person, lessons} = (await plansOf(day, day)).find(p => p.lessons.some(l => +l.page.classId)),
-					lesson = lessons.find(l => +l.page.classId),
-					[surname] = lesson.page.teachers[0].name.split(' '),
-					staffAway = {person, fromDay: day, toDay: day},
-					{body} = await school.record(deputy, 'ROLE_DEPUTY', {day, staffAway}),
-					request = {away: true, fromDay: day, toDay: day, minIndex: body.index},
-					{lessons: missed} = (await school.ask(deputy, 'GetTimetable', request)).body,
-					{freeTeachers} = missed.find(l => l.slot === lesson.slot && l.page.page === lesson.page.page);
-				await go(deputy, `plan/${lesson.page.classId}/${day}`);
-				await deputy.locator('.week td button', {hasText: new RegExp(`^22.декабря, урок.${lesson.slot} `)}).click();
-				await deputy.locator('.act', {hasText: lesson.page.subjectName}).locator('text=Замена').click();
-				const offered = await deputy
-					.locator('.writing select')
-					.first()
-					.locator('option')
-					.evaluateAll(all => all.map(x => x.value));
-				assert.deepEqual(offered.slice(1, freeTeachers.length + 1), freeTeachers);
-				await go(deputy, 'control');
-				const of = deputy.locator('details', {hasText: /^22.декабря/});
-				await of.locator('summary').click();
-				await of.locator('text=Назначить').first().waitFor();
-				assert.equal(await of.locator('li').count(), lessons.length);
-				await deputy
-					.locator('.talks li', {has: deputy.locator('b', {hasText: `${surname} `})})
-					.locator('text=Отменить')
-					.click();
-				await of.waitFor({state: 'detached'});
+					{person, lessons} = (await plansOf(day, day)).find(p => p.lessons.length),
+					[surname] = lessons[0].page.teachers[0].name.split(' ');
+				await school.record(deputy, 'ROLE_DEPUTY', {day, staffAway: {person, fromDay: day, toDay: day}});
+				const [gaps] = await Promise.all([
+					deputy.waitForRequest(r => r.url().endsWith('/RunReport') && r.postDataJSON().name === 'gaps'),
+					go(deputy, 'control')
+				]);
+				assert.match(gaps.postData(), /"20261216"/, 'what is missing today is no gap before tomorrow');
+				await deputy.locator('.lines li', {hasText: new RegExp(`^${surname}.*22.декабря`)}).waitFor();
+				await deputy.locator('.lines a', {hasText: /^22.декабря/}).click();
+				const own = deputy.locator('.cover tbody', {has: deputy.locator('.whose-day', {hasText: surname})});
+				await own.waitFor();
+				assert.equal(await own.locator('.todo').count(), lessons.length);
+				assert.doesNotMatch(await deputy.textContent('main'), /NaN|undefined/);
+				if (process.env.PICTURES) await deputy.screenshot({path: `${process.env.PICTURES}/timetable.png`, fullPage: true});
+				await own.locator('.whose-day .link').first().click();
+				await deputy.click('text=Отменить отсутствие');
+				await own.waitFor({state: 'detached'});
 			}
 		],
 		[
 			'a lesson gets a substitute who is there and free, is cancelled, and another one is added',
 			async () => {
-				await go(deputy, 'plan');
+				const day = 20261221;
+				await go(deputy, 'plan/class');
 				await deputy.click('[aria-label="Следующая неделя"]');
 				await ready(deputy);
-				const lesson = deputy.locator('.week td button:has(b)').first();
-				const subject = await lesson.locator('b').textContent();
-				await lesson.click();
-				await deputy.click('.act >> text=Замена');
-				const who = deputy.locator('.writing select').first(),
+				const lesson = cellOf(deputy, day, 1),
+					who = await staffFor(deputy, lesson),
 					offered = await who.locator('option').evaluateAll(all => all.map(x => x.value)),
-					day = 20261221,
 					at = {day, slot: 1},
 					plans = (await plansOf(day, day)).filter(p => offered.includes(p.person)),
 					busy = plans.find(p => !isFree(p, at)),
 					[ill, able] = plans.filter(p => p.lessons.length && isFree(p, at)),
 					staffAway = {person: ill.person, fromDay: day, toDay: day};
-				assert.match(plain(await lesson.textContent()), /^21 декабря, урок 1 /);
+				assert.equal(await who.inputValue(), '', 'nobody is chosen beforehand');
 				await school.record(deputy, 'ROLE_DEPUTY', {day, staffAway});
 				for (const [{person}, why] of [
 					[busy, 'Учитель занят'],
 					[ill, 'самого в эти дни нет']
 				]) {
 					await who.selectOption(person);
-					await deputy.click('.writing >> text=Замена');
-					await deputy.waitForSelector(`.writing >> text=${why}`);
+					await deputy.click('.popup .go');
+					await deputy.waitForSelector(`.popup >> text=${why}`);
 				}
 				await who.selectOption(able.person);
-				await deputy.click('.writing >> text=Замена');
-				const instead = lesson.locator('text=замена');
-				await instead.waitFor();
-				await lesson.click();
-				await deputy.click('.act >> text=Отменить замену');
-				await deputy.waitForSelector('.writing input:focus'); // With the keys, as a person does.
-				await deputy.keyboard.type('Учитель здоров');
-				await deputy.click('.writing >> text=Отменить замену');
-				await instead.waitFor({state: 'detached'});
-				await deputy.locator('.week td button:has(b)').nth(1).click();
-				await deputy.click('.act >> text=Отменить урок');
-				await deputy.fill('.writing input', 'Карантин');
-				await deputy.click('.writing >> text=Отменить урок');
-				await deputy.waitForSelector('.week s');
-				const free = deputy.locator('.week tr:last-child button').nth(1);
-				await free.click();
-				await deputy.fill('.writing input', '12');
-				await deputy.click('text=Добавить >> nth=-1');
-				await deputy.waitForSelector('.week tr:nth-last-child(2) small >> text=12');
-				assert.ok(subject);
+				await sends(deputy, () => deputy.click('.popup .go'));
+				assert.match(await lesson.textContent(), /замена/);
+				await inMenu(deputy, lesson, 'Вернуть как было');
+				await sends(deputy, () => deputy.click('.popup .go'));
+				assert.doesNotMatch(await lesson.textContent(), /замена/);
+				await sends(deputy, () => inMenu(deputy, lesson, 'Отменить урок'));
+				await lesson.locator('s').waitFor();
+				await deputy.locator('.lessons-grid tr:last-child button').nth(1).click();
+				await deputy.selectOption('.popup select', {index: 1});
+				await deputy.fill('.popup input', 'зал 12');
+				await sends(deputy, () => deputy.click('.popup .go'));
+				await deputy.waitForSelector('.lessons-grid tr:nth-last-child(2) >> text=/зал.12/');
 			},
 			true
 		],
 		[
 			'a lesson is moved for one time to an hour that its teacher has free, and comes back',
 			async () => {
-				await go(deputy, 'plan');
-				await deputy.click('[aria-label="Следующая неделя"]');
-				await ready(deputy);
-				const at = slot => deputy.locator('.week td button', {hasText: new RegExp(`^23.декабря, урок.${slot} `)}),
-					subject = await at(1).locator('b').textContent();
-				await at(1).click();
-				await deputy.click('.act >> text=Перенести');
-				await deputy.click('.writing >> text=Перенести');
-				await deputy.waitForSelector('.writing >> text=Учитель занят');
-				await deputy.locator('.writing input').nth(1).fill('9');
-				const [sent] = await Promise.all([deputy.waitForRequest('**/Append'), deputy.click('.writing >> text=Перенести')]);
-				assert.deepEqual(
-					sent.postDataJSON().draft.events.map(e => Object.keys(e)),
-					[['day', 'lessonMoved']]
-				);
-				await at(9).locator('text=перенесён').waitFor();
-				assert.equal(await at(9).locator('b').textContent(), subject);
+				await go(deputy, 'plan/class/-/20261223');
+				const at = slot => cellOf(deputy, 20261223, slot),
+					subject = await at(1).locator('.subject').textContent();
+				await inMenu(deputy, at(1), 'Перенести');
+				await deputy.fill('.popup [type=number]', '2');
+				await deputy.click('.popup .go');
+				await deputy.waitForSelector('.popup .bad >> text=/уже.(есть|стоит)/');
+				await deputy.fill('.popup [type=number]', '9');
+				const events = await sends(deputy, () => deputy.click('.popup .go'));
+				assert.deepEqual(events.map(Object.keys), [['day', 'lessonMoved']]);
+				assert.equal(await at(9).locator('.subject').textContent(), subject);
 				await at(1).locator('s').waitFor();
-				await at(1).click();
-				await deputy.click('.act >> text=Вернуть урок');
-				await deputy.fill('.writing input', 'Учитель здоров');
-				await deputy.click('.writing >> text=Вернуть урок');
-				await at(1).locator('b').waitFor();
-				assert.equal(await at(9).locator('b').count(), 0);
+				await inMenu(deputy, at(1), 'Вернуть как было');
+				await sends(deputy, () => deputy.click('.popup .go'));
+				assert.equal(await at(1).locator('s').count(), 0);
+				assert.equal(await at(9).locator('.subject').count(), 0);
 			}
 		],
 		[
 			'a lesson that is recorded or has a substitute stays as it is when the other ones are given to somebody else',
 			async () => {
 				const plans = await plansOf(20261217, 20261218),
-					isOpen = l => !+l.lesson,
-					absent = plans.find(p => !p.lessons.every(isOpen) && p.lessons.filter(isOpen).length > 2),
-					held = absent.lessons.find(l => !isOpen(l)),
-					[given, ...others] = absent.lessons.filter(isOpen),
-					free = plans.find(p => p !== absent && others.some(l => isFree(p, l))),
-					substitute = await school.person(secretary);
-				for (const {day, slot, page} of [held, given]) {
-					const at = {page: page.page, slot, fromDay: day, toDay: day},
-						substitutionSet = {absent: absent.person, substitute, ...at};
-					await school.record(deputy, 'ROLE_DEPUTY', {day, substitutionSet});
-				}
+					isOpen = l => !+l.lesson && !+l.substitute,
+					absent = plans.find(p => p.lessons.some(l => +l.lesson) && p.lessons.filter(l => isOpen(l) && l.day === 20261218).length > 2),
+					[given, ...others] = absent.lessons.filter(l => isOpen(l) && l.day === 20261218),
+					substitute = await school.person(secretary),
+					{day, slot, page} = given;
+				for (const event of [
+					{staffAway: {person: absent.person, fromDay: 20261217, toDay: day}},
+					{substitutionSet: {absent: absent.person, substitute, page: page.page, slot, fromDay: day, toDay: day}}
+				])
+					await school.record(deputy, 'ROLE_DEPUTY', {day, ...event});
 				// Nobody signs in again, also not who had no lesson before.
 				await go(secretary, 'today');
 				await secretary.waitForSelector('tr >> text=замена');
-				await go(deputy, 'control');
-				await deputy.click('text=/^Замена$/');
-				await deputy.locator('.writing select').nth(0).selectOption(absent.person);
-				await deputy.locator('.writing select').nth(1).selectOption(free.person);
-				await deputy.locator('.writing .dayfield').nth(1).fill('18.12.2026');
-				const [sent] = await Promise.all([deputy.waitForRequest('**/Append'), deputy.click('.writing >> text=Записать')]);
-				const sets = sent.postDataJSON().draft.events.map(e => e.substitutionSet);
+				await go(deputy, `plan/school/${day}`);
+				const [surname] = page.teachers[0].name.split(' '),
+					own = deputy.locator('.cover tbody', {has: deputy.locator('.whose-day', {hasText: surname})});
+				// The secretary has no pages of her own, and is named all the same.
+				assert.ok(plain(await own.textContent()).includes(`Проведёт ${plain(await secretary.textContent('.me .name'))}`));
+				await own.getByText('Все уроки одному').click();
+				await deputy.locator('.popup .offers button').first().click();
+				const sets = (await sends(deputy, () => elapse(deputy, 3000))).map(e => e.substitutionSet);
 				assert.ok(sets.length > 0);
 				for (const s of sets) assert.ok(others.some(l => l.day === s.fromDay && l.page.page === s.page && l.slot === s.slot));
-				await deputy.waitForSelector('text=Замена уже была');
-				await deputy.waitForSelector('text=Урок уже записан');
-				// The secretary has no pages of her own, and is named all the same.
-				await go(deputy, `plan/${given.page.classId}`);
-				const named = (await deputy.locator('.week small').allTextContents()).map(plain);
-				const wanted = `замена: ${plain(await secretary.textContent('.me .name'))}`;
-				assert.ok(named.some(text => text.endsWith(wanted)), named.join());
+				await go(deputy, 'plan/school/20261217');
+				assert.equal(await own.locator('.todo').count(), absent.lessons.filter(l => isOpen(l) && l.day === 20261217).length);
 			}
 		],
 		[
-			'who is absent is the teacher of that day, and a lesson that is moved into another one says so first',
+			'who is replaced is the teacher of that day',
 			async () => {
 				const day = 20261224,
 					staff = await plansOf(day, day),
-					at = (d, slot) => deputy.locator('.week td button', {hasText: new RegExp(`^${d}.декабря, урок.${slot} `)});
-				// A lesson whose teacher is free while the class has another one.
-				let lesson, other, teacher;
-				for (const p of staff)
-					for (const l of p.lessons)
-						for (const q of staff)
-							for (const x of q.lessons)
-								if (!lesson && +l.page.classId && x.page.classId === l.page.classId && isFree(p, x))
-									[lesson, other, teacher] = [l, x, p.person];
-				await go(deputy, `plan/${lesson.page.classId}/20261221`);
-				await at(24, lesson.slot).click();
-				await deputy.click('.act >> text=Перенести');
-				await deputy.locator('.writing input').nth(1).fill(String(other.slot));
-				await deputy.click('.writing >> text=Перенести');
-				await deputy.waitForSelector(`.writing .bad >> text=/уже.есть.*${other.page.subjectName.split(' ')[0]}/`);
-				const sent = async () => (await sends(deputy, () => deputy.locator('.writing button.go').first().click()))[0];
-				assert.equal((await sent()).lessonMoved.toSlot, other.slot);
-				// From Thursday on the page of the other lesson has a new teacher.
-				const {page} = other.page,
-					old = other.page.teachers[0].person,
-					next = staff.find(p => ![old, teacher].includes(p.person) && isFree(p, other)).person;
+					lesson = staff.flatMap(p => p.lessons).find(l => +l.page.classId),
+					{page, classId, teachers} = lesson.page,
+					old = teachers[0].person,
+					[next, free] = staff.filter(p => p.lessons.length && isFree(p, lesson));
 				for (const event of [
 					{teachingEnded: {teacher: old, page, lastDay: 20261223}},
-					{teachingAssigned: {teacher: next, page, fromDay: day}}
+					{teachingAssigned: {teacher: next.person, page, fromDay: day}}
 				]) {
 					const {status, body} = await school.record(deputy, 'ROLE_DEPUTY', {day: 20261217, ...event});
 					assert.equal(status, 200, JSON.stringify(body));
 				}
-				await reload(deputy);
-				await at(24, other.slot).click();
-				await deputy.locator('.act', {hasText: other.page.subjectName}).locator('text=Замена').click();
-				const free = staff.find(p => p.lessons.length && isFree(p, other) && ![old, next, teacher].includes(p.person));
-				await deputy.locator('.writing select').first().selectOption(free.person);
-				assert.equal((await sent()).substitutionSet.absent, next);
-			}
-		],
-		[
-			'a substitution names two teachers, and nobody is chosen beforehand',
-			async () => {
-				const [gaps] = await Promise.all([
-					deputy.waitForRequest(r => r.url().endsWith('/RunReport') && r.postDataJSON().name === 'gaps'),
-					go(deputy, 'control')
-				]);
-				assert.match(gaps.postData(), /"20261216"/, 'what is missing today is no gap before tomorrow');
-				await deputy.click('text=/^Замена$/');
-				const staff = deputy.locator('.writing select'),
-					send = () => deputy.click('.writing >> text=Записать');
-				await staff.first().waitFor();
-				assert.deepEqual(await staff.evaluateAll(all => all.map(x => x.checkValidity())), [false, false, true]);
-				await staff.nth(1).selectOption(await staff.nth(0).selectOption({index: 3}));
-				await send();
-				await deputy.waitForSelector('text=Выберите двух разных учителей');
-				await staff.nth(0).selectOption({index: 4});
-				// A Sunday: there is no lesson that one of them could hold already.
-				for (const i of [1, 0]) await deputy.locator('.writing .dayfield').nth(i).fill('20.12.2026');
-				await send();
-				await deputy.waitForSelector('text=Замена записана');
+				await go(deputy, `plan/${classId}/20261221`);
+				await (await staffFor(deputy, cellOf(deputy, day, lesson.slot))).selectOption(free.person);
+				const [{substitutionSet}] = await sends(deputy, () => deputy.click('.popup .go'));
+				assert.equal(substitutionSet.absent, next.person);
 			}
 		],
 		[
 			'the bells are written as a list of times',
 			async () => {
-				await go(deputy, 'plan');
+				await go(deputy, 'plan/class');
 				await deputy.click('text=Изменить звонки');
 				await deputy.fill('textarea', '8:00–8:40\n8:50–9:3');
 				await deputy.click('text=Записать');
@@ -371,7 +269,7 @@ const {fillIn} = require('./teaching_lib.js');
 			'a group is made, and a pupil is in it',
 			async () => {
 				await go(deputy, 'plan');
-				await deputy.click('text=Учебные группы');
+				await deputy.click('a:text-is("Группы")');
 				await ready(deputy);
 				await fillIn(deputy, {Название: 'Хор', Классы: '1-11', 'По желанию': true, 'Без отметок': true});
 				const [{groupFormed}] = await sends(deputy, () => deputy.click('text=Создать группы'));

@@ -84,8 +84,9 @@ const {decide, openStep, press} = require('./year_lib.js');
 				needs('as many classes');
 				await go(head, 'plan');
 				await chooseYear('2027/28');
+				await follow('.tabs >> text=Класс');
 				assert.match(await head.textContent('main'), /6А/);
-				assert.match(await head.textContent('.week thead'), /1/);
+				assert.match(await head.textContent('.lessons-grid thead'), /1/);
 			}
 		],
 		[

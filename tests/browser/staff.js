@@ -2,6 +2,7 @@
 // ZHURNAL_SEED gives other changes of the timetable.
 const assert = require('node:assert/strict');
 const {open, run, needs, checkScreen, settled} = require('./lib.js');
+const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 
 const TODAY = 20261116;
 // Магомадова teaches mathematics in 5А and 5Б, and Закриев English.
@@ -19,7 +20,7 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 		const {status, body} = await school.record(deputy, 'ROLE_DEPUTY', {day: TODAY, ...event});
 		assert.equal(status, 200, body.message);
 	}
-	const cell = (day, slot) => deputy.locator('.week td button', {hasText: new RegExp(`^${day % 100}.\\S+, урок.${slot} `)}),
+	const cell = (day, slot) => cellOf(deputy, day, slot),
 		press = () => deputy.locator('form button.go').first().click(),
 		submit = () => sends(deputy, press),
 		warns = text => press().then(() => deputy.waitForSelector(`form .bad >> text=${text}`));
@@ -29,7 +30,7 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 	}
 	async function add(day, slot) {
 		await cell(day, slot).click();
-		await deputy.selectOption('.writing select', PAGE);
+		await deputy.selectOption('.popup select', PAGE);
 		await submit();
 	}
 	const rows = title => deputy.locator('.staff section', {has: deputy.locator('h2', {hasText: title})}).locator('li'),
@@ -47,8 +48,7 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 					const isThere = wanted.has(day);
 					await go(deputy, `plan/${CLASS}/${day}`);
 					if (isThere) {
-						await cell(day, 5).click();
-						await deputy.click('text=Убрать из расписания');
+						await inMenu(deputy, cell(day, 5), 'Убрать из расписания');
 						await submit();
 					} else await add(day, 5);
 					for (let later = day; later <= 20270319; later += 7) wanted[isThere ? 'delete' : 'add'](later);
@@ -76,32 +76,23 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 			async () => {
 				await record({timetableSet: {page: '513', hours: [{weekday: 3, slot: 2}]}});
 				await go(deputy, `plan/${CLASS}/${TODAY}`);
-				await cell(20261118, 2).click();
-				await deputy.locator('.act', {hasText: 'Математика'}).locator('text=Замена').click();
-				await deputy.locator('.writing select').first().selectOption(OTHER);
+				await (await staffFor(deputy, cell(20261118, 2).filter({hasText: 'Математика'}))).selectOption(OTHER);
 				await warns('/Учитель занят.*Английский/');
 				assert.equal((await submit())[0].substitutionSet.substitute, OTHER);
 			}
 		],
 		[
-			'a new person substitutes, and for a whole quarter she gets the pages',
+			'a new person substitutes',
 			async () => {
 				await record({staffAway: {person: TEACHER, fromDay: TODAY, toDay: TODAY}});
-				await go(deputy, 'control');
-				const first = deputy.locator('form.do').first();
-				await first.locator('select').selectOption('new');
-				await first.locator('input').fill('Орлова Елена Петровна');
-				const [{personRegistered}] = await sends(deputy, () => first.locator('button').click());
-				await deputy.waitForSelector('text=замена: Орлова');
-				await deputy.click('text=/^Замена$/');
-				const fields = deputy.locator('.writing select');
-				await fields.nth(0).selectOption(OTHER);
-				await fields.nth(1).selectOption(personRegistered.person);
-				await deputy.locator('.writing .dayfield').nth(1).fill('26.03.2027');
-				await warns('отметки за четверть');
+				await go(deputy, 'plan');
+				await inMenu(deputy, deputy.locator('.cover').getByText('ещё').first(), 'Занятый учитель');
+				await deputy.selectOption('.popup select', 'new');
+				await deputy.fill('.popup input', 'Орлова Елена Петровна');
 				await picture(deputy, 'substitute');
-				await fields.nth(2).selectOption('pages');
-				assert.deepEqual((await submit()).flatMap(e => e.teachingAssigned?.page || []).sort(), ['513', '514']);
+				const [{personRegistered}, {substitutionSet}] = await submit();
+				assert.equal(substitutionSet.substitute, personRegistered.person);
+				await deputy.waitForSelector('.cover >> text=Орлова');
 			}
 		],
 		[
@@ -183,7 +174,7 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				await rows('Без уроков').filter({hasText: 'Магомадова'}).waitFor();
 				await page.locator('select').selectOption(TEACHER);
 				await sends(deputy, () => page.locator('button').click());
-				await rows('Без уроков').waitFor({state: 'detached'});
+				await rows('Без уроков').filter({hasText: 'Магомадова'}).waitFor({state: 'detached'});
 				assert.equal(await rows('Без учителя').count(), 2);
 			}
 		],
@@ -202,9 +193,13 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				await go(deputy, `people/101?year=${year}`);
 				assert.match(await deputy.textContent('[data-person="101"]'), /6А/);
 				assert.match(await deputy.textContent('.moves'), /5А, 2026\/27 → 6А/);
-				await go(deputy, `plan?year=${year}`);
-				await cell(20270830, 1).click();
-				assert.deepEqual((await submit()).map(e => [e.day, e.timetableSet.page]), [[day, page]]);
+				// The year begins on a Wednesday. Its first week ends with the first Tuesday, so that each new lesson is seen.
+				await go(deputy, `plan/class?year=${year}`);
+				assert.equal(await cell(20270830, 1).count(), 0);
+				await cell(20270906, 1).click();
+				await deputy.selectOption('.popup select', page);
+				assert.deepEqual((await submit()).map(e => [e.day, e.timetableSet.page]), [[20270906, page]]);
+				assert.equal(await cell(20270906, 1).locator('.subject').count(), 1);
 			}
 		]
 	];

@@ -213,3 +213,9 @@ export function dayField(day, change = () => {}) {
 		}
 	};
 }
+// The fields of a first and a last day. The last one follows, so that it is never the earlier one.
+export function daySpan(first, last) {
+	const to = dayField(last),
+		from = dayField(first, day => day > to.day && to.set(day));
+	return [from, to];
+}

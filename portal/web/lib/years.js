@@ -14,7 +14,7 @@ const INSTEAD = {control: 'journals', home: 'subjects', topics: 'today'};
 const WITH_ID = ['class', 'papers', 'absences', 'results', 'signoff', 'plan', 'groups', 'council'];
 // Which part of an address is a day.
 /** @type {Record<string, number>} */
-const DAY_AT = {today: 0, week: 1, subjects: 1, missed: 1, subject: 2};
+const DAY_AT = {today: 0, week: 1, subjects: 1, missed: 1, subject: 2, 'plan/school': 1, 'plan/wall': 1};
 
 /** @returns {Year | undefined} */
 const namedYear = () => school.years.find(y => y.year === addressYear());
@@ -26,7 +26,7 @@ export const isClosed = ({year}) => school.of('yearClosed').some(closed => close
 /** The year of the class, period or day in an address. @param {string} place @param {string[]} parts */
 async function ownYear(place, parts) {
 	const [id] = parts,
-		day = +parts[DAY_AT[place]];
+		day = +parts[DAY_AT[place] ?? DAY_AT[`${place}/${id}`]];
 	// The first week of a year may begin before it.
 	if (day) return school.years.findLast(y => y.firstDay <= addDays(day, 6))?.year;
 	/** @param {import('./me.js').School} of */

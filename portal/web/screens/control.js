@@ -1,5 +1,5 @@
-// «Школа сегодня»: who is absent, lessons without a teacher, what is late; remarks, substitutions and later limits.
-import {dayField, fill, h, initials, small as button, words} from '../lib/ui.js';
+// «Школа сегодня»: who is absent, lessons without a teacher, what is late; remarks and later limits.
+import {dayField, daySpan, fill, h, initials, small as button, words} from '../lib/ui.js';
 import {addDays, dayText, today, WEEKDAY, weekday, when} from '../lib/dates.js';
 import {call, link} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
@@ -7,7 +7,7 @@ import {me, school, sessionNotice} from '../lib/me.js';
 import {line, press} from '../lib/form.js';
 import {isClosed} from '../lib/years.js';
 import {retakesOf} from '../year/later.js';
-import away, {schoolDay, span} from './away.js';
+import away from '../desk/away.js';
 import unusualAccess from '../desk/unusual_access.js';
 import absentPupils from '../desk/absent.js';
 import {closingSections, gapsSection} from '../desk/late.js';
@@ -15,6 +15,8 @@ import outageOffer from '../desk/outage.js';
 import unanswered from '../desk/unanswered.js';
 import {caption, desk, printButton, rowsOf, twoColumns} from '../desk/parts.js';
 
+// That day, or the next one with lessons.
+const schoolDay = day => ((weekday(day) || 7) > (school.year?.weekDays || 6) ? schoolDay(addDays(day, 1)) : day);
 export const nameOf = p => `${p.className}, ${p.subjectName}`;
 export const pageLink = (p, day = '') => h('a', {href: `#/page/${p.page}/${day}`}, nameOf(p));
 export const teachersOf = p => p.teachers?.map(t => initials(t.name)).join(', ');
@@ -56,8 +58,7 @@ export default async function control(root) {
 		[morning, reminder] = await opening;
 	const deciding = h(
 		'div.with',
-		h('h2', 'Замены и сроки'),
-		button('Замена', () => instead()),
+		h('h2', 'Сроки'),
 		button('Продлить срок', () => fill(decisions, later(today(), today(), said)))
 	);
 	// On a narrow screen these lessons stand below all classes.
@@ -137,14 +138,9 @@ export default async function control(root) {
 	}
 
 	const said = (...text) => fill(decisions, h('output', text));
-	async function instead() {
-		fill(decisions, await (await import('../staff/instead.js')).default(span(), said));
-	}
 	function later(first, last, tell) {
-		const [from, to] = span(),
+		const [from, to] = daySpan(first, last),
 			due = dayField(Math.max(last, schoolDay(addDays(today(), 1))));
-		from.set(first);
-		to.set(last);
 		const fields = {'Сроки с': from, по: to, 'Перенести на': due, Причина: words(200, {value: 'Не было интернета'})};
 		const build = (fromDay, toDay, dueDay, why) => [
 				'Продление срока',

@@ -1,239 +1,189 @@
-// The week of a class: its timetable, what changed it, and the bells. Head and deputies change it where it stands.
-import {
-	button,
-	chooser,
-	column,
-	dayField,
-	empty,
-	fill,
-	fullName,
-	go,
-	h,
-	heads,
-	initials,
-	join,
-	region,
-	select,
-	weeks,
-	words
-} from '../lib/ui.js';
-import {addDays, dayText, monday, WD, weekday} from '../lib/dates.js';
-import {call, timetable} from '../lib/api.js';
-import {about} from '../lib/store.js';
-import {classes, classOf, isOtherYear, me, school, schoolDays, yearDay} from '../lib/me.js';
-import {line} from '../lib/form.js';
-import away from './away.js';
+// «Расписание»: the day of the whole school with its lessons without a teacher, and the week of a class, a teacher or a room.
+//
+// #/plan/school/DAY    #/plan/class/ID/DAY    #/plan/teacher/ID/DAY    #/plan/room/NAME/DAY    #/plan/wall/DAY
+import {desk, printButton} from '../desk/parts.js';
+import {addDays, dayInput, monday, parseDay, spanText} from '../lib/dates.js';
+import {isOtherYear, me, school, schoolDays, yearDay} from '../lib/me.js';
+import {button, empty, fill, go, h, many, select, tabs} from '../lib/ui.js';
 import {bells} from '../setup/bells.js';
-import {employed} from '../lib/staff.js';
-import {changeHour} from '../staff/hours.js';
-import {freeFor, substituteField, warnOnce} from '../staff/substitute.js';
+import {askWhoIsAway} from '../timetable/absence.js';
+import {makeCover} from '../timetable/cover.js';
+import {dayTitle, intoYear, isWorkingDay, weekOf, workingDay} from '../timetable/days.js';
+import {finishOnLeaving, openEditor} from '../timetable/editor.js';
+import {schoolGrid, weekGrid} from '../timetable/grid.js';
+import {holdersOf, isChanged, needsTeacher, readTimetable, withChanges} from '../timetable/lessons.js';
+import {openCell} from '../timetable/menu.js';
+import {redraw} from '../timetable/redraw.js';
+import {KINDS} from '../timetable/views.js';
+import {wallSheet} from '../timetable/wall.js';
 
-const isGroup = page => !+page.classId;
+/** @typedef {import('../timetable/lessons.js').Timetable} Timetable */
+/** @typedef {import('../timetable/editor.js').Editor} Editor */
 
-export default async function plan(root, id = school.classes[0]?.classId, day = yearDay()) {
-	if (!id) {
-		root.append(empty('Классов пока нет', 'Их записывают в разделе «Школа».'));
-		return;
-	}
-	// A working Saturday has the lessons of another weekday.
-	const isOurs = ({classIds = [], grades = []}) =>
-			!(classIds.length + grades.length) || classIds.includes(id) || grades.includes(classOf(id).grade),
-		heldAs = d => school.of('calendarDaySet').findLast(set => set.day === d && isOurs(set))?.asWeekday,
-		number = d => heldAs(d) || weekday(d) || 7,
-		// The first and the last week reach into days on which the class has no pages.
-		inYear = d => Math.min(Math.max(d, school.year.firstDay), school.year.lastDay);
-	const first = monday(+day),
-		usual = schoolDays(first),
-		week = Array.from({length: 7}, (x, i) => addDays(first, i)),
-		may = me.role !== 'ROLE_SECRETARY',
-		grid = region('Расписание'),
-		beside = h('div', may && h('p.choice.dim', 'Нажмите на урок или на пустую клетку, чтобы изменить расписание.')),
-		turn = (c, d) => go('plan', c, d),
-		[{pages = []}, staff] = await Promise.all([
-			may ? call('ListPages', {classId: id, day: inYear(usual.at(-1))}) : {},
-			employed(first)
-		]),
-		names = new Map(staff);
-	let days = usual,
-		warn = warnOnce();
+// The button «Лист замен» opens the sheet and prints it. Its address alone only shows it.
+let printsWall = false;
+const mayChange = () => me.role !== 'ROLE_SECRETARY';
 
-	async function load() {
-		// Each day by itself: the teachers of a page are those of the days asked for.
-		const answers = await Promise.all(week.map(day => call('GetTimetable', {classId: id, fromDay: day, toDay: day}))),
-			lessons = answers.flatMap(a => a.lessons || []),
-			strangers = new Set(lessons.map(l => l.substitute).filter(person => +person && !names.has(person)));
-		days = week.filter(d => usual.includes(d) || heldAs(d) || lessons.some(l => l.day === d));
-		// A substitute may be a new person.
-		for (const person of strangers) names.set(person, fullName((await call('GetPerson', {person})).person));
-		// Who can take a lesson is offered first.
-		if (may && lessons.some(l => +l.absent)) {
-			const missed = await timetable({away: true, fromDay: first, toDay: days.at(-1)}),
-				isSame = (a, b) => a.day === b.day && a.slot === b.slot && a.page.page === b.page.page;
-			for (const l of lessons) l.freeTeachers = missed.find(m => isSame(l, m))?.freeTeachers;
-		}
-		const name = l => [
-			h(l.cancelled ? 's' : 'b', l.page.subjectName),
-			h(
-				'small',
-				join([
-					isGroup(l.page) && l.page.className,
-					l.room,
-					+l.absent
-						? 'нужна замена'
-						: +l.substitute
-							? `замена: ${initials(names.get(l.substitute))}`
-							: l.changes && !l.cancelled && 'перенесён'
-				])
-			)
-		];
-		const cell = (d, slot) => {
-			const here = lessons.filter(l => l.day === d && l.slot === slot);
-			return h(
-				'td',
-				may
-					? h('button', {onclick: () => change(d, slot, here)}, h('span.sr', `${dayText(d)}, урок ${slot} `), here.map(name))
-					: here.map(name)
-			);
-		};
-		const slots = Array.from({length: Math.max(7, ...lessons.map(l => l.slot + (may ? 1 : 0)))}, (x, i) => i + 1);
-		fill(
-			grid,
-			h(
-				'table.week',
-				heads(
-					'№',
-					days.map(d => join([`${WD[weekday(d)]} ${d % 100}`, number(d) % 7 !== weekday(d) && `уроки за ${WD[heldAs(d) % 7]}`]))
-				),
-				h('tbody', slots, slot => h('tr', h('th', slot), days, d => cell(d, slot)))
-			)
-		);
+/** A choice in a menu is the second click, so it needs no pencil. @param {Editor} editor @returns {import('../timetable/grid.js').Open} */
+function cellOpener(editor) {
+	/** @param {import('../timetable/ways.js').Change} change */
+	function choose(change) {
+		editor.choose(change);
+		editor.send();
 	}
-	// What stands at that hour already. Groups and classes may share it: then the second press records it.
-	async function freeAt({page, room}, day, slot) {
-		for (const {person} of page.teachers || []) await freeFor(person, [{day, slot}], warn);
-		const all = await Promise.all(
-			school.classes.map(async ({classId}) => {
-				const lessons = await timetable({classId, fromDay: day, toDay: day});
-				return lessons.filter(l => l.slot === slot && (classId === id || (room && l.room === room)));
-			})
-		);
-		const taken = new Set(all.flat().map(l => join([l.page.className, l.page.subjectName, l.room && `каб. ${l.room}`]))),
-			text = `${dayText(day)}, урок ${slot}: уже есть ${join([...taken], '; ')}. Если так и нужно, нажмите ещё раз.`;
-		if (taken.size) warn(text);
-	}
-	// An hour of every week: where its teachers are then, and who has its room.
-	// Holidays may hide the lessons of the next weeks, so the hours of the timetable are compared, and not the lessons.
-	async function warnOfClashes({page, teachers: own = []}, room, day, slot) {
-		const {shift = 1} = classOf(id),
-			hasShifts = school.of('bellScheduleSet').some(s => s.shift > 1),
-			found = new Set();
-		const look = async ({classId}) => {
-			const {hours: sets = []} = await call('GetTimetable', {classId, fromDay: inYear(day), toDay: inYear(day)}),
-				taken = sets.flatMap(({event: {timetableSet: set}}) =>
-					(set.hours || []).filter(x => x.weekday === number(day) && x.slot === slot).map(x => ({...x, page: set.page}))
-				),
-				{pages: theirs = []} = taken.length ? await call('ListPages', {classId, day: inYear(day)}) : {};
-			for (const hour of taken) {
-				const other = theirs.find(p => p.page === hour.page),
-					lesson = join([other?.className, other?.subjectName]);
-				if (hour.page === page) throw Error('Этот урок уже стоит здесь.');
-				for (const t of own.filter(x => other?.teachers?.some(y => y.person === x.person)))
-					found.add(`${initials(t.name)} в это время ведёт урок: ${lesson}`);
-				if (room && hour.room?.toLowerCase() === room.toLowerCase()) found.add(`Кабинет ${room} занят: ${lesson}`);
-			}
-		};
-		// A shift with bells of its own has its first lesson at another time.
-		await Promise.all(school.classes.filter(c => !hasShifts || (c.shift || 1) === shift).map(look));
-		const text = `${[...found].sort().join('. ')}. Если так и нужно, нажмите ещё раз.`;
-		if (found.size) warn(text, page);
-	}
-	const done = () => {
-		fill(beside);
-		return load();
-	};
+	return mayChange() ? (anchor, cell) => openCell(anchor, editor.timetable(), cell, {...editor, choose}) : undefined;
+}
 
-	function change(d, slot, here) {
-		warn = warnOnce();
-		const place = h('div'),
-			page = select(pages.map(p => [p.page, isGroup(p) ? `${p.subjectName}, ${p.className}` : p.subjectName]));
-		// Lessons before that day stay as they were.
-		const set = async (of, isThere, room) => [
-			'Расписание',
-			...(await changeHour({classId: id, page: of, day: inYear(d)}, {weekday: number(d), slot, room}, isThere))
-		];
-		const acts = l => {
-			const at = {page: l.page.page, slot},
-				own = (l.page.teachers || []).map(t => [t.person, initials(t.name)]),
-				others = [...names].filter(([person]) => !own.some(t => t[0] === person)),
-				who = substituteField(others, l.freeTeachers),
-				why = title => ({[title]: words(200)}),
-				ask = (text, fields, build) => button(text, () => fill(place, line(fields, text, build, done)));
-			return h(
-				'p.act',
-				h('b', l.page.subjectName),
-				join(own.map(t => t[1])),
-				// It is moved back from where it was.
-				(l.cancelled || l.substitute) &&
-					ask(l.cancelled ? 'Вернуть урок' : 'Отменить замену', why('Почему'), text => [
-						'Отмена',
-						{
-							day: d,
-							entryVoided: {ref: l.changes.at(-1), reason: 'CORRECTION_REASON_OTHER', reasonPart: about(me.person, text)}
-						}
-					]),
-				!l.changes &&
-					own.length > 0 &&
-					ask('Замена', {'Кто ведёт урок': who.el, Вместо: select(own)}, async (chosen, absent) => {
-						const [substitute, ...registration] = await who.read();
-						await freeFor(substitute, [l], warn);
-						const set = {...at, absent, substitute, fromDay: d, toDay: d};
-						return ['Замена', ...registration, {day: d, substitutionSet: set}];
-					}),
-				!l.changes &&
-					ask('Перенести', {День: dayField(d), Урок: words(2, {value: slot})}, async (toDay, toSlot) => {
-						await freeAt(l, toDay, +toSlot);
-						return ['Перенос', {day: d, lessonMoved: {...at, toDay, toSlot: +toSlot}}];
-					}),
-				!l.changes &&
-					ask('Отменить урок', why('Почему его не будет'), text => [
-						'Отмена урока',
-						{day: d, lessonCancelled: {...at, reasonPart: about(me.person, text)}}
-					]),
-				ask('Убрать из расписания', {[`С ${dayText(d)} этого урока не будет ни в одну неделю.`]: ''}, () => set(at.page, false))
-			);
-		};
-		const fields = {[`Добавить урок с ${dayText(d)}`]: page, Кабинет: h('input', {maxlength: 20})},
-			build = async (of, room) => {
-				const {pages: then = []} = await call('ListPages', {classId: id, day: inYear(d)});
-				await warnOfClashes(then.find(p => p.page === of) || {page: of}, room, d, slot);
-				return set(of, true, room);
-			},
-			add = () => fill(place, line(fields, 'Добавить', build, done));
-		fill(
-			beside,
-			h('h2', `${dayText(d)}, урок ${slot}`),
-			here.map(acts),
-			place,
-			here.length > 0 && button('Добавить ещё урок', add)
-		);
-		if (!here.length) add();
-	}
-
-	await load();
-	column(
-		root,
-		['Расписание', h('span', school.year.label)],
-		!may && !isOtherYear() && (await away()),
-		h(
-			'div.tools',
-			chooser('Класс', classes(), id, c => turn(c, first)),
-			weeks(first, days.at(-1), d => turn(id, d)),
-			may && h('a', {href: `#/groups/${id}`}, 'Учебные группы'),
-			may && h('a', {href: '#/load/timetable'}, 'Загрузить расписание')
-		),
-		grid,
-		beside,
-		h('h2', 'Звонки'),
-		bells(classOf(id), usual, may)
+/** @param {string} text @param {string[]} labels @param {number[]} days before and after @param {(day: number) => void} turn */
+function stepper(text, labels, days, turn) {
+	const [back, on] = ['‹', '›'].map((sign, i) =>
+		h('button', {'aria-label': labels[i], disabled: days[i] !== intoYear(days[i]), onclick: () => turn(days[i])}, sign)
 	);
+	return h('div.stepper', back, h('b', text), on);
+}
+
+/**
+ * @param {Editor} editor
+ * @param {{kind: string, day: number, classId?: string}} place
+ * @param {unknown[]} choosers of the day, and of whose timetable it is
+ * @param {unknown} [wall]
+ */
+function titleOf(editor, {kind, day, classId}, choosers, wall) {
+	const kinds = [['school', 'Школа'], ...Object.entries(KINDS).map(([name, {label}]) => [name, label])],
+		open = (/** @type {string} */ name) => go('plan', name, ...(name === 'school' ? [] : ['-']), day),
+		// An absence that begins on another day is settled there.
+		recorded = (/** @type {number} */ from) => {
+			const first = intoYear(workingDay(Math.max(from, yearDay())));
+			return kind === 'school' && first === day ? editor.done() : go('plan', 'school', first);
+		},
+		askAway = (/** @type {any} */ e) => askWhoIsAway(e.currentTarget, {day, absences: editor.timetable().absences}, recorded);
+	return [
+		h('h1', 'Расписание'),
+		tabs(
+			'Чьё расписание',
+			kinds.map(([name, label]) => [label, name === kind, () => open(name)])
+		),
+		choosers,
+		h(
+			'div.end',
+			mayChange() && [
+				h('a', {href: '#/teaching'}, 'Нагрузка'),
+				h('a', {href: classId ? `#/groups/${classId}` : '#/groups'}, 'Группы')
+			],
+			me.level > 8 && !isOtherYear() && button('Нет учителя', askAway),
+			wall,
+			printButton()
+		)
+	];
+}
+const loadLink = () =>
+	mayChange() && h('p.under', h('a', {href: '#/load/timetable'}, 'Загрузить расписание'), ' из таблицы или из aSc');
+
+/** @param {HTMLElement} root @param {number} day */
+async function schoolDay(root, day) {
+	const [before, after] = [workingDay(addDays(day, -1), -1), workingDay(addDays(day, 1))],
+		[cover, grid] = [h('section.uncovered'), h('div')],
+		editor = await openEditor(day, intoYear(after), draw),
+		drawCover = makeCover({day, nextDay: after}, {...editor, preview: drawGrid}, mayChange()),
+		wall = button('Лист замен', () => editor.finish().then(printWall, editor.complain));
+	function printWall() {
+		printsWall = root.isConnected;
+		if (printsWall) go('plan', 'wall', day);
+	}
+	/** @param {import('../timetable/ways.js').Change} [previewed] what the pointer is on */
+	function drawGrid(previewed) {
+		const timetable = withChanges(editor.timetable(), previewed?.drafts || []),
+			hint = mayChange() ? ' Составить расписание можно во вкладке «Класс».' : '',
+			hasLessons = timetable.lessons.some(l => l.day === day);
+		redraw(grid, [
+			!hasLessons && h('p.lead', `В этот день уроков нет.${hint}`),
+			schoolGrid(timetable, day, cellOpener(editor))
+		]);
+	}
+	function draw() {
+		const timetable = editor.timetable(),
+			ofDay = timetable.lessons.filter(l => l.day === day);
+		redraw(cover, drawCover(timetable));
+		drawGrid();
+		wall.classList.toggle('go', ofDay.some(isChanged) && !ofDay.some(needsTeacher));
+	}
+	draw();
+	const days = stepper(dayTitle(day), ['Прошлый день', 'Следующий день'], [before, after], to => go('plan', 'school', to));
+	desk(root, titleOf(editor, {kind: 'school', day}, [days], wall), cover, editor.messages, grid, loadLink());
+	return finishOnLeaving(editor);
+}
+
+/** @param {Timetable} timetable @param {string} teacher */
+function loadOf(timetable, teacher) {
+	const held = timetable.lessons.filter(l => holdersOf(l).includes(teacher)),
+		instead = held.filter(l => l.substitute === teacher).length;
+	return `${many(held.length - instead, 'свой урок', 'своих урока', 'своих уроков')}, замен: ${instead}. `;
+}
+
+/** @param {HTMLElement} root @param {string} kind @param {string} asked whose week it is @param {number} day */
+async function week(root, kind, asked, day) {
+	const all = weekOf(day),
+		last = all[all.length - 1],
+		grid = h('div'),
+		editor = await openEditor(all[0], last, draw),
+		{label, choices, view} = KINDS[kind],
+		offered = choices(editor.timetable());
+	// A room stays chosen in a week without lessons.
+	if (kind === 'room' && asked !== '-' && !offered.some(([room]) => room === asked)) offered.push([asked, asked]);
+	const [id] = offered.find(([one]) => one === asked) || offered[0] || [],
+		turn = (/** @type {string} */ whose, /** @type {number} */ to) => go('plan', kind, encodeURIComponent(whose || '-'), to),
+		shownDays = () => all.filter(d => isWorkingDay(d) || editor.timetable().lessons.some(l => l.day === d));
+	function draw() {
+		const timetable = editor.timetable(),
+			hint = mayChange() && h('span.hint', 'Нажмите на урок или на пустую клетку, чтобы изменить.');
+		if (!id) fill(grid, h('p.lead', kind === 'room' ? 'На этой неделе ни у одного урока нет кабинета.' : 'Учителей пока нет.'));
+		else
+			redraw(grid, [
+				h('p.lead', kind === 'teacher' && loadOf(timetable, id), hint),
+				weekGrid(timetable, shownDays(), view(id, timetable), cellOpener(editor))
+			]);
+	}
+	draw();
+	const days = shownDays(),
+		others = [addDays(all[0], -1), addDays(monday(all[0]), 7)],
+		choosers = [
+			id && select(offered, {'aria-label': label, onchange: (/** @type {any} */ e) => turn(e.target.value, day)}, id),
+			stepper(spanText(days[0], days[days.length - 1]), ['Прошлая неделя', 'Следующая неделя'], others, to =>
+				turn(id, intoYear(monday(to)))
+			)
+		],
+		klass = id && view(id, editor.timetable()).klass;
+	desk(
+		root,
+		titleOf(editor, {kind, day, classId: klass?.classId}, choosers),
+		grid,
+		editor.messages,
+		loadLink(),
+		klass && h('section.bells', h('h2', 'Звонки'), bells(klass, schoolDays(monday(day)), mayChange(), editor.done))
+	);
+	return finishOnLeaving(editor);
+}
+
+/** @param {HTMLElement} root @param {number} day */
+async function wallPage(root, day) {
+	const prints = printsWall;
+	printsWall = false;
+	const sheet = wallSheet(await readTimetable(day, day), day);
+	root.append(h('p.over-wall', h('a', {href: `#/plan/school/${day}`}, '‹ Расписание'), printButton()), sheet);
+	if (prints && root.isConnected) setTimeout(print);
+}
+
+/** @param {HTMLElement} root @param {string[]} parts of the address */
+export default function plan(root, ...parts) {
+	if (!school.classes.length) {
+		root.append(empty('Классов пока нет', 'Их записывают в разделе «Школа».'));
+		return undefined;
+	}
+	// Earlier releases had only #/plan/CLASS/DAY.
+	const [kind = 'school', ...rest] = +parts[0] ? ['class', ...parts] : parts,
+		isWeek = Object.hasOwn(KINDS, kind),
+		asked = parseDay(dayInput(+rest[isWeek ? 1 : 0])),
+		day = intoYear(asked || workingDay(yearDay()));
+	if (isWeek) return week(root, kind, decodeURIComponent(rest[0] || '-'), day);
+	return kind === 'wall' ? wallPage(root, day) : schoolDay(root, day);
 }

@@ -33,7 +33,7 @@ const allSets = () =>
  * @param {number} day Its weekday is meant.
  * @param {number} [until] Bells that begin later do not count.
  */
-function bellsOf({classId, shift}, day, until = Infinity) {
+export function bellsOf({classId, shift}, day, until = Infinity) {
 	const sets = allSets().filter(s => s.day <= until && s.weekdays.includes(number(day)));
 	return (
 		sets.findLast(s => s.classIds?.includes(classId)) ||

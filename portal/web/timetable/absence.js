@@ -1,0 +1,157 @@
+// A teacher who is away: recording it, changing its days, and giving all her lessons to one colleague.
+import {call} from '../lib/api.js';
+import {addDays, dayText, spanText, today} from '../lib/dates.js';
+import {press} from '../lib/form.js';
+import {me, teachers} from '../lib/me.js';
+import {isLongAbsence} from '../lib/staff.js';
+import {button, choice, daySpan, h, heads} from '../lib/ui.js';
+import {overlap} from '../staff/substitute.js';
+import {wholeDaysForm} from './forms.js';
+import {needsTeacher, shortName, teachersOf} from './lessons.js';
+import {otherSubstitute} from './menu.js';
+import {popup, popupForm, showLater} from './popup.js';
+import {substitution, teachersOfSubject, together} from './ways.js';
+
+/** @typedef {import('./lessons.js').Absence} Absence */
+/** @typedef {import('./lessons.js').Lesson} Lesson */
+/** @typedef {import('./lessons.js').Timetable} Timetable */
+
+// A longer absence needs a teacher for the pages, and not a substitute for each lesson.
+const SUBSTITUTED_DAYS = 14;
+const OFFERS_MAX = 12;
+const CORRECTED = 'CORRECTION_REASON_OTHER';
+
+/** @param {number} fromDay @param {number} toDay */
+function checkDays(fromDay, toDay) {
+	if (toDay < fromDay) throw Error('Последний день раньше первого.');
+}
+
+/**
+ * @param {Element} anchor
+ * @param {{day: number, absences: Absence[]}} known the day that is proposed, and who is away already
+ * @param {(fromDay: number) => unknown} then
+ */
+export function askWhoIsAway(anchor, {day, absences}, then) {
+	const box = popup(anchor, 'Нет учителя'),
+		[from, to] = daySpan(day, day);
+	/** @param {string} person @param {number} fromDay @param {number} toDay */
+	function build(person, fromDay, toDay) {
+		checkDays(fromDay, toDay);
+		const known = absences.find(a => a.person === person && a.fromDay <= toDay && fromDay <= a.toDay);
+		if (known)
+			throw Error(`Уже записано: ${spanText(known.fromDay, known.toDay)}. Чтобы продлить, нажмите на эти дни в расписании.`);
+		return ['Отсутствие учителя', {day: fromDay, staffAway: {person, fromDay, toDay}}];
+	}
+	const ask = async () => {
+		const fields = {'Кого нет': choice(await teachers()), 'Первый день': from, 'Последний день': to};
+		return popupForm(box, {fields, go: 'Записать', build, then: () => then(from.day)});
+	};
+	showLater(box, ask());
+}
+
+/** The days on which somebody was away stay. @param {Element} anchor @param {Absence} absence @param {string} name @param {() => unknown} then */
+function changeAbsence(anchor, {ref, day, person, fromDay, toDay}, name, then) {
+	const box = popup(anchor, `Нет учителя: ${name}`),
+		[from, to] = daySpan(fromDay, toDay),
+		corrected = (/** @type {number} */ first, /** @type {number} */ last) => {
+			checkDays(first, last);
+			return [
+				'Отсутствие учителя',
+				{day, replaces: ref, correctionReason: CORRECTED, staffAway: {person, fromDay: first, toDay: last}}
+			];
+		},
+		hasBegun = fromDay < today() && today() <= toDay,
+		end = () =>
+			hasBegun ? corrected(fromDay, addDays(today(), -1)) : ['Учитель на месте', {day, entryVoided: {ref, reason: CORRECTED}}],
+		ended = async () => {
+			await then();
+			box.close();
+		};
+	box.show(
+		popupForm(box, {fields: {'Первый день': from, 'Последний день': to}, go: 'Записать', build: corrected, then}),
+		h('div.apart', press(fromDay <= today() && today() <= toDay ? 'Уже здесь' : 'Отменить отсутствие', end, ended)),
+		h('small', 'Назначенные замены останутся. Чтобы снять замену, нажмите на урок и «Вернуть как было…».')
+	);
+}
+
+/** The days of an absence, which open its form. @param {Absence} absence @param {string} name @param {() => unknown} then */
+export function absenceLink(absence, name, then) {
+	const {fromDay, toDay} = absence,
+		isLong = isLongAbsence(absence),
+		text = isLong ? `по ${dayText(toDay)} ${Math.floor(toDay / 10000)}` : spanText(fromDay, toDay),
+		onclick = (/** @type {any} */ e) => changeAbsence(e.currentTarget, absence, name, then);
+	return [
+		h(
+			'button.link',
+			{onclick, 'data-key': `away/${absence.person}/${fromDay}`},
+			fromDay > today() && isLong && `с ${dayText(fromDay)} `,
+			text
+		),
+		isLong && me.role !== 'ROLE_SECRETARY' && [' ', h('a.link', {href: '#/staff'}, 'Передать страницы')]
+	];
+}
+
+/** Of two lessons at one time a teacher takes the first. @param {Lesson[]} lessons @param {string} person */
+function lessonsFor(lessons, person) {
+	const free = lessons.filter(l => l.freeTeachers?.includes(person));
+	return free.filter(l => free.find(x => overlap(x, l)) === l);
+}
+
+/**
+ * @param {import('./popup.js').Popup} box
+ * @param {Timetable} timetable
+ * @param {{person: string, day: number, toDay: number}} away from the day that is shown
+ * @param {import('./menu.js').Acts} acts
+ */
+async function offersOfAll(box, timetable, {person, day, toDay}, acts) {
+	await acts.finish();
+	const last = Math.min(toDay, addDays(day, SUBSTITUTED_DAYS - 1)),
+		{lessons = []} = await call('GetTimetable', {away: true, fromDay: day, toDay: last}),
+		open = /** @type {Lesson[]} */ (lessons).filter(l => needsTeacher(l) && l.absent === person),
+		ofDay = open.filter(l => l.day === day),
+		columns = /** @type {[string, Lesson[]][]} */ ([]);
+	if (ofDay.length) columns.push([dayText(day), ofDay]);
+	if (open.length > ofDay.length) columns.push([`по ${dayText(last)}`, open]);
+	if (!open.length) {
+		const hasLessons = [...timetable.lessons, ...lessons].some(l => teachersOf(l.page).includes(person));
+		return hasLessons
+			? h('p', 'Уроков без учителя не осталось.')
+			: wholeDaysForm(box, {absent: person, fromDay: day, toDay: last}, acts.done);
+	}
+	const [[, first]] = columns,
+		ofSubject = new Set(first.flatMap(l => [...teachersOfSubject(timetable, l.page)])),
+		rank = (/** @type {string} */ teacher) => lessonsFor(first, teacher).length + (ofSubject.has(teacher) ? first.length : 0),
+		candidates = [...new Set(first.flatMap(l => l.freeTeachers || []))].sort((a, b) => rank(b) - rank(a)).slice(0, OFFERS_MAX);
+	/** @param {string} teacher @param {Lesson[]} some */
+	function offer(teacher, some) {
+		const taken = lessonsFor(some, teacher),
+			give = () => {
+				box.close();
+				acts.choose(together(taken.map(l => substitution(l, teacher))));
+			};
+		return h('td', button(`${taken.length} из ${some.length}`, give, 'button.small'));
+	}
+	const row = (/** @type {string} */ teacher) =>
+		h(
+			'tr',
+			h('th', {scope: 'row'}, shortName(timetable, teacher), ofSubject.has(teacher) && h('small', 'тот же предмет')),
+			columns.map(([, some]) => offer(teacher, some))
+		);
+	return [
+		candidates.length > 0 &&
+			h('table.offers', heads('Учитель', ...columns.map(([title]) => title)), h('tbody', candidates.map(row))),
+		open.length > ofDay.length && h('h3', `Другому учителю по ${dayText(last)}`),
+		otherSubstitute(box, open, acts)
+	];
+}
+
+/** @param {Timetable} timetable @param {Absence} absence @param {number} day @param {import('./menu.js').Acts} acts */
+export function allToOneLink(timetable, {person, toDay}, day, acts) {
+	/** @param {any} e */
+	function onclick(e) {
+		const title = `Все уроки одному: ${shortName(timetable, person)}`,
+			box = popup(e.currentTarget, title, 'Учитель получит те уроки, в которые он свободен.');
+		showLater(box, offersOfAll(box, timetable, {person, day, toDay}, acts));
+	}
+	return h('button.link', {onclick, 'data-key': `all/${person}`}, 'Все уроки одному');
+}

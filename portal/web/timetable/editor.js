@@ -1,0 +1,94 @@
+// The days of an open screen: it reads them, records their changes, and takes those back.
+import {alert} from '../lib/form.js';
+import {record, sent} from '../lib/store.js';
+import {fill, h} from '../lib/ui.js';
+import {warnOnce} from '../staff/substitute.js';
+import {keyOf, readTimetable, withChanges} from './lessons.js';
+import {makePencil} from './pencil.js';
+import {undoing} from './ways.js';
+
+/** @typedef {import('./lessons.js').Lesson} Lesson */
+/** @typedef {Awaited<ReturnType<typeof openEditor>>} Editor */
+
+/**
+ * Reads some days, and records the changes to them.
+ * @param {number} fromDay
+ * @param {number} toDay
+ * @param {() => void} draw
+ */
+export async function openEditor(fromDay, toDay, draw) {
+	await sent(); // The screen before this one may just have recorded its pencil.
+	let recorded = await readTimetable(fromDay, toDay),
+		[asked, shown] = [0, 0];
+	const [trouble, said] = [alert(), h('output.said')],
+		warn = warnOnce(),
+		undone = new Set();
+	async function load() {
+		const turn = ++asked,
+			timetable = await readTimetable(fromDay, toDay);
+		if (turn > shown) [recorded, shown] = [timetable, turn];
+	}
+	const pencil = makePencil({draw, load, complain: text => fill(trouble, text).isConnected});
+	async function finish() {
+		if (!(await pencil.finish())) throw Error(trouble.textContent || 'Нет связи со школой. Прошлое изменение ещё ждёт записи.');
+	}
+	/** @param {string} [text] */
+	async function done(text) {
+		await load();
+		fill(said, typeof text === 'string' && text);
+		draw();
+	}
+	/** @param {Error} error */
+	const complain = error => fill(trouble, error.message);
+	/** @param {Lesson} l */
+	async function takeBack(l) {
+		fill(trouble);
+		await finish();
+		await record('Отмена изменения', ...(await undoing(recorded, l, text => warn(text, keyOf(l)))));
+		await done();
+	}
+	/** @param {Lesson} l */
+	function undo(l) {
+		if (pencil.inPencil().includes(l)) pencil.rubOut();
+		if (l.isDraft || undone.has(keyOf(l))) return;
+		undone.add(keyOf(l));
+		takeBack(l)
+			.catch(complain)
+			.finally(() => undone.delete(keyOf(l)));
+	}
+	/** @param {import('./ways.js').Change} change */
+	function choose(change) {
+		fill(trouble);
+		fill(said);
+		pencil.choose(change);
+	}
+	const timetable = () => withChanges(recorded, pencil.drafts());
+	return {
+		timetable,
+		choose,
+		undo,
+		done,
+		draw,
+		finish,
+		complain,
+		send: pencil.finish,
+		inPencil: pencil.inPencil,
+		messages: h('div.messages', trouble, said)
+	};
+}
+
+/** Whatever leads away records the pencil first, while its author is still signed in. @param {Editor} editor */
+export function finishOnLeaving(editor) {
+	const onClick = (/** @type {any} */ e) => e.target.closest('.bar') && editor.send(),
+		onUnload = (/** @type {Event} */ e) => {
+			if (editor.inPencil().length) e.preventDefault();
+			editor.send();
+		};
+	addEventListener('click', onClick, true);
+	addEventListener('beforeunload', onUnload);
+	return () => {
+		removeEventListener('click', onClick, true);
+		removeEventListener('beforeunload', onUnload);
+		editor.send();
+	};
+}

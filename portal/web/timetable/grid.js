@@ -1,0 +1,158 @@
+// The grids of the timetable. Lessons go down; across go the classes of one day, or the days of one week.
+import {clock, dayText, WD, weekday} from '../lib/dates.js';
+import {school} from '../lib/me.js';
+import {h, join, region} from '../lib/ui.js';
+import {calendarDay, weekdayOfLessons} from './days.js';
+import {heldInstead, holdersOf, isChanged, isOwnPage, keyOf, needsTeacher, roomOf, shortName} from './lessons.js';
+import {holderNames, movedFromText, movedToText, shortSubject, subjectOf, togetherText} from './names.js';
+import {classView} from './views.js';
+
+/** @typedef {import('./lessons.js').Lesson} Lesson */
+/** @typedef {import('./lessons.js').Timetable} Timetable */
+/** @typedef {import('./views.js').View} View */
+/** @typedef {{day: number, slot: number, view: View}} Cell */
+/** @typedef {{day: number, view: View, title: unknown, isFirstOfGrade?: boolean}} Column */
+/** @typedef {((anchor: Element, cell: Cell & {lesson?: Lesson}) => void) | undefined} Open Without it the grid is only read. */
+
+const CLASSES_ACROSS = 14;
+const SLOTS_OF_WEEK = 7;
+const FIRST_SENIOR_GRADE = 5;
+
+/** What is special about a lesson. @param {Timetable} timetable @param {Lesson} l @param {View} view */
+function noteOf(timetable, l, view) {
+	if (needsTeacher(l)) return 'нет учителя';
+	if (l.cancelled) return l.movedToSlot ? movedToText(l) : 'урока нет';
+	if (view.teacher && !holdersOf(l).includes(view.teacher)) return `проведёт ${holderNames(timetable, l)}`;
+	if (l.heldPage) return h('s', shortSubject(l.page.subjectName));
+	if (+l.substitute && view.teacher) return `замена (${shortName(timetable, l.replacedTeacher.person)})`;
+	if (+l.substitute) return togetherText(timetable, l) || 'замена';
+	return l.movedFromSlot ? movedFromText(l) : isOwnPage(l.page) && 'на дому';
+}
+
+/** A lesson in the narrow cell of the school's day. @param {Timetable} timetable @param {Lesson} l */
+function shortLesson(timetable, l) {
+	const surnames = join(holdersOf(l).map(person => timetable.names.get(person)?.split(' ')[0])),
+		teacher = needsTeacher(l) ? 's' : +l.substitute ? 'b' : 'i';
+	return [
+		h(l.cancelled ? 's.subject' : 'span.subject', shortSubject(subjectOf(l))),
+		!l.cancelled && h('span.where', h(teacher, surnames), ' ', h('i', roomOf(timetable, l)))
+	];
+}
+
+/** A lesson in a week. @param {Timetable} timetable @param {Lesson} l @param {View} view @param {boolean} withTime */
+function longLesson(timetable, l, view, withTime) {
+	const isGone = l.cancelled || (view.teacher && !holdersOf(l).includes(view.teacher)),
+		room = !view.room && roomOf(timetable, l),
+		details = [
+			withTime && l.toMinute && clock(l.fromMinute || 0),
+			!view.teacher && holderNames(timetable, l),
+			room && `каб. ${room}`
+		];
+	return [
+		h(isGone ? 's.subject' : 'span.subject', !(view.klass && +l.page.classId) && [h('b', l.page.className), ' '], subjectOf(l)),
+		!isGone && h('span.where', join(details))
+	];
+}
+
+/** @param {Lesson} l */
+const looksOf = l =>
+	join([needsTeacher(l) ? '.bare' : isChanged(l) && '.changed', l.isDraft && '.draft', isOwnPage(l.page) && '.at-home'], '');
+
+/**
+ * @param {Timetable} timetable
+ * @param {Column[]} columns
+ * @param {{isWeek: boolean, open: Open}} how
+ */
+function table(timetable, columns, {isWeek, open}) {
+	// A lesson that has given its bell to another one is told there.
+	const isShown = (/** @type {Lesson} */ l, /** @type {View} */ view) =>
+			isWeek || !l.cancelled || !view.klass || !heldInstead(timetable, l),
+		lessons = columns.map(({day, view}) => timetable.lessons.filter(l => l.day === day && view.shows(l) && isShown(l, view))),
+		slots = lessons.flat().map(l => l.slot),
+		first = isWeek || !slots.length ? 1 : Math.min(...slots),
+		// A week has one more row, in which a further lesson can be added.
+		last = isWeek ? Math.max(SLOTS_OF_WEEK, ...slots.map(slot => slot + (open ? 1 : 0))) : Math.max(1, ...slots);
+
+	/** @param {Cell} cell @param {Lesson | undefined} lesson @param {unknown[]} kids */
+	function item(cell, lesson, kids) {
+		const looks = `.item${lesson ? looksOf(lesson) : ''}`,
+			key = `${cell.view.name}/${lesson ? keyOf(lesson) : `${cell.day}/${cell.slot}`}`,
+			onclick = (/** @type {any} */ e) => open?.(e.currentTarget, {...cell, lesson}),
+			place = h('span.sr', `${isWeek ? dayText(cell.day) : cell.view.name}, урок ${cell.slot} `);
+		return open ? h(`button${looks}`, {onclick, 'data-key': key}, place, kids) : h(`div${looks}`, kids);
+	}
+	/** @param {number} slot */
+	function row(slot) {
+		const here = lessons.map(ofColumn => ofColumn.filter(l => l.slot === slot)),
+			times = [...new Set(here.flat().flatMap(l => (l.toMinute ? clock(l.fromMinute || 0) : [])))];
+		const cells = columns.map(({day, view, isFirstOfGrade}, i) => {
+			const cell = {day, slot, view},
+				items = here[i].map(l => {
+					const note = noteOf(timetable, l, view),
+						text = isWeek ? longLesson(timetable, l, view, times.length > 1) : shortLesson(timetable, l);
+					return item(cell, l, [text, note && [' ', h('em', note)]]);
+				});
+			return h(isFirstOfGrade ? 'td.grade' : 'td', items.length ? items : item(cell, undefined, []));
+		});
+		return h(
+			here.flat().length ? 'tr' : 'tr.no-lessons',
+			h('th', {scope: 'row'}, h('b', slot), times.length === 1 && h('small', times[0])),
+			cells
+		);
+	}
+	/** @param {Column} column @param {number} i */
+	function head({day, view, title, isFirstOfGrade}, i) {
+		const isOff = lessons[i].every(l => l.cancelled || !+l.page.classId) && calendarDay(day, view.klass)?.noLessons,
+			isRemote = lessons[i].length > 0 && lessons[i].every(l => l.remote);
+		return h(
+			isFirstOfGrade ? 'th.grade' : 'th',
+			{scope: 'col'},
+			title,
+			(isOff || isRemote) && [' ', h('i', isOff ? 'нет уроков' : 'дистант')]
+		);
+	}
+	const rows = Array.from({length: last - first + 1}, (x, i) => row(first + i));
+	return h(
+		isWeek ? 'table.lessons-grid.of-week' : 'table.lessons-grid',
+		h('thead', h('tr', h('th', 'Урок'), columns.map(head))),
+		h('tbody', rows)
+	);
+}
+
+/** The senior classes first, and each shift apart, because it has other times. @returns {any[][]} */
+function bands() {
+	const rank = (/** @type {any} */ c) => 2 * (c.shift || 1) + (c.grade < FIRST_SENIOR_GRADE ? 1 : 0);
+	return [...new Set(school.classes.map(rank))].sort().flatMap(one => {
+		const classes = school.classes.filter(c => rank(c) === one),
+			size = Math.ceil(classes.length / Math.ceil(classes.length / CLASSES_ACROSS));
+		return Array.from({length: Math.ceil(classes.length / size)}, (x, i) => classes.slice(i * size, (i + 1) * size));
+	});
+}
+
+/** @param {Timetable} timetable @param {number} day @param {Open} open */
+export const schoolGrid = (timetable, day, open) =>
+	bands().map(classes => {
+		const columns = classes.map((c, i) => ({
+				day,
+				view: classView(c.classId),
+				title: c.name,
+				isFirstOfGrade: c.grade !== classes[i - 1]?.grade
+			})),
+			band = region(`Уроки: ${classes[0].name} – ${classes.at(-1).name}`, table(timetable, columns, {isWeek: false, open}));
+		band.classList.add('classes-band');
+		band.style.setProperty('--classes', classes.length);
+		return band;
+	});
+
+/** @param {Timetable} timetable @param {number[]} days @param {View} view @param {Open} open */
+export function weekGrid(timetable, days, view, open) {
+	const columns = days.map(day => {
+		const heldAs = weekdayOfLessons(day, view.klass) % 7;
+		return {
+			day,
+			view,
+			title: [`${WD[weekday(day)]} ${day % 100}`, heldAs !== weekday(day) && [' ', h('i', `уроки за ${WD[heldAs]}`)]]
+		};
+	});
+	return region(`Неделя: ${view.name}`, table(timetable, columns, {isWeek: true, open}));
+}

@@ -1,0 +1,108 @@
+// The lessons of the whole school on some days, from one read, and the questions that all views ask about them.
+import {call} from '../lib/api.js';
+import {me, school} from '../lib/me.js';
+import {NO_SPANS} from '../lib/spans.js';
+import {absenceOn} from '../lib/staff.js';
+import {initials} from '../lib/ui.js';
+import {overlap} from '../staff/substitute.js';
+
+/** @typedef {Record<string, any>} Lesson a PlannedLesson. With isDraft, a change of it is not recorded yet */
+/** @typedef {Record<string, any>} Page a PageSummary */
+/** @typedef {{person: string, fromDay: number, toDay: number, day: number, ref: object}} Absence */
+/** @typedef {{lessons: Lesson[], pages: Page[], absences: Absence[], names: Map<string, string>}} Timetable */
+
+// A node of an earlier release ignores wholeSchool, and its answer would look like a school without lessons.
+async function checkRelease() {
+	if (me.level >= 12 || !school.classes.length) return;
+	const {pages} = await call('ListPages', {classId: school.classes[0].classId});
+	if (pages?.length) throw Error(NO_SPANS);
+}
+
+/**
+ * @param {number} fromDay
+ * @param {number} toDay
+ * @param {string} [freeForPage] Its lessons get freeTeachers, although nobody is away.
+ * @returns {Promise<Timetable>}
+ */
+export async function readTimetable(fromDay, toDay, freeForPage) {
+	/** @type {{lessons?: Lesson[], pages?: Page[], absences?: any[]}} */
+	const {
+		lessons = [],
+		pages = [],
+		absences = []
+	} = await call('GetTimetable', {wholeSchool: true, fromDay, toDay, freeForPage});
+	if (!pages.length) await checkRelease();
+	const people = [...pages.flatMap(page => page.teachers || []), ...lessons.flatMap(l => l.holders || [])];
+	const away = absencesOf(absences);
+	// Of two teachers of a page, the one who is away holds nothing.
+	for (const l of lessons) {
+		const present = l.holders?.filter((/** @type {{person: string}} */ t) => !absenceOn(away, t.person, l.day));
+		if (present?.length) l.holders = present;
+	}
+	return {lessons, pages, absences: away, names: new Map(people.map(p => [p.person, p.name || '']))};
+}
+
+/** @param {any[]} facts each StaffAway @returns {Absence[]} */
+export const absencesOf = facts =>
+	facts.map(({ref, event}) => ({...event.staffAway, day: event.day, ref})).sort((a, b) => a.fromDay - b.fromDay);
+
+/** @param {Lesson} l */
+export const keyOf = l => `${l.day}/${l.slot}/${l.page.page}`;
+/** The timetable as it will be with these lessons. @param {Timetable} timetable @param {Lesson[]} changed @returns {Timetable} */
+export function withChanges(timetable, changed) {
+	const all = new Map([...timetable.lessons, ...changed].map(l => [keyOf(l), l]));
+	return {...timetable, lessons: [...all.values()].sort((a, b) => a.day - b.day || a.slot - b.slot)};
+}
+
+/** @type {(timetable: Timetable, person: string) => string} */
+export const shortName = (timetable, person) => initials(timetable.names.get(person) || '');
+/** @type {(people?: {person: string}[]) => string[]} */
+const idsOf = (people = []) => people.map(p => p.person);
+/** @param {Lesson} l */
+export const holdersOf = l => idsOf(l.holders);
+/** @param {Page} page */
+export const teachersOf = page => idsOf(page.teachers);
+/** The page's teacher, for whom a substitute comes. @param {Lesson} l @returns {string | undefined} */
+export const ownTeacherOf = l => l.replacedTeacher?.person || (+l.absent ? l.absent : holdersOf(l)[0]);
+
+/** @param {Lesson} l */
+export const needsTeacher = l => +l.absent > 0;
+/** @param {Lesson} l */
+export const isChanged = l => !!(l.cancelled || +l.substitute || l.movedFromSlot);
+/** A page of one pupil has the child's name, so no paper for the wall shows it. @param {Page} page */
+export const isOwnPage = page => +page.pupil > 0;
+/** @type {(page: Page, classId: string) => boolean} */
+export const isOfClass = (page, classId) => !!page.classIds?.includes(classId);
+/** Two pages of one class, one group or one pupil. @type {(a: Page, b: Page) => boolean} */
+export const haveSamePupils = (a, b) => ['classId', 'group', 'pupil'].some(owner => +a[owner] && a[owner] === b[owner]);
+/** @type {(a: Page, b: Page) => boolean} */
+export const areSisterGroups = (a, b) =>
+	+a.group > 0 && +b.group > 0 && a.subject === b.subject && !!a.classIds?.some((/** @type {string} */ id) => isOfClass(b, id));
+
+/** The other lessons that take place at the same time. @param {Timetable} timetable @param {Lesson} l */
+export const lessonsBeside = (timetable, l) =>
+	timetable.lessons.filter(x => !x.cancelled && overlap(x, l) && keyOf(x) !== keyOf(l));
+/** The lesson that a substitute holds together with this one. @param {Timetable} timetable @param {Lesson} l */
+export const heldWith = (timetable, l) =>
+	+l.substitute ? lessonsBeside(timetable, l).find(x => holdersOf(x).includes(l.substitute)) : undefined;
+/** Joined groups sit in the room of the teacher who is there. @param {Timetable} timetable @param {Lesson} l @returns {string} */
+export function roomOf(timetable, l) {
+	const host = heldWith(timetable, l);
+	return (host && !+host.substitute && areSisterGroups(l.page, host.page) && host.room) || l.room || '';
+}
+/** What the same pupils have at the bell of a lesson that does not take place. @param {Timetable} timetable @param {Lesson} l */
+export const heldInstead = (timetable, l) => lessonsBeside(timetable, l).find(x => haveSamePupils(x.page, l.page));
+
+/**
+ * The nearest lessons of the class before and after this one, among those that take place.
+ * @param {Timetable} timetable
+ * @param {Lesson} l
+ */
+export function neighboursOf(timetable, l) {
+	const ofDay = timetable.lessons.filter(
+		x => x.day === l.day && !x.cancelled && !isOwnPage(x.page) && isOfClass(x.page, l.page.classId)
+	);
+	// A group that has a lesson at this very bell keeps the class at school.
+	const others = ofDay.filter(x => keyOf(x) !== keyOf(l));
+	return {before: others.findLast(x => x.slot <= l.slot), after: others.find(x => x.slot >= l.slot)};
+}

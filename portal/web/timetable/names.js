@@ -1,0 +1,73 @@
+// How the timetable names subjects, lessons and their changes.
+import {dayText} from '../lib/dates.js';
+import {h, join} from '../lib/ui.js';
+import {areSisterGroups, heldInstead, heldWith, holdersOf, roomOf, shortName} from './lessons.js';
+
+/** @typedef {import('./lessons.js').Lesson} Lesson */
+/** @typedef {import('./lessons.js').Timetable} Timetable */
+
+/** A cell of the school's day is narrow. The style sheet cuts the names that are not here. @type {[RegExp, string][]} */
+const SHORT_SUBJECTS = [
+	[/^физическая культура|^физкультура/i, 'Физ-ра'],
+	[/^изобразительное искусство/i, 'ИЗО'],
+	[/^окружающий мир/i, 'Окр. мир'],
+	[/^литературное чтение$/i, 'Чтение'],
+	[/^обществознание/i, 'Общество'],
+	[/^информатика/i, 'Информат.'],
+	[/^вероятность/i, 'Вероятность'],
+	[/^алгебра/i, 'Алгебра'],
+	[/^труд /i, 'Труд'],
+	[/^основы безопасности и защиты/i, 'ОБЗР'],
+	[/^основы безопасности жизн/i, 'ОБЖ'],
+	[/^основы религиозных/i, 'ОРКСЭ'],
+	[/^основы духовно/i, 'ОДНКНР']
+];
+/** @param {string} name */
+export const shortSubject = name =>
+	SHORT_SUBJECTS.find(([long]) => long.test(name))?.[1] || name.replace(/^(\S+ий) язык$/, '$1');
+/** «История» gives «история», but «ОБЗР» stays. @param {string} name */
+export const inSentence = name => name.replace(/^[А-ЯЁ](?=[а-яё])/, letter => letter.toLowerCase());
+/** The subject that is held, which a substitute may have brought. @param {Lesson} l @returns {string} */
+export const subjectOf = l => (l.heldPage || l.page).subjectName;
+/** @param {Lesson} l */
+export const lessonName = l => `${l.page.className}, ${l.page.subjectName}`;
+/** @param {Timetable} timetable @param {Lesson} l */
+export const holderNames = (timetable, l) => join(holdersOf(l).map(person => shortName(timetable, person)));
+
+/** @param {Lesson} l */
+export const movedFromText = l => (l.movedFromDay === l.day ? `с ${l.movedFromSlot}-го урока` : `с ${dayText(l.movedFromDay)}`);
+/** @param {Lesson} l */
+export const movedToText = l => (l.movedToDay === l.day ? `на ${l.movedToSlot}-й урок` : `на ${dayText(l.movedToDay)}`);
+export const BOTH_GROUPS = 'обе группы';
+/** Empty if the substitute has only this lesson then. @param {Timetable} timetable @param {Lesson} l */
+export function togetherText(timetable, l) {
+	const other = heldWith(timetable, l);
+	if (!other) return '';
+	return areSisterGroups(l.page, other.page) ? BOTH_GROUPS : 'вместе с другим уроком';
+}
+
+/** @param {Timetable} timetable @param {Lesson} l that does not take place at its bell */
+function cancelledText(timetable, l) {
+	const instead = heldInstead(timetable, l),
+		there = timetable.lessons.find(x => x.day === l.movedToDay && x.slot === l.movedToSlot && x.page.page === l.page.page);
+	return [
+		l.movedToSlot ? `Перенесён ${movedToText(l)}` : 'Отменён',
+		there && +there.substitute > 0 && [', проведёт ', h('b', holderNames(timetable, there))],
+		instead && [
+			'; вместо него ',
+			h('b', inSentence(subjectOf(instead))),
+			!l.movedToSlot && instead.movedFromSlot && `, ${movedFromText(instead)}`
+		]
+	];
+}
+
+/** What has become of a changed lesson, as a sentence. @param {Timetable} timetable @param {Lesson} l */
+export function outcomeOf(timetable, l) {
+	if (l.cancelled) return cancelledText(timetable, l);
+	if (!+l.substitute) return `Перенесён ${movedFromText(l)}`;
+	const who = holderNames(timetable, l),
+		beside = togetherText(timetable, l),
+		room = roomOf(timetable, l);
+	if (l.heldPage) return ['Другой предмет: ', h('b', inSentence(subjectOf(l))), `, ${who}`];
+	return ['Проведёт ', h('b', who), beside && `: ${join([beside, room && `каб. ${room}`])}`];
+}

@@ -1,0 +1,135 @@
+// The sheet for the wall: what differs from the timetable on one day. Everybody reads it, so it names no child, nobody who is
+// away, and no reason.
+import {clock, dayText, now, today, WD, weekday, when} from '../lib/dates.js';
+import {me, ROLE, school} from '../lib/me.js';
+import {byText, h, heads, join} from '../lib/ui.js';
+import {calendarDay, fullDay} from './days.js';
+import {
+	heldInstead,
+	holdersOf,
+	isChanged,
+	isOfClass,
+	isOwnPage,
+	needsTeacher,
+	neighboursOf,
+	roomOf,
+	shortName
+} from './lessons.js';
+import {BOTH_GROUPS, holderNames, movedFromText, subjectOf, togetherText} from './names.js';
+
+/** @typedef {import('./lessons.js').Lesson} Lesson */
+/** @typedef {import('./lessons.js').Timetable} Timetable */
+
+/** @type {(isNew: unknown, text: string) => unknown} */
+const boldIf = (isNew, text) => (isNew ? h('b', text) : text);
+/** @param {Lesson} l */
+const groupOf = l => !+l.page.classId && l.page.className;
+/** @type {(slot: unknown, text: unknown, was?: string) => HTMLElement[]} */
+const wideCells = (slot, text, was) => [h('td', slot), h('td', {colspan: 3}, text), h('td.was', was)];
+
+/** The groups of a class have different days, so only a whole class is told when to come or go. @param {Timetable} timetable @param {Lesson} l */
+function adviceFor(timetable, l) {
+	if (groupOf(l)) return '';
+	const {before, after} = neighboursOf(timetable, l);
+	if (before?.toMinute && !after) return `Домой в ${clock(before.toMinute)}`;
+	return after?.toMinute && !before ? `Приходить к ${clock(after.fromMinute || 0)}` : '';
+}
+
+/** @param {Timetable} timetable @param {Lesson} l */
+function lessonCells(timetable, l) {
+	if (l.cancelled) {
+		const moved = l.movedToDay && l.movedToDay !== l.day && `Он будет ${dayText(l.movedToDay)}`;
+		return wideCells(
+			l.slot,
+			h('b', join(['Урока нет', adviceFor(timetable, l), moved], '. ')),
+			join([l.page.subjectName, groupOf(l)])
+		);
+	}
+	const gone = timetable.lessons.find(
+			x => x.cancelled && x.day === l.day && x.slot === l.slot && heldInstead(timetable, x) === l
+		),
+		beside = togetherText(timetable, l),
+		room = roomOf(timetable, l);
+	return [
+		h('td', l.slot),
+		h(
+			'td',
+			boldIf(l.heldPage || l.movedFromSlot, subjectOf(l)),
+			groupOf(l) && beside !== BOTH_GROUPS && `, ${groupOf(l)}`,
+			beside && [', ', h('b', beside)]
+		),
+		h('td', needsTeacher(l) ? 'Замену объявят' : h('b', holderNames(timetable, l))),
+		h('td', boldIf(l.movedFromSlot || room !== (l.room || ''), room)),
+		h('td.was', l.heldPage ? l.page.subjectName : gone?.page.subjectName)
+	];
+}
+
+/** @param {Timetable} timetable @param {any} klass @param {number} day */
+function classRows(timetable, klass, day) {
+	const {noLessons, asWeekday} = calendarDay(day, klass) || {},
+		lessons = noLessons ? [] : timetable.lessons.filter(l => isOfClass(l.page, klass.classId)),
+		changed = lessons.filter(l => (l.cancelled ? !heldInstead(timetable, l) : isChanged(l) || needsTeacher(l))),
+		rows = changed.map(l => lessonCells(timetable, l)),
+		ofAll = join(
+			[
+				noLessons && 'Уроков нет',
+				lessons.some(l => l.remote) && 'Дистанционно',
+				asWeekday && asWeekday % 7 !== weekday(day) && `Уроки за ${WD[asWeekday % 7]}`
+			],
+			'. '
+		);
+	if (ofAll) rows.unshift(wideCells('все', [h('b', ofAll), !noLessons && !rows.length && ', по расписанию']));
+	const name = h('th', {scope: 'rowgroup', rowspan: rows.length}, klass.name);
+	return (
+		rows.length > 0 &&
+		h(
+			'tbody',
+			rows.map((cells, i) => h('tr', i === 0 && name, cells))
+		)
+	);
+}
+
+/** @param {Timetable} timetable */
+function teacherList(timetable) {
+	const changed = timetable.lessons.filter(l => isChanged(l) && !needsTeacher(l)),
+		text = (/** @type {Lesson} */ l) =>
+			join([`${l.slot}-й урок`, l.page.className, togetherText(timetable, l), !+l.substitute && movedFromText(l)]),
+		people = [...new Set(changed.flatMap(holdersOf))].sort(
+			byText((/** @type {string} */ person) => shortName(timetable, person))
+		),
+		line = (/** @type {string} */ person) =>
+			h(
+				'li',
+				h('b', shortName(timetable, person)),
+				' ',
+				h('span', join(changed.filter(l => holdersOf(l).includes(person)).map(text), '; '))
+			);
+	return people.length > 0 && [h('h2', 'Учителям'), h('ul', people.map(line))];
+}
+
+/** @param {Timetable} whole @param {number} day */
+export function wallSheet(whole, day) {
+	const timetable = {...whole, lessons: whole.lessons.filter(l => l.day === day && !isOwnPage(l.page))},
+		classes = school.classes.map(klass => classRows(timetable, klass, day)).filter(Boolean),
+		role = /** @type {Record<string, string>} */ (ROLE)[me.role];
+	return h(
+		'article.wall',
+		h('p', school.name),
+		h('h1', 'Изменения в расписании'),
+		h('p.day', fullDay(day)),
+		classes.length > 0 && h('table', heads('Класс', 'Урок', 'Что будет', 'Учитель', 'Каб.', 'Было'), classes),
+		classes.length < school.classes.length &&
+			h('p.others', classes.length ? 'У остальных классов уроки по расписанию.' : 'Изменений нет.'),
+		teacherList(timetable),
+		h(
+			'footer',
+			h(
+				'p',
+				`Напечатано ${when(now()).replace('сегодня', dayText(today()))}.`,
+				h('br'),
+				'Более поздние изменения смотрите в дневнике.'
+			),
+			h('p', `${role[0].toUpperCase()}${role.slice(1)} ${me.short}`)
+		)
+	);
+}

@@ -1,0 +1,247 @@
+// The ways to settle a lesson: another teacher, another subject, a swap, joined groups, a cancellation. And how to undo each.
+import {call} from '../lib/api.js';
+import {clock, moment, now, spanText, today} from '../lib/dates.js';
+import {refKey} from '../lib/spans.js';
+import {absenceOn} from '../lib/staff.js';
+import {byText, join} from '../lib/ui.js';
+import {
+	areSisterGroups,
+	haveSamePupils,
+	holdersOf,
+	isChanged,
+	lessonsBeside,
+	needsTeacher,
+	neighboursOf,
+	ownTeacherOf,
+	shortName,
+	teachersOf
+} from './lessons.js';
+import {inSentence} from './names.js';
+
+/** @typedef {import('./lessons.js').Lesson} Lesson */
+/** @typedef {import('./lessons.js').Page} Page */
+/** @typedef {import('./lessons.js').Timetable} Timetable */
+/** @typedef {{events: object[], drafts: Lesson[]}} Change the events of one entry, and the lessons as they will be after it */
+/** @typedef {Change & {text: string, hint: string}} Way */
+/** @typedef {{person: string, name: string, isOfSubject: boolean, isAtSchool: boolean, state: string, ownPages: Page[]}} FreeTeacher */
+
+// What a free teacher does at that hour, the most convenient first.
+const STATES = ['окно', 'после уроков', 'до уроков', 'без уроков'];
+
+// ---- changes ----
+
+/** @param {Lesson} l @param {string} substitute @param {Page} [heldPage] of the subject that she holds instead @returns {Change} */
+export function substitution(l, substitute, heldPage) {
+	const {day, slot, page} = l,
+		absent = ownTeacherOf(l),
+		set = {absent, substitute, fromDay: day, toDay: day, page: page.page, slot, heldPage: heldPage?.page},
+		holders = [{person: substitute}];
+	return {
+		events: [{day, substitutionSet: set}],
+		drafts: [{...l, absent: 0, substitute, holders, heldPage, replacedTeacher: {person: absent}, isDraft: true}]
+	};
+}
+/** @param {Lesson} l @returns {Lesson} */
+const withoutLesson = l => ({...l, absent: 0, cancelled: true, holders: [], isDraft: true});
+/** @param {Lesson} l @returns {Change} */
+const cancellation = l => ({
+	events: [{day: l.day, lessonCancelled: {page: l.page.page, slot: l.slot}}],
+	drafts: [withoutLesson(l)]
+});
+/** @param {Lesson} l @param {Lesson} to has the new day, bell and times @returns {Lesson} */
+const movedLesson = (l, {day, slot, fromMinute, toMinute}) => ({
+	...l,
+	...{day, slot, fromMinute, toMinute},
+	movedFromDay: l.day,
+	movedFromSlot: l.slot,
+	isDraft: true
+});
+/** @param {Lesson} l @param {Lesson} to as in movedLesson() @returns {Change} */
+export const move = (l, to) => ({
+	events: [{day: l.day, lessonMoved: {page: l.page.page, slot: l.slot, toDay: to.day, toSlot: to.slot}}],
+	drafts: [{...withoutLesson(l), movedToDay: to.day, movedToSlot: to.slot}, movedLesson(l, to)]
+});
+/** @param {Change[]} changes @returns {Change} */
+export const together = changes => ({events: changes.flatMap(c => c.events), drafts: changes.flatMap(c => c.drafts)});
+
+// ---- who is free ----
+
+/** @param {Timetable} timetable @param {string} person @param {Lesson} l */
+const isFree = (timetable, person, l) =>
+	!absenceOn(timetable.absences, person, l.day) && !lessonsBeside(timetable, l).some(x => holdersOf(x).includes(person));
+
+/** @param {Timetable} timetable @param {string} person @param {Lesson} l */
+function stateOf(timetable, person, l) {
+	const own = timetable.lessons.filter(x => x.day === l.day && holdersOf(x).includes(person)),
+		isEarlier = (/** @type {Lesson} */ x) => (x.fromMinute && l.fromMinute ? x.fromMinute < l.fromMinute : x.slot < l.slot),
+		[gap, over, ahead, atHome] = STATES;
+	if (!own.length) return atHome;
+	if (own.every(isEarlier)) return over;
+	return own.some(isEarlier) ? gap : ahead;
+}
+
+/** @param {Timetable} timetable @param {Page} of */
+export const teachersOfSubject = (timetable, of) =>
+	new Set(timetable.pages.filter(page => page.subject === of.subject).flatMap(teachersOf));
+
+/**
+ * The node says who is free. A change that it does not know yet may have taken some of them.
+ * @param {Timetable} timetable
+ * @param {Lesson} l
+ * @returns {FreeTeacher[]} those of the subject first
+ */
+export function freeTeachers(timetable, l) {
+	const ofSubject = teachersOfSubject(timetable, l.page),
+		otherPages = timetable.pages.filter(page => page.subject !== l.page.subject && haveSamePupils(page, l.page));
+	return /** @type {string[]} */ (l.freeTeachers || [])
+		.filter(person => isFree(timetable, person, l) && !holdersOf(l).includes(person))
+		.map(person => ({
+			person,
+			name: shortName(timetable, person),
+			isOfSubject: ofSubject.has(person),
+			isAtSchool: stateOf(timetable, person, l) !== STATES.at(-1),
+			state: stateOf(timetable, person, l),
+			ownPages: otherPages
+				.filter(page => teachersOf(page).includes(person))
+				.sort(byText((/** @type {Page} */ p) => p.subjectName))
+		}))
+		.sort((a, b) => +b.isOfSubject - +a.isOfSubject || STATES.indexOf(a.state) - STATES.indexOf(b.state));
+}
+
+// ---- the ways ----
+
+/** The journal lets nobody move or cancel a lesson of a past day. @param {Lesson} l */
+export const mayMove = l => l.day >= today();
+
+/** What a class is left with when this lesson does not take place. @param {Timetable} timetable @param {Lesson} l */
+function withoutIt(timetable, l) {
+	if (!+l.page.classId) return 'только группе';
+	const {before, after} = neighboursOf(timetable, l);
+	if (before && after) return 'будет окно';
+	if (before) return before.toMinute ? `уйдут в ${clock(before.toMinute)}` : 'уйдут раньше';
+	if (after) return after.fromMinute ? `придут к ${clock(after.fromMinute)}` : 'придут позже';
+	return 'уроков не останется';
+}
+
+/** @param {Timetable} timetable @param {Lesson} l @param {Lesson} other */
+function mayChangePlaces(timetable, l, other) {
+	// Two lessons of one page at one bell would become one.
+	const hasLessonAt = (/** @type {Lesson} */ x, /** @type {Lesson} */ at) =>
+			timetable.lessons.some(y => y.day === at.day && y.slot === at.slot && y.page.page === x.page.page),
+		isPast = (/** @type {number} */ minute) => minute && moment(l.day, minute) <= now();
+	if (other.day !== l.day || other.slot === l.slot || !haveSamePupils(other.page, l.page)) return false;
+	if (isPast(other.fromMinute) || isPast(l.toMinute)) return false;
+	if (+other.lesson || isChanged(other) || needsTeacher(other) || !other.holders?.length) return false;
+	return !hasLessonAt(l, other) && !hasLessonAt(other, l) && holdersOf(other).every(person => isFree(timetable, person, l));
+}
+
+/**
+ * The other lesson comes to this bell. This one goes to the other bell if somebody can hold it there. If nobody can, and that
+ * bell is the day's last, the class goes home earlier.
+ * @param {Timetable} timetable
+ * @param {Lesson} l
+ * @param {Lesson} other
+ * @returns {(Way & {hasFlaw: boolean}) | undefined}
+ */
+function swap(timetable, l, other) {
+	// A moved lesson keeps its room.
+	const roomTaken = (/** @type {Lesson} */ x, /** @type {Lesson} */ at) =>
+		x.room && lessonsBeside(timetable, at).some(y => y.room === x.room) && `каб. ${x.room} занят`;
+	/** @param {string} hint @param {Change[]} changes @param {boolean} [losesLesson] */
+	function way(hint, changes, losesLesson = false) {
+		const clash = join([roomTaken(other, l), !losesLesson && roomTaken(l, other)]);
+		return {
+			text: `С ${other.slot}-м: ${inSentence(other.page.subjectName)}`,
+			hint: join([clash, hint]),
+			hasFlaw: losesLesson || !!clash,
+			...together([...changes, move(other, l)])
+		};
+	}
+	if (!needsTeacher(l))
+		return holdersOf(l).every(person => isFree(timetable, person, other))
+			? way('оба учителя свободны', [move(l, other)])
+			: undefined;
+	const colleague = [...teachersOfSubject(timetable, l.page)].find(
+		person => isFree(timetable, person, other) && !holdersOf(other).includes(person)
+	);
+	if (colleague)
+		return way(`${other.slot}-й проведёт ${shortName(timetable, colleague)}`, [
+			move(l, other),
+			substitution(movedLesson(l, other), colleague)
+		]);
+	if (+l.page.classId && other.slot > l.slot && !neighboursOf(timetable, other).after)
+		return way(`${other.slot}-й отменится, ${withoutIt(timetable, other)}`, [cancellation(l)], true);
+	return undefined;
+}
+
+/**
+ * @param {Timetable} timetable
+ * @param {Lesson} l
+ * @returns {{free: FreeTeacher[], teacher?: Way, subject?: Way, swaps: Way[], joined?: Way, cancel?: Way, best?: Way}}
+ */
+export function waysFor(timetable, l) {
+	const free = freeTeachers(timetable, l),
+		colleague = free.find(t => t.isOfSubject),
+		teacher = colleague && {
+			text: colleague.name,
+			hint: `тот же предмет, ${colleague.state}`,
+			...substitution(l, colleague.person)
+		},
+		ofClass = free.find(t => t.ownPages.length),
+		subject = ofClass && {
+			text: ofClass.ownPages[0].subjectName,
+			hint: join([ofClass.name, !ofClass.isAtSchool && ofClass.state]),
+			...substitution(l, ofClass.person, ofClass.ownPages[0])
+		},
+		sister = lessonsBeside(timetable, l).find(
+			x => areSisterGroups(l.page, x.page) && !needsTeacher(x) && !x.heldPage && x.holders
+		),
+		joined = sister && {
+			text: shortName(timetable, holdersOf(sister)[0]),
+			hint: join(['обе группы', sister.room && `каб. ${sister.room}`]),
+			...substitution(l, holdersOf(sister)[0])
+		},
+		swaps = (mayMove(l) ? timetable.lessons : [])
+			.flatMap(other => (mayChangePlaces(timetable, l, other) && swap(timetable, l, other)) || [])
+			.sort((a, b) => +a.hasFlaw - +b.hasFlaw),
+		cancel = mayMove(l) ? {text: 'Отменить', hint: withoutIt(timetable, l), ...cancellation(l)} : undefined;
+	// The proposal keeps the subject if it can, and never costs a lesson or a room. Calling somebody from home comes last.
+	const proposals = [
+		colleague?.isAtSchool && teacher,
+		swaps.find(s => !s.hasFlaw),
+		joined,
+		ofClass?.isAtSchool && subject,
+		teacher
+	];
+	return {free, teacher, subject, swaps, joined, cancel, best: proposals.find(Boolean) || subject};
+}
+
+// ---- the way back ----
+
+/** @param {object} ref @returns {Promise<{ref: any, index: number, event: any}>} */
+async function readChange(ref) {
+	const {versions} = await call('GetHistory', {ref});
+	return {ref, index: +versions.at(-1).index, event: versions.at(-1).fact.event};
+}
+
+/**
+ * The voids that take back the last change of a lesson. The parts of a swap go together, and any other substitution alone.
+ * @param {Timetable} timetable
+ * @param {Lesson} l
+ * @param {(text: string) => void} warn
+ */
+export async function undoing(timetable, l, warn) {
+	const own = await Promise.all(/** @type {object[]} */ (l.changes).map(readChange)),
+		last = own.reduce((a, b) => (b.index >= a.index ? b : a)),
+		isMoved = own.some(change => change.index === last.index && !change.event.substitutionSet),
+		ofEntry = timetable.lessons.flatMap(x => x.changes || []).filter(ref => ref.entryId === last.ref.entryId),
+		all = isMoved ? await Promise.all([...new Map(ofEntry.map(ref => [refKey(ref), ref])).values()].map(readChange)) : [last],
+		set = last.event.substitutionSet;
+	if (set && (set.fromDay !== set.toDay || !set.slot || !+set.page)) {
+		const days = set.toDay ? spanText(set.fromDay, set.toDay) : 'без последнего дня';
+		warn(`Эта замена записана сразу на несколько уроков: ${days}. Чтобы отменить её для всех, нажмите ещё раз.`);
+	}
+	return all
+		.sort((a, b) => (b.ref.event || 0) - (a.ref.event || 0))
+		.map(({ref, event}) => ({day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_OTHER'}}));
+}
