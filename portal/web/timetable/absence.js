@@ -13,6 +13,7 @@ import {popup, popupForm, showLater} from './popup.js';
 import {substitution, teachersOfSubject, together} from './ways.js';
 
 /** @typedef {import('./lessons.js').Absence} Absence */
+/** @typedef {import('./forms.js').Done} Done */
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 
@@ -49,7 +50,7 @@ export function askWhoIsAway(anchor, {day, absences}, then) {
 	showLater(box, ask());
 }
 
-/** The days on which somebody was away stay. @param {Element} anchor @param {Absence} absence @param {string} name @param {() => unknown} then */
+/** The days on which somebody was away stay. @param {Element} anchor @param {Absence} absence @param {string} name @param {Done} then */
 function changeAbsence(anchor, {ref, day, person, fromDay, toDay}, name, then) {
 	const box = popup(anchor, `Нет учителя: ${name}`),
 		[from, to] = daySpan(fromDay, toDay),
@@ -63,18 +64,26 @@ function changeAbsence(anchor, {ref, day, person, fromDay, toDay}, name, then) {
 		hasBegun = fromDay < today() && today() <= toDay,
 		end = () =>
 			hasBegun ? corrected(fromDay, addDays(today(), -1)) : ['Учитель на месте', {day, entryVoided: {ref, reason: CORRECTED}}],
+		// Nothing ends the posts of those who have taken her pages.
+		advice = isLongAbsence({fromDay, toDay}) &&
+			me.role !== 'ROLE_SECRETARY' && [
+				'Если страницы были переданы, проверьте замены в разделе ',
+				h('a', {href: '#/staff'}, 'Сотрудники'),
+				'.'
+			],
+		changed = () => then(advice || undefined),
 		ended = async () => {
-			await then();
+			await changed();
 			box.close();
 		};
 	box.show(
-		popupForm(box, {fields: {'Первый день': from, 'Последний день': to}, go: 'Записать', build: corrected, then}),
+		popupForm(box, {fields: {'Первый день': from, 'Последний день': to}, go: 'Записать', build: corrected, then: changed}),
 		h('div.apart', press(fromDay <= today() && today() <= toDay ? 'Уже здесь' : 'Отменить отсутствие', end, ended)),
 		h('small', 'Назначенные замены останутся. Чтобы снять замену, нажмите на урок и «Вернуть как было…».')
 	);
 }
 
-/** The days of an absence, which open its form. @param {Absence} absence @param {string} name @param {() => unknown} then */
+/** The days of an absence, which open its form. @param {Absence} absence @param {string} name @param {Done} then */
 export function absenceLink(absence, name, then) {
 	const {fromDay, toDay} = absence,
 		isLong = isLongAbsence(absence),

@@ -32,10 +32,10 @@ export async function openEditor(fromDay, toDay, draw) {
 	async function finish() {
 		if (!(await pencil.finish())) throw Error(trouble.textContent || 'Нет связи со школой. Прошлое изменение ещё ждёт записи.');
 	}
-	/** @param {string} [text] */
+	/** @param {unknown[] | string} [text] */
 	async function done(text) {
 		await load();
-		fill(said, typeof text === 'string' && text);
+		fill(said, text);
 		draw();
 	}
 	/** @param {Error} error */

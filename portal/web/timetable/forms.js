@@ -16,7 +16,7 @@ import {move, substitution, together} from './ways.js';
 /** @typedef {import('./lessons.js').Page} Page */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 /** @typedef {import('./popup.js').Popup} Popup */
-/** @typedef {(said?: string) => unknown} Done draws the screen anew, and says what the table may not show */
+/** @typedef {(said?: unknown[] | string) => unknown} Done draws the screen anew, and says what the table may not show */
 
 const SLOTS_MAX = 16;
 const AGAIN = 'Если так и нужно, нажмите ещё раз.';
