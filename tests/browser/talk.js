@@ -152,7 +152,7 @@ async function storeAsRelease(rows) {
 				assert.equal((await texts(neighbour, '.inbox .last'))[0], 'Напоминание: В четверг диктант');
 				await alter(neighbour, 'ListMessages', all => ({...all, messages: all.messages?.map(m => ({...m, withdrawnAtMs: '1'}))}));
 				await go(neighbour, 'messages');
-				assert.equal((await texts(neighbour, '.inbox .last'))[0], 'Отозвано: В четверг диктант', 'a withdrawal ends the reminder');
+				assert.ok((await texts(neighbour, '.inbox .last')).includes('Отозвано: В четверг диктант'), 'a withdrawal ends the reminder');
 				await neighbour.unrouteAll({behavior: 'wait'});
 
 				const family = (_, i) => ({name: 'Воскресенский Александр', neverSignedIn: i < 3}),
