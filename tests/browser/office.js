@@ -207,12 +207,12 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 					absent = plans.find(p => p.lessons.some(l => +l.lesson) && p.lessons.filter(l => isOpen(l) && l.day === 20261218).length > 2),
 					[given, ...others] = absent.lessons.filter(l => isOpen(l) && l.day === 20261218),
 					substitute = await school.person(secretary),
-					{day, slot, page} = given;
-				for (const event of [
-					{staffAway: {person: absent.person, fromDay: 20261217, toDay: day}},
-					{substitutionSet: {absent: absent.person, substitute, page: page.page, slot, fromDay: day, toDay: day}}
-				])
-					await school.record(deputy, 'ROLE_DEPUTY', {day, ...event});
+					{day, page} = given;
+				await school.record(deputy, 'ROLE_DEPUTY', {day, staffAway: {person: absent.person, fromDay: 20261217, toDay: day}});
+				for (const l of [absent.lessons.find(x => +x.lesson), given]) {
+					const substitutionSet = {absent: absent.person, substitute, page: l.page.page, slot: l.slot, fromDay: l.day, toDay: l.day};
+					await school.record(deputy, 'ROLE_DEPUTY', {day: l.day, substitutionSet});
+				}
 				// Nobody signs in again, also not who had no lesson before.
 				await go(secretary, 'today');
 				await secretary.waitForSelector('tr >> text=замена');
