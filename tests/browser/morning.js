@@ -12,8 +12,16 @@ const [SOKOLOVA, LUNINA, OREKHOVA, TITOV] = TEACHERS;
 const ACTIONS_MAX = 15;
 let school, deputy;
 
+/** The line about the servers' warnings comes at any moment, and would move the screen under the pointer. */
+function hideAttention() {
+	const sheet = new CSSStyleSheet();
+	sheet.replaceSync('.attention { display: none }');
+	document.adoptedStyleSheets = [sheet];
+}
 async function setUp() {
 	deputy = await school.visit('deputy');
+	await deputy.addInitScript(hideAttention);
+	await deputy.evaluate(hideAttention);
 }
 async function record(...events) {
 	for (const event of events) {
@@ -29,6 +37,11 @@ const picture = name =>
 const row = (slot, name) =>
 		deputy.locator('.cover tr', {has: deputy.locator('.what', {hasText: new RegExp(`^${slot}-й.*${name}`)})}),
 	offer = (slot, name, text) => row(slot, name).locator('.offer', {hasText: spaced(text)});
+/** How many sheets the screen takes on paper. */
+async function sheetsOf(name) {
+	const pdf = await deputy.pdf({preferCSSPageSize: true, path: process.env.PICTURES && `${process.env.PICTURES}/${name}.pdf`});
+	return pdf.toString('latin1').match(/\/Type \/Page\b/g).length;
+}
 async function inInk() {
 	await elapse(deputy, 3000);
 	await deputy.waitForSelector('.cover .draft', {state: 'detached'});
@@ -97,6 +110,7 @@ async function settlesTheMorning() {
 		['9Б', '5', 'Урока нет. Домой в 11:30', 'Математика']
 	]);
 	await picture('wall');
+	assert.equal(await sheetsOf('wall'), 1);
 	await checkScreen(deputy, 'wall');
 }
 
@@ -113,6 +127,7 @@ async function showsEachView() {
 		['GetTimetable']
 	);
 	await picture('school');
+	assert.equal(await sheetsOf('school'), 1);
 	await deputy.click('text=Показать замены');
 	assert.equal(await deputy.locator('.cover .settled').count(), 7);
 	await checkScreen(deputy, 'school');
@@ -131,6 +146,7 @@ async function showsEachView() {
 	await school.go(deputy, `plan/51/${TODAY}`);
 	assert.match(await shown(2), /История.*Титов.*Математика/, 'the address of an earlier release opens the class');
 	await picture('class');
+	assert.equal(await sheetsOf('class'), 1);
 }
 
 async function rubsOutAndUndoes() {
