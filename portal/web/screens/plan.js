@@ -34,7 +34,7 @@ function cellOpener(editor) {
 	return mayChange() ? (anchor, cell) => openCell(anchor, editor.timetable(), cell, {...editor, choose}) : undefined;
 }
 
-/** @param {string} text @param {string[]} labels @param {number[]} days before and after @param {(day: number) => void} turn */
+/** @param {unknown} text @param {string[]} labels @param {number[]} days before and after @param {(day: number) => void} turn */
 function stepper(text, labels, days, turn) {
 	const [back, on] = ['‹', '›'].map((sign, i) =>
 		h('button', {'aria-label': labels[i], disabled: days[i] !== intoYear(days[i]), onclick: () => turn(days[i])}, sign)

@@ -1,6 +1,7 @@
 // Which days the timetable shows, by the school's calendar.
 import {addDays, dayText, monday, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
 import {school} from '../lib/me.js';
+import {h} from '../lib/ui.js';
 
 /** @typedef {{classId: string, grade: number}} Class */
 
@@ -31,5 +32,6 @@ export function weekOf(day) {
 export const fullDay = day => `${WEEKDAY[weekday(day)]}, ${dayText(day)}`;
 /** @param {number} day */
 export const nearDay = day => ({[today()]: 'Сегодня', [addDays(today(), 1)]: 'Завтра'})[day] || '';
-/** @param {number} day */
-export const dayTitle = day => (nearDay(day) ? `${nearDay(day)}, ${WD[weekday(day)]} ${dayText(day)}` : fullDay(day));
+/** Paper leaves the hint out, because it is read on another day. @param {number} day */
+export const dayTitle = day =>
+	nearDay(day) ? [h('span.hint', `${nearDay(day)}, `), `${WD[weekday(day)]} ${dayText(day)}`] : fullDay(day);
