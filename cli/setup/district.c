@@ -10,6 +10,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -114,11 +115,27 @@ static void list_members(const struct leader_search *cluster, struct context *co
     }
 }
 
+static bool has_address_twice(const struct context *members)
+{
+    for (unsigned i = 0; i < members->endpoint_count; i++) {
+        for (unsigned k = 0; k < i; k++) {
+            if (strcmp(members->endpoints[i], members->endpoints[k]) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 int district_note_members(const struct leader_search *cluster, const char *dir)
 {
     struct context members;
     list_members(cluster, &members);
-    return members.endpoint_count > 0 ? options_save_endpoints(dir, &members) : EXIT_OK;
+    /* Halfway through a swap of addresses, no member is listed where one of the two answers. Only
+     * the file still leads to that node, which may be the leader. */
+    return members.endpoint_count > 0 && !has_address_twice(&members)
+        ? options_save_endpoints(dir, &members)
+        : EXIT_OK;
 }
 
 int district_begin_at(struct district_directory *district, const char *address)

@@ -38,14 +38,6 @@ def restart(machines):
         machine.start("zhurnald", "zhurnald.conf")
 
 
-def move(district, node, address):
-    """On a busy machine the nodes may be electing a leader. The command then says so, and is repeated."""
-    def attempt():
-        result = district("member", "move", f"{node}={address}")
-        return "no leader now" not in result.said and [result]
-    return wait_for(attempt)[0]
-
-
 def swap(district, a, b, c):
     nodes = district.members()
     moves = {nodes[b.address]: c.address, nodes[c.address]: b.address}
@@ -60,7 +52,10 @@ def swap(district, a, b, c):
     wait_for(lambda: "does not answer" not in district("status", "--wait-leader", "30").said)
     for node, address in moves.items():
         for name in "a node moves to the address that it has swapped", "  and that can be repeated":
-            count.says(name, move(district, node, address), 0)
+            count.says(name, district("member", "move", f"{node}={address}"), 0)
+        # Otherwise the next command fails only if the node at the forgotten address leads.
+        known = (district.path / "endpoints").read_text().split()
+        count.expect("  the directory still reaches every node", {a.address, b.address, c.address} <= set(known), known)
     count.expect("  both are recorded", all(district.members()[address] == node for node, address in moves.items()))
 
 
