@@ -59,6 +59,7 @@ static void print_report(struct rules_fixture *f, const struct report *report, F
             : strcmp(name, "to") == 0                        ? WEDNESDAY
                                                              : MONDAY;
     }
+    random_school_begin_step(report->name, NULL);
     (void)fprintf(out, "%s: %s\n", report->name,
         report_try(f, &call, &err) == STATUS_OK ? report_run(f, &call) : err.text);
 }
@@ -71,6 +72,7 @@ static char *describe(struct rules_fixture *f, bool with_reports)
     size_t size;
     FILE *out = open_memstream(&text, &size);
     assert_non_null(out);
+    random_school_begin_step("tables", NULL);
     (void)report_run(f, &small);
     print_tables(f, out);
     for (const char *at = NULL; with_reports && catalogue_next(&at, &report);) {
@@ -84,7 +86,6 @@ static char *describe(struct rules_fixture *f, bool with_reports)
 
 static void compare_with_fresh_tables(struct rules_fixture *f, uint64_t seed, bool with_reports)
 {
-    random_school_begin_step("compare", NULL);
     char *updated = describe(f, with_reports);
     table_files_clear(f->journal.views.path);
     char *fresh = describe(f, with_reports);
@@ -108,6 +109,7 @@ static bool changes_other_kinds(const struct recorded *recorded)
 
 static void update_to(struct rules_fixture *f, uint64_t index)
 {
+    random_school_begin_step("update", NULL);
     assert_int_equal(ledger_apply(&f->ledger, &f->journal, index, BATCH), STATUS_OK);
     (void)report_run(f, &small);
 }
