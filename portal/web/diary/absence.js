@@ -1,7 +1,7 @@
 // What a family reads of a missed day. The journal says whether it was the whole day, and what is known of the reason.
 import {isParentOf} from '../lib/family.js';
 import {periodAt} from '../lib/me.js';
-import {h, many} from '../lib/ui.js';
+import {h, lessonsText} from '../lib/ui.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
 /**
@@ -16,8 +16,6 @@ export function lateText({lesson}) {
 	const {code, lateMinutes} = lesson?.attendance?.[0] || {};
 	return code === 'ATTENDANCE_CODE_LATE' ? `Опоздание${lateMinutes ? ` на ${lateMinutes} мин` : ''}` : '';
 }
-/** @param {number} count */
-export const lessonsText = count => many(count, 'урок', 'урока', 'уроков');
 /** @param {number} count of one day */
 export const missedText = count => `${count > 1 ? 'Пропущено' : 'Пропущен'} ${lessonsText(count)}`;
 

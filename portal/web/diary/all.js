@@ -1,8 +1,8 @@
 // «Все»: the next school day of each child, with only the lessons for which there is something to do.
 import {clock, today} from '../lib/dates.js';
-import {h, join} from '../lib/ui.js';
+import {h, inSentence, join} from '../lib/ui.js';
 import {dayOfReturn, daySection, holidayPart, progressOf} from './days.js';
-import {daysAhead, hoursOn, inSentence, spanOf, tasksOf} from './hours.js';
+import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
 import {dueLine, isAwaited} from './lesson.js';
 
 /**

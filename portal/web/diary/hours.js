@@ -33,8 +33,6 @@ const USUAL_END = 15 * 60;
 
 /** @type {(id: string) => {name?: string, homework?: boolean, scale?: string}} */
 export const subjectById = subjectOf;
-/** A name inside a sentence: «алгебра», but «ОБЖ». @param {string} name */
-export const inSentence = name => name.replace(/^\p{Lu}(?!\p{Lu})/u, letter => letter.toLowerCase());
 
 /** A teacher says in these words that there is no homework. @param {Homework} homework */
 const isNothing = ({text = '', attachments}) => !attachments?.length && /^(не задано)?\.?$/i.test(text.trim());

@@ -3,11 +3,11 @@ import {nameOf} from '../lib/book.js';
 import {addDays, dayText, moment, today} from '../lib/dates.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {school} from '../lib/me.js';
-import {h, initials, join} from '../lib/ui.js';
+import {h, initials, inSentence, join, lessonsText} from '../lib/ui.js';
 import {addressOf, previewOf, remindedMs} from '../lib/unread.js';
 import {svg} from '../lib/svg.js';
-import {isMissed, lateText, lessonsText, reasonText} from './absence.js';
-import {hoursOn, inSentence, subjectById} from './hours.js';
+import {isMissed, lateText, reasonText} from './absence.js';
+import {hoursOn, subjectById} from './hours.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour

@@ -5,10 +5,10 @@ import {school, yearDay} from './me.js';
 import {fullName} from './ui.js';
 
 /** @typedef {Record<string, any>} Json */
-/** @typedef {{person: string, fromDay: number, toDay: number}} Absence as StaffAway has it */
+/** @typedef {{person: string, fromDay: number, toDay: number, day: number, ref: object}} Absence a StaffAway */
 
 // From so many days on a substitute will probably have to give final marks, so she needs the pages themselves.
-const LONG_DAYS = 14;
+export const LONG_DAYS = 14;
 // A leave to care for a child touches up to four school years.
 const YEARS_OF_LEAVE = 4;
 
@@ -33,10 +33,13 @@ export const pagesOf = async (teacher, day) => (await call('ListPages', {teacher
 export const isLongAbsence = ({fromDay, toDay}) => toDay >= addDays(fromDay, LONG_DAYS);
 /** @param {Absence[]} away @param {string} person @param {number} day */
 export const absenceOn = (away, person, day) => away.find(a => a.person === person && a.fromDay <= day && day <= a.toDay);
+/** @param {Json[]} facts each StaffAway @returns {Absence[]} */
+export const absencesOf = facts =>
+	facts.map(({ref, event}) => ({...event.staffAway, day: event.day, ref})).sort((a, b) => a.fromDay - b.fromDay);
 /** Those that have not ended before the day, of all who have a page on it. @param {number} day @returns {Promise<Absence[]>} */
-export async function absencesFrom(day) {
+async function absencesFrom(day) {
 	const {absences = []} = await call('GetTimetable', {away: true, fromDay: day, toDay: day});
-	return absences.map((/** @type {Json} */ fact) => fact.event.staffAway);
+	return absencesOf(absences);
 }
 /** Also of those who have had no page since an earlier year. */
 export async function allAbsences() {

@@ -86,6 +86,10 @@ export function many(n, one, few, lots) {
 	return `${n}${NB}${a === 1 && b !== 11 ? one : a >= 2 && a <= 4 && (b < 12 || b > 14) ? few : lots}`;
 }
 export const waiting = n => many(n, 'запись ждёт', 'записи ждут', 'записей ждут');
+/** @param {number} n */
+export const lessonsText = n => many(n, 'урок', 'урока', 'уроков');
+/** A name inside a sentence: «алгебра», but «ОБЗР». @param {string} name */
+export const inSentence = name => name.replace(/^\p{Lu}(?!\p{Lu})/u, letter => letter.toLowerCase());
 // Hundredths: 367 is 3,67.
 export const hundredths = n => (n ? (n / 100).toFixed(2).replace('.', ',') : '–');
 // Магомадов И. А.

@@ -6,7 +6,7 @@ import * as drafts from '../lib/drafts.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {holds, me, periodsOf, school} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {chooser, fill, h, join, small} from '../lib/ui.js';
+import {chooser, fill, h, inSentence, join, small} from '../lib/ui.js';
 import {instead} from './lesson.js';
 import {said, sent} from './lessonbox.js';
 
@@ -24,8 +24,6 @@ const hasEvent = () => me.level >= 12;
 const isTest = work => workOf(work.workKind)[1] >= workOf(TEST)[1];
 /** @param {Json} work */
 const keyOf = work => `${work.day}/${work.workKind}`;
-/** @param {string} text */
-const lower = text => text.replace(/^.(?=[а-яё])/, c => c.toLowerCase());
 /** @type {(page: Page, day: number) => boolean} */
 const mayPlan = (page, day) => !!page.may?.grants.some(g => (g.role === 'ROLE_SUBJECT_TEACHER' && holds(g)) || (day >= today() && holds(g, day)));
 /** @param {Json} book @returns {Json | undefined} */
@@ -68,7 +66,7 @@ function record(page, lessons, old, plan) {
 	store.append({
 		...entry,
 		events: plan && !isCorrection ? [...events, anew] : events,
-		what: `${page.title}: ${lower(name)} ${plan ? dayText(plan.dueDay) : `${dayText(old?.day)}, отмена`}`,
+		what: `${page.title}: ${inSentence(name)} ${plan ? dayText(plan.dueDay) : `${dayText(old?.day)}, отмена`}`,
 		due: plan && at && !hasEvent() ? lessonLimit(at.day) : 0
 	});
 }
@@ -126,7 +124,7 @@ function makeForm(page, old, plan, host) {
 			isTaken = day !== old?.day && own.some(w => w.day === day && w.workKind === plan.workKind),
 			// While a free day is chosen, the clash of its present day says why she moves it.
 			crowded = [day, old?.day].find(d => on(d).some(isTest)),
-			clashes = [...new Set(on(crowded).filter(isTest).map(w => lower(w.subjectName)))],
+			clashes = [...new Set(on(crowded).filter(isTest).map(w => inSentence(w.subjectName)))],
 			to = day ? `на ${WD[weekday(day)]} ${dayText(day)}` : '';
 		if (isTaken) fill(warning, 'Такую работу вы на этот день уже объявили.');
 		else fill(warning, clashes.length > 0 && `${dayText(crowded)} у ${page.name} ещё одна контрольная: ${join(clashes)}. Лучше выбрать другой день.`);

@@ -2,8 +2,8 @@
 import {dayText, WD, weekday} from '../lib/dates.js';
 import {children, choose} from '../lib/family.js';
 import {periodTabs} from '../lib/me.js';
-import {h, join, many} from '../lib/ui.js';
-import {isMissed, lateText, lessonsText, missedText, reasonText} from '../diary/absence.js';
+import {h, join, lessonsText, many} from '../lib/ui.js';
+import {isMissed, lateText, missedText, reasonText} from '../diary/absence.js';
 import {kids} from '../diary/kids.js';
 import {readPeriod} from '../diary/period.js';
 

@@ -1,10 +1,9 @@
 // Sorts the journal's messages, and those that are on their way, into conversations and announcements.
-import {inSentence} from '../diary/hours.js';
 import {isClassTeacherOf} from '../lib/family.js';
 import {classOf, me, ROLE, school} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {entries} from '../lib/store.js';
-import {initials, join, many} from '../lib/ui.js';
+import {initials, inSentence, join, many} from '../lib/ui.js';
 import {idOf, remindedMs} from '../lib/unread.js';
 
 /** @typedef {Record<string, any>} Json */

@@ -3,7 +3,7 @@ import {call} from '../lib/api.js';
 import {addDays, dayText, spanText, today} from '../lib/dates.js';
 import {press} from '../lib/form.js';
 import {me, teachers} from '../lib/me.js';
-import {isLongAbsence} from '../lib/staff.js';
+import {isLongAbsence, LONG_DAYS} from '../lib/staff.js';
 import {button, choice, daySpan, h, heads} from '../lib/ui.js';
 import {overlap} from '../staff/substitute.js';
 import {wholeDaysForm} from './forms.js';
@@ -17,8 +17,6 @@ import {substitution, teachersOfSubject, together} from './ways.js';
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 
-// A longer absence needs a teacher for the pages, and not a substitute for each lesson.
-const SUBSTITUTED_DAYS = 14;
 const OFFERS_MAX = 12;
 const CORRECTED = 'CORRECTION_REASON_OTHER';
 
@@ -114,7 +112,7 @@ function lessonsFor(lessons, person) {
  */
 async function offersOfAll(box, timetable, {person, day, toDay}, acts) {
 	await acts.finish();
-	const last = Math.min(toDay, addDays(day, SUBSTITUTED_DAYS - 1)),
+	const last = Math.min(toDay, addDays(day, LONG_DAYS - 1)),
 		{lessons = []} = await call('GetTimetable', {away: true, fromDay: day, toDay: last}),
 		open = /** @type {Lesson[]} */ (lessons).filter(l => needsTeacher(l) && l.absent === person),
 		ofDay = open.filter(l => l.day === day),

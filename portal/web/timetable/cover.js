@@ -1,7 +1,7 @@
 // The lessons of those who are away. A row is a lesson, a column is a way to settle it, and one click chooses.
 import {clock, dayText} from '../lib/dates.js';
 import {absenceOn} from '../lib/staff.js';
-import {h, many, region} from '../lib/ui.js';
+import {h, lessonsText, region} from '../lib/ui.js';
 import {absenceLink, allToOneLink} from './absence.js';
 import {fullDay, nearDay} from './days.js';
 import {isChanged, keyOf, needsTeacher, shortName, teachersOf} from './lessons.js';
@@ -20,8 +20,6 @@ import {waysFor} from './ways.js';
  */
 
 const COLUMNS = ['Свободный учитель', 'Другой предмет', 'Поменять местами', 'Объединить группы', 'Отменить'];
-/** @param {number} n */
-const lessonCount = n => many(n, 'урок', 'урока', 'уроков');
 
 /** Whose absence gives a lesson its row. A swap is told in the row of its first bell. @param {Timetable} timetable @param {Lesson} l */
 function missedTeacher(timetable, l) {
@@ -141,7 +139,7 @@ export function makeCover({day, nextDay}, acts, mayChange) {
 	function nextDayLink(timetable) {
 		const count = timetable.lessons.filter(l => l.day === nextDay && nextDay > day && needsTeacher(l)).length,
 			name = nearDay(nextDay) || fullDay(nextDay);
-		return count > 0 && h('a.next', {href: `#/plan/school/${nextDay}`}, `${name}: без учителя ${lessonCount(count)}`);
+		return count > 0 && h('a.next', {href: `#/plan/school/${nextDay}`}, `${name}: без учителя ${lessonsText(count)}`);
 	}
 
 	/** @param {Timetable} timetable with the changes that are not recorded yet */
@@ -162,7 +160,7 @@ export function makeCover({day, nextDay}, acts, mayChange) {
 			missed.length + rest.length > 0 &&
 				h(
 					'div.cap',
-					h('h2', open ? `Без учителя ${lessonCount(open)} из ${missed.length}` : 'Уроков без учителя нет'),
+					h('h2', open ? `Без учителя ${lessonsText(open)} из ${missed.length}` : 'Уроков без учителя нет'),
 					isUnfolded &&
 						mayChange &&
 						h('span.dim', 'Одно нажатие записывает замену. Учитель и семьи увидят её в своём расписании.'),

@@ -2,13 +2,13 @@
 import {call} from '../lib/api.js';
 import {me, school} from '../lib/me.js';
 import {NO_SPANS} from '../lib/spans.js';
-import {absenceOn} from '../lib/staff.js';
+import {absenceOn, absencesOf} from '../lib/staff.js';
 import {initials} from '../lib/ui.js';
 import {overlap} from '../staff/substitute.js';
 
 /** @typedef {Record<string, any>} Lesson a PlannedLesson. With isDraft, a change of it is not recorded yet */
 /** @typedef {Record<string, any>} Page a PageSummary */
-/** @typedef {{person: string, fromDay: number, toDay: number, day: number, ref: object}} Absence */
+/** @typedef {import('../lib/staff.js').Absence} Absence */
 /** @typedef {{lessons: Lesson[], pages: Page[], absences: Absence[], names: Map<string, string>}} Timetable */
 
 // A node of an earlier release ignores wholeSchool, and its answer would look like a school without lessons.
@@ -41,10 +41,6 @@ export async function readTimetable(fromDay, toDay, freeForPage) {
 	}
 	return {lessons, pages, absences: away, names: new Map(people.map(p => [p.person, p.name || '']))};
 }
-
-/** @param {any[]} facts each StaffAway @returns {Absence[]} */
-export const absencesOf = facts =>
-	facts.map(({ref, event}) => ({...event.staffAway, day: event.day, ref})).sort((a, b) => a.fromDay - b.fromDay);
 
 /** @param {Lesson} l */
 export const keyOf = l => `${l.day}/${l.slot}/${l.page.page}`;

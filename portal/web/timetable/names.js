@@ -1,6 +1,6 @@
 // How the timetable names subjects, lessons and their changes.
 import {dayText} from '../lib/dates.js';
-import {h, join} from '../lib/ui.js';
+import {h, inSentence, join} from '../lib/ui.js';
 import {areSisterGroups, heldInstead, heldWith, holdersOf, roomOf, shortName} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
@@ -25,8 +25,6 @@ const SHORT_SUBJECTS = [
 /** @param {string} name */
 export const shortSubject = name =>
 	SHORT_SUBJECTS.find(([long]) => long.test(name))?.[1] || name.replace(/^(\S+ий) язык$/, '$1');
-/** «История» gives «история», but «ОБЗР» stays. @param {string} name */
-export const inSentence = name => name.replace(/^[А-ЯЁ](?=[а-яё])/, letter => letter.toLowerCase());
 /** The subject that is held, which a substitute may have brought. @param {Lesson} l @returns {string} */
 export const subjectOf = l => (l.heldPage || l.page).subjectName;
 /** @param {Lesson} l */

@@ -2,7 +2,7 @@
 import {form} from '../lib/form.js';
 import {fill, h} from '../lib/ui.js';
 
-/** @typedef {{show: (...kids: unknown[]) => void, close: () => void, isOpen: () => boolean}} Popup */
+/** @typedef {{show: (...kids: unknown[]) => void, close: () => void}} Popup */
 
 const MARGIN = 8;
 
@@ -33,8 +33,7 @@ export function popup(anchor, title, subtitle) {
 	sizes.observe(el);
 	return {
 		show: (...kids) => fill(body, kids).querySelector('input, select, button')?.focus({preventScroll: true}),
-		close: () => el.close(),
-		isOpen: () => el.open
+		close: () => el.close()
 	};
 }
 

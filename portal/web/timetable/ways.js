@@ -3,7 +3,7 @@ import {call} from '../lib/api.js';
 import {clock, moment, now, spanText, today} from '../lib/dates.js';
 import {refKey} from '../lib/spans.js';
 import {absenceOn} from '../lib/staff.js';
-import {byText, join} from '../lib/ui.js';
+import {byText, inSentence, join} from '../lib/ui.js';
 import {
 	areSisterGroups,
 	haveSamePupils,
@@ -16,7 +16,6 @@ import {
 	shortName,
 	teachersOf
 } from './lessons.js';
-import {inSentence} from './names.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Page} Page */
