@@ -34,12 +34,13 @@ $(B)/compare_views: $(B)/tests/process/compare_views.o
 $(B)/erasable_log: $(B)/tests/process/erasable_log.o
 $(B)/bench_load: $(patsubst %,$(B)/tests/bench/%.o,load supply tally)
 # Measure the replay of a school year, and what is read of it.
-BENCH := $(B)/replay_year $(B)/bench_reads $(B)/bench_reports $(B)/bench_proofs $(B)/bench_diaries
+BENCH := $(B)/replay_year $(B)/bench_reads $(B)/bench_reports $(B)/bench_office $(B)/bench_proofs $(B)/bench_diaries
 $(B)/bench_diaries: $(B)/tests/bench/diaries.o
 $(B)/bench_proofs: $(B)/tests/bench/proofs.o
 $(B)/replay_year: $(B)/tests/bench/replay_year.o
 $(B)/bench_reads: $(B)/tests/bench/reads.o
-$(B)/bench_reports: $(B)/tests/bench/reports.o
+$(B)/bench_reports: $(patsubst %,$(B)/tests/bench/%.o,reports count_rows)
+$(B)/bench_office: $(patsubst %,$(B)/tests/bench/%.o,office count_rows)
 $(BENCH): $(LEDGER) $(B)/tests/lib/year.o
 $(TOOLS) $(BENCH): $(SCHOOL) $(call archives,$(USES_node))
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(LIBS)

@@ -196,8 +196,7 @@ static void read_pages(struct bench *b, struct arena *arena, unsigned weeks)
     }
 }
 
-/* What «Подпись» asks: has a page changed since it was signed for the third quarter, the longest?
- */
+/* Has any page changed since it was signed for the third quarter, the longest? */
 static void check_quarter(struct bench *b, struct arena *arena)
 {
     enum { IN_THIRD_QUARTER = 20270201, CHECKS = 5 };

@@ -4,14 +4,13 @@
 #include "journal/reports/reports.h"
 
 #include "journal/reports/checked_pages.h"
-#include "tests/lib/year.h"
+#include "tests/bench/count_rows.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 
 enum { BATCH = 64, PARALLELS = 2, FIRST_DAY = 20260901, LAST_DAY = 20270526, TWO_WEEKS = 20270513 };
 
@@ -21,14 +20,6 @@ struct bench {
     uint64_t school;
     int64_t class_id, period, from_day;
 };
-
-/* CPU time, because other programs may use the machine too. */
-static double now_ms(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-    return (double)now.tv_sec * 1e3 + (double)now.tv_nsec / 1e6;
-}
 
 static void write_year(struct bench *b, unsigned parallels)
 {
@@ -60,57 +51,15 @@ static int64_t value_for(const struct bench *b, const struct report_parameter *p
     }
 }
 
-/* Returns the number of rows. */
-static size_t run(struct bench *b, const struct report *report)
-{
-    Zhurnal__V1__RunReportRequest request = ZHURNAL__V1__RUN_REPORT_REQUEST__INIT;
-    Zhurnal__V1__Argument arguments[REPORT_PARAMETERS_MAX];
-    Zhurnal__V1__Argument *list[REPORT_PARAMETERS_MAX];
-    struct query query = {0};
-    struct query_answer answer = {0};
-    struct arena arena;
-    struct error err = {0};
-    struct txn views;
-    struct log_reader log;
-    request.school = b->school;
-    request.name = (char *)(uintptr_t)report->name;
-    request.arguments = list;
-    for (size_t i = 0; i < report->parameter_count; i++) {
-        zhurnal__v1__argument__init(&arguments[i]);
-        arguments[i].name = (char *)(uintptr_t)report->parameters[i].name;
-        arguments[i].value = value_for(b, &report->parameters[i]);
-        list[request.n_arguments++] = &arguments[i];
-    }
-    txn_begin_read(&views, &b->journal.views.env);
-    log_reader_open(&log, &b->year.ledger.log);
-    const struct journal_reader reader = {.views = &views,
-        .journal = &b->journal,
-        .log = &log,
-        .caller = &ledger_auditor,
-        .now_ms = b->year.ledger.clock_ms};
-    int status = STATUS_OK;
-    size_t rows = 0;
-    arena_init(&arena, READING_ARENA_LIMIT);
-    while (status == STATUS_OK && answer.count == 0) {
-        status = reports_run(&reader, &request, &query, &arena, &answer, &err);
-    }
-    if (status != STATUS_OK) {
-        (void)printf("%s: %s\n", report->name, err.text);
-    }
-    for (size_t i = 0; i < answer.count; i++) {
-        rows += answer.parts[i].n_rows;
-    }
-    arena_reset(&arena);
-    (void)log_reader_close(&log);
-    txn_abort(&views);
-    return rows;
-}
-
 static void measure(struct bench *b, const struct report *report, const char *which)
 {
-    double begun = now_ms();
-    size_t rows = run(b, report);
-    (void)printf("| `%s`%s | %.0f ms | %zu |\n", report->name, which, now_ms() - begun, rows);
+    int64_t values[REPORT_PARAMETERS_MAX] = {0};
+    for (size_t i = 0; i < report->parameter_count; i++) {
+        values[i] = value_for(b, &report->parameters[i]);
+    }
+    double begun = cpu_ms();
+    size_t rows = count_rows(&b->year, &b->journal, report, values);
+    (void)printf("| `%s`%s | %.0f ms | %zu |\n", report->name, which, cpu_ms() - begun, rows);
 }
 
 static sqlite3 *open_tables(const struct bench *b)

@@ -17,11 +17,12 @@ static void append(struct year *year, const struct school_entry *entry)
     year->expected[ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE] += entry->late;
 }
 
-static void write_days(struct year *year, uint32_t first, unsigned week_days)
+static void write_days(struct year *year, uint32_t first, uint32_t until, unsigned week_days)
 {
     struct school_entry entry;
     uint32_t last = calendar_last_day(calendar_school_year(first), week_days);
-    for (uint32_t day = first; day <= last; day = school_day_after(day, week_days)) {
+    for (uint32_t day = first; day <= last && day <= until;
+         day = school_day_after(day, week_days)) {
         school_day_begin(year->school, day);
         while (school_day_next(year->school, &entry)) {
             append(year, &entry);
@@ -30,6 +31,12 @@ static void write_days(struct year *year, uint32_t first, unsigned week_days)
 }
 
 void year_write(struct year *year, const struct school_options *options, uint32_t level)
+{
+    year_write_until(year, options, level, UINT32_MAX);
+}
+
+void year_write_until(
+    struct year *year, const struct school_options *options, uint32_t level, uint32_t last_day)
 {
     struct school_options followed = *options;
     struct school_entry entry;
@@ -45,7 +52,7 @@ void year_write(struct year *year, const struct school_options *options, uint32_
     while (school_set_up_next(year->school, &entry)) {
         append(year, &entry);
     }
-    write_days(year, options->day, options->week_days != 0 ? options->week_days : 5);
+    write_days(year, options->day, last_day, options->week_days != 0 ? options->week_days : 5);
 }
 
 void year_close(struct year *year)

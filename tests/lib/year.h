@@ -18,6 +18,9 @@ struct year {
 /* Opens the ledger and writes the year, in a log of this feature level. options->day is its first
  * day with lessons. */
 void year_write(struct year *year, const struct school_options *options, uint32_t level);
+/* The same, but only up to this day. */
+void year_write_until(
+    struct year *year, const struct school_options *options, uint32_t level, uint32_t last_day);
 void year_close(struct year *year);
 
 /* Counts the events of the accepted entries by their timeliness, in a journal that has applied the
