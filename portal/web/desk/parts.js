@@ -1,7 +1,8 @@
 // What the deputy's screens share: the frame, sections, and numbers as they are written there.
 import {button, fill, h} from '../lib/ui.js';
 import {runReport} from '../lib/api.js';
-import {me, school} from '../lib/me.js';
+import {addDays, today} from '../lib/dates.js';
+import {isEnd, me, school} from '../lib/me.js';
 
 /** @typedef {Record<string, any>} Row a row of a report, by the titles of its columns */
 /** @typedef {{classId: string, name: string, grade: number}} Class */
@@ -13,26 +14,40 @@ export const allClasses = () => school.classes;
 /** @param {string} name */
 export const classNamed = name => allClasses().find(c => c.name === name);
 
+// For so many days after a period the district still asks for its report, and the next period has few marks.
+const REPORTING_DAYS = 21;
+
+/** @param {any[]} periods those that have begun. Of periods that end together, that of the youngest pupils comes first. */
+export function usualPeriod(periods) {
+	const parts = periods.filter(p => !isEnd(p)).sort((a, b) => a.lastDay - b.lastDay || b.firstDay - a.firstDay),
+		recent = parts.find(p => p.lastDay >= addDays(today(), -REPORTING_DAYS));
+	return recent || periods.find(p => p.periodKind === 'PERIOD_KIND_YEAR') || parts.at(-1) || periods[0];
+}
+
 /** @type {(root: HTMLElement, title: unknown[], ...kids: unknown[]) => void} */
 export const desk = (root, title, ...kids) => root.append(h('div.desk', h('div.title', title), kids));
 /** @type {(main: unknown[], side: unknown[], look?: string) => HTMLElement} */
 export const twoColumns = (main, side, look = '') => h('div.two', h('div.stack', main), h(`div.stack.side${look}`, side));
-/** @type {(title: string, remark?: unknown) => HTMLElement} */
-export const caption = (title, remark) => h('div.cap', h('h2', title), remark && h('span.dim', remark));
+/** @type {(title: string, remark?: unknown, end?: unknown) => HTMLElement} end: links at the right */
+export const caption = (title, remark, end) =>
+	h('div.cap', h('h2', title), !!remark && h('span.dim', remark), !!end && h('div.links', end));
+/** @type {(title: HTMLElement, items: unknown) => HTMLElement} */
+export const section = (title, items) => h('section', title, h('ul.lines.tight', items));
 export const printButton = () => button('Печать', () => print());
 
 /**
  * A section that is drawn when its reports have come. Nothing else waits for it.
  * @param {string} title until then
  * @param {() => Promise<unknown>} draw
+ * @param {unknown} [end] of the heading, which needs no report
  */
-export function lateSection(title, draw) {
+export function lateSection(title, draw, end) {
 	const box = h('section');
 	function load() {
-		fill(box, caption(title), h('p.dim', 'Считается…'));
+		fill(box, caption(title, '', end), h('p.dim', 'Считается…'));
 		draw().then(
 			kids => fill(box, kids),
-			error => fill(box, caption(title), h('p.bad', error.message), h('p', button('Попробовать снова', load, 'button.small')))
+			error => fill(box, caption(title, '', end), h('p.bad', error.message), h('p', button('Попробовать снова', load, 'button.small')))
 		);
 	}
 	load();

@@ -8,6 +8,7 @@ import {subjectById} from './hours.js';
 
 /**
  * @typedef {import('./hours.js').Diary} Diary
+ * @typedef {Pick<import('./kids.js').Child, 'id' | 'className' | 'brought'>} Pupil
  * @typedef {import('./hours.js').Mark & {day: number, what: string, comment?: string}} Given day is 0 for another school's mark
  * @typedef {{period: string, name: string, periodKind: string, firstDay: number, lastDay: number}} Period
  * @typedef {{name: string, id: string, marks: Given[], tests: {text?: string, dueDay?: number}[],
@@ -16,7 +17,7 @@ import {subjectById} from './hours.js';
 
 /**
  * The period that an address names, and the request for its diary.
- * @param {import('./kids.js').Child} child
+ * @param {Pupil} child
  * @param {string} [day] a day, or the word for the whole year
  */
 export function periodRequest(child, day) {
@@ -42,7 +43,7 @@ function marksAt({day, marks = [], works = [], comments = []}) {
 }
 
 /**
- * @param {import('./kids.js').Child} child
+ * @param {Pupil} child
  * @param {string} [day]
  */
 export async function readPeriod(child, day) {

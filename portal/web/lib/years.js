@@ -11,10 +11,10 @@ const OF_TODAY = 'control home messages printouts notices calendar privacy reque
 /** @type {Record<string, string>} */
 const INSTEAD = {control: 'journals', home: 'subjects', topics: 'today'};
 // An address that begins with a class or a period.
-const WITH_ID = ['class', 'papers', 'absences', 'results', 'signoff', 'plan', 'groups', 'council'];
+const WITH_ID = ['class', 'papers', 'absences', 'results', 'journals', 'plan', 'groups', 'council'];
 // Which part of an address is a day.
 /** @type {Record<string, number>} */
-const DAY_AT = {today: 0, week: 1, subjects: 1, missed: 1, subject: 2, 'plan/school': 1, 'plan/wall': 1};
+const DAY_AT = {today: 0, week: 1, subjects: 1, missed: 1, person: 1, subject: 2, 'plan/school': 1, 'plan/wall': 1};
 
 /** @returns {Year | undefined} */
 const namedYear = () => school.years.find(y => y.year === addressYear());
@@ -51,6 +51,7 @@ export async function openYear(place, parts) {
 /** Classes, pages and periods differ from year to year, so the screen opens anew. @param {Year} year @param {string} place */
 function addressIn(year, place) {
 	if (place === 'report') return inYear(year.year, location.hash);
+	if (place === 'person') return inYear(year.year, location.hash.split('/', 3).join('/'));
 	const stays = year === presentYear() && OF_TODAY.includes(place);
 	return inYear(year.year, `#/${(!stays && INSTEAD[place]) || place}`);
 }

@@ -8,7 +8,7 @@ import {press, shortForm} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {letter} from '../lib/letter.js';
 import {isSame} from '../lib/overlay.js';
-import {reportCard} from '../lib/reported.js';
+import {mayExcuse, reportCard} from '../lib/reported.js';
 import {reportsFrom} from '../lib/unread.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
@@ -162,7 +162,7 @@ export default async function absences(root, id, when = '') {
 /** The line of one absence. @param {any} a @param {() => void} explained is called when it gets its first reason */
 function item(a, explained) {
 	const {fromDay, toDay, missed, pupil: {person: pupil, name}} = a,
-		mayWrite = me.role === 'ROLE_CLASS_TEACHER',
+		mayWrite = mayExcuse(),
 		days = toDay ? spanText(fromDay, toDay) : `с ${dayText(fromDay)}`,
 		li = h('li'),
 		who = h('div', h('b', name), h('small', days, missed && `, ${many(missed.length, 'урок', 'урока', 'уроков')}`)),

@@ -127,7 +127,7 @@ export default async function overview(root, id, when) {
 			o =>
 				h(
 					'tr',
-					h('th.who', h('span.no', o.n), h('span.name', called(all, o))),
+					h('th.who', h('span.no', o.n), h('a.name', {href: `#/person/${o.person}`}, called(all, o))),
 					subjects.map(s => cell(o, s)),
 					h('td', o.absences || '–')
 				)

@@ -37,7 +37,9 @@ const slip = c =>
 
 export default async function codes(root, person, ...rest) {
 	if (person === 'cards') return (await import('../cards/screen.js')).default(root, ...rest);
-	const one = person && (await call('GetPerson', {person})).person,
+	// The address may name several persons, with commas.
+	const named = person && (await Promise.all(person.split(',').map(async id => (await call('GetPerson', {person: id})).person))),
+		one = named?.length === 1,
 		list = h('ul.many'),
 		act = h('div.act'),
 		slips = h('div.slips', {hidden: true}),
@@ -60,7 +62,7 @@ export default async function codes(root, person, ...rest) {
 	async function draw() {
 		const group = who.value,
 			asked = group ? [{classId: group}] : ['ROLE_SUBJECT_TEACHER', ...OFFICE].map(role => ({role})),
-			found = one ? [one] : (await Promise.all(asked.map(whom => persons({...whom, ...ofDay()})))).flat(),
+			found = named || (await Promise.all(asked.map(whom => persons({...whom, ...ofDay()})))).flat(),
 			// Nobody gives himself a code: the own password is changed with the old one.
 			all = [...new Map(found.map(p => [p.person, p])).values()].filter(p => p.person !== me.person && !p.nameState);
 		// Others were chosen meanwhile.
@@ -68,10 +70,10 @@ export default async function codes(root, person, ...rest) {
 		fill(
 			list,
 			all.filter(
-				p => one || (who.value ? has(p, 'ROLE_PUPIL', 'ROLE_GUARDIAN') : me.role === 'ROLE_HEAD' || !has(p, ...OFFICE))
+				p => named || (who.value ? has(p, 'ROLE_PUPIL', 'ROLE_GUARDIAN') : me.role === 'ROLE_HEAD' || !has(p, ...OFFICE))
 			),
 			p => {
-				const tick = h('input', {type: 'checkbox', checked: !!one, onchange: tell});
+				const tick = h('input', {type: 'checkbox', checked: one, onchange: tell});
 				tick.who = p;
 				const more = [has(p, 'ROLE_GUARDIAN') && 'родитель', p.hasPassword && 'уже входит'];
 				return h('li', h('label', tick, ' ', fullName(p), h('span.dim', ' ', join(more))));
@@ -111,7 +113,7 @@ export default async function codes(root, person, ...rest) {
 		);
 		if (onPaper && made.length) print();
 	}
-	const cards = me.role === 'ROLE_HEAD' && me.level >= 11 && h('a', {href: join(['#/codes/cards', person], '/')}, 'Защита входа');
-	column(root, 'Коды входа', (!one || cards) && h('div.tools', !one && who, cards), act, list, slips);
+	const cards = me.role === 'ROLE_HEAD' && me.level >= 11 && h('a', {href: join(['#/codes/cards', one && person], '/')}, 'Защита входа');
+	column(root, 'Коды входа', (!named || cards) && h('div.tools', !named && who, cards), act, list, slips);
 	return draw();
 }

@@ -1,21 +1,31 @@
-// What the office can decide about a person. It is loaded with the first card, so that the list opens sooner.
+// What the office can decide about a person.
 import {choice, dayField, h, select, words} from '../lib/ui.js';
 import {addDays, dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {classes, classOf as schoolClass, holds, isOtherYear, me, ROLE, school, subjectOf, teachers} from '../lib/me.js';
 import {LEAVING_REASON} from '../lib/words.js';
-import {classOf, ENROLLED, followClass, takePupils} from './people.js';
+import {classOf, ENROLLED, followClass, takePupils} from '../people/names.js';
 
 const ALL = ['', 'Все предметы'];
+export const orderField = () => words(60, {placeholder: 'Приказ № 140 от 17.12.2026'});
 const whereTo = () => ({
 	Причина: select([['', 'не указана'], ...Object.entries(LEAVING_REASON).map(([key, {name}]) => [key, name])]),
 	Куда: h('input', {maxlength: 200})
 });
 
+export const leavingFields = () => ({'Последний день': dayField(today()), Приказ: orderField(), ...(me.level >= 11 && whereTo())});
+/** @param {string} pupil @param {string} classId @param {any[]} said what stands in leavingFields() */
+export const leaving = (pupil, classId, [day, orderNumber, reason, place = '']) => ({
+	day,
+	pupilLeft: {pupil, classId, orderNumber, leavingReason: reason || undefined, destinationPart: about(pupil, place)}
+});
+
 const NEW_CODE = 'Сразу после этого выдайте «Код входа» и передайте его лично, иначе новые права получит всякий, кто знает прежний пароль.';
 
 const IF_SIGNED = 'Если запись изменит подписанные страницы, их нужно будет подписать заново.';
+export const MOVED = `Прежние отметки видит и новый учитель, они входят в среднюю. ${IF_SIGNED}`;
+export const LEFT = `Это последний день в школе. Журнал и дневник остаются для чтения. Справку и файл отметок выдаст классный руководитель. ${IF_SIGNED}`;
 
 // The journal refuses a post that begins within another. So a prolonged plan gives its teacher only the new days, if there are any.
 function daysBeyond(posts, fromDay, toDay) {
@@ -65,7 +75,7 @@ export function deeds(p, stays) {
 		isOffice = me.role !== 'ROLE_SECRETARY' && !isOtherYear(),
 		isHead = me.role === 'ROLE_HEAD' && !from && !p.nameState,
 		// An order (приказ) has a number and the day from which it holds. That day may be past.
-		order = () => ({Приказ: words(60, {placeholder: 'Приказ № 140 от 17.12.2026'})}),
+		order = () => ({Приказ: orderField()}),
 		paper = () => ({Документ: h('input', {maxlength: 100})}),
 		day = label => ({[label]: dayField(today())}),
 		span = () => ({...day('С какого дня'), 'Последний день': dayField(0)});
@@ -113,18 +123,9 @@ export function deeds(p, stays) {
 			'Перевести',
 			to,
 			(toClass, day, orderNumber) => ({day, pupilMoved: {pupil, fromClass: classOn(day), toClass, orderNumber}}),
-			`Прежние отметки видит и новый учитель, они входят в среднюю. ${IF_SIGNED}`
+			MOVED
 		],
-		[
-			from,
-			'Отчислить',
-			() => ({...day('Последний день'), ...order(), ...(me.level >= 11 && whereTo())}),
-			(day, orderNumber, reason, place = '') => ({
-				day,
-				pupilLeft: {pupil, classId: classOn(day), orderNumber, leavingReason: reason || undefined, destinationPart: about(pupil, place)}
-			}),
-			`Это последний день в школе. Журнал и дневник остаются для чтения. Справку и файл отметок выдаст классный руководитель. ${IF_SIGNED}`
-		],
+		[from, 'Отчислить', leavingFields, (...said) => leaving(pupil, classOn(said[0]), said), LEFT],
 		[
 			!p.grants?.length && !p.hadPost && !p.nameState,
 			'Зачислить в класс',

@@ -4,7 +4,7 @@ import {dayInput, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about} from '../lib/store.js';
 import {classOf, me, school} from '../lib/me.js';
-import {told, what} from './people.js';
+import {told, what} from '../people/names.js';
 import {ask, birthDay} from './repair.js';
 
 /** @typedef {import('./repair.js').Person} Person */

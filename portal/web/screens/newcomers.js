@@ -3,16 +3,15 @@ import {choice, dayField, field, fullName, h, words} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
-import {classes, school} from '../lib/me.js';
-import {form} from '../lib/form.js';
-import {followClass, named, what} from './people.js';
+import {school} from '../lib/me.js';
+import {form, named} from '../lib/form.js';
+import {followClass, what} from '../people/names.js';
 
 // then(person, class) comes when the person is recorded.
-export function newPerson(then, classId, value = '', list = classes()) {
+export function newPerson(then, classId, list) {
 	const klass = choice([['0', 'Не ученик'], ...list], classId),
 		// Parts of a name may have several words: «Асан уулу», «Рашид оглы».
-		[surname = '', givenName = '', ...rest] = value.split(/\s+/),
-		parts = [words(100, {value: surname}), words(100, {value: givenName}), h('input', {maxlength: 100, value: rest.join(' ')})],
+		parts = [words(100), words(100), h('input', {maxlength: 100})],
 		born = dayField(0),
 		from = dayField(Math.max(today(), school.year?.firstDay || 0)),
 		order = h('input', {maxlength: 60, placeholder: '№ 45 от 28.08.2026'}),
@@ -23,6 +22,7 @@ export function newPerson(then, classId, value = '', list = classes()) {
 	klass.onchange = () => {
 		more.hidden = klass.value === '0';
 	};
+	klass.onchange();
 	const build = async () => {
 		const texts = parts.map(x => x.value.trim().replace(/\s+/g, ' ')),
 			name = `${texts[0]} ${texts[1]}`;

@@ -20,10 +20,10 @@ import {readPhone} from '../lib/phone.js';
  */
 /**
  * @typedef {object} Card What a repair needs of the card on which it stands.
- * @property {(...kids: any[]) => void} put Shows this in place of the card's buttons.
- * @property {() => void} back Shows the buttons again.
- * @property {(person: string, note?: string) => Promise<void>} open Reads the list anew, and opens this person's card.
- * @property {(note: string) => void} close Reads the list anew, and shows only the note.
+ * @property {(...kids: any[]) => void} put Shows this form.
+ * @property {() => void} back Takes the form away.
+ * @property {(person: string, note?: string) => Promise<void>} open Reads this person's card anew.
+ * @property {(note: string) => void} close Leaves the card of a person who is gone.
  */
 
 // form() takes more properties than each caller needs.
@@ -98,9 +98,9 @@ function setBirthDate(p, card) {
 
 /**
  * @param {Person} p
- * @param {Card} card
+ * @param {Omit<Card, 'close'>} card
  */
-function setPhone(p, card) {
+export function setPhone(p, card) {
 	/** @param {string} text */
 	const build = text => {
 		const phonePart = part(p, text && readPhone(text), p.phone);
@@ -109,7 +109,7 @@ function setPhone(p, card) {
 	};
 	const fields = {Телефон: h('input', {type: 'tel', maxlength: 40, autocomplete: 'off', value: p.phone || ''})},
 		kids = h('p.then', 'Чтобы убрать номер из карточки, оставьте поле пустым.');
-	card.put(ask({title: 'Указать телефон', fields, kids, build, then: () => card.open(p.person), back: card.back}));
+	card.put(ask({title: `Телефон: ${fullName(p)}`, fields, kids, build, then: () => card.open(p.person), back: card.back}));
 }
 
 /**

@@ -27,7 +27,7 @@ function personRow(p, work, then) {
 		acts = staffActs(p, {then, back: () => fill(place)}).map(([name, make]) =>
 			small(name, () => fill(place, make()).querySelector('input, button')?.focus())
 		);
-	const name = h('a', {href: `#/people/${p.person}`}, fullName(p));
+	const name = h('a', {href: `#/person/${p.person}`}, fullName(p));
 	return h('li', name, h('span', join([work, p.dismissal && dismissalText(p)], '. ')), h('span.do', acts), place);
 }
 

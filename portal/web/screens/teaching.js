@@ -5,13 +5,14 @@ import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
 import {absenceOn, allAbsences, employed, isLongAbsence} from '../lib/staff.js';
 import {isTurning} from '../lib/years.js';
-import {named, told} from './people.js';
+import {told} from '../people/names.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
 import {classNames, subjectBy} from '../teaching/divisions.js';
 import {distinct, groupBy, readTeaching, readYearBefore} from '../teaching/facts.js';
 import {isChanged, isLater, isVacant, keyOf, LEADER, loadEvents, mergeLines, postOf} from '../teaching/lines.js';
 import {isUsual, propose} from '../teaching/proposal.js';
 import {actForm, checkDay, recordAll} from '../teaching/recording.js';
+import {named} from '../lib/form.js';
 
 /**
  * @typedef {import('../teaching/lines.js').Line} Line

@@ -3,7 +3,7 @@ import {addDays, dayText, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
 import {me, school} from '../lib/me.js';
 import {absenceOn, allAbsences, dismissalOf, isLongAbsence, officeRoles, pagesOf} from '../lib/staff.js';
-import {dayField, fill, fullName, h, join} from '../lib/ui.js';
+import {dayField, fill, fullName, h, join, pageName} from '../lib/ui.js';
 
 /** @typedef {import('../lib/staff.js').Json} Json */
 /** @typedef {{fields?: Json, kids: unknown, events: (...said: any[]) => Json[]}} Question */
@@ -28,7 +28,7 @@ async function lostPages(p, lastDay) {
 			const day = Math.max(year.firstDay, addDays(lastDay, 1)),
 				stays = (/** @type {Json} */ t) => t.person !== p.person && !absenceOn(long, t.person, day),
 				pages = await pagesOf(p.person, day),
-				names = pages.filter(page => !page.teachers.some(stays)).map(page => `${page.className}, ${page.subjectName}`);
+				names = pages.filter(page => !page.teachers.some(stays)).map(pageName);
 			return names.length > 0 && h('p.then.warn', `Без учителя в ${year.label} останутся: ${join(names, '; ')}.`);
 		});
 	return Promise.all(lines);

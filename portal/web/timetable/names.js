@@ -1,6 +1,6 @@
 // How the timetable names subjects, lessons and their changes.
 import {dayText} from '../lib/dates.js';
-import {h, inSentence, join} from '../lib/ui.js';
+import {h, inSentence, join, pageName} from '../lib/ui.js';
 import {areSisterGroups, heldInstead, heldWith, holdersOf, roomOf, shortName} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
@@ -28,7 +28,7 @@ export const shortSubject = name =>
 /** The subject that is held, which a substitute may have brought. @param {Lesson} l @returns {string} */
 export const subjectOf = l => (l.heldPage || l.page).subjectName;
 /** @param {Lesson} l */
-export const lessonName = l => `${l.page.className}, ${l.page.subjectName}`;
+export const lessonName = l => pageName(l.page);
 /** @param {Timetable} timetable @param {Lesson} l */
 export const holderNames = (timetable, l) => join(holdersOf(l).map(person => shortName(timetable, person)));
 

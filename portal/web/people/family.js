@@ -1,0 +1,119 @@
+// A pupil's parents with their telephones, or a parent's children.
+import {caption, section} from '../desk/parts.js';
+import {call, persons} from '../lib/api.js';
+import {named, press, shortForm} from '../lib/form.js';
+import {letter} from '../lib/letter.js';
+import {me} from '../lib/me.js';
+import {fullNumber} from '../lib/phone.js';
+import {newNumber} from '../lib/store.js';
+import {button, fill, fullName, h, small, words} from '../lib/ui.js';
+import {className, classOf, personLink, told} from './names.js';
+
+/**
+ * @typedef {import('./names.js').Json} Json
+ * @typedef {import('../screens/person.js').Shown} Shown
+ */
+
+const OFFERS_MAX = 9,
+	REFUSED = 7;
+
+/** @param {string} phone */
+export const phoneLink = phone => h('a.tel', {href: `tel:${fullNumber(phone)}`}, phone);
+
+/**
+ * The links that hold, each with the other person. A link that begins later counts, so that the office can take it back.
+ * @param {string} person @param {Json[]} facts
+ * @returns {Promise<Json[]>}
+ */
+export async function readKin(person, facts) {
+	const links = new Map();
+	for (const {guardianLinked, guardianUnlinked} of facts) {
+		const link = guardianLinked || guardianUnlinked;
+		if (link) links[guardianLinked ? 'set' : 'delete'](link.guardian === person ? link.pupil : link.guardian, link);
+	}
+	// A class teacher may know a parent, but not his children in other classes.
+	const read = (/** @type {string} */ id) =>
+			call('GetPerson', {person: id}).catch(error => (error.code === REFUSED ? {} : Promise.reject(error))),
+		all = await Promise.all([...links].map(async ([id, link]) => ({...link, other: (await read(id)).person})));
+	return all.filter(link => link.other);
+}
+
+/** A parent is one person, however many children he has. @param {Shown} shown */
+function addParent({p, reread}) {
+	const input = words(200, {'aria-label': 'Добавить родителя', placeholder: 'Фамилия Имя Отчество родителя'}),
+		known = h('ul.twins');
+	/** @param {string} guardian @param {object[]} made */
+	const link = (guardian, ...made) => [
+		'Родитель',
+		...made,
+		{guardianLinked: {guardian, pupil: p.person, guardianKind: 'GUARDIAN_KIND_PARENT'}}
+	];
+	function add() {
+		const person = newNumber();
+		return link(person, {personRegistered: named(person, input.value)});
+	}
+	/** @type {(text: string, go: string, build: () => unknown) => HTMLElement} */
+	const offer = (text, go, build) =>
+		h(
+			'li',
+			text,
+			press(go, build, () => reread())
+		);
+	async function build() {
+		const found = (await persons({surname: input.value.trim()})).filter(x => !classOf(x)).slice(0, OFFERS_MAX);
+		if (!found.length) return add();
+		const offers = found.map(async x => offer(await told(x), 'Выбрать', () => link(x.person)));
+		fill(known, await Promise.all(offers), offer('Этого человека здесь нет.', 'Записать нового', add));
+		throw Error('В школе уже есть такие люди. Кто это?');
+	}
+	return h(
+		'li',
+		shortForm('form.add', build, () => reread(), input, h('button', 'Добавить')),
+		known
+	);
+}
+
+/** @param {Json} link @param {Shown} shown @param {boolean} isChanged the office is changing the family */
+function kinLine({guardian, pupil, restricted, other}, {p, ask, isOffice}, isChanged) {
+	const isParent = pupil === p.person,
+		name = fullName(other),
+		signsIn = isOffice && isParent && (other.hasPassword ? 'дневник подключён' : 'дневник не подключён'),
+		build = () => ['Родитель', {guardianUnlinked: {guardian, pupil}}],
+		unlink = () => ask('Убрать', {title: `Убрать: ${name}`, kids: h('p', 'Родитель не увидит дневник этого ребёнка.'), build});
+	return h(
+		'li.pair',
+		h(
+			'div',
+			isOffice ? personLink(other.person, name) : name,
+			restricted ? h('small.warn', 'дневник закрыт') : h('small', signsIn)
+		),
+		h(
+			'div.links',
+			isParent ? other.phone && phoneLink(other.phone) : classOf(other) && h('span.dim', className(classOf(other))),
+			isChanged && small('Убрать', unlink)
+		)
+	);
+}
+
+/** @param {Shown} shown */
+export function familySection(shown) {
+	const {p, kin, isChild, isOffice} = shown,
+		box = h('div.kin');
+	/** @param {boolean} isChanged */
+	function draw(isChanged) {
+		const change = isOffice && !isChanged && button('Изменить', () => draw(true), 'button.link'),
+			lines = kin.map(link => kinLine(link, shown, isChanged)),
+			writes = me.role !== 'ROLE_SECRETARY' && classOf(p) && kin.length > 0;
+		fill(
+			box,
+			section(caption(isChild ? 'Родители' : 'Дети', '', change), [
+				lines,
+				isChild && (isChanged ? addParent(shown) : !kin.length && h('li', 'Родители не записаны.'))
+			]),
+			writes && letter('Написать семье', {pupils: [p.person]}, `${fullName(p)} – родителям`)
+		);
+	}
+	// Keeping the families is the secretary's daily work.
+	draw(isOffice && (me.role === 'ROLE_SECRETARY' || !kin.length));
+	return (isChild || kin.length > 0) && box;
+}

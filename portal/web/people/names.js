@@ -1,0 +1,83 @@
+// How screens say who somebody is, and how they name the classes of other years.
+import {call} from '../lib/api.js';
+import {dayText, today} from '../lib/dates.js';
+import {classesAhead, classOf as schoolClass, readYear, ROLE, school, shownDay} from '../lib/me.js';
+import {fill, fullName, h, join} from '../lib/ui.js';
+
+/** @typedef {Record<string, any>} Json */
+
+export const ENROLLED = 'В журналах класса это видно сразу. В учебные группы записывает завуч.';
+
+/** The classes of the next year. @type {Json[]} */
+let ahead = [];
+/** The names of the classes of other years, as far as a screen has needed them. @type {Map<string, string>} */
+const ofOtherYears = new Map();
+
+export async function readClassesAhead() {
+	ahead = await classesAhead();
+}
+/** Lets className() know these classes. @param {(string | undefined)[]} ids */
+export async function readClasses(ids) {
+	for (const {year, label} of [...school.years].reverse())
+		if (ids.some(id => id && !schoolClass(id).name && !ofOtherYears.has(id)))
+			for (const c of (await readYear(year)).classes) ofOtherYears.set(c.classId, `${c.name}, ${label}`);
+}
+/** @param {string} id */
+const aheadOf = id => ahead.find(c => c.classId === id);
+/** @param {string} id @returns {string} */
+export const className = id => schoolClass(id).name || aheadOf(id)?.name || ofOtherYears.get(id) || 'класс другого года';
+/** The classes that take pupils. A year that is over takes nobody any more. @returns {Json[]} */
+export const takePupils = () => [
+	...(ahead.length && school.year.lastDay < today() ? [] : school.classes.filter(c => !aheadOf(c.classId))),
+	...ahead
+];
+
+/**
+ * Whoever chooses a class of the next year means its first day.
+ * @param {HTMLSelectElement} classField
+ * @param {{day: number, set: (day: number) => void}} from
+ */
+export function followClass(classField, from, first = from.day) {
+	let was = first;
+	const follow = () => {
+		const day = aheadOf(classField.value)?.firstDay || first;
+		if (day !== was) from.set((was = day));
+	};
+	classField.addEventListener('change', follow);
+	follow();
+}
+
+/** @param {Json} p @returns {string} */
+export const classOf = p => p.grants?.find((/** @type {Json} */ g) => g.role === 'ROLE_PUPIL')?.classId || '';
+/** @param {Json} p */
+export function what(p) {
+	const roles = (p.grants || []).map((/** @type {Json} */ g) => /** @type {Json} */ (ROLE)[g.role]);
+	return classOf(p) ? `ученик, ${className(classOf(p))}` : join([...new Set(roles)]) || 'без роли';
+}
+/** @param {Json} p */
+export const birthText = p => (p.birthDate || '').split('-').reverse().join('.');
+/** Two may have one name, and then the children say who it is. @param {Json} p */
+export async function told(p) {
+	const grants = (p.grants || []).filter((/** @type {Json} */ g) => +g.pupil),
+		children = await Promise.all(grants.map((/** @type {Json} */ g) => call('GetPerson', {person: g.pupil})));
+	return `${fullName(p)} (${children.map(k => `${fullName(k.person)}, ${className(classOf(k.person))}`).join('; ') || what(p)})`;
+}
+/** @param {Json} p as ListPersons gives him with his family */
+export const comesLater = p => p.stay?.fromDay > shownDay();
+/** The class of a pupil who is in none today: «9А, по 16 октября». @param {Json} p */
+export const stayText = p =>
+	`${className(p.stay.classId)}, ${comesLater(p) ? `с ${dayText(p.stay.fromDay)}` : `по ${dayText(p.stay.toDay)}`}`;
+/** @param {string} person @param {unknown} text */
+export const personLink = (person, text) => h('a', {href: `#/person/${person}`}, text);
+
+/** @type {unknown} */
+let note = '';
+/** What the next screen of people says of an entry that has led to it. @param {unknown} text */
+export function leaveNote(text) {
+	note = text;
+}
+export function takeNote() {
+	const el = fill(h('p.entry-note', {role: 'status'}), note);
+	note = '';
+	return el;
+}
