@@ -284,6 +284,7 @@ export async function fresh(method, request = {}, role = undefined, signal = und
 	return body;
 }
 // call('GetPage', {page}) reads; role narrows what a person of several roles asks as.
+/** @type {(method: string, request?: any, role?: string, more?: object) => Promise<any>} */
 export const call = (method, request = {}, role = undefined, more = {}) =>
 	freshOrStored(method, () => fresh(method, request, role, undefined, more), () => device.findAnswer(method, withRole(request, role)), more);
 // What askSchool() gives. On an own device stored() answers if the network fails or hangs: a copy with its time as storedAtMs.
@@ -326,7 +327,7 @@ export async function whole(method, request, portion = call) {
 		// An hour names its lines by their numbers in its own portion.
 		const before = all.lessons.length;
 		all.hours?.push(...(more.hours || []).map(hour => ({...hour, line: hour.line && hour.line + before, dueLine: hour.dueLine && hour.dueLine + before})));
-		for (const list of ['missedDays', 'plannedWorks']) if (more[list]) (all[list] ||= []).push(...more[list]);
+		for (const list of ['missedDays', 'plannedWorks', 'remoteDays']) if (more[list]) (all[list] ||= []).push(...more[list]);
 		all.nextSchoolDay = more.nextSchoolDay;
 		all.lessons.push(...(more.lessons || []));
 	}
@@ -459,9 +460,11 @@ const reportRequest = (role, name, args) => ({
 	arguments: Object.entries(args).map(([key, value]) => ({name: key, value: String(value)}))
 });
 export const reportBook = (role, name, args) => file('export/report', reportRequest(role, name, args));
+// As the journal gives it, with ids whole.
+export const reportAnswer = (role, name, args, more = {}) => send('ReportService/RunReport', reportRequest(role, name, args), more);
 // {columns: titles, rows: objects by these titles}
 export async function runReport(role, name, args, more = {}) {
-	const {columns = [], rows = []} = await send('ReportService/RunReport', reportRequest(role, name, args), more);
+	const {columns = [], rows = []} = await reportAnswer(role, name, args, more);
 	const value = ({text, decimal, number = null} = {}) => text ?? (decimal ? decimal / 100 : number && +number);
 	return {columns, rows: rows.map(r => Object.fromEntries(columns.map((title, i) => [title, value(r.values?.[i])])))};
 }

@@ -61,7 +61,7 @@ export default async function checklist(root) {
 	const papers = [
 		[
 			'Ведомости и журналы',
-			inYear(year.year, `#/signoff/${ending.periods.find(p => p.periodKind === 'PERIOD_KIND_YEAR')?.period || ''}`)
+			inYear(year.year, `#/journals/${ending.periods.find(p => p.periodKind === 'PERIOD_KIND_YEAR')?.period || ''}`)
 		],
 		['Списки к протоколу и табели', inYear(year.year, '#/papers')],
 		['Итоговые отметки выпускников', inYear(year.year, '#/overall')],

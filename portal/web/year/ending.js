@@ -115,7 +115,7 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 		/** @type {import('../page/signature.js').Lock[]} */
 		locks = asked.flatMap(answer => answer.pages || []).flatMap(page => page.locks || []),
 		{pages = []} = asked[0] || (await call('GetControl', {year: year.year})),
-		signoff = inYear(year.year, `#/signoff/${whole[0] || ''}`),
+		signoff = inYear(year.year, `#/journals/${whole[0] || ''}`),
 		signed = locks.filter(lock => !lock.openToDay).length,
 		changed = locks.filter(lock => lock.changed).length,
 		unmarked = pupils.filter(p => p.missing.length > 0 && p.place !== LEFT),
