@@ -47,7 +47,7 @@ function childPart({child, visit}, hours) {
 		lines = hours.filter(hasWork).map(hour => dueLine(hour, {child, since: visit.since, onTick})),
 		rest = restText(hours, child);
 	return [
-		h('h3.child', h('b', child.given), ' ', h('span', times(hours)), ' ', progress),
+		h('h3.child', h('b', child.given), ' ', h('span', times(hours), spanOf(hours).isRemote && h('b', ' дистанционно')), ' ', progress),
 		(lines.length > 0 || rest) && h('ol.sheet', lines, rest && h('li.rest-line', rest))
 	];
 }

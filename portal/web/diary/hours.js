@@ -16,7 +16,7 @@ import {subjectOf} from '../lib/me.js';
  * @typedef {{day: number, slot?: number, fromMinute?: number, toMinute?: number, room?: string, page: string, subject: string,
  *   subjectName: string, line?: number, dueLine?: number, homeworkAwaited?: boolean, cancelled?: boolean, movedToDay?: number,
  *   movedToSlot?: number, movedFromDay?: number, movedFromSlot?: number, substituteName?: string, replacedSubjectName?: string,
- *   absenceAtMs?: string, teacherName?: string, carried?: Homework[]}} Planned
+ *   absenceAtMs?: string, teacherName?: string, carried?: Homework[], remote?: {reason?: string}}} Planned
  * @typedef {{day: number, wholeDay?: boolean, absenceReason?: string, reported?: boolean}} MissedDay
  * @typedef {{subjectName: string, lesson?: Lesson, due?: Homework[]}} Line
  * @typedef {Planned & {lesson?: Lesson, missedDay?: MissedDay, due: Homework[], tests: PlannedWork[]}} Hour
@@ -54,6 +54,7 @@ export function spanOf(hours) {
 		first,
 		isOff: numbered.length > 0 && !first,
 		isChanged: !!first && first.slot !== usual?.slot,
+		isRemote: !!first && held.every(hour => hour.remote),
 		toMinute: held.at(-1)?.toMinute || 0
 	};
 }

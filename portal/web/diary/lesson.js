@@ -46,7 +46,7 @@ function title(hour) {
 		];
 	// Whoever has missed a lesson needs its teacher, and no longer its room.
 	const room = /^\d/.test(hour.room || '') ? `каб. ${hour.room}` : hour.room,
-		note = hour.teacherName ? initials(hour.teacherName) : room;
+		note = hour.teacherName ? initials(hour.teacherName) : hour.remote ? 'дистанционно' : room;
 	return [h('b.subj', hour.subjectName), ' ', note && h('span.aside', note), works(hour)];
 }
 
@@ -182,13 +182,19 @@ export const dueLine = (hour, view) =>
 		h('div.edge', hasTick(hour) && tick(hour, view))
 	);
 
+/** @param {Hour[]} hours of one day */
+function remoteLine(hours) {
+	const remote = hours.find(hour => hour.remote && !hour.cancelled)?.remote;
+	return remote && h('p.calm.remote', h('b', spanOf(hours).isRemote ? 'Уроки дистанционно.' : 'Часть уроков дистанционно.'), ' ', remote.reason);
+}
 /** @param {Hour[]} hours of one day @param {View} view */
-export const lessonList = (hours, view) => [missedPart(hours, view), h('ol.sheet', ...hours.map(hour => line(hour, view)))];
+export const lessonList = (hours, view) => [remoteLine(hours), missedPart(hours, view), h('ol.sheet', ...hours.map(hour => line(hour, view)))];
 
 /** «Школа с 9:15», or '' if neither the time nor a change is known. @param {Hour[]} hours of one day */
 export function startText(hours) {
-	const {first, isOff, isChanged} = spanOf(hours);
+	const {first, isOff, isChanged, isRemote} = spanOf(hours),
+		where = isRemote ? 'Дистанционно' : 'Школа';
 	if (isOff) return 'Все уроки отменены';
-	if (first?.toMinute) return `Школа с ${clock(first.fromMinute || 0)}`;
-	return isChanged ? `Школа с ${first.slot}-го урока` : '';
+	if (first?.toMinute) return `${where} с ${clock(first.fromMinute || 0)}`;
+	return isChanged || isRemote ? `${where} с ${first.slot}-го урока` : '';
 }

@@ -38,6 +38,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 	});
 
 	const when = lesson => (lesson.day > today() ? 'future' : lesson.day === today() ? 'today' : '');
+	const remoteOn = lesson => b.remoteDays?.find(remote => remote.day === lesson.day);
 	const plannedAt = ({lesson}) => (lesson?.day > today() ? lesson.announced?.[0] : undefined);
 
 	// Three lines of heads: month, day, work. A lesson with two works has two columns under one day. A year has no lessons,
@@ -56,7 +57,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 			return h(
 				'th',
 				{class: `day ${when(l)}`, colspan: b.cols.filter(c => c.lesson === l).length, onclick: () => go(at.i, j)},
-				h('span', WD[weekday(l.day)]),
+				remoteOn(l) ? h('span.remote', 'дист') : h('span', WD[weekday(l.day)]),
 				h('b', l.day % 100)
 			);
 		});
@@ -124,7 +125,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 	function headings() {
 		b.lessons.forEach((l, n) => {
 			const open = l.day <= today() && !l.attendanceTaken && !l.isRefused && l.timeliness !== 'TIMELINESS_IMPORTED';
-			days[n].title = `${WEEKDAY[weekday(l.day)]}, ${dayText(l.day)}. ${l.topic || ''}`;
+			days[n].title = `${WEEKDAY[weekday(l.day)]}, ${dayText(l.day)}${remoteOn(l) ? ', дистанционно' : ''}. ${l.topic || ''}`;
 			b.cols.forEach((c, j) => c.lesson === l && heads[j].classList.toggle('open', open));
 		});
 	}

@@ -130,7 +130,7 @@ export async function openPage(here, day) {
 			idOf: may && ((/** @type {string} */ key) => idOf(`${id}/${key}`))
 		};
 		const mayBegin = !isYear && !isOtherYear() && !locked(period) && grants.some(g => holds(g));
-		return {...makeBook(overlay(structuredClone(answer), entries()), how), title, locked, mayBegin};
+		return {...makeBook(overlay(structuredClone(answer), entries()), how), title, locked, mayBegin, remoteDays: answer.remoteDays || []};
 	}
 
 	/** The days of the period on which this teacher may add a lesson, the newest first. */

@@ -102,12 +102,13 @@ export function makePhone(page, grid, write, panel) {
 		dock.hidden = !l;
 		if (!l || !roll) return;
 		const when = `${WD[weekday(l.day)]} ${l.day % 100}${l.slot ? `, ${l.slot}-й урок` : ''}`,
+			isRemote = grid.book().remoteDays.some((/** @type {Json} */ remote) => remote.day === l.day),
 			absent = roll.codes.filter((/** @type {string[]} */ [, code]) => code === ABSENT).length,
 			toForm = (/** @type {string} */ look) => button('Тема и задание', () => turn('form'), look);
 		fill(
 			head,
 			view === 'form' && h('button.leave', {onclick: () => turn('pupils'), 'aria-label': 'К ученикам'}, '‹'),
-			h('h1', page.title, ' ', h('span', when)),
+			h('h1', page.title, ' ', h('span', when, isRemote && ', дистанционно')),
 			view === 'pupils' &&
 				button(
 					page.period?.name.replace(/^\S+ (.)/, (/** @type {string} */ x, /** @type {string} */ c) => c.toUpperCase()) ||

@@ -1,22 +1,27 @@
 // A school on its way to its first lesson: one list, in which the next step is open and all others are a line.
+// After the first lesson of a year the steps are its settings, beside the calendar.
 // What a step needs is read from the journal each time, so several people may go on, on several days.
 import {addressYear, column, dayField, field, fill, h, join, many, redirect, select, small, words} from '../lib/ui.js';
-import {monday, today} from '../lib/dates.js';
-import {call, persons} from '../lib/api.js';
+import {monday, spanText, today} from '../lib/dates.js';
+import {persons} from '../lib/api.js';
 import {inYear, me, readYear, refresh, school, schoolDays, yearDay} from '../lib/me.js';
-import {form as makeForm} from '../lib/form.js';
+import {form as makeForm, named} from '../lib/form.js';
 import {isTurning} from '../lib/years.js';
-import calendarSteps from '../setup/calendar.js';
+import calendar from '../setup/calendar.js';
 import classSteps from '../setup/classes.js';
+import firstDaySteps from '../setup/first_day.js';
 import nameAndZoneSteps from '../setup/name_and_zone.js';
 import periodSteps from '../setup/periods.js';
+import settings from '../setup/settings.js';
+import {runsOfDays} from '../setup/special_days.js';
 import {lackOf, loadLink} from '../setup/step.js';
 import teachingSteps from '../setup/teaching.js';
 import {bells, hasBells} from '../setup/bells.js';
+import {teachingState} from '../teaching/state.js';
 
 // The keys of the steps.
 const ORDER =
-	'year periods kept days working exams secretary subjects classes teachers pupils bells timetable groups parents codes lesson limits cards name zone'.split(' ');
+	'year periods kept days exams secretary subjects classes teachers pupils bells timetable groups parents codes lesson limits cards name zone'.split(' ');
 // The school's own limits: of PolicyAdopted, in words, and in what unit.
 const LIMITS = [
 	['dayEndMinutes', 'Отметки и пропуски: до какого часа в день урока', 60],
@@ -27,19 +32,17 @@ const LIMITS = [
 	['marksMinimum', 'Отметок за период, не меньше']
 ];
 
-// Nobody waits for it before the first step.
-const people = () => import('./people.js');
-
 // asked: the key of a step whose form is open at first.
 export default async function start(root, asked) {
 	const newest = school.years.at(-1);
 	// In summer the office works on the year to come.
 	if (!addressYear() && !asked && school.year?.lastDay < today() && newest.firstDay > today())
 		return redirect(inYear(newest.year, '#/start'));
-	const list = h('ol.steps'),
-		lead = h('p'),
-		// Only the checklist of the summer asks for this form.
-		toChecklist = asked === 'year';
+	// Only the checklist of the summer asks for this form.
+	const toChecklist = asked === 'year';
+	let hasBegun = false;
+	// An earlier release had a step for working Saturdays.
+	if (asked === 'working') asked = 'days';
 
 	async function steps() {
 		await refresh();
@@ -51,27 +54,22 @@ export default async function start(root, asked) {
 				['ROLE_PUPIL', 'ROLE_GUARDIAN', 'ROLE_SUBJECT_TEACHER'].map(role => (school.classes.length ? persons({role, day}) : []))
 			),
 			children = new Set(guardians.flatMap(p => (p.grants || []).map(g => g.pupil))),
-			staff = new Map();
-		const there = await Promise.all(
-			school.classes.map(async c => {
-				const [{pages = []}, {hours = []}] = await Promise.all([
-						call('ListPages', {classId: c.classId, day}),
-						call('GetTimetable', {classId: c.classId, fromDay: day, toDay: day})
-					]),
-					of = pages.flatMap(p => p.teachers || []),
-					all = pupils.filter(p => p.grants.some(g => g.role === 'ROLE_PUPIL' && g.classId === c.classId));
-				of.forEach(t => staff.set(t.person, t.name));
-				return {
-					...c,
-					count: all.length,
-					isReady: of.length && all.length,
-					isUsed: all.length + pages.length > 0,
-					withParents: all.filter(p => children.has(p.person)).length,
-					hasHours: hours.some(f => f.event.timetableSet.hours?.length),
-					hasBells: hasBells(c, monday(day))
-				};
-			})
-		);
+			teaching = await teachingState(school),
+			staff = new Set(teaching.taught.flatMap(l => l.teachers));
+		hasBegun = teaching.taught.some(l => l.page.isTaught);
+		const there = school.classes.map(c => {
+			const lines = teaching.taught.filter(l => l.classIds.includes(c.classId)),
+				all = pupils.filter(p => p.grants.some(g => g.role === 'ROLE_PUPIL' && g.classId === c.classId));
+			return {
+				...c,
+				count: all.length,
+				isReady: lines.some(l => l.teachers.length) && all.length,
+				isUsed: all.length + lines.length > 0,
+				withParents: all.filter(p => children.has(p.person)).length,
+				hasHours: lines.some(l => l.page.isTimetabled),
+				hasBells: hasBells(c, monday(day))
+			};
+		});
 		const ready = there.filter(c => c.isReady),
 			without = (what, key) =>
 				lackOf(
@@ -80,9 +78,10 @@ export default async function start(root, asked) {
 				),
 			sum = key => there.reduce((n, c) => n + +c[key], 0),
 			inside = teachers.filter(p => p.hasPassword && staff.has(p.person)).length,
-			setup = {before, there, draw, toChecklist},
-			parts = await Promise.all([periodSteps, calendarSteps, classSteps, teachingSteps, nameAndZoneSteps].map(part => part(setup)));
+			setup = {before, there, draw, toChecklist, teaching},
+			parts = await Promise.all([periodSteps, firstDaySteps, classSteps, teachingSteps, nameAndZoneSteps].map(part => part(setup)));
 		const own = [
+			{key: 'days', title: 'Особые дни', done: school.year && (join(runsOfDays().map(run => spanText(run[0].day, run.at(-1).day))) || 'нет'), form: () => h('div.desk', calendar(draw)), more: 'Изменить'},
 			{key: 'secretary', title: 'Кто записывает людей', done: secretary && 'Есть секретарь', form: secretaryForm},
 			{
 				key: 'bells',
@@ -149,12 +148,19 @@ export default async function start(root, asked) {
 	}
 	async function draw() {
 		// What is typed into a form that is about to go would be lost.
-		list.toggleAttribute('inert', true);
-		const all = await steps().finally(() => {
-				list.toggleAttribute('inert', false);
-			}),
-			next = all.findIndex(step => !step.done);
-		if (school.name) fill(list.parentNode.querySelector('h1'), school.name);
+		root.toggleAttribute('inert', true);
+		const all = await steps().finally(() => root.toggleAttribute('inert', false));
+		if (hasBegun) fill(root, settings(all, asked, draw));
+		else checklist(all);
+		asked = '';
+	}
+	function checklist(all) {
+		const list = h('ol.steps'),
+			lead = h('p'),
+			next = all.findIndex(step => !step.done),
+			leaving = me.role === 'ROLE_HEAD' && h('p.then', h('a', {href: '#/export'}, 'Выгрузить школу'));
+		column(fill(root), school.name || 'Новая школа', lead, list, leaving);
+		if (toChecklist || isTurning()) root.lastChild.prepend(h('a', {href: '#/year'}, '‹ Все шаги'));
 		const lacking = all.filter(step => step.lack).map(({title}) => title.toLowerCase());
 		fill(
 			lead,
@@ -167,7 +173,6 @@ export default async function start(root, asked) {
 		// All steps need a year, and those after the classes need a class.
 		const mayOpen = school.year && (school.classes.length || ORDER.indexOf(asked) <= ORDER.indexOf('classes')),
 			now = (mayOpen && all.find(step => step.key === asked && step.more)) || all[next];
-		asked = '';
 		fill(list, all, ({key, title, done, form, more, lack}) => {
 			if (key !== now?.key && !done) return h('li.ahead', h('b', title));
 			if (key === now?.key) return h('li.now', h('h2', title), form && h('div', form()));
@@ -211,8 +216,8 @@ export default async function start(root, asked) {
 	// The founder has named the head by a number alone.
 	function secretaryForm() {
 		const name = !me.name && words(200, {placeholder: 'Фамилия Имя Отчество'});
-		const build = async () => {
-			const self = name ? [{personRegistered: (await people()).named(me.person, name.value)}] : [];
+		const build = () => {
+			const self = name ? [{personRegistered: named(me.person, name.value)}] : [];
 			return ['Роль секретаря', ...self, {roleGranted: {person: me.person, role: 'ROLE_SECRETARY', fromDay: today()}}];
 		};
 		return form(
@@ -223,8 +228,5 @@ export default async function start(root, asked) {
 		);
 	}
 
-	const leaving = me.role === 'ROLE_HEAD' && h('p.then', h('a', {href: '#/export'}, 'Выгрузить школу'));
-	column(root, school.name || 'Новая школа', lead, list, leaving);
-	if (toChecklist || isTurning()) root.lastChild.prepend(h('a', {href: '#/year'}, '‹ Все шаги'));
 	await draw();
 }

@@ -1,181 +1,228 @@
-// The steps of «Школа» for single days: the journal's first one, days without lessons, and working days off.
-import {addDays, daysBetween, dayText, spanText, today, WEEKDAY, weekday} from '../lib/dates.js';
+// The calendar of «Школа»: two clicks choose some days, and one form says what is on them.
+import {caption} from '../desk/parts.js';
+import {addDays, dayText, month, spanText, today, WEEKDAY, weekday} from '../lib/dates.js';
 import {press} from '../lib/form.js';
-import {YEAR_DAYS_MAX} from '../lib/limits.js';
 import {me, school, yearDay} from '../lib/me.js';
-import {choice, dayField, field, h, join} from '../lib/ui.js';
+import {button, choice, daySpan, field, fill, h, heads, join, region} from '../lib/ui.js';
+import {MONTH} from '../lib/words.js';
 import {publicHolidays} from './holidays.js';
-import {loadLink, stepForm} from './step.js';
+import {calendarDays, eventsFor, kindOf, kindText, noLessons, readWhose, runsOfDays, whoseText} from './special_days.js';
+import {stepForm} from './step.js';
 
-/** @typedef {{day: number, ref: object, noLessons?: boolean, asWeekday?: number, remote?: boolean, classIds?: string[], grades?: number[]}} Day */
-/** @typedef {{of: string, days: Day[]}} Run Days of the same classes that follow each other, but for a weekend. */
+/** @typedef {import('./special_days.js').Day} Day */
 
-const GRADES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
-const isLevel10 = () => Number(/** @type {{level?: number}} */ (me).level) >= 10;
+/** Each kind's name, and what follows from it. */
+const KINDS = {
+	remote: [
+		'Уроки дистанционно',
+		'Уроки останутся в расписании и войдут в программу. В дневнике и в журнале будет пометка «дистанционно».'
+	],
+	off: ['Уроков нет', 'Если в учебной группе есть и другие классы, её уроки отменяют в расписании.'],
+	moved: ['Уроки другого дня недели', 'Так записывают рабочую субботу. День, который стал выходным, отметьте отдельно.'],
+	usual: ['Обычные уроки', 'Вернётся обычное расписание. Прошедшие дни без уроков останутся как есть.']
+};
+const REASON_LETTERS_MAX = 100,
+	MONTH_DAYS = 31;
+/** @type {Record<string, number>} */
+const STEPS = {ArrowLeft: -1, ArrowRight: 1, ArrowUp: -100, ArrowDown: 100};
+const hasReasons = () => me.level >= 12;
 
-/** @param {number} from @param {number} to */
-export function checkLength(from, to) {
-	if (daysBetween(from, to) >= YEAR_DAYS_MAX)
-		throw Error(`Учебный год не может быть длиннее ${YEAR_DAYS_MAX} дней. Проверьте год в датах.`);
-}
-
-/** The days from one to another on which such a week has lessons. @type {(from: number, to: number, weekDays: number) => number[]} */
-export function weekdaysIn(from, to, weekDays) {
-	checkLength(from, to);
-	const days = Array.from({length: daysBetween(from, to) + 1}, (x, i) => addDays(from, i));
-	return days.filter(day => (weekday(day) || 7) <= weekDays);
-}
-/** @param {number} day */
-export const noLessons = (day, whose = {}) => ({day, calendarDaySet: {noLessons: true, ...whose}});
-/** @param {Day} set */
-export const voidDay = ({day, ref}) => ({day, entryVoided: {ref, reason: 'CORRECTION_REASON_OTHER'}});
-/** @returns {Day[]} */
-export const calendarDays = () => school.of('calendarDaySet').sort((a, b) => a.day - b.day);
-
-/** «5А, 7, 1–4» has three names. One that is a grade, or a range of them, gets its grades. @param {string} text */
-export const readClassNames = text =>
-	(text.replace(/\s*[–—-]\s*/g, '-').match(/[^\s,;]+/g) || []).map(name => {
-		const [, first = '', last = first] = /^(\d+)(?:-(\d+))?$/.exec(name) || [];
-		return {name, grades: GRADES.filter(grade => +first <= grade && grade <= +last)};
-	});
-
-/** Whom a day is for. @param {string} text */
-function readWhose(text) {
-	const whose = {classIds: /** @type {string[]} */ ([]), grades: /** @type {number[]} */ ([])};
-	for (const {name, grades} of readClassNames(text)) {
-		const found = school.classes.filter(c => name.toUpperCase().replace('-', '') === c.name || grades.includes(c.grade));
-		// From level 10 on a day is for a grade, and so also for its classes that are formed later.
-		if (grades.length && isLevel10()) whose.grades.push(...grades);
-		else if (found.length) whose.classIds.push(...found.map(c => c.classId));
-		else throw Error(`Класса «${name}» нет.`);
-	}
-	return whose;
-}
-const whoseField = () => h('input', {placeholder: 'вся школа, или: 5А, 7, 1–4'});
-/** @param {Day} set */
-export const whoseText = ({grades = [], classIds = []}) =>
-	join([...grades.map(grade => `${grade}-е классы`), ...school.classes.map(c => classIds.includes(c.classId) && c.name)]);
-
-/** No screen shows the days between two years, so nobody could take them back. @param {number[]} days */
-function checkInYear(...days) {
-	const {label, firstDay, lastDay} = school.year;
-	if (days.some(day => day < firstDay || day > lastDay))
-		throw Error(`Учебный год ${label} идёт с ${dayText(firstDay)} по ${dayText(lastDay)}. Проверьте дату и год в ней.`);
-}
-
-function freeRuns() {
-	/** @type {Run[]} */
-	const runs = [];
-	for (const set of calendarDays().filter(d => d.noLessons)) {
-		const of = whoseText(set),
-			run = runs.findLast(r => r.of === of),
-			last = run?.days.at(-1)?.day || 0,
-			isNear = run && daysBetween(last, set.day) < 7;
-		if (isNear && !weekdaysIn(addDays(last, 1), addDays(set.day, -1), school.year.weekDays).length) run.days.push(set);
-		else runs.push({of, days: [set]});
-	}
-	return runs;
-}
-/** @param {Run} run */
-const runText = ({of, days}) => join([spanText(days[0].day, days.at(-1)?.day), of], ' – ');
-const workingDays = () => calendarDays().filter(set => set.asWeekday && !set.remote);
-
-/** Holidays, a quarantine of some classes, days of frost. @param {() => unknown} draw */
-function freeForm(draw) {
-	/** @type {(from: number, to: number, text: string) => unknown[]} */
-	const build = (from, to, text) => {
-		const whose = readWhose(text),
-			worked = workingDays().flatMap(({day}) => (from <= day && day <= to ? day : [])),
-			days = [...new Set([...weekdaysIn(from, to, school.year.weekDays), ...worked])];
-		if (!days.length) throw Error('В эти дни и так нет уроков.');
-		checkInYear(...days);
-		return ['Дни без уроков', ...days.map(day => noLessons(day, whose))];
-	};
-	/** @param {Run} run */
-	function line(run) {
-		// There were no lessons on days that are past, whatever is decided now.
-		const ahead = run.days.filter(set => set.day >= today());
-		return h('li.act', runText(run), ahead.length > 0 && press('Вернуть уроки', () => ['Уроки', ...ahead.map(voidDay)], draw));
-	}
-	const set = new Set(calendarDays().flatMap(d => (whoseText(d) ? [] : d.day))),
-		holidays = publicHolidays(school.year).filter(day => day >= today() && !set.has(day)),
-		addHolidays = () => ['Праздники', ...holidays.map(day => noLessons(day))];
-	return [
-		holidays.length > 0 &&
-			h('div.act', `Праздники с уроками: ${join(holidays.map(dayText))}`, press('Сделать выходными', addHolidays, draw)),
-		h('ul', freeRuns(), line),
-		stepForm({
-			fields: {С: dayField(yearDay()), По: dayField(yearDay()), Классы: whoseField()},
-			kids: h('p.then', 'Если в учебной группе есть и другие классы, её уроки отменяют в расписании.'),
-			build,
-			then: draw
-		})
-	];
-}
-
-/** @param {Day} set */
-const workingText = set => join([`${dayText(set.day)} (${WEEKDAY[Number(set.asWeekday) % 7].toLowerCase()})`, whoseText(set)], ' – ');
-
-/** A day that has the lessons of another weekday. @param {() => unknown} draw */
-function workingForm(draw) {
-	/** @type {(day: number, asWeekday: string, text: string) => unknown[]} */
-	const build = (day, asWeekday, text) => {
-		checkInYear(day);
-		const set = {asWeekday: +asWeekday, ...readWhose(text)},
-			same = calendarDays().filter(d => d.day === day && d.asWeekday && whoseText(d) === whoseText({...set, day, ref: {}}));
-		return ['Рабочий день', ...same.map(voidDay), {day, calendarDaySet: set}];
-	};
-	/** @param {Day} set */
-	const line = set => h('li.act', workingText(set), press('Отменить', () => ['Рабочий день', voidDay(set)], draw));
-	const saturday = addDays(yearDay(), 6 - weekday(yearDay())),
-		weekdays = WEEKDAY.slice(1, school.year.weekDays + 1).map((name, i) => [i + 1, name.toLowerCase()]);
-	return [
-		h('ul', workingDays(), line),
-		stepForm({
-			fields: {День: dayField(saturday), 'Уроки какого дня': choice(weekdays), Классы: whoseField()},
-			kids: h('p.then', 'День, который стал выходным, добавьте в «Дни без уроков».'),
-			build,
-			then: draw
-		})
-	];
-}
-
-/** @param {() => unknown} draw */
-function keptForm(draw) {
-	const from = dayField(school.keptFrom || Math.max(today(), school.year.firstDay));
-	return stepForm({
-		kids: [
-			h('p', 'Уроки до этого дня журнал с учителей не спросит. Отметки за них можно загрузить из прежнего журнала.'),
-			field('С какого дня', from.el),
-			school.keptFrom > 0 && h('p.then', loadLink('marks', 'Загрузить прежние отметки'))
+/**
+ * @param {Day[]} run the line that is changed, if any
+ * @param {{then: () => unknown, back: () => unknown, moved: () => unknown}} acts moved() follows a typed day
+ */
+function daysForm(run, {then, back, moved}) {
+	const [old] = run,
+		[from, to] = daySpan(yearDay(), yearDay()),
+		kinds = Object.entries(KINDS).filter(([kind]) => kind !== 'remote' || hasReasons()),
+		radios = kinds.map(([kind]) =>
+			h('input', {type: 'radio', name: 'kind', value: kind, required: true, checked: !!old && kind === kindOf(old)})
+		),
+		picked = () => radios.find(radio => radio.checked)?.value,
+		weekdays = choice(
+			WEEKDAY.slice(1, school.year.weekDays + 1).map((name, i) => [i + 1, name.toLowerCase()]),
+			old?.asWeekday
+		),
+		whose = h('input', {placeholder: 'вся школа, или: 5А, 7, 1–4', value: old && whoseText(old)}),
+		reason = h('input', {maxlength: REASON_LETTERS_MAX, placeholder: 'Карантин, приказ № 140', value: old?.reason}),
+		[weekdayField, reasonField] = [
+			field('Уроки какого дня', weekdays),
+			field('Причина: её увидят семьи, поэтому без фамилий', reason)
 		],
-		build: () => ['Начало ведения журнала', {day: from.day, journalStarted: {}}],
-		go: 'Вести журнал с этого дня',
-		then: draw
-	});
+		follows = h('p.follows');
+	function update() {
+		weekdayField.hidden = weekdays.disabled = picked() !== 'moved';
+		reasonField.hidden = !hasReasons() || picked() === 'usual';
+		fill(follows, kinds.find(([kind]) => kind === picked())?.[1][1]);
+	}
+	function build() {
+		const said = {kind: picked(), fromDay: from.day, toDay: to.day, whose: readWhose(whose.value), asWeekday: +weekdays.value};
+		return ['Особые дни', ...eventsFor({...said, reason: reasonField.hidden ? '' : reason.value.trim(), replaced: run})];
+	}
+	const kids = [
+		h(
+			'fieldset',
+			{onchange: update},
+			h('legend', old ? `Изменить: ${spanText(old.day, run.at(-1)?.day)}` : 'Что в эти дни'),
+			kinds.map(([, [name]], i) => h('label.pick', radios[i], name))
+		),
+		h(
+			'div.fields',
+			{onchange: moved},
+			field('С', from.el),
+			field('По', to.el),
+			field('Классы', whose),
+			weekdayField,
+			reasonField
+		),
+		follows
+	];
+	update();
+	return {el: h('div.card.special-days', stepForm({kids, build, then, back})), from, to, isOfLine: !!old};
 }
 
-/** @param {import('./step.js').Setup} setup @returns {(import('./step.js').Step | false)[]} */
-export default function calendarSteps({before, draw}) {
-	const {year, keptFrom} = school,
-		// A school that is set up in the middle of a year has kept its journal elsewhere.
-		isMovingIn = !keptFrom && !before && year?.firstDay < today() && !school.classes.length,
-		more = 'Добавить или отменить';
-	return [
-		isLevel10() && {
-			key: 'kept',
-			title: 'Журнал ведётся здесь',
-			done: year && !isMovingIn && (keptFrom > year.firstDay ? `с ${dayText(keptFrom)}` : 'с начала года'),
-			form: () => keptForm(draw),
-			more: 'Изменить'
-		},
-		{key: 'days', title: 'Дни без уроков', done: year && (join(freeRuns().map(runText)) || 'нет'), form: () => freeForm(draw), more},
-		{
-			key: 'working',
-			title: 'Рабочие субботы',
-			done: year && (join(workingDays().map(workingText)) || 'нет'),
-			form: () => workingForm(draw),
-			more
-		}
+/** A row for each month. @param {(day: number) => void} pick */
+function monthsTable(pick) {
+	const {firstDay, lastDay, weekDays} = school.year,
+		sets = calendarDays(),
+		/** @type {Map<number, HTMLElement>} */
+		buttons = new Map();
+	/** @param {number} day */
+	function cell(day) {
+		if (day < firstDay || day > lastDay || addDays(day, 0) !== day) return h('td');
+		const own = sets.filter(set => set.day === day),
+			last = own.at(-1),
+			look = !last
+				? (weekday(day) || 7) > weekDays && 'weekend'
+				: last.noLessons && !whoseText(last)
+					? 'day-off'
+					: 'day-special',
+			title = join(
+				[
+					`${dayText(day)}, ${WEEKDAY[weekday(day)].toLowerCase()}`,
+					...own.map(set => join([kindText(set), whoseText(set)], ': '))
+				],
+				'. '
+			),
+			el = h('button', {title, 'aria-label': title, tabindex: day === yearDay() ? 0 : -1, onclick: () => pick(day)}, day % 100);
+		el.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => {
+			if (!STEPS[e.key]) return;
+			e.preventDefault();
+			// December and January are not neighbours as numbers.
+			const [all, step] = [[...buttons.keys()], STEPS[e.key]],
+				ahead = step > 0 ? all.filter(d => d > day) : all.filter(d => d < day).reverse();
+			buttons.get(ahead.find(d => Math.abs(step) === 1 || d % 100 === day % 100) || day)?.focus();
+		});
+		buttons.set(day, el);
+		return h('td', {class: join([look, day === today() && 'is-today'], ' ')}, el);
+	}
+	const rows = [];
+	for (
+		let first = firstDay - (firstDay % 100) + 1;
+		first <= lastDay;
+		first = addDays(first, MONTH_DAYS) - (addDays(first, MONTH_DAYS) % 100) + 1
+	)
+		rows.push(
+			h(
+				'tr',
+				h('th', {scope: 'row'}, MONTH[month(first) + 1].name),
+				Array.from({length: MONTH_DAYS}, (x, i) => cell(first + i))
+			)
+		);
+	return {
+		el: region('Календарь', h('table.t.months', h('tbody', rows))),
+		/** @param {number} from @param {number} to */
+		mark: (from, to) => buttons.forEach((el, day) => el.setAttribute('aria-pressed', String(from <= day && day <= to)))
+	};
+}
+
+/** @param {(run: Day[]) => void} change */
+function daysList(change) {
+	const box = h('section.special-list'),
+		runs = runsOfDays(),
+		isPast = (/** @type {Day[]} */ run) => run.every(set => set.day < today());
+	/** @param {Day[]} run */
+	function row(run) {
+		const [first] = run,
+			when = spanText(first.day, run.at(-1)?.day),
+			link = h('button.link', {'aria-label': `Изменить: ${when}`, onclick: () => change(run)}, 'Изменить');
+		return h(
+			'tr',
+			h('th', {scope: 'row'}, when),
+			h('td', kindText(first)),
+			h('td', whoseText(first, '-е') || 'все'),
+			h('td.dim', first.reason),
+			h('td.n', link)
+		);
+	}
+	/** @param {boolean} withPast */
+	function draw(withPast) {
+		const shown = runs.filter(run => withPast || !isPast(run)),
+			titles = heads('Когда', 'Что', 'Классы', 'Причина', h('td'));
+		fill(
+			box,
+			caption(
+				'Особые дни',
+				!shown.length && 'впереди нет',
+				shown.length < runs.length && button('Прошедшие', () => draw(true), 'button.link')
+			),
+			shown.length > 0 && region('Особые дни', h('table.t', titles, h('tbody', shown.map(row))))
+		);
+	}
+	draw(runs.every(isPast));
+	return box;
+}
+
+/** @param {() => unknown} then */
+function holidaysOffer(then) {
+	const taken = calendarDays().flatMap(set => (whoseText(set) ? [] : set.day)),
+		days = publicHolidays(school.year).filter(day => day >= today() && !taken.includes(day)),
+		build = () => ['Праздники', ...days.map(noLessons)];
+	return (
+		days.length > 0 && h('div.act', `Праздники с уроками: ${join(days.map(dayText))}`, press('Сделать выходными', build, then))
+	);
+}
+
+/** @param {() => unknown} then is called after an entry */
+export default function calendar(then) {
+	const place = h('div'),
+		months = monthsTable(pick);
+	/** @type {ReturnType<typeof daysForm> | undefined} */
+	let form;
+	let firstClick = 0;
+	const mark = () => months.mark(form?.from.day || 0, form?.to.day || 0);
+	function close() {
+		[form, firstClick] = [undefined, 0];
+		fill(place);
+		mark();
+	}
+	/** @param {number} from @param {number} to @param {Day[]} [run] */
+	function choose(from, to, run) {
+		// A click in the calendar begins anew, so that it cannot move a line that was only looked at.
+		if (run || !form || form.isOfLine) fill(place, (form = daysForm(run || [], {then, back: close, moved: mark})).el);
+		form.from.set(from);
+		form.to.set(to);
+		mark();
+	}
+	/** @param {number} day */
+	function pick(day) {
+		choose(Math.min(firstClick || day, day), Math.max(firstClick, day));
+		firstClick = firstClick ? 0 : day;
+	}
+	/** @param {Day[]} run */
+	function change(run) {
+		firstClick = 0;
+		choose(run[0].day, run[run.length - 1].day, run);
+		place.querySelector(':checked')?.focus();
+	}
+	const legend = [
+		h('span', h('i.day-off', '23'), ' уроков нет'),
+		h('span', h('i.day-special', '14'), ' дистант или не у всех')
 	];
+	return h(
+		'div.stack.year-calendar',
+		h('section', caption('Календарь', 'нажмите первый и последний день', legend), months.el, place),
+		holidaysOffer(then),
+		daysList(change)
+	);
 }

@@ -1,6 +1,6 @@
 // The steps that prepare the next school year.
-import {call, persons} from '../lib/api.js';
-import {addDays, monday} from '../lib/dates.js';
+import {persons} from '../lib/api.js';
+import {monday} from '../lib/dates.js';
 import {inYear, isEnd, me, yearDay} from '../lib/me.js';
 import {allAbsences, staff} from '../lib/staff.js';
 import {fullName, initials, join, many} from '../lib/ui.js';
@@ -67,11 +67,9 @@ function classesAndPupils(ending, {year, classes}, old, pupils, newcomers) {
 	return {text, isDone: !lack, lack, links: lack ? [list, form] : [['Добавить', list[1]]]};
 }
 
-/** @param {School} coming @returns {Promise<State>} */
-async function timetable({year, classes}) {
-	const day = Math.min(addDays(yearDay(year), 6), year.lastDay),
-		answers = await Promise.all(classes.map(({classId}) => call('GetTimetable', {classId, fromDay: day, toDay: day}))),
-		without = classes.filter((c, i) => !answers[i].hours?.some((/** @type {any} */ f) => f.event.timetableSet.hours?.length)),
+/** @param {School} coming @param {import('../teaching/lines.js').Line[]} taught @returns {State} */
+function timetable({year, classes}, taught) {
+	const without = classes.filter(c => !taught.some(l => l.page?.isTimetabled && l.classIds.includes(c.classId))),
 		plan = inYear(year.year, '#/plan'),
 		links = [
 			['Загрузить', inYear(year.year, '#/load/timetable/year')],
@@ -123,14 +121,14 @@ async function states(ending, coming, old) {
 	/** @type {(role: string) => Promise<Person[]>} */
 	const having = role => persons({role, day: yearDay(coming.year)});
 	const {year} = coming,
-		[pupils, guardians, teachers, idle, {load, groups, plans}, hours] = await Promise.all([
+		[pupils, guardians, teachers, idle, {load, groups, plans, taught}] = await Promise.all([
 			having('ROLE_PUPIL'),
 			having('ROLE_GUARDIAN'),
 			having('ROLE_SUBJECT_TEACHER'),
 			Promise.all([readPosts(year.year), staff(yearDay(year)), allAbsences()]).then(read => withoutPages(...read)),
-			teachingState(coming),
-			timetable(coming)
+			teachingState(coming)
 		]),
+		hours = timetable(coming, taught),
 		placed = pupils.filter(p => p.grants.some(g => coming.classes.some(c => c.classId === g.classId))),
 		known = new Set(old.map(p => p.pupil)),
 		newcomers = placed.filter(p => !known.has(p.person)),

@@ -4,7 +4,7 @@ import {inYear, isEnd, isFor, periodText, refresh, school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
 import {dayField, fill, go, h, join, select, words} from '../lib/ui.js';
 import {publicHolidays} from './holidays.js';
-import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './calendar.js';
+import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './special_days.js';
 import {stepForm} from './step.js';
 
 /** @typedef {Record<string, any>} Period One of school.periods. */

@@ -10,7 +10,7 @@ import {h} from '../lib/ui.js';
  * What the journal has now. before: the school a year earlier. there: the classes, with what each has.
  * draw() reads and shows all steps anew. toChecklist: an opened year leads back to «Конец года → новый год».
  * @typedef {{before: import('../lib/me.js').School | null, there: Record<string, any>[], draw: () => Promise<unknown>,
- *   toChecklist: boolean}} Setup
+ *   toChecklist: boolean, teaching: Awaited<ReturnType<typeof import('../teaching/state.js').teachingState>>}} Setup
  */
 
 export {lackOf} from '../lib/lack.js';

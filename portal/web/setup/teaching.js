@@ -4,7 +4,6 @@ import {newNumber} from '../lib/store.js';
 import {school} from '../lib/me.js';
 import {rangeOf, readSubject} from '../lib/marks.js';
 import {SCALES} from '../lib/words.js';
-import {teachingState} from '../teaching/state.js';
 import {loadLink, stepForm} from './step.js';
 
 const SUBJECTS =
@@ -48,10 +47,9 @@ const waysToLoad = () => [
 	)
 ];
 
-/** @param {import('./step.js').Setup} setup @returns {Promise<import('./step.js').Step[]>} */
-export default async function teachingSteps({draw}) {
-	const {load, groups} = await teachingState(school),
-		link = (/** @type {string} */ href, /** @type {string} */ text) => text && h('a', {href}, text);
+/** @param {import('./step.js').Setup} setup @returns {import('./step.js').Step[]} */
+export default function teachingSteps({draw, teaching: {load, groups}}) {
+	const link = (/** @type {string} */ href, /** @type {string} */ text) => text && h('a', {href}, text);
 	return [
 		{key: 'subjects', title: 'Предметы', done: school.subjects.length, form: () => subjectsForm(draw), more: 'Добавить'},
 		{key: 'teachers', title: 'Нагрузка', done: link('#/teaching', load.text), form: waysToLoad, lack: load.lack},

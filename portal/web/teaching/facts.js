@@ -26,6 +26,8 @@ import {completeGroups} from './divisions.js';
  * @property {string} owner a class, a group or a pupil
  * @property {string} subject
  * @property {number} hours in a week
+ * @property {boolean} isTimetabled it has, or had, lessons in the timetable
+ * @property {boolean} isTaught it has a lesson
  * @property {boolean} isUsed it has lessons or a signature
  * @property {boolean} isOver it was used, and has left the timetable
  * @property {boolean} hasPlan it has a plan of topics
@@ -108,6 +110,8 @@ function readPage(opened, all, taught, planned) {
 		owner: classId || group || pupil,
 		subject,
 		hours: twoWeekHours / 2 || weeks.findLast(Boolean) || 0,
+		isTimetabled: weeks.some(Boolean),
+		isTaught: taught.has(page),
 		isUsed,
 		isOver: isUsed && weeks.at(-1) === 0,
 		hasPlan: planned.has(page),

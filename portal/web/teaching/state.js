@@ -8,10 +8,13 @@ import {missingIn} from './members.js';
 
 /** @typedef {{isDone: boolean, text: string, lack: string}} State */
 
-/** @param {any} of `school`, or what readYear() gives @returns {Promise<{load: State, groups: State, plans: State}>} */
+/**
+ * @param {any} of `school`, or what readYear() gives
+ * @returns {Promise<{load: State, groups: State, plans: State, taught: import('./lines.js').Line[]}>} taught: a line for each page
+ */
 export async function teachingState(of) {
 	const nothing = {isDone: false, text: '', lack: ''};
-	if (!of?.year || !of.classes.length) return {load: nothing, groups: nothing, plans: nothing};
+	if (!of?.year || !of.classes.length) return {load: nothing, groups: nothing, plans: nothing, taught: []};
 	const year = await readTeaching(of),
 		lines = recordedLines(year),
 		taught = lines.filter(l => l.page),
@@ -27,6 +30,7 @@ export async function teachingState(of) {
 		missing = partsOf(year).flatMap(part => missingIn(year, part).map(m => m.classId)),
 		planned = year.pages.filter(p => p.hasPlan).length;
 	return {
+		taught,
 		load: state(
 			`${many(teachers.length, 'учитель', 'учителя', 'учителей')}, ${many(taught.length, 'страница', 'страницы', 'страниц')}`,
 			lackIn('Не у всех предметов есть учитель', [...bare, ...taught.filter(isVacant).flatMap(l => l.classIds)]),
