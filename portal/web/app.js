@@ -16,13 +16,13 @@ import signin, {help, ownPassword} from './screens/signin.js';
 // Whoever does several things changes in the menu.
 const ROLES = {
 	teacher: {of: ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'], places: ['today', 'page', 'messages'], more: ['topics', 'overall']},
-	klass: {of: ['ROLE_CLASS_TEACHER'], places: ['class', 'absences', 'messages', 'printouts'], more: ['page', 'overall', 'papers']},
+	klass: {of: ['ROLE_CLASS_TEACHER'], places: ['class', 'absences', 'messages', 'printouts'], more: ['page', 'overall', 'papers', 'person']},
 	head: {
 		of: ['ROLE_HEAD', 'ROLE_DEPUTY'],
-		places: ['control', 'journals', 'results', 'report', 'signoff', 'plan', 'people', 'messages', 'start', 'genuine'],
-		more: ['export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'year', 'council', 'debts', 'requests']
+		places: ['control', 'plan', 'journals', 'results', 'people', 'messages', 'start'],
+		more: ['report', 'genuine', 'person', 'export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'year', 'council', 'debts', 'requests']
 	},
-	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load']},
+	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load', 'person']},
 	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'missed', 'calendar', 'privacy']},
 	department: {of: ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY'], places: ['district', 'colleagues'], more: ['codes']}
 };
@@ -44,14 +44,14 @@ const SCREENS = {
 	results: ['Успеваемость', 'desk'],
 	overall: ['Расчёт итоговых', 'desk', 'overall'],
 	papers: ['Табели и справки', 'desk', 'overall'],
-	journals: ['Журналы', 'desk'],
-	signoff: ['Подпись', 'office'],
+	journals: ['Журналы', 'office', 'desk', 'journals'],
 	report: ['Отчёты', 'office'],
-	start: ['Школа', 'office'],
+	start: ['Школа', 'office', 'desk', 'school'],
 	year: ['Конец года → новый год', 'desk', 'year'],
 	council: ['Итоги года', 'desk', 'load', 'year'],
 	debts: ['Задолженности', 'desk', 'load', 'year'],
-	people: ['Люди', 'journal', 'office'],
+	people: ['Люди', 'office', 'desk', 'people'],
+	person: ['Карточка', 'office', 'desk', 'people'],
 	staff: ['Сотрудники', 'office'],
 	load: ['Загрузить список', 'load'],
 	codes: ['Коды входа', 'office'],
@@ -70,6 +70,13 @@ const SCREENS = {
 	colleagues: ['Сотрудники', 'office', 'district'],
 	account: ['Вход и пароль', 'sessions']
 };
+// The tab under which a screen without its own stands.
+const TAB_OF = {staff: 'people', person: 'people', subject: 'subjects', missed: 'subjects', report: 'results', year: 'start', council: 'start', debts: 'results'};
+// Addresses of earlier releases, and where they lead.
+const MOVED = [
+	[/^#\/signoff/, '#/journals'],
+	[/^#\/people\/(?=\d)/, '#/person/']
+];
 const link = (place, props) => h('a', {href: `#/${place === 'start' && isTurning() ? 'year' : place}`, ...props}, SCREENS[place][0]);
 // The page of docs/ru that «Помощь» opens for each role.
 const HELP = {teacher: 'teacher', klass: 'class-teacher', head: 'head', office: 'secretary', family: 'family', department: 'department'};
@@ -137,14 +144,26 @@ const schools = () =>
 		otherSchools().map(({href, name}) => h('a', {href}, name)),
 		h('a', {href: ALL_SCHOOLS}, 'Другая школа')
 	);
-function frame(place) {
+// The field stays while the bar is drawn anew. What it finds is no part of a first page.
+const search = h('input', {type: 'search', 'aria-label': 'Найти по фамилии', placeholder: 'Найти по фамилии', autocomplete: 'off'}),
+	searchBox = h('form.search', {role: 'search'}, search);
+for (const kind of ['input', 'submit', 'focusin'])
+	searchBox.addEventListener(kind, e => {
+		if (kind === 'submit') e.preventDefault();
+		import('./people/search.js').then(found => found.default(searchBox, kind === 'submit')).catch(() => {});
+	});
+function frame(screen) {
 	// A class teacher goes from lessons to the class, and back.
 	const other = {teacher: 'klass', klass: 'teacher'}[role],
-		places = [...ROLES[role].places, ...(roles().includes(other) ? [ROLES[other].places[0]] : [])];
+		places = [...ROLES[role].places, ...(roles().includes(other) ? [ROLES[other].places[0]] : [])],
+		place = places.includes(screen) ? screen : screen === 'person' && role === 'klass' ? 'class' : TAB_OF[screen] || screen,
+		inYears = screen === 'report' || screen === 'person' ? screen : place,
+		isSearching = document.activeElement === search;
 	fill(
 		bar,
 		h('nav', {'aria-label': 'Разделы'}, places, p => link(p, {'aria-current': p === place && 'page'})),
-		yearChooser(place),
+		has(role, 'person') && searchBox,
+		yearChooser(inYears),
 		h(
 			'details.me',
 			h('summary', h('span.name', me.short), h('span.role', nameOf(role))),
@@ -152,7 +171,7 @@ function frame(place) {
 				'div.menu',
 				h('p.whois', me.short, h('span', nameOf(role))),
 				schoolInPath !== '' && schools(),
-				h('div.years', yearLinks(place)),
+				h('div.years', yearLinks(inYears)),
 				places.slice(2).map(p => link(p, {class: 'more'})),
 				roles()
 					.filter(x => x !== role && x !== other)
@@ -161,7 +180,7 @@ function frame(place) {
 				role === 'family' && link('calendar'),
 				me.role === 'ROLE_GUARDIAN' && link('privacy'),
 				me.role === 'ROLE_HEAD' && [role !== 'department' && link('requests'), me.level >= 11 && h('a', {href: '#/codes/cards'}, 'Защита входа')],
-				role === 'head' && link('files'),
+				role === 'head' && [link('files'), link('genuine')],
 				role !== 'department' && link('check'),
 				link('account'),
 				help(`${HELP[role]}.html`),
@@ -169,8 +188,9 @@ function frame(place) {
 			)
 		)
 	);
-	fill(otherYear, yearLine(place));
+	fill(otherYear, yearLine(inYears));
 	placeStatus();
+	if (isSearching) search.focus();
 }
 const sheets = {};
 const sheet = name =>
@@ -188,6 +208,7 @@ function fetchScreen(place) {
 }
 
 async function show() {
+	for (const [old, now] of MOVED) if (old.test(location.hash)) history.replaceState(null, '', location.hash.replace(old, now));
 	const mine = ++turn,
 		[, asked = '', ...rest] = location.hash.split('?')[0].split('/');
 	document.querySelector('dialog')?.close();
@@ -235,6 +256,7 @@ async function show() {
 	scrollTo(0, 0);
 	if (place === 'signin') {
 		bar.hidden = true;
+		search.value = '';
 		document.body.className = 'at-signin';
 		signin(main, enter).then(() => explain('offerPages'));
 		release.startWorker();
@@ -253,7 +275,7 @@ async function show() {
 	me.role = roleOf(role);
 	document.body.className = `at-${place} role-${role}`;
 	document.body.classList.toggle('first-screen', place === ROLES[role].places[0] || place === home());
-	frame({staff: 'people', subject: 'subjects', missed: 'subjects', requests: 'genuine', year: 'start', council: 'start', debts: 'results'}[place] || place);
+	frame(place);
 	// The family's first screen asks by itself, because it shows the messages.
 	import('./lib/unread.js').then(badge => mine === turn && (place === 'home' ? badge.drawBadges() : badge.lookForUnread())).catch(() => {});
 	if (me.notes && place === ROLES[role].places[0])
@@ -348,7 +370,7 @@ addEventListener('hashchange', show);
 // A menu closes with the next click, wherever it is, and with Escape.
 for (const kind of ['click', 'keydown'])
 	addEventListener(kind, e => {
-		for (const menu of bar.querySelectorAll('details'))
+		for (const menu of document.querySelectorAll('.bar details, .more-acts'))
 			if (e.key ? e.key === 'Escape' : !menu.firstChild.contains(e.target)) menu.removeAttribute('open');
 	});
 // Nothing leaves with the window unsaid.

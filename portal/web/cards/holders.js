@@ -1,6 +1,5 @@
 // Who needs a card of codes.
 import {addDays, today} from '../lib/dates.js';
-import {school} from '../lib/me.js';
 import {staff, worksOn} from '../lib/staff.js';
 import {fullName, h, initials, join} from '../lib/ui.js';
 
@@ -24,15 +23,11 @@ export function shortList(some) {
 	return join([...names, some.length > names.length && `и ещё ${some.length - names.length}`]);
 }
 
-/** The head's line on «Школа сегодня»: the offer, or whose card is due. @param {HTMLElement} box */
-export default async function remind(box) {
-	if (!school.protection.on && !school.protection.changesDay) {
-		box.append(h('p.dim', 'Кто подсмотрел пароль учителя, может ставить отметки. ', h('a', {href: SCREEN}, 'Защитить вход карточками')));
-		return;
-	}
+/** The head's task on «Школа сегодня»: whose card is due. */
+export default async function remind() {
 	const all = await holders(),
 		lacking = all.filter(p => p.hadPost && !p.card),
 		ending = all.filter(runsOut),
 		text = join([lacking.length && `Нет карточки для входа: ${shortList(lacking)}`, ending.length && `Карточка заканчивается: ${shortList(ending)}`], '; ');
-	if (text) box.append(h('p.due', text, ' ', h('a', {href: SCREEN}, 'Напечатать')));
+	return !!text && {text, link: h('a', {href: SCREEN}, 'Напечатать')};
 }

@@ -1,11 +1,11 @@
 // «Школа сегодня»: how many pupils each class lacks, and whose absence nobody has explained.
-import {button, dialog, h, initials, join, many, region, fullName} from '../lib/ui.js';
+import {button, dialog, go, h, initials, join, many, region, fullName} from '../lib/ui.js';
 import {addDays, dayInput, dayText, moment, now, parseDay, today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
 import {hasLessons} from '../lib/limits.js';
 import {holds, school} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
-import {absenceOn, absencesFrom} from '../lib/staff.js';
+import {absenceOn} from '../lib/staff.js';
 import {bars} from './charts.js';
 import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from './parts.js';
 
@@ -13,15 +13,17 @@ import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from './par
 
 const TOTAL = 'Всего',
 	DAYS_SHOWN = 10,
+	// So many classes fit on any screen.
+	ROWS_UNFOLDED = 12,
 	// From this share of ill pupils on, a school may close a class.
 	ILL_PERCENT = 20,
 	// A few pupils learn at home. If fewer than these had a roll call, a whole group lacks one.
 	CALLED_SHARE = 0.75;
 
-/** Nobody is asked who is away today. */
-async function presentClassTeachers() {
-	const [all, away] = await Promise.all([persons({role: 'ROLE_CLASS_TEACHER'}), absencesFrom(today())]);
-	return all.filter(p => !absenceOn(away, p.person, today()));
+/** Nobody is asked who is away today. @param {Promise<import('./away.js').Away>} away */
+async function presentClassTeachers(away) {
+	const [all, {absences}] = await Promise.all([persons({role: 'ROLE_CLASS_TEACHER'}), away]);
+	return all.filter(p => !absenceOn(absences, p.person, today()));
 }
 
 /** @type {(name: string, teachers: any[]) => unknown} */
@@ -35,11 +37,23 @@ function askButton(name, teachers) {
 	return button(initials(fullName(teacher)), write, 'button.quiet');
 }
 
+/** The report has only his name. @param {Row} pupil */
+async function openPupil({Класс, Ученик}) {
+	const classId = classNamed(Класс)?.classId,
+		found = await persons({classId, role: 'ROLE_PUPIL', surname: Ученик}).catch(() => []);
+	if (found.length === 1) go('person', found[0].person);
+	else go('people', 'class', classId);
+}
+
 /** @param {Row} pupil */
 const unexplained = pupil => {
 	const since = pupil['С урока'] ? `нет с ${pupil['С урока']}-го урока`.replace('с 2-', 'со 2-') : '',
 		days = pupil['Дней подряд'] > 1 ? `${pupil['Дней подряд']}-й день` : '';
-	return h('span.pupil', twoNames(pupil.Ученик), (days || since) && [' ', h('b.warn', days || since)]);
+	return h(
+		'span.pupil',
+		button(twoNames(pupil.Ученик), () => openPupil(pupil), 'button.link'),
+		(days || since) && [' ', h('b', days || since)]
+	);
 };
 
 /** @type {(row: Row, chart: Element, absent: Row[], teachers: any[]) => HTMLElement} */
@@ -50,10 +64,11 @@ function classRow(row, chart, absent, teachers) {
 		illShare = (100 * row.Болеют) / row.Учеников,
 		isIll = illShare >= ILL_PERCENT,
 		names = absent.filter(pupil => pupil.Класс === row.Класс && pupil.Причина === 'неизвестна').map(unexplained),
+		isAsked = isUnknown || isPartial || isIll || names.length > 0,
 		/** @type {(n: number) => any} */
 		count = n => (isUnknown ? '?' : n || '–');
 	return h(
-		isUnknown ? 'tr.open' : 'tr',
+		isUnknown ? 'tr.open' : isAsked || row['Без уважительной причины'] ? 'tr' : 'tr.explained',
 		h('th', {scope: 'row'}, h('a', {href: `#/absences/${classNamed(row.Класс)?.classId}`}, row.Класс)),
 		h('td.n', isUnknown ? '?' : h('b', row.Нет)),
 		h('td.d', `из ${called ?? row.Учеников}`),
@@ -67,7 +82,7 @@ function classRow(row, chart, absent, teachers) {
 			row['Без уважительной причины'] > 0 && h('span.pupil', `Неуважительная: ${row['Без уважительной причины']}`),
 			names
 		),
-		h('td.whom', (isUnknown || isPartial || isIll || names.length > 0) && askButton(row.Класс, teachers))
+		h('td.whom', isAsked && askButton(row.Класс, teachers))
 	);
 }
 
@@ -84,7 +99,29 @@ function summary(total, classes) {
 				silent && `не в счёте ${many(silent, 'класс', 'класса', 'классов')} без переклички`
 			],
 			'; '
-		)
+		),
+		h('a', {href: '#/report/attendance'}, 'По дням')
+	);
+}
+
+/** The classes about which there is nothing to ask are one row, until it is pressed. @param {Row[]} classes */
+function foldedRow(classes) {
+	const sum = (/** @type {string} */ column) => classes.reduce((n, row) => n + row[column], 0);
+	/** @param {any} e */
+	function unfold({currentTarget}) {
+		const isOpen = !currentTarget.closest('table').classList.toggle('folded');
+		currentTarget.setAttribute('aria-expanded', isOpen);
+	}
+	return h(
+		'tr.fold',
+		h('th', {scope: 'row'}, h('button.unfold', {'aria-expanded': 'false', onclick: unfold}, `Ещё ${classes.length}`)),
+		h('td.n', h('b', sum('Нет'))),
+		h('td.d', `из ${sum('С перекличкой')}`),
+		h('td.chart'),
+		h('td.n', sum('Болеют') || '–'),
+		h('td.n', sum('По уважительной причине') || '–'),
+		h('td.cut.rest.dim', 'Причины известны у всех'),
+		h('td.whom')
 	);
 }
 
@@ -123,10 +160,20 @@ function table(rows, day, absent, teachers) {
 			h('td.cut', total['Причина неизвестна'] ?? '?'),
 			h('td.whom')
 		),
-		body = classes.map(row => classRow(row, chart(row), absent, teachers));
+		body = classes.map(row => classRow(row, chart(row), absent, teachers)),
+		explained = classes.filter((row, i) => body[i].matches('.explained')),
+		folds = classes.length > ROWS_UNFOLDED && explained.length > 1;
 	return [
 		summary(total, classes),
-		region('Кого из учеников нет', h('table.t.absent', h('thead', head), h('tbody', body), h('tfoot', foot)))
+		region(
+			'Кого из учеников нет',
+			h(
+				folds ? 'table.t.absent.folded' : 'table.t.absent',
+				h('thead', head),
+				h('tbody', body, folds && foldedRow(explained)),
+				h('tfoot', foot)
+			)
+		)
 	];
 }
 
@@ -137,11 +184,12 @@ function isEarly() {
 }
 
 // On a day without lessons, and early in the morning, the section shows the last day that had some.
-export default () =>
+/** @param {Promise<import('./away.js').Away>} away */
+export default away =>
 	lateSection('Кого из учеников нет', async () => {
 		const [all, teachers, ofToday] = await Promise.all([
 				rowsOf('attendance', {from: addDays(today(), -13), to: today()}),
-				presentClassTeachers(),
+				presentClassTeachers(away),
 				hasLessons(today()) && rowsOf('absent', {day: today()})
 			]),
 			total = all.at(-1),
@@ -149,7 +197,8 @@ export default () =>
 			rows = isAwaited ? all.filter(row => row.День !== total.День) : all,
 			reason = isAwaited ? 'Перекличек сегодня ещё нет' : 'Сегодня уроков нет',
 			day = parseDay(rows.at(-1)?.День || '');
-		if (!day) return [caption('Кого из учеников нет'), h('p', isAwaited ? `${reason}.` : 'За последние две недели уроков не было.')];
+		if (!day)
+			return [caption('Кого из учеников нет'), h('p', isAwaited ? `${reason}.` : 'За последние две недели уроков не было.')];
 		return [
 			day !== today() && h('p.lead', `${reason}. Вот последний учебный день, ${dayText(day)}.`),
 			table(rows, day, (day === today() && ofToday) || (await rowsOf('absent', {day})), teachers)

@@ -1,51 +1,88 @@
-// On «Школа сегодня»: who is away, and how many lessons still need a teacher. «Расписание» settles them.
+// On «Школа сегодня»: who is away, today's substitutions, and the lessons that still need a teacher. «Расписание» settles them.
 import {call} from '../lib/api.js';
-import {addDays, dayText, spanText, today} from '../lib/dates.js';
+import {addDays, clock, dayText, moment, now, spanText, today} from '../lib/dates.js';
 import {me, teachers} from '../lib/me.js';
-import {go, h, initials, many, small} from '../lib/ui.js';
-import {grouped} from './parts.js';
+import {absenceOn, absencesOf, LONG_DAYS} from '../lib/staff.js';
+import {button, go, h, initials, inSentence, join, lessonsText} from '../lib/ui.js';
+import {linkTo} from './for_you.js';
+import {caption, grouped, section} from './parts.js';
 
-const DAYS_AHEAD = 13;
+/**
+ * @typedef {Record<string, any>} Lesson
+ * @typedef {Awaited<ReturnType<typeof readAway>>} Away
+ */
 
-/** @param {Element} anchor @param {any[]} facts each StaffAway */
-async function askWhoIsAway(anchor, facts) {
-	const [form, {absencesOf}] = await Promise.all([import('../timetable/absence.js'), import('../timetable/lessons.js')]);
-	form.askWhoIsAway(anchor, {day: today(), absences: absencesOf(facts)}, day => go('plan', 'school', Math.max(day, today())));
-}
+const lastDay = () => addDays(today(), LONG_DAYS - 1);
+// The journal knows absences from level 9 on.
+const hasAbsences = () => me.level > 8;
 
-/** @param {any[]} lessons of one day */
-function dayLine(lessons) {
-	const [{day}] = lessons,
-		text = `без учителя ${many(lessons.length, 'урок', 'урока', 'уроков')}`;
-	return h('li', h('a', {href: `#/plan/school/${day}`}, day === today() ? 'Сегодня' : dayText(day)), ': ', h('b.warn', text));
-}
-
-export default async function away() {
-	if (!(me.level > 8)) return ''; // The journal does not know absences yet.
-	/** @type {[{lessons?: any[], absences?: any[]}, any[]]} */
+export async function readAway() {
+	/** @type {[{lessons?: Lesson[], absences?: any[]}, any[]]} */
 	const [{lessons = [], absences = []}, staff] = await Promise.all([
-			call('GetTimetable', {away: true, fromDay: today(), toDay: addDays(today(), DAYS_AHEAD)}),
+			hasAbsences() ? call('GetTimetable', {away: true, fromDay: today(), toDay: lastDay()}) : {},
 			teachers()
 		]),
-		names = new Map(staff),
-		open = lessons.filter(l => +l.absent);
-	/** @param {{person: string, fromDay: number, toDay: number}} absence */
-	function absenceLine({person, fromDay, toDay}) {
-		const year = toDay > addDays(today(), DAYS_AHEAD) && ` ${Math.floor(toDay / 10000)}`;
-		return h('li', h('b', initials(names.get(person) || 'Учитель')), ' ', h('span.dim', spanText(fromDay, toDay), year));
-	}
-	const spans = absences.map(fact => fact.event.staffAway).sort((a, b) => a.fromDay - b.fromDay);
-	return [
-		h(
-			'div.with',
-			h('h2', 'Уроки без учителя'),
-			small('Нет учителя', (/** @type {any} */ e) => askWhoIsAway(e.currentTarget, absences))
-		),
-		h(
-			'ul.lines',
-			grouped(open, l => l.day).map(dayLine),
-			spans.map(absenceLine),
-			!spans.length && h('li', 'Все учителя на месте.')
-		)
+		names = new Map(staff);
+	return {
+		lessons,
+		absences: absencesOf(absences),
+		nameOf: (/** @type {string} */ person) => initials(names.get(person) || 'Учитель')
+	};
+}
+
+/** A task for the nearest day with lessons that lack a teacher. @param {Away} away @returns {import('./for_you.js').Task[]} */
+export function uncovered({lessons, nameOf}) {
+	const [first, ...later] = grouped(
+		lessons.filter(l => +l.absent),
+		l => l.day
+	);
+	if (!first) return [];
+	const [{day}] = first,
+		next = day === today() && first.find(l => l.fromMinute && moment(day, l.fromMinute) > now());
+	const text = [
+		h('b', `${day === today() ? 'Сегодня' : dayText(day)} без учителя ${lessonsText(first.length)}`),
+		next && `, ближайший в ${clock(next.fromMinute)}`,
+		later.length > 0 && `, в следующие дни ещё ${later.flat().length}`,
+		`. Нет: ${join([...new Set(first.map(l => nameOf(l.absent)))])}`
 	];
+	// The bell does not wait, so this stands before all else that is due on that day.
+	return [{text, link: linkTo(`#/plan/school/${day}`, 'Найти замену'), due: day - 0.5}];
+}
+
+/** @param {Away} away */
+export function awayButton({absences}) {
+	/** @param {any} e */
+	async function ask({currentTarget}) {
+		const {askWhoIsAway} = await import('../timetable/absence.js');
+		askWhoIsAway(currentTarget, {day: today(), absences}, day => go('plan', 'school', Math.max(day, today())));
+	}
+	return hasAbsences() && button('Нет учителя', ask);
+}
+
+/** @param {Away} away */
+export function substitutions({lessons, absences, nameOf}) {
+	/** @param {Lesson} l */
+	function lessonLine(l) {
+		const subject = l.heldPage ? `${inSentence(l.heldPage.subjectName)}, другой предмет` : inSentence(l.page.subjectName),
+			outcome = l.cancelled ? (l.movedToSlot ? 'перенесён' : 'отменён') : nameOf(l.substitute);
+		return h('li.pair', h('span', `${l.slot}-й урок, ${l.page.className}: ${subject}`), h('span.dim', outcome));
+	}
+	/** @param {import('../lib/staff.js').Absence} absence */
+	function absenceLine({person, fromDay, toDay}) {
+		const year = toDay > lastDay() && ` ${Math.floor(toDay / 10000)}`,
+			state = absenceOn(absences, person, today())?.fromDay === fromDay ? 'нет' : 'не будет';
+		return h('li.pair', h('b', nameOf(person)), h('span.dim', `${state} ${spanText(fromDay, toDay)}`, year));
+	}
+	const settled = lessons.filter(l => l.day === today() && !+l.absent && (l.cancelled || +l.substitute)),
+		lines = [...absences.map(absenceLine), ...settled.map(lessonLine)];
+	return (
+		hasAbsences() &&
+		h(
+			'div.substitutions',
+			section(
+				caption('Замены сегодня', '', linkTo('#/plan', 'Расписание')),
+				lines.length ? lines : h('li', 'Все учителя на месте.')
+			)
+		)
+	);
 }

@@ -1,30 +1,37 @@
 // «Школа сегодня»: what teachers have not recorded, and what the end of the period holds.
-import {h, initials, join, many, small} from '../lib/ui.js';
+import {fill, h, initials, join, many, small} from '../lib/ui.js';
 import {addDays, dayText, parseDay, today} from '../lib/dates.js';
 import {isEnd, periodText, school} from '../lib/me.js';
 import {allClasses, caption, grouped, lateSection, rowsOf, twoNames} from './parts.js';
 
 /** @typedef {import('./parts.js').Row} Row */
-/** @typedef {(gap: Row) => (() => HTMLElement) | undefined} RemarkFor gives how to make the form of a remark, if there can be one */
 
 const ALONE = 'ученик не в группе',
 	// So many days before a period ends, there is still time to help a pupil.
 	CLOSING_DAYS = 21,
 	NOT_FOUND = 5;
 
-/** @type {(gap: Row, remarkFor: RemarkFor) => unknown} */
-function action(gap, remarkFor) {
+/** @type {(gap: Row, pages: Row[]) => unknown} */
+function action(gap, pages) {
 	if (gap.Расхождение === ALONE) {
 		// A group is named after its class.
 		const owner = allClasses().findLast(c => gap.Класс.startsWith(c.name));
 		return h('a', {href: `#/groups/${owner?.classId || ''}`}, 'Учебные группы');
 	}
-	const form = remarkFor(gap);
-	return form && small('Замечание', (/** @type {any} */ e) => e.target.replaceWith(form()));
+	const {page} = pages.find(p => p.page.className === gap.Класс && p.page.subjectName === gap.Предмет) || {},
+		place = h('div.remark');
+	async function ask() {
+		const {remarkForm} = await import('../journals/remarks.js');
+		fill(
+			place,
+			remarkForm(page, `${gap.Расхождение}, ${gap.День}`, () => fill(place, h('output', 'Замечание отправлено.')))
+		);
+	}
+	return page && gap.Учитель && fill(place, small('Замечание', ask));
 }
 
-/** @type {(gaps: Row[], remarkFor: RemarkFor) => HTMLElement} */
-function ofOne(gaps, remarkFor) {
+/** @type {(gaps: Row[], pages: Row[]) => HTMLElement} */
+function ofOne(gaps, pages) {
 	const [first] = gaps,
 		who = first.Учитель ? initials(first.Учитель) : first.Расхождение === ALONE ? 'Ученик не в группе' : 'Без учителя',
 		kinds = grouped(gaps, gap => gap.Расхождение).map(same => `${same[0].Расхождение}: ${same.length}`),
@@ -34,7 +41,7 @@ function ofOne(gaps, remarkFor) {
 				'tr',
 				h('td.dim', join([dayText(parseDay(gap.День)), gap.Урок && `${gap.Урок}-й урок`])),
 				h('td', `${gap.Класс}, ${gap.Предмет}: ${join([gap.Расхождение, gap.Ученик && twoNames(gap.Ученик)])}`),
-				h('td', action(gap, remarkFor))
+				h('td', action(gap, pages))
 			),
 		summary = h('summary', who, h('small', `${join(kinds, '; ')}. С ${dayText(parseDay(first.День))}`)),
 		// A week of quarantine may leave thousands of lines.
@@ -44,18 +51,23 @@ function ofOne(gaps, remarkFor) {
 	return h('li', details);
 }
 
-/** @param {RemarkFor} remarkFor Today is not over, so it does not count. */
-export const gapsSection = remarkFor =>
-	lateSection('Не записано в срок', async () => {
-		const gaps = await rowsOf('gaps', {from: addDays(today(), -14), to: addDays(today(), -1)}),
-			groups = grouped(gaps, gap => gap.Учитель || gap.Расхождение === ALONE).sort((a, b) => b.length - a.length);
-		if (!gaps.length) return [caption('Не записано в срок'), h('p', 'За две недели пробелов нет.')];
-		const items = groups.map(own => ofOne(own, remarkFor));
-		return [
-			caption('Не записано в срок', `${many(gaps.length, 'пробел', 'пробела', 'пробелов')} за две недели`),
-			h('ul.lines.late.long', {tabindex: 0, 'aria-label': 'Пробелы'}, items)
-		];
-	});
+/** Today is not over, so it does not count. @param {Promise<Row[]>} reading each PageControl @param {unknown} end of the heading */
+export const gapsSection = (reading, end) =>
+	lateSection(
+		'Не записано в срок',
+		async () => {
+			const gaps = await rowsOf('gaps', {from: addDays(today(), -14), to: addDays(today(), -1)}),
+				pages = await reading,
+				groups = grouped(gaps, gap => gap.Учитель || gap.Расхождение === ALONE).sort((a, b) => b.length - a.length);
+			if (!gaps.length) return [caption('Не записано в срок', '', end), h('p.card', 'За две недели пробелов нет.')];
+			const items = groups.map(own => ofOne(own, pages));
+			return [
+				caption('Не записано в срок', `${gaps.length} за две недели`, end),
+				h('ul.lines.late.long', {tabindex: 0, 'aria-label': 'Пробелы'}, items)
+			];
+		},
+		end
+	);
 
 /** @param {string} period @returns {Promise<number[]>} how many pupils fail, and how many have a single three */
 async function countsOf(period) {
@@ -67,19 +79,25 @@ async function countsOf(period) {
 	}
 	// A node of release 0.4.0 has only the report that names these pupils.
 	const rows = await rowsOf('results_pupils', {period});
-	return ['не успевает', 'одна тройка'].map(standing => new Set(rows.filter(row => row.Итог === standing).map(row => row['№'])).size);
+	return ['не успевает', 'одна тройка'].map(
+		standing => new Set(rows.filter(row => row.Итог === standing).map(row => row['№'])).size
+	);
 }
 
+/** @param {number} n */
+const pupils = n => many(n, 'ученик', 'ученика', 'учеников');
 /** @param {any} period */
 function closing(period) {
 	const title = `${periodText(period)}: конец ${dayText(period.lastDay)}`;
 	return lateSection(title, async () => {
 		const [failing, withOneThree] = await countsOf(period.period),
 			links = [
-				[`results/${period.period}`, `Не успевают: ${failing}, с одной тройкой: ${withOneThree}`],
-				['report/marks', 'У кого мало отметок']
-			].map(([place, text]) => h('li', h('a', {href: `#/${place}`}, text)));
-		return [caption(title), h('ul.lines', links)];
+				[`results/${period.period}`, 'Не успевают', pupils(failing)],
+				[`results/${period.period}`, 'С одной тройкой', pupils(withOneThree)],
+				['report/marks', 'У кого мало отметок'],
+				[`journals/${period.period}/programme`, 'Кто отстаёт от программы']
+			].map(([place, text, count]) => h('li.pair', h('a', {href: `#/${place}`}, text), count && h('span.dim', count)));
+		return [caption(title), h('ul.lines.tight', links)];
 	});
 }
 export const closingSections = () =>

@@ -1,4 +1,5 @@
 // The line that a head sees while `zhurnalctl check` would not say OK. Nobody else may look at the cluster for months.
+// On «Школа сегодня» it is one of the tasks instead.
 import {h} from './ui.js';
 import {aboutSchool} from './api.js';
 import {me} from './me.js';
@@ -29,10 +30,14 @@ function showTakeover(change) {
 // Another person may have signed in.
 addEventListener('hashchange', () => isHead() || showTakeover());
 
+let asking = /** @type {Promise<any> | undefined} */ (undefined);
+/** Two who ask at the same time get one answer. */
+export const askPortal = () => (asking ||= aboutSchool(MINUTE).finally(() => (asking = undefined)));
+
 /** Asks the portal, and shows or hides the line. Without an answer it stays as it is. @returns {Promise<void>} */
 export default async function look() {
 	const {needsAttention, genuine, newAuthority} = isHead()
-		? await aboutSchool(MINUTE).catch(() => ({}))
+		? await askPortal().catch(() => ({}))
 		: {needsAttention: false};
 	if (needsAttention !== undefined) line.hidden = !(needsAttention && isHead());
 	if (needsAttention !== undefined) showTakeover(newAuthority);

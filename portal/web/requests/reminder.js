@@ -9,16 +9,12 @@ export default function reminder(open, erasures) {
 		casesFor = (/** @type {import('./lists.js').Request} */ request) => cases.filter(one => isFor(one, request)),
 		due = Math.min(...open.map(request => nextDue(request, casesFor(request)))),
 		isRipe = erasures.some(x => !x.erased && !x.lifted && +x.erasableAtMs <= now());
-	return (
-		(open.length > 0 || isRipe) &&
-		h(
-			'p.due.reminder',
-			open.length > 0 && [
-				`${many(open.length, 'запрос о данных ждёт', 'запроса о данных ждут', 'запросов о данных ждут')} ответа. `,
-				due < today() ? h('b', `Просрочено: срок был до ${dayText(due)}. `) : `Ближайший срок – ${dayText(due)}. `
-			],
-			isRipe && 'Скрытые тексты пора уничтожить или вернуть. ',
-			h('a', {href: '#/requests'}, 'Открыть')
-		)
-	);
+	const text = [
+		open.length > 0 && [
+			h('b', `${many(open.length, 'запрос о данных ждёт', 'запроса о данных ждут', 'запросов о данных ждут')} ответа. `),
+			due < today() ? `Просрочено: срок был до ${dayText(due)}. ` : `Ближайший срок – ${dayText(due)}. `
+		],
+		isRipe && 'Скрытые тексты пора уничтожить или вернуть.'
+	];
+	return (open.length > 0 || isRipe) && {text, link: h('a', {href: '#/requests'}, 'Открыть'), due};
 }

@@ -1,11 +1,19 @@
 // Any report: the journal names its parameters and columns, and this screen has no code for any one of them.
-import {chooser, column, dayField, fill, go, h, many, select} from '../lib/ui.js';
+import {byText, chooser, column, dayField, fill, go, h, many, select, tabs} from '../lib/ui.js';
 import {addDays, dayInput, today} from '../lib/dates.js';
 import {reportBook, runReport, send} from '../lib/api.js';
 import {classes, me, nameUntil, periodAt, periodText, school, shownDay, teachers} from '../lib/me.js';
 import {csv, save, table} from '../lib/table.js';
 
 const NAMES = {from: 'с', to: 'по', day: 'на', class: 'класс', period: 'период', person: 'кто'};
+// The list leaves out what a screen shows. Their addresses still open them.
+const ON_SCREENS = /^(results(_\w+)?|absent|attendance|closing|remarks|journals)$/;
+// Reports about one thing are one line of the list, and have tabs.
+const FAMILIES = [
+	['movements', 'movements_out'],
+	['hours', 'workload', 'substitutions']
+];
+const familyOf = name => FAMILIES.find(names => names.includes(name)) || [name];
 // The kind of a parameter is all that is known of it. Each gives [element, () => value].
 const FIELDS = {
 	PARAMETER_KIND_DAY(p, change, named) {
@@ -30,8 +38,11 @@ function pick(options, change, value) {
 // The address may name the days: #/report/movements/20270526/20270930.
 export default async function report(root, name, ...days) {
 	const all = (await send('ReportService/ListReports', {actor: {role: me.role}})).reports || [],
-		reports = all.filter(r => r.name !== 'journals'); // Its columns are for programs.
-	const now = reports.find(r => r.name === name) || reports[0];
+		reports = all
+			.filter(r => (r.name === name || !ON_SCREENS.test(r.name)) && familyOf(r.name)[0] === r.name)
+			.sort(byText(r => r.title)),
+		now = all.find(r => r.name === name) || reports[0],
+		family = familyOf(now.name).flatMap(one => all.find(r => r.name === one) || []);
 	const box = h('div'),
 		note = h('output.dim'),
 		book = h('button', {hidden: true, onclick: saveBook}, 'Скачать для Excel'),
@@ -102,7 +113,7 @@ export default async function report(root, name, ...days) {
 			chooser(
 				'Отчёт',
 				reports.map(r => [r.name, r.title]),
-				now.name,
+				family[0].name,
 				r => go('report', r)
 			),
 			fields.map(f => f.el),
@@ -111,6 +122,7 @@ export default async function report(root, name, ...days) {
 			paper,
 			note
 		),
+		family.length > 1 && h('div.tools', tabs('Вид отчёта', family.map(r => [r.title, r === now, () => go('report', r.name)]))),
 		caption,
 		box
 	);

@@ -1,28 +1,18 @@
 // «Успеваемость»: the report of a period for the district, by classes, subjects and teachers, against the period before.
 import {button, chooser, empty, fill, go, h, tabs} from '../lib/ui.js';
-import {addDays, today} from '../lib/dates.js';
+import {today} from '../lib/dates.js';
 import {reportBook} from '../lib/api.js';
 import {isEnd, me, periodText, school} from '../lib/me.js';
 import {save} from '../lib/table.js';
 import {retakesOf} from '../year/later.js';
 import {FIGURES, FORMULAS, completeness, difference, hasBefore, isPreliminary, valueOf} from '../desk/figures.js';
-import {desk, lateSection, rowsOf, twoColumns} from '../desk/parts.js';
+import {desk, lateSection, rowsOf, twoColumns, usualPeriod} from '../desk/parts.js';
 import resultsOfClass from '../desk/results_class.js';
 import paper from '../desk/results_paper.js';
 import pupils from '../desk/results_pupils.js';
 import table, {VIEWS} from '../desk/results_table.js';
 
 /** @typedef {import('../desk/parts.js').Row} Row */
-
-// For so many days after a period the district still asks for its report, and the next period has few marks.
-const REPORTING_DAYS = 21;
-
-/** @param {any[]} periods those that have begun. Of periods that end together, that of the youngest pupils comes first. */
-function usualPeriod(periods) {
-	const parts = periods.filter(p => !isEnd(p)).sort((a, b) => a.lastDay - b.lastDay || b.firstDay - a.firstDay),
-		recent = parts.find(p => p.lastDay >= addDays(today(), -REPORTING_DAYS));
-	return recent || periods.find(p => p.periodKind === 'PERIOD_KIND_YEAR') || parts.at(-1) || periods[0];
-}
 
 /** @param {Row} total */
 const headline = total =>
@@ -53,7 +43,8 @@ const formulas = isOfClasses =>
 export default async function results(root, asked, by = 'classes', classId = '') {
 	/** @type {any[]} */
 	const periods = school.periods.filter((/** @type {any} */ p) => p.firstDay <= today());
-	if (!periods.length) return root.append(empty('Итогов ещё нет', 'Учебные периоды не заданы или не начались.'));
+	const reports = button('Отчёты', () => go('report'));
+	if (!periods.length) return root.append(empty('Итогов ещё нет', 'Учебные периоды не заданы или не начались.', reports));
 	const period = periods.find(p => p.period === asked) || usualPeriod(periods),
 		args = {period: period.period};
 	if (classId) return resultsOfClass(root, period, classId, Math.min(period.lastDay, today()));
@@ -64,7 +55,7 @@ export default async function results(root, asked, by = 'classes', classId = '')
 		total = classes.at(-1),
 		options = periods.map(p => [p.period, periodText(p)]),
 		title = [h('h1', 'Успеваемость'), chooser('Период', options, period.period, (id = '') => go('results', id, by))];
-	if (!total) return desk(root, title, h('p', 'В этом периоде нет классов с отметками.'));
+	if (!total) return desk(root, [...title, h('div.end', reports)], h('p', 'В этом периоде нет классов с отметками.'));
 
 	// The table does not wait for the names. The form does, because it has them.
 	const printing = h('button', {disabled: true, onclick: () => print()}, 'Печать'),
@@ -84,7 +75,7 @@ export default async function results(root, asked, by = 'classes', classId = '')
 		views = Object.entries(VIEWS).map(([name, one]) => [one.title, one === view, () => go('results', period.period, name)]);
 	return desk(
 		root,
-		[...title, h('div.end', h('a.quiet', {href: '#/papers'}, 'Табели и справки'), button('Скачать таблицу', download), printing)],
+		[...title, h('div.end', h('a.quiet', {href: '#/papers'}, 'Табели и справки'), reports, button('Скачать таблицу', download), printing)],
 		failure,
 		isEnd(period) && h('p.with', h('a', {href: '#/council'}, 'Итоги года'), h('a', {href: '#/debts'}, 'Задолженности')),
 		isEnd(period) && retakesOf('outdated', school.year),

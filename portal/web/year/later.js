@@ -7,7 +7,7 @@ import {isClosed, turnBegins} from '../lib/years.js';
 
 /**
  * What a screen says of the retakes of a year, from its May on. The screen does not wait for it, and works without it.
- * @param {'forHead' | 'forTeacher' | 'forFamily' | 'outdated'} part
+ * @param {'forTeacher' | 'forFamily' | 'outdated'} part
  * @param {import('../lib/years.js').Year} [year]
  * @param {string} [pupil]
  */

@@ -81,15 +81,8 @@ export function forFamily({label}, [p]) {
 export function forHead({year, label}, pupils) {
 	const open = debtorCount(pupils),
 		passed = pupils.filter(mayLift).length;
-	return (
-		(open || passed > 0) &&
-		h(
-			'p.due.reminder',
-			open && `Задолженности за ${label} год: ${open}. `,
-			passed > 0 && `Можно снять условие перевода: ${pupilCount(passed)}. `,
-			h('a', {href: inYear(year, '#/debts')}, 'К пересдачам')
-		)
-	);
+	const text = [open && [h('b', `Задолженности за ${label} год:`), ` ${open}. `], passed > 0 && `Можно снять условие перевода: ${pupilCount(passed)}.`];
+	return (!!open || passed > 0) && {text, link: h('a', {href: inYear(year, '#/debts')}, 'К пересдачам')};
 }
 
 /** A failed retake repeats the mark, which a page's table cannot do. @param {Pupil} p @param {import('./results.js').Debt} debt */

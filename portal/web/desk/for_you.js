@@ -1,0 +1,54 @@
+// «Ждёт вас»: the one amber area of «Школа сегодня». The nearest time limit stands first.
+import {button, fill, h, many} from '../lib/ui.js';
+
+/**
+ * @typedef {object} Task
+ * @property {unknown} text
+ * @property {unknown} link one link, or the buttons that settle it here
+ * @property {number} [due] a day
+ */
+
+const SHOWN = 3;
+
+/** @returns {{el: HTMLElement, add: (source: Promise<(Task | false)[]>) => Promise<void>}} */
+export default function forYou() {
+	const list = h('ul'),
+		more = h('p.folded'),
+		el = h('section.for-you', {hidden: true}, h('h2', 'Ждёт вас'), h('div', list, more));
+	let isUnfolded = false;
+	function fold() {
+		const lines = [...list.children],
+			// One line would take as much room as the line that offers it.
+			hidden = isUnfolded || lines.length <= SHOWN + 1 ? [] : lines.slice(SHOWN);
+		for (const li of lines) li.hidden = hidden.includes(li);
+		fill(
+			more,
+			hidden.length > 0 && [
+				h('span', `Ещё ${many(hidden.length, 'дело', 'дела', 'дел')}`),
+				button('Показать', unfold, 'button.link')
+			]
+		);
+		el.hidden = !lines.length;
+	}
+	function unfold() {
+		isUnfolded = true;
+		fold();
+	}
+	new MutationObserver(fold).observe(list, {childList: true});
+	/** The other lines stay as they are, because one may have a form open. @param {Task} task */
+	function insert({text, link, due = Infinity}) {
+		const later = [...list.children].find(li => +li.dataset.due > due);
+		list.insertBefore(h('li', {'data-due': due}, h('p', text), h('div.links', link)), later || null);
+	}
+	return {
+		el,
+		// Each task also has a screen of its own. So a node of an earlier release, or a busy one, may leave a source out.
+		add: source =>
+			source.then(
+				tasks => tasks.forEach(task => task && insert(task)),
+				() => {}
+			)
+	};
+}
+/** @param {string} href @param {string} text */
+export const linkTo = (href, text) => h('a', {href}, text);

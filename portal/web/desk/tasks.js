@@ -1,0 +1,111 @@
+// What waits for the head and the deputies, besides lessons without a teacher and outages. Each function gives some tasks.
+import {call, link} from '../lib/api.js';
+import {askPortal} from '../lib/attention.js';
+import {addDays, spanText, today} from '../lib/dates.js';
+import {inYear, me, school} from '../lib/me.js';
+import {h, join, many, pageName} from '../lib/ui.js';
+import {isClosed, turnBegins} from '../lib/years.js';
+import {linkTo} from './for_you.js';
+import {grouped, rowsOf, twoNames} from './parts.js';
+
+/**
+ * @typedef {Promise<(import('./for_you.js').Task | false)[]>} Tasks
+ * @typedef {Record<string, any>} Json
+ */
+
+// «Пропуски» shows the reports of as many days, and those concerned see the rows of the register for as many.
+const [REPORT_DAYS, ACCESS_DAYS] = [28, 30];
+const PAGES_NAMED = 3;
+const isHead = () => me.role === 'ROLE_HEAD';
+
+/** @returns {Tasks} */
+export async function servers() {
+	const {needsAttention} = await askPortal(),
+		help = h('a', {href: 'help/head.html#если-серверам-нужно-внимание', target: '_blank'}, 'Подробнее');
+	// If the trouble begins while this screen is open, the line under the bar tells of it.
+	document.querySelector('.attention')?.classList.toggle('is-task', !!needsAttention);
+	return [
+		needsAttention && {text: [h('b', 'Серверам журнала нужно внимание.'), ' Скажите администратору.'], link: help, due: today()}
+	];
+}
+
+/** Most heads have no request and no block, so the module is loaded only for those who have. @returns {Tasks} */
+export async function dataRequests() {
+	if (!isHead() || me.level < 10 || link.state) return [];
+	const [{requests = []}, {erasures = []}] = await Promise.all([
+		call('ListRequests', {onlyOpen: true}, me.role),
+		call('ListErasures', {}, me.role)
+	]);
+	return requests.length + erasures.length ? [(await import('../requests/reminder.js')).default(requests, erasures)] : [];
+}
+
+/** @param {string} title @param {Json[]} pages each PageControl @param {(remark: Json) => boolean} is @param {string} [year] if another */
+function remarkTask(title, pages, is, year) {
+	const found = pages.filter(p => p.remarks?.some(is)).map(p => p.page),
+		names = [...found.slice(0, PAGES_NAMED).map(pageName), found.length > PAGES_NAMED && `и ещё ${found.length - PAGES_NAMED}`],
+		address = `#/journals/-/pages/${found[0]?.page}`;
+	return (
+		found.length > 0 && {
+			text: [h('b', `${title}: `), join(names, '; ')],
+			link: linkTo(year ? inYear(year, address) : address, 'К замечанию')
+		}
+	);
+}
+/** @param {Promise<Json[]>} pages of this year @returns {Tasks} */
+export const remarks = async pages => [
+	remarkTask('Учитель ответил на замечание', await pages, r => r.answers),
+	remarkTask('Нет ответа на замечание', await pages, r => !r.answers && r.dueDay < today())
+];
+/** Remarks of June wait until their year is closed. @param {Promise<Json[]>} pages of this year @returns {Tasks} */
+export async function earlierRemarks(pages) {
+	const last = school.years[school.years.indexOf(school.year) - 1];
+	if (!last || isClosed(last)) return [];
+	// The report counts those of all years, but names no page's id.
+	const all = await rowsOf('remarks', {day: today()}).catch(() => null);
+	if (all && all.length <= (await pages).flatMap(p => p.remarks || []).length) return [];
+	const {pages: earlier = []} = await call('GetControl', {year: last.year});
+	return [remarkTask(`Открыто замечание за ${last.label} год`, earlier, Boolean, last.year)];
+}
+
+/** Absences of which families have told, and which no class teacher has answered for a school day. @returns {Tasks} */
+export async function unansweredFamilies() {
+	/** @type {{reports?: Json[]}} */
+	const {reports = []} = me.level >= 11 ? await call('ListAbsences', {fromDay: addDays(today(), -REPORT_DAYS)}) : {};
+	return grouped(
+		reports.filter(r => r.overdue),
+		r => r.classId
+	).map(same => ({
+		text: [
+			h('b', `${same[0].className}: семья сообщила о пропуске,`),
+			` классный руководитель не ответил. ${same.map(r => `${twoNames(r.pupilName)}: ${spanText(r.fromDay, r.toDay)}`).join('; ')}`
+		],
+		link: linkTo(`#/absences/${same[0].classId}`, 'Пропуски')
+	}));
+}
+
+/** @returns {Tasks} */
+export async function unusualAccess() {
+	const days = {from: addDays(today(), -ACCESS_DAYS), to: today()},
+		rows = isHead() ? (await rowsOf('access', days)).filter(row => row.Необычное) : [],
+		kinds = grouped(rows, row => row.Необычное).map(same => `${same[0].Необычное}: ${same.length}`);
+	return [
+		rows.length > 0 && {
+			text: [h('b', `Необычное в доступе за ${many(ACCESS_DAYS, 'день', 'дня', 'дней')}.`), ` ${kinds.join('; ')}`],
+			link: linkTo(`#/report/access/${days.from}/${days.to}`, 'Реестр доступа')
+		}
+	];
+}
+
+/** @returns {Tasks} */
+export async function retakes() {
+	const year = school.years.findLast(y => turnBegins(y) <= today());
+	if (!year || link.state) return [];
+	const {eachYear, forHead} = await import('../year/retakes.js');
+	return /** @type {any} */ ((await eachYear(forHead, year)).flat());
+}
+
+/** @returns {Tasks} */
+export async function cards() {
+	const isOn = school.protection.on || school.protection.changesDay;
+	return isHead() && isOn && !link.state ? [await (await import('../cards/holders.js')).default()] : [];
+}
