@@ -7,7 +7,7 @@ const {follow, plain, texts} = require('./talk_lib.js');
 
 const FOR_EVERYONE = ['README', 'offline'];
 // The tests type on an English keyboard.
-const KEYS = {Н: 'y'};
+const KEYS = {Н: 'y', '↑': 'ArrowUp'};
 
 /**
  * @param {import('playwright-core').Page} p
@@ -20,7 +20,7 @@ function byHelp(p, ...pages) {
 	/** In the help … stands for a value. On the screen a name may also have an arrow, a count or a shortcut. */
 	function named(name) {
 		known(`«${name}»`);
-		return new RegExp(`^‹?\\s*${name.replaceAll(' ', '\\s').replace('…', '.+')}\\s*(\\d|Ctrl|$)`);
+		return new RegExp(`^‹?\\s*${name.replaceAll(' ', '\\s').replaceAll('…', '.+')}\\s*(\\d|Ctrl|$)`);
 	}
 	async function click(target) {
 		await follow(p, target);

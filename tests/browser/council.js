@@ -98,8 +98,8 @@ const LAST_DAY = 20270526,
 			'missing overall marks are named before the pages are signed',
 			async () => {
 				await school.reload(head);
-				await go(head, `signoff/${whole.period}`);
-				assert.match(await textOf(head), /Нет итоговых отметок выпускников: 5 .* Подписать без замечаний/);
+				await go(head, `journals/${whole.period}`);
+				assert.match(await textOf(head), /Закрытие года Нет итоговых отметок выпускников: 5 .* когда подписаны все/);
 			}
 		],
 		[
@@ -107,9 +107,9 @@ const LAST_DAY = 20270526,
 			async () => {
 				await mark(UNMARKED, 5);
 				await school.reload(head);
-				await go(head, `signoff/${whole.period}`);
-				await press(head, 'Подписать без замечаний');
-				await school.sends(head, () => head.click('.act .go'));
+				await go(head, `journals/${whole.period}`);
+				await press(head, 'Подписать готовые');
+				await school.sends(head, () => head.click('.several .go'));
 				await press(head, 'Закрыть год');
 				assert.match(await textOf(head), /Закрытие года Нет итоговых отметок выпускников: 5/);
 				await school.sends(head, () => press(head, 'Всё равно закрыть год'));
@@ -146,12 +146,11 @@ const LAST_DAY = 20270526,
 			'in a closed year a period that nobody has signed can be unlocked',
 			async () => {
 				needs('closing the year');
-				await go(head, `signoff/${EXAM}`);
-				assert.match(await textOf(head), /Открыты для исправления/);
-				await head.selectOption('.writing select', {label: 'Все страницы периода'});
+				await go(head, `journals/${EXAM}`);
+				assert.match(await textOf(head), /Открыть для исправления все: 2/);
 				await head.fill('[placeholder^="Что"]', 'Экзамены');
-				await school.sends(head, () => head.click('.writing button'));
-				assert.equal(await head.locator('text=Закроется').count(), 2);
+				await school.sends(head, () => head.click('.reopen .go'));
+				assert.match(await textOf(head), /открыты для исправления: 2/);
 				await mark('911', 5, EXAM, 20270625);
 			}
 		],

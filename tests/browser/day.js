@@ -172,10 +172,10 @@ function killLeader() {
 				const enrol = async () => {
 					await go(secretary, 'people');
 					await secretary.click('text=Новый человек');
-					for (const [i, part] of ['Яхъяев', 'Ясин', 'Якубович'].entries()) await secretary.fill(`.panel input >> nth=${i}`, part);
-					await secretary.selectOption('.panel select', {label: 'Не ученик'});
-					await secretary.click('.panel >> text=Добавить');
-					await secretary.waitForSelector('h2 >> text=Яхъяев Ясин Якубович');
+					for (const [i, part] of ['Яхъяев', 'Ясин', 'Якубович'].entries()) await secretary.fill(`aside input >> nth=${i}`, part);
+					await secretary.selectOption('aside select', {label: 'Не ученик'});
+					await secretary.click('aside >> text=Добавить');
+					await secretary.waitForSelector('h1 >> text=Яхъяев Ясин Якубович');
 				};
 				const learn = async () => {
 					for (const place of ['subjects', 'messages', 'week']) await go(pupil, place);

@@ -1,6 +1,7 @@
 // node days_away.js OUTPUT: it is Monday, 16 November 2026. Page 611 is the mathematics of 6А, which was 5А a year ago.
 const assert = require('node:assert/strict');
 const {alter, flaws, needs, open, run, settled} = require('./lib.js');
+const {act, choosePage} = require('./office_lib.js');
 
 const TODAY = 20261116;
 const [SOFIA, IMRAN, MILANA, NIKITA] = ['107', '108', '109', '110'];
@@ -105,9 +106,10 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 					{pageOpened: {page: OWN_PAGE, pupil: SOFIA, subject: id, year}},
 					{teachingAssigned: {page: OWN_PAGE, teacher: 202, fromDay: 20261014, toDay: 20261101}}
 				);
-				await go(head, 'signoff/20261');
+				await go(head, 'journals/20261');
 				const {teachers: [{name}]} = (await ask(head, 'GetPage', {page: OWN_PAGE})).body;
-				assert.ok(plain(await head.locator('tr', {hasText: 'Гайрбекова'}).textContent()).includes(name.split(' ')[0]));
+				await choosePage(head, '6А, На дому');
+				assert.ok(plain(await head.locator('.side .card', {hasText: 'Гайрбекова'}).textContent()).includes(name.split(' ')[0]));
 
 				const visitor = await visit('visitor');
 				await visitor.click('.all a >> text=Гайрбекова');
@@ -124,8 +126,8 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 		[
 			'a leaving of August that is recorded in November names the class of August',
 			async () => {
-				await go(head, `people/${NIKITA}`);
-				await head.click('.acts >> text="Отчислить"');
+				await go(head, `person/${NIKITA}`);
+				await act(head, 'Отчислить');
 				await head.fill('.acts .dayfield', '20.08.2026');
 				await head.fill('[placeholder^="Приказ"]', 'Приказ № 7');
 				const [{pupilLeft}] = await sends(head, () => head.click('.acts .go'));
@@ -138,7 +140,7 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 			'a leaving is not deleted before the return that follows it',
 			async () => {
 				needs('days away');
-				await go(head, `people/${IMRAN}`);
+				await go(head, `person/${IMRAN}`);
 				await remove('Выбытие');
 				assert.match(plain(await head.textContent('.acts')), /Сначала удалите запись «Зачисление в 6А»/);
 			}
@@ -148,8 +150,8 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 			async () => {
 				needs('days away');
 				await go(head, 'journals');
-				await go(head, `people/${IMRAN}`);
-				await head.click('.acts >> text="Отчислить"');
+				await go(head, `person/${IMRAN}`);
+				await act(head, 'Отчислить');
 				await head.fill('.acts .dayfield', '15.09.2026');
 				await head.fill('[placeholder^="Приказ"]', 'Приказ № 8');
 				await head.click('.acts .go');
@@ -162,8 +164,8 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 			async () => {
 				needs('weeks after');
 				async function postsOfPlan(from, to) {
-					await go(head, `people/${SOFIA}`);
-					await head.click('.acts >> text="Обучение на дому"');
+					await go(head, `person/${SOFIA}`);
+					await act(head, 'Обучение на дому');
 					await head.locator('.acts select').first().selectOption(await subject());
 					await head.getByLabel('С какого дня').fill(from);
 					await head.getByLabel('Последний день').fill(to);
@@ -182,7 +184,7 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 					{individualPlanSet: {pupil: IMRAN, subject: await subject(), fromDay: 20260907, toDay: 20260911}},
 					{individualPlanSet: {pupil: IMRAN, subject: await subject(), fromDay: TODAY, toDay: 20261211}}
 				);
-				await go(head, `people/${IMRAN}`);
+				await go(head, `person/${IMRAN}`);
 				assert.equal(await head.locator('.moves li', {hasText: /на.дому/}).count(), 2);
 				for (const days of [/11.сентября/, /11.декабря/]) {
 					await remove(days);
@@ -202,7 +204,7 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 					plans = head.locator('.moves li', {hasText: /на.дому/});
 				async function removePlans(pupil) {
 					await go(head, 'journals');
-					await go(head, `people/${pupil}`);
+					await go(head, `person/${pupil}`);
 					for (let left = await plans.count(); left > 0; left--) {
 						assert.equal(await head.isVisible(question), false);
 						await plans.first().getByText('Удалить').click();
@@ -250,11 +252,11 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 		[
 			'the question before a signing counts the pages with faults',
 			async () => {
-				await go(head, 'signoff/20261');
-				const all = head.locator('button', {hasText: /Подписать.с.замечаниями/}),
+				await go(head, 'journals/20261');
+				const all = head.locator('button', {hasText: /Подписать.как.есть/}),
 					[count] = (await all.textContent()).match(/\d+/);
 				await all.click();
-				assert.ok(plain(await head.textContent('.act .warn')).includes(`с замечаниями: ${count}.`));
+				assert.ok(plain(await head.textContent('.several .warn')).includes(`не хватает записей: ${count}.`));
 				await picture(head, 'sign');
 			}
 		],
@@ -263,7 +265,7 @@ const [OWN_PAGE, EMPTY_PAGE, MARKED_PAGE] = ['9611', '9612', '9613'];
 			async () => {
 				const old = without(['stays', 'posts', 'knownLevel']),
 					restores = await Promise.all(['GetRoster', 'GetPerson'].map(method => alter(head, method, old)));
-				for (const place of ['teaching', 'groups', `people/${SOFIA}`]) {
+				for (const place of ['teaching', 'groups', `person/${SOFIA}`]) {
 					await go(head, 'journals');
 					await head.goto(`${school.address}#/${place}`);
 					await head.waitForSelector('main >> text=/когда.администратор.закончит.обновление/');

@@ -64,7 +64,7 @@ const cellsOf = async row => (await row.locator('th, td').allTextContents()).map
 			async () => {
 				const named = report('results_pupils', 'period=quarter-2'),
 					count = standing => new Set(named.filter(row => row.Итог === standing).map(row => row['№'])).size,
-					wanted = `Не успевают: ${count('не успевает')}, с одной тройкой: ${count('одна тройка')}`;
+					wanted = new RegExp(`Не успевают${count('не успевает')} \\D+С одной тройкой${count('одна тройка')} `);
 				assert.ok(count('одна тройка') > 0);
 				for (const isOld of [false, true]) {
 					const asked = new Set();
@@ -76,7 +76,7 @@ const cellsOf = async row => (await row.locator('th, td').allTextContents()).map
 					await go(deputy, 'control');
 					await counted(deputy);
 					await deputy.unroute('**/RunReport');
-					assert.ok((await deputy.locator('.desk .lines a').allTextContents()).map(plain).includes(wanted), wanted);
+					assert.match(plain(await deputy.textContent('.side')), wanted);
 					assert.equal(asked.has('results_pupils'), isOld);
 				}
 			},
@@ -195,14 +195,17 @@ const cellsOf = async row => (await row.locator('th, td').allTextContents()).map
 			async () => {
 				await go(deputy, 'journals');
 				const {pages} = (await school.ask(deputy, 'GetControl', {actor: {role: 'ROLE_DEPUTY'}})).body,
-					links = await deputy.locator('.shelves a').evaluateAll(all => all.map(a => a.hash));
-				assert.deepEqual(links.filter(x => x.startsWith('#/page')).sort(), pages.map(p => `#/page/${p.page.page}`).sort());
-				assert.equal(links.filter(x => x.startsWith('#/class')).length, 22);
+					counts = await deputy.locator('.legend-of-pages b').allTextContents();
+				assert.equal(
+					counts.reduce((sum, count) => sum + +count, 0),
+					pages.length
+				);
+				assert.equal(await deputy.locator('.all-pages thead button').count(), 22);
 				await checkScreen(deputy, 'journals');
 				for (const place of ['class', 'page']) {
 					await go(deputy, 'messages');
 					await deputy.evaluate(hash => location.assign(hash), `#/${place}`);
-					await deputy.waitForSelector('.shelves');
+					await deputy.waitForSelector('.all-pages');
 				}
 			}
 		],

@@ -1,6 +1,7 @@
 // node duties.js OUTPUT: what head, deputies and secretary record a few times a year. It is Monday, 16 November 2026.
 const assert = require('node:assert/strict');
 const {open, flaws, run, needs, settled, hold, PHONE} = require('./lib.js');
+const {act, fillDays, find, openSetting, sendDays, setDays, SETTING, takeDaysBack} = require('./office_lib.js');
 const {assign, cell, press} = require('./teaching_lib.js');
 
 (async () => {
@@ -18,8 +19,9 @@ const {assign, cell, press} = require('./teaching_lib.js');
 	// The fields of a step that is done already.
 	const step = async title => {
 		await go(head, 'start');
-		await head.click(`.steps li:has-text("${title}") button`);
+		await openSetting(head, title);
 	};
+	const calendar = () => go(head, 'start/days');
 	const plain = text => text.replace(/[\s\u2060]+/g, ' ');
 	const sends = (p, text) => school.sends(p, () => p.click(text));
 	const picture = name =>
@@ -63,28 +65,23 @@ const {assign, cell, press} = require('./teaching_lib.js');
 	tests.push([
 		'days that are past stay without lessons, and a day with lessons parts two lines',
 		async () => {
-			const free = async (from, to) => {
-				await step('Дни без уроков');
-				const fields = head.locator('.steps form >> nth=-1 >> input');
-				for (const [i, text] of [from, to, '5Б'].entries()) await fields.nth(i).fill(text);
-				await sends(head, '.steps >> text=Записать');
-			};
-			await free('12.11.2026', '17.11.2026');
-			await free('19.11.2026', '19.11.2026');
-			await step('Дни без уроков');
-			const lines = head.locator('.steps li li', {hasText: '5Б'});
-			assert.deepEqual((await lines.allTextContents()).map(plain), [
-				'12 – 17 ноября – 5БВернуть уроки',
-				'19 ноября – 5БВернуть уроки'
-			]);
-			const events = await sends(head, '.steps li li:has-text("5Б") button >> nth=0');
+			for (const [from, to] of [['12.11.2026', '17.11.2026'], ['19.11.2026']]) {
+				await calendar();
+				await setDays(school, head, {kind: 'Уроков нет', from, to, whose: '5Б'});
+			}
+			const lines = async () => (await head.locator('.special-list tr:has-text("5Б") th').allTextContents()).map(plain);
+			await calendar();
+			assert.deepEqual(await lines(), ['12 – 17 ноября', '19 ноября']);
+			const events = await takeDaysBack(school, head, '5Б');
 			assert.deepEqual(
 				events.map(e => e.day),
 				[20261116, 20261117]
 			);
-			await step('Дни без уроков');
-			assert.equal(plain(await lines.first().textContent()), '12 – 13 ноября – 5Б');
-			await sends(head, '.steps li li:has-text("5Б") button');
+			await calendar();
+			await takeDaysBack(school, head, '5Б');
+			await calendar();
+			await head.click('text=Прошедшие');
+			assert.deepEqual(await lines(), ['12 – 13 ноября']);
 		}
 	]);
 	tests.push([
@@ -95,32 +92,28 @@ const {assign, cell, press} = require('./teaching_lib.js');
 				const week = {classId, fromDay: 20261116, toDay: 20261120};
 				return (await ask(head, 'GetTimetable', week)).body.lessons.filter(l => +l.page.classId).map(l => l.day);
 			};
-			await step('Дни без уроков');
-			assert.match(plain(await head.textContent('.steps')), /26 октября – 4 ноября.*31 декабря – 11 января/);
-			const fields = head.locator('.steps form >> nth=-1 >> input');
-			await fields.nth(1).fill('20.11.2026');
-			await fields.nth(2).fill('5В');
-			await head.click('.steps >> text=Записать');
+			await calendar();
+			await head.click('text=Прошедшие');
+			assert.match(plain(await head.textContent('.special-list')), /26 октября – 4 ноября.*31 декабря – 11 января/);
+			await fillDays(head, {kind: 'Уроков нет', from: '16.11.2026', to: '20.11.2026', whose: '5В'});
+			await head.click('.special-days .go');
 			await head.waitForSelector('text=/Класса «5В» нет/');
-			await fields.nth(2).fill('5а');
-			assert.equal((await sends(head, '.steps >> text=Записать')).length, 5);
+			await head.getByLabel('Классы').fill('5а');
+			assert.equal((await sendDays(school, head)).length, 5);
 			assert.deepEqual([await lessons(51), await lessons(52)], [[], [20261116]]);
-			await step('Дни без уроков');
-			await head.locator('.steps li li:has-text("5А") button').click();
-			await head.waitForSelector('.steps li li', {state: 'detached'});
+			await calendar();
+			await takeDaysBack(school, head, '5А');
 			assert.deepEqual(await lessons(51), [20261116, 20261118]);
 		}
 	]);
 	// The card of somebody, by the beginning of the name.
 	const card = async (p, name) => {
 		await go(p, 'people');
-		await p.fill('[type=search]', name);
-		await p.locator('tbody tr', {hasText: name}).locator('button').first().click();
-		await p.waitForSelector(`.panel h2 >> text=${name}`);
+		await find(p, name);
 	};
 	// Opens one of the card's forms, and fills in what is named by its label.
 	const deed = async (p, title, fields) => {
-		await p.click(`.acts >> text="${title}"`);
+		await act(p, title);
 		for (const [label, value] of Object.entries(fields)) {
 			const field = p.locator('.acts label', {hasText: label}).locator('input, select');
 			if (await field.evaluate(x => x.tagName === 'SELECT')) await field.selectOption({label: value});
@@ -142,7 +135,7 @@ const {assign, cell, press} = require('./teaching_lib.js');
 				await deed(secretary, 'Отчислить', {'Последний день': '13.11.2026', Приказ: '№ 80'});
 				await secretary.waitForSelector('.moves >> text=Выбытие');
 				await deed(secretary, 'Зачислить в класс', {Класс: '5Б', 'С какого дня': '16.11.2026', Приказ: '№ 81'});
-				await secretary.waitForSelector('text=/ученик, 5Б/');
+				await secretary.waitForSelector('.title a >> text=5Б');
 				await card(secretary, 'Дадаев Ислам');
 				await deed(secretary, 'Отчислить', {'Последний день': '13.11.2026', Приказ: '№ 82'});
 				const remove = text => secretary.locator('.moves li', {hasText: text}).locator('text=Удалить').click();
@@ -154,19 +147,8 @@ const {assign, cell, press} = require('./teaching_lib.js');
 				await secretary.click('.acts >> text=Не удалять');
 				await remove('Выбытие');
 				await sends(secretary, '.acts .go');
-				await secretary.waitForSelector('text=/ученик, 5А/');
+				await secretary.waitForSelector('.title a >> text=5А');
 				assert.ok(!(await secretary.isVisible('.moves >> text=Выбытие')));
-			}
-		],
-		[
-			'a pupil who is looked for in the wrong class is found, by any cell of the row',
-			async () => {
-				await go(secretary, 'people');
-				await secretary.selectOption('[aria-label="Класс"]', {label: '5Б'});
-				await secretary.fill('[type=search]', 'Дадаев Ислам');
-				await secretary.waitForSelector('tbody >> text=/В.5Б.нет, есть в.школе/');
-				await secretary.click('tbody td >> text=/ученик, 5А/');
-				await secretary.waitForSelector('.panel h2 >> text=Дадаев Ислам');
 			}
 		],
 		[
@@ -215,7 +197,7 @@ const {assign, cell, press} = require('./teaching_lib.js');
 					return (pupils.find(p => p.name.startsWith('Мусаев')).brought || []).map(m => m.mark.number);
 				};
 				await card(secretary, 'Мусаев Адам');
-				await secretary.click('.acts >> text="Отметки из другой школы"');
+				await act(secretary, 'Отметки из другой школы');
 				await secretary.selectOption('.acts select', {label: 'I четверть'});
 				await secretary.fill('.acts label:has-text("Документ") input', 'Ведомость № 3');
 				const subjects = await secretary.locator('.brought tbody th').allTextContents(),
@@ -323,7 +305,7 @@ const {assign, cell, press} = require('./teaching_lib.js');
 				await step('Классы');
 				const counts = await head.locator('.grades input').evaluateAll(all => all.map(x => x.value).join(''));
 				assert.equal(counts, '00002000000');
-				await head.click('.steps >> text=Записать классы');
+				await head.click('text=Записать классы');
 				await head.waitForSelector('text=Все эти классы уже есть.');
 			}
 		]
@@ -332,10 +314,10 @@ const {assign, cell, press} = require('./teaching_lib.js');
 		'the school has its own time limits',
 		async () => {
 			await step('Сроки записей');
-			await head.fill('.steps label:has-text("Приказ") input', '№ 91');
-			await head.fill('.steps label:has-text("на следующий день") input', '18');
-			await head.selectOption('.steps label:has-text("Следующий день") select', {label: 'учебный'});
-			const [event] = await sends(head, '.steps >> text=Записать');
+			await head.fill(`${SETTING} label:has-text("Приказ") input`, '№ 91');
+			await head.fill(`${SETTING} label:has-text("на следующий день") input`, '18');
+			await head.selectOption(`${SETTING} label:has-text("Следующий день") select`, {label: 'учебный'});
+			const [event] = await sends(head, `${SETTING} .go`);
 			assert.deepEqual([event.policyAdopted.nextDayMinutes, event.policyAdopted.checkingDays], [1080, 7]);
 			await head.waitForSelector('text=по приказу школы');
 			const free = {day: 20261117, calendarDaySet: {noLessons: true}},
@@ -368,15 +350,15 @@ const {assign, cell, press} = require('./teaching_lib.js');
 			name => async () => field.selectOption(await field.locator('option', {hasText: name}).getAttribute('value'))
 		);
 	for (const [what, test] of Object.entries({
-		'the card of a person': async () => {
+		'what the search has found': async () => {
 			await go(secretary, 'people');
-			const row = n => secretary.locator('tbody button').nth(n).click();
+			const type = name => secretary.fill('.search input', name);
 			await overtaken(
 				secretary,
-				'GetPerson',
-				'.panel',
-				() => row(0),
-				() => row(1).then(() => secretary.waitForSelector('.panel h2'))
+				'ListPersons',
+				'.search .menu',
+				() => type('Мусаев'),
+				() => type('Дадаев').then(() => secretary.waitForSelector('.search a'))
 			);
 		},
 		'the people who get codes': async () => {
@@ -406,12 +388,13 @@ const {assign, cell, press} = require('./teaching_lib.js');
 		async () => {
 			const wrong = [];
 			await head.setViewportSize(PHONE.viewport);
-			await step('Дни без уроков');
+			await calendar();
+			await fillDays(head, {kind: 'Уроков нет'});
 			wrong.push(...(await flaws(head)));
 			await card(head, 'Дадаев Ислам');
 			await picture('card');
 			wrong.push(...(await flaws(head)));
-			await head.click('.acts >> text=Обучение на дому');
+			await act(head, 'Обучение на дому');
 			await head.waitForSelector('.acts form');
 			await picture('home');
 			wrong.push(...(await flaws(head)));

@@ -242,16 +242,15 @@ async function pretendDepartment(p) {
 		[
 			'with all warnings raised, the first screen of each role has one amber area, and the next one follows it',
 			async () => {
-				const FRAME = ['.old', '.attention', '.access-notes', '.state.warn'],
-					COMMON = FRAME.filter(area => area !== '.attention'),
+				const COMMON = ['.old', '.access-notes', '.state.warn'],
 					accessNotes = [{act: 'UNUSUAL_ACT_PARENT_ADDED', recordedAtMs: '1794990000000', personName: 'Умар', otherName: 'Гость', authorName: 'Секретарь'}],
 					sessions = ['7', '8'].map(id => ({session: id, browser: id, device: 'iPhone, Safari', entries: 1, lastAtMs: '1794990000000'}));
 				for (const [who, place, areas] of [
 					['lapina', 'today', ['.traces .behind', ...COMMON, '.due', '.plan']],
 					['lapina', 'class', COMMON],
-					['head', 'control', ['.traces .behind', ...FRAME]],
+					['head', 'control', ['.traces .behind', ...COMMON, '.for-you']],
 					['head', 'district', [...COMMON, '.district table']],
-					['deputy', 'control', ['.traces .behind', ...FRAME]],
+					['deputy', 'control', ['.traces .behind', ...COMMON, '.for-you']],
 					['secretary', 'people', ['.traces .behind', ...COMMON]],
 					['mother', 'home', COMMON],
 					['pupil', 'home', COMMON]

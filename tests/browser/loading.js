@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {dirname} = require('node:path');
 const {open, flaws, run, needs, settled} = require('./lib.js');
+const {setDays, SETTING} = require('./office_lib.js');
 
 const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ');
 const table = rows => rows.map(row => row.replaceAll('|', '\t')).join('\n');
@@ -146,8 +147,8 @@ const PASTED = {
 				for (const typed of ['ГIаз', 'Г1аз', 'Газиев']) {
 					await go(secretary, 'people');
 					await secretary.fill('[type=search]', typed);
-					await secretary.waitForSelector('.find output >> text=/^1.человек$/');
-					assert.match(await text(secretary, '.list tbody'), /ГӀазиев/);
+					await secretary.keyboard.press('Enter');
+					await secretary.waitForSelector('h1 >> text=ГӀазиев');
 				}
 			}
 		],
@@ -494,11 +495,8 @@ const PASTED = {
 						l => l.slot === 2 && +l.page.classId
 					).fromMinute;
 				assert.deepEqual([await begins('5А'), await begins('5Б')], [9 * 60 + 15, 14 * 60 + 20]);
-				await go(deputy, 'start');
-				await deputy.click('.done:has-text("Дни без уроков") button');
-				const fields = deputy.locator('.steps form >> nth=-1 >> input');
-				for (const [i, typed] of ['15.02.2027', '19.02.2027', '1'].entries()) await fields.nth(i).fill(typed);
-				const events = await school.sends(deputy, () => deputy.click('.steps >> text=Записать'));
+				await go(deputy, 'start/days');
+				const events = await setDays(school, deputy, {kind: 'Уроков нет', from: '15.02.2027', to: '19.02.2027', whose: '1'});
 				assert.deepEqual(events.map(e => e.calendarDaySet.grades).flat(), [1, 1, 1, 1, 1]);
 			}
 		],
@@ -572,9 +570,8 @@ const PASTED = {
 				);
 				await go(secretary, 'load/marks');
 				assert.match(await text(secretary, '.band.warn'), /Сначала завуч или директор указывает/);
-				await go(deputy, 'start');
-				await deputy.click('.done:has-text("ведётся здесь") button');
-				await school.sends(deputy, () => deputy.click('.steps form .go'));
+				await go(deputy, 'start/kept');
+				await school.sends(deputy, () => deputy.click(`${SETTING} .go`));
 				await school.reload(secretary);
 				await paste(secretary, 'load/marks', marks);
 				await step(secretary, 'Таблицы');

@@ -1,6 +1,7 @@
 // node next_year.js OUTPUT: the class teacher of 5Б has been that of 6Б since September. It is 16 November 2026.
 const assert = require('node:assert/strict');
 const {open, run} = require('./lib.js');
+const {act} = require('./office_lib.js');
 const {compose} = require('./talk_lib.js');
 
 (async () => {
@@ -47,7 +48,7 @@ const {compose} = require('./talk_lib.js');
 		[
 			'the places of the head',
 			async () => {
-				for (const place of ['control', 'report', 'signoff', 'plan', 'people', 'messages', 'start']) {
+				for (const place of ['control', 'report', 'journals', 'plan', 'people', 'messages', 'start']) {
 					await go(head, place);
 					assert.doesNotMatch(await head.textContent('main'), /5[АБ](?!, 2025)/, place);
 				}
@@ -56,9 +57,9 @@ const {compose} = require('./talk_lib.js');
 		[
 			'who was left over from last year is found, and leaves the school',
 			async () => {
-				await go(head, 'people');
-				await head.click('tr:has-text("2025/26") button');
-				await head.click('text=Отчислить');
+				await go(head, 'people/unplaced');
+				await head.click('tr:has-text("2025/26") a');
+				await act(head, 'Отчислить');
 				await head.fill('.acts .dayfield', '31.05.2026');
 				await head.fill('.acts [placeholder^="Приказ"]', '№ 80');
 				await head.selectOption('.acts select', {index: 1});

@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {execFileSync} = require('node:child_process');
 const {open, flaws, run, needs, settled, elapse, hold, PHONE} = require('./lib.js');
+const {act, choosePage, find, pageCell, signAll, signPage} = require('./office_lib.js');
 const {fillIn} = require('./teaching_lib.js');
 const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 
@@ -13,18 +14,6 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 		[deputy, secretary] = await Promise.all([visit('deputy'), visit('secretary')]);
 	}
 	const plain = text => text.replace(/[\s\u2060]+/g, ' ');
-	// Some pages have remarks, and some have none.
-	const signAll = async p => {
-		while (!(await p.isVisible('text=Все страницы периода подписаны'))) {
-			await p.locator('.act button', {hasText: 'Подписать'}).first().click();
-			await p.click('.act form >> text=/^Подписать$/');
-			await p.waitForFunction(() => {
-				const refusal = document.querySelector('.act [role=alert]')?.textContent;
-				if (refusal) throw new Error(refusal);
-				return !document.querySelector('.act form');
-			});
-		}
-	};
 	// [{person, lessons}] of some teachers.
 	const plansOf = async (fromDay, toDay) => {
 		const {persons} = (await school.ask(deputy, 'ListPersons', {role: 'ROLE_SUBJECT_TEACHER', limit: 20})).body,
@@ -54,7 +43,6 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 				await secretary.waitForSelector('select[aria-label=Отчёт]');
 				assert.deepEqual((await secretary.locator('select[aria-label=Отчёт] option').allTextContents()).map(plain), [
 					'Движение учеников',
-					'Движение учеников: выбывшие',
 					'Уведомления, которые не дошли'
 				]);
 				await secretary.fill('.dayfield >> nth=0', '01.08.2026');
@@ -126,7 +114,7 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 				]);
 				assert.match(gaps.postData(), /"20261216"/, 'what is missing today is no gap before tomorrow');
 				await deputy.locator('.lines li', {hasText: new RegExp(`^${surname}.*22.декабря`)}).waitFor();
-				await deputy.locator('.lines a', {hasText: /^22.декабря/}).click();
+				await deputy.locator('.for-you li', {hasText: /^22.декабря/}).locator('a').click();
 				const own = deputy.locator('.cover tbody', {has: deputy.locator('.whose-day', {hasText: surname})});
 				await own.waitFor();
 				assert.equal(await own.locator('.todo').count(), lessons.length);
@@ -319,23 +307,21 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 			async () => {
 				const add = async (...texts) => {
 					await secretary.click('text=Новый человек');
-					await secretary.selectOption('.panel select', {label: '5Б'});
-					for (const [i, text] of texts.entries()) await secretary.fill(`.panel input >> nth=${i}`, text);
-					await secretary.click('.panel >> text=Добавить');
+					await secretary.selectOption('aside select', {label: '5Б'});
+					for (const [i, text] of texts.entries()) await secretary.fill(`aside input >> nth=${i}`, text);
+					await secretary.click('aside >> text=Добавить');
 				};
 				await go(secretary, 'people');
 				await add('Яндиев', 'Адам', 'Умарович', '03.04.2015');
-				await secretary.waitForSelector('text=/ученик, 5Б, 03.04.2015/');
-				await secretary.click('tbody >> text=Яндиев Адам Умарович');
-				await secretary.waitForSelector('tr.here >> text=Яндиев Адам Умарович');
-				await settled(secretary);
+				await secretary.waitForSelector('text=/5Б, 03.04.2015, 11.лет/');
+				await secretary.click('.title a >> text=5Б');
+				await secretary.waitForSelector('.ticks >> text=Яндиев Адам Умарович');
 				await add('Яндиев', 'Адам');
 				await secretary.waitForSelector('text=/Уже.есть: Яндиев Адам Умарович, ученик, 5Б/');
 				// The menu closes with a click beside it.
 				await secretary.click('.me summary');
-				await secretary.click('.list thead');
-				assert.ok(!(await secretary.isVisible('.menu')));
-				await secretary.selectOption('[aria-label="Класс"]', {label: 'Вся школа'});
+				await secretary.click('h1');
+				assert.ok(!(await secretary.isVisible('.me .menu')));
 			}
 		],
 		[
@@ -362,19 +348,17 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 			async () => {
 				await go(secretary, 'people');
 				await secretary.fill('[type=search]', 'Алиева Залина');
-				const row = text => secretary.locator('tbody tr', {hasText: text}).locator('button').first(),
-					name = await row(/^Алиева Залина.*родитель/).textContent();
-				await secretary.fill('[type=search]', 'Бакаев');
-				await row(/^Бакаев.*ученик/).click();
+				const name = await secretary.locator('.search a', {hasText: /^Алиева Залина.*родитель/}).first().locator('span').textContent();
+				await find(secretary, 'Бакаев');
 				await secretary.fill('.add input', name);
 				await secretary.click('text=Добавить');
 				await secretary.waitForSelector('text=Кто это?');
 				await secretary
-					.locator('.kin li', {hasText: /, \d+[АБ]/})
+					.locator('.twins li', {hasText: /, \d+[АБ]/})
 					.locator('text=Выбрать')
 					.first()
 					.click();
-				const linked = secretary.locator('.kin li', {hasText: name});
+				const linked = secretary.locator('.kin li.pair', {hasText: name});
 				await linked.locator('text=Убрать').click();
 				await secretary.click('.acts form >> text=/^Убрать$/');
 				await linked.waitFor({state: 'detached'});
@@ -407,15 +391,13 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 					joined = await school.record(deputy, 'ROLE_DEPUTY', {day: 20261216, groupJoined: {group, pupil}});
 				assert.equal(joined.status, 200);
 				await go(secretary, 'people');
-				await secretary.fill('[type=search]', name);
-				await secretary.waitForSelector('text=/^1.человек$/');
-				await secretary.keyboard.press('Enter');
-				await secretary.click('text=Перевести');
+				await find(secretary, name);
+				await act(secretary, 'Перевести');
 				await secretary.fill('[placeholder^="Приказ"]', 'Приказ № 141');
 				await secretary.click('.acts form >> text=/^Перевести$/ >> nth=-1');
 				await secretary.waitForSelector('.moves >> text=Перевод');
 				// The groups of the old class have ended. Only a deputy may take the pupil out of this one.
-				const stays = await secretary.textContent('.panel p >> text=/остаётся.в.учебных.группах/');
+				const stays = await secretary.textContent('.moves li >> text=/остаётся.в.учебных.группах/');
 				assert.ok(plain(stays).includes(groupName), stays);
 				await go(teacher, `page/${old.page}`);
 				assert.match(plain(await row.locator('th').textContent()), /по 16\.12/, 'though there are marks of the 17th');
@@ -499,7 +481,8 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 		[
 			'a sheet is registered, and then has its number in the footer',
 			async () => {
-				await go(deputy, 'signoff');
+				await go(deputy, 'journals');
+				await deputy.click('.all-pages thead >> text=5А');
 				const [sheet] = await Promise.all([deputy.context().waitForEvent('page'), deputy.click('text=Ведомость >> nth=0')]);
 				await sheet.waitForSelector('table.sheet');
 				assert.deepEqual(await flaws(sheet), []);
@@ -514,24 +497,26 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 		[
 			'a page is signed off, also with remarks, and only the head closes the year',
 			async () => {
-				await go(deputy, 'signoff');
+				await go(deputy, 'journals');
+				await deputy.selectOption('[aria-label="Период"]', {index: 0});
+				await ready(deputy);
 				// One page, by its name; then all others.
-				const first = await deputy.locator('tbody tr').first().locator('th').textContent();
-				await deputy.click('tbody tr:first-child >> text=Подписать');
-				await deputy.waitForSelector(`.act form >> text=${first}`);
-				await deputy.click('.act form >> text=/^Подписать$/');
-				await deputy.locator('tbody th', {hasText: first}).waitFor({state: 'detached'});
-				await signAll(deputy);
+				await signPage(school, deputy, '5А, Математика');
+				assert.equal(await pageCell(deputy, '5А, Математика').textContent(), '✓');
+				await deputy.click('text=Вся школа');
+				await signAll(school, deputy);
+				await choosePage(deputy, '5А, Математика');
 				await deputy.fill('[placeholder^="Что"]', 'Пересдача');
-				await deputy.click('.writing >> text=/^Открыть$/');
-				await deputy.waitForSelector('text=Закроется');
-				await signAll(deputy);
+				await sends(deputy, () => deputy.click('.reopen .go'));
+				await deputy.waitForSelector('text=Открыта до');
+				await signAll(school, deputy);
+				assert.match(plain(await deputy.textContent('.legend-of-pages')), /^✓подписаны: \d+$/);
 				const year = await deputy.locator('option', {hasText: /^Год$/}).getAttribute('value');
-				await go(deputy, `signoff/${year}`);
+				await go(deputy, `journals/${year}`);
 				assert.match(plain(await deputy.textContent('main')), /За год страницы подписывает директор/);
 				const head = await visit('head');
-				await go(head, `signoff/${year}`);
-				await signAll(head);
+				await go(head, `journals/${year}`);
+				await signAll(school, head);
 				await head.click('text=Закрыть год');
 				await head.waitForSelector('text=Год закрыт');
 				await head.context().close();
@@ -542,7 +527,7 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 			async () => {
 				const wrong = [];
 				for (const [p, places] of [
-					[deputy, ['plan', 'teaching', 'groups', 'signoff']],
+					[deputy, ['plan', 'teaching', 'groups', 'journals', 'start']],
 					[secretary, ['plan', 'codes', 'people', 'printouts']]
 				])
 					for (const place of places)

@@ -4,6 +4,7 @@ const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
 const {dirname} = require('node:path');
 const {open, flaws, run, needs} = require('./lib.js');
+const {act} = require('./office_lib.js');
 
 const TODAY = 20270621;
 const plain = text => text.replace(/\s+/g, ' ').trim();
@@ -37,8 +38,8 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 		return text;
 	}
 	async function load(pupil, buffer = file, at = school, p = secretary) {
-		await at.go(p, `people/${pupil}`);
-		await p.click('.acts >> text=/Отметки из.файла/');
+		await at.go(p, `person/${pupil}`);
+		await act(p, 'Отметки из файла');
 		await p.setInputFiles('.acts [type=file]', {name: 'marks.csv', mimeType: 'text/csv', buffer});
 		await p.waitForSelector('.acts [role=status], .acts div > .bad', {state: 'attached'});
 	}
@@ -205,9 +206,9 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await record(tutor, 'SUBJECT_TEACHER', {finalMarkSet: {pupil: '102', page: '913', period: whole, mark: number(4)}});
 				await record(secretary, 'SECRETARY', {day: TODAY - 3, pupilLeft: {pupil: '102', classId: '92'}});
 				await go(tutor, 'papers');
-				const sheet = await printed(tutor, 'tr:has-text("Дадаева") >> text=Справка', true);
+				const sheet = await printed(tutor, '.gone li:has-text("Дадаева") >> text=Справка', true);
 				assert.match(sheet, /9Б класс, по 18.06.2027.*Текущие отметки, II четверть Математика 3 \(вес 2\)/);
-				const [saved] = await Promise.all([tutor.waitForEvent('download'), tutor.click('tr:has-text("Дадаева") button')]);
+				const [saved] = await Promise.all([tutor.waitForEvent('download'), tutor.click('.gone li:has-text("Дадаева") button')]);
 				file = readFileSync(await saved.path());
 			}
 		],

@@ -8,7 +8,7 @@ const SCREENS = {
 	'class-teacher': ['class', 'absences', 'printouts'],
 	guardian: ['home', 'week', 'subjects', 'messages', 'notices', 'account'],
 	pupil: ['home', 'week'],
-	deputy: ['control', 'signoff', 'report'],
+	deputy: ['control', 'journals', 'report'],
 	head: ['start'],
 	secretary: ['people']
 };

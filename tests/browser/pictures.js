@@ -80,11 +80,14 @@ async function deputy(school) {
 	await school.go(p, 'results');
 	await p.locator('text=Считается…').first().waitFor({state: 'detached'});
 	await save(p, 'results');
-	await p.setViewportSize({width: 1000, height: 700});
-	await school.go(p, 'signoff');
-	const quarter = await p.locator('option', {hasText: /^II\sчетверть/}).getAttribute('value');
-	await school.go(p, `signoff/${quarter}`);
-	await save(p, 'signoff', await downTo(p, 'tbody tr >> nth=3'));
+	await school.go(p, 'journals');
+	await p.locator('.all-pages .is-lacking button').first().click();
+	await p.waitForSelector('.lacks');
+	await save(p, 'journals');
+	const [{person}] = await pupilsOf(school, p, 7);
+	await school.go(p, `person/${person}`);
+	await p.click('.unfold >> nth=0');
+	await save(p, 'pupil');
 	await p.setViewportSize({width: 1040, height: 700});
 	await school.go(p, 'report/hours');
 	await save(p, 'report', await downTo(p, 'tbody tr >> nth=4'));
@@ -104,9 +107,7 @@ async function yearEnd(school) {
 	await p.waitForSelector('.meeting');
 	await p.mouse.move(0, 0);
 	await save(p, 'council', await downTo(p, '.meeting tbody tr >> nth=4'));
-	await school.go(p, `papers?${p.url().split('?')[1]}`);
-	await p.getByLabel('Класс').selectOption({label: '5А'});
-	await settled(p);
+	await school.go(p, `person/${(await pupilsOf(school, p, 5))[0].person}?${p.url().split('?')[1]}`);
 	await p.setViewportSize({width: 860, height: 1200});
 	await p.goto(school.address + (await p.getByRole('link', {name: 'Табель', exact: true}).first().getAttribute('href')));
 	const box = await p.locator('article').boundingBox();
@@ -114,13 +115,7 @@ async function yearEnd(school) {
 }
 
 async function secretary(school) {
-	const p = await school.visit('secretary', desk(900, 422));
-	await p.selectOption('[aria-label="Класс"]', {label: '5А'});
-	await settled(p);
-	await p.click('tbody tr:has-text("ученик") >> nth=0');
-	await p.waitForSelector('.acts button');
-	await save(p, 'people');
-	await p.setViewportSize({width: 830, height: 327});
+	const p = await school.visit('secretary', desk(830, 327));
 	await school.go(p, 'codes');
 	for (const n of [0, 1, 2]) await p.check(`.many input >> nth=${n}`);
 	await p.mouse.move(0, 0);

@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
 const {alter, open, flaws, run, settled, PHONE} = require('./lib.js');
+const {find} = require('./office_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -72,8 +73,8 @@ const {alter, open, flaws, run, settled, PHONE} = require('./lib.js');
 			assert.deepEqual([...names].sort(), ['Академия', 'Прогимназия']);
 			for (const [leftDay, name] of Object.entries({0: 'Академия', 20261109: 'Прогимназия'})) {
 				const stop = await alter(head, 'GetReportCard', card => ({...card, leftDay: +leftDay}));
-				await go(head, 'papers');
-				const [saved] = await Promise.all([head.waitForEvent('download'), head.click('main tr button')]);
+				await find(head, 'Дадаев');
+				const [saved] = await Promise.all([head.waitForEvent('download'), head.click('text=Файл отметок')]);
 				await stop();
 				assert.ok(readFileSync(await saved.path(), 'utf8').includes(name), name);
 			}

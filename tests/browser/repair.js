@@ -1,6 +1,7 @@
 // node repair.js OUTPUT: the office mends mistakes in the lists. It is Monday, 16 November 2026.
 const assert = require('node:assert/strict');
-const {open, flaws, run, needs, settled, PHONE} = require('./lib.js');
+const {open, flaws, run, needs, PHONE} = require('./lib.js');
+const {act} = require('./office_lib.js');
 
 const TODAY = 20261116,
 	OLD_DAY = 20261109,
@@ -35,8 +36,8 @@ const TODAY = 20261116,
 		}
 	}
 	async function previewMerge(p) {
-		await go(p, `people/${CHILD}`);
-		await p.click('text=Объединить с двойником');
+		await go(p, `person/${CHILD}`);
+		await act(p, 'Объединить с двойником');
 		await p.fill('.acts input', 'Щукина');
 		await p.click('.twins li:has-text("Щукина Майа") button');
 		await p.waitForSelector('.merge');
@@ -69,13 +70,13 @@ const TODAY = 20261116,
 		[
 			'the secretary clears a patronymic, and corrects a date of birth',
 			async () => {
-				await go(secretary, `people/${CHILD}`);
+				await go(secretary, `person/${CHILD}`);
 				await look(secretary, 'card');
 				await secretary.click('text=Исправить имя');
 				await secretary.fill('label:has-text("Отчество") input', '');
 				await look(secretary, 'name');
 				await sends(secretary, '.acts .go');
-				assert.equal(await plain(secretary, '.panel h2'), 'Щукина Майя');
+				assert.equal(await plain(secretary, 'h1'), 'Щукина Майя');
 				await secretary.click('text=Исправить дату рождения');
 				for (const [typed, answer] of [
 					['07.03.15', 'с полным годом'],
@@ -96,7 +97,7 @@ const TODAY = 20261116,
 			"the secretary records a mother's telephone, sees it on the child's card, and takes it away",
 			async () => {
 				async function type(text) {
-					await go(secretary, `people/${MOTHER}`);
+					await go(secretary, `person/${MOTHER}`);
 					await secretary.click('text=Указать телефон');
 					await secretary.fill('.acts input', text);
 				}
@@ -115,7 +116,7 @@ const TODAY = 20261116,
 					await sends(secretary, '.acts .go');
 					assert.equal((await personOf(MOTHER)).phone, phone);
 				}
-				await go(secretary, `people/${DOUBLE}`);
+				await go(secretary, `person/${DOUBLE}`);
 				assert.match(await plain(secretary, '.kin li'), /Инна Львовна.*\+7 900 123-45-67/);
 				await look(secretary, 'phone');
 			}
@@ -123,13 +124,13 @@ const TODAY = 20261116,
 		[
 			'a card without records is removed, and one with marks stays',
 			async () => {
-				await go(secretary, `people/${STRAY}`);
+				await go(secretary, `person/${STRAY}`);
 				await secretary.click('text=Удалить карточку');
 				await look(secretary, 'remove');
 				await sends(secretary, '.acts .go');
-				assert.match(await plain(secretary, '.panel'), /Карточка удалена: Список учащихся/);
-				assert.equal(await secretary.locator(`[data-person="${STRAY}"]`).count(), 0);
-				await go(secretary, `people/${DOUBLE}`);
+				assert.match(await plain(secretary, '.entry-note:not(:empty)'), /Карточка удалена: Список учащихся/);
+				assert.doesNotMatch(await plain(secretary, '.ticks'), /Список/);
+				await go(secretary, `person/${DOUBLE}`);
 				await secretary.click('text=Удалить карточку');
 				await secretary.click('.acts .go');
 				await secretary.waitForSelector('.acts [role=alert]:has-text("объедините карточку")');
@@ -140,7 +141,7 @@ const TODAY = 20261116,
 			'the preview names who gains access, and the page has the marks of both',
 			async () => {
 				needs('the secretary clears');
-				await go(secretary, `people/${CHILD}`);
+				await go(secretary, `person/${CHILD}`);
 				await secretary.click('text=Объединить с двойником');
 				await secretary.waitForSelector('.twins button');
 				assert.equal(await plain(secretary, '.twins'), 'Щукина Майа Олеговна, ученик, 5А, 07.03.2015 г. р. Выбрать');
@@ -152,8 +153,8 @@ const TODAY = 20261116,
 				await look(secretary, 'preview');
 				const events = await sends(secretary, '.acts .go');
 				assert.deepEqual(events, [{day: TODAY, personsMerged: {person: CHILD, dropped: DOUBLE}}]);
-				await go(secretary, `people/${DOUBLE}`);
-				assert.match(await plain(secretary, '.panel'), /^Щукина Майя .*Щукина Инна Львовна.*Объединена с карточками Щукина Майа/);
+				await go(secretary, `person/${DOUBLE}`);
+				assert.match(await plain(secretary, 'main'), /^Щукина Майя .*Щукина Инна Львовна.*Объединена с карточками Щукина Майа/);
 				assert.equal(await secretary.locator('text=Разъединить').count(), 0);
 				assert.deepEqual(await (await row()).locator('td b').allTextContents(), ['3', '5/4']);
 				assert.equal(await (await row()).locator('td.avg').textContent(), '4,00');
@@ -181,7 +182,7 @@ const TODAY = 20261116,
 					await record(head, 'HEAD', {pageSignedOff: {page, period, seenIndex}});
 				};
 				await signOff();
-				await go(head, `people/${CHILD}`);
+				await go(head, `person/${CHILD}`);
 				await head.click('text=Разъединить');
 				await head.waitForSelector('.merge');
 				await look(head, 'unmerge');
@@ -215,9 +216,9 @@ const TODAY = 20261116,
 				await go(teacher, 'week');
 				assert.equal(await teacher.locator('.access-notes').count(), 0);
 				await go(head, 'control');
-				await head.waitForSelector('.unusual-access li:has-text("новое имя у ученика с отметками")');
+				await head.waitForSelector('.for-you li:has-text("новое имя у ученика с отметками")');
 				await look(head, 'unusual');
-				await head.click('.unusual-access a');
+				await head.click('.for-you >> text=Реестр доступа');
 				await head.waitForSelector('tbody tr >> nth=0 >> text=→ <b>Ершова');
 				await look(head, 'register');
 			}
@@ -225,19 +226,16 @@ const TODAY = 20261116,
 		[
 			'the head renames a class, but not into one that exists',
 			async () => {
-				await go(secretary, 'people');
-				await secretary.selectOption('[aria-label="Класс"]', CLASS);
-				await settled(secretary);
+				await go(secretary, `people/class/${CLASS}`);
 				assert.equal(await secretary.isVisible('text=Переименовать класс'), false);
-				await go(head, 'people');
-				await head.selectOption('[aria-label="Класс"]', CLASS);
+				await go(head, `people/class/${CLASS}`);
 				await head.click('text=Переименовать класс');
-				await head.fill('.panel input', '5 б');
-				await head.click('.panel .go');
-				await head.waitForSelector('.panel [role=alert]:has-text("Класс 5Б уже есть")');
+				await head.fill('aside input', '5 б');
+				await head.click('aside .go');
+				await head.waitForSelector('aside [role=alert]:has-text("Класс 5Б уже есть")');
 				await look(head, 'class');
-				await head.fill('.panel input', '5-k');
-				await sends(head, '.panel .go');
+				await head.fill('aside input', '5-k');
+				await sends(head, 'aside .go');
 				await head.waitForSelector('text=Класс теперь называется 5К');
 				assert.equal((await ask(teacher, 'GetPage', {page})).body.className, '5К');
 			}

@@ -4,6 +4,7 @@ const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
 const {createInterface} = require('node:readline');
 const {PHONE, checkScreen, needs, open, run, settled} = require('./lib.js');
+const {act} = require('./office_lib.js');
 const {compose} = require('./talk_lib.js');
 
 const [UMAR, AMINA, KHAVA, CLASSMATE, LAPINA, ALGEBRA] = ['101', '102', '103', '104', '201', '514'];
@@ -63,6 +64,7 @@ async function download(where) {
 		const {body} = await school.ask(mother, 'GetDiary', {pupil, fromDay: day, toDay: day});
 		return plain(JSON.stringify(body));
 	}
+	const reminder = () => head.locator('.for-you li', {hasText: /о.данных|Скрытые/});
 	const tests = [
 		[
 			'a mother asks on her phone to see and to erase, also about a child who has left',
@@ -97,7 +99,7 @@ async function download(where) {
 					'Ваши собственные данные'
 				]);
 				const deputy = await school.visit('deputy');
-				assert.equal(await deputy.locator('p.reminder, a[href="#/requests"]').count(), 0);
+				assert.equal(await deputy.locator('a[href="#/requests"]').count(), 0);
 				await go(deputy, 'requests');
 				assert.match(await textOf(deputy.locator('main')), /На них отвечает директор/);
 			}
@@ -107,8 +109,8 @@ async function download(where) {
 			async () => {
 				needs('a mother asks');
 				await go(head, 'control');
-				assert.match(await textOf(head.locator('p.reminder')), /^2 запроса о данных ждут ответа\. Ближайший срок – \d+ ноября/);
-				await follow(head, () => head.click('p.reminder a'), '.matter');
+				assert.match(await textOf(reminder()), /^2 запроса о данных ждут ответа\. Ближайший срок – \d+ ноября/);
+				await follow(head, () => reminder().locator('a').click(), '.matter');
 				const card = cardOf(head, 'Показать данные');
 				assert.match(
 					await textOf(card),
@@ -207,8 +209,8 @@ async function download(where) {
 		[
 			"from a person's card the head records an overdue paper, and is told why a pupil's name stays",
 			async () => {
-				await go(head, `people/${CLASSMATE}`);
-				await follow(head, () => press(head, 'Выписка и удаление'), '.matter');
+				await go(head, `person/${CLASSMATE}`);
+				await follow(head, () => act(head, 'Выписка и удаление'), '.matter');
 				assert.match(await download(cardOf(head, 'Соколов')), /Забыл циркуль/);
 				await press(head, 'Выбрать, что скрыть');
 				await head.getByLabel('Основание').selectOption('ERASURE_REASON_EXPIRED');
@@ -220,8 +222,8 @@ async function download(where) {
 				await look(head, 'person');
 
 				await go(head, 'requests');
-				await follow(head, () => press(head, 'Записать новый запрос'), '[type=search]');
-				await head.fill('[type=search]', 'сокол');
+				await follow(head, () => press(head, 'Записать новый запрос'), 'main [type=search]');
+				await head.fill('main [type=search]', 'сокол');
 				await follow(head, () => head.click('.found a'), 'text=Скрыть и уничтожить');
 				await press(head, 'Записать запрос');
 				await head.getByLabel('Что просят').selectOption('Показать данные');
@@ -232,7 +234,7 @@ async function download(where) {
 					/^Показать данные: Соколов Пётр, 7А Просрочено.*на бумаге от 2 ноября/
 				);
 				await go(head, 'control');
-				assert.match(await textOf(head.locator('p.reminder b')), /^Просрочено/);
+				assert.match(await textOf(reminder()), /ответа\. Просрочено/);
 				await look(head, 'first-screen');
 			},
 			'the journal refuses the name'
@@ -275,7 +277,7 @@ async function download(where) {
 			async () => {
 				needs('the head sees what a block takes');
 				await later(3);
-				assert.match(await textOf(head.locator('p.reminder')), /Скрытые тексты пора уничтожить или вернуть/);
+				assert.match(await textOf(reminder()), /Скрытые тексты пора уничтожить или вернуть/);
 				await go(head, 'requests');
 				const card = cardOf(head, 'Хава');
 				await press(card, 'Уничтожить');
@@ -336,9 +338,9 @@ async function download(where) {
 				assert.match(await textOf(head.locator('fieldset')), /Срок хранения проверьте сами/);
 				await follow(head, () => press(head, 'Скрыть от всех'), '.order');
 
-				await go(head, `people/${KHAVA}`);
-				await shows(head, /Выписка и\sудаление/);
-				assert.equal(await head.getByRole('button', {name: /Зачислить в\sкласс|Код входа|Дать роль/}).count(), 0);
+				await go(head, `person/${KHAVA}`);
+				assert.match(await head.textContent('.actions'), /Выписка и\sудаление/);
+				assert.doesNotMatch(await head.textContent('.actions'), /Зачислить в\sкласс|Код входа|Дать роль/);
 				await go(head, 'requests/closed');
 				await follow(head, () => head.getByText('Открыть акт').click(), '.act-sheet');
 				assert.match(await textOf(head.locator('.act-sheet').first()), /вместо имени в журнале: «Данные скрыты, № 4»/);

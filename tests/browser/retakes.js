@@ -38,8 +38,8 @@ const {printed} = require('./summer_lib.js');
 			'«Сегодня» leads to the debts of last year, and the deputy opens their pages',
 			async () => {
 				assert.equal(await deputy.getAttribute('nav >> text=Школа', 'href'), '#/start');
-				assert.match(await textOf(deputy, '.reminder'), /Задолженности за 2026\/27 год: 5 учеников/);
-				await deputy.click('.reminder a');
+				assert.match(await textOf(deputy, '.for-you li:has-text("Задолженности")'), /Задолженности за 2026\/27 год: 5 учеников/);
+				await deputy.click('.for-you >> text=К пересдачам');
 				assert.match(
 					await textOf(deputy, row('Белкин')),
 					/7А, сейчас 8А условно Математика: 2 .* срок был до 20 сентября до 20 октября/
@@ -104,7 +104,7 @@ const {printed} = require('./summer_lib.js');
 				await go(deputy, 'debts');
 				assert.match(await textOf(deputy, 'h1'), /Осталось пересдать: 1 ученик$/);
 				await go(deputy, 'control');
-				assert.match(await textOf(deputy, '.reminder'), /год: 1 ученик\./);
+				assert.match(await textOf(deputy, '.for-you li:has-text("Задолженности")'), /год: 1 ученик\./);
 			}
 		],
 		[

@@ -226,17 +226,18 @@ const stores = p => p.evaluate(async () => (await indexedDB.databases()).map(db 
 		[
 			'the head sees one line while `check` would not say OK, and others do not',
 			async () => {
+				const TOLD = 'text=/Серверам.журнала.нужно.внимание/ >> visible=true';
 				// A cluster of one node without backups is not OK.
 				for (const options of [{}, PHONE]) {
 					const p = await open('s/77/', options);
 					await signIn(p, 'head');
-					for (let tries = 0; tries < 90 && !(await p.isVisible('.attention')); tries++) {
+					for (let tries = 0; tries < 90 && !(await p.isVisible(TOLD)); tries++) {
 						await p.waitForTimeout(1000);
 						await p.reload();
 						await ready(p);
 						await settled(p);
 					}
-					assert.ok(await p.isVisible('.attention'), 'waited in vain for the line of the head');
+					assert.ok(await p.isVisible(TOLD), 'waited in vain for the line of the head');
 					await look(p, 'attention');
 					await p.route('**/api/school', route => route.fulfill({json: {needsAttention: false}}));
 					await p.evaluate(() => location.assign('#/people'));

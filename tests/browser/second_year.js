@@ -105,13 +105,13 @@ const {decide, openStep, press} = require('./year_lib.js');
 				const secretary = await visit('secretary');
 				await go(secretary, 'people');
 				await secretary.click('text=Новый человек');
-				const klass = secretary.locator('.panel label:has-text("Класс") select');
+				const klass = secretary.locator('aside label:has-text("Класс") select');
 				await klass.waitFor();
 				assert.deepEqual((await klass.locator('option').allTextContents()).slice(2), ['6А, 2027/28', '6Б, 2027/28']);
 				await klass.selectOption({label: '6А, 2027/28'});
-				assert.equal(await secretary.inputValue('.panel .dayfield >> nth=1'), '01.09.2027');
-				for (const [i, part] of ['Новиков', 'Иван'].entries()) await secretary.fill(`.panel input >> nth=${i}`, part);
-				await secretary.click('.panel .go');
+				assert.equal(await secretary.inputValue('aside .dayfield >> nth=1'), '01.09.2027');
+				for (const [i, part] of ['Новиков', 'Иван'].entries()) await secretary.fill(`aside input >> nth=${i}`, part);
+				await secretary.click('aside .go');
 				await secretary.waitForSelector('.moves >> text=/Зачисление.*6А, 2027/');
 				await secretary.context().close();
 			}

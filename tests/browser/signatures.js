@@ -2,6 +2,7 @@
 // 16 November 2026.
 const assert = require('node:assert/strict');
 const {open, flaws, run, needs, settled, PHONE} = require('./lib.js');
+const {act, choosePage, pageCell, signPage} = require('./office_lib.js');
 
 const PAGE = '511',
 	CLASS = '51',
@@ -24,9 +25,8 @@ const PAGE = '511',
 	}
 	const brought = () => ({day: 20261116, marksBrought: {pupil: pupils[0].person, subject, period, marks: [mark(5), mark(5)]}});
 	async function sign() {
-		await deputy.click('tbody tr:has-text("5А, Математика") >> text=/^Подписать$/');
-		await school.sends(deputy, () => deputy.click('.act form >> text=/^Подписать$/'));
-		await deputy.locator('tbody th', {hasText: '5А, Математика'}).waitFor({state: 'detached'});
+		await signPage(school, deputy, '5А, Математика');
+		assert.equal(await pageCell(deputy, '5А, Математика').textContent(), '✓');
 	}
 	async function showsChanged(p) {
 		const compared = p.waitForResponse(r => r.url().endsWith('/GetControl') && r.request().postDataJSON().withChanges);
@@ -43,7 +43,7 @@ const PAGE = '511',
 				const {facts} = (await ask(deputy, 'GetSchool', {})).body;
 				({period} = facts.map(f => f.event.periodDefined).find(p => p?.periodKind === 'PERIOD_KIND_QUARTER' && p.number === 1));
 				await record(secretary, 'ROLE_SECRETARY', brought());
-				await go(deputy, `people/${pupils[0].person}`);
+				await go(deputy, `person/${pupils[0].person}`);
 				await deputy.locator('.moves li', {hasText: 'другой школы'}).locator('button').click();
 				await school.sends(deputy, () => deputy.click('.acts .go'));
 				await deputy.waitForSelector('.moves >> text=другой школы', {state: 'detached'});
@@ -61,7 +61,7 @@ const PAGE = '511',
 						];
 					for (const event of events) await record(teacher, 'ROLE_SUBJECT_TEACHER', {day, ...event});
 				}
-				await go(deputy, `signoff/${period}`);
+				await go(deputy, `journals/${period}`);
 				await sign();
 				assert.equal(await showsChanged(teacher), false);
 			}
@@ -70,8 +70,8 @@ const PAGE = '511',
 			'the refusal of brought marks names the page that is signed',
 			async () => {
 				needs('a signed page');
-				await go(secretary, `people/${pupils[0].person}`);
-				await secretary.click('.acts >> text="Отметки из другой школы"');
+				await go(secretary, `person/${pupils[0].person}`);
+				await act(secretary, 'Отметки из другой школы');
 				await secretary.selectOption('.acts select', {label: 'I четверть'});
 				await secretary.fill('.acts label:has-text("Документ") input', 'Ведомость № 3');
 				await secretary.fill('[aria-label="Математика, отметки"]', '5 5');
@@ -139,9 +139,10 @@ const PAGE = '511',
 				await deputy.click('.differs a');
 				assert.match(plain(await deputy.innerText('tbody tr:has-text("выбытие")')), /5А все предметы да$/);
 				await picture(deputy, 'register');
-				await go(deputy, `signoff/${period}`);
-				await deputy.waitForSelector('[aria-label="Изменённые страницы"] >> text=Подписанная версия');
-				assert.match(plain(await deputy.innerText('table[aria-label="Изменённые страницы"]')), /нет итоговой отметки/);
+				await go(deputy, `journals/${period}`);
+				assert.equal(await pageCell(deputy, '5А, Математика').textContent(), 'изм');
+				await choosePage(deputy, '5А, Математика');
+				assert.match(plain(await deputy.innerText('.side')), /Подписанная версия.*нет итоговой/);
 				await picture(deputy, 'signoff');
 				assert.deepEqual(await flaws(deputy), []);
 				await sign();

@@ -2,6 +2,7 @@
 // ZHURNAL_SEED gives other changes of the timetable.
 const assert = require('node:assert/strict');
 const {open, run, needs, checkScreen, settled} = require('./lib.js');
+const {act} = require('./office_lib.js');
 const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 
 const TODAY = 20261116;
@@ -160,8 +161,8 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				needs('a dismissal lists');
 				await rows('Уволены').waitFor({state: 'detached'});
 				assert.equal(await rows('Без учителя').count(), 0);
-				await go(deputy, `people/${TEACHER}`);
-				await deputy.click('.acts >> text=Уволить');
+				await go(deputy, `person/${TEACHER}`);
+				await act(deputy, 'Уволить');
 				await deputy.fill('.acts .dayfield', '13.11.2026');
 				await deputy.waitForSelector('.acts >> text=Без учителя');
 				await submit();
@@ -190,8 +191,9 @@ const [TEACHER, OTHER, CLASS, PAGE] = ['201', '202', '51', '511'];
 				await go(deputy, `staff?year=${year}`);
 				assert.equal(await rows('Без уроков').filter({hasText: 'Закриев'}).count(), 1);
 				assert.equal(await rows('Без учителя').count(), 2);
-				await go(deputy, `people/101?year=${year}`);
-				assert.match(await deputy.textContent('[data-person="101"]'), /6А/);
+				await go(deputy, `people?year=${year}`);
+				assert.match(await deputy.textContent('.cap'), /^6А/);
+				await deputy.click('.ticks a[href*="/101"]');
 				assert.match(await deputy.textContent('.moves'), /5А, 2026\/27 → 6А/);
 				// The year begins on a Wednesday. Its first week ends with the first Tuesday, so that each new lesson is seen.
 				await go(deputy, `plan/class?year=${year}`);

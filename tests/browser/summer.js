@@ -93,8 +93,8 @@ const june = ({visit, record, sends}) => ({
 	async 'the head signs and closes the year, and takes its archive'() {
 		const head = await visit('head');
 		await begin(head, 'Закрытие года и архив');
-		await press(head, 'Подписать без замечаний');
-		await sends(head, () => head.click('.act .go'));
+		await press(head, 'Подписать готовые');
+		await sends(head, () => head.click('.several .go'));
 		// The other teachers of the graduates have no part in this story.
 		await press(head, 'Закрыть год');
 		await record(head, 'Всё равно закрыть год');

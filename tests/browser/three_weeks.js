@@ -235,8 +235,8 @@ function lessonOf(of, n) {
 		assert.ok(before.cells > 0 && before.events > 0, 'without the extension they are late');
 
 		await school.go(office, 'control');
-		await office.click('.outage >> text=Продлить');
-		await school.sends(office, () => office.click('.outage >> text=Записать'));
+		await office.click('.for-you >> text=Продлить');
+		await school.sends(office, () => office.click('.for-you >> text=Записать'));
 		// Her lesson goes by itself when she next opens the app and touches it.
 		await ready(await switchOn(ofSubstitute, DAYS));
 		await substitute.keyboard.press('Shift');

@@ -70,8 +70,8 @@ const may = ({visit, record, sends, ask, append}) => ({
 		await follow(teacher, 'Журналы и планы 2027/28');
 		await sees(teacher, /откроются за две недели/);
 		await begin(head, 'Закрытие года и архив');
-		await press(head, 'Подписать без замечаний');
-		await sends(head, () => head.click('.act .go'));
+		await press(head, 'Подписать готовые');
+		await sends(head, () => head.click('.several .go'));
 		await record(head, 'закрыть год');
 	}
 });

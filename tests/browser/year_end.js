@@ -2,6 +2,7 @@
 // the two classes, 913 a group's English, 914 one pupil's subject that is passed or not.
 const assert = require('node:assert/strict');
 const {open, flaws, run, needs} = require('./lib.js');
+const {choosePage, openSetting, pageCell, SETTING, settingRow, signPage} = require('./office_lib.js');
 
 const TODAY = 20270524;
 
@@ -24,8 +25,8 @@ const TODAY = 20270524;
 			'the head says when the exams are',
 			async () => {
 				await go(head, 'start');
-				const exams = head.locator('.steps li', {hasText: 'Экзамены'});
-				await exams.locator('text=Добавить').click();
+				await openSetting(head, 'Экзамены');
+				const exams = head.locator(SETTING);
 				const first = exams.locator('.dayfield').first();
 				for (let i = 0; i < 3; i++) await first.press('ArrowDown'); // Today: they begin with the last lessons.
 				await exams.locator('.go').click();
@@ -36,11 +37,11 @@ const TODAY = 20270524;
 			'and adds a subject that is passed or not',
 			async () => {
 				await go(head, 'start');
-				const subjects = head.locator('.steps li', {hasText: 'Предметы'});
-				await subjects.locator('text=Добавить').click();
+				await openSetting(head, 'Предметы');
+				const subjects = head.locator(SETTING);
 				await subjects.locator('textarea').fill('Физика\nПроект, зачёт');
 				await subjects.locator('.go').click();
-				await subjects.locator('span >> text=5').waitFor();
+				await settingRow(head, 'Предметы').locator('span >> text=5').waitFor();
 				const {facts} = (await school.ask(head, 'GetSchool', {})).body,
 					scaleOf = name => facts.find(f => f.event.subjectDefined?.name === name)?.event.subjectDefined.scale;
 				assert.deepEqual(['Физика', 'Проект'].map(scaleOf), ['SCALE_FIVE', 'SCALE_PASS']);
@@ -170,19 +171,18 @@ const TODAY = 20270524;
 			'then the year can be signed, and the head reads the page first',
 			async () => {
 				needs('a year mark is written');
-				await go(head, 'signoff');
+				await go(head, 'journals');
 				await head.selectOption('[aria-label="Период"]', {label: 'Год'});
 				await school.ready(head);
-				const ready = head.locator('[aria-label="Страницы без замечаний"]');
-				await ready.locator('text=9А, Математика').click();
+				assert.equal(await pageCell(head, '9А, Математика').textContent(), '○');
+				await choosePage(head, '9А, Математика');
+				await head.click('text=К странице');
 				await head.waitForSelector('text=Только чтение');
 				assert.equal(await head.textContent('.tabs [aria-current]'), 'Год');
 				await head.keyboard.press('2');
 				assert.equal((await texts(head, 0))[5], '4');
 				await head.goBack();
-				await ready.locator('tr:has-text("9А, Математика") button').click();
-				await head.click('.act .go');
-				await head.waitForSelector('h2 >> text=Открыты для исправления');
+				await signPage(school, head, '9А, Математика');
 				await go(teacher, 'page/911/year');
 				await teacher.waitForSelector('text=Период подписан');
 			}
@@ -195,8 +195,10 @@ const TODAY = 20270524;
 					text = {subject: '201', basis: 'BASIS_LAW', text: 'Нет тем'},
 					answer = await school.record(head, 'ROLE_HEAD', {day: TODAY, inspectionRecorded}, [text]);
 				assert.equal(answer.status, 200, JSON.stringify(answer));
-				await go(head, 'control');
-				await head.click('.talks >> text=9Б, Математика');
+				await go(head, 'journals');
+				await head.click('.several >> text=9Б, Математика');
+				await head.waitForSelector('.remarks >> text=Нет тем');
+				await head.click('text=К странице');
 				await head.waitForSelector('text=Только чтение');
 			}
 		],

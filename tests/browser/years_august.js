@@ -1,6 +1,7 @@
 // node years_august.js OUTPUT: it is 25 August 2026, and the pupils have been moved into the classes of 2026/27.
 const assert = require('node:assert/strict');
 const {open, run} = require('./lib.js');
+const {choosePage, setDays, takeDaysBack} = require('./office_lib.js');
 
 (async () => {
 	const school = await open(process.argv[2]);
@@ -15,7 +16,7 @@ const {open, run} = require('./lib.js');
 		press = () => head.click('.now .go'),
 		records = async () => {
 			const events = await school.sends(head, press);
-			await head.waitForSelector('.steps:not([inert])');
+			await head.waitForSelector('main:not([inert])');
 			return events;
 		},
 		refuses = async text => {
@@ -33,7 +34,8 @@ const {open, run} = require('./lib.js');
 		async 'the pages of the new year have their teachers'() {
 			await go(head, `journals?year=${year}`);
 			assert.match(await head.textContent('.other-year'), /будущий год.*1.сентября 2026/);
-			assert.match(await head.textContent('.shelves li:has(h2:has-text("1А"))'), /Исаев/);
+			await choosePage(head, '1А, Математика');
+			assert.match(await head.textContent('.side'), /Исаев/);
 		},
 		async 'codes are for the new first graders'() {
 			await go(head, `codes?year=${year}`);
@@ -64,14 +66,12 @@ const {open, run} = require('./lib.js');
 				((await ask(head, 'GetTimetable', {classId: 61, fromDay: day, toDay: day})).body.lessons || []).map(l => [l.slot, l.page.page]);
 			for (const weekday of ['5', '1']) {
 				await step('working');
-				await head.fill('.now .dayfield', '12.09.2026');
-				await head.selectOption('.now select', weekday);
-				await records();
+				await setDays(school, head, {kind: 'Уроки другого дня', from: '12.09.2026', weekday});
 			}
 			assert.notDeepEqual(await pagesOn(20260907), []);
 			assert.deepEqual(await pagesOn(20260912), await pagesOn(20260907));
 			await step('working');
-			await school.sends(head, () => head.click('.now >> text=/^Отменить$/'));
+			await takeDaysBack(school, head, /12.сентября/);
 			assert.deepEqual(await pagesOn(20260912), []);
 		},
 		async 'quarters move forth and back, and the holidays between them follow'() {

@@ -19,7 +19,7 @@ const {open, run, settled} = require('./lib.js');
 		async 'the chosen year stays from screen to screen, and after a reload'() {
 			await go(head, 'control');
 			await chooseYear(head, '2025/26');
-			for (const place of ['results', 'signoff', 'plan', 'people', 'control', 'journals']) {
+			for (const place of ['results', 'plan', 'people', 'control', 'journals']) {
 				await follow(head, place);
 				assert.equal(await chosen(head), '2025/26', place);
 				if (place === 'control') continue;
@@ -69,8 +69,11 @@ const {open, run, settled} = require('./lib.js');
 			head.off('request', note);
 			assert.deepEqual([...new Set(years)], [undefined]);
 			await remark('511');
-			await school.sends(head, () => head.click('.talks li:has-text("5А") >> text=Снять'));
-			assert.deepEqual(await head.locator('.talks b').allTextContents(), ['6А, Математика']);
+			await head.click('.for-you li:has-text("5А") a');
+			await school.sends(head, () => head.click('.remarks >> text=Снять'));
+			await go(head, 'control');
+			await settled(head);
+			assert.doesNotMatch(await head.textContent('.for-you'), /Математика/);
 		},
 		async 'a teacher answers a remark on «Сегодня»'() {
 			await go(teacher, 'today');
