@@ -1,9 +1,10 @@
 // «Все»: the next school day of each child, with only the lessons for which there is something to do.
 import {clock, today} from '../lib/dates.js';
 import {h, inSentence, join} from '../lib/ui.js';
-import {dayOfReturn, daySection, holidayPart, progressOf} from './days.js';
+import {dayOfReturn, daySection, daysOffPart, holidayPart, progressOf} from './days.js';
 import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
 import {dueLine, isAwaited} from './lesson.js';
+import {specialLine} from './special.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour
@@ -47,7 +48,8 @@ function childPart({child, visit}, hours) {
 		lines = hours.filter(hasWork).map(hour => dueLine(hour, {child, since: visit.since, onTick})),
 		rest = restText(hours, child);
 	return [
-		h('h3.child', h('b', child.given), ' ', h('span', times(hours), spanOf(hours).isRemote && h('b', ' дистанционно')), ' ', progress),
+		h('h3.child', h('b', child.given), ' ', h('span', times(hours)), ' ', progress),
+		hours.length > 0 && specialLine(hours[0].day, child, hours),
 		(lines.length > 0 || rest) && h('ol.sheet', lines, rest && h('li.rest-line', rest))
 	];
 }
@@ -71,6 +73,7 @@ export function allDays(all) {
 		);
 	return [
 		returns.length > 0 && holidayPart(Math.min(...returns)),
+		plans.map(plan => daysOffPart(plan.shown, days[days.length - 1], plan.days, true)),
 		days.map(day => daySection(day, plans.map(plan => plan.days.includes(day) && childPart(plan.shown, hoursOn(plan.hours, day))))),
 		plans.map(plan => !plan.days.length && withoutDays(plan.shown))
 	];

@@ -1,12 +1,13 @@
 // The days on «Главная»: the one to prepare for, holidays, and what comes later.
 import {nameOf} from '../lib/book.js';
-import {addDays, clock, daysBetween, dayText, monday, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
+import {addDays, clock, daysBetween, dayText, monday, spanText, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
 import {dot} from '../lib/family.js';
-import {fill, h} from '../lib/ui.js';
+import {fill, h, join} from '../lib/ui.js';
 import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
 import {hasTick, isNew, lessonList, startText} from './lesson.js';
 import {newsLine} from './news.js';
 import {isDone} from './ticks.js';
+import {specialDay} from './special.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour
@@ -56,9 +57,36 @@ const schoolDaysOf = weeks =>
 		])
 	].filter(Boolean);
 
+/** Like special days in a row are one. Plain holidays have a line of their own. @param {Shown} shown @param {number} from */
+function specialDays({child, weeks}, from) {
+	const hours = weeks.flatMap(week => week.hours),
+		/** @type {{from: number, to: number, title: string, reason?: string}[]} */
+		runs = [];
+	for (let day = from; weeks.some(week => day < addDays(week.monday, 7)); day = addDays(day, 1)) {
+		const found = specialDay(day, child, hoursOn(hours, day)),
+			last = runs.at(-1);
+		if (!found || found.isHoliday) continue;
+		if (last?.title === found.title && last.reason === found.reason && daysBetween(last.to, day) <= (weekday(day) === 1 ? 3 : 1)) last.to = day;
+		else runs.push({from: day, to: day, ...found});
+	}
+	return runs;
+}
+
+/**
+ * The first screen leaves out a day without lessons, so it must say that the school is closed.
+ * @param {Shown} shown @param {number} last of the days that it shows @param {number[]} days of this child @param {boolean} [isNamed]
+ */
+export const daysOffPart = (shown, last, days, isNamed) =>
+	specialDays(shown, today())
+		.filter(run => run.from <= last && !days.includes(run.from))
+		.map(({from, to, title, reason}) =>
+			h('p.calm.special-day', h('b', `${isNamed ? `${shown.child.given}, ` : ''}${spanText(from, to)}: ${title.toLowerCase()}.`), ' ', reason)
+		);
+
 /** Tests, changes and holidays after the day that is shown. @param {Shown} shown */
-export function laterPart({child, visit, weeks}) {
-	const days = schoolDaysOf(weeks),
+export function laterPart(shown) {
+	const {child, visit, weeks} = shown,
+		days = schoolDaysOf(weeks),
 		after = daysAhead(weeks.flatMap(week => week.hours)).at(-1) || today();
 	/** @param {number} day @param {string} title @param {unknown} text @param {number} [opens] */
 	const item = (day, title, text, opens = day) => ({
@@ -80,6 +108,8 @@ export function laterPart({child, visit, weeks}) {
 	for (const [i, day] of days.entries())
 		if (day >= after && days[i + 1] && daysBetween(day, days[i + 1]) > HOLIDAY_DAYS)
 			items.push(item(addDays(day, 1), 'Каникулы', `в школу ${dayText(days[i + 1])}`, days[i + 1]));
+	for (const {from, to, title, reason} of specialDays(shown, addDays(after, 1)))
+		items.push(item(from, title, join([to > from && `по ${dayText(to)}`, reason], '. ')));
 	items.sort((a, b) => a.day - b.day);
 	return items.length > 0 && h('section.later', h('h2.over-line', 'Дальше'), h('ul.sheet.news', items.map(newsLine)));
 }
@@ -103,6 +133,7 @@ export function ownDays(shown) {
 	return [
 		!days.length && schoolDaysOf(weeks).every(day => day < today()) && h('p.calm', 'В ближайшие дни уроков и заданий нет.'),
 		holidayPart(dayOfReturn(weeks, days)),
+		daysOffPart(shown, days.at(-1) || today(), days),
 		days.map(day => dayPart(day, hoursOn(hours, day), shown)),
 		next && h('p.calm', h('a.press', {href: `#/week/${child.id}/${next}`}, `Задания на ${dayText(next)}`))
 	];

@@ -10,6 +10,7 @@ import {richText} from '../lib/text.js';
 import {h, initials} from '../lib/ui.js';
 import {isMissed, lateText, missedPart} from './absence.js';
 import {isTask, spanOf, subjectById, tasksOf} from './hours.js';
+import {specialLine} from './special.js';
 import {isDone, setDone} from './ticks.js';
 
 /**
@@ -182,19 +183,14 @@ export const dueLine = (hour, view) =>
 		h('div.edge', hasTick(hour) && tick(hour, view))
 	);
 
-/** @param {Hour[]} hours of one day */
-function remoteLine(hours) {
-	const remote = hours.find(hour => hour.remote && !hour.cancelled)?.remote;
-	return remote && h('p.calm.remote', h('b', spanOf(hours).isRemote ? 'Уроки дистанционно.' : 'Часть уроков дистанционно.'), ' ', remote.reason);
-}
 /** @param {Hour[]} hours of one day @param {View} view */
-export const lessonList = (hours, view) => [remoteLine(hours), missedPart(hours, view), h('ol.sheet', ...hours.map(hour => line(hour, view)))];
+export const lessonList = (hours, view) => [hours.length > 0 && specialLine(hours[0].day, view.child, hours), missedPart(hours, view), h('ol.sheet', ...hours.map(hour => line(hour, view)))];
 
 /** «Школа с 9:15», or '' if neither the time nor a change is known. @param {Hour[]} hours of one day */
 export function startText(hours) {
 	const {first, isOff, isChanged, isRemote} = spanOf(hours),
-		where = isRemote ? 'Дистанционно' : 'Школа';
+		where = isRemote ? 'Уроки' : 'Школа';
 	if (isOff) return 'Все уроки отменены';
 	if (first?.toMinute) return `${where} с ${clock(first.fromMinute || 0)}`;
-	return isChanged || isRemote ? `${where} с ${first.slot}-го урока` : '';
+	return isChanged ? `${where} с ${first.slot}-го урока` : '';
 }

@@ -8,7 +8,7 @@ import {button, empty, fill, go, h, many, select, tabs} from '../lib/ui.js';
 import {bells} from '../setup/bells.js';
 import {askWhoIsAway} from '../timetable/absence.js';
 import {makeCover} from '../timetable/cover.js';
-import {dayTitle, intoYear, isWorkingDay, weekOf, workingDay} from '../timetable/days.js';
+import {calendarDay, dayTitle, intoYear, isWorkingDay, weekOf, workingDay} from '../timetable/days.js';
 import {finishOnLeaving, openEditor} from '../timetable/editor.js';
 import {schoolGrid, weekGrid} from '../timetable/grid.js';
 import {holdersOf, isChanged, needsTeacher, readTimetable, withChanges} from '../timetable/lessons.js';
@@ -94,9 +94,10 @@ async function schoolDay(root, day) {
 	function drawGrid(previewed) {
 		const timetable = withChanges(editor.timetable(), previewed?.drafts || []),
 			hint = mayChange() ? ' Составить расписание можно во вкладке «Класс».' : '',
+			off = calendarDay(day),
 			hasLessons = timetable.lessons.some(l => l.day === day);
 		redraw(grid, [
-			!hasLessons && h('p.lead', `В этот день уроков нет.${hint}`),
+			!hasLessons && h('p.lead', 'В этот день уроков нет.', off?.noLessons ? ` ${off.reason || ''}` : hint),
 			schoolGrid(timetable, day, cellOpener(editor))
 		]);
 	}

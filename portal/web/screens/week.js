@@ -2,7 +2,7 @@
 import {go, h, join, weeks} from '../lib/ui.js';
 import {addDays, dayText, monday, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
 import {BACKGROUND, watch} from '../lib/api.js';
-import {ofDay, paper, school, schoolDays} from '../lib/me.js';
+import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
 import {daysAhead, hoursOn, spanOf} from '../diary/hours.js';
@@ -10,7 +10,7 @@ import {kids, redraw} from '../diary/kids.js';
 import {lessonList, startText} from '../diary/lesson.js';
 import {inTurn} from '../diary/renew.js';
 import {newestMs, newestMsOfWeek, readerWith, readWeek} from '../diary/weeks.js';
-import {calendarDay} from '../timetable/days.js';
+import {specialDay} from '../diary/special.js';
 
 // Without a day in its address it opens at today, or else at the next school day.
 async function firstWeek(pupil, day) {
@@ -52,7 +52,6 @@ export default async function week(root, id, day, part) {
 			h('b', d % 100),
 			newestMs(hoursOn(diary.hours, d)) > since && dot('Есть новое')
 		);
-	const whyOff = d => calendarDay(d, school.classes.find(c => c.name === child.className) || {classId: '', grade: 0})?.reason;
 	function dayPart(d) {
 		const hours = hoursOn(diary.hours, d),
 			{isOff, isChanged} = spanOf(hours);
@@ -66,7 +65,7 @@ export default async function week(root, id, day, part) {
 				h('span', dayText(d), d === today() && ', сегодня'),
 				(isOff || isChanged) && [' ', h('b.warn.end', startText(hours))]
 			),
-			hours.length ? lessonList(hours, {child, since, week: diary}) : h('p.sheet.calm.dim', join(['Уроков нет', whyOff(d)], '. '))
+			hours.length ? lessonList(hours, {child, since, week: diary}) : h('p.sheet.calm.dim', join(['Уроков нет', specialDay(d, child, hours)?.reason], '. '))
 		);
 	}
 	function draw() {
