@@ -71,16 +71,20 @@ export function substitutions({lessons, absences, nameOf}) {
 	function absenceLine({person, fromDay, toDay}) {
 		const year = toDay > lastDay() && ` ${Math.floor(toDay / 10000)}`,
 			state = absenceOn(absences, person, today())?.fromDay === fromDay ? 'нет' : 'не будет';
-		return h('li.pair', h('b', nameOf(person)), h('span.dim', `${state} ${spanText(fromDay, toDay)}`, year));
+		return h(
+			'li.pair',
+			h('b', nameOf(person)),
+			linkTo(`#/plan/school/${Math.max(fromDay, today())}`, `${state} ${spanText(fromDay, toDay)}${year || ''}`)
+		);
 	}
 	const settled = lessons.filter(l => l.day === today() && !+l.absent && (l.cancelled || +l.substitute)),
-		lines = [...absences.map(absenceLine), ...settled.map(lessonLine)];
+		lines = [...settled.map(lessonLine), ...absences.map(absenceLine)];
 	return (
 		hasAbsences() &&
 		h(
 			'div.substitutions',
 			section(
-				caption('Замены сегодня', '', linkTo('#/plan', 'Расписание')),
+				caption('Учителя и замены', '', linkTo('#/plan', 'Расписание')),
 				lines.length ? lines : h('li', 'Все учителя на месте.')
 			)
 		)

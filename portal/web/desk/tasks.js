@@ -1,5 +1,5 @@
 // What waits for the head and the deputies, besides lessons without a teacher and outages. Each function gives some tasks.
-import {call, link} from '../lib/api.js';
+import {BACKGROUND, call, link} from '../lib/api.js';
 import {askPortal} from '../lib/attention.js';
 import {addDays, spanText, today} from '../lib/dates.js';
 import {inYear, me, school} from '../lib/me.js';
@@ -7,6 +7,7 @@ import {h, join, many, pageName} from '../lib/ui.js';
 import {isClosed, turnBegins} from '../lib/years.js';
 import {linkTo} from './for_you.js';
 import {grouped, rowsOf, twoNames} from './parts.js';
+import {lackOf} from '../lib/lack.js';
 
 /**
  * @typedef {Promise<(import('./for_you.js').Task | false)[]>} Tasks
@@ -56,6 +57,32 @@ export const remarks = async pages => [
 	remarkTask('Учитель ответил на замечание', await pages, r => r.answers),
 	remarkTask('Нет ответа на замечание', await pages, r => !r.answers && r.dueDay < today())
 ];
+/** An order may change what was signed. The comparison is costly, so a busy portal may refuse it. @param {Promise<Json[]>} pages @returns {Tasks} */
+export async function changedPages(pages) {
+	if (!(await pages).some(p => p.locks)) return [];
+	/** @type {{pages?: Json[]}} */
+	const {pages: compared = []} = await call('GetControl', {withChanges: true}, undefined, BACKGROUND);
+	return school.periods.map(({period, name}) => {
+		const count = compared.filter(p =>
+			p.locks?.some((/** @type {Json} */ l) => l.period === period && l.changed && !l.openToDay)
+		).length;
+		return (
+			count > 0 && {
+				text: [h('b', `Изменены после подписи: ${many(count, 'страница', 'страницы', 'страниц')}.`), ` ${name}`],
+				link: linkTo(`#/journals/${period}`, 'Журналы')
+			}
+		);
+	});
+}
+/** No table of this screen has a class without lessons. @param {Promise<Json[]>} reading @returns {Tasks} */
+export async function classesWithoutPages(reading) {
+	const pages = await reading,
+		lack = lackOf(
+			'Нет ни одного предмета',
+			school.classes.filter(c => !pages.some(p => p.page.className.startsWith(c.name)))
+		);
+	return [pages.length > 0 && today() <= school.year.lastDay && !!lack && {text: lack, link: linkTo('#/teaching', 'Нагрузка')}];
+}
 /** Remarks of June wait until their year is closed. @param {Promise<Json[]>} pages of this year @returns {Tasks} */
 export async function earlierRemarks(pages) {
 	const last = school.years[school.years.indexOf(school.year) - 1];

@@ -41,7 +41,7 @@ export default async function control(root) {
 	const {servers, dataRequests, unansweredFamilies, retakes, unusualAccess, cards} = tasks;
 	for (const source of [servers, dataRequests, outages, unansweredFamilies, retakes, unusualAccess, cards])
 		waiting.add(source());
-	waiting.add(tasks.earlierRemarks(pages));
+	for (const source of [tasks.earlierRemarks, tasks.changedPages, tasks.classesWithoutPages]) waiting.add(source(pages));
 	const [teachers] = await Promise.all([away, pages, waiting.add(away.then(uncovered)), waiting.add(tasks.remarks(pages))]);
 	desk(
 		root,
