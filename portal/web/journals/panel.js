@@ -1,5 +1,5 @@
 // The panel beside the table of «Журналы»: what a page lacks, its signature, and the same for a class or the school.
-import {rowsOf, twoNames} from '../desk/parts.js';
+import {grouped, rowsOf, twoNames} from '../desk/parts.js';
 import {call} from '../lib/api.js';
 import {dayText, parseDay, today, when} from '../lib/dates.js';
 import {classOf, holds, isEnd, paper} from '../lib/me.js';
@@ -58,17 +58,14 @@ async function lacksOf(p, {gapsOf}) {
 				join([dayText(parseDay(gap.День)), gap.Урок && `${gap.Урок}-й`, gap.Ученик && twoNames(gap.Ученик)]),
 				gap.Расхождение
 			]),
-		lines = [...gaps.slice(-LINES_MAX), ...pupils.slice(0, LINES_MAX)],
-		rest = gaps.length + pupils.length - lines.length,
+		lines = [...pupils, ...[...gaps].reverse()].map(([where, what]) => h('li.pair', h('span', where), h('span.bad', what))),
+		rest = lines.splice(LINES_MAX),
 		said = gaps.length > 2 ? [`Пробелов в журнале: ${gaps.length}`] : gaps.map(line => line.join(': '));
 	return {
 		list: lines.length > 0 && [
 			h('h3', 'Не хватает записей'),
-			h(
-				'ul.ruled.lacks',
-				lines.map(([where, what]) => h('li.pair', h('span', where), h('span.bad', what))),
-				rest > 0 && h('li.dim', `и ещё ${rest}`)
-			)
+			h('ul.ruled.lacks', lines),
+			rest.length > 0 && h('details', h('summary', `и ещё ${rest.length}`), h('ul.ruled.lacks', rest))
 		],
 		text: join([...said, p.unmarked && `Нет итоговых отметок: ${p.unmarked}`], '. ')
 	};
@@ -123,6 +120,18 @@ function toSign(pages) {
 	};
 }
 
+/** A sign says that a page lacks something, but not how much. @param {Page[]} pages */
+function mostGaps(pages) {
+	const lines = grouped(
+		pages.filter(p => p.gaps && p.state !== 'signed'),
+		p => p.teacher
+	)
+		.map(own => ({name: initials(own[0].teacherName) || 'Без учителя', gaps: own.reduce((sum, p) => sum + p.gaps, 0)}))
+		.sort((a, b) => b.gaps - a.gaps)
+		.map(({name, gaps}) => h('li.pair', h('span', name), h('b', gaps)));
+	return lines.length > 0 && [h('h3', 'Больше всего пробелов'), h('ul.ruled', lines.slice(0, LINES_MAX))];
+}
+
 /** @param {Page[]} pages @param {string | undefined} classId none: the whole school @param {Screen} screen */
 export function severalPanel(pages, classId, {reread, choose}) {
 	const {period} = pages.find(p => p.classIds.length === 1) || pages[0],
@@ -167,6 +176,7 @@ export function severalPanel(pages, classId, {reread, choose}) {
 				)
 			)
 		],
+		classId === undefined && mostGaps(pages),
 		// An appeal may change the marks of an exam on many pages.
 		classId === undefined && isEnd(period) && !isYear(period) && signed.length > 1 && reopenForm(signed, reread)
 	);

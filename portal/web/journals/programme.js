@@ -109,13 +109,13 @@ export function programmePaper(pages, periods) {
 	const paper = h(
 		'article.form',
 		h('p', `${nameUntil(pages[0]?.period.lastDay)}, ${school.year.label} учебный год`),
-		h('h1', title),
+		h('h1', `${title}, на ${dayInput(Math.min(today(), Math.max(...pages.map(p => p.period.lastDay))))}`),
 		h(
 			'table',
 			heads(titles),
 			h(
 				'tbody',
-				rows.map(cells => h('tr', line(cells))),
+				rows.map((cells, i) => h(pages[i].hours.behind ? 'tr.is-behind' : 'tr', line(cells))),
 				h('tr.sum', line(['Всего', '', '', ...HOURS.map(([key]) => sum(pages, key))]))
 			)
 		),

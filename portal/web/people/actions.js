@@ -52,7 +52,7 @@ export function actions(shown) {
 	const {p, kin, isChild, isOffice} = shown;
 	/** @type {Record<string, unknown[]>} */
 	const groups = {
-		Приказы: isOffice ? orders(shown) : [],
+		'Записать приказ': isOffice ? orders(shown) : [],
 		'Записи и доступ': records(shown),
 		'Если в карточке ошибка': isOffice ? repairs(p, shown, me.level, !isChild && kin.length > 0) : []
 	};

@@ -103,7 +103,8 @@ function moveForm(ticks, year) {
 	}
 	const done = () =>
 		then([
-			`В ${targetName()} с ${dayText(from.day)} переведены: ${join(ticked().map(shortName))}. `,
+			`Записан перевод в ${targetName()} с ${dayText(from.day)}: ${join(ticked().map(shortName))}. `,
+			!formsClasses() && 'Если класс делится на группы, скажите о переводе завучу.',
 			picked() === NEW && ['Новому классу нужны ', h('a', {href: '#/teaching'}, 'нагрузка'), ' и расписание.']
 		]);
 	const fields = {'С какого дня': from, Приказ: orderField()},

@@ -9,7 +9,7 @@ import {closingCard} from '../journals/signing.js';
 import {pagesAt, pagesTable, placeOf} from '../journals/table.js';
 import {dayText, today} from '../lib/dates.js';
 import {periodText, school} from '../lib/me.js';
-import {byText, chooser, empty, fill, go, h, initials, join, redirect, tabs} from '../lib/ui.js';
+import {byText, chooser, empty, fill, go, h, initials, join, keepYear, redirect, tabs} from '../lib/ui.js';
 
 /**
  * @typedef {import('../journals/pages.js').Page} Page
@@ -105,6 +105,10 @@ export default async function journals(root, asked, view = 'pages', pageId = '')
 	}
 	/** @param {import('../journals/table.js').Place} chosen */
 	async function chooseByHand(chosen) {
+		// Back from a page returns to its cell.
+		const [first] = chosen.subject ? pagesAt(shown(), chosen) : [];
+		history.replaceState(null, '', keepYear(`#/journals/${id}/${view}/${first?.page || ''}`));
+		root.dataset.ready = location.hash;
 		await choose(chosen);
 		// On a narrow screen the panel stands below the table.
 		if (matchMedia('(max-width: 1180px) and (pointer: coarse)').matches) panel.scrollIntoView({block: 'nearest'});

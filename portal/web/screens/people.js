@@ -109,6 +109,8 @@ async function classList(klass, {put, reread}) {
 		ticks = pupils.map(p => h('input', {type: 'checkbox', 'aria-label': fullName(p), onchange: showTicked})),
 		ticked = () => pupils.filter((p, i) => ticks[i].checked),
 		everyone = h('input', {type: 'checkbox', 'aria-label': 'Весь класс', onchange: () => tickAll(everyone.checked)});
+	// On a narrow screen the form stands below the whole class.
+	const jump = button('', () => document.querySelector('.by-class > aside')?.scrollIntoView(), 'button.go.to-form');
 	/** @type {Promise<import('../people/ticked.js').Part> | undefined} */
 	let panel;
 	/** @param {boolean} isTicked */
@@ -118,6 +120,7 @@ async function classList(klass, {put, reread}) {
 	}
 	async function showTicked() {
 		everyone.checked = ticked().length === pupils.length;
+		fill(jump, ticked().length > 0 && `Выбрано ${ticked().length}. Дальше`);
 		for (const tick of ticks) tick.closest('tr').classList.toggle('ticked', tick.checked);
 		try {
 			const {el, update} = await (panel ||= import('../people/ticked.js').then(m => m.default({klass, ticked, then: reread})));
@@ -168,7 +171,8 @@ async function classList(klass, {put, reread}) {
 		rows = pupils.map((p, i) => pupilRow(p, i, ticks[i], askPhone));
 	return [
 		caption(name, about, links),
-		rows.length > 0 && region(`Ученики ${name}`, h('table.t.ticks', titles, h('tbody', rows)))
+		rows.length > 0 && region(`Ученики ${name}`, h('table.t.ticks', titles, h('tbody', rows))),
+		jump
 	];
 }
 

@@ -215,6 +215,8 @@ export default function calendar(then) {
 		choose(run[0].day, run[run.length - 1].day, run);
 		place.querySelector(':checked')?.focus();
 	}
+	// A phone shows only about a week of each month.
+	requestAnimationFrame(() => (months.el.scrollLeft = (months.el.scrollWidth * ((yearDay() % 100) - 2)) / (MONTH_DAYS + 3)));
 	const legend = [
 		h('span', h('i.day-off', '23'), ' уроков нет'),
 		h('span', h('i.day-special', '14'), ' дистант или не у всех')
