@@ -14,7 +14,7 @@
 
 enum {
     BATCH = 1000,
-    ROUNDS = 15,
+    ROUNDS = 30,
     SCHOOLS = 2,
     GRADES = 10,
     ILL_TEACHERS = 2,
@@ -138,18 +138,15 @@ static void measure(struct bench *b, const struct report *table, size_t round, s
     b->table_ms[round] = cpu_ms() - begun;
 }
 
-static int compare_times(const void *a, const void *b)
+/* Other work on the machine only adds time, and so does the first report, which fills the tables.
+ */
+static double shortest(const double times[ROUNDS])
 {
-    const double first = *(const double *)a;
-    const double second = *(const double *)b;
-    return (first > second) - (first < second);
-}
-
-/* It leaves out the first report, which fills the tables. */
-static double median(double times[ROUNDS])
-{
-    qsort(times, ROUNDS, sizeof *times, compare_times);
-    return times[ROUNDS / 2];
+    double least = times[0];
+    for (size_t i = 1; i < ROUNDS; i++) {
+        least = times[i] < least ? times[i] : least;
+    }
+    return least;
 }
 
 static void print_row(const char *what, double small, double large)
@@ -178,10 +175,10 @@ int main(void)
         measure(large, &table, round, &arena);
     }
     (void)printf("| | 20 classes | 60 classes | Ratio |\n|---|---|---|---|\n");
-    print_row("The school's day, ms", median(small->day_ms), median(large->day_ms));
+    print_row("The school's day, ms", shortest(small->day_ms), shortest(large->day_ms));
     print_row("Its lessons", (double)small->lessons, (double)large->lessons);
     print_row("Those without a teacher", (double)small->uncovered, (double)large->uncovered);
-    print_row("The table of pages, ms", median(small->table_ms), median(large->table_ms));
+    print_row("The table of pages, ms", shortest(small->table_ms), shortest(large->table_ms));
     print_row("Its pages", (double)small->pages, (double)large->pages);
     for (size_t i = 0; i < SCHOOLS; i++) {
         journal_close(&schools[i].journal, false);
