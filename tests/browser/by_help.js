@@ -20,7 +20,7 @@ function byHelp(p, ...pages) {
 	/** In the help … stands for a value. On the screen a name may also have an arrow, a count or a shortcut. */
 	function named(name) {
 		known(`«${name}»`);
-		return new RegExp(`^‹?\\s*${name.replaceAll(' ', '\\s').replaceAll('…', '.+')}\\s*(\\d|Ctrl|$)`);
+		return new RegExp(`^‹?\\s*${name.replaceAll(' ', '\\s').replace('…', '.+')}\\s*(\\d|Ctrl|$)`);
 	}
 	async function click(target) {
 		await follow(p, target);

@@ -183,7 +183,7 @@ const cellsOf = async row => (await row.locator('th, td').allTextContents()).map
 				await deputy.waitForSelector('table.over');
 				await deputy.click('.tabs >> text=Пропуски');
 				await deputy.waitForSelector('.column .talks');
-				assert.equal(await deputy.locator('main form').count(), 0, 'the deputy may record no reason');
+				assert.ok((await deputy.locator('main form').count()) > 0, 'the deputy may record a reason too');
 				await deputy.click('.tabs >> text=Итоговые');
 				await deputy.locator('.finals .estimate button').first().click();
 				await deputy.locator('text=Открыть журнал').first().click();

@@ -283,10 +283,10 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			'after days without entries the deputy is offered their extension, and what it covers is not shown as late',
 			async () => {
 				await go(deputy, 'control');
-				await deputy.click('.outage >> text=Продлить');
+				await deputy.click('.for-you >> text=Продлить');
 				assert.match((await texts(deputy, '.outage b'))[0], /^3–17 ноября /);
 				await check(deputy, 'outage');
-				const [{deadlineExtended: x}] = await school.sends(deputy, () => deputy.click('.outage >> text=Записать'));
+				const [{deadlineExtended: x}] = await school.sends(deputy, () => deputy.click('.for-you >> text=Записать'));
 				assert.deepEqual([x.fromDay, x.toDay, x.dueDay], [20261103, TODAY, TOMORROW]);
 				await go(deputy, 'control');
 				await settled(deputy);

@@ -7,7 +7,7 @@ const {open, run, settled} = require('./lib.js');
 const ALARMS = '.due, .warn, .bad, .behind, .open, .refused, .traces p, .access-notes, .unusual-access, .late, [role=alert]';
 
 const CHILDREN = /Бекхан, \dА\s*Танзила, \dА/;
-const PEOPLE = [/ученик, \d+А/, /родитель/];
+const PEOPLE = [/1А \d+ учени/, /Родитель Телефон 1 /];
 const SUMMER_WEEK = [/Все мои журналы\s*\d+А /, /Журналы и планы 2026\/27 года/];
 const SUMMER_DESK = [/Все учителя на месте/, /За две недели пробелов нет/];
 const SUMMER_HOME = [/Каникулы\. В школу 1 сентября/, /Школа с 8:30|Бекхан 8:30–/];

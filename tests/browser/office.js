@@ -113,8 +113,7 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 					go(deputy, 'control')
 				]);
 				assert.match(gaps.postData(), /"20261216"/, 'what is missing today is no gap before tomorrow');
-				await deputy.locator('.lines li', {hasText: new RegExp(`^${surname}.*22.декабря`)}).waitFor();
-				await deputy.locator('.for-you li', {hasText: /^22.декабря/}).locator('a').click();
+				await deputy.locator('.substitutions li', {hasText: new RegExp(`^${surname}.*22.декабря`)}).locator('a').click();
 				const own = deputy.locator('.cover tbody', {has: deputy.locator('.whose-day', {hasText: surname})});
 				await own.waitFor();
 				assert.equal(await own.locator('.todo').count(), lessons.length);
@@ -510,7 +509,7 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 				await sends(deputy, () => deputy.click('.reopen .go'));
 				await deputy.waitForSelector('text=Открыта до');
 				await signAll(school, deputy);
-				assert.match(plain(await deputy.textContent('.legend-of-pages')), /^✓подписаны: \d+$/);
+				assert.match(plain(await deputy.textContent('.legend-of-pages')), /^✓подписаны: \d+(!\D+\d+)?$/, 'only the half-year goes on');
 				const year = await deputy.locator('option', {hasText: /^Год$/}).getAttribute('value');
 				await go(deputy, `journals/${year}`);
 				assert.match(plain(await deputy.textContent('main')), /За год страницы подписывает директор/);

@@ -87,7 +87,10 @@ async function recordsAReason() {
 	const leader = await school.visit('leader', PHONE),
 		secretary = await school.visit('secretary');
 	await school.go(leader, 'class');
-	await leader.click('.over a >> text=Мельников');
+	assert.equal(await leader.locator(`.over a[href$="/${TIMUR}"]`).count(), 1);
+	await leader.tap('.search');
+	await leader.keyboard.type('орл');
+	await leader.locator('.search a').first().tap();
 	assert.match(await textOf(leader, '.ask-why'), /^Нет с 18 ноября, 2-й день\. Почему\?/);
 	assert.match(await textOf(leader, '.kin'), /555-14-27/);
 	assert.equal(await leader.locator('.moves button, .kin a[href*=person]').count(), 0);
@@ -126,6 +129,8 @@ async function signsAndReopens() {
 	await person.press('Открыть');
 	await person.sees('.side', /Открыта до конца дня 20 ноября\. Апелляция/);
 	assert.equal(await pageCell(deputy, '7Б, Математика').textContent(), 'отк');
+	await school.reload(deputy);
+	await person.sees('.side h2', /^7Б, Математика/);
 	await deputy.click('.all-pages thead >> text=6Б');
 	await signAll(school, deputy);
 	await person.sees('.several', /Весь 6Б.*подписано 3 из 3/);
@@ -222,6 +227,12 @@ async function setsSpecialDays() {
 	await school.go(pupil, `week/${TIMUR}/20261124`);
 	await school.reload(pupil);
 	assert.match(await textOf(pupil, '#d20261124'), /Уроков нет\. Выборы/);
+	// The first screen would pass over a day without lessons in silence.
+	await setDays(school, deputy, {kind: 'Уроков нет', from: '20.11.2026', whose: '7Б', reason: 'Нет отопления'});
+	await school.go(pupil, 'home');
+	await school.reload(pupil);
+	assert.match(await textOf(pupil), /20 ноября: уроков нет\. Нет отопления.*Уроки дистанционно.*Дальше.*Уроков нет.*Выборы/);
+	await look(pupil, '7-home');
 	await pupil.context().close();
 }
 
@@ -247,7 +258,7 @@ async function hasOneAmberArea() {
 	await settled(deputy);
 	assert.match(
 		await textOf(deputy, '.for-you'),
-		/^Ждёт вас Серверам.* 20 ноября без учителя 2 урока\. Нет: Власова.* Ещё \d дела Показать$/
+		/^Ждёт вас Серверам.* 20 ноября без учителя 1 урок\. Нет: Власова.* Ещё \d дела Показать$/
 	);
 	assert.equal(await deputy.isVisible('.attention'), false);
 	assert.doesNotMatch(await textOf(deputy), /арантин/);
@@ -321,7 +332,7 @@ async function movesNine() {
 	await person.sees('aside', /Выбрано 9.*сейчас 2, станет 11.*Группа/);
 	await look(deputy, '5-people');
 	await counted(person.fill('Приказ', '№ 141'));
-	const events = await school.sends(deputy, () => counted(person.press('Перевести … в …')));
+	const events = await school.sends(deputy, () => counted(person.press('Перевести …')));
 	console.log(`     nine pupils are moved, each into a group: ${actions} actions`);
 	assert.ok(actions <= 15);
 	const joined = events.flatMap(e => e.groupJoined?.group || []);

@@ -80,6 +80,7 @@ async function deputy(school) {
 	await school.go(p, 'results');
 	await p.locator('text=Считается…').first().waitFor({state: 'detached'});
 	await save(p, 'results');
+	await p.setViewportSize({width: 1280, height: 440});
 	await school.go(p, 'journals');
 	await p.locator('.all-pages .is-lacking button').first().click();
 	await p.waitForSelector('.lacks');

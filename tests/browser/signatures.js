@@ -139,7 +139,8 @@ const PAGE = '511',
 				await deputy.click('.differs a');
 				assert.match(plain(await deputy.innerText('tbody tr:has-text("выбытие")')), /5А все предметы да$/);
 				await picture(deputy, 'register');
-				await go(deputy, `journals/${period}`);
+				await go(deputy, 'control');
+				await deputy.locator('.for-you li', {hasText: /после.подписи: 1.страница/}).locator('a').click();
 				assert.equal(await pageCell(deputy, '5А, Математика').textContent(), 'изм');
 				await choosePage(deputy, '5А, Математика');
 				assert.match(plain(await deputy.innerText('.side')), /Подписанная версия.*нет итоговой/);
