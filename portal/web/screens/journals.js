@@ -72,9 +72,9 @@ export default async function journals(root, asked, view = 'pages', pageId = '')
 		turn = 0,
 		grid = /** @type {ReturnType<typeof pagesTable> | undefined} */ (undefined);
 	const named = all.find(p => p.page === pageId),
-		whole = school.periods.find(isYear);
+		year = school.periods.find(isYear);
 	// A page may have begun after the usual period. The year has all pages.
-	if (pageId && !named && whole && !periods.includes(whole)) return redirect(`#/journals/${whole.period}/${view}/${pageId}`);
+	if (pageId && !named && year && !periods.includes(year)) return redirect(`#/journals/${year.period}/${view}/${pageId}`);
 	const shown = () => all.filter(p => !teacher || p.teacher === teacher);
 	/** @type {import('../journals/table.js').Place} */
 	let place = named ? placeOf(named) : {};
