@@ -179,7 +179,7 @@ function frame(screen) {
 				hasNotices(role) && link('notices'),
 				role === 'family' && link('calendar'),
 				me.role === 'ROLE_GUARDIAN' && link('privacy'),
-				me.role === 'ROLE_HEAD' && [role !== 'department' && link('requests'), me.level >= 11 && h('a', {href: '#/codes/cards'}, 'Защита входа')],
+				me.role === 'ROLE_HEAD' && [role !== 'department' && [link('codes'), link('requests')], me.level >= 11 && h('a', {href: '#/codes/cards'}, 'Защита входа')],
 				role === 'head' && [link('files'), link('genuine')],
 				role !== 'department' && link('check'),
 				link('account'),

@@ -70,18 +70,18 @@ const {assign} = require('./teaching_lib.js');
 			}
 		],
 		[
-			'the head is the secretary until somebody else is',
+			'the head gives his name, and needs no other role',
 			async () => {
 				needs('the year is opened');
-				await step('Кто записывает людей');
+				await step('Как вас зовут');
 				await head.fill('.steps input', 'Исаев Магомед Умарович');
-				await sends('text=Взять роль секретаря');
+				assert.equal((await sends('text=Записать имя')).length, 1);
 			}
 		],
 		[
 			'subjects and classes',
 			async () => {
-				needs('the head is the secretary');
+				needs('the head gives his name');
 				await step('Предметы');
 				await sends('text=Записать предметы');
 				await step('Классы');
@@ -98,8 +98,12 @@ const {assign} = require('./teaching_lib.js');
 				const offered = await head.locator('.matrix tbody th').allTextContents();
 				assert.ok(offered.includes('Математика') && !offered.includes('Алгебра'), 'grade 1 has no algebra');
 				for (const post of ['Классный руководитель', 'Музыка']) await assign(head, `1А, ${post}`, 'Дадаева Залина Мусаевна');
-				await sends('text=Записать нагрузку');
+				const events = await sends('text=Записать нагрузку');
+				assert.deepEqual(events.flatMap(e => e.pageOpened?.twoWeekHours || []), [2], 'music has its usual hour');
 				await go(head, 'start');
+				// The teachers can get their codes before there are pupils or parents.
+				await head.click('.done:has-text("Коды входа") >> text=Начать');
+				await head.waitForSelector('.steps a[href="#/codes"]');
 			}
 		],
 		[

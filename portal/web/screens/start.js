@@ -21,7 +21,7 @@ import {teachingState} from '../teaching/state.js';
 
 // The keys of the steps.
 const ORDER =
-	'year periods kept days exams secretary subjects classes teachers pupils bells timetable groups parents codes lesson limits cards name zone'.split(' ');
+	'year periods kept days exams self subjects classes teachers pupils bells timetable groups codes parents lesson limits cards name zone'.split(' ');
 // The school's own limits: of PolicyAdopted, in words, and in what unit.
 const LIMITS = [
 	['dayEndMinutes', 'Отметки и пропуски: до какого часа в день урока', 60],
@@ -49,7 +49,6 @@ export default async function start(root, asked) {
 		const day = yearDay(),
 			last = school.years.findLast(y => y.firstDay < school.year.firstDay),
 			before = last ? await readYear(last.year) : null,
-			secretary = me.roles.includes('ROLE_SECRETARY') || (await persons({role: 'ROLE_SECRETARY'})).length > 0,
 			[pupils, guardians, teachers] = await Promise.all(
 				['ROLE_PUPIL', 'ROLE_GUARDIAN', 'ROLE_SUBJECT_TEACHER'].map(role => (school.classes.length ? persons({role, day}) : []))
 			),
@@ -82,7 +81,7 @@ export default async function start(root, asked) {
 			parts = await Promise.all([periodSteps, firstDaySteps, classSteps, teachingSteps, nameAndZoneSteps].map(part => part(setup)));
 		const own = [
 			{key: 'days', title: 'Особые дни', done: school.year && (join(runsOfDays().map(run => spanText(run[0].day, run.at(-1).day))) || 'нет'), form: () => h('div.desk', calendar(draw)), more: 'Изменить'},
-			{key: 'secretary', title: 'Кто записывает людей', done: secretary && 'Есть секретарь', form: secretaryForm},
+			!me.name && {key: 'self', title: 'Как вас зовут', form: ownNameForm},
 			{
 				key: 'bells',
 				title: 'Звонки',
@@ -174,7 +173,8 @@ export default async function start(root, asked) {
 		const mayOpen = school.year && (school.classes.length || ORDER.indexOf(asked) <= ORDER.indexOf('classes')),
 			now = (mayOpen && all.find(step => step.key === asked && step.more)) || all[next];
 		fill(list, all, ({key, title, done, form, more, lack}) => {
-			if (key !== now?.key && !done) return h('li.ahead', h('b', title));
+			// Once there are classes, the other steps can be done in any order.
+			if (key !== now?.key && !done && !(school.classes.length && form)) return h('li.ahead', h('b', title));
 			if (key === now?.key) return h('li.now', h('h2', title), form && h('div', form()));
 			const box = h('div'),
 				open = e => {
@@ -183,7 +183,7 @@ export default async function start(root, asked) {
 				};
 			return h(
 				'li',
-				h('div.done', h('b', title), h('span', done, lack && h('small.warn', lack)), more && small(more, open)),
+				h('div.done', h('b', title), h('span', !!done && [done, lack && h('small.warn', lack)]), (more || !done) && small(done ? more : 'Начать', open)),
 				box
 			);
 		});
@@ -214,18 +214,10 @@ export default async function start(root, asked) {
 		return makeForm({fields, build, then: draw});
 	}
 	// The founder has named the head by a number alone.
-	function secretaryForm() {
-		const name = !me.name && words(200, {placeholder: 'Фамилия Имя Отчество'});
-		const build = () => {
-			const self = name ? [{personRegistered: named(me.person, name.value)}] : [];
-			return ['Роль секретаря', ...self, {roleGranted: {person: me.person, role: 'ROLE_SECRETARY', fromDay: today()}}];
-		};
-		return form(
-			'Людей записывает секретарь. Пока его нет, возьмите эту роль себе.',
-			name && field('Ваше имя', name),
-			build,
-			'Взять роль секретаря'
-		);
+	function ownNameForm() {
+		const name = words(200, {placeholder: 'Фамилия Имя Отчество'}),
+			build = () => ['Ваше имя', {personRegistered: named(me.person, name.value)}];
+		return form('Это имя будет стоять под вашими записями. Секретаря можно назначить позже.', field('Ваше имя', name), build, 'Записать имя');
 	}
 
 	await draw();

@@ -10,7 +10,8 @@ import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.j
 import {classNames, subjectBy} from '../teaching/divisions.js';
 import {distinct, groupBy, readTeaching, readYearBefore} from '../teaching/facts.js';
 import {isChanged, isLater, isVacant, keyOf, LEADER, loadEvents, mergeLines, postOf} from '../teaching/lines.js';
-import {isUsual, propose} from '../teaching/proposal.js';
+import {propose} from '../teaching/proposal.js';
+import {isUsual} from '../teaching/usual.js';
 import {actForm, checkDay, recordAll} from '../teaching/recording.js';
 import {named} from '../lib/form.js';
 

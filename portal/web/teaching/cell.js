@@ -7,6 +7,7 @@ import {distinct} from './facts.js';
 import {classNames, hasDivisions, labelOf, overlap, partsOf, subjectBy, taughtGroups, withName} from './divisions.js';
 import {isVacant, keyOf, LEADER, postOf} from './lines.js';
 import {actForm} from './recording.js';
+import {usualHours} from './usual.js';
 
 /**
  * @typedef {import('./lines.js').Line} Line
@@ -195,7 +196,9 @@ export function cellForm(table, line) {
 			}),
 		other = radio(OTHER),
 		name = nameField(table),
-		hours = h('input', {type: 'number', min: 0.5, max: 60, step: 0.5, value: line.hours || ''}),
+		grade = table.year.classes.find(c => c.classId === line.classIds[0])?.grade || 0,
+		usual = !line.page && hasDivisions() && line.subject !== LEADER && usualHours(subjectBy(line.subject).name, grade),
+		hours = h('input', {type: 'number', min: 0.5, max: 60, step: 0.5, value: line.hours || usual || ''}),
 		[both, ...ticks] = [line.teachers.length > 1, false, false].map(checked => h('input', {type: 'checkbox', checked})),
 		more = alike(table, line);
 	name.input.addEventListener('input', () => other.click());

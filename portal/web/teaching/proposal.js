@@ -3,6 +3,7 @@
 import {groupBy, teachersOf} from './facts.js';
 import {labelOf, overlap, subjectBy, withName} from './divisions.js';
 import {LEADER, recordedLines} from './lines.js';
+import {isUsual} from './usual.js';
 
 /**
  * @typedef {import('./facts.js').Year} Year
@@ -13,21 +14,6 @@ import {LEADER, recordedLines} from './lines.js';
 
 const LAST_PRIMARY = 4,
 	FIRST_SENIOR = 10;
-/** The grades in which a subject is usually taught. Every other subject is offered to all. @type {[RegExp, number, number][]} */
-const GRADES = [
-	[/^(Окружающий|Литературное чтение)/, 1, 4],
-	[/^Математика/, 1, 6],
-	[/^(Изо|Музыка)/, 1, 8],
-	[/^Труд/, 1, 9],
-	[/^Английский/, 2, 11],
-	[/^(Литература|Родная литература|История|География|Биология)/, 5, 11],
-	[/^Обществознание/, 6, 11],
-	[/^(Алгебра|Геометрия|Вероятность|Информатика|Физика)/, 7, 11],
-	[/^(Химия|Основы безопасности)/, 8, 11]
-];
-/** @param {string} name @param {number} grade */
-export const isUsual = (name, grade) =>
-	GRADES.every(([of, first, last]) => !of.test(name) || (first <= grade && grade <= last));
 
 /** A proposed group has the same id in each window, so a draft can name it, and it is never formed twice. FNV-1a. @param {string} text */
 function idFrom(text) {
