@@ -50,7 +50,7 @@ const {compose} = require('./talk_lib.js');
 			async () => {
 				for (const place of ['control', 'report', 'journals', 'plan', 'people', 'messages', 'start']) {
 					await go(head, place);
-					assert.doesNotMatch(await head.textContent('main'), /5[АБ](?!, 2025)/, place);
+					assert.doesNotMatch(await head.textContent('main'), /5[АБ](?![а-я]|, 2025)/, place);
 				}
 			}
 		],
