@@ -271,6 +271,24 @@ async function hasOneAmberArea() {
 	await deputy.unroute('**/api/school');
 }
 
+async function saysWhatWasNotRead() {
+	const head = await school.visit('head'),
+		lists = /\/(ListRequests|ListAbsences)$/,
+		unread = head.locator('.for-you li', {hasText: /удалось.прочитать/});
+	await school.go(head, 'people');
+	await head.route(lists, route => route.fulfill({contentType: 'application/json', body: '{"cut off'}));
+	await school.go(head, 'control');
+	await settled(head);
+	assert.equal(await unread.count(), 1);
+	assert.match(await textOf(head, '.for-you'), /^Ждёт вас Не все дела удалось прочитать/);
+	await head.unroute(lists);
+	await byHelp(head, 'head').press('Попробовать снова');
+	await unread.waitFor({state: 'detached'});
+	await school.ready(head);
+	await settled(head);
+	assert.equal(await unread.count(), 0);
+}
+
 async function keepsOldAddresses() {
 	for (const [old, title] of Object.entries({
 		signoff: 'Журналы',
@@ -367,6 +385,7 @@ async function movesNine() {
 		['the programme has the hours of each page, also on paper', showsTheProgramme],
 		['distance days show in the diary and on the page, and no later word gives lessons by mistake', setsSpecialDays],
 		['«Сегодня» has one amber area with three lines, the nearest first', hasOneAmberArea],
+		['«Ждёт вас» says once that some tasks could not be read, and reads them again', saysWhatWasNotRead],
 		['earlier addresses lead to the new places, and the list of reports repeats no screen', keepsOldAddresses],
 		['no screen asks more after more classes were formed', asksForNoSingleClass],
 		['nine pupils move in one entry, by the help', movesNine],

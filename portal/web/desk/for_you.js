@@ -15,7 +15,8 @@ export default function forYou() {
 	const list = h('ul'),
 		more = h('p.folded'),
 		el = h('section.for-you', {hidden: true}, h('h2', 'Ждёт вас'), h('div', list, more));
-	let isUnfolded = false;
+	let isUnfolded = false,
+		hasFailed = false;
 	function fold() {
 		const lines = [...list.children],
 			// One line would take as much room as the line that offers it.
@@ -40,15 +41,14 @@ export default function forYou() {
 		const later = [...list.children].find(li => +li.dataset.due > due);
 		list.insertBefore(h('li', {'data-due': due}, h('p', text), h('div.links', link)), later || null);
 	}
-	return {
-		el,
-		// Each task also has a screen of its own. So a node of an earlier release, or a busy one, may leave a source out.
-		add: source =>
-			source.then(
-				tasks => tasks.forEach(task => task && insert(task)),
-				() => {}
-			)
-	};
+	/** What was not read may have the nearest time limit, so this line stands first and is never folded. */
+	function tellOfFailure() {
+		if (hasFailed) return;
+		hasFailed = true;
+		const reopen = () => dispatchEvent(new HashChangeEvent('hashchange'));
+		insert({text: h('b', 'Не все дела удалось прочитать.'), link: button('Попробовать снова', reopen, 'button.link'), due: 0});
+	}
+	return {el, add: source => source.then(tasks => tasks.forEach(task => task && insert(task)), tellOfFailure)};
 }
 /** @param {string} href @param {string} text */
 export const linkTo = (href, text) => h('a', {href}, text);
