@@ -75,7 +75,7 @@ function askAudit(audits, then) {
 		},
 		kids = h('p.dim.hint', 'Итог узнайте у самого аудитора, а не у администратора журнала. Убрать эту запись будет нельзя.'),
 		close = () => el.close(),
-		el = dialog('Внешняя проверка', form({title: '', fields, kids, build, back: close, then: () => then().then(close)}), []);
+		el = dialog('Внешняя проверка', form({fields, kids, build, back: close, then: () => then().then(close)}), []);
 }
 
 /** @param {Report} report @param {(() => Promise<void>) | null} then after a change; null: this person records no audit */

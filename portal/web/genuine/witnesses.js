@@ -43,7 +43,7 @@ function strip(report, {days, endedAt}) {
 /** @param {string} title @param {string} go @param {{fields?: object, kids: unknown, build: Function}} more @param {() => Promise<void>} then */
 function ask(title, go, more, then) {
 	const close = () => el.close(),
-		el = dialog(title, form({...more, title: '', go, back: close, then: () => then().then(close)}), []);
+		el = dialog(title, form({...more, go, back: close, then: () => then().then(close)}), []);
 }
 
 /** @param {Report} report @param {() => Promise<void>} then */

@@ -15,7 +15,6 @@ import {maySign} from './pages.js';
 
 // The journal opens a page for no longer.
 const OPEN_DAYS_MAX = 3;
-const ask = /** @type {(properties: object) => HTMLElement} */ (form);
 
 /**
  * Says first what it closes. What is signed is what was seen: if a page has changed since, the journal refuses.
@@ -34,7 +33,7 @@ export function signForm(pages, then, back) {
 		'Подпись страниц',
 		...pages.map(p => ({pageSignedOff: {page: p.page, period: p.period.period, seenIndex: p.index}}))
 	];
-	return ask({kids, build, then, back, go: 'Подписать'});
+	return form({kids, build, then, back, go: 'Подписать'});
 }
 
 /** @param {Page[]} pages @param {() => unknown} then */
@@ -57,7 +56,7 @@ export function reopenForm(pages, then) {
 	}
 	const title = pages.length > 1 ? `Открыть для исправления все: ${pages.length}` : 'Открыть для исправления',
 		kids = h('small', 'Потом страница закроется сама. Каждое исправление попадёт в реестр.');
-	return h('div.reopen', ask({title, fields, kids, build, then, go: 'Открыть'}));
+	return h('div.reopen', form({title, fields, kids, build, then, go: 'Открыть'}));
 }
 
 /** Graduates who lack an overall mark would get none in a closed year. */
@@ -90,11 +89,11 @@ export async function closingCard(period, pages, reread) {
 		then = () => refresh().then(reread),
 		offer = () => fill(box, h('p.choice', button('Закрыть год', askAgain)));
 	function askAgain() {
-		fill(box, ask({build, then, go: 'Всё равно закрыть год', back: offer}))
+		fill(box, form({build, then, go: 'Всё равно закрыть год', back: offer}))
 			.querySelector('button:not(.go)')
 			.focus();
 	}
 	if (warning) offer();
-	else fill(box, ask({build, then, go: 'Закрыть год'}));
+	else fill(box, form({build, then, go: 'Закрыть год'}));
 	return card(warning, h('p', 'После этого страницы открывает для исправления только директор.'), box);
 }

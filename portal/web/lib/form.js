@@ -39,7 +39,11 @@ export const shortForm = (look, build, then, ...kids) => h(look, {onsubmit: subm
 // fields: {label: field}. build() gets what stands in them, in this order.
 const show = fields => Object.entries(fields).map(([label, f]) => field(label, f.el || f));
 const read = (fields, build) => () => build(...Object.values(fields).map(f => (f.el ? f.day : f.value?.trim())));
-export const form = ({title, fields = {}, kids, build, then, go = 'Записать', back, no = 'Отмена', draft = undefined}) =>
+/**
+ * @type {(how: {title?: string, fields?: object, kids?: unknown, build: Function, then: Function, go?: string,
+ *   back?: Function, no?: string, draft?: {drop: Function, keep: Function}}) => HTMLElement}
+ */
+export const form = ({title, fields = {}, kids, build, then, go = 'Записать', back, no = 'Отмена', draft}) =>
 	h(
 		'form',
 		{onsubmit: submit(read(fields, build), then, draft)},

@@ -33,10 +33,8 @@ export function letter(title, to, name, value = '') {
 				close();
 			},
 			build = () => ['Сообщение', messageEvent(to, text.value)],
-			then = () => fill(box, h('p.dim', `Отправлено: «${text.value.trim()}»`), button(title, open));
-		/** @type {any} */
-		const how = {kids: h('label', readersLine(name), text), build, then, go: 'Отправить', back, draft: {drop, keep}},
-			el = form(how);
+			then = () => fill(box, h('p.dim', `Отправлено: «${text.value.trim()}»`), button(title, open)),
+			el = form({kids: h('label', readersLine(name), text), build, then, go: 'Отправить', back, draft: {drop, keep}});
 		el.addEventListener('input', keep);
 		fill(box, el);
 		text.focus();

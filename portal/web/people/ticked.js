@@ -108,7 +108,7 @@ function moveForm(ticks, year) {
 			picked() === NEW && ['Новому классу нужны ', h('a', {href: '#/teaching'}, 'нагрузка'), ' и расписание.']
 		]);
 	const fields = {'С какого дня': from, Приказ: orderField()},
-		el = form(/** @type {any} */ ({fields, kids: groups, build, then: done}));
+		el = form({fields, kids: groups, build, then: done});
 	function update() {
 		const count = ticked().length;
 		farField.hidden = far.disabled = picked() !== OTHER;
@@ -139,7 +139,7 @@ function leaveForm(ticks) {
 		return [`Выбытие из ${klass.name}`, ...ticked().map(p => leaving(p.person, klass.classId, said))];
 	}
 	const done = () => then(`Записано выбытие: ${join(ticked().map(shortName))}.`),
-		el = form(/** @type {any} */ ({fields: leavingFields(), build, then: done}));
+		el = form({fields: leavingFields(), build, then: done});
 	el.append(h('small', LEFT));
 	return {el, update: () => fill(el.querySelector('.go'), `Отчислить ${whom(ticked().length)}`)};
 }

@@ -1,9 +1,10 @@
 // Answered requests, acts of destruction, and blocks that were lifted.
+import {form} from '../lib/form.js';
 import {richText} from '../lib/text.js';
 import {h} from '../lib/ui.js';
 import {extractButton} from './extract.js';
 import {DONE, SEE, readCases, readRequests, takingBack} from './lists.js';
-import {ask, card, dateText, opener, whose} from './parts.js';
+import {card, dateText, opener, whose} from './parts.js';
 import {guardianOf, requestTitle, requesterOf} from './request.js';
 import {actLink} from './steps.js';
 
@@ -13,7 +14,7 @@ function requestRow(request, redraw) {
 	if (!answered) return false;
 	/** @param {() => void} back */
 	const reopen = back =>
-		ask({
+		form({
 			kids: h('p', 'Запрос снова будет ждать ответа, с прежним сроком. Выписку, которую уже скачали, это не вернёт.'),
 			build: () => ['Отмена ответа', takingBack(answered)],
 			then: redraw,

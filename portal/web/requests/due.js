@@ -1,12 +1,13 @@
 // «Срок хранения вышел»: the report `retention`, from whose rows the head makes blocks. Nothing is erased by itself.
 import {runReport} from '../lib/api.js';
 import {today} from '../lib/dates.js';
+import {form} from '../lib/form.js';
 import {me} from '../lib/me.js';
 import {button, fill, go, h, join, many} from '../lib/ui.js';
 import {NOT_REACHED} from './counts.js';
 import {UNANSWERED, WHAT_FOLLOWS} from './hide.js';
 import {readWaiting} from './lists.js';
-import {ask, card, facts} from './parts.js';
+import {card, facts} from './parts.js';
 
 /** @typedef {Record<string, any>} Row by the titles of the report's columns */
 
@@ -71,7 +72,7 @@ export default async function due() {
 		h(
 			'div.inset',
 			h('p', 'Сам журнал ничего не удаляет. Отметьте, что школе больше не нужно.'),
-			ask({kids, build, then: () => go('requests'), go: 'Скрыть от всех'})
+			form({kids, build, then: () => go('requests'), go: 'Скрыть от всех'})
 		)
 	);
 }

@@ -1,12 +1,13 @@
 // The head blocks texts. He sees first what they are, and he can show them again until he erases them.
 import {call} from '../lib/api.js';
 import {when} from '../lib/dates.js';
+import {form} from '../lib/form.js';
 import {hideLink} from '../lib/hide_link.js';
 import {richText} from '../lib/text.js';
 import {choice, fullName, go, h, join} from '../lib/ui.js';
 import {CATEGORY, CONTACT, NAME, NOTE, NOT_REACHED, REASON, count, countsText, keptText, nounOf, total} from './counts.js';
 import {readWaiting} from './lists.js';
-import {ask, card, facts, later} from './parts.js';
+import {card, facts, later} from './parts.js';
 
 /** @typedef {{person: string, name: string, chosen?: string[]}} Subject chosen: the categories that are ticked at first */
 
@@ -86,7 +87,7 @@ export const hideForm = (subjects, {request, then, back}) =>
 			if (!blocks.length) throw Error('Отметьте, что скрыть.');
 			return ['Скрыть тексты', ...blocks.map(block => ({textsBlocked: {...block, reason, request: request?.asked.ref}}))];
 		}
-		return ask({
+		return form({
 			fields: {Основание: choice(Object.entries(REASON), request && (request.reason || 'ERASURE_REASON_WITHDRAWN'))},
 			kids: [groups.map(group => group.el), h('p.dim', WHAT_FOLLOWS)],
 			build,
@@ -113,7 +114,7 @@ export async function oneText(id, person) {
 			'div.inset',
 			newest.map(one => quote(one)),
 			facts({Скрываем: [`${countsText(counts)}.`, keptText(counted)], 'Не затронет': NOT_REACHED}),
-			ask({
+			form({
 				fields: {Основание: choice(Object.entries(REASON))},
 				kids: h('p.dim', WHAT_FOLLOWS),
 				build: (/** @type {string} */ reason) => ['Скрыть текст', {textsBlocked: {...block, reason}}],

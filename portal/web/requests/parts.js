@@ -1,10 +1,6 @@
 // What the parts of «Запросы о данных» share.
 import {dayText, today} from '../lib/dates.js';
-import {form} from '../lib/form.js';
 import {button, fill, go, h, many, tabs} from '../lib/ui.js';
-
-// form() takes more properties than each caller needs.
-export const ask = /** @type {(properties: object) => HTMLElement} */ (form);
 
 /** A day, with its year unless that is the present one. @param {number} day */
 export function dateText(day) {

@@ -1,6 +1,7 @@
 // All that the head can do with the data of one person, and the search for that person.
 import {call} from '../lib/api.js';
 import {today} from '../lib/dates.js';
+import {form} from '../lib/form.js';
 import {ROLE, classOf} from '../lib/me.js';
 import {about} from '../lib/store.js';
 import {choice, dayField, field, fill, fullName, go, h, join, select} from '../lib/ui.js';
@@ -9,7 +10,7 @@ import {extractButton} from './extract.js';
 import {askersOf} from './family.js';
 import {hideForm} from './hide.js';
 import {ERASE, SEE} from './lists.js';
-import {ask, card, facts, opener} from './parts.js';
+import {card, facts, opener} from './parts.js';
 import readers from './readers.js';
 
 /** @typedef {{person: string, grants?: {role: keyof ROLE, classId?: string}[]}} Person */
@@ -55,7 +56,7 @@ export function find() {
 
 /** @param {string} person @param {string[][]} askers @param {() => void} back */
 const paperForm = (person, askers, back) =>
-	ask({
+	form({
 		fields: {
 			'Что просят': choice(Object.keys(WISHES).map(wish => [wish, wish])),
 			Заявитель: choice(askers, askers.length === 1 && askers[0][0]),

@@ -1,4 +1,5 @@
 // The card of an open request, and the head's answer to it.
+import {form} from '../lib/form.js';
 import {about, record} from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {h, join} from '../lib/ui.js';
@@ -7,7 +8,7 @@ import {extractButton} from './extract.js';
 import {guardiansOfOnly} from './family.js';
 import {hideForm} from './hide.js';
 import {DONE, REFUSED, SEE, isAboutPupil, nextDue} from './lists.js';
-import {ask, card, dateText, deadline, facts, later, opener} from './parts.js';
+import {card, dateText, deadline, facts, later, opener} from './parts.js';
 import readers from './readers.js';
 import {SERVERS_AHEAD, caseFacts, caseSteps, step} from './steps.js';
 
@@ -57,7 +58,7 @@ const answerForm =
 			await redraw();
 		}
 		const kids = h('p.dim', note, isOnPaper(request) && ' Запрос пришёл на бумаге, поэтому передайте ответ заявителю сами.');
-		return ask({fields: {[isRefusal ? 'Причина отказа' : 'Ответ заявителю']: text}, kids, build, then, back, go});
+		return form({fields: {[isRefusal ? 'Причина отказа' : 'Ответ заявителю']: text}, kids, build, then, back, go});
 	};
 const DONE_BEFORE = {
 	outcome: DONE,

@@ -1,11 +1,12 @@
 // From a block to its act: the 72 hours, lifting or erasing, and the servers that are still missing.
 import {send} from '../lib/api.js';
 import {now, when} from '../lib/dates.js';
+import {form} from '../lib/form.js';
 import {me} from '../lib/me.js';
 import {button, fill, h, join, words} from '../lib/ui.js';
 import {CATEGORY, NAME, NOTE, NOT_REACHED, REASON, count, countsText, keptText, whatStays} from './counts.js';
 import {takingBack} from './lists.js';
-import {ask, card, facts, later, opener, whose} from './parts.js';
+import {card, facts, later, opener, whose} from './parts.js';
 
 /**
  * @typedef {import('./lists.js').Case} Case
@@ -68,7 +69,7 @@ function eraseStep(one, redraw) {
 		isRipe = from <= now();
 	/** @param {() => void} back */
 	const erase = back =>
-		ask({
+		form({
 			fields: {'Номер акта': words(ACT_NUMBER_LENGTH, {size: 12})},
 			kids: [
 				h('small', 'Номер останется в журнале навсегда, поэтому не пишите в нём имён.'),
@@ -93,7 +94,7 @@ function eraseStep(one, redraw) {
 		});
 	/** @param {() => void} back */
 	const lift = back =>
-		ask({
+		form({
 			kids: h('p', 'Тексты снова увидят все, кто видел их раньше. Если скрыть их ещё раз, трое суток пойдут заново.'),
 			build: () => ['Вернуть скрытое', ...one.map(x => takingBack(x.blocked))],
 			then: redraw,

@@ -42,9 +42,6 @@ async function childPart({id: pupil, name}, index) {
 			h('h2', name),
 			path && [addressPart(new URL(path, location.href).href), h('p.dim', `Адрес получен: ${when(madeAtMs)}.`)],
 			form({
-				title: '',
-				kids: null,
-				back: null,
 				build: () => ['Адрес календаря', {calendarAddressSet: {pupil, ended}}],
 				then: draw,
 				go: ended ? 'Отключить адрес' : 'Получить адрес'

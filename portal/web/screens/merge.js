@@ -2,10 +2,11 @@
 import {button, fill, fullName, h, join, many, small} from '../lib/ui.js';
 import {dayInput, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
+import {form} from '../lib/form.js';
 import {about} from '../lib/store.js';
 import {classOf, me, school} from '../lib/me.js';
 import {told, what} from '../people/names.js';
-import {ask, birthDay} from './repair.js';
+import {birthDay} from './repair.js';
 
 /** @typedef {import('./repair.js').Person} Person */
 /** @typedef {import('./repair.js').Card} Card */
@@ -144,7 +145,7 @@ async function preview(kept, dropped, card) {
 		return;
 	}
 	card.put(
-		ask({
+		form({
 			title,
 			kids,
 			go: locked.length ? 'Открыть страницы и объединить' : 'Объединить',
@@ -221,7 +222,7 @@ export async function unmerge(p, dropped, card) {
 		{ref, event} = dropped.merge,
 		voided = {day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}};
 	card.put(
-		ask({
+		form({
 			title: `Вернуть отдельную карточку: ${fullName(dropped)}?`,
 			kids: h(
 				'div.merge',

@@ -1,6 +1,7 @@
 // «Данные ребёнка»: a guardian asks the school to show or to erase a child's data, and reads the answer.
 import {call} from '../lib/api.js';
 import {today} from '../lib/dates.js';
+import {form} from '../lib/form.js';
 import {knowsErasure} from '../lib/hide_link.js';
 import {me} from '../lib/me.js';
 import {about} from '../lib/store.js';
@@ -9,7 +10,7 @@ import {column, fill, h, join} from '../lib/ui.js';
 import {NOT_REACHED} from '../requests/counts.js';
 import {extractButton} from '../requests/extract.js';
 import {DONE, ERASE, SEE, readRequests} from '../requests/lists.js';
-import {ask, card, dateText, facts, opener} from '../requests/parts.js';
+import {card, dateText, facts, opener} from '../requests/parts.js';
 
 /**
  * @typedef {import('../requests/lists.js').Request} Request
@@ -81,7 +82,7 @@ function childCard(child, own, redraw) {
 	const formOf = requestKind => back => {
 		const text = h('textarea', {rows: 2, maxlength: TEXT_LENGTH}),
 			dataRequested = () => ({person: child.person, requestKind, textPart: about(me.person, text.value)});
-		return ask({
+		return form({
 			title: KINDS[requestKind].go,
 			kids: [KINDS[requestKind].explain(child.name === OWN), h('label.field', h('span', 'Пояснение, если нужно'), text)],
 			build: () => ['Запрос о данных', {dataRequested: dataRequested()}],

@@ -26,9 +26,6 @@ import {readPhone} from '../lib/phone.js';
  * @property {(note: string) => void} close Leaves the card of a person who is gone.
  */
 
-// form() takes more properties than each caller needs.
-export const ask = /** @type {(properties: object) => HTMLElement} */ (form);
-
 const OLDEST_YEAR = 1900;
 /** @param {Person} p */
 export const birthDay = p => +(p.birthDate || '').replaceAll('-', '');
@@ -64,7 +61,7 @@ function rename(p, card) {
 		return [`Исправить имя: ${fullName(p)}`, {personUpdated}];
 	};
 	const kids = h('p.then', 'Если отчества нет, оставьте поле пустым.');
-	card.put(ask({title: 'Исправить имя', fields, kids, build, then: () => card.open(p.person), back: card.back}));
+	card.put(form({title: 'Исправить имя', fields, kids, build, then: () => card.open(p.person), back: card.back}));
 }
 
 /**
@@ -93,7 +90,7 @@ function setBirthDate(p, card) {
 		return [`Дата рождения: ${fullName(p)}`, {personUpdated: {person: p.person, birthDatePart}}];
 	};
 	const fields = {'Дата рождения': input};
-	card.put(ask({title: 'Исправить дату рождения', fields, build, then: () => card.open(p.person), back: card.back}));
+	card.put(form({title: 'Исправить дату рождения', fields, build, then: () => card.open(p.person), back: card.back}));
 }
 
 /**
@@ -109,7 +106,7 @@ export function setPhone(p, card) {
 	};
 	const fields = {Телефон: h('input', {type: 'tel', maxlength: 40, autocomplete: 'off', value: p.phone || ''})},
 		kids = h('p.then', 'Чтобы убрать номер из карточки, оставьте поле пустым.');
-	card.put(ask({title: `Телефон: ${fullName(p)}`, fields, kids, build, then: () => card.open(p.person), back: card.back}));
+	card.put(form({title: `Телефон: ${fullName(p)}`, fields, kids, build, then: () => card.open(p.person), back: card.back}));
 }
 
 /**
@@ -118,7 +115,7 @@ export function setPhone(p, card) {
  */
 function remove(p, card) {
 	card.put(
-		ask({
+		form({
 			title: `Удалить карточку: ${fullName(p)}?`,
 			kids: h(
 				'p.then',
@@ -174,7 +171,7 @@ export function renameClass(classId, then) {
 		if (all.some(c => c.name === `${formed.grade}${letter}`)) throw Error(`Класс ${formed.grade}${letter} уже есть.`);
 		return [`Переименовать класс ${name}`, {day, replaces: ref, classFormed: {...formed, letter}}];
 	};
-	return ask({
+	return form({
 		fields: {'Новое название': words(20, {value: name})},
 		kids: h('p.then', 'Ученики, отметки и расписание останутся на месте. Новое название будет и на прежних страницах.'),
 		go: 'Переименовать',

@@ -99,7 +99,7 @@ export function bells(klass, days, may, changed = () => {}) {
 			'В какие дни': select(when),
 			'С какого дня': dayField(today())
 		};
-		fill(box, form({title: '', fields, build, then, back: draw, kids: null}));
+		fill(box, form({fields, build, then, back: draw}));
 	}
 	function shiftLine() {
 		const {classId, year, grade, letter, day, ref, name} = klass,

@@ -1,13 +1,12 @@
 // The calendar of «Школа»: two clicks choose some days, and one form says what is on them.
 import {caption} from '../desk/parts.js';
 import {addDays, dayText, month, spanText, today, WEEKDAY, weekday} from '../lib/dates.js';
-import {press} from '../lib/form.js';
+import {form, press} from '../lib/form.js';
 import {me, school, yearDay} from '../lib/me.js';
 import {button, choice, daySpan, field, fill, h, heads, join, region} from '../lib/ui.js';
 import {MONTH} from '../lib/words.js';
 import {publicHolidays} from './holidays.js';
 import {calendarDays, eventsFor, kindOf, kindText, noLessons, readWhose, runsOfDays, whoseText} from './special_days.js';
-import {stepForm} from './step.js';
 
 /** @typedef {import('./special_days.js').Day} Day */
 
@@ -78,7 +77,7 @@ function daysForm(run, {then, back, moved}) {
 		follows
 	];
 	update();
-	return {el: h('div.card.special-days', stepForm({kids, build, then, back})), from, to, isOfLine: !!old};
+	return {el: h('div.card.special-days', form({kids, build, then, back})), from, to, isOfLine: !!old};
 }
 
 /** A row for each month. @param {(day: number) => void} pick */
@@ -188,20 +187,20 @@ export default function calendar(then) {
 	const place = h('div'),
 		months = monthsTable(pick);
 	/** @type {ReturnType<typeof daysForm> | undefined} */
-	let form;
+	let opened;
 	let firstClick = 0;
-	const mark = () => months.mark(form?.from.day || 0, form?.to.day || 0);
+	const mark = () => months.mark(opened?.from.day || 0, opened?.to.day || 0);
 	function close() {
-		[form, firstClick] = [undefined, 0];
+		[opened, firstClick] = [undefined, 0];
 		fill(place);
 		mark();
 	}
 	/** @param {number} from @param {number} to @param {Day[]} [run] */
 	function choose(from, to, run) {
 		// A click in the calendar begins anew, so that it cannot move a line that was only looked at.
-		if (run || !form || form.isOfLine) fill(place, (form = daysForm(run || [], {then, back: close, moved: mark})).el);
-		form.from.set(from);
-		form.to.set(to);
+		if (run || !opened || opened.isOfLine) fill(place, (opened = daysForm(run || [], {then, back: close, moved: mark})).el);
+		opened.from.set(from);
+		opened.to.set(to);
 		mark();
 	}
 	/** @param {number} day */

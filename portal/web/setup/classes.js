@@ -3,10 +3,10 @@ import {fill, h, join} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {newNumber} from '../lib/store.js';
 import {inYear, periodsOf, school} from '../lib/me.js';
-import {press} from '../lib/form.js';
+import {form, press} from '../lib/form.js';
 import {gradeIn, letterIn, LETTERS, successors} from '../year/classes.js';
 import {isLeftBehind, isWaiting, namesOf, pupilCount, readResults} from '../year/results.js';
-import {lackOf, loadLink, stepForm} from './step.js';
+import {lackOf, loadLink} from './step.js';
 
 /**
  * @typedef {import('./step.js').Setup} Setup
@@ -80,7 +80,7 @@ function classesForm({before, there, draw}, behind) {
 				'Пустые классы:',
 				unused.map(c => press(`Убрать ${c.name}`, () => remove(c), draw))
 			),
-		stepForm({
+		form({
 			kids: [
 				h('p', before ? 'Укажите' : 'Или укажите', ', сколько классов в каждой параллели:'),
 				h(

@@ -1,13 +1,14 @@
 // The step of «Школа» for the day from which the journal is kept here.
 import {dayText, today} from '../lib/dates.js';
+import {form} from '../lib/form.js';
 import {me, school} from '../lib/me.js';
 import {dayField, field, h} from '../lib/ui.js';
-import {loadLink, stepForm} from './step.js';
+import {loadLink} from './step.js';
 
 /** @param {() => unknown} draw */
 function keptForm(draw) {
 	const from = dayField(school.keptFrom || Math.max(today(), school.year.firstDay));
-	return stepForm({
+	return form({
 		kids: [
 			h('p', 'Уроки до этого дня журнал с учителей не спросит. Отметки за них можно загрузить из прежнего журнала.'),
 			field('С какого дня', from.el),

@@ -1,9 +1,8 @@
 // The school's name and time zone, which its head changes from a day on.
 import {clock, dayInput, dayOf, midnightIn, moment, now, offsetAt, today} from '../lib/dates.js';
-import {press} from '../lib/form.js';
+import {form, press} from '../lib/form.js';
 import {me, nameOn, school} from '../lib/me.js';
 import {dayField, fill, h, join, select, small, words} from '../lib/ui.js';
-import {stepForm} from './step.js';
 
 /** @typedef {import('./step.js').Setup} Setup */
 
@@ -87,7 +86,7 @@ function nameForm(then, corrected) {
 		input = words(NAME_BYTES_MAX, {value: nameOn(first)}),
 		/** @type {(day: number) => HTMLElement} */
 		line = day => h('div.choice', h('span', nameFrom(day)), small('Исправить', () => box.replaceWith(nameForm(then, day)))),
-		form = stepForm({
+		el = form({
 			fields: {'Новое название': input, 'С какого дня': dayField(first)},
 			kids: [namesakeRemark(input), h('p.then', 'Распечатки за недели, четверти и годы, которые закончились раньше, сохранят прежнее название.')],
 			build,
@@ -96,8 +95,8 @@ function nameForm(then, corrected) {
 			go: corrected ? 'Записать исправление' : 'Переименовать'
 		}),
 		box = corrected
-			? h('div', form, press('Убрать это название', () => confirmedRenaming(corrected), then))
-			: h('div', nameDays().length > 0 && h('p.dim', `Сначала – ${nameOn(0)}`), nameDays().map(line), form);
+			? h('div', el, press('Убрать это название', () => confirmedRenaming(corrected), then))
+			: h('div', nameDays().length > 0 && h('p.dim', `Сначала – ${nameOn(0)}`), nameDays().map(line), el);
 	return box;
 }
 
@@ -117,7 +116,7 @@ function zoneForm(then) {
 	};
 	const present = offsetAt(now()),
 		zones = [...new Set([...CITIES.keys(), present])].map(minutes => [minutes, zoneText(minutes)]);
-	return stepForm({
+	return form({
 		fields: {'Часовой пояс': select(zones, {}, present), 'С какого дня': dayField(today())},
 		kids: [
 			h('p.then', 'По этому поясу считаются сроки записей. Прежние записи не изменятся, а пропущенный срок останется пропущенным.'),

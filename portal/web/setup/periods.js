@@ -1,11 +1,11 @@
 // The steps of «Школа» for the year, its periods and its exams.
 import {addDays, spanText, today} from '../lib/dates.js';
+import {form} from '../lib/form.js';
 import {inYear, isEnd, isFor, periodText, refresh, school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
 import {dayField, fill, go, h, join, select, words} from '../lib/ui.js';
 import {publicHolidays} from './holidays.js';
 import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './special_days.js';
-import {stepForm} from './step.js';
 
 /** @typedef {Record<string, any>} Period One of school.periods. */
 
@@ -91,7 +91,7 @@ function yearForm({draw, toChecklist}) {
 		await refresh();
 		return location.assign(inYear(id, '#/start'));
 	}
-	return stepForm({
+	return form({
 		kids: [
 			h(
 				'p',
@@ -189,7 +189,7 @@ function datesForm(draw) {
 			moved = movedHolidays(periods);
 		return ['Даты периодов', ...corrected, ...(holidays.checked ? moved : [])];
 	}
-	return stepForm({
+	return form({
 		kids: [
 			h('p', 'Даты можно исправить, пока за период не подписана ни одна страница. Средние пересчитаются по новым датам.'),
 			[...rows]
@@ -221,7 +221,7 @@ function examForm(draw) {
 		return ['Экзамены', ...events];
 	}
 	const fields = {С: dayField(addDays(end, 1)), По: dayField(addDays(end, 35)), Классы: words(40, {value: join(LAST_GRADES)})};
-	return stepForm({fields, build, then: draw});
+	return form({fields, build, then: draw});
 }
 
 /** The grades that have exams on the same days stand together. */

@@ -1,5 +1,4 @@
 // What the steps of «Школа» share.
-import {form} from '../lib/form.js';
 import {h} from '../lib/ui.js';
 
 /**
@@ -17,6 +16,3 @@ export {lackOf} from '../lib/lack.js';
 
 /** @param {string} kind */
 export const loadLink = (kind, text = 'Загрузить список') => h('a', {href: `#/load/${kind}/start`}, text);
-
-/** @type {(how: {fields?: object, kids?: unknown, build: Function, then: Function, go?: string, back?: Function}) => HTMLElement} */
-export const stepForm = how => form(/** @type {any} */ (how));

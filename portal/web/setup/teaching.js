@@ -1,10 +1,11 @@
 // The steps of «Школа» for subjects, for who teaches them, and for groups.
+import {form} from '../lib/form.js';
 import {h} from '../lib/ui.js';
 import {newNumber} from '../lib/store.js';
 import {school} from '../lib/me.js';
 import {rangeOf, readSubject} from '../lib/marks.js';
 import {SCALES} from '../lib/words.js';
-import {loadLink, stepForm} from './step.js';
+import {loadLink} from './step.js';
 
 const SUBJECTS =
 	'Русский язык, Литературное чтение, Литература, Родной язык, Родная литература, Английский язык, Математика, Алгебра, Геометрия, Вероятность и статистика, Информатика, История, Обществознание,' +
@@ -33,7 +34,7 @@ function subjectsForm(then) {
 		return ['Предметы', ...events];
 	}
 	const why = h('p', `Предмет в строке. Без отметок ${rangeOf(SCALES[0])} так: ${others.join(' или ')}.`);
-	return stepForm({kids: [why, text], build, go: 'Записать предметы', then});
+	return form({kids: [why, text], build, go: 'Записать предметы', then});
 }
 const waysToLoad = () => [
 	h('p', h('a', {href: '#/teaching'}, 'Открыть нагрузку'), ': кто что ведёт, и классные руководители.'),

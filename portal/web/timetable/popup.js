@@ -50,5 +50,5 @@ export function popupForm(box, {fields, kids, go, build, then}) {
 		await then();
 		box.close();
 	}
-	return form({title: '', fields, kids, go, build, then: done, back: box.close});
+	return form({fields, kids, go, build, then: done, back: box.close});
 }
