@@ -1,5 +1,5 @@
 // «Школа сегодня»: what teachers have not recorded, and what the end of the period holds.
-import {fill, h, initials, join, many, small} from '../lib/ui.js';
+import {fill, h, initials, join, pupilCount, small} from '../lib/ui.js';
 import {addDays, dayText, parseDay, today} from '../lib/dates.js';
 import {isEnd, periodText, school} from '../lib/me.js';
 import {allClasses, caption, grouped, lateSection, rowsOf, twoNames} from './parts.js';
@@ -84,16 +84,14 @@ async function countsOf(period) {
 	);
 }
 
-/** @param {number} n */
-const pupils = n => many(n, 'ученик', 'ученика', 'учеников');
 /** @param {any} period */
 function closing(period) {
 	const title = `${periodText(period)}: конец ${dayText(period.lastDay)}`;
 	return lateSection(title, async () => {
 		const [failing, withOneThree] = await countsOf(period.period),
 			links = [
-				[`results/${period.period}`, 'Не успевают', pupils(failing)],
-				[`results/${period.period}`, 'С одной тройкой', pupils(withOneThree)],
+				[`results/${period.period}`, 'Не успевают', pupilCount(failing)],
+				[`results/${period.period}`, 'С одной тройкой', pupilCount(withOneThree)],
 				['report/marks', 'У кого мало отметок'],
 				[`journals/${period.period}/programme`, 'Кто отстаёт от программы']
 			].map(([place, text, count]) => h('li.pair', h('a', {href: `#/${place}`}, text), count && h('span.dim', count)));

@@ -4,7 +4,7 @@ import {askPortal} from '../lib/attention.js';
 import {addDays, spanText, today} from '../lib/dates.js';
 import {inYear, me, school} from '../lib/me.js';
 import {h, join, many, pageName} from '../lib/ui.js';
-import {isClosed, turnBegins} from '../lib/years.js';
+import {isClosed, retakesYear} from '../lib/years.js';
 import {linkTo} from './for_you.js';
 import {grouped, rowsOf, twoNames} from './parts.js';
 import {lackOf} from '../lib/lack.js';
@@ -125,7 +125,7 @@ export async function unusualAccess() {
 
 /** @returns {Tasks} */
 export async function retakes() {
-	const year = school.years.findLast(y => turnBegins(y) <= today());
+	const year = retakesYear();
 	if (!year || link.state) return [];
 	const {eachYear, forHead} = await import('../year/retakes.js');
 	return /** @type {any} */ ((await eachYear(forHead, year)).flat());

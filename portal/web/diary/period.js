@@ -78,6 +78,9 @@ export async function readPeriod(child, day) {
 	return {...found, diary, subjects: [...subjects.values()].sort(byText((/** @type {Subject} */ s) => s.name))};
 }
 
+/** @param {Subject} subject @param {?{period: string}} period @returns {Partial<Subject['results'][0]>} */
+export const resultOf = (subject, period) => subject.results.find(r => r.period === period?.period) || {};
+
 /** The marks that make the mean. @param {Given[]} marks */
 export const counted = marks =>
 	marks.flatMap(({mark, weight, day}) =>

@@ -88,6 +88,8 @@ export function many(n, one, few, lots) {
 export const waiting = n => many(n, 'запись ждёт', 'записи ждут', 'записей ждут');
 /** @param {number} n */
 export const lessonsText = n => many(n, 'урок', 'урока', 'уроков');
+/** @param {number} n */
+export const pupilCount = n => many(n, 'ученик', 'ученика', 'учеников');
 /** A name inside a sentence: «алгебра», but «ОБЗР». @param {string} name */
 export const inSentence = name => name.replace(/^\p{Lu}(?!\p{Lu})/u, letter => letter.toLowerCase());
 // Hundredths: 367 is 3,67.

@@ -99,6 +99,8 @@ export function yearLine(place) {
 export const summerDay = ({lastDay}, monthAndDay) => lastDay - (lastDay % 10000) + monthAndDay;
 /** @param {Year} year */
 export const turnBegins = year => summerDay(year, 501);
+/** The last year whose end has begun. @returns {Year | undefined} */
+export const retakesYear = () => school.years.findLast(y => turnBegins(y) <= today());
 /** From May to September a school ends one year and prepares the next. A new school has none to end. */
 export const isTurning = () =>
 	(school.classes.length > 0 || school.years.length > 1) && school.years.some(y => turnBegins(y) <= today() && today() <= summerDay(y, 930));

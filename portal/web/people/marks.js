@@ -1,6 +1,6 @@
 // A pupil's marks of one period: a row for each subject, which unfolds into what each mark was for.
 import {caption, section} from '../desk/parts.js';
-import {counted, readPeriod} from '../diary/period.js';
+import {counted, readPeriod, resultOf} from '../diary/period.js';
 import {call} from '../lib/api.js';
 import {dayText, today} from '../lib/dates.js';
 import {letter} from '../lib/letter.js';
@@ -35,8 +35,6 @@ export async function readMarks(pupil, day) {
 	return {...found, pupil: pupil.id, earlier, pages: /** @type {Json[]} */ (pages)};
 }
 
-/** @param {Subject} subject @param {?{period: string}} period @returns {Partial<Subject['results'][0]>} */
-const resultOf = (subject, period) => subject.results.find(r => r.period === period?.period) || {};
 /** @param {Given} given */
 const shortMark = ({mark, weight = 1}) => [
 	h('i', weight > 1 ? [h('b', markText(mark)), h('small', `×${weight}`)] : markText(mark)),

@@ -1,5 +1,5 @@
 // «Учебные группы»: the divisions of the school, and who is in which group. One list of members serves all subjects of a group.
-import {button, byText, dayField, empty, fill, fullName, go, h, initials, join, many, region, tabs} from '../lib/ui.js';
+import {button, byText, dayField, empty, fill, fullName, go, h, initials, join, pupilCount, region, tabs} from '../lib/ui.js';
 import {call, persons} from '../lib/api.js';
 import {dayText} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
@@ -45,7 +45,6 @@ import {actForm, checkDay, recordAll} from '../teaching/recording.js';
 const NONE = 'none';
 /** In place of an id: only the form for a new club is shown. */
 const CLUB = 'club';
-const pupilsText = (/** @type {number} */ n) => many(n, 'ученик', 'ученика', 'учеников');
 /** @param {Part} part @param {Member} member @returns {string} a group, NONE, or '' if the pupil needs one or is in a wrong one */
 function recordedChoice(part, member) {
 	const {open, isAtHome} = member;
@@ -350,7 +349,7 @@ export default async function groups(root, id = '') {
 			show(p)
 		];
 		title.append(
-			h('h1', `Группы: ${part.name}`, h('span', join([classNames(year, part.classIds), pupilsText(members.length)]))),
+			h('h1', `Группы: ${part.name}`, h('span', join([classNames(year, part.classIds), pupilCount(members.length)]))),
 			h(
 				'div.end',
 				siblings.some(p => missingIn(year, p).length) && button('Остальных поровну', () => divideEvenly(part)),
@@ -427,7 +426,7 @@ export default async function groups(root, id = '') {
 				actForm(
 					'form.card.offer',
 					() => save(carried),
-					h('p', `Можно оставить в прошлогодних группах: ${pupilsText(count)}.`),
+					h('p', `Можно оставить в прошлогодних группах: ${pupilCount(count)}.`),
 					h('button.go', 'Взять прошлогодние группы')
 				)
 		);

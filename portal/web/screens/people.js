@@ -4,7 +4,7 @@
 import {caption, desk, grouped} from '../desk/parts.js';
 import {call, persons} from '../lib/api.js';
 import {classes, me, ofDay, paper, refresh, school, sessionNotice} from '../lib/me.js';
-import {button, fill, fullName, go, h, heads, initials, many, region} from '../lib/ui.js';
+import {button, fill, fullName, go, h, heads, initials, pupilCount, region} from '../lib/ui.js';
 import {
 	birthText,
 	className,
@@ -153,7 +153,7 @@ async function classList(klass, {put, reread}) {
 		);
 	}
 	const about = [
-			many(pupils.length, 'ученик', 'ученика', 'учеников'),
+			pupilCount(pupils.length),
 			leader && `. Классный руководитель ${initials(fullName(leader))}`
 		],
 		links = !isSecretary() && [

@@ -7,10 +7,8 @@ import {children, choose, dot, visitOf} from '../lib/family.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
 import {sparkline} from '../diary/chart.js';
 import {kids} from '../diary/kids.js';
-import {counted, readPeriod} from '../diary/period.js';
+import {counted, readPeriod, resultOf} from '../diary/period.js';
 import {ENOUGH} from '../diary/trend.js';
-
-const resultOf = (subject, period) => subject.results.find(r => r.period === period?.period) || {};
 
 // The final marks of the quarters, and those that end the year.
 function yearTable({subjects, grade, period, finals}) {

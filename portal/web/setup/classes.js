@@ -1,11 +1,11 @@
 // The steps of «Школа» for classes and their pupils.
-import {fill, h, join} from '../lib/ui.js';
+import {fill, h, join, pupilCount} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {newNumber} from '../lib/store.js';
 import {inYear, periodsOf, school} from '../lib/me.js';
 import {form, press} from '../lib/form.js';
 import {gradeIn, letterIn, LETTERS, successors} from '../year/classes.js';
-import {isLeftBehind, isWaiting, namesOf, pupilCount, readResults} from '../year/results.js';
+import {isLeftBehind, isWaiting, namesOf, readResults} from '../year/results.js';
 import {lackOf, loadLink} from './step.js';
 
 /**

@@ -3,13 +3,13 @@ import {persons} from '../lib/api.js';
 import {monday} from '../lib/dates.js';
 import {inYear, isEnd, me, yearDay} from '../lib/me.js';
 import {allAbsences, staff} from '../lib/staff.js';
-import {fullName, initials, join, many} from '../lib/ui.js';
+import {fullName, initials, join, many, pupilCount} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {hasBells} from './bells.js';
 import {lackOf} from './step.js';
 import {readPosts, withoutPages} from '../staff/posts.js';
 import {teachingState} from '../teaching/state.js';
-import {firstOf, isWaiting, pupilCount, READY_BY} from '../year/results.js';
+import {firstOf, isWaiting, READY_BY} from '../year/results.js';
 
 /**
  * @typedef {import('../lib/me.js').School} School

@@ -2,7 +2,7 @@
 import {call} from '../lib/api.js';
 import {addDays, dayOf, dayText} from '../lib/dates.js';
 import {inYear, me} from '../lib/me.js';
-import {h, join, many} from '../lib/ui.js';
+import {h, join, many, pupilCount} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, grouped} from '../desk/parts.js';
 import {gradeIn} from './classes.js';
@@ -23,7 +23,6 @@ import {
 	namesOf,
 	NO_EXAMS,
 	PROMOTED,
-	pupilCount,
 	readPaper,
 	UNDECIDED,
 	WAITING

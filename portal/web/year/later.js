@@ -1,9 +1,7 @@
 // Loads retakes.js only for a school that has ended a year, because a role's first screen must be small.
 import {link} from '../lib/api.js';
-import {today} from '../lib/dates.js';
-import {school} from '../lib/me.js';
 import {fill, h} from '../lib/ui.js';
-import {isClosed, turnBegins} from '../lib/years.js';
+import {isClosed, retakesYear} from '../lib/years.js';
 
 /**
  * What a screen says of the retakes of a year, from its May on. The screen does not wait for it, and works without it.
@@ -11,7 +9,7 @@ import {isClosed, turnBegins} from '../lib/years.js';
  * @param {import('../lib/years.js').Year} [year]
  * @param {string} [pupil]
  */
-export function retakesOf(part, year = school.years.findLast(y => turnBegins(y) <= today()), pupil = undefined) {
+export function retakesOf(part, year = retakesYear(), pupil = undefined) {
 	if (!year || link.state || (part === 'outdated' && !isClosed(year))) return false;
 	const box = h('div');
 	import('./retakes.js')

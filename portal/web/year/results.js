@@ -3,7 +3,7 @@ import {call} from '../lib/api.js';
 import {dayOf, parseDay, today} from '../lib/dates.js';
 import {markText} from '../lib/marks.js';
 import {inYear, me, school} from '../lib/me.js';
-import {addressYear, join, many, redirect} from '../lib/ui.js';
+import {addressYear, join, pupilCount, redirect} from '../lib/ui.js';
 import {turnBegins} from '../lib/years.js';
 import {rowsOf, twoNames} from '../desk/parts.js';
 
@@ -101,8 +101,6 @@ export const debtSubject = debt =>
 export const debtText = debt => `${debtSubject(debt)}: ${markText(debt.mark)}`;
 /** @param {Pupil} p */
 export const lackText = p => (p.lacksOverall ? 'Нет итоговой отметки' : 'Нет годовой отметки');
-/** @param {number} n */
-export const pupilCount = n => many(n, 'ученик', 'ученика', 'учеников');
 /** How many must still retake, as every screen says it; '' if nobody. @param {Pupil[]} pupils */
 export const debtorCount = pupils => (pupils.some(mustRetake) ? pupilCount(pupils.filter(mustRetake).length) : '');
 /** @param {string[]} names */

@@ -4,7 +4,7 @@ import {shortForm} from '../lib/form.js';
 import {FAILED, markOf, markText, NOT_ASSESSED, numbersOf, PASSED, scaleOf} from '../lib/marks.js';
 import {inYear, me, school, subjectOf, WHOLE} from '../lib/me.js';
 import {about} from '../lib/store.js';
-import {fill, h, many, select} from '../lib/ui.js';
+import {fill, h, many, pupilCount, select} from '../lib/ui.js';
 import {twoNames} from '../desk/parts.js';
 import {
 	archivedOn,
@@ -14,7 +14,6 @@ import {
 	mayLift,
 	mustRetake,
 	openDebts,
-	pupilCount,
 	readResults,
 	RETAKES_MAX
 } from './results.js';

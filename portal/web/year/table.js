@@ -3,7 +3,7 @@ import {dayText, today} from '../lib/dates.js';
 import {letter} from '../lib/letter.js';
 import {markText} from '../lib/marks.js';
 import {classOf, inYear, overallOf, paper, school} from '../lib/me.js';
-import {button, chooser, dialog, go, h, heads, initials, join, many, region, small} from '../lib/ui.js';
+import {button, chooser, dialog, go, h, heads, initials, join, many, pupilCount, region, small} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, grouped, twoColumns, twoNames} from '../desk/parts.js';
 import {ADMISSION, GRADUATION, LAST_PRIMARY_GRADE, PROMOTION, TENTH, TO_SCHOOL} from './choices.js';
@@ -33,8 +33,7 @@ import {
 	NO_EXAMS,
 	NOT_ADMITTED,
 	openDebts,
-	PROMOTED,
-	pupilCount
+	PROMOTED
 } from './results.js';
 
 /**

@@ -1,11 +1,11 @@
 // Who of the ninth classes goes on to grade 10, and where the others go. Nobody is ticked beforehand.
 import {dayText} from '../lib/dates.js';
-import {button, h, heads, join, region} from '../lib/ui.js';
+import {button, h, heads, join, pupilCount, region} from '../lib/ui.js';
 import {caption, grouped, twoNames} from '../desk/parts.js';
 import {ELSEWHERE, isLeaving, TO_COLLEGE, TO_SCHOOL} from './choices.js';
 import {gradeIn, LETTERS} from './classes.js';
 import {allSteps, decisionText, destinationField, levelLine, nextText, pastButton, picker, recordBar} from './meeting.js';
-import {allOpenDebts, debtText, GRADUATED, IN_SEPTEMBER, keepsDecisions, lackText, namesOf, pupilCount} from './results.js';
+import {allOpenDebts, debtText, GRADUATED, IN_SEPTEMBER, keepsDecisions, lackText, namesOf} from './results.js';
 
 /**
  * @typedef {import('./results.js').Pupil} Pupil
