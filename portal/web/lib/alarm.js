@@ -1,7 +1,7 @@
 // The line over every screen while the journal is not the one that was seen before. The head and deputies see what the portal
 // or a witness has found, and everybody what the own browser has found.
 import {fill, h, small} from './ui.js';
-import {me} from './me.js';
+import {isHeadOrDeputy, me} from './me.js';
 
 /** @type {Record<string, string>} the gravest first */
 const WHAT = {changed: 'журнал изменён', lost: 'из журнала пропали записи', behind: 'журнал отстал'};
@@ -15,7 +15,7 @@ document.querySelector('header.bar')?.after(line);
 const reopen = () => location.hash.split('?')[0] === '#/genuine' && dispatchEvent(new HashChangeEvent('hashchange'));
 
 function draw() {
-	const isHead = ['ROLE_HEAD', 'ROLE_DEPUTY'].some(role => /** @type {string[]} */ (me.roles).includes(role)),
+	const isHead = me.roles.some(isHeadOrDeputy),
 		word = Object.keys(WHAT).find(one => one === words.browser || (isHead && one === words.portal)) ?? '',
 		state = `${word} ${isHead}`;
 	line.hidden = !word;

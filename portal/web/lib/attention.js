@@ -2,7 +2,7 @@
 // On «Школа сегодня» it is one of the tasks instead.
 import {h} from './ui.js';
 import {aboutSchool} from './api.js';
-import {me} from './me.js';
+import {isHeadOrDeputy, me} from './me.js';
 
 const MINUTE = 60000;
 const line = h(
@@ -15,7 +15,7 @@ document.querySelector('header.bar')?.after(line);
 const takeover = h('output.old');
 
 let hadAlarm = false;
-const isHead = () => ['ROLE_HEAD', 'ROLE_DEPUTY'].some(role => /** @type {string[]} */ (me.roles).includes(role));
+const isHead = () => me.roles.some(isHeadOrDeputy);
 
 /** @param {{atMs: number, stolen: boolean, newCodes: boolean}} [change] of the cluster's authority, in the last weeks */
 function showTakeover(change) {

@@ -1,7 +1,7 @@
 // Head and deputies see a class on three screens. These tabs lead from one to another.
 import {go, tabs} from './ui.js';
 import {today} from './dates.js';
-import {classOf, me, periodAt} from './me.js';
+import {classOf, isHeadOrDeputy, me, periodAt} from './me.js';
 
 /**
  * @param {'results' | 'class' | 'absences'} place the screen that is open
@@ -10,7 +10,7 @@ import {classOf, me, periodAt} from './me.js';
  */
 export function classTabs(place, classId, chosen) {
 	const period = chosen || /** @type {any} */ (periodAt(classOf(classId).grade, today()))?.period;
-	if (!period || !['ROLE_HEAD', 'ROLE_DEPUTY'].includes(me.role)) return false;
+	if (!period || !isHeadOrDeputy(me.role)) return false;
 	return tabs('Класс', [
 		['Итоговые', place === 'results', () => go('results', period, 'class', classId)],
 		['Средние', place === 'class', () => go('class', classId, period)],

@@ -33,6 +33,8 @@ export const ROLE = {
 // Whether a grant, or a place in a class, holds on a day.
 export const holds = (g, day = today()) => (!g.fromDay || g.fromDay <= day) && (!g.toDay || day <= g.toDay);
 export const grantsOf = (...roles) => me.grants.filter(g => roles.includes(g.role));
+/** @param {string} role */
+export const isHeadOrDeputy = role => role === 'ROLE_HEAD' || role === 'ROLE_DEPUTY';
 
 // A long session has only the roles of a family, and so has one without a code from the card. me.lacksRoles: the person has come to work in the school since.
 let isFamilyOnly = false,

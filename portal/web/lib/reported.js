@@ -2,7 +2,7 @@
 import {dayText, spanText, today, when} from './dates.js';
 import {line, shortForm} from './form.js';
 import {letter} from './letter.js';
-import {me} from './me.js';
+import {isHeadOrDeputy, me} from './me.js';
 import {richText} from './text.js';
 import {button, dayField, h, join, select} from './ui.js';
 import {ABSENCE_REASON} from './words.js';
@@ -19,7 +19,7 @@ import {ABSENCE_REASON} from './words.js';
 const REASONS = ABSENCE_REASON;
 
 /** The head and deputies may record a reason from level 12 on. */
-export const mayExcuse = () => me.level >= 12 || !/HEAD|DEPUTY/.test(me.role);
+export const mayExcuse = () => me.level >= 12 || !isHeadOrDeputy(me.role);
 
 /** «на 1-м, 2-м уроках» @param {RollCall[]} calls */
 const atLessons = calls => `на ${join(calls.map(c => `${c.slot}-м`))} ${calls.length > 1 ? 'уроках' : 'уроке'}`;

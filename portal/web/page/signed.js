@@ -3,7 +3,7 @@ import {call, whole} from '../lib/api.js';
 import {makeBook} from '../lib/book.js';
 import {dayOf, dayText, spanText, today, when} from '../lib/dates.js';
 import {markText, scaleOf} from '../lib/marks.js';
-import {endsOf, gradeOf, isEnd, me, periodsOf, school, subjectOf, WHOLE} from '../lib/me.js';
+import {endsOf, gradeOf, isEnd, isHeadOrDeputy, me, periodsOf, school, subjectOf, WHOLE} from '../lib/me.js';
 import {empty, fill, h, hundredths, initials, join} from '../lib/ui.js';
 import {makeGrid} from './grid.js';
 import {said} from './lessonbox.js';
@@ -54,7 +54,7 @@ function changedLessons(signed, now) {
 
 /** By itself the register would open with the days of one quarter, and miss the change. @param {Json} lock */
 function whoChanged(lock) {
-	if (!/HEAD|DEPUTY/.test(me.role)) return h('p.dim', 'Кто и когда изменил страницу, может узнать завуч.');
+	if (!isHeadOrDeputy(me.role)) return h('p.dim', 'Кто и когда изменил страницу, может узнать завуч.');
 	const href = `#/report/corrections/${dayOf(+lock.recordedAtMs)}/${today()}`;
 	return h('p', 'Кто и когда изменил: ', h('a', {href}, 'Реестр исправлений'));
 }

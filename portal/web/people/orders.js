@@ -1,7 +1,7 @@
 // The orders about a person, and how one is ended or deleted.
 import {caption, section} from '../desk/parts.js';
 import {dayText, spanText, today} from '../lib/dates.js';
-import {me, ROLE, school, subjectOf} from '../lib/me.js';
+import {isHeadOrDeputy, me, ROLE, school, subjectOf} from '../lib/me.js';
 import {hasDays, refKey} from '../lib/spans.js';
 import {about} from '../lib/store.js';
 import {button, dayField, h, join, small} from '../lib/ui.js';
@@ -124,7 +124,7 @@ function keptGroups({p, facts, stays}) {
 		h(
 			'li',
 			`После перевода остаётся в учебных группах: ${kept.map(g => g.name).join('; ')}. `,
-			/HEAD|DEPUTY/.test(me.role) ? h('a', {href: `#/groups/${classOf(p)}`}, 'Изменить') : 'Состав групп меняет завуч.'
+			isHeadOrDeputy(me.role) ? h('a', {href: `#/groups/${classOf(p)}`}, 'Изменить') : 'Состав групп меняет завуч.'
 		)
 	);
 }

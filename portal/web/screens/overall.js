@@ -1,7 +1,7 @@
 // «Расчёт итоговых»: #/overall/PAGE for its teacher, #/overall/class/CLASS, and #/overall/courses/CLASS for that grade.
 import {empty, fill, go, h, redirect, tabs} from '../lib/ui.js';
 import {call} from '../lib/api.js';
-import {classOf, grantsOf, inYear, me, overallOf, refresh, school} from '../lib/me.js';
+import {classOf, grantsOf, inYear, isHeadOrDeputy, me, overallOf, refresh, school} from '../lib/me.js';
 import {desk} from '../desk/parts.js';
 import coursesForm from '../finals/courses.js';
 import ofClass from '../finals/of_class.js';
@@ -12,7 +12,7 @@ import {NO_COURSES} from '../finals/terms.js';
 
 /** @type {(request: object) => Promise<Answer>} */
 const read = async request => ({pupils: [], pages: [], courses: [], marks: [], ...(await call('GetOverallMarks', request))});
-const isOffice = () => ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(me.role);
+const isOffice = () => isHeadOrDeputy(me.role);
 const ownClasses = () =>
 	school.classes.filter(
 		c => overallOf(c.grade) && (isOffice() || grantsOf(me.role).some((/** @type {any} */ g) => g.classId === c.classId))

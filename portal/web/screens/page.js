@@ -2,7 +2,7 @@
 import {button, chooser, empty, go, h, keepYear, redirect} from '../lib/ui.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
-import {grantsOf, holds, inYear, me as self, ofDay, ownPages, paper, periodTabs, refresh, school, overallOf} from '../lib/me.js';
+import {grantsOf, holds, inYear, isHeadOrDeputy, me as self, ofDay, ownPages, paper, periodTabs, refresh, school, overallOf} from '../lib/me.js';
 import * as drafts from '../lib/drafts.js';
 import {isClosed} from '../lib/years.js';
 import {makeGrid} from '../page/grid.js';
@@ -26,7 +26,7 @@ export default async function page(root, id, day, slot) {
 		pages = (await Promise.all([reading, id && !isKnown() && refresh()]))[0].flat();
 	// Whoever has gone on keeps the address, the bar and the focus of that screen.
 	if (!root.isConnected) return undefined;
-	if (!id && ['ROLE_HEAD', 'ROLE_DEPUTY'].includes(self.role)) return redirect('#/journals');
+	if (!id && isHeadOrDeputy(self.role)) return redirect('#/journals');
 	if (!id && !pages.length) return nothing(root, 'Журналов пока нет', 'Их открывает завуч.');
 	if (!id) {
 		id = pages[0].page;

@@ -5,7 +5,7 @@ import {caption, section} from '../desk/parts.js';
 import {call} from '../lib/api.js';
 import {dayText, monday, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
-import {classOf as schoolClass, holds, isOtherYear, me, paper, shownDay, wholeYearOf} from '../lib/me.js';
+import {classOf as schoolClass, holds, isHeadOrDeputy, isOtherYear, me, paper, shownDay, wholeYearOf} from '../lib/me.js';
 import {hasDays, hasSpans, NO_SPANS} from '../lib/spans.js';
 import {fill, fullName, go, h, initials, join, many, redirect, small} from '../lib/ui.js';
 import {absencesSection, reasonsSection} from '../people/absences.js';
@@ -65,7 +65,7 @@ function heading({p, classId, leader, isOffice}) {
 			leader && `. Классный руководитель ${initials(fullName(leader))}`
 		),
 		p.dismissal &&
-			h('p', `${dismissalText(p)}. `, /HEAD|DEPUTY/.test(me.role) && h('a', {href: '#/staff'}, 'Страницы без учителя'))
+			h('p', `${dismissalText(p)}. `, isHeadOrDeputy(me.role) && h('a', {href: '#/staff'}, 'Страницы без учителя'))
 	);
 }
 

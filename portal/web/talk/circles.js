@@ -2,7 +2,7 @@
 import {call, persons, whole} from '../lib/api.js';
 import {today} from '../lib/dates.js';
 import {children} from '../lib/family.js';
-import {classOf, gradeOf, grantsOf, holds, me, periodAt, school} from '../lib/me.js';
+import {classOf, gradeOf, grantsOf, holds, isHeadOrDeputy, me, periodAt, school} from '../lib/me.js';
 import {byText, fullName, initials, join} from '../lib/ui.js';
 import {isFamily, knowsTalks} from './threads.js';
 
@@ -56,7 +56,7 @@ async function families() {
 	/** @type {(name: string, role: string, members: Circle['members'], classes?: string[]) => unknown} */
 	const add = (name, role, members, classes) => all.has(name) || all.set(name, {id: name, name, role, members, classes}),
 		addClass = (classId = '', role = '', members = () => ofClass(classId)) => add(classOf(classId).name, role, members, [classId]);
-	if (/HEAD|DEPUTY/.test(me.role)) {
+	if (isHeadOrDeputy(me.role)) {
 		const classes = school.classes.map(c => c.classId);
 		for (const classId of classes) addClass(classId, me.role);
 		if (classes.length) add('Все классы', me.role, async () => [], classes);

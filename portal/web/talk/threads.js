@@ -1,6 +1,6 @@
 // Sorts the journal's messages, and those that are on their way, into conversations and announcements.
 import {isClassTeacherOf} from '../lib/family.js';
-import {classOf, me, ROLE, school} from '../lib/me.js';
+import {classOf, isHeadOrDeputy, me, ROLE, school} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {entries} from '../lib/store.js';
 import {initials, inSentence, join, many} from '../lib/ui.js';
@@ -152,7 +152,7 @@ export function titleOf({kind, other, about, said: [first]}) {
 			isClassTeacherOf(pupil, other.person) ? [ROLE.ROLE_CLASS_TEACHER] : subjectNames.map(inSentence),
 		posts = join([...new Set(about.flatMap(postsFor))]),
 		more = {
-			announcement: () => [/HEAD|DEPUTY/.test(other.role) && role, `для ${circleOf(first)}`, pupils],
+			announcement: () => [isHeadOrDeputy(other.role) && role, `для ${circleOf(first)}`, pupils],
 			watched: () => [pupils, 'переписка ученика'],
 			person: () => (isFamily(other.role) ? [pupils || role] : [posts || role, pupils])
 		}[kind]();

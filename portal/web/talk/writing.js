@@ -2,7 +2,7 @@
 import * as drafts from '../lib/drafts.js';
 import {alert, attempt} from '../lib/form.js';
 import {messageEvent, messageField, readersLine} from '../lib/letter.js';
-import {me} from '../lib/me.js';
+import {isHeadOrDeputy, me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {button, choice, dialog, field, fill, h} from '../lib/ui.js';
 import {addressOf} from '../lib/unread.js';
@@ -100,7 +100,7 @@ function audienceIn(circle, members, {who, forPupils = false, isOld}) {
 export async function newMessage(circles, key, begun) {
 	for (const c of circles) if (!begun.circle && begun.who && c.child && (await c.members()).some(m => m.id === begun.who)) begun.circle = c.id;
 	// The office says each time which class it means.
-	if (!/HEAD|DEPUTY/.test(me.role)) begun.circle ??= circles[0]?.id;
+	if (!isHeadOrDeputy(me.role)) begun.circle ??= circles[0]?.id;
 	const where = choice(circles.map(c => [c.id, c.name]), begun.circle),
 		who = choice([]),
 		pupils = h('input', {type: 'checkbox'}),
