@@ -3,6 +3,7 @@ import {dayText, spanText, today, when} from './dates.js';
 import {line, shortForm} from './form.js';
 import {letter} from './letter.js';
 import {isHeadOrDeputy, me} from './me.js';
+import {about} from './store.js';
 import {richText} from './text.js';
 import {button, dayField, h, join, select} from './ui.js';
 import {ABSENCE_REASON} from './words.js';
@@ -20,6 +21,16 @@ const REASONS = ABSENCE_REASON;
 
 /** The head and deputies may record a reason from level 12 on. */
 export const mayExcuse = () => me.level >= 12 || !isHeadOrDeputy(me.role);
+
+/**
+ * @param {{pupil: string, fromDay: number, toDay?: number, absenceReason?: string, document?: string}} said
+ * @param {{ref?: object, day?: number}} [old] the reason that it corrects
+ */
+export const excuseEvent = ({document = '', ...said}, old) => ({
+	day: old?.day || said.fromDay,
+	...(old?.ref && {replaces: old.ref, correctionReason: 'CORRECTION_REASON_SLIP'}),
+	absenceExcused: {...said, documentPart: about(said.pupil, document)}
+});
 
 /** «на 1-м, 2-м уроках» @param {RollCall[]} calls */
 const atLessons = calls => `на ${join(calls.map(c => `${c.slot}-м`))} ${calls.length > 1 ? 'уроках' : 'уроке'}`;
@@ -45,9 +56,8 @@ export function reportCard(report, {calls, excused}, then) {
 	const excuse = (first, end, absenceReason) => {
 		if (end < first) throw Error('Последний день не может быть раньше первого.');
 		// A prolonged illness stays one line. One with a document stays as the document says.
-		const old = excused.find(e => e.fromDay === first && e.day === first && e.absenceReason === absenceReason && !e.documentPart),
-			again = old && {replaces: old.ref, correctionReason: 'CORRECTION_REASON_SLIP'};
-		return [`Причина пропуска, ${pupilName}`, {day: first, ...again, absenceExcused: {pupil, fromDay: first, toDay: end, absenceReason}}];
+		const old = excused.find(e => e.fromDay === first && e.day === first && e.absenceReason === absenceReason && !e.documentPart);
+		return [`Причина пропуска, ${pupilName}`, excuseEvent({pupil, fromDay: first, toDay: end, absenceReason}, old)];
 	};
 	const change = () => {
 		const options = Object.entries(REASONS).map(([code, word]) => [code, word.name]),

@@ -4,8 +4,7 @@ import {lateText} from '../diary/absence.js';
 import {addDays, dayText, spanText, today} from '../lib/dates.js';
 import {press} from '../lib/form.js';
 import {me} from '../lib/me.js';
-import {mayExcuse} from '../lib/reported.js';
-import {about} from '../lib/store.js';
+import {excuseEvent, mayExcuse} from '../lib/reported.js';
 import {button, choice, daySpan, fill, h, join, lessonsText, many} from '../lib/ui.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
@@ -21,9 +20,9 @@ const QUICK = {ABSENCE_REASON_ILLNESS: 'Болеет', ABSENCE_REASON_VALID: 'У
 const DAYS_BACK = 28;
 
 /** @type {(pupil: string, fromDay: number, toDay: number, absenceReason: string, document?: string) => unknown[]} */
-const excuse = (pupil, fromDay, toDay, absenceReason, document = '') => [
+const excuse = (pupil, fromDay, toDay, absenceReason, document) => [
 	'Причина пропуска',
-	{day: fromDay, absenceExcused: {pupil, fromDay, toDay, absenceReason, documentPart: about(pupil, document)}}
+	excuseEvent({pupil, fromDay, toDay, absenceReason, document})
 ];
 
 /** What form() needs for any days, also those to come. @param {string} pupil */

@@ -2,13 +2,13 @@
 import {chooser, column, fill, go, h, join, many, redirect, select, small} from '../lib/ui.js';
 import {addDays, daysBetween, dayText, spanText, today} from '../lib/dates.js';
 import {call, runReport, whole} from '../lib/api.js';
-import {about, having} from '../lib/store.js';
+import {having} from '../lib/store.js';
 import {classOf, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, periodAt, periodsOf, school} from '../lib/me.js';
 import {press, shortForm} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {letter} from '../lib/letter.js';
 import {isSame} from '../lib/overlay.js';
-import {mayExcuse, reportCard} from '../lib/reported.js';
+import {excuseEvent, mayExcuse, reportCard} from '../lib/reported.js';
 import {reportsFrom} from '../lib/unread.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
@@ -168,14 +168,7 @@ function item(a, explained) {
 		who = h('div', h('b', name), h('small', days, missed && `, ${many(missed.length, 'урок', 'урока', 'уроков')}`)),
 		asking = h('div.to-family', small('Спросить семью', ask));
 	if (missed && fromDay === toDay) who.append(h('p.dim', join(missed.map(c => `${c.slot}-й: ${c.subjectName}`))));
-	const excuse = (absenceReason, doc) => [
-		`Причина пропуска, ${name}`,
-		{
-			day: a.day || fromDay,
-			...(a.ref && {replaces: a.ref, correctionReason: 'CORRECTION_REASON_SLIP'}),
-			absenceExcused: {pupil, fromDay, toDay, absenceReason, documentPart: about(pupil, doc)}
-		}
-	];
+	const excuse = (absenceReason, document) => [`Причина пропуска, ${name}`, excuseEvent({pupil, fromDay, toDay, absenceReason, document}, a)];
 	function recorded(entry, absenceReason, doc) {
 		if (!a.ref) explained();
 		Object.assign(a, {ref: {entryId: entry.id, event: 1}, absenceReason, doc, documentPart: +!!doc});
