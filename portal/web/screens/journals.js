@@ -118,7 +118,11 @@ export default async function journals(root, asked, view = 'pages', pageId = '')
 		grid = pagesTable(pages, isProgramme ? PROGRAMME : SIGNING, chooseByHand);
 		fill(legend, isProgramme ? programmeLegend(pages) : signingLegend(pages));
 		fill(table, pages.length ? grid.el : h('p.card', 'Страниц пока нет. Они появятся вместе с нагрузкой. ', toSchool));
-		if (isProgramme) [end, paper].forEach((el, i) => fill(el, programmePaper(pages, choiceName(periods))[i]));
+		if (isProgramme) {
+			const [buttons, sheet] = programmePaper(pages, choiceName(periods));
+			fill(end, buttons);
+			fill(paper, sheet);
+		}
 		return choose(place);
 	}
 	async function drawAll() {

@@ -55,9 +55,10 @@ export default function settings(steps, asked, draw) {
 	}
 	const listed = Object.values(SECTIONS).flat(),
 		lacking = steps.filter(step => step.form && (step.lack || !step.done) && !listed.includes(step.key)).map(step => step.key),
-		sections = Object.entries({...SECTIONS, 'Осталось закончить': lacking}).map(
-			([title, keys]) => keys.some(line) && section(caption(title), keys.map(line))
-		),
+		sections = Object.entries({...SECTIONS, 'Осталось закончить': lacking}).map(([title, keys]) => {
+			const lines = keys.map(line);
+			return lines.some(Boolean) && section(caption(title), lines);
+		}),
 		first = steps.find(step => step.key === asked && step.key !== 'days' && step.more);
 	if (first) queueMicrotask(() => open(first));
 	return h(

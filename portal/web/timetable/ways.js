@@ -94,12 +94,13 @@ export function freeTeachers(timetable, l) {
 		otherPages = timetable.pages.filter(page => page.subject !== l.page.subject && haveSamePupils(page, l.page));
 	return /** @type {string[]} */ (l.freeTeachers || [])
 		.filter(person => isFree(timetable, person, l) && !holdersOf(l).includes(person))
-		.map(person => ({
+		.map(person => ({person, state: stateOf(timetable, person, l)}))
+		.map(({person, state}) => ({
 			person,
 			name: shortName(timetable, person),
 			isOfSubject: ofSubject.has(person),
-			isAtSchool: stateOf(timetable, person, l) !== STATES.at(-1),
-			state: stateOf(timetable, person, l),
+			isAtSchool: state !== STATES.at(-1),
+			state,
 			ownPages: otherPages
 				.filter(page => teachersOf(page).includes(person))
 				.sort(byText((/** @type {Page} */ p) => p.subjectName))
