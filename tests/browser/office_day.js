@@ -81,6 +81,8 @@ async function answersTheTelephone() {
 	await person.look('5-search');
 	for (const key of ['ArrowDown', 'Enter']) await deputy.keyboard.press(key);
 	await person.sees('h1', /Орехова/);
+	// The pupil and his class teacher. His mother comes with him.
+	assert.equal((await readsOf(`person/${TIMUR}`)).filter(name => name === 'GetPerson').length, 2);
 }
 
 async function recordsAReason() {

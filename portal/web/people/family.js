@@ -22,19 +22,24 @@ export const phoneLink = phone => h('a.tel', {href: `tel:${fullNumber(phone)}`},
 
 /**
  * The links that hold, each with the other person. A link that begins later counts, so that the office can take it back.
- * @param {string} person @param {Json[]} facts
+ * @param {Json} p as GetPerson gives him with his family @param {Json[]} facts
  * @returns {Promise<Json[]>}
  */
-export async function readKin(person, facts) {
+export async function readKin({person, guardians = []}, facts) {
 	const links = new Map();
 	for (const {guardianLinked, guardianUnlinked} of facts) {
 		const link = guardianLinked || guardianUnlinked;
 		if (link) links[guardianLinked ? 'set' : 'delete'](link.guardian === person ? link.pupil : link.guardian, link);
 	}
-	// A class teacher may know a parent, but not his children in other classes.
-	const read = (/** @type {string} */ id) =>
-			call('GetPerson', {person: id}).catch(error => (error.code === REFUSED ? {} : Promise.reject(error))),
-		all = await Promise.all([...links].map(async ([id, link]) => ({...link, other: (await read(id)).person})));
+	/** Today's guardians have come with the pupil. Children and later guardians have not. @param {string} id */
+	async function read(id) {
+		const known = guardians.find((/** @type {Json} */ g) => g.person === id);
+		if (known) return known;
+		// A class teacher may know a parent, but not his children in other classes.
+		const answer = await call('GetPerson', {person: id}).catch(error => (error.code === REFUSED ? {} : Promise.reject(error)));
+		return answer.person && {...answer.person, name: fullName(answer.person)};
+	}
+	const all = await Promise.all([...links].map(async ([id, link]) => ({...link, other: await read(id)})));
 	return all.filter(link => link.other);
 }
 
@@ -76,7 +81,7 @@ function addParent({p, reread}) {
 /** @param {Json} link @param {Shown} shown @param {boolean} isChanged the office is changing the family */
 function kinLine({guardian, pupil, restricted, other}, {p, ask, isOffice}, isChanged) {
 	const isParent = pupil === p.person,
-		name = fullName(other),
+		{name} = other,
 		signsIn = isOffice && isParent && (other.hasPassword ? 'дневник подключён' : 'дневник не подключён'),
 		build = () => ['Родитель', {guardianUnlinked: {guardian, pupil}}],
 		unlink = () => ask('Убрать', {title: `Убрать: ${name}`, kids: h('p', 'Родитель не увидит дневник этого ребёнка.'), build});

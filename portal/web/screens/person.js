@@ -27,7 +27,7 @@ import {birthDay} from './repair.js';
 /** @param {string} person @param {string} day */
 async function read(person, day) {
 	const isOffice = me.role !== 'ROLE_CLASS_TEACHER',
-		[answer] = await Promise.all([call('GetPerson', {person}), readClassesAhead()]);
+		[answer] = await Promise.all([call('GetPerson', {person, withFamily: true}), readClassesAhead()]);
 	if (!hasSpans(answer)) throw Error(NO_SPANS);
 	/** @type {{person: any, stays?: any[], posts?: any[]}} */
 	const {person: p, stays = [], posts = []} = answer;
@@ -39,7 +39,7 @@ async function read(person, day) {
 		pupil = {id: p.person, className: schoolClass(classId).name, brought: facts.flatMap(f => f.marksBrought || [])},
 		leaderId = facts.find(f => f.classTeacherAssigned?.classId === classId && classId)?.classTeacherAssigned.teacher,
 		[kin, marks, leader] = await Promise.all([
-			readKin(p.person, facts),
+			readKin(p, facts),
 			classId && me.role !== 'ROLE_SECRETARY' ? readMarks(pupil, day) : undefined,
 			leaderId && leaderId !== me.person && call('GetPerson', {person: leaderId})
 		]);
