@@ -22,17 +22,18 @@ async function look(p, name) {
 	if (process.env.PICTURES) await p.screenshot({path: `${process.env.PICTURES}/${name}.png`, fullPage: true});
 	await checkScreen(p, name);
 }
-/** The calls and reports that a screen asks for. */
-async function readsOf(place) {
+/** The calls and reports that the deputy's window asks for meanwhile. */
+async function readsDuring(act) {
 	const reads = [],
 		note = r => /Service\//.test(r.url()) && reads.push(r.postDataJSON()?.name || r.url().replace(/.*\//, ''));
 	await settled(deputy);
 	deputy.on('request', note);
-	await school.go(deputy, place);
+	await act();
 	await settled(deputy);
 	deputy.off('request', note);
 	return reads.filter(name => !/GetAccess|ListMessages|WatchChanges/.test(name));
 }
+const readsOf = place => readsDuring(() => school.go(deputy, place));
 const lessonsOn = async (classId, day) =>
 	(await school.ask(deputy, 'GetTimetable', {classId, fromDay: day, toDay: day})).body.lessons || [];
 
@@ -194,8 +195,11 @@ async function setsSpecialDays() {
 	for (const day of [/^19.ноября/, /^24.ноября/]) await deputy.getByRole('button', {name: day}).click();
 	await fillDays(deputy, {kind: 'Уроки дистанционно', whose: '7 б', reason: 'Карантин <b>'});
 	await look(deputy, '7-school');
-	await person.press('Записать');
-	await person.sees('.special-list', /19–24 ноября.*дистанционно.*7Б.*Карантин <b>/);
+	const reads = await readsDuring(async () => {
+		await person.press('Записать');
+		await person.sees('.special-list', /19–24 ноября.*дистанционно.*7Б.*Карантин <b>/);
+	});
+	assert.doesNotMatch(reads.join(), /ListPersons|GetRoster/);
 	assert.deepEqual(
 		[await state(CLASS, FRIDAY), await state(CLASS, 20261121), await state(51, FRIDAY)],
 		['remote', 'off', 'usual']

@@ -149,7 +149,7 @@ export default async function start(root, asked) {
 		// What is typed into a form that is about to go would be lost.
 		root.toggleAttribute('inert', true);
 		const all = await steps().finally(() => root.toggleAttribute('inert', false));
-		if (hasBegun) fill(root, settings(all, asked, draw));
+		if (hasBegun) fill(root, settings(all, asked));
 		else checklist(all);
 		asked = '';
 	}

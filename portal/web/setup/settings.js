@@ -1,6 +1,6 @@
 // «Школа» after the first lesson of a year: the calendar, and beside it each step of the setup as a setting.
 import {caption, section, twoColumns} from '../desk/parts.js';
-import {me, school} from '../lib/me.js';
+import {me, refresh, school} from '../lib/me.js';
 import {button, fill, h} from '../lib/ui.js';
 import {isTurning} from '../lib/years.js';
 import calendar from './calendar.js';
@@ -30,8 +30,14 @@ const screens = () =>
 			: [])
 	].map(([key, title, address, text]) => ({key, title, address, text}));
 
-/** @param {Step[]} steps @param {string} asked the key of the one whose form is open at first @param {() => unknown} draw */
-export default function settings(steps, asked, draw) {
+/** Special days change no setting, so only the calendar is read and drawn anew. @returns {HTMLElement} */
+function liveCalendar() {
+	const el = calendar(() => refresh().then(() => el.replaceWith(liveCalendar())));
+	return el;
+}
+
+/** @param {Step[]} steps @param {string} asked the key of the one whose form is open at first */
+export default function settings(steps, asked) {
 	const place = h('section.card.setting', {hidden: true});
 	/** @param {Step} step */
 	function open({title, form}) {
@@ -71,6 +77,6 @@ export default function settings(steps, asked, draw) {
 				h('span', `${school.year.label} учебный год, ${school.year.weekDays < 6 ? 'пятидневка' : 'шестидневка'}`)
 			)
 		),
-		twoColumns([place, calendar(draw)], sections)
+		twoColumns([place, liveCalendar()], sections)
 	);
 }
