@@ -162,6 +162,12 @@ async function leavesARunningHalfYear() {
 	await deputy.locator('.several-acts > button').last().click();
 	const events = await school.sends(deputy, () => deputy.click('.several .go'));
 	assert.ok(!events.some(e => e.pageSignedOff.period === half.period));
+	// The journal lists the ninth grade's pages in both periods, as it does a group of the ninth and the tenth grade.
+	await byHelp(deputy, 'journals').press('Программа');
+	const names = await deputy.$$eval('article.form tbody tr', rows =>
+		rows.map(({cells}) => `${cells[0].textContent}, ${cells[1].textContent}`)
+	);
+	assert.deepEqual(names, [...new Set(names)]);
 	await restore();
 }
 
@@ -395,7 +401,7 @@ async function movesNine() {
 		['earlier addresses lead to the new places, and the list of reports repeats no screen', keepsOldAddresses],
 		['no screen asks more after more classes were formed', asksForNoSingleClass],
 		['nine pupils move in one entry, by the help', movesNine],
-		['signing a quarter leaves the half-year beside it open', leavesARunningHalfYear]
+		['signing a quarter leaves the half-year beside it open, and the programme counts a page of both once', leavesARunningHalfYear]
 	];
 	const good = await run(tests, school.windows, setUp);
 	await school.close();

@@ -22,6 +22,12 @@ const LINES_MAX = 12;
 /** @param {Page[]} pages @param {'planned' | 'held' | 'behind'} key */
 const sum = (pages, key) => pages.reduce((n, p) => n + p.hours[key], 0);
 
+/**
+ * A group of several grades may stand in the periods of each. Its hours count once, in that of its oldest pupils, which comes last.
+ * @param {Page[]} pages
+ */
+export const eachPageOnce = pages => [...new Map(pages.map(p => [p.page, p])).values()];
+
 /** @type {import('./table.js').View} */
 export const PROGRAMME = {
 	cell(pages) {

@@ -4,7 +4,7 @@
 import {desk, twoColumns, usualPeriod} from '../desk/parts.js';
 import {isYear, periodChoices, readPages, STATES, worstOf} from '../journals/pages.js';
 import {gapsReader, pageCard, pagePanel, severalPanel} from '../journals/panel.js';
-import {PROGRAMME, programmeLegend, programmePanel, programmePaper} from '../journals/programme.js';
+import {eachPageOnce, PROGRAMME, programmeLegend, programmePanel, programmePaper} from '../journals/programme.js';
 import {closingCard} from '../journals/signing.js';
 import {pagesAt, pagesTable, placeOf} from '../journals/table.js';
 import {dayText, today} from '../lib/dates.js';
@@ -75,7 +75,7 @@ export default async function journals(root, asked, view = 'pages', pageId = '')
 		year = school.periods.find(isYear);
 	// A page may have begun after the usual period. The year has all pages.
 	if (pageId && !named && year && !periods.includes(year)) return redirect(`#/journals/${year.period}/${view}/${pageId}`);
-	const shown = () => all.filter(p => !teacher || p.teacher === teacher);
+	const shown = () => (isProgramme ? eachPageOnce(all) : all).filter(p => !teacher || p.teacher === teacher);
 	/** @type {import('../journals/table.js').Place} */
 	let place = named ? placeOf(named) : {};
 
