@@ -5,6 +5,7 @@
 # make lint       checks format, style and layers           make format   formats the C files
 # make compile_commands.json   is for editors               make install [DESTDIR=] [PREFIX=/usr/local]
 # make deb        makes the package for Debian              make bundle   makes a tarball for other systems
+# make clients    makes the packages for front ends in Python and Node.js
 #
 # tests/tests.mk has the targets for tests, campaigns and benchmarks, .ci/lint.mk those for lint, deploy/install.mk
 # those that install, and deploy/packages.mk those for packages.

@@ -38,7 +38,7 @@ LINT_NPM := $(O)/lint/npm
 $(LINT_NPM)/installed: .ci/package.json .ci/package-lock.json | deps-node
 	$(install_npm)
 lint-scripts: $(LINT_NPM)/installed $(WEB_MADE) deps-lint
-	$(Q).ci/lint-scripts $(LINT_NPM) $(GEN)/web
+	$(Q).ci/lint-scripts $(LINT_NPM) $(GEN)/web $(CLIENT_TYPES)
 
 lint-man: deps-lint
 	$(Q)mandoc -Tlint -Wwarning $(call below,docs,[18])

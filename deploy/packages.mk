@@ -2,7 +2,8 @@
 #
 # make deb [ARCH=arm64]       the package for this release of Debian
 # make bundle [ARCH=arm64]    the programs with all their libraries, for other systems
-.PHONY: deb bundle programs-to-pack test-packages test-district
+# make clients                the packages for front ends in Python and Node.js
+.PHONY: deb bundle clients programs-to-pack test-packages test-district
 
 NATIVE  = $(call once,NATIVE,$(shell dpkg --print-architecture))
 ARCH   ?= $(NATIVE)
@@ -15,8 +16,8 @@ NEEDED += $(call goal,deb bundle test-packages test-district,package $(addprefix
 
 # apt takes a package for an upgrade only if its version is higher, so the time of the commit is a part of it.
 COMMIT_S = $(call once,COMMIT_S,$(shell if [ -e .git ]; then git log -1 --format=%ct; else stat -c %Y Makefile; fi))
-VERSION  = $(call once,VERSION,$(shell sed -n 's/.*zhurnal_version\[\] = "\([^"]*\)".*/\1/p' base/version.c)$(shell \
-               [ ! -e .git ] || date -u -d @$(COMMIT_S) ++%Y%m%d.%H%M%S))
+RELEASE  = $(shell sed -n 's/.*zhurnal_version\[\] = "\([^"]*\)".*/\1/p' base/version.c)
+VERSION  = $(call once,VERSION,$(RELEASE)$(shell [ ! -e .git ] || date -u -d @$(COMMIT_S) ++%Y%m%d.%H%M%S))
 DEB      = $(O)/dist/zhurnal_$(VERSION)_$(ARCH).deb
 BUNDLE   = $(O)/dist/zhurnal-$(VERSION)-$(ARCH).tar.gz
 
@@ -45,6 +46,16 @@ deb: programs-to-pack
 	$(call pack,deb,/usr,$(DEB))
 bundle: programs-to-pack
 	$(call pack,bundle,/opt/zhurnal,$(BUNDLE))
+
+NEEDED += $(call goal,clients,clients node)
+CLIENT_TYPES := $(GEN)/client_types
+$(CLIENT_TYPES): $(wildcard proto/zhurnal/v1/*.proto) $(NPM)
+	$(Q)rm -rf $@ $@.new && $(O)/npm/node_modules/.bin/proto-loader-gen-types --longs=String --defaults --includeComments \
+	    --grpcLib=@grpc/grpc-js --importFileExtension=.js --includeDirs proto --outDir $@.new zhurnal/v1/journal.proto
+	$(Q)mv $@.new $@
+lint-scripts: $(CLIENT_TYPES)
+clients: $(CLIENT_TYPES) deps
+	$(Q)deploy/make-clients $(RELEASE) $(O)/npm/node_modules $< $(O)/dist
 
 # test-packages looks into the packages. test-district installs them on machines of its own, and needs root.
 run_packed = $(Q)V=1 SECONDS_EACH=3600 ZHURNAL_DEB=$(abspath $(DEB)) ZHURNAL_BUNDLE=$(abspath $(BUNDLE)) \

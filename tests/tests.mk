@@ -95,7 +95,8 @@ WITH_NPM   := tests/browser/% tests/interop/%
 WITH_NODE  := $(WITH_NPM) $(addprefix tests/portal/,test_browser_% test_queue.sh test_trend.py test_words.sh)
 later_scripts = $(filter-out %.c $(TIER_quick),$(1))
 groups_for  = $(if $(filter $(WITH_NODE),$(call later_scripts,$(1))),node) \
-              $(if $(filter tests/browser/%,$(1)),browser) $(if $(filter %/test_sumdb.py,$(1)),go)
+              $(if $(filter tests/browser/%,$(1)),browser) $(if $(filter %/test_sumdb.py,$(1)),go) \
+              $(if $(filter %/test_clients.py,$(1)),clients)
 
 define test_dir
 $(call runnable,$(wildcard tests/$(1)/test_*.c)): $(B)/%: $(B)/%.o $(CHOOSER) $(B)/libtests.a \
@@ -130,7 +131,7 @@ test: $(call needed_by,$(CHOSEN))
 
 # The later tiers. Each step is one call of make. All packages are installed before the first step.
 .PHONY: test-system test-long test-all
-NEEDED += $(call goal,test-system test-long test-all test-release,node browser go) \
+NEEDED += $(call goal,test-system test-long test-all test-release,node browser go clients) \
           $(call goal,test-long test-all test-release,libpq package machines)
 LONG_STEPS := 'test TIERS=long' bench-programs test-packages
 ALL_STEPS  := test test-system sanitize $(LONG_STEPS)

@@ -18,7 +18,7 @@ def check_quotations(count):
     quotations = re.findall(r"```(js|py)\w*\n(.*?)\n```", tutorial, re.DOTALL)
     count.expect("the tutorial quotes both programs", {ending for ending, _ in quotations} == {"js", "py"})
     for ending, text in quotations:
-        program = "".join(path.read_text(encoding="utf-8") for path in PAGES.glob(f"examples/*.{ending}"))
+        program = "".join(path.read_text(encoding="utf-8") for path in PAGES.glob(f"examples/**/*.{ending}"))
         count.expect(f"the program has: {text.splitlines()[0]}", " ".join(text.split()) in " ".join(program.split()))
 
 

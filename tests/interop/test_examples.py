@@ -76,7 +76,9 @@ class Program:
         self.outbox = self.dir / f"outbox-{SCHOOL}"
         shutil.copytree(ROOT / "docs/api/examples", self.dir)
         (self.dir / "proto").symlink_to(ROOT / "proto")
-        (self.dir / "node_modules").symlink_to(os.environ["NODE_PATH"])
+        (self.dir / "node_modules").mkdir()
+        for package in *pathlib.Path(os.environ["NODE_PATH"]).iterdir(), self.dir / "zhurnal-client":
+            (self.dir / "node_modules" / package.name).symlink_to(package)
         (self.dir / "elsewhere").mkdir()
         if ending == "py":
             subprocess.run("protoc -Iproto --python_out=. proto/zhurnal/v1/*.proto proto/google/rpc/*.proto",

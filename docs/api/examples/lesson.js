@@ -1,8 +1,8 @@
 import {createHash, randomInt} from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import {Failure, Frontend} from './frontend.js';
-import {getReceipt} from './receipt.js';
+import {Failure, Frontend} from 'zhurnal-client';
+import {getReceipt} from 'zhurnal-client/receipt';
 
 const HELP = `A teacher's front end for her first page. Each command first sends what waits in the folder outbox-SCHOOL.
 
@@ -18,7 +18,7 @@ const HELP = `A teacher's front end for her first page. Each command first sends
   ZHURNAL_TEACHER    the id of the teacher`;
 const FILE_MAX = 10 << 20;
 
-/** @typedef {import('./frontend.js').Message} Message */
+/** @typedef {import('zhurnal-client').Message} Message */
 
 /** @param {string} name */
 function setting(name, form = /./) {
@@ -27,7 +27,7 @@ function setting(name, form = /./) {
   return value;
 }
 
-/** @param {string} text */
+/** @param {string} text @returns {Message} */
 function markOf(text) {
   if (!/^[2-5]$/.test(text)) throw new Failure(`a mark is 2, 3, 4 or 5, not '${text}'`);
   return {markKind: 'MARK_KIND_NUMBER', number: Number(text)};

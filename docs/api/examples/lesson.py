@@ -22,8 +22,8 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from frontend import Failure, Frontend
-from receipt import get_receipt
+from zhurnal.client import Failure, Frontend
+from zhurnal.client.receipt import get_receipt
 
 FILE_MAX = 10 << 20
 

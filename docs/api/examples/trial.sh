@@ -43,7 +43,7 @@ END
 teacher=$(zhurnalctl --as auditor -o json call ListPersons "{\"school\": \"$school\", \"surname\": \"Примерова\"}" |
     grep -o '"person": *"[0-9]*' | grep -o '[0-9]*$')
 
-echo "export ZHURNAL_ENDPOINTS=$ZHURNAL_ENDPOINTS ZHURNAL_TLS=$ZHURNAL_TLS" \
+echo "export ZHURNAL_ENDPOINTS=$ZHURNAL_ENDPOINTS ZHURNAL_TLS=\"\$PWD\"/$ZHURNAL_TLS" \
     "ZHURNAL_SCHOOL=$school ZHURNAL_TEACHER=$teacher" >trial/env
 echo "The school runs until Ctrl-C. In another terminal, in this folder, run: . trial/env"
 wait $node

@@ -13,9 +13,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
-
-const [{default: grpc}, {default: protobuf}] = await Promise.all([import('@grpc/grpc-js'), import('protobufjs')])
-  .catch(() => quit('gRPC is missing. Run in this folder: npm install'));
+import grpc from '@grpc/grpc-js';
+import protobuf from 'protobufjs';
 
 const AGAIN = ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'CANCELLED', 'INTERNAL', 'DATA_LOSS', 'RESOURCE_EXHAUSTED'];
 const PATIENCE_MS = 60000;
@@ -23,31 +22,34 @@ const SILENCE_MS = 12000; // A watch gives a sign of life every five seconds.
 const MAX_AGE_MS = 3000; // A node with older data is cut off from the others.
 const KEEP_DAYS = 30; // A restore can lose all that is newer than its backup.
 const REQUEST_MAX = 1 << 20;
-const PROTO = fileURLToPath(new URL('proto', import.meta.url));
+// The tarball has the contract inside. In a copy of the examples it stands beside this folder.
+const PROTO = ['proto', '../proto'].map((name) => fileURLToPath(new URL(name, import.meta.url))).find(fs.existsSync);
 
 /** @typedef {Record<string, any>} Message Its numbers of 64 bits are strings. */
+// `make clients` generates the folder types from the contract.
+/** @typedef {import('./types/zhurnal/v1/JournalService.js').JournalServiceDefinition} Calls */
+/** @template {keyof Calls} M @typedef {Parameters<Calls[M]['requestSerialize']>[0]} Request */
+/** @template {keyof Calls} M @typedef {ReturnType<Calls[M]['responseDeserialize']>} Response */
+/** @typedef {import('./types/zhurnal/v1/Actor.js').Actor} Actor */
+/** @typedef {import('./types/zhurnal/v1/Event.js').Event} Event */
 
 /** Its text says what to do. */
 export class Failure extends Error {}
 
-/** @param {string} text @returns {never} */
-function quit(text) {
-  console.error(text);
-  process.exit(1);
-}
-
-if (!fs.existsSync(PROTO)) quit(`The contract is missing. Copy the folder proto of zhurnal to ${PROTO}`);
+if (!PROTO) throw new Failure('The contract is missing. Copy the folder proto of zhurnal beside the examples');
 const contract = new protobuf.Root();
 /** @param {string} _ @param {string} name */
 contract.resolvePath = (_, name) => path.join(PROTO, name);
-contract.loadSync(['google/rpc/status', 'google/rpc/error_details', 'zhurnal/v1/cluster', 'zhurnal/v1/file',
-  'zhurnal/v1/journal', 'zhurnal/v1/log'].map((name) => `${name}.proto`));
+for (const folder of ['google/rpc', 'zhurnal/v1']) {
+  const names = fs.readdirSync(path.join(PROTO, folder)).filter((name) => name.endsWith('.proto'));
+  contract.loadSync(names.map((name) => `${folder}/${name}`));
+}
 
 /** @param {string} name */
 const kind = (name) => contract.lookupType(name.includes('.') ? name : `zhurnal.v1.${name}`);
 /** @param {string} name @param {Message} fields */
 export const encode = (name, fields) => Buffer.from(kind(name).encode(kind(name).fromObject(fields)).finish());
-/** @param {string} name @param {Uint8Array} bytes @returns {Message} */
+/** @param {string} name @param {Uint8Array} bytes @returns {any} */
 export const decode = (name, bytes) => kind(name).toObject(kind(name).decode(bytes), {longs: String, defaults: true});
 /** @param {Buffer} bytes */
 const raw = (bytes) => bytes;
@@ -92,7 +94,7 @@ function save(file, data) {
 
 /** Reads and writes for one person of one school. */
 export class Frontend {
-  /** @param {string[]} addresses @param {string} tls @param {string} outbox @param {string} school @param {Message} actor */
+  /** @param {string[]} addresses @param {string} tls @param {string} outbox @param {string} school @param {Actor} actor */
   constructor(addresses, tls, outbox, school, actor) {
     const files = ['ca.pem', 'frontend.key', 'frontend.pem'].map((name) => fs.readFileSync(path.join(tls, name)));
     this.addresses = addresses;
@@ -155,11 +157,15 @@ export class Frontend {
     return new grpc.Client(this.addresses[0], this.credentials, {'grpc.use_local_subchannel_pool': 1});
   }
 
+  close() {
+    this.client.close();
+  }
+
   /** @param {string} why @param {number} tries */
   async turn(why, tries) {
     if (tries < this.addresses.length) console.warn(`${this.addresses[0]}: ${why}. Trying the next node`);
     await sleep(Math.min(50 * 2 ** tries, 2000));
-    this.client.close();
+    this.close();
     this.addresses = [...this.addresses.slice(1), this.addresses[0]];
     this.client = this.connect();
   }
@@ -189,7 +195,11 @@ export class Frontend {
     throw new Failure(`no node serves. Check them by zhurnalctl status. What waits in ${this.outbox} is sent next time`);
   }
 
-  /** Calls a method of JournalService. @param {string} method @param {Message} fields */
+  /**
+   * Calls a method of JournalService.
+   * @template {Exclude<keyof Calls, 'Append'|'WatchChanges'>} M
+   * @param {M} method @param {Request<M>} fields @returns {Promise<Response<M>>}
+   */
   async read(method, fields = {}) {
     const answer = decode(`${method}Response`, await this.retry(() => this.call(
       `JournalService/${method}`, encode(`${method}Request`, {minIndex: this.seen, ...this.who, ...fields}))));
@@ -197,7 +207,10 @@ export class Frontend {
     return answer;
   }
 
-  /** Records one entry, and returns its id. @param {Message[]} events @param {Buffer[]} files @param {Message[]} personal */
+  /**
+   * Records one entry, and returns its id.
+   * @param {Event[]} events @param {Buffer[]} files @param {Request<'Append'>['personal']} personal
+   */
   async record(events, files = [], personal = []) {
     const entryId = randomBytes(16);
     entryId.writeUIntBE(Date.now(), 0, 6); // As in a UUIDv7.
@@ -213,7 +226,7 @@ export class Frontend {
     return entry;
   }
 
-  /** The AppendResponse of an entry of the outbox. @param {string} entry */
+  /** The AppendResponse of an entry of the outbox. @param {string} entry @returns {Response<'Append'>} */
   answer(entry) {
     const file = this.file(`${entry}.answer`);
     if (!fs.existsSync(file)) throw new Failure(`entry ${entry} is not recorded. See ${this.outbox}`);
@@ -302,7 +315,10 @@ export class Frontend {
     }
   }
 
-  /** Yields the message of each change after this index, for ever. null tells of a restore: read all anew. @param {number} index */
+  /**
+   * Yields the message of each change after this index, for ever. null tells of a restore: read all anew.
+   * @param {number} index @returns {AsyncGenerator<Response<'WatchChanges'>|null>}
+   */
   async* follow(index) {
     for (let {epoch} = this, tries = 0; ;) {
       let why = 'it is cut off from the others';

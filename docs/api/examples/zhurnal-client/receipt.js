@@ -1,7 +1,7 @@
 // Checks that a receipt is of one's own draft. docs/internals/formats.md#hashes defines the hashes.
 import {createHash, verify} from 'node:crypto';
 import fs from 'node:fs';
-import {Failure, decode, encode} from './frontend.js';
+import {Failure, decode, encode} from './index.js';
 
 const [GROUP, COMMAND] = [1, 1];
 
@@ -26,7 +26,7 @@ function draftOf(encoded) {
 
 /**
  * What the entry's leaf hashes: made of the own draft, what the leader has added, and the answer of Append.
- * @param {Buffer} draft @param {Buffer} added @param {import('./frontend.js').Message} answer
+ * @param {Buffer} draft @param {Buffer} added @param {import('./index.js').Message} answer
  */
 export function leafData(draft, added, {index, verdict: v}) {
   const bare = Buffer.concat([encode('Entry', {draft}), added]);
@@ -91,7 +91,7 @@ export function checkReceipt(receipt, data, school, keys) {
 
 /**
  * Returns the receipt of an entry of the outbox, after it has checked it.
- * @param {import('./frontend.js').Frontend} frontend @param {string} entry @param {string} keys
+ * @param {import('./index.js').Frontend} frontend @param {string} entry @param {string} keys
  */
 export async function getReceipt(frontend, entry, keys) {
   const answer = frontend.answer(entry);

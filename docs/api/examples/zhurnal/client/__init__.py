@@ -24,11 +24,14 @@ try:
     import grpc
     from google.protobuf import symbol_database
     from google.protobuf.message import DecodeError
-    from google.rpc import error_details_pb2, status_pb2  # noqa: F401
     from zhurnal.v1 import cluster_pb2, file_pb2, journal_pb2, log_pb2  # noqa: F401
 except ImportError as lack:
-    raise SystemExit(f"{lack}. Install python3-grpcio and python3-protobuf, and run in this folder:\n"
-                     "protoc -Iproto --python_out=. proto/zhurnal/v1/*.proto proto/google/rpc/*.proto")
+    raise ImportError(f"{lack}. Install the wheel. Or install python3-grpcio and python3-protobuf, and run:\n"
+                      "protoc -Iproto --python_out=. proto/zhurnal/v1/*.proto proto/google/rpc/*.proto") from None
+try:
+    from google.rpc import error_details_pb2, status_pb2
+except ImportError:  # Protobuf refuses a second definition of a message, so the wheel's own copy is the last choice.
+    from zhurnal.google_rpc import error_details_pb2, status_pb2  # noqa: F401
 
 AGAIN = {"UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED", "INTERNAL", "DATA_LOSS", "RESOURCE_EXHAUSTED"}
 PATIENCE_S = 60
@@ -39,6 +42,7 @@ KEEP_DAYS = 30  # A restore can lose all that is newer than its backup.
 REQUEST_MAX = 1 << 20
 
 T = TypeVar("T")
+logger = logging.getLogger(__name__)
 
 
 class Failure(Exception):
@@ -124,7 +128,7 @@ class Frontend:
 
     def turn(self, why: str, tries: int) -> None:
         if tries < len(self.addresses):
-            logging.warning("%s: %s. Trying the next node", self.addresses[0], why)
+            logger.warning("%s: %s. Trying the next node", self.addresses[0], why)
         self.close()
         time.sleep(min(0.05 * 2 ** min(tries, 10), 2))
         self.addresses = self.addresses[1:] + self.addresses[:1]
@@ -190,7 +194,7 @@ class Frontend:
             except grpc.RpcError as error:
                 if error.code().name in AGAIN:
                     raise
-                logging.warning("entry %s goes without its file: %s", entry, sentence(error))  # Marks must not wait.
+                logger.warning("entry %s goes without its file: %s", entry, sentence(error))  # Marks must not wait.
 
     def append(self, request: pathlib.Path) -> None:
         try:
@@ -200,7 +204,7 @@ class Frontend:
             if not details(error, "Verdict") and error.code().name != "INVALID_ARGUMENT":
                 raise  # The outcome is unknown, so the entry waits.
             save(request.with_suffix(".refused"), sentence(error).encode())
-            logging.error("entry %s is refused: %s", request.stem, sentence(error))
+            logger.error("entry %s is refused: %s", request.stem, sentence(error))
 
     def check_epoch(self) -> None:
         """After a restore, the entries that it may have lost wait again."""

@@ -4,14 +4,14 @@ import struct
 from base64 import b64decode
 from typing import Any
 
-from frontend import Failure, Frontend, encode, kind
 from google.protobuf.message import DecodeError
+from zhurnal.client import Failure, Frontend, encode, kind
 
 try:
     from cryptography.exceptions import InvalidSignature
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 except ImportError as lack:
-    raise SystemExit(f"{lack}. Install python3-cryptography")
+    raise ImportError(f"{lack}. Install python3-cryptography") from None
 
 GROUP, COMMAND = 1, 1
 
