@@ -62,8 +62,7 @@ static bool says_same_day(
 static bool file_has(struct lists *l, const Zhurnal__V1__Event *event)
 {
     const struct lookup_key key = LOOKUP_KEY(MODEL_DAYS, event->day, 0);
-    for (const struct lookup_item *at = lookup_all(&l->school->lookup, key); at != NULL;
-         at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
         if (says_same_day(l, event, ((const struct planned *)at->thing)->event)) {
             return true;
         }
@@ -78,8 +77,7 @@ static bool plan_day(struct lists *l, struct planned *item)
     const uint32_t day = item->event->day;
     const held_fact *other = NULL;
     const held_fact *same = NULL;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CALENDAR_DAY_SET), day, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, CALENDAR_DAY_SET, day, 0) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         if (says_same_day(l, e, item->event)) {
             same = same == NULL || !held_is_in_force(same) ? at->thing : same;
@@ -163,10 +161,9 @@ static void read_holiday(struct lists *l, const struct roster_row *row)
 static void name_days_not_in_file(struct lists *l)
 {
     const char *days = "";
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CALENDAR_DAY_SET), 0, 0);
-         at != NULL; at = at->next) {
+    IN_FORCE_EACH (at, l, CALENDAR_DAY_SET, 0, 0) {
         const uint32_t day = held_event(at->thing)->day;
-        if (held_is_in_force(at->thing) && years_find(l, day) != NULL &&
+        if (years_find(l, day) != NULL &&
             lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_DAYS, day, 0)) == NULL) {
             days = job_format(l, "%s%s%s", days, days[0] != '\0' ? ", " : "", job_day(l, day));
         }
@@ -187,9 +184,7 @@ void calendar_plan(struct lists *l)
             read_holiday(l, rows->at[i]);
         }
     }
-    for (const struct lookup_item *at =
-             lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_DAYS, 0, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_DAYS, 0, 0))) {
         struct planned *item = at->thing;
         if (!plan_day(l, item)) {
             (void)job_note(l, SECTION_KEPT, item->place,
@@ -225,8 +220,7 @@ static void plan_bells(struct lists *l, struct planned *item, bool is_dated)
     const Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
     const held_fact *last = NULL;
     bool was_said = false;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(BELL_SCHEDULE_SET), 0, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, BELL_SCHEDULE_SET, 0, 0) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         if ((is_dated ? e->day != item->event->day : e->day < item->event->day) ||
             !is_for_same(e->bell_schedule_set, set)) {
@@ -339,9 +333,7 @@ static const Zhurnal__V1__BellScheduleSet *bells_of(
 {
     const Zhurnal__V1__BellScheduleSet *found = NULL;
     unsigned best = 0;
-    for (const struct lookup_item *at =
-             lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0))) {
         const Zhurnal__V1__BellScheduleSet *set =
             ((const struct planned *)at->thing)->event->bell_schedule_set;
         const unsigned rank = set->n_class_ids > 0 ? 2 : set->shift != 0 ? 1 : 0;
@@ -375,9 +367,7 @@ void bells_plan(struct lists *l)
             read_bell(l, rows->at[i]);
         }
     }
-    for (const struct lookup_item *at =
-             lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0))) {
         const struct lookup_key dated = LOOKUP_KEY(MODEL_DATED, 0, (uintptr_t)at->thing);
         plan_bells(l, at->thing, lookup_first(&l->school->lookup, dated) != NULL);
     }

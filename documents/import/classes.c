@@ -152,12 +152,10 @@ static void leave_out_homeroom_courses(struct lists *l)
 void subjects_plan(struct lists *l)
 {
     const struct roster_rows *rows = &l->roster->tables[ROSTER_COURSES];
-    HOLDINGS_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
+    IN_FORCE_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const char *name = held_event(at->thing)->subject_defined->name;
-        if (held_is_in_force(at->thing)) {
-            lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_HELD_SUBJECT, lookup_name(name), 0),
-                at->thing);
-        }
+        lookup_add(
+            l, &l->school->lookup, LOOKUP_KEY(MODEL_HELD_SUBJECT, lookup_name(name), 0), at->thing);
     }
     for (size_t i = 0; i < rows->count; i++) {
         lookup_add(
@@ -378,12 +376,10 @@ void classes_plan(struct lists *l)
 {
     static const char *const types[] = {"homeroom|класс", "scheduled|страница|группа", NULL};
     const struct roster_rows *rows = &l->roster->tables[ROSTER_CLASSES];
-    HOLDINGS_EACH (at, l, CLASS_FORMED, 0, 0) {
+    IN_FORCE_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *e = held_event(at->thing)->class_formed;
-        if (held_is_in_force(at->thing)) {
-            lookup_add(l, &l->school->lookup,
-                LOOKUP_KEY(MODEL_HELD_CLASS, e->year, name_key(l, e->grade, e->letter)), at->thing);
-        }
+        lookup_add(l, &l->school->lookup,
+            LOOKUP_KEY(MODEL_HELD_CLASS, e->year, name_key(l, e->grade, e->letter)), at->thing);
     }
     for (size_t i = 0; i < rows->count; i++) {
         struct roster_row *row = rows->at[i];

@@ -44,9 +44,8 @@ static struct way find_way(struct decisions *d, uint64_t pupil)
             way.is_lived = true;
         }
     }
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
-         way.last.has_left && at != NULL; at = at->next) {
-        if (held_is_in_force(at->thing) && held_event(at->thing)->day == way.last.to &&
+    IN_FORCE_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {
+        if (way.last.has_left && held_event(at->thing)->day == way.last.to &&
             held_event(at->thing)->kind_case == EVENT_KIND(PUPIL_LEFT)) {
             way.left = at->thing;
         }

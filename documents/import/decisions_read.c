@@ -61,21 +61,19 @@ static void find_years(struct decisions *d)
 {
     struct lists *l = d->l;
     const char *wanted = job_answer(l, "year");
-    const struct lookup_item *years = holdings_all(l, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0);
-    LOOKUP_EACH (at, years) {
+    IN_FORCE_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *e = held_event(at->thing)->school_year_opened;
         const bool fits = wanted == NULL
             ? holdings_day_after(e->first_day, HALF_YEAR_DAYS) <= l->today
             : strcmp(wanted, e->label) == 0 ||
                 strcmp(wanted, job_format(l, "%" PRIu64, e->year)) == 0;
-        if (held_is_in_force(at->thing) && fits &&
-            (d->year == NULL || e->first_day > d->year->first_day)) {
+        if (fits && (d->year == NULL || e->first_day > d->year->first_day)) {
             d->year = e;
         }
     }
-    for (const struct lookup_item *at = years; d->year != NULL && at != NULL; at = at->next) {
+    IN_FORCE_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *e = held_event(at->thing)->school_year_opened;
-        if (held_is_in_force(at->thing) && e->first_day > d->year->first_day &&
+        if (d->year != NULL && e->first_day > d->year->first_day &&
             (d->next_year == NULL || e->first_day < d->next_year->first_day)) {
             d->next_year = e;
         }
@@ -120,11 +118,8 @@ static void list_names(struct decisions *d)
 static void list_classes(struct decisions *d)
 {
     struct lists *l = d->l;
-    HOLDINGS_EACH (at, l, CLASS_FORMED, 0, 0) {
+    IN_FORCE_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *e = held_event(at->thing)->class_formed;
-        if (!held_is_in_force(at->thing)) {
-            continue;
-        }
         if (e->year == d->year->year && e->grade > d->top_grade) {
             d->top_grade = e->grade;
         }

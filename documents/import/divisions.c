@@ -105,17 +105,15 @@ struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year)
         return known->thing;
     }
     learn_members(l);
-    HOLDINGS_EACH (at, l, GROUP_FORMED, 0, 0) {
+    IN_FORCE_EACH (at, l, GROUP_FORMED, 0, 0) {
         const Zhurnal__V1__GroupFormed *group = held_event(at->thing)->group_formed;
-        if (held_is_in_force(at->thing) && group->year == year &&
-            is_for_class(l, group, class_id)) {
+        if (group->year == year && is_for_class(l, group, class_id)) {
             learn_group(l, &first, group, class_id);
         }
     }
-    HOLDINGS_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
+    IN_FORCE_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const Zhurnal__V1__SubjectDefined *e = held_event(at->thing)->subject_defined;
-        if (held_is_in_force(at->thing) &&
-            lookup_first(lookup, LOOKUP_KEY(MODEL_DIVISIONS, class_id, e->subject)) == NULL) {
+        if (lookup_first(lookup, LOOKUP_KEY(MODEL_DIVISIONS, class_id, e->subject)) == NULL) {
             struct division *division = add_division(l, &first, e->subject, e->name);
             division->subject = division->groups == NULL ? e->subject : 0;
         }

@@ -11,9 +11,8 @@
 static const Zhurnal__V1__Event *last_word(const struct lists *l, uint64_t pupil, uint64_t guardian)
 {
     const Zhurnal__V1__Event *last = NULL;
-    HOLDINGS_EACH (at, l, GUARDIAN_LINKED, pupil, guardian) {
-        if (held_is_in_force(at->thing) &&
-            (last == NULL || held_event(at->thing)->day >= last->day)) {
+    IN_FORCE_EACH (at, l, GUARDIAN_LINKED, pupil, guardian) {
+        if (last == NULL || held_event(at->thing)->day >= last->day) {
             last = held_event(at->thing);
         }
     }

@@ -465,10 +465,9 @@ static struct enrolled *find_enrolled(struct lists *l, const struct listed_perso
 static struct list_year *chosen_year(struct lists *l)
 {
     const char *wanted = job_answer(l, "year");
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0);
-         at != NULL && wanted != NULL; at = at->next) {
+    IN_FORCE_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *e = held_event(at->thing)->school_year_opened;
-        if (held_is_in_force(at->thing) &&
+        if (wanted != NULL &&
             (strcmp(wanted, e->label) == 0 ||
                 strcmp(wanted, job_format(l, "%" PRIu64, e->year)) == 0)) {
             struct list_year *year = job_array(l, 1, sizeof *year);

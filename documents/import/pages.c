@@ -230,12 +230,10 @@ static bool plan_page(struct lists *l, struct list_class *page)
 void pages_plan(struct lists *l)
 {
     struct lookup *lookup = &l->school->lookup;
-    HOLDINGS_EACH (at, l, GROUP_FORMED, 0, 0) {
+    IN_FORCE_EACH (at, l, GROUP_FORMED, 0, 0) {
         const Zhurnal__V1__GroupFormed *e = held_event(at->thing)->group_formed;
-        if (held_is_in_force(at->thing)) {
-            lookup_add(
-                l, lookup, LOOKUP_KEY(MODEL_HELD_GROUP, e->year, lookup_name(e->name)), at->thing);
-        }
+        lookup_add(
+            l, lookup, LOOKUP_KEY(MODEL_HELD_GROUP, e->year, lookup_name(e->name)), at->thing);
     }
     for (const struct list_class *page = l->school->classes; page != NULL; page = page->next) {
         if (!page->is_homeroom) {

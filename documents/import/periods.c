@@ -280,10 +280,8 @@ void periods_plan(struct lists *l)
         }
     }
     for (unsigned by_days = 0; by_days < 2; by_days++) {
-        HOLDINGS_EACH (at, l, PERIOD_DEFINED, 0, 0) {
-            if (held_is_in_force(at->thing)) {
-                match_held(l, &all, at->thing, by_days == 0);
-            }
+        IN_FORCE_EACH (at, l, PERIOD_DEFINED, 0, 0) {
+            match_held(l, &all, at->thing, by_days == 0);
         }
     }
     for (size_t i = 0; i < all.count; i++) {

@@ -14,8 +14,7 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
         PLAN_MAKE(l, TIMETABLE, page->place, 0, timetable_set, TIMETABLE_SET)->event;
     bool was_said = false;
     wanted->timetable_set = page->listed;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(TIMETABLE_SET), page->id, 0);
-         at != NULL; at = at->next) {
+    HOLDINGS_EACH (at, l, TIMETABLE_SET, page->id, 0) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         if (!is_dated || e->day == page->day) {
             was_said = was_said || plan_says_same(l, e, wanted);
@@ -61,9 +60,8 @@ static struct timetable_page *page_of(
             .id = named->homeroom->id, .name = named->homeroom->name, .shift = 1};
         page->class = class;
     }
-    for (const struct lookup_item *at =
-             lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_TEACHERS, (uintptr_t)named, 0));
-         at != NULL; at = at->next) {
+    LOOKUP_EACH (
+        at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_TEACHERS, (uintptr_t)named, 0))) {
         const struct list_enrolment *e = at->thing;
         struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
         *teacher = (struct timetable_teacher){.id = e->person->id, .name = e->person->text};

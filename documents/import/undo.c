@@ -764,11 +764,10 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
  * one. */
 static void restore_posts(struct lists *l, struct undo *u, const held_fact *successor)
 {
-    for (size_t i = 0; i < l->holdings->fact_count; i++) {
-        const held_fact *fact = l->holdings->facts[i];
+    HOLDINGS_EACH (at, l, TEACHING_ASSIGNED, held_event(successor)->teaching_assigned->page, 0) {
+        const held_fact *fact = at->thing;
         const Zhurnal__V1__Event *e = held_event(fact);
-        if (e->kind_case != EVENT_KIND(TEACHING_ASSIGNED) || held_is_in_force(fact) ||
-            e->teaching_assigned->page != held_event(successor)->teaching_assigned->page) {
+        if (e->kind_case != EVENT_KIND(TEACHING_ASSIGNED) || held_is_in_force(fact)) {
             continue;
         }
         const struct load_id by = load_id_read(fact->gone_by);

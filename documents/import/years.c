@@ -51,10 +51,9 @@ struct list_year *years_find(const struct lists *l, uint32_t day)
 static const held_fact *held_with_days(
     const struct lists *l, uint32_t first_day, uint32_t last_day, uint64_t except)
 {
-    HOLDINGS_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
+    IN_FORCE_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *e = held_event(at->thing)->school_year_opened;
-        if (held_is_in_force(at->thing) && e->year != except && e->first_day <= last_day &&
-            first_day <= e->last_day) {
+        if (e->year != except && e->first_day <= last_day && first_day <= e->last_day) {
             return at->thing;
         }
     }
@@ -252,10 +251,9 @@ struct list_year *years_usual(struct lists *l)
         return found;
     }
     const Zhurnal__V1__SchoolYearOpened *held = NULL;
-    HOLDINGS_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
+    IN_FORCE_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *e = held_event(at->thing)->school_year_opened;
-        if (held_is_in_force(at->thing) &&
-            is_nearer(l, e->last_day, held != NULL ? held->last_day : 0)) {
+        if (is_nearer(l, e->last_day, held != NULL ? held->last_day : 0)) {
             held = e;
         }
     }

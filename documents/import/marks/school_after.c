@@ -282,13 +282,13 @@ bool school_is_taught(const struct old_marks *m, uint64_t page, uint32_t from, u
 
 bool school_is_locked(const struct old_marks *m, uint64_t page, uint32_t day)
 {
-    for (const struct lookup_item *at = holdings_all(m->l, EVENT_KIND(PAGE_SIGNED_OFF), 0, 0);
-         at != NULL && page != 0 && school_is_taught(m, page, 0, UINT32_MAX); at = at->next) {
+    if (page == 0 || !school_is_taught(m, page, 0, UINT32_MAX)) {
+        return false;
+    }
+    IN_FORCE_EACH (at, m->l, PAGE_SIGNED_OFF, 0, 0) {
         const Zhurnal__V1__PageSignedOff *signed_off = held_event(at->thing)->page_signed_off;
         const Zhurnal__V1__PeriodDefined *period =
-            signed_off->page == page && held_is_in_force(at->thing)
-            ? holdings_period(m->l, signed_off->period)
-            : NULL;
+            signed_off->page == page ? holdings_period(m->l, signed_off->period) : NULL;
         if (period != NULL && period->first_day <= day && day <= period->last_day &&
             school_is_taught(m, page, period->first_day, period->last_day)) {
             return true;

@@ -271,6 +271,14 @@ const struct lookup_item *holdings_all(const struct lists *l, uint32_t kind, uin
     return lookup_all(&l->holdings->lookup, LOOKUP_KEY(kind, a, b));
 }
 
+const struct lookup_item *holdings_skip_gone(const struct lookup_item *at)
+{
+    while (at != NULL && !held_is_in_force(at->thing)) {
+        at = at->next;
+    }
+    return at;
+}
+
 const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
 {
     const held_fact *found = NULL;
@@ -374,10 +382,9 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
 /* The post is only planned, so the node has no span for it. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day)
 {
-    HOLDINGS_EACH (at, l, STAFF_DISMISSED, person, 0) {
+    IN_FORCE_EACH (at, l, STAFF_DISMISSED, person, 0) {
         const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;
-        if (e->person == person && held_is_in_force(at->thing) &&
-            (e->back_day == 0 || from_day < e->back_day) &&
+        if (e->person == person && (e->back_day == 0 || from_day < e->back_day) &&
             (e->last_day < from_day || e->last_day < l->today)) {
             return true;
         }
@@ -560,10 +567,9 @@ const Zhurnal__V1__Event *holdings_decision(
     const struct lists *l, uint64_t pupil, uint64_t year, bool is_admission)
 {
     const held_fact *found = NULL;
-    HOLDINGS_EACH (at, l, YEAR_DECIDED, pupil, year) {
+    IN_FORCE_EACH (at, l, YEAR_DECIDED, pupil, year) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
-        if (held_is_in_force(at->thing) &&
-            promotion_is_admission(e->year_decided->decision) == is_admission &&
+        if (promotion_is_admission(e->year_decided->decision) == is_admission &&
             (found == NULL || e->day > held_event(found)->day ||
                 (e->day == held_event(found)->day && held_is_after(at->thing, found)))) {
             found = at->thing;

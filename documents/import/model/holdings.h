@@ -59,6 +59,12 @@ struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *
 const struct lookup_item *holdings_all(
     const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 #define HOLDINGS_EACH(at, l, kind, a, b) LOOKUP_EACH (at, holdings_all(l, EVENT_KIND(kind), a, b))
+/* Only those that are in force. */
+#define IN_FORCE_EACH(at, l, kind, a, b)                                  \
+    for (const struct lookup_item *(at) =                                 \
+             holdings_skip_gone(holdings_all(l, EVENT_KIND(kind), a, b)); \
+         (at) != NULL; (at) = holdings_skip_gone((at)->next))
+const struct lookup_item *holdings_skip_gone(const struct lookup_item *at);
 /* The newest fact of exactly this kind that is in force, or NULL. */
 const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The names and time zones of the school. It is empty until the school is registered. */

@@ -39,10 +39,9 @@ static void find_day(struct timetable_load *load)
             notes_excerpt(&l->notes, answer));
         return;
     }
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0);
-         at != NULL; at = at->next) {
+    IN_FORCE_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *year = held_event(at->thing)->school_year_opened;
-        if (held_is_in_force(at->thing) && year->last_day >= load->day &&
+        if (year->last_day >= load->day &&
             (load->year == NULL || year->first_day < load->year->first_day)) {
             load->year = year;
         }
@@ -116,10 +115,8 @@ static const held_fact *post_to_void(
     const struct timetable_load *load, uint64_t page, uint64_t teacher)
 {
     const held_fact *last = NULL;
-    for (const struct lookup_item *at =
-             holdings_all(load->l, EVENT_KIND(TEACHING_ASSIGNED), page, teacher);
-         at != NULL; at = at->next) {
-        last = held_is_in_force(at->thing) ? at->thing : last;
+    IN_FORCE_EACH (at, load->l, TEACHING_ASSIGNED, page, teacher) {
+        last = at->thing;
     }
     const bool is_post =
         last != NULL && held_event(last)->kind_case == EVENT_KIND(TEACHING_ASSIGNED);
@@ -400,11 +397,9 @@ static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
 {
     struct lists *l = load->l;
     unsigned last = 0;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(BELL_SCHEDULE_SET), 0, 0);
-         at != NULL; at = at->next) {
+    IN_FORCE_EACH (at, l, BELL_SCHEDULE_SET, 0, 0) {
         const Zhurnal__V1__BellScheduleSet *held = held_event(at->thing)->bell_schedule_set;
-        if (held_is_in_force(at->thing) && held->n_bells > 0 &&
-            (shift == 1 || held->shift == shift)) {
+        if (held->n_bells > 0 && (shift == 1 || held->shift == shift)) {
             const unsigned slot = held->bells[held->n_bells - 1]->slot;
             last = slot > last ? slot : last;
         }

@@ -110,12 +110,8 @@ static void book_hour(struct bookings *bookings, const struct timetable_page *pa
 void timetable_warn_of_clashes(struct timetable_load *load)
 {
     struct bookings bookings = {.l = load->l, .load = load, .has_shifts = load->has_second_shift};
-    const struct holdings *holdings = load->l->holdings;
-    for (size_t i = 0; i < holdings->fact_count; i++) {
-        const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);
-        bookings.has_shifts |= held_is_in_force(holdings->facts[i]) &&
-            event->kind_case == EVENT_KIND(BELL_SCHEDULE_SET) &&
-            event->bell_schedule_set->shift > 1;
+    IN_FORCE_EACH (at, load->l, BELL_SCHEDULE_SET, 0, 0) {
+        bookings.has_shifts |= held_event(at->thing)->bell_schedule_set->shift > 1;
     }
     for (const struct timetable_page *page = load->pages; page != NULL; page = page->next) {
         for (size_t i = 0; page->result != NULL && i < page->result->n_hours; i++) {

@@ -126,18 +126,16 @@ static void learn_page(struct timetable_load *load, const Zhurnal__V1__PageOpene
             page->division_name = group->division_name;
             page->is_shared = group->is_optional;
         }
-        for (const struct lookup_item *at = lookup_all(&load->lookup, key); at != NULL;
-             at = at->next) {
+        LOOKUP_EACH (at, lookup_all(&load->lookup, key)) {
             give_page(load, page, at->thing);
         }
     }
     uint32_t held_day = 0;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(TIMETABLE_SET), page->id, 0);
-         at != NULL; at = at->next) {
+    IN_FORCE_EACH (at, l, TIMETABLE_SET, page->id, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
-        if (held_is_in_force(at->thing) && event->day > load->day) {
+        if (event->day > load->day) {
             page->later_day = event->day;
-        } else if (held_is_in_force(at->thing) && event->day >= held_day) {
+        } else if (event->day >= held_day) {
             held_day = event->day;
             page->held = page->result = event->timetable_set;
         }
@@ -148,22 +146,18 @@ void timetable_learn_pages(struct timetable_load *load)
 {
     struct lists *l = load->l;
     learn_groups(load);
-    for (size_t i = 0; i < l->holdings->fact_count; i++) {
-        const Zhurnal__V1__Event *event = timetable_event_in_force(l, i, EVENT_KIND(PAGE_OPENED));
-        if (event != NULL && event->page_opened->year == load->year->year) {
-            learn_page(load, event->page_opened);
+    IN_FORCE_EACH (at, l, PAGE_OPENED, 0, 0) {
+        if (held_event(at->thing)->page_opened->year == load->year->year) {
+            learn_page(load, held_event(at->thing)->page_opened);
         }
     }
-    for (size_t i = 0; i < l->holdings->fact_count; i++) {
-        const Zhurnal__V1__Event *event =
-            timetable_event_in_force(l, i, EVENT_KIND(TEACHING_ASSIGNED));
-        const Zhurnal__V1__TeachingAssigned *post = event != NULL ? event->teaching_assigned : NULL;
-        struct timetable_page *page =
-            post != NULL ? find(load, TIMETABLE_PAGE_BY_ID, post->page) : NULL;
-        if (page != NULL &&
-            lasts(load, holdings_spans(l, event->kind_case, post->page, post->teacher))) {
+    IN_FORCE_EACH (at, l, TEACHING_ASSIGNED, 0, 0) {
+        const struct lookup_key post = holdings_key(l, held_event(at->thing));
+        struct timetable_page *page = find(load, TIMETABLE_PAGE_BY_ID, post.a);
+        if (held_event(at->thing)->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && page != NULL &&
+            lasts(load, holdings_spans(l, post.kind, post.a, post.b))) {
             timetable_add_teacher(l, &page->teachers,
-                find(load, TIMETABLE_TEACHER_BY_ID, holdings_kept_id(l, post->teacher)));
+                find(load, TIMETABLE_TEACHER_BY_ID, holdings_kept_id(l, post.b)));
         }
     }
 }
@@ -195,7 +189,7 @@ static void form_group(
         load->l, "%s, %s, группа %s", lesson->class->name, lesson->subject->name, lesson->label);
     page->division = lesson->subject->id;
     page->division_name = lesson->subject->name;
-    for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
         const struct timetable_page *other = at->thing;
         if (other->group != 0) {
             page->division = other->division;
@@ -243,7 +237,7 @@ static struct candidates find_candidates(
     const struct timetable_load *load, const struct lesson *lesson)
 {
     struct candidates found = {0};
-    for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
         struct timetable_page *page = at->thing;
         const char *rest = label_of(page);
         if (page->group == 0) {
@@ -279,7 +273,7 @@ static struct timetable_page *ask_group(struct timetable_load *load, const struc
     struct job_note *note = job_note(l, SECTION_QUESTIONS, lesson->hour->place, "%s",
         SAY(l, "which group of the journal is this?", "Какая это группа в журнале?"));
     note->name = name;
-    for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
         const struct timetable_page *other = at->thing;
         if (!other->is_new) {
             job_choice(l, note, job_format(l, "%" PRIu64, other->id), other->name);
@@ -414,7 +408,7 @@ static bool place_lesson(struct timetable_load *load, const struct lesson *lesso
         page = open_page(load, lesson); /* One group is not the whole class. */
     } else if (page == NULL) {
         /* The file does not divide the class, but the journal does: all groups have the lesson. */
-        for (const struct lookup_item *at = pages_for(load, lesson); at != NULL; at = at->next) {
+        LOOKUP_EACH (at, pages_for(load, lesson)) {
             add_hour(load->l, at->thing, lesson->hour);
         }
     }
