@@ -178,11 +178,8 @@ static void name_days_not_in_file(struct lists *l)
 
 void calendar_plan(struct lists *l)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_HOLIDAYS];
-    for (size_t i = 0; i < rows->count; i++) {
-        if (!rows->at[i]->is_left_out) {
-            read_holiday(l, rows->at[i]);
-        }
+    ROSTER_EACH_TAKEN (row, l, ROSTER_HOLIDAYS) {
+        read_holiday(l, row);
     }
     LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_DAYS, 0, 0))) {
         struct planned *item = at->thing;
@@ -193,7 +190,7 @@ void calendar_plan(struct lists *l)
                 job_day(l, item->event->day));
         }
     }
-    if (rows->count > 0) {
+    if (l->roster->tables[ROSTER_HOLIDAYS].count > 0) {
         name_days_not_in_file(l);
     }
 }
@@ -361,11 +358,8 @@ const Zhurnal__V1__Bell *bells_in_file(
 
 void bells_plan(struct lists *l)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_BELLS];
-    for (size_t i = 0; i < rows->count; i++) {
-        if (!rows->at[i]->is_left_out) {
-            read_bell(l, rows->at[i]);
-        }
+    ROSTER_EACH_TAKEN (row, l, ROSTER_BELLS) {
+        read_bell(l, row);
     }
     LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0))) {
         const struct lookup_key dated = LOOKUP_KEY(MODEL_DATED, 0, (uintptr_t)at->thing);
@@ -373,7 +367,7 @@ void bells_plan(struct lists *l)
     }
     for (const struct list_class *class = l->school->classes; class != NULL; class = class->next) {
         const Zhurnal__V1__BellScheduleSet *set = class->shift > 1 ? bells_of(l, class, 1) : NULL;
-        if (class->shift > 1 && rows->count > 0 &&
+        if (class->shift > 1 && l->roster->tables[ROSTER_BELLS].count > 0 &&
             (set == NULL || set->n_bells == 0 ||
                 set->bells[set->n_bells - 1]->from_minute < AFTERNOON)) {
             job_warn(l, class->place,

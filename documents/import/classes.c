@@ -130,11 +130,10 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
 /* OneRoster wants a course for a homeroom too. A course that only homerooms have is no subject. */
 static void leave_out_homeroom_courses(struct lists *l)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_CLASSES];
     struct lookup taught = {0};
     for (unsigned homerooms = 0; homerooms < 2 && l->roster->is_foreign; homerooms++) {
-        for (size_t i = 0; i < rows->count; i++) {
-            const char *const *f = rows->at[i]->fields;
+        ROSTER_EACH (row, l, ROSTER_CLASSES) {
+            const char *const *f = row->fields;
             struct roster_row *course = roster_find(l, ROSTER_COURSES, f[COLUMN_COURSE]);
             const struct lookup_key key = LOOKUP_KEY(0, (uintptr_t)course, 0);
             if (course == NULL || value_is(f[COLUMN_CLASS_TYPE], "homeroom") != (homerooms == 1)) {
@@ -151,22 +150,18 @@ static void leave_out_homeroom_courses(struct lists *l)
 
 void subjects_plan(struct lists *l)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_COURSES];
     IN_FORCE_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const char *name = held_event(at->thing)->subject_defined->name;
         lookup_add(
             l, &l->school->lookup, LOOKUP_KEY(MODEL_HELD_SUBJECT, lookup_name(name), 0), at->thing);
     }
-    for (size_t i = 0; i < rows->count; i++) {
-        lookup_add(
-            l, &l->school->lookup, LOOKUP_KEY(MODEL_SUBJECT, rows->at[i]->id, 0), rows->at[i]);
+    ROSTER_EACH (row, l, ROSTER_COURSES) {
+        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_SUBJECT, row->id, 0), row);
     }
     leave_out_homeroom_courses(l);
-    for (size_t i = 0; i < rows->count; i++) {
-        if (!rows->at[i]->is_left_out) {
-            (void)field_text(l, rows->at[i], COLUMN_SOURCED_ID);
-            subjects_plan_row(l, rows->at[i]);
-        }
+    ROSTER_EACH_TAKEN (row, l, ROSTER_COURSES) {
+        (void)field_text(l, row, COLUMN_SOURCED_ID);
+        subjects_plan_row(l, row);
     }
 }
 
@@ -375,25 +370,23 @@ static void read_page(struct lists *l, struct roster_row *row)
 void classes_plan(struct lists *l)
 {
     static const char *const types[] = {"homeroom|класс", "scheduled|страница|группа", NULL};
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_CLASSES];
     IN_FORCE_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *e = held_event(at->thing)->class_formed;
         lookup_add(l, &l->school->lookup,
             LOOKUP_KEY(MODEL_HELD_CLASS, e->year, name_key(l, e->grade, e->letter)), at->thing);
     }
-    for (size_t i = 0; i < rows->count; i++) {
-        struct roster_row *row = rows->at[i];
+    ROSTER_EACH_TAKEN (row, l, ROSTER_CLASSES) {
         /* Sets of other systems may leave out the type. */
         const bool is_page = l->roster->is_foreign && row->fields[COLUMN_CLASS_TYPE][0] == '\0' &&
             !value_class(row->fields[COLUMN_TITLE], &(struct class_title){0});
-        if (!row->is_left_out && field_text(l, row, COLUMN_SOURCED_ID)[0] != '\0' && !is_page &&
+        if (field_text(l, row, COLUMN_SOURCED_ID)[0] != '\0' && !is_page &&
             field_word(l, row, COLUMN_CLASS_TYPE, types) == 0) {
             plan_homeroom(l, row, year_of_row(l, row));
         }
     }
-    for (size_t i = 0; i < rows->count; i++) {
-        if (!rows->at[i]->is_left_out && rows->at[i]->thing == NULL) {
-            read_page(l, rows->at[i]);
+    ROSTER_EACH_TAKEN (row, l, ROSTER_CLASSES) {
+        if (row->thing == NULL) {
+            read_page(l, row);
         }
     }
     for (const struct list_class *class = l->school->classes; class != NULL; class = class->next) {

@@ -221,16 +221,6 @@ static void read_enrolment(struct lists *l, const struct roster_row *row)
 
 /* ---- guardians ---- */
 
-static bool has_id(struct lists *l, const char *ids, const char *wanted)
-{
-    for (const char *id; (id = field_next_id(l, &ids)) != NULL;) {
-        if (strcmp(id, wanted) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* The pupil may name the adult, the adult the pupil, or each the other. */
 static void read_agent(struct lists *l, struct list_person *person, struct list_person *agent)
 {
@@ -249,8 +239,9 @@ static void read_agent(struct lists *l, struct list_person *person, struct list_
                 agent->text));
     } else {
         struct list_link *link = people_link(l, person->place, adult, pupil);
-        link->is_restricted = has_id(l, pupil->row->fields[COLUMN_RESTRICTED], adult->sourced_id);
-        link->is_trustee = has_id(l, pupil->row->fields[COLUMN_TRUSTEES], adult->sourced_id);
+        link->is_restricted =
+            field_has_id(l, pupil->row->fields[COLUMN_RESTRICTED], adult->sourced_id);
+        link->is_trustee = field_has_id(l, pupil->row->fields[COLUMN_TRUSTEES], adult->sourced_id);
     }
 }
 
@@ -274,26 +265,20 @@ static void read_agents(struct lists *l, const struct roster_row *row)
 
 void people_read_roster(struct lists *l)
 {
-    const struct roster_rows *users = &l->roster->tables[ROSTER_USERS];
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_ENROLLMENTS];
-    for (size_t i = 0; i < users->count; i++) {
-        if (!users->at[i]->is_left_out) {
-            read_user(l, users->at[i]);
+    ROSTER_EACH_TAKEN (row, l, ROSTER_USERS) {
+        read_user(l, row);
+    }
+    ROSTER_EACH (row, l, ROSTER_USERS) {
+        if (row->thing != NULL && !value_is_none(row->fields[COLUMN_CLASS])) {
+            read_class_of_user(l, row);
         }
     }
-    for (size_t i = 0; i < users->count; i++) {
-        if (users->at[i]->thing != NULL && !value_is_none(users->at[i]->fields[COLUMN_CLASS])) {
-            read_class_of_user(l, users->at[i]);
-        }
+    ROSTER_EACH_TAKEN (row, l, ROSTER_ENROLLMENTS) {
+        read_enrolment(l, row);
     }
-    for (size_t i = 0; i < rows->count; i++) {
-        if (!rows->at[i]->is_left_out) {
-            read_enrolment(l, rows->at[i]);
-        }
-    }
-    for (size_t i = 0; i < users->count; i++) {
-        if (users->at[i]->thing != NULL) {
-            read_agents(l, users->at[i]);
+    ROSTER_EACH (row, l, ROSTER_USERS) {
+        if (row->thing != NULL) {
+            read_agents(l, row);
         }
     }
 }

@@ -267,14 +267,11 @@ static void sum_up(struct lists *l, const struct period *period)
 
 void periods_plan(struct lists *l)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_SESSIONS];
     struct periods all = {0};
     /* A grading period counts only where no term has its days. */
     for (unsigned grading = 0; grading < 2; grading++) {
-        for (size_t i = 0; i < rows->count; i++) {
-            struct roster_row *row = rows->at[i];
-            if (!row->is_left_out &&
-                value_is(row->fields[COLUMN_TYPE], types[TYPE_GRADING_PERIOD]) == (grading == 1)) {
+        ROSTER_EACH_TAKEN (row, l, ROSTER_SESSIONS) {
+            if (value_is(row->fields[COLUMN_TYPE], types[TYPE_GRADING_PERIOD]) == (grading == 1)) {
                 read_period(l, &all, row);
             }
         }

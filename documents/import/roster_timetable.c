@@ -109,13 +109,10 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
 
 void roster_plan_timetable(struct lists *l)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_TIMETABLE];
     struct timetable_load load = {.l = l, .bell_of = bells_in_file};
     bool has_begun = false;
-    for (size_t i = 0; i < rows->count; i++) {
-        if (!rows->at[i]->is_left_out) {
-            read_row(&load, rows->at[i]);
-        }
+    ROSTER_EACH_TAKEN (row, l, ROSTER_TIMETABLE) {
+        read_row(&load, row);
     }
     for (const struct list_class *page = l->school->classes; page != NULL; page = page->next) {
         has_begun = has_begun || (!page->is_homeroom && holdings_is_taught(l, page->id));

@@ -214,16 +214,15 @@ static bool days_of_period(
 /* The year reaches over all periods that begin between one July and the next. */
 static void imply_by_periods(struct lists *l, const struct roster_row *row)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_SESSIONS];
     uint32_t first_day;
     uint32_t last_day;
     if (!days_of_period(l, row, &first_day, &last_day) || years_find(l, first_day) != NULL) {
         return;
     }
-    for (size_t i = 0; i < rows->count; i++) {
+    ROSTER_EACH (other, l, ROSTER_SESSIONS) {
         uint32_t first;
         uint32_t last;
-        if (days_of_period(l, rows->at[i], &first, &last) &&
+        if (days_of_period(l, other, &first, &last) &&
             autumn_of(first, JULY) == autumn_of(first_day, JULY)) {
             first_day = first < first_day ? first : first_day;
             last_day = last > last_day ? last : last_day;
@@ -272,20 +271,23 @@ struct list_year *years_usual(struct lists *l)
 void years_plan(struct lists *l)
 {
     enum { SESSIONS_MAX = 2000 };
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_SESSIONS];
-    if (rows->count > SESSIONS_MAX) {
-        job_fault(l, rows->at[SESSIONS_MAX]->place,
-            SAY(l, "a school has at most %d periods", "У школы не больше %d учебных периодов"),
-            (int)SESSIONS_MAX);
-        return;
+    size_t count = 0;
+    ROSTER_EACH (row, l, ROSTER_SESSIONS) {
+        if (++count > SESSIONS_MAX) {
+            job_fault(l, row->place,
+                SAY(l, "a school has at most %d periods", "У школы не больше %d учебных периодов"),
+                (int)SESSIONS_MAX);
+            return;
+        }
     }
-    for (size_t i = 0; i < rows->count; i++) {
-        if (!rows->at[i]->is_left_out && value_is(rows->at[i]->fields[COLUMN_TYPE], YEARS_TYPE)) {
-            plan_year(l, rows->at[i]);
+    ROSTER_EACH_TAKEN (row, l, ROSTER_SESSIONS) {
+        if (value_is(row->fields[COLUMN_TYPE], YEARS_TYPE)) {
+            plan_year(l, row);
         }
     }
     const bool has_years = l->school->years != NULL;
-    for (size_t i = 0; i < rows->count && !has_years && !job_has_faults(l); i++) {
-        imply_by_periods(l, rows->at[i]);
+    for (const struct roster_row *row = l->roster->tables[ROSTER_SESSIONS].first;
+         row != NULL && !has_years && !job_has_faults(l); row = row->next) {
+        imply_by_periods(l, row);
     }
 }

@@ -163,3 +163,13 @@ const char *field_next_id(struct lists *l, const char **at)
     *at = id + size;
     return size > 0 ? job_format(l, "%.*s", (int)size, id) : NULL;
 }
+
+bool field_has_id(struct lists *l, const char *ids, const char *wanted)
+{
+    for (const char *id; (id = field_next_id(l, &ids)) != NULL;) {
+        if (strcmp(id, wanted) == 0) {
+            return true;
+        }
+    }
+    return false;
+}

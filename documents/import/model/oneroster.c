@@ -19,25 +19,25 @@ static bool is_school(const struct roster_row *org)
 
 static const struct roster_row *ask_for_school(struct lists *l, const struct roster_rows *orgs)
 {
-    struct job_note *note = job_note(l, SECTION_QUESTIONS, orgs->at[0]->place, "%s",
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, orgs->first->place, "%s",
         SAY(l, "the set has several schools: which one is this?",
             "В наборе несколько школ. Какая из них ваша?"));
     const char *numbered = NULL;
     bool has_school = false;
-    for (size_t i = 0; i < orgs->count; i++) {
-        has_school = has_school || is_school(orgs->at[i]);
+    ROSTER_EACH (org, l, ROSTER_ORGS) {
+        has_school = has_school || is_school(org);
     }
-    for (size_t i = 0; i < orgs->count; i++) {
-        const char *id = orgs->at[i]->fields[COLUMN_SOURCED_ID];
-        if (is_school(orgs->at[i]) || !has_school) {
-            job_choice(l, note, id, orgs->at[i]->fields[COLUMN_NAME]);
+    ROSTER_EACH (org, l, ROSTER_ORGS) {
+        const char *id = org->fields[COLUMN_SOURCED_ID];
+        if (is_school(org) || !has_school) {
+            job_choice(l, note, id, org->fields[COLUMN_NAME]);
             numbered = roster_id(0, ROSTER_ORGS, id) == l->options.school ? id : numbered;
         }
     }
     const char *answer = job_ask(l, note, "org", numbered);
-    for (size_t i = 0; i < orgs->count && !note->is_open; i++) {
-        if (strcmp(orgs->at[i]->fields[COLUMN_SOURCED_ID], answer) == 0) {
-            return orgs->at[i];
+    ROSTER_EACH (org, l, ROSTER_ORGS) {
+        if (!note->is_open && strcmp(org->fields[COLUMN_SOURCED_ID], answer) == 0) {
+            return org;
         }
     }
     return NULL;
@@ -46,11 +46,11 @@ static const struct roster_row *ask_for_school(struct lists *l, const struct ros
 static const struct roster_row *choose_school(struct lists *l)
 {
     const struct roster_rows *orgs = &l->roster->tables[ROSTER_ORGS];
-    const struct roster_row *only = orgs->count > 0 ? orgs->at[0] : NULL;
+    const struct roster_row *only = orgs->first;
     size_t schools = 0;
-    for (size_t i = 0; i < orgs->count; i++) {
-        if (is_school(orgs->at[i])) {
-            only = orgs->at[i];
+    ROSTER_EACH (org, l, ROSTER_ORGS) {
+        if (is_school(org)) {
+            only = org;
             schools++;
         }
     }
@@ -64,11 +64,7 @@ static bool is_of_other_school(struct lists *l, const struct roster_row *row)
         return false;
     }
     const char *ours = l->roster->org->fields[COLUMN_SOURCED_ID];
-    bool is_ours = strcmp(at, ours) == 0;
-    for (const char *id; !is_ours && (id = field_next_id(l, &at)) != NULL;) {
-        is_ours = strcmp(id, ours) == 0;
-    }
-    return !is_ours;
+    return strcmp(at, ours) != 0 && !field_has_id(l, at, ours);
 }
 
 /* ---- rows that are left out ---- */
@@ -100,9 +96,7 @@ static bool is_former_post(struct lists *l, const struct roster_row *row)
 /* OneRoster 1.2 has roles and schools of users in a table of their own. */
 static void add_roles(struct lists *l)
 {
-    const struct roster_rows *roles = &l->roster->tables[ROSTER_ROLES];
-    for (size_t i = 0; i < roles->count; i++) {
-        const struct roster_row *row = roles->at[i];
+    ROSTER_EACH (row, l, ROSTER_ROLES) {
         struct roster_row *user = roster_find(l, ROSTER_USERS, row->fields[COLUMN_USER]);
         if (user == NULL || is_deleted(row) || is_former_post(l, row)) {
             continue;
@@ -118,9 +112,7 @@ static void add_roles(struct lists *l)
 
 static void add_birth_dates(struct lists *l)
 {
-    const struct roster_rows *rows = &l->roster->tables[ROSTER_DEMOGRAPHICS];
-    for (size_t i = 0; i < rows->count; i++) {
-        const struct roster_row *row = rows->at[i];
+    ROSTER_EACH (row, l, ROSTER_DEMOGRAPHICS) {
         const char *id = row->fields[COLUMN_USER][0] != '\0' ? row->fields[COLUMN_USER]
                                                              : row->fields[COLUMN_SOURCED_ID];
         struct roster_row *user = roster_find(l, ROSTER_USERS, id);
@@ -139,35 +131,28 @@ static void add_birth_dates(struct lists *l)
 
 static void take_in_named(struct lists *l)
 {
-    const struct roster_rows *tables = l->roster->tables;
-    for (size_t i = 0; i < tables[ROSTER_CLASSES].count; i++) {
-        if (!tables[ROSTER_CLASSES].at[i]->is_left_out) {
-            take_in(l, ROSTER_COURSES, tables[ROSTER_CLASSES].at[i]->fields[COLUMN_COURSE]);
-        }
+    ROSTER_EACH_TAKEN (class, l, ROSTER_CLASSES) {
+        take_in(l, ROSTER_COURSES, class->fields[COLUMN_COURSE]);
     }
-    for (size_t i = 0; i < tables[ROSTER_ENROLLMENTS].count; i++) {
-        const struct roster_row *row = tables[ROSTER_ENROLLMENTS].at[i];
+    ROSTER_EACH_TAKEN (row, l, ROSTER_ENROLLMENTS) {
         const struct roster_row *where = roster_find(l, ROSTER_CLASSES, row->fields[COLUMN_CLASS]);
-        if (!row->is_left_out && where != NULL && !where->is_left_out) {
+        if (where != NULL && !where->is_left_out) {
             take_in(l, ROSTER_USERS, row->fields[COLUMN_USER]);
         }
     }
-    for (size_t i = 0; i < tables[ROSTER_USERS].count; i++) {
-        const struct roster_row *user = tables[ROSTER_USERS].at[i];
+    ROSTER_EACH_TAKEN (user, l, ROSTER_USERS) {
         const char *at = user->fields[COLUMN_AGENTS];
         const bool is_pupil = value_has(user->fields[COLUMN_ROLE], "student");
-        for (const char *id;
-             is_pupil && !user->is_left_out && (id = field_next_id(l, &at)) != NULL;) {
+        for (const char *id; is_pupil && (id = field_next_id(l, &at)) != NULL;) {
             take_in(l, ROSTER_USERS, id);
         }
     }
 }
 
-static void report_left_out(struct lists *l, const struct roster_rows *rows)
+static void report_left_out(struct lists *l, enum roster_table table)
 {
     size_t others = 0;
-    for (size_t i = 0; i < rows->count; i++) {
-        const struct roster_row *row = rows->at[i];
+    ROSTER_EACH (row, l, table) {
         if (is_deleted(row)) {
             notes_add(&l->notes, NOTE_NOT_READ, row->place,
                 SAY(l, "not read: its status is %s. If the journal has it, end it in the portal",
@@ -179,7 +164,8 @@ static void report_left_out(struct lists *l, const struct roster_rows *rows)
         }
     }
     if (others > 0) {
-        (void)job_note(l, SECTION_UNREAD, (struct place){.file = rows->at[0]->place.file},
+        (void)job_note(l, SECTION_UNREAD,
+            (struct place){.file = l->roster->tables[table].first->place.file},
             SAY(l, "not read: %zu rows of other schools", "Не прочитаны строки других школ: %zu"),
             others);
     }
@@ -188,10 +174,7 @@ static void report_left_out(struct lists *l, const struct roster_rows *rows)
 /* Another system numbers each table by itself, but here a person and a class share no id. */
 static void part_class_ids(struct lists *l)
 {
-    const struct roster_rows *classes = &l->roster->tables[ROSTER_CLASSES];
-    for (size_t i = 0; i < classes->count && l->roster->is_oneroster && !l->roster->is_export;
-         i++) {
-        struct roster_row *row = classes->at[i];
+    ROSTER_EACH (row, l, ROSTER_CLASSES) {
         const char *id = row->fields[COLUMN_SOURCED_ID];
         const struct roster_row *user = roster_find(l, ROSTER_USERS, id);
         if (user != NULL && user->id == row->id) {
@@ -211,17 +194,18 @@ void roster_prepare(struct lists *l)
         return;
     }
     roster_index(l);
-    part_class_ids(l);
+    if (roster->is_oneroster && !roster->is_export) {
+        part_class_ids(l);
+    }
     add_roles(l);
     for (unsigned table = ROSTER_ORGS + 1; table < ROSTER_TABLE_COUNT; table++) {
-        for (size_t i = 0; i < roster->tables[table].count; i++) {
-            struct roster_row *row = roster->tables[table].at[i];
-            row->is_left_out = row->is_left_out || is_deleted(row) || is_of_other_school(l, row);
+        ROSTER_EACH_TAKEN (row, l, table) {
+            row->is_left_out = is_deleted(row) || is_of_other_school(l, row);
         }
     }
     take_in_named(l);
     add_birth_dates(l);
     for (unsigned table = ROSTER_ORGS + 1; table < ROSTER_TABLE_COUNT; table++) {
-        report_left_out(l, &roster->tables[table]);
+        report_left_out(l, (enum roster_table)table);
     }
 }

@@ -53,12 +53,21 @@ struct roster_row *roster_add(struct lists *l, enum roster_table table, struct p
 {
     struct roster_rows *rows = &l->roster->tables[table];
     struct roster_row *row = job_array(l, 1, sizeof *row);
-    rows->at = job_grow(l, rows->at, rows->count, sizeof *rows->at, &rows->room);
-    rows->at[rows->count++] = row;
+    *(rows->last != NULL ? &rows->last->next : &rows->first) = row;
+    rows->last = row;
+    rows->count++;
     row->place = place;
     row->dates = &rows->dates;
     for (unsigned i = 0; i < ROSTER_COLUMN_COUNT; i++) {
         row->fields[i] = "";
+    }
+    return row;
+}
+
+struct roster_row *roster_skip_left_out(struct roster_row *row)
+{
+    while (row != NULL && row->is_left_out) {
+        row = row->next;
     }
     return row;
 }
@@ -112,10 +121,8 @@ static void index_row(struct lists *l, enum roster_table table, struct roster_ro
 void roster_index(struct lists *l)
 {
     for (unsigned table = 0; table < ROSTER_TABLE_COUNT; table++) {
-        struct roster_rows *rows = &l->roster->tables[table];
-        rows->dates.near = l->today;
-        for (size_t i = 0; i < rows->count; i++) {
-            struct roster_row *row = rows->at[i];
+        l->roster->tables[table].dates.near = l->today;
+        ROSTER_EACH (row, l, table) {
             row->id = roster_id(
                 l->roster->school, (enum roster_table)table, row->fields[COLUMN_SOURCED_ID]);
             index_row(l, (enum roster_table)table, row);

@@ -43,11 +43,12 @@ struct roster_row {
      */
     uint64_t id;
     void *thing; /* What model.h makes of it, or NULL. */
+    struct roster_row *next;
 };
 
 struct roster_rows {
-    struct roster_row **at;
-    size_t count, room;
+    struct roster_row *first, *last;
+    size_t count;
     struct value_dates dates;
     const struct sheet *sheet; /* NULL if the table is missing, or of a JSON file. */
 };
@@ -66,6 +67,15 @@ struct roster {
     const struct roster_row *org;                          /* The school. NULL: none is chosen. */
     uint64_t school;
 };
+
+#define ROSTER_EACH(row, l, table)                                                    \
+    for (struct roster_row * (row) = (l)->roster->tables[table].first; (row) != NULL; \
+         (row) = (row)->next)
+/* Only the rows that are not left out. */
+#define ROSTER_EACH_TAKEN(row, l, table)                                                     \
+    for (struct roster_row * (row) = roster_skip_left_out((l)->roster->tables[table].first); \
+         (row) != NULL; (row) = roster_skip_left_out((row)->next))
+struct roster_row *roster_skip_left_out(struct roster_row *row);
 
 /* ---- reading ---- */
 
@@ -113,5 +123,6 @@ struct roster_row *field_row(struct lists *l, const struct roster_row *row,
     enum roster_column column, enum roster_table table);
 /* The next of several ids with spaces, commas or semicolons between them; NULL after the last. */
 const char *field_next_id(struct lists *l, const char **at);
+bool field_has_id(struct lists *l, const char *ids, const char *wanted);
 
 #endif
