@@ -61,8 +61,7 @@ static bool says_same_day(
 /* Whether the file says of the fact's day what the fact says. */
 static bool file_has(struct lists *l, const Zhurnal__V1__Event *event)
 {
-    const struct lookup_key key = LOOKUP_KEY(MODEL_DAYS, event->day, 0);
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
+    MODEL_EACH (at, l, MODEL_DAYS, event->day, 0) {
         if (says_same_day(l, event, ((const struct planned *)at->thing)->event)) {
             return true;
         }
@@ -82,7 +81,7 @@ static bool plan_day(struct lists *l, struct planned *item)
         if (says_same_day(l, e, item->event)) {
             same = same == NULL || !held_is_in_force(same) ? at->thing : same;
         } else if (held_is_in_force(at->thing) && !file_has(l, e) &&
-            lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_MENDED, day, (uintptr_t)e)) == NULL) {
+            MODEL_FIRST(l, MODEL_MENDED, day, (uintptr_t)e) == NULL) {
             other = at->thing;
         }
     }
@@ -94,8 +93,7 @@ static bool plan_day(struct lists *l, struct planned *item)
     }
     if (is_loaded) {
         plan_replace(item, other);
-        lookup_add(l, &l->school->lookup,
-            LOOKUP_KEY(MODEL_MENDED, day, (uintptr_t)held_event(other)), other);
+        MODEL_ADD(l, MODEL_MENDED, day, (uintptr_t)held_event(other), other);
     }
     if (plan_add(l, item) && is_loaded) {
         (void)job_note(l, SECTION_CHANGED, item->place,
@@ -152,8 +150,8 @@ static void read_holiday(struct lists *l, const struct roster_row *row)
         item->event->calendar_day_set = set;
         if ((civil_day_weekday(day) <= year->week_days || !set->no_lessons) &&
             !file_has(l, item->event)) { /* Holidays may overlap. */
-            lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_DAYS, day, 0), item);
-            lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_DAYS, 0, 0), item);
+            MODEL_ADD(l, MODEL_DAYS, day, 0, item);
+            MODEL_ADD(l, MODEL_DAYS, 0, 0, item);
         }
     }
 }
@@ -163,8 +161,7 @@ static void name_days_not_in_file(struct lists *l)
     const char *days = "";
     IN_FORCE_EACH (at, l, CALENDAR_DAY_SET, 0, 0) {
         const uint32_t day = held_event(at->thing)->day;
-        if (years_find(l, day) != NULL &&
-            lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_DAYS, day, 0)) == NULL) {
+        if (years_find(l, day) != NULL && MODEL_FIRST(l, MODEL_DAYS, day, 0) == NULL) {
             days = job_format(l, "%s%s%s", days, days[0] != '\0' ? ", " : "", job_day(l, day));
         }
     }
@@ -181,7 +178,7 @@ void calendar_plan(struct lists *l)
     ROSTER_EACH_TAKEN (row, l, ROSTER_HOLIDAYS) {
         read_holiday(l, row);
     }
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_DAYS, 0, 0))) {
+    MODEL_EACH (at, l, MODEL_DAYS, 0, 0) {
         struct planned *item = at->thing;
         if (!plan_day(l, item)) {
             (void)job_note(l, SECTION_KEPT, item->place,
@@ -283,9 +280,9 @@ static struct planned *begin_bells(struct lists *l, const struct roster_row *row
     if (set->shift != 0) {
         (void)plan_needs_level(l, row->place, SAY(l, "a bell of one shift", "Звонки по сменам"));
     }
-    lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0), item);
+    MODEL_ADD(l, MODEL_BELLS, 0, 0, item);
     if (day != 0) {
-        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_DATED, 0, (uintptr_t)item), item);
+        MODEL_ADD(l, MODEL_DATED, 0, (uintptr_t)item, item);
     }
     return item;
 }
@@ -330,7 +327,7 @@ static const Zhurnal__V1__BellScheduleSet *bells_of(
 {
     const Zhurnal__V1__BellScheduleSet *found = NULL;
     unsigned best = 0;
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0))) {
+    MODEL_EACH (at, l, MODEL_BELLS, 0, 0) {
         const Zhurnal__V1__BellScheduleSet *set =
             ((const struct planned *)at->thing)->event->bell_schedule_set;
         const unsigned rank = set->n_class_ids > 0 ? 2 : set->shift != 0 ? 1 : 0;
@@ -361,9 +358,8 @@ void bells_plan(struct lists *l)
     ROSTER_EACH_TAKEN (row, l, ROSTER_BELLS) {
         read_bell(l, row);
     }
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_BELLS, 0, 0))) {
-        const struct lookup_key dated = LOOKUP_KEY(MODEL_DATED, 0, (uintptr_t)at->thing);
-        plan_bells(l, at->thing, lookup_first(&l->school->lookup, dated) != NULL);
+    MODEL_EACH (at, l, MODEL_BELLS, 0, 0) {
+        plan_bells(l, at->thing, MODEL_FIRST(l, MODEL_DATED, 0, (uintptr_t)at->thing) != NULL);
     }
     for (const struct list_class *class = l->school->classes; class != NULL; class = class->next) {
         const Zhurnal__V1__BellScheduleSet *set = class->shift > 1 ? bells_of(l, class, 1) : NULL;

@@ -24,7 +24,8 @@ bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct 
 {
     static const uint32_t owners[] = {
         EVENT_KIND(PERSON_REGISTERED), EVENT_KIND(CLASS_FORMED), EVENT_KIND(GROUP_FORMED)};
-    const struct place *other = lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_OWNER, id, 0));
+    const struct place *other =
+        lookup_claim(l, &l->school->lookup, LOOKUP_KEY(MODEL_OWNER, id, 0), place);
     if (other != NULL) {
         const bool is_later = kind != EVENT_KIND(PERSON_REGISTERED);
         job_fault(l, is_later ? *place : *other,
@@ -35,7 +36,6 @@ bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct 
             notes_place(&l->notes, is_later ? *other : *place));
         return false;
     }
-    lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_OWNER, id, 0), place);
     for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
         if (owners[i] != kind && holdings_find(l, owners[i], id, 0) != NULL &&
             holdings_find(l, kind, id, 0) == NULL) {
@@ -64,11 +64,9 @@ static const char *subject_described(struct lists *l, const Zhurnal__V1__Subject
 /* One that no row names by its id. */
 static const held_fact *subject_by_name(struct lists *l, const char *name)
 {
-    const struct lookup_item *at =
-        lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_HELD_SUBJECT, lookup_name(name), 0));
-    for (; at != NULL; at = at->next) {
+    MODEL_EACH (at, l, MODEL_HELD_SUBJECT, lookup_name(name), 0) {
         const uint64_t id = held_event(at->thing)->subject_defined->subject;
-        if (lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_SUBJECT, id, 0)) == NULL) {
+        if (MODEL_FIRST(l, MODEL_SUBJECT, id, 0) == NULL) {
             return at->thing;
         }
     }
@@ -96,7 +94,7 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
     const held_fact *held = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), row->id, 0);
     if (held == NULL && (held = subject_by_name(l, title)) != NULL) {
         row->id = held_event(held)->subject_defined->subject;
-        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_SUBJECT, row->id, 0), row);
+        MODEL_ADD(l, MODEL_SUBJECT, row->id, 0, row);
     }
     const Zhurnal__V1__SubjectDefined *old =
         held != NULL ? held_event(held)->subject_defined : NULL;
@@ -115,8 +113,7 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
         s->marked = old->marked;
     }
     /* With renumbered rows, all marks of one subject would get the name of another. */
-    const held_fact *named =
-        lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_HELD_SUBJECT, lookup_name(title), 0));
+    const held_fact *named = MODEL_FIRST(l, MODEL_HELD_SUBJECT, lookup_name(title), 0);
     if (old != NULL && named != NULL && lookup_name(old->name) != lookup_name(title)) {
         job_fault(l, row->place,
             SAY(l, "this sourcedId would turn the subject %s into %s, which the journal has too",
@@ -152,11 +149,10 @@ void subjects_plan(struct lists *l)
 {
     IN_FORCE_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const char *name = held_event(at->thing)->subject_defined->name;
-        lookup_add(
-            l, &l->school->lookup, LOOKUP_KEY(MODEL_HELD_SUBJECT, lookup_name(name), 0), at->thing);
+        MODEL_ADD(l, MODEL_HELD_SUBJECT, lookup_name(name), 0, at->thing);
     }
     ROSTER_EACH (row, l, ROSTER_COURSES) {
-        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_SUBJECT, row->id, 0), row);
+        MODEL_ADD(l, MODEL_SUBJECT, row->id, 0, row);
     }
     leave_out_homeroom_courses(l);
     ROSTER_EACH_TAKEN (row, l, ROSTER_COURSES) {
@@ -213,9 +209,8 @@ static void form(
     class->is_homeroom = true;
     class->shift = formed->shift != 0 ? formed->shift : 1;
     class->name = job_format(l, "%u%s", class->grade, letter);
-    lookup_add(l, &l->school->lookup,
-        LOOKUP_KEY(MODEL_CLASS_BY_NAME, class->year->id, name_key(l, class->grade, letter)), class);
-    lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_CLASS_BY_ID, class->id, 0), class);
+    MODEL_ADD(l, MODEL_CLASS_BY_NAME, class->year->id, name_key(l, class->grade, letter), class);
+    MODEL_ADD(l, MODEL_CLASS_BY_ID, class->id, 0, class);
     (void)classes_claim_id(l, EVENT_KIND(CLASS_FORMED), class->id, &class->place);
     const bool holds = plan_define(
         l, item, held, class_described(l, formed), old != NULL ? class_described(l, old) : "");
@@ -230,13 +225,11 @@ struct list_class *classes_get(
     struct lists *l, struct list_year *year, const struct class_title *title, struct place place)
 {
     const uint64_t name = name_key(l, title->grade, title->letter);
-    struct list_class *class =
-        lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_CLASS_BY_NAME, year->id, name));
+    struct list_class *class = MODEL_FIRST(l, MODEL_CLASS_BY_NAME, year->id, name);
     if (class != NULL) {
         return class;
     }
-    const held_fact *held =
-        lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_HELD_CLASS, year->id, name));
+    const held_fact *held = MODEL_FIRST(l, MODEL_HELD_CLASS, year->id, name);
     class = add_class(l, year, place);
     class->id = plan_new_id(l);
     class->grade = title->grade;
@@ -287,10 +280,8 @@ static void plan_homeroom(struct lists *l, struct roster_row *row, struct list_y
     unsigned grade = 0;
     const char *letter = read_title(l, row, &grade);
     const uint64_t name = name_key(l, grade, letter);
-    const struct list_class *other =
-        lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_CLASS_BY_NAME, year->id, name));
-    const held_fact *named =
-        lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_HELD_CLASS, year->id, name));
+    const struct list_class *other = MODEL_FIRST(l, MODEL_CLASS_BY_NAME, year->id, name);
+    const held_fact *named = MODEL_FIRST(l, MODEL_HELD_CLASS, year->id, name);
     const held_fact *held = holdings_find(l, EVENT_KIND(CLASS_FORMED), row->id, 0);
     row->is_left_out = true;
     if (grade == 0 ||
@@ -372,8 +363,7 @@ void classes_plan(struct lists *l)
     static const char *const types[] = {"homeroom|класс", "scheduled|страница|группа", NULL};
     IN_FORCE_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *e = held_event(at->thing)->class_formed;
-        lookup_add(l, &l->school->lookup,
-            LOOKUP_KEY(MODEL_HELD_CLASS, e->year, name_key(l, e->grade, e->letter)), at->thing);
+        MODEL_ADD(l, MODEL_HELD_CLASS, e->year, name_key(l, e->grade, e->letter), at->thing);
     }
     ROSTER_EACH_TAKEN (row, l, ROSTER_CLASSES) {
         /* Sets of other systems may leave out the type. */

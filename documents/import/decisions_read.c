@@ -207,15 +207,14 @@ static uint32_t read_word(struct lists *l, const struct table *table, size_t row
 static const char *check_row(struct decisions *d, struct decision_row *row, const char *next)
 {
     struct lists *l = d->l;
-    const struct lookup_key seen = LOOKUP_KEY(DECISIONS_SEEN, row->pupil, 0);
     if (row->class == NULL) {
         return SAY(l, "was in no class at the end of the year: remove the row",
             "На конец года ученика не было в школе: уберите эту строку");
     }
-    if (lookup_first(&d->lookup, seen) != NULL) {
+    if (lookup_claim(l, &d->lookup, LOOKUP_KEY(DECISIONS_SEEN, row->pupil, 0), row->class) !=
+        NULL) {
         return SAY(l, "has two rows: remove one", "У ученика две строки: уберите одну");
     }
-    lookup_add(l, &d->lookup, seen, row->class);
     if (!value_is_none(next) && !value_class(next, &row->next)) {
         return job_format(l,
             SAY(l, "%s is no class: write it like 8А", "«%s» — не класс. Напишите так: 8А"),

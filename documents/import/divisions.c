@@ -21,25 +21,21 @@ static bool is_for_class(struct lists *l, const Zhurnal__V1__GroupFormed *group,
     }
     const char *first = job_format(l, "%.*s", (int)strcspn(group->name, " ,-"), group->name);
     return lookup_name(first) == lookup_name(holdings_class_name(l, class_id)) ||
-        lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_GROUP_HAS, group->group, class_id)) !=
-        NULL;
+        MODEL_FIRST(l, MODEL_GROUP_HAS, group->group, class_id) != NULL;
 }
 
 static void learn_members(struct lists *l)
 {
-    struct lookup *lookup = &l->school->lookup;
-    if (lookup_first(lookup, LOOKUP_KEY(MODEL_GROUP_HAS, 0, 0)) != NULL) {
+    if (lookup_claim(l, &l->school->lookup, LOOKUP_KEY(MODEL_GROUP_HAS, 0, 0), l) != NULL) {
         return;
     }
-    lookup_add(l, lookup, LOOKUP_KEY(MODEL_GROUP_HAS, 0, 0), l);
     HOLDINGS_EACH (at, l, GROUP_JOINED, 0, 0) {
         const struct lookup_key key = holdings_key(l, held_event(at->thing));
         const held_fact *formed = holdings_find(l, EVENT_KIND(GROUP_FORMED), key.b, 0);
         if (formed != NULL && held_event(formed)->group_formed->n_class_ids == 0) {
             const struct held_spans spans = holdings_spans(l, key.kind, key.a, key.b);
             if (spans.count > 0 && spans.at[spans.count - 1].to == 0) {
-                lookup_add(l, lookup,
-                    LOOKUP_KEY(MODEL_GROUP_HAS, key.b, holdings_class_of(l, key.a)), at->thing);
+                MODEL_ADD(l, MODEL_GROUP_HAS, key.b, holdings_class_of(l, key.a), at->thing);
             }
         }
     }
@@ -88,7 +84,7 @@ static void learn_group(
             .id = group->group, .name = group->name, .is_optional = group->is_optional});
     for (; pages != NULL; pages = pages->next) {
         const uint64_t taught = held_event(pages->thing)->page_opened->subject;
-        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_DIVISIONS, class, taught), division);
+        MODEL_ADD(l, MODEL_DIVISIONS, class, taught, division);
         if (strstr(division->words, holdings_subject_name(l, taught)) == NULL) {
             division->words =
                 job_format(l, "%s %s", division->words, holdings_subject_name(l, taught));
@@ -98,8 +94,7 @@ static void learn_group(
 
 struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year)
 {
-    struct lookup *lookup = &l->school->lookup;
-    const struct lookup_item *known = lookup_all(lookup, LOOKUP_KEY(MODEL_DIVISIONS, class_id, 0));
+    const struct lookup_item *known = MODEL_ALL(l, MODEL_DIVISIONS, class_id, 0);
     struct division *first = NULL;
     if (known != NULL) {
         return known->thing;
@@ -113,12 +108,12 @@ struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year)
     }
     IN_FORCE_EACH (at, l, SUBJECT_DEFINED, 0, 0) {
         const Zhurnal__V1__SubjectDefined *e = held_event(at->thing)->subject_defined;
-        if (lookup_first(lookup, LOOKUP_KEY(MODEL_DIVISIONS, class_id, e->subject)) == NULL) {
+        if (MODEL_FIRST(l, MODEL_DIVISIONS, class_id, e->subject) == NULL) {
             struct division *division = add_division(l, &first, e->subject, e->name);
             division->subject = division->groups == NULL ? e->subject : 0;
         }
     }
-    lookup_add(l, lookup, LOOKUP_KEY(MODEL_DIVISIONS, class_id, 0), first);
+    MODEL_ADD(l, MODEL_DIVISIONS, class_id, 0, first);
     return first;
 }
 

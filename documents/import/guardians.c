@@ -135,8 +135,7 @@ static uint32_t first_day(const struct lists *l)
 
 static bool is_in_file(const struct lists *l, const struct list_person *pupil, uint64_t guardian)
 {
-    const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
+    MODEL_EACH (at, l, MODEL_LINKS, (uintptr_t)pupil, 0) {
         const struct list_person *named = ((const struct list_link *)at->thing)->guardian;
         if (named->id == guardian && !named->is_disabled) {
             return true;
@@ -212,8 +211,7 @@ const char *guardians_of_missing(struct lists *l, uint64_t pupil)
 
 void guardians_plan(struct lists *l, struct list_person *pupil)
 {
-    const struct lookup_key key = LOOKUP_KEY(MODEL_LINKS, (uintptr_t)pupil, 0);
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
+    MODEL_EACH (at, l, MODEL_LINKS, (uintptr_t)pupil, 0) {
         const struct list_link *link = at->thing;
         struct list_person *guardian = link->guardian;
         if (!persons_counts(guardian) || guardian->is_disabled) {

@@ -73,7 +73,7 @@ bool match_is_known(const struct lists *l, const struct list_person *person)
 
 struct list_person *match_claimant(const struct lists *l, uint64_t id)
 {
-    return lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_PERSON_BY_ID, id, 0));
+    return MODEL_FIRST(l, MODEL_PERSON_BY_ID, id, 0);
 }
 
 void match_claim(struct lists *l, struct list_person *person, uint64_t id, bool takes_name)
@@ -83,7 +83,7 @@ void match_claim(struct lists *l, struct list_person *person, uint64_t id, bool 
     person->held = holdings_person(l, id);
     person->is_matched = true;
     person->takes_name = takes_name;
-    lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_PERSON_BY_ID, id, 0), person);
+    MODEL_ADD(l, MODEL_PERSON_BY_ID, id, 0, person);
 }
 
 void match_add_candidate(struct candidates *found, const struct known *known)
@@ -165,7 +165,7 @@ const char *match_ask(struct lists *l, struct job_note *note, struct list_person
     person->is_matched = true;
     person->is_in_doubt = note->is_open;
     for (size_t i = 0; note->is_open && i < found->count; i++) {
-        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_IN_DOUBT, found->at[i]->id, 0), person);
+        MODEL_ADD(l, MODEL_IN_DOUBT, found->at[i]->id, 0, person);
     }
     return answer;
 }
@@ -221,10 +221,9 @@ static size_t count_exact(const struct lists *l, const struct list_person *perso
 /* Returns true if another row has the id. */
 static bool has_id_twice(struct lists *l, struct list_person *person)
 {
-    const struct lookup_key key = LOOKUP_KEY(ROWS_BY_ID, person->id, 0);
-    struct list_person *other = lookup_first(&l->school->names, key);
+    struct list_person *other =
+        lookup_claim(l, &l->school->names, LOOKUP_KEY(ROWS_BY_ID, person->id, 0), person);
     if (other == NULL) {
-        lookup_add(l, &l->school->names, key, person);
         return false;
     }
     if (person->row == NULL && /* The roster has said it already. */

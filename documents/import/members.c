@@ -397,13 +397,10 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
                                   holdings_class_name(l, class_id), stay, year, NULL},
                 likeness_of_held(l, person)};
         /* Who is outside the division is found only by a row that names the class. */
-        lookup_add(l, &l->school->lookup,
-            LOOKUP_KEY(MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME],
-                lookup_name(pupil->member.class_name)),
-            pupil);
+        MODEL_ADD(l, MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME],
+            lookup_name(pupil->member.class_name), pupil);
         if (division == NULL || (own != NULL && own->subject == 0)) {
-            lookup_add(l, &l->school->lookup,
-                LOOKUP_KEY(MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME], 0), pupil);
+            MODEL_ADD(l, MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME], 0, pupil);
         }
     }
 }
@@ -420,8 +417,7 @@ static struct enrolled *find_enrolled(struct lists *l, const struct listed_perso
     struct enrolled *same = NULL;
     size_t count = 0;
     size_t same_count = 0;
-    for (const struct lookup_item *at = lookup_all(
-             &l->school->lookup, LOOKUP_KEY(MODEL_ENROLLED, own.keys[LIKE_SURNAME], class));
+    for (const struct lookup_item *at = MODEL_ALL(l, MODEL_ENROLLED, own.keys[LIKE_SURNAME], class);
          at != NULL && count < OFFERED_MAX; at = at->next) {
         struct enrolled *pupil = at->thing;
         if (likeness_close_name(&own, &pupil->likeness)) {

@@ -42,14 +42,11 @@ static const held_fact *held_page_of(
 /* A group that was formed in the portal is known by its name, if it has a page in this subject. */
 static uint64_t group_by_name(struct lists *l, const struct list_class *page, uint64_t otherwise)
 {
-    const struct lookup_key key =
-        LOOKUP_KEY(MODEL_HELD_GROUP, page->year->id, lookup_name(page->name));
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
+    MODEL_EACH (at, l, MODEL_HELD_GROUP, page->year->id, lookup_name(page->name)) {
         const uint64_t group = held_event(at->thing)->group_formed->group;
         const held_fact *held = held_page_of(l, page, group);
         if (held != NULL &&
-            lookup_first(&l->school->lookup,
-                LOOKUP_KEY(MODEL_PAGE_BY_ID, held_event(held)->page_opened->page, 0)) == NULL) {
+            MODEL_FIRST(l, MODEL_PAGE_BY_ID, held_event(held)->page_opened->page, 0) == NULL) {
             return group;
         }
     }
@@ -66,13 +63,12 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
     } else if (holdings_find(l, EVENT_KIND(GROUP_FORMED), page->group, 0) == NULL) {
         page->group = group_by_name(l, page, page->group);
     }
-    const struct lookup_key key = LOOKUP_KEY(MODEL_GROUP, page->group, 0);
-    const struct list_class *first = lookup_first(&l->school->lookup, key);
+    const struct list_class *first =
+        lookup_claim(l, &l->school->lookup, LOOKUP_KEY(MODEL_GROUP, page->group, 0), page);
     if (first != NULL) {
         return classes_check_year(l, row->place, first->year->id, page->year->id) &&
             !first->is_missing;
     }
-    lookup_add(l, &l->school->lookup, key, page);
     const held_fact *held = holdings_find(l, EVENT_KIND(GROUP_FORMED), page->group, 0);
     const Zhurnal__V1__GroupFormed *old = held != NULL ? held_event(held)->group_formed : NULL;
     struct planned *item =
@@ -229,15 +225,13 @@ static bool plan_page(struct lists *l, struct list_class *page)
 
 void pages_plan(struct lists *l)
 {
-    struct lookup *lookup = &l->school->lookup;
     IN_FORCE_EACH (at, l, GROUP_FORMED, 0, 0) {
         const Zhurnal__V1__GroupFormed *e = held_event(at->thing)->group_formed;
-        lookup_add(
-            l, lookup, LOOKUP_KEY(MODEL_HELD_GROUP, e->year, lookup_name(e->name)), at->thing);
+        MODEL_ADD(l, MODEL_HELD_GROUP, e->year, lookup_name(e->name), at->thing);
     }
     for (const struct list_class *page = l->school->classes; page != NULL; page = page->next) {
         if (!page->is_homeroom) {
-            lookup_add(l, lookup, LOOKUP_KEY(MODEL_PAGE_BY_ID, page->id, 0), page);
+            MODEL_ADD(l, MODEL_PAGE_BY_ID, page->id, 0, page);
         }
     }
     for (struct list_class *page = l->school->classes; page != NULL; page = page->next) {

@@ -176,8 +176,7 @@ static int by_first_day(const void *left, const void *right)
 
 static const struct list_enrolment *clash_of(const struct lists *l, const struct list_enrolment *e)
 {
-    const struct lookup_key key = LOOKUP_KEY(MODEL_ENROLMENTS, (uintptr_t)e->person, 0);
-    LOOKUP_EACH (at, lookup_all(&l->school->lookup, key)) {
+    MODEL_EACH (at, l, MODEL_ENROLMENTS, (uintptr_t)e->person, 0) {
         const struct list_enrolment *other = at->thing;
         const bool are_classes = !e->teaches && e->where->is_homeroom &&
             other->where->is_homeroom && other->where->year == e->where->year;
@@ -193,11 +192,10 @@ static void list_enrolment(struct lists *l, struct list_enrolment *e)
 {
     const struct list_enrolment *other = clash_of(l, e);
     if (other == NULL) {
-        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_ENROLMENTS, (uintptr_t)e->person, 0), e);
-        lookup_add(l, &l->school->lookup, LOOKUP_KEY(MODEL_ENROLMENTS, 0, 0), e);
+        MODEL_ADD(l, MODEL_ENROLMENTS, (uintptr_t)e->person, 0, e);
+        MODEL_ADD(l, MODEL_ENROLMENTS, 0, 0, e);
         if (e->teaches) {
-            lookup_add(
-                l, &l->school->lookup, LOOKUP_KEY(MODEL_TEACHERS, (uintptr_t)e->where, 0), e);
+            MODEL_ADD(l, MODEL_TEACHERS, (uintptr_t)e->where, 0, e);
         }
         return;
     }
@@ -236,15 +234,13 @@ void people_sort(struct lists *l)
         }
         link->guardian = people_first(link->guardian);
         link->pupil = people_first(link->pupil);
-        const struct lookup_key key =
-            LOOKUP_KEY(MODEL_LINKS, (uintptr_t)link->pupil, (uintptr_t)link->guardian);
-        struct list_link *other = lookup_first(&s->lookup, key);
+        struct list_link *other = lookup_claim(l, &l->school->lookup,
+            LOOKUP_KEY(MODEL_LINKS, (uintptr_t)link->pupil, (uintptr_t)link->guardian), link);
         if (other != NULL) {
             other->is_restricted = other->is_restricted || link->is_restricted;
             other->is_trustee = other->is_trustee || link->is_trustee;
         } else {
-            lookup_add(l, &s->lookup, key, link);
-            lookup_add(l, &s->lookup, LOOKUP_KEY(MODEL_LINKS, (uintptr_t)link->pupil, 0), link);
+            MODEL_ADD(l, MODEL_LINKS, (uintptr_t)link->pupil, 0, link);
         }
     }
 }

@@ -301,10 +301,9 @@ static void ask_missing(struct lists *l, uint64_t id, struct held_span stay, con
 
 static void find_missing(struct lists *l, uint64_t id, uint32_t newest_year)
 {
-    const struct lookup *lookup = &l->school->lookup;
-    const struct list_person *row = lookup_first(lookup, LOOKUP_KEY(MODEL_PERSON_BY_ID, id, 0));
+    const struct list_person *row = MODEL_FIRST(l, MODEL_PERSON_BY_ID, id, 0);
     if ((row != NULL && (row->homeroom != NULL || !persons_counts(row))) ||
-        lookup_first(lookup, LOOKUP_KEY(MODEL_IN_DOUBT, id, 0)) != NULL) {
+        MODEL_FIRST(l, MODEL_IN_DOUBT, id, 0) != NULL) {
         return;
     }
     const struct held_spans stays = holdings_stays(l, id);
@@ -312,8 +311,7 @@ static void find_missing(struct lists *l, uint64_t id, uint32_t newest_year)
         return;
     }
     const struct held_span stay = stays.at[stays.count - 1];
-    const struct list_class *class =
-        lookup_first(lookup, LOOKUP_KEY(MODEL_CLASS_BY_ID, stay.of, 0));
+    const struct list_class *class = MODEL_FIRST(l, MODEL_CLASS_BY_ID, stay.of, 0);
     if (class != NULL &&
         (class->has_pupils ||
             (class->row != NULL && l->roster->tables[ROSTER_ENROLLMENTS].count > 0))) {

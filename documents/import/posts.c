@@ -190,8 +190,7 @@ static void close_held(const struct list_person *pupil, struct held_spans *spans
 
 void posts_plan(struct lists *l)
 {
-    struct lookup *lookup = &l->school->lookup;
-    LOOKUP_EACH (at, lookup_all(lookup, LOOKUP_KEY(MODEL_ENROLMENTS, 0, 0))) {
+    MODEL_EACH (at, l, MODEL_ENROLMENTS, 0, 0) {
         const struct list_enrolment *e = at->thing;
         if (!persons_counts(e->person) || e->person->is_disabled || e->where->is_missing ||
             (!e->teaches && (e->where->group == 0 || !pages_has_class(l, e->person, e->place)))) {
@@ -209,14 +208,14 @@ void posts_plan(struct lists *l)
         const uint64_t b = e->teaches ? e->person->id : post.of;
         const struct lookup_key key = LOOKUP_KEY(MODEL_POSTS + post.kind, a, b);
         post.was_held = e->person->held != NULL && holdings_all(l, post.kind, a, b) != NULL;
-        post.spans = lookup_first(lookup, key);
+        post.spans = lookup_first(&l->school->lookup, key);
         if (post.spans == NULL) {
             post.spans = job_array(l, 1, sizeof *post.spans);
             *post.spans = holdings_spans(l, post.kind, a, b);
             if (!e->teaches) {
                 close_held(e->person, post.spans);
             }
-            lookup_add(l, lookup, key, post.spans);
+            lookup_add(l, &l->school->lookup, key, post.spans);
         }
         plan_post(l, &post);
     }

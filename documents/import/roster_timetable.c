@@ -60,8 +60,7 @@ static struct timetable_page *page_of(
             .id = named->homeroom->id, .name = named->homeroom->name, .shift = 1};
         page->class = class;
     }
-    LOOKUP_EACH (
-        at, lookup_all(&l->school->lookup, LOOKUP_KEY(MODEL_TEACHERS, (uintptr_t)named, 0))) {
+    MODEL_EACH (at, l, MODEL_TEACHERS, (uintptr_t)named, 0) {
         const struct list_enrolment *e = at->thing;
         struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
         *teacher = (struct timetable_teacher){.id = e->person->id, .name = e->person->text};

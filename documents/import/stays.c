@@ -19,7 +19,7 @@ static char *order_number(struct lists *l)
 
 static const struct list_class *class_in_file(const struct lists *l, uint64_t id)
 {
-    return lookup_first(&l->school->lookup, LOOKUP_KEY(MODEL_CLASS_BY_ID, id, 0));
+    return MODEL_FIRST(l, MODEL_CLASS_BY_ID, id, 0);
 }
 
 static const char *name_of(struct lists *l, uint64_t class_id)
@@ -324,11 +324,11 @@ static const struct lookup_item *next_stay(const struct lookup_item *at)
 
 void stays_plan(struct lists *l, struct list_person *pupil)
 {
-    const struct lookup_key key = LOOKUP_KEY(MODEL_ENROLMENTS, (uintptr_t)pupil, 0);
     const struct list_enrolment *before = NULL;
     size_t from = 0;
     pupil->stays = holdings_stays(l, pupil->id);
-    for (const struct lookup_item *at = next_stay(lookup_all(&l->school->lookup, key));
+    for (const struct lookup_item *at =
+             next_stay(MODEL_ALL(l, MODEL_ENROLMENTS, (uintptr_t)pupil, 0));
          at != NULL;) {
         const struct list_enrolment *e = at->thing;
         const size_t found = find_stay(e, from);

@@ -41,9 +41,7 @@ struct undo_council {
 static void note(struct lists *l, struct undo_council *council, enum council_step step,
     uint64_t year, uint64_t pupil, const char *order)
 {
-    const struct lookup_key key = LOOKUP_KEY(0, pupil, 0);
-    if (lookup_first(&council->seen, key) == NULL) {
-        lookup_add(l, &council->seen, key, council);
+    if (lookup_claim(l, &council->seen, LOOKUP_KEY(0, pupil, 0), council) == NULL) {
         council->pupils++;
     }
     if (step > council->step) {
@@ -689,11 +687,9 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
     const char *text = why != NULL
         ? job_format(l, SAY(l, "%s stays: %s", "Останется: %s — %s"), what, why)
         : job_format(l, SAY(l, "%s is taken back", "Отменяется: %s"), what);
-    const struct lookup_key key = LOOKUP_KEY(NAMED, person, lookup_text(text));
-    if (lookup_first(&u->marks, key) != NULL) {
+    if (lookup_claim(l, &u->marks, LOOKUP_KEY(NAMED, person, lookup_text(text)), fact) != NULL) {
         return;
     }
-    lookup_add(l, &u->marks, key, fact);
     struct job_note *note = job_note(l, section, NOWHERE, "%s", text);
     if (person != 0) {
         note->person = person;

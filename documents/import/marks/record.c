@@ -631,13 +631,11 @@ static void record_final(struct old_marks *m, const struct old_final *final)
 static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
 {
     struct standing standing = {0};
-    if (excuse->shown != NULL) {
-        /* Tables repeat the reason at each lesson of the day. */
-        const struct lookup_key key = LOOKUP_KEY(OLD_EXCUSED, excuse->pupil, excuse->from);
-        if (excuse->shown->is_left_out || lookup_first(&m->lookup, key) != NULL) {
-            return;
-        }
-        lookup_add(m->l, &m->lookup, key, excuse);
+    /* Tables repeat the reason at each lesson of the day. */
+    const struct lookup_key key = LOOKUP_KEY(OLD_EXCUSED, excuse->pupil, excuse->from);
+    if (excuse->shown != NULL &&
+        (excuse->shown->is_left_out || lookup_claim(m->l, &m->lookup, key, excuse) != NULL)) {
+        return;
     }
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_EXCUSE, excuse->pupil, 0))) {
         const Zhurnal__V1__AbsenceExcused *e = held_event(at->thing)->absence_excused;

@@ -131,7 +131,7 @@ static void say(struct old_marks *m, uint64_t page, const char *why)
     struct lists *l = m->l;
     const struct lookup_key key =
         LOOKUP_KEY(OLD_LEFT_OUT, page, why != NULL ? lookup_text(why) : 1);
-    if (lookup_first(&m->lookup, key) != NULL) {
+    if (lookup_claim(l, &m->lookup, key, m) != NULL) {
         return;
     }
     const char *what = page != 0
@@ -139,7 +139,6 @@ static void say(struct old_marks *m, uint64_t page, const char *why)
               holdings_page_name(l, page))
         : SAY(l, "reasons of absences, and marks of other schools",
               "причины пропусков и отметки из других школ");
-    lookup_add(l, &m->lookup, key, what);
     if (why != NULL) {
         (void)job_note(l, SECTION_KEPT, NOWHERE,
             SAY(l, "some %s stay: %s", "Частично останутся: %s — %s"), what, why);

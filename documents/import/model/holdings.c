@@ -149,8 +149,8 @@ static void take_fact(struct lists *l, const held_fact *fact)
     }
     const Zhurnal__V1__Event *event = held_event(fact);
     const struct load_id load = load_id_read(fact->fact->ref);
-    if (load.is_last && !holdings_was_finished(l, load.load)) {
-        lookup_add(l, &h->lookup, LOOKUP_KEY(FINISHED, load.load, 0), fact);
+    if (load.is_last) {
+        (void)lookup_claim(l, &h->lookup, LOOKUP_KEY(FINISHED, load.load, 0), fact);
     }
     if (event->kind_case == EVENT_KIND(ROLE_GRANTED)) {
         lookup_add(l, &h->lookup, LOOKUP_KEY(EVER_GRANTED, event->role_granted->person, 0), fact);

@@ -147,9 +147,7 @@ const char *job_answer(struct lists *l, const char *key)
     if (answer == NULL || answer[0] == '\0') {
         return NULL;
     }
-    if (lookup_first(&l->asked, LOOKUP_KEY(0, lookup_text(key), 0)) == NULL) {
-        lookup_add(l, &l->asked, LOOKUP_KEY(0, lookup_text(key), 0), answer);
-    }
+    (void)lookup_claim(l, &l->asked, LOOKUP_KEY(0, lookup_text(key), 0), answer);
     return answer;
 }
 

@@ -69,6 +69,15 @@ void *lookup_first(const struct lookup *table, struct lookup_key key)
     return item != NULL ? item->thing : NULL;
 }
 
+void *lookup_claim(struct lists *l, struct lookup *table, struct lookup_key key, const void *thing)
+{
+    void *first = lookup_first(table, key);
+    if (first == NULL) {
+        lookup_add(l, table, key, thing);
+    }
+    return first;
+}
+
 uint64_t lookup_text(const char *text)
 {
     uint8_t digest[SHA256_SIZE];

@@ -27,6 +27,8 @@ struct lookup {
 #define LOOKUP_KEY(kind, a, b) ((struct lookup_key){(uint32_t)(kind), (uint64_t)(a), (uint64_t)(b)})
 
 void lookup_add(struct lists *l, struct lookup *table, struct lookup_key key, const void *thing);
+/* Returns the first thing that has this key. If none has, it adds `thing` and returns NULL. */
+void *lookup_claim(struct lists *l, struct lookup *table, struct lookup_key key, const void *thing);
 /* These two return NULL if nothing has this key. */
 const struct lookup_item *lookup_all(const struct lookup *table, struct lookup_key key);
 void *lookup_first(const struct lookup *table, struct lookup_key key);

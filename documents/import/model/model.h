@@ -128,6 +128,13 @@ struct list_school {
     struct lookup names; /* See match.h. */
 };
 
+/* lookup.h for list_school.lookup. */
+#define MODEL_ADD(l, kind, a, b, thing) \
+    lookup_add(l, &(l)->school->lookup, LOOKUP_KEY(kind, a, b), thing)
+#define MODEL_FIRST(l, kind, a, b)    lookup_first(&(l)->school->lookup, LOOKUP_KEY(kind, a, b))
+#define MODEL_ALL(l, kind, a, b)      lookup_all(&(l)->school->lookup, LOOKUP_KEY(kind, a, b))
+#define MODEL_EACH(at, l, kind, a, b) LOOKUP_EACH (at, MODEL_ALL(l, kind, a, b))
+
 /* The row that counts for this person. */
 static inline struct list_person *people_first(struct list_person *person)
 {

@@ -107,15 +107,14 @@ static void index_row(struct lists *l, enum roster_table table, struct roster_ro
     if (id[0] == '\0' || table == ROSTER_ENROLLMENTS || table == ROSTER_ROLES) {
         return;
     }
-    const struct roster_row *other = roster_find(l, table, id);
+    const struct roster_row *other =
+        lookup_claim(l, &l->roster->by_id, LOOKUP_KEY(table, lookup_text(id), 0), row);
     if (other != NULL) {
         job_fault(l, row->place,
             SAY(l, "the sourcedId %s is taken: see line %u", "Код «%s» уже занят: см. строку %u"),
             id, (unsigned)other->place.row);
         row->is_left_out = true;
-        return;
     }
-    lookup_add(l, &l->roster->by_id, LOOKUP_KEY(table, lookup_text(id), 0), row);
 }
 
 void roster_index(struct lists *l)

@@ -84,8 +84,7 @@ static void add_row(struct lists *l, enum roster_table table, struct place place
         const enum roster_column column = column_of(table, key);
         if (column != ROSTER_COLUMN_COUNT) {
             row->fields[column] = text_of(l, value, place);
-        } else if (lookup_first(unread, LOOKUP_KEY(table, lookup_text(key), 0)) == NULL) {
-            lookup_add(l, unread, LOOKUP_KEY(table, lookup_text(key), 0), row);
+        } else if (lookup_claim(l, unread, LOOKUP_KEY(table, lookup_text(key), 0), row) == NULL) {
             notes_add(&l->notes, NOTE_NOT_READ, place,
                 SAY(l, "not read: %s.%s", "Не прочитан столбец %s.%s"), roster_table_name(table),
                 notes_excerpt(&l->notes, key));

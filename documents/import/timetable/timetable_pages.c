@@ -294,8 +294,7 @@ static void warn_once(
 {
     const struct lookup_key key =
         LOOKUP_KEY(TIMETABLE_WARNED, lookup_text(name), lookup_text(text));
-    if (lookup_first(&load->lookup, key) == NULL) {
-        lookup_add(load->l, &load->lookup, key, text);
+    if (lookup_claim(load->l, &load->lookup, key, text) == NULL) {
         job_note(load->l, SECTION_WARNINGS, lesson->hour->place, "%s", text)->name = name;
     }
 }
@@ -374,10 +373,8 @@ static void check_group_is_free(struct timetable_load *load, const struct lesson
     const struct lookup_key key = LOOKUP_KEY(TIMETABLE_SUBJECT_AT_TIME, lesson->class->id,
         lookup_text(
             job_format(l, "%u %u %u %s", hour->weekday, hour->slot, hour->week, hour->group)));
-    const struct timetable_subject *other = lookup_first(&load->lookup, key);
-    if (other == NULL) {
-        lookup_add(l, &load->lookup, key, lesson->subject);
-    } else if (other->id != lesson->subject->id) {
+    const struct timetable_subject *other = lookup_claim(l, &load->lookup, key, lesson->subject);
+    if (other != NULL && other->id != lesson->subject->id) {
         const Zhurnal__V1__TimetableHour time = {
             .weekday = hour->weekday, .slot = hour->slot, .week = hour->week};
         warn_once(load, lesson, lesson->class->name,
