@@ -145,8 +145,7 @@ static void read_holiday(struct lists *l, const struct roster_row *row)
         return;
     }
     for (uint32_t day = first; day <= last; day = holdings_day_after(day, 1)) {
-        struct planned *item =
-            PLAN_MAKE(l, YEAR, row->place, day, calendar_day_set, CALENDAR_DAY_SET);
+        struct planned *item = PLAN_MAKE(l, YEAR, row->place, day, CALENDAR_DAY_SET);
         item->event->calendar_day_set = set;
         if ((civil_day_weekday(day) <= year->week_days || !set->no_lessons) &&
             !file_has(l, item->event)) { /* Holidays may overlap. */
@@ -266,8 +265,8 @@ static void add_grades(struct lists *l, const struct roster_row *row, struct pla
 static struct planned *begin_bells(struct lists *l, const struct roster_row *row)
 {
     const uint32_t day = field_date(l, row, COLUMN_BEGIN_DATE);
-    struct planned *item = PLAN_MAKE(l, YEAR, row->place,
-        day != 0 ? day : years_usual(l)->first_day, bell_schedule_set, BELL_SCHEDULE_SET);
+    struct planned *item = PLAN_MAKE(
+        l, YEAR, row->place, day != 0 ? day : years_usual(l)->first_day, BELL_SCHEDULE_SET);
     Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
     const uint32_t weekdays = row->fields[COLUMN_WEEKDAY][0] != '\0'
         ? field_numbers(l, row, COLUMN_WEEKDAY, WEEKDAYS)

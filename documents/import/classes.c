@@ -87,8 +87,8 @@ static void read_scale(
 
 void subjects_plan_row(struct lists *l, struct roster_row *row)
 {
-    struct planned *item = PLAN_MAKE(
-        l, SUBJECTS, row->place, years_usual(l)->first_day, subject_defined, SUBJECT_DEFINED);
+    struct planned *item =
+        PLAN_MAKE(l, SUBJECTS, row->place, years_usual(l)->first_day, SUBJECT_DEFINED);
     Zhurnal__V1__SubjectDefined *s = item->event->subject_defined;
     const char *title = field_text(l, row, COLUMN_TITLE);
     const held_fact *held = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), row->id, 0);
@@ -197,7 +197,7 @@ static void form(
 {
     const Zhurnal__V1__ClassFormed *old = held != NULL ? held_event(held)->class_formed : NULL;
     struct planned *item =
-        PLAN_MAKE(l, CLASSES, class->place, class->year->first_day, class_formed, CLASS_FORMED);
+        PLAN_MAKE(l, CLASSES, class->place, class->year->first_day, CLASS_FORMED);
     Zhurnal__V1__ClassFormed *formed = item->event->class_formed;
     const bool keeps_shift =
         old != NULL && (class->shift == 0 || (class->shift == 1 && old->shift == 0));

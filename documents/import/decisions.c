@@ -139,8 +139,7 @@ static void decide(struct decisions *d, struct decision_row *row,
     const Zhurnal__V1__YearDecided *held, bool is_said)
 {
     struct lists *l = d->l;
-    struct planned *item =
-        PLAN_MAKE(l, DECISIONS, row->place, l->today, year_decided, YEAR_DECIDED);
+    struct planned *item = PLAN_MAKE(l, DECISIONS, row->place, l->today, YEAR_DECIDED);
     Zhurnal__V1__YearDecided *e = item->event->year_decided;
     *e = held->decision == row->decision ? *held : undecided;
     e->pupil = row->pupil;

@@ -100,9 +100,8 @@ static void void_beyond(
                       holdings_class_name(l, way->last.of)));
     }
     while (count > 0) {
-        struct planned *item = plan_void(l, row->place, facts[--count]);
-        item->thing = is_group ? THING_GROUPS : THING_PUPILS;
-        (void)plan_add(l, item);
+        (void)plan_add(
+            l, plan_void(l, is_group ? THING_GROUPS : THING_PUPILS, row->place, facts[--count]));
     }
 }
 
@@ -117,8 +116,7 @@ static const Zhurnal__V1__ClassFormed *form_class(
     struct decisions *d, const struct decision_row *row)
 {
     struct lists *l = d->l;
-    struct planned *item =
-        PLAN_MAKE(l, CLASSES, row->place, d->next_year->first_day, class_formed, CLASS_FORMED);
+    struct planned *item = PLAN_MAKE(l, CLASSES, row->place, d->next_year->first_day, CLASS_FORMED);
     Zhurnal__V1__ClassFormed *e = item->event->class_formed;
     e->class_id = plan_new_id(l);
     e->year = d->next_year->year;
@@ -153,12 +151,12 @@ static void enter(
     d->backdated += named == 0 && !row->is_repeated && day < l->today ? 1 : 0;
     struct planned *item;
     if (from.has_left) {
-        item = PLAN_MAKE(l, PUPILS, row->place, day, pupil_enrolled, PUPIL_ENROLLED);
+        item = PLAN_MAKE(l, PUPILS, row->place, day, PUPIL_ENROLLED);
         item->event->pupil_enrolled->pupil = row->pupil;
         item->event->pupil_enrolled->class_id = class_id;
         item->event->pupil_enrolled->order_number = plan_text(row->order);
     } else {
-        item = PLAN_MAKE(l, PUPILS, row->place, day, pupil_moved, PUPIL_MOVED);
+        item = PLAN_MAKE(l, PUPILS, row->place, day, PUPIL_MOVED);
         item->event->pupil_moved->pupil = row->pupil;
         item->event->pupil_moved->from_class = from.of;
         item->event->pupil_moved->to_class = class_id;
@@ -178,7 +176,7 @@ static void leave(struct decisions *d, const struct decision_row *row, const str
     const Zhurnal__V1__Event *former = way->left != NULL ? held_event(way->left) : NULL;
     uint32_t day = d->leaving_day != 0 ? d->leaving_day : former != NULL ? former->day : l->today;
     day = later_day(later_day(day, d->year->last_day), way->last.from);
-    struct planned *item = PLAN_MAKE(l, PUPILS, row->place, day, pupil_left, PUPIL_LEFT);
+    struct planned *item = PLAN_MAKE(l, PUPILS, row->place, day, PUPIL_LEFT);
     Zhurnal__V1__PupilLeft *e = item->event->pupil_left;
     e->pupil = row->pupil;
     e->class_id = way->last.of;

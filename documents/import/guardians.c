@@ -37,7 +37,7 @@ static struct job_note *note_on(
 static void add_link(
     struct lists *l, const struct list_link *link, uint32_t day, Zhurnal__V1__GuardianKind kind)
 {
-    struct planned *item = PLAN_MAKE(l, PUPILS, link->place, day, guardian_linked, GUARDIAN_LINKED);
+    struct planned *item = PLAN_MAKE(l, PUPILS, link->place, day, GUARDIAN_LINKED);
     Zhurnal__V1__GuardianLinked *linked = item->event->guardian_linked;
     linked->guardian = link->guardian->id;
     linked->pupil = link->pupil->id;
@@ -168,8 +168,8 @@ static void offer_to_end(
     (void)job_ask(l, note, key, "keep");
     pupil->is_touched = true;
     if (ends) {
-        struct planned *item = PLAN_MAKE(l, PUPILS, pupil->place,
-            since > l->today ? since : l->today, guardian_unlinked, GUARDIAN_UNLINKED);
+        struct planned *item = PLAN_MAKE(
+            l, PUPILS, pupil->place, since > l->today ? since : l->today, GUARDIAN_UNLINKED);
         item->event->guardian_unlinked->guardian = guardian;
         item->event->guardian_unlinked->pupil = pupil->id;
         (void)plan_add(l, item);

@@ -82,13 +82,10 @@ static void leave_group(const struct member *m, struct held_span span, uint32_t 
     struct lists *l = m->l;
     struct planned *item;
     if (day <= span.from) {
-        item = plan_void(
-            l, m->cell->place, holdings_find(l, EVENT_KIND(GROUP_JOINED), m->id, span.of));
-        item->thing = THING_GROUPS;
-        item->rank = RANK_DEPUTY;
+        item = plan_void(l, THING_GROUPS, m->cell->place,
+            holdings_find(l, EVENT_KIND(GROUP_JOINED), m->id, span.of));
     } else {
-        item = PLAN_MAKE(
-            l, GROUPS, m->cell->place, holdings_day_after(day, -1), group_left, GROUP_LEFT);
+        item = PLAN_MAKE(l, GROUPS, m->cell->place, holdings_day_after(day, -1), GROUP_LEFT);
         item->event->group_left->group = span.of;
         item->event->group_left->pupil = m->id;
     }
@@ -154,7 +151,7 @@ static void join_group(
     if (past.span.to != 0 && day <= past.span.from) { /* What a move has ended cannot be voided. */
         day = holdings_day_after(past.span.from, 1);
     }
-    struct planned *item = PLAN_MAKE(l, GROUPS, m->cell->place, day, group_joined, GROUP_JOINED);
+    struct planned *item = PLAN_MAKE(l, GROUPS, m->cell->place, day, GROUP_JOINED);
     item->event->group_joined->group = group->id;
     item->event->group_joined->pupil = m->id;
     plan_join(l, true);

@@ -71,8 +71,7 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
     }
     const held_fact *held = holdings_find(l, EVENT_KIND(GROUP_FORMED), page->group, 0);
     const Zhurnal__V1__GroupFormed *old = held != NULL ? held_event(held)->group_formed : NULL;
-    struct planned *item =
-        PLAN_MAKE(l, GROUPS, row->place, page->year->first_day, group_formed, GROUP_FORMED);
+    struct planned *item = PLAN_MAKE(l, GROUPS, row->place, page->year->first_day, GROUP_FORMED);
     if (old != NULL) {
         *item->event->group_formed = *old; /* A roster says nothing about its division. */
     }
@@ -116,8 +115,8 @@ static void set_plan(struct lists *l, const struct list_class *page)
             return;
         }
     }
-    struct planned *item = PLAN_MAKE(
-        l, GROUPS, page->place, page->year->first_day, individual_plan_set, INDIVIDUAL_PLAN_SET);
+    struct planned *item =
+        PLAN_MAKE(l, GROUPS, page->place, page->year->first_day, INDIVIDUAL_PLAN_SET);
     Zhurnal__V1__IndividualPlanSet *set = item->event->individual_plan_set;
     const bool has_begun = pupil->homeroom != NULL && holdings_has_lessons(l, pupil->homeroom->id);
     set->pupil = pupil->id;
@@ -185,8 +184,7 @@ static bool plan_page(struct lists *l, struct list_class *page)
 {
     const struct roster_row *course = course_of(l, page);
     const held_fact *held = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0);
-    struct planned *item =
-        PLAN_MAKE(l, PAGES, page->place, page->year->first_day, page_opened, PAGE_OPENED);
+    struct planned *item = PLAN_MAKE(l, PAGES, page->place, page->year->first_day, PAGE_OPENED);
     Zhurnal__V1__PageOpened *opened = item->event->page_opened;
     if (course == NULL ||
         (held != NULL &&

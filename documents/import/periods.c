@@ -123,7 +123,7 @@ static bool read_values(struct lists *l, struct roster_row *row, Zhurnal__V1__Pe
 static void read_period(struct lists *l, struct periods *all, struct roster_row *row)
 {
     const unsigned type = field_word(l, row, COLUMN_TYPE, types);
-    struct planned *item = PLAN_MAKE(l, YEAR, row->place, 0, period_defined, PERIOD_DEFINED);
+    struct planned *item = PLAN_MAKE(l, YEAR, row->place, 0, PERIOD_DEFINED);
     Zhurnal__V1__PeriodDefined *p = item->event->period_defined;
     (void)field_text(l, row, COLUMN_SOURCED_ID);
     p->period = row->id;

@@ -104,8 +104,7 @@ static const char *with_phone(struct lists *l, const char *text, const char *old
 
 static void update(struct lists *l, struct list_person *person)
 {
-    struct planned *item =
-        PLAN_MAKE(l, PERSONS, person->place, l->today, person_updated, PERSON_UPDATED);
+    struct planned *item = PLAN_MAKE(l, PERSONS, person->place, l->today, PERSON_UPDATED);
     Zhurnal__V1__PersonUpdated *updated = item->event->person_updated;
     uint32_t *const fields[LIKE_PARTS] = {&updated->surname_part, &updated->given_name_part,
         &updated->patronymic_part, &updated->birth_date_part};
@@ -168,8 +167,7 @@ void persons_register(struct lists *l, struct list_person *person)
         return;
     }
     const uint32_t day = l->school->years != NULL ? l->school->years->first_day : l->today;
-    struct planned *item =
-        PLAN_MAKE(l, PERSONS, person->place, day, person_registered, PERSON_REGISTERED);
+    struct planned *item = PLAN_MAKE(l, PERSONS, person->place, day, PERSON_REGISTERED);
     Zhurnal__V1__PersonRegistered *registered = item->event->person_registered;
     const char *texts[LIKE_PARTS];
     texts_of(l, person, texts);

@@ -18,17 +18,16 @@ static struct planned *make_begin(struct lists *l, const struct post *post, uint
     const uint32_t first = e->where->year->first_day;
     struct planned *item;
     if (post->kind == EVENT_KIND(GROUP_JOINED)) {
-        item = PLAN_MAKE(l, GROUPS, e->place, day, group_joined, GROUP_JOINED);
+        item = PLAN_MAKE(l, GROUPS, e->place, day, GROUP_JOINED);
         item->event->group_joined->group = post->of;
         item->event->group_joined->pupil = e->person->id;
     } else if (post->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
-        item = PLAN_MAKE(l, PAGES, e->place, first, teaching_assigned, TEACHING_ASSIGNED);
+        item = PLAN_MAKE(l, PAGES, e->place, first, TEACHING_ASSIGNED);
         item->event->teaching_assigned->page = post->of;
         item->event->teaching_assigned->teacher = e->person->id;
         item->event->teaching_assigned->from_day = day;
     } else {
-        item =
-            PLAN_MAKE(l, CLASSES, e->place, first, class_teacher_assigned, CLASS_TEACHER_ASSIGNED);
+        item = PLAN_MAKE(l, CLASSES, e->place, first, CLASS_TEACHER_ASSIGNED);
         item->event->class_teacher_assigned->class_id = post->of;
         item->event->class_teacher_assigned->teacher = e->person->id;
         item->event->class_teacher_assigned->from_day = day;
@@ -42,16 +41,16 @@ static struct planned *make_end(struct lists *l, const struct post *post)
     const uint32_t first = e->where->year->first_day;
     struct planned *item;
     if (post->kind == EVENT_KIND(GROUP_JOINED)) {
-        item = PLAN_MAKE(l, GROUPS, e->place, e->end, group_left, GROUP_LEFT);
+        item = PLAN_MAKE(l, GROUPS, e->place, e->end, GROUP_LEFT);
         item->event->group_left->group = post->of;
         item->event->group_left->pupil = e->person->id;
     } else if (post->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
-        item = PLAN_MAKE(l, PAGES, e->place, first, teaching_ended, TEACHING_ENDED);
+        item = PLAN_MAKE(l, PAGES, e->place, first, TEACHING_ENDED);
         item->event->teaching_ended->page = post->of;
         item->event->teaching_ended->teacher = e->person->id;
         item->event->teaching_ended->last_day = e->end;
     } else {
-        item = PLAN_MAKE(l, CLASSES, e->place, first, class_teacher_ended, CLASS_TEACHER_ENDED);
+        item = PLAN_MAKE(l, CLASSES, e->place, first, CLASS_TEACHER_ENDED);
         item->event->class_teacher_ended->class_id = post->of;
         item->event->class_teacher_ended->teacher = e->person->id;
         item->event->class_teacher_ended->last_day = e->end;

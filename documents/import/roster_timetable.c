@@ -10,8 +10,7 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
 {
     const bool is_dated = page->day != 0;
     const Zhurnal__V1__Event *last = NULL;
-    Zhurnal__V1__Event *wanted =
-        PLAN_MAKE(l, TIMETABLE, page->place, 0, timetable_set, TIMETABLE_SET)->event;
+    Zhurnal__V1__Event *wanted = PLAN_MAKE(l, TIMETABLE, page->place, 0, TIMETABLE_SET)->event;
     bool was_said = false;
     wanted->timetable_set = page->listed;
     HOLDINGS_EACH (at, l, TIMETABLE_SET, page->id, 0) {

@@ -43,7 +43,7 @@ static struct planned *grant(
     struct lists *l, struct place place, uint64_t person, Zhurnal__V1__Role role)
 {
     const uint32_t day = l->school->years != NULL ? l->school->years->first_day : l->today;
-    struct planned *item = PLAN_MAKE(l, ROLES, place, day, role_granted, ROLE_GRANTED);
+    struct planned *item = PLAN_MAKE(l, ROLES, place, day, ROLE_GRANTED);
     item->event->role_granted->person = person;
     item->event->role_granted->role = role;
     if (role == ROLE_OF(HEAD)) {
@@ -74,7 +74,7 @@ void school_found(struct lists *l)
     const struct place place = org != NULL ? org->place : NOWHERE;
     const char *name = job_answer(l, "name");
     const uint32_t day = l->school->years != NULL ? l->school->years->first_day : l->today;
-    struct planned *item = PLAN_MAKE(l, SCHOOL, place, day, school_registered, SCHOOL_REGISTERED);
+    struct planned *item = PLAN_MAKE(l, SCHOOL, place, day, SCHOOL_REGISTERED);
     Zhurnal__V1__SchoolRegistered *school = item->event->school_registered;
     l->founding.name = name == NULL && org != NULL ? field_text(l, org, COLUMN_NAME) : name;
     school->school = lists_school(l);

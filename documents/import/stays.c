@@ -72,7 +72,7 @@ bool stays_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day
 void stays_leave(
     struct lists *l, struct place place, uint64_t pupil, uint64_t class_id, uint32_t day)
 {
-    struct planned *item = PLAN_MAKE(l, PUPILS, place, day, pupil_left, PUPIL_LEFT);
+    struct planned *item = PLAN_MAKE(l, PUPILS, place, day, PUPIL_LEFT);
     item->event->pupil_left->pupil = pupil;
     item->event->pupil_left->class_id = class_id;
     item->event->pupil_left->order_number = order_number(l);
@@ -82,7 +82,7 @@ void stays_leave(
 static void enrol(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
     struct list_person *pupil = e->person;
-    struct planned *item = PLAN_MAKE(l, PUPILS, e->place, day, pupil_enrolled, PUPIL_ENROLLED);
+    struct planned *item = PLAN_MAKE(l, PUPILS, e->place, day, PUPIL_ENROLLED);
     const char *text = job_format(l, SAY(l, "is enrolled in %s from %s", "Зачислим в %s с %s"),
         e->where->name, job_day(l, day));
     item->event->pupil_enrolled->pupil = pupil->id;
@@ -99,7 +99,7 @@ static void enrol(struct lists *l, const struct list_enrolment *e, uint32_t day)
 static void move(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
     struct held_span *last = last_stay(e->person);
-    struct planned *item = PLAN_MAKE(l, PUPILS, e->place, day, pupil_moved, PUPIL_MOVED);
+    struct planned *item = PLAN_MAKE(l, PUPILS, e->place, day, PUPIL_MOVED);
     item->event->pupil_moved->pupil = e->person->id;
     item->event->pupil_moved->from_class = last->of;
     item->event->pupil_moved->to_class = e->where->id;

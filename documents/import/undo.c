@@ -213,8 +213,8 @@ static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
     const Zhurnal__V1__Event *e = held_event(fact);
     const ProtobufCMessage *said = &e->mark_set->base; /* Whatever kind it is: a union. */
     const bool is_group = holdings_key(l, e).kind == EVENT_KIND(GROUP_JOINED);
-    struct planned *item = plan_make(l, is_group ? THING_GROUPS : THING_PUPILS, NOWHERE, e->day,
-        said->descriptor, (uint32_t)e->kind_case);
+    struct planned *item = plan_make(
+        l, is_group ? THING_GROUPS : THING_PUPILS, NOWHERE, e->day, (uint32_t)e->kind_case);
     const char *text = is_group
         ? SAY(l, "the group holds again", "Возвращается в свою группу")
         : SAY(l, "the former enrolment holds again", "Возвращается прежнее зачисление");
@@ -731,25 +731,18 @@ static enum plan_thing thing_of(uint32_t kind)
     }
 }
 
-/* A correction is taken back by saying again what it has corrected. */
 static struct planned *opposite_of(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     const held_fact *former =
         e->replaces != NULL ? lookup_first(&u->replaced, holdings_key_of_ref(e->replaces)) : NULL;
     struct planned *item;
-    if (former != NULL) {
-        item = plan_make(
-            l, THING_YEAR, NOWHERE, e->day, e->mark_set->base.descriptor, (uint32_t)e->kind_case);
-        item->event->mark_set = held_event(former)->mark_set; /* Whatever kind it is: a union. */
-        plan_replace(item, fact);
-    } else if (e->kind_case == EVENT_KIND(PERSON_REGISTERED)) {
-        item = PLAN_MAKE(l, YEAR, NOWHERE, l->today, person_removed, PERSON_REMOVED);
+    if (former == NULL && e->kind_case == EVENT_KIND(PERSON_REGISTERED)) {
+        item = PLAN_MAKE(l, PERSONS, NOWHERE, l->today, PERSON_REMOVED);
         item->event->person_removed->person = e->person_registered->person;
     } else {
-        item = plan_void(l, NOWHERE, fact);
+        item = plan_opposite(l, thing_of(holdings_key(l, e).kind), fact, former);
     }
-    item->thing = thing_of(holdings_key(l, e).kind);
     item->rank = holdings_is_left_to_head(l, e) ? RANK_HEAD_HERSELF
         : u->has_decisions                      ? RANK_DEPUTY
                                                 : plan_rank_of((uint32_t)e->kind_case);
@@ -773,8 +766,7 @@ static void restore_posts(struct lists *l, struct undo *u, const held_fact *succ
             lookup_first(&u->marks, mark) == NULL &&
             !has_later(l, u, holdings_all(l, key.kind, key.a, key.b), fact) &&
             !has_later(l, u, holdings_all(l, EVENT_KIND(STAFF_DISMISSED), key.b, 0), fact)) {
-            struct planned *item =
-                PLAN_MAKE(l, PAGES, NOWHERE, e->day, teaching_assigned, TEACHING_ASSIGNED);
+            struct planned *item = PLAN_MAKE(l, PAGES, NOWHERE, e->day, TEACHING_ASSIGNED);
             item->event->teaching_assigned = e->teaching_assigned;
             (void)plan_add(l, item);
             item->joins = true;

@@ -136,8 +136,7 @@ static bool read_days(
 
 static void plan_year(struct lists *l, struct roster_row *row)
 {
-    struct planned *item =
-        PLAN_MAKE(l, YEAR, row->place, 0, school_year_opened, SCHOOL_YEAR_OPENED);
+    struct planned *item = PLAN_MAKE(l, YEAR, row->place, 0, SCHOOL_YEAR_OPENED);
     Zhurnal__V1__SchoolYearOpened *opened = item->event->school_year_opened;
     opened->label = plan_text(field_text(l, row, COLUMN_TITLE));
     if (!read_days(l, row, opened)) {
@@ -178,8 +177,7 @@ static struct list_year *imply(
     if (held != NULL) {
         return add_year(l, held_event(held)->school_year_opened, place);
     }
-    struct planned *item =
-        PLAN_MAKE(l, YEAR, place, first_day, school_year_opened, SCHOOL_YEAR_OPENED);
+    struct planned *item = PLAN_MAKE(l, YEAR, place, first_day, SCHOOL_YEAR_OPENED);
     Zhurnal__V1__SchoolYearOpened *opened = item->event->school_year_opened;
     const uint32_t autumn = autumn_of(first_day, JULY);
     opened->label = job_format(l, "%" PRIu32 "/%02" PRIu32, autumn, (autumn + 1) % CENTURY);

@@ -87,5 +87,5 @@ bool first_day_plan(struct old_marks *m)
     (void)job_note(l, SECTION_CHANGED, NOWHERE,
         SAY(l, "the journal is kept here from %s on", "Журнал ведётся здесь с %s"),
         job_day(l, m->kept_from));
-    return plan_add(l, PLAN_MAKE(l, YEAR, place, m->kept_from, journal_started, JOURNAL_STARTED));
+    return plan_add(l, PLAN_MAKE(l, YEAR, place, m->kept_from, JOURNAL_STARTED));
 }

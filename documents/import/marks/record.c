@@ -238,7 +238,7 @@ static char *put_text(struct lists *l, struct planned *item, const Zhurnal__V1__
 static void record_work(struct old_marks *m, const struct old_lesson *lesson,
     const Zhurnal__V1__PageOpened *page, struct old_work *work)
 {
-    struct planned *item = PLAN_MAKE(m->l, LESSONS, work->place, lesson->day, work_set, WORK_SET);
+    struct planned *item = PLAN_MAKE(m->l, LESSONS, work->place, lesson->day, WORK_SET);
     Zhurnal__V1__WorkSet *set = item->event->work_set;
     const struct standing standing = standing_at(m, HELD_AT_LESSON, work->id, EVENT_KIND(WORK_SET));
     set->work = work->id;
@@ -277,7 +277,7 @@ static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
             note_standing(&standing, at->thing);
         }
     }
-    struct planned *item = PLAN_MAKE(m->l, LESSONS, old->place, lesson->day, mark_set, MARK_SET);
+    struct planned *item = PLAN_MAKE(m->l, LESSONS, old->place, lesson->day, MARK_SET);
     Zhurnal__V1__MarkSet *set = item->event->mark_set;
     set->pupil = old->pupil;
     set->given_for_case = old->work != NULL ? ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK
@@ -296,8 +296,7 @@ static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
 static void record_homework(struct old_marks *m, const struct old_lesson *lesson,
     const struct old_item *old, struct cell cell)
 {
-    struct planned *item =
-        PLAN_MAKE(m->l, LESSONS, old->place, lesson->day, homework_set, HOMEWORK_SET);
+    struct planned *item = PLAN_MAKE(m->l, LESSONS, old->place, lesson->day, HOMEWORK_SET);
     Zhurnal__V1__HomeworkSet *set = item->event->homework_set;
     for (size_t i = 0; i < old->pupil_count; i++) {
         cell.pupil = old->pupils[i];
@@ -336,8 +335,7 @@ static bool add_exception(struct lists *l, Zhurnal__V1__AttendanceTaken *taken, 
 static void record_roll_call(struct old_marks *m, const struct old_lesson *lesson, struct cell cell)
 {
     struct lists *l = m->l;
-    struct planned *item =
-        PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, attendance_taken, ATTENDANCE_TAKEN);
+    struct planned *item = PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, ATTENDANCE_TAKEN);
     Zhurnal__V1__AttendanceTaken *taken = item->event->attendance_taken;
     const struct standing standing =
         standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(ATTENDANCE_TAKEN));
@@ -475,8 +473,7 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
     }
     lesson->id =
         standing.fact != NULL ? held_event(standing.fact)->lesson_held->lesson : lesson->id;
-    struct planned *item =
-        PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, lesson_held, LESSON_HELD);
+    struct planned *item = PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, LESSON_HELD);
     item->event->lesson_held->lesson = lesson->id;
     item->event->lesson_held->page = lesson->page;
     item->event->lesson_held->slot = lesson->slot;
@@ -521,7 +518,7 @@ static uint32_t earlier(uint32_t a, uint32_t b)
 static void record_brought(
     struct old_marks *m, const struct old_final *final, struct cell cell, uint32_t day)
 {
-    struct planned *item = PLAN_MAKE(m->l, FINALS, final->place, day, marks_brought, MARKS_BROUGHT);
+    struct planned *item = PLAN_MAKE(m->l, FINALS, final->place, day, MARKS_BROUGHT);
     Zhurnal__V1__MarksBrought *brought = item->event->marks_brought;
     cell.day = m->l->today;
     brought->pupil = final->pupil;
@@ -605,7 +602,7 @@ static void record_final(struct old_marks *m, const struct old_final *final)
     const Zhurnal__V1__Mark *held = e == NULL || standing.fact->veiled ? NULL
         : is_brought ? e->marks_brought->final_mark
                      : e->final_mark_set->mark;
-    struct planned *item = PLAN_MAKE(l, FINALS, final->place, day, final_mark_set, FINAL_MARK_SET);
+    struct planned *item = PLAN_MAKE(l, FINALS, final->place, day, FINAL_MARK_SET);
     Zhurnal__V1__FinalMarkSet *set = item->event->final_mark_set;
     set->pupil = final->pupil;
     set->page = final->page;
@@ -652,8 +649,7 @@ static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
     }
     const uint32_t day =
         earlier(earlier(excuse->from, m->l->today), holdings_day_after(m->kept_from, -1));
-    struct planned *item =
-        PLAN_MAKE(m->l, LESSONS, excuse->place, day, absence_excused, ABSENCE_EXCUSED);
+    struct planned *item = PLAN_MAKE(m->l, LESSONS, excuse->place, day, ABSENCE_EXCUSED);
     item->event->absence_excused->pupil = excuse->pupil;
     item->event->absence_excused->from_day = excuse->from;
     item->event->absence_excused->to_day = excuse->to;

@@ -79,8 +79,8 @@ static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
 static void assume_groups_end(struct assumed *a, const Zhurnal__V1__Event *move)
 {
     HOLDINGS_EACH (at, a->l, GROUP_JOINED, move->pupil_moved->pupil, 0) {
-        struct planned *left = PLAN_MAKE(
-            a->l, GROUPS, NOWHERE, holdings_day_after(move->day, -1), group_left, GROUP_LEFT);
+        struct planned *left =
+            PLAN_MAKE(a->l, GROUPS, NOWHERE, holdings_day_after(move->day, -1), GROUP_LEFT);
         left->event->group_left->pupil = move->pupil_moved->pupil;
         left->event->group_left->group = holdings_key(a->l, held_event(at->thing)).b;
         assume_event(a, left->event);

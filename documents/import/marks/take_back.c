@@ -106,21 +106,14 @@ static const char *why_it_stays(struct old_marks *m, const held_fact *fact, cons
     return NULL;
 }
 
-static void plan_opposite(struct old_marks *m, const held_fact *fact, const held_fact *former)
+static void take_back(struct old_marks *m, const held_fact *fact, const held_fact *former)
 {
     struct lists *l = m->l;
-    const Zhurnal__V1__Event *e = held_event(fact);
-    struct planned *item = PLAN_MAKE(l, LESSONS, NOWHERE, e->day, entry_voided, ENTRY_VOIDED);
-    if (former != NULL) {
-        item->event->kind_case = e->kind_case;
-        item->event->mark_set = held_event(former)->mark_set; /* Whatever kind it is: a union. */
-        plan_replace(item, fact);
-    } else {
-        item->event->entry_voided->ref = fact->fact->ref;
-        item->event->entry_voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
+    struct planned *item = plan_opposite(
+        l, is_of_period(held_event(fact)) ? THING_FINALS : THING_LESSONS, fact, former);
+    if (former == NULL) {
         lookup_add(l, &m->lookup, LOOKUP_KEY(OLD_VOIDED, (uintptr_t)fact, 0), fact);
     }
-    item->thing = is_of_period(e) ? THING_FINALS : THING_LESSONS;
     item->rank = RANK_OFFICE;
     (void)plan_add(l, item);
 }
@@ -169,7 +162,7 @@ void marks_take_back(struct lists *l, const held_fact *const *facts, size_t coun
             lookup_first(&corrected, holdings_key_of_ref(facts[i]->fact->ref));
         const char *why = why_it_stays(&m, facts[i], former);
         if (why == NULL) {
-            plan_opposite(&m, facts[i], former);
+            take_back(&m, facts[i], former);
         }
         say(&m, page_of(&m, held_event(facts[i])), why);
     }

@@ -29,9 +29,12 @@ enum plan_rank plan_rank_of(uint32_t kind)
     }
 }
 
-struct planned *plan_make(struct lists *l, enum plan_thing thing, struct place place, uint32_t day,
-    const ProtobufCMessageDescriptor *type, uint32_t kind)
+struct planned *plan_make(
+    struct lists *l, enum plan_thing thing, struct place place, uint32_t day, uint32_t kind)
 {
+    /* The kind of an event is the number of its field. */
+    const ProtobufCMessageDescriptor *type =
+        protobuf_c_message_descriptor_get_field(&zhurnal__v1__event__descriptor, kind)->descriptor;
     struct planned *item = job_array(l, 1, sizeof *item);
     item->thing = thing;
     item->rank = plan_rank_of(kind);
@@ -64,12 +67,25 @@ void plan_replace(struct planned *item, const held_fact *fact)
     item->event->correction_reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
 }
 
-struct planned *plan_void(struct lists *l, struct place place, const held_fact *fact)
+struct planned *plan_void(
+    struct lists *l, enum plan_thing thing, struct place place, const held_fact *fact)
 {
     struct planned *item =
-        PLAN_MAKE(l, YEAR, place, held_event(fact)->day, entry_voided, ENTRY_VOIDED);
+        plan_make(l, thing, place, held_event(fact)->day, EVENT_KIND(ENTRY_VOIDED));
     item->event->entry_voided->ref = fact->fact->ref;
     item->event->entry_voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
+    return item;
+}
+
+struct planned *plan_opposite(
+    struct lists *l, enum plan_thing thing, const held_fact *fact, const held_fact *former)
+{
+    if (former == NULL) {
+        return plan_void(l, thing, NOWHERE, fact);
+    }
+    struct planned *item = plan_make(l, thing, NOWHERE, 0, (uint32_t)held_event(fact)->kind_case);
+    item->event->mark_set = held_event(former)->mark_set; /* Whatever kind it is: a union. */
+    plan_replace(item, fact);
     return item;
 }
 
@@ -121,8 +137,7 @@ void plan_stands(struct lists *l, enum plan_thing thing)
 bool plan_open_page(struct lists *l, const struct new_page *page)
 {
     if (page->group != 0) {
-        struct planned *item =
-            PLAN_MAKE(l, GROUPS, page->place, l->today, group_formed, GROUP_FORMED);
+        struct planned *item = PLAN_MAKE(l, GROUPS, page->place, l->today, GROUP_FORMED);
         Zhurnal__V1__GroupFormed *formed = item->event->group_formed;
         formed->group = page->group;
         formed->year = page->year;
@@ -135,7 +150,7 @@ bool plan_open_page(struct lists *l, const struct new_page *page)
         }
         (void)plan_add(l, item);
     }
-    struct planned *item = PLAN_MAKE(l, PAGES, page->place, l->today, page_opened, PAGE_OPENED);
+    struct planned *item = PLAN_MAKE(l, PAGES, page->place, l->today, PAGE_OPENED);
     Zhurnal__V1__PageOpened *opened = item->event->page_opened;
     opened->page = page->id;
     opened->subject = page->subject;

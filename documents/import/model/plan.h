@@ -1,6 +1,6 @@
 /* The events that a load will record, in their order. Memory and threads: see job.h.
  *
- *     struct planned *item = PLAN_MAKE(l, PAGES, place, day, page_opened, PAGE_OPENED);
+ *     struct planned *item = PLAN_MAKE(l, PAGES, place, day, PAGE_OPENED);
  *     item->event->page_opened->page = …;
  *     plan_add(l, item);
  *
@@ -59,16 +59,21 @@ struct list_plan {
 };
 
 /* Makes an event with an empty message of this kind. It is not in the plan yet. */
-#define PLAN_MAKE(l, thing, place, day, name, NAME) \
-    plan_make(l, THING_##thing, place, day, &zhurnal__v1__##name##__descriptor, EVENT_KIND(NAME))
-struct planned *plan_make(struct lists *l, enum plan_thing thing, struct place place, uint32_t day,
-    const ProtobufCMessageDescriptor *type, uint32_t kind);
+#define PLAN_MAKE(l, thing, place, day, kind) \
+    plan_make(l, THING_##thing, place, day, EVENT_KIND(kind))
+struct planned *plan_make(
+    struct lists *l, enum plan_thing thing, struct place place, uint32_t day, uint32_t kind);
 /* A text about a person, beside the event. Returns its number, or 0 for an empty text. */
 uint32_t plan_part(struct lists *l, struct planned *item, uint64_t person, const char *text);
 /* Makes the event a correction of a fact, whose day it gets. */
 void plan_replace(struct planned *item, const held_fact *fact);
-/* Makes the event that voids a fact. The caller sets its `thing`. */
-struct planned *plan_void(struct lists *l, struct place place, const held_fact *fact);
+/* Makes the event that voids a fact. */
+struct planned *plan_void(
+    struct lists *l, enum plan_thing thing, struct place place, const held_fact *fact);
+/* Makes the event that takes a fact back. `former` is what the fact has corrected, and is said
+ * again. If that is NULL, the fact is voided. */
+struct planned *plan_opposite(
+    struct lists *l, enum plan_thing thing, const held_fact *fact, const held_fact *former);
 
 enum plan_rank plan_rank_of(uint32_t kind);
 bool plan_may(const struct lists *l, enum plan_rank rank);

@@ -170,14 +170,11 @@ static void end_posts(const struct timetable_load *load, struct timetable_page *
         const held_fact *post = post_to_void(load, page->id, teacher->id);
         struct planned *item;
         if (post != NULL) {
-            item =
-                PLAN_MAKE(l, PAGES, page->place, held_event(post)->day, entry_voided, ENTRY_VOIDED);
-            item->rank = RANK_DEPUTY;
-            item->event->entry_voided->ref = post->fact->ref;
+            item = plan_void(l, THING_PAGES, page->place, post);
             item->event->entry_voided->reason =
                 ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_OTHER;
         } else {
-            item = PLAN_MAKE(l, PAGES, page->place, l->today, teaching_ended, TEACHING_ENDED);
+            item = PLAN_MAKE(l, PAGES, page->place, l->today, TEACHING_ENDED);
             item->event->teaching_ended->teacher = teacher->id;
             item->event->teaching_ended->page = page->id;
             item->event->teaching_ended->last_day = holdings_day_after(load->day, -1);
@@ -228,8 +225,7 @@ static const char *plan_teachers(const struct timetable_load *load, struct timet
     for (size_t i = 0; i < page->named.count; i++) {
         const struct timetable_teacher *teacher = page->named.at[i];
         if (teacher->id != 0 && !timetable_has_teacher(&page->teachers, teacher)) {
-            struct planned *item =
-                PLAN_MAKE(l, PAGES, page->place, l->today, teaching_assigned, TEACHING_ASSIGNED);
+            struct planned *item = PLAN_MAKE(l, PAGES, page->place, l->today, TEACHING_ASSIGNED);
             item->event->teaching_assigned->teacher = teacher->id;
             item->event->teaching_assigned->page = page->id;
             item->event->teaching_assigned->from_day = load->day;
@@ -289,8 +285,8 @@ static void plan_hours(const struct timetable_load *load, struct timetable_page 
         plan_page(load, page);
     }
     if (has_other_hours && !is_skipped) {
-        struct planned *item = PLAN_MAKE(l, TIMETABLE, page->place,
-            page->day != 0 ? page->day : load->day, timetable_set, TIMETABLE_SET);
+        struct planned *item = PLAN_MAKE(
+            l, TIMETABLE, page->place, page->day != 0 ? page->day : load->day, TIMETABLE_SET);
         item->event->timetable_set->page = page->id;
         page->result = item->event->timetable_set =
             page->listed != NULL ? page->listed : item->event->timetable_set;
@@ -343,8 +339,7 @@ static void plan_shift(
         class->shift = class->formed->shift = shift;
         return;
     }
-    struct planned *item =
-        PLAN_MAKE(l, CLASSES, place, held_event(held)->day, class_formed, CLASS_FORMED);
+    struct planned *item = PLAN_MAKE(l, CLASSES, place, held_event(held)->day, CLASS_FORMED);
     item->event->class_formed = job_copy(l, &class->formed->base);
     item->event->class_formed->shift = shift;
     if (plan_define(l, item, held,
@@ -369,8 +364,7 @@ static struct planned *make_bells(const struct timetable_load *load, unsigned sh
 {
     struct lists *l = load->l;
     const struct listed_bell *bells = bells_on(load, shift, first);
-    struct planned *item =
-        PLAN_MAKE(l, YEAR, NOWHERE, load->day, bell_schedule_set, BELL_SCHEDULE_SET);
+    struct planned *item = PLAN_MAKE(l, YEAR, NOWHERE, load->day, BELL_SCHEDULE_SET);
     Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
     set->shift = shift > 1 ? shift : 0;
     set->bells = job_array(l, TIMETABLE_SLOTS_MAX, sizeof *set->bells);

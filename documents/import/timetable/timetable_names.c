@@ -132,7 +132,7 @@ struct timetable_class *timetable_class_of(
         load->had_classes ? usual_answer(l, "classes") : "new");
     if (strcmp(answer, "new") == 0) {
         uint32_t day = load->year->first_day < l->today ? load->year->first_day : l->today;
-        struct planned *item = PLAN_MAKE(l, CLASSES, hour->place, day, class_formed, CLASS_FORMED);
+        struct planned *item = PLAN_MAKE(l, CLASSES, hour->place, day, CLASS_FORMED);
         Zhurnal__V1__ClassFormed *formed = item->event->class_formed;
         formed->class_id = class->id = plan_new_id(l);
         formed->year = load->year->year;
@@ -219,8 +219,7 @@ static const struct timetable_subject *define_subject(
     struct timetable_load *load, const struct listed_hour *hour)
 {
     struct lists *l = load->l;
-    struct planned *item =
-        PLAN_MAKE(l, SUBJECTS, hour->place, l->today, subject_defined, SUBJECT_DEFINED);
+    struct planned *item = PLAN_MAKE(l, SUBJECTS, hour->place, l->today, SUBJECT_DEFINED);
     Zhurnal__V1__SubjectDefined *defined = item->event->subject_defined;
     defined->subject = plan_new_id(l);
     defined->name = plan_text(hour->subject);
@@ -317,8 +316,7 @@ static size_t find_teachers(const struct timetable_load *load, const struct pers
 static uint64_t register_teacher(
     struct lists *l, struct place place, const struct person_name *name)
 {
-    struct planned *item =
-        PLAN_MAKE(l, PERSONS, place, l->today, person_registered, PERSON_REGISTERED);
+    struct planned *item = PLAN_MAKE(l, PERSONS, place, l->today, PERSON_REGISTERED);
     Zhurnal__V1__PersonRegistered *registered = item->event->person_registered;
     registered->person = plan_new_id(l);
     registered->surname_part = plan_part(l, item, registered->person, name->surname);
