@@ -60,9 +60,8 @@ static bool is_beyond(struct decisions *d, const struct way *way, const held_fac
     const held_fact *group;
     switch (held_is_in_force(fact) && !fact->follows ? (int)e->kind_case : 0) {
     case EVENT_KIND(PUPIL_ENROLLED):
-        return is_later_class(d, e->pupil_enrolled->class_id);
     case EVENT_KIND(PUPIL_MOVED):
-        return is_later_class(d, e->pupil_moved->to_class);
+        return is_later_class(d, holdings_class_in(e));
     case EVENT_KIND(PUPIL_LEFT):
         return e->day >= way->own.from;
     case EVENT_KIND(GROUP_JOINED):

@@ -208,11 +208,8 @@ static bool was_voided(const struct lists *l, const struct list_enrolment *e)
 {
     HOLDINGS_EACH (at, l, PUPIL_ENROLLED, e->person->id, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
-        if (!held_is_in_force(at->thing) &&
-            ((event->kind_case == EVENT_KIND(PUPIL_ENROLLED) &&
-                 event->pupil_enrolled->class_id == e->where->id) ||
-                (event->kind_case == EVENT_KIND(PUPIL_MOVED) &&
-                    event->pupil_moved->to_class == e->where->id))) {
+        if (!held_is_in_force(at->thing) && event->kind_case != EVENT_KIND(PUPIL_LEFT) &&
+            holdings_class_in(event) == e->where->id) {
             return true;
         }
     }

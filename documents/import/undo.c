@@ -185,16 +185,12 @@ static uint64_t voided_by(const held_fact *fact)
 
 static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
 {
-    switch ((int)e->kind_case) {
-    case EVENT_KIND(PUPIL_ENROLLED):
-        return holdings_class(l, e->pupil_enrolled->class_id) != NULL;
-    case EVENT_KIND(PUPIL_MOVED):
-        return holdings_class(l, e->pupil_moved->to_class) != NULL;
-    case EVENT_KIND(PUPIL_LEFT):
-        return true;
-    default:
-        return holdings_find(l, EVENT_KIND(GROUP_FORMED), holdings_key(l, e).b, 0) != NULL;
+    const struct lookup_key key = holdings_key(l, e);
+    if (key.kind == EVENT_KIND(GROUP_JOINED)) {
+        return holdings_group(l, key.b) != NULL;
     }
+    return e->kind_case == EVENT_KIND(PUPIL_LEFT) ||
+        holdings_class(l, holdings_class_in(e)) != NULL;
 }
 
 /* Whether the moves of this pupil that the load has voided still have their classes. */
@@ -394,53 +390,63 @@ struct undo {
 
 static void need(struct lists *l, struct undo *u, const held_fact *fact, uint32_t kind, uint64_t id)
 {
-    lookup_add(l, &u->needs, LOOKUP_KEY(kind, id, 0), fact);
+    if (kind != 0) {
+        lookup_add(l, &u->needs, LOOKUP_KEY(kind, id, 0), fact);
+    }
+}
+
+#define KIND(name) EVENT_KIND(name)
+/* By the kind under which a fact is listed: where the preview counts it, and the kinds of the facts
+ * that it needs for the two ids of its key. 0: it needs none. */
+static const struct listed_kind {
+    uint32_t kind;
+    enum plan_thing thing;
+    uint32_t needs_a, needs_b;
+} listed_kinds[] = {
+    {KIND(PERSON_REGISTERED), THING_PERSONS, KIND(PERSON_REGISTERED), 0},
+    {KIND(ROLE_GRANTED), THING_ROLES, KIND(PERSON_REGISTERED), 0},
+    {KIND(PUPIL_ENROLLED), THING_PUPILS, KIND(PERSON_REGISTERED), 0},
+    {KIND(GUARDIAN_LINKED), THING_PUPILS, KIND(PERSON_REGISTERED), KIND(PERSON_REGISTERED)},
+    {KIND(YEAR_DECIDED), THING_DECISIONS, KIND(PUPIL_ENROLLED), 0},
+    {KIND(SUBJECT_DEFINED), THING_SUBJECTS, 0, 0},
+    {KIND(CLASS_FORMED), THING_CLASSES, 0, 0},
+    {KIND(CLASS_CLOSED), THING_YEAR, KIND(CLASS_FORMED), 0},
+    {KIND(CLASS_TEACHER_ASSIGNED), THING_CLASSES, KIND(CLASS_FORMED), KIND(PERSON_REGISTERED)},
+    {KIND(GROUP_FORMED), THING_GROUPS, 0, 0},
+    {KIND(GROUP_JOINED), THING_GROUPS, KIND(PUPIL_ENROLLED), KIND(GROUP_FORMED)},
+    {KIND(INDIVIDUAL_PLAN_SET), THING_GROUPS, KIND(PUPIL_ENROLLED), 0},
+    {KIND(PAGE_OPENED), THING_PAGES, 0, 0},
+    {KIND(TEACHING_ASSIGNED), THING_PAGES, KIND(PAGE_OPENED), KIND(PERSON_REGISTERED)},
+    {KIND(TIMETABLE_SET), THING_TIMETABLE, KIND(PAGE_OPENED), 0},
+};
+#undef KIND
+
+static struct listed_kind listed_kind(uint32_t kind)
+{
+    for (size_t i = 0; i < sizeof listed_kinds / sizeof *listed_kinds; i++) {
+        if (listed_kinds[i].kind == kind) {
+            return listed_kinds[i];
+        }
+    }
+    return (struct listed_kind){.kind = kind, .thing = THING_YEAR};
 }
 
 #define NEED(kind, id) need(l, u, fact, EVENT_KIND(kind), id)
-
-static void note_needs_of_people(struct lists *l, struct undo *u, const held_fact *fact)
-{
-    const Zhurnal__V1__Event *e = held_event(fact);
-    const struct lookup_key key = holdings_key(l, e);
-    switch (key.kind) {
-    case EVENT_KIND(PERSON_REGISTERED):
-    case EVENT_KIND(ROLE_GRANTED):
-        NEED(PERSON_REGISTERED, key.a);
-        break;
-    case EVENT_KIND(PERSONS_MERGED):
-        NEED(PERSON_REGISTERED, e->persons_merged->person);
-        NEED(PERSON_REGISTERED, e->persons_merged->dropped);
-        break;
-    case EVENT_KIND(GUARDIAN_LINKED):
-        NEED(PERSON_REGISTERED, key.a);
-        NEED(PERSON_REGISTERED, key.b);
-        break;
-    case EVENT_KIND(PUPIL_ENROLLED):
-        NEED(PERSON_REGISTERED, key.a);
-        NEED(CLASS_FORMED,
-            e->kind_case == EVENT_KIND(PUPIL_MOVED)      ? e->pupil_moved->to_class
-                : e->kind_case == EVENT_KIND(PUPIL_LEFT) ? e->pupil_left->class_id
-                                                         : e->pupil_enrolled->class_id);
-        break;
-    case EVENT_KIND(GROUP_JOINED):
-        NEED(GROUP_FORMED, key.b);
-        NEED(PUPIL_ENROLLED, key.a);
-        break;
-    case EVENT_KIND(YEAR_DECIDED):
-    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
-        NEED(PUPIL_ENROLLED, key.a);
-        break;
-    default:
-        break;
-    }
-}
 
 static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     const struct lookup_key key = holdings_key(l, e);
-    switch (key.kind) {
+    need(l, u, fact, listed_kind(key.kind).needs_a, key.a);
+    need(l, u, fact, listed_kind(key.kind).needs_b, key.b);
+    switch (key.kind) { /* These need something that is not in their keys. */
+    case EVENT_KIND(PERSONS_MERGED):
+        NEED(PERSON_REGISTERED, e->persons_merged->person);
+        NEED(PERSON_REGISTERED, e->persons_merged->dropped);
+        break;
+    case EVENT_KIND(PUPIL_ENROLLED):
+        NEED(CLASS_FORMED, holdings_class_in(e));
+        break;
     case EVENT_KIND(PERIOD_DEFINED):
         NEED(SCHOOL_YEAR_OPENED, e->period_defined->year);
         break;
@@ -450,26 +456,12 @@ static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
     case EVENT_KIND(GROUP_FORMED):
         NEED(SCHOOL_YEAR_OPENED, e->group_formed->year);
         break;
-    case EVENT_KIND(CLASS_CLOSED):
-        NEED(CLASS_FORMED, key.a);
-        break;
     case EVENT_KIND(PAGE_OPENED):
         NEED(SCHOOL_YEAR_OPENED, e->page_opened->year);
         NEED(SUBJECT_DEFINED, e->page_opened->subject);
         NEED(CLASS_FORMED, e->page_opened->class_id); /* Owners of all kinds share their ids. */
         NEED(GROUP_FORMED, e->page_opened->group);
         NEED(PUPIL_ENROLLED, e->page_opened->pupil);
-        break;
-    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
-        NEED(CLASS_FORMED, key.a);
-        NEED(PERSON_REGISTERED, key.b);
-        break;
-    case EVENT_KIND(TEACHING_ASSIGNED):
-        NEED(PAGE_OPENED, key.a);
-        NEED(PERSON_REGISTERED, key.b);
-        break;
-    case EVENT_KIND(TIMETABLE_SET):
-        NEED(PAGE_OPENED, key.a);
         break;
     case EVENT_KIND(PAGE_SIGNED_OFF):
         NEED(PAGE_OPENED, e->page_signed_off->page);
@@ -481,7 +473,7 @@ static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
         NEED(FINAL_MARK_SET, e->final_mark_set->page); /* For why_page_stays(). */
         break;
     default:
-        note_needs_of_people(l, u, fact);
+        break;
     }
 }
 
@@ -700,37 +692,6 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
 
 /* ---- events ---- */
 
-static enum plan_thing thing_of(uint32_t kind)
-{
-    switch (kind) {
-    case EVENT_KIND(PERSON_REGISTERED):
-        return THING_PERSONS;
-    case EVENT_KIND(ROLE_GRANTED):
-        return THING_ROLES;
-    case EVENT_KIND(PUPIL_ENROLLED):
-    case EVENT_KIND(GUARDIAN_LINKED):
-        return THING_PUPILS;
-    case EVENT_KIND(YEAR_DECIDED):
-        return THING_DECISIONS;
-    case EVENT_KIND(SUBJECT_DEFINED):
-        return THING_SUBJECTS;
-    case EVENT_KIND(CLASS_FORMED):
-    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
-        return THING_CLASSES;
-    case EVENT_KIND(GROUP_FORMED):
-    case EVENT_KIND(GROUP_JOINED):
-    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
-        return THING_GROUPS;
-    case EVENT_KIND(PAGE_OPENED):
-    case EVENT_KIND(TEACHING_ASSIGNED):
-        return THING_PAGES;
-    case EVENT_KIND(TIMETABLE_SET):
-        return THING_TIMETABLE;
-    default:
-        return THING_YEAR;
-    }
-}
-
 static struct planned *opposite_of(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
@@ -741,7 +702,7 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
         item = PLAN_MAKE(l, PERSONS, NOWHERE, l->today, PERSON_REMOVED);
         item->event->person_removed->person = e->person_registered->person;
     } else {
-        item = plan_opposite(l, thing_of(holdings_key(l, e).kind), fact, former);
+        item = plan_opposite(l, listed_kind(holdings_key(l, e).kind).thing, fact, former);
     }
     item->rank = holdings_is_left_to_head(l, e) ? RANK_HEAD_HERSELF
         : u->has_decisions                      ? RANK_DEPUTY

@@ -467,6 +467,13 @@ void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_sp
     spans->at[spans->count++] = span;
 }
 
+uint64_t holdings_class_in(const Zhurnal__V1__Event *e)
+{
+    return e->kind_case == EVENT_KIND(PUPIL_MOVED) ? e->pupil_moved->to_class
+        : e->kind_case == EVENT_KIND(PUPIL_LEFT)   ? e->pupil_left->class_id
+                                                   : e->pupil_enrolled->class_id;
+}
+
 void holdings_add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e)
 {
     const bool leaves = e->kind_case == EVENT_KIND(PUPIL_LEFT);
@@ -480,10 +487,7 @@ void holdings_add_move(struct lists *l, struct held_spans *stays, const Zhurnal_
         last->has_left = leaves;
     }
     if (!leaves) {
-        const uint64_t class_id = e->kind_case == EVENT_KIND(PUPIL_MOVED)
-            ? e->pupil_moved->to_class
-            : e->pupil_enrolled->class_id;
-        holdings_add_span(l, stays, (struct held_span){.of = class_id, .from = e->day});
+        holdings_add_span(l, stays, (struct held_span){.of = holdings_class_in(e), .from = e->day});
     }
 }
 

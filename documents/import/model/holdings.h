@@ -140,6 +140,8 @@ struct held_spans {
 };
 
 void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span);
+/* The class to which a PupilEnrolled or PupilMoved leads, or which a PupilLeft leaves. */
+uint64_t holdings_class_in(const Zhurnal__V1__Event *e);
 /* Applies a PupilEnrolled, PupilMoved or PupilLeft that is only planned. Archives of the first
  * format depend on this too. */
 void holdings_add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e);
