@@ -91,10 +91,9 @@ static bool check(struct decisions *d, const struct decision_row *row)
     }
     if (row->next.grade != 0 && !fits_grade(row, row->next.grade)) {
         (void)decisions_note(l, SECTION_FAULTS, row,
-            job_format(l,
-                SAY(l, "the class %u%s does not fit the decision %s: change one of them",
-                    "Класс %u%s не подходит к решению «%s»: измените класс или решение"),
-                row->next.grade, row->next.letter, word_of(l, row->decision)));
+            SAY(l, "the class %u%s does not fit the decision %s: change one of them",
+                "Класс %u%s не подходит к решению «%s»: измените класс или решение"),
+            row->next.grade, row->next.letter, word_of(l, row->decision));
         return false;
     }
     if (row->decision == YEAR_DECISION(CONDITIONAL) &&
@@ -174,7 +173,7 @@ static void decide(struct decisions *d, struct decision_row *row,
         return;
     }
     (void)plan_add(l, item);
-    (void)decisions_note(l, held == &undecided ? SECTION_NEW : SECTION_CHANGED, row,
+    (void)decisions_note(l, held == &undecided ? SECTION_NEW : SECTION_CHANGED, row, "%s",
         held == &undecided ? is : job_format(l, "%s → %s", was, is));
 }
 

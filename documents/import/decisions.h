@@ -42,8 +42,11 @@ bool decisions_fit(struct lists *l);
 void decisions_read(struct decisions *d);
 /* The name of a class of the journal, as a cell with it would be read. */
 struct class_title decisions_title(struct lists *l, const Zhurnal__V1__ClassFormed *class);
-struct job_note *decisions_note(
-    struct lists *l, enum job_section section, const struct decision_row *row, const char *text);
+/* A note with the name and the class of the row's pupil. */
+#define decisions_note(l, section, row, ...) \
+    decisions_name_in(l, job_note(l, section, (row)->place, __VA_ARGS__), row)
+struct job_note *decisions_name_in(
+    struct lists *l, struct job_note *note, const struct decision_row *row);
 
 /* ---- decisions_move.c ---- */
 

@@ -90,7 +90,7 @@ static void void_beyond(
     }
     const bool is_group = kind == EVENT_KIND(GROUP_JOINED);
     if (count > 0) {
-        (void)decisions_note(l, SECTION_CHANGED, row,
+        (void)decisions_note(l, SECTION_CHANGED, row, "%s",
             is_group ? SAY(l, "is taken out of next year's groups: choose them anew",
                            "Группы нового года отменяются: выберите их заново")
                 : way->left != NULL
@@ -162,9 +162,8 @@ static void enter(
         item->event->pupil_moved->order_number = plan_text(row->order);
     }
     (void)plan_add(l, item);
-    (void)decisions_note(l, SECTION_MOVED, row,
-        job_format(l, SAY(l, "%s → %u%s from %s", "%s → %u%s с %s"),
-            holdings_class_name(l, from.of), row->next.grade, row->next.letter, job_day(l, day)));
+    (void)decisions_note(l, SECTION_MOVED, row, SAY(l, "%s → %u%s from %s", "%s → %u%s с %s"),
+        holdings_class_name(l, from.of), row->next.grade, row->next.letter, job_day(l, day));
 }
 
 /* Nobody leaves before the year's last day, so its results keep the pupil. */
@@ -188,9 +187,8 @@ static void leave(struct decisions *d, const struct decision_row *row, const str
     }
     (void)plan_add(l, item);
     (void)decisions_note(l, SECTION_MOVED, row,
-        job_format(l, SAY(l, "leaves on %s: %s%s%s", "Выбывает, последний день — %s. %s%s%s"),
-            job_day(l, day), SAY(l, why->name, why->screen),
-            row->destination[0] != '\0' ? ": " : "", row->destination));
+        SAY(l, "leaves on %s: %s%s%s", "Выбывает, последний день — %s. %s%s%s"), job_day(l, day),
+        SAY(l, why->name, why->screen), row->destination[0] != '\0' ? ": " : "", row->destination);
 }
 
 /* ---- whether anything changes ---- */
@@ -207,7 +205,7 @@ static bool has_left_so(struct lists *l, const struct decision_row *row, const s
 /* An old table must not bring back a pupil whom the office has moved or dismissed since. */
 static bool keeps_journal(struct lists *l, const struct decision_row *row, const struct way *way)
 {
-    struct job_note *note = decisions_note(l, SECTION_QUESTIONS, row,
+    struct job_note *note = decisions_note(l, SECTION_QUESTIONS, row, "%s",
         way->left != NULL ? SAY(l, "has left the school already", "Ученик уже выбыл из школы")
                           : job_format(l,
                                 SAY(l, "has come to %s since this decision",
@@ -231,10 +229,9 @@ static bool stays(
     if ((d->next_year != NULL && holdings_year_begins(l, way->last.of) > d->next_year->first_day) ||
         (way->is_lived && row->leaving == 0 && row->next.grade == 0)) {
         (void)decisions_note(l, SECTION_KEPT, row,
-            job_format(l,
-                SAY(l, "has come to %s already: change the class in the pupil's card",
-                    "Ученик уже перешёл в %s. Изменить класс можно в его карточке"),
-                holdings_class_name(l, way->last.of)));
+            SAY(l, "has come to %s already: change the class in the pupil's card",
+                "Ученик уже перешёл в %s. Изменить класс можно в его карточке"),
+            holdings_class_name(l, way->last.of));
         return true;
     }
     const bool returns = way->left != NULL && row->leaving == 0;

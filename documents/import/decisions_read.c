@@ -36,10 +36,9 @@ bool decisions_fit(struct lists *l)
     return fits;
 }
 
-struct job_note *decisions_note(
-    struct lists *l, enum job_section section, const struct decision_row *row, const char *text)
+struct job_note *decisions_name_in(
+    struct lists *l, struct job_note *note, const struct decision_row *row)
 {
-    struct job_note *note = job_note(l, section, row->place, "%s", text);
     note->person = row->pupil;
     note->name = holdings_person_name(l, row->pupil);
     note->class_name = holdings_class_name(l, row->class != NULL ? row->class->class_id : 0);
@@ -251,7 +250,7 @@ static void read_row(struct decisions *d, const struct table *table, size_t numb
     row.class = row.pupil != 0 ? class_at_end(d, row.pupil) : NULL;
     const char *fault = check_row(d, &row, table_text(table, number, NEXT));
     if (fault != NULL) {
-        (void)decisions_note(l, SECTION_FAULTS, &row, fault);
+        (void)decisions_note(l, SECTION_FAULTS, &row, "%s", fault);
         return;
     }
     d->rows = job_grow(l, d->rows, d->count, sizeof *d->rows, &d->room);

@@ -66,12 +66,10 @@ static bool is_a_name(struct lists *l, const struct list_person *parent)
     const struct lookup_key key = LOOKUP_KEY(DOUBTS, lookup_text(parent->text), 0);
     struct job_note *note = lookup_first(&l->school->names, key);
     if (note == NULL) {
-        note = people_note(l, SECTION_QUESTIONS, parent->child,
-            job_format(l,
-                SAY(l, "'%s' does not look like a name. Is it a parent?",
-                    "«%s» не похоже на фамилию и имя. Это родитель?"),
-                parent->doubt));
-        note->place = parent->place;
+        note = people_note_at(l, SECTION_QUESTIONS, parent->place, parent->child,
+            SAY(l, "'%s' does not look like a name. Is it a parent?",
+                "«%s» не похоже на фамилию и имя. Это родитель?"),
+            parent->doubt);
         job_choice(l, note, "no", SAY(l, "no: record nobody", "Нет, никого не записывать"));
         job_choice(l, note, "yes",
             job_format(
@@ -315,15 +313,14 @@ static void propose(struct lists *l, const struct family *family, const struct a
     const bool is_sure = found->by_phone || !found->has_initials;
     struct job_note *note =
         people_note(l, is_sure ? SECTION_FAMILIES : SECTION_QUESTIONS, family->row,
-            job_format(l,
-                SAY(l, "%s (%s) has the same %s: %s. Is it one family?",
-                    "%s (%s): совпадают %s — %s. Это одна семья?"),
-                child_text(l, found->with),
-                found->with->row != NULL ? notes_place(&l->notes, found->with->row->place)
-                                         : SAY(l, "in the journal", "в журнале"),
-                found->count > 1 ? SAY(l, "parents", "родители")
-                                 : SAY(l, "telephone and parent", "телефон и родитель"),
-                names));
+            SAY(l, "%s (%s) has the same %s: %s. Is it one family?",
+                "%s (%s): совпадают %s — %s. Это одна семья?"),
+            child_text(l, found->with),
+            found->with->row != NULL ? notes_place(&l->notes, found->with->row->place)
+                                     : SAY(l, "in the journal", "в журнале"),
+            found->count > 1 ? SAY(l, "parents", "родители")
+                             : SAY(l, "telephone and parent", "телефон и родитель"),
+            names);
     job_choice(l, note, "same", SAY(l, "one family", "Одна семья"));
     job_choice(l, note, "new", SAY(l, "namesakes", "Это тёзки"));
     const char *answer = job_ask(l, note, job_format(l, "family%s", strchr(family->row->key, '-')),

@@ -25,11 +25,11 @@ static bool reads(const Zhurnal__V1__Event *last)
         !last->guardian_linked->restricted;
 }
 
-static struct job_note *note_on(
-    struct lists *l, enum job_section section, const struct list_link *link, const char *text)
+/* A note on the guardian, with the class of the pupil. */
+#define note_on(l, section, link, ...) \
+    with_class(people_note_at(l, section, (link)->place, (link)->guardian, __VA_ARGS__), link)
+static struct job_note *with_class(struct job_note *note, const struct list_link *link)
 {
-    struct job_note *note = people_note(l, section, link->guardian, text);
-    note->place = link->place;
     note->class_name = link->pupil->homeroom != NULL ? link->pupil->homeroom->name : NULL;
     return note;
 }
@@ -46,20 +46,18 @@ static void add_link(
     link->pupil->is_touched = link->guardian->is_touched = true;
     if (!plan_add(l, item)) {
         (void)note_on(l, SECTION_DEPUTY, link,
-            job_format(l,
-                SAY(l, "is of the office: under the protection only the head links him to %s",
-                    "При защите входа работника администрации записывает родителем только "
-                    "директор. Ребёнок — %s"),
-                link->pupil->text));
+            SAY(l, "is of the office: under the protection only the head links him to %s",
+                "При защите входа работника администрации записывает родителем только "
+                "директор. Ребёнок — %s"),
+            link->pupil->text);
         return;
     }
     (void)note_on(l, link->is_restricted ? SECTION_CHANGED : SECTION_ACCESS, link,
-        job_format(l,
-            link->is_restricted ? SAY(l, "is a guardian of %s, and may not read the diary",
-                                      "Представитель без доступа к дневнику. Ребёнок — %s")
-                                : SAY(l, "gains access to the diary of %s",
-                                      "Получит доступ к дневнику. Ребёнок — %s"),
-            link->pupil->text));
+        link->is_restricted
+            ? SAY(l, "is a guardian of %s, and may not read the diary",
+                  "Представитель без доступа к дневнику. Ребёнок — %s")
+            : SAY(l, "gains access to the diary of %s", "Получит доступ к дневнику. Ребёнок — %s"),
+        link->pupil->text);
 }
 
 static void compare_link(struct lists *l, const struct list_link *link)
@@ -73,12 +71,11 @@ static void compare_link(struct lists *l, const struct list_link *link)
     plan_stands(l, THING_PUPILS);
     if (!reads(last) && !link->is_restricted) {
         (void)note_on(l, SECTION_KEPT, link,
-            job_format(l,
-                SAY(l,
-                    "has no access to the diary of %s: it was restricted or ended in the journal, "
-                    "and a list does not open it",
-                    "Доступ к дневнику закрыт в журнале, и список его не открывает. Ребёнок — %s"),
-                link->pupil->text));
+            SAY(l,
+                "has no access to the diary of %s: it was restricted or ended in the journal, "
+                "and a list does not open it",
+                "Доступ к дневнику закрыт в журнале, и список его не открывает. Ребёнок — %s"),
+            link->pupil->text);
     }
 }
 
@@ -100,20 +97,19 @@ static bool is_cleared(struct lists *l, const struct list_link *link)
             continue;
         }
         struct job_note *note = note_on(l, SECTION_QUESTIONS, link,
-            job_format(l,
-                barred->name_state != 0 ? SAY(l,
-                                              "somebody whose name is hidden (%s) may not read the "
-                                              "diary of %s. Shall this person read it?",
-                                              "У человека, чьё имя скрыто (%s), доступ к дневнику "
-                                              "закрыт. Ребёнок — %s. "
-                                              "Открыть дневник этому родителю?")
-                                        : SAY(l,
-                                              "%s may not read the diary of %s. Shall this person "
-                                              "of a like name read it?",
-                                              "У человека с похожим именем (%s) доступ к дневнику "
-                                              "закрыт. Ребёнок — %s. "
-                                              "Открыть дневник этому родителю?"),
-                holdings_person_name(l, id), link->pupil->text));
+            barred->name_state != 0 ? SAY(l,
+                                          "somebody whose name is hidden (%s) may not read the "
+                                          "diary of %s. Shall this person read it?",
+                                          "У человека, чьё имя скрыто (%s), доступ к дневнику "
+                                          "закрыт. Ребёнок — %s. "
+                                          "Открыть дневник этому родителю?")
+                                    : SAY(l,
+                                          "%s may not read the diary of %s. Shall this person "
+                                          "of a like name read it?",
+                                          "У человека с похожим именем (%s) доступ к дневнику "
+                                          "закрыт. Ребёнок — %s. "
+                                          "Открыть дневник этому родителю?"),
+            holdings_person_name(l, id), link->pupil->text);
         job_choice(l, note, "no", SAY(l, "no", "Не открывать"));
         job_choice(
             l, note, "yes", SAY(l, "yes, it is another person", "Открыть: это другой человек"));
@@ -158,11 +154,10 @@ static void offer_to_end(
     const char *key = job_format(l, "access-%" PRIu64 "-%" PRIu64, pupil->id, guardian);
     const bool ends = job_answer_is(l, key, "end");
     struct job_note *note = people_note(l, ends ? SECTION_CHANGED : SECTION_KEPT, pupil,
-        job_format(l,
-            ends ? SAY(l, "%s loses access to the diary", "%s теряет доступ к дневнику")
-                 : SAY(l, "%s is no guardian by this file, but keeps access to the diary",
-                       "%s: по файлу это не представитель ученика, но доступ к дневнику останется"),
-            holdings_person_name(l, guardian)));
+        ends ? SAY(l, "%s loses access to the diary", "%s теряет доступ к дневнику")
+             : SAY(l, "%s is no guardian by this file, but keeps access to the diary",
+                   "%s: по файлу это не представитель ученика, но доступ к дневнику останется"),
+        holdings_person_name(l, guardian));
     job_choice(l, note, "keep", SAY(l, "keep the access", "Оставить доступ"));
     job_choice(l, note, "end", SAY(l, "end the access", "Закрыть доступ"));
     (void)job_ask(l, note, key, "keep");

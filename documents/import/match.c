@@ -129,10 +129,9 @@ struct job_note *match_offer(
         names = job_format(l, "%s%s%s", names, i > 0 ? "; " : "", described(l, found->at[i]->id));
     }
     struct job_note *note = people_note(l, SECTION_QUESTIONS, person,
-        job_format(l,
-            SAY(l, "the journal has %s. Is it the same person?",
-                "В журнале уже есть %s. Это один человек?"),
-            names));
+        SAY(l, "the journal has %s. Is it the same person?",
+            "В журнале уже есть %s. Это один человек?"),
+        names);
     for (size_t i = 0; i < found->count; i++) {
         const uint64_t id = found->at[i]->id;
         const char *who = found->count > 1 ? job_format(l, " — %s", described(l, id)) : "";
@@ -192,10 +191,9 @@ static void ask_twice(
 {
     const char *more = other->homeroom != NULL ? job_format(l, ", %s", other->homeroom->name) : "";
     struct job_note *note = people_note(l, SECTION_QUESTIONS, person,
-        job_format(l,
-            SAY(l, "the file also has %s%s (%s). Is it the same person?",
-                "В файле уже есть %s%s (%s). Это один человек?"),
-            other->text, more, notes_place(&l->notes, other->place)));
+        SAY(l, "the file also has %s%s (%s). Is it the same person?",
+            "В файле уже есть %s%s (%s). Это один человек?"),
+        other->text, more, notes_place(&l->notes, other->place));
     job_choice(l, note, "same", SAY(l, "one person", "Один человек"));
     job_choice(l, note, "new", SAY(l, "another person", "Это разные люди"));
     const char *answer =
@@ -304,13 +302,12 @@ static bool is_shifted(const struct lists *l, const struct list_person *person)
 static void ask_renamed(struct lists *l, struct list_person *person, uint64_t kept)
 {
     struct job_note *note = people_note(l, SECTION_QUESTIONS, person,
-        job_format(l,
-            SAY(l,
-                "the journal has %s under the id %s. If this is another person, give the row a "
-                "new id",
-                "В журнале %s имеет тот же код «%s». Если это другой человек, дайте строке новый "
-                "код"),
-            described(l, kept), person->sourced_id));
+        SAY(l,
+            "the journal has %s under the id %s. If this is another person, give the row a "
+            "new id",
+            "В журнале %s имеет тот же код «%s». Если это другой человек, дайте строке новый "
+            "код"),
+        described(l, kept), person->sourced_id);
     job_choice(l, note, "journal",
         SAY(l, "one person, as in the journal", "Один человек: оставить как в журнале"));
     job_choice(l, note, "file",

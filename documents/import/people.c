@@ -46,10 +46,8 @@ struct list_link *people_link(
     return link;
 }
 
-struct job_note *people_note(
-    struct lists *l, enum job_section section, const struct list_person *person, const char *text)
+struct job_note *people_name_in(struct job_note *note, const struct list_person *person)
 {
-    struct job_note *note = job_note(l, section, person->place, "%s", text);
     note->name = person->text;
     note->born = person->born;
     note->class_name = person->homeroom != NULL ? person->homeroom->name : NULL;
@@ -111,7 +109,7 @@ static void check_birth(struct lists *l, struct list_person *person)
     if (doubt == NULL || person->is_skipped || l->roster->is_export || match_is_known(l, person)) {
         return;
     }
-    struct job_note *note = people_note(l, SECTION_QUESTIONS, person, doubt);
+    struct job_note *note = people_note(l, SECTION_QUESTIONS, person, "%s", doubt);
     const char *for_all = job_answer(l, "dates");
     note->input = "date";
     if (person->born <= l->today) {

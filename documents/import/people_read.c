@@ -61,10 +61,9 @@ static void read_roles(struct lists *l, const struct roster_row *row, struct lis
         } else if (role == ROLE_OF(AUDITOR) ||
             (role == ROLE_OF(UNSPECIFIED) && !value_is(text, "none"))) {
             (void)people_note(l, SECTION_WARNINGS, person,
-                job_format(l,
-                    SAY(l, "the role %s gives no rights here: the head grants roles in the portal",
-                        "Роль «%s» не даёт здесь прав. Должности назначает директор"),
-                    notes_excerpt(&l->notes, text)));
+                SAY(l, "the role %s gives no rights here: the head grants roles in the portal",
+                    "Роль «%s» не даёт здесь прав. Должности назначает директор"),
+                notes_excerpt(&l->notes, text));
             role = ROLE_OF(AUDITOR);
         }
         person->roles |= 1U << role;
@@ -233,10 +232,9 @@ static void read_agent(struct lists *l, struct list_person *person, struct list_
     } else if (adult->is_pupil || (!pupil->is_pupil && pupil->roles != 0) || adult == pupil ||
         is_relative) {
         (void)people_note(l, SECTION_UNREAD, person,
-            job_format(l,
-                SAY(l, "not read: the link with %s, because these are not a guardian and a pupil",
-                    "Связь не прочитана: этот человек и %s — не родитель и ученик"),
-                agent->text));
+            SAY(l, "not read: the link with %s, because these are not a guardian and a pupil",
+                "Связь не прочитана: этот человек и %s — не родитель и ученик"),
+            agent->text);
     } else {
         struct list_link *link = people_link(l, person->place, adult, pupil);
         link->is_restricted =

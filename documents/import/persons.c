@@ -57,11 +57,9 @@ static bool is_taken(
         return true;
     }
     struct job_note *note = people_note(l, SECTION_QUESTIONS, person,
-        job_format(l,
-            SAY(l, "%s: the file has %s, which the journal has corrected to %s",
-                "%s: в файле %s, но в журнале это уже исправили: %s"),
-            part_name(l, part), shown(l, text, part),
-            shown(l, held_text(person->held, part), part)));
+        SAY(l, "%s: the file has %s, which the journal has corrected to %s",
+            "%s: в файле %s, но в журнале это уже исправили: %s"),
+        part_name(l, part), shown(l, text, part), shown(l, held_text(person->held, part), part));
     job_choice(l, note, "journal", SAY(l, "as in the journal", "Оставить как в журнале"));
     job_choice(l, note, "file", SAY(l, "as in the file", "Записать как в файле"));
     return strcmp(job_ask(l, note, job_key(l, "old", person->place, text), "journal"), "file") == 0;
@@ -124,10 +122,9 @@ static void update(struct lists *l, struct list_person *person)
         } else if (texts[part][0] == '\0' && old[0] != '\0' && person->takes_name &&
             (l->school->parts_in_file >> part & 1) != 0) {
             (void)people_note(l, SECTION_KEPT, person,
-                job_format(l,
-                    SAY(l, "the file has no %s. The journal keeps %s: clear it in the portal",
-                        "%s: в файле пусто. В журнале останется %s. Убрать можно в карточке"),
-                    part_name(l, part), shown(l, old, part)));
+                SAY(l, "the file has no %s. The journal keeps %s: clear it in the portal",
+                    "%s: в файле пусто. В журнале останется %s. Убрать можно в карточке"),
+                part_name(l, part), shown(l, old, part));
         }
     }
     const char *phone = new_phone(l, person);
@@ -137,13 +134,12 @@ static void update(struct lists *l, struct list_person *person)
         plan_stands(l, THING_PERSONS);
     } else if (plan_add(l, item)) {
         person->is_touched = true;
-        (void)people_note(l, SECTION_CHANGED, person, changes);
+        (void)people_note(l, SECTION_CHANGED, person, "%s", changes);
     } else {
         (void)people_note(l, SECTION_DEPUTY, person,
-            job_format(l,
-                SAY(l, "%s. Under the protection only the head renames a pupil who has marks",
-                    "%s. При защите входа имя ученика с отметками меняет только директор"),
-                changes));
+            SAY(l, "%s. Under the protection only the head renames a pupil who has marks",
+                "%s. При защите входа имя ученика с отметками меняет только директор"),
+            changes);
     }
 }
 
@@ -181,7 +177,7 @@ void persons_register(struct lists *l, struct list_person *person)
     (void)plan_add(l, item);
     person->is_touched = true;
     person->news =
-        people_note(l, SECTION_NEW, person, with_phone(l, role_text(l, person), "", phone));
+        people_note(l, SECTION_NEW, person, "%s", with_phone(l, role_text(l, person), "", phone));
 }
 
 /* ---- pupils for whom the files name no class ---- */
@@ -227,10 +223,9 @@ static void plan_family(struct lists *l, struct list_person *pupil)
     if (pupil->held == NULL && pupil->homeroom != NULL && pupil->homeroom->is_missing) {
         pupil->is_skipped = true;
         (void)people_note(l, SECTION_DEPUTY, pupil,
-            job_format(l,
-                SAY(l, "waits for the class %s. Load the list again when a deputy has formed it",
-                    "Ждёт класса %s. Когда завуч его создаст, загрузите список ещё раз"),
-                pupil->homeroom->name));
+            SAY(l, "waits for the class %s. Load the list again when a deputy has formed it",
+                "Ждёт класса %s. Когда завуч его создаст, загрузите список ещё раз"),
+            pupil->homeroom->name);
         return;
     }
     plan_join(l, true);
@@ -336,7 +331,7 @@ void persons_sum_up(struct lists *l)
     }
     for (const struct list_person *p = l->school->persons; p != NULL; p = p->next) {
         if (p->child == NULL && p->held != NULL && !p->is_touched && persons_counts(p)) {
-            people_note(l, SECTION_UNCHANGED, p, "")->skip = NULL;
+            people_note(l, SECTION_UNCHANGED, p, "%s", "")->skip = NULL;
         } else if (p->is_skipped && job_answer_is(l, p->skip, "yes")) {
             people_note(l, SECTION_UNREAD, p,
                 SAY(l, "left out, as you have chosen", "Пропущен по вашему выбору"))

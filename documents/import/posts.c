@@ -65,9 +65,8 @@ static void note(
         : post->kind == EVENT_KIND(TEACHING_ASSIGNED)
         ? SAY(l, "teaches", "Ведёт")
         : SAY(l, "class teacher of", "Классный руководитель");
-    people_note(
-        l, section, post->e->person, job_format(l, "%s %s%s", what, post->e->where->name, text))
-        ->place = post->e->place;
+    (void)people_note_at(
+        l, section, post->e->place, post->e->person, "%s %s%s", what, post->e->where->name, text);
 }
 
 /* Whoever leaves the school leaves all groups. */

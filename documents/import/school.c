@@ -162,23 +162,20 @@ static void plan_role(struct lists *l, struct list_person *person, Zhurnal__V1__
     } else if (holdings_all(l, EVENT_KIND(ROLE_GRANTED), person->id, (uint64_t)role) != NULL) {
         plan_stands(l, THING_ROLES);
         (void)people_note(l, SECTION_KEPT, person,
-            job_format(l,
-                SAY(l, "the role %s was ended in the journal, and a file does not give it again",
-                    "Должность «%s» в журнале снята, и список её не возвращает"),
-                name));
+            SAY(l, "the role %s was ended in the journal, and a file does not give it again",
+                "Должность «%s» в журнале снята, и список её не возвращает"),
+            name);
     } else if (plan_add(l, grant(l, person->place, person->id, role))) {
         person->is_touched = true;
         (void)people_note(l, role == ROLE_OF(DEPUTY) ? SECTION_ACCESS : SECTION_CHANGED, person,
-            job_format(l, SAY(l, "becomes %s%s", "Новая должность: %s%s"), name,
-                role == ROLE_OF(DEPUTY) ? SAY(l, ", and reads all diaries", ". Увидит все дневники")
-                                        : ""));
+            SAY(l, "becomes %s%s", "Новая должность: %s%s"), name,
+            role == ROLE_OF(DEPUTY) ? SAY(l, ", and reads all diaries", ". Увидит все дневники")
+                                    : "");
         l->plan->secretary =
             role == ROLE_OF(SECRETARY) && l->plan->secretary == 0 ? person->id : l->plan->secretary;
     } else {
         (void)people_note(l, SECTION_DEPUTY, person,
-            job_format(l,
-                SAY(l, "only the head grants the role %s", "Должность «%s» назначает директор"),
-                name));
+            SAY(l, "only the head grants the role %s", "Должность «%s» назначает директор"), name);
     }
 }
 

@@ -47,23 +47,15 @@ static struct held_span *last_stay(const struct list_person *pupil)
     return pupil->stays.count > 0 ? &pupil->stays.at[pupil->stays.count - 1] : NULL;
 }
 
-static struct job_note *note_at(
-    struct lists *l, enum job_section section, const struct list_enrolment *e, const char *text)
-{
-    struct job_note *note = people_note(l, section, e->person, text);
-    note->place = e->place;
-    return note;
-}
-
 bool stays_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
     const held_fact *closed = holdings_find(l, EVENT_KIND(CLASS_CLOSED), e->where->id, 0);
     if (closed == NULL || held_event(closed)->day >= day) {
         return true;
     }
-    (void)note_at(l, SECTION_KEPT, e,
-        job_format(l, SAY(l, "the class %s was closed on %s", "Класс %s закрыт %s"), e->where->name,
-            job_day(l, held_event(closed)->day)));
+    (void)people_note_at(l, SECTION_KEPT, e->place, e->person,
+        SAY(l, "the class %s was closed on %s", "Класс %s закрыт %s"), e->where->name,
+        job_day(l, held_event(closed)->day));
     return false;
 }
 
@@ -92,7 +84,7 @@ static void enrol(struct lists *l, const struct list_enrolment *e, uint32_t day)
     if (pupil->news != NULL && pupil->stays.count == 0) {
         pupil->news->text = text;
     } else {
-        (void)note_at(l, SECTION_CHANGED, e, text);
+        (void)people_note_at(l, SECTION_CHANGED, e->place, e->person, "%s", text);
     }
 }
 
@@ -105,9 +97,9 @@ static void move(struct lists *l, const struct list_enrolment *e, uint32_t day)
     item->event->pupil_moved->to_class = e->where->id;
     item->event->pupil_moved->order_number = order_number(l);
     (void)plan_add(l, item);
-    (void)note_at(l, SECTION_MOVED, e,
-        job_format(l, SAY(l, "%s → %s from %s", "%s → %s с %s"), name_of(l, last->of),
-            e->where->name, job_day(l, day)));
+    (void)people_note_at(l, SECTION_MOVED, e->place, e->person,
+        SAY(l, "%s → %s from %s", "%s → %s с %s"), name_of(l, last->of), e->where->name,
+        job_day(l, day));
     last->to = holdings_day_after(day, -1);
     e->person->is_moved = true;
 }
@@ -143,17 +135,16 @@ static void end_stay(
         return;
     }
     if (e->end < last->from) {
-        (void)note_at(l, SECTION_KEPT, e,
-            job_format(l,
-                SAY(l, "cannot leave on %s, because the journal has the pupil in %s only from %s",
-                    "Выбытие %s не записать: в журнале ученик в %s только с %s"),
-                job_day(l, e->end), e->where->name, job_day(l, last->from)));
+        (void)people_note_at(l, SECTION_KEPT, e->place, e->person,
+            SAY(l, "cannot leave on %s, because the journal has the pupil in %s only from %s",
+                "Выбытие %s не записать: в журнале ученик в %s только с %s"),
+            job_day(l, e->end), e->where->name, job_day(l, last->from));
         return;
     }
     stays_leave(l, e->place, e->person->id, last->of, e->end);
-    (void)note_at(l, SECTION_CHANGED, e,
-        job_format(l, SAY(l, "leaves %s on %s", "Выбывает из %s, последний день — %s"),
-            e->where->name, job_day(l, e->end)));
+    (void)people_note_at(l, SECTION_CHANGED, e->place, e->person,
+        SAY(l, "leaves %s on %s", "Выбывает из %s, последний день — %s"), e->where->name,
+        job_day(l, e->end));
     last->to = e->end;
     last->has_left = true;
     e->person->leaves_on = e->person->leaves_on != 0 ? e->person->leaves_on : e->end;
@@ -183,7 +174,7 @@ static bool offer(struct lists *l, const struct list_enrolment *e, bool is_old)
     if (!l->roster->is_set && !is_old && is_usual_move(l, last->of, e->where)) {
         return begin_stay(l, e, day); /* To say the class of today is what a plain list is for. */
     }
-    struct job_note *note = note_at(l, SECTION_QUESTIONS, e,
+    struct job_note *note = people_note_at(l, SECTION_QUESTIONS, e->place, e->person, "%s",
         has_left
             ? job_format(l,
                   SAY(l, "the file has this pupil in %s, who left the school on %s. Enrol again?",
@@ -225,13 +216,11 @@ static bool fits_after(
         (last->to != 0 ? e->begin == 0 || e->begin >= first_free : last->of != e->where->id)) {
         return true;
     }
-    (void)note_at(l, SECTION_KEPT, e,
-        job_format(l,
-            SAY(l,
-                "these days in %s are not recorded, because the journal has the pupil in %s, %s–%s",
-                "Эти дни в %s не записать: в журнале ученик в %s, %s–%s"),
-            e->where->name, name_of(l, last->of), job_day(l, last->from),
-            last->to != 0 ? job_day(l, last->to) : "…"));
+    (void)people_note_at(l, SECTION_KEPT, e->place, e->person,
+        SAY(l, "these days in %s are not recorded, because the journal has the pupil in %s, %s–%s",
+            "Эти дни в %s не записать: в журнале ученик в %s, %s–%s"),
+        e->where->name, name_of(l, last->of), job_day(l, last->from),
+        last->to != 0 ? job_day(l, last->to) : "…");
     return false;
 }
 
@@ -244,8 +233,8 @@ static bool add_stay(
     const bool has_begun =
         holdings_has_lessons(l, e->where->id) && (e->end == 0 || e->end >= l->today);
     if (e->where->is_missing) {
-        (void)note_at(l, SECTION_DEPUTY, e,
-            job_format(l, SAY(l, "waits for the class %s", "Ждёт класса %s"), e->where->name));
+        (void)people_note_at(l, SECTION_DEPUTY, e->place, e->person,
+            SAY(l, "waits for the class %s", "Ждёт класса %s"), e->where->name);
         return false;
     }
     if (order > 0) {
@@ -296,11 +285,10 @@ static bool compare_stay(struct lists *l, const struct list_enrolment *e, struct
     plan_stands(l, THING_PUPILS);
     if ((e->begin != 0 && e->begin != stay.from) ||
         (e->end != 0 && stay.to != 0 && e->end != stay.to)) {
-        (void)note_at(l, SECTION_KEPT, e,
-            job_format(l,
-                SAY(l, "the journal keeps its days in %s, %s–%s: correct them in the portal",
-                    "В журнале останутся прежние дни в %s: %s–%s. Исправить можно в карточке"),
-                e->where->name, job_day(l, stay.from), stay.to != 0 ? job_day(l, stay.to) : "…"));
+        (void)people_note_at(l, SECTION_KEPT, e->place, e->person,
+            SAY(l, "the journal keeps its days in %s, %s–%s: correct them in the portal",
+                "В журнале останутся прежние дни в %s: %s–%s. Исправить можно в карточке"),
+            e->where->name, job_day(l, stay.from), stay.to != 0 ? job_day(l, stay.to) : "…");
     }
     if (stay.to != 0 && e->end == 0 && stay.to < e->where->year->last_day &&
         compare_years(l, last->of, e) == 0 && (last->of != e->where->id || last->to != 0)) {

@@ -80,8 +80,11 @@ struct list_enrolment *people_enrol(
 struct list_link *people_link(
     struct lists *l, struct place place, struct list_person *guardian, struct list_person *pupil);
 /* A note with the person's name, class and date of birth. */
-struct job_note *people_note(
-    struct lists *l, enum job_section section, const struct list_person *person, const char *text);
+#define people_note(l, section, person, ...) \
+    people_note_at(l, section, (person)->place, person, __VA_ARGS__)
+#define people_note_at(l, section, place, person, ...) \
+    people_name_in(job_note(l, section, place, __VA_ARGS__), person)
+struct job_note *people_name_in(struct job_note *note, const struct list_person *person);
 /* The class that the answer `class` names; its grade is 0 if there is none. */
 struct class_title people_usual_class(struct lists *l);
 /* The day that a person has typed as the answer of a note. 0: it is none, and the question is open.
