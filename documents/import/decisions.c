@@ -83,7 +83,7 @@ static bool check(struct decisions *d, const struct decision_row *row)
 {
     struct lists *l = d->l;
     if (row->decision == 0 && row->leaving == 0 &&
-        (row->next.grade == 0 || holdings_is_of_level_11(l))) {
+        (row->next.grade == 0 || holdings_is_of_level(l, 11))) {
         (void)decisions_note(l, SECTION_KEPT, row,
             SAY(l, "has no decision yet, so nothing changes",
                 "Решения педсовета ещё нет, поэтому ничего не изменится"));
@@ -158,7 +158,7 @@ static void decide(struct decisions *d, struct decision_row *row,
     row->order = e->order_number;
     row->is_first = held == &undecided;
     row->is_repeated = held != &undecided && held->decision == e->decision && keeps_class;
-    if (e->decision == 0 || !holdings_is_of_level_11(l)) {
+    if (e->decision == 0 || !holdings_is_of_level(l, 11)) {
         return;
     }
     const char *is = describe(d, e);
@@ -210,7 +210,7 @@ void decisions_plan(struct lists *l)
                 "Решения педсовета записывает завуч или директор"));
         return;
     }
-    if (!holdings_is_of_level_11(l)) {
+    if (!holdings_is_of_level(l, 11)) {
         job_warn(l, NOWHERE, "%s",
             SAY(l,
                 "only moves and leavings are recorded. Decisions and reasons need feature level "

@@ -57,7 +57,7 @@ static struct way find_way(struct decisions *d, uint64_t pupil)
 static bool is_beyond(struct decisions *d, const struct way *way, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
-    const held_fact *group;
+    const Zhurnal__V1__GroupFormed *group;
     switch (held_is_in_force(fact) && !fact->follows ? (int)e->kind_case : 0) {
     case EVENT_KIND(PUPIL_ENROLLED):
     case EVENT_KIND(PUPIL_MOVED):
@@ -66,9 +66,8 @@ static bool is_beyond(struct decisions *d, const struct way *way, const held_fac
         return e->day >= way->own.from;
     case EVENT_KIND(GROUP_JOINED):
     case EVENT_KIND(GROUP_LEFT):
-        group = holdings_find(d->l, EVENT_KIND(GROUP_FORMED), holdings_key(d->l, e).b, 0);
-        return group != NULL && d->next_year != NULL &&
-            held_event(group)->group_formed->year == d->next_year->year;
+        group = holdings_group(d->l, holdings_key(d->l, e).b);
+        return group != NULL && d->next_year != NULL && group->year == d->next_year->year;
     default:
         return false;
     }
@@ -181,7 +180,7 @@ static void leave(struct decisions *d, const struct decision_row *row, const str
     e->order_number = former != NULL && job_answer(l, "order") == NULL
         ? former->pupil_left->order_number
         : plan_text(row->order);
-    if (holdings_is_of_level_11(l)) {
+    if (holdings_is_of_level(l, 11)) {
         e->leaving_reason = row->leaving;
         e->destination_part = plan_part(l, item, row->pupil, row->destination);
     }
@@ -196,7 +195,7 @@ static void leave(struct decisions *d, const struct decision_row *row, const str
 static bool has_left_so(struct lists *l, const struct decision_row *row, const struct way *way)
 {
     return way->left != NULL &&
-        (way->is_lived || !holdings_is_of_level_11(l) ||
+        (way->is_lived || !holdings_is_of_level(l, 11) ||
             (held_event(way->left)->pupil_left->leaving_reason == row->leaving &&
                 (row->destination[0] == '\0' ||
                     strcmp(holdings_destination(way->left), row->destination) == 0)));

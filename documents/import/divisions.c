@@ -31,12 +31,10 @@ static void learn_members(struct lists *l)
     }
     HOLDINGS_EACH (at, l, GROUP_JOINED, 0, 0) {
         const struct lookup_key key = holdings_key(l, held_event(at->thing));
-        const held_fact *formed = holdings_find(l, EVENT_KIND(GROUP_FORMED), key.b, 0);
-        if (formed != NULL && held_event(formed)->group_formed->n_class_ids == 0) {
-            const struct held_spans spans = holdings_spans(l, key.kind, key.a, key.b);
-            if (spans.count > 0 && spans.at[spans.count - 1].to == 0) {
-                MODEL_ADD(l, MODEL_GROUP_HAS, key.b, holdings_class_of(l, key.a), at->thing);
-            }
+        const Zhurnal__V1__GroupFormed *group = holdings_group(l, key.b);
+        if (group != NULL && group->n_class_ids == 0 &&
+            held_open_span(holdings_spans(l, key.kind, key.a, key.b)).of != 0) {
+            MODEL_ADD(l, MODEL_GROUP_HAS, key.b, holdings_class_of(l, key.a), at->thing);
         }
     }
 }
@@ -229,11 +227,10 @@ static bool names_lessons(struct lists *l, const struct study_group *group, cons
                  holdings_all(l, EVENT_KIND(TEACHING_ASSIGNED), page->page, 0);
              post != NULL && !is_named; post = post->next) {
             const struct lookup_key key = holdings_key(l, held_event(post->thing));
-            const struct held_spans spans = holdings_spans(l, key.kind, key.a, key.b);
             const Zhurnal__V1__Person *teacher = holdings_person(l, key.b);
             char surname[VALUE_WORD_SIZE];
             const char *rest = teacher != NULL ? teacher->surname : "";
-            is_named = spans.count > 0 && spans.at[spans.count - 1].to == 0 &&
+            is_named = held_open_span(holdings_spans(l, key.kind, key.a, key.b)).of != 0 &&
                 value_next_word(&rest, surname) && value_has(text, surname) &&
                 words_in(text, holdings_person_name(l, key.b)) == all;
         }

@@ -60,7 +60,7 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
     page->group = shared[0] != '\0' ? roster_id(lists_school(l), ROSTER_CLASSES, shared) : page->id;
     if (opened != NULL && held_event(opened)->page_opened->owner_case == OWNER(GROUP)) {
         page->group = held_event(opened)->page_opened->group;
-    } else if (holdings_find(l, EVENT_KIND(GROUP_FORMED), page->group, 0) == NULL) {
+    } else if (holdings_group(l, page->group) == NULL) {
         page->group = group_by_name(l, page, page->group);
     }
     const struct list_class *first =

@@ -69,7 +69,7 @@ static bool is_taken(
 static const char *new_phone(struct lists *l, const struct list_person *person)
 {
     const Zhurnal__V1__Person *held = person->held;
-    if (person->phone == NULL || !holdings_is_of_level_12(l) ||
+    if (person->phone == NULL || !holdings_is_of_level(l, 12) ||
         (held != NULL && strcmp(held->phone, person->phone) == 0)) {
         return "";
     }
@@ -299,11 +299,10 @@ static void find_missing(struct lists *l, uint64_t id, uint32_t newest_year)
         MODEL_FIRST(l, MODEL_IN_DOUBT, id, 0) != NULL) {
         return;
     }
-    const struct held_spans stays = holdings_stays(l, id);
-    if (stays.count == 0 || stays.at[stays.count - 1].to != 0) {
+    const struct held_span stay = held_open_span(holdings_stays(l, id));
+    if (stay.of == 0) {
         return;
     }
-    const struct held_span stay = stays.at[stays.count - 1];
     const struct list_class *class = MODEL_FIRST(l, MODEL_CLASS_BY_ID, stay.of, 0);
     if (class != NULL &&
         (class->has_pupils ||

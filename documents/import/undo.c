@@ -100,7 +100,7 @@ static void add_leaving(
     struct lists *l, struct undo_council *council, const Zhurnal__V1__PupilLeft *e)
 {
     const Zhurnal__V1__ClassFormed *from = holdings_class(l, e->class_id);
-    if (from != NULL && (e->leaving_reason != 0 || !holdings_is_of_level_11(l))) {
+    if (from != NULL && (e->leaving_reason != 0 || !holdings_is_of_level(l, 11))) {
         note(l, council, from->grade == PROMOTION_BASIC ? COUNCIL_TENTH : COUNCIL_MOVES, from->year,
             e->pupil, e->order_number);
         council->ruled_out |= steps_without_move(from);
@@ -749,7 +749,7 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
             l, "taking it back would lift a restriction", "отмена сняла бы ограничение доступа");
     }
     if (why == NULL && e->kind_case == EVENT_KIND(PERSON_REGISTERED) &&
-        !holdings_is_of_level_10(l)) {
+        !holdings_is_of_level(l, 10)) {
         why = SAY(l, "the cluster's feature level removes nobody",
             "на этом уровне возможностей людей не удаляют");
     }

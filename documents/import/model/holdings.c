@@ -321,22 +321,9 @@ bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response)
     return response->known_level >= LEVEL;
 }
 
-bool holdings_is_of_level_10(const struct lists *l)
+bool holdings_is_of_level(const struct lists *l, uint32_t level)
 {
-    enum { LEVEL = 10 };
-    return l->holdings->level >= LEVEL;
-}
-
-bool holdings_is_of_level_11(const struct lists *l)
-{
-    enum { LEVEL = 11 };
-    return l->holdings->level >= LEVEL;
-}
-
-bool holdings_is_of_level_12(const struct lists *l)
-{
-    enum { LEVEL = 12 };
-    return l->holdings->level >= LEVEL;
+    return l->holdings->level >= level;
 }
 
 /* ---- people ---- */
@@ -547,8 +534,7 @@ struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uin
 
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil)
 {
-    const struct held_spans stays = holdings_stays(l, pupil);
-    return stays.count > 0 && stays.at[stays.count - 1].to == 0 ? stays.at[stays.count - 1].of : 0;
+    return held_open_span(holdings_stays(l, pupil)).of;
 }
 
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id)

@@ -120,12 +120,9 @@ bool holdings_has_acted(const struct lists *l, uint64_t person);
 uint64_t holdings_child_of(const struct lists *l, uint64_t guardian);
 /* Whether the last entry of this load was recorded, even if it was taken back since. */
 bool holdings_was_finished(const struct lists *l, uint64_t load);
-/* Whether the cluster knows the removal of a person, bells of a shift, and days of a grade. */
-bool holdings_is_of_level_10(const struct lists *l);
-/* Whether it knows the council's decisions, and why a pupil leaves. */
-bool holdings_is_of_level_11(const struct lists *l);
-/* Whether it knows telephones. */
-bool holdings_is_of_level_12(const struct lists *l);
+/* From level 10 on the cluster knows the removal of a person, bells of a shift, and days of a
+ * grade. Level 11 adds the council's decisions and why a pupil leaves, and level 12 telephones. */
+bool holdings_is_of_level(const struct lists *l, uint32_t level);
 
 /* A pupil's time in a class or group, or a teacher's time in a post. */
 struct held_span {
@@ -138,6 +135,13 @@ struct held_spans {
     struct held_span *at;
     size_t count, room;
 };
+
+/* Its `of` is 0 if there is none, or if it has ended. */
+static inline struct held_span held_open_span(struct held_spans spans)
+{
+    return spans.count > 0 && spans.at[spans.count - 1].to == 0 ? spans.at[spans.count - 1]
+                                                                : (struct held_span){0};
+}
 
 void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span);
 /* The class to which a PupilEnrolled or PupilMoved leads, or which a PupilLeft leaves. */

@@ -142,7 +142,7 @@ bool plan_open_page(struct lists *l, const struct new_page *page)
         formed->group = page->group;
         formed->year = page->year;
         formed->name = plan_text(page->group_name);
-        if (page->division != 0 && holdings_is_of_level_11(l)) {
+        if (page->division != 0 && holdings_is_of_level(l, 11)) {
             formed->division = page->division;
             formed->division_name = plan_text(page->division_name);
             formed->class_ids = job_array(l, 1, sizeof *formed->class_ids);
@@ -228,7 +228,7 @@ bool plan_define(
 
 bool plan_needs_level(struct lists *l, struct place place, const char *what)
 {
-    if (l->options.founds || holdings_is_of_level_10(l)) {
+    if (l->options.founds || holdings_is_of_level(l, 10)) {
         return true;
     }
     job_fault(l, place,

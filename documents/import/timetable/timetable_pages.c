@@ -116,11 +116,10 @@ static void learn_page(struct timetable_load *load, const Zhurnal__V1__PageOpene
     if (opened->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID && class != NULL) {
         give_page(load, page, class);
     } else if (opened->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
-        const held_fact *formed = holdings_find(l, EVENT_KIND(GROUP_FORMED), opened->group, 0);
+        const Zhurnal__V1__GroupFormed *group = holdings_group(l, opened->group);
         const struct lookup_key key = LOOKUP_KEY(TIMETABLE_CLASSES_OF_GROUP, opened->group, 0);
         page->group = opened->group;
-        if (formed != NULL) {
-            const Zhurnal__V1__GroupFormed *group = held_event(formed)->group_formed;
+        if (group != NULL) {
             page->group_name = group->name;
             page->division = group->division;
             page->division_name = group->division_name;
