@@ -83,9 +83,7 @@ static void compare_link(struct lists *l, const struct list_link *link)
  * is erased, any new parent may be he. */
 static bool is_cleared(struct lists *l, const struct list_link *link)
 {
-    for (const struct lookup_item *at =
-             holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), link->pupil->id, 0);
-         at != NULL && !link->is_restricted; at = at->next) {
+    HOLDINGS_EACH (at, l, GUARDIAN_LINKED, link->pupil->id, 0) {
         const uint64_t id = holdings_key(l, held_event(at->thing)).b;
         const Zhurnal__V1__Person *barred = holdings_person(l, id);
         const Zhurnal__V1__Event *last = last_word(l, link->pupil->id, id);
@@ -190,10 +188,9 @@ static bool files_name_guardians(const struct lists *l)
 const char *guardians_of_missing(struct lists *l, uint64_t pupil)
 {
     const char *text = "";
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil, 0);
-         at != NULL && files_name_guardians(l); at = at->next) {
+    HOLDINGS_EACH (at, l, GUARDIAN_LINKED, pupil, 0) {
         const uint64_t id = guardians_reader_by(l, at->thing);
-        if (id != 0) {
+        if (id != 0 && files_name_guardians(l)) {
             text = job_format(l, "%s%s%s", text,
                 text[0] != '\0'
                     ? ", "
@@ -216,7 +213,7 @@ void guardians_plan(struct lists *l, struct list_person *pupil)
             holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, guardian->id) != NULL) {
             persons_register(l, guardian);
             compare_link(l, link);
-        } else if (is_cleared(l, link)) {
+        } else if (link->is_restricted || is_cleared(l, link)) {
             persons_register(l, guardian);
             add_link(l, link, first_day(l),
                 guardian == pupil      ? GUARDIAN(SELF)

@@ -322,6 +322,7 @@ static struct loads find_loads(struct lists *l)
         }
         if (fact->index > load->last_index) {
             load->id = load_id_read(fact->fact->ref);
+            load->id.is_last = load->id.is_last || holdings_was_finished(l, load->id.load);
             load->author = fact->author;
             load->last_index = fact->index;
         }
@@ -335,10 +336,6 @@ static struct loads find_loads(struct lists *l)
     }
     if (loads.count > 1) {
         qsort(loads.at, loads.count, sizeof *loads.at, by_age);
-    }
-    for (size_t i = 0; i < loads.count; i++) {
-        loads.at[i]->id.is_last =
-            loads.at[i]->id.is_last || holdings_was_finished(l, loads.at[i]->id.load);
     }
     return loads;
 }

@@ -30,17 +30,6 @@ static struct standing standing_at(const struct old_marks *m, uint32_t kind, uin
     return standing;
 }
 
-/* An old file must not bring back what people have taken out. */
-static bool is_taken_out(struct old_marks *m, struct standing standing, struct place place)
-{
-    if (standing.fact == NULL && standing.was_there) {
-        old_leave_out(m, place, "%s",
-            SAY(m->l, "it was deleted or corrected in the journal",
-                "это уже удалили или исправили в журнале"));
-    }
-    return standing.fact == NULL && standing.was_there;
-}
-
 static bool is_locked(struct old_marks *m, struct place place, uint64_t page, uint32_t day)
 {
     if (!school_is_locked(m, page, day)) {
@@ -214,7 +203,11 @@ static bool add_once(struct old_marks *m, struct planned *item, struct standing 
 {
     if (standing.fact != NULL) {
         plan_stands(m->l, item->thing);
-    } else if (is_taken_out(m, standing, item->place)) {
+    } else if (standing.was_there) {
+        /* An old file must not bring back what people have taken out. */
+        old_leave_out(m, item->place, "%s",
+            SAY(m->l, "it was deleted or corrected in the journal",
+                "это уже удалили или исправили в журнале"));
         return false;
     } else {
         add_old(m->l, item);

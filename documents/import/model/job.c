@@ -59,11 +59,8 @@ void *job_copy(struct lists *l, const ProtobufCMessage *message)
     const size_t size = protobuf_c_message_get_packed_size(message);
     uint8_t *packed = job_array(l, size, 1);
     (void)protobuf_c_message_pack(message, packed);
-    void *copy = protobuf_c_message_unpack(message->descriptor, &l->arena.allocator, size, packed);
-    if (copy == NULL) {
-        longjmp(l->escape, 1);
-    }
-    return copy;
+    return or_escape(
+        l, protobuf_c_message_unpack(message->descriptor, &l->arena.allocator, size, packed));
 }
 
 char *job_format(struct lists *l, const char *format, ...)

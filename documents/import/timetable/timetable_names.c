@@ -97,8 +97,8 @@ void timetable_learn_names(struct timetable_load *load)
     for (size_t i = 0; i < holdings->person_count; i++) {
         learn_person(load, holdings->persons[i]);
     }
-    for (size_t i = 0; i < holdings->fact_count; i++) {
-        const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);
+    HOLDINGS_EACH (at, load->l, TEACHING_ASSIGNED, 0, 0) {
+        const Zhurnal__V1__Event *event = held_event(at->thing);
         struct timetable_teacher *teacher = event->kind_case == EVENT_KIND(TEACHING_ASSIGNED)
             ? find(load, TIMETABLE_TEACHER_BY_ID, event->teaching_assigned->teacher, 0)
             : NULL;
