@@ -10,16 +10,11 @@
 
 enum { ASCII = 0x80, SAMPLE = 64 << 10, UTF8_GROWTH = 3, DOS_END = 0x1A };
 
-static bool begins(struct bytes content, const char *mark)
-{
-    return content.size >= strlen(mark) && memcmp(content.data, mark, strlen(mark)) == 0;
-}
-
 size_t encoding_unit(struct bytes content, size_t *first)
 {
-    *first = begins(content, "\xEF\xBB\xBF") || begins(content, "\xFE\xFF") ? 3
-        : begins(content, "\xFF\xFE")                                       ? 2
-                                                                            : 0;
+    *first = reader_begins(content, "\xEF\xBB\xBF") || reader_begins(content, "\xFE\xFF") ? 3
+        : reader_begins(content, "\xFF\xFE")                                              ? 2
+                                                                                          : 0;
     if (*first > 0) {
         return content.data[0] == 0xEF ? 1 : 2;
     }

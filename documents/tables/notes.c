@@ -51,26 +51,20 @@ const char *notes_format(struct notes *notes, const char *format, ...)
     return text;
 }
 
-void notes_add_list(struct notes *notes, enum note_kind kind, struct place place,
-    const char *format, va_list arguments)
+void notes_add(
+    struct notes *notes, enum note_kind kind, struct place place, const char *format, ...)
 {
     if (notes->counts[kind]++ >= NOTES_KEPT_MAX) {
         return;
     }
     struct note *at = arena_grow(notes->arena, notes->at, notes->count, sizeof *at, &notes->room);
     if (at != NULL) {
+        va_list arguments;
+        va_start(arguments, format);
         notes->at = at;
         at[notes->count++] = (struct note){kind, place, format_list(notes, format, arguments)};
+        va_end(arguments);
     }
-}
-
-void notes_add(
-    struct notes *notes, enum note_kind kind, struct place place, const char *format, ...)
-{
-    va_list arguments;
-    va_start(arguments, format);
-    notes_add_list(notes, kind, place, format, arguments);
-    va_end(arguments);
 }
 
 int notes_status(const struct notes *notes)

@@ -55,8 +55,6 @@ void notes_init(struct notes *notes, struct arena *arena, enum note_language lan
 
 void notes_add(struct notes *notes, enum note_kind kind, struct place place, const char *format,
     ...) __attribute__((format(printf, 4, 5)));
-void notes_add_list(struct notes *notes, enum note_kind kind, struct place place,
-    const char *format, va_list arguments) __attribute__((format(printf, 4, 0)));
 
 /* STATUS_OK, STATUS_INVALID if there is a fault, or the status of the arena if that is used up. */
 int notes_status(const struct notes *notes);

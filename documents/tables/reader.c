@@ -35,15 +35,6 @@ int reader_too_large(struct reader *reader, const char *excess)
     return STATUS_TOO_LARGE;
 }
 
-int reader_too_many_rows(struct reader *reader)
-{
-    struct notes *notes = reader->notes;
-    return reader_too_large(reader,
-        notes_format(notes,
-            NOTES_IN(notes, "it has more than %zu,000 rows", "в нём больше %zu 000 строк"),
-            reader_limit(reader, WORKBOOK_ROWS_MAX) / 1000));
-}
-
 int reader_damaged(struct reader *reader)
 {
     return reader_fail(reader,
@@ -207,13 +198,18 @@ static int end_row(struct reader *reader)
 {
     struct arena *arena = reader->notes->arena;
     struct sheet *sheet = reader->sheet;
+    const size_t limit = reader_limit(reader, WORKBOOK_ROWS_MAX);
     uint32_t count = reader->count;
     if (count == 0) {
         return STATUS_OK;
     }
     reader->count = 0;
-    if (++reader->row_count > reader_limit(reader, WORKBOOK_ROWS_MAX)) {
-        return reader_too_many_rows(reader);
+    if (++reader->row_count > limit) {
+        return reader_too_large(reader,
+            notes_format(reader->notes,
+                NOTES_IN(
+                    reader->notes, "it has more than %zu,000 rows", "в нём больше %zu 000 строк"),
+                limit / 1000));
     }
     int status = count_cells(reader, count);
     if (status != STATUS_OK) {

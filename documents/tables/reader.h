@@ -34,6 +34,11 @@ struct reader {
     const char *cells[WORKBOOK_COLUMNS_MAX];
 };
 
+static inline bool reader_begins(struct bytes content, const char *mark)
+{
+    return content.size >= strlen(mark) && memcmp(content.data, mark, strlen(mark)) == 0;
+}
+
 /* ---- reader.c ---- */
 
 /* One of the limits that is_large raises. */
@@ -43,7 +48,6 @@ int reader_fail(struct reader *reader, const char *english, const char *russian)
 int reader_too_large(struct reader *reader, const char *excess);
 int reader_damaged(struct reader *reader);
 int reader_encrypted(struct reader *reader);
-int reader_too_many_rows(struct reader *reader);
 
 /* Ends the sheet before, and begins one. The name may be NULL. */
 int reader_sheet(struct reader *reader, const char *name, bool is_hidden);

@@ -17,11 +17,6 @@ enum format {
     FORMAT_JSON
 };
 
-static bool begins(struct bytes content, const char *mark)
-{
-    return content.size >= strlen(mark) && memcmp(content.data, mark, strlen(mark)) == 0;
-}
-
 /* The name of a format that people send by mistake, or NULL. */
 static const char *foreign_format(struct bytes content)
 {
@@ -29,7 +24,7 @@ static const char *foreign_format(struct bytes content)
         {"\xFF\xD8\xFF", "JPEG"}, {"\x89PNG", "PNG"}, {"Rar!", "RAR"}, {"7z\xBC\xAF", "7z"},
         {"\x1F\x8B", "gzip"}, {"MIME-Version:", "MHTML"}};
     for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
-        if (begins(content, formats[i][0])) {
+        if (reader_begins(content, formats[i][0])) {
             return formats[i][1];
         }
     }
@@ -38,10 +33,10 @@ static const char *foreign_format(struct bytes content)
 
 static enum format format_of(struct bytes content)
 {
-    if (begins(content, "PK\3\4") || begins(content, "PK\5\6")) {
+    if (reader_begins(content, "PK\3\4") || reader_begins(content, "PK\5\6")) {
         return FORMAT_ZIP;
     }
-    if (begins(content, "\xD0\xCF\x11\xE0")) {
+    if (reader_begins(content, "\xD0\xCF\x11\xE0")) {
         return FORMAT_XLS;
     }
     char head[HEAD_SIZE];
