@@ -156,6 +156,7 @@ $(B)/journal/reports/catalogue.o: $(REPORTS)
 # Its macros name strncpy(), so it must be read before banned.h.
 $(B)/documents/export/spreadsheet.o: SEEN_CFLAGS += -include xlsxwriter.h
 $(B)/documents/paper/paper.o: documents/paper/paper.css
+$(B)/documents/import/model/markups.o: documents/import/model/ready_markups.json
 ARCHIVE_TEXTS := $(B)/documents/archive/archive_texts.o $(O)/lint/documents/archive/archive_texts.ok
 $(ARCHIVE_TEXTS): $(GEN)/archive_files
 $(ARCHIVE_TEXTS): SEEN_CFLAGS += -DZHURNAL_ARCHIVE_FILES='"$(GEN)/archive_files"'

@@ -55,6 +55,7 @@ void lists_free(struct lists *l)
 {
     if (l != NULL) {
         json_decref(l->json);
+        markups_deinit(&l->markups);
         arena_reset(&l->arena);
         free(l);
     }
@@ -151,6 +152,10 @@ static void read_files(struct lists *l, const void *arg)
             l->xml = file;
         }
     }
+    if (!markups_take(&l->markups, l->options.answers, &l->book, &l->notes)) {
+        longjmp(l->escape, 1);
+    }
+    l->options.answers = l->markups.answers;
     struct table_choices *choices = job_array(l, 1, sizeof *choices);
     *choices = columns_choices(l->options.answers, &l->book, &l->notes);
     l->choices = choices;
@@ -262,20 +267,33 @@ static void name_idle_answers(struct lists *l)
 {
     static const char general[] =
         "moves|namesakes|teachers|dates|order|class|role|org|head|name|division|"
-        "subject|subjects|classes|staff|sheet*|column*|row*";
+        "subject|subjects|classes|staff|sheet*|column*|row*|markup|markups|view|captions";
     const char *key;
     json_t *value;
     json_object_foreach((json_t *)(uintptr_t)l->options.answers, key, value)
     {
         if (lookup_first(&l->asked, LOOKUP_KEY(0, lookup_text(key), 0)) == NULL &&
-            !value_is(key, general)) {
+            !value_is(key, general) && !value_begins(key, "mark|heading")) {
             job_warn(l, NOWHERE, "no question has the key %s", notes_excerpt(&l->notes, key));
         }
     }
 }
 
+/* A list of people has no markup, so gestures would be lost on it. */
+static void check_gestures(struct lists *l)
+{
+    const struct sheet *sheet =
+        l->markups.gestures.count > 0 ? l->markups.gestures.at->sheet : NULL;
+    if (sheet != NULL && job_answer(l, "kind") == NULL && l->people.count > 0 &&
+        sheet->row_count > 0 && !marks_claims(l, sheet)) {
+        job_fault(l, NOWHERE, "%s",
+            "cells are marked, but not the kind of the file: answer kind=marks or kind=timetable");
+    }
+}
+
 static void finish(struct lists *l)
 {
+    check_gestures(l);
     name_withheld(l);
     shown_describe(l);
     if (l->options.person == 0 && !l->options.founds) {

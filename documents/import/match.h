@@ -36,11 +36,11 @@ struct candidates {
     size_t count;
 };
 
-#define FOR_EACH(at, l, kind, a, b)                                                     \
-    for (struct walk at = {lookup_all(&(l)->school->names, LOOKUP_KEY(kind, a, b)), 0}; \
-         (at).item != NULL && (at).count < COMPARED_MAX;                                \
+#define FOR_EACH(at, l, kind, a, b)                                                           \
+    for (struct match_walk at = {lookup_all(&(l)->school->names, LOOKUP_KEY(kind, a, b)), 0}; \
+         (at).item != NULL && (at).count < COMPARED_MAX;                                      \
          (at).item = (at).item->next, (at).count++)
-struct walk {
+struct match_walk {
     const struct lookup_item *item;
     unsigned count;
 };

@@ -315,11 +315,9 @@ void people_read_sheets(struct lists *l)
     const struct class_title class_title = people_usual_class(l);
     l->people_options = (struct people_options){.today = l->today,
         .has_groups = job_answer_is(l, "kind", "groups"),
-        .finder = {.class_title = class_title,
-            .skips_file_name = class_title.grade != 0,
-            .choices = l->choices,
-            .stands_below = shown_stands_below,
-            .arg = l}};
+        .finder = shown_finder_options(l)};
+    l->people_options.finder.class_title = class_title;
+    l->people_options.finder.skips_file_name = class_title.grade != 0;
     if (role != NULL && !read_role(role, &l->people_options.role)) {
         job_fault(
             l, NOWHERE, SAY(l, "%s is no role", "«%s» — не роль"), notes_excerpt(&l->notes, role));

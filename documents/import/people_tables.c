@@ -69,12 +69,21 @@ void people_tables_read(struct lists *l)
     options.settle = settle_table;
     options.arg = &t;
     for (size_t i = 0; i < l->book.count; i++) {
-        if (!marks_claims(l, &l->book.sheets[i]) &&
-            (job_answer(l, "kind") != NULL ||
-                !marks_list_refuse_turned(&l->book.sheets[i],
-                    l->book.count == 1 ? NOTE_FAULT : NOTE_NOT_READ, &l->notes))) {
-            timetable_warn_of_load(l, &l->book.sheets[i]);
-            people_list_read(&l->people, &l->book.sheets[i], &options, &l->notes);
+        const struct sheet *sheet = &l->book.sheets[i];
+        if (marks_claims(l, sheet)) {
+            continue;
+        }
+        if (job_answer(l, "kind") == NULL && marks_list_is_turned(sheet)) {
+            notes_add(&l->notes, l->book.count == 1 ? NOTE_FAULT : NOTE_NOT_READ,
+                sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
+                SAY(l,
+                    "not read: the pupils stand over the columns. Answer kind=marks, and mark the "
+                    "cells of pupils, days and marks",
+                    "Не прочитано: ученики стоят в шапке. Выберите «Прежние отметки» и разметьте "
+                    "лист"));
+        } else {
+            timetable_warn_of_load(l, sheet);
+            people_list_read(&l->people, sheet, &options, &l->notes);
         }
     }
     show_people(&t);

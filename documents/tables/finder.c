@@ -1,5 +1,7 @@
 #include "documents/tables/finder.h"
 
+#include "documents/tables/markup/gestures.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -242,10 +244,12 @@ static void cut_part(struct cutting *c, const struct header *header, bool is_lis
         ? facts_below(&tables->at[first], tables->count - first, &above.next, is_list)
         : 0;
     const struct found_table *second = below.below != 0 ? &tables->at[first + 1] : NULL;
-    if (second != NULL &&
-        (options->stands_below == NULL ||
-            options->stands_below(options->arg,
-                sheet_place(second->sheet, second->begin, SHEET_WHOLE), second->heading))) {
+    if (options->has_captions_below ||
+        (second != NULL &&
+            (options->stands_below == NULL ||
+                options->stands_below(
+                    options->arg, second->sheet, second->begin, second->heading)))) {
+        below.below = second != NULL ? below.below : ~0U;
         tables->count = first;
         cut_rows(&below, header);
     }
@@ -274,13 +278,54 @@ static struct cutting begin_cutting(struct found_tables *tables, const struct sh
     return c;
 }
 
+/* A guesser needs the tables to propose their markup, so they are cut once without a question. */
+static void propose(
+    const struct cutting *c, const struct header *header, const struct table_kind *kind)
+{
+    const struct sheet *sheet = header->sheet;
+    struct found_tables tables = {0};
+    struct cutting draft = *c;
+    draft.tables = &tables;
+    if (kind->propose != NULL) {
+        cut_rows(&draft, header);
+    }
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        const bool is_caption =
+            header->kinds[row] == TABLE_TITLE || header->kinds[row] == TABLE_HEADING;
+        for (size_t column = 0; is_caption && column < sheet->rows[row].count; column++) {
+            markup_set(sheet, row, column, AS_CAPTION);
+        }
+    }
+    for (size_t i = 0; i < tables.count; i++) {
+        kind->propose(kind->arg, &tables.at[i]);
+    }
+}
+
+/* Where a guesser finds no header, all rows are left to the person. */
+static bool begin_blank(struct header *header, const struct sheet *sheet, struct notes *notes)
+{
+    *header = (struct header){.sheet = sheet, .width = sheet->width, .rows_end = sheet->row_count};
+    header->kinds = arena_alloc(notes->arena, (sheet->row_count + 1) * sizeof *header->kinds);
+    for (size_t row = 0; header->kinds != NULL && row < sheet->row_count; row++) {
+        header->kinds[row] = TABLE_OTHER;
+    }
+    return header->kinds != NULL;
+}
+
 bool finder_find(struct found_tables *tables, const struct sheet *sheet,
     const struct table_kind *kind, const struct finder_options *options, struct notes *notes)
 {
     struct cutting c = begin_cutting(tables, sheet, options, notes);
+    const bool has_markup = sheet->row_count > 0 && sheet->rows->markup != NULL;
+    const bool is_blank = has_markup && gestures_blank(options->gestures, sheet);
     for (const struct sheet *rest = sheet; rest != NULL;) {
         struct header *header = arena_alloc(notes->arena, sizeof *header);
-        if (header == NULL || (!header_find(header, rest, kind) && kind->form == NULL)) {
+        if (header == NULL || is_blank ||
+            (!header_find(header, rest, kind) && kind->form == NULL)) {
+            if (header != NULL && has_markup && begin_blank(header, rest, notes)) {
+                gestures_apply(options->gestures, header, notes);
+                cut_part(&c, header, false);
+            }
             return rest != sheet;
         }
         const size_t end = header->width;
@@ -290,6 +335,10 @@ bool finder_find(struct found_tables *tables, const struct sheet *sheet,
             (void)header_find(header, part, kind);
         }
         if (part != NULL && header_find_rows(header, kind, options->choices, notes)) {
+            if (has_markup) {
+                propose(&c, header, kind);
+                gestures_apply(options->gestures, header, notes);
+            }
             cut_part(&c, header, kind->form != NULL);
         }
         rest = part != rest ? finder_part(rest, NULL, end, rest->width, notes) : NULL;

@@ -37,18 +37,33 @@ struct found_tables {
     size_t count, room;
 };
 
+/* A heading that holds for values, and does not fit its role in the markup. */
+struct heading_question {
+    struct place place;
+    uint8_t role;
+    const char *text;
+    bool is_optional; /* It only asks whether this text has an answer already. */
+};
+#define HEADING_AS_WRITTEN "as-written"
+
 struct finder_options {
     struct title_subjects subjects;
     struct class_title class_title; /* For tables whose class nothing names. It may be zero. */
     bool skips_file_name;
     const struct table_choices *choices; /* May be NULL. */
+    const struct gestures *gestures;     /* The same. */
+    bool has_captions_below;             /* A person has said so. */
+    /* Returns the role that the cells below the heading have, or the text that it stands for, or
+     * HEADING_AS_WRITTEN; NULL while that is not known. May be NULL: such a heading is a fault. */
+    const char *(*ask)(void *arg, const struct heading_question *question);
     /* Is asked if the captions of a sheet seem to stand below their tables. `caption` is the first
      * of them. May be NULL: then they do. */
-    bool (*stands_below)(void *arg, struct place place, const char *caption);
+    bool (*stands_below)(void *arg, const struct sheet *sheet, size_t row, const char *caption);
     void *arg;
 };
 
-/* Adds the tables of a sheet that have data. Returns false if it is a grid without a header. */
+/* Adds the tables of a sheet that have data. Returns false if it is a grid without a header. If the
+ * sheet has a markup, the kind proposes it, the gestures correct it, and the tables follow it. */
 bool finder_find(struct found_tables *tables, const struct sheet *sheet,
     const struct table_kind *kind, const struct finder_options *options, struct notes *notes);
 

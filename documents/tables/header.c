@@ -6,7 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 
-enum { TITLE_ROWS_MAX = 60, FIELDS_MAX = 256, LINES_MAX = 4, MARGIN_MAX = 10 };
+enum { TITLE_ROWS_MAX = 60, FIELDS_MAX = 256, MARGIN_MAX = 10 };
 
 static struct heading heading_at(
     const struct table_kind *kind, const struct sheet *sheet, size_t row, size_t column)
@@ -403,11 +403,12 @@ static void add_lines(struct header *header, const struct table_kind *kind, size
             header->begin--;
         }
     }
-    while (kind->form == NULL && header->end - header->begin < LINES_MAX &&
+    while (kind->form == NULL && header->end - header->begin < HEADER_LINES_MAX &&
         header->end < sheet->row_count && is_line_below(header, kind, header->end)) {
         header->end++;
     }
-    while (kind->form == NULL && header->end - header->begin < LINES_MAX && header->begin > from &&
+    while (kind->form == NULL && header->end - header->begin < HEADER_LINES_MAX &&
+        header->begin > from &&
         (is_line_above(header, kind, header->begin - 1) ||
             (is_named_line(header, kind, header->begin - 1) &&
                 (from == 0 || !follows_data(sheet, header->begin - 1))))) {

@@ -8,6 +8,8 @@
 
 #include "documents/tables/table.h"
 
+enum { HEADER_LINES_MAX = 4 };
+
 enum heading_sense {
     HEADING_UNKNOWN,
     HEADING_TEXT,  /* Unknown too, and a row that begins with it is no line above a header. */
@@ -41,6 +43,8 @@ struct header {
     struct header *next;
 };
 
+struct found_table;
+
 struct table_kind {
     /* A list has its form, and a grid the function. That is not asked about an empty cell. */
     const struct table_form *form;
@@ -52,6 +56,8 @@ struct table_kind {
      * data: TABLE_HEADING to what may be a caption. May be NULL: the sheet has one list. */
     void (*read)(void *arg, struct header *header);
     void *arg;
+    /* Is called after `read` for each table, and gives its cells their roles. May be NULL. */
+    void (*propose)(void *arg, const struct found_table *table);
     bool has_no_line_above; /* Rows of data look like its lines, so a header begins with the main
                                one. */
     bool follows_prose;     /* The first header of a grid may stand far down. */

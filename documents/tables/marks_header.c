@@ -1,5 +1,5 @@
 /* The header of a table of marks. It may have several lines: months above days, subjects above
- * periods, or days above kinds of work. */
+ * periods, or days above kinds of work. The guesses are frozen, as those of marks_guess.c. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/people_private.h"
 
@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { TEXT_MAX = 300, RUN_MAX = 64 };
+enum { TEXT_MAX = 300, RUN_MAX = 64, SUNDAY = 7 };
 
 /* Columns that hold numbers, but no marks. */
 #define NO_MARKS                                                                                                                                                            \
@@ -16,8 +16,7 @@ enum { TEXT_MAX = 300, RUN_MAX = 64 };
     "комментари*|"                                                                                                                                                \
     "учитель|average|mean|total|count|id"
 
-/* The month that a text such as «Сентябрь 2026» names, or 0. */
-static unsigned month_within(const char *text)
+unsigned marks_month_within(const char *text)
 {
     char word[VALUE_WORD_SIZE];
     unsigned month = 0;
@@ -51,18 +50,15 @@ static bool names_works(const char *text)
     return value_is(text, "работа|вид работы|тип работы|форма контроля|work");
 }
 
-unsigned marks_weight_read(const char *text, struct place place, struct notes *notes)
+bool marks_names_marks(const char *text)
 {
-    unsigned weight = 0;
-    if (value_is_none(text) ||
-        (value_number(text, &weight) && weight > 0 && weight <= MARKS_WEIGHT_MAX)) {
-        return weight;
-    }
-    notes_add(notes, NOTE_WARNING, place,
-        NOTES_IN(notes, "the weight '%s' is not read: it is no whole number from 1 to %d",
-            "Вес «%s» не прочитан: нужно целое число от 1 до %d"),
-        notes_excerpt(notes, text), MARKS_WEIGHT_MAX);
-    return 0;
+    return value_is(text, "оценка|отметка|оценки|отметки|балл|mark|score");
+}
+
+bool marks_names_final(const char *text)
+{
+    return value_has(text, "период|четверть|четвертная|триместр|полугодие") &&
+        value_begins(text, "оценка|отметка|итог*|за|четвертная");
 }
 
 unsigned marks_year_within(const char *text, struct notes *notes)
@@ -114,7 +110,7 @@ struct heading marks_heading_of(const void *arg, const char *text)
     /* «Марта Иванова» is no month. */
     const bool is_name = person_name_words(text) > 1;
     const bool is_text = (!is_name && people_is_sentence(text)) || value_is(text, "средний балл");
-    if (!is_name && month_within(text) != 0 && strchr(text, ':') == NULL) {
+    if (!is_name && marks_month_within(text) != 0 && strchr(text, ':') == NULL) {
         return (struct heading){is_text ? HEADING_TEXT : HEADING_VALUE, .is_placed = true};
     }
     const bool is_work = !is_name && value_work_kind(text, 0) != 0;
@@ -126,23 +122,23 @@ struct heading marks_heading_of(const void *arg, const char *text)
 
 /* ---- its columns ---- */
 
-static enum marks_column_kind kind_named(const char *heading)
+static markup_role role_named(const char *heading)
 {
-    static const enum marks_column_kind of_people[PEOPLE_FIELDS] = {[PEOPLE_GIVEN] = MARKS_GIVEN,
-        [PEOPLE_PATRONYMIC] = MARKS_PATRONYMIC,
-        [PEOPLE_BORN] = MARKS_BORN,
-        [PEOPLE_CLASS] = MARKS_CLASS};
+    static const markup_role of_people[PEOPLE_FIELDS] = {[PEOPLE_GIVEN] = AS_GIVEN,
+        [PEOPLE_PATRONYMIC] = AS_PATRONYMIC,
+        [PEOPLE_BORN] = AS_BORN,
+        [PEOPLE_CLASS] = AS_CLASS};
     int field = strlen(heading) < TEXT_MAX ? people_field_of(heading) : TABLE_NOT_READ;
     if (field != TABLE_NOT_READ) {
         return of_people[field];
     }
-    return names_weights(heading) ? MARKS_WEIGHT
-        : names_subjects(heading) ? MARKS_SUBJECT
-        : value_is(heading, "дата|дата урока|дата оценки|дата отметки|число|date|day") ? MARKS_DAY
+    return names_weights(heading)                                                      ? AS_WEIGHT
+        : names_subjects(heading)                                                      ? AS_SUBJECT
+        : value_is(heading, "дата|дата урока|дата оценки|дата отметки|число|date|day") ? AS_DAY
         : value_is(heading, "период|учебный период|четверть|триместр|полугодие|period|term")
-        ? MARKS_PERIOD
-        : names_works(heading) ? MARKS_WORK
-                               : MARKS_CELLS;
+        ? AS_PERIOD
+        : names_works(heading) ? AS_WORK
+                               : AS_VALUE;
 }
 
 bool marks_goes_on(const void *arg, const struct header *above, size_t row)
@@ -151,7 +147,7 @@ bool marks_goes_on(const void *arg, const struct header *above, size_t row)
     size_t first;
     (void)table_filled(above->sheet, row, &first);
     return above->lines == 1 && first > above->corner &&
-        kind_named(sheet_text(above->sheet, above->main, first)) >= MARKS_SUBJECT &&
+        markup_role_is(role_named(sheet_text(above->sheet, above->main, first)), MARKUP_NARROW) &&
         !names_pupils(sheet_text(above->sheet, row, first)) &&
         !names_pupils(sheet_text(above->sheet, row, first + 1));
 }
@@ -164,20 +160,30 @@ struct heading_reader {
     struct value_dates dates;
 };
 
-static bool take_day(struct heading_reader *h, const char *text, struct marks_column *column)
+static bool is_date(const char *text)
 {
-    size_t size = strlen(text);
-    if (h->sheet->name != NULL && size >= 3 && size <= 4 && strcmp(text + size - 2, ".1") == 0) {
-        /* A spreadsheet keeps "05.10" as the number 5.1. */
-        text = notes_format(h->notes, "%s0", text);
-    }
-    const bool is_day = value_date(text, &h->dates, &column->about.day) != VALUE_DATE_WRONG;
-    column->day_text = is_day ? text : column->day_text;
-    return is_day;
+    const struct value_dates dates = {.year_begins = MARKS_ANY_YEAR_BEGINS};
+    return value_date(text, &dates, &(uint32_t){0}) != VALUE_DATE_WRONG;
 }
 
-/* Takes «вес 2» from the end of a heading, and returns the rest. */
-static const char *take_weight(struct heading_reader *h, const char *text, unsigned *weight)
+const char *marks_date_within(
+    const struct sheet *sheet, const char *text, const char **work, struct notes *notes)
+{
+    const char *space = strchr(text, ' ');
+    if (!is_date(text) && space != NULL && isdigit((unsigned char)text[0]) &&
+        memchr(text, '.', (size_t)(space - text))) {
+        text = notes_format(notes, "%.*s", (int)(space - text), text);
+        *work = is_date(text) ? space + 1 : *work;
+    }
+    const size_t size = strlen(text);
+    if (sheet->name != NULL && size >= 3 && size <= 4 && strcmp(text + size - 2, ".1") == 0) {
+        /* A spreadsheet keeps "05.10" as the number 5.1. */
+        text = notes_format(notes, "%s0", text);
+    }
+    return is_date(text) ? text : NULL;
+}
+
+const char *marks_take_weight(const char *text, unsigned *weight, struct notes *notes)
 {
     char word[VALUE_WORD_SIZE];
     for (const char *at = text; at - text < TEXT_MAX && value_next_word(&at, word);) {
@@ -190,79 +196,90 @@ static const char *take_weight(struct heading_reader *h, const char *text, unsig
             while (size > 0 && strchr(" ,(", text[size - 1]) != NULL) {
                 size--;
             }
-            return notes_format(h->notes, "%.*s", (int)size, text);
+            return notes_format(notes, "%.*s", (int)size, text);
         }
     }
     return text;
 }
 
 /* «Итог» below «1 четверть» is the mark of the quarter, unless the column to its left has that. */
-static bool take_period(const char *text, struct marks_column *column)
+static markup_role take_period(struct value_period period, struct marks_column *column)
 {
-    struct value_period period;
-    if (!value_period(text, &period)) {
-        return false;
-    }
     const struct marks_column *left = column - 1;
-    const bool follows_final = left->kind == MARKS_CELLS && left->about.day == 0 &&
-        left->day_number == 0 && value_has_period(left->about.period) &&
+    const bool follows_final = left->role == AS_VALUE && left->about.day == 0 &&
+        left->about.day_number == 0 && value_has_period(left->about.period) &&
         left->about.subject == column->about.subject;
-    if (period.kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL ||
-        column->about.period.number == 0 || follows_final) {
-        column->about.period = period;
-    }
-    column->is_final |= column->about.period.number != period.number;
-    return true;
+    const bool is_own = period.kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL ||
+        column->about.period.number == 0 || follows_final;
+    column->about.period = is_own ? period : column->about.period;
+    column->about.is_final |= !is_own;
+    return is_own ? AS_PERIOD : AS_LABEL;
 }
 
-static void take_heading(struct heading_reader *h, const char *text, struct marks_column *column)
+/* «Четверть» above «1 | 2». Otherwise the first number is the day. */
+static markup_role take_number(
+    struct heading_reader *h, const char **text, unsigned number, struct marks_column *column)
+{
+    const char *last = strrchr(column->heading, ' ');
+    const char *period =
+        notes_format(h->notes, "%s %.40s", *text, last != NULL ? last : column->heading);
+    if (column->heading[0] != '\0' && value_period(period, &column->about.period)) {
+        *text = period;
+        return AS_PERIOD;
+    }
+    if (column->about.day_number != 0) {
+        return AS_LABEL;
+    }
+    column->about.day_number = number;
+    return AS_DAY;
+}
+
+/* Returns the role of this cell of the header. */
+static markup_role take_heading(
+    struct heading_reader *h, const char *text, struct marks_column *column)
 {
     struct marks_about *about = &column->about;
-    const char *space = strchr(text, ' ');
-    unsigned number;
-    if (value_number(text, &number) && number <= 31) {
-        /* «Четверть» above «1 | 2» */
-        const char *last = strrchr(column->heading, ' ');
-        if (column->heading[0] == '\0' ||
-            !value_period(
-                notes_format(h->notes, "%s %.40s", text, last != NULL ? last : column->heading),
-                &about->period)) {
-            column->day_number = column->day_number != 0 ? column->day_number : number;
-        }
-        return;
+    struct value_period period;
+    unsigned weekday = 0;
+    const char *date = marks_date_within(h->sheet, text, &about->work, h->notes);
+    if (date != NULL) {
+        (void)value_date(date, &h->dates, &about->day);
+        return AS_DAY;
     }
-    if (take_day(h, text, column)) {
-        return;
-    }
-    const unsigned year = marks_year_within(text, h->notes);
     /* «ср» is a Wednesday or a work, if another line has its day. */
     const bool is_wednesday = value_is(text, "ср") && strchr(text, '.') == NULL;
     column->needs_day |= is_wednesday;
-    if (space != NULL && isdigit((unsigned char)text[0]) &&
-        memchr(text, '.', (size_t)(space - text)) &&
-        take_day(h, notes_format(h->notes, "%.*s", (int)(space - text), text), column)) {
-        about->work = space + 1; /* «14.10 к/р» */
-    } else if (year != 0) {
+    (void)value_weekday(text, &weekday);
+    if (marks_year_within(text, h->notes) != 0) {
         const struct title_facts facts = title_read(text, h->subjects, h->notes).facts;
-        about->year = year;
         about->period = value_has_period(facts.period) ? facts.period : about->period;
         about->subject = facts.subject != NULL ? facts.subject : about->subject;
-    } else if (month_within(text) != 0 || take_period(text, column) ||
-        value_is(text,
-            "оценка|отметка|оценки|отметки|балл|mark|score|предметы|даты|дата|число|"
-            "четверть|четверти|триместр|полугодие")) {
-        return;
-    } else if ((value_has(text, NO_MARKS) && !is_wednesday) || value_begins(text, "n|no") ||
-        strncmp(text, "№", strlen("№")) == 0) {
-        column->kind = MARKS_NOT_READ;
-    } else if (value_has(text, "период|четверть|четвертная|триместр|полугодие") &&
-        value_begins(text, "оценка|отметка|итог*|за|четвертная")) {
-        column->is_final = true;
-    } else if ((about->day != 0 || column->day_number != 0) && !title_has_usual_subject(text)) {
-        about->work = value_weekday(text, &number) ? about->work : text;
-    } else if (!isdigit((unsigned char)text[0]) && !value_weekday(text, &number)) {
-        about->subject = text;
+        return facts.month != 0 ? AS_MONTH : AS_YEAR;
     }
+    if (marks_month_within(text) != 0) {
+        return AS_MONTH;
+    }
+    if (value_period(text, &period)) {
+        return take_period(period, column);
+    }
+    if (marks_names_marks(text) ||
+        value_is(text, "предметы|даты|дата|число|четверть|четверти|триместр|полугодие")) {
+        return AS_LABEL;
+    }
+    if ((value_has(text, NO_MARKS) && !is_wednesday) || value_begins(text, "n|no") ||
+        strncmp(text, "№", strlen("№")) == 0) {
+        column->role = AS_NONE;
+    } else if (marks_names_final(text)) {
+        about->is_final = true;
+        return value_has_period(about->period) ? AS_LABEL : AS_PERIOD;
+    } else if ((about->day != 0 || about->day_number != 0) && !title_has_usual_subject(text)) {
+        /* Nobody teaches on Sunday, so «вс» is rather something else. */
+        return weekday == SUNDAY ? AS_PART : weekday == 0 ? AS_WORK : AS_LABEL;
+    } else if (!isdigit((unsigned char)text[0]) && weekday == 0) {
+        about->subject = text;
+        return AS_SUBJECT;
+    }
+    return AS_LABEL;
 }
 
 /* ---- wide cells that are not merged ---- */
@@ -286,7 +303,7 @@ static size_t end_of_run(const struct heading_reader *h, const char *const *belo
     uint32_t last = 0;
     bool was_day = false;
     size_t end = begin;
-    for (; end < h->head->width && below[end][0] != '\0' && kind_named(below[end]) == MARKS_CELLS;
+    for (; end < h->head->width && below[end][0] != '\0' && role_named(below[end]) == AS_VALUE;
          end++) {
         bool is_day;
         const uint32_t rank = rank_of(h, below[end], &is_day);
@@ -381,14 +398,53 @@ static const char **read_line(
 
 /* ---- the whole header ---- */
 
-/* MARKS_WEIGHT or MARKS_WORK for a line that has such a name. */
-static enum marks_column_kind name_of_line(const struct header *head, size_t row)
+/* AS_WEIGHT or AS_WORK for a line that has such a name. */
+static markup_role name_of_line(const struct header *head, size_t row)
 {
     size_t first;
     (void)table_filled(head->sheet, row, &first);
     const char *text =
         row != head->main && first <= head->corner ? sheet_text(head->sheet, row, first) : "";
-    return names_weights(text) ? MARKS_WEIGHT : names_works(text) ? MARKS_WORK : MARKS_NOT_READ;
+    return names_weights(text) ? AS_WEIGHT : names_works(text) ? AS_WORK : AS_NONE;
+}
+
+static void replace_role(struct marks_column *column, markup_role role, markup_role by)
+{
+    for (size_t line = 0; line < HEADER_LINES_MAX; line++) {
+        column->roles[line] = column->roles[line] == role ? by : column->roles[line];
+    }
+}
+
+/* A number of this column's header is no day. */
+static void drop_day_number(struct marks_column *column)
+{
+    for (size_t line = 0; line < HEADER_LINES_MAX; line++) {
+        if (column->roles[line] == AS_DAY && value_number(column->texts[line], &(unsigned){0}) &&
+            column->about.day_number != 0) {
+            column->roles[line] = AS_LABEL;
+        }
+    }
+    column->about.day_number = 0;
+}
+
+static void read_cell(
+    struct heading_reader *h, const char *whole, struct marks_column *column, size_t line)
+{
+    unsigned weight = 0;
+    unsigned number;
+    markup_role role = AS_LABEL;
+    const char *text = marks_take_weight(whole, &weight, h->notes);
+    column->texts[line] = whole;
+    /* A remark such as «(дд.мм)» does not change what the column is. */
+    if (!value_is_none(text) && text[0] != '(' && text[0] != '[') {
+        role = value_number(text, &number) && number <= 31
+            ? take_number(h, &column->texts[line], number, column)
+            : take_heading(h, text, column);
+        column->heading = column->heading[0] == '\0'
+            ? text
+            : notes_format(h->notes, "%.200s %.200s", column->heading, text);
+    }
+    column->roles[line] = role == AS_LABEL && weight != 0 ? AS_WEIGHT : role;
 }
 
 static void read_column(
@@ -396,46 +452,36 @@ static void read_column(
 {
     const struct header *header = h->head;
     const struct marks_about *about = &column->about;
-    column->kind = MARKS_CELLS;
+    column->role = AS_VALUE;
     column->heading = "";
     for (size_t line = 0; line < header->lines; line++) {
-        if (lines[line] == NULL) {
-            continue;
-        }
-        const unsigned month = month_within(sheet_spread(h->sheet, header->begin + line, at));
-        const char *text = take_weight(h, lines[line][at], &column->about.weight);
-        column->month = month != 0 ? month : column->month;
-        /* A remark such as «(дд.мм)» does not change what the column is. */
-        if (!value_is_none(text) && text[0] != '(' && text[0] != '[') {
-            take_heading(h, text, column);
-            column->heading = column->heading[0] == '\0'
-                ? text
-                : notes_format(h->notes, "%.200s %.200s", column->heading, text);
+        if (lines[line] != NULL) {
+            read_cell(h, lines[line][at], column, line);
         }
     }
     /* A number below a whole date counts its lessons, and one below «Год» numbers the columns. */
-    if (about->day != 0 || at <= header->corner || column->is_final ||
-        (value_has_period(about->period) && month_within(column->heading) == 0)) {
-        column->day_number = 0;
+    if (about->day != 0 || at <= header->corner || about->is_final ||
+        (value_has_period(about->period) && marks_month_within(column->heading) == 0)) {
+        drop_day_number(column);
     }
     if (at == header->corner) {
-        column->kind = header->has_key ? MARKS_NAME : MARKS_SUBJECT;
+        column->role = header->has_key ? AS_PUPIL : AS_SUBJECT;
         return;
     }
-    if (column->heading[0] == '\0' || kind_named(column->heading) != MARKS_CELLS) {
-        column->kind = column->heading[0] == '\0' ? MARKS_NOT_READ : kind_named(column->heading);
-    } else if (about->day == 0 && column->day_number == 0 && !value_has_period(about->period) &&
-        !column->is_final &&
+    if (column->heading[0] == '\0' || role_named(column->heading) != AS_VALUE) {
+        column->role = column->heading[0] == '\0' ? AS_NONE : role_named(column->heading);
+    } else if (about->day == 0 && column->about.day_number == 0 &&
+        !value_has_period(about->period) && !column->about.is_final &&
         (about->subject == NULL ||
             (at < header->corner && !title_has_usual_subject(about->subject))) &&
         !value_has(column->heading, "оценк*|отметк*|балл|mark|score")) {
-        column->kind = MARKS_NOT_READ;
+        column->role = AS_NONE;
     }
-    column->kind = column->is_unsure || at >= header->width ||
-            (column->needs_day && about->day == 0 && column->day_number == 0)
-        ? MARKS_NOT_READ
-        : column->kind;
-    column->day_number = column->kind == MARKS_CELLS ? column->day_number : 0;
+    column->role = column->is_unsure || at >= header->width ||
+            (column->needs_day && about->day == 0 && column->about.day_number == 0)
+        ? AS_NONE
+        : column->role;
+    column->about.day_number = column->role == AS_VALUE ? about->day_number : 0;
 }
 
 void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes)
@@ -457,192 +503,179 @@ void marks_header_read(struct header *head, struct title_subjects subjects, stru
         }
     }
     for (size_t row = head->end; row-- > head->begin;) {
-        if (name_of_line(head, row) == MARKS_NOT_READ) {
+        if (name_of_line(head, row) == AS_NONE) {
             lines[row - head->begin] = below = read_line(&h, row, below, columns);
         }
     }
-    *header = (struct marks_header){.dates = h.dates, .columns = columns};
-    for (enum marks_column_kind kind = 0; kind < MARKS_COLUMN_KINDS; kind++) {
-        header->of[kind] = SHEET_WHOLE;
+    *header = (struct marks_header){.columns = columns};
+    for (unsigned role = 0; role < MARKUP_ROLE_COUNT; role++) {
+        header->of[role] = SHEET_WHOLE;
     }
     for (size_t at = 0; at < sheet->width; at++) {
         read_column(&h, lines, &columns[at], at);
-        size_t *first = &header->of[columns[at].kind];
+        size_t *first = &header->of[columns[at].role];
         *first = *first == SHEET_WHOLE ? at : *first;
     }
     head->columns = header;
 }
 
-/* ---- days below months ---- */
+/* ---- its markup ---- */
 
-/* The days from `begin` on that rise. `month` is the first one that is written above them. */
-struct rising_days {
-    size_t end;
-    unsigned month;
-    bool has_more_months;
-};
-
-static struct rising_days rising_from(
-    const struct marks_column *columns, size_t begin, size_t width)
+static bool has_day(const struct marks_column *column)
 {
-    struct rising_days days = {.end = begin};
-    for (unsigned last = 0; days.end < width; days.end++) {
-        const struct marks_column *column = &columns[days.end];
-        if (column->day_number != 0 && column->day_number < last) {
-            break;
-        }
-        if (column->day_number != 0) {
-            last = column->day_number;
-            days.month = days.month != 0 ? days.month : column->month;
-            days.has_more_months |= column->month != 0 && column->month != days.month;
-        }
-    }
-    return days;
+    return column->about.day != 0 || column->about.day_number != 0;
 }
 
-/* People also type a month above the middle of its days. So a month begins where the days fall. */
-static void give_months(
-    struct heading_reader *h, struct marks_table *table, struct marks_column *columns, size_t width)
+/* Beside days, a heading that is no subject names a work, and «Оценка» is that of the period. */
+static void settle_beside_days(struct heading_reader *h, struct marks_column *column, bool is_grid)
 {
-    unsigned month = 0;
-    bool is_first = true;
-    for (size_t at = 0; at < width;) {
-        if (columns[at].day_number == 0) {
-            at++;
-            continue;
-        }
-        const struct rising_days days = rising_from(columns, at, width);
-        if (columns[at].month == 0 && is_first) {
-            table->needs_month = days.month == 0 || days.has_more_months;
-            month = table->month != 0 || table->needs_month ? table->month : days.month;
-        } else if (columns[at].month == 0 && month != 0) {
-            table->has_odd_months |= days.month != month % 12 + 1 || days.has_more_months;
-            month = table->keeps_month ? month : month % 12 + 1;
-        }
-        for (is_first = false; at < days.end; at++) {
-            struct marks_column *column = &columns[at];
-            if (column->day_number != 0) {
-                month = column->month != 0 ? column->month : month;
-                (void)value_date(notes_format(h->notes, "%u.%02u", column->day_number, month),
-                    &h->dates, &column->about.day);
-                column->kind = column->about.day != 0 ? column->kind : MARKS_NOT_READ;
-            }
-        }
+    const char *subject = column->about.subject;
+    if (column->role == AS_VALUE && subject != NULL &&
+        title_read(subject, h->subjects, h->notes).facts.subject == NULL) {
+        column->role = has_day(column) ? AS_VALUE : AS_NONE;
+        replace_role(column, AS_SUBJECT, AS_WORK);
+    }
+    if (is_grid && !has_day(column) && marks_names_marks(column->heading)) {
+        replace_role(column, AS_LABEL, AS_PERIOD);
     }
 }
 
-/* Beside days, a heading that is no subject names a work. */
-static void settle_beside_days(struct heading_reader *h, struct marks_column *column)
+/* «Оценки» beside a final mark, or in a report, are those of lessons, and cannot be recorded
+ * without their days. */
+static void settle_finals(struct marks_header *header, size_t width)
 {
-    struct marks_about *about = &column->about;
-    if (column->kind == MARKS_CELLS && about->subject != NULL &&
-        title_read(about->subject, h->subjects, h->notes).facts.subject == NULL) {
-        column->kind = about->day != 0 ? MARKS_CELLS : MARKS_NOT_READ;
-        about->work = about->subject;
-        about->subject = NULL;
-    }
-}
-
-/* «Итог» is that of the table's period, unless it follows «Год». «Оценки» beside it, or in a
- * report, are those of lessons, and cannot be recorded without their days. */
-static void settle_finals(
-    const struct marks_table *table, struct marks_header *header, size_t width)
-{
-    bool is_of_period = table->found->facts.period.number != 0;
-    bool has_final = header->of[MARKS_NAME] == SHEET_WHOLE;
-    for (size_t at = width; at-- > 0;) {
-        is_of_period &=
-            header->columns[at].about.period.kind != ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
-    }
+    bool has_final = header->of[AS_PUPIL] == SHEET_WHOLE;
     for (size_t at = width; at-- > 0;) {
         struct marks_column *column = &header->columns[at];
-        if (is_of_period &&
-            column->about.period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
-            column->about.period = (struct value_period){0};
-            column->is_final = true;
-        } else if (has_final && header->of[MARKS_PERIOD] == SHEET_WHOLE &&
-            value_is(column->heading, "оценки|отметки") && column->about.day == 0) {
-            column->kind = MARKS_NOT_READ;
+        if (has_final && header->of[AS_PERIOD] == SHEET_WHOLE &&
+            value_is(column->heading, "оценки|отметки")) {
+            column->role = AS_NONE;
         }
-        has_final |= column->is_final || value_has_period(column->about.period);
+        has_final |= column->about.is_final || value_has_period(column->about.period);
     }
 }
 
-static void take_named_line(struct heading_reader *h, size_t row, struct marks_column *columns)
+static void settle_columns(struct heading_reader *h, struct marks_header *header, bool has_months)
 {
-    const enum marks_column_kind name = name_of_line(h->head, row);
-    for (size_t at = h->head->corner + 1; name != MARKS_NOT_READ && at < h->head->width; at++) {
-        const char *text = sheet_spread(h->sheet, row, at);
-        if (name == MARKS_WEIGHT && !value_is_none(text)) {
-            columns[at].about.weight =
-                marks_weight_read(text, sheet_place(h->sheet, row, at), h->notes);
-        } else if (!value_is_none(text)) {
-            columns[at].about.work = take_weight(h, text, &columns[at].about.weight);
+    const size_t width = h->head->width;
+    const bool is_grid = header->of[AS_DAY] == SHEET_WHOLE;
+    bool has_days = !is_grid;
+    for (size_t at = 0; at < width; at++) {
+        struct marks_column *column = &header->columns[at];
+        has_months |= marks_month_within(column->heading) != 0;
+        if (column->about.subject != NULL && !has_months) {
+            drop_day_number(column); /* Numbers below a subject may be quarters too. */
         }
+        has_days |= has_day(column);
+    }
+    for (size_t at = 0; at < width && has_days; at++) {
+        settle_beside_days(h, &header->columns[at], is_grid);
+    }
+    if (is_grid) {
+        settle_finals(header, width);
+    }
+}
+
+/* An unknown word below several days is no name of a work, but says what its columns hold. */
+static bool is_repeated(const struct marks_column *columns, size_t width, size_t at, size_t line)
+{
+    const struct marks_column *own = &columns[at];
+    bool is = false;
+    for (size_t i = at > RUN_MAX ? at - RUN_MAX : 0; i < width && i < at + RUN_MAX; i++) {
+        is |= columns[i].roles[line] == AS_WORK &&
+            strcmp(columns[i].texts[line], own->texts[line]) == 0 &&
+            (columns[i].about.day != own->about.day ||
+                columns[i].about.day_number != own->about.day_number);
+    }
+    return is && value_work_kind(own->texts[line], 0) == 0;
+}
+
+static void propose_cell(
+    struct heading_reader *h, struct marks_column *columns, size_t at, size_t line)
+{
+    const struct sheet *sheet = h->sheet;
+    const struct marks_column *column = &columns[at];
+    const size_t row = h->head->begin + line;
+    const char *text = column->texts[line];
+    const bool is_empty = sheet_spread(sheet, row, at)[0] == '\0';
+    const bool is_shared = at + 1 < sheet->width && columns[at + 1].texts[line] == text;
+    markup_role role = column->roles[line];
+    if (role == AS_MONTH && is_empty && column[-1].texts[line] == text) {
+        return; /* The days tell where a month ends. */
+    }
+    if (column->role == AS_NONE && !is_shared && !is_empty) {
+        role = AS_NONE;
+    } else if (column->role != AS_VALUE && column->role != AS_NONE) {
+        role = AS_LABEL;
+    }
+    markup_set_text(
+        sheet, row, at, role, role >= AS_CLASS ? text : markup_text(sheet, row, at), h->notes);
+}
+
+/* In a line that has such words, no other unknown word is taken for the name of a work either. */
+static void find_parts(struct marks_column *columns, size_t width, size_t line)
+{
+    bool has_parts = false;
+    for (size_t at = 0; at < width && !has_parts; at++) {
+        has_parts = columns[at].roles[line] == AS_WORK && is_repeated(columns, width, at, line);
+    }
+    for (size_t at = 0; at < width && has_parts; at++) {
+        columns[at].roles[line] =
+            columns[at].roles[line] == AS_WORK ? AS_PART : columns[at].roles[line];
     }
 }
 
 /* «Вес» stands in the header, between the rows, or below the last. */
-static void take_named_lines(
-    struct heading_reader *h, const struct found_table *found, struct marks_column *columns)
+static void propose_line(struct heading_reader *h, size_t row, markup_role role)
 {
     const struct sheet *sheet = h->sheet;
-    for (size_t row = h->head->begin; row < h->head->end; row++) {
-        take_named_line(h, row, columns);
+    for (size_t at = 0; at < h->head->width; at++) {
+        markup_set(sheet, row, at, at <= h->head->corner ? AS_LABEL : role);
     }
-    for (size_t row = found->begin;
-         row < h->head->rows_end && (row < found->end || found->kinds[row] != TABLE_DATA); row++) {
-        if (found->kinds[row] != TABLE_LINE) {
-            continue;
-        }
-        take_named_line(h, row, columns);
-        if (row + 1 == h->head->rows_end && h->head->next != NULL &&
-            sheet->rows[row].number + 1 == sheet->rows[row + 1].number) {
-            notes_add(h->notes, NOTE_WARNING, sheet_place(sheet, row, SHEET_WHOLE), "%s",
-                NOTES_IN(h->notes,
-                    "this line is read with the table above it. If it belongs to the next one, put "
-                    "an empty row above it",
-                    "Эта строка отнесена к таблице над ней. Если она из следующей, вставьте над "
-                    "ней пустую строку"));
-        }
+    if (row >= h->head->end && row + 1 == h->head->rows_end && h->head->next != NULL &&
+        sheet->rows[row].number + 1 == sheet->rows[row + 1].number) {
+        notes_add(h->notes, NOTE_WARNING, sheet_place(sheet, row, SHEET_WHOLE), "%s",
+            NOTES_IN(h->notes,
+                "this line is read with the table above it. If it belongs to the next one, put an "
+                "empty row above it",
+                "Эта строка отнесена к таблице над ней. Если она из следующей, вставьте над ней "
+                "пустую строку"));
     }
 }
 
-bool marks_header_settle(struct marks_header *header, struct marks_table *table,
-    struct title_subjects subjects, struct notes *notes)
+void marks_header_propose(
+    const struct found_table *table, struct title_subjects subjects, struct notes *notes)
 {
-    const struct header *head = table->found->head;
-    const size_t size = (head->sheet->width + 1) * sizeof *header->columns;
-    struct marks_column *columns = head->columns != NULL ? arena_alloc(notes->arena, size) : NULL;
-    if (columns == NULL) {
-        return false;
-    }
-    *header = *(const struct marks_header *)head->columns;
-    header->columns = memcpy(columns, header->columns, size);
-    header->dates.year_begins = table->year_begins;
-    struct heading_reader h = {head->sheet, head, subjects, notes, header->dates};
-    bool has_months = table->month != 0;
-    for (size_t at = 0; at < head->width; at++) {
-        struct marks_column *column = &columns[at];
-        if (column->day_text != NULL) {
-            column->about.day = value_date_at(
-                column->day_text, &h.dates, sheet_place(head->sheet, head->main, at), notes);
-            column->kind = column->about.day != 0 ? column->kind : MARKS_NOT_READ;
+    const struct header *head = table->head;
+    struct marks_header *header = head->columns;
+    struct heading_reader h = {head->sheet, head, subjects, notes, {0}};
+    header->is_proposed = true;
+    settle_columns(&h, header, table->facts.month != 0);
+    for (size_t at = 0; at < head->sheet->width; at++) {
+        struct marks_column *column = &header->columns[at];
+        if (column->role == AS_NONE && strncmp(column->heading, "№", strlen("№")) == 0) {
+            column->role = AS_LABEL;
         }
-        has_months = has_months || column->month != 0;
-        /* Numbers below a subject may be quarters too. */
-        column->day_number = column->about.subject != NULL && !has_months ? 0 : column->day_number;
-        table->has_days = table->has_days || column->about.day != 0 || column->day_number != 0 ||
-            column->kind == MARKS_DAY;
+        if (column->is_unsure) {
+            notes_add(notes, NOTE_WARNING, sheet_place(head->sheet, head->begin, at),
+                NOTES_IN(notes,
+                    "the column '%s' is not read: it is not clear which heading above it is its "
+                    "own",
+                    "Столбец «%s» не прочитан: неясно, какой заголовок над ним – его"),
+                notes_excerpt(notes, column->heading));
+        }
     }
-    give_months(&h, table, columns, head->width);
-    for (size_t at = 0; at < head->width && table->has_days; at++) {
-        settle_beside_days(&h, &columns[at]);
+    for (size_t line = 0; line < head->lines; line++) {
+        find_parts(header->columns, head->sheet->width, line);
     }
-    take_named_lines(&h, table->found, columns);
-    if (header->of[MARKS_DAY] == SHEET_WHOLE) {
-        settle_finals(table, header, head->width);
+    for (size_t row = head->begin; row < head->rows_end; row++) {
+        const bool is_line = row < head->end || head->kinds[row] == TABLE_LINE;
+        if (is_line && name_of_line(head, row) != AS_NONE) {
+            propose_line(&h, row, name_of_line(head, row));
+            continue;
+        }
+        for (size_t at = 0; row < head->end && at < head->sheet->width; at++) {
+            propose_cell(&h, header->columns, at, row - head->begin);
+        }
     }
-    table->has_subjects_in_rows = header->of[MARKS_SUBJECT] != SHEET_WHOLE;
-    return true;
 }

@@ -1,199 +1,331 @@
-#include "documents/tables/marks_list.h"
-
+/* Makes marks of the values of a markup. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/people_private.h"
 
-#include <ctype.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#define MARK_KIND(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
-#define CODE(name)      ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
-#define REASON(name)    ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_##name
-
-enum { CELL_MARKS_MAX = 6, SAMPLE_ROWS = 60 };
+enum { DAYS_MAX = 31, MONTHS = 12 };
 
 struct marks_reading {
     struct marks_table *table;
-    const struct sheet *sheet;
+    struct walk *walk;
+    struct title_subjects subjects;
     struct notes *notes;
-    const struct finder_options *options;
-    const struct header *head;
-    struct marks_header header;
     struct value_dates dates, births;
-    const struct marked_pupil *pupil; /* Of the row before. */
-    const char *subject;              /* The same, in a report. */
-    const char *first_name;           /* Below the header, while the rows are sorted. */
+    const uint8_t *months; /* Of each column whose day is only a number. */
+    bool is_list;          /* The days stand in a column. */
+    bool has_months, has_year_mark, has_means;
     bool has_said_signs, has_said_lack, has_said_year;
 };
 
-struct cell_marks {
-    struct listed_mark at[CELL_MARKS_MAX];
-    size_t count;
-    bool has_sign; /* "5-" */
-};
+/* ---- headings ---- */
 
-/* ---- a cell ---- */
-
-static bool read_word(const char *text, struct listed_mark *mark)
+static bool read_day_number(const char *text, unsigned *number)
 {
-    static const struct {
-        const char *words;
-        Zhurnal__V1__MarkKind kind;
-        Zhurnal__V1__AttendanceCode attendance;
-        Zhurnal__V1__AbsenceReason reason;
-    } words[] = {
-        {"зач|зачёт|зачтено|з|зч|pass|passed", MARK_KIND(PASSED), 0, 0},
-        {"незач|незачёт|не зачтено|нез|н/з|нзч|fail|failed", MARK_KIND(FAILED), 0, 0},
-        {"н/а|не аттестован|не аттестована|неатт", MARK_KIND(NOT_ASSESSED), 0, 0},
-        {"осв|освоб|освобождён|освобождена|exempt", MARK_KIND(EXEMPT), 0, 0},
-        {"долг|точка", MARK_KIND(DEBT), 0, 0},
-        {"н|н/б|не был|не была|отс|absent", 0, CODE(ABSENT), 0},
-        {"б|бол|болел|болела|болеет", 0, CODE(ABSENT), REASON(ILLNESS)},
-        {"уп|у|ув", 0, CODE(ABSENT), REASON(VALID)},
-        {"нп", 0, CODE(ABSENT), REASON(NOT_VALID)},
-        {"оп|опоздал|опоздала|late", 0, CODE(LATE), 0},
-    };
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-        if (value_is(text, words[i].words)) {
-            *mark = (struct listed_mark){.kind = words[i].kind,
-                .attendance = words[i].attendance,
-                .reason = words[i].reason};
-            return true;
-        }
-    }
-    *mark = (struct listed_mark){.kind = MARK_KIND(DEBT)};
-    return strcmp(text, ".") == 0 || strcmp(text, "•") == 0;
+    return value_number(text, number) && *number >= 1 && *number <= DAYS_MAX;
 }
 
-/* The weight behind a mark, as other journals print it: "4×2", "4₂". Otherwise 0. */
-static unsigned weight_behind(const char *text)
+/* Where a person has said that it is a period, a bare number is enough. */
+static bool read_period(const char *text, struct value_period *period, struct notes *notes)
 {
-    static const char *const small[] = {"₁", "₂", "₃", "₄", "₅"};
-    unsigned weight = 0;
-    for (unsigned i = 0; i < sizeof small / sizeof *small; i++) {
-        weight = strcmp(text, small[i]) == 0 ? i + 1 : weight;
-    }
-    const size_t sign = strncmp(text, "×", strlen("×")) == 0 ? strlen("×")
-        : strncmp(text, "✕", strlen("✕")) == 0               ? strlen("✕")
-                                                             : 0;
-    return sign == 0 || (value_number(text + sign, &weight) && weight <= MARKS_WEIGHT_MAX) ? weight
-                                                                                           : 0;
+    return value_period(text, period) ||
+        value_period(notes_format(notes, "%.9s период", text), period);
 }
 
-static bool read_one(const char *text, struct cell_marks *marks)
+static bool read_class(const char *text, struct class_title *title)
 {
+    return value_class_cell(text, title) || value_class_within(text, title);
+}
+
+/* What is wrong within the rows is a fault, and no question: it may be in each of them. */
+static bool understands(const struct walk_heading *heading, struct notes *notes)
+{
+    struct value_period period;
     unsigned number;
-    if (marks->count == CELL_MARKS_MAX) {
-        return false;
-    }
-    struct listed_mark *mark = &marks->at[marks->count];
-    if (isdigit((unsigned char)text[0]) &&
-        (strcmp(text + 1, "+") == 0 || strcmp(text + 1, "-") == 0)) {
-        *mark =
-            (struct listed_mark){.kind = MARK_KIND(NUMBER), .number = (unsigned)(text[0] - '0')};
-        marks->has_sign = true;
-    } else if (isdigit((unsigned char)text[0]) && text[1] != '\0' && weight_behind(text + 1) != 0) {
-        *mark = (struct listed_mark){.kind = MARK_KIND(NUMBER),
-            .number = (unsigned)(text[0] - '0'),
-            .weight = weight_behind(text + 1)};
-    } else if (value_number(text, &number)) {
-        *mark = (struct listed_mark){.kind = MARK_KIND(NUMBER), .number = number};
-    } else if (!read_word(text, mark)) {
-        return false;
-    }
-    marks->count++;
-    return true;
-}
-
-/* "5", "5/4", "н 4", «н/а». "4,5" may be a mean, so it is not read. */
-static bool read_cell(const char *text, struct cell_marks *marks)
-{
-    char piece[PIECE_SIZE];
-    marks->count = 0;
-    marks->has_sign = false;
-    if (read_one(text, marks)) {
+    const char *text = marks_take_weight(heading->text, &number, notes);
+    if (!heading->is_above) {
         return true;
     }
-    if (strlen(text) == 3 && text[1] == ',') {
-        return false;
+    switch (heading->role) {
+    case AS_DAY:
+        return read_day_number(text, &number) || value_period(text, &period) ||
+            marks_date_within(heading->table->sheet, text, &(const char *){NULL}, notes) != NULL;
+    case AS_MONTH:
+        return marks_month_within(text) != 0 || value_period(text, &period);
+    case AS_PERIOD:
+        return read_period(text, &period, notes) || marks_names_final(text) ||
+            marks_names_marks(text);
+    case AS_PART:
+        return marks_names_marks(text) || value_work_kind(text, 0) != 0;
+    case AS_CLASS:
+        return read_class(text, &(struct class_title){0});
+    default:
+        return true;
     }
-    while (text != NULL) {
-        text = people_next_piece(text, " ,;/\\", piece);
-        if (piece[0] != '\0' && !read_one(piece, marks)) {
-            return false;
+}
+
+static unsigned read_weight(struct marks_reading *r, const char *text, struct place place)
+{
+    unsigned weight = 0;
+    if (value_is_none(text) ||
+        (value_number(text, &weight) && weight > 0 && weight <= MARKS_WEIGHT_MAX)) {
+        return weight;
+    }
+    notes_add(r->notes, NOTE_WARNING, place,
+        NOTES_IN(r->notes, "the weight '%s' is not read: it is no whole number from 1 to %d",
+            "Вес «%s» не прочитан: нужно целое число от 1 до %d"),
+        notes_excerpt(r->notes, text), MARKS_WEIGHT_MAX);
+    return 0;
+}
+
+static void read_day(
+    struct marks_reading *r, const char *text, struct place place, struct marks_about *about)
+{
+    unsigned number;
+    if (read_day_number(text, &number) && (!r->is_list || r->has_months)) {
+        about->day_number = number;
+    } else if (!value_period(text, &about->period)) {
+        const char *date = marks_date_within(r->walk->sheet, text, &about->work, r->notes);
+        about->day = value_date_at(date != NULL ? date : text, &r->dates, place, r->notes);
+        about->is_faulty = about->day == 0 && !value_is_none(text);
+    }
+}
+
+static void read_heading(
+    struct marks_reading *r, const struct walk_heading *heading, struct marks_about *about)
+{
+    const struct place place = walk_place(r->walk, heading);
+    const char *text = heading->is_above || heading->role == AS_WEIGHT
+        ? marks_take_weight(heading->text, &about->weight, r->notes)
+        : heading->text;
+    about->year = marks_year_within(text, r->notes);
+    if (about->year != 0 && heading->is_above) {
+        const struct title_facts facts = title_read(text, r->subjects, r->notes).facts;
+        about->period = facts.period;
+        about->subject = facts.subject;
+    }
+    switch (heading->role) {
+    case AS_SUBJECT:
+        about->subject = text;
+        break;
+    case AS_MONTH:
+        (void)value_period(text, &about->period);
+        break;
+    case AS_DAY:
+        read_day(r, text, place, about);
+        break;
+    case AS_PERIOD:
+        about->is_final = heading->is_above;
+        if (!read_period(text, &about->period, r->notes) && !heading->is_above &&
+            walk_heading(r->walk, AS_DAY, heading->column) == NULL) {
+            notes_add(r->notes, NOTE_FAULT, place,
+                NOTES_IN(r->notes, "'%s' is no period. Write it as «1 четверть»",
+                    "«%s» — не период. Запишите его так: 1 четверть"),
+                notes_excerpt(r->notes, text));
+        }
+        break;
+    case AS_WEIGHT:
+        about->weight = about->weight != 0 ? about->weight : read_weight(r, text, place);
+        break;
+    case AS_PART:
+    case AS_WORK:
+        about->work = marks_names_marks(text) || value_is_none(text) ? NULL : text;
+        break;
+    default:
+        break;
+    }
+}
+
+/* A header may serve several tables, each of its own year. So each table reads it anew. */
+static const struct marks_about *about_heading(
+    struct marks_reading *r, struct walk_heading *heading)
+{
+    struct marks_about *about = heading->meaning;
+    if (about == NULL || about->table != r->table->found) {
+        heading->meaning = about = arena_alloc(r->notes->arena, sizeof *about);
+        if (about != NULL) {
+            about->table = r->table->found;
+            read_heading(r, heading, about);
         }
     }
-    return marks->count > 0;
+    return about;
 }
 
-static bool is_empty(const char *text)
+/* The weight and the kind of work may stand to the right of their mark. */
+static void take_details(struct marks_reading *r, size_t column, struct marks_about *about)
 {
-    /* "." is a debt, and "n/a" may mean «н/а». */
-    return value_is_none(text) && strcmp(text, ".") != 0 && strchr(text, '/') == NULL;
+    const struct sheet *sheet = r->walk->sheet;
+    const size_t row = r->walk->row;
+    for (size_t at = column + 1; !r->is_list && at < sheet->rows[row].count; at++) {
+        const markup_role role = markup_role_at(sheet, row, at);
+        const char *text = sheet_text(sheet, row, at);
+        if (role == AS_WEIGHT && text[0] != '\0') {
+            about->weight = read_weight(r, text, sheet_place(sheet, row, at));
+        } else if (role == AS_WORK && !value_is_none(text)) {
+            about->work = text;
+        } else if (role == AS_VALUE) {
+            break;
+        }
+    }
 }
 
-/* ---- a pupil's row ---- */
-
-static const char *text_of(const struct marks_reading *r, size_t row, enum marks_column_kind kind)
+/* The later of the roles wins: a day below a quarter is a day. */
+static struct marks_about about_column(struct marks_reading *r, size_t column)
 {
-    return sheet_spread(r->sheet, row, r->header.of[kind]);
+    struct marks_about all = {.work = ""};
+    for (markup_role role = AS_YEAR; role <= AS_WEIGHT; role++) {
+        struct walk_heading *heading = walk_heading(r->walk, role, column);
+        const bool is_of_row = heading != NULL && !heading->is_above;
+        if (heading == NULL || heading->is_of_role ||
+            (is_of_row && role == AS_DAY && all.is_final) ||
+            (is_of_row && role >= AS_WORK && !r->is_list && heading->column > column)) {
+            continue;
+        }
+        const struct marks_about *own = about_heading(r, heading);
+        if (own != NULL) {
+            all.subject = own->subject != NULL ? own->subject : all.subject;
+            all.work = own->work != NULL ? own->work : all.work;
+            all.period = value_has_period(own->period) ? own->period : all.period;
+            all.weight = own->weight != 0 ? own->weight : all.weight;
+            all.year = own->year != 0 ? own->year : all.year;
+            all.day |= own->day;
+            all.day_number |= own->day_number;
+            all.is_final |= own->is_final || (!is_of_row && own->subject != NULL && !r->is_list);
+            all.is_faulty |= own->is_faulty;
+        }
+    }
+    take_details(r, column, &all);
+    return all;
 }
 
-static struct place place_of(const struct marks_reading *r, size_t row, enum marks_column_kind kind)
+/* ---- days below months ---- */
+
+static unsigned day_above(const struct walk *walk, size_t column)
 {
-    return sheet_place(r->sheet, row, r->header.of[kind]);
+    const struct walk_heading *day = walk_heading(walk, AS_DAY, column);
+    unsigned number;
+    return day != NULL && day->is_above && read_day_number(day->text, &number) &&
+            markup_role_at(walk->sheet, walk->first_row, column) == AS_VALUE
+        ? number
+        : 0;
 }
 
-static const struct marked_pupil *read_pupil(struct marks_reading *r, size_t row)
+/* The month that is written in this column. The first day also takes one from its left. */
+static unsigned month_above(const struct walk *walk, size_t column, bool is_first)
 {
-    const char *name = text_of(r, row, MARKS_NAME);
-    const char *class_text = text_of(r, row, MARKS_CLASS);
+    const struct walk_heading *month = walk_heading(walk, AS_MONTH, column);
+    return month != NULL &&
+            (is_first || markup_role_at(walk->sheet, month->row, column) == AS_MONTH)
+        ? marks_month_within(month->text)
+        : 0;
+}
+
+/* The days from `begin` on that rise. `month` is the first one that is written above them. */
+struct rising_days {
+    size_t end;
+    unsigned month;
+    bool has_more_months;
+};
+
+static struct rising_days rising_from(const struct walk *walk, size_t begin, bool is_first)
+{
+    struct rising_days days = {.end = begin};
+    for (unsigned last = 0; days.end < walk->sheet->width; days.end++) {
+        const unsigned day = day_above(walk, days.end);
+        if (day != 0 && day < last) {
+            break;
+        }
+        if (day != 0) {
+            const unsigned month = month_above(walk, days.end, is_first && days.end == begin);
+            last = day;
+            days.month = days.month != 0 ? days.month : month;
+            days.has_more_months |= month != 0 && month != days.month;
+        }
+    }
+    return days;
+}
+
+/* People also type a month above the middle of its days. So a month begins where the days fall. */
+static const uint8_t *give_months(struct marks_table *table)
+{
+    const struct walk *walk = table->walk;
+    uint8_t *months = arena_alloc(walk->notes->arena, walk->sheet->width + 1);
+    unsigned month = 0;
+    bool is_first = true;
+    for (size_t at = 0; months != NULL && at < walk->sheet->width;) {
+        if (day_above(walk, at) == 0) {
+            at++;
+            continue;
+        }
+        const struct rising_days days = rising_from(walk, at, is_first);
+        if (month_above(walk, at, is_first) != 0) {
+            month = days.month;
+        } else if (is_first) {
+            table->needs_month = days.month == 0 || days.has_more_months;
+            month = table->month != 0 || table->needs_month ? table->month : days.month;
+        } else if (month != 0) {
+            table->has_odd_months |= days.month != month % MONTHS + 1 || days.has_more_months;
+            month = table->keeps_month ? month : month % MONTHS + 1;
+        }
+        for (is_first = false; at < days.end; at++) {
+            const unsigned own = day_above(walk, at) != 0 ? month_above(walk, at, false) : 0;
+            month = own != 0 ? own : month;
+            months[at] = (uint8_t)month;
+        }
+    }
+    return months;
+}
+
+/* ---- a value ---- */
+
+/* A row without a name goes on with the pupil above it only in another subject or time. Otherwise
+ * it may be a sum. */
+static bool is_of_pupil(const struct walk *walk, const struct walk_heading *name, size_t column)
+{
+    bool is = name->is_above || name->last_row == walk->row;
+    for (markup_role role = AS_SUBJECT; role <= AS_DAY && !is; role++) {
+        const struct walk_heading *heading = walk_heading(walk, role, column);
+        is = heading != NULL && heading->last_row == walk->row;
+    }
+    return is;
+}
+
+static const struct marked_pupil *read_pupil(struct marks_reading *r, size_t column)
+{
+    const struct walk *walk = r->walk;
+    struct walk_heading *name = walk_heading(walk, AS_PUPIL, column);
+    const struct walk_heading *born = walk_heading(walk, AS_BORN, column);
+    const struct walk_heading *class = walk_heading(walk, AS_CLASS, column);
+    const struct walk_heading *behind = walk_heading(walk, AS_CLASS, walk->sheet->width - 1);
+    class = class == NULL && behind != NULL && !behind->is_above ? behind : class;
+    if (name != NULL && !is_of_pupil(walk, name, column)) {
+        return NULL;
+    }
+    if (name == NULL || name->meaning != NULL || name->is_waiting) {
+        return name != NULL ? name->meaning : NULL;
+    }
     struct marked_pupil *pupil = arena_alloc(r->notes->arena, sizeof *pupil);
+    name->is_waiting = true; /* Unless it can be read. */
     if (pupil == NULL) {
         return NULL;
     }
-    pupil->place = place_of(r, row, MARKS_NAME);
-    if (person_name_join(r->notes->arena, name, text_of(r, row, MARKS_GIVEN),
-            text_of(r, row, MARKS_PATRONYMIC), &pupil->name) == PERSON_NAME_NONE) {
-        (void)person_name_note(PERSON_NAME_NONE, name, &pupil->name, pupil->place, r->notes);
+    pupil->place = walk_place(walk, name);
+    if (person_name_join(r->notes->arena, name->text, walk_text(walk, AS_GIVEN, column),
+            walk_text(walk, AS_PATRONYMIC, column), &pupil->name) == PERSON_NAME_NONE) {
+        (void)person_name_note(PERSON_NAME_NONE, name->text, &pupil->name, pupil->place, r->notes);
         return NULL;
     }
-    pupil->born = value_date_at(
-        text_of(r, row, MARKS_BORN), &r->births, place_of(r, row, MARKS_BORN), r->notes);
-    if (!value_is_none(class_text) &&
-        !people_read_class(
-            r->notes, class_text, place_of(r, row, MARKS_CLASS), &pupil->class_title)) {
+    pupil->born =
+        born != NULL ? value_date_at(born->text, &r->births, walk_place(walk, born), r->notes) : 0;
+    if (class != NULL && !value_is_none(class->text) &&
+        !(class->is_above ? read_class(class->text, &pupil->class_title)
+                          : people_read_class(r->notes, class->text, walk_place(walk, class),
+                                &pupil->class_title))) {
         return NULL;
     }
-    return pupil;
-}
-
-static struct marks_about about_row(struct marks_reading *r, size_t row)
-{
-    struct marks_about about = {.subject = text_of(r, row, MARKS_SUBJECT)};
-    const char *period = text_of(r, row, MARKS_PERIOD);
-    about.subject = about.subject[0] != '\0' ? about.subject : r->subject;
-    r->subject = r->header.of[MARKS_NAME] == SHEET_WHOLE ? about.subject : NULL;
-    about.work = text_of(r, row, MARKS_WORK);
-    about.day =
-        value_date_at(text_of(r, row, MARKS_DAY), &r->dates, place_of(r, row, MARKS_DAY), r->notes);
-    about.weight =
-        marks_weight_read(text_of(r, row, MARKS_WEIGHT), place_of(r, row, MARKS_WEIGHT), r->notes);
-    for (size_t at = 0; at < r->sheet->rows[row].count && about.year == 0; at++) {
-        about.year = marks_year_within(sheet_spread(r->sheet, row, at), r->notes);
-    }
-    if (period[0] != '\0' && about.day == 0 && !value_period(period, &about.period) &&
-        !value_period(notes_format(r->notes, "%.40s %.40s", period,
-                          r->header.columns[r->header.of[MARKS_PERIOD]].heading),
-            &about.period)) {
-        notes_add(r->notes, NOTE_FAULT, place_of(r, row, MARKS_PERIOD),
-            NOTES_IN(r->notes, "'%s' is no period. Write it as «1 четверть»",
-                "«%s» — не период. Запишите его так: 1 четверть"),
-            notes_excerpt(r->notes, period));
-    }
-    return about;
+    name->is_waiting = false;
+    return name->meaning = pupil;
 }
 
 static void add_mark(struct marks_reading *r, struct listed_mark mark)
@@ -207,15 +339,15 @@ static void add_mark(struct marks_reading *r, struct listed_mark mark)
     }
 }
 
-/* In a table with a column of days, a mark that lacks its day is no final mark. */
+/* Beside days, a mark that lacks its day is no final mark. */
 static bool lacks_day(struct marks_reading *r, const struct marks_about *about, struct place place)
 {
-    const bool lacks = about->day == 0 && !value_has_period(about->period) &&
-        r->header.of[MARKS_DAY] != SHEET_WHOLE;
+    const bool lacks = about->day == 0 && !value_has_period(about->period) && !about->is_final &&
+        r->table->has_days;
     if (lacks && !r->has_said_lack) {
         notes_add(r->notes, NOTE_FAULT, place, "%s",
-            NOTES_IN(r->notes, "nothing names the day or the period of this mark. Write its date",
-                "Не сказано, за какой день или период эта отметка. Впишите дату"));
+            NOTES_IN(r->notes, "nothing names the day or the period of this mark",
+                "Не сказано, за какой день или период эта отметка"));
         r->has_said_lack = true;
     }
     return lacks;
@@ -250,30 +382,53 @@ static void refuse_cell(struct marks_reading *r, const char *text, struct place 
                   "такой отметки здесь быть не может"));
 }
 
-static void read_marks(struct marks_reading *r, size_t row, size_t column, struct marks_about about)
+/* "4.00" beside "3.61" is a mean too. */
+static bool has_decimals(const char *text)
 {
-    const struct marks_about *own = &r->header.columns[column].about;
-    const bool is_final = r->header.columns[column].is_final;
-    const char *text = sheet_text(r->sheet, row, column);
-    struct place place = sheet_place(r->sheet, row, column);
+    return text[0] != '\0' && (text[1] == '.' || text[1] == ',') && text[2] != '\0' &&
+        text[2 + strspn(text + 2, "0123456789")] == '\0' && strchr("0123456789", text[0]) != NULL;
+}
+
+/* Returns false if its month is not known yet, or has no such day. */
+static bool settle_time(struct marks_reading *r, size_t column, struct marks_about *about)
+{
+    if (about->day_number != 0) {
+        const unsigned month = r->months[column] != 0 ? r->months[column]
+            : walk_heading(r->walk, AS_MONTH, column) != NULL
+            ? marks_month_within(walk_text(r->walk, AS_MONTH, column))
+            : r->table->month;
+        char date[sizeof "31.12"];
+        (void)snprintf(date, sizeof date, "%u.%02u", about->day_number, month);
+        return value_date(date, &r->dates, &about->day) == VALUE_DATE_OK;
+    }
+    /* «Итог» is that of the table's period, unless it follows «Год». */
+    if (about->period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL && about->is_final &&
+        r->table->found->facts.period.number != 0 && !r->has_year_mark && !r->is_list) {
+        about->period = (struct value_period){0};
+    }
+    return true;
+}
+
+/* Returns what has become of the value. */
+static uint8_t read_value(struct marks_reading *r, size_t column, const struct marked_pupil *pupil)
+{
+    const char *text = sheet_text(r->walk->sheet, r->walk->row, column);
+    const struct place place = sheet_place(r->walk->sheet, r->walk->row, column);
+    struct marks_about about = about_column(r, column);
     struct cell_marks marks;
-    if (marks_year_within(text, r->notes) != 0 ||
-        is_of_other_year(r, own->year != 0 ? own->year : about.year, place)) {
-        return;
+    if (is_of_other_year(r, about.year, place)) {
+        return VALUE_LEFT_OUT;
     }
-    about.subject = own->subject != NULL ? own->subject : about.subject;
-    about.work = own->work != NULL ? own->work : about.work;
-    about.weight = own->weight != 0 ? own->weight : about.weight;
-    about.day = own->day != 0 || value_has_period(own->period) || is_final ? own->day : about.day;
-    if (about.day != 0) {
-        about.period = (struct value_period){0};
-    } else if (value_has_period(own->period)) {
-        about.period = own->period;
+    if (about.is_faulty || !settle_time(r, column, &about)) {
+        return VALUE_UNTAKEN;
     }
-    if (!read_cell(text, &marks) ||
+    if (!marks_cell_read(text, &marks) || (r->has_means && has_decimals(text)) ||
         (about.day == 0 && (marks.count > 1 || marks.at[0].kind == 0))) {
         refuse_cell(r, text, place);
-        return;
+        return VALUE_WRONG;
+    }
+    if (lacks_day(r, &about, place)) {
+        return VALUE_WAITING;
     }
     if (marks.has_sign && !r->has_said_signs) {
         notes_add(r->notes, NOTE_WARNING, place, "%s",
@@ -281,375 +436,94 @@ static void read_marks(struct marks_reading *r, size_t row, size_t column, struc
                 "Отметки прочитаны без плюсов и минусов"));
         r->has_said_signs = true;
     }
-    for (size_t i = 0; i < marks.count && (is_final || !lacks_day(r, &about, place)); i++) {
+    for (size_t i = 0; i < marks.count; i++) {
         struct listed_mark *mark = &marks.at[i];
         mark->place = place;
-        mark->pupil = r->pupil;
+        mark->pupil = pupil;
         mark->subject = about.subject;
         mark->day = about.day;
-        mark->period = about.period;
+        mark->period = about.day == 0 ? about.period : (struct value_period){0};
         mark->work = about.work;
         mark->weight = about.day == 0 ? 0 : mark->weight != 0 ? mark->weight : about.weight;
         add_mark(r, *mark);
     }
-}
-
-static void read_row(struct marks_reading *r, size_t row)
-{
-    const size_t name = r->header.of[MARKS_NAME];
-    if (name != SHEET_WHOLE && (r->pupil == NULL || sheet_text(r->sheet, row, name)[0] != '\0')) {
-        r->pupil = read_pupil(r, row);
-    }
-    const struct marks_about about = about_row(r, row);
-    for (size_t column = 0;
-         (r->pupil != NULL || name == SHEET_WHOLE) && column < r->sheet->rows[row].count;
-         column++) {
-        if (r->header.columns[column].kind == MARKS_CELLS &&
-            !is_empty(sheet_text(r->sheet, row, column))) {
-            read_marks(r, row, column, about);
-        }
-    }
-}
-
-/* ---- several marks on one day ---- */
-
-/* Namesakes in a table of days differ by their rows. Where each mark has a row, only names tell. */
-static int compare_cells(const struct listed_mark *a, const struct listed_mark *b, bool by_row)
-{
-    static const struct marked_pupil of_table = {.name = {"", "", ""}};
-    const struct marked_pupil *x = a->pupil != NULL ? a->pupil : &of_table;
-    const struct marked_pupil *y = b->pupil != NULL ? b->pupil : &of_table;
-    const uint32_t numbers[][2] = {{a->day, b->day}, {x->born, y->born},
-        {x->class_title.grade, y->class_title.grade},
-        {by_row ? x->place.row : 0, by_row ? y->place.row : 0}};
-    const char *const texts[][2] = {{x->name.surname, y->name.surname},
-        {x->name.given, y->name.given}, {x->name.patronymic, y->name.patronymic},
-        {x->class_title.letter, y->class_title.letter},
-        {a->subject != NULL ? a->subject : "", b->subject != NULL ? b->subject : ""}};
-    int order = 0;
-    for (size_t i = 0; order == 0 && i < sizeof numbers / sizeof *numbers; i++) {
-        order = (numbers[i][0] > numbers[i][1]) - (numbers[i][0] < numbers[i][1]);
-    }
-    for (size_t i = 0; order == 0 && i < sizeof texts / sizeof *texts; i++) {
-        order = strcmp(texts[i][0], texts[i][1]);
-    }
-    return order;
-}
-
-static int compare_marks(const void *left, const void *right, void *by_row)
-{
-    const struct listed_mark *a = *(struct listed_mark *const *)left;
-    const struct listed_mark *b = *(struct listed_mark *const *)right;
-    int order = compare_cells(a, b, *(const bool *)by_row);
-    return order != 0 ? order : (a > b) - (a < b);
-}
-
-static void count_positions(struct marks_reading *r)
-{
-    bool by_row = r->header.of[MARKS_DAY] == SHEET_WHOLE;
-    size_t count = 0;
-    struct listed_mark **sorted =
-        arena_alloc(r->notes->arena, (r->table->count + 1) * sizeof *sorted);
-    if (sorted == NULL) {
-        return;
-    }
-    for (size_t i = 0; i < r->table->count; i++) {
-        if (r->table->at[i].day != 0 && r->table->at[i].kind != MARK_KIND(UNSPECIFIED)) {
-            sorted[count++] = &r->table->at[i];
-        }
-    }
-    qsort_r(sorted, count, sizeof *sorted, compare_marks, &by_row);
-    for (size_t i = 1; i < count; i++) {
-        sorted[i]->position =
-            compare_cells(sorted[i - 1], sorted[i], by_row) == 0 ? sorted[i - 1]->position + 1 : 0;
-    }
+    return VALUE_USED;
 }
 
 /* ---- a table ---- */
 
-static void report_columns(struct marks_reading *r)
+static bool has_in_row(const struct walk *walk, markup_role role)
+{
+    bool has = false;
+    for (size_t column = 0; column < walk->sheet->width; column++) {
+        has |= markup_role_at(walk->sheet, walk->first_row, column) == role;
+    }
+    return has;
+}
+
+void marks_table_begin(
+    struct marks_table *table, struct walk *walk, const struct found_table *found)
+{
+    walk->understands = understands;
+    walk_begin(walk, found);
+    bool has_days_above = false;
+    for (size_t column = 0; column < found->sheet->width; column++) {
+        has_days_above |= walk_heading(walk, AS_DAY, column) != NULL;
+    }
+    *table = (struct marks_table){found, walk, .month = found->facts.month,
+        .has_days = has_days_above || has_in_row(walk, AS_DAY),
+        .has_days_in_rows = !has_days_above && has_in_row(walk, AS_DAY),
+        .has_subjects_in_rows = has_in_row(walk, AS_SUBJECT)};
+}
+
+/* While a heading waits for its answer, nothing is known of the months. */
+void marks_table_look(struct marks_table *table)
+{
+    if (walk_ask(table->walk)) {
+        (void)give_months(table);
+    }
+}
+
+/* What only the whole table tells: the order within dates, and whether it has means. */
+static void look_at_cells(struct marks_reading *r)
 {
     const struct found_table *found = r->table->found;
-    for (size_t at = 0; at < r->sheet->width; at++) {
-        const struct marks_column *column = &r->header.columns[at];
-        bool is_used = column->heading[0] != '\0';
-        for (size_t row = found->begin; row < found->end && !is_used; row++) {
-            is_used = found->kinds[row] == TABLE_DATA && sheet_text(r->sheet, row, at)[0] != '\0';
-        }
-        if (column->kind == MARKS_NOT_READ && is_used &&
-            strncmp(column->heading, "№", strlen("№")) != 0) {
-            notes_add(r->notes, column->is_unsure ? NOTE_WARNING : NOTE_NOT_READ,
-                sheet_place(r->sheet, r->head->begin, at),
-                NOTES_IN(
-                    r->notes, "the column '%s' is not read: %s", "Столбец «%s» не прочитан: %s"),
-                notes_excerpt(r->notes, column->heading),
-                column->is_unsure ? NOTES_IN(r->notes,
-                                        "it is not clear which heading above it is its own. Write "
-                                        "each above its first column",
-                                        "неясно, какой заголовок над ним – его. Поставьте каждый "
-                                        "над его первым столбцом")
-                                  : NOTES_IN(r->notes, "it names no day, period or subject",
-                                        "это не день, не период и не предмет"));
+    for (size_t at = 0; at < found->sheet->width; at++) {
+        struct value_period period = {0};
+        (void)value_period(walk_text(r->walk, AS_PERIOD, at), &period);
+        r->has_year_mark |= period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
+        value_dates_learn(&r->dates, walk_text(r->walk, AS_DAY, at));
+        for (size_t row = r->walk->first_row; row < found->end; row++) {
+            const markup_role role = markup_role_at(found->sheet, row, at);
+            const char *text = sheet_text(found->sheet, row, at);
+            if (role == AS_DAY || role == AS_BORN) {
+                value_dates_learn(role == AS_DAY ? &r->dates : &r->births, text);
+            }
+            r->has_means |=
+                role == AS_VALUE && has_decimals(text) && !value_number(text, &(unsigned){0});
         }
     }
 }
 
-void marks_table_look(
-    struct marks_table *table, const struct finder_options *options, struct notes *notes)
+void marks_table_read(struct marks_table *table, struct notes *notes)
 {
-    struct notes silent;
-    struct marks_header header;
-    notes_init(&silent, notes->arena, notes->language);
-    (void)marks_header_settle(&header, table, options->subjects, &silent);
-}
-
-void marks_table_read(
-    struct marks_table *table, const struct finder_options *options, struct notes *notes)
-{
-    const struct found_table *found = table->found;
-    struct marks_reading r = {.table = table,
-        .sheet = found->sheet,
-        .head = found->head,
-        .notes = notes,
-        .dates = {.year_begins = table->year_begins},
-        .births = {.near = table->year_begins}};
-    if (!marks_header_settle(&r.header, table, options->subjects, notes)) {
-        return;
-    }
-    report_columns(&r);
-    for (size_t row = found->begin; row < found->end; row++) {
-        value_dates_learn(&r.dates, text_of(&r, row, MARKS_DAY));
-        value_dates_learn(&r.births, text_of(&r, row, MARKS_BORN));
-    }
-    for (size_t row = found->begin; row < found->end && notes->arena->status == STATUS_OK; row++) {
-        if (found->kinds[row] == TABLE_DATA) {
-            read_row(&r, row);
+    struct walk *walk = table->walk;
+    (void)walk_ask(walk);
+    struct marks_reading r = {table, walk, walk->options->subjects, notes,
+        .dates = {.year_begins = table->year_begins}, .births = {.near = table->year_begins},
+        .months = give_months(table), .is_list = table->has_days_in_rows,
+        .has_months = walk_has_role(walk, AS_MONTH)};
+    const bool has_pupils = walk_has_role(walk, AS_PUPIL);
+    look_at_cells(&r);
+    while (walk_next(walk)) {
+        for (size_t column = walk->first_value; column < walk->sheet->width; column++) {
+            const struct marked_pupil *pupil =
+                walk_has_value(walk, column) ? read_pupil(&r, column) : NULL;
+            if (!walk_has_value(walk, column) || (has_pupils && pupil == NULL)) {
+                continue;
+            }
+            const bool is_empty = marks_cell_is_empty(sheet_text(walk->sheet, walk->row, column));
+            walk_settle(walk, column, is_empty ? VALUE_USED : read_value(&r, column, pupil));
         }
     }
-    count_positions(&r);
-}
-
-/* ---- a sheet ---- */
-
-static bool has_marks(const struct sheet *sheet, const struct marks_header *header, size_t row)
-{
-    struct cell_marks marks;
-    for (size_t column = 0; column < sheet->rows[row].count; column++) {
-        if (header->columns[column].kind == MARKS_CELLS &&
-            read_cell(sheet_text(sheet, row, column), &marks)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A row without marks is that of a pupil if it has its number, or a name like the one above it.
- * Anything else may name the subject of the rows below. */
-static bool is_idle_row(const struct marks_reading *r, size_t row, bool is_last)
-{
-    size_t first;
-    unsigned number;
-    const size_t corner = r->head->corner;
-    const size_t filled = table_filled(r->sheet, row, &first);
-    const char *name = sheet_spread(r->sheet, row, corner);
-    if (first < corner && value_number(sheet_text(r->sheet, row, first), &number)) {
-        return true;
-    }
-    if (r->header.of[MARKS_NAME] == SHEET_WHOLE) {
-        return filled > 1 || title_has_usual_subject(name) ||
-            (!is_last && !value_period(name, &(struct value_period){0}) &&
-                person_name_words(name) <= 1);
-    }
-    const size_t words = person_name_words(name);
-    /* «Основы Религий»: below it the pupils begin anew. */
-    const bool begins_anew =
-        r->first_name != NULL && strcmp(sheet_text(r->sheet, row + 1, corner), r->first_name) == 0;
-    return !title_has_usual_subject(name) && !((is_last || begins_anew) && filled == 1) &&
-        (words > 1 || text_of(r, row, MARKS_GIVEN)[0] != '\0' ||
-            (words == 1 && person_name_words(sheet_spread(r->sheet, row - 1, corner)) == 1));
-}
-
-/* In «Четверть: | 2» and «5Б класс | 25» the number belongs to the label, and is no mark. */
-static bool is_label(const struct marks_reading *r, size_t row, const char *name)
-{
-    const struct title title =
-        title_read(finder_row_text(r->sheet, row, r->notes), r->options->subjects, r->notes);
-    return title_has_facts(&title.facts) &&
-        (strchr(name, ':') != NULL || (title.unknown == NULL && title.facts.person == NULL));
-}
-
-/* is_last: a header follows. */
-static enum table_row_kind kind_of(const struct marks_reading *r, size_t row, bool is_last)
-{
-    size_t first;
-    const char *name = sheet_spread(r->sheet, row, r->head->corner);
-    const size_t filled = table_filled(r->sheet, row, &first);
-    const bool is_marked = has_marks(r->sheet, &r->header, row);
-    if (r->head->kinds[row - 1] == TABLE_DATA &&
-        sheet_text(r->sheet, row, r->head->corner)[0] == '\0' &&
-        (text_of(r, row, MARKS_SUBJECT)[0] != '\0' || text_of(r, row, MARKS_DAY)[0] != '\0' ||
-            text_of(r, row, MARKS_PERIOD)[0] != '\0') &&
-        filled > 1) {
-        return TABLE_DATA;
-    }
-    if ((filled > 1 &&
-            value_begins(name[0] != '\0' ? name : sheet_text(r->sheet, row, first),
-                "средний|средняя|тема|домашнее|качество|качества|успеваемост*|кол|количество")) ||
-        (name[0] == '\0' && is_marked)) {
-        return TABLE_OTHER;
-    }
-    /* Beside marks, a remark in brackets may say anything: «Сомов Лев (обучение на дому)». */
-    const char *bare =
-        is_marked ? notes_format(r->notes, "%.*s", (int)strcspn(name, "("), name) : name;
-    const bool is_name = bare[0] != '\0' &&
-        (r->header.of[MARKS_NAME] == SHEET_WHOLE && is_marked ? strchr(name, ':') == NULL
-                                                              : !people_is_sentence(bare)) &&
-        !value_begins(name, "учитель|подпись|классный|директор");
-    if (is_marked) {
-        /* A heading would lose the marks in silence. Any other row is named as not read. */
-        return is_name ? TABLE_DATA : is_label(r, row, name) ? TABLE_HEADING : TABLE_OTHER;
-    }
-    return is_name && is_idle_row(r, row, is_last) ? TABLE_DATA : TABLE_HEADING;
-}
-
-/* A caption that says nothing is named too: the finder only keeps what it says. */
-static void report_row(const struct marks_reading *r, size_t row)
-{
-    const char *text = finder_row_text(r->sheet, row, r->notes);
-    const struct title title = title_read(text, r->options->subjects, r->notes);
-    if (r->head->kinds[row] == TABLE_OTHER || r->head->kinds[row] == TABLE_TOTAL ||
-        !title_has_facts(&title.facts)) {
-        notes_add(r->notes, NOTE_NOT_READ, sheet_place(r->sheet, row, SHEET_WHOLE),
-            NOTES_IN(r->notes, "the row is not read: '%s'", "Строка не прочитана: «%s»"),
-            notes_excerpt(r->notes, text));
-    }
-}
-
-static void read_header(void *arg, struct header *head)
-{
-    struct marks_reading *r = arg;
-    const struct table_choices *choices = r->options->choices;
-    marks_header_read(head, r->options->subjects, r->notes);
-    if (head->columns == NULL) {
-        return;
-    }
-    r->sheet = head->sheet;
-    r->head = head;
-    r->first_name = NULL;
-    r->header = *(struct marks_header *)head->columns;
-    for (size_t at = 0; at < r->sheet->width; at++) {
-        const char *chosen = table_chosen(choices, r->sheet, SHEET_WHOLE, at);
-        if (chosen != NULL && chosen[0] == '\0' && at != head->corner) {
-            size_t *first = &((struct marks_header *)head->columns)->of[r->header.columns[at].kind];
-            *first = *first == at ? SHEET_WHOLE : *first;
-            r->header.columns[at].kind = MARKS_NOT_READ;
-        }
-    }
-    for (size_t row = head->rows_begin; row < head->rows_end; row++) {
-        enum table_row_kind *kind = &head->kinds[row];
-        if (*kind == TABLE_DATA && table_chosen(choices, r->sheet, row, SHEET_WHOLE) == NULL) {
-            *kind = kind_of(r, row, head->next != NULL && row + 1 == head->rows_end);
-        }
-        if (*kind == TABLE_DATA && r->first_name == NULL) {
-            r->first_name = sheet_text(r->sheet, row, head->corner);
-        }
-        if (*kind != TABLE_DATA && *kind != TABLE_HEADER && *kind != TABLE_LINE) {
-            report_row(r, row);
-        }
-    }
-}
-
-static bool is_full_name(const char *text)
-{
-    return person_name_words(text) > 1 && !title_has_usual_subject(text);
-}
-
-bool marks_list_refuse_turned(const struct sheet *sheet, enum note_kind kind, struct notes *notes)
-{
-    for (size_t row = 0; row + 1 < sheet->row_count && row < SAMPLE_ROWS; row++) {
-        size_t names = 0;
-        size_t marked = 0;
-        bool has_name_below = false;
-        for (size_t at = 0; at < sheet->width; at++) {
-            const char *below = sheet_text(sheet, row + 1, at);
-            const bool is_name = at > 0 && is_full_name(sheet_text(sheet, row, at));
-            struct cell_marks marks;
-            names += is_name;
-            marked += is_name && !is_empty(below) && read_cell(below, &marks);
-            has_name_below |= is_full_name(below);
-        }
-        if (names > 1 && marked > 0 && !has_name_below) {
-            notes_add(notes, kind, sheet_place(sheet, row, SHEET_WHOLE), "%s",
-                NOTES_IN(notes,
-                    "not read: the pupils stand over the columns, but each needs a row. Copy the "
-                    "table in Excel, and paste it with Transpose",
-                    "Не прочитано: ученики стоят в шапке, а каждому нужна строка. Скопируйте "
-                    "таблицу в Excel и вставьте её с пометкой «Транспонировать»"));
-            return true;
-        }
-    }
-    return false;
-}
-
-void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
-    const struct finder_options *options, struct notes *notes)
-{
-    struct marks_reading r = {.notes = notes, .options = options};
-    const struct table_kind kind = {
-        .heading_of = marks_heading_of, .is_data = marks_goes_on, .read = read_header, .arg = &r};
-    if (table_wants(options->choices, sheet, notes) &&
-        !finder_find(tables, sheet, &kind, options, notes) &&
-        !marks_list_refuse_turned(sheet, NOTE_NOT_READ, notes)) {
-        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
-            NOTES_IN(notes, "not read: no column has the names of pupils. Call one «ФИО»",
-                "Не прочитано: нет столбца с именами учеников. Назовите его «ФИО»"));
-    }
-}
-
-static size_t count_marks(const struct header *head, size_t column, size_t *others)
-{
-    const struct sheet *sheet = head->sheet;
-    size_t count = 0;
-    for (size_t row = head->end; row < sheet->row_count; row++) {
-        struct cell_marks marks;
-        size_t first;
-        const char *text = sheet_text(sheet, row, column);
-        /* The headings and the header of the next table do not count. */
-        if (head->kinds[row] != TABLE_DATA || is_empty(text) || value_has(text, "м|ж")) {
-            continue;
-        }
-        if (read_cell(text, &marks) && marks.at[0].number <= 100) {
-            count++;
-        } else {
-            *others += table_filled(sheet, row, &first) > 1 &&
-                strchr(sheet_text(sheet, row, first), ':') == NULL;
-        }
-    }
-    return count;
-}
-
-bool marks_list_fits(const struct sheet *sheet, struct notes *notes)
-{
-    const struct table_kind kind = {.heading_of = marks_heading_of};
-    struct sheet top = *sheet;
-    struct header head;
-    size_t marks = 0;
-    size_t others = 0;
-    if (!header_find(&head, &top, &kind)) {
-        return false;
-    }
-    marks_header_read(&head, (struct title_subjects){0}, notes);
-    top.row_count = top.row_count < head.end + SAMPLE_ROWS ? top.row_count : head.end + SAMPLE_ROWS;
-    const struct marks_header *header = head.columns;
-    for (size_t at = 0; header != NULL && at < sheet->width; at++) {
-        const struct marks_column *column = &header->columns[at];
-        const char *subject = column->about.subject;
-        if ((column->about.day != 0 || column->day_number != 0 || column->is_unsure ||
-                (column->kind == MARKS_CELLS &&
-                    (subject == NULL || title_has_usual_subject(subject)))) &&
-            (head.kinds != NULL || header_find_rows(&head, &kind, NULL, notes))) {
-            marks += count_marks(&head, at, &others);
-        }
-    }
-    return marks > 0 && marks >= others;
 }

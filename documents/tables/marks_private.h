@@ -4,67 +4,74 @@
 
 #include "documents/tables/marks_list.h"
 
-enum marks_column_kind {
-    MARKS_NOT_READ,
-    MARKS_CELLS, /* It holds marks. */
-    /* These say something about all marks of their row. */
-    MARKS_NAME,
-    MARKS_GIVEN,
-    MARKS_PATRONYMIC,
-    MARKS_BORN,
-    MARKS_CLASS,
-    MARKS_SUBJECT,
-    MARKS_DAY,
-    MARKS_PERIOD,
-    MARKS_WORK,
-    MARKS_WEIGHT,
-    MARKS_COLUMN_KINDS
-};
-
-/* What the heading of a column, or a row, says about its marks. Each part may be zero. */
+/* What headings say about their marks. Each part may be zero. */
 struct marks_about {
     const char *subject, *work;
     uint32_t day;
+    unsigned day_number; /* Where the month stands apart. */
     struct value_period period;
     unsigned weight;
-    unsigned year; /* In which the school year begins. */
+    unsigned year;                   /* In which the school year begins. */
+    bool is_final;                   /* «Оценка за период» */
+    bool is_faulty;                  /* A note has said why. */
+    const struct found_table *table; /* For which it was read. */
 };
 
 struct marks_column {
-    enum marks_column_kind kind;
+    markup_role role;
     const char *heading;
     struct marks_about about;
-    unsigned day_number, month; /* Where they stand apart. The month is that of its own cell. */
-    const char *day_text;       /* Otherwise. It gets its year from the table. */
-    bool needs_day;             /* Without one, its heading may be that of a mean. */
-    bool is_unsure;             /* It is not clear which heading above it is its own. */
-    bool is_final;              /* «Оценка за период» */
+    /* Of its cell in each line of the header. A wide heading is the text of all its columns. */
+    markup_role roles[HEADER_LINES_MAX];
+    const char *texts[HEADER_LINES_MAX];
+    bool needs_day; /* Without one, its heading may be that of a mean. */
+    bool is_unsure; /* It is not clear which heading above it is its own. */
 };
 
 struct marks_header {
-    struct value_dates dates;
     struct marks_column *columns;
-    size_t of[MARKS_COLUMN_KINDS]; /* The first column of each kind, or SHEET_WHOLE. */
+    size_t of[MARKUP_ROLE_COUNT]; /* The first column of each role, or SHEET_WHOLE. */
+    bool is_proposed;
 };
 
 /* The year has a 29 February. */
-enum { MARKS_WEIGHT_MAX = 255, MARKS_ANY_YEAR_BEGINS = 20230901 };
+enum { MARKS_WEIGHT_MAX = 255, MARKS_ANY_YEAR_BEGINS = 20230901, CELL_MARKS_MAX = 6 };
+
+/* ---- marks_cell.c ---- */
+
+struct cell_marks {
+    struct listed_mark at[CELL_MARKS_MAX];
+    size_t count;
+    bool has_sign; /* "5-" */
+};
+
+/* "5", "5/4", "н 4", «н/а». "4,5" may be a mean, so it is not read. */
+bool marks_cell_read(const char *text, struct cell_marks *marks);
+bool marks_cell_is_empty(const char *text);
 
 /* ---- marks_header.c ---- */
 
-/* Returns 0 for an empty cell, and with a warning for what is no weight. */
-unsigned marks_weight_read(const char *text, struct place place, struct notes *notes);
+/* «Оценка»; and «Оценка за период». */
+bool marks_names_marks(const char *text);
+bool marks_names_final(const char *text);
+/* The month that a text such as «Сентябрь 2026» names, or 0. */
+unsigned marks_month_within(const char *text);
 /* The school year that a cell names, such as «2025/26» or «Январь 2026», or 0. */
 unsigned marks_year_within(const char *text, struct notes *notes);
+/* The date of «14.10» or «14.10 к/р», or NULL. What follows it becomes *work. */
+const char *marks_date_within(
+    const struct sheet *sheet, const char *text, const char **work, struct notes *notes);
+/* Takes «вес 2» from the end of a heading, and returns the rest. */
+const char *marks_take_weight(const char *text, unsigned *weight, struct notes *notes);
+
 /* For a table_kind. `arg` is not used. */
 struct heading marks_heading_of(const void *arg, const char *text);
 /* For the same: whether the row goes on with the pupil above it, in another subject or time. */
 bool marks_goes_on(const void *arg, const struct header *above, size_t row);
 /* Sets head->columns to a marks_header, or to NULL without memory. It adds no note. */
 void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes);
-/* Makes a copy for one table: with its year, months, period and weights. It tells the table what
- * is left open. Returns false without memory. */
-bool marks_header_settle(struct marks_header *header, struct marks_table *table,
-    struct title_subjects subjects, struct notes *notes);
+/* Gives roles to the cells of the table's header, and to its lines such as «Вес». */
+void marks_header_propose(
+    const struct found_table *table, struct title_subjects subjects, struct notes *notes);
 
 #endif

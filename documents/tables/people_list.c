@@ -51,7 +51,7 @@ static void check_total(struct people_reading *r, size_t row)
 bool people_read_class(
     struct notes *notes, const char *text, struct place place, struct class_title *title)
 {
-    if (value_class(text, title)) {
+    if (value_class_cell(text, title)) {
         return true;
     }
     notes_add(notes, NOTE_FAULT, place,

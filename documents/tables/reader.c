@@ -286,8 +286,7 @@ int reader_merge(struct reader *reader, struct cell_range range)
     return STATUS_OK;
 }
 
-/* The first row that has at least this number. */
-static size_t find_row(const struct sheet *sheet, uint32_t number)
+size_t sheet_row_from(const struct sheet *sheet, uint32_t number)
 {
     size_t low = 0;
     for (size_t high = sheet->row_count; low < high;) {
@@ -304,7 +303,7 @@ static size_t find_row(const struct sheet *sheet, uint32_t number)
 static int spread(struct reader *reader, struct cell_range range)
 {
     struct sheet *sheet = reader->sheet;
-    size_t first = find_row(sheet, range.first_row);
+    size_t first = sheet_row_from(sheet, range.first_row);
     const char *text = sheet_spread(sheet, first, range.first_column);
     if (text[0] == '\0' || sheet->rows[first].number != range.first_row ||
         range.last_column < range.first_column) {

@@ -1,7 +1,6 @@
 #include "documents/tables/table.h"
 
-#include "documents/tables/header.h"
-#include "documents/tables/values.h"
+#include "documents/tables/markup/markup.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -289,5 +288,33 @@ void table_report(const struct table *table, struct notes *notes)
     }
     for (size_t row = table->begin; row < table->end; row++) {
         report_row(table, row, notes);
+    }
+}
+
+void table_propose(
+    const struct table *table, const uint8_t *roles, unsigned ends, struct notes *notes)
+{
+    const struct sheet *sheet = table->sheet;
+    for (size_t column = 0; column < sheet->width; column++) {
+        if (table->fields[column] != TABLE_NOT_READ) {
+            report_column(table, column, notes);
+        }
+    }
+    for (size_t row = table->begin; row < table->end; row++) {
+        const bool is_data = table->kinds[row] == TABLE_DATA;
+        if (is_data) {
+            report_row(table, row, notes);
+        }
+        for (size_t at = 0; at < sheet->width && (is_data || table->kinds[row] == TABLE_HEADER);
+             at++) {
+            const int field = table->fields[at];
+            const markup_role role = field == TABLE_NOT_READ ? AS_NONE : roles[field];
+            const bool goes_on = role >= AS_CLASS && !markup_role_is(role, MARKUP_DETAIL) &&
+                (ends >> field & 1) == 0 && sheet_spread(sheet, row, at)[0] == '\0';
+            markup_set(sheet, row, at,
+                goes_on                          ? AS_NONE
+                    : is_data || role == AS_NONE ? role
+                                                 : AS_LABEL);
+        }
     }
 }

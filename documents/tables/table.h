@@ -102,4 +102,10 @@ struct place table_place(const struct table *table, size_t row, int field);
  * field are a fault. */
 void table_report(const struct table *table, struct notes *notes);
 
+/* In place of that, for a sheet with a markup: proposes `roles`, which has one for each field. An
+ * empty cell of a heading goes on with the one above it, unless its field is among the bits of
+ * `ends`. */
+void table_propose(
+    const struct table *table, const uint8_t *roles, unsigned ends, struct notes *notes);
+
 #endif

@@ -82,6 +82,15 @@ bool value_class(const char *text, struct class_title *title)
     return true;
 }
 
+bool value_class_cell(const char *text, struct class_title *title)
+{
+    if (value_is(text, "1ч|2ч|3ч|4ч|5ч|6ч")) {
+        *title = (struct class_title){(unsigned)(text[strcspn(text, "123456")] - '0'), "Ч"};
+        return true;
+    }
+    return value_class(text, title);
+}
+
 enum { TITLE_WORDS_MAX = 48 };
 
 struct title_words {

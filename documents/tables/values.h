@@ -79,6 +79,8 @@ struct class_title {
 /* "5А", "5 а", "5-А", "5 «Г»", "5A" with a Latin letter, "5а класс", "10", "10 ИТ", "5-1". One
  * letter becomes a Cyrillic capital where it looks like one. Longer names keep their case. */
 bool value_class(const char *text, struct class_title *title);
+/* The same for a cell that is known to hold a class: there «1Ч» is no quarter. */
+bool value_class_cell(const char *text, struct class_title *title);
 /* Finds the one class that a title names: «Список учащихся 5 "А" класса на 01.09.2026». */
 bool value_class_within(const char *text, struct class_title *title);
 

@@ -33,6 +33,7 @@ struct sheet_row {
     const char **cells; /* None is NULL. */
     /* NULL, or for each cell the text of the merged cell that covers it, else NULL. */
     const char **merged;
+    struct markup_row *markup; /* NULL until markup_begin(). */
     bool is_hidden;
 };
 
@@ -85,6 +86,9 @@ const char *sheet_text(const struct sheet *sheet, size_t row, size_t column);
 const char *sheet_spread(const struct sheet *sheet, size_t row, size_t column);
 /* The same as sheet_spread(), but with "\n" where the cell has line breaks. */
 const char *sheet_lines(const struct sheet *sheet, size_t row, size_t column);
+
+/* The first row that has at least this number, or row_count. */
+size_t sheet_row_from(const struct sheet *sheet, uint32_t number);
 
 /* Pass SHEET_WHOLE as the row, the column or both, to name a column, a row or the sheet. */
 #define SHEET_WHOLE SIZE_MAX

@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "documents/import/columns.h"
+#include "documents/import/model/markups.h"
 #include "documents/tables/lessons/topics.h"
 #include "portal/common/nodes.h"
 #include "proto/codec/guard.h"
@@ -117,6 +118,23 @@ static json_t *describe_topics(const struct topics_list *list)
     return array;
 }
 
+/* What the cell of each topic will be recorded as, for the sheet on the screen. */
+static json_t *describe_markup(const struct markups *markups, const struct workbook *book,
+    const struct topics_list *list, struct notes *notes)
+{
+    json_t *markup = markups_describe(markups, book, notes);
+    json_t *records = json_object_get(json_object_get(markup, "view"), "records");
+    for (size_t i = 0; records != NULL && i < list->count && i < TOPICS_MAX; i++) {
+        const struct listed_topic *at = &list->at[i];
+        (void)json_array_append_new(records,
+            json_pack("{s:i, s:i, s:s, s:s}", "row", (int)at->place.row, "column",
+                (int)at->place.column, "where",
+                notes_format(notes, "тема %u, часов %u", at->number, at->hours), "text",
+                at->topic));
+    }
+    return markup;
+}
+
 static json_t *describe_grades(const struct topics_list *list)
 {
     json_t *array = json_array();
@@ -136,26 +154,31 @@ static int read_topics(struct load_work *work)
     struct notes notes;
     struct workbook book = {0};
     struct topics_list list = {0};
+    struct markups markups = {0};
     uint32_t begins = (uint32_t)json_integer_value(json_object_get(work->asked, "yearBegins"));
     const char *grade = json_string_value(json_object_get(work->options.answers, "grade"));
     arena_init(&arena, WORKBOOK_ARENA_LIMIT);
     notes_init(&notes, &arena, NOTES_RUSSIAN);
-    int status = topics_open(&book, work->files[0].name, work->files[0].content, &notes);
+    (void)topics_open(&book, work->files[0].name, work->files[0].content, &notes);
     const struct table_choices choices = columns_choices(work->options.answers, &book, &notes);
-    if (status == STATUS_OK) {
+    const struct finder_options options = {.choices = &choices, .gestures = &markups.gestures};
+    const bool has_memory = markups_take(&markups, work->options.answers, &book, &notes);
+    if (notes_status(&notes) == STATUS_OK) {
         topics_read(&list, &book, civil_day_exists(begins) ? begins : 0,
-            grade != NULL ? (unsigned)strtoul(grade, NULL, DECIMAL) : 0, &choices, &notes);
+            grade != NULL ? (unsigned)strtoul(grade, NULL, DECIMAL) : 0, &options, &notes);
     }
     const struct columns_source source = {
         .book = &book, .tables = &list.table, .table_count = list.table.sheet != NULL};
-    json_t *answer = arena.status != STATUS_OK
+    json_t *answer = arena.status != STATUS_OK || !has_memory
         ? NULL
-        : json_pack("{s:o, s:o, s:i, s:o, s:o, s:o, s:o}", "topics", describe_topics(&list),
+        : json_pack("{s:o, s:o, s:i, s:o, s:o, s:o, s:o, s:o}", "topics", describe_topics(&list),
               "grades", describe_grades(&list), "statedHours", (int)list.stated_hours, "faults",
               describe_notes(&notes, NOTE_FAULT), "warnings", describe_notes(&notes, NOTE_WARNING),
               "unread", describe_notes(&notes, NOTE_NOT_READ), "sheets",
-              columns_describe(&source, &notes));
-    status = set_answer(work, answer);
+              columns_describe(&source, &notes), "markup",
+              describe_markup(&markups, &book, &list, &notes));
+    markups_deinit(&markups);
+    int status = set_answer(work, answer);
     status = arena.status != STATUS_OK ? arena.status : status;
     arena_reset(&arena);
     return status;

@@ -353,8 +353,8 @@ def pupils_across(count, node):
         table = f"6А История\n{corner};Белкин Артём;Ветрова М.;Громов Лев\n{first};5;4;3\n{first};н;5;\n"
         for answers in {}, {"kind": "marks"}:
             result = school.load(table, **KEPT, **answers)
-            count.expect("marks with pupils over the columns are refused for that cause",
-                         not result.recorded and result.has("unread" if answers else "faults", "over the columns") and
+            count.expect("marks with pupils over the columns wait for a markup",
+                         result.has("faults", "mark the cells" if answers else "over the columns") and
                          not result.has("faults", "name"), result)
 
 

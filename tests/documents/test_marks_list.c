@@ -6,6 +6,7 @@
 static const char *const subjects[] = {"Математика", "Русский язык", "Труд"};
 static const struct finder_options options = {.subjects = {subjects, 3}};
 static struct found_tables found;
+static struct marks_table table; /* The last one that was read. */
 
 static const char *line_of(const struct listed_mark *m, const struct title_facts *facts)
 {
@@ -17,7 +18,7 @@ static const char *line_of(const struct listed_mark *m, const struct title_facts
     const char *pupil = m->pupil != NULL ? m->pupil->name.surname : facts->person;
     return TEXT("%s %u%s %s %s %s%s%s%s\n", pupil != NULL ? pupil : "?", class.grade, class.letter,
         subject != NULL ? subject : "?",
-        m->day != 0 ? TEXT("%u#%u", m->day, m->position)
+        m->day != 0 ? TEXT("%u", m->day)
                     : TEXT("%s-%u", words_of(WORDS_PERIOD_KIND, period.kind)->name, period.number),
         m->number != 0     ? TEXT("%u", m->number)
             : m->kind != 0 ? words_of(WORDS_MARK_KIND, m->kind)->name
@@ -30,6 +31,7 @@ static const char *line_of(const struct listed_mark *m, const struct title_facts
 static const char *marks(const char *file, const char *text)
 {
     const char *all = "";
+    struct walk walk = {&options, .notes = &notes};
     found = (struct found_tables){0};
     assert_int_equal(read_bytes(file, bytes_of_text(text)), STATUS_OK);
     if (!marks_list_fits(&book.sheets[0], &notes)) {
@@ -37,13 +39,15 @@ static const char *marks(const char *file, const char *text)
     }
     marks_list_find(&found, &book.sheets[0], &options, &notes);
     for (size_t i = 0; i < found.count; i++) {
-        struct marks_table table = {&found.at[i], 20260901, .month = found.at[i].facts.month};
-        marks_table_read(&table, &options, &notes);
+        marks_table_begin(&table, &walk, &found.at[i]);
+        table.year_begins = 20260901;
+        marks_table_read(&table, &notes);
         all = table.has_odd_months ? TEXT("%sodd months\n", all) : all;
         for (size_t k = 0; k < table.count; k++) {
             all = TEXT("%s%s", all, line_of(&table.at[k], &found.at[i].facts));
         }
     }
+    markup_name_unread(&book.sheets[0], &notes);
     return all;
 }
 
@@ -56,13 +60,13 @@ static void days_below_months(void **state)
             "четверть\n;;2;9;12;12;;\n"
             "1;Белкин Артём;5;н;4/3;5-;4,25;4\n2;Ёлкина М.;б;;.;зачем;;н/а\n;Средний балл;5;;4\n"
             "Русский язык\n№;ФИО;02.09;03.09 к/р\n1;Белкин Артём;5;3\n"),
-        "Белкин 5А Математика 20261202#0 5\nБелкин 5А Математика 20261209#0 ABSENT\nБелкин 5А "
-        "Математика 20270112#0 4\n"
-        "Белкин 5А Математика 20270112#1 3\nБелкин 5А Математика 20270112#2 5\nБелкин 5А "
+        "Белкин 5А Математика 20261202 5\nБелкин 5А Математика 20261209 ABSENT\nБелкин 5А "
+        "Математика 20270112 4\n"
+        "Белкин 5А Математика 20270112 3\nБелкин 5А Математика 20270112 5\nБелкин 5А "
         "Математика QUARTER-2 4\n"
-        "Ёлкина 5А Математика 20261202#0 ABSENTБ\nЁлкина 5А Математика 20270112#0 DEBT\nЁлкина 5А "
+        "Ёлкина 5А Математика 20261202 ABSENTБ\nЁлкина 5А Математика 20270112 DEBT\nЁлкина 5А "
         "Математика QUARTER-2 NOT_ASSESSED\n"
-        "Белкин 5А Русский язык 20260902#0 5\nБелкин 5А Русский язык 20260903#0 3к/р\n");
+        "Белкин 5А Русский язык 20260902 5\nБелкин 5А Русский язык 20260903 3к/р\n");
     assert_said(NOTE_NOT_READ, "'Ср. балл' is not read");
     assert_said(NOTE_NOT_READ, "f.csv:7: the row is not read");
     assert_said(NOTE_WARNING, "f.csv:6, column F: 'зачем' is not read");
@@ -92,29 +96,29 @@ static void a_row_for_each_mark(void **state)
             "Пётр,Алгебра,02.09.2026,5,Диктант\n5а,Жуков Пётр,Алгебра,02.09.2026,4,\n"
             "5а,Ким Ян,Алгебра,02.09.2026,3,\n5а,Жуков Пётр,Алгебра,02.09.2026,2,\n5б,Жуков "
             "Пётр,Алгебра,02.09.2026,3,\n"),
-        "Жуков 5А Алгебра 20260902#0 5Диктант\nЖуков 5А Алгебра 20260902#1 4\nКим 5А Алгебра "
-        "20260902#0 3\n"
-        "Жуков 5А Алгебра 20260902#2 2\nЖуков 5Б Алгебра 20260902#0 3\n");
+        "Жуков 5А Алгебра 20260902 5Диктант\nЖуков 5А Алгебра 20260902 4\nКим 5А Алгебра "
+        "20260902 3\n"
+        "Жуков 5А Алгебра 20260902 2\nЖуков 5Б Алгебра 20260902 3\n");
 }
 
 static void columns_in_any_order(void **state)
 {
     (void)state;
     assert_string_equal(marks("5А.csv", "Оценка;Дата;Предмет;ФИО\n5;02.09.2026;Труд;Ким Ян\n"),
-        "Ким 5А Труд 20260902#0 5\n");
+        "Ким 5А Труд 20260902 5\n");
     assert_string_equal(
-        marks("school-7/3m/Труд.csv", "ФИО;02.09\nКим Ян;5\n"), "Ким 0 Труд 20260902#0 5\n");
+        marks("school-7/3m/Труд.csv", "ФИО;02.09\nКим Ян;5\n"), "Ким 0 Труд 20260902 5\n");
 }
 
 static void what_is_not_said_is_not_guessed(void **state)
 {
     (void)state;
-    assert_string_equal(marks("f.csv", "ФИО;02.09\nКим Ян;5\n"), "Ким 0 ? 20260902#0 5\n");
+    assert_string_equal(marks("f.csv", "ФИО;02.09\nКим Ян;5\n"), "Ким 0 ? 20260902 5\n");
     assert_string_equal(marks("f.csv", "1 четверть\nФИО;Дата;Оценка\nКим Ян;;5\n"), "");
     assert_said(NOTE_FAULT, "nothing names the day or the period");
     assert_string_equal(
-        marks("Труд.csv", "ФИО;02/10;03.10;04.10;05.10;06.10\nКим Ян;;2026-04-05;4,5;5;5\n"),
-        "Ким 0 Труд 20261005#0 5\nКим 0 Труд 20261006#0 5\n");
+        marks("Труд.csv", "ФИО;02/10;03.10;04.10;05.10;06.10\nКим Ян;3;2026-04-05;4,5;5;5\n"),
+        "Ким 0 Труд 20261005 5\nКим 0 Труд 20261006 5\n");
     assert_said(NOTE_FAULT, "the date 02/10 may be");
     assert_said(NOTE_WARNING, "Excel has made a date of two marks");
     assert_said(NOTE_WARNING, "'4,5' is not read");
@@ -135,8 +139,8 @@ static void a_month_begins_where_the_days_fall(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const char *all = marks("f.csv", TEXT("%s\nКим Ян;5;4;3\n", cases[i][0]));
         const char *days = strstr(all, "odd") != NULL ? "odd " : "";
-        for (const char *at = all; (at = strchr(at + 1, '#')) != NULL;) {
-            days = TEXT("%s%.4s ", days, at - 4);
+        for (const char *at = all; (at = strstr(at + 1, "2026")) != NULL;) {
+            days = TEXT("%s%.4s ", days, at + 4);
         }
         assert_string_equal(days, cases[i][1]);
     }
@@ -147,19 +151,19 @@ static void weights_reports_and_tables_side_by_side(void **state)
     (void)state;
     assert_string_equal(
         marks("5А Труд.csv", "2 четверть\nФИО;02.12;03.12;Итог\nВес;1;3;\nКим Ян;5;4;4\n"),
-        "Ким 5А Труд 20261202#0 5*1\nКим 5А Труд 20261203#0 4*3\nКим 5А Труд QUARTER-2 4\n");
-    assert_string_equal(marks("5А Труд.csv", "ФИО;03.12 к/р (вес 2)\nКим Ян;4\n"),
-        "Ким 5А Труд 20261203#0 4к/р*2\n");
+        "Ким 5А Труд 20261202 5*1\nКим 5А Труд 20261203 4*3\nКим 5А Труд QUARTER-2 4\n");
+    assert_string_equal(
+        marks("5А Труд.csv", "ФИО;03.12 к/р (вес 2)\nКим Ян;4\n"), "Ким 5А Труд 20261203 4к/р*2\n");
     assert_string_equal(
         marks("5А.csv",
             "Ученик:;Ким Ян\nПредмет;Дата;Оценка\nТруд;02.09;5\n;03.09;4\nЛи Ада Львовна\n"
             "Предмет;I\nТруд;3\n"),
-        "Ким Ян 5А Труд 20260902#0 5\nКим Ян 5А Труд 20260903#0 4\n"
+        "Ким Ян 5А Труд 20260902 5\nКим Ян 5А Труд 20260903 4\n"
         "Ли Ада Львовна 5А Труд UNSPECIFIED-1 3\n");
     assert_string_equal(marks("f.csv",
                             "5А Труд;;;5Б Математика\nФИО;02.09;;№;ФИО;03.09\nКим Ян;5;;1;Ли "
                             "Ада;x\n;;;2;Юн Лев;3\n"),
-        "Ким 5А Труд 20260902#0 5\nЮн 5Б Математика 20260903#0 3\n");
+        "Ким 5А Труд 20260902 5\nЮн 5Б Математика 20260903 3\n");
     assert_said(NOTE_WARNING, "f.csv:3, column F: 'x' is not read");
 }
 
@@ -174,8 +178,7 @@ static void a_heading_may_stand_above_the_middle_of_its_columns(void **state)
             "Ким 5А Труд QUARTER-1 3\nКим 5А Труд QUARTER-2 4\n"},
         {"ФИО;Труд;;;Музыка;\n;I;II;I;II;III\nКим Ян;3;;4;;\n",
             "Ким 5А Труд UNSPECIFIED-1 3\nКим 5А Музыка UNSPECIFIED-1 4\n"},
-        {"ФИО;Труд;;;Музыка\n;30.10;02.09;03.09;04.09\nКим Ян;;3;;\n",
-            "Ким 5А Труд 20260902#0 3\n"},
+        {"ФИО;Труд;;;Музыка\n;30.10;02.09;03.09;04.09\nКим Ян;;3;;\n", "Ким 5А Труд 20260902 3\n"},
         {"Труд\nФИО;1 четверть;;2 четверть;\n;02.09;Итог;02.12;Итог\nКим Ян;;3;;4\n",
             "Ким 5А Труд QUARTER-1 3\nКим 5А Труд QUARTER-2 4\n"},
         {"Труд\nФИО;Четверть;;Год\n;1;2;\nКим Ян;;3;\n", "Ким 5А Труд QUARTER-2 3\n"},
@@ -196,8 +199,8 @@ static void weights_stand_above_the_header_or_below_the_pupils(void **state)
         "ФИО;02.09\nКим Ян;5\nВес;2\nФИО;03.09\nКим Ян;4\nСредний балл;4\nВес;3\n"};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        assert_string_equal(marks("5А Труд.csv", cases[i]),
-            "Ким 5А Труд 20260902#0 5*2\nКим 5А Труд 20260903#0 4*3\n");
+        assert_string_equal(
+            marks("5А Труд.csv", cases[i]), "Ким 5А Труд 20260902 5*2\nКим 5А Труд 20260903 4*3\n");
     }
     assert_said(NOTE_WARNING, ":3: this line is read with the table above it");
 }
@@ -205,24 +208,24 @@ static void weights_stand_above_the_header_or_below_the_pupils(void **state)
 static void tables_of_other_journals(void **state)
 {
     static const char *const cases[][2] = {
-        {"ФИО;сен;;\n;2;3;\n;ср;чт;Ср\nКим Ян;5;;5\n", "Ким 5А Труд 20260902#0 5\n"},
+        {"ФИО;сен;;\n;2;3;\n;ср;чт;Ср\nКим Ян;5;;5\n", "Ким 5А Труд 20260902 5\n"},
         {"ФИО;1 четверть;\n;Оценка;Ср\nКим Ян;5;4\n", "Ким 5А Труд QUARTER-1 5\n"},
         {"ФИО;02.09;03.09\nКим Ян;4×2;5₃\nКол-во «5»;0;1\n",
-            "Ким 5А Труд 20260902#0 4*2\nКим 5А Труд 20260903#0 5*3\n"},
+            "Ким 5А Труд 20260902 4*2\nКим 5А Труд 20260903 5*3\n"},
         {"ФИО;Период;Труд\nКим Ян;1 четверть;5\n;2 четверть;3\n",
             "Ким 5А Труд QUARTER-1 5\nКим 5А Труд QUARTER-2 3\n"},
         {"ФИО;Сентябрь\n;2\nКим Ян;5\n;Октябрь\n;7\nЛи Ада;3\n",
-            "Ким 5А Труд 20260902#0 5\nЛи 5А Труд 20261007#0 3\n"},
+            "Ким 5А Труд 20260902 5\nЛи 5А Труд 20261007 3\n"},
         {"ФИО;02.09;09.09\nКим Ян;5\nДата;16.09;23.09\nЛи Ада;3\n",
-            "Ким 5А Труд 20260902#0 5\nЛи 5А Труд 20260916#0 3\n"},
+            "Ким 5А Труд 20260902 5\nЛи 5А Труд 20260916 3\n"},
         {"ФИО;Предмет;Дата;Оценка\nКим Ян;Труд;02.09;5\n;Музыка;03.09;4\nЛи Ада;Труд;02.09;3\n",
-            "Ким 5А Труд 20260902#0 5\nКим 5А Музыка 20260903#0 4\nЛи 5А Труд 20260902#0 3\n"},
+            "Ким 5А Труд 20260902 5\nКим 5А Музыка 20260903 4\nЛи 5А Труд 20260902 3\n"},
         {"ФИО;Предмет;I\nКим Ян;Труд;5\n;Музыка;зач\nЛи Ада;Труд;3\n",
             "Ким 5А Труд UNSPECIFIED-1 5\nКим 5А Музыка UNSPECIFIED-1 PASSED\nЛи 5А Труд "
             "UNSPECIFIED-1 3\n"},
-        {"ФИО;1 четверть;\n;Сентябрь;\n;2;9\nКим Ян;;4\n", "Ким 5А Труд 20260909#0 4\n"},
+        {"ФИО;1 четверть;\n;Сентябрь;\n;2;9\nКим Ян;;4\n", "Ким 5А Труд 20260909 4\n"},
         {"ФИО;02.09\nКим Ян;5\nОсновы Религий\nКим Ян;3\n",
-            "Ким 5А Труд 20260902#0 5\nКим 0 ? 20260902#0 3\n"},
+            "Ким 5А Труд 20260902 5\nКим 0 ? 20260902 3\n"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -234,10 +237,10 @@ static void tables_of_other_journals(void **state)
 static void assert_keeps_marks(const char *name, const char *initials)
 {
     const char *const cases[][2] = {
-        {TEXT("№;Ученик;08.09\n1;Ким Ян;3\n2;%s;4\n3;Ли Ада;5\n", name), "20260908#0"},
+        {TEXT("№;Ученик;08.09\n1;Ким Ян;3\n2;%s;4\n3;Ли Ада;5\n", name), "20260908"},
         {TEXT("ФИО;1 четверть\nКим Ян;3\n%s;4\nЛи Ада;5\n", name), "QUARTER-1"},
         {TEXT("Ученик;Дата;Оценка\nКим Ян;08.09;3\n%s;08.09;4\nЛи Ада;08.09;5\n", name),
-            "20260908#0"},
+            "20260908"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const char *when = cases[i][1];
@@ -247,10 +250,7 @@ static void assert_keeps_marks(const char *name, const char *initials)
                 when));
     }
     const char *first = marks("5А Труд.csv", TEXT(";08.09\n%s;4\n", name));
-    assert_string_equal(
-        TEXT("%s: %s", name, first), TEXT("%s: Сомов 5А Труд 20260908#0 4\n", name));
-    struct marks_table table = {.found = &found.at[0], .year_begins = 20260901};
-    marks_table_read(&table, &options, &notes);
+    assert_string_equal(TEXT("%s: %s", name, first), TEXT("%s: Сомов 5А Труд 20260908 4\n", name));
     const struct person_name *read = &table.at[0].pupil->name;
     if (!value_is(TEXT("%s%s", read->given, read->patronymic), initials) ||
         strlen(read->given) > strlen("В.")) {
@@ -258,7 +258,7 @@ static void assert_keeps_marks(const char *name, const char *initials)
     }
     const char *below = marks("5А Труд.csv", TEXT("ФИО;08.09\nКим Ян;3\n%s\nЛи Ада;5\n", name));
     assert_string_equal(TEXT("%s: %s", name, below),
-        TEXT("%s: Ким 5А Труд 20260908#0 3\nЛи 5А Труд 20260908#0 5\n", name));
+        TEXT("%s: Ким 5А Труд 20260908 3\nЛи 5А Труд 20260908 5\n", name));
 }
 
 static void every_letter_may_be_an_initial(void **state)
@@ -286,7 +286,7 @@ static void every_letter_may_be_an_initial(void **state)
     assert_keeps_marks("Сомов НА", "НА");
     assert_keeps_marks("Сомов ПО", "ПО");
     assert_string_equal(
-        marks("5А Труд.csv", "ФИО;08.09\nсомов в. в.;4\n"), "Сомов 5А Труд 20260908#0 4\n");
+        marks("5А Труд.csv", "ФИО;08.09\nсомов в. в.;4\n"), "Сомов 5А Труд 20260908 4\n");
 }
 
 static void a_row_with_marks_is_no_heading(void **state)
@@ -295,14 +295,14 @@ static void a_row_with_marks_is_no_heading(void **state)
     assert_string_equal(marks("5А Труд.csv",
                             "ФИО;08.09\nСомов Лев (обучение на дому);4\nЛи На;3\n"
                             "Юн Лев Ильич переведён в 5Б;2\nКим Ян;5\n"),
-        "Сомов 5А Труд 20260908#0 4\nЛи 5А Труд 20260908#0 3\nКим 5А Труд 20260908#0 5\n");
+        "Сомов 5А Труд 20260908 4\nЛи 5А Труд 20260908 3\nКим 5А Труд 20260908 5\n");
     assert_said(NOTE_NOT_READ, "csv:4: the row is not read");
     /* These numbers belong to their labels, although they stand below the marks. */
     assert_string_equal(
         marks("5А Труд.csv", "1 четверть\nФИО;Итог\nКим Ян;4\nЧетверть:;2\nФИО;Итог\nКим Ян;5\n"),
         "Ким 5А Труд QUARTER-1 4\nКим 5А Труд QUARTER-2 5\n");
     assert_string_equal(marks("Труд.csv", "5А класс\nФИО;08.09\nКим Ян;4\n5Б класс;25\nЛи Ада;5\n"),
-        "Ким 5А Труд 20260908#0 4\nЛи 5Б Труд 20260908#0 5\n");
+        "Ким 5А Труд 20260908 4\nЛи 5Б Труд 20260908 5\n");
 }
 
 static void a_list_of_people_is_no_table_of_marks(void **state)

@@ -361,9 +361,9 @@ static void test_a_lesson_never_gets_the_wrong_day(void **state)
         "День\t№\t5А\t5Б\nПн\t1\tАлгебра\t\n\t2\tХимия\t\n\t1\tФизика\t\nВт\t2\tТруд\t\n");
     assert_noted(NOTE_FAULT, 4, "«Физика» не указан день недели");
     (void)read_file("День\t№\t5А\t5Б\nПн\t1\tАлгебра\t\nВтроник\t2\tХимия\t\n");
-    assert_noted(NOTE_FAULT, 3, "«Химия» не указан день недели");
+    assert_noted(NOTE_FAULT, 3, "«Втроник» непонятен");
     (void)read_file("Класс;День;Урок;Предмет\n5А;Втроник;1;Химия\n");
-    assert_noted(NOTE_FAULT, 2, "«Втроник» не подходит");
+    assert_noted(NOTE_FAULT, 2, "«Втроник» непонятен");
 }
 
 /* ---- aSc Timetables ---- */
@@ -505,7 +505,7 @@ static void test_what_stands_below_grids_side_by_side_is_named(void **state)
     assert_string_equal(read_file("Расписание 5А;;;Расписание 5Б\n;Пн;Вт;;Пн;Вт\n1;Химия;;1;Труд\n"
                                   "2;;;2\nПитание;;;;Столовая\n1;завтрак\n2;обед\n"),
         "5А 1.1.0|Химия|||\n5Б 1.1.0|Труд|||\n");
-    assert_noted(NOTE_NOT_READ, 5, "нет шапки");
+    assert_noted(NOTE_NOT_READ, 5, "Строка не прочитана");
 }
 
 static void test_bells_and_what_is_doubtful(void **state)
@@ -527,7 +527,7 @@ static void test_bells_and_what_is_doubtful(void **state)
     assert_int_equal(list.bells[0][0][1].to_minute, 555);
 
     assert_string_equal(read_file("Химия;Физика;Алгебра\nИстория;Музыка;Химия\n"), "");
-    assert_noted(NOTE_NOT_READ, 0, "ни классов или дней недели в шапке");
+    assert_noted(NOTE_NOT_READ, 0, "таблицу не нашли");
 }
 
 /* Returns "shift.weekday.slot=minute" for each bell. The weekday 0 is any. */

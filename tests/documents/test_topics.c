@@ -3,6 +3,7 @@
 #include "documents/tables/lessons/topics.h"
 #include "tests/lib/test.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,7 +43,8 @@ static const char *read_with(const char *text, const char *answers)
     notes_init(&notes, &arena, NOTES_RUSSIAN);
     assert_int_equal(topics_open(&book, NULL, bytes_of(text, strlen(text)), &notes), STATUS_OK);
     choices = columns_choices(json, &book, &notes);
-    topics_read(&list, &book, YEAR_BEGINS, grade, &choices, &notes);
+    topics_read(
+        &list, &book, YEAR_BEGINS, grade, &(struct finder_options){.choices = &choices}, &notes);
     json_decref(json);
     const char *lines = "";
     for (size_t i = 0; i < list.count; i++) {
@@ -129,6 +131,20 @@ static void test_a_head_that_word_has_shifted(void **state)
                                   "1-2\tДроби\t\n3\tПроценты\t1 ч\nВсего: 3 часа\n"),
         "1|Дроби|2|0|\n3|Проценты|1|0|\n");
     assert_int_equal(list.stated_hours, 3);
+}
+
+static void test_between_numbered_lessons_a_row_without_a_number_is_a_heading(void **state)
+{
+    char text[1024] = "";
+    FILE *file = fopen("tests/cli/grids/plan.csv", "rb");
+    (void)state;
+    assert_non_null(file);
+    assert_in_range(fread(text, 1, sizeof text - 1, file), 1, sizeof text - 2);
+    assert_int_equal(fclose(file), 0);
+    (void)read_plan(text);
+    assert_int_equal(notes_status(&notes), STATUS_OK);
+    assert_true(list.count == 5 && list.hours == 5 && list.stated_hours == 5);
+    assert_noted(NOTE_NOT_READ, 6, "Измерение углов");
 }
 
 static void test_lines_of_a_document(void **state)
@@ -235,6 +251,7 @@ int main(void)
         TEST_WITH_FIXTURE(test_a_date_is_not_taken_for_hours),
         TEST_WITH_FIXTURE(test_heads_sections_and_totals_are_no_topics),
         TEST_WITH_FIXTURE(test_a_head_that_word_has_shifted),
+        TEST_WITH_FIXTURE(test_between_numbered_lessons_a_row_without_a_number_is_a_heading),
         TEST_WITH_FIXTURE(test_lines_of_a_document),
         TEST_WITH_FIXTURE(test_what_is_wrong_names_its_row),
         TEST_WITH_FIXTURE(test_a_person_corrects_columns_and_rows),

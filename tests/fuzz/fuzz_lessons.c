@@ -17,7 +17,7 @@ static void expect_text(const char *text)
 static void read_topics(const struct workbook *book, struct notes *notes)
 {
     struct topics_list list;
-    topics_read(&list, book, YEAR_BEGINS, 5, NULL, notes);
+    topics_read(&list, book, YEAR_BEGINS, 5, &(struct finder_options){.choices = NULL}, notes);
     if (notes->arena->status != STATUS_OK) {
         return;
     }

@@ -30,6 +30,7 @@ static void read_sheet(const struct sheet *sheet, struct notes *notes)
     const struct finder_options of_marks = {.subjects = {subjects, 1}};
     struct people_list people = {0};
     struct found_tables found = {0};
+    struct walk walk = {&of_marks, .notes = notes};
     for (size_t column = 0; column < sheet->width; column++) {
         expect_text(sheet_lines(sheet, 0, column));
         read_values(sheet_text(sheet, 0, column));
@@ -43,11 +44,13 @@ static void read_sheet(const struct sheet *sheet, struct notes *notes)
     marks_list_find(&found, sheet, &of_marks, notes);
     for (size_t i = 0; i < found.count; i++) {
         const struct found_table *at = &found.at[i];
-        struct marks_table table = {.found = at, .year_begins = 20260901, .month = at->facts.month};
+        struct marks_table table;
         expect(at->begin < at->end && at->end <= at->sheet->row_count);
         expect_text(at->heading);
         expect_text(at->facts.subject != NULL ? at->facts.subject : "");
-        marks_table_read(&table, &of_marks, notes);
+        marks_table_begin(&table, &walk, at);
+        table.year_begins = 20260901;
+        marks_table_read(&table, notes);
         for (size_t k = 0; k < table.count; k++) {
             expect_text(table.at[k].subject != NULL ? table.at[k].subject : "");
         }

@@ -357,6 +357,20 @@ def write_lessons():
         write("lessons", text.encode())
 
 
+def write_markup():
+    for answers, text in (
+            ('"markup": "mesh-journal-weights", "вс": "weight", "АП1": "1 период", "captions": "above"',
+             "№;Обучающийся;сен;;;Тема\n;;8;;АП1\n;;оц;вс\n1;Ким Ян;5;2;4;Рим\n;;;;;История 5А\n"),
+            ('"mark-1-B1-each": "group", "mark-1-2:2-each": "room", "mark-1-A2:A4": "weekday"',
+             ";№;5А;;;\n;1;Труд;1;/ИЗО;2\nПн;;12;;14\n;2;Хор\n"),
+            ('"mark-1-all": "none", "mark-1-B1:1-like": "pupil", "mark-1-A:A-like": "day", "mark-1-B:": "value"',
+             "Когда;Ким Ян;Ли Ада\n02.09;5;4\nКогда;Юн Лев\n03.09;н\n"),
+            ('"mark-1-B:B": "teacher", "mark-1-B3-like": "subject", "mark-1-4:4": "value"',
+             ";Учитель;Пн;;Вт\n;;1;2;1\n;Труд\n1;Цой И. Л.;5А (а);5Б\n"),
+            ('"mark-1-A:A": "lesson", "mark-1-C2": "hours", "mark-1-3:3": "none"', "№;Тема;Часы\n1;Доли;2\n;Итого;2\n")):
+        write("markup", f'{{"view": "1", {answers}}}\f{text}'.encode())
+
+
 def write_lists():
     """The tables are in the order of fuzz_lists.c."""
     tables = "\f".join(lists.BASE[name] for name in (
@@ -409,6 +423,7 @@ def main():
     write_journal()
     write_pages()
     write_lessons()
+    write_markup()
     for seed in (b"\0ht9aa-k45jh-pp0tf-r1gpg-9kp7c-90jm8-yb02b-cesr0", b"\1\2\0\0\0\x1a\0", b"\2\x1a\3a:1", b"\3\0\x1a\3a:1",
                  b"\4\0[::1]:7400", b"\4\2journal.example:8443", b"\5\x32\3\x1a\1a"):
         write("pairing", seed)

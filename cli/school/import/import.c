@@ -346,7 +346,7 @@ static int import_record(
 
 /* ---- what is asked ---- */
 
-enum { ANSWERS_MAX = 4096 };
+enum { ANSWERS_MAX = 4096, MARKUPS_SIZE_MAX = 1 << 20 };
 
 struct import {
     struct import_request request;
@@ -354,12 +354,68 @@ struct import {
     char caller[ENDPOINT_SIZE];
     struct cli_session session;
     struct import_files files;
-    json_t *answers;
+    json_t *answers, *markups;
     struct lists *lists;
     uint64_t head;
 };
 
 /* ---- the plan ---- */
+
+/* The file need not exist before its first markup is saved. */
+static int take_markups(struct import *import)
+{
+    const char *path = import->request.markups;
+    struct buffer text = {0};
+    const bool is_new = import->request.save_markup != NULL && access(path, F_OK) != 0;
+    if (!is_new && file_read_part(path, 0, MARKUPS_SIZE_MAX, &text, NULL) != STATUS_OK) {
+        buffer_deinit(&text);
+        return say_unreadable(path);
+    }
+    const struct bytes content = text.size > 0 ? buffer_bytes(&text) : bytes_of("[]", 2);
+    import->markups = json_loadb((const char *)content.data, content.size, 0, NULL);
+    char *compact = json_is_array(import->markups) ? json_dumps(import->markups, 0) : NULL;
+    const bool is_taken =
+        json_object_set_new(import->answers, "markups", json_string(compact)) == 0;
+    if (!is_taken) {
+        say("%s is no file of saved markups, as --save-markup writes it", path);
+    }
+    free(compact);
+    buffer_deinit(&text);
+    return is_taken ? EXIT_OK : EXIT_REFUSED;
+}
+
+/* It replaces a markup of the same name. */
+static int save_markup(struct import *import, const json_t *preview)
+{
+    const char *name = import->request.save_markup;
+    json_t *markup = json_pack("{s:s, s:s}", "key", name, "name", name);
+    struct error err;
+    if (json_object_update(
+            markup, json_object_get(json_object_get(preview, "markup"), "to_save")) != 0) {
+        json_decref(markup);
+        say("the markup is not saved: only marks, timetables and teaching loads have one");
+        return EXIT_REFUSED;
+    }
+    for (size_t i = json_array_size(import->markups); i-- > 0;) {
+        if (json_equal(json_object_get(json_array_get(import->markups, i), "key"),
+                json_object_get(markup, "key"))) {
+            (void)json_array_remove(import->markups, i);
+        }
+    }
+    char *text = json_array_append_new(import->markups, markup) == 0
+        ? json_dumps(import->markups, JSON_INDENT(2))
+        : NULL;
+    const int code = text == NULL ? import_status(STATUS_NO_MEMORY)
+        : file_replace(import->request.markups, bytes_of(text, strlen(text)), FILE_BY_UMASK,
+              &err) == STATUS_OK
+        ? EXIT_OK
+        : say_error(&err);
+    if (code == EXIT_OK) {
+        say("the markup '%s' is saved in %s", name, import->request.markups);
+    }
+    free(text);
+    return code;
+}
 
 static int take_answers(struct import *import)
 {
@@ -367,6 +423,9 @@ static int take_answers(struct import *import)
     for (size_t i = 0; i < import->request.answer_count; i++) {
         const char *text = import->request.answers[i];
         const char *value = strchr(text, '=');
+        if (value != NULL) { /* Among gestures the later one wins, also over its own key. */
+            (void)json_object_deln(import->answers, text, (size_t)(value - text));
+        }
         if (value == NULL ||
             json_object_setn_new(
                 import->answers, text, (size_t)(value - text), json_string(value + 1)) != 0) {
@@ -374,7 +433,7 @@ static int take_answers(struct import *import)
             return EXIT_WRONG_USE;
         }
     }
-    return EXIT_OK;
+    return import->request.markups != NULL ? take_markups(import) : EXIT_OK;
 }
 
 /* Begins anew. founds: without the journal. */
@@ -518,6 +577,9 @@ static int show_and_record(struct import *import, json_t *preview)
         ? EXIT_OK
         : import_show_plan(preview, request->undo);
     import_show_doubts(preview, request->undo);
+    if (code == EXIT_OK && request->save_markup != NULL && !has_faults) {
+        code = save_markup(import, preview);
+    }
     if (!lists_is_ready(import->lists)) {
         return refuse(import, preview);
     }
@@ -582,6 +644,7 @@ static void import_free(struct import *import)
     lists_free(import->lists);
     import_files_free(&import->files);
     json_decref(import->answers);
+    json_decref(import->markups);
 }
 
 int import_peek(const struct import_request *request, struct import_school *school)
@@ -638,6 +701,10 @@ static int run(const struct context *context, int argc, char **argv)
         say("--found, --undo and --loads exclude each other, and --loads takes no file");
         return EXIT_WRONG_USE;
     }
+    if (given.save_markup != NULL && given.markups == NULL) {
+        say("--save-markup needs --markups FILE, in which the markup is kept");
+        return EXIT_WRONG_USE;
+    }
     if (given.undo && argc > 0 &&
         option_rows_number("undo", argv[0], 1, 0, &given.load, &err) != STATUS_OK) {
         say("--undo takes the number of a load, which 'zhurnalctl import --loads' shows");
@@ -657,6 +724,8 @@ static const struct option_row options[] = {
     {"dry-run", .flag = &given.dry_run},
     {"school", .number = &given.school, .low = 1},
     {"answer", .take = take_answer},
+    {"markups", .text = &given.markups},
+    {"save-markup", .text = &given.save_markup},
     {"large", .flag = &given.large},
     {"loads", .flag = &given.lists_loads},
     {"undo", .flag = &given.undo},
@@ -668,6 +737,7 @@ const struct command import_command = {
     .summary = "brings a school, or one of its lists, into the journal",
     .help = "zhurnalctl import FILE | DIRECTORY [--found] [--dry-run] [--school ID]\n"
             "                  [--answer KEY=VALUE]... [--large]\n"
+            "                  [--markups FILE [--save-markup NAME]]\n"
             "zhurnalctl import --loads [--school ID]\n"
             "zhurnalctl import --undo [LOAD] [--dry-run] [--school ID]\n"
             "    Reads a list of people (xlsx, xls, CSV), or a whole school: one JSON file,\n"
@@ -678,11 +748,23 @@ const struct command import_command = {
             "  --found      records only the school itself and its head, as the founder:\n"
             "                   zhurnalctl --as founder import school.json --found\n"
             "                   zhurnalctl --as frontend import school.json\n"
-            "  --dry-run    shows each table as it would be recorded, and its choices\n"
+            "  --dry-run    shows what each cell is taken for, and each table as it would\n"
+            "               be recorded, with its choices\n"
             "  --school ID  instead of the sourcedId in orgs\n"
             "  --answer KEY=VALUE\n"
             "               answers a question of the preview. Also: class=5А for a list\n"
             "               without classes, day=DATE for newcomers and moves, moves=yes\n"
+            "  --answer mark-SHEET-CELLS=ROLE\n"
+            "               says what cells of marks or of a timetable hold, with\n"
+            "               kind=marks or kind=timetable: mark-1-C2:T2=day, mark-1-B:B=pupil.\n"
+            "               Roles: value, pupil, class, subject, month, day, period, weight,\n"
+            "               work, weekday, lesson, time, teacher, room, group, week, caption,\n"
+            "               none. CELLS-like also marks like sheets and printed pages.\n"
+            "               B1-each is that cell of each lesson. mark-1-all=none starts anew\n"
+            "  --markups FILE\n"
+            "               offers the markups that are saved in FILE for a like file\n"
+            "  --save-markup NAME\n"
+            "               saves these marked cells and answers about headings in FILE\n"
             "  --large      takes files a hundred times as large, such as an export\n"
             "  --loads      lists the loads that can be taken back\n"
             "  --undo       takes a load back, the newest by default, and says what stays\n",

@@ -17,7 +17,9 @@ struct import_request {
     bool quiet;    /* It prints nothing on standard output. */
     const char *const *answers;
     size_t answer_count;
-    uint64_t *head_out; /* Optional. It gets the head's id. */
+    const char *markups;     /* The file of saved markups. Optional. */
+    const char *save_markup; /* The name under which this one is saved there. Optional. */
+    uint64_t *head_out;      /* Optional. It gets the head's id. */
 };
 
 /* What a file says of its school. All is 0 or empty if it says nothing. */

@@ -4,7 +4,7 @@
 #include "cli/common/command.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
-#include "documents/tables/values.h"
+#include "documents/import/model/sheet_view.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -115,9 +115,20 @@ static void say_choices_of(const json_t *preview, const char *section, const cha
     }
 }
 
+static void say_offers(const json_t *preview)
+{
+    const json_t *offers = json_object_get(json_object_get(preview, "markup"), "offers");
+    for (size_t i = 0; i < json_array_size(offers); i++) {
+        const json_t *offer = json_array_get(offers, i);
+        say("the file looks like one with a saved markup (%s): --answer 'markup=%s' reads it so",
+            text_of(offer, "name"), text_of(offer, "key"));
+    }
+}
+
 void import_show_doubts(const json_t *preview, bool takes_back)
 {
     say_section(preview, "unread", "", SIZE_MAX);
+    say_offers(preview);
     if (number_of(preview, "fault_count") > 0) {
         say_section(preview, "faults", "", FAULTS_SAID);
         say_section(preview, "questions", "doubtful: ", FAULTS_SAID);
@@ -234,8 +245,29 @@ static void print_cells(const json_t *shown)
     }
 }
 
+static void print_ranges(const json_t *sheet)
+{
+    const json_t *ranges = json_object_get(sheet, "ranges");
+    printf("Sheet %lld", number_of(sheet, "number"));
+    print_text(" (", text_of(sheet, "title"), "), as it is read. --answer corrects it:\n");
+    for (size_t i = 0; i < json_array_size(ranges); i++) {
+        const json_t *range = json_array_get(ranges, i);
+        printf("  mark-%lld-%s=%s\n", number_of(sheet, "number"),
+            json_string_value(json_array_get(range, 0)),
+            json_string_value(json_array_get(range, 1)));
+    }
+    (void)puts(json_array_size(ranges) == 0 ? "  no cell is read\n"
+            : json_array_size(ranges) == SHEET_VIEW_RANGES_MAX
+            ? "  … further ranges are not shown\n"
+            : "");
+}
+
 void import_show_tables(const json_t *preview)
 {
+    const json_t *sheets = json_object_get(json_object_get(preview, "markup"), "sheets");
+    for (size_t i = 0; i < json_array_size(sheets); i++) {
+        print_ranges(json_array_get(sheets, i));
+    }
     const json_t *tables = json_object_get(preview, "tables");
     for (size_t i = 0; i < json_array_size(tables); i++) {
         const json_t *table = json_array_get(tables, i);

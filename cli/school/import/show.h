@@ -14,7 +14,7 @@ int import_show_plan(const json_t *preview, bool takes_back);
 void import_show_refusal(const json_t *preview, const char *path);
 int import_show_loads(const json_t *loads);
 int import_show_json(const json_t *value);
-/* Each table of the files as it will be recorded, on standard output. */
+/* The markup of each sheet, and each table as it will be recorded, on standard output. */
 void import_show_tables(const json_t *preview);
 
 #endif

@@ -327,6 +327,54 @@ static void collect_absence(
     }
 }
 
+/* Two lessons of one day may stand on two printed pages. If both pages have the same marks on that
+ * day, the second only repeats it. */
+static void find_split_day(struct tables *t)
+{
+    const struct table_days before = t->days;
+    struct table_days days = {t->table.found->sheet, .first = UINT32_MAX};
+    for (size_t i = 0; i < t->table.count; i++) {
+        const uint32_t day = t->table.at[i].day;
+        days.first = day != 0 && day < days.first ? day : days.first;
+        days.last = day > days.last ? day : days.last;
+    }
+    for (size_t i = 0; i < t->table.count; i++) {
+        const struct listed_mark *mark = &t->table.at[i];
+        if (mark->pupil != NULL && (mark->day == days.first || mark->day == days.last)) {
+            const uint64_t sum = lookup_text(mark->pupil->name.surname) * (2 * mark->number + 1);
+            days.first_sum += mark->day == days.first ? sum : 0;
+            days.last_sum += mark->day == days.last ? sum : 0;
+        }
+    }
+    const bool is_split = days.sheet == before.sheet && days.first == before.last &&
+        days.first_sum != before.last_sum && before.first != days.last;
+    t->split_day = is_split ? days.first : 0;
+    t->days = days;
+}
+
+/* Counts the pupil's marks at this lesson, from 0: "5/4" has two. Where a table or a pupil's row
+ * comes a second time, its marks are the same ones again. */
+static unsigned position_of(
+    struct tables *t, const struct listed_mark *mark, struct old_lesson *lesson)
+{
+    struct counted {
+        const struct found_table *table;
+        const struct marked_pupil *row;
+        unsigned count;
+    };
+    const struct lookup_key key = LOOKUP_KEY(OLD_COUNTED, (uintptr_t)lesson, t->pupil);
+    struct counted *counted = lookup_first(&t->m->lookup, key);
+    if (counted == NULL) {
+        counted = job_array(t->l, 1, sizeof *counted);
+        lookup_add(t->l, &t->m->lookup, key, counted);
+    }
+    const bool goes_on = counted->table == t->table.found
+        ? counted->row == mark->pupil || t->table.has_days_in_rows
+        : mark->day == t->split_day;
+    *counted = (struct counted){t->table.found, mark->pupil, goes_on ? counted->count + 1 : 1};
+    return counted->count - 1;
+}
+
 /* A table does not say at which lesson of the day a mark was given, so all are of the first. A
  * lesson has room for one mark of a pupil. Each further one is for a work of that lesson. */
 static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
@@ -337,8 +385,9 @@ static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, 
         collect_absence(t, mark, lesson);
         return;
     }
-    if (mark->position > 0 || mark->work[0] != '\0') {
-        const char *key = job_format(t->l, "%u %.200s", mark->position, mark->work);
+    const unsigned position = position_of(t, mark, lesson);
+    if (position > 0 || mark->work[0] != '\0') {
+        const char *key = job_format(t->l, "%u %.200s", position, mark->work);
         const unsigned weight = mark->weight != 0 ? mark->weight : 1;
         work = old_work_of(t->m, mark->place, lesson, key);
         /* All marks of a work have its weight. */
@@ -394,6 +443,7 @@ static void find_row(struct tables *t, const struct marked_pupil *row)
 static void collect_table(struct tables *t)
 {
     size_t counts[OLD_NEWS] = {0};
+    find_split_day(t);
     for (size_t i = 0; i < t->table.count; i++) {
         struct listed_mark *mark = &t->table.at[i];
         if (i == 0 || mark->pupil != t->row) {
@@ -464,7 +514,8 @@ void class_tables_collect(struct old_marks *m)
     struct tables t = {.m = m,
         .l = l,
         .usual_year = find_year(l),
-        .options = {.choices = l->choices, .stands_below = shown_stands_below, .arg = l}};
+        .options = shown_finder_options(l),
+        .walk = {&t.options, .notes = &l->notes}};
     struct found_tables found = {0};
     learn_names(&t);
     for (size_t i = 0; i < l->book.count; i++) {
@@ -488,5 +539,15 @@ void class_tables_collect(struct old_marks *m)
         if (table_facts_read(&t, &found.at[i])) {
             collect_table(&t);
         }
+    }
+    for (size_t i = 0; i < l->book.count; i++) {
+        markup_name_unread(&l->book.sheets[i], &l->notes);
+    }
+    if (found.count == 0 && job_answer_is(l, "kind", "marks") && !l->roster->is_set) {
+        job_fault(l, NOWHERE, "%s",
+            SAY(l,
+                "no table of marks was found: mark the cells of marks, pupils, and days or periods",
+                "Таблицу отметок не нашли. На шаге «Лист» выделите отметки, учеников и дни или "
+                "периоды"));
     }
 }

@@ -13,10 +13,18 @@ struct class_answer {
     struct job_note *note; /* NULL if there was nothing to ask. */
 };
 
+/* The first and the last day on which a table has marks, each with a sum of these marks. */
+struct table_days {
+    const struct sheet *sheet;
+    uint32_t first, last;
+    uint64_t first_sum, last_sum;
+};
+
 struct tables {
     struct old_marks *m;
     struct lists *l;
     struct finder_options options;
+    struct walk walk;
     const Zhurnal__V1__SchoolYearOpened *usual_year;
     struct job_choice *years, *subjects, *months;
     /* Of the table that is being read. What its rows tell themselves may be zero. */
@@ -26,7 +34,9 @@ struct tables {
     const Zhurnal__V1__ClassFormed *table_class;
     uint64_t table_pupil, table_subject;
     struct value_period period;
-    bool is_waiting; /* For an answer. */
+    bool is_waiting;    /* For an answer. */
+    uint32_t split_day; /* Its first day, if the table before it has begun that day. Or 0. */
+    struct table_days days;
     /* Of the row that is being read. */
     const struct marked_pupil *row;
     const Zhurnal__V1__ClassFormed *class;

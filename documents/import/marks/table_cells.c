@@ -83,5 +83,7 @@ struct shown_cell *table_cells_show(
             ? job_format(l, "%s, %s", pupil_text(t), subject_text(l, mark, subject))
             : pupil_text(t);
     }
-    return shown_put(l, row, column, mark_text(l, mark));
+    struct shown_cell *cell = shown_put(l, row, column, mark_text(l, mark));
+    cell->place = mark->place;
+    return cell;
 }

@@ -84,8 +84,7 @@ static void settle_months(struct tables *t)
 {
     struct lists *l = t->l;
     struct marks_table *table = &t->table;
-    table->month = table->found->facts.month;
-    marks_table_look(table, &t->options, &l->notes);
+    marks_table_look(table);
     if (table->needs_month) {
         for (unsigned month = 1; month <= MONTHS; month++) {
             shown_offer(
@@ -99,7 +98,7 @@ static void settle_months(struct tables *t)
                     "В каком месяце первый день таблицы?"),
                 .shared_by = t->shown->key});
         table->month = value != NULL ? (unsigned)strtoul(value, NULL, DECIMAL) : 0;
-        marks_table_look(table, &t->options, &l->notes);
+        marks_table_look(table);
     }
     if (table->has_odd_months) {
         struct job_choice *choices = NULL;
@@ -283,6 +282,7 @@ static void settle_kind(struct tables *t, bool is_explained)
     struct lists *l = t->l;
     const struct found_table *found = t->table.found;
     const bool is_doubtful = found->unknown != NULL && !is_explained &&
+        !gestures_correct(t->options.gestures, found->sheet) &&
         (found->is_half_understood || !t->table.has_days);
     struct job_choice *choices = NULL;
     if (!is_doubtful && !found->is_of_absences) {
@@ -310,19 +310,19 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
     struct notes notes;
     t->shown = shown_add(l, found, "marks");
     t->shown->corner = SAY(l, "pupil", "Ученик в журнале");
-    t->table = (struct marks_table){.found = found};
+    marks_table_begin(&t->table, &t->walk, found);
     t->table_class = NULL;
     t->table_pupil = t->table_subject = 0;
     t->period = (struct value_period){0};
     t->is_waiting = false;
     if (t->shown->is_left_out) {
-        return false;
+        return shown_finish(l, t->shown, false);
     }
     settle_year(t);
     settle_months(t);
     /* The faults of a table that is left out must not block the load. */
     notes_init(&notes, &l->arena, l->notes.language);
-    marks_table_read(&t->table, &t->options, &notes);
+    marks_table_read(&t->table, &notes);
     job_check_memory(l);
     const struct lacks lacks = lacks_of(&t->table);
     if (t->year != NULL && !t->shown->is_left_out) {
@@ -340,6 +340,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
             settle_kind(t, is_explained);
         }
     }
+    t->is_waiting = shown_finish(l, t->shown, false);
     for (size_t i = 0; i < notes.count && !t->shown->is_left_out; i++) {
         notes_add(&l->notes, notes.at[i].kind, notes.at[i].place, "%s", notes.at[i].text);
     }

@@ -8,6 +8,7 @@
 
 #include "documents/import/model/lists_types.h"
 #include "documents/import/model/lookup.h"
+#include "documents/import/model/markups.h"
 #include "documents/tables/people_list.h"
 
 #include <setjmp.h>
@@ -66,6 +67,7 @@ struct lists {
     struct workbook book;
     const struct lists_file *xml;        /* The file, if it is XML that is no spreadsheet. */
     const struct table_choices *choices; /* What a person has chosen for the columns, or NULL. */
+    struct markups markups;              /* Its answers are those of `options`. */
     struct people_list people;           /* The rows of plain lists. */
     struct people_options people_options;
     struct timetable_load *timetable; /* NULL unless the files are a timetable. */
@@ -80,6 +82,8 @@ struct lists {
     struct job_notes sections[SECTION_COUNT];
     struct shown_table *tables, *last_table; /* See shown.h. */
     struct lookup shown;
+    const struct job_note *caption_note; /* The last question about captions, and its sheet. */
+    const struct sheet *caption_sheet;
     size_t open_count;
     size_t left_over;    /* Pupils who stay behind in a class of an earlier school year. */
     struct lookup asked; /* The keys of the answers that were looked for. */

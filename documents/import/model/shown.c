@@ -13,7 +13,6 @@ enum {
     ROWS_SHOWN_IF_ASKED = 2000,
     COLUMNS_SHOWN = 400,
 };
-enum { KEY_OF_ROW, KEY_OF_COLUMN, KEY_OF_QUESTION, KEY_OF_CHOICES, KEY_OF_CLASSES };
 
 static size_t sheet_number(const struct lists *l, const struct found_table *found)
 {
@@ -40,18 +39,6 @@ struct shown_table *shown_add(struct lists *l, const struct found_table *found, 
     *(l->last_table != NULL ? &l->last_table->next : &l->tables) = table;
     l->last_table = table;
     return table;
-}
-
-bool shown_stands_below(void *arg, struct place place, const char *caption)
-{
-    struct lists *l = arg;
-    struct job_note *note = job_note(l, SECTION_QUESTIONS, place,
-        SAY(l, "the headings of this sheet seem to stand below their tables. Of which is '%s'?",
-            "Похоже, подписи на этом листе стоят под таблицами. К какой относится «%s»?"),
-        notes_excerpt(&l->notes, caption));
-    job_choice(l, note, "above", SAY(l, "of the table above it", "К таблице над ней"));
-    job_choice(l, note, "below", SAY(l, "of the table below it", "К таблице под ней"));
-    return strcmp(job_ask(l, note, job_key(l, "caption-of", place, caption), NULL), "below") != 0;
 }
 
 /* ---- settings ---- */
@@ -92,7 +79,7 @@ void shown_offer(struct lists *l, struct job_choice **choices, const char *value
 static struct job_note *ask(
     struct lists *l, const struct found_table *found, const struct shown_setting *setting)
 {
-    const struct lookup_key key = LOOKUP_KEY(KEY_OF_QUESTION, lookup_text(setting->key), 0);
+    const struct lookup_key key = LOOKUP_KEY(SHOWN_QUESTION, lookup_text(setting->key), 0);
     struct job_note *note = lookup_first(&l->shown, key);
     if (note == NULL) {
         note = job_note(l, SECTION_QUESTIONS, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
@@ -139,6 +126,45 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
     return table->is_left_out ? NULL : setting.value;
 }
 
+bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
+{
+    struct markup_count count;
+    struct job_choice *choices = NULL;
+    const bool is_misunderstood = markup_is_misunderstood(table->found, &count);
+    if (!table->is_left_out && (is_misunderstood || has_unclear)) {
+        const char *first = notes_place(&l->notes,
+            (struct place){.row = count.first_wrong.row, .column = count.first_wrong.column});
+        shown_offer(
+            l, &choices, "omit", SAY(l, "load the rest", "Пропустить их, загрузить остальное"));
+        (void)shown_settle(l, table,
+            (struct shown_setting){"cells", SAY(l, "unclear cells", "Непонятные клетки"),
+                .choices = choices,
+                .question = is_misunderstood
+                    ? job_format(l,
+                          SAY(l,
+                              "the table seems to be misunderstood: %zu of its %zu values cannot "
+                              "be "
+                              "read, first %s. Correct its markup",
+                              "Похоже, таблица понята неверно: не читаются %zu из %zu клеток, "
+                              "первая "
+                              "из них: %s. Проверьте разметку листа"),
+                          count.wrong, count.values, first)
+                    : job_format(l,
+                          SAY(l, "some cells do not tell their subjects and teachers, first %s",
+                              "В некоторых клетках не понять предмет и учителя. Первая из них: %s"),
+                          first),
+                .shared_by = job_format(l, "%zu", sheet_number(l, table->found) - 1)});
+    }
+    bool is_waiting = false;
+    for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
+        is_waiting |= at->value == NULL && !table->is_left_out;
+    }
+    if (table->is_left_out || is_waiting) {
+        markup_settle(table->found, is_waiting ? VALUE_WAITING : VALUE_LEFT_OUT);
+    }
+    return is_waiting;
+}
+
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question)
 {
     const char *unknown = table->found->unknown;
@@ -151,7 +177,7 @@ const char *shown_question(struct lists *l, const struct shown_table *table, con
 
 static struct job_choice *classes_to_choose(struct lists *l, bool may_be_none)
 {
-    const struct lookup_key key = LOOKUP_KEY(KEY_OF_CLASSES, may_be_none, 0);
+    const struct lookup_key key = LOOKUP_KEY(SHOWN_CLASSES, may_be_none, 0);
     struct job_choice *choices = lookup_first(&l->shown, key);
     if (choices != NULL) {
         return choices;
@@ -217,12 +243,12 @@ static struct shown_line *line_of(
 struct shown_line *shown_row(struct lists *l, struct shown_table *table, uint64_t key)
 {
     return line_of(
-        l, &table->rows, LOOKUP_KEY(KEY_OF_ROW, (uintptr_t)table, key), table->rows.count);
+        l, &table->rows, LOOKUP_KEY(SHOWN_ROW, (uintptr_t)table, key), table->rows.count);
 }
 
 struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint64_t key)
 {
-    return line_of(l, &table->columns, LOOKUP_KEY(KEY_OF_COLUMN, (uintptr_t)table, key), key);
+    return line_of(l, &table->columns, LOOKUP_KEY(SHOWN_COLUMN, (uintptr_t)table, key), key);
 }
 
 struct shown_cell *shown_put(
@@ -324,7 +350,7 @@ static const char *summary_of(struct lists *l, const struct shown_table *table)
 /* A workbook may have hundreds of tables, so each list of choices is written once. */
 static json_int_t describe_choices(struct lists *l, const struct job_choice *choices)
 {
-    const struct lookup_key key = LOOKUP_KEY(KEY_OF_CHOICES, (uintptr_t)choices, 0);
+    const struct lookup_key key = LOOKUP_KEY(SHOWN_CHOICES, (uintptr_t)choices, 0);
     json_t *lists = json_object_get(l->json, "choices");
     size_t *number = lookup_first(&l->shown, key);
     if (number == NULL) {
@@ -366,12 +392,34 @@ static void describe_questions(struct lists *l, json_t *keys, const struct found
     }
 }
 
+/* What each value of the sheet on the screen will be recorded as. */
+static void describe_records(struct lists *l, json_t *view, const struct shown_table *table)
+{
+    const json_t *rows = json_object_get(view, "rows");
+    const json_int_t first = json_integer_value(json_object_get(json_array_get(rows, 0), "number"));
+    const json_int_t end = json_integer_value(json_object_get(view, "next_row"));
+    for (size_t i = 0; i < table->rows.count; i++) {
+        for (const struct shown_cell *at = table->rows.at[i]->cells; at != NULL; at = at->next) {
+            if (at->place.row >= first && (end == 0 || at->place.row < end)) {
+                (void)append(l, json_object_get(view, "records"),
+                    json_pack("{s:I, s:I, s:s, s:s, s:s, s:b}", "row", (json_int_t)at->place.row,
+                        "column", (json_int_t)at->place.column, "table", table->key, "where",
+                        notes_format(
+                            &l->notes, "%s, %s", table->rows.at[i]->label, at->column->label),
+                        "text", at->text, "left_out", at->is_left_out));
+            }
+        }
+    }
+}
+
 void shown_describe(struct lists *l)
 {
     const char *wanted = job_answer(l, "show");
     size_t cells = 0;
     json_decref(l->json);
-    l->json = json_pack("{s:[], s:[]}", "tables", "choices");
+    l->json = json_pack("{s:[], s:[], s:o}", "tables", "choices", "markup",
+        markups_describe(&l->markups, &l->book, &l->notes));
+    json_t *view = json_object_get(json_object_get(l->json, "markup"), "view");
     for (struct shown_table *table = l->tables; table != NULL; table = table->next) {
         const struct found_table *found = table->found;
         const struct place place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);
@@ -387,6 +435,10 @@ void shown_describe(struct lists *l)
             describe_setting(l, json_object_get(object, "settings"), at);
         }
         describe_questions(l, json_object_get(object, "questions"), found);
+        if (json_integer_value(json_object_get(view, "sheet")) ==
+            (json_int_t)sheet_number(l, found)) {
+            describe_records(l, view, table);
+        }
         cells += describe_cells(l, object, table,
             wanted != NULL && strcmp(wanted, table->key) == 0 ? ROWS_SHOWN_IF_ASKED
                 : cells < CELLS_SHOWN                         ? ROWS_SHOWN

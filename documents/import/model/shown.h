@@ -6,6 +6,9 @@
 #include "documents/import/model/job.h"
 #include "documents/tables/finder.h"
 
+/* The kinds of keys in lists.shown. */
+enum { SHOWN_ROW, SHOWN_COLUMN, SHOWN_QUESTION, SHOWN_CHOICES, SHOWN_CLASSES };
+
 /* One thing that holds for a whole table, such as its class. */
 struct shown_setting {
     const char *what, *label;   /* "class", «Класс» */
@@ -24,7 +27,8 @@ struct shown_setting {
 struct shown_cell {
     const struct shown_line *column;
     const char *text;
-    bool is_left_out; /* It may be set until the preview is written. */
+    struct place place; /* Of its value in the file. The caller may set it. */
+    bool is_left_out;   /* It may be set until the preview is written. */
     struct shown_cell *next;
 };
 
@@ -55,9 +59,8 @@ struct shown_table {
 /* `found` must live as long as the load. */
 struct shown_table *shown_add(struct lists *l, const struct found_table *found, const char *kind);
 
-/* For finder_options: asks whether the captions of a sheet stand below their tables. `arg` is the
- * load. */
-bool shown_stands_below(void *arg, struct place place, const char *caption);
+/* With the person's choices and gestures, and with questions about headings: see headings.c. */
+struct finder_options shown_finder_options(struct lists *l);
 
 /* What a person has chosen for this setting of the table, or NULL. */
 const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what);
@@ -68,6 +71,9 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
  * needed, it is a question only below a heading that has ended a class. */
 bool shown_settle_class(
     struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none);
+/* Call it when the table has been read. It asks what to do if too many of its values do not parse,
+ * or if `has_unclear`, and settles the markup. Returns whether the table waits for an answer. */
+bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear);
 /* Names the heading that is not understood, if there is one, before the question. */
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question);
 /* Adds to a sorted list of choices, unless it has the value. */
@@ -80,7 +86,7 @@ struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint
 struct shown_cell *shown_put(
     struct lists *l, struct shown_line *row, const struct shown_line *column, const char *text);
 
-/* Sets l->json to the members "tables" and "choices" of the preview. */
+/* Sets l->json to the members "tables", "choices" and "markup" of the preview. */
 void shown_describe(struct lists *l);
 
 #endif

@@ -42,44 +42,21 @@ static void show_hour(struct lists *l, struct shown_table *shown, const struct l
     row->label = hour->is_of_load
         ? notes_excerpt(&l->notes, hour->subject)
         : job_format(l, "%s, %u", words_of(WORDS_WEEKDAY, hour->weekday)->screen_short, hour->slot);
-    shown_put(l, row, column, text);
+    shown_put(l, row, column, text)->place = hour->place;
 }
 
-static void ask_about_cells(struct lesson_tables *t)
+static void finish_table(void *arg)
 {
-    struct lists *l = t->l;
-    struct job_choice *choices = NULL;
-    const struct place place = t->list->unclear_place;
-    shown_offer(l, &choices, "omit", SAY(l, "load the rest", "Пропустить их, загрузить остальное"));
-    const char *value = shown_settle(l, t->last,
-        (struct shown_setting){"cells", SAY(l, "unclear cells", "Непонятные клетки"),
-            .choices = choices,
-            .question = job_format(l,
-                SAY(l, "some cells do not tell their subjects and teachers, first %s",
-                    "В некоторых клетках не понять предмет и учителя. Первая из них: %s"),
-                notes_place(&l->notes, (struct place){.row = place.row, .column = place.column})),
-            .shared_by = job_format(
-                l, "%zu", (size_t)(sheet_whole(t->last->found->sheet) - l->book.sheets))});
-    t->is_waiting |= value == NULL && !t->last->is_left_out;
+    struct lesson_tables *t = arg;
+    t->is_waiting |= shown_finish(t->l, t->last, t->list->has_unclear);
     t->list->count = t->last->is_left_out ? t->first : t->list->count;
-    t->list->unclear_count = 0;
-}
-
-static void show_hours(struct lesson_tables *t)
-{
-    if (t->last != NULL && t->list->unclear_count > 0) {
-        ask_about_cells(t);
-    }
     const size_t count = t->list->count - t->first;
-    for (size_t i = t->first; t->last != NULL && i < t->list->count; i++) {
+    for (size_t i = t->first; i < t->list->count; i++) {
         show_hour(t->l, t->last, &t->list->at[i]);
     }
-    if (t->last != NULL && t->last->summary == NULL) {
-        t->last->summary = strcmp(t->last->kind, "teaching") == 0
-            ? job_format(t->l, SAY(t->l, "posts %zu", "Назначений: %zu"), count)
-            : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
-    }
-    t->first = t->list->count;
+    t->last->summary = strcmp(t->last->kind, "teaching") == 0
+        ? job_format(t->l, SAY(t->l, "posts %zu", "Назначений: %zu"), count)
+        : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
 }
 
 static void show_bells(
@@ -126,7 +103,7 @@ static bool settle_table(void *arg, struct timetable_table *table)
 {
     struct lesson_tables *t = arg;
     struct lists *l = t->l;
-    show_hours(t);
+    t->first = t->list->count;
     t->last = shown_add(l, table->found,
         table->is_load             ? "teaching"
             : table->bells != NULL ? "bells"
@@ -142,7 +119,6 @@ static bool settle_table(void *arg, struct timetable_table *table)
     if (table->needs_weekday && !t->last->is_left_out) {
         is_settled = settle_weekday(t, table) && is_settled;
     }
-    t->is_waiting |= !is_settled && !t->last->is_left_out;
     return is_settled;
 }
 
@@ -162,10 +138,7 @@ void timetable_read_files(struct timetable_load *load)
 {
     struct lists *l = load->l;
     struct lesson_tables t = {.l = l, .list = &load->list};
-    struct timetable_options options = {
-        .finder = {.choices = l->choices, .stands_below = shown_stands_below, .arg = l},
-        .settle = settle_table,
-        .arg = &t};
+    struct timetable_options options = {shown_finder_options(l), settle_table, finish_table, &t};
     const char *class = job_answer(l, "class");
     options.finder.skips_file_name =
         class != NULL && value_class(class, &options.finder.class_title);
@@ -180,7 +153,6 @@ void timetable_read_files(struct timetable_load *load)
         timetable_list_read(&load->list, &l->book.sheets[i], &options, &l->notes);
     }
     job_check_memory(l);
-    show_hours(&t);
     if (load->list.zero_place.row != 0) {
         ask_about_zero(l, load->list.zero_place);
     } else if (load->list.counts_from_zero && !t.is_waiting) {
@@ -188,13 +160,11 @@ void timetable_read_files(struct timetable_load *load)
             SAY(l, "the answer lesson-0 does not fit: the file has no lesson 0",
                 "В файле больше нет нулевого урока. Выберите его снова"));
     } else if (load->list.count == 0 && !load->list.has_bells && !t.is_waiting &&
-        !job_has_faults(l)) {
+        l->open_count == 0 && !job_has_faults(l)) {
         job_fault(l, NOWHERE, "%s",
-            SAY(l,
-                "no lesson was found: a timetable has columns for class, weekday, lesson and "
-                "subject, or classes or weekdays in its header",
-                "Не нашли ни одного урока. Нужны столбцы «Класс», «День недели», «Номер урока» и "
-                "«Предмет», либо классы или дни недели в шапке таблицы"));
+            SAY(l, "no lesson was found: mark the cells of lessons, classes, weekdays and numbers",
+                "Не нашли ни одного урока. На шаге «Лист» выделите уроки, классы, дни недели и "
+                "номера уроков"));
     }
 }
 

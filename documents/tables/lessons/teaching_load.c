@@ -60,10 +60,11 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes)
     return is_named && table_column(&table, CLASS) != SHEET_WHOLE;
 }
 
-/* Reads «6А», «6А (1 гр.)» or «6а(1)-0,5», with its hours at the end. Returns what follows it. */
-static const char *read_class(
-    struct timetable_list *list, const char *text, struct listed_hour hour, struct notes *notes)
+/* Reads «6А», «6А (1 гр.)» or «6а(1)-0,5», with its hours at the end, and moves *at behind it. */
+static bool read_class(
+    struct timetable_list *list, const char **at, struct listed_hour hour, struct notes *notes)
 {
+    const char *text = *at;
     size_t size = strcspn(text, ",;");
     const char *name = notes_format(notes, "%.*s", (int)size, text);
     const char *dash = strrchr(name, '-');
@@ -80,44 +81,53 @@ static const char *read_class(
         hour.group = notes_format(notes, "%c", *number);
         name = notes_format(notes, "%.*s", (int)(remark - name), name);
     }
-    if (value_class(name, &hour.class_title) && strlen(hour.class_title.letter) <= strlen("ИТ")) {
+    *at = text + size + strspn(text + size, ",; ");
+    if (value_class_cell(name, &hour.class_title) &&
+        strlen(hour.class_title.letter) <= strlen("ИТ")) {
         timetable_list_add(list, &hour, notes);
-    } else {
-        notes_add(notes, NOTE_WARNING, hour.place,
-            NOTES_IN(notes, "'%s' is not read: write classes as 5А, 5Б",
-                "«%s» не прочитано: запишите классы так: 5А, 5Б"),
-            notes_excerpt(notes, name));
+        return true;
     }
-    return text + size + strspn(text + size, ",; ");
+    notes_add(notes, NOTE_WARNING, hour.place,
+        NOTES_IN(notes, "'%s' is not read: write classes as 5А, 5Б",
+            "«%s» не прочитано: запишите классы так: 5А, 5Б"),
+        notes_excerpt(notes, name));
+    return false;
 }
 
-static void read_row(struct timetable_list *list, const struct table *table, size_t row,
-    struct listed_hour *hour, struct notes *notes)
+/* A value has the hours of the class that holds for it. Without such a class it names classes. */
+void teaching_load_read_row(
+    struct timetable_list *list, const struct walk *walk, struct notes *notes)
 {
-    const char *teacher = table_text(table, row, TEACHER);
-    const char *subject = table_text(table, row, SUBJECT);
-    const char *group = table_text(table, row, GROUP);
-    /* An empty cell means the same as in the row above, but not for another teacher. */
-    hour->subject = subject[0] != '\0' || teacher[0] != '\0' ? subject : hour->subject;
-    hour->teacher = value_has(teacher, "вакансия") ? ""
-        : teacher[0] != '\0'                       ? teacher
-                                                   : hour->teacher;
-    hour->group = value_is_none(group) || value_is(group, "весь класс|все") ? "" : group;
-    hour->place = table_place(table, row, SUBJECT);
-    if (value_has(teacher, "вакансия")) {
-        notes_add(notes, NOTE_NOT_READ, table_place(table, row, TEACHER), "%s",
-            NOTES_IN(notes, "a vacancy: these pages get no teacher",
-                "вакансия: учителя на эти страницы не назначаем"));
-    }
-    for (const char *at = table_text(table, row, CLASS); !value_is_none(at);) {
-        at = read_class(list, at, *hour, notes);
-    }
-    for (size_t column = 0; column < table->sheet->rows[row].count; column++) {
-        const char *hours = sheet_text(table->sheet, row, column);
-        if (strpbrk(hours, "123456789") != NULL && table->fields[column] == HOURS &&
-            class_of_column(table, column, &hour->class_title)) {
-            timetable_list_add(list, hour, notes);
+    for (size_t column = walk->first_value; column < walk->sheet->width; column++) {
+        const char *text = sheet_spread(walk->sheet, walk->row, column);
+        if (!walk_has_value(walk, column) || value_is_none(text)) {
+            continue;
         }
+        const char *class = walk_text(walk, AS_CLASS, column);
+        const char *group = walk_text(walk, AS_GROUP, column);
+        struct listed_hour hour = {.place = sheet_place(walk->sheet, walk->row, column),
+            .is_of_load = true,
+            .subject = walk_text(walk, AS_SUBJECT, column),
+            .teacher = walk_text(walk, AS_TEACHER, column),
+            .room = "",
+            .group = value_is_none(group) || value_is(group, "весь класс|все") ? "" : group};
+        if (value_has(hour.teacher, "вакансия")) {
+            notes_add(notes, NOTE_NOT_READ, hour.place, "%s",
+                NOTES_IN(notes, "a vacancy: these pages get no teacher",
+                    "вакансия: учителя на эти страницы не назначаем"));
+            hour.teacher = "";
+        }
+        bool is_read = true;
+        const char *at = class[0] == '\0' ? text : strpbrk(text, "123456789") != NULL ? class : "";
+        if (at == class && walk_heading(walk, AS_CLASS, column)->is_above &&
+            value_class_cell(class, &hour.class_title)) {
+            timetable_list_add(list, &hour, notes); /* Over a column, «8А-1» has no hours. */
+            at = "";
+        }
+        while (!value_is_none(at)) {
+            is_read &= read_class(list, &at, hour, notes);
+        }
+        walk_settle(walk, column, is_read ? VALUE_USED : VALUE_WRONG);
     }
 }
 
@@ -139,5 +149,30 @@ static bool prepare(struct table *table, struct notes *notes)
     return has_posts(table);
 }
 
+/* An empty cell means the same as in the row above, but not for another teacher. */
+static void propose(const struct table *table, struct notes *notes)
+{
+    static const markup_role roles[FIELDS] = {AS_TEACHER, AS_SUBJECT, AS_VALUE, AS_GROUP, AS_HOURS};
+    const struct sheet *sheet = table->sheet;
+    table_propose(table, roles, 0, notes);
+    for (size_t row = table->header_end; row < table->end; row++) {
+        if (table->kinds[row] == TABLE_DATA && table_text(table, row, TEACHER)[0] != '\0') {
+            markup_set(sheet, row, table_column(table, SUBJECT), AS_SUBJECT);
+        }
+    }
+    for (size_t column = 0; column < sheet->width; column++) {
+        const bool is_of_class = table->fields[column] == HOURS &&
+            class_of_column(table, column, &(struct class_title){0});
+        /* A column of classes ends the class that stands over the column before it. */
+        if (is_of_class || table->fields[column] == CLASS) {
+            markup_set_text(sheet, table->header_end - 1, column, AS_CLASS,
+                is_of_class ? table->headings[column] : "", notes);
+        }
+        for (size_t row = table->header_end; is_of_class && row < table->end; row++) {
+            markup_set(sheet, row, column, table->kinds[row] == TABLE_DATA ? AS_VALUE : AS_NONE);
+        }
+    }
+}
+
 const struct timetable_form teaching_load_form = {
-    {.fields = fields, .count = FIELDS}, true, prepare, read_row};
+    {.fields = fields, .count = FIELDS}, prepare, propose};

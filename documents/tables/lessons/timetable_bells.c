@@ -85,6 +85,7 @@ static const char *heading_of(const struct bell_column *c, size_t first, struct 
         }
         const char *text = notes_excerpt(notes, sheet_spread(c->sheet, row, i));
         if (text[0] != '\0' && !timetable_bell(text, &(struct listed_bell){0})) {
+            markup_set(c->sheet, row, i, AS_LABEL);
             heading = notes_format(notes, "%s%s%s", text, heading[0] != '\0' ? ". " : "", heading);
         }
     }
@@ -111,6 +112,12 @@ static size_t read_table(struct timetable_list *list, const struct bell_column *
         last = slot % TIMETABLE_SLOT_ZERO;
         keeps[row] = bell_at(c->sheet, row, c->column, &bell);
         bells[last] = keeps[row] ? bell : bells[last];
+        markup_set(c->sheet, row, c->of_slots, AS_SLOT);
+        for (size_t at = c->column; keeps[row] && at <= c->column + 1; at++) {
+            if (at == c->column || !timetable_bell(sheet_text(c->sheet, row, c->column), &bell)) {
+                markup_set(c->sheet, row, at, AS_TIME);
+            }
+        }
         end = row + 1;
     }
     const char *heading = heading_of(c, first, notes);
@@ -127,7 +134,7 @@ static size_t read_table(struct timetable_list *list, const struct bell_column *
             NOTES_IN(notes, "the bells '%s' are not for all classes and weeks: set them by hand",
                 "звонки «%s» – не для всех классов или недель: задайте их в расписании"),
             heading);
-    } else if (timetable_list_begin(list, &table, options)) {
+    } else if (options->settle == NULL || options->settle(options->arg, &table)) {
         list->has_bells = true;
         for (unsigned slot = 0; slot <= last; slot++) {
             if (bells[slot].to_minute != 0) {
@@ -143,7 +150,6 @@ void timetable_bells_read(struct timetable_list *list, const struct sheet *sheet
     const struct timetable_options *options, struct notes *notes)
 {
     struct bell_column c = {.sheet = sheet, .of_slots = SHEET_WHOLE};
-    bool has_table = false;
     for (; c.column < sheet->width; c.column++) {
         /* Breaks have small numbers too, but these do not count the lessons. */
         unsigned slot = 0;
@@ -158,13 +164,7 @@ void timetable_bells_read(struct timetable_list *list, const struct sheet *sheet
                 bell_at(sheet, row, c.column, &(struct listed_bell){0})) {
                 c.top = read_table(list, &c, row, options, notes);
                 row = c.top - 1;
-                has_table = true;
             }
         }
-    }
-    if (!has_table) {
-        notes_add(notes, NOTE_NOT_READ, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
-            NOTES_IN(notes, "no bells are read: each needs the number of its lesson",
-                "звонки не прочитаны: у каждого должен стоять номер урока"));
     }
 }

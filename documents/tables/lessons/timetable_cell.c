@@ -223,7 +223,7 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
     struct words words;
     struct cell_parts *subjects = &cell->subjects;
     bool is_in_subject = false;
-    if (value_is_none(text)) {
+    if (value_is_none(text) || value_is(text, "нет урока")) {
         return;
     }
     cell->has_too_many |= !split(text, &words, notes);
@@ -326,6 +326,21 @@ void timetable_cell_take(
     }
 }
 
+void timetable_cell_take_group(struct timetable_cell *cell, const char *text, struct notes *notes)
+{
+    struct timetable_cell alone = {0};
+    timetable_cell_read(&alone, text, notes);
+    if (alone.teachers.count + alone.groups.count > 0) {
+        timetable_cell_read(cell, text, notes);
+    } else {
+        timetable_cell_take(cell, &cell->groups, text, notes);
+    }
+    /* «Английский язык | 1 | / | 2»: the second group has the subject of the first. */
+    if (cell->subjects.count == 1 && cell->groups.count == 2) {
+        push(cell, &cell->subjects, cell->subjects.at[0]);
+    }
+}
+
 /* ---- what a cell begins with ---- */
 
 const char *timetable_cell_slot(const char *text, unsigned *slot)
@@ -349,7 +364,7 @@ const char *timetable_cell_class(const char *text, struct class_title *title)
         return NULL;
     }
     (void)snprintf(name, sizeof name, "%s%s", words[0], words[1]);
-    return value_class(name, title) ? rest + strspn(rest, " -:") : NULL;
+    return value_class_cell(name, title) ? rest + strspn(rest, " -:") : NULL;
 }
 
 const char *timetable_cell_lesson(const char **lines, struct notes *notes)
@@ -390,7 +405,7 @@ static bool is_together(const struct timetable_cell *cell)
     return is_same;
 }
 
-void timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
+bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
     struct timetable_list *list, struct notes *notes)
 {
     const size_t subjects = is_together(cell) ? 1 : cell->subjects.count;
@@ -401,23 +416,25 @@ void timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
             NOTES_IN(notes, "the teachers: commas do not tell who has which subject, a slash does",
                 "учителя: по запятым не понять, кто что ведёт. Разделите группы косой чертой"));
     }
-    if (cell->has_too_many || subjects == 0 ||
-        (subjects > 1 && teachers > 0 && teachers != subjects)) {
-        if (count == 0 && !cell->has_too_many && cell->rooms.count > 0) {
+    const bool has_too_many = cell->has_too_many ||
+        (subjects > 0 && cell->has_guessed_room && cell->room_columns > count &&
+            cell->room_columns > cell->subjects.count);
+    if (has_too_many || subjects == 0 || (subjects > 1 && teachers > 0 && teachers != subjects)) {
+        if (count == 0 && !has_too_many && cell->rooms.count > 0) {
             notes_add(notes, NOTE_WARNING, at->place,
                 NOTES_IN(notes, "the room %s has no lesson, and is not read",
                     "у кабинета «%s» нет урока, он не прочитан"),
                 notes_excerpt(notes, cell->rooms.at[0]));
-        } else if (count > 0 || cell->has_too_many) {
-            list->unclear_place = list->unclear_count++ == 0 ? at->place : list->unclear_place;
+        } else if (count > 0 || has_too_many) {
+            list->has_unclear = true;
             notes_add(notes, NOTE_NOT_READ, at->place, "%s",
                 NOTES_IN(notes,
-                    "it is not clear which subject this is and who teaches it: write the subject, "
-                    "the teacher and the room, with a slash between groups",
-                    "непонятно, какой это предмет и кто его ведёт: напишите предмет, учителя и "
-                    "кабинет, а группы разделите косой чертой"));
+                    "it is not clear which subject, teacher and room belong together: mark the "
+                    "cells of this lesson, or put a slash between its groups",
+                    "непонятно, где здесь предмет, учитель и кабинет: отметьте клетки этого урока "
+                    "на шаге «Лист» или разделите группы косой чертой"));
         }
-        return;
+        return count == 0 && !has_too_many && cell->rooms.count == 0;
     }
     struct cell_parts rooms = cell->rooms;
     if (subjects < cell->subjects.count) {
@@ -431,13 +448,14 @@ void timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         unsigned week = cell->weeks[subjects > 1 ? i : 0];
         hour.week = week != 0 ? week : at->week;
         hour.subject = part_of(&cell->subjects, i);
-        hour.teacher = teachers > 0 ? part_of(&cell->teachers, i) : "";
-        hour.room = part_of(&rooms, i);
-        hour.group = cell->groups.count == count ? cell->groups.at[i] : "";
+        hour.teacher = teachers > 0 ? part_of(&cell->teachers, i) : at->teacher;
+        hour.room = rooms.count > 0 ? part_of(&rooms, i) : at->room;
+        hour.group = cell->groups.count == count ? cell->groups.at[i] : count == 1 ? at->group : "";
         const size_t piece = count == subjects && week == 0 ? cell->piece_of[i] : 0;
         if (hour.group[0] == '\0' && (piece > 0 || (count > 1 && (week == 0 || subjects == 1)))) {
             hour.group = notes_format(notes, "%zu", piece > 0 ? piece : i + 1);
         }
         timetable_list_add(list, &hour, notes);
     }
+    return true;
 }

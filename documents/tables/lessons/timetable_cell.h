@@ -18,7 +18,9 @@ struct timetable_cell {
     unsigned weeks[CELL_PARTS_MAX]; /* Of each subject. */
     /* Of a lesson in several cells: how many were read, and in which each subject stood. */
     unsigned pieces, piece_of[CELL_PARTS_MAX];
-    size_t piece_begins; /* The first subject of the last cell that had one. */
+    size_t piece_begins;   /* The first subject of the last cell that had one. */
+    size_t room_columns;   /* From how many columns its rooms come. A group has only one. */
+    bool has_guessed_room; /* No heading or person has said that such a column holds rooms. */
     bool is_side_by_side;
     bool is_unpaired; /* Nothing tells which teacher has which subject. */
     bool has_too_many;
@@ -29,6 +31,9 @@ struct timetable_cell {
 void timetable_cell_read(struct timetable_cell *cell, const char *text, struct notes *notes);
 void timetable_cell_take(
     struct timetable_cell *cell, struct cell_parts *parts, const char *text, struct notes *notes);
+
+/* For a cell that names the group, perhaps with its teacher: "1", «Цой И. Л.:1». */
+void timetable_cell_take_group(struct timetable_cell *cell, const char *text, struct notes *notes);
 
 /* The same as timetable_cell_read() for the next of the cells that lie side by side or below each
  * other, one for each group. Behind an empty one a subject is that of a later group. */
@@ -46,8 +51,9 @@ const char *timetable_cell_class(const char *text, struct class_title *title);
  * moves *lines to the next one, or to NULL. */
 const char *timetable_cell_lesson(const char **lines, struct notes *notes);
 
-/* Adds an hour for each group of the cell. `at` has the place, the class and the time. */
-void timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
+/* Adds an hour for each group of the cell. `at` has the place, the class and the time, and the
+ * teacher, room and group for a cell that names none. Returns false if the cell does not parse. */
+bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
     struct timetable_list *list, struct notes *notes);
 
 #endif

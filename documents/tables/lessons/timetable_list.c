@@ -1,13 +1,13 @@
 #include "documents/tables/lessons/timetable_list.h"
 
-#include "documents/tables/lessons/timetable_cell.h"
+#include "documents/tables/markup/gestures.h"
 
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { DECIMAL = 10, WORD_SIZE = 40, SAMPLE_ROWS = 60 };
+enum { DECIMAL = 10, WORD_SIZE = 40, NAME_SIZE = 80, LETTER_SIZE_MAX = 6, SAMPLE_ROWS = 60 };
 
 enum { CLASS, WEEKDAY, SLOT, SUBJECT, TEACHER, ROOM, GROUP, WEEK, TIME, END, FIELDS };
 
@@ -26,6 +26,27 @@ static const struct table_field fields[FIELDS] = {
 
 /* ---- what all readers share ---- */
 
+bool timetable_class(const char *text, struct class_title *title)
+{
+    struct class_title found;
+    char name[NAME_SIZE];
+    const size_t size = strcspn(text, "(");
+    if (size >= sizeof name) {
+        return false;
+    }
+    memcpy(name, text, size);
+    name[size] = '\0';
+    bool is_class = ((value_class_cell(name, &found) && found.letter[0] != '\0') ||
+                        value_class(text, &found)) &&
+        strlen(found.letter) <= LETTER_SIZE_MAX &&
+        (found.letter[0] != '\0' || value_has(text, "класс|кл")) &&
+        !timetable_slot(text, &(unsigned){0});
+    if (is_class) {
+        *title = found;
+    }
+    return is_class;
+}
+
 bool timetable_slot(const char *text, unsigned *slot)
 {
     char *end = NULL;
@@ -34,8 +55,8 @@ bool timetable_slot(const char *text, unsigned *slot)
     if (end == NULL || number > TIMETABLE_SLOTS_MAX) {
         return false;
     }
-    bool is_slot = *end == '\0' || strcmp(end, ".") == 0 || strcmp(end, ")") == 0 ||
-        value_is(end, "урок|й урок|ур") || strcmp(end, "-й") == 0 ||
+    bool is_slot = *end == '\0' || strcmp(end, ".") == 0 || strcmp(end, ".0") == 0 ||
+        strcmp(end, ")") == 0 || value_is(end, "урок|й урок|ур") || strcmp(end, "-й") == 0 ||
         ((*end == ' ' || (*end == '.' && end[1] == ' ')) && timetable_bell(end, &bell));
     *slot = !is_slot ? *slot : number != 0 ? (unsigned)number : TIMETABLE_SLOT_ZERO;
     return is_slot;
@@ -107,37 +128,23 @@ unsigned timetable_list_add_bell(
     return slot != 0 && slot != TIMETABLE_SLOT_ZERO ? shift : 0;
 }
 
-bool timetable_list_begin(struct timetable_list *list, struct timetable_table *table,
-    const struct timetable_options *options)
-{
-    const struct found_table *found = table->found;
-    if (found->is_cut_off || found->own.class_title.grade != 0 || table->class_title.grade == 0) {
-        table->class_title = found->facts.class_title;
-    }
-    if (found->is_cut_off || found->own.weekday != 0 || table->weekday == 0) {
-        table->weekday = found->facts.weekday;
-    }
-    list->has_said_lack = false;
-    return options->settle == NULL || options->settle(options->arg, table);
-}
-
 static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct notes *notes)
 {
     if (hour->class_title.grade == 0) {
         return NOTES_IN(notes, "has no class", "не указан класс");
     }
     if (hour->subject[0] == '\0') {
-        return NOTES_IN(notes, "has no subject: give the table a column «Предмет», or leave it out",
-            "не указан предмет: добавьте столбец «Предмет» или уберите таблицу кнопкой «Не "
-            "загружать»");
+        return NOTES_IN(notes, "has no subject: mark the cells that name the subjects",
+            "не указан предмет: выделите клетки с предметами на шаге «Лист»");
     }
     if (!hour->is_of_load && hour->weekday == 0) {
-        return NOTES_IN(notes, "has no weekday: it must stand in the first row of its day",
-            "не указан день недели: он должен стоять в первой строке дня");
+        return NOTES_IN(notes, "has no weekday: mark each day together with all its rows",
+            "не указан день недели: на шаге «Лист» выделите каждый день вместе со всеми его "
+            "строками");
     }
     return !hour->is_of_load && (hour->slot == 0 || slot > TIMETABLE_SLOTS_MAX)
-        ? NOTES_IN(notes, "has no number: lessons count from 1",
-              "не указан номер: уроки считают с первого")
+        ? NOTES_IN(notes, "has no number: mark the cells that number the lessons",
+              "не указан номер: выделите клетки с номерами уроков на шаге «Лист»")
         : NULL;
 }
 
@@ -192,33 +199,6 @@ static bool has_day_as_heading(const struct sheet *sheet, struct notes *notes)
     return has_day;
 }
 
-/* An empty cell of class, day or number means the same as in the row above. */
-static bool read_time(
-    const struct table *table, size_t row, struct listed_hour *at, struct notes *notes)
-{
-    const char *class = table_text(table, row, CLASS);
-    const char *day = table_text(table, row, WEEKDAY);
-    const char *slot = table_text(table, row, SLOT);
-    int wrong = FIELDS;
-    if (class[0] != '\0' && !value_class(class, &at->class_title)) {
-        wrong = CLASS;
-    } else if (day[0] != '\0' && !timetable_weekday(day, &at->weekday) &&
-        !value_weekday(day, &at->weekday)) {
-        wrong = WEEKDAY;
-    } else if (slot[0] != '\0' && !timetable_slot(slot, &at->slot)) {
-        wrong = SLOT;
-    } else if (!timetable_cell_week(table_text(table, row, WEEK), &at->week)) {
-        wrong = WEEK;
-    }
-    if (wrong != FIELDS) {
-        notes_add(notes, NOTE_FAULT, table_place(table, row, wrong),
-            NOTES_IN(notes, "%s does not fit the column %s", "«%s» не подходит для столбца «%s»"),
-            notes_excerpt(notes, table_text(table, row, wrong)),
-            NOTES_IN(notes, fields[wrong].key, fields[wrong].label));
-    }
-    return wrong == FIELDS;
-}
-
 /* A row of one cell is a heading, unless it goes on with the lesson above it. */
 static bool is_heading(const struct table *table, size_t row)
 {
@@ -269,48 +249,19 @@ static bool prepare(struct table *table, struct notes *notes)
     return is_list(table);
 }
 
-static void read_row(struct timetable_list *list, const struct table *table, size_t row,
-    struct listed_hour *at, struct notes *notes)
+static void propose(const struct table *table, struct notes *notes)
 {
-    if (!read_time(table, row, at, notes)) {
-        return;
-    }
-    struct timetable_cell cell = {0};
-    struct listed_bell bell;
-    const char *subject = table_text(table, row, SUBJECT);
-    timetable_cell_read(&cell, subject, notes);
-    if (table_column(table, ROOM) != SHEET_WHOLE && cell.subjects.count == 1 &&
-        cell.teachers.count + cell.groups.count + cell.weeks[0] == 0) {
-        /* With a column for the room, «Проект 2» is a whole name. */
-        cell = (struct timetable_cell){.subjects = {{subject}, 1}};
-    }
-    const bool is_bare =
-        cell.teachers.count + cell.groups.count + cell.rooms.count + cell.weeks[0] == 0;
-    timetable_cell_take(&cell, &cell.teachers, table_text(table, row, TEACHER), notes);
-    if (is_bare && cell.subjects.count > 1 && cell.teachers.count == 1) {
-        /* One teacher has no two groups at once, so the slash belongs to the name. */
-        cell.subjects = (struct cell_parts){{subject}, 1};
-    }
-    timetable_cell_take(&cell, &cell.rooms, table_text(table, row, ROOM), notes);
-    if (!value_is(table_text(table, row, GROUP), "весь класс|все|entire class")) {
-        timetable_cell_take(&cell, &cell.groups, table_text(table, row, GROUP), notes);
-    }
-    struct listed_hour hour = *at;
-    const char *end = table_text(table, row, END);
-    if (timetable_bell(notes_format(notes, "%s %s", table_text(table, row, TIME), end), &bell)) {
-        const unsigned shift = timetable_list_add_bell(list, 0, at->slot, bell);
-        hour.shift = hour.shift != 0 ? hour.shift : shift;
-    }
-    hour.place = table_place(table, row, SUBJECT);
-    timetable_cell_add(&cell, &hour, list, notes);
+    static const markup_role roles[FIELDS] = {AS_CLASS, AS_WEEKDAY, AS_SLOT, AS_VALUE, AS_TEACHER,
+        AS_ROOM, AS_GROUP, AS_WEEK, AS_TIME, AS_TIME};
+    table_propose(table, roles, 1U << TEACHER, notes);
 }
 
 static const struct timetable_form lesson_form = {
-    {.fields = fields, .count = FIELDS}, false, prepare, read_row};
+    {.fields = fields, .count = FIELDS}, prepare, propose};
 
 /* ---- a sheet ---- */
 
-struct list_reading {
+struct list_guess {
     struct timetable_list *list;
     const struct timetable_form *form;
     const struct table_choices *choices;
@@ -319,66 +270,34 @@ struct list_reading {
 
 static void read_header(void *arg, struct header *header)
 {
-    const struct list_reading *r = arg;
+    const struct list_guess *r = arg;
     struct timetable_list *list = r->list;
-    struct table *table = arena_alloc(r->notes->arena, sizeof *table);
-    struct table *shown = arena_grow(
-        r->notes->arena, list->tables, list->table_count, sizeof *shown, &list->table_room);
-    if (table == NULL || shown == NULL ||
-        !table_of_header(table, header, &r->form->form, r->choices, r->notes)) {
+    struct table *tables = arena_grow(
+        r->notes->arena, list->tables, list->table_count, sizeof *tables, &list->table_room);
+    if (tables == NULL) {
         return;
     }
-    if (r->form->prepare(table, r->notes)) {
-        header->columns = table;
-        table_report(table, r->notes);
-    } else {
-        notes_add(r->notes, NOTE_NOT_READ,
-            sheet_place(table->sheet, table->begin > 0 ? table->begin : SHEET_WHOLE, SHEET_WHOLE),
-            "%s",
-            r->form->is_load
-                ? NOTES_IN(r->notes, "this table is no teaching load", "эта таблица – не нагрузка")
-                : NOTES_IN(r->notes,
-                      "it has neither columns for the day, the lesson and the subject, nor classes "
-                      "or "
-                      "weekdays in its header",
-                      "здесь нет ни столбцов «День недели», «Номер урока» и «Предмет», ни классов "
-                      "или "
-                      "дней недели в шапке"));
+    list->tables = tables;
+    struct table *table = &tables[list->table_count];
+    if (!table_of_header(table, header, &r->form->form, r->choices, r->notes)) {
+        return;
     }
-    list->tables = shown;
-    shown[list->table_count++] = *table;
+    list->table_count++;
+    if (r->form->prepare(table, r->notes)) {
+        r->form->propose(table, r->notes);
+        return;
+    }
+    for (size_t row = header->rows_begin; row < header->rows_end; row++) {
+        header->kinds[row] = TABLE_OTHER;
+    }
 }
 
-static void read_lists(struct timetable_list *list, const struct sheet *sheet,
-    const struct timetable_form *form, const struct timetable_options *options, struct notes *notes)
+static bool is_list_of_lessons(const struct sheet *sheet, struct notes *notes)
 {
-    struct list_reading r = {list, form, options->finder.choices, notes};
-    const struct table_kind kind = {.form = &form->form, .read = read_header, .arg = &r};
-    struct listed_hour at = {.is_of_load = form->is_load, .subject = "", .teacher = "", .room = ""};
-    struct found_tables found = {0};
-    (void)finder_find(&found, sheet, &kind, &options->finder, notes);
-    for (size_t i = 0; i < found.count; i++) {
-        const struct table *table = found.at[i].head->columns;
-        if (table == NULL) {
-            continue;
-        }
-        struct timetable_table next = {.found = &found.at[i],
-            .is_load = form->is_load,
-            .needs_class = !form->is_load && table_column(table, CLASS) == SHEET_WHOLE,
-            .needs_weekday = !form->is_load && table_column(table, WEEKDAY) == SHEET_WHOLE,
-            .class_title = at.class_title,
-            .weekday = at.weekday};
-        const bool is_read = timetable_list_begin(list, &next, options);
-        at.class_title = next.class_title;
-        at.weekday = form->is_load ? 0 : next.weekday;
-        at.shift = form->is_load ? 0 : next.found->facts.shift;
-        for (size_t row = next.found->begin; is_read && row < next.found->end && !list->is_full;
-             row++) {
-            if (table->kinds[row] == TABLE_DATA) {
-                form->read_row(list, table, row, &at, notes);
-            }
-        }
-    }
+    struct notes silent;
+    struct table table;
+    notes_init(&silent, notes->arena, notes->language);
+    return table_find(&table, sheet, &lesson_form.form, NULL, &silent) && prepare(&table, &silent);
 }
 
 /* «Класс: | 5А» also stands above a list of pupils, and weekdays above a table of marks. */
@@ -421,27 +340,34 @@ static bool has_rows_of_lessons(const struct sheet *sheet)
 
 bool timetable_list_fits(const struct sheet *sheet, struct notes *notes)
 {
-    struct notes silent;
-    struct table table;
-    notes_init(&silent, notes->arena, notes->language);
     return (timetable_grid_fits(sheet) && is_about_lessons(sheet)) || has_rows_of_lessons(sheet) ||
-        (table_find(&table, sheet, &lesson_form.form, NULL, &silent) && prepare(&table, &silent)) ||
-        teaching_load_fits(sheet, notes);
+        is_list_of_lessons(sheet, notes) || teaching_load_fits(sheet, notes);
 }
 
 void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes)
 {
-    if (!table_wants(options->finder.choices, sheet, notes)) {
+    const struct finder_options *finder = &options->finder;
+    if (!table_wants(finder->choices, sheet, notes) || !markup_begin(sheet, notes)) {
         return;
     }
-    if (teaching_load_fits(sheet, notes)) {
-        read_lists(list, sheet, &teaching_load_form, options, notes);
-    } else if (timetable_bells_fit(sheet)) {
+    /* What a guesser doubts, a person may have settled. */
+    const bool is_corrected = gestures_correct(finder->gestures, sheet);
+    struct notes silent;
+    notes_init(&silent, notes->arena, notes->language);
+    struct list_guess guess = {list, &lesson_form, finder->choices, is_corrected ? &silent : notes};
+    struct found_tables found = {0};
+    guess.form = teaching_load_fits(sheet, notes) ? &teaching_load_form : guess.form;
+    if (guess.form == &lesson_form && !is_corrected && timetable_bells_fit(sheet)) {
         timetable_bells_read(list, sheet, options, notes);
-    } else if (timetable_grid_fits(sheet)) {
-        timetable_grid_read(list, sheet, options, notes);
+    } else if (guess.form == &lesson_form &&
+        (timetable_grid_fits(sheet) || (is_corrected && !is_list_of_lessons(sheet, notes)))) {
+        timetable_grid_find(&found, list, sheet, finder, guess.notes);
     } else {
-        read_lists(list, sheet, &lesson_form, options, notes);
+        const struct table_kind kind = {
+            .form = &guess.form->form, .read = read_header, .arg = &guess};
+        (void)finder_find(&found, sheet, &kind, finder, notes);
     }
+    timetable_read_tables(list, &found, options, notes);
+    markup_name_unread(sheet, notes);
 }

@@ -1,15 +1,16 @@
 /* A school's timetable as rows of lessons, from a table or from the XML of aSc Timetables. It knows
  * nothing of the journal; ../timetable/ finds the classes, subjects and teachers.
  *
- * A table is a list with a lesson in each row, or a grid. A grid has classes, weekdays or both
- * over its columns, and the rest of a lesson's place at the beginning of its row. In a
- * grid of teachers each cell begins with its class. A teaching load gives hours without a time.
+ * A markup is proposed for a list with a lesson in each row, and for a grid. A grid has classes,
+ * weekdays or both over its columns, and the rest of a lesson's place at the beginning of its row.
+ * In a grid of teachers each cell begins with its class. A teaching load gives hours without a
+ * time.
  *
  * Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_LESSONS_TIMETABLE_LIST_H
 #define DOCUMENTS_TABLES_LESSONS_TIMETABLE_LIST_H
 
-#include "documents/tables/finder.h"
+#include "documents/tables/markup/walk.h"
 
 enum { TIMETABLE_SLOTS_MAX = 30, TIMETABLE_HOURS_MAX = 20000, TIMETABLE_SHIFTS = 2 };
 enum { TIMETABLE_WEEKDAYS = 7 };
@@ -45,9 +46,8 @@ struct timetable_list {
     bool counts_from_zero;
     struct place zero_place; /* Of the first lesson 0; its row is 0 if there is none. */
     bool has_said_lack;      /* A table has one such fault, and not one for each cell. */
-    /* The cells of the last table that tell no lesson. The caller must ask what to do with them. */
-    size_t unclear_count;
-    struct place unclear_place;
+    /* The last table has cells that tell no lesson. The caller must ask what to do with them. */
+    bool has_unclear;
     bool is_full;
     /* For the screen of columns: the sheets that are lists. */
     struct table *tables;
@@ -76,10 +76,12 @@ struct timetable_options {
     /* Is called before each table is read, and returns false to leave it out. It may change the
      * class and the weekday. May be NULL. */
     bool (*settle)(void *arg, struct timetable_table *table);
+    /* Is called after each of them, also after one that is left out. May be NULL. */
+    void (*finish)(void *arg);
     void *arg;
 };
 
-/* Adds the lessons of one sheet. */
+/* Gives the sheet its markup, adds its lessons, and names the cells that are not read. */
 void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes);
 
@@ -99,20 +101,23 @@ unsigned timetable_list_add_bell(
 /* A list with a lesson, or a post of a teacher, in each row. */
 struct timetable_form {
     struct table_form form;
-    bool is_load;
     /* Completes the columns and the kinds of rows. Returns false if it is no such list. */
     bool (*prepare)(struct table *table, struct notes *notes);
-    /* `hour` has what the rows above have said. */
-    void (*read_row)(struct timetable_list *list, const struct table *table, size_t row,
-        struct listed_hour *hour, struct notes *notes);
+    void (*propose)(const struct table *table, struct notes *notes);
 };
 extern const struct timetable_form teaching_load_form;
+/* Adds the posts of the row that the walk is in. */
+void teaching_load_read_row(
+    struct timetable_list *list, const struct walk *walk, struct notes *notes);
 
-/* `table` has the class and the weekday of the rows above it, and gets its own. Returns whether it
- * is to be read. */
-bool timetable_list_begin(struct timetable_list *list, struct timetable_table *table,
-    const struct timetable_options *options);
+/* Makes lessons of the values of these tables, which are of one sheet. */
+void timetable_read_tables(struct timetable_list *list, const struct found_tables *tables,
+    const struct timetable_options *options, struct notes *notes);
+/* Whether most values from this column on begin with a class, as in a grid of teachers. */
+bool timetable_has_classes_in_cells(const struct found_table *table, size_t first);
 
+/* «5А», «5А (матем.)», «10 класс». A bare number may be a room or a lesson, so it is none. */
+bool timetable_class(const char *text, struct class_title *title);
 /* "3", "3.", «3-й урок», "3 10:20-11:00". "0" is TIMETABLE_SLOT_ZERO. */
 bool timetable_slot(const char *text, unsigned *slot);
 /* A weekday that is written in letters, also with a date after it. */
@@ -120,12 +125,12 @@ bool timetable_weekday(const char *text, unsigned *weekday);
 /* The two times within "8:30-9:10" or «1 урок 8.30 – 9.10». */
 bool timetable_bell(const char *text, struct listed_bell *bell);
 
-/* Whether the sheet is of this kind; and its reader. */
+/* Whether the sheet is of this kind; and its reader, or what proposes its markup. */
 bool timetable_bells_fit(const struct sheet *sheet);
 void timetable_bells_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes);
 bool timetable_grid_fits(const struct sheet *sheet);
-void timetable_grid_read(struct timetable_list *list, const struct sheet *sheet,
-    const struct timetable_options *options, struct notes *notes);
+void timetable_grid_find(struct found_tables *tables, struct timetable_list *list,
+    const struct sheet *sheet, const struct finder_options *options, struct notes *notes);
 
 #endif

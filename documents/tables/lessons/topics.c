@@ -1,6 +1,7 @@
 #include "documents/tables/lessons/topics.h"
 
-#include "documents/tables/values.h"
+#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/walk.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -259,14 +260,14 @@ static const char *own_text(const struct table *table, size_t row, int field)
     return column != SHEET_WHOLE ? sheet_text(table->sheet, row, column) : "";
 }
 
-static const char *first_words(const struct sheet *sheet, size_t row)
+/* The first column of the row that has words. */
+static size_t first_words(const struct sheet *sheet, size_t row)
 {
-    for (size_t column = 0; column < sheet->rows[row].count; column++) {
-        if (has_letters(sheet_text(sheet, row, column))) {
-            return sheet_text(sheet, row, column);
-        }
+    size_t column = 0;
+    while (column < sheet->rows[row].count && !has_letters(sheet_text(sheet, row, column))) {
+        column++;
     }
-    return "";
+    return column;
 }
 
 static bool has_number(const struct reader *reader, size_t row)
@@ -306,13 +307,11 @@ static enum table_row_kind kind_of(const struct reader *reader, size_t row)
 {
     const struct table *table = reader->table;
     const char *text = own_text(table, row, TOPIC);
-    const char *words = has_letters(text) ? text : first_words(table->sheet, row);
+    const char *words =
+        has_letters(text) ? text : sheet_text(table->sheet, row, first_words(table->sheet, row));
     bool is_counted = has_number(reader, row);
     char first[WORD_SIZE];
     (void)take_word(words, " :", first);
-    if (reader->list->count == 0 && is_head(table->sheet, row)) {
-        return TABLE_HEADER;
-    }
     if (value_is(first, "итого|total") || value_is(words, "всего|общее количество часов*") ||
         (!is_counted && value_is(first, "всего"))) {
         return TABLE_TOTAL;
@@ -345,7 +344,7 @@ static bool read_sum(const char *text, unsigned *hours)
 static void read_total(const struct reader *reader, size_t row)
 {
     const struct sheet *sheet = reader->table->sheet;
-    const char *words = first_words(sheet, row);
+    const char *words = sheet_text(sheet, row, first_words(sheet, row));
     unsigned hours = 0;
     bool is_found = read_sum(own_text(reader->table, row, HOURS), &hours);
     for (size_t column = 0; column < sheet->rows[row].count && !is_found; column++) {
@@ -359,54 +358,67 @@ static void read_total(const struct reader *reader, size_t row)
         value_has(words, "раздел*|тем*|глав*|четверт*|триместр*|полугоди*") ? 0 : hours;
 }
 
-static void read_details(const struct reader *reader, size_t row, struct listed_topic *topic)
+/* ---- topics, from the markup ---- */
+
+/* A number or hours of the row above do not hold for this one. A merged cell holds for all rows. */
+static const char *text_in_row(
+    const struct walk *walk, markup_role role, size_t column, bool is_merged)
+{
+    const struct walk_heading *heading = walk_heading(walk, role, column);
+    return heading != NULL && (is_merged ? heading->last_row : heading->row) == walk->row
+        ? heading->text
+        : "";
+}
+
+static void read_details(
+    const struct reader *reader, const struct walk *walk, size_t column, struct listed_topic *topic)
 {
     struct notes *notes = reader->notes;
-    const struct table *table = reader->table;
-    const char *hours = own_text(table, row, HOURS);
-    const char *day = table_text(table, row, DAY);
+    const char *hours = text_in_row(walk, AS_HOURS, column, false);
+    const char *day = text_in_row(walk, AS_DAY, column, true);
+    topic->has_hours = hours[0] != '\0';
     if (!value_is_none(hours) &&
         (!read_hours(hours, &topic->hours) || topic->hours == 0 ||
             topic->hours > TOPIC_HOURS_MAX)) {
         topic->hours = 1;
-        notes_add(notes, NOTE_FAULT, table_place(table, row, HOURS),
+        notes_add(notes, NOTE_FAULT, walk_place(walk, walk_heading(walk, AS_HOURS, column)),
             NOTES_IN(notes, "%s is no whole number of hours from 1 to %d",
                 "«%s» – не число часов: нужно целое число от 1 до %d"),
             notes_excerpt(notes, hours), TOPIC_HOURS_MAX);
     }
     if (!value_is_none(day) && !read_day(day, &reader->dates, &topic->day)) {
         topic->day = 0;
-        notes_add(notes, NOTE_WARNING, table_place(table, row, DAY),
+        notes_add(notes, NOTE_WARNING, walk_place(walk, walk_heading(walk, AS_DAY, column)),
             NOTES_IN(notes, "%s is no date, so the topic has none",
                 "«%s» – не дата, тема останется без даты"),
             notes_excerpt(notes, day));
     }
-    const char *homework = table_text(table, row, HOMEWORK);
+    const char *homework = text_in_row(walk, AS_HOMEWORK, column, true);
     topic->homework = value_is_none(homework) ? "" : homework;
 }
 
-static void read_topic(const struct reader *reader, size_t row)
+static void read_topic(const struct reader *reader, const struct walk *walk, size_t column)
 {
     struct topics_list *list = reader->list;
     struct notes *notes = reader->notes;
-    const struct table *table = reader->table;
-    const char *text = table_text(table, row, TOPIC);
-    if (text[0] == '\0' && is_chosen(table, row, SHEET_WHOLE)) {
-        text = first_words(table->sheet, row);
-    }
+    const char *number = text_in_row(walk, AS_SLOT, column, false);
+    const char *text = sheet_spread(walk->sheet, walk->row, column);
     struct line line = read_line(text, notes);
-    struct listed_topic topic = {
-        .topic = line.topic, .has_hours = own_text(table, row, HOURS)[0] != '\0'};
+    struct listed_topic topic = {sheet_place(walk->sheet, walk->row, column), .topic = line.topic};
+    if (text[0] == '\0' && number[0] == '\0') {
+        return;
+    }
+    walk_settle(walk, column, has_letters(line.topic) ? VALUE_USED : VALUE_WRONG);
     if (!has_letters(line.topic)) {
-        notes_add(notes, NOTE_FAULT, sheet_place(table->sheet, row, SHEET_WHOLE), "%s",
+        notes_add(notes, NOTE_FAULT, sheet_place(walk->sheet, walk->row, SHEET_WHOLE), "%s",
             NOTES_IN(notes, "this row has no topic", "в этой строке нет темы"));
         return;
     }
-    if (!read_number(own_text(table, row, NUMBER), &topic.number, &topic.hours)) {
+    if (!read_number(number, &topic.number, &topic.hours)) {
         topic.number = line.number;
     }
     topic.hours = line.hours > 0 && line.hours <= TOPIC_HOURS_MAX ? line.hours : topic.hours;
-    read_details(reader, row, &topic);
+    read_details(reader, walk, column, &topic);
     unsigned last = list->count > 0 ? list->at[list->count - 1].number : 0;
     topic.number = topic.number > last ? topic.number : last + 1;
     struct listed_topic *at =
@@ -445,41 +457,109 @@ static void spread_hours(struct topics_list *list)
     }
 }
 
-static void read_rows(struct reader *reader)
+static void read_topics(struct reader *reader, const struct header *header)
 {
-    struct table *table = reader->table;
-    size_t numbered = 0;
-    size_t rows = 0;
-    for (size_t row = 0; row < table->sheet->row_count; row++) {
-        rows += table->kinds[row] == TABLE_DATA;
-        numbered += table->kinds[row] == TABLE_DATA && has_number(reader, row);
-        value_dates_learn(&reader->dates, own_text(table, row, DAY));
-    }
-    reader->is_numbered = 2 * numbered > rows;
-    for (size_t row = 0; row < table->sheet->row_count; row++) {
-        enum table_row_kind *kind = &table->kinds[row];
-        /* «Итоги года» and «Учитель и ученик» are topics, whatever they are in other lists. */
-        bool is_open = *kind == TABLE_DATA || *kind == TABLE_TOTAL ||
-            (*kind == TABLE_OTHER && has_number(reader, row));
-        if (is_open && !is_chosen(table, row, SHEET_WHOLE)) {
-            *kind = kind_of(reader, row);
+    const struct sheet *sheet = header->sheet;
+    struct found_table found = {sheet, header->kinds, .head = header};
+    struct walk walk = {&(struct finder_options){.choices = NULL}, .notes = reader->notes};
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        found.end = header->kinds[row] == TABLE_DATA ? row + 1 : found.end;
+        for (size_t column = 0; column < sheet->rows[row].count; column++) {
+            if (markup_role_at(sheet, row, column) == AS_DAY) {
+                value_dates_learn(&reader->dates, sheet_text(sheet, row, column));
+            }
         }
-        if (*kind == TABLE_DATA) {
-            read_topic(reader, row);
-        } else if (*kind == TABLE_TOTAL) {
-            read_total(reader, row);
+    }
+    if (found.end > 0) {
+        walk_begin(&walk, &found);
+    }
+    while (found.end > 0 && walk_next(&walk)) {
+        for (size_t column = 0; column < sheet->width; column++) {
+            if (walk_has_value(&walk, column)) {
+                read_topic(reader, &walk, column);
+            }
         }
     }
     spread_hours(reader->list);
 }
 
+/* ---- a sheet ---- */
+
+/* Between the lessons 2 and 3, a row without a number is none of them. */
+static void find_subsections(const struct reader *reader)
+{
+    struct table *table = reader->table;
+    unsigned next = 1;
+    size_t first = 0; /* The row below the last numbered one. */
+    for (size_t row = 0; row < table->sheet->row_count; row++) {
+        unsigned number;
+        unsigned count;
+        if (table->kinds[row] != TABLE_DATA ||
+            !read_number(own_text(table, row, NUMBER), &number, &count)) {
+            continue;
+        }
+        for (; first < row && number == next; first++) {
+            if (table->kinds[first] == TABLE_DATA && !is_chosen(table, first, SHEET_WHOLE) &&
+                table_text(table, first, NUMBER)[0] == '\0' &&
+                own_text(table, first, DAY)[0] == '\0') {
+                table->kinds[first] = TABLE_HEADING;
+            }
+        }
+        first = row + 1;
+        next = number + count;
+    }
+}
+
+static void propose(struct reader *reader)
+{
+    static const markup_role roles[FIELDS] = {AS_SLOT, AS_VALUE, AS_HOURS, AS_DAY, AS_HOMEWORK};
+    struct table *table = reader->table;
+    const struct sheet *sheet = table->sheet;
+    size_t numbered = 0;
+    size_t rows = 0;
+    bool has_topic = false;
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        rows += table->kinds[row] == TABLE_DATA;
+        numbered += table->kinds[row] == TABLE_DATA && has_number(reader, row);
+    }
+    reader->is_numbered = 2 * numbered > rows;
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        enum table_row_kind *kind = &table->kinds[row];
+        /* «Итоги года» and «Учитель и ученик» are topics, whatever they are in other lists. */
+        bool is_open = *kind == TABLE_DATA || *kind == TABLE_TOTAL ||
+            (*kind == TABLE_OTHER && has_number(reader, row));
+        if (is_open && !is_chosen(table, row, SHEET_WHOLE)) {
+            *kind = !has_topic && is_head(sheet, row) ? TABLE_HEADER : kind_of(reader, row);
+        }
+        has_topic |= *kind == TABLE_DATA;
+        if (*kind == TABLE_TOTAL) {
+            read_total(reader, row);
+        }
+    }
+    if (reader->is_numbered) {
+        find_subsections(reader);
+    }
+    table_propose(table, roles, 0, reader->notes);
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        /* A section that a person has chosen to read may stand in another column. */
+        if (table->kinds[row] == TABLE_DATA && table_text(table, row, TOPIC)[0] == '\0' &&
+            is_chosen(table, row, SHEET_WHOLE)) {
+            markup_set(sheet, row, table_column(table, TOPIC), AS_NONE);
+            markup_set(sheet, row, first_words(sheet, row), AS_VALUE);
+        }
+    }
+}
+
 void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint32_t year_begins,
-    const struct table_choices *choices, struct notes *notes)
+    const struct finder_options *options, struct notes *notes)
 {
     struct table *table = &list->table;
     struct reader reader = {
         list, table, notes, {.near = year_begins, .year_begins = year_begins}, false};
-    if (!table_find(table, sheet, &topics_form, choices, notes)) {
+    struct notes silent;
+    notes_init(&silent, notes->arena, notes->language);
+    if (!table_find(table, sheet, &topics_form, options->choices,
+            gestures_correct(options->gestures, sheet) ? &silent : notes)) {
         table->sheet = NULL;
         return;
     }
@@ -493,7 +573,15 @@ void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint
         table->fields[0] = NUMBER;
     }
     keep_first_columns(table);
-    if (table_column(table, TOPIC) != SHEET_WHOLE) {
-        read_rows(&reader);
+    const bool is_proposed =
+        table_column(table, TOPIC) != SHEET_WHOLE && !gestures_blank(options->gestures, sheet);
+    const struct header header = {sheet, table->kinds, .lines = is_proposed};
+    if (is_proposed) {
+        propose(&reader);
     }
+    for (size_t row = 0; !is_proposed && row < sheet->row_count; row++) {
+        table->kinds[row] = TABLE_OTHER;
+    }
+    gestures_apply(options->gestures, &header, notes);
+    read_topics(&reader, &header);
 }

@@ -5,11 +5,12 @@
 #ifndef DOCUMENTS_TABLES_LESSONS_TOPICS_H
 #define DOCUMENTS_TABLES_LESSONS_TOPICS_H
 
-#include "documents/tables/table.h"
+#include "documents/tables/finder.h"
 
 enum { TOPICS_MAX = 1000, TOPIC_HOURS_MAX = 99 };
 
 struct listed_topic {
+    struct place place;
     unsigned number; /* The numbers rise. */
     unsigned hours;  /* At least 1. */
     uint32_t day;    /* 0 if the plan names none. */
@@ -31,10 +32,10 @@ int topics_open(struct workbook *book, const char *file, struct bytes content, s
 
 /* Reads one sheet: the chosen one, or the one with the most topics. The others are named as not
  * read. Of a programme for several grades only the tables of `grade` are read; it may be 0.
- * `year_begins` gives "02.09" its year. `choices` may be NULL. The plan can be used if
- * notes_status() is STATUS_OK afterwards; it then has a topic. */
+ * `year_begins` gives "02.09" its year. Of `options`, the choices and gestures count. The plan can
+ * be used if notes_status() is STATUS_OK afterwards; it then has a topic. */
 void topics_read(struct topics_list *list, const struct workbook *book, uint32_t year_begins,
-    unsigned grade, const struct table_choices *choices, struct notes *notes);
+    unsigned grade, const struct finder_options *options, struct notes *notes);
 
 /* ---- for topics_file.c ---- */
 
@@ -42,6 +43,6 @@ extern const struct table_form topics_form;
 /* Whether the text is a usual heading of the column of topics. */
 bool topics_are_named(const char *heading);
 void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint32_t year_begins,
-    const struct table_choices *choices, struct notes *notes);
+    const struct finder_options *options, struct notes *notes);
 
 #endif

@@ -1,6 +1,6 @@
 /* Finds the plan within a file: the sheet, and in a working programme the tables of one grade. */
-#include "documents/tables/finder.h"
 #include "documents/tables/lessons/topics.h"
+#include "documents/tables/markup/gestures.h"
 
 #include <string.h>
 
@@ -77,10 +77,11 @@ static void find_grades(void *arg, struct header *header)
     }
 }
 
-static bool never(void *arg, struct place place, const char *caption)
+static bool never(void *arg, const struct sheet *sheet, size_t row, const char *caption)
 {
     (void)arg;
-    (void)place;
+    (void)sheet;
+    (void)row;
     (void)caption;
     return false;
 }
@@ -90,7 +91,7 @@ static struct found_tables find_tables(const struct sheet *sheet, struct notes *
 {
     const struct finder_options options = {.skips_file_name = true, .stands_below = never};
     struct table_kind kind = {
-        NULL, heading_of, is_topic, find_grades, notes, .follows_prose = true};
+        NULL, heading_of, is_topic, find_grades, .arg = notes, .follows_prose = true};
     struct found_tables found = {0};
     if (!finder_find(&found, sheet, &kind, &options, notes)) {
         kind.form = &topics_form;
@@ -181,8 +182,9 @@ static unsigned check_grade(const struct topics_list *list, unsigned grade, stru
 
 /* A workbook often has the sections in one sheet, and the lessons in a longer one. */
 static const struct sheet *best_plan(struct topics_list *list, const struct workbook *book,
-    const struct table_choices *choices, uint32_t year_begins, unsigned grade, struct notes *notes)
+    const struct finder_options *options, uint32_t year_begins, unsigned grade, struct notes *notes)
 {
+    const struct table_choices *choices = options->choices;
     struct found_tables *found = arena_alloc(notes->arena, (book->count + 1) * sizeof *found);
     size_t best = book->count;
     size_t most = 0;
@@ -197,38 +199,45 @@ static const struct sheet *best_plan(struct topics_list *list, const struct work
         struct notes trial;
         struct topics_list tried = {0};
         notes_init(&trial, notes->arena, notes->language);
-        const struct sheet *plan = is_wanted(book, i, choices)
+        if (gestures_blank(options->gestures, &book->sheets[i])) {
+            found[i].count = 0;
+        }
+        const struct sheet *plan =
+            is_wanted(book, i, choices) && markup_begin(&book->sheets[i], notes)
             ? plan_within(&book->sheets[i], &found[i], grade, &trial)
             : NULL;
         if (plan != NULL) {
-            topics_read_sheet(&tried, plan, year_begins, choices, &trial);
+            topics_read_sheet(&tried, plan, year_begins, options, &trial);
         }
         if (plan != NULL && (best == book->count || tried.count > most)) {
             best = i;
             most = tried.count;
         }
     }
-    return best < book->count ? plan_within(&book->sheets[best], &found[best], grade, notes) : NULL;
+    return best < book->count && markup_begin(&book->sheets[best], notes)
+        ? plan_within(&book->sheets[best], &found[best], grade, notes)
+        : NULL;
 }
 
 void topics_read(struct topics_list *list, const struct workbook *book, uint32_t year_begins,
-    unsigned grade, const struct table_choices *choices, struct notes *notes)
+    unsigned grade, const struct finder_options *options, struct notes *notes)
 {
     *list = (struct topics_list){0};
-    const struct sheet *sheet = best_plan(list, book, choices, year_begins, grade, notes);
+    const struct sheet *sheet = best_plan(list, book, options, year_begins, grade, notes);
     for (size_t i = 0; i < book->count; i++) {
         if ((sheet == NULL || &book->sheets[i] != sheet_whole(sheet)) &&
             book->sheets[i].row_count > 0) {
+            book->sheets[i].rows->markup = NULL; /* It was only tried. */
             notes_add(notes, NOTE_NOT_READ, sheet_place(&book->sheets[i], SHEET_WHOLE, SHEET_WHOLE),
                 "%s",
                 NOTES_IN(notes, "a plan is read from one sheet", "план читается с одного листа"));
         }
     }
     if (sheet != NULL) {
-        topics_read_sheet(list, sheet, year_begins, choices, notes);
+        topics_read_sheet(list, sheet, year_begins, options, notes);
     }
     if (list->table.sheet != NULL) {
-        table_report(&list->table, notes);
+        markup_name_unread(sheet, notes);
     }
     const struct place whole = {0};
     if (list->count == 0) {

@@ -1,0 +1,28 @@
+/* The markup among the answers of a load: a person's gestures, and the saved markup that the person
+ * has chosen. documents/tables/markup/README.md describes their keys.
+ * Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_IMPORT_MODEL_MARKUPS_H
+#define DOCUMENTS_IMPORT_MODEL_MARKUPS_H
+
+#include "documents/tables/markup/gestures.h"
+
+#include <jansson.h>
+
+/* A zeroed struct may be passed to markups_deinit(). */
+struct markups {
+    json_t *answers; /* The person's, and below them those of the chosen markup. */
+    json_t *saved;   /* Those of the answer "markups", and those that come with the product. */
+    struct gestures gestures;
+};
+
+/* `answers` may be NULL. What is wrong with them is a fault. Returns false without memory. */
+bool markups_take(struct markups *markups, const json_t *answers, const struct workbook *book,
+    struct notes *notes);
+void markups_deinit(struct markups *markups);
+
+/* The member "markup" of a preview: the roles of each sheet as ranges, the saved markups that fit,
+ * and the cells of the sheet that the answer "view" names. A new object, or NULL without memory. */
+json_t *markups_describe(
+    const struct markups *markups, const struct workbook *book, struct notes *notes);
+
+#endif

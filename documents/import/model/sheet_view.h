@@ -1,0 +1,19 @@
+/* A sheet with its markup as JSON, for the screen and for --dry-run. README.md describes it.
+ * Both functions return a new value, or NULL without memory.
+ * Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_IMPORT_MODEL_SHEET_VIEW_H
+#define DOCUMENTS_IMPORT_MODEL_SHEET_VIEW_H
+
+#include "documents/tables/markup/gestures.h"
+
+#include <jansson.h>
+
+enum { SHEET_VIEW_RANGES_MAX = 200 };
+
+/* The first roles as pairs ["C2:T2", "day"]. As gestures they would change nothing. */
+json_t *sheet_view_ranges(const struct sheet *sheet, struct notes *notes);
+/* The filled cells of book->sheets[index], from the row with this number on. */
+json_t *sheet_view_cells(
+    const struct workbook *book, size_t index, uint32_t from, struct notes *notes);
+
+#endif

@@ -1,0 +1,529 @@
+/* Makes lessons of the values of a markup. In a grid, all cells of one class and time are one
+ * lesson with its groups. In a list, each row is a lesson. */
+#include "documents/tables/lessons/timetable_cell.h"
+
+#include <string.h>
+
+enum { TALL_SHARE = 8 };
+
+/* A lesson may take several rows, so it is added when the next one begins. */
+struct open_lesson {
+    struct timetable_cell cell;
+    struct listed_hour at; /* Its place has no row while none is open. */
+    size_t row, column;    /* Of its first cell with a text. */
+    size_t room_column;    /* The last one that has given it a room. */
+};
+
+struct lesson_column {
+    struct open_lesson lesson; /* The one that begins in this column. */
+    struct open_lesson *owner; /* The one that the last cell of this column was part of. */
+};
+
+struct lesson_reading {
+    struct timetable_list *list;
+    struct walk walk;
+    struct notes *notes;
+    struct timetable_table table; /* Its class and weekday follow the rows. */
+    struct lesson_column *columns;
+    unsigned slot, shift; /* Of the margin. */
+    size_t days_from;     /* A weekday of the margin above this row holds no longer. */
+    bool is_list;
+    bool is_of_teachers;   /* Each cell begins with its class. */
+    bool has_tall_lessons; /* Those of a whole class are merged over their rows. */
+    bool has_said_date;
+};
+
+/* ---- when and for whom a lesson is ---- */
+
+/* Sets the member of `at` that the heading tells. */
+static bool read_heading(const struct walk_heading *heading, struct listed_hour *at)
+{
+    const char *text = heading->text;
+    switch (heading->role) {
+    case AS_CLASS:
+        return timetable_class(text, &at->class_title) ||
+            value_class_cell(text, &at->class_title) || value_class_within(text, &at->class_title);
+    case AS_WEEKDAY:
+        return timetable_weekday(text, &at->weekday) || value_weekday(text, &at->weekday);
+    case AS_SLOT:
+        return timetable_slot(text, &at->slot);
+    case AS_WEEK:
+        return timetable_cell_week(text, &at->week);
+    default:
+        return heading->role != AS_PART;
+    }
+}
+
+static bool understands(const struct walk_heading *heading, struct notes *notes)
+{
+    (void)notes;
+    return read_heading(heading, &(struct listed_hour){0});
+}
+
+/* A heading of all columns gives way to the caption of a later table. In a grid, what stands to the
+ * right of a lesson is its own detail, and no heading. */
+static struct walk_heading *heading_of(
+    const struct lesson_reading *r, markup_role role, size_t column)
+{
+    struct walk_heading *heading = walk_heading(&r->walk, role, column);
+    const struct found_table *found = r->table.found;
+    if (heading == NULL || heading->is_of_role ||
+        (!heading->is_above && !r->is_list && heading->column >= r->walk.first_value &&
+            (role == AS_TEACHER || markup_role_is(role, MARKUP_DETAIL)))) {
+        return NULL;
+    }
+    const bool is_of_all = heading->is_band || heading->column < r->walk.first_value;
+    const bool has_caption = heading->table != found &&
+        (role == AS_WEEKDAY ? found->own.weekday != 0
+                            : role == AS_CLASS && found->own.class_title.grade != 0);
+    return is_of_all && (has_caption || (role == AS_WEEKDAY && heading->last_row < r->days_from))
+        ? NULL
+        : heading;
+}
+
+static const char *text_of(const struct lesson_reading *r, markup_role role, size_t column)
+{
+    const struct walk_heading *heading = heading_of(r, role, column);
+    return heading != NULL && !value_is_none(heading->text) ? heading->text : "";
+}
+
+/* Parsing is slow, so a heading keeps what it says, once no answer can change that. */
+static struct listed_hour meaning_of(const struct lesson_reading *r, struct walk_heading *heading)
+{
+    struct listed_hour at = {0};
+    if (heading->meaning != NULL) {
+        return *(const struct listed_hour *)heading->meaning;
+    }
+    if (read_heading(heading, &at) && heading->is_above &&
+        (heading->meaning = arena_alloc(r->notes->arena, sizeof at)) != NULL) {
+        memcpy(heading->meaning, &at, sizeof at);
+    }
+    return at;
+}
+
+static struct listed_hour position_of(const struct lesson_reading *r, size_t column)
+{
+    struct walk_heading *class = heading_of(r, AS_CLASS, column);
+    struct walk_heading *weekday = heading_of(r, AS_WEEKDAY, column);
+    struct walk_heading *slot = heading_of(r, AS_SLOT, column);
+    struct walk_heading *week = heading_of(r, AS_WEEK, column);
+    const unsigned shift = r->table.found->facts.shift;
+    return (struct listed_hour){.place = sheet_place(r->walk.sheet, r->walk.row, column),
+        .class_title = class != NULL ? meaning_of(r, class).class_title : r->table.class_title,
+        .weekday = weekday != NULL ? meaning_of(r, weekday).weekday : r->table.weekday,
+        .slot = slot != NULL ? meaning_of(r, slot).slot : 0,
+        .week = week != NULL ? meaning_of(r, week).week : 0,
+        .shift = shift != 0 ? shift : r->shift,
+        .teacher = r->is_list ? "" : text_of(r, AS_TEACHER, column),
+        .room = r->is_list ? "" : text_of(r, AS_ROOM, column),
+        .group = r->is_list ? "" : text_of(r, AS_GROUP, column)};
+}
+
+static bool is_same(const struct listed_hour *a, const struct listed_hour *b)
+{
+    return a->weekday == b->weekday && a->slot == b->slot && a->week == b->week &&
+        a->class_title.grade == b->class_title.grade &&
+        strcmp(a->class_title.letter, b->class_title.letter) == 0 &&
+        strcmp(a->teacher, b->teacher) == 0 && strcmp(a->group, b->group) == 0;
+}
+
+static bool is_in_row(const struct lesson_reading *r, markup_role role)
+{
+    const struct walk_heading *heading = heading_of(r, role, r->walk.first_value);
+    return heading != NULL && heading->last_row == r->walk.row;
+}
+
+/* The beginning and the end of a lesson may stand in one cell, in two, or behind its number. */
+static void read_bells(struct lesson_reading *r, unsigned slot)
+{
+    const struct sheet *sheet = r->walk.sheet;
+    const char *before = "";
+    r->shift = r->is_list ? 0 : r->shift;
+    for (size_t at = 0; at < (r->is_list ? sheet->width : r->walk.first_value); at++) {
+        const markup_role role = markup_role_at(sheet, r->walk.row, at);
+        const char *text = markup_text(sheet, r->walk.row, at);
+        struct listed_bell bell;
+        if (role != AS_TIME && (role != AS_SLOT || r->is_list)) {
+            continue;
+        }
+        if (timetable_bell(text, &bell) ||
+            (before[0] != '\0' &&
+                timetable_bell(notes_format(r->notes, "%s %s", before, text), &bell))) {
+            r->shift = timetable_list_add_bell(r->list, 0, slot, bell);
+        } else if (role == AS_TIME) {
+            before = text;
+        }
+    }
+}
+
+/* Where a day has its name in the middle of its rows, they must not get the day before. */
+static void read_margin(struct lesson_reading *r)
+{
+    const size_t first = r->walk.first_value;
+    const bool has_slot = is_in_row(r, AS_SLOT);
+    struct listed_hour at = position_of(r, first);
+    if (has_slot && at.slot != 0 && at.slot % TIMETABLE_SLOT_ZERO < r->slot % TIMETABLE_SLOT_ZERO &&
+        !is_in_row(r, AS_WEEKDAY) && !is_in_row(r, AS_CLASS) &&
+        (!r->is_list || r->table.found->head->lines == 0)) {
+        r->days_from = r->walk.row;
+        r->table.weekday = 0;
+    }
+    r->slot = has_slot && at.slot != 0 ? at.slot : r->slot;
+    r->table.weekday = is_in_row(r, AS_WEEKDAY) ? at.weekday : r->table.weekday;
+    r->table.class_title = is_in_row(r, AS_CLASS) ? at.class_title : r->table.class_title;
+    read_bells(r, has_slot || r->is_list ? at.slot : 0);
+}
+
+/* ---- a lesson ---- */
+
+static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
+{
+    struct timetable_cell *cell = &lesson->cell;
+    if (lesson->at.place.row != 0 && !timetable_cell_add(cell, &lesson->at, r->list, r->notes)) {
+        markup_cell(r->walk.sheet, lesson->row, lesson->column)->state = VALUE_WRONG;
+    }
+    *lesson = (struct open_lesson){0};
+}
+
+static void begin_lesson(
+    struct lesson_reading *r, struct open_lesson *lesson, struct listed_hour at, size_t column)
+{
+    end_lesson(r, lesson);
+    *lesson = (struct open_lesson){.at = at, .row = r->walk.row, .column = column};
+}
+
+/* «5А Алгебра». The subject may also stand beside the teacher, or above the table. */
+static void read_lesson_of_teacher(
+    struct lesson_reading *r, size_t column, struct open_lesson *lesson, struct listed_hour at)
+{
+    const struct title_facts *facts = &r->table.found->facts;
+    struct timetable_cell *cell = &lesson->cell;
+    const char *text = sheet_spread(r->walk.sheet, r->walk.row, column);
+    const char *rest = timetable_cell_class(text, &at.class_title);
+    if (rest == NULL && lesson != &r->columns[column].lesson) {
+        timetable_cell_read(cell, text, r->notes);
+        return;
+    }
+    end_lesson(r, lesson);
+    /* «5А, 5Б» is a lesson of two classes. */
+    if (rest == NULL ||
+        timetable_cell_class(rest + strspn(rest, ",+ "), &(struct class_title){0}) != NULL) {
+        if (!value_is_none(text)) {
+            notes_add(r->notes, NOTE_WARNING, at.place,
+                NOTES_IN(r->notes, "'%s' is not read: a cell must begin with one class",
+                    "«%s» не прочитано: клетка должна начинаться с одного класса"),
+                notes_excerpt(r->notes, text));
+            walk_settle(&r->walk, column, VALUE_WRONG);
+        }
+        return;
+    }
+    const char *subject = text_of(r, AS_SUBJECT, column);
+    subject = subject[0] == '\0' && facts->subject != NULL ? facts->subject : subject;
+    at.teacher = at.teacher[0] == '\0' && facts->person != NULL ? facts->person : at.teacher;
+    begin_lesson(r, lesson, at, column);
+    timetable_cell_read(cell, rest, r->notes);
+    if (cell->subjects.count == 0) {
+        cell->subjects = (struct cell_parts){{subject}, 1};
+    } else if (subject[0] != '\0' && strlen(cell->subjects.at[0]) <= strlen("а")) {
+        /* «5А (а)»: one letter tells which of the teacher's subjects it is. */
+        cell->subjects.at[0] = notes_format(r->notes, "%s (%s)", subject, cell->subjects.at[0]);
+    }
+}
+
+/* Below the last lesson of a day, a row without a number is seldom its second group. */
+static void warn_of_last_row(struct lesson_reading *r, size_t column)
+{
+    const struct sheet *sheet = r->walk.sheet;
+    const struct walk_heading *slot = heading_of(r, AS_SLOT, column);
+    unsigned next = 0;
+    if (slot == NULL || slot->is_above || slot->last_row == r->walk.row || r->slot <= 1) {
+        return;
+    }
+    (void)timetable_slot(sheet_text(sheet, r->walk.row + 1, slot->column), &next);
+    if (next % TIMETABLE_SLOT_ZERO <= 1) {
+        notes_add(r->notes, NOTE_WARNING, sheet_place(sheet, r->walk.row, column),
+            NOTES_IN(r->notes,
+                "%s is read as a group of lesson %u. If it is a lesson of its own, give it a "
+                "number",
+                "«%s» прочитано как группа %u-го урока. Если это отдельный урок, впишите его "
+                "номер"),
+            notes_excerpt(r->notes, sheet_text(sheet, r->walk.row, column)),
+            r->slot % TIMETABLE_SLOT_ZERO);
+    }
+}
+
+static void read_lesson(struct lesson_reading *r, size_t column, struct open_lesson *lesson,
+    struct listed_hour position)
+{
+    const struct sheet *sheet = r->walk.sheet;
+    const size_t row = r->walk.row;
+    const struct walk_heading *slot = heading_of(r, AS_SLOT, r->walk.first_value);
+    const bool is_first = lesson == &r->columns[column].lesson;
+    const bool is_covered = sheet_text(sheet, row, column)[0] == '\0';
+    const char *lines = sheet_lines(sheet, row, column);
+    for (unsigned count = 0; lines != NULL && count <= TIMETABLE_SLOTS_MAX; count++) {
+        struct listed_hour at = position;
+        const char *text = timetable_cell_slot(timetable_cell_lesson(&lines, r->notes), &at.slot);
+        if (lesson->at.place.row == 0 || !is_same(&lesson->at, &at)) {
+            begin_lesson(r, lesson, at, column);
+        } else if (is_covered && text[0] != '\0' && lesson->cell.subjects.count > 0) {
+            return;
+        } else if (text[0] == '\0' && r->has_tall_lessons && is_first && lesson->cell.pieces == 1 &&
+            slot != NULL && slot->row < row && slot->last_row == row) {
+            lesson->cell.piece_of[0] = 1; /* The upper half alone is the first group. */
+        }
+        const size_t subjects = lesson->cell.subjects.count;
+        lesson->cell.is_side_by_side |= !is_first;
+        timetable_cell_read_next(&lesson->cell, text, r->notes);
+        if (lesson->cell.subjects.count > subjects && lesson->row != row) {
+            warn_of_last_row(r, column);
+        }
+        if (text[0] != '\0' && sheet_spread(sheet, lesson->row, lesson->column)[0] == '\0') {
+            lesson->row = row;
+            lesson->column = column;
+            lesson->at.place = at.place;
+        }
+    }
+}
+
+static void read_room(
+    struct lesson_reading *r, size_t column, struct open_lesson *lesson, const char *text)
+{
+    struct timetable_cell *cell = &lesson->cell;
+    if (strlen(text) != strlen("2026-09-22") ||
+        value_date(text, &(struct value_dates){0}, &(uint32_t){0}) != VALUE_DATE_OK) {
+        const size_t before = cell->rooms.count;
+        timetable_cell_take(cell, &cell->rooms, text, r->notes);
+        if (cell->rooms.count > before && (before == 0 || lesson->room_column != column)) {
+            cell->has_guessed_room |=
+                markup_role_at(r->walk.sheet, r->walk.row, column) == AS_DETAILS;
+            cell->room_columns++;
+            lesson->room_column = column;
+        }
+    } else if (!r->has_said_date) {
+        r->has_said_date = true;
+        notes_add(r->notes, NOTE_WARNING, sheet_place(r->walk.sheet, r->walk.row, column), "%s",
+            NOTES_IN(r->notes,
+                "rooms that Excel has turned into dates are not read: give their columns the "
+                "format Text, and type them again",
+                "кабинеты, которые Excel превратил в даты, не прочитаны: задайте их столбцам "
+                "текстовый формат и впишите их снова"));
+    }
+}
+
+/* A merged cell counts once. */
+static void read_detail(struct lesson_reading *r, size_t column, struct open_lesson *lesson)
+{
+    const struct sheet *sheet = r->walk.sheet;
+    const markup_role role = markup_role_at(sheet, r->walk.row, column);
+    struct timetable_cell *cell = &lesson->cell;
+    const char *own = sheet_text(sheet, r->walk.row, column);
+    const char *spread = sheet_spread(sheet, r->walk.row, column);
+    struct timetable_cell alone = {0};
+    if (own[0] == '\0' &&
+        (spread == sheet_spread(sheet, r->walk.row, column - 1) ||
+            (spread == sheet_spread(sheet, r->walk.row - 1, column) &&
+                markup_role_at(sheet, r->walk.row - 1, column) != role))) {
+        return;
+    }
+    timetable_cell_read(&alone, role == AS_DETAILS ? spread : "", r->notes);
+    if (alone.teachers.count > 0) {
+        timetable_cell_read(cell, cell->teachers.count == 0 ? spread : own, r->notes);
+    } else if (role == AS_TEACHER) {
+        timetable_cell_take(
+            cell, &cell->teachers, cell->teachers.count == 0 ? spread : own, r->notes);
+    } else if (role == AS_GROUP) {
+        timetable_cell_take_group(cell, own, r->notes);
+    } else if (role == AS_WEEK) {
+        (void)timetable_cell_week(
+            spread, &cell->weeks[cell->subjects.count - (cell->subjects.count > 0)]);
+    } else {
+        read_room(r, column, lesson, cell->rooms.count == 0 ? spread : own);
+    }
+}
+
+static bool is_detail(markup_role role)
+{
+    return role == AS_TEACHER || (role >= AS_ROOM && role <= AS_WEEK);
+}
+
+/* All columns of one class and time make one lesson: its groups, teachers and rooms. */
+static void read_grid_row(struct lesson_reading *r)
+{
+    const struct walk *walk = &r->walk;
+    struct open_lesson *lesson = NULL;
+    struct listed_hour left = {0};
+    for (size_t column = walk->first_value; column < walk->sheet->width; column++) {
+        struct lesson_column *own = &r->columns[column];
+        const markup_role role = markup_role_at(walk->sheet, walk->row, column);
+        if (role != AS_VALUE && !is_detail(role)) {
+            continue;
+        }
+        const struct listed_hour at = position_of(r, column);
+        if (lesson == NULL || !is_same(&left, &at)) {
+            lesson = role == AS_VALUE ? &own->lesson : own->owner != NULL ? own->owner : lesson;
+            left = at;
+        }
+        own->owner = lesson = role == AS_VALUE && !walk_has_value(walk, column) ? NULL : lesson;
+        if (lesson != NULL && role == AS_VALUE) {
+            walk_settle(walk, column, VALUE_USED);
+            (r->is_of_teachers ? read_lesson_of_teacher : read_lesson)(r, column, lesson, at);
+        } else if (lesson != NULL && lesson->at.place.row != 0 &&
+            (r->is_of_teachers || lesson->at.slot == at.slot || at.slot == 0)) {
+            read_detail(r, column, lesson);
+        } else if (role != AS_VALUE) {
+            markup_set(walk->sheet, walk->row, column, AS_NONE); /* It belongs to no lesson. */
+        }
+    }
+}
+
+static void read_listed_lesson(struct lesson_reading *r, size_t column)
+{
+    const struct walk *walk = &r->walk;
+    const struct listed_hour at = position_of(r, column);
+    const char *subject = sheet_spread(walk->sheet, walk->row, column);
+    const char *group = walk_text(walk, AS_GROUP, column);
+    const struct walk_heading *teacher = walk_heading(walk, AS_TEACHER, column);
+    struct timetable_cell cell = {0};
+    bool has_rooms = false;
+    for (size_t i = 0; i < walk->sheet->width; i++) {
+        has_rooms |= markup_role_at(walk->sheet, walk->row, i) == AS_ROOM;
+    }
+    timetable_cell_read(&cell, subject, r->notes);
+    const bool has_more = cell.teachers.count + cell.groups.count + cell.weeks[0] > 0;
+    if (has_rooms && cell.subjects.count == 1 && !has_more) {
+        /* With a column for the room, «Проект 2» is a whole name. */
+        cell = (struct timetable_cell){.subjects = {{subject}, 1}};
+    }
+    const bool is_bare = !has_more && cell.rooms.count == 0;
+    if (teacher != NULL && (teacher->is_above || teacher->last_row == walk->row)) {
+        timetable_cell_take(&cell, &cell.teachers, teacher->text, r->notes);
+    }
+    if (is_bare && cell.subjects.count > 1 && cell.teachers.count == 1) {
+        /* One teacher has no two groups at once, so the slash belongs to the name. */
+        cell.subjects = (struct cell_parts){{subject}, 1};
+    }
+    timetable_cell_take(&cell, &cell.rooms, walk_text(walk, AS_ROOM, column), r->notes);
+    if (!value_is(group, "весь класс|все|entire class")) {
+        timetable_cell_take(&cell, &cell.groups, group, r->notes);
+    }
+    walk_settle(
+        walk, column, timetable_cell_add(&cell, &at, r->list, r->notes) ? VALUE_USED : VALUE_WRONG);
+}
+
+/* ---- a table ---- */
+
+struct cell_count {
+    size_t all, tall, with_class;
+};
+
+static struct cell_count count_values(const struct found_table *table, size_t first)
+{
+    struct cell_count count = {0};
+    for (size_t row = table->begin; row < table->end; row++) {
+        for (size_t column = first; column < table->sheet->width; column++) {
+            const char *text = sheet_spread(table->sheet, row, column);
+            if (markup_role_at(table->sheet, row, column) == AS_VALUE && !value_is_none(text)) {
+                count.all++;
+                count.tall += text == sheet_spread(table->sheet, row - 1, column);
+                count.with_class += timetable_cell_class(text, &(struct class_title){0}) != NULL;
+            }
+        }
+    }
+    return count;
+}
+
+bool timetable_has_classes_in_cells(const struct found_table *table, size_t first)
+{
+    const struct cell_count count = count_values(table, first);
+    return 2 * count.with_class > count.all;
+}
+
+/* A grid has something above its columns that places their lessons. */
+static bool is_grid(const struct walk *walk)
+{
+    bool is = false;
+    for (markup_role role = AS_CLASS; role <= AS_TEACHER; role++) {
+        for (size_t column = 0; column < walk->sheet->width; column++) {
+            const struct walk_heading *heading = walk_heading(walk, role, column);
+            is |= heading != NULL && heading->is_above;
+        }
+    }
+    return is;
+}
+
+/* Finds what the cells tell themselves. The rest goes on from the table above, or is asked for. */
+static bool begin_table(struct lesson_reading *r, const struct found_table *found,
+    const struct timetable_options *options)
+{
+    struct timetable_table *table = &r->table;
+    const struct cell_count count = count_values(found, 0);
+    const bool goes_on =
+        table->found != NULL && table->found->sheet == found->sheet && !found->is_cut_off;
+    walk_begin(&r->walk, found);
+    const bool has_class = walk_has_role(&r->walk, AS_CLASS);
+    const bool has_weekday = walk_has_role(&r->walk, AS_WEEKDAY);
+    if (!goes_on || found->own.class_title.grade != 0 || table->class_title.grade == 0) {
+        table->class_title = found->facts.class_title;
+    }
+    if (!goes_on || found->own.weekday != 0 || table->weekday == 0) {
+        table->weekday = found->facts.weekday;
+    }
+    table->found = found;
+    table->is_load =
+        walk_has_role(&r->walk, AS_SUBJECT) && !has_weekday && !walk_has_role(&r->walk, AS_SLOT);
+    r->is_list = !is_grid(&r->walk);
+    r->is_of_teachers = !has_class && !r->is_list && 2 * count.with_class > count.all;
+    r->has_tall_lessons = count.tall > count.all / TALL_SHARE;
+    r->slot = r->shift = 0;
+    r->days_from = 0;
+    table->needs_class = count.all > 0 && !table->is_load && !has_class && !r->is_of_teachers;
+    table->needs_weekday = count.all > 0 && !table->is_load && !has_weekday;
+    r->list->has_said_lack = r->list->has_unclear = false;
+    return options->settle == NULL || options->settle(options->arg, table);
+}
+
+static void read_rows(struct lesson_reading *r)
+{
+    const struct walk *walk = &r->walk;
+    (void)walk_ask(&r->walk);
+    while (!r->list->is_full && walk_next(&r->walk)) {
+        if (walk->first_value >= walk->sheet->width) {
+            continue;
+        }
+        if (r->table.is_load) {
+            teaching_load_read_row(r->list, walk, r->notes);
+            continue;
+        }
+        read_margin(r);
+        for (size_t column = 0; r->is_list && column < walk->sheet->width; column++) {
+            if (walk_has_value(walk, column)) {
+                read_listed_lesson(r, column);
+            }
+        }
+        if (!r->is_list) {
+            read_grid_row(r);
+        }
+    }
+    for (size_t column = 0; column < walk->sheet->width; column++) {
+        end_lesson(r, &r->columns[column].lesson);
+        r->columns[column].owner = NULL;
+    }
+}
+
+void timetable_read_tables(struct timetable_list *list, const struct found_tables *tables,
+    const struct timetable_options *options, struct notes *notes)
+{
+    struct lesson_reading r = {
+        list, {&options->finder, notes, .understands = understands}, .notes = notes};
+    const size_t width = tables->count > 0 ? sheet_whole(tables->at->sheet)->width : 0;
+    r.columns = arena_alloc(notes->arena, (width + 1) * sizeof *r.columns);
+    for (size_t i = 0; i < tables->count && r.columns != NULL; i++) {
+        if (begin_table(&r, &tables->at[i], options)) {
+            read_rows(&r);
+        }
+        if (options->finish != NULL) {
+            options->finish(options->arg);
+        }
+    }
+}

@@ -1,0 +1,443 @@
+#include "documents/tables/markup/gestures.h"
+
+#include "documents/tables/lessons/timetable_list.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { LETTERS = 26, DECIMAL = 10, TITLE_ROWS_MAX = 20, TWIN_ROWS_MAX = 300 };
+
+/* ---- ranges ---- */
+
+/* Leaves alone what the text does not name. */
+static const char *read_corner(const char *text, uint32_t *row, uint32_t *column)
+{
+    uint32_t number = 0;
+    for (; isupper((unsigned char)*text) && number < WORKBOOK_COLUMNS_MAX; text++) {
+        *column = number = number * LETTERS + (uint32_t)(*text - 'A') + 1;
+    }
+    for (number = 0; isdigit((unsigned char)*text) && number < RANGE_OPEN; text++) {
+        *row = number = number * DECIMAL + (uint32_t)(*text - '0');
+    }
+    return text;
+}
+
+const char *range_read(const char *text, struct range *range)
+{
+    *range = (struct range){1, 1, RANGE_OPEN, RANGE_OPEN};
+    const char *end = read_corner(text, &range->top, &range->left);
+    const bool is_begun = end > text;
+    end = read_corner(*end == ':' ? end + 1 : text, &range->bottom, &range->right);
+    return is_begun && range->top > 0 && range->top <= range->bottom && range->left <= range->right
+        ? end
+        : NULL;
+}
+
+static const char *corner_text(uint32_t row, uint32_t column, struct notes *notes)
+{
+    const char *text = row < RANGE_OPEN ? notes_format(notes, "%u", row) : "";
+    for (; column > 0 && column < RANGE_OPEN; column = (column - 1) / LETTERS) {
+        text = notes_format(notes, "%c%s", 'A' + (int)((column - 1) % LETTERS), text);
+    }
+    return text;
+}
+
+const char *range_text(struct range range, struct notes *notes)
+{
+    const char *first = corner_text(range.top, range.left, notes);
+    return range.top == range.bottom && range.left == range.right
+        ? first
+        : notes_format(notes, "%s:%s", first, corner_text(range.bottom, range.right, notes));
+}
+
+/* ---- like sheets, and printed pages ---- */
+
+static bool is_class(const char *text)
+{
+    struct class_title title;
+    return value_class_cell(text, &title) && title.letter[0] != '\0';
+}
+
+bool gestures_are_twins(const char *a, const char *b)
+{
+    unsigned weekday;
+    return strcmp(a, b) == 0 || (is_class(a) && is_class(b)) ||
+        (timetable_weekday(a, &weekday) && timetable_weekday(b, &weekday)) ||
+        (value_month(a) != 0 && value_month(b) != 0) ||
+        (title_has_usual_subject(a) && title_has_usual_subject(b));
+}
+
+/* Whether the rows begin alike: with twins, in the same column. */
+static bool begin_alike(const struct sheet *a, size_t row_a, const struct sheet *b, size_t row_b)
+{
+    size_t first = 0;
+    size_t other = 0;
+    return row_a < a->row_count && row_b < b->row_count && table_filled(a, row_a, &first) > 1 &&
+        table_filled(b, row_b, &other) > 1 && first == other &&
+        gestures_are_twins(sheet_text(a, row_a, first), sheet_text(b, row_b, first));
+}
+
+/* Rows of data begin with a number, or like their neighbours. */
+static bool may_top_page(const struct sheet *sheet, size_t row)
+{
+    size_t first;
+    return table_filled(sheet, row, &first) > 1 &&
+        !value_number(sheet_text(sheet, row, first), &(unsigned){0}) &&
+        !begin_alike(sheet, row, sheet, row + 1) && !begin_alike(sheet, row, sheet, row - 1);
+}
+
+size_t gestures_page_top(const struct sheet *sheet)
+{
+    size_t top = sheet->row_count;
+    /* «Утверждаю | Согласовано» may stand above the first page only. */
+    for (size_t row = 0; row < sheet->row_count && row < 3; row++) {
+        const bool may_top = may_top_page(sheet, row);
+        for (size_t at = row + 2; at < TWIN_ROWS_MAX && may_top; at++) {
+            if (begin_alike(sheet, row, sheet, at)) {
+                return row;
+            }
+        }
+    }
+    for (size_t row = 0; top == sheet->row_count && row < top && row < TITLE_ROWS_MAX; row++) {
+        top = may_top_page(sheet, row) ? row : top;
+    }
+    return top;
+}
+
+/* The first row of the sheet that is like the top of the other's pages, or row_count. */
+static size_t first_page(const struct sheet *sheet, const struct sheet *other, size_t other_top)
+{
+    for (size_t row = 0; row < sheet->row_count && row < TITLE_ROWS_MAX; row++) {
+        if (begin_alike(sheet, row, other, other_top)) {
+            return row;
+        }
+    }
+    return sheet->row_count;
+}
+
+bool gestures_is_like(const struct sheet *sheet, const struct sheet *other)
+{
+    return sheet == other || first_page(sheet, other, gestures_page_top(other)) < sheet->row_count;
+}
+
+static bool holds_for(const struct gesture *gesture, const struct sheet *sheet)
+{
+    const struct sheet *whole = sheet_whole(sheet);
+    return gesture->sheet == whole ||
+        (gesture->reach != REACH_HERE &&
+            first_page(whole, gesture->sheet, gesture->page_top) < whole->row_count);
+}
+
+bool gestures_correct(const struct gestures *gestures, const struct sheet *sheet)
+{
+    bool holds = false;
+    for (size_t i = 0; gestures != NULL && i < gestures->count && !holds; i++) {
+        holds = holds_for(&gestures->at[i], sheet);
+    }
+    return holds;
+}
+
+bool gestures_blank(const struct gestures *gestures, const struct sheet *sheet)
+{
+    bool holds = false;
+    for (size_t i = 0; gestures != NULL && i < gestures->count && !holds; i++) {
+        holds = gestures->at[i].reach == REACH_BLANK && holds_for(&gestures->at[i], sheet);
+    }
+    return holds;
+}
+
+/* ---- one range ---- */
+
+/* A heading that places values, and goes on across empty cells. */
+static bool is_axis(markup_role role)
+{
+    return role >= AS_CLASS && !markup_role_is(role, MARKUP_DETAIL);
+}
+
+/* A range within a part of a sheet, as indexes. */
+struct marking {
+    const struct header *header;
+    const struct sheet *sheet;
+    markup_role role;
+    size_t top, left, bottom, right; /* The last two are behind it. */
+    bool is_open;                    /* It names columns, and no last row. */
+    struct notes *notes;
+};
+
+static size_t filled_within(const struct marking *m, size_t row, const char **text)
+{
+    size_t count = 0;
+    for (size_t column = m->left; column < m->right; column++) {
+        if (sheet_text(m->sheet, row, column)[0] != '\0') {
+            *text = sheet_text(m->sheet, row, column);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* Columns run through headers and captions, and past the rows that a guesser has set apart. */
+static bool passes_over(const struct marking *m, size_t row)
+{
+    const enum table_row_kind kind = m->header->kinds[row];
+    const bool is_caption = kind == TABLE_TITLE || kind == TABLE_HEADING;
+    const bool is_blank =
+        kind == TABLE_OTHER && m->header->lines == 0 && !m->sheet->rows[row].markup->is_corrected;
+    return m->is_open && kind != TABLE_DATA && !is_blank &&
+        !(is_caption && row >= m->header->end && m->role == AS_VALUE &&
+            !m->sheet->rows[row].markup->is_corrected &&
+            filled_within(m, row, &(const char *){NULL}) > 1);
+}
+
+/* A row that becomes one of data is read as its neighbour is. Otherwise its marks would go to the
+ * pupil above it. */
+static void follow_neighbour(const struct marking *m, size_t row)
+{
+    const struct sheet *sheet = m->sheet;
+    const enum table_row_kind *kinds = m->header->kinds;
+    const size_t other = row > 0 && kinds[row - 1] == TABLE_DATA ? row - 1 : row + 1;
+    const bool has_other = other < sheet->row_count && kinds[other] == TABLE_DATA;
+    const bool is_whole_row = m->left == 0 && m->right == sheet->width && has_other;
+    for (size_t column = 0; column < sheet->width; column++) {
+        const markup_role role = has_other ? markup_role_at(sheet, other, column) : AS_NONE;
+        const bool is_outside = column < m->left || column >= m->right;
+        if (is_whole_row || (is_outside && kinds[row] != TABLE_OTHER) ||
+            (is_outside && markup_role_at(sheet, row, column) == AS_NONE)) {
+            const bool is_empty_heading =
+                is_axis(role) && sheet_spread(sheet, row, column)[0] == '\0';
+            markup_set(sheet, row, column, is_empty_heading ? AS_NONE : role);
+        }
+    }
+}
+
+/* A row is one of data while it has a value, or an empty place for one that the gesture has left
+ * alone. Otherwise it is what the gesture has said. */
+static void settle_row(const struct marking *m, size_t row, bool has_taken_values)
+{
+    const struct sheet *sheet = m->sheet;
+    enum table_row_kind *kind = &m->header->kinds[row];
+    bool has_value = false;
+    for (size_t column = 0; column < sheet->width; column++) {
+        has_value |= markup_role_at(sheet, row, column) == AS_VALUE &&
+            (sheet_spread(sheet, row, column)[0] != '\0' ||
+                (!has_taken_values && m->role != AS_CAPTION));
+    }
+    const bool is_one_row = m->top + 1 == m->bottom && !m->is_open;
+    const bool is_whole_row = m->left == 0 && m->right == sheet->width && !m->is_open;
+    const bool is_of_lesson =
+        markup_role_is(m->role, MARKUP_DETAIL) && !markup_role_is(m->role, MARKUP_NARROW);
+    if (m->role == AS_VALUE && *kind != TABLE_DATA) {
+        follow_neighbour(m, row);
+        *kind = TABLE_DATA;
+    } else if (has_value || m->role == AS_VALUE || m->role == AS_LABEL) {
+        return;
+    } else if (m->role == AS_NONE) {
+        *kind = is_whole_row ? TABLE_OTHER : *kind;
+    } else if (m->role == AS_CAPTION) {
+        *kind = TABLE_HEADING;
+    } else if (is_one_row && (m->role == AS_WEIGHT || m->role == AS_WORK)) {
+        *kind = *kind == TABLE_HEADER ? TABLE_HEADER : TABLE_LINE;
+    } else if (is_one_row) {
+        /* Rooms below a row of lessons are theirs. Elsewhere they head their columns. */
+        const bool is_below_data = row > 0 && kind[-1] == TABLE_DATA && *kind != TABLE_HEADER;
+        *kind = is_of_lesson && (*kind == TABLE_DATA || is_below_data) ? TABLE_DATA : TABLE_HEADER;
+    }
+    sheet->rows[row].markup->is_corrected |= is_one_row || is_whole_row;
+    for (size_t column = 0; column < sheet->width && *kind != TABLE_DATA; column++) {
+        const markup_role role = markup_role_at(sheet, row, column);
+        const bool is_stale = role == AS_VALUE || (role == AS_CAPTION && *kind == TABLE_HEADER) ||
+            (role >= AS_CLASS && *kind == TABLE_HEADER && is_one_row &&
+                sheet_spread(sheet, row, column)[0] == '\0' &&
+                (column < m->left || column >= m->right) && !markup_role_is(role, MARKUP_NARROW));
+        markup_set(sheet, row, column, is_stale ? AS_NONE : role);
+    }
+}
+
+static size_t column_from(const struct sheet *sheet, uint32_t number)
+{
+    const size_t column = number > sheet->first_column ? number - sheet->first_column - 1 : 0;
+    return column < sheet->width ? column : sheet->width;
+}
+
+/* An empty cell below or beside a heading goes on with it, so it gets no role. But `only`, the one
+ * heading among empty cells, holds for all of them, as if they were merged. A single heading that
+ * is struck out keeps its role: otherwise its values would go to its neighbour. */
+static void mark_cell(const struct marking *m, size_t row, size_t column, const char *only)
+{
+    const struct sheet *sheet = m->sheet;
+    struct markup_cell *cell = markup_cell(sheet, row, column);
+    const bool is_whole_line = m->is_open || (m->left == 0 && m->right == sheet->width);
+    const bool is_empty = cell->role == m->role
+        ? markup_text(sheet, row, column)[0] == '\0' && !m->is_open
+        : sheet_spread(sheet, row, column)[0] == '\0';
+    cell->state = VALUE_UNTAKEN;
+    if (m->role == AS_NONE && !is_whole_line && !is_empty && is_axis(cell->role)) {
+        cell->state = HEADING_STRUCK;
+    } else if (only != NULL && sheet_spread(sheet, row, column)[0] == '\0') {
+        markup_set_text(sheet, row, column, m->role, only, m->notes);
+    } else {
+        markup_set(sheet, row, column, is_axis(m->role) && is_empty ? AS_NONE : m->role);
+    }
+}
+
+static void mark_range(struct marking m, struct range range)
+{
+    const struct sheet *sheet = m.sheet;
+    const char *only = NULL;
+    size_t filled = 0;
+    m.top = sheet_row_from(sheet, range.top);
+    m.bottom = sheet_row_from(sheet, range.bottom + 1);
+    m.left = column_from(sheet, range.left);
+    m.right = column_from(sheet, range.right + 1);
+    for (size_t row = m.top; row < m.bottom && is_axis(m.role); row++) {
+        filled += filled_within(&m, row, &only);
+    }
+    only = filled == 1 && !m.is_open && range.right < RANGE_OPEN ? only : NULL;
+    for (size_t row = m.top; row < m.bottom && m.left < m.right; row++) {
+        if (passes_over(&m, row)) {
+            continue;
+        }
+        bool has_taken_values = false;
+        for (size_t column = m.left; column < m.right; column++) {
+            has_taken_values |= markup_role_at(sheet, row, column) == AS_VALUE;
+            mark_cell(&m, row, column, only);
+        }
+        settle_row(&m, row, has_taken_values);
+    }
+}
+
+/* ---- the same in other places ---- */
+
+/* A cell that is alone in its row is a band: a weekday, a subject or a caption above its rows. */
+static bool mark_bands(const struct marking *m, const struct gesture *gesture)
+{
+    const struct sheet *source = gesture->sheet;
+    const size_t own = sheet_row_from(source, gesture->range.top);
+    size_t column;
+    if (own == source->row_count || source->rows[own].number != gesture->range.bottom ||
+        table_filled(source, own, &column) != 1 ||
+        (m->role != AS_CAPTION && m->role != AS_SUBJECT && m->role != AS_WEEKDAY &&
+            m->role != AS_CLASS && m->role != AS_TEACHER && m->role != AS_PUPIL)) {
+        return false;
+    }
+    const struct sheet *whole = sheet_whole(m->sheet);
+    const char *text = sheet_text(source, own, column);
+    const size_t top = gestures_page_top(whole);
+    const bool needs_twin = m->role == AS_WEEKDAY || m->role == AS_CLASS;
+    for (size_t row = 0; row < whole->row_count; row++) {
+        size_t first;
+        const uint32_t number = whole->rows[row].number;
+        if (table_filled(whole, row, &first) == 1 &&
+            (needs_twin ? gestures_are_twins(text, sheet_text(whole, row, first))
+                        : first == column && (row > top || row >= own))) {
+            mark_range(*m, (struct range){number, 1, number, RANGE_OPEN});
+        }
+    }
+    return true;
+}
+
+static void mark_pages(const struct marking *m, const struct gesture *gesture)
+{
+    const struct sheet *source = gesture->sheet;
+    const struct sheet *whole = sheet_whole(m->sheet);
+    const struct range range = gesture->range;
+    const size_t top = gesture->page_top;
+    if (m->is_open || top == source->row_count || range.top < source->rows[top].number) {
+        mark_range(*m, range);
+        return;
+    }
+    size_t own = top; /* The top of the page on which the gesture was made. */
+    for (size_t row = top; row < source->row_count && source->rows[row].number <= range.top;
+         row++) {
+        own = begin_alike(source, row, source, top) ? row : own;
+    }
+    const uint32_t base = source->rows[own].number;
+    for (size_t row = first_page(whole, source, top), next; row < whole->row_count; row = next) {
+        for (next = row + 1; next < whole->row_count && !begin_alike(whole, next, source, top);) {
+            next++;
+        }
+        const uint32_t first = whole->rows[row].number;
+        const uint32_t last = next < whole->row_count ? whole->rows[next].number - 1 : RANGE_OPEN;
+        const uint32_t bottom = range.bottom - base + first;
+        mark_range(*m,
+            (struct range){
+                range.top - base + first, range.left, bottom < last ? bottom : last, range.right});
+    }
+}
+
+/* ---- lessons ---- */
+
+static bool places_values(const struct sheet *sheet, size_t row, size_t column)
+{
+    return is_axis(markup_role_at(sheet, row, column)) && sheet_text(sheet, row, column)[0] != '\0';
+}
+
+/* A lesson begins below each heading of a header, and beside each heading of the margin. */
+static void number_cells(const struct header *header)
+{
+    const struct sheet *sheet = header->sheet;
+    bool begins[WORKBOOK_COLUMNS_MAX + 1] = {false};
+    bool follows_data = false;
+    uint32_t top = 0;
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        size_t first;
+        if (header->kinds[row] == TABLE_HEADER && table_filled(sheet, row, &first) > 1) {
+            for (size_t column = 0; column < sheet->width; column++) {
+                begins[column] =
+                    (begins[column] && !follows_data) || places_values(sheet, row, column);
+            }
+            follows_data = false;
+        }
+        follows_data |= header->kinds[row] == TABLE_DATA;
+        for (size_t column = 0, across = 0; column < sheet->width; column++) {
+            const markup_role role = markup_role_at(sheet, row, column);
+            const bool is_margin =
+                role == AS_TIME || (is_axis(role) && (role != AS_TEACHER || across == 0));
+            top = across == 0 && places_values(sheet, row, column) ? sheet->rows[row].number : top;
+            across = begins[column] ? !is_margin : across + (across > 0);
+            const size_t down = sheet->rows[row].number - top + 1;
+            const bool is_within = header->kinds[row] == TABLE_DATA && !is_margin && across > 0 &&
+                across < MARKUP_WITHIN_MAX && down < MARKUP_WITHIN_MAX;
+            markup_cell(sheet, row, column)->within =
+                is_within ? (uint8_t)(down * MARKUP_WITHIN_MAX + across) : 0;
+        }
+    }
+}
+
+static void mark_lessons(const struct marking *m, struct range range)
+{
+    number_cells(m->header);
+    for (size_t row = 0; row < m->sheet->row_count; row++) {
+        for (size_t column = 0; column < m->sheet->width; column++) {
+            const uint32_t within = markup_cell(m->sheet, row, column)->within;
+            const uint32_t down = within / MARKUP_WITHIN_MAX;
+            const uint32_t across = within % MARKUP_WITHIN_MAX;
+            if (down >= range.top && down <= range.bottom && across >= range.left &&
+                across <= range.right) {
+                markup_set(m->sheet, row, column, m->role);
+            }
+        }
+    }
+}
+
+void gestures_apply(
+    const struct gestures *gestures, const struct header *header, struct notes *notes)
+{
+    for (size_t i = 0; gestures != NULL && i < gestures->count; i++) {
+        const struct gesture *gesture = &gestures->at[i];
+        const struct marking m = {header, header->sheet, gesture->role,
+            .is_open = gesture->range.bottom >= RANGE_OPEN, .notes = notes};
+        if (gesture->reach == REACH_BLANK || !holds_for(gesture, header->sheet)) {
+            continue;
+        }
+        if (gesture->reach == REACH_EACH) {
+            mark_lessons(&m, gesture->range);
+        } else if (gesture->reach == REACH_HERE) {
+            mark_range(m, gesture->range);
+        } else if (!mark_bands(&m, gesture)) {
+            mark_pages(&m, gesture);
+        }
+    }
+    number_cells(header);
+}

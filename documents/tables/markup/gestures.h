@@ -1,0 +1,56 @@
+/* A gesture is what a person says of some cells: "C2:T2 are days". Gestures correct the markup that
+ * a guesser has proposed, and a later one wins. README.md says how they are written.
+ * Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_TABLES_MARKUP_GESTURES_H
+#define DOCUMENTS_TABLES_MARKUP_GESTURES_H
+
+#include "documents/tables/markup/markup.h"
+
+enum { GESTURES_MAX = 300 };
+enum { RANGE_OPEN = 1000000 }; /* A last row or column: the range runs to the edge. */
+
+/* As in a spreadsheet, from 1. Rows are numbers, and no indexes. */
+struct range {
+    uint32_t top, left, bottom, right;
+};
+
+/* "C2:T2", "F7", "B:B", "2:2", "C4:". Returns what follows it, or NULL. */
+const char *range_read(const char *text, struct range *range);
+const char *range_text(struct range range, struct notes *notes);
+
+enum gesture_reach {
+    REACH_HERE,
+    REACH_LIKE,  /* Also the same cells of like sheets and printed pages. */
+    REACH_EACH,  /* In each lesson of like sheets. The range counts from a lesson's first cell. */
+    REACH_BLANK, /* No range: nothing is proposed for like sheets. */
+};
+
+struct gesture {
+    const struct sheet *sheet;
+    size_t page_top; /* gestures_page_top() of the sheet. */
+    struct range range;
+    enum gesture_reach reach;
+    markup_role role;
+};
+
+struct gestures {
+    struct gesture at[GESTURES_MAX];
+    size_t count;
+};
+
+/* Whether two cells play the same part in their sheets: they have one text, or both name a class,
+ * a weekday, a month or a subject. */
+bool gestures_are_twins(const char *a, const char *b);
+/* The row by which the sheet's printed pages and like sheets are known, or row_count. */
+size_t gestures_page_top(const struct sheet *sheet);
+bool gestures_is_like(const struct sheet *sheet, const struct sheet *other);
+
+/* Whether a gesture holds for the sheet; and whether one of REACH_BLANK does. */
+bool gestures_correct(const struct gestures *gestures, const struct sheet *sheet);
+bool gestures_blank(const struct gestures *gestures, const struct sheet *sheet);
+
+/* Changes the markup of header->sheet, and the kinds of its rows. `gestures` may be NULL. */
+void gestures_apply(
+    const struct gestures *gestures, const struct header *header, struct notes *notes);
+
+#endif

@@ -1,0 +1,104 @@
+/* The markup of a sheet gives each cell one role. A guesser proposes it, a person corrects it by
+ * gestures (gestures.h), and one reader follows it (walk.h). README.md has an example.
+ *
+ * All functions also take a part of a sheet. Rows are indexes into sheet->rows, and columns count
+ * from 0. Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_TABLES_MARKUP_MARKUP_H
+#define DOCUMENTS_TABLES_MARKUP_MARKUP_H
+
+#include "documents/tables/finder.h"
+
+enum markup_trait {
+    MARKUP_DETAIL =
+        1, /* It is about one value or row, so an empty cell means that there is none. */
+    MARKUP_NARROW = 2, /* Above the values, it ends where another heading begins. */
+};
+
+/* ROW(name in C, name in answers and JSON, traits). Those from CLASS on are headings. */
+#define MARKUP_ROLES(ROW)                                \
+    ROW(NONE, "none", 0)                                 \
+    ROW(LABEL, "label", 0)                               \
+    ROW(CAPTION, "caption", 0)                           \
+    ROW(VALUE, "value", 0)                               \
+    ROW(CLASS, "class", 0)                               \
+    ROW(WEEKDAY, "weekday", 0)                           \
+    ROW(SLOT, "lesson", 0)                               \
+    ROW(TEACHER, "teacher", 0)                           \
+    ROW(PUPIL, "pupil", 0)                               \
+    ROW(YEAR, "year", MARKUP_DETAIL | MARKUP_NARROW)     \
+    ROW(SUBJECT, "subject", MARKUP_NARROW)               \
+    ROW(MONTH, "month", MARKUP_NARROW)                   \
+    ROW(PERIOD, "period", MARKUP_NARROW)                 \
+    ROW(DAY, "day", MARKUP_NARROW)                       \
+    ROW(PART, "part", MARKUP_DETAIL | MARKUP_NARROW)     \
+    ROW(WORK, "work", MARKUP_DETAIL | MARKUP_NARROW)     \
+    ROW(WEIGHT, "weight", MARKUP_DETAIL | MARKUP_NARROW) \
+    ROW(GIVEN, "given-name", MARKUP_DETAIL)              \
+    ROW(PATRONYMIC, "patronymic", MARKUP_DETAIL)         \
+    ROW(BORN, "born", MARKUP_DETAIL)                     \
+    ROW(TIME, "time", MARKUP_DETAIL)                     \
+    ROW(ROOM, "room", MARKUP_DETAIL)                     \
+    ROW(DETAILS, "teacher-or-room", MARKUP_DETAIL)       \
+    ROW(GROUP, "group", MARKUP_DETAIL)                   \
+    ROW(WEEK, "week", MARKUP_DETAIL)                     \
+    ROW(HOURS, "hours", MARKUP_DETAIL)                   \
+    ROW(HOMEWORK, "homework", MARKUP_DETAIL)
+/* An enum without a name, so that a switch need not list all roles. */
+#define MARKUP_ROLE(name, key, traits) AS_##name,
+enum { MARKUP_ROLES(MARKUP_ROLE) MARKUP_ROLE_COUNT };
+#undef MARKUP_ROLE
+typedef uint8_t markup_role;
+
+const char *markup_role_key(markup_role role);
+bool markup_role_find(const char *key, markup_role *role);
+bool markup_role_is(markup_role role, enum markup_trait trait);
+
+/* What has become of a value. One that no reader has taken is named as not read. The last state is
+ * of a heading that a person has struck out: its values are not read either. */
+enum { VALUE_UNTAKEN, VALUE_USED, VALUE_WAITING, VALUE_WRONG, VALUE_LEFT_OUT, HEADING_STRUCK };
+
+/* Counts the rows and columns of a cell within its lesson, from 1. */
+enum { MARKUP_WITHIN_MAX = 16 };
+
+struct markup_cell {
+    markup_role role;
+    uint8_t state;
+    uint8_t within; /* row * MARKUP_WITHIN_MAX + column; 0 outside the lessons. */
+};
+
+struct markup_row {
+    struct markup_cell *cells;
+    const char **texts; /* NULL, or for each cell what it counts as, if that is not its own text. */
+    bool is_corrected;  /* A gesture has said what the row is. */
+};
+
+/* Gives a whole sheet a markup in which nothing is read, also anew. Returns false without memory.
+ */
+bool markup_begin(const struct sheet *sheet, struct notes *notes);
+
+/* The cell must be within the sheet. */
+struct markup_cell *markup_cell(const struct sheet *sheet, size_t row, size_t column);
+/* These two take any cell. */
+markup_role markup_role_at(const struct sheet *sheet, size_t row, size_t column);
+void markup_set(const struct sheet *sheet, size_t row, size_t column, markup_role role);
+/* Also says what the cell counts as: a heading may be typed in the middle of its columns. */
+void markup_set_text(const struct sheet *sheet, size_t row, size_t column, markup_role role,
+    const char *text, struct notes *notes);
+/* That text, or else sheet_spread(). */
+const char *markup_text(const struct sheet *sheet, size_t row, size_t column);
+
+/* Gives this state to the values of the table that are not taken; VALUE_LEFT_OUT to all. */
+void markup_settle(const struct found_table *table, uint8_t state);
+
+/* Whether so many values of the table do not parse that the others cannot be trusted. */
+struct markup_count {
+    size_t values, wrong;
+    struct place first_wrong;
+};
+bool markup_is_misunderstood(const struct found_table *table, struct markup_count *count);
+
+/* Names each filled cell that is not read: by its row, or with the cells below it. A sheet
+ * without a markup is passed over. */
+void markup_name_unread(const struct sheet *sheet, struct notes *notes);
+
+#endif

@@ -1,0 +1,65 @@
+/* The one reader of a markup. It walks the rows of a table, and tells which headings hold for each
+ * value: of each role, the nearest above it or to its left. Marks, lessons and topics are made of
+ * that.
+ *
+ *     for each table of a sheet, from the top:
+ *         walk_begin(&walk, table);
+ *         walk_ask(&walk);
+ *         while (walk_next(&walk)) for each column: if (walk_has_value(…)) … walk_heading(…) …
+ *
+ * Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_TABLES_MARKUP_WALK_H
+#define DOCUMENTS_TABLES_MARKUP_WALK_H
+
+#include "documents/tables/markup/markup.h"
+
+/* A merged cell is one heading. */
+struct walk_heading {
+    markup_role role;
+    const char *text; /* Never empty. An answer may have replaced that of the cell. */
+    size_t row, last_row, column;
+    bool is_above; /* It stands in a row without values. */
+    bool is_band;  /* It is alone in that row. */
+    void *meaning; /* For the caller, who may keep here what it has parsed. */
+    const struct found_table *table;
+    bool is_checked, is_waiting;
+    bool is_of_role;   /* By an answer, it only says what its cells hold: */
+    markup_role gives; /* this role. */
+};
+
+/* The caller sets the first three members, and zeroes the rest. */
+struct walk {
+    const struct finder_options *options;
+    struct notes *notes;
+    /* Whether the text fits its role. Otherwise options->ask is called. May be NULL: all do. */
+    bool (*understands)(const struct walk_heading *heading, struct notes *notes);
+    const struct found_table *table;
+    const struct sheet *sheet;
+    size_t row;         /* The one that is being read. */
+    size_t first_value; /* The first column in which the rows so far have values. */
+    size_t first_row;   /* The first row of the table that has values. */
+    size_t next_row, last_data;
+    /* By role and column: from the header, and from within the table. */
+    struct walk_heading **above[MARKUP_ROLE_COUNT], **within[MARKUP_ROLE_COUNT];
+};
+
+/* Reads the headings above the table. Call it for the tables that are left out too. */
+void walk_begin(struct walk *walk, const struct found_table *table);
+/* For a table that is read: asks about the headings above it that are not understood, and gives the
+ * cells below them the roles that the answers say. Returns false while an answer is missing. */
+bool walk_ask(struct walk *walk);
+/* Goes to the next row with values. Returns false after the last, and without memory. */
+bool walk_next(struct walk *walk);
+
+/* Whether a cell above the table or within it has this role, and a text. */
+bool walk_has_role(const struct walk *walk, markup_role role);
+/* Whether this cell of the row is for a value, and does not wait for an answer. It may be empty. */
+bool walk_has_value(const struct walk *walk, size_t column);
+/* NULL if nothing of this role holds for the column. walk_text() is then "". */
+struct walk_heading *walk_heading(const struct walk *walk, markup_role role, size_t column);
+const char *walk_text(const struct walk *walk, markup_role role, size_t column);
+struct place walk_place(const struct walk *walk, const struct walk_heading *heading);
+/* Says what has become of the value in this column. */
+void walk_settle(const struct walk *walk, size_t column, uint8_t state);
+
+#endif

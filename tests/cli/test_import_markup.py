@@ -1,0 +1,177 @@
+"""zhurnalctl import reads a grid by its markup. The files of grids/ are laid out as real exports, with invented people.
+Each records nothing false as it is proposed, and all that it holds after a few answers."""
+import datetime
+import json
+import pathlib
+import re
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from alone import Node  # noqa: E402
+from lists import School, changed, write_xlsx  # noqa: E402
+from test_import_tables import QuietCount, marks  # noqa: E402
+
+GRIDS = pathlib.Path(__file__).resolve().parent / "grids"
+PUPILS = ["Белкин,Артём,Олегович", "Орлова,Анна,Викторовна", "Сомов,Виктор,Ильич", "Станкевич,Вера,Львовна",
+          "Щукина,Лада,Ильинична"]
+KEPT = {"kind": "marks", "kept-from": "01.11.2026"}
+
+
+def school_of(node, year=2026):
+    return School(node, changed(
+        academicSessions="sourcedId,type,title,startDate,endDate,grades\n"
+                         f"y,schoolYear,Год,{year}-09-01,{year + 1}-05-26,\nq,term,I,{year}-09-01,{year}-10-23,1-9\n",
+        holidays=None, bells=None, timetable=None, courses="+maths,Математика",
+        users="+" + "\n".join(f"s{i},student,{name},2015-01-01," for i, name in enumerate(PUPILS)),
+        classes="sourcedId,classType,title,courseSourcedId,classSourcedId\n5a,homeroom,5А,,\n5b,homeroom,5Б,,\n"
+                "5a-history,scheduled,,history,5a\n5a-maths,scheduled,,maths,5a\n",
+        enrollments="classSourcedId,userSourcedId,role\n" + "".join(f"5a,s{i},student\n" for i in range(len(PUPILS)))))
+
+
+def keys(result):
+    return [re.sub("-[0-9a-f]{10}$", "", note["key"]) for note in result.open]
+
+
+def offers(result):
+    return [offer["key"] for offer in result.json["markup"]["offers"]]
+
+
+def history(*rows):
+    return {(surname, "История", *rest) for surname, *rest in rows}
+
+
+def files_of_marks(count, node):
+    school = school_of(node)
+    result = school.load(GRIDS / "initials.csv", **KEPT)
+    count.expect("pupils with the initial В. keep their marks", len(marks(school)) == 8, result)
+
+    school = school_of(node)
+    result = school.load(GRIDS / "weights.xlsx", **KEPT)
+    count.expect("each unknown heading below the days is asked about once",
+                 keys(result) == ["heading-оц", "heading-вс", "heading-фк"] and not marks(school), result)
+    weighed = history(("Белкин", 20260908, 5, 2), ("Белкин", 20260915, 4, 1), ("Станкевич", 20260908, 4, 2),
+                      ("Щукина", 20260908, 5, 2), ("Щукина", 20260915, 5, 1))
+    result = school.load(GRIDS / "weights.xlsx", **KEPT,
+                         **{"heading-оц": "value", "heading-вс": "weight", "heading-фк": "work"})
+    count.expect("  and a weight is then no mark", marks(school) == weighed, result, marks(school))
+    result = school.load(GRIDS / "weights.xlsx", markup="mesh-journal-weights")
+    count.expect("  as by the markup that comes with the product", result.recorded == 0, result)
+
+    school = school_of(node)
+    result = school.load(GRIDS / "means.xlsx", **KEPT)
+    count.expect("a table of means is misunderstood", keys(result) == ["tables-cells"] and
+                 result.has("questions", "6 of its 6"), result)
+    result = school.load(GRIDS / "means.xlsx", **KEPT, **{result.open[0]["key"]: "omit"})
+    count.expect("  and even its whole numbers are no final marks", not marks(school), result)
+
+    result = school.load(GRIDS / "journal.xlsx", **KEPT)
+    count.expect("a journal of МЭШ is offered its markup, and what is not read is named",
+                 offers(result) == ["mesh-journal"] and result.has("unread", "АП1"), result)
+    result = school.load(GRIDS / "journal.xlsx", **KEPT, markup="mesh-journal")
+    count.expect("  and then has both lessons of a day on two pages, and the marks of the period",
+                 marks(school) >= history(("Белкин", 20261006, 3, 1), ("Белкин", 20261006, 5, 1), ("Белкин", 1, 4, 1))
+                 and result.has("new", "Белкин", "marks 6, absences 1, final marks 1")
+                 and result.has("new", "Щукина", "marks 6, absences 0, final marks 1"), result, result.json["new"])
+    count.expect("  once", school.load(GRIDS / "journal.xlsx", markup="mesh-journal").recorded == 0)
+
+    school = school_of(node)
+    result = school.load(GRIDS / "periods.xlsx", **KEPT)
+    count.expect("a file in which no table is found says so", result.has("faults", "no table of marks")
+                 and offers(result) == ["mesh-periods"], result)
+    result = school.load(GRIDS / "periods.xlsx", **KEPT, markup="mesh-periods")
+    count.expect("  and loads by its markup", marks(school) == history(("Белкин", 1, 4, 1), ("Щукина", 1, 5, 1)) |
+                 {("Белкин", "Математика", 1, 3, 1), ("Щукина", "Математика", 1, 5, 1)}, result)
+    count.expect("a markup that does not fit is refused",
+                 school.load(GRIDS / "means.xlsx", markup="mesh-periods").has("faults", "fits this file"))
+
+
+def files_of_lessons(count, node):
+    school = school_of(node, datetime.date.today().year + 1)
+
+    def load(name, **answers):
+        return school.load(GRIDS / name, "--dry-run", kind="timetable", classes="new", subjects="new", **answers)
+
+    def cells(result):
+        return {(row[0], name): text for table in result.json["tables"] for row in table["rows"]
+                for name, text in zip(table["head"][1:], row[1:]) if text}
+
+    result = load("groups.xlsx")
+    count.expect("groups do not become rooms", keys(result) == ["tables-cells"] and
+                 offers(result) == ["classes-four-columns"], result)
+    right = {("пн, 1", "5А"): "Информатика, group 1, room 107 / Музыка, group 2, room 306",
+             ("пн, 2", "5А"): "Английский язык, group 1, room 14 / Английский язык, group 2, room 15",
+             ("пн, 1", "5Б"): "История, room 21", ("пн, 2", "5Б"): "Математика, room 32"}
+    for answers in ({"markup": "classes-four-columns"},
+                    {"mark-1-B1-each": "group", "mark-1-D1-each": "group", "mark-1-2:2-each": "room"}):
+        result = load("groups.xlsx", **answers)
+        count.expect("  but each has its subject and room", result.code == 0 and cells(result) == right, cells(result))
+    result = load("bands.xlsx")
+    count.expect("a day may be a band", result.code == 0 and len(cells(result)) == 12 and
+                 cells(result)["вт, 1", "5А"] == "музыка", result)
+    result = load("teachers.xlsx", **{"mark-1-B:B": "teacher", "mark-1-C:C": "room"})
+    count.expect("a person points at the teachers", not result.json["faults"] and
+                 cells(result)["пн, 1", "5А"] == "МАТЕМАТИКА (а), Цой Ирина Львовна, room 2.105" and
+                 [table["summary"] for table in result.json["tables"]] == ["lessons 10", "lessons 4"], cells(result))
+    count.expect("«< нет урока >» is no lesson", len(cells(load("no-lesson.csv"))) == 3)
+    count.expect("«1.0» is a number", len(cells(load("number.csv"))) == 4)
+    path = school.write("День;Урок;5А\nПн;1;История\nВтроник;1;История\n")
+    result = school.load(path, "--dry-run", **{"heading-Втроник": "2"})
+    count.expect("a heading that is misspelt is one question", keys(school.load(path)) == ["heading-Втроник"] and
+                 set(cells(result)) == {("пн, 1", "5А"), ("вт, 1", "5А")}, result)
+
+
+def saved_markups(count, node):
+    school = school_of(node)
+
+    def turned(name, first, title):
+        return write_xlsx(school.here / name, {f"5А {subject}": [
+            *title, ["Когда", "Белкин А.", "Сомов В."], [f"{first}.09", 5, 4], [f"{first + 1}.09", "", 3]]
+            for subject in ("История", "Математика")})
+
+    path, store = turned("1.xlsx", 14, []), school.here / "markups.json"
+    gestures = {"mark-1-all": "none", "mark-1-B1:1-like": "pupil", "mark-1-A:A-like": "day", "mark-1-B:-like": "value"}
+    result = school.load(path, "--markups", store, "--save-markup", "Наш журнал", **KEPT, **gestures)
+    count.expect("gestures hold for like sheets", result.code == 0 and len(marks(school)) == 6, result)
+    answers = [f"--answer={key}={role}" for key, role in {**gestures, **KEPT}.items()]
+    said = school.run(path, "--dry-run", *answers).stdout
+    count.expect("--dry-run prints the roles as ranges", "mark-2-B1:C1=pupil\n  mark-2-A2:A3=day\n" in said, said)
+    path = turned("2.xlsx", 21, [["Отметки"], []])
+    result = school.load(path, "--markups", store)
+    count.expect("a saved markup is offered for a like file", offers(result) == ["Наш журнал"] and
+                 "markup=Наш журнал" in result.said and len(json.loads(store.read_text(encoding="utf-8"))) == 1, result)
+    result = school.load(path, "--markups", store, markup="Наш журнал")
+    count.expect("  and reads it, also below a title", result.code == 0 and len(marks(school)) == 12, result)
+    store.write_text("[{", encoding="utf-8")
+    count.expect("a damaged file of markups is named",
+                 "no file of saved markups" in school.run(path, "--markups", store).stderr)
+    count.expect("a gesture on a sheet that is not there is a fault",
+                 school.load(path, **KEPT, **{"mark-3-A1": "day"}).has("faults", "mark-3-A1"))
+    many = {f"mark-1-A{i}": "none" for i in range(1, 302)}
+    count.expect("and so are too many", school.load(path, **KEPT, **many).has("faults", "at most 300"))
+
+
+def printed_pages(count, node):
+    def page(days, values):
+        return [["№", "ФИО", *days], [1, "Белкин А.", *values], ["", "", "", "5А, История"], []]
+
+    school = school_of(node)
+    path = write_xlsx(school.here / "Журнал.xlsx", {
+        "1": page(["08.09", "09.09"], [5, 4]) + page(["09.09", "10.09"], [4, 3]),
+        "2": page(["15.09", "16.09"], [5, 4]) + page(["17.09", "18.09"], [4, 3])})
+    result = school.load(path, **KEPT)
+    count.expect("like sheets share the question about their captions", keys(result) == ["caption-of"], result)
+    result = school.load(path, **KEPT, **{result.open[0]["key"]: "above"})
+    count.expect("a day that the next page only repeats counts once", result.has("new", "marks 7,"), result.json["new"])
+
+
+def main():
+    count = QuietCount()
+    with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
+        for check in (files_of_marks, files_of_lessons, saved_markups, printed_pages):
+            check(count, node)
+    return count.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())

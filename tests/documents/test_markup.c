@@ -1,0 +1,519 @@
+/* The markup of a sheet: what gestures do, and that marks and lessons in any layout are all read
+ * with the true markup, and are never misplaced in silence with the proposed one. */
+#include "documents/import/model/markups.h"
+#include "documents/import/model/sheet_view.h"
+#include "documents/tables/lessons/timetable_list.h"
+#include "documents/tables/marks_list.h"
+#include "tests/documents/reading.h"
+#include "tests/lib/random.h"
+
+#include <stdlib.h>
+
+enum { SEEDS = 400, ROWS = 80, COLUMNS = 60, LINES = 400 };
+
+static struct markups markups;
+static struct finder_options options;
+static bool is_asked; /* A question on the whole table stops the load. */
+
+/* A person who knows the file answers. */
+static const char *answer(void *arg, const struct heading_question *question)
+{
+    (void)arg;
+    return value_is(question->text, "оц") ? "value"
+        : value_is(question->text, "вс")  ? "weight"
+        : question->is_optional           ? NULL
+                                          : "none";
+}
+
+/* `gestures` has pairs such as "C2:T2=day", each followed by a space. */
+static void open_file(const char *text, const char *gestures)
+{
+    json_t *answers = json_object();
+    for (const char *at = gestures; *at != '\0'; at = strchr(at, ' ') + 1) {
+        const int key = (int)strcspn(at, "=");
+        json_object_set_new(answers, TEXT("mark-1-%.*s", key, at),
+            json_string(TEXT("%.*s", (int)strcspn(at + key + 1, " "), at + key + 1)));
+    }
+    assert_int_equal(read_bytes("5А Труд.csv", bytes_of_text(text)), STATUS_OK);
+    markups = (struct markups){0};
+    assert_true(markups_take(&markups, answers, &book, &notes));
+    markups_deinit(&markups);
+    json_decref(answers);
+    options = (struct finder_options){.gestures = &markups.gestures, .ask = answer};
+    is_asked = false;
+}
+
+struct lines {
+    const char *at[LINES];
+    size_t count;
+};
+
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static const char *joined(struct lines *lines)
+{
+    const char *all = "";
+    qsort((void *)lines->at, lines->count, sizeof *lines->at, by_text);
+    for (size_t i = 0; i < lines->count; i++) {
+        all = TEXT("%s%s\n", all, lines->at[i]);
+    }
+    return all;
+}
+
+static struct lines read_marks(const char *text, const char *gestures)
+{
+    struct found_tables found = {0};
+    struct lines lines = {0};
+    struct walk walk = {&options, .notes = &notes};
+    open_file(text, gestures);
+    marks_list_find(&found, book.sheets, &options, &notes);
+    for (size_t i = 0; i < found.count; i++) {
+        struct marks_table table;
+        marks_table_begin(&table, &walk, &found.at[i]);
+        table.year_begins = 20260901;
+        marks_table_read(&table, &notes);
+        is_asked |= table.needs_month || table.has_odd_months ||
+            markup_is_misunderstood(table.found, &(struct markup_count){0});
+        for (const struct listed_mark *at = table.at; at < table.at + table.count; at++) {
+            is_asked |= at->pupil == NULL || at->subject != NULL;
+            lines.at[lines.count++] = TEXT("%s %04u %u*%u",
+                at->pupil ? at->pupil->name.surname : "?", at->day % 10000, at->number, at->weight);
+        }
+    }
+    markup_name_unread(book.sheets, &notes);
+    return lines;
+}
+
+static bool settle(void *arg, struct timetable_table *table)
+{
+    (void)arg;
+    is_asked |= table->needs_weekday && table->weekday == 0;
+    return true;
+}
+
+static struct lines read_lessons(const char *text, const char *gestures)
+{
+    static struct timetable_list list;
+    struct lines lines = {0};
+    list = (struct timetable_list){0};
+    open_file(text, gestures);
+    timetable_list_read(
+        &list, book.sheets, &(struct timetable_options){options, .settle = settle}, &notes);
+    is_asked |= list.has_unclear;
+    for (const struct listed_hour *at = list.at; at < list.at + list.count; at++) {
+        lines.at[lines.count++] = TEXT("%u%s %u.%u %s%s%s%s|%s", at->class_title.grade,
+            at->class_title.letter, at->weekday, at->slot, at->subject, at->group,
+            at->teacher[0] != '\0' ? " " : "", at->teacher, at->room);
+    }
+    return lines;
+}
+
+static const char *marks(const char *text, const char *gestures)
+{
+    struct lines lines = read_marks(text, gestures);
+    return joined(&lines);
+}
+
+static const char *lessons(const char *text, const char *gestures)
+{
+    struct lines lines = read_lessons(text, gestures);
+    return joined(&lines);
+}
+
+/* ---- gestures ---- */
+
+static void ranges_are_written_as_in_a_spreadsheet(void **state)
+{
+    static const char *const cases[][2] = {{"C2:T2", "C2:T2"}, {"F7", "F7"}, {"B:B", "B1:B"},
+        {"2:2", "A2:2"}, {"C4:", "C4:"}, {"AA10:AB11", "AA10:AB11"}};
+    static const char *const wrong[] = {"", ":", "A0", "C2:A2", "3:2", "c2"};
+    struct range range;
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(range_read(cases[i][0], &range), "");
+        assert_string_equal(range_text(range, &notes), cases[i][1]);
+    }
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+        assert_null(range_read(wrong[i], &range));
+    }
+    open_file("a;b\n", "A1=colour ");
+    assert_said(NOTE_FAULT, "names no sheet, cells and role");
+}
+
+static void a_gesture_holds_for_like_pages(void **state)
+{
+    static const char text[] =
+        "Кто;Когда\n;02.09;03.09\nКим Ян;5;4\nКто;Когда\n;04.09\nКим Ян;3\nЛи Ада;2\n";
+    (void)state;
+    assert_string_equal(marks(text, "all=none B:C=value A:A=pupil 2:2-like=day 1:1-like=none "),
+        "Ким 0902 5*0\nКим 0903 4*0\nКим 0904 3*0\nЛи 0904 2*0\n");
+    /* The order of rows and columns does not matter. */
+    assert_string_equal(
+        marks(text, "all=none 1:1-like=none 2:2-like=day A:A=pupil B:C=value B7=none "),
+        "Ким 0902 5*0\nКим 0903 4*0\nКим 0904 3*0\n");
+    assert_said(NOTE_NOT_READ, ":7, column B: '2' is not read");
+}
+
+static void a_row_that_is_read_after_all_keeps_its_pupil(void **state)
+{
+    static const char text[] = "ФИО;02.09\nКим Ян;5\nЮн Лев переведён в 5Б;2\n";
+    (void)state;
+    assert_string_equal(marks(text, ""), "Ким 0902 5*0\n");
+    assert_string_equal(marks(text, "B3=value "), "Ким 0902 5*0\nЮн 0902 2*0\n");
+    assert_string_equal(marks(text, "3:3=value "), "Ким 0902 5*0\nЮн 0902 2*0\n");
+}
+
+static void no_value_goes_to_the_heading_beside_its_own(void **state)
+{
+    static const char text[] = "ФИО;02.09;03.09\nКим Ян;5;4\nЛи Ада;2;3\n;1;1\n";
+    (void)state;
+    assert_string_equal(marks(text, "A3=none B2:C4=value C1=none "), "Ким 0902 5*0\n");
+    assert_string_equal(marks(text, "all=none B:C=value 1:1=day A:A=pupil 2:2=none "),
+        "Ли 0902 2*0\nЛи 0903 3*0\n");
+    assert_string_equal(
+        lessons("День;Урок;5А;5Б\nПн;1;Хор;ИЗО\n;2;Труд\n", "D1=none B3=none "), "5А 1.1 Хор|\n");
+    assert_string_equal(
+        marks("ФИО;02.09\n5А, История\nВес;2\nКим Ян;5\n5А, Химия\nВес;3\nКим Ян;4\n", ""),
+        "Ким 0902 4*3\nКим 0902 5*2\n");
+}
+
+static void one_heading_among_empty_cells_holds_for_them(void **state)
+{
+    static const char text[] = ";;5А;5Б\n;1;Хор\nПн;2;ИЗО\n;1;Труд\nВт;2;;Хор\n";
+    (void)state;
+    (void)lessons(text, "");
+    assert_said(NOTE_FAULT, "has no weekday");
+    assert_string_equal(lessons(text, "A2:A3=weekday A4:A5=weekday "),
+        "5А 1.1 Хор|\n5А 1.2 ИЗО|\n5А 2.1 Труд|\n5Б 2.2 Хор|\n");
+    assert_int_equal(notes_status(&notes), STATUS_OK);
+}
+
+static void one_band_stands_for_all(void **state)
+{
+    static const char text[] = ";5а;5б\n;Пн\n1;Хор;ИЗО\n;;Вт\n1;ИЗО;Хор\n";
+    (void)state;
+    assert_string_equal(lessons(text, "all=none 1:1=class A:A=lesson B:C=value B2-like=weekday "),
+        "5А 1.1 Хор|\n5А 2.1 ИЗО|\n5Б 1.1 ИЗО|\n5Б 2.1 Хор|\n");
+}
+
+static void the_printed_ranges_change_nothing(void **state)
+{
+    static const char text[] =
+        "№;ФИО;Сентябрь;;;Ср. балл\n;;2;;9\n;;оц;вс;оц\n1;Ким Ян;5;2;4;4,5\n2;Ли Ада;;;3\n";
+    const char *gestures = "";
+    size_t i;
+    json_t *range;
+    (void)state;
+    const char *proposed = marks(text, "");
+    json_t *ranges = sheet_view_ranges(book.sheets, &notes);
+    json_array_foreach(ranges, i, range)
+    {
+        gestures = TEXT("%s%s=%s ", gestures, json_string_value(json_array_get(range, 0)),
+            json_string_value(json_array_get(range, 1)));
+    }
+    json_decref(ranges);
+    assert_string_equal(proposed, "Ким 0902 5*2\nКим 0909 4*0\nЛи 0909 3*0\n");
+    assert_string_equal(marks(text, gestures), proposed);
+    assert_string_equal(marks(text, TEXT("all=none %s", gestures)), proposed);
+}
+
+static void a_table_is_misunderstood_from_five_values_and_five_percent_on(void **state)
+{
+    static const unsigned cases[][3] = {
+        {4, 4, false}, {5, 5, true}, {5, 99, true}, {5, 100, false}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *text = "ФИО;02.09\n";
+        for (unsigned row = 0; row < cases[i][1]; row++) {
+            text = TEXT("%sКим Ян;%s\n", text, row < cases[i][0] ? "5?" : "5");
+        }
+        (void)marks(text, "all=none A:A=pupil B:B=value B1=day ");
+        assert_int_equal(is_asked, cases[i][2]);
+        assert_int_equal(notes.counts[NOTE_WARNING], cases[i][0]);
+    }
+}
+
+/* ---- any layout ---- */
+
+/* A sheet in the making, with its true markup and what it holds. Rows and columns count from 0. */
+struct layout {
+    struct random_stream random;
+    const char *cells[ROWS][COLUMNS];
+    const char *roles[ROWS][COLUMNS];
+    size_t rows, columns;
+    bool is_turned;
+    struct lines truth;
+};
+
+static unsigned below(struct layout *l, unsigned bound)
+{
+    return random_below(&l->random, bound);
+}
+
+static void put(struct layout *l, size_t row, size_t column, const char *text, const char *role)
+{
+    const size_t r = l->is_turned ? column : row;
+    const size_t c = l->is_turned ? row : column;
+    l->cells[r][c] = text;
+    l->roles[r][c] = role;
+    l->rows = r < l->rows ? l->rows : r + 1;
+    l->columns = c < l->columns ? l->columns : c + 1;
+}
+
+static const char *file_of(const struct layout *l)
+{
+    const char *text = "";
+    for (size_t row = 0; row < l->rows; row++) {
+        const char *line = "";
+        for (size_t column = 0; column < l->columns; column++) {
+            line = TEXT("%s%s;", line, l->cells[row][column] != NULL ? l->cells[row][column] : "");
+        }
+        text = TEXT("%s%s\n", text, line);
+    }
+    return text;
+}
+
+/* A gesture for each run of cells in a row. Values come first, so that their rows are of data. */
+static const char *true_markup(const struct layout *l)
+{
+    const char *gestures[2] = {"all=none ", ""};
+    for (uint32_t row = 0; row < l->rows; row++) {
+        for (uint32_t left = 0, end; left < l->columns; left = end) {
+            const char *role = l->roles[row][left];
+            for (end = left + 1; end < l->columns && l->roles[row][end] == role;) {
+                end++;
+            }
+            if (role != NULL) {
+                const char **to = &gestures[strcmp(role, "value") != 0];
+                *to = TEXT("%s%s=%s ", *to,
+                    range_text((struct range){row + 1, left + 1, row + 1, end}, &notes), role);
+            }
+        }
+    }
+    return TEXT("%s%s", gestures[0], gestures[1]);
+}
+
+/* Numbers that are no marks or rooms. Their heading may be known, unknown or missing. */
+static void put_foreign(
+    struct layout *l, size_t top, size_t first, size_t end, size_t column, bool needs_heading)
+{
+    static const char *const headings[] = {"Пропуски", "ЧДР", "Коэф.", "Всего", NULL};
+    put(l, top, column, headings[below(l, needs_heading ? 4 : 5)], NULL);
+    for (size_t row = first; row < end; row++) {
+        put(l, row, column, TEXT("%u", 2 + below(l, 4)), NULL);
+    }
+}
+
+static const char *const SURNAMES[] = {"Белкин", "Орлова", "Сомов", "Щукина", "Юн"};
+
+struct marks_style {
+    size_t margin, pupils;
+    bool has_months, has_weights;
+    unsigned day; /* Counts from 1 September. */
+};
+
+/* One printed page. Returns the row below it. */
+static size_t lay_marks(struct layout *l, struct marks_style *style, size_t top)
+{
+    static const char *const months[] = {"Сентябрь", "Октябрь", "Ноябрь"};
+    const size_t first = top + 1 + style->has_months + style->has_weights;
+    size_t column = style->margin;
+    unsigned last_month = 0;
+    put(l, top, column - 1, below(l, 2) ? "ФИО" : "Обучающийся", NULL);
+    for (size_t i = 0; i < style->pupils; i++) {
+        put(l, first + i, 0, TEXT("%zu", i + 1), NULL);
+        put(l, first + i, column - 1, TEXT("%s А. В.", SURNAMES[i]), "pupil");
+    }
+    for (unsigned days = 2 + below(l, 4); days-- > 0; column += 1 + style->has_weights) {
+        if (column > style->margin && below(l, 4) == 0) {
+            put_foreign(l, first - 1, first, first + style->pupils, column++, false);
+        }
+        style->day += 1 + below(l, 8);
+        const unsigned month = 9 + style->day / 30;
+        const unsigned day = 1 + style->day % 30;
+        const unsigned weight = style->has_weights ? 1 + below(l, 3) : 0;
+        if (style->has_months) {
+            put(l, top, column, month != last_month ? months[month - 9] : NULL,
+                month != last_month ? "month" : NULL);
+        }
+        last_month = month;
+        put(l, top + style->has_months, column,
+            style->has_months ? TEXT("%u", day) : TEXT("%02u.%02u", day, month), "day");
+        for (size_t i = 0; i < style->pupils; i++) {
+            const unsigned mark = below(l, 4) > 0 ? 2 + below(l, 4) : 0;
+            put(l, first + i, column, mark != 0 ? TEXT("%u", mark) : NULL, "value");
+            if (mark != 0) {
+                l->truth.at[l->truth.count++] =
+                    TEXT("%s %02u%02u %u*%u", SURNAMES[i], month, day, mark, weight);
+            }
+            if (style->has_weights) {
+                put(l, first - 1, column, "оц", NULL);
+                put(l, first - 1, column + 1, "вс", NULL);
+                put(l, first + i, column + 1, mark != 0 ? TEXT("%u", weight) : NULL, "weight");
+            }
+        }
+    }
+    return first + style->pupils;
+}
+
+static void lay_out_marks(struct layout *l)
+{
+    struct marks_style style = {1 + below(l, 2), 2 + below(l, 4), below(l, 2), below(l, 3) == 0, 0};
+    l->is_turned = !style.has_weights && below(l, 4) == 0;
+    size_t row = l->is_turned ? 0 : below(l, 2);
+    if (row > 0) {
+        put(l, 0, 0, "Журнал 5А класса", "caption");
+    }
+    for (unsigned pages = l->is_turned ? 1 : 1 + below(l, 2); pages-- > 0;) {
+        row = lay_marks(l, &style, row) + below(l, 2);
+    }
+}
+
+enum { ROOMS_NONE, ROOMS_BESIDE, ROOMS_BELOW, DAYS_FIRST = 0, DAYS_MIDDLE, DAYS_BAND };
+
+struct lessons_style {
+    unsigned classes, slots, rooms, days_at;
+    bool has_foreign;
+};
+
+/* The lessons of one time, for all classes. */
+static void lay_lessons(
+    struct layout *l, const struct lessons_style *style, size_t row, unsigned day, unsigned slot)
+{
+    static const char *const subjects[] = {"Алгебра", "Русский язык", "Хор", "Химия"};
+    static const char *const classes[] = {"5А", "5Б", "10А", "1Ч"};
+    put(l, row, 1, TEXT("%u", slot), "lesson");
+    for (size_t i = 0, column = 2; i < style->classes; i++) {
+        const char *subject = slot == 1 || below(l, 5) > 0 ? subjects[below(l, 4)] : NULL;
+        const char *room =
+            subject != NULL && style->rooms != ROOMS_NONE ? TEXT("%u", 31 + below(l, 60)) : "";
+        put(l, 0, column, classes[i], "class");
+        put(l, row, column, subject, "value");
+        if (style->rooms != ROOMS_NONE) {
+            column += style->rooms == ROOMS_BESIDE;
+            put(l, row + (style->rooms == ROOMS_BELOW), column, room, "room");
+        }
+        if (style->has_foreign) {
+            const char *heading = l->is_turned ? l->cells[column + 1][0] : l->cells[0][column + 1];
+            put_foreign(l, 0, row, row + 1, ++column, true);
+            put(l, 0, column, heading != NULL ? heading : "Сложн.", NULL);
+        }
+        column++;
+        if (subject != NULL) {
+            l->truth.at[l->truth.count++] =
+                TEXT("%s %u.%u %s|%s", classes[i], day, slot, subject, room);
+        }
+    }
+}
+
+static void lay_out_lessons(struct layout *l)
+{
+    static const char *const days[] = {"Понедельник", "Вт", "СРЕДА"};
+    struct lessons_style style = {
+        2 + below(l, 3), 2 + below(l, 3), below(l, 3), below(l, 3), below(l, 2)};
+    l->is_turned = style.days_at == DAYS_FIRST && style.rooms != ROOMS_BESIDE && below(l, 2);
+    const size_t height = 1 + (style.rooms == ROOMS_BELOW);
+    size_t row = 1;
+    for (unsigned day = 1; day <= 3; day++) {
+        if (style.days_at == DAYS_BAND) {
+            put(l, row++, below(l, 4), days[day - 1], "weekday");
+        }
+        for (unsigned slot = 1; slot <= style.slots; slot++, row += height) {
+            lay_lessons(l, &style, row, day, slot);
+            if (style.days_at != DAYS_BAND && slot == 1 + (style.days_at == DAYS_MIDDLE)) {
+                put(l, row, 0, days[day - 1], style.days_at == DAYS_FIRST ? "weekday" : NULL);
+            }
+        }
+    }
+}
+
+/* A day in the middle of its rows is selected together with them. */
+static const char *days_in_middle(const struct layout *l)
+{
+    const char *gestures = "";
+    for (size_t row = 1, top = 1; !l->is_turned && row <= l->rows; row++) {
+        const bool ends =
+            row == l->rows || (l->cells[row][1] != NULL && strcmp(l->cells[row][1], "1") == 0);
+        if (ends && row > top && l->roles[top][0] == NULL && l->roles[top][1] != NULL &&
+            strcmp(l->roles[top][1], "lesson") == 0 && l->roles[top - 1][0] == NULL) {
+            gestures = TEXT("%sA%zu:A%zu=weekday ", gestures, top + 1, row);
+        }
+        top = ends ? row : top;
+    }
+    return gestures;
+}
+
+/* A mark may lose its weight and a lesson its room, if that cell is named as not read. */
+static bool is_true(const char *line, const char *truth)
+{
+    const size_t size = strlen(line);
+    const bool lacks_detail = line[size - 1] == '|' || strcmp(line + size - 2, "*0") == 0;
+    return strstr(truth, TEXT("%s\n", line)) != NULL ||
+        (lacks_detail && notes.counts[NOTE_NOT_READ] > 0 &&
+            strstr(truth, TEXT("%.*s", (int)size - (line[size - 1] == '0'), line)) != NULL);
+}
+
+static void check_layouts(
+    void (*lay_out)(struct layout *), struct lines (*read)(const char *, const char *))
+{
+    static struct layout l;
+    size_t whole = 0;
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        begin_anew();
+        l = (struct layout){.random = {seed}};
+        lay_out(&l);
+        const char *file = file_of(&l);
+        const char *truth = joined(&l.truth);
+        const char *gestures =
+            TEXT("%s%s", true_markup(&l), read == read_lessons ? days_in_middle(&l) : "");
+        struct lines lines = read(file, gestures);
+        if (strcmp(joined(&lines), truth) != 0 || is_asked || notes_status(&notes) != STATUS_OK) {
+            fail_msg("seed %u, with the true markup: %s\n%s\ngives\n%s", seed, said(NOTE_FAULT),
+                file, joined(&lines));
+        }
+        lines = read(file, "");
+        const bool is_stopped = is_asked || notes_status(&notes) != STATUS_OK;
+        for (size_t i = 0; i < lines.count && !is_stopped; i++) {
+            if (!is_true(lines.at[i], truth)) {
+                fail_msg("seed %u: '%s' is proposed for\n%s", seed, lines.at[i], file);
+            }
+        }
+        if (!is_stopped && lines.count < l.truth.count && notes.counts[NOTE_NOT_READ] == 0) {
+            fail_msg("seed %u: values are lost in silence in\n%s", seed, file);
+        }
+        whole += !is_stopped && strcmp(joined(&lines), truth) == 0;
+    }
+    assert_in_range(whole, SEEDS / 3, SEEDS - 1);
+}
+
+static void marks_in_any_layout(void **state)
+{
+    (void)state;
+    check_layouts(lay_out_marks, read_marks);
+}
+
+static void lessons_in_any_layout(void **state)
+{
+    (void)state;
+    check_layouts(lay_out_lessons, read_lessons);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST_WITH_FIXTURE(ranges_are_written_as_in_a_spreadsheet),
+        TEST_WITH_FIXTURE(a_gesture_holds_for_like_pages),
+        TEST_WITH_FIXTURE(a_row_that_is_read_after_all_keeps_its_pupil),
+        TEST_WITH_FIXTURE(one_heading_among_empty_cells_holds_for_them),
+        TEST_WITH_FIXTURE(no_value_goes_to_the_heading_beside_its_own),
+        TEST_WITH_FIXTURE(one_band_stands_for_all),
+        TEST_WITH_FIXTURE(the_printed_ranges_change_nothing),
+        TEST_WITH_FIXTURE(a_table_is_misunderstood_from_five_values_and_five_percent_on),
+        TEST_WITH_FIXTURE(marks_in_any_layout),
+        TEST_WITH_FIXTURE(lessons_in_any_layout),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
