@@ -90,7 +90,7 @@ const PASTED = {
 		await p.click('text=Прочитать таблицу');
 	}
 	async function compare(p) {
-		await step(p, 'Таблицы');
+		await step(p, '/Таблицы|Лист/');
 		await p.click('text=Сравнить с журналом');
 		await step(p, 'Проверка');
 	}
@@ -445,7 +445,7 @@ const PASTED = {
 					read = async () => (await idle(deputy), deputy.locator('.piece:not(.out)').count());
 				await paste(deputy, 'load/staff', grids);
 				await deputy.selectOption('[data-key=kind]', 'timetable');
-				await deputy.waitForSelector('text=/Нашли 4.таблицы/');
+				await deputy.waitForSelector('text=/Нашли: уроков 4/');
 				await look(deputy, 'many-tables');
 				await deputy.click('text=/Не.загружать эту/');
 				assert.equal(await read(), 1);
@@ -453,7 +453,7 @@ const PASTED = {
 				assert.equal(await read(), 4);
 				await deputy.click('text=/Загрузить только/ >> nth=2');
 				assert.equal(await read(), 1);
-				assert.match(await text(deputy, '.piece:not(.out)'), /Шашки/);
+				assert.match(await text(deputy, '.as-is .value'), /Шашки/);
 				await deputy.click('text=/Вернуть все/');
 				await idle(deputy);
 				await compare(deputy);
@@ -517,12 +517,13 @@ const PASTED = {
 				await go(teacher, `topics/${page}`);
 				await go(teacher, `topics/${page}/load`);
 				await teacher.setInputFiles('[type=file]', workbook({Весна: ['Тема урока', 'Шар'], Год: ['Тема урока', 'Доли', 'Углы']}));
-				await step(teacher, 'Таблицы');
-				assert.match(await text(teacher, '.piece:not(.out)'), /Лист «Год».*1\. Доли.*2\. Углы/);
+				await step(teacher, 'Лист');
+				assert.match(await text(teacher), /Нашли: 2 темы.*Доли.*Углы/);
 				await look(teacher, 'topics-sheets');
-				await teacher.click('.piece.out button');
+				await teacher.selectOption('[data-key=sheets]', {label: 'Весна'});
 				await idle(teacher);
-				assert.match(await text(teacher, '.piece:not(.out)'), /Лист «Весна».*1\. Шар/);
+				await teacher.click('.as-is >> text=Шар');
+				assert.match(await text(teacher), /Нашли: 1 тема.*Запишем: тема 1, часов 1: Шар/);
 				await go(teacher, `topics/${page}`);
 				await paste(teacher, `topics/${page}/load`, dates);
 				await teacher.waitForSelector('text=/Нашли: 68.тем, 68.часов/');
@@ -532,7 +533,7 @@ const PASTED = {
 					...usual,
 					'|Итого|68'
 				]);
-				await step(teacher, 'Таблицы');
+				await step(teacher, 'Лист');
 				await look(teacher, 'topics-columns');
 				await compare(teacher);
 				assert.match(await text(teacher, '.lede'), /68 тем, 68 часов, как в строке итога/);
@@ -574,8 +575,9 @@ const PASTED = {
 				await school.sends(deputy, () => deputy.click(`${SETTING} .go`));
 				await school.reload(secretary);
 				await paste(secretary, 'load/marks', marks);
-				await step(secretary, 'Таблицы');
-				assert.match(await text(secretary, '.piece table'), /пн 07\.09\.2026ср 09\.09\.2026Дадаев Ислам.*5Н/);
+				await step(secretary, 'Лист');
+				await secretary.click('.as-is [data-row="3"] [data-column="3"]');
+				assert.match(await text(secretary, '.pointing'), /5А, Математика, Дадаев Ислам.*ср 09\.09\.2026: Н/);
 				assert.match(await text(secretary, '.piece.waiting'), /«Шахматы» непонятен/);
 				assert.ok(await secretary.isDisabled('.confirm .go'));
 				await look(secretary, 'tables');
@@ -602,9 +604,115 @@ const PASTED = {
 				assert.match(await text(secretary, '.notes'), /1 отметка\..*Расписание\./);
 
 				await paste(secretary, 'load/marks', ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|7|н']);
-				await step(secretary, 'Таблицы');
 				await compare(secretary);
 				assert.match(await text(secretary, '.lede'), /Не всё из файла попадёт/);
+			}
+		],
+		[
+			'a journal of 35 sheets is one screen, and its markup is offered',
+			async () => {
+				needs('old marks are loaded');
+				await go(secretary, 'load/marks');
+				await secretary.setInputFiles('[type=file]', `${dirname(process.argv[2])}/Журнал.xlsx`);
+				await step(secretary, 'Лист');
+				assert.match(await text(secretary), /Лист 1 из 35\. Остальные устроены так же.*Что в столбцах «вс»/);
+				assert.ok((await secretary.evaluate(() => document.documentElement.scrollHeight)) < 1600);
+				assert.ok(await secretary.isDisabled('.confirm .go'));
+				await look(secretary, 'sheet');
+				await secretary.click('text=Применить');
+				await idle(secretary);
+				await secretary.selectOption('[data-key=sheets]', '35');
+				await idle(secretary);
+				await secretary.click('.as-is [data-row="4"] [data-column="3"]');
+				assert.match(await text(secretary, '.pointing'), /Запишем: .*Дадаев Ислам.*14\.10\.2026, вес 2: 5/);
+				assert.match(await text(secretary, '.confirm'), /отметок 70, пропусков 0, итоговых 0/);
+				await look(secretary, 'sheet-marked');
+			}
+		],
+		[
+			'a sheet is marked up by mouse and by keyboard, and the saved markup reads the next file',
+			async () => {
+				needs('old marks are loaded');
+				const rows = day => ['Математика, 5А класс', 'Когда|Дадаев Ислам|Ёлкина Майя', `${day}.09|5|4`, `${day + 1}.09||3`],
+					say = async role => (await secretary.click(`[data-role=${role}]`), idle(secretary)),
+					found = async () => /отметок \d+/.exec(await text(secretary, '.confirm'))?.[0];
+				await paste(secretary, 'load/marks', rows(21));
+				await step(secretary, 'Лист');
+				assert.match(await text(secretary), /Таблицу отметок не нашли/);
+				await secretary.click('.as-is [data-row="1"] .edge');
+				await say('caption');
+				await secretary.dragAndDrop('.as-is >> text=Дадаев', '.as-is >> text=Ёлкина');
+				await say('pupil');
+				await secretary.click('.as-is th >> text="B"');
+				await secretary.click('.as-is th >> text="C"', {modifiers: ['Shift']});
+				await say('value');
+				for (const key of ['ArrowDown', 'Control+ArrowLeft', 'Control+Space', 'Enter', 'Tab', 'Tab']) await secretary.keyboard.press(key);
+				assert.match(await text(secretary, '.pointing h2'), /столбцах A:A/);
+				await secretary.keyboard.press('Enter');
+				await idle(secretary);
+				assert.equal(await found(), 'отметок 3');
+
+				await secretary.click('.as-is [data-row="4"] [data-column="3"]');
+				await say('none');
+				assert.equal(await found(), 'отметок 2');
+				await secretary.click('text=Сохранить разметку');
+				await secretary.fill('dialog input', 'Наш <b>журнал');
+				await secretary.click('dialog .go');
+				await secretary.click('text=Отменить последнее');
+				await idle(secretary);
+				assert.equal(await found(), 'отметок 3');
+
+				await school.reload(secretary);
+				await paste(secretary, 'load/marks', rows(28));
+				await secretary.click('.band:has-text("<b>журнал") >> text=Применить');
+				await idle(secretary);
+				assert.equal(await found(), 'отметок 3');
+				await compare(secretary);
+				await confirm(secretary);
+			}
+		],
+		[
+			'a gesture in one lesson holds for each',
+			async () => {
+				await paste(deputy, 'load/timetable', ['|№|7А||||7Б', 'Пн|1|Труд|1|/Хор|2|Лепка', '||107||306||21', '|2|Хор|1|/|2|Труд', '||14||15||32']);
+				await step(deputy, 'Лист');
+				assert.match(await text(deputy, '.pointing'), /не понять предмет и учителя/);
+				for (const [where, role] of [
+					['[data-row="2"] [data-column="4"]', 'group'],
+					['[data-row="2"] [data-column="5"]', 'value'],
+					['th >> text="F"', 'group'],
+					['[data-row="5"] .edge', 'room']
+				]) {
+					await deputy.click(`.as-is ${where}`);
+					await deputy.click(`[data-role=${role}]`);
+					await idle(deputy);
+				}
+				await deputy.click('.as-is [data-row="2"] [data-column="3"]');
+				assert.match(await text(deputy, '.pointing'), /пн, 1, 7А: Хор, группа 2, каб. 306/);
+				assert.match(await text(deputy, '.confirm'), /уроков 6/);
+				await look(deputy, 'sheet-lessons');
+			}
+		],
+		[
+			'the template of each kind is read without a question about its layout',
+			async () => {
+				const {page} = (await ask(teacher, 'ListPages', {})).body.pages.find(p => p.classId === idOf('5А'));
+				for (const [p, place, expected] of [
+					[deputy, 'load/pupils', /Людей: 1/],
+					[deputy, 'load/staff', /Людей: 1/],
+					[deputy, 'load/groups', /Людей: 1/],
+					[deputy, 'load/timetable', /уроков 1/],
+					[deputy, 'load/teaching', /назначений 1/],
+					[deputy, 'load/marks', /отметок 1, пропусков 0, итоговых 1/],
+					[teacher, `topics/${page}/load`, /1 тема/]
+				]) {
+					await go(p, place);
+					const [file] = await Promise.all([p.waitForEvent('download'), p.click('text=Скачать образец')]);
+					await p.setInputFiles('[type=file]', await file.path());
+					await step(p, '/Таблицы|Лист/');
+					assert.match(await text(p), expected);
+					assert.ok(await p.isEnabled('.confirm .go'), place);
+				}
 			}
 		],
 		[

@@ -24,7 +24,7 @@ const {assign} = require('./teaching_lib.js');
 		await head.fill('.paste textarea', rows.join('\n'));
 		await head.click('text=Прочитать таблицу');
 		await head.waitForSelector('.confirm .go');
-		if (await head.isVisible('[aria-current=step] >> text=Таблицы')) await head.click('.confirm .go');
+		if (await head.isVisible('[aria-current=step] >> text=/Таблицы|Лист/')) await head.click('.confirm .go');
 		await head.waitForSelector('[aria-current=step] >> text=Проверка');
 		await head.click('.confirm .go');
 		await head.click('.result >> text=настройке школы');

@@ -136,10 +136,20 @@ async function lists(school) {
 	await p.fill('textarea', ['Список учащихся', 'Ф.И.О.\tД. р.\tКл.\tМать', ...rows.map(row => row.join('\t'))].join('\n'));
 	await p.click('text=Прочитать таблицу');
 	await p.waitForSelector('.cols');
-	await save(p, 'load-columns', await downTo(p, '.cols thead'));
 	await p.click('.confirm .go');
 	await p.mouse.move(0, 0);
 	await save(p, 'load-preview', await downTo(p, '.confirm', 8));
+
+	const marks = persons.slice(0, 4).map((x, i) => [`${x.surname} ${x.givenName}`, 5 - (i % 3), 2, i === 1 ? 'н' : 4, i === 1 ? '' : 1, '4,5']);
+	await school.go(p, 'load/marks');
+	await p.fill(
+		'textarea',
+		['Математика, 5А класс', 'ФИО\t08.09\t\t15.09\t\tСр. балл', '\tоценка\tвс\tоценка\tвс', ...marks.map(row => row.join('\t'))].join('\n')
+	);
+	await p.click('text=Прочитать таблицу');
+	await p.waitForSelector('.as-is');
+	await p.mouse.move(0, 0);
+	await save(p, 'load-sheet', await p.locator('.beside').boundingBox());
 }
 
 async function family(school) {

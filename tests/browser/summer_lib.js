@@ -47,7 +47,7 @@ async function openSteps(p) {
 async function compare(p, file) {
 	await p.setInputFiles('[type=file]', file);
 	await press(p, 'Сравнить с журналом');
-	await p.getByRole('button', {name: 'Таблицы'}).waitFor();
+	await p.getByRole('button', {name: /^(Таблицы|Лист)$/}).waitFor();
 }
 async function load(p, file) {
 	await compare(p, file);

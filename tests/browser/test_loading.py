@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """«Загрузить список» in a little school: pupils with parents, the staff, old marks, the timetable, a plan of topics."""
+import datetime
 import json
 import sys
 import tempfile
@@ -13,6 +14,7 @@ from test_portal import Portal
 
 MAIN = "http://schemas.openxmlformats.org/spreadsheetml/2006/main"
 RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+MONTHS = {9: "сен", 10: "окт"}
 CLASSES = [f"{grade}{letter}" for grade in (1, 2, 3, 4, 6, 7, 8, 9) for letter in "АБВГД"]
 
 
@@ -46,6 +48,15 @@ def write_school_list(path):
         ["", "Итого: 25"]] for name in CLASSES})
 
 
+def write_journal(path):
+    """As МЭШ exports it, with a weight beside each mark."""
+    days = [datetime.date(2026, 9, 10) + datetime.timedelta(day) for day in range(36)]
+    write_workbook(path, {f"Математика 5А {i}": [
+        ["№", "Обучающийся", MONTHS[day.month], "", MONTHS[after.month], ""], ["", "", day.day, "", after.day, ""],
+        ["", "", "оц", "вс", "оц", "вс"], [1, "Дадаев Ислам", 5, 2, 5, 2]]
+        for i, (day, after) in enumerate(zip(days, days[1:]), 1)})
+
+
 def main():
     if not has_browser():
         return SKIPPED
@@ -58,6 +69,7 @@ def main():
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
         bring_in(node, directory, tables)
         write_school_list(f"{directory}/Списки.xlsx")
+        write_journal(f"{directory}/Журнал.xlsx")
         teacher = facts(node, "teachingAssigned")[0]["teacher"]
         with Portal(node, directory) as portal:
             return run("loading.js", directory, portal, teacher=teacher, **office(node, "deputy", "secretary"))

@@ -17,7 +17,7 @@ const ROWS_AT_FIRST = 5,
 const SKIPPED = {title: 'заголовок', total: 'итог', heading: 'подзаголовок', other: 'не читаем'};
 
 /** @type {(column: number) => string} */
-const letterOf = column =>
+export const letterOf = column =>
 	(column >= 26 ? letterOf(Math.floor(column / 26) - 1) : '') + String.fromCharCode(65 + (column % 26));
 
 /**

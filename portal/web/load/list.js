@@ -4,8 +4,10 @@ import {button, dayField, field, fill, go, h, join, many, select, tabs} from '..
 import {dayInput, today, when} from '../lib/dates.js';
 import {classOf, me, refresh, school} from '../lib/me.js';
 import {ask, record} from './send.js';
-import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW} from './steps.js';
+import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW, SHEET_STEPS} from './steps.js';
 import {columnsStep} from './columns.js';
+import {sheetAnswers} from './markups.js';
+import {isOfSheet, sheetChooser, sheetStep} from './sheet.js';
 import {tablesStep, waitingTables} from './tables.js';
 import {group, openQuestions, withoutRepeats} from './preview.js';
 
@@ -157,7 +159,11 @@ function walk(root, kind, from, given, division, opened) {
 	const isHead = me.role !== 'ROLE_SECRETARY',
 		isTimetable = kind.answers.kind === 'timetable',
 		title = `Загрузить ${kind === KINDS.teaching ? 'нагрузку' : isTimetable ? 'расписание' : kind === KINDS.marks ? 'отметки' : 'список'}`,
-		frame = given ? makeFrame(root, given.title, ['Таблица', '', 'Проверка', 'Готово']) : makeFrame(root, title),
+		kindName = Object.keys(KINDS).find(name => KINDS[name] === kind) || '',
+		hasMarkup = isTimetable || kind === KINDS.marks,
+		frame = given
+			? makeFrame(root, given.title, ['Таблица', '', 'Проверка', 'Готово'])
+			: makeFrame(root, title, hasMarkup ? SHEET_STEPS : undefined),
 		undoText = given ? 'Отменить запись' : 'Отменить загрузку',
 		wayBack = {start: 'К настройке школы', year: 'Ко всем шагам', groups: 'К группам'}[from],
 		leave = () => go(wayBack ? from : isTimetable ? 'plan' : 'people');
@@ -169,13 +175,13 @@ function walk(root, kind, from, given, division, opened) {
 	let preview;
 	/** @type {import('./send.js').Sheet[]} */
 	let sheets = [];
-	/** @type {import('./columns.js').View} */
+	/** @type {import('./columns.js').View & import('./sheet.js').View} */
 	let view = {};
 	let draw = drawFile,
 		pasted = '',
 		takeBack = '';
 	const unfolded = new Set(),
-		hasColumns = () => !takeBack && (preview.tables.length > 0 || sheets.some(s => s.table) || isChosen()),
+		hasColumns = () => !takeBack && (preview.tables.length > 0 || sheets.some(s => s.table) || isChosen() || (hasMarkup && sheets.length > 0)),
 		isChosen = () => sheets.some(s => `sheet-${s.number}` in answers),
 		asked = () => ({answers, takeBack}),
 		subtitle = () => (takeBack || given ? '' : nameOf(sources)),
@@ -233,7 +239,7 @@ function walk(root, kind, from, given, division, opened) {
 	function take(chosen, text) {
 		const className = from && classOf(from).name;
 		[sources, pasted, sheets, view] = [chosen, text, [], {}];
-		answers = {...kind.answers, ...(className && {class: className})};
+		answers = {...kind.answers, ...(className && {class: className}), ...(hasMarkup && sheetAnswers())};
 		if (kind === KINDS.groups) Object.assign(answers, {year: school.year?.year}, division && {division});
 		// In summer the wizard prepares the year that comes next.
 		const {firstDay = 0} = /** @type {{firstDay?: number}} */ (school.year || {});
@@ -256,7 +262,7 @@ function walk(root, kind, from, given, division, opened) {
 				)
 			),
 			kind === KINDS.marks && keptFrom(),
-			fileStep({hint: kind.hint, multiple: true, text: pasted}, take, message => frame.say(message)),
+			fileStep({kind: kindName, hint: kind.hint, multiple: true, text: pasted}, take, message => frame.say(message)),
 			past
 		]);
 		fill(
@@ -312,8 +318,8 @@ function walk(root, kind, from, given, division, opened) {
 
 	// ---- «Таблицы» ----
 
-	// What the file may leave unsaid.
-	function settings() {
+	/** What the file may leave unsaid. @param {unknown} [first] */
+	function settings(first) {
 		/** @type {(key: string, label: string, names: string[]) => HTMLElement} */
 		const chooser = (key, label, names) => {
 			const onchange = (/** @type {{target: HTMLSelectElement}} */ e) => choose(key, e.target.value || undefined);
@@ -330,10 +336,11 @@ function walk(root, kind, from, given, division, opened) {
 		const what = select(
 			kinds.map(([name, k]) => [name, k.name]),
 			{'data-key': 'kind', onchange: reread},
-			kinds.find(([, k]) => k === kind)?.[0]
+			kindName
 		);
 		return h(
 			'div.settings',
+			first,
 			(draw === drawColumns || !hasColumns()) && field('Что в файле', what),
 			kind !== KINDS.staff && school.classes.length > 0 && chooser('class', 'Класс, если он не указан', names(school.classes)),
 			kind === KINDS.marks && chooser('subject', 'Предмет, если он не указан', names(school.subjects)),
@@ -345,7 +352,45 @@ function walk(root, kind, from, given, division, opened) {
 				field('Приказ', h('input', {maxlength: 60, value: answers.order, placeholder: '№ 45', 'data-key': 'order', onchange}))
 		);
 	}
+	function drawSheet() {
+		const {tables, markup} = preview,
+			settingKeys = new Set(tables.flatMap(table => table.settings.map(s => s.key))),
+			questions = preview.questions.filter(note => isOfSheet(note) || settingKeys.has(note.key || '')),
+			waiting = openQuestions(questions),
+			sums = new Map();
+		for (const [, what, count] of tables.flatMap(t => (t.left_out ? [] : [...t.summary.split('.')[0].matchAll(/([а-яё]+):? (\d+)/gi)])))
+			sums.set(what.toLowerCase(), (sums.get(what.toLowerCase()) || 0) + +count);
+		/** @type {import('./sheet.js').Read} */
+		const read = {
+			kind: kindName,
+			name: nameOf(sources),
+			markup,
+			sheets: sheets.filter(({number}) => markup.sheets.some(marked => marked.number === number)),
+			questions,
+			waiting: new Set(tables.filter(t => !t.left_out && t.settings.some(s => s.state === 'unknown')).map(t => t.sheet)),
+			about: key => join(tables.find(t => t.key === key)?.settings.filter(s => /class|subject/.test(s.what)).map(s => s.value) || []),
+			turn: number => choose('view', `${number}`)
+		};
+		const found = sums.size > 0 && `Нашли: ${join([...sums].map(sum => sum.join(' ')))}.`;
+		frame.show(
+			COLUMNS,
+			nameOf(sources),
+			[
+				h('p.lede', 'Вот ваш лист и как мы его поняли. Если неверно, выделите клетки и скажите, что в них.'),
+				settings(sheetChooser(read, view)),
+				sheetStep(read, view, talk()),
+				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'разметкой или в файле'}),
+				tablesStep(preview, sheets, talk()),
+				confirmBar([h('b', NOTHING_YET), ' ', found, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
+			],
+			[() => turn(drawFile)]
+		);
+	}
 	function drawColumns() {
+		if (hasMarkup) {
+			drawSheet();
+			return;
+		}
 		const {tables} = preview,
 			byColumns = sheets.filter(s => s.table),
 			read = new Set(tables.map(table => table.sheet)).size,
@@ -363,12 +408,11 @@ function walk(root, kind, from, given, division, opened) {
 						'section.group',
 						h('div.cap', h('h2', 'Столбцы поняты верно?')),
 						columnsStep(byColumns, view, answers, choose, drawColumns),
-						!isTimetable &&
-							h(
-								'p.under',
-								'Точка отделяет фамилию, стрелка показывает, как мы прочли клетку. ',
-								'Людей узнаём по имени и дате рождения, а не по номеру строки.'
-							)
+						h(
+							'p.under',
+							'Точка отделяет фамилию, стрелка показывает, как мы прочли клетку. ',
+							'Людей узнаём по имени и дате рождения, а не по номеру строки.'
+						)
 					),
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не загружать эти строки'}),
 				!byColumns.length && group('Не прочитано', withoutRepeats(preview.unread), talk(), {isFolded: true}),
@@ -404,7 +448,7 @@ function walk(root, kind, from, given, division, opened) {
 			);
 		};
 		return [
-			preview.questions.some(q => q.answer && !answers[q.key || '']) && 'проверьте и ответы, которые мы предложили',
+			preview.questions.some(q => q.answer && !answers[q.key || ''] && !isOfSheet(q)) && 'проверьте и ответы, которые мы предложили',
 			offer('namesakes', /^(who|twice)/, 'likely', 'полные тёзки – один человек'),
 			isTimetable && offer('classes', /^class-/, 'new', 'все незнакомые классы – новые'),
 			isTimetable && offer('subjects', /^subject-/, 'new', 'все незнакомые предметы – новые'),
@@ -425,7 +469,7 @@ function walk(root, kind, from, given, division, opened) {
 			waiting = p.deputy.map(note => ({...note, skip: undefined})),
 			isSame = p.ready && !p.events;
 		const lede = p.faults.length
-			? 'В таком виде список записать нельзя. Исправьте файл и выберите его снова.'
+			? `В таком виде список записать нельзя. ${hasMarkup ? 'Поправьте разметку на шаге «Лист» или исправьте файл.' : 'Исправьте файл и выберите его снова.'}`
 			: isSame
 				? p.deputy.length
 					? `Записать это может ${superior()}.`
@@ -438,7 +482,7 @@ function walk(root, kind, from, given, division, opened) {
 				lede && h('p.lede', lede),
 				settings(),
 				group('Нужно исправить', p.faults, talk(), {look: '.faulty'}),
-				group('Нужно решить', p.questions, talk(), {hint: forAll()}),
+				group('Нужно решить', p.questions.filter(note => note.open || !isOfSheet(note)), talk(), {hint: forAll()}),
 				group('Братья и сёстры', p.families, talk(), {isFolded: true, hint: 'у родителя будет один пароль для всех детей'}),
 				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
 				group(`Нужен ${superior()}`, waiting, talk(), {
@@ -452,7 +496,7 @@ function walk(root, kind, from, given, division, opened) {
 				group('Получат доступ к дневнику', p.access, talk()),
 				group('Нет в файле', p.missing, talk(), {hint: 'сами никого не отчисляем'}),
 				group('Останется как в журнале', kept, talk()),
-				group('Не прочитано', withoutRepeats(p.unread), talk(), {isFolded: sheets.some(s => s.table)}),
+				group('Не прочитано', withoutRepeats(p.unread), talk(), {isFolded: hasMarkup || sheets.some(s => s.table)}),
 				group('Без изменений', p.unchanged, talk(), {isFolded: true, hint: isTimetable && 'прошедшие дни загрузка не трогает'}),
 				isSame
 					? confirmBar('Записывать нечего.', leave, '', false, 'Закрыть')

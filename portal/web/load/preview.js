@@ -20,8 +20,9 @@ const who = note => join([note.name, note.class]);
 /**
  * @param {Note} note
  * @param {Talk} talk
+ * @param {number} [radiosMax] More choices than these are a list.
  */
-function answerOf({key = '', name, text, choices = [], input, answer}, {answers, choose}) {
+export function answerOf({key = '', name, text, choices = [], input, answer}, {answers, choose}, radiosMax = RADIOS_MAX) {
 	const chosen = answers[key] ?? answer,
 		label = name || text,
 		onchange = (/** @type {{target: HTMLInputElement}} */ e) => choose(key, e.target.value.trim() || undefined);
@@ -41,7 +42,7 @@ function answerOf({key = '', name, text, choices = [], input, answer}, {answers,
 	return h(
 		'fieldset',
 		h('legend.sr', label),
-		options.length > RADIOS_MAX
+		options.length > radiosMax
 			? select([['', 'Выберите'], ...options], {'aria-label': label, 'data-key': key, onchange}, chosen)
 			: options.map(radio),
 		input &&
@@ -129,7 +130,7 @@ export function withoutRepeats(notes) {
 	/** @type {Map<string | Note, Note[]>} */
 	const alike = new Map();
 	for (const note of notes) {
-		const key = /столбец [A-Z]+$/.test(note.where || '') ? note.text : note;
+		const key = /столбец [A-Z]+$/.test(note.where || '') || /и.клетки.ниже$/.test(note.text) ? note.text : note;
 		if (!alike.get(key)?.push(note)) alike.set(key, [note]);
 	}
 	return [...alike.values()].map(([first, ...rest]) =>

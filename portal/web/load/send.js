@@ -15,10 +15,15 @@ import {me} from '../lib/me.js';
  * @typedef {{key: string, kind: string, sheet: number, where: string, first_row: number, last_row: number, heading: string,
  *   left_out: boolean, summary: string, settings: Setting[], questions: string[],
  *   head: string[], rows: string[][], row_count: number}} Shown
+ * @typedef {{column: number, text: string, role: string, state: string, rows: number, columns: number, within?: string}} Cell
+ * @typedef {{row: number, column: number, table: string, where: string, text: string, left_out: boolean}} Recorded
+ * @typedef {{sheet: number, width: number, like_sheets: number, next_row: number, rows: {number: number, cells: Cell[]}[],
+ *   records: Recorded[]}} SheetView
+ * @typedef {{sheets: {number: number}[], offers: {key: string, name: string}[], view?: SheetView, to_save?: object}} Markup
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
  *   'warnings' | 'unread' | 'unchanged'} Section
  * @typedef {Record<Section, Note[]> & {ready: boolean, digest: string, load: string, events: number, sheets?: Sheet[],
- *   tables: Shown[], choices: {value: string, text: string}[][],
+ *   markup: Markup, tables: Shown[], choices: {value: string, text: string}[][],
  *   counts: {what: string, file: number, journal: number, record: number}[]}} Preview
  * @typedef {{recorded: number, entries: number, index: string, load: string, error?: {ru: string}}} Progress
  */

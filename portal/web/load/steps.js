@@ -1,6 +1,7 @@
 // What all kinds of lists share: the four steps, choosing the file, and the bar that confirms.
 import {button, fill, h} from '../lib/ui.js';
 import {FILES_MAX, SIZE_MAX} from './send.js';
+import {templateOf} from './templates.js';
 
 /** @typedef {import('./send.js').Source} Source */
 
@@ -9,6 +10,8 @@ export const FILE = 0,
 	PREVIEW = 2,
 	DONE = 3;
 const STEPS = ['Файл', 'Таблицы', 'Проверка', 'Готово'];
+/** For the kinds of files that have a markup. */
+export const SHEET_STEPS = ['Файл', 'Лист', 'Проверка', 'Готово'];
 
 /**
  * An answer may arrive while somebody types. What is typed stays, and counts when the field is left.
@@ -37,7 +40,7 @@ export function makeFrame(root, title, steps = STEPS) {
 		busy = h('output.busy');
 	let shown = -1,
 		turn = 0;
-	root.append(h('div.column.load', h('div.title', heading, way), alert, body, busy));
+	root.append(h(steps === SHEET_STEPS ? 'div.column.load.with-sheet' : 'div.column.load', h('div.title', heading, way), alert, body, busy));
 	return {
 		/**
 		 * Within one step the focus stays on the control with the same data-key.
@@ -121,11 +124,11 @@ async function copy(files) {
 
 /**
  * The step «Файл».
- * @param {{hint: string, multiple: boolean, text?: string}} look `text` stands in the field for pasting.
+ * @param {{kind: string, hint: string, multiple: boolean, text?: string}} look `text` stands in the field for pasting.
  * @param {(sources: Source[], text: string) => void} take
  * @param {(message: string) => void} refuse
  */
-export function fileStep({hint, multiple, text = ''}, take, refuse) {
+export function fileStep({kind, hint, multiple, text = ''}, take, refuse) {
 	/** @param {File[]} files */
 	const open = files =>
 		files.length > 0 &&
@@ -179,7 +182,7 @@ export function fileStep({hint, multiple, text = ''}, take, refuse) {
 			drop,
 			h('div.paste', h('label.field', h('span', 'Или вставьте таблицу из Excel или Word'), paste), h('p.choice', next))
 		),
-		h('p.under', 'В журнал попадёт только то, что вы подтвердите. Сам файл не сохраняется.')
+		h('p.under', 'В журнал попадёт только то, что вы подтвердите. Сам файл не сохраняется. ', templateOf(kind))
 	];
 }
 

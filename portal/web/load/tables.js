@@ -1,4 +1,4 @@
-// The step «Таблицы»: each table of the files as it will be recorded. What a person chooses becomes an answer.
+// The tables of the files, each with its choices. A list of people is also shown as it will be recorded. What a person chooses becomes an answer.
 import {button, field, h, join, many, region, select} from '../lib/ui.js';
 import {asksOf, sentence} from './preview.js';
 
@@ -68,12 +68,14 @@ function othersOf({key, sheet, first_row: row}, {tables}, talk) {
 }
 
 /**
- * @param {Pick<Shown, 'key' | 'head' | 'rows' | 'row_count' | 'summary'>} table
+ * Marks and lessons are seen on their sheet, so only their sum stands here.
+ * @param {Shown} table
  * @param {number} number
  * @param {Talk} talk
  * @param {unknown} [more] What else the last line offers.
  */
-export function cellsOf({key, head, rows, row_count: count, summary}, number, talk, more) {
+function cellsOf({key, kind, head, rows, row_count: count, summary}, number, talk, more) {
+	if (kind !== 'people' && kind !== 'bells') return h('p.offers', h('span', summary, '.'), more);
 	const shown = talk.unfolded.has(key) ? rows : rows.slice(0, ROWS_AT_FIRST);
 	const unfold = () => {
 		talk.unfolded.add(key);
@@ -98,7 +100,8 @@ export function cellsOf({key, head, rows, row_count: count, summary}, number, ta
 function pieceOf(table, number, preview, talk) {
 	const {key, where, heading, settings, left_out: isOut} = table,
 		place = join([where.replace(talk.file || '', '').replace(/^, /, ''), `строки ${table.first_row}–${table.last_row}`]),
-		isFolded = preview.tables.length > TABLES_UNFOLDED && !isWaiting(table) && !table.questions.length && !talk.unfolded.has(`${key} open`),
+		shown = preview.markup.view ? preview.tables.filter(other => other.sheet === table.sheet) : preview.tables,
+		isFolded = shown.length > TABLES_UNFOLDED && !isWaiting(table) && !table.questions.length && !talk.unfolded.has(`${key} open`),
 		skipped = settings.find(s => s.value === 'skip')?.key,
 		flip = () => (skipped ? talk.choose(skipped, undefined) : talk.choose(key, isOut ? 'read' : 'skip'));
 	const unfold = () => {
@@ -145,7 +148,7 @@ function sheetLine({number, title, hidden}, count, {answers, choose}) {
 		isOut = key in answers ? !answers[key] : hidden,
 		flip = () => choose(key, key in answers ? undefined : isOut ? 'read' : ''),
 		act = h('button.small', {onclick: flip, 'data-key': `${key}-whole`}, isOut ? 'Загружать' : 'Не загружать весь лист');
-	if (count) return count > 1 && h('p.sheet', `Лист ${name}: ${many(count, 'таблица', 'таблицы', 'таблиц')} `, act);
+	if (count) return (count > 1 || answers.view) && h('p.sheet', `Лист ${name}: ${many(count, 'таблица', 'таблицы', 'таблиц')} `, act);
 	const why = !isOut ? 'Таблицы на нём не нашли' : hidden && 'Он скрыт в файле';
 	return h('section.piece.out', h('header', h('h2', `Лист ${name}: не загружаем`), h('span.dim', why), isOut && act));
 }
@@ -164,7 +167,10 @@ export function tablesStep(preview, sheets, talk) {
 	return [
 		cuts.length > 0 && h('p.sheet', h('button.small', {onclick: restore}, 'Вернуть все таблицы')),
 		sheets.map(sheet => {
-			const own = preview.tables.filter(table => table.sheet === sheet.number);
+			const own = preview.tables.filter(table => table.sheet === sheet.number),
+				{view} = preview.markup;
+			// Beside a sheet stand only its own tables, and the sheets that are not loaded.
+			if (view && view.sheet !== sheet.number && own.length) return false;
 			return [
 				(sheets.length > 1 || !own.length) && sheetLine(sheet, own.length, talk),
 				own.map(table => pieceOf(table, preview.tables.indexOf(table) + 1, preview, talk))

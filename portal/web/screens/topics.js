@@ -7,9 +7,9 @@ import {gradeOf, me, school, yearDay} from '../lib/me.js';
 import {onPageOf, record} from '../lib/store.js';
 import {table} from '../lib/table.js';
 import {ask} from '../load/send.js';
-import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW} from '../load/steps.js';
-import {columnsStep} from '../load/columns.js';
-import {cellsOf} from '../load/tables.js';
+import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW, SHEET_STEPS} from '../load/steps.js';
+import {sheetAnswers} from '../load/markups.js';
+import {sheetChooser, sheetStep} from '../load/sheet.js';
 import {group} from '../load/preview.js';
 import {formerPlanForm} from '../teaching/former_plans.js';
 
@@ -88,13 +88,13 @@ function compare(plan, topics, {held, left}) {
 	if (held.length && !last)
 		notes.warnings.push({
 			name: 'Уроки уже шли',
-			text: 'Следующему уроку журнал предложит первую тему. Пройденные темы можно не читать на шаге «Таблицы»'
+			text: 'Следующему уроку журнал предложит первую тему. Пройденные темы можно не читать на шаге «Лист»'
 		});
 	return notes;
 }
 
 function loadPlan(root, page, {title, plan, twins, pages, grade}, pasted) {
-	const frame = makeFrame(root, 'Загрузить КТП'),
+	const frame = makeFrame(root, 'Загрузить КТП', SHEET_STEPS),
 		leave = () => go('topics', page),
 		unfolded = new Set(),
 		also = new Set();
@@ -127,46 +127,31 @@ function loadPlan(root, page, {title, plan, twins, pages, grade}, pasted) {
 	}
 	function drawFile() {
 		const take = (chosen, text) => {
-			[sources, pasted, answers, view] = [chosen, text, {grade: `${grade || ''}`}, {}];
+			[sources, pasted, answers, view] = [chosen, text, {kind: 'topics', grade: `${grade || ''}`, ...sheetAnswers()}, {}];
 			reread();
 		};
 		const hint = 'Word, Excel или CSV: номер, тема, часы, дата, домашнее задание.';
-		frame.show(FILE, title, fileStep({hint, multiple: false, text: pasted}, take, frame.say));
+		frame.show(FILE, title, fileStep({kind: 'topics', hint, multiple: false, text: pasted}, take, frame.say));
 	}
 	// A programme may have the plans of several grades.
 	function gradeChooser() {
 		const options = read.grades.map(n => [`${n}`, `${n} класс`]),
 			onchange = e => choose('grade', e.target.value);
 		if (!read.grades.includes(+answers.grade)) options.unshift(['', 'Выберите…']);
-		return h('div.tools', field('Чей план загрузить', select(options, {'data-key': 'grade', onchange}, answers.grade)));
-	}
-	// Each sheet as it will be recorded. A plan is read from one of them.
-	function pieceOf({number, title: name, table: found}) {
-		const key = `sheet-${number}`,
-			heading = read.sheets.length > 1 ? `Лист «${name || number}»` : 'План',
-			rows = topics().map(t => [`${t.number}. ${t.topic}`, `${t.hours}`, dayInput(t.day), t.homework || '']),
-			head = ['Тема', 'Часов', 'Дата', 'Домашнее задание'],
-			take = h('button.small', {onclick: () => choose(key, 'read'), 'data-key': key}, 'Загрузить этот лист');
-		return found
-			? h(
-					'section.piece',
-					h('header', h('h2', heading)),
-					cellsOf({key, head, rows, row_count: rows.length, summary: sumOf(read.topics)}, number, talk(drawColumns))
-				)
-			: h('section.piece.out', h('header', h('h2', `${heading}: не загружаем`), h('span.dim', 'План читается с одного листа'), take));
+		return field('Чей план загрузить', select(options, {'data-key': 'grade', onchange}, answers.grade));
 	}
 	function drawColumns() {
-		const sheets = read.sheets.filter(sheet => sheet.table);
+		const {markup, sheets} = read,
+			how = {kind: 'topics', name: nameOf(sources), markup, sheets, questions: [], turn: number => choose(`sheet-${number}`, 'read')};
 		frame.show(
 			COLUMNS,
 			`${title}, ${nameOf(sources)}`,
 			[
-				h('p.lede', `Нашли: ${sumOf(read.topics)}. Вот как план будет записан.`),
-				read.grades.length > 1 && gradeChooser(),
-				read.sheets.map(pieceOf),
-				sheets.length > 0 &&
-					h('section.group', h('div.cap', h('h2', 'Столбцы поняты верно?')), columnsStep(sheets, view, answers, choose, drawColumns)),
-				group('Нужно исправить', read.faults, talk(drawColumns), {look: '.faulty', hint: 'в файле, или не читать эти строки'}),
+				h('p.lede', `Нашли: ${sumOf(read.topics)}. Если неверно, выделите клетки и скажите, что в них.`),
+				h('div.settings', sheetChooser(how, view), read.grades.length > 1 && gradeChooser()),
+				sheets.length > 1 && h('p.under', 'План читается с одного листа: с того, который выбран.'),
+				sheetStep(how, view, talk(drawColumns)),
+				group('Нужно исправить', read.faults, talk(drawColumns), {look: '.faulty', hint: 'разметкой или в файле'}),
 				confirmBar('Пока ничего не записано.', leave, 'Сравнить с журналом', !read.faults.length && drawPreview)
 			],
 			[drawFile]

@@ -1,0 +1,80 @@
+// The markups that a person has saved. They stay in this browser, and the portal says which of them fit a file.
+import {storeName} from '../lib/place.js';
+import {button, dialog, field, h, words} from '../lib/ui.js';
+
+/**
+ * @typedef {import('./send.js').Markup} Markup
+ * @typedef {import('./preview.js').Talk} Talk
+ * @typedef {{key: string, name: string}} Saved
+ */
+
+const STORE = storeName('markups'),
+	SAVED_MAX = 50;
+
+/** @returns {Saved[]} */
+function saved() {
+	try {
+		return [...JSON.parse(localStorage[STORE])];
+	} catch {
+		return [];
+	}
+}
+/** @param {Saved[]} list */
+function keep(list) {
+	localStorage[STORE] = JSON.stringify(list.slice(0, SAVED_MAX));
+}
+
+/** The answers with which a sheet is asked for. */
+export const sheetAnswers = () => ({view: '1', markups: JSON.stringify(saved())});
+
+/**
+ * @param {Markup} markup
+ * @param {string} name To begin with.
+ * @param {(name: string) => void} done
+ */
+export function saveMarkup({to_save: rest}, name, done) {
+	const input = words(60, {value: name.slice(0, 60)});
+	function save() {
+		const key = input.value.trim() || name;
+		keep([{key, name: key, ...rest}, ...saved().filter(other => other.key !== key)]);
+		done(key);
+	}
+	const text = 'Разметка останется в этом браузере. Журнал предложит её, когда вы загрузите похожий файл.';
+	/** @type {any[][]} */
+	const answers = [['Сохранить', save], ['Отмена']];
+	dialog('Сохранить разметку', [h('p', text), field('Название', input)], answers);
+}
+
+/**
+ * The best markup that fits the file, or the one that holds.
+ * @param {Markup} markup
+ * @param {{markup?: string}} view Remembers its name.
+ * @param {Talk} talk
+ */
+export function offerOf({offers}, view, {answers, choose}) {
+	if (answers.markup)
+		return h(
+			'p.band.chosen',
+			`Лист прочитан по разметке: ${view.markup}. `,
+			button('Убрать разметку', () => choose('markup', undefined), 'button.link')
+		);
+	// Of those that come with the product, the first one fits best.
+	const isOwn = (/** @type {Saved} */ {key}) => saved().some(own => own.key === key),
+		shown = [...offers.filter(isOwn), ...offers.filter(offer => !isOwn(offer)).slice(0, 1)];
+	return shown.map(({key, name}) => {
+		const take = () => {
+			view.markup = name;
+			choose('markup', key);
+		};
+		const forget = () => {
+			keep(saved().filter(own => own.key !== key));
+			choose('markups', sheetAnswers().markups);
+		};
+		return h(
+			'p.band',
+			`Для такого файла есть разметка: ${name}. `,
+			h('button.small', {onclick: take, 'data-key': `markup-${key}`}, 'Применить'),
+			isOwn({key, name}) && [' ', button('Забыть', forget, 'button.link')]
+		);
+	});
+}

@@ -1,0 +1,313 @@
+// The step «Лист»: the sheet with its markup. The person selects cells and says what they are, and that becomes an answer.
+import {button, field, fill, h, join, many, select} from '../lib/ui.js';
+import {offerOf, saveMarkup} from './markups.js';
+import {answerOf, sentence} from './preview.js';
+import {boxOf, cellsIn, lookOf, rangeOf, sheetGrid} from './sheet_grid.js';
+
+/**
+ * @typedef {import('./send.js').Cell} Cell
+ * @typedef {import('./send.js').Markup} Markup
+ * @typedef {import('./send.js').Note} Note
+ * @typedef {import('./send.js').Sheet} Sheet
+ * @typedef {import('./send.js').SheetView} SheetView
+ * @typedef {import('./preview.js').Talk} Talk
+ * @typedef {import('./sheet_grid.js').Box} Box
+ * @typedef {import('./sheet_grid.js').Place & {markup?: string, saved?: string, isOnlyHere?: boolean}} View What the person looks at.
+ * @typedef {{kind: keyof ROLES, name: string, markup: Markup, sheets: Sheet[], questions: Note[], waiting?: Set<number>,
+ *   about?: (table: string) => string, turn: (sheet: number) => void}} Read
+ *   `waiting` has the sheets with a question. about() names what holds for all values of a table. turn() shows another sheet.
+ */
+
+const REST = {caption: 'Заголовок таблицы', none: 'Не читать'};
+/** What a person can say of cells, for each kind of file. @type {Record<string, Record<string, string>>} */
+const ROLES = {
+	marks: {
+		value: 'Отметки',
+		pupil: 'Ученики',
+		day: 'Дни',
+		month: 'Месяцы',
+		period: 'Периоды',
+		subject: 'Предметы',
+		class: 'Классы',
+		'given-name': 'Имена без фамилий',
+		weight: 'Вес',
+		work: 'Вид работы',
+		part: 'Что в столбце',
+		...REST
+	},
+	timetable: {
+		value: 'Уроки',
+		class: 'Классы',
+		weekday: 'Дни недели',
+		lesson: 'Номера уроков',
+		time: 'Время',
+		teacher: 'Учителя',
+		room: 'Кабинеты',
+		group: 'Группы',
+		subject: 'Предмет учителя',
+		week: 'Чётность недели',
+		...REST
+	},
+	teaching: {value: 'Часы', teacher: 'Учителя', subject: 'Предметы', class: 'Классы', group: 'Группы', ...REST},
+	topics: {value: 'Темы', lesson: 'Номера', hours: 'Часы', day: 'Даты', homework: 'Домашнее задание', none: REST.none}
+};
+/** The roles that only a guess gives. @type {Record<string, string>} */
+const GUESSED = {
+	label: 'Название столбца',
+	year: 'Учебный год',
+	patronymic: 'Отчества',
+	born: 'Дата рождения',
+	hours: 'Всего часов',
+	'teacher-or-room': 'Учитель или кабинет'
+};
+const DETAILS = ['teacher', 'room', 'group', 'week', 'weight', 'work'],
+	QUESTIONS_AT_ONCE = 3,
+	RADIOS_MAX = 5;
+
+/** Of the questions about the sheet itself. @param {Note} note */
+export const isOfSheet = ({key = ''}) => /^(heading|caption-of)-/.test(key);
+/** @param {string} key */
+const isGesture = key => key.startsWith('mark-');
+
+/**
+ * The same cells counted within their lesson, if they are a part of one beside its first cell.
+ * @param {SheetView} view
+ * @param {Box} box
+ */
+function withinLesson(view, box) {
+	const cells = cellsIn(view, box).filter(cell => cell.within),
+		[, letter, digit] = /^([A-Z])(\d+)$/.exec(cells[0]?.within || '') || [];
+	if (!letter) return undefined;
+	// How far the lesson's first cell is from that of the sheet.
+	const [down, across] = [cells[0].row - +digit, cells[0].column - (letter.charCodeAt(0) - 64)],
+		isOfRows = cells.every(cell => cell.row - Number(cell.within?.slice(1)) === down),
+		isOfColumns = cells.every(cell => cell.column - ((cell.within?.charCodeAt(0) || 0) - 64) === across),
+		[top, bottom] = isOfRows && box.top ? [box.top - down, box.bottom - down] : [0, 0],
+		[left, right] = isOfColumns && box.left ? [box.left - across, box.right - across] : [0, 0];
+	return top >= 0 && left >= 0 && (top > 1 || left > 1) ? rangeOf({top, left, bottom, right}) : undefined;
+}
+
+/**
+ * @param {SheetView} view
+ * @param {Cell & {row: number}} cell
+ * @param {Read} read
+ * @param {(role: string) => string} nameOf
+ */
+function explain(view, cell, {about}, nameOf) {
+	const records = view.records.filter(record => record.row === cell.row && record.column === cell.column),
+		name = rangeOf({top: cell.row, left: cell.column, bottom: cell.row, right: cell.column});
+	if (records.length)
+		return records.map(({table, where, text, left_out: isOut}) =>
+			h(
+				'p',
+				isOut ? 'Не запишем, причина на шаге «Проверка»: ' : 'Запишем: ',
+				join([about?.(table), where]),
+				': ',
+				h('b', text)
+			)
+		);
+	const why = {
+		off: `Клетку ${name} не читаем.`,
+		wait: `Клетка ${name} ждёт ответа на вопрос.`,
+		wrong: `Клетку ${name} не удалось прочитать.`,
+		value: `Клетка ${name} прочитана вместе с соседними или пуста.`
+	}[lookOf(cell)];
+	return h('p', why || `Клетка ${name}: ${nameOf(cell.role).toLowerCase()}.`);
+}
+
+/**
+ * What the person can say of the selected cells.
+ * @param {SheetView} sheet
+ * @param {Read} read
+ * @param {View} view
+ * @param {Talk} talk
+ * @param {(role: string) => string} nameOf
+ */
+function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
+	if (!view.selection)
+		return h(
+			'p.dim',
+			'Нажмите клетку, чтобы увидеть, как она будет записана. Буква выделяет весь столбец, а номер – всю строку.'
+		);
+	const box = boxOf(view.selection),
+		cells = cellsIn(sheet, box),
+		within = withinLesson(sheet, box),
+		isOfData = cells.some(cell => cell.role === 'value' || cell.within);
+	/** @type {(role: string, isInEach?: boolean) => void} */
+	const say = (role, isInEach = DETAILS.includes(role) || (role === 'value' && box.top > 0 && box.left > 0)) => {
+		// A row or a mark that is left out is that of one pupil, and not of all like sheets.
+		const isHere = view.isOnlyHere || (role === 'none' && !isInEach && box.top > 0 && isOfData),
+			key = `mark-${sheet.sheet}-${isHere ? rangeOf(box) : within && isInEach ? `${within}-each` : `${rangeOf(box)}-like`}`;
+		delete answers[key]; // A later gesture wins, so it goes to the end.
+		choose(key, role);
+	};
+	const onchange = (/** @type {{target: HTMLInputElement}} */ e) => (view.isOnlyHere = e.target.checked);
+	return [
+		h('h2', `Что в ${!box.top ? 'столбцах' : !box.left ? 'строках' : 'клетках'} ${rangeOf(box)}?`),
+		h(
+			'div.roles',
+			Object.entries(ROLES[read.kind]).map(([role, name]) =>
+				h('button.small', {onclick: () => say(role), 'data-role': role, 'data-key': 'grid'}, name)
+			),
+			within &&
+				read.kind === 'timetable' &&
+				h('button.small', {onclick: () => say('none', true), 'data-key': 'grid'}, 'Не читать ни в одном уроке')
+		),
+		h('label.tick', h('input', {type: 'checkbox', checked: view.isOnlyHere, onchange}), ' Только здесь, а не в похожих местах'),
+		cells.length === 1 && explain(sheet, cells[0], read, nameOf)
+	];
+}
+
+/**
+ * @param {Note[]} questions
+ * @param {Talk} talk
+ */
+function questionsOf(questions, talk) {
+	const open = questions.filter(note => note.open),
+		answered = questions.filter(note => !note.open && isOfSheet(note));
+	/** @param {Note} note */
+	const ask = note => h(note.open ? 'div.asks.open' : 'div.asks', h('h2', sentence(note.text)), answerOf(note, talk, RADIOS_MAX));
+	return [
+		open.slice(0, QUESTIONS_AT_ONCE).map(ask),
+		open.length > QUESTIONS_AT_ONCE &&
+			h('p.dim', `Потом – ещё ${many(open.length - QUESTIONS_AT_ONCE, 'вопрос', 'вопроса', 'вопросов')}.`),
+		answered.length > 0 && h('details', h('summary', `Ответы о заголовках: ${answered.length}`), answered.map(ask))
+	];
+}
+
+/**
+ * @param {SheetView} sheet
+ * @param {Read} read
+ * @param {View} view
+ * @param {Talk} talk
+ */
+function actionsOf(sheet, read, view, {answers, choose, redraw}) {
+	const gestures = Object.keys(answers).filter(isGesture);
+	function startAnew() {
+		for (const key of [...gestures, 'markup']) delete answers[key];
+		choose(`mark-${sheet.sheet}-all`, 'none');
+	}
+	const save = () =>
+		saveMarkup(read.markup, view.saved || read.name, name => {
+			view.saved = name;
+			redraw();
+		});
+	const onchange = (/** @type {{target: HTMLInputElement}} */ e) => choose('captions', e.target.checked ? 'above' : undefined);
+	return [
+		read.kind === 'marks' &&
+			!answers.markup &&
+			h(
+				'label.tick',
+				h('input', {type: 'checkbox', checked: !!answers.captions, 'data-key': 'captions', onchange}),
+				' Заголовки стоят под таблицами'
+			),
+		h(
+			'p.acts',
+			gestures.length > 0 &&
+				button('Отменить последнее', () => choose(gestures[gestures.length - 1], undefined), 'button.link'),
+			button('Разметить заново', startAnew, 'button.link'),
+			Object.keys(answers).some(key => isGesture(key) || isOfSheet({key, text: ''})) &&
+				button('Сохранить разметку', save, 'button.link')
+		),
+		view.saved && h('p.dim', `Разметка «${view.saved}» сохранена.`)
+	];
+}
+
+/**
+ * @param {SheetView} sheet
+ * @param {(point: import('./sheet_grid.js').Point) => void} goTo
+ */
+function countsOf(sheet, goTo) {
+	const cells = cellsIn(sheet, {top: 0, left: 0, bottom: 0, right: 0}),
+		of = (/** @type {string[]} */ ...looks) => cells.filter(cell => looks.includes(lookOf(cell)));
+	/** @type {(text: string, ...looks: string[]) => unknown} */
+	const link = (text, ...looks) =>
+		of(...looks).length > 0 && [', ', button(`${text} ${of(...looks).length}`, () => goTo(of(...looks)[0]), 'button.link')];
+	return h(
+		'p.under',
+		`Заполнено клеток: ${cells.length}. Читаем ${of('value').length}, заголовков и пояснений ${of('axis', 'label').length}`,
+		link('не читаем', 'off'),
+		link('ждут ответа', 'wait'),
+		link('не удалось прочитать', 'wrong'),
+		'.'
+	);
+}
+
+/**
+ * A workbook of any size is one screen, with one sheet at a time.
+ * @param {Read} read
+ * @param {View} view
+ */
+export function sheetChooser({markup, sheets, waiting, turn}, view) {
+	const shown = markup.view,
+		at = sheets.findIndex(sheet => sheet.number === shown?.sheet),
+		like =
+			shown?.like_sheets &&
+			(shown.like_sheets + 1 >= sheets.length ? 'Остальные устроены так же' : `Так же устроены ещё ${shown.like_sheets}`);
+	const onchange = (/** @type {{target: HTMLSelectElement}} */ e) => {
+		Object.assign(view, {selection: undefined, scroll: undefined});
+		turn(+e.target.value);
+	};
+	/** @param {Sheet} sheet */
+	const option = ({number, title}) => [number, join([title || `Лист ${number}`, waiting?.has(number) && 'ждёт ответа'], ' – ')];
+	return (
+		sheets.length > 1 &&
+		at >= 0 &&
+		field(
+			join([`Лист ${at + 1} из ${sheets.length}`, like], '. '),
+			select(sheets.map(option), {'data-key': 'sheets', onchange}, shown?.sheet)
+		)
+	);
+}
+
+/**
+ * @param {Read} read
+ * @param {View} view
+ * @param {Talk} talk
+ */
+export function sheetStep(read, view, talk) {
+	const sheet = read.markup.view;
+	if (!sheet) return questionsOf(read.questions, talk);
+	const nameOf = (/** @type {string} */ role) =>
+			role === 'none' ? '' : ROLES[read.kind][role] || GUESSED[role] || ROLES.timetable[role] || '',
+		asked = new Set(
+			read.questions.filter(note => note.open && isOfSheet(note)).map(note => /«(.*)»/.exec(note.text)?.[1] || '')
+		),
+		selected = h('div', {'aria-live': 'polite'}),
+		onselect = () => fill(selected, selectionOf(sheet, read, view, talk, nameOf)),
+		{box, goTo} = sheetGrid(sheet, view, {nameOf, asked, onselect, onenter: () => selected.querySelector('button')?.focus()});
+	/** @type {(text: string, from: string) => HTMLElement} */
+	const turn = (text, from) =>
+		button(
+			text,
+			() => {
+				Object.assign(view, {selection: undefined, scroll: undefined});
+				talk.choose('view', from);
+			},
+			'button.small'
+		);
+	onselect();
+	return [
+		offerOf(read.markup, view, talk),
+		h(
+			'div.beside',
+			h(
+				'div',
+				box,
+				countsOf(sheet, goTo),
+				h(
+					'p.acts',
+					talk.answers.view?.includes('-') && turn('К началу листа', `${sheet.sheet}`),
+					sheet.next_row > 0 && turn(`Дальше, со строки ${sheet.next_row}`, `${sheet.sheet}-${sheet.next_row}`)
+				)
+			),
+			h(
+				'section.pointing',
+				{'aria-label': 'Разметка', onkeydown: (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && box.focus()},
+				selected,
+				questionsOf(read.questions, talk),
+				actionsOf(sheet, read, view, talk)
+			)
+		)
+	];
+}
