@@ -174,8 +174,8 @@ static void take_details(struct marks_reading *r, size_t column, struct marks_ab
 static struct marks_about about_column(struct marks_reading *r, size_t column)
 {
     struct marks_about all = {.work = ""};
-    for (markup_role role = AS_YEAR; role <= AS_WEIGHT; role++) {
-        struct walk_heading *heading = walk_heading(r->walk, role, column);
+    for (unsigned role = AS_YEAR; role <= AS_WEIGHT; role++) {
+        struct walk_heading *heading = walk_heading(r->walk, (markup_role)role, column);
         const bool is_of_row = heading != NULL && !heading->is_above;
         if (heading == NULL || heading->is_of_role ||
             (is_of_row && role == AS_DAY && all.is_final) ||

@@ -456,8 +456,40 @@ static bool is_true(const char *line, const char *truth)
             strstr(truth, TEXT("%.*s", (int)size - (line[size - 1] == '0'), line)) != NULL);
 }
 
-static void check_layouts(
-    void (*lay_out)(struct layout *), struct lines (*read)(const char *, const char *))
+typedef struct lines reader(const char *text, const char *gestures);
+
+static void check_true_markup(struct layout *l, reader *read, unsigned seed)
+{
+    const char *gestures =
+        TEXT("%s%s", true_markup(l), read == read_lessons ? days_in_middle(l) : "");
+    struct lines lines = read(file_of(l), gestures);
+    if (strcmp(joined(&lines), joined(&l->truth)) != 0 || is_asked ||
+        notes_status(&notes) != STATUS_OK) {
+        fail_msg("seed %u, with the true markup: %s\n%s\ngives\n%s", seed, said(NOTE_FAULT),
+            file_of(l), joined(&lines));
+    }
+}
+
+/* Returns whether the proposed markup reads all. */
+static bool check_proposal(struct layout *l, reader *read, unsigned seed)
+{
+    const char *truth = joined(&l->truth);
+    struct lines lines = read(file_of(l), "");
+    if (is_asked || notes_status(&notes) != STATUS_OK) {
+        return false;
+    }
+    const char *wrong =
+        lines.count < l->truth.count && notes.counts[NOTE_NOT_READ] == 0 ? "a loss" : NULL;
+    for (size_t i = 0; i < lines.count; i++) {
+        wrong = is_true(lines.at[i], truth) ? wrong : lines.at[i];
+    }
+    if (wrong != NULL) {
+        fail_msg("seed %u: nothing warns of %s in\n%s", seed, wrong, file_of(l));
+    }
+    return strcmp(joined(&lines), truth) == 0;
+}
+
+static void check_layouts(void (*lay_out)(struct layout *), reader *read)
 {
     static struct layout l;
     size_t whole = 0;
@@ -465,26 +497,8 @@ static void check_layouts(
         begin_anew();
         l = (struct layout){.random = {seed}};
         lay_out(&l);
-        const char *file = file_of(&l);
-        const char *truth = joined(&l.truth);
-        const char *gestures =
-            TEXT("%s%s", true_markup(&l), read == read_lessons ? days_in_middle(&l) : "");
-        struct lines lines = read(file, gestures);
-        if (strcmp(joined(&lines), truth) != 0 || is_asked || notes_status(&notes) != STATUS_OK) {
-            fail_msg("seed %u, with the true markup: %s\n%s\ngives\n%s", seed, said(NOTE_FAULT),
-                file, joined(&lines));
-        }
-        lines = read(file, "");
-        const bool is_stopped = is_asked || notes_status(&notes) != STATUS_OK;
-        for (size_t i = 0; i < lines.count && !is_stopped; i++) {
-            if (!is_true(lines.at[i], truth)) {
-                fail_msg("seed %u: '%s' is proposed for\n%s", seed, lines.at[i], file);
-            }
-        }
-        if (!is_stopped && lines.count < l.truth.count && notes.counts[NOTE_NOT_READ] == 0) {
-            fail_msg("seed %u: values are lost in silence in\n%s", seed, file);
-        }
-        whole += !is_stopped && strcmp(joined(&lines), truth) == 0;
+        check_true_markup(&l, read, seed);
+        whole += check_proposal(&l, read, seed);
     }
     assert_in_range(whole, SEEDS / 3, SEEDS - 1);
 }

@@ -666,7 +666,7 @@ int import_run(const struct context *context, const struct import_request *reque
 {
     struct import import = {.request = *request, .context = *context};
     int code = take_answers(&import);
-    code = code == EXIT_OK && request->path != NULL ? check(&import) : code;
+    code = code == EXIT_OK && import.request.path != NULL ? check(&import) : code;
     (void)snprintf(import.caller, sizeof import.caller, "school-%" PRIu64, import.request.school);
     import.context.usual = request->found ? "founder"
         : import.request.school != 0      ? import.caller

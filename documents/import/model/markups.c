@@ -133,7 +133,7 @@ static bool fits(const json_t *markup, const struct sheet *sheet, int64_t *shift
 {
     json_t *like = json_object_get(markup, "like");
     const bool is_known = json_object_size(like) > 0 && json_object_size(like) <= LIKE_CELLS_MAX;
-    for (int64_t i = 0; is_known && i < 2 * TITLE_ROWS_MAX; i++) {
+    for (int i = 0; is_known && i < 2 * TITLE_ROWS_MAX; i++) {
         *shift = i < TITLE_ROWS_MAX ? i : TITLE_ROWS_MAX - 1 - i;
         if (has_cells(sheet, like, *shift)) {
             return true;

@@ -443,9 +443,9 @@ bool timetable_has_classes_in_cells(const struct found_table *table, size_t firs
 static bool is_grid(const struct walk *walk)
 {
     bool is = false;
-    for (markup_role role = AS_CLASS; role <= AS_TEACHER; role++) {
+    for (unsigned role = AS_CLASS; role <= AS_TEACHER; role++) {
         for (size_t column = 0; column < walk->sheet->width; column++) {
-            const struct walk_heading *heading = walk_heading(walk, role, column);
+            const struct walk_heading *heading = walk_heading(walk, (markup_role)role, column);
             is |= heading != NULL && heading->is_above;
         }
     }
