@@ -16,7 +16,7 @@ struct marks_reading {
     const uint8_t *months; /* Of each column whose day is only a number. */
     bool is_list;          /* The days stand in a column. */
     bool has_months, has_year_mark, has_means;
-    bool has_said_signs, has_said_lack, has_said_year;
+    bool has_said_signs, has_said_bullets, has_said_lack, has_said_year;
 };
 
 /* ---- headings ---- */
@@ -382,6 +382,27 @@ static void refuse_cell(struct marks_reading *r, const char *text, struct place 
                   "такой отметки здесь быть не может"));
 }
 
+/* Once for a table. In some journals «•» only says that the pupil was at the lesson. */
+static void warn_of_signs(
+    struct marks_reading *r, const struct cell_marks *marks, const char *text, struct place place)
+{
+    if (marks->has_sign && !r->has_said_signs) {
+        notes_add(r->notes, NOTE_WARNING, place, "%s",
+            NOTES_IN(r->notes, "marks are read without their plus or minus",
+                "Отметки прочитаны без плюсов и минусов"));
+        r->has_said_signs = true;
+    }
+    if (strstr(text, "•") != NULL && !r->has_said_bullets) {
+        notes_add(r->notes, NOTE_WARNING, place, "%s",
+            NOTES_IN(r->notes,
+                "each '•' is read as a dot: the pupil owes a mark. If it means something else, "
+                "remove these signs from the file",
+                "Каждый знак «•» прочитан как точка: ученик должен получить отметку. Если он "
+                "значит другое, удалите эти знаки из файла"));
+        r->has_said_bullets = true;
+    }
+}
+
 /* "4.00" beside "3.61" is a mean too. */
 static bool has_decimals(const char *text)
 {
@@ -430,12 +451,7 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
     if (lacks_day(r, &about, place)) {
         return VALUE_WAITING;
     }
-    if (marks.has_sign && !r->has_said_signs) {
-        notes_add(r->notes, NOTE_WARNING, place, "%s",
-            NOTES_IN(r->notes, "marks are read without their plus or minus",
-                "Отметки прочитаны без плюсов и минусов"));
-        r->has_said_signs = true;
-    }
+    warn_of_signs(r, &marks, text, place);
     for (size_t i = 0; i < marks.count; i++) {
         struct listed_mark *mark = &marks.at[i];
         mark->place = place;

@@ -191,6 +191,27 @@ static void one_heading_among_empty_cells_holds_for_them(void **state)
     assert_int_equal(notes_status(&notes), STATUS_OK);
 }
 
+static void a_band_above_a_header_holds_for_its_table(void **state)
+{
+    static const char text[] = "Цой И. Л.\nУрок;Пн;Вт\n1;5А Хор;5Б Хор\n"
+                               "Ким Вик.Вл\nУрок;Пн;Вт\n1;5Б Труд;5А Труд\n"
+                               "Ли А. А.\nУрок;Пн;Вт\n2;5А ИЗО;5Б ИЗО\n";
+    (void)state;
+    assert_string_equal(lessons(text, "A4-like=teacher "),
+        "5А 1.1 Хор Цой И. Л.|\n5А 1.2 ИЗО Ли А. А.|\n5А 2.1 Труд Ким Вик.Вл|\n"
+        "5Б 1.1 Труд Ким Вик.Вл|\n5Б 2.1 Хор Цой И. Л.|\n5Б 2.2 ИЗО Ли А. А.|\n");
+}
+
+static void a_time_is_no_room_and_a_bullet_is_named(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        lessons("Урок;Пн;Вт\n1;Хор Ли А.А... 8:00 - 8:40 101;ИЗО 12:00-12:40 каб. 7\n", ""),
+        "5А 1.1 Хор Ли А.А...|101\n5А 2.1 ИЗО|7\n");
+    (void)marks("ФИО;02.09;03.09\nКим Ян;5;•\n", "");
+    assert_said(NOTE_WARNING, "owes a mark");
+}
+
 static void one_band_stands_for_all(void **state)
 {
     static const char text[] = ";5а;5б\n;Пн\n1;Хор;ИЗО\n;;Вт\n1;ИЗО;Хор\n";
@@ -523,6 +544,8 @@ int main(void)
         TEST_WITH_FIXTURE(a_row_that_is_read_after_all_keeps_its_pupil),
         TEST_WITH_FIXTURE(one_heading_among_empty_cells_holds_for_them),
         TEST_WITH_FIXTURE(no_value_goes_to_the_heading_beside_its_own),
+        TEST_WITH_FIXTURE(a_band_above_a_header_holds_for_its_table),
+        TEST_WITH_FIXTURE(a_time_is_no_room_and_a_bullet_is_named),
         TEST_WITH_FIXTURE(one_band_stands_for_all),
         TEST_WITH_FIXTURE(the_printed_ranges_change_nothing),
         TEST_WITH_FIXTURE(a_table_is_misunderstood_from_five_values_and_five_percent_on),

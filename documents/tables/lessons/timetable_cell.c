@@ -90,7 +90,7 @@ static const char *after_initials(const char *word)
     const char *at = word;
     size_t size = capital_size(at);
     while (size > 0 && (at[size] == '.' || (at[size] == '\0' && at != word))) {
-        at += size + (at[size] == '.');
+        at += size + strspn(at + size, "."); /* Web pages cut a long name with «...». */
         size = capital_size(at);
     }
     return at != word ? at : NULL;
@@ -173,6 +173,13 @@ bool timetable_cell_week(const char *text, unsigned *week)
     return is_odd || is_even || value_is_none(text) || value_is(text, "0|каждая|все|обе|all");
 }
 
+/* «8:00» and «8:00-8:40». The lesson's number already tells its time. */
+static bool is_time(const char *word)
+{
+    const size_t digits = strspn(word, "0123456789");
+    return digits > 0 && word[digits] == ':' && strspn(word + digits + 1, "0123456789") == 2;
+}
+
 /* Takes the group or the room that begins at word `i`. Returns how many words it has. */
 static size_t take_detail(
     struct timetable_cell *cell, const struct words *words, size_t i, struct notes *notes)
@@ -243,7 +250,7 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
         if (size > 0) {
             push(cell, &cell->teachers, joined(&words, i, size, notes));
         } else {
-            size = take_detail(cell, &words, i, notes);
+            size = is_time(piece) ? 1 : take_detail(cell, &words, i, notes);
         }
         if (size > 0 || strcmp(piece, "/") == 0 || value_is_none(piece) ||
             piece[strspn(piece, "=")] == '\0' || value_is(piece, "неделя|нед")) {

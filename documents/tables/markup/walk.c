@@ -179,6 +179,13 @@ static void take_row(struct walk *walk, by_role headings, size_t row, struct row
     }
 }
 
+/* A band that a person has marked between two tables is about the one below it. */
+static bool heads_table(const struct walk *walk, const struct walk_heading *heading)
+{
+    return heading->is_band && heading->row >= walk->last_data &&
+        walk->sheet->rows[heading->row].markup->is_corrected;
+}
+
 /* Forgets the headings that stand above this row: all, or only the narrow ones. */
 static void forget_above(struct walk *walk, size_t row, bool is_all)
 {
@@ -186,7 +193,10 @@ static void forget_above(struct walk *walk, size_t row, bool is_all)
         struct walk_heading **headings = walk->above[role];
         const bool is_meant = is_all || markup_role_is((markup_role)role, MARKUP_NARROW);
         for (size_t at = 0; headings != NULL && is_meant && at < walk->sheet->width; at++) {
-            headings[at] = headings[at] != NULL && headings[at]->row < row ? NULL : headings[at];
+            if (headings[at] != NULL && headings[at]->row < row &&
+                !heads_table(walk, headings[at])) {
+                headings[at] = NULL;
+            }
         }
     }
 }
