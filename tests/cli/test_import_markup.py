@@ -142,6 +142,8 @@ def saved_markups(count, node):
                  "markup=Наш журнал" in result.said and len(json.loads(store.read_text(encoding="utf-8"))) == 1, result)
     result = school.load(path, "--markups", store, markup="Наш журнал")
     count.expect("  and reads it, also below a title", result.code == 0 and len(marks(school)) == 12, result)
+    result = school.load(path, "--dry-run", "--markups", store, markup="Наш журнал", view="3")
+    count.expect("in place of a sheet that is not read, another is shown", "view" in result.json["markup"], result)
     store.write_text("[{", encoding="utf-8")
     count.expect("a damaged file of markups is named",
                  "no file of saved markups" in school.run(path, "--markups", store).stderr)

@@ -49,7 +49,8 @@ static const char *pupil_text(struct tables *t)
     struct lists *l = t->l;
     const char *written = t->row != NULL ? person_name_text(&l->notes, &t->row->name) : "";
     if (t->pupil == 0) {
-        return job_format(l, "«%s»?", written);
+        const char *above = t->table.found->facts.person;
+        return job_format(l, "«%s»?", t->row == NULL && above != NULL ? above : written);
     }
     const char *name = holdings_person_name(l, t->pupil);
     name = t->class != t->table_class

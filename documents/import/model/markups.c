@@ -302,7 +302,7 @@ json_t *markups_describe(const struct markups *m, const struct workbook *book, s
     const size_t viewed = strtoul(text_of(m->answers, "view"), &end, DECIMAL);
     const uint32_t from = *end == '-' ? (uint32_t)strtoul(end + 1, NULL, DECIMAL) : 0;
     json_t *sheets = json_array();
-    json_t *view = NULL;
+    size_t shown = 0; /* The sheet that is asked for, or the nearest one that is read. */
     const struct sheet *first = m->gestures.count > 0 ? m->gestures.at[0].sheet : NULL;
     for (size_t i = 0; i < book->count; i++) {
         const struct sheet *sheet = &book->sheets[i];
@@ -312,11 +312,11 @@ json_t *markups_describe(const struct markups *m, const struct workbook *book, s
         (void)json_array_append_new(sheets,
             json_pack("{s:I, s:s*, s:o}", "number", (json_int_t)i + 1, "title", sheet->title,
                 "ranges", sheet_view_ranges(sheet, notes)));
-        if (view == NULL && viewed > 0 && i + 1 >= viewed) {
-            view = sheet_view_cells(book, i, from, notes);
-        }
+        shown = shown < viewed ? i + 1 : shown;
         first = first != NULL ? first : sheet;
     }
+    json_t *view =
+        shown > 0 ? sheet_view_cells(book, shown - 1, shown == viewed ? from : 0, notes) : NULL;
     return json_pack("{s:o, s:o, s:o*, s:o*}", "sheets", sheets, "offers",
         text_of(m->answers, "markup")[0] == '\0' ? describe_offers(m, book) : json_array(), "view",
         view, "to_save", first != NULL ? describe_to_save(m, first, notes) : NULL);

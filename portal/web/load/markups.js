@@ -39,10 +39,11 @@ export function saveMarkup({to_save: rest}, name, done) {
 		keep([{key, name: key, ...rest}, ...saved().filter(other => other.key !== key)]);
 		done(key);
 	}
-	const text = 'Разметка останется в этом браузере. Журнал предложит её, когда вы загрузите похожий файл.';
+	const text = 'Разметка останется в этом браузере. Журнал предложит её, когда вы загрузите похожий файл.',
+		limit = 'Отдельные строки и листы, которые вы решили не читать, не запомнятся: в другом файле там может быть нужное.';
 	/** @type {any[][]} */
 	const answers = [['Сохранить', save], ['Отмена']];
-	dialog('Сохранить разметку', [h('p', text), field('Название', input)], answers);
+	dialog('Сохранить разметку', [h('p', text), h('p', limit), field('Название', input)], answers);
 }
 
 /**

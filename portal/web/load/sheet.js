@@ -110,7 +110,7 @@ function explain(view, cell, {about}, nameOf) {
 		off: `Клетку ${name} не читаем.`,
 		wait: `Клетка ${name} ждёт ответа на вопрос.`,
 		wrong: `Клетку ${name} не удалось прочитать.`,
-		value: `Клетка ${name} прочитана вместе с соседними или пуста.`
+		value: `Клетка ${name} пуста или дополняет соседнюю: что будет записано, видно в первой клетке урока или отметки.`
 	}[lookOf(cell)];
 	return h('p', why || `Клетка ${name}: ${nameOf(cell.role).toLowerCase()}.`);
 }
@@ -183,6 +183,9 @@ function questionsOf(questions, talk) {
  */
 function actionsOf(sheet, read, view, {answers, choose, redraw}) {
 	const gestures = Object.keys(answers).filter(isGesture);
+	/** @param {string} key */
+	const isWorthSaving = key =>
+		isGesture(key) ? answers[key] !== 'none' || /-(like|each|all)$/.test(key) : isOfSheet({key, text: ''});
 	function startAnew() {
 		for (const key of [...gestures, 'markup']) delete answers[key];
 		choose(`mark-${sheet.sheet}-all`, 'none');
@@ -206,7 +209,7 @@ function actionsOf(sheet, read, view, {answers, choose, redraw}) {
 			gestures.length > 0 &&
 				button('Отменить последнее', () => choose(gestures[gestures.length - 1], undefined), 'button.link'),
 			button('Разметить заново', startAnew, 'button.link'),
-			Object.keys(answers).some(key => isGesture(key) || isOfSheet({key, text: ''})) &&
+			Object.keys(answers).some(isWorthSaving) &&
 				button('Сохранить разметку', save, 'button.link')
 		),
 		view.saved && h('p.dim', `Разметка «${view.saved}» сохранена.`)
