@@ -143,11 +143,9 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
                     ? job_format(l,
                           SAY(l,
                               "the table seems to be misunderstood: %zu of its %zu values cannot "
-                              "be "
-                              "read, first %s. Correct its markup",
+                              "be read, first %s. Correct its markup",
                               "Похоже, таблица понята неверно: не читаются %zu из %zu клеток, "
-                              "первая "
-                              "из них: %s. Проверьте разметку листа"),
+                              "первая из них: %s. Проверьте разметку листа"),
                           count.wrong, count.values, first)
                     : job_format(l,
                           SAY(l, "some cells do not tell their subjects and teachers, first %s",

@@ -153,7 +153,7 @@ function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
 				read.kind === 'timetable' &&
 				h('button.small', {onclick: () => say('none', true), 'data-key': 'grid'}, 'Не читать ни в одном уроке')
 		),
-		h('label.tick', h('input', {type: 'checkbox', checked: view.isOnlyHere, onchange}), ' Только здесь, а не в похожих местах'),
+		h('label.tick', h('input', {type: 'checkbox', checked: view.isOnlyHere, onchange}), ' ', 'Только здесь, а не в похожих местах'),
 		cells.length === 1 && explain(sheet, cells[0], read, nameOf)
 	];
 }
@@ -202,7 +202,8 @@ function actionsOf(sheet, read, view, {answers, choose, redraw}) {
 			h(
 				'label.tick',
 				h('input', {type: 'checkbox', checked: !!answers.captions, 'data-key': 'captions', onchange}),
-				' Заголовки стоят под таблицами'
+				' ',
+				'Заголовки стоят под таблицами'
 			),
 		h(
 			'p.acts',
