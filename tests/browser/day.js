@@ -271,7 +271,8 @@ function killLeader() {
 				await teacher.fill('textarea', '№\tТема урока\tЧасы\n1\tДеление дробей\t2\n2\t***\n3\tОбъём куба');
 				await teacher.click('text=Прочитать таблицу');
 				await teacher.waitForSelector('.faulty >> text=нет темы');
-				await teacher.click('[data-key=row-1-3]');
+				await teacher.click('.as-is [data-row="3"] .edge');
+				await teacher.click('[data-role=none]');
 				await teacher.waitForSelector('.faulty', {state: 'detached'});
 				await teacher.waitForSelector('text=/2.темы, 3.часа/');
 				await teacher.click('text=Сравнить с журналом');
