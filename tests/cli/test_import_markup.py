@@ -165,6 +165,13 @@ def printed_pages(count, node):
     count.expect("like sheets share the question about their captions", keys(result) == ["caption-of"], result)
     result = school.load(path, **KEPT, **{result.open[0]["key"]: "above"})
     count.expect("a day that the next page only repeats counts once", result.has("new", "marks 7,"), result.json["new"])
+    for first, second in (("н", "зач"), ("зач", "незач"), ("5 3", "4 4")):
+        rows = [row for days, mark in ((["08.09", "09.09"], first), (["09.09", "10.09"], second))
+                for row in (["№", "ФИО", *days], [1, "Белкин А.", *(mark if day == "09.09" else "" for day in days)],
+                            [2, "Сомов В.", 4, 4], [])]
+        result = school.load(write_xlsx(school.here / "Два урока.xlsx", {"5А Математика": rows}), "--dry-run", **KEPT)
+        count.expect(f"«{first}» and «{second}» are of two lessons, so no mark of that day is lost",
+                     result.has("new", "Сомов", "marks 4,"), result.json["new"])
 
 
 def main():

@@ -341,7 +341,10 @@ static void find_split_day(struct tables *t)
     for (size_t i = 0; i < t->table.count; i++) {
         const struct listed_mark *mark = &t->table.at[i];
         if (mark->pupil != NULL && (mark->day == days.first || mark->day == days.last)) {
-            const uint64_t sum = lookup_text(mark->pupil->name.surname) * (2 * mark->number + 1);
+            const struct person_name *name = &mark->pupil->name;
+            const uint64_t sum = lookup_text(job_format(t->l, "%s %s %d %u %d %d %u %s",
+                name->surname, name->given, mark->kind, mark->number, mark->attendance,
+                mark->reason, mark->weight, mark->subject != NULL ? mark->subject : ""));
             days.first_sum += mark->day == days.first ? sum : 0;
             days.last_sum += mark->day == days.last ? sum : 0;
         }
