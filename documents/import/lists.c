@@ -267,7 +267,8 @@ static void name_idle_answers(struct lists *l)
 {
     static const char general[] =
         "moves|namesakes|teachers|dates|order|class|role|org|head|name|division|"
-        "subject|subjects|classes|staff|sheet*|column*|row*|markup|markups|view|captions";
+        "subject|subjects|classes|staff|sheet*|column*|row*|markup|markups|view|captions|"
+        "kept-from";
     const char *key;
     json_t *value;
     json_object_foreach((json_t *)(uintptr_t)l->options.answers, key, value)

@@ -74,7 +74,9 @@ static bool put_question(json_t *object, const struct job_note *note)
     json_t *choices = json_array();
     bool ok = json_object_set_new(object, "choices", choices) == 0 &&
         json_object_set_new(object, "open", json_boolean(note->is_open)) == 0 &&
-        put_text(object, "key", note->key) && put_text(object, "input", note->input);
+        put_text(object, "key", note->key) && put_text(object, "input", note->input) &&
+        put_text(object, "about", note->about) &&
+        json_object_set_new(object, "answered", json_boolean(note->is_answered)) == 0;
     for (const struct job_choice *at = note->choices; ok && at != NULL; at = at->next) {
         json_t *choice = json_object();
         ok = json_array_append_new(choices, choice) == 0 && put_text(choice, "value", at->value) &&

@@ -1,10 +1,11 @@
 #include "documents/tables/notes.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <utf8proc.h>
 
-enum { EXCERPT_CHARACTERS = 60, LETTERS = 26, COLUMN_NAME_SIZE = 8 };
+enum { EXCERPT_CHARACTERS = 60, LETTERS = 26, DECIMAL = 10 };
 
 void notes_init(struct notes *notes, struct arena *arena, enum note_language language)
 {
@@ -87,15 +88,25 @@ const char *notes_excerpt(struct notes *notes, const char *text)
     return text;
 }
 
-/* 1 is A, and 27 is AA. */
-static const char *column_name(uint32_t column, char out[COLUMN_NAME_SIZE])
+const char *notes_reference(struct notes *notes, uint32_t row, uint32_t column)
 {
-    size_t at = COLUMN_NAME_SIZE - 1;
-    out[at] = '\0';
+    const char *text = row > 0 ? notes_format(notes, "%u", row) : "";
     for (; column > 0; column = (column - 1) / LETTERS) {
-        out[--at] = (char)('A' + (column - 1) % LETTERS);
+        text = notes_format(notes, "%c%s", 'A' + (int)((column - 1) % LETTERS), text);
     }
-    return out + at;
+    return text;
+}
+
+const char *notes_read_reference(const char *text, uint32_t *row, uint32_t *column)
+{
+    uint32_t number = 0;
+    for (; isalpha((unsigned char)*text) && number < UINT16_MAX; text++) {
+        *column = number = number * LETTERS + (uint32_t)(toupper((unsigned char)*text) - 'A') + 1;
+    }
+    for (number = 0; isdigit((unsigned char)*text) && number < INT32_MAX / DECIMAL; text++) {
+        *row = number = number * DECIMAL + (uint32_t)(*text - '0');
+    }
+    return text;
 }
 
 static const char *join(struct notes *notes, const char *first, const char *second)
@@ -105,8 +116,7 @@ static const char *join(struct notes *notes, const char *first, const char *seco
 
 const char *notes_place(struct notes *notes, struct place place)
 {
-    char buffer[COLUMN_NAME_SIZE];
-    const char *column = column_name(place.column, buffer);
+    const char *column = notes_reference(notes, 0, place.column);
     const char *text = place.file != NULL ? place.file : "";
     if (place.sheet != NULL) {
         text = join(notes, text,

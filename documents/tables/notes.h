@@ -59,7 +59,7 @@ void notes_add(struct notes *notes, enum note_kind kind, struct place place, con
 /* STATUS_OK, STATUS_INVALID if there is a fault, or the status of the arena if that is used up. */
 int notes_status(const struct notes *notes);
 
-/* The next three return "" if the arena is used up. */
+/* The next four return "" if the arena is used up. */
 
 /* Formats a text in the arena. Bytes that are not UTF-8 are left out. */
 const char *notes_format(struct notes *notes, const char *format, ...)
@@ -69,5 +69,10 @@ const char *notes_excerpt(struct notes *notes, const char *text);
 /* English: `users.csv:7`, `users.csv:7, column C`, `list.xlsx, sheet "5А", cell C7`.
  * Russian: «users.csv, строка 7, столбец C», «list.xlsx, лист "5А", ячейка C7». */
 const char *notes_place(struct notes *notes, struct place place);
+/* "C7". A row or a column that is 0 is left out. */
+const char *notes_reference(struct notes *notes, uint32_t row, uint32_t column);
+
+/* Reads "C7", "C" or "7", and returns what follows it. What the text does not name stays. */
+const char *notes_read_reference(const char *text, uint32_t *row, uint32_t *column);
 
 #endif

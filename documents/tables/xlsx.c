@@ -8,12 +8,7 @@
 #include <string.h>
 #include <utf8proc.h>
 
-enum {
-    RELATIONS_MAX = 4 * WORKBOOK_SHEETS_MAX,
-    FORMATS_MAX = 1024,
-    STYLES_MAX = 65536,
-    LETTERS = 26
-};
+enum { RELATIONS_MAX = 4 * WORKBOOK_SHEETS_MAX, FORMATS_MAX = 1024, STYLES_MAX = 65536 };
 
 struct part {
     const char *id;
@@ -219,17 +214,13 @@ static int on_string_end(void *context, const char *name)
 
 /* ---- a sheet ---- */
 
-/* Reads "C7", and returns what follows it. */
+/* The reader counts columns from 0. */
 static const char *read_reference(const char *text, uint32_t *row, uint32_t *column)
 {
-    uint32_t letters = 0;
-    for (; isalpha((unsigned char)*text) && letters < UINT16_MAX; text++) {
-        letters = letters * LETTERS + (uint32_t)(toupper((unsigned char)*text) - 'A' + 1);
-    }
-    char *end;
-    *column = letters - 1;
-    *row = (uint32_t)strtoul(text, &end, 10);
-    return end;
+    *row = *column = 0;
+    text = notes_read_reference(text, row, column);
+    --*column;
+    return text;
 }
 
 static int on_cell(void *context, const struct xml_element *element)

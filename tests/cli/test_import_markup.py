@@ -50,13 +50,18 @@ def files_of_marks(count, node):
     result = school.load(GRIDS / "weights.xlsx", **KEPT)
     count.expect("each unknown heading below the days is asked about once",
                  keys(result) == ["heading-оц", "heading-вс", "heading-фк"] and not marks(school), result)
+    count.expect("  by its text, with the best markup, and with no doubt about a right key",
+                 [note["about"] for note in result.open] == ["оц", "вс", "фк"] and
+                 offers(result) == ["mesh-journal-weights"] and not result.has("warnings", "no question has"), result)
     weighed = history(("Белкин", 20260908, 5, 2), ("Белкин", 20260915, 4, 1), ("Станкевич", 20260908, 4, 2),
                       ("Щукина", 20260908, 5, 2), ("Щукина", 20260915, 5, 1))
     result = school.load(GRIDS / "weights.xlsx", **KEPT,
                          **{"heading-оц": "value", "heading-вс": "weight", "heading-фк": "work"})
     count.expect("  and a weight is then no mark", marks(school) == weighed, result, marks(school))
     result = school.load(GRIDS / "weights.xlsx", markup="mesh-journal-weights")
-    count.expect("  as by the markup that comes with the product", result.recorded == 0, result)
+    count.expect("  as by the markup that comes with the product", result.recorded == 0 and "doubtful" not in result.said, result)
+    count.expect("  and the preview counts them",
+                 result.json["tables"][0]["counts"] == {"marks": 5, "absences": 1, "finals": 0}, result.json["tables"])
 
     school = school_of(node)
     result = school.load(GRIDS / "means.xlsx", **KEPT)

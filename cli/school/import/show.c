@@ -111,7 +111,11 @@ static void say_choices_of(const json_t *preview, const char *section, const cha
 {
     const json_t *notes = json_object_get(preview, section);
     for (size_t i = 0; i < json_array_size(notes); i++) {
-        say_with_choices(json_array_get(notes, i), kind);
+        const json_t *note = json_array_get(notes, i);
+        /* A saved markup answers many questions about texts, and these are no doubts. */
+        if (text_of(note, "about")[0] == '\0' || !json_is_true(json_object_get(note, "answered"))) {
+            say_with_choices(note, kind);
+        }
     }
 }
 

@@ -463,6 +463,9 @@ static void collect_table(struct tables *t)
             collect_mark(t, mark, subject);
         }
     }
+    t->shown->counts[0] = (struct shown_count){"marks", counts[NEW_MARK]};
+    t->shown->counts[1] = (struct shown_count){"absences", counts[NEW_ABSENCE]};
+    t->shown->counts[2] = (struct shown_count){"finals", counts[NEW_FINAL]};
     t->shown->summary = job_format(t->l,
         SAY(t->l, "marks %zu, absences %zu, final marks %zu",
             "Отметок %zu, пропусков %zu, итоговых %zu"),

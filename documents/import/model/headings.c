@@ -102,6 +102,7 @@ static const char *ask(void *arg, const struct heading_question *question)
                 ? SAY(l, "what do the columns '%s' hold?", "Что в столбцах «%s»?")
                 : SAY(l, "what does the heading '%s' mean?", "Что значит заголовок «%s»?"),
             text);
+        note->about = text;
         offer(l, note, role);
         (void)job_ask(l, note, key, NULL);
         lookup_add(l, &l->shown, known, note);

@@ -183,6 +183,7 @@ const char *job_ask(struct lists *l, struct job_note *note, const char *key, con
     /* An answer that fits no choice is a slip, which the default must not hide. */
     note->answer = fits ? answer : answer == NULL ? otherwise : NULL;
     note->is_open = note->answer == NULL;
+    note->is_answered = fits;
     l->open_count += note->is_open ? 1 : 0;
     return note->is_open ? "" : note->answer;
 }
@@ -191,5 +192,6 @@ void job_reopen(struct lists *l, struct job_note *note)
 {
     l->open_count += note->is_open ? 0 : 1;
     note->is_open = true;
+    note->is_answered = false;
     note->answer = NULL;
 }

@@ -45,9 +45,9 @@ struct job_note {
     const char *name, *class_name, *skip;
     uint32_t born;
     uint64_t person;
-    const char *key, *answer, *input;
+    const char *key, *answer, *input, *about;
     struct job_choice *choices;
-    bool is_open;
+    bool is_open, is_answered;
     struct job_note *next;
 };
 

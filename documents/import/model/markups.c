@@ -5,13 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum {
-    DECIMAL = 10,
-    TITLE_ROWS_MAX = 20,
-    SAVED_MAX = 50,
-    LIKE_CELLS_MAX = 12,
-    LIKE_CELLS_SAVED = 3
-};
+enum { DECIMAL = 10, SHEETS_TRIED = 20, SAVED_MAX = 50, LIKE_CELLS_MAX = 12, LIKE_CELLS_SAVED = 3 };
 
 enum { WORK_MAX = 200000000 };
 
@@ -191,7 +185,9 @@ bool markups_take(
     struct markups *m, const json_t *answers, const struct workbook *book, struct notes *notes)
 {
     json_t *own = (json_t *)(uintptr_t)answers; /* jansson iterates only over mutable objects. */
-    json_t *ready = json_loads(markups_ready, 0, NULL);
+    const char *kind = text_of(answers, "kind");
+    const bool may_be_grid = kind[0] == '\0' || value_is(kind, "marks|timetable");
+    json_t *ready = json_loads(may_be_grid && book->count > 0 ? markups_ready : "[]", 0, NULL);
     const char *saved = text_of(answers, "markups");
     m->answers = own != NULL ? json_copy(own) : json_object();
     m->saved = json_loads(saved[0] != '\0' ? saved : "[]", 0, NULL);
@@ -203,6 +199,7 @@ bool markups_take(
         json_decref(m->saved);
         m->saved = json_array();
     }
+    m->own_count = json_array_size(m->saved);
     const bool is_whole = m->answers != NULL && json_array_extend(m->saved, ready) == 0;
     json_decref(ready);
     if (is_whole && book->count > 0 && text_of(answers, "markup")[0] != '\0') {
@@ -223,29 +220,38 @@ void markups_deinit(struct markups *m)
 
 /* ---- the preview ---- */
 
-/* Of several that fit, the one that is known by most cells is first. */
+static void add_offer(json_t *offers, const json_t *markup)
+{
+    (void)json_array_append_new(offers,
+        json_pack("{s:s, s:s}", "key", text_of(markup, "key"), "name", text_of(markup, "name")));
+}
+
+/* All of the person's that fit, and of the product's the one that is known by most cells. */
 static json_t *describe_offers(const struct markups *m, const struct workbook *book)
 {
     const char *kind = text_of(m->answers, "kind");
     json_t *offers = json_array();
-    size_t most = 0;
+    json_t *best = NULL;
     size_t number;
     json_t *markup;
     json_array_foreach(m->saved, number, markup)
     {
         const char *own_kind = text_of(json_object_get(markup, "answers"), "kind");
-        const size_t cells = json_object_size(json_object_get(markup, "like"));
         bool is_fitting = false;
-        for (size_t i = 0; i < book->count && i < TITLE_ROWS_MAX && !is_fitting; i++) {
+        for (size_t i = 0; i < book->count && i < SHEETS_TRIED && !is_fitting; i++) {
             is_fitting = (kind[0] == '\0' || own_kind[0] == '\0' || strcmp(kind, own_kind) == 0) &&
                 fits(markup, &book->sheets[i], &(int64_t){0});
         }
-        if (is_fitting) {
-            (void)json_array_insert_new(offers, cells > most ? 0 : json_array_size(offers),
-                json_pack(
-                    "{s:s, s:s}", "key", text_of(markup, "key"), "name", text_of(markup, "name")));
-            most = cells > most ? cells : most;
+        if (is_fitting && number < m->own_count) {
+            add_offer(offers, markup);
+        } else if (is_fitting &&
+            json_object_size(json_object_get(markup, "like")) >
+                json_object_size(json_object_get(best, "like"))) {
+            best = markup;
         }
+    }
+    if (best != NULL) {
+        add_offer(offers, best);
     }
     return offers;
 }
@@ -262,9 +268,8 @@ static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
         /* The days of the next file are others. */
         const bool is_day = strpbrk(text, "0123456789") != NULL && !gestures_are_twins(text, "5А");
         if (text[0] != '\0' && (!is_day || json_object_size(like) == 0)) {
-            (void)json_object_set_new(like,
-                range_text((struct range){place.row, place.column, place.row, place.column}, notes),
-                json_string(text));
+            (void)json_object_set_new(
+                like, notes_reference(notes, place.row, place.column), json_string(text));
         }
     }
     return like;

@@ -10,8 +10,9 @@
 
 /* A zeroed struct may be passed to markups_deinit(). */
 struct markups {
-    json_t *answers; /* The person's, and below them those of the chosen markup. */
-    json_t *saved;   /* Those of the answer "markups", and those that come with the product. */
+    json_t *answers;  /* The person's, and below them those of the chosen markup. */
+    json_t *saved;    /* Those of the answer "markups", and those that come with the product. */
+    size_t own_count; /* How many of these are the person's. They come first. */
     struct gestures gestures;
 };
 

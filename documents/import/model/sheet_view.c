@@ -81,7 +81,7 @@ static json_t *describe_cell(
     return json_pack("{s:I, s:s, s:s, s:s, s:I, s:I, s:s*}", "column", (json_int_t)column + 1,
         "text", notes_excerpt(notes, text), "role", markup_role_key(cell->role), "state",
         states[cell->state], "rows", (json_int_t)rows, "columns", (json_int_t)columns, "within",
-        down > 0 ? range_text((struct range){down, across, down, across}, notes) : NULL);
+        down > 0 ? notes_reference(notes, down, across) : NULL);
 }
 
 json_t *sheet_view_cells(

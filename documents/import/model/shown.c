@@ -423,12 +423,18 @@ void shown_describe(struct lists *l)
         const struct place place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);
         const char *where = notes_place(&l->notes, (struct place){place.file, place.sheet, 0, 0});
         json_t *object = append(l, json_object_get(l->json, "tables"),
-            json_pack("{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:s, s:[], s:[], s:[], s:[], s:I}",
+            json_pack(
+                "{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:s, s:{}, s:[], s:[], s:[], s:[], s:I}",
                 "key", table->key, "kind", table->kind, "sheet", (json_int_t)sheet_number(l, found),
                 "where", clean(l, where), "first_row", (json_int_t)place.row, "last_row",
                 (json_int_t)found->sheet->rows[found->end - 1].number, "heading", found->heading,
-                "left_out", table->is_left_out, "summary", summary_of(l, table), "settings",
-                "questions", "head", "rows", "row_count", (json_int_t)table->rows.count));
+                "left_out", table->is_left_out, "summary", summary_of(l, table), "counts",
+                "settings", "questions", "head", "rows", "row_count",
+                (json_int_t)table->rows.count));
+        for (size_t i = 0; i < SHOWN_COUNTS_MAX && table->counts[i].what != NULL; i++) {
+            (void)json_object_set_new(json_object_get(object, "counts"), table->counts[i].what,
+                json_integer((json_int_t)table->counts[i].count));
+        }
         for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
             describe_setting(l, json_object_get(object, "settings"), at);
         }

@@ -45,11 +45,19 @@ struct shown_lines {
     size_t count, room;
 };
 
+/* What a table holds, such as 12 "marks". */
+struct shown_count {
+    const char *what;
+    size_t count;
+};
+enum { SHOWN_COUNTS_MAX = 3 };
+
 struct shown_table {
     const struct found_table *found;
     const char *key, *kind;
-    const char *corner;  /* The heading of the labels of the rows. */
-    const char *summary; /* May be NULL. */
+    const char *corner;                          /* The heading of the labels of the rows. */
+    const char *summary;                         /* May be NULL. */
+    struct shown_count counts[SHOWN_COUNTS_MAX]; /* The numbers of the summary. */
     bool is_left_out;
     struct shown_setting *settings;
     struct shown_lines rows, columns;

@@ -54,9 +54,10 @@ static void finish_table(void *arg)
     for (size_t i = t->first; i < t->list->count; i++) {
         show_hour(t->l, t->last, &t->list->at[i]);
     }
-    t->last->summary = strcmp(t->last->kind, "teaching") == 0
-        ? job_format(t->l, SAY(t->l, "posts %zu", "Назначений: %zu"), count)
-        : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
+    const bool is_load = strcmp(t->last->kind, "teaching") == 0;
+    t->last->counts[0] = (struct shown_count){is_load ? "posts" : "lessons", count};
+    t->last->summary = is_load ? job_format(t->l, SAY(t->l, "posts %zu", "Назначений: %zu"), count)
+                               : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
 }
 
 static void show_bells(
@@ -80,6 +81,7 @@ static void show_bells(
                     bell.to_minute / HOUR, bell.to_minute % HOUR));
         }
     }
+    shown->counts[0] = (struct shown_count){"bells", shown->rows.count};
     shown->summary = job_format(l, SAY(l, "bells %zu", "Звонков: %zu"), shown->rows.count);
 }
 

@@ -6,29 +6,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LETTERS = 26, DECIMAL = 10, TITLE_ROWS_MAX = 20, TWIN_ROWS_MAX = 300 };
+enum { TWIN_ROWS_MAX = 300 };
 
 /* ---- ranges ---- */
-
-/* Leaves alone what the text does not name. */
-static const char *read_corner(const char *text, uint32_t *row, uint32_t *column)
-{
-    uint32_t number = 0;
-    for (; isupper((unsigned char)*text) && number < WORKBOOK_COLUMNS_MAX; text++) {
-        *column = number = number * LETTERS + (uint32_t)(*text - 'A') + 1;
-    }
-    for (number = 0; isdigit((unsigned char)*text) && number < RANGE_OPEN; text++) {
-        *row = number = number * DECIMAL + (uint32_t)(*text - '0');
-    }
-    return text;
-}
 
 const char *range_read(const char *text, struct range *range)
 {
     *range = (struct range){1, 1, RANGE_OPEN, RANGE_OPEN};
-    const char *end = read_corner(text, &range->top, &range->left);
-    const bool is_begun = end > text;
-    end = read_corner(*end == ':' ? end + 1 : text, &range->bottom, &range->right);
+    const char *end = notes_read_reference(text, &range->top, &range->left);
+    const bool is_begun = end > text && !islower((unsigned char)*text); /* "all" is no column. */
+    end = notes_read_reference(*end == ':' ? end + 1 : text, &range->bottom, &range->right);
     return is_begun && range->top > 0 && range->top <= range->bottom && range->left <= range->right
         ? end
         : NULL;
@@ -36,11 +23,7 @@ const char *range_read(const char *text, struct range *range)
 
 static const char *corner_text(uint32_t row, uint32_t column, struct notes *notes)
 {
-    const char *text = row < RANGE_OPEN ? notes_format(notes, "%u", row) : "";
-    for (; column > 0 && column < RANGE_OPEN; column = (column - 1) / LETTERS) {
-        text = notes_format(notes, "%c%s", 'A' + (int)((column - 1) % LETTERS), text);
-    }
-    return text;
+    return notes_reference(notes, row < RANGE_OPEN ? row : 0, column < RANGE_OPEN ? column : 0);
 }
 
 const char *range_text(struct range range, struct notes *notes)

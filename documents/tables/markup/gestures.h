@@ -7,6 +7,7 @@
 #include "documents/tables/markup/markup.h"
 
 enum { GESTURES_MAX = 300 };
+enum { TITLE_ROWS_MAX = 20 };  /* So many rows may stand above the top of the first page. */
 enum { RANGE_OPEN = 1000000 }; /* A last row or column: the range runs to the edge. */
 
 /* As in a spreadsheet, from 1. Rows are numbers, and no indexes. */

@@ -208,6 +208,7 @@ void walk_begin(struct walk *walk, const struct found_table *table)
         *walk = (struct walk){walk->options, walk->notes, walk->understands, .sheet = sheet};
     }
     walk->table = table;
+    walk->has_asked = walk->is_waiting = false;
     size_t row = walk->next_row;
     /* A line such as «Вес» holds for its whole table, also if it stands below the values. */
     for (; row < table->end ||
@@ -286,8 +287,7 @@ static struct markup_cell check_column(const struct walk *walk, size_t column, b
 bool walk_ask(struct walk *walk)
 {
     const struct sheet *sheet = walk->sheet;
-    bool is_waiting = false;
-    for (size_t column = 0; column < sheet->width; column++) {
+    for (size_t column = 0; column < sheet->width && !walk->has_asked; column++) {
         bool has_values = false;
         bool is_filled = false;
         for (size_t row = walk->first_row; row < walk->table->end; row++) {
@@ -297,7 +297,7 @@ bool walk_ask(struct walk *walk)
         }
         const struct markup_cell cell = has_values ? check_column(walk, column, is_filled)
                                                    : (struct markup_cell){.role = AS_VALUE};
-        is_waiting |= cell.state == VALUE_WAITING;
+        walk->is_waiting |= cell.state == VALUE_WAITING;
         for (size_t row = walk->first_row; row < walk->table->end; row++) {
             if (markup_role_at(sheet, row, column) == AS_VALUE) {
                 markup_set(sheet, row, column, cell.role);
@@ -305,7 +305,8 @@ bool walk_ask(struct walk *walk)
         }
     }
     walk->first_value = shape_of(sheet, walk->first_row).first_value;
-    return !is_waiting;
+    walk->has_asked = true;
+    return !walk->is_waiting;
 }
 
 bool walk_next(struct walk *walk)

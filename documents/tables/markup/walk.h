@@ -39,6 +39,7 @@ struct walk {
     size_t first_value; /* The first column in which the rows so far have values. */
     size_t first_row;   /* The first row of the table that has values. */
     size_t next_row, last_data;
+    bool has_asked, is_waiting; /* What walk_ask() has found for this table. */
     /* By role and column: from the header, and from within the table. */
     struct walk_heading **above[MARKUP_ROLE_COUNT], **within[MARKUP_ROLE_COUNT];
 };
@@ -46,7 +47,8 @@ struct walk {
 /* Reads the headings above the table. Call it for the tables that are left out too. */
 void walk_begin(struct walk *walk, const struct found_table *table);
 /* For a table that is read: asks about the headings above it that are not understood, and gives the
- * cells below them the roles that the answers say. Returns false while an answer is missing. */
+ * cells below them the roles that the answers say. Returns false while an answer is missing. A
+ * second call only returns the same. */
 bool walk_ask(struct walk *walk);
 /* Goes to the next row with values. Returns false after the last, and without memory. */
 bool walk_next(struct walk *walk);

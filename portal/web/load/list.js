@@ -69,6 +69,8 @@ const KINDS = {
 };
 /** @type {(typeof KINDS)[string]} */
 const DECISIONS = {name: '', hint: '', answers: {kind: 'decisions'}, go: 'Записать решения'};
+/** @type {Record<string, string>} */
+const COUNTED = {marks: 'отметок', absences: 'пропусков', finals: 'итоговых', lessons: 'уроков', posts: 'назначений', bells: 'звонков'};
 const NOTHING_YET = 'Пока ничего не записано.';
 
 /**
@@ -358,8 +360,8 @@ function walk(root, kind, from, given, division, opened) {
 			questions = preview.questions.filter(note => isOfSheet(note) || settingKeys.has(note.key || '')),
 			waiting = openQuestions(questions),
 			sums = new Map();
-		for (const [, what, count] of tables.flatMap(t => (t.left_out ? [] : [...t.summary.split('.')[0].matchAll(/([а-яё]+):? (\d+)/gi)])))
-			sums.set(what.toLowerCase(), (sums.get(what.toLowerCase()) || 0) + +count);
+		for (const [what, count] of tables.flatMap(t => (t.left_out ? [] : Object.entries(t.counts))))
+			sums.set(COUNTED[what], (sums.get(COUNTED[what]) || 0) + count);
 		/** @type {import('./sheet.js').Read} */
 		const read = {
 			kind: kindName,

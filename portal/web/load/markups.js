@@ -47,7 +47,7 @@ export function saveMarkup({to_save: rest}, name, done) {
 }
 
 /**
- * The best markup that fits the file, or the one that holds.
+ * The markups that fit the file, or the one that holds.
  * @param {Markup} markup
  * @param {{markup?: string}} view Remembers its name.
  * @param {Talk} talk
@@ -59,10 +59,7 @@ export function offerOf({offers}, view, {answers, choose}) {
 			`Лист прочитан по разметке: ${view.markup}. `,
 			button('Убрать разметку', () => choose('markup', undefined), 'button.link')
 		);
-	// Of those that come with the product, the first one fits best.
-	const isOwn = (/** @type {Saved} */ {key}) => saved().some(own => own.key === key),
-		shown = [...offers.filter(isOwn), ...offers.filter(offer => !isOwn(offer)).slice(0, 1)];
-	return shown.map(({key, name}) => {
+	return offers.map(({key, name}) => {
 		const take = () => {
 			view.markup = name;
 			choose('markup', key);
@@ -75,7 +72,7 @@ export function offerOf({offers}, view, {answers, choose}) {
 			'p.band',
 			`Для такого файла есть разметка: ${name}. `,
 			h('button.small', {onclick: take, 'data-key': `markup-${key}`}, 'Применить'),
-			isOwn({key, name}) && [' ', button('Забыть', forget, 'button.link')]
+			saved().some(own => own.key === key) && [' ', button('Забыть', forget, 'button.link')]
 		);
 	});
 }

@@ -6,20 +6,22 @@ import {me} from '../lib/me.js';
  * @typedef {{name?: string, content: Blob}} Source Pasted text has no name.
  * @typedef {Record<string, string>} Answers
  * @typedef {{text: string, where?: string, name?: string, class?: string, born?: string, person?: string, skip?: string,
- *   key?: string, open?: boolean, answer?: string, input?: string, choices?: {value: string, text: string}[]}} Note
+ *   key?: string, open?: boolean, answer?: string, answered?: boolean, about?: string, input?: string,
+ *   choices?: {value: string, text: string}[]}} Note
  * @typedef {{number: number, kind: string, cells: string[], read: string[]}} Row
  * @typedef {{fields: string[][], columns: string[], rows: Row[], dataRows: number}} Table
  * @typedef {{number: number, title?: string, hidden: boolean, table?: Table}} Sheet
  * @typedef {{what: string, label: string, key: string, state: string, value?: string, question?: string, input?: string,
  *   choices: number}} Setting
  * @typedef {{key: string, kind: string, sheet: number, where: string, first_row: number, last_row: number, heading: string,
- *   left_out: boolean, summary: string, settings: Setting[], questions: string[],
+ *   left_out: boolean, summary: string, counts: Record<string, number>, settings: Setting[], questions: string[],
  *   head: string[], rows: string[][], row_count: number}} Shown
  * @typedef {{column: number, text: string, role: string, state: string, rows: number, columns: number, within?: string}} Cell
  * @typedef {{row: number, column: number, table: string, where: string, text: string, left_out: boolean}} Recorded
  * @typedef {{sheet: number, width: number, like_sheets: number, next_row: number, rows: {number: number, cells: Cell[]}[],
  *   records: Recorded[]}} SheetView
- * @typedef {{sheets: {number: number}[], offers: {key: string, name: string}[], view?: SheetView, to_save?: object}} Markup
+ * @typedef {{sheets: {number: number}[], offers: {key: string, name: string}[], view?: SheetView,
+ *   to_save?: {answers: Answers}}} Markup
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
  *   'warnings' | 'unread' | 'unchanged'} Section
  * @typedef {Record<Section, Note[]> & {ready: boolean, digest: string, load: string, events: number, sheets?: Sheet[],

@@ -183,9 +183,6 @@ function questionsOf(questions, talk) {
  */
 function actionsOf(sheet, read, view, {answers, choose, redraw}) {
 	const gestures = Object.keys(answers).filter(isGesture);
-	/** @param {string} key */
-	const isWorthSaving = key =>
-		isGesture(key) ? answers[key] !== 'none' || /-(like|each|all)$/.test(key) : isOfSheet({key, text: ''});
 	function startAnew() {
 		for (const key of [...gestures, 'markup']) delete answers[key];
 		choose(`mark-${sheet.sheet}-all`, 'none');
@@ -210,7 +207,7 @@ function actionsOf(sheet, read, view, {answers, choose, redraw}) {
 			gestures.length > 0 &&
 				button('Отменить последнее', () => choose(gestures[gestures.length - 1], undefined), 'button.link'),
 			button('Разметить заново', startAnew, 'button.link'),
-			Object.keys(answers).some(isWorthSaving) &&
+			Object.keys(read.markup.to_save?.answers || {}).some(key => key !== 'kind') &&
 				button('Сохранить разметку', save, 'button.link')
 		),
 		view.saved && h('p.dim', `Разметка «${view.saved}» сохранена.`)
@@ -274,9 +271,7 @@ export function sheetStep(read, view, talk) {
 	if (!sheet) return questionsOf(read.questions, talk);
 	const nameOf = (/** @type {string} */ role) =>
 			role === 'none' ? '' : ROLES[read.kind][role] || GUESSED[role] || ROLES.timetable[role] || '',
-		asked = new Set(
-			read.questions.filter(note => note.open && isOfSheet(note)).map(note => /«(.*)»/.exec(note.text)?.[1] || '')
-		),
+		asked = new Set(read.questions.flatMap(note => (!note.answered && note.about) || [])),
 		selected = h('div', {'aria-live': 'polite'}),
 		onselect = () => fill(selected, selectionOf(sheet, read, view, talk, nameOf)),
 		{box, goTo} = sheetGrid(sheet, view, {nameOf, asked, onselect, onenter: () => selected.querySelector('button')?.focus()});
