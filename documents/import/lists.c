@@ -274,7 +274,8 @@ static void name_idle_answers(struct lists *l)
     json_object_foreach((json_t *)(uintptr_t)l->options.answers, key, value)
     {
         if (lookup_first(&l->asked, LOOKUP_KEY(0, lookup_text(key), 0)) == NULL &&
-            !value_is(key, general) && !value_begins(key, "mark|heading")) {
+            !value_is(key, general) && !value_begins(key, "mark|heading") &&
+            json_object_get(l->markups.chosen, key) == NULL) {
             job_warn(l, NOWHERE, "no question has the key %s", notes_excerpt(&l->notes, key));
         }
     }

@@ -37,14 +37,26 @@ struct found_tables {
     size_t count, room;
 };
 
-/* A heading that holds for values, and does not fit its role in the markup. */
-struct heading_question {
+/* A text of a grid that only a person can explain. README.md of markup/ has the answers. */
+enum question_topic {
+    ASK_HEADING, /* It holds for values, and does not fit its role in the markup. */
+    ASK_CLASS,   /* It names the same class as another heading does, in other words. */
+    ASK_SIGN,    /* «О» or «!» among marks. */
+    ASK_DIGITS,  /* "33" among marks of one digit. */
+    ASK_LESSON,  /* Any text of a lesson: a person may have said how to split it. */
+};
+
+struct text_question {
     struct place place;
     uint8_t role;
     const char *text;
-    bool is_optional; /* It only asks whether this text has an answer already. */
+    bool is_optional; /* The reader goes on without an answer. */
+    enum question_topic topic;
+    uint8_t within; /* As in a markup_cell. */
 };
-#define HEADING_AS_WRITTEN "as-written"
+#define ANSWER_AS_WRITTEN "as-written"
+#define ANSWER_NOTHING    "nothing" /* A sign means nothing, and the rest of its cell is read. */
+#define ANSWER_APART      "apart"   /* Each digit is a mark. */
 
 struct finder_options {
     struct title_subjects subjects;
@@ -53,9 +65,9 @@ struct finder_options {
     const struct table_choices *choices; /* May be NULL. */
     const struct gestures *gestures;     /* The same. */
     bool has_captions_below;             /* A person has said so. */
-    /* Returns the role that the cells below the heading have, or the text that it stands for, or
-     * HEADING_AS_WRITTEN; NULL while that is not known. May be NULL: such a heading is a fault. */
-    const char *(*ask)(void *arg, const struct heading_question *question);
+    /* Returns what a person has answered, or NULL. For a heading that is the role of its cells, the
+     * text that it stands for, or ANSWER_AS_WRITTEN. May be NULL: an unknown heading is a fault. */
+    const char *(*ask)(void *arg, const struct text_question *question);
     /* Is asked if the captions of a sheet seem to stand below their tables. `caption` is the first
      * of them. May be NULL: then they do. */
     bool (*stands_below)(void *arg, const struct sheet *sheet, size_t row, const char *caption);

@@ -4,10 +4,14 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <utf8proc.h>
 
 #define MARK_KIND(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 #define CODE(name)      ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 #define REASON(name)    ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_##name
+
+static const char DIGITS[] = "0123456789";
+static const char SEPARATORS[] = " ,;/\\";
 
 static bool read_word(const char *text, struct listed_mark *mark)
 {
@@ -92,7 +96,7 @@ bool marks_cell_read(const char *text, struct cell_marks *marks)
         return false;
     }
     while (text != NULL) {
-        text = people_next_piece(text, " ,;/\\", piece);
+        text = people_next_piece(text, SEPARATORS, piece);
         if (piece[0] != '\0' && !read_one(piece, marks)) {
             return false;
         }
@@ -104,4 +108,117 @@ bool marks_cell_is_empty(const char *text)
 {
     /* "." is a debt, and "n/a" may mean «н/а». */
     return value_is_none(text) && strcmp(text, ".") != 0 && strchr(text, '/') == NULL;
+}
+
+/* ---- signs ---- */
+
+/* Longer words are rather a topic or a name, in a column that is taken for marks. */
+enum { SIGN_LETTERS_MAX = 3, SIGNED_SIZE_MAX = 24 };
+
+static bool is_letter(utf8proc_int32_t character)
+{
+    return utf8proc_islower(character) || utf8proc_isupper(character);
+}
+
+/* The size of the number, the word or the other character that the text begins with. It is 0 for
+ * what is no sign: a long word, or the dot within a mean or a date. */
+static size_t sign_size(const char *text)
+{
+    size_t size = strspn(text, DIGITS);
+    if (size > 0) {
+        const bool goes_on = text[size] != '\0' && isdigit((unsigned char)text[size + 1]);
+        return goes_on && strchr(".:-", text[size]) != NULL ? 0 : size;
+    }
+    for (unsigned letters = 0; letters <= SIGN_LETTERS_MAX; letters++) {
+        utf8proc_int32_t character;
+        const utf8proc_ssize_t next =
+            utf8proc_iterate((const uint8_t *)text + size, -1, &character);
+        if (next < 0) {
+            return 0;
+        }
+        if (!is_letter(character)) {
+            return letters == 0 ? (size_t)next : size + (character == '.');
+        }
+        size += (size_t)next;
+    }
+    return 0;
+}
+
+static bool is_readable(const char *text)
+{
+    return marks_cell_read(text, &(struct cell_marks){0});
+}
+
+/* «О 4» and «2!3» have signs, and «не был» and "3.61" have none. */
+static bool may_have_signs(const char *text)
+{
+    const bool is_number = text[strspn(text, DIGITS)] == '\0';
+    bool may = strlen(text) <= SIGNED_SIZE_MAX &&
+        (is_number ? strlen(text) > 1 : strstr(text, "•") != NULL || !is_readable(text));
+    for (size_t size; may && *text != '\0'; text += size) {
+        size = sign_size(text);
+        may = size > 0;
+    }
+    return may;
+}
+
+static const char *apart(const char *digits, struct notes *notes)
+{
+    const char *text = "";
+    for (; *digits != '\0'; digits++) {
+        text = notes_format(notes, "%s %c", text, *digits);
+    }
+    return text;
+}
+
+/* What one number or sign stands for: "" for nothing, or "none". NULL while that is not known. */
+static const char *explain_sign(
+    const struct walk *walk, struct text_question question, bool has_digits)
+{
+    const char *sign = question.text;
+    const bool is_number = isdigit((unsigned char)sign[0]);
+    if (is_number && (!has_digits || sign[1] == '\0' || sign[strspn(sign, "12345")] != '\0')) {
+        return sign;
+    }
+    question.topic = is_number ? ASK_DIGITS : ASK_SIGN;
+    const char *answer = walk_answer(walk, &question);
+    if (is_number) {
+        return answer != NULL && strcmp(answer, ANSWER_APART) == 0 ? apart(sign, walk->notes)
+                                                                   : sign;
+    }
+    return answer != NULL && strcmp(answer, ANSWER_NOTHING) == 0 ? "" : answer;
+}
+
+const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_digits)
+{
+    const char *text = sheet_text(walk->sheet, walk->row, column);
+    struct text_question question = {
+        sheet_place(walk->sheet, walk->row, column), AS_VALUE, .is_optional = true};
+    const char *explained = "";
+    bool is_known = true;
+    bool is_changed = false;
+    char piece[PIECE_SIZE];
+    if (!may_have_signs(text)) {
+        return text;
+    }
+    for (const char *rest = text; rest != NULL;) {
+        rest = people_next_piece(rest, SEPARATORS, piece);
+        const bool is_plain =
+            strcmp(piece, "•") != 0 && piece[strspn(piece, DIGITS)] != '\0' && is_readable(piece);
+        for (size_t at = 0, size; piece[at] != '\0'; at += size) {
+            size =
+                is_plain || sign_size(piece + at) == 0 ? strlen(piece + at) : sign_size(piece + at);
+            question.text = notes_format(walk->notes, "%.*s", (int)size, piece + at);
+            const char *meaning =
+                is_plain ? question.text : explain_sign(walk, question, has_digits);
+            if (meaning != NULL && strcmp(meaning, "none") == 0) {
+                return NULL;
+            }
+            is_known &= meaning != NULL || strcmp(piece, "•") == 0;
+            meaning = meaning != NULL ? meaning : question.text;
+            is_changed |= meaning != question.text;
+            explained = notes_format(walk->notes, "%s %s", explained, meaning);
+        }
+    }
+    return is_known && is_changed ? explained + strspn(explained, " ") : text;
 }

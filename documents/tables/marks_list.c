@@ -16,7 +16,8 @@ struct marks_reading {
     const uint8_t *months; /* Of each column whose day is only a number. */
     bool is_list;          /* The days stand in a column. */
     bool has_months, has_year_mark, has_means;
-    bool has_said_signs, has_said_bullets, has_said_lack, has_said_year;
+    size_t digits, numbers; /* How many values are one digit, and how many are longer numbers. */
+    bool has_said_plus, has_said_lack, has_said_year;
 };
 
 /* ---- headings ---- */
@@ -382,27 +383,6 @@ static void refuse_cell(struct marks_reading *r, const char *text, struct place 
                   "такой отметки здесь быть не может"));
 }
 
-/* Once for a table. In some journals «•» only says that the pupil was at the lesson. */
-static void warn_of_signs(
-    struct marks_reading *r, const struct cell_marks *marks, const char *text, struct place place)
-{
-    if (marks->has_sign && !r->has_said_signs) {
-        notes_add(r->notes, NOTE_WARNING, place, "%s",
-            NOTES_IN(r->notes, "marks are read without their plus or minus",
-                "Отметки прочитаны без плюсов и минусов"));
-        r->has_said_signs = true;
-    }
-    if (strstr(text, "•") != NULL && !r->has_said_bullets) {
-        notes_add(r->notes, NOTE_WARNING, place, "%s",
-            NOTES_IN(r->notes,
-                "each '•' is read as a dot: the pupil owes a mark. If it means something else, "
-                "remove these signs from the file",
-                "Каждый знак «•» прочитан как точка: ученик должен получить отметку. Если он "
-                "значит другое, удалите эти знаки из файла"));
-        r->has_said_bullets = true;
-    }
-}
-
 /* "4.00" beside "3.61" is a mean too. */
 static bool has_decimals(const char *text)
 {
@@ -443,7 +423,12 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
     if (about.is_faulty || !settle_time(r, column, &about)) {
         return VALUE_UNTAKEN;
     }
-    if (!marks_cell_read(text, &marks) || (r->has_means && has_decimals(text)) ||
+    const char *explained =
+        marks_cell_explain(r->walk, column, about.day != 0 && r->digits > r->numbers);
+    if (explained == NULL || explained[0] == '\0') {
+        return explained == NULL ? VALUE_UNTAKEN : VALUE_USED;
+    }
+    if (!marks_cell_read(explained, &marks) || (r->has_means && has_decimals(text)) ||
         (about.day == 0 && (marks.count > 1 || marks.at[0].kind == 0))) {
         refuse_cell(r, text, place);
         return VALUE_WRONG;
@@ -451,7 +436,12 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
     if (lacks_day(r, &about, place)) {
         return VALUE_WAITING;
     }
-    warn_of_signs(r, &marks, text, place);
+    if (marks.has_sign && !r->has_said_plus) {
+        notes_add(r->notes, NOTE_WARNING, place, "%s",
+            NOTES_IN(r->notes, "marks are read without their plus or minus",
+                "Отметки прочитаны без плюсов и минусов"));
+        r->has_said_plus = true;
+    }
     for (size_t i = 0; i < marks.count; i++) {
         struct listed_mark *mark = &marks.at[i];
         mark->place = place;
@@ -500,7 +490,7 @@ void marks_table_look(struct marks_table *table)
     }
 }
 
-/* What only the whole table tells: the order within dates, and whether it has means. */
+/* What only the whole table tells: the order within dates, and what its numbers are like. */
 static void look_at_cells(struct marks_reading *r)
 {
     const struct found_table *found = r->table->found;
@@ -515,6 +505,9 @@ static void look_at_cells(struct marks_reading *r)
             if (role == AS_DAY || role == AS_BORN) {
                 value_dates_learn(role == AS_DAY ? &r->dates : &r->births, text);
             }
+            const size_t digits = role == AS_VALUE ? strspn(text, "0123456789") : 0;
+            r->digits += digits == 1;
+            r->numbers += digits > 1;
             r->has_means |=
                 role == AS_VALUE && has_decimals(text) && !value_number(text, &(unsigned){0});
         }

@@ -48,6 +48,10 @@ struct cell_marks {
 /* "5", "5/4", "н 4", «н/а». "4,5" may be a mean, so it is not read. */
 bool marks_cell_read(const char *text, struct cell_marks *marks);
 bool marks_cell_is_empty(const char *text);
+/* Asks about the signs in this cell of the walk's row, and returns its text with the answers in
+ * their place. That may be "". It is NULL if a person has said not to read such cells.
+ * `has_digits`: the table's marks have one digit, so "33" may be two of them. */
+const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_digits);
 
 /* ---- marks_header.c ---- */
 

@@ -91,15 +91,113 @@ def files_of_marks(count, node):
                  school.load(GRIDS / "means.xlsx", markup="mesh-periods").has("faults", "fits this file"))
 
 
+def proposed(result):
+    return {re.sub("-[0-9a-f]{10}$", "", note["key"]): note["answer"] for note in result.json["questions"]
+            if not note["open"] and not note["answered"] and re.match("sign|split|heading|tables", note["key"])}
+
+
+def cells(result):
+    return {(row[0], name): text for table in result.json["tables"] for row in table["rows"]
+            for name, text in zip(table["head"][1:], row[1:]) if text}
+
+
+def signs(count, node):
+    school = school_of(node)
+
+    def load(texts, **answers):
+        days = [f"{day}.09" for day in range(1, len(texts) + 1)]
+        path = write_xlsx(school.here / "Знаки.xlsx", {"5А История": [["ФИО", *days], ["Белкин А.", *texts],
+                                                                     ["Сомов В.", *[5] * len(texts)]]})
+        return school.load(path, "--dry-run", **KEPT, **answers)
+
+    def row(result):
+        return result.json["tables"][0]["rows"][0][1:]
+
+    result = load(["•", "О", "33", "4", "не был", "5-"])
+    count.expect("a few signs are asked about, and stop nothing", result.code == 0 and
+                 proposed(result) == {"sign-•": "долг", "sign-О": "none", "sign-digits": "as-written"} and
+                 "--answer sign-О=оп" in result.said, result)
+    texts = ["О", "О 4", "2!3", "!", "••", "•", "33", "О 4/3", "отл."]
+    result = load(texts)
+    count.expect("many are no misunderstood table, but one question for each sign",
+                 keys(result) == ["sign-О", "sign-%21", "sign-•", "sign-отл."], result)
+    answers = {"sign-О": "оп", "sign-%21": "nothing", "sign-•": "nothing", "sign-digits": "apart", "sign-отл.": "5"}
+    result, plain = load(texts, **answers), load(["оп", "оп 4", "2 3", "", "", "", "3 3", "оп 4/3", "5"])
+    count.expect("  and the answers read them as if they were written out",
+                 result.code == 0 and row(result) == row(plain) and not result.json["warnings"], result, row(result))
+    count.expect("  also in a saved markup", answers.items() <= result.json["markup"]["to_save"]["answers"].items())
+    result = load(texts, **{**answers, "sign-О": "none"})
+    count.expect("  cells that a person leaves out are named", result.code == 0 and result.has("unread", "О 4/3"), result)
+    count.expect("  an answer that is no choice is asked again",
+                 keys(load(texts, **{**answers, "sign-О": "7"})) == ["sign-О"])
+    for texts in (["3.61"] * 5, ["Повторение"] * 5, list("агджиклмп")):
+        count.expect(f"«{texts[0]}» and its like are a misunderstood table",
+                     keys(load(texts)) == ["tables-cells"], load(texts))
+
+
+def texts_of_lessons(count, node):
+    school = school_of(node, datetime.date.today().year + 1)
+
+    def load(rows, **answers):
+        path = write_xlsx(school.here / "Уроки.xlsx", {"Расписание": [row.split(";") for row in rows]})
+        return school.load(path, "--dry-run", kind="timetable", classes="new", subjects="new", **answers)
+
+    rows = ["День;Урок;5А;5Б", "Пн;1;История;ОГЭ 2026", ";;Цой И. Л.;Ким А. А.", ";2;Физкультура;Математика",
+            ";;Кимова,Цоева;Ким А. А.", ";3;ОГЭ 2026;История", ";;Ким А. А.;Цой И. Л.", ";4;История;Математика",
+            ";;Цой И. Л.;Ким А. А."]
+    result = load(rows, view="1")
+    count.expect("a text that is split unlike its peers is asked about once, and stops nothing", result.code == 0 and
+                 proposed(result) == {"split-ОГЭ_2026": "ОГЭ||2026|", "split-Кимова%2CЦоева": "Кимова Цоева|||"} and
+                 "--answer 'split-Кимова%2CЦоева=|Кимова / Цоева||'" in result.said, result, proposed(result))
+    count.expect("  the sheet has the key of each text",
+                 {"row": 3, "column": 3, "key": "split-Цой_И._Л.", "text": "Цой И. Л.", "parts": "|Цой И. Л.||"}
+                 in result.json["markup"]["view"]["splits"], result.json["markup"])
+    count.expect("  and a second group is shown at its own cell",
+                 [(at["row"], at["column"]) for at in result.json["markup"]["view"]["records"]
+                  if "Кимова" in at["text"]] == [(5, 3)], result.json["markup"])
+    answers = {"split-ОГЭ_2026": "ОГЭ 2026", "split-Кимова%2CЦоева": "|Кимова / Цоева", "split-История": "История||7"}
+    for gestures in ({}, {"mark-1-A2-each": "teacher"}):
+        result = load(rows, **answers, **gestures)
+        found = cells(result)
+        count.expect("  an answer holds for each cell with its text", result.code == 0 and not proposed(result) and
+                     found["пн, 1", "5Б"] == found["пн, 3", "5А"] == "ОГЭ 2026, Ким А. А." and
+                     found["пн, 2", "5А"] == "Физкультура, group 1, Кимова / Физкультура, group 2, Цоева" and
+                     found["пн, 3", "5Б"] == "История, Цой И. Л., room 7", result, found)
+    count.expect("  an answer with too many parts is asked again",
+                 keys(load(rows, **{"split-История": "а|б|в|г|д"})) == ["split-История"])
+    count.expect("  a mistyped key is named", load(rows, **{"split-ОГЭ": "ОГЭ"}).has("warnings", "no question has"))
+    for rows in (["Класс;День;Урок;Предмет", "5А;Пн;1;ОГЭ 2026"],
+                 ["Учитель;Пн;;", ";1;2;3", "Цой И. Л.;5А ОГЭ 2026;5Б ОГЭ 2026;5Б ОГЭ 2026"]):
+        found = cells(load(rows, **{"split-ОГЭ_2026": "ОГЭ 2026"}))
+        count.expect("  also in a list, and in a grid of teachers", found["пн, 1", "5А"].startswith("ОГЭ 2026"), found)
+
+    rows = ["День;Урок;11И (физ);11И (хим);11А (ист)", "Пн;1;Физика;Химия;История"]
+    result = load(rows)
+    count.expect("headings that become one class are asked about", result.code == 0 and proposed(result) ==
+                 {"heading-11И_%28физ%29": "as-written", "heading-11И_%28хим%29": "as-written"}, result)
+    count.expect("  and may be two", cells(load(rows, **{"heading-11И_%28хим%29": "11Х"})) ==
+                 {("пн, 1", "11И"): "Физика", ("пн, 1", "11Х"): "Химия", ("пн, 1", "11А"): "История"})
+
+    def day(title, *lessons):
+        return [title, "Урок;5А;5Б", *(f"{i};{name};{name}" for i, name in enumerate(lessons, 1)), ""]
+
+    week = day("Расписание на понедельник", "История", "Физика") + day("Расписание на вторник", "Химия", "Физика")
+    count.expect("a copy of a table is no question",
+                 not proposed(load(week + day("Расписание на вторник", "Химия", "Физика"))))
+    rows = week + day("Расписание на понедельник, 7 ноября", "Химия") + \
+        day("Расписание на вторник, 8 ноября", "Химия", "Физика", "Труд")
+    result = load(rows)
+    count.expect("substitutions below a timetable are one question", result.code == 0 and
+                 proposed(result) == {"tables-repeats": "read"}, result)
+    key = next(note["key"] for note in result.json["questions"] if note["key"].startswith("tables-repeats"))
+    count.expect("  which leaves them all out", cells(load(rows, **{key: "skip"})) == cells(load(week)))
+
+
 def files_of_lessons(count, node):
     school = school_of(node, datetime.date.today().year + 1)
 
     def load(name, **answers):
         return school.load(GRIDS / name, "--dry-run", kind="timetable", classes="new", subjects="new", **answers)
-
-    def cells(result):
-        return {(row[0], name): text for table in result.json["tables"] for row in table["rows"]
-                for name, text in zip(table["head"][1:], row[1:]) if text}
 
     result = load("groups.xlsx")
     count.expect("groups do not become rooms", keys(result) == ["tables-cells"] and
@@ -182,7 +280,7 @@ def printed_pages(count, node):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (files_of_marks, files_of_lessons, saved_markups, printed_pages):
+        for check in (files_of_marks, signs, files_of_lessons, texts_of_lessons, saved_markups, printed_pages):
             check(count, node)
     return count.end()
 

@@ -2,7 +2,7 @@
  * with the true markup, and are never misplaced in silence with the proposed one. */
 #include "documents/import/model/markups.h"
 #include "documents/import/model/sheet_view.h"
-#include "documents/tables/lessons/timetable_list.h"
+#include "documents/tables/lessons/timetable_cell.h"
 #include "documents/tables/marks_list.h"
 #include "tests/documents/reading.h"
 #include "tests/lib/random.h"
@@ -16,7 +16,7 @@ static struct finder_options options;
 static bool is_asked; /* A question on the whole table stops the load. */
 
 /* A person who knows the file answers. */
-static const char *answer(void *arg, const struct heading_question *question)
+static const char *answer(void *arg, const struct text_question *question)
 {
     (void)arg;
     return value_is(question->text, "оц") ? "value"
@@ -202,14 +202,58 @@ static void a_band_above_a_header_holds_for_its_table(void **state)
         "5Б 1.1 Труд Ким Вик.Вл|\n5Б 2.1 Хор Цой И. Л.|\n5Б 2.2 ИЗО Ли А. А.|\n");
 }
 
-static void a_time_is_no_room_and_a_bullet_is_named(void **state)
+static void a_time_is_no_room(void **state)
 {
     (void)state;
     assert_string_equal(
         lessons("Урок;Пн;Вт\n1;Хор Ли А.А... 8:00 - 8:40 101;ИЗО 12:00-12:40 каб. 7\n", ""),
         "5А 1.1 Хор Ли А.А...|101\n5А 2.1 ИЗО|7\n");
-    (void)marks("ФИО;02.09;03.09\nКим Ян;5;•\n", "");
-    assert_said(NOTE_WARNING, "owes a mark");
+}
+
+static void a_row_without_a_number_is_named(void **state)
+{
+    (void)state;
+    (void)lessons("Урок;Пн;Вт\n1;Хор;ИЗО\n2;ИЗО;Хор\n;Труд\n3;Хор;ИЗО\n", "");
+    assert_said(NOTE_WARNING, "Труд is read as a group of lesson 2");
+}
+
+static void a_class_may_have_numbers_of_its_own(void **state)
+{
+    static const char head[] =
+        "День;Урок;5А;;5Б\nПн;1;Хор;1;ИЗО\n;2;ИЗО;;\n;3;Хор;2;Труд\n;4;Хор;3;ИЗО\n;5;ИЗО;4;Хор\n";
+    (void)state;
+    (void)lessons(head, "");
+    assert_int_equal(notes.counts[NOTE_WARNING], 0);
+    (void)lessons(TEXT("%s;6;Хор;4;ИЗО\n", head), "");
+    assert_said(NOTE_WARNING, "another number");
+}
+
+/* Any parts that a person writes come back, whatever the text of the cell is. */
+static void a_split_is_read_as_it_is_written(void **state)
+{
+    static const char *const words[] = {
+        "ОГЭ 2026", "С/к геометрия", "Труд (технология)", "12/14", "Цой И. Л.", "зал", "1"};
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct timetable_cell said = {0};
+        struct timetable_cell read = {0};
+        struct cell_parts *const fields[] = {
+            &said.subjects, &said.teachers, &said.rooms, &said.groups};
+        struct random_stream random = {seed};
+        for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+            for (size_t count = random_below(&random, CELL_PARTS_MAX + 1);
+                 fields[i]->count < count;) {
+                fields[i]->at[fields[i]->count++] =
+                    words[random_below(&random, sizeof words / sizeof *words)];
+            }
+        }
+        const char *split = timetable_cell_split(&said, &notes);
+        timetable_cell_read_as(&read, words[seed % (sizeof words / sizeof *words)], split, &notes);
+        assert_string_equal(timetable_cell_split(&read, &notes), split);
+        assert_int_equal(read.subjects.count, said.subjects.count);
+        assert_int_equal(read.rooms.count, said.rooms.count);
+        assert_false(read.has_too_many);
+    }
 }
 
 static void one_band_stands_for_all(void **state)
@@ -545,7 +589,10 @@ int main(void)
         TEST_WITH_FIXTURE(one_heading_among_empty_cells_holds_for_them),
         TEST_WITH_FIXTURE(no_value_goes_to_the_heading_beside_its_own),
         TEST_WITH_FIXTURE(a_band_above_a_header_holds_for_its_table),
-        TEST_WITH_FIXTURE(a_time_is_no_room_and_a_bullet_is_named),
+        TEST_WITH_FIXTURE(a_time_is_no_room),
+        TEST_WITH_FIXTURE(a_row_without_a_number_is_named),
+        TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),
+        TEST_WITH_FIXTURE(a_split_is_read_as_it_is_written),
         TEST_WITH_FIXTURE(one_band_stands_for_all),
         TEST_WITH_FIXTURE(the_printed_ranges_change_nothing),
         TEST_WITH_FIXTURE(a_table_is_misunderstood_from_five_values_and_five_percent_on),

@@ -9,7 +9,7 @@
 
 enum { YEAR_BEGINS = 20260901 };
 
-static const char *ask(void *arg, const struct heading_question *question)
+static const char *ask(void *arg, const struct text_question *question)
 {
     const struct markups *markups = arg;
     return json_string_value(json_object_get(markups->answers, question->text));

@@ -75,6 +75,7 @@ static void say_with_choices(const json_t *note, const char *kind)
     const char *key = text_of(note, "key");
     const char *answer = text_of(note, "answer");
     say_note(note, key[0] != '\0' && answer[0] == '\0' ? "not recorded yet, question: " : kind);
+    const bool is_lesson = strcmp(text_of(note, "input"), "lesson") == 0;
     size_t hidden = 0;
     for (size_t i = 0; i < json_array_size(choices); i++) {
         const json_t *choice = json_array_get(choices, i);
@@ -87,13 +88,15 @@ static void say_with_choices(const json_t *note, const char *kind)
             hidden++;
             continue;
         }
-        say("    --answer %s=%-8s %s%s", key, value, text_of(choice, "text"),
-            strcmp(value, answer) == 0 ? " (this holds)" : "");
+        say(is_lesson ? "    --answer '%s=%s' %s%s" : "    --answer %s=%-8s %s%s", key, value,
+            text_of(choice, "text"), strcmp(value, answer) == 0 ? " (this holds)" : "");
     }
     if (hidden > 0) {
         say("    -o json lists %zu more, whose names are not like this one", hidden);
     }
-    if (text_of(note, "input")[0] != '\0') {
+    if (is_lesson) {
+        say("    --answer '%s=SUBJECT|TEACHER|ROOM|GROUP', with ' / ' between groups", key);
+    } else if (text_of(note, "input")[0] != '\0') {
         const bool is_class = strcmp(text_of(note, "input"), "class") == 0;
         const bool is_date = strcmp(text_of(note, "input"), "date") == 0;
         say("    --answer %s=%-8s the right %s%s%s", key,

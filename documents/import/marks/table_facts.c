@@ -64,8 +64,10 @@ static void settle_year(struct tables *t)
             is_usual ? year_text(l, usual) : NULL, t->table.found->own.year != 0, t->years,
             .question = job_format(l,
                 SAY(l,
-                    "the file names the year %s, and now it is %s. Of which year are these marks?",
-                    "В файле стоит %s год, а сейчас идёт %s. За какой год эти отметки?"),
+                    "the file names the year %s, and now it is %s. Of which year are these marks? "
+                    "In another year, their dates fall on other weekdays",
+                    "В файле стоит %s год, а сейчас идёт %s. За какой год эти отметки? В другом "
+                    "году те же числа придутся на другие дни недели"),
                 said, year_text(l, usual)),
             .shared_by = said});
     t->year = NULL;

@@ -1,11 +1,15 @@
-/* The questions that the finder and the reader of a markup ask about headings and captions. */
+/* The questions that the finder and the reader of a markup ask about headings, captions and signs.
+ */
 #include "documents/import/model/shown.h"
+#include "documents/import/model/splits.h"
 #include "proto/words/words.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
-enum { QUESTIONS_MAX = 60, SLOTS_OFFERED = 12, PERIODS_OFFERED = 4, MONTHS = 12, WEEKDAYS = 7 };
+enum { QUESTIONS_MAX = 60, PROPOSED_MAX = 300, SIGNS_MAX = 8 };
+enum { SLOTS_OFFERED = 12, PERIODS_OFFERED = 4, MONTHS = 12, WEEKDAYS = 7 };
 
 /* Like sheets share the answer, unless one has its own. */
 static bool stands_below(void *arg, const struct sheet *sheet, size_t row, const char *caption)
@@ -41,7 +45,7 @@ static void offer_parts(struct lists *l, struct job_note *note)
     job_choice(
         l, note, "weight", SAY(l, "the weight of the mark to the left", "Вес отметки слева"));
     job_choice(l, note, "work", SAY(l, "the kind of its work", "Вид работы"));
-    job_choice(l, note, HEADING_AS_WRITTEN,
+    job_choice(l, note, ANSWER_AS_WRITTEN,
         SAY(l, "marks for a work of this name", "Отметки за работу с таким названием"));
 }
 
@@ -82,32 +86,132 @@ static void offer(struct lists *l, struct job_note *note, markup_role role)
     job_choice(l, note, "none", SAY(l, "do not read its cells", "Не читать эти клетки"));
 }
 
-/* The key has the text itself, so that a saved markup can be read, and holds for any file. */
-static const char *ask(void *arg, const struct heading_question *question)
+/* Each value is a text that marks_cell_read() understands, or an answer of finder.h. */
+static void offer_meanings(struct lists *l, struct job_note *note)
 {
-    struct lists *l = arg;
-    const char *text = notes_excerpt(&l->notes, question->text);
-    const char *key = "heading-";
-    for (const char *at = text; *at != '\0'; at++) {
-        const bool is_sign = isascii(*at) && ispunct(*at) && *at != '.';
-        key = job_format(l, is_sign ? "%s%%%02X" : "%s%c", key, *at == ' ' ? '_' : *at);
+    static const char *const meanings[][3] = {
+        {ANSWER_NOTHING, "nothing: read the rest of the cell", "Ничего: читать клетку без него"},
+        {"оп", "late", "Опоздание"},
+        {"н", "absent", "Пропуск"},
+        {"б", "absent, ill", "Пропуск по болезни"},
+        {"уп", "absent for a valid reason", "Пропуск по уважительной причине"},
+        {"нп", "absent without a valid reason", "Пропуск без уважительной причины"},
+        {"долг", "the pupil owes a mark", "Точка: ученик должен получить отметку"},
+        {"зач", "passed", "Зачёт"},
+        {"незач", "failed", "Незачёт"},
+        {"осв", "exempt", "Освобождён"},
+        {"н/а", "not assessed", "Не аттестован"},
+        {"5", "the mark 5", "Отметка 5"},
+        {"4", "the mark 4", "Отметка 4"},
+        {"3", "the mark 3", "Отметка 3"},
+        {"2", "the mark 2", "Отметка 2"},
+        {"none", "do not read its cells", "Не читать эти клетки"},
+    };
+    for (size_t i = 0; i < sizeof meanings / sizeof *meanings; i++) {
+        job_choice(l, note, meanings[i][0], SAY(l, meanings[i][1], meanings[i][2]));
     }
-    const struct lookup_key known = LOOKUP_KEY(SHOWN_QUESTION, lookup_text(key), 0);
-    struct job_note *note = lookup_first(&l->shown, known);
-    if (note == NULL &&
-        (job_answer(l, key) != NULL || (!question->is_optional && l->open_count < QUESTIONS_MAX))) {
-        const markup_role role = question->role == AS_WORK ? AS_PART : question->role;
-        note = job_note(l, SECTION_QUESTIONS, question->place,
+}
+
+/* Gives the note its text and choices. Returns the answer that is proposed, or NULL. A proposed
+ * answer is what released versions have recorded, so their loads do not stop. */
+static const char *word_question(
+    struct lists *l, struct job_note *note, const struct text_question *question)
+{
+    const markup_role role = question->role == AS_WORK ? AS_PART : question->role;
+    const char *text = note->about;
+    switch (question->topic) {
+    case ASK_SIGN:
+        note->text = job_format(
+            l, SAY(l, "what does the sign '%s' mean?", "Что значит «%s» среди отметок?"), text);
+        offer_meanings(l, note);
+        return strcmp(text, "•") == 0 ? "долг" : "none";
+    case ASK_DIGITS:
+        note->text = job_format(l,
+            SAY(l, "what do numbers such as '%s' mean?", "Что значат такие числа, как «%s»?"),
+            text);
+        job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "one mark", "Это одна отметка"));
+        job_choice(l, note, ANSWER_APART, SAY(l, "each digit is a mark", "Каждая цифра – отметка"));
+        return ANSWER_AS_WRITTEN;
+    case ASK_CLASS:
+        note->text = job_format(l,
+            SAY(l,
+                "'%s' is read as one class with another heading. If it is a class of its own, name "
+                "it",
+                "«%s» и другой заголовок прочитаны как один класс. Если это отдельный класс, "
+                "назовите его"),
+            text);
+        job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one class", "Это один класс"));
+        offer(l, note, role);
+        return ANSWER_AS_WRITTEN;
+    case ASK_HEADING:
+    case ASK_LESSON:
+    default:
+        note->text = job_format(l,
             role == AS_PART
                 ? SAY(l, "what do the columns '%s' hold?", "Что в столбцах «%s»?")
                 : SAY(l, "what does the heading '%s' mean?", "Что значит заголовок «%s»?"),
             text);
-        note->about = text;
         offer(l, note, role);
-        (void)job_ask(l, note, key, NULL);
+        return NULL;
+    }
+}
+
+const char *shown_key(struct lists *l, const char *what, const char *text)
+{
+    char *key = job_array(l, strlen(what) + strlen("%2B") * strlen(text) + sizeof "-", 1);
+    char *end = stpcpy(stpcpy(key, what), "-");
+    for (; *text != '\0'; text++) {
+        if (isascii(*text) && ispunct(*text) && *text != '.') {
+            end += snprintf(end, sizeof "%2B", "%%%02X", *text);
+        } else {
+            *end++ = (char)(*text == ' ' ? '_' : *text);
+        }
+    }
+    return key;
+}
+
+static const char *ask(void *arg, const struct text_question *question)
+{
+    struct lists *l = arg;
+    if (question->topic == ASK_LESSON) {
+        return splits_answer(l, question);
+    }
+    const bool is_sign = question->topic == ASK_SIGN;
+    const char *text = notes_excerpt(&l->notes, question->text);
+    const char *key = question->topic == ASK_DIGITS
+        ? "sign-digits"
+        : shown_key(l, is_sign ? "sign" : "heading", text);
+    const struct lookup_key known = LOOKUP_KEY(SHOWN_QUESTION, lookup_text(key), 0);
+    struct job_note *note = lookup_first(&l->shown, known);
+    const bool is_wanted = question->topic == ASK_HEADING
+        ? !question->is_optional && l->open_count < QUESTIONS_MAX
+        : l->sections[SECTION_QUESTIONS].count < PROPOSED_MAX;
+    if (note == NULL && (is_wanted || job_answer(l, key) != NULL)) {
+        note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
+        note->about = text;
+        (void)job_ask(l, note, key, word_question(l, note, question));
         lookup_add(l, &l->shown, known, note);
     }
-    return note != NULL ? note->answer : NULL;
+    if (note != NULL && is_sign && !note->is_answered &&
+        lookup_claim(l, &l->shown,
+            LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)l->last_table, (uintptr_t)note), note) == NULL) {
+        lookup_add(l, &l->shown, LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)l->last_table, 0), note);
+    }
+    return note != NULL && note->is_answered ? note->answer : NULL;
+}
+
+bool shown_wait_for_signs(struct lists *l, const struct shown_table *table)
+{
+    const struct lookup_item *signs =
+        lookup_all(&l->shown, LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)table, 0));
+    size_t count = 0;
+    LOOKUP_EACH (at, signs) {
+        count++;
+    }
+    LOOKUP_EACH (at, count <= SIGNS_MAX ? signs : NULL) {
+        job_reopen(l, at->thing);
+    }
+    return count > 0 && count <= SIGNS_MAX;
 }
 
 struct finder_options shown_finder_options(struct lists *l)

@@ -156,6 +156,7 @@ static void take_chosen(struct markups *m, const struct workbook *book, struct n
         }
         if (is_chosen && last != NULL) {
             (void)json_object_update_missing(m->answers, answers);
+            m->chosen = answers;
         }
     }
     if (last == NULL) {
@@ -294,7 +295,7 @@ static json_t *describe_to_save(
     }
     json_object_foreach(m->answers, key, value)
     {
-        if (value_begins(key, "heading|captions|kind")) {
+        if (value_begins(key, "heading|sign|split|captions|kind")) {
             (void)json_object_set(answers, key, value);
         }
     }

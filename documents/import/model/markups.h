@@ -13,6 +13,7 @@ struct markups {
     json_t *answers;  /* The person's, and below them those of the chosen markup. */
     json_t *saved;    /* Those of the answer "markups", and those that come with the product. */
     size_t own_count; /* How many of these are the person's. They come first. */
+    json_t *chosen;   /* The answers of the chosen one among them, or NULL. */
     struct gestures gestures;
 };
 

@@ -106,8 +106,8 @@ json_t *sheet_view_cells(
     for (size_t i = 0; i < book->count; i++) {
         like += i != index && gestures_is_like(&book->sheets[i], sheet);
     }
-    return json_pack("{s:I, s:I, s:I, s:I, s:o, s:[]}", "sheet", (json_int_t)index + 1, "width",
-        (json_int_t)sheet->width, "like_sheets", (json_int_t)like, "next_row",
-        (json_int_t)(row < sheet->row_count ? sheet->rows[row].number : 0), "rows", rows,
-        "records");
+    return json_pack("{s:I, s:I, s:I, s:I, s:o, s:[], s:[]}", "sheet", (json_int_t)index + 1,
+        "width", (json_int_t)sheet->width, "like_sheets", (json_int_t)like, "next_row",
+        (json_int_t)(row < sheet->row_count ? sheet->rows[row].number : 0), "rows", rows, "records",
+        "splits");
 }

@@ -1,6 +1,7 @@
 #include "documents/import/model/shown.h"
 
 #include "documents/import/model/holdings.h"
+#include "documents/import/model/splits.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -131,7 +132,8 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
     struct markup_count count;
     struct job_choice *choices = NULL;
     const bool is_misunderstood = markup_is_misunderstood(table->found, &count);
-    if (!table->is_left_out && (is_misunderstood || has_unclear)) {
+    bool is_waiting = !table->is_left_out && is_misunderstood && shown_wait_for_signs(l, table);
+    if (!table->is_left_out && !is_waiting && (is_misunderstood || has_unclear)) {
         const char *first = notes_place(&l->notes,
             (struct place){.row = count.first_wrong.row, .column = count.first_wrong.column});
         shown_offer(
@@ -153,7 +155,6 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
                           first),
                 .shared_by = job_format(l, "%zu", sheet_number(l, table->found) - 1)});
     }
-    bool is_waiting = false;
     for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
         is_waiting |= at->value == NULL && !table->is_left_out;
     }
@@ -396,6 +397,14 @@ static void describe_records(struct lists *l, json_t *view, const struct shown_t
     const json_t *rows = json_object_get(view, "rows");
     const json_int_t first = json_integer_value(json_object_get(json_array_get(rows, 0), "number"));
     const json_int_t end = json_integer_value(json_object_get(view, "next_row"));
+    for (const struct shown_text *at = table->texts; at != NULL; at = at->next) {
+        if (at->place.row >= first && (end == 0 || at->place.row < end)) {
+            (void)append(l, json_object_get(view, "splits"),
+                json_pack("{s:I, s:I, s:s, s:s, s:s}", "row", (json_int_t)at->place.row, "column",
+                    (json_int_t)at->place.column, "key", at->split->key, "text", at->split->text,
+                    "parts", at->split->parts));
+        }
+    }
     for (size_t i = 0; i < table->rows.count; i++) {
         for (const struct shown_cell *at = table->rows.at[i]->cells; at != NULL; at = at->next) {
             if (at->place.row >= first && (end == 0 || at->place.row < end)) {

@@ -7,7 +7,17 @@
 #include "documents/tables/finder.h"
 
 /* The kinds of keys in lists.shown. */
-enum { SHOWN_ROW, SHOWN_COLUMN, SHOWN_QUESTION, SHOWN_CHOICES, SHOWN_CLASSES };
+enum {
+    SHOWN_ROW,
+    SHOWN_COLUMN,
+    SHOWN_QUESTION,
+    SHOWN_CHOICES,
+    SHOWN_CLASSES,
+    SHOWN_SIGNS,
+    SHOWN_SPLIT,
+    SHOWN_PEERS,
+    SHOWN_TIME
+};
 
 /* One thing that holds for a whole table, such as its class. */
 struct shown_setting {
@@ -45,6 +55,14 @@ struct shown_lines {
     size_t count, room;
 };
 
+/* A text of a lesson in one cell: see splits.h. */
+struct shown_text {
+    struct place place;
+    uint8_t within;
+    struct split *split;
+    struct shown_text *next;
+};
+
 /* What a table holds, such as 12 "marks". */
 struct shown_count {
     const char *what;
@@ -61,6 +79,7 @@ struct shown_table {
     bool is_left_out;
     struct shown_setting *settings;
     struct shown_lines rows, columns;
+    struct shown_text *texts, *last_text;
     struct shown_table *next;
 };
 
@@ -69,6 +88,10 @@ struct shown_table *shown_add(struct lists *l, const struct found_table *found, 
 
 /* With the person's choices and gestures, and with questions about headings: see headings.c. */
 struct finder_options shown_finder_options(struct lists *l);
+/* The key of a question about a text has that text, so that it holds for any file. */
+const char *shown_key(struct lists *l, const char *what, const char *text);
+/* If the table has a few signs that nobody has explained, their questions now block the load. */
+bool shown_wait_for_signs(struct lists *l, const struct shown_table *table);
 
 /* What a person has chosen for this setting of the table, or NULL. */
 const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what);

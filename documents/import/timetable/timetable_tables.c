@@ -1,6 +1,6 @@
 /* Reads the files of a timetable or a teaching load. The preview shows each table with its lessons,
  * and asks for the class or the weekday that nothing tells. */
-#include "documents/import/model/shown.h"
+#include "documents/import/model/splits.h"
 #include "documents/import/timetable/timetable.h"
 #include "proto/words/words.h"
 
@@ -13,7 +13,8 @@ struct lesson_tables {
     struct timetable_list *list;
     struct job_choice *weekdays;
     struct shown_table *last;
-    size_t first; /* The first hour of the list that stands in it. */
+    bool is_of_teachers; /* Its lessons are theirs, so several may be of one class and time. */
+    size_t first;        /* The first hour of the list that stands in it. */
     bool is_waiting;
 };
 
@@ -45,14 +46,65 @@ static void show_hour(struct lists *l, struct shown_table *shown, const struct l
     shown_put(l, row, column, text)->place = hour->place;
 }
 
+/* Of a class at one time, and of its lesson in this subject. */
+static struct lookup_key key_of(
+    struct lists *l, const struct listed_hour *hour, const char *subject)
+{
+    return LOOKUP_KEY(SHOWN_TIME,
+        lookup_text(job_format(l, "%u%s %u %u %u", hour->class_title.grade,
+            hour->class_title.letter, hour->weekday, hour->slot, hour->week)),
+        lookup_name(subject));
+}
+
+/* Substitutions, or an earlier version, may stand below a timetable. Such a table has lessons at
+ * times that are taken, and is more than a copy. */
+static void ask_about_repeat(struct lesson_tables *t)
+{
+    struct lists *l = t->l;
+    const struct listed_hour *taken = NULL;
+    bool has_news = false;
+    for (size_t i = t->first; i < t->list->count; i++) {
+        const struct listed_hour *hour = &t->list->at[i];
+        const bool is_taken =
+            !hour->is_of_load && lookup_first(&l->shown, key_of(l, hour, "")) != NULL;
+        taken = taken == NULL && is_taken ? hour : taken;
+        has_news |= lookup_first(&l->shown, key_of(l, hour, hour->subject)) == NULL;
+    }
+    if (taken == NULL || !has_news || t->is_of_teachers) {
+        return;
+    }
+    struct job_choice *choices = NULL;
+    const Zhurnal__V1__TimetableHour time = {
+        .weekday = taken->weekday, .slot = taken->slot, .week = taken->week};
+    shown_offer(l, &choices, "read",
+        SAY(l, "add its lessons to each week", "Добавить её уроки в каждую неделю"));
+    (void)shown_settle(l, t->last,
+        (struct shown_setting){"repeats", SAY(l, "times that are taken", "Время уже занято"),
+            .choices = choices,
+            .question = job_format(l,
+                SAY(l,
+                    "%u%s has %s in an earlier table too. Leave out the later ones of this sheet "
+                    "if they are substitutions or another version",
+                    "У %u%s %s есть и в одной из прежних таблиц. Если здесь замены или другой "
+                    "вариант расписания, не загружайте такие таблицы этого листа"),
+                taken->class_title.grade, taken->class_title.letter, timetable_time_text(l, &time)),
+            .otherwise = "read",
+            .shared_by =
+                job_format(l, "%td", sheet_whole(t->last->found->sheet) - l->book.sheets)});
+}
+
 static void finish_table(void *arg)
 {
     struct lesson_tables *t = arg;
+    ask_about_repeat(t);
     t->is_waiting |= shown_finish(t->l, t->last, t->list->has_unclear);
     t->list->count = t->last->is_left_out ? t->first : t->list->count;
     const size_t count = t->list->count - t->first;
     for (size_t i = t->first; i < t->list->count; i++) {
-        show_hour(t->l, t->last, &t->list->at[i]);
+        const struct listed_hour *hour = &t->list->at[i];
+        show_hour(t->l, t->last, hour);
+        (void)lookup_claim(t->l, &t->l->shown, key_of(t->l, hour, ""), t);
+        (void)lookup_claim(t->l, &t->l->shown, key_of(t->l, hour, hour->subject), t);
     }
     const bool is_load = strcmp(t->last->kind, "teaching") == 0;
     t->last->counts[0] = (struct shown_count){is_load ? "posts" : "lessons", count};
@@ -106,6 +158,7 @@ static bool settle_table(void *arg, struct timetable_table *table)
     struct lesson_tables *t = arg;
     struct lists *l = t->l;
     t->first = t->list->count;
+    t->is_of_teachers = table->is_of_teachers;
     t->last = shown_add(l, table->found,
         table->is_load             ? "teaching"
             : table->bells != NULL ? "bells"
@@ -155,6 +208,7 @@ void timetable_read_files(struct timetable_load *load)
         timetable_list_read(&load->list, &l->book.sheets[i], &options, &l->notes);
     }
     job_check_memory(l);
+    splits_ask_about_odd(l);
     if (load->list.zero_place.row != 0) {
         ask_about_zero(l, load->list.zero_place);
     } else if (load->list.counts_from_zero && !t.is_waiting) {

@@ -269,6 +269,53 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
     }
 }
 
+void timetable_cell_read_as(
+    struct timetable_cell *cell, const char *text, const char *split, struct notes *notes)
+{
+    struct cell_parts *const fields[] = {
+        &cell->subjects, &cell->teachers, &cell->rooms, &cell->groups};
+    struct timetable_cell guess = {0};
+    timetable_cell_read(split == NULL ? cell : &guess, text, notes);
+    if (split == NULL) {
+        return;
+    }
+    for (size_t i = cell->subjects.count; i < CELL_PARTS_MAX; i++) {
+        cell->weeks[i] = guess.weeks[i - cell->subjects.count];
+    }
+    for (size_t field = 0; field < sizeof fields / sizeof *fields && *split != '\0';) {
+        const char *slash = strstr(split, " / ");
+        const size_t size = strcspn(split, "|");
+        const bool is_last = slash == NULL || slash > split + size;
+        const char *end = is_last ? split + size : slash;
+        const char *next = is_last ? end + (*end == '|') : slash + strlen(" / ");
+        split += strspn(split, " ");
+        while (end > split && end[-1] == ' ') {
+            end--;
+        }
+        if (end > split) {
+            push(cell, fields[field], notes_format(notes, "%.*s", (int)(end - split), split));
+        }
+        field += is_last;
+        split = next;
+    }
+}
+
+static const char *parts_text(const struct cell_parts *parts, struct notes *notes)
+{
+    const char *text = parts->count > 0 ? parts->at[0] : "";
+    for (size_t i = 1; i < parts->count; i++) {
+        text = notes_format(notes, "%s / %s", text, parts->at[i]);
+    }
+    return text;
+}
+
+const char *timetable_cell_split(const struct timetable_cell *cell, struct notes *notes)
+{
+    return notes_format(notes, "%s|%s|%s|%s", parts_text(&cell->subjects, notes),
+        parts_text(&cell->teachers, notes), parts_text(&cell->rooms, notes),
+        parts_text(&cell->groups, notes));
+}
+
 /* The rooms from this one on become one: «12/14». */
 static void join_rooms(struct cell_parts *rooms, size_t from, struct notes *notes)
 {
@@ -278,12 +325,15 @@ static void join_rooms(struct cell_parts *rooms, size_t from, struct notes *note
     }
 }
 
-void timetable_cell_read_next(struct timetable_cell *cell, const char *text, struct notes *notes)
+void timetable_cell_read_next(
+    struct timetable_cell *cell, const char *text, const char *split, struct notes *notes)
 {
     const size_t before = cell->subjects.count;
     const size_t rooms = cell->rooms.count;
     struct timetable_cell alone = {0};
-    timetable_cell_read(&alone, before > 0 ? text : "", notes);
+    if (before > 0) {
+        timetable_cell_read_as(&alone, text, split, notes);
+    }
     if (alone.subjects.count == 1 && cell->teachers.count + rooms == 0 && before == 1 &&
         capital_size(cell->subjects.at[0]) > 0 && capital_size(text) == 0 &&
         !title_has_usual_subject(text) && !title_has_usual_subject(cell->subjects.at[0]) &&
@@ -296,7 +346,7 @@ void timetable_cell_read_next(struct timetable_cell *cell, const char *text, str
         cell->piece_begins = before;
         join_rooms(&cell->rooms, before - 1, notes);
     }
-    timetable_cell_read(cell, text, notes);
+    timetable_cell_read_as(cell, text, split, notes);
     cell->pieces++;
     if (cell->subjects.count == before + 1 && cell->pieces > before + 1 &&
         cell->pieces <= CELL_PARTS_MAX) {
@@ -454,6 +504,7 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         struct listed_hour hour = *at;
         unsigned week = cell->weeks[subjects > 1 ? i : 0];
         hour.week = week != 0 ? week : at->week;
+        hour.place = i > 0 && cell->places[i].row != 0 ? cell->places[i] : at->place;
         hour.subject = part_of(&cell->subjects, i);
         hour.teacher = teachers > 0 ? part_of(&cell->teachers, i) : at->teacher;
         hour.room = rooms.count > 0 ? part_of(&rooms, i) : at->room;

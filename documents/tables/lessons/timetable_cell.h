@@ -18,7 +18,8 @@ struct timetable_cell {
     unsigned weeks[CELL_PARTS_MAX]; /* Of each subject. */
     /* Of a lesson in several cells: how many were read, and in which each subject stood. */
     unsigned pieces, piece_of[CELL_PARTS_MAX];
-    size_t piece_begins;   /* The first subject of the last cell that had one. */
+    struct place places[CELL_PARTS_MAX]; /* The same as places. They may be zero. */
+    size_t piece_begins;                 /* The first subject of the last cell that had one. */
     size_t room_columns;   /* From how many columns its rooms come. A group has only one. */
     bool has_guessed_room; /* No heading or person has said that such a column holds rooms. */
     bool is_side_by_side;
@@ -35,9 +36,17 @@ void timetable_cell_take(
 /* For a cell that names the group, perhaps with its teacher: "1", «Цой И. Л.:1». */
 void timetable_cell_take_group(struct timetable_cell *cell, const char *text, struct notes *notes);
 
-/* The same as timetable_cell_read() for the next of the cells that lie side by side or below each
- * other, one for each group. Behind an empty one a subject is that of a later group. */
-void timetable_cell_read_next(struct timetable_cell *cell, const char *text, struct notes *notes);
+/* The same as timetable_cell_read(), unless a person has said how to split the text. `split` is
+ * NULL, or «Предмет|Учитель|Кабинет|Группа», where " / " stands between those of several groups. */
+void timetable_cell_read_as(
+    struct timetable_cell *cell, const char *text, const char *split, struct notes *notes);
+/* The cell in that form. */
+const char *timetable_cell_split(const struct timetable_cell *cell, struct notes *notes);
+
+/* The same as timetable_cell_read_as() for the next of the cells that lie side by side or below
+ * each other, one for each group. Behind an empty one a subject is that of a later group. */
+void timetable_cell_read_next(
+    struct timetable_cell *cell, const char *text, const char *split, struct notes *notes);
 
 /* «нечётная», «числитель» and "1" are 1, «чётная» is 2, and «каждая» is 0. */
 bool timetable_cell_week(const char *text, unsigned *week);

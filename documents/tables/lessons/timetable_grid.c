@@ -188,6 +188,7 @@ struct grid_column {
     enum column_role role;
     bool has_heading, has_class, has_position; /* What the header says. */
     markup_role last;                          /* Of the last cell, in the margin. */
+    unsigned slot;                             /* The last number of a lesson in it. */
 };
 
 struct grid {
@@ -380,7 +381,13 @@ static void check_own_slot(const struct grid *grid, size_t row, size_t i, unsign
 {
     unsigned slot = 0;
     (void)timetable_slot(markup_text(grid->sheet, row, i), &slot);
-    if (*left != 0 && slot != *left && grid->columns[i].role == COLUMN_TIMES) {
+    /* Where each class has numbers of its own, they need only count on. */
+    struct grid_column *column = &grid->columns[i];
+    const unsigned number = slot % TIMETABLE_SLOT_ZERO;
+    const bool counts_on =
+        number <= 1 || number == column->slot + 1 || sheet_text(grid->sheet, row, i)[0] == '\0';
+    column->slot = number;
+    if (*left != 0 && slot != *left && !counts_on && column->role == COLUMN_TIMES) {
         notes_add(grid->notes, NOTE_WARNING, sheet_place(grid->sheet, row, i), "%s",
             NOTES_IN(grid->notes, "this lesson has another number than the one to its left",
                 "у этого урока не тот номер, что у урока слева"));

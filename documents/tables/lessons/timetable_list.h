@@ -64,6 +64,7 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes);
 struct timetable_table {
     const struct found_table *found;
     bool is_load;
+    bool is_of_teachers;             /* Each cell begins with its class. */
     bool needs_class, needs_weekday; /* Neither its rows nor its columns tell them. */
     struct class_title class_title;  /* These two may be zero. */
     unsigned weekday;

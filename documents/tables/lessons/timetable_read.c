@@ -28,7 +28,6 @@ struct lesson_reading {
     unsigned slot, shift; /* Of the margin. */
     size_t days_from;     /* A weekday of the margin above this row holds no longer. */
     bool is_list;
-    bool is_of_teachers;   /* Each cell begins with its class. */
     bool has_tall_lessons; /* Those of a whole class are merged over their rows. */
     bool has_said_date;
 };
@@ -58,6 +57,36 @@ static bool understands(const struct walk_heading *heading, struct notes *notes)
 {
     (void)notes;
     return read_heading(heading, &(struct listed_hour){0});
+}
+
+static bool is_same_class(const struct listed_hour *a, const struct listed_hour *b)
+{
+    return a->class_title.grade == b->class_title.grade &&
+        strcmp(a->class_title.letter, b->class_title.letter) == 0;
+}
+
+/* «11И (физ.)» and «11И (хим.)» may be two groups of one class, or two classes. */
+static bool doubts_class(const struct walk_heading *heading)
+{
+    const struct sheet *sheet = heading->table->sheet;
+    struct listed_hour own = {0};
+    struct listed_hour whole = {0};
+    (void)value_class_cell(heading->text, &whole.class_title);
+    /* Only a heading of which some words were dropped can have lost its difference. */
+    if (!heading->is_above || !read_heading(heading, &own) || is_same_class(&own, &whole)) {
+        return false;
+    }
+    for (size_t column = 0; column < sheet->width; column++) {
+        const struct walk_heading other = {
+            AS_CLASS, .text = sheet_text(sheet, heading->row, column)};
+        struct listed_hour at = {0};
+        if (markup_role_at(sheet, heading->row, column) == AS_CLASS &&
+            strcmp(other.text, heading->text) != 0 && read_heading(&other, &at) &&
+            is_same_class(&at, &own)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* A heading of all columns gives way to the caption of a later table. In a grid, what stands to the
@@ -122,9 +151,8 @@ static struct listed_hour position_of(const struct lesson_reading *r, size_t col
 static bool is_same(const struct listed_hour *a, const struct listed_hour *b)
 {
     return a->weekday == b->weekday && a->slot == b->slot && a->week == b->week &&
-        a->class_title.grade == b->class_title.grade &&
-        strcmp(a->class_title.letter, b->class_title.letter) == 0 &&
-        strcmp(a->teacher, b->teacher) == 0 && strcmp(a->group, b->group) == 0;
+        is_same_class(a, b) && strcmp(a->teacher, b->teacher) == 0 &&
+        strcmp(a->group, b->group) == 0;
 }
 
 static bool is_in_row(const struct lesson_reading *r, markup_role role)
@@ -176,6 +204,16 @@ static void read_margin(struct lesson_reading *r)
 
 /* ---- a lesson ---- */
 
+/* How a person has split this text, or NULL. The role tells how it is read otherwise. */
+static const char *split_of(
+    const struct lesson_reading *r, size_t column, markup_role role, const char *text)
+{
+    const struct walk *walk = &r->walk;
+    const struct text_question question = {sheet_place(walk->sheet, walk->row, column), role, text,
+        true, ASK_LESSON, markup_cell(walk->sheet, walk->row, column)->within};
+    return text[0] != '\0' ? walk_answer(walk, &question) : NULL;
+}
+
 static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
 {
     struct timetable_cell *cell = &lesson->cell;
@@ -201,7 +239,7 @@ static void read_lesson_of_teacher(
     const char *text = sheet_spread(r->walk.sheet, r->walk.row, column);
     const char *rest = timetable_cell_class(text, &at.class_title);
     if (rest == NULL && lesson != &r->columns[column].lesson) {
-        timetable_cell_read(cell, text, r->notes);
+        timetable_cell_read_as(cell, text, split_of(r, column, AS_VALUE, text), r->notes);
         return;
     }
     end_lesson(r, lesson);
@@ -221,7 +259,7 @@ static void read_lesson_of_teacher(
     subject = subject[0] == '\0' && facts->subject != NULL ? facts->subject : subject;
     at.teacher = at.teacher[0] == '\0' && facts->person != NULL ? facts->person : at.teacher;
     begin_lesson(r, lesson, at, column);
-    timetable_cell_read(cell, rest, r->notes);
+    timetable_cell_read_as(cell, rest, split_of(r, column, AS_VALUE, rest), r->notes);
     if (cell->subjects.count == 0) {
         cell->subjects = (struct cell_parts){{subject}, 1};
     } else if (subject[0] != '\0' && strlen(cell->subjects.at[0]) <= strlen("а")) {
@@ -230,8 +268,9 @@ static void read_lesson_of_teacher(
     }
 }
 
-/* Below the last lesson of a day, a row without a number is seldom its second group. */
-static void warn_of_last_row(struct lesson_reading *r, size_t column)
+/* A row without a number is seldom a second group below the last lesson of a day, or where the
+ * lessons above and below have one row each. */
+static void warn_of_bare_row(struct lesson_reading *r, size_t column)
 {
     const struct sheet *sheet = r->walk.sheet;
     const struct walk_heading *slot = heading_of(r, AS_SLOT, column);
@@ -240,7 +279,8 @@ static void warn_of_last_row(struct lesson_reading *r, size_t column)
         return;
     }
     (void)timetable_slot(sheet_text(sheet, r->walk.row + 1, slot->column), &next);
-    if (next % TIMETABLE_SLOT_ZERO <= 1) {
+    if (next % TIMETABLE_SLOT_ZERO <= 1 ||
+        timetable_slot(sheet_text(sheet, slot->row - 1, slot->column), &next)) {
         notes_add(r->notes, NOTE_WARNING, sheet_place(sheet, r->walk.row, column),
             NOTES_IN(r->notes,
                 "%s is read as a group of lesson %u. If it is a lesson of its own, give it a "
@@ -274,9 +314,13 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
         }
         const size_t subjects = lesson->cell.subjects.count;
         lesson->cell.is_side_by_side |= !is_first;
-        timetable_cell_read_next(&lesson->cell, text, r->notes);
+        timetable_cell_read_next(
+            &lesson->cell, text, split_of(r, column, AS_VALUE, text), r->notes);
+        for (size_t i = subjects; i < lesson->cell.subjects.count; i++) {
+            lesson->cell.places[i] = at.place;
+        }
         if (lesson->cell.subjects.count > subjects && lesson->row != row) {
-            warn_of_last_row(r, column);
+            warn_of_bare_row(r, column);
         }
         if (text[0] != '\0' && sheet_spread(sheet, lesson->row, lesson->column)[0] == '\0') {
             lesson->row = row;
@@ -326,8 +370,15 @@ static void read_detail(struct lesson_reading *r, size_t column, struct open_les
                 markup_role_at(sheet, r->walk.row - 1, column) != role))) {
         return;
     }
-    timetable_cell_read(&alone, role == AS_DETAILS ? spread : "", r->notes);
-    if (alone.teachers.count > 0) {
+    const char *split =
+        role != AS_GROUP && role != AS_WEEK ? split_of(r, column, role, spread) : NULL;
+    timetable_cell_read_as(&alone, role == AS_DETAILS ? spread : "", split, r->notes);
+    if (split != NULL) {
+        if (own[0] != '\0' || cell->teachers.count + cell->rooms.count == 0) {
+            (alone.subjects.count > 0 ? timetable_cell_read_next : timetable_cell_read_as)(
+                cell, spread, split, r->notes);
+        }
+    } else if (alone.teachers.count > 0) {
         timetable_cell_read(cell, cell->teachers.count == 0 ? spread : own, r->notes);
     } else if (role == AS_TEACHER) {
         timetable_cell_take(
@@ -367,9 +418,9 @@ static void read_grid_row(struct lesson_reading *r)
         own->owner = lesson = role == AS_VALUE && !walk_has_value(walk, column) ? NULL : lesson;
         if (lesson != NULL && role == AS_VALUE) {
             walk_settle(walk, column, VALUE_USED);
-            (r->is_of_teachers ? read_lesson_of_teacher : read_lesson)(r, column, lesson, at);
+            (r->table.is_of_teachers ? read_lesson_of_teacher : read_lesson)(r, column, lesson, at);
         } else if (lesson != NULL && lesson->at.place.row != 0 &&
-            (r->is_of_teachers || lesson->at.slot == at.slot || at.slot == 0)) {
+            (r->table.is_of_teachers || lesson->at.slot == at.slot || at.slot == 0)) {
             read_detail(r, column, lesson);
         } else if (role != AS_VALUE) {
             markup_set(walk->sheet, walk->row, column, AS_NONE); /* It belongs to no lesson. */
@@ -391,11 +442,16 @@ static void read_listed_lesson(struct lesson_reading *r, size_t column)
     }
     timetable_cell_read(&cell, subject, r->notes);
     const bool has_more = cell.teachers.count + cell.groups.count + cell.weeks[0] > 0;
-    if (has_rooms && cell.subjects.count == 1 && !has_more) {
-        /* With a column for the room, «Проект 2» is a whole name. */
+    /* With a column for the room, «Проект 2» is a whole name. */
+    const bool is_whole = has_rooms && cell.subjects.count == 1 && !has_more;
+    const char *split = split_of(r, column, is_whole ? AS_SUBJECT : AS_VALUE, subject);
+    if (split != NULL) {
+        cell = (struct timetable_cell){0};
+        timetable_cell_read_as(&cell, subject, split, r->notes);
+    } else if (is_whole) {
         cell = (struct timetable_cell){.subjects = {{subject}, 1}};
     }
-    const bool is_bare = !has_more && cell.rooms.count == 0;
+    const bool is_bare = split == NULL && !has_more && cell.rooms.count == 0;
     if (teacher != NULL && (teacher->is_above || teacher->last_row == walk->row)) {
         timetable_cell_take(&cell, &cell.teachers, teacher->text, r->notes);
     }
@@ -473,11 +529,11 @@ static bool begin_table(struct lesson_reading *r, const struct found_table *foun
     table->is_load =
         walk_has_role(&r->walk, AS_SUBJECT) && !has_weekday && !walk_has_role(&r->walk, AS_SLOT);
     r->is_list = !is_grid(&r->walk);
-    r->is_of_teachers = !has_class && !r->is_list && 2 * count.with_class > count.all;
+    r->table.is_of_teachers = !has_class && !r->is_list && 2 * count.with_class > count.all;
     r->has_tall_lessons = count.tall > count.all / TALL_SHARE;
     r->slot = r->shift = 0;
     r->days_from = 0;
-    table->needs_class = count.all > 0 && !table->is_load && !has_class && !r->is_of_teachers;
+    table->needs_class = count.all > 0 && !table->is_load && !has_class && !r->table.is_of_teachers;
     table->needs_weekday = count.all > 0 && !table->is_load && !has_weekday;
     r->list->has_said_lack = r->list->has_unclear = false;
     return options->settle == NULL || options->settle(options->arg, table);
@@ -514,8 +570,9 @@ static void read_rows(struct lesson_reading *r)
 void timetable_read_tables(struct timetable_list *list, const struct found_tables *tables,
     const struct timetable_options *options, struct notes *notes)
 {
-    struct lesson_reading r = {
-        list, {&options->finder, notes, .understands = understands}, .notes = notes};
+    struct lesson_reading r = {list,
+        {&options->finder, notes, .understands = understands, .doubts_class = doubts_class},
+        .notes = notes};
     const size_t width = tables->count > 0 ? sheet_whole(tables->at->sheet)->width : 0;
     r.columns = arena_alloc(notes->arena, (width + 1) * sizeof *r.columns);
     for (size_t i = 0; i < tables->count && r.columns != NULL; i++) {

@@ -205,7 +205,8 @@ void walk_begin(struct walk *walk, const struct found_table *table)
 {
     const struct sheet *sheet = table->sheet;
     if (sheet != walk->sheet) {
-        *walk = (struct walk){walk->options, walk->notes, walk->understands, .sheet = sheet};
+        *walk = (struct walk){
+            walk->options, walk->notes, walk->understands, walk->doubts_class, .sheet = sheet};
     }
     walk->table = table;
     walk->has_asked = walk->is_waiting = false;
@@ -239,26 +240,33 @@ void walk_begin(struct walk *walk, const struct found_table *table)
 
 /* ---- headings that are not understood ---- */
 
+const char *walk_answer(const struct walk *walk, const struct text_question *question)
+{
+    const struct finder_options *options = walk->options;
+    return options->ask != NULL ? options->ask(options->arg, question) : NULL;
+}
+
 /* Only a heading that holds for a filled cell is worth a question, but an answer holds for all. */
 static void check(const struct walk *walk, struct walk_heading *heading, bool is_needed)
 {
-    const struct finder_options *options = walk->options;
     const bool is_understood = walk->understands == NULL || walk->understands(heading, walk->notes);
+    const bool is_doubted = is_understood && heading->role == AS_CLASS &&
+        walk->doubts_class != NULL && walk->doubts_class(heading);
     /* «вс» may stand under one day of this page, and be known from another page. */
-    if (is_understood && (heading->role != AS_WORK || !heading->is_above)) {
+    if (is_understood && !is_doubted && (heading->role != AS_WORK || !heading->is_above)) {
         heading->is_checked = true;
         return;
     }
-    const struct heading_question question = {
-        walk_place(walk, heading), heading->role, heading->text, is_understood || !is_needed};
-    const char *answer = options->ask != NULL ? options->ask(options->arg, &question) : NULL;
+    const struct text_question question = {walk_place(walk, heading), heading->role, heading->text,
+        is_understood || !is_needed, .topic = is_doubted ? ASK_CLASS : ASK_HEADING};
+    const char *answer = walk_answer(walk, &question);
     heading->is_checked = answer != NULL || is_understood || is_needed;
     heading->is_waiting = answer == NULL && !question.is_optional;
     heading->is_of_role = answer != NULL && markup_role_find(answer, &heading->gives);
-    if (answer != NULL && !heading->is_of_role && strcmp(answer, HEADING_AS_WRITTEN) != 0) {
+    if (answer != NULL && !heading->is_of_role && strcmp(answer, ANSWER_AS_WRITTEN) != 0) {
         heading->text = answer;
     }
-    if (heading->is_waiting && options->ask == NULL) {
+    if (heading->is_waiting && walk->options->ask == NULL) {
         notes_add(walk->notes, NOTE_FAULT, question.place,
             NOTES_IN(walk->notes, "the heading '%s' is not understood", "Заголовок «%s» непонятен"),
             notes_excerpt(walk->notes, heading->text));

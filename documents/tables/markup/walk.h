@@ -27,12 +27,14 @@ struct walk_heading {
     markup_role gives; /* this role. */
 };
 
-/* The caller sets the first three members, and zeroes the rest. */
+/* The caller sets the first four members, and zeroes the rest. */
 struct walk {
     const struct finder_options *options;
     struct notes *notes;
     /* Whether the text fits its role. Otherwise options->ask is called. May be NULL: all do. */
     bool (*understands)(const struct walk_heading *heading, struct notes *notes);
+    /* Whether a class that is understood may be meant as another. May be NULL. */
+    bool (*doubts_class)(const struct walk_heading *heading);
     const struct found_table *table;
     const struct sheet *sheet;
     size_t row;         /* The one that is being read. */
@@ -50,6 +52,8 @@ void walk_begin(struct walk *walk, const struct found_table *table);
  * cells below them the roles that the answers say. Returns false while an answer is missing. A
  * second call only returns the same. */
 bool walk_ask(struct walk *walk);
+/* What a person has answered, or NULL. */
+const char *walk_answer(const struct walk *walk, const struct text_question *question);
 /* Goes to the next row with values. Returns false after the last, and without memory. */
 bool walk_next(struct walk *walk);
 
