@@ -687,10 +687,32 @@ const PASTED = {
 					await deputy.click(`[data-role=${role}]`);
 					await idle(deputy);
 				}
-				await deputy.click('.as-is [data-row="2"] [data-column="3"]');
-				assert.match(await text(deputy, '.pointing'), /пн, 1, 7А: Хор, группа 2, каб. 306/);
+				assert.match(await text(deputy, '.changes'), /другие клетки.*C3/);
+				await deputy.click('.as-is [data-row="2"] [data-column="5"]');
+				assert.match(await text(deputy, '.pointing'), /Запишем: пн, 1, 7А: Хор, группа 2, каб. 306/);
 				assert.match(await text(deputy, '.confirm'), /уроков 6/);
 				await look(deputy, 'sheet-lessons');
+			}
+		],
+		[
+			'an odd text of a lesson is shown, and a person splits it for all its cells',
+			async () => {
+				const pick = (row, column) => deputy.click(`.as-is [data-row="${row}"] [data-column="${column}"]`);
+				await paste(deputy, 'load/timetable', ['День|№|7А|7Б', 'Пн|1|Труд|ОГЭ 2026', '|2|Хор|Труд', '|3|ОГЭ 2026|Хор', '|4|Хор|Труд']);
+				await step(deputy, 'Лист');
+				assert.match(await text(deputy, '.proposed'), /Что в «ОГЭ 2026».*Предмет «ОГЭ», кабинет «2026»/);
+				await deputy.click('text=Всё это – предмет');
+				await idle(deputy);
+				await pick(4, 3);
+				assert.match(await text(deputy, '.pointing'), /пн, 3, 7А: ОГЭ 2026/);
+				await pick(2, 3);
+				await deputy.click('[aria-live] .split summary');
+				await deputy.fill('[aria-live] [aria-label=Кабинет]', 'мастерская 2');
+				await look(deputy, 'sheet-split');
+				await deputy.keyboard.press('Enter');
+				await idle(deputy);
+				await pick(5, 4);
+				assert.match(await text(deputy, '.pointing'), /пн, 4, 7Б: Труд, каб. мастерская 2/);
 			}
 		],
 		[

@@ -370,7 +370,8 @@ function walk(root, kind, from, given, division, opened) {
 			sheets: sheets.filter(({number}) => markup.sheets.some(marked => marked.number === number)),
 			questions,
 			waiting: new Set(tables.filter(t => !t.left_out && t.settings.some(s => s.state === 'unknown')).map(t => t.sheet)),
-			about: key => join(tables.find(t => t.key === key)?.settings.filter(s => /class|subject/.test(s.what)).map(s => s.value) || []),
+			// The place of a lesson names its class already.
+			about: key => join(tables.find(t => t.key === key && t.kind === 'marks')?.settings.filter(s => /class|subject/.test(s.what)).map(s => s.value) || []),
 			turn: number => choose('view', `${number}`)
 		};
 		const found = sums.size > 0 && `Нашли: ${join([...sums].map(sum => sum.join(' ')))}.`;
@@ -450,7 +451,7 @@ function walk(root, kind, from, given, division, opened) {
 			);
 		};
 		return [
-			preview.questions.some(q => q.answer && !answers[q.key || ''] && !isOfSheet(q)) && 'проверьте и ответы, которые мы предложили',
+			preview.questions.some(q => q.answer && !q.answered) && 'проверьте и ответы, которые мы предложили',
 			offer('namesakes', /^(who|twice)/, 'likely', 'полные тёзки – один человек'),
 			isTimetable && offer('classes', /^class-/, 'new', 'все незнакомые классы – новые'),
 			isTimetable && offer('subjects', /^subject-/, 'new', 'все незнакомые предметы – новые'),
@@ -484,7 +485,7 @@ function walk(root, kind, from, given, division, opened) {
 				lede && h('p.lede', lede),
 				settings(),
 				group('Нужно исправить', p.faults, talk(), {look: '.faulty'}),
-				group('Нужно решить', p.questions.filter(note => note.open || !isOfSheet(note)), talk(), {hint: forAll()}),
+				group('Нужно решить', p.questions.filter(note => !note.answered || !isOfSheet(note)), talk(), {hint: forAll()}),
 				group('Братья и сёстры', p.families, talk(), {isFolded: true, hint: 'у родителя будет один пароль для всех детей'}),
 				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
 				group(`Нужен ${superior()}`, waiting, talk(), {

@@ -1,5 +1,6 @@
 // The step «Проверка»: what a load would do, by name, and its questions.
 import {button, h, join, select} from '../lib/ui.js';
+import {splitForm} from './split.js';
 
 /**
  * @typedef {import('./send.js').Answers} Answers
@@ -45,7 +46,9 @@ export function answerOf({key = '', name, text, choices = [], input, answer}, {a
 		options.length > radiosMax
 			? select([['', 'Выберите'], ...options], {'aria-label': label, 'data-key': key, onchange}, chosen)
 			: options.map(radio),
+		input === 'lesson' && splitForm(key, chosen || '', choose),
 		input &&
+			input !== 'lesson' &&
 			h(
 				'label',
 				key.startsWith('left') ? 'Выбыл, последний день' : {date: 'Верная дата', class: 'Класс'}[input] || 'Ответ',

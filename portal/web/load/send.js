@@ -19,8 +19,8 @@ import {me} from '../lib/me.js';
  * @typedef {{column: number, text: string, role: string, state: string, rows: number, columns: number, within?: string}} Cell
  * @typedef {{row: number, column: number, table: string, where: string, text: string, left_out: boolean}} Recorded
  * @typedef {{sheet: number, width: number, like_sheets: number, next_row: number, rows: {number: number, cells: Cell[]}[],
- *   records: Recorded[]}} SheetView
- * @typedef {{sheets: {number: number}[], offers: {key: string, name: string}[], view?: SheetView,
+ *   records: Recorded[], splits: {row: number, column: number, key: string, text: string, parts: string}[]}} SheetView
+ * @typedef {{sheets: {number: number, ranges: string[][]}[], offers: {key: string, name: string}[], view?: SheetView,
  *   to_save?: {answers: Answers}}} Markup
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
  *   'warnings' | 'unread' | 'unchanged'} Section

@@ -3,6 +3,7 @@ import {button, field, fill, h, join, many, select} from '../lib/ui.js';
 import {offerOf, saveMarkup} from './markups.js';
 import {answerOf, sentence} from './preview.js';
 import {boxOf, cellsIn, lookOf, rangeOf, sheetGrid} from './sheet_grid.js';
+import {splitForm} from './split.js';
 
 /**
  * @typedef {import('./send.js').Cell} Cell
@@ -12,7 +13,9 @@ import {boxOf, cellsIn, lookOf, rangeOf, sheetGrid} from './sheet_grid.js';
  * @typedef {import('./send.js').SheetView} SheetView
  * @typedef {import('./preview.js').Talk} Talk
  * @typedef {import('./sheet_grid.js').Box} Box
- * @typedef {import('./sheet_grid.js').Place & {markup?: string, saved?: string, isOnlyHere?: boolean}} View What the person looks at.
+ * @typedef {import('./sheet_grid.js').Place & {markup?: string, saved?: string, isOnlyHere?: boolean, before?: Before}} View
+ *   What the person looks at.
+ * @typedef {{key: string, box: Box, markup: Markup}} Before The last gesture, and the markup before it.
  * @typedef {{kind: keyof ROLES, name: string, markup: Markup, sheets: Sheet[], questions: Note[], waiting?: Set<number>,
  *   about?: (table: string) => string, turn: (sheet: number) => void}} Read
  *   `waiting` has the sheets with a question. about() names what holds for all values of a table. turn() shows another sheet.
@@ -61,11 +64,13 @@ const GUESSED = {
 	'teacher-or-room': 'Учитель или кабинет'
 };
 const DETAILS = ['teacher', 'room', 'group', 'week', 'weight', 'work'],
+	WHOLE = {top: 0, left: 0, bottom: 0, right: 0},
+	CHANGES_NAMED = 8,
 	QUESTIONS_AT_ONCE = 3,
 	RADIOS_MAX = 5;
 
 /** Of the questions about the sheet itself. @param {Note} note */
-export const isOfSheet = ({key = ''}) => /^(heading|caption-of)-/.test(key);
+export const isOfSheet = ({key = ''}) => /^(heading|sign|split|caption-of)-/.test(key);
 /** @param {string} key */
 const isGesture = key => key.startsWith('mark-');
 
@@ -138,6 +143,7 @@ function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
 		// A row or a mark that is left out is that of one pupil, and not of all like sheets.
 		const isHere = view.isOnlyHere || (role === 'none' && !isInEach && box.top > 0 && isOfData),
 			key = `mark-${sheet.sheet}-${isHere ? rangeOf(box) : within && isInEach ? `${within}-each` : `${rangeOf(box)}-like`}`;
+		view.before = {key, box, markup: read.markup};
 		delete answers[key]; // A later gesture wins, so it goes to the end.
 		choose(key, role);
 	};
@@ -154,7 +160,12 @@ function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
 				h('button.small', {onclick: () => say('none', true), 'data-key': 'grid'}, 'Не читать ни в одном уроке')
 		),
 		h('label.tick', h('input', {type: 'checkbox', checked: view.isOnlyHere, onchange}), ' ', 'Только здесь, а не в похожих местах'),
-		cells.length === 1 && explain(sheet, cells[0], read, nameOf)
+		cells.length === 1 && [
+			explain(sheet, cells[0], read, nameOf),
+			sheet.splits
+				.filter(({row, column}) => row === cells[0].row && column === cells[0].column)
+				.map(({key, text, parts}, i, all) => [all.length > 1 && h('p', text), splitForm(key, parts, choose)])
+		]
 	];
 }
 
@@ -164,14 +175,20 @@ function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
  */
 function questionsOf(questions, talk) {
 	const open = questions.filter(note => note.open),
-		answered = questions.filter(note => !note.open && isOfSheet(note));
+		proposed = questions.filter(note => !note.open && !note.answered),
+		answered = questions.filter(note => note.answered && isOfSheet(note));
 	/** @param {Note} note */
-	const ask = note => h(note.open ? 'div.asks.open' : 'div.asks', h('h2', sentence(note.text)), answerOf(note, talk, RADIOS_MAX));
+	const ask = note =>
+		h(note.open ? 'div.asks.open' : note.answered ? 'div.asks' : 'div.asks.proposed', h('h2', sentence(note.text)), answerOf(note, talk, RADIOS_MAX));
+	/** @type {(title: string, notes: Note[]) => unknown} */
+	const folded = (title, notes) => notes.length > 0 && h('details', h('summary', `${title}: ${notes.length}`), notes.map(ask));
 	return [
 		open.slice(0, QUESTIONS_AT_ONCE).map(ask),
 		open.length > QUESTIONS_AT_ONCE &&
 			h('p.dim', `Потом – ещё ${many(open.length - QUESTIONS_AT_ONCE, 'вопрос', 'вопроса', 'вопросов')}.`),
-		answered.length > 0 && h('details', h('summary', `Ответы о заголовках: ${answered.length}`), answered.map(ask))
+		proposed.slice(0, QUESTIONS_AT_ONCE).map(ask),
+		folded('Проверьте ещё', proposed.slice(QUESTIONS_AT_ONCE)),
+		folded('Ваши ответы', answered)
 	];
 }
 
@@ -219,7 +236,7 @@ function actionsOf(sheet, read, view, {answers, choose, redraw}) {
  * @param {(point: import('./sheet_grid.js').Point) => void} goTo
  */
 function countsOf(sheet, goTo) {
-	const cells = cellsIn(sheet, {top: 0, left: 0, bottom: 0, right: 0}),
+	const cells = cellsIn(sheet, WHOLE),
 		of = (/** @type {string[]} */ ...looks) => cells.filter(cell => looks.includes(lookOf(cell)));
 	/** @type {(text: string, ...looks: string[]) => unknown} */
 	const link = (text, ...looks) =>
@@ -231,6 +248,35 @@ function countsOf(sheet, goTo) {
 		link('ждут ответа', 'wait'),
 		link('не удалось прочитать', 'wrong'),
 		'.'
+	);
+}
+
+/**
+ * A gesture also holds in like places, so the person must learn what else it has changed.
+ * @param {Markup} markup
+ * @param {Before} before
+ * @param {(point: import('./sheet_grid.js').Point) => void} goTo
+ */
+function changesOf({view: sheet, sheets}, {box, markup: old}, goTo) {
+	if (!sheet || old.view?.sheet !== sheet.sheet) return false;
+	/** @param {Cell & {row: number}} cell */
+	const nameOf = ({row, column}) => rangeOf({top: row, left: column, bottom: row, right: column}),
+		roles = new Map(cellsIn(old.view, WHOLE).map(cell => [nameOf(cell), cell.role]));
+	for (const cell of cellsIn(sheet, box)) roles.delete(nameOf(cell));
+	const cells = cellsIn(sheet, WHOLE).filter(cell => (roles.get(nameOf(cell)) ?? cell.role) !== cell.role),
+		others = sheets.filter(({number, ranges}) => number !== sheet.sheet && `${ranges}` !== `${old.sheets.find(s => s.number === number)?.ranges}`);
+	return (
+		cells.length + others.length > 0 &&
+		h(
+			'p.under.changes',
+			{role: 'status'},
+			cells.length > 0 && [
+				`Изменились и другие клетки, всего ${cells.length}:`,
+				cells.slice(0, CHANGES_NAMED).map(cell => [' ', button(nameOf(cell), () => goTo(cell), 'button.link')]),
+				cells.length > CHANGES_NAMED ? '… ' : '. '
+			],
+			others.length > 0 && `Изменилось других листов: ${others.length}.`
+		)
 	);
 }
 
@@ -293,6 +339,7 @@ export function sheetStep(read, view, talk) {
 			h(
 				'div',
 				box,
+				view.before && Object.keys(talk.answers).at(-1) === view.before.key && changesOf(read.markup, view.before, goTo),
 				countsOf(sheet, goTo),
 				h(
 					'p.acts',

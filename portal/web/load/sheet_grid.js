@@ -63,7 +63,7 @@ function usualRole(cells) {
 /**
  * @param {SheetView} view
  * @param {(role: string) => string} nameOf
- * @param {Set<string>} asked The texts of the headings that wait for an answer.
+ * @param {Set<string>} asked The texts about which a question has no answer yet.
  */
 function tableOf(view, nameOf, asked) {
 	const columns = Array.from({length: view.width}, (x, i) => i + 1),
@@ -82,7 +82,7 @@ function tableOf(view, nameOf, asked) {
 			if (cell) covered.fill(cell.rows, column - 1, column - 1 + cell.columns);
 			if (covered[column - 1]-- > 0 && !cell) return false;
 			if (!cell) return h('td', {'data-column': column});
-			const look = asked.has(cell.text) && cell.role !== 'value' ? 'wait' : lookOf(cell),
+			const look = asked.has(cell.text) ? 'wait' : lookOf(cell),
 				text = cell.text.replace(/^(\d{4})-(\d\d)-(\d\d)$/, '$3.$2.$1');
 			return h(
 				`td.${look}`,
