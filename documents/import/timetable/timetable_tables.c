@@ -15,6 +15,7 @@ struct lesson_tables {
     struct shown_table *last;
     bool is_of_teachers; /* Its lessons are theirs, so several may be of one class and time. */
     size_t first;        /* The first hour of the list that stands in it. */
+    struct notes before; /* As they were when that table began. */
     bool is_waiting;
 };
 
@@ -98,7 +99,12 @@ static void finish_table(void *arg)
     struct lesson_tables *t = arg;
     ask_about_repeat(t);
     t->is_waiting |= shown_finish(t->l, t->last, t->list->has_unclear);
-    t->list->count = t->last->is_left_out ? t->first : t->list->count;
+    if (t->last->is_left_out) {
+        /* The faults of a table that is left out must not block the load. */
+        t->list->count = t->first;
+        t->l->notes.count = t->before.count;
+        memcpy(t->l->notes.counts, t->before.counts, sizeof t->before.counts);
+    }
     const size_t count = t->list->count - t->first;
     for (size_t i = t->first; i < t->list->count; i++) {
         const struct listed_hour *hour = &t->list->at[i];
@@ -158,6 +164,7 @@ static bool settle_table(void *arg, struct timetable_table *table)
     struct lesson_tables *t = arg;
     struct lists *l = t->l;
     t->first = t->list->count;
+    t->before = l->notes;
     t->is_of_teachers = table->is_of_teachers;
     t->last = shown_add(l, table->found,
         table->is_load             ? "teaching"
