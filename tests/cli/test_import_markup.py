@@ -59,7 +59,8 @@ def files_of_marks(count, node):
                          **{"heading-оц": "value", "heading-вс": "weight", "heading-фк": "work"})
     count.expect("  and a weight is then no mark", marks(school) == weighed, result, marks(school))
     result = school.load(GRIDS / "weights.xlsx", markup="mesh-journal-weights")
-    count.expect("  as by the markup that comes with the product", result.recorded == 0 and "doubtful" not in result.said, result)
+    count.expect("  as by the markup that comes with the product",
+                 result.recorded == 0 and "doubtful" not in result.said, result)
     count.expect("  and the preview counts them",
                  result.json["tables"][0]["counts"] == {"marks": 5, "absences": 1, "finals": 0}, result.json["tables"])
 
@@ -106,8 +107,8 @@ def signs(count, node):
 
     def load(texts, **answers):
         days = [f"{day}.09" for day in range(1, len(texts) + 1)]
-        path = write_xlsx(school.here / "Знаки.xlsx", {"5А История": [["ФИО", *days], ["Белкин А.", *texts],
-                                                                     ["Сомов В.", *[5] * len(texts)]]})
+        rows = [["ФИО", *days], ["Белкин А.", *texts], ["Сомов В.", *[5] * len(texts)]]
+        path = write_xlsx(school.here / "Знаки.xlsx", {"5А История": rows})
         return school.load(path, "--dry-run", **KEPT, **answers)
 
     def row(result):
@@ -127,7 +128,8 @@ def signs(count, node):
                  result.code == 0 and row(result) == row(plain) and not result.json["warnings"], result, row(result))
     count.expect("  also in a saved markup", answers.items() <= result.json["markup"]["to_save"]["answers"].items())
     result = load(texts, **{**answers, "sign-О": "none"})
-    count.expect("  cells that a person leaves out are named", result.code == 0 and result.has("unread", "О 4/3"), result)
+    count.expect("  cells that a person leaves out are named",
+                 result.code == 0 and result.has("unread", "О 4/3"), result)
     count.expect("  an answer that is no choice is asked again",
                  keys(load(texts, **{**answers, "sign-О": "7"})) == ["sign-О"])
     for texts in (["3.61"] * 5, ["Повторение"] * 5, list("агджиклмп")):
