@@ -173,9 +173,22 @@ static bool is_closed_to_caller(const struct rpc_call *call)
         strcmp(call->method->path, "/zhurnal.v1.WitnessService/PutStatement") != 0;
 }
 
+static bool is_within_limits(struct rpc_call *call, const ProtobufCMessage *message,
+    const struct bytes *encoded, struct error *err)
+{
+    const struct rpc_server_options *options = &call->server->options;
+    if (!identity_is_limited(rpc_call_identity(call))) {
+        return true;
+    }
+    error_set(err, STATUS_DENIED, "this server takes no limited certificate: use another one");
+    return options->check_limits != NULL &&
+        options->check_limits(options->context, call, message, encoded, err) == STATUS_OK;
+}
+
 void call_on_headers_end(void *user, bool complete)
 {
     struct rpc_call *call = user;
+    struct error err;
     if (!check_headers(call, complete)) {
         return;
     }
@@ -191,6 +204,8 @@ void call_on_headers_end(void *user, bool complete)
                 ? "the certificate of a copy fetches encrypted backups and nothing else: use "
                   "another one"
                 : "the certificate of a witness reads proofs and nothing else: use another one");
+    } else if (!is_within_limits(call, NULL, NULL, &err)) {
+        rpc_call_fail(call, &err);
     } else if (call->bad_timeout) {
         refuse(call, GRPC_INVALID_ARGUMENT,
             "grpc-timeout is not a number of at most eight digits and a unit");
@@ -266,6 +281,10 @@ static void hand_over(struct rpc_call *call, struct bytes encoded)
         }
     }
     call->request = takes_one(call) ? message : NULL;
+    if (!is_within_limits(call, message, &encoded, &err)) {
+        rpc_call_fail(call, &err);
+        return;
+    }
     call->begun = true;
     call->delivering = true;
     call->method->on_message(call, message, encoded);

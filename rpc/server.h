@@ -73,6 +73,11 @@ struct rpc_server_options {
     bool (*is_member)(void *context, uint64_t node);
     /* Optional. Says whether the caller is refused, although its certificate is valid. */
     bool (*is_refused)(void *context, const struct identity *identity);
+    /* Optional. Says whether a limited certificate may make this call: STATUS_OK, or the error that
+     * ends it. It is asked before any handler: after the headers, where encoded is NULL, and about
+     * each message, as on_message would get it. NULL: such a certificate may make no call. */
+    int (*check_limits)(void *context, struct rpc_call *call, const ProtobufCMessage *message,
+        const struct bytes *encoded, struct error *err);
     /* Optional. A caller with this certificate, as DER, was admitted (present), or its connection
      * has ended. The two calls come in pairs. */
     void (*on_caller)(void *context, struct bytes certificate, bool present);

@@ -261,13 +261,17 @@ static int send_letter(struct letter *letter, const struct district_directory *d
     struct newcomer *newcomer, struct error *err)
 {
     const struct orders *orders = district->orders.orders;
-    size_t count = orders_count(orders);
-    Zhurnal__V1__Order **list = (Zhurnal__V1__Order **)calloc(count + 1, sizeof(void *));
+    size_t count = 0;
+    Zhurnal__V1__Order **list =
+        (Zhurnal__V1__Order **)calloc(orders_count(orders) + 1, sizeof(void *));
     if (list == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    for (size_t i = 0; i < count; i++) {
-        list[i] = (Zhurnal__V1__Order *)&orders_at(orders, i)->message;
+    /* The machine may have an older version. It gets the rest by its first exchange. */
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        if (orders_includes(orders_at(orders, i), false)) {
+            list[count++] = (Zhurnal__V1__Order *)&orders_at(orders, i)->message;
+        }
     }
     int status = certificate_to_der(
         authority_certificate(district->orders.authority), &letter->authority, err);

@@ -133,7 +133,7 @@ static bool is_renewed(const struct orders *orders, const struct certificate *ce
             order->certificate.not_after_s > certificate->not_after_s && other->kind == own->kind &&
             strcmp(other->name, own->name) == 0 &&
             (own->kind != IDENTITY_FRONTEND || own->school_count == 0 ||
-                identity_serves(other, own->schools[0]))) {
+                identity_names_school(other, own->schools[0]))) {
             return true;
         }
     }
@@ -349,7 +349,7 @@ bool cluster_fill_orders(
     if (driver_membership(group_driver(service->group), &f.membership) == 0) {
         f.membership = NULL;
     }
-    orders_digest(f.orders, f.out->digest.data);
+    orders_digest(f.orders, false, f.out->digest.data); /* It is compared with older nodes'. */
     f.has_old_portal = has_old_portal(&f, &order_store->callers);
     look_at_orders(&f);
     look_at_configuration(&f, service->config);

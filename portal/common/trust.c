@@ -64,6 +64,12 @@ static int read_own(struct own *own, const struct portal_config *config, struct 
     if (status == STATUS_OK) {
         status = certificate_parse(buffer_bytes(&own->certificate), &own->described, err);
     }
+    if (status == STATUS_OK && identity_is_limited(&own->described.identity)) {
+        status = error_set(err, STATUS_INVALID,
+            "%s is limited, and so can sign nobody in: issue a certificate without --role, --call "
+            "and --event, under another name",
+            files.certificate);
+    }
     return status == STATUS_OK ? signer_create(&own->signer, buffer_bytes(&own->key), err) : status;
 }
 

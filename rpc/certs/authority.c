@@ -295,6 +295,9 @@ static int set_identity(struct identity *identity, const struct authority *autho
 {
     *identity = (struct identity){.kind = request->kind};
     memcpy(identity->cluster, authority->cluster, UUID_SIZE);
+    if (request->limits != NULL) {
+        identity->limits = *request->limits;
+    }
     if (request->kind == IDENTITY_NODE) {
         if (request->node == 0) {
             return error_set(err, STATUS_INVALID, "a node's id is not 0");
@@ -392,7 +395,13 @@ static int set_names(struct certificate_names *names, const struct identity *ide
     if (status == STATUS_OK) {
         status = add_schools(names, identity, request, err);
     }
-    char uri[IDENTITY_URI_SIZE];
+    char uri[IDENTITY_LIMIT_URI_SIZE];
+    for (enum identity_limit limit = 0; limit < IDENTITY_LIMITS; limit++) {
+        if (identity->limits.lists[limit][0] != '\0') {
+            certificate_names_add_text(
+                names, CERTIFICATE_URI, identity_limit_uri(identity, limit, uri));
+        }
+    }
     certificate_names_add_text(names, CERTIFICATE_URI, identity_uri(identity, uri));
     return status;
 }

@@ -33,7 +33,8 @@ struct certificate_request {
     size_t host_count;
     const uint64_t *schools; /* Only for a frontend. */
     size_t school_count;
-    int days; /* 0 means CERTIFICATE_DAYS. */
+    const struct identity_limits *limits; /* Only for a frontend. NULL: it has none. */
+    int days;                             /* 0 means CERTIFICATE_DAYS. */
 };
 
 /* A certificate and its key, as PEM text. */
@@ -70,8 +71,9 @@ int authority_issue(const struct authority *authority, const struct certificate_
 int authority_certify(const struct authority *authority, const struct certificate_request *request,
     struct bytes public_key, int64_t now_s, struct buffer *out, struct error *err);
 
-/* Signs the key, identity and hosts of a certificate once more, for as long as the authority lasts,
- * and appends the PEM text to out. The caller has checked that this authority signed der. */
+/* Signs the key, identity, limits and hosts of a certificate once more, for as long as the
+ * authority lasts, and appends the PEM text to out. The caller has checked that this authority
+ * signed der. */
 int authority_certify_again(const struct authority *authority, struct bytes der, int64_t now_s,
     struct buffer *out, struct error *err);
 

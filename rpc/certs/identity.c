@@ -84,7 +84,8 @@ int identity_check_node(const struct identity *identity, uint64_t node, struct e
 
 bool identity_serves(const struct identity *identity, uint64_t school)
 {
-    return identity->kind == IDENTITY_FRONTEND && identity_names_school(identity, school);
+    return identity->kind == IDENTITY_FRONTEND && !identity_is_limited(identity) &&
+        identity_names_school(identity, school);
 }
 
 bool identity_audits_some(const struct identity *identity)
@@ -108,9 +109,46 @@ bool identity_names_school(const struct identity *identity, uint64_t school)
     return false;
 }
 
+const char *identity_limit_text(enum identity_limit limit)
+{
+    static const char *const texts[IDENTITY_LIMITS] = {"roles", "calls", "events"};
+    assert(limit < IDENTITY_LIMITS);
+    return texts[limit];
+}
+
+bool identity_limits_equal(const struct identity_limits *a, const struct identity_limits *b)
+{
+    for (enum identity_limit limit = 0; limit < IDENTITY_LIMITS; limit++) {
+        if (strcmp(a->lists[limit], b->lists[limit]) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool identity_is_limited(const struct identity *identity)
+{
+    static const struct identity_limits none;
+    return identity != NULL && !identity_limits_equal(&identity->limits, &none);
+}
+
+bool identity_allows(const struct identity *identity, enum identity_limit limit, const char *word)
+{
+    const char *list = identity->limits.lists[limit];
+    for (const char *at = list; *at != '\0';) {
+        const size_t size = strcspn(at, ",");
+        if (size == strlen(word) && strncasecmp(at, word, size) == 0) {
+            return true;
+        }
+        at += size + (at[size] == ',');
+    }
+    return list[0] == '\0';
+}
+
 bool identity_equal(const struct identity *a, const struct identity *b)
 {
     return a->kind == b->kind && memcmp(a->cluster, b->cluster, UUID_SIZE) == 0 &&
         strcmp(a->name, b->name) == 0 && a->school_count == b->school_count &&
-        memcmp(a->schools, b->schools, a->school_count * sizeof *a->schools) == 0;
+        memcmp(a->schools, b->schools, a->school_count * sizeof *a->schools) == 0 &&
+        identity_limits_equal(&a->limits, &b->limits);
 }

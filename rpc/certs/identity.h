@@ -5,11 +5,15 @@
  *     zhurnal://<cluster>/node/<id>
  *     zhurnal://<cluster>/<kind>/<name>
  *     zhurnal://<cluster>/school/<id>
+ *     zhurnal://<cluster>/<limit>/<word>,<word>
  *
  * - <cluster> has 32 lower-case hexadecimal digits, a node's <id> has 16.
  * - <kind> is frontend, operator, auditor, founder or witness. <name> is [A-Za-z0-9._-]{1,63}.
  * - Only a frontend and an auditor have school URIs, up to IDENTITY_SCHOOLS_MAX. The school's <id>
  *   is decimal, 1 to 2^53 - 1. An auditor without any reads all schools.
+ * - <limit> is roles, calls or events, each at most once, and only for a frontend. A certificate
+ *   with any of them is limited. A <word> is [A-Za-z0-9_]+; one that a node does not know allows
+ *   nothing there. Releases before 0.4.0 refuse a certificate that has such a URI.
  *
  * A node's certificate is for servers and clients (extended key usage). It contains the DNS name
  * <id>.zhurnal, which peers check, beside the names that clients connect to. All other certificates
@@ -33,6 +37,7 @@ enum {
     IDENTITY_SCHOOLS_MAX = 64,
     IDENTITY_HOST_SIZE = HEX_ID_SIZE + sizeof ".zhurnal" - 1,
     IDENTITY_URI_SIZE = 10 + 2 * UUID_SIZE + 1 + 8 + 1 + IDENTITY_NAME_SIZE,
+    IDENTITY_LIST_SIZE = 512,     /* The words of one limit, including the NUL. */
     IDENTITY_DER_MAX = 16 * 1024, /* The size of one TLS record. */
 };
 
@@ -48,6 +53,13 @@ enum identity_kind {
     IDENTITY_WITNESS = 6,
 };
 
+enum identity_limit { IDENTITY_ROLES, IDENTITY_CALLS, IDENTITY_EVENTS, IDENTITY_LIMITS };
+
+struct identity_limits {
+    /* Such as "guardian,pupil". Empty: the certificate does not have this limit. */
+    char lists[IDENTITY_LIMITS][IDENTITY_LIST_SIZE];
+};
+
 struct identity {
     enum identity_kind kind;
     uint8_t cluster[UUID_SIZE];
@@ -56,6 +68,7 @@ struct identity {
     /* The schools of a frontend or an auditor, in ascending order. There may be none. */
     uint64_t schools[IDENTITY_SCHOOLS_MAX];
     size_t school_count;
+    struct identity_limits limits;
     uint8_t certificate_sha256[SHA256_SIZE]; /* Of the complete DER. */
 };
 
@@ -70,7 +83,8 @@ int identity_check_cluster(
 /* Checks the identity of a server: it must be a node, and this node unless node is 0. */
 int identity_check_node(const struct identity *identity, uint64_t node, struct error *err);
 
-/* True if this is a frontend of that school. */
+/* True if this is a frontend of that school, and not limited. Only such a one is trusted with
+ * accounts, and with signing cookies. */
 bool identity_serves(const struct identity *identity, uint64_t school);
 /* True if the certificate names that school, whatever its kind is. */
 bool identity_names_school(const struct identity *identity, uint64_t school);
@@ -79,7 +93,16 @@ bool identity_audits_some(const struct identity *identity);
 /* True if certificates of this kind may name schools. */
 bool identity_kind_has_schools(enum identity_kind kind);
 
-/* True if both have the same kind, name and schools. Their certificates may differ. */
+/* True if the certificate has any limit. NULL is allowed. */
+bool identity_is_limited(const struct identity *identity);
+/* True if the certificate does not have this limit, or if the limit names the word. The case of
+ * letters does not count. */
+bool identity_allows(const struct identity *identity, enum identity_limit limit, const char *word);
+bool identity_limits_equal(const struct identity_limits *a, const struct identity_limits *b);
+/* "roles", "calls" or "events"; static text. */
+const char *identity_limit_text(enum identity_limit limit);
+
+/* True if both have the same kind, name, schools and limits. Their certificates may differ. */
 bool identity_equal(const struct identity *a, const struct identity *b);
 
 /* "node", "frontend", …; static text. */

@@ -134,6 +134,11 @@ static int read_identity(struct identity *identity, const mbedtls_x509_crt *crt,
             "the certificate of %s %s names schools: only a frontend's or an auditor's may",
             identity_kind_text(identity->kind), identity->name);
     }
+    if (identity->kind != IDENTITY_FRONTEND && identity_is_limited(identity)) {
+        return error_set(err, STATUS_UNAUTHENTICATED,
+            "the certificate of %s %s names roles, calls or events: only a frontend's may",
+            identity_kind_text(identity->kind), identity->name);
+    }
     status = check_usages(identity, crt, err);
     return status == STATUS_OK ? check_hosts(identity, crt, err) : status;
 }

@@ -4,8 +4,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define SCHEME     "zhurnal://"
-#define HEX_DIGITS "0123456789abcdef"
+#define SCHEME          "zhurnal://"
+#define HEX_DIGITS      "0123456789abcdef"
+#define LIST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_,"
 
 char *identity_uri(const struct identity *identity, char out[IDENTITY_URI_SIZE])
 {
@@ -26,6 +27,18 @@ char *identity_school_uri(
     int n = snprintf(out, IDENTITY_URI_SIZE, SCHEME "%s/school/%" PRIu64,
         hex_encode(cluster, UUID_SIZE, digits), school);
     assert(n > 0 && n < IDENTITY_URI_SIZE);
+    (void)n;
+    return out;
+}
+
+char *identity_limit_uri(
+    const struct identity *identity, enum identity_limit limit, char out[IDENTITY_LIMIT_URI_SIZE])
+{
+    char cluster[2 * UUID_SIZE + 1];
+    int n = snprintf(out, IDENTITY_LIMIT_URI_SIZE, SCHEME "%s/%s/%s",
+        hex_encode(identity->cluster, UUID_SIZE, cluster), identity_limit_text(limit),
+        identity->limits.lists[limit]);
+    assert(n > 0 && n < IDENTITY_LIMIT_URI_SIZE);
     (void)n;
     return out;
 }
@@ -115,7 +128,25 @@ static int add_principal(
     return STATUS_OK;
 }
 
-/* Reads "<kind>/<name>" or "school/<id>". */
+/* An empty list is refused, because it would be taken for no limit. */
+static int add_limit(
+    struct identity *identity, enum identity_limit limit, const char *list, struct error *err)
+{
+    const size_t size = strlen(list);
+    if (identity->limits.lists[limit][0] != '\0') {
+        return error_set(err, STATUS_UNAUTHENTICATED, "the certificate names its %s twice",
+            identity_limit_text(limit));
+    }
+    if (size == 0 || size >= IDENTITY_LIST_SIZE || strspn(list, LIST_CHARACTERS) != size ||
+        list[0] == ',' || list[size - 1] == ',' || strstr(list, ",,") != NULL) {
+        return error_set(err, STATUS_UNAUTHENTICATED, "the certificate's %s are no list of words",
+            identity_limit_text(limit));
+    }
+    memcpy(identity->limits.lists[limit], list, size + 1);
+    return STATUS_OK;
+}
+
+/* Reads "<kind>/<name>", "school/<id>" or "<limit>/<word>,<word>". */
 static int add_path(struct identity *identity, const char *path, struct error *err)
 {
     enum { WORD_SIZE = 16 };
@@ -134,6 +165,11 @@ static int add_path(struct identity *identity, const char *path, struct error *e
     if (strcmp(word, "school") == 0 && read_school(name, &school)) {
         return add_school(identity, school, err);
     }
+    for (enum identity_limit limit = 0; limit < IDENTITY_LIMITS; limit++) {
+        if (strcmp(word, identity_limit_text(limit)) == 0) {
+            return add_limit(identity, limit, name, err);
+        }
+    }
     return error_set(err, STATUS_UNAUTHENTICATED, "the certificate names no kind that we know");
 }
 
@@ -150,14 +186,15 @@ static bool copy_text(struct bytes bytes, char *out, size_t size)
 
 int identity_add_uri(struct identity *identity, struct bytes uri, struct error *err)
 {
-    char text[IDENTITY_URI_SIZE];
+    char text[IDENTITY_LIMIT_URI_SIZE];
     uint8_t cluster[UUID_SIZE];
     const char *path = copy_text(uri, text, sizeof text) ? read_cluster(text, cluster) : NULL;
     if (path == NULL) {
         return error_set(err, STATUS_UNAUTHENTICATED,
             "the certificate has a URI that is not zhurnal://<cluster>/...");
     }
-    bool first = identity->kind == 0 && identity->school_count == 0;
+    bool first =
+        identity->kind == 0 && identity->school_count == 0 && !identity_is_limited(identity);
     if (first) {
         memcpy(identity->cluster, cluster, UUID_SIZE);
     } else if (memcmp(identity->cluster, cluster, UUID_SIZE) != 0) {

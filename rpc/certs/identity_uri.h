@@ -4,6 +4,8 @@
 
 #include "rpc/certs/identity.h"
 
+enum { IDENTITY_LIMIT_URI_SIZE = IDENTITY_URI_SIZE + IDENTITY_LIST_SIZE };
+
 /* Adds one URI to an identity that was zeroed at first. Returns STATUS_UNAUTHENTICATED with a
  * sentence if the URI is invalid or contradicts an earlier one. */
 int identity_add_uri(struct identity *identity, struct bytes uri, struct error *err);
@@ -11,6 +13,10 @@ int identity_add_uri(struct identity *identity, struct bytes uri, struct error *
 /* Writes "zhurnal://<cluster>/school/<id>" to out and returns out. */
 char *identity_school_uri(
     const uint8_t cluster[UUID_SIZE], uint64_t school, char out[IDENTITY_URI_SIZE]);
+
+/* Writes "zhurnal://<cluster>/<limit>/<word>,<word>" to out and returns out. */
+char *identity_limit_uri(
+    const struct identity *identity, enum identity_limit limit, char out[IDENTITY_LIMIT_URI_SIZE]);
 
 /* Writes "zhurnal://<cluster>/authority" to out and returns out. Only an authority's own
  * certificate contains it. */

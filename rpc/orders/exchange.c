@@ -31,7 +31,8 @@ void order_exchange_begin(struct order_exchange *exchange, struct orders *orders
 {
     *exchange = (struct order_exchange){.orders = orders};
     zhurnal__v1__exchange_orders_request__init(&exchange->request);
-    orders_digest(orders, exchange->digest);
+    exchange->request.with_limited = true;
+    orders_digest(orders, true, exchange->digest);
     exchange->request.digest = (ProtobufCBinaryData){.data = exchange->digest, .len = SHA256_SIZE};
     exchange->request.orders = exchange->given;
     exchange->request.wanted = exchange->wanted;
@@ -66,6 +67,7 @@ static void give(struct order_exchange *exchange,
     for (size_t i = 0; i < orders_count(exchange->orders) && *count < ORDER_EXCHANGE_BATCH; i++) {
         const struct order *order = orders_at(exchange->orders, i);
         if ((order_der(order).size == 0) == statements &&
+            orders_includes(order, response->with_limited) &&
             (response->n_ids == 0 ||
                 bsearch(order->id, response->ids, response->n_ids, sizeof *response->ids,
                     compare_ids) == NULL)) {
@@ -121,7 +123,8 @@ int order_exchange_take(struct order_exchange *exchange,
         return error_set(err, STATUS_MALFORMED, "the node does not send the orders that it lists");
     }
     exchange->request.n_orders = exchange->request.n_wanted = 0;
-    orders_digest(exchange->orders, exchange->digest);
+    exchange->request.with_limited = response->with_limited;
+    orders_digest(exchange->orders, response->with_limited, exchange->digest);
     if (has_digest(exchange->digest, response->digest)) {
         return STATUS_OK;
     }
@@ -158,13 +161,16 @@ int order_exchange_answer(struct orders *orders, const Zhurnal__V1__ExchangeOrde
     if (digest == NULL || response->ids == NULL || response->orders == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
     }
-    orders_digest(orders, digest);
+    response->with_limited = request->with_limited;
+    orders_digest(orders, request->with_limited, digest);
     response->digest = (ProtobufCBinaryData){.data = digest, .len = SHA256_SIZE};
     /* The casts are safe: the message is only encoded. */
-    response->n_ids = has_digest(digest, request->digest) ? 0 : count;
-    for (size_t i = 0; i < response->n_ids; i++) {
-        response->ids[i] = (ProtobufCBinaryData){
-            .data = (uint8_t *)orders_at(orders, i)->id, .len = ORDER_ID_SIZE};
+    const size_t listed = has_digest(digest, request->digest) ? 0 : count;
+    for (size_t i = 0; i < listed; i++) {
+        if (orders_includes(orders_at(orders, i), request->with_limited)) {
+            response->ids[response->n_ids++] = (ProtobufCBinaryData){
+                .data = (uint8_t *)orders_at(orders, i)->id, .len = ORDER_ID_SIZE};
+        }
     }
     for (size_t i = 0; i < request->n_wanted; i++) {
         const struct order *order = orders_find(orders, id_of(request->wanted[i]));

@@ -371,12 +371,19 @@ const struct order *orders_at(const struct orders *orders, size_t position)
     return orders->all[position];
 }
 
-void orders_digest(const struct orders *orders, uint8_t digest[SHA256_SIZE])
+bool orders_includes(const struct order *order, bool with_limited)
+{
+    return with_limited || !identity_is_limited(&order->certificate.identity);
+}
+
+void orders_digest(const struct orders *orders, bool with_limited, uint8_t digest[SHA256_SIZE])
 {
     struct sha256 sha;
     sha256_init(&sha);
     for (size_t i = 0; i < orders->count; i++) {
-        sha256_update(&sha, orders->all[i]->id, ORDER_ID_SIZE);
+        if (orders_includes(orders->all[i], with_limited)) {
+            sha256_update(&sha, orders->all[i]->id, ORDER_ID_SIZE);
+        }
     }
     sha256_final(&sha, digest);
 }

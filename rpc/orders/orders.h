@@ -44,8 +44,11 @@ size_t orders_version(const struct orders *orders);
 const struct order *orders_at(const struct orders *orders, size_t position);
 /* NULL: the set has no such order. */
 const struct order *orders_find(const struct orders *orders, struct bytes id);
+/* Releases before 0.4.0 cannot read a limited certificate, and take no order that follows it in a
+ * message. So what goes to them is without these. */
+bool orders_includes(const struct order *order, bool with_limited);
 /* Equal for equal sets. */
-void orders_digest(const struct orders *orders, uint8_t digest[SHA256_SIZE]);
+void orders_digest(const struct orders *orders, bool with_limited, uint8_t digest[SHA256_SIZE]);
 /* The text that the set was created with. */
 struct bytes orders_authority_pem(const struct orders *orders);
 /* For checking an order that is not to be added. Borrowed as long as the set. */

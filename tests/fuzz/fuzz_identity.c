@@ -6,14 +6,20 @@
 
 static void check(const struct identity *identity)
 {
-    char uri[IDENTITY_URI_SIZE];
+    char uri[IDENTITY_LIMIT_URI_SIZE];
     struct identity again = {0};
     expect(identity->kind >= IDENTITY_NODE && identity->kind <= IDENTITY_FOUNDER);
     expect(identity->school_count <= IDENTITY_SCHOOLS_MAX);
     expect(identity->kind == IDENTITY_FRONTEND || identity->school_count == 0);
+    expect(identity->kind == IDENTITY_FRONTEND || !identity_is_limited(identity));
     (void)identity_uri(identity, uri);
     expect(identity_add_uri(&again, bytes_of(uri, strlen(uri)), NULL) == STATUS_OK);
     expect(again.kind == identity->kind && strcmp(again.name, identity->name) == 0);
+    for (enum identity_limit limit = 0; limit < IDENTITY_LIMITS; limit++) {
+        (void)identity_limit_uri(identity, limit, uri);
+        (void)identity_add_uri(&again, bytes_of(uri, strlen(uri)), NULL);
+    }
+    expect(identity_limits_equal(&again.limits, &identity->limits));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

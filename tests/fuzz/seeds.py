@@ -300,6 +300,7 @@ def write_files(node):
             order = order_pb2.Order(certificate=der)
             write("orders", order.SerializeToString())
             write("orders", order_pb2.ExchangeOrdersRequest(orders=[order], wanted=[bytes(32)]).SerializeToString())
+    write("identity", b"zhurnal://" + b"0" * 32 + b"/roles/guardian,pupil")
     statement = order_pb2.OrderStatement(cluster=bytes(16), number=1, why="lost", revoked={"kind": 3, "name": "duty"})
     write("orders", order_pb2.Order(statement=statement.SerializeToString(), signature=bytes(71)).SerializeToString())
     write("orders", order_pb2.ExchangeOrdersResponse(digest=bytes(32), ids=[bytes(32)]).SerializeToString())

@@ -4,6 +4,7 @@
 #include "rpc/certs/identity.h"
 #include "rpc/certs/identity_uri.h"
 #include "tests/lib/certificates.h"
+#include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
 #include <mbedtls/oid.h>
@@ -89,6 +90,13 @@ static void a_uri_that_names_nobody_is_refused(void **state)
         URI "school/9007199254740992",
         URI "school/18446744073709551617",
         URI "school/",
+        URI "roles",
+        URI "roles/",
+        URI "roles/,",
+        URI "roles/head,",
+        URI "roles/head,,pupil",
+        URI "calls/JournalService/Append",
+        URI "events/" NAME_63,
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -98,6 +106,7 @@ static void a_uri_that_names_nobody_is_refused(void **state)
         }
         assert_int_equal(identity.kind, 0);
         assert_int_equal(identity.school_count, 0);
+        assert_false(identity_is_limited(&identity));
     }
     struct identity identity = {0};
     static const char hidden[] = URI "operator/olga\0.founder";
@@ -155,6 +164,46 @@ static void an_authority_is_nobody_else(void **state)
     assert_int_equal(cluster[15], 0xab);
     assert_false(identity_read_authority_uri(bytes_of(node, sizeof node - 1), cluster));
     assert_false(identity_read_authority_uri(bytes_of(longer, sizeof longer - 1), cluster));
+}
+
+/* Words of few letters are often the start or the end of each other. */
+static void a_limit_allows_its_words_and_no_other(void **state)
+{
+    enum { ROUNDS = 300, WORDS = 6 };
+    static const char *const words[WORDS] = {"a", "ab", "b", "ba", "aba", "a_b"};
+    struct random_stream random = {.state = 1};
+    (void)state;
+    for (unsigned round = 0; round < ROUNDS; round++) {
+        const enum identity_limit limit = round % IDENTITY_LIMITS;
+        const unsigned chosen = 1 + random_below(&random, (1 << WORDS) - 1);
+        struct identity written = {0}, read = {0};
+        char uri[IDENTITY_LIMIT_URI_SIZE], *list = written.limits.lists[limit];
+        for (unsigned i = 0, size = 0; i < WORDS; i++) {
+            if ((chosen >> i & 1) != 0) {
+                size += (unsigned)snprintf(
+                    list + size, IDENTITY_LIST_SIZE - size, "%s%s", size > 0 ? "," : "", words[i]);
+            }
+        }
+        assert_int_equal(add(&read, identity_limit_uri(&written, limit, uri)), STATUS_OK);
+        assert_int_equal(add(&read, uri), STATUS_UNAUTHENTICATED);
+        assert_true(identity_is_limited(&read) && identity_equal(&read, &written));
+        assert_false(identity_equal(&read, &(struct identity){0}));
+        for (unsigned i = 0; i < WORDS; i++) {
+            assert_int_equal(identity_allows(&read, limit, words[i]), chosen >> i & 1);
+            assert_true(identity_allows(&read, (limit + 1) % IDENTITY_LIMITS, words[i]));
+        }
+    }
+}
+
+static void a_list_is_never_cut_short(void **state)
+{
+    char uri[IDENTITY_LIMIT_URI_SIZE];
+    (void)state;
+    for (int size = IDENTITY_LIST_SIZE - 1; size <= IDENTITY_LIST_SIZE; size++) {
+        struct identity identity = {0};
+        (void)snprintf(uri, sizeof uri, URI "events/%0*d", size, 0);
+        assert_int_equal(add(&identity, uri) == STATUS_OK, size < IDENTITY_LIST_SIZE);
+    }
 }
 
 /* ---- certificates ---- */
@@ -292,6 +341,9 @@ static void a_certificate_that_fits_nobody_is_refused(void **state)
         {{{WEB_URI, URI_OF("https://school.example")}, CLIENT, false}, "not zhurnal://"},
         {{{WEB_URI, URI_OF("zhurnal://" OTHER "/school/7")}, CLIENT, false}, "two clusters"},
         {{{URI_OF(URI "operator/olga"), URI_OF(URI "school/7")}, CLIENT, false}, "names schools"},
+        {{{URI_OF(URI "auditor/a"), URI_OF(URI "roles/head")}, CLIENT, false}, "names roles"},
+        {{{WEB_URI, URI_OF("zhurnal://" OTHER "/roles/head")}, CLIENT, false}, "two clusters"},
+        {{{URI_OF("zhurnal://" OTHER "/roles/head"), WEB_URI}, CLIENT, false}, "two clusters"},
         {{{WEB_URI, {(enum certificate_name)0x81, "web@school.example", 0}}, CLIENT, false},
             "no URI, DNS name or address"},
         {{{NODE_URI, NODE_HOST}, NO_USAGES, true}, "an authority's certificate"},
@@ -332,6 +384,8 @@ int main(void)
         cmocka_unit_test(a_uri_that_names_nobody_is_refused),
         cmocka_unit_test(a_certificate_has_one_principal_in_one_cluster),
         cmocka_unit_test(schools_are_kept_in_order_and_each_once),
+        cmocka_unit_test(a_limit_allows_its_words_and_no_other),
+        cmocka_unit_test(a_list_is_never_cut_short),
         cmocka_unit_test(an_authority_is_nobody_else),
         cmocka_unit_test(certificates_as_ours_are_read),
         cmocka_unit_test(a_certificate_that_fits_nobody_is_refused),

@@ -80,8 +80,8 @@ static void assert_same_sets(const struct orders *a, const struct orders *b)
 {
     uint8_t first[SHA256_SIZE];
     uint8_t second[SHA256_SIZE];
-    orders_digest(a, first);
-    orders_digest(b, second);
+    orders_digest(a, true, first);
+    orders_digest(b, true, second);
     assert_int_equal(orders_count(a), orders_count(b));
     assert_memory_equal(first, second, SHA256_SIZE);
 }
@@ -253,7 +253,7 @@ static void saving_keeps_what_another_process_has_saved(void **state)
 
 /* ---- GIVE_BACK ---- */
 
-enum manner { BOTH_GIVE, CALLER_ONLY_TAKES, NODE_WITHHOLDS };
+enum manner { BOTH_GIVE, CALLER_ONLY_TAKES, NODE_WITHHOLDS, ONE_IS_OLD };
 
 /* Returns the number of calls, or the status of a failure. */
 static int exchange(struct orders *caller, struct orders *node, enum manner manner)
@@ -267,6 +267,8 @@ static int exchange(struct orders *caller, struct orders *node, enum manner mann
         struct arena arena;
         Zhurnal__V1__ExchangeOrdersResponse response;
         arena_init(&arena, 1 << 20);
+        /* An old caller does not set it, and an old node does not read it. */
+        exchange.request.with_limited = exchange.request.with_limited && manner != ONE_IS_OLD;
         assert_int_equal(
             order_exchange_answer(node, &exchange.request, &arena, &response, NULL), STATUS_OK);
         response.n_orders = manner == NODE_WITHHOLDS ? 0 : response.n_orders;
@@ -336,6 +338,31 @@ static void a_node_that_holds_back_does_not_keep_its_caller(void **state)
     assert_int_equal(exchange(f->other, f->orders, NODE_WITHHOLDS), STATUS_MALFORMED);
 }
 
+static struct certificate certify_limited(struct fixture *f)
+{
+    static const struct identity_limits limits = {{"guardian", "Append", "AbsenceReported"}};
+    struct certificate_request request = certificates_client(IDENTITY_FRONTEND, "vendor");
+    request.limits = &limits;
+    return certify(&f->signer, request);
+}
+
+static void a_limited_certificate_goes_only_to_those_who_can_read_it(void **state)
+{
+    struct fixture *f = *state;
+    (void)certify_limited(f);
+    revoke_operator(&f->signer, "duty");
+    for (size_t node_has_it = 0; node_has_it < 2; node_has_it++) {
+        struct orders *other = empty_set(f->authority);
+        struct orders *sides[] = {f->orders, other};
+        assert_int_equal(exchange(sides[node_has_it], sides[!node_has_it], ONE_IS_OLD), 2);
+        assert_int_equal(orders_count(other), 1);
+        assert_non_null(orders_revocation(other, IDENTITY_OPERATOR, "duty"));
+        assert_int_equal(exchange(sides[node_has_it], sides[!node_has_it], BOTH_GIVE), 2);
+        assert_same_sets(f->orders, other);
+        orders_destroy(other);
+    }
+}
+
 /* ---- renewal ---- */
 
 static const struct order *renew(struct fixture *f, const struct certificate *old, int64_t at_s)
@@ -362,6 +389,17 @@ static void a_machine_takes_only_a_longer_certificate_for_its_key_that_has_begun
     assert_null(orders_longest(f->orders, &own, f->now_s));
     assert_ptr_equal(orders_longest(f->orders, &own, f->now_s + DAY_S), renewed);
     assert_null(orders_longest(f->orders, &renewed->certificate, f->now_s + DAY_S));
+}
+
+static void a_renewal_keeps_the_limits(void **state)
+{
+    struct fixture *f = *state;
+    const struct certificate own = certify_limited(f);
+    struct certificate renewed = renew(f, &own, f->now_s)->certificate;
+    assert_string_equal(renewed.identity.limits.lists[IDENTITY_EVENTS], "AbsenceReported");
+    assert_true(certificate_can_replace(&renewed, &own));
+    renewed.identity.limits.lists[IDENTITY_EVENTS][0] = '\0';
+    assert_false(certificate_can_replace(&renewed, &own));
 }
 
 static void the_same_key_for_another_school_or_host_is_no_renewal(void **state)
@@ -614,6 +652,8 @@ int main(void)
         TEST_WITH_FIXTURE(any_two_sets_become_their_union),
         TEST_WITH_FIXTURE(a_node_that_holds_back_does_not_keep_its_caller),
         TEST_WITH_FIXTURE(a_machine_takes_only_a_longer_certificate_for_its_key_that_has_begun),
+        TEST_WITH_FIXTURE(a_limited_certificate_goes_only_to_those_who_can_read_it),
+        TEST_WITH_FIXTURE(a_renewal_keeps_the_limits),
         TEST_WITH_FIXTURE(the_same_key_for_another_school_or_host_is_no_renewal),
         TEST_WITH_FIXTURE(a_moved_node_takes_one_more_host_and_gains_no_time),
         TEST_WITH_FIXTURE(a_renewed_authority_lasts_thirty_years_and_is_chosen),
