@@ -12,6 +12,12 @@ bool messages_is_of_staff(uint32_t role)
     return role != ROLE(GUARDIAN) && role != ROLE(PUPIL);
 }
 
+bool messages_reads_as_staff(uint32_t role, uint32_t barred_roles)
+{
+    const uint32_t of_family = 1U << ROLE(GUARDIAN) | 1U << ROLE(PUPIL);
+    return messages_is_of_staff(role) && (barred_roles | of_family) != UINT32_MAX;
+}
+
 uint64_t messages_class_of(struct facts *facts, const struct fact *sent, uint64_t pupil)
 {
     const struct fact *enrolled = people_enrolment(facts, pupil, sent->day);
@@ -22,7 +28,7 @@ uint64_t messages_class_of(struct facts *facts, const struct fact *sent, uint64_
 
 static bool reads_as(const struct message_reader *reader, uint32_t role)
 {
-    return reader->role == 0 || reader->role == role;
+    return (reader->role == 0 || reader->role == role) && (reader->barred_roles >> role & 1) == 0;
 }
 
 /* Whether the fact is the GuardianLinked that holds today, and is not restricted. */
@@ -45,7 +51,7 @@ uint64_t messages_child(const struct message_reader *reader, const struct fact *
 
 static bool reads_work(const struct message_reader *reader)
 {
-    return messages_is_of_staff(reader->role) &&
+    return messages_reads_as_staff(reader->role, reader->barred_roles) &&
         (reader->reads_all || people_is_at_work(reader->facts, reader->person, reader->today));
 }
 

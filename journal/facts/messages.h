@@ -32,7 +32,8 @@ enum message_way {
 struct message_reader {
     struct facts *facts;
     uint64_t person;
-    uint32_t role; /* The zhurnal.v1.Role in which he reads; 0: in any. */
+    uint32_t role;         /* The zhurnal.v1.Role in which he reads; 0: in any. */
+    uint32_t barred_roles; /* As 1 << role: he does not read in these, whatever `role` says. */
     uint32_t today;
     bool reads_all; /* An auditor asks: neither a dismissal nor a withdrawal hides a text. */
 };
@@ -69,5 +70,7 @@ uint64_t messages_child(const struct message_reader *reader, const struct fact *
 uint64_t messages_class_of(struct facts *facts, const struct fact *sent, uint64_t pupil);
 /* Whether what one writes or gets in this role is a letter of work. */
 bool messages_is_of_staff(uint32_t role);
+/* Whether a reader with these two fields of struct message_reader reads in a role of the staff. */
+bool messages_reads_as_staff(uint32_t role, uint32_t barred_roles);
 
 #endif

@@ -146,7 +146,7 @@ static bool find_pages(struct timetable *t, const Zhurnal__V1__GetTimetableReque
     case OF(WHOLE_SCHOOL):
         return add_school(t);
     default:
-        return add_teacher(t, t->reading->access.person);
+        return add_teacher(t, read_rights_own_teacher(&t->reading->access));
     }
 }
 

@@ -8,7 +8,8 @@ static bool may_read(const struct read_rights *access, const Zhurnal__V1__ListPa
 {
     switch ((int)request->of_case) {
     case ZHURNAL__V1__LIST_PAGES_REQUEST__OF_TEACHER:
-        return request->teacher == access->person || read_rights_to_all(access, READ_RIGHTS_ROSTER);
+        return request->teacher == read_rights_own_teacher(access) ||
+            read_rights_to_all(access, READ_RIGHTS_ROSTER);
     case ZHURNAL__V1__LIST_PAGES_REQUEST__OF_CLASS_ID:
         return read_rights_to_class(access, request->class_id) ||
             read_rights_to_all(access, READ_RIGHTS_ROSTER);
@@ -23,6 +24,7 @@ static bool find_pages(struct reading *reading, const Zhurnal__V1__ListPagesRequ
     struct day_span day, struct page_list *list)
 {
     uint64_t person = reading->access.person;
+    const uint64_t teacher = read_rights_own_teacher(&reading->access);
     switch ((int)request->of_case) {
     case ZHURNAL__V1__LIST_PAGES_REQUEST__OF_TEACHER:
         return pages_of_teacher(&reading->source, request->teacher, day, list);
@@ -31,8 +33,8 @@ static bool find_pages(struct reading *reading, const Zhurnal__V1__ListPagesRequ
     case ZHURNAL__V1__LIST_PAGES_REQUEST__OF_PUPIL:
         return pages_of_pupil(&reading->source, request->pupil, day, list);
     default:
-        return pages_of_teacher(&reading->source, person, day, list) &&
-            (request->day != 0 || pages_add_kept(&reading->source, person, day.to, list)) &&
+        return pages_of_teacher(&reading->source, teacher, day, list) &&
+            (request->day != 0 || pages_add_kept(&reading->source, teacher, day.to, list)) &&
             pages_of_pupil(&reading->source, person, day, list);
     }
 }

@@ -307,6 +307,7 @@ static bool tell_listener(struct listing *l, const Zhurnal__V1__Listener *listen
         .reading = l->reading, .source = &l->reading->source, .asked = &asked, .reply = &message};
     bool ok = true;
     read_rights_init(access, access->facts, listener->actor, access->reads_all, access->today);
+    read_rights_limit(access, r.source->reader->caller_roles);
     for (size_t i = 0; ok && i < l->count;) {
         zhurnal__v1__watch_changes_response__init(&message);
         message.index = l->facts[i].index;

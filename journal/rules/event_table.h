@@ -82,6 +82,9 @@ enum event_flag {
     EVENT_WAS_NOT_OF_HEADS = 1 << 14,
     /* Below level 12 only families record it, whatever else `by` has. */
     EVENT_WAS_OF_FAMILIES = 1 << 15,
+    /* It decides who signs in, or where a person's data is sent: a password, a session, a card, an
+     * address. A limited certificate neither records it nor reads it. */
+    EVENT_IS_OF_ACCOUNT = 1 << 16,
 };
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
@@ -154,7 +157,7 @@ struct event_row {
     uint16_t level;     /* The first feature level that knows it. */
     uint16_t gap_until; /* Levels above `level`, up to this one, refuse it. 0: none does. */
     uint16_t by;        /* enum event_by. */
-    uint16_t flags;     /* enum event_flag. */
+    uint32_t flags;     /* enum event_flag. */
     uint8_t limit;      /* enum event_limit. */
     struct event_persons persons;
     uint8_t texts;         /* enum event_texts. */

@@ -42,7 +42,7 @@ static bool check_school(struct judgement *j)
 static bool check_mix(struct judgement *j)
 {
     const Zhurnal__V1__Draft *draft = j->entry->draft;
-    uint16_t flags = 0;
+    uint32_t flags = 0;
     for (j->number = 1; j->number <= draft->n_events; j->number++) {
         const struct event_row *row =
             event_table_find((uint32_t)draft->events[j->number - 1]->kind_case);

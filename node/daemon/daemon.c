@@ -4,6 +4,7 @@
 #include "node/erasure/get_act.h"
 #include "node/members/join.h"
 #include "node/members/single_node.h"
+#include "node/service/limited.h"
 #include "node/service/totals_service.h"
 #include "rpc/reflection.h"
 #include "storage/bad_page.h"
@@ -179,6 +180,13 @@ static bool is_refused(void *context, const struct identity *identity)
     return daemon_refusal(d, identity) != NULL;
 }
 
+static int check_limits(void *context, struct rpc_call *call, const ProtobufCMessage *message,
+    const struct bytes *encoded, struct error *err)
+{
+    const struct daemon *d = context;
+    return limited_check(&d->service, call, message, encoded, err);
+}
+
 static void on_caller(void *context, struct bytes certificate, bool present)
 {
     struct daemon *d = context;
@@ -223,6 +231,7 @@ static int create_server(struct daemon *d, struct error *err)
         .on_answer = on_answer,
         .is_member = is_member,
         .is_refused = is_refused,
+        .check_limits = check_limits,
         .on_caller = on_caller,
         .on_expired = on_expired,
         .context = d};

@@ -2,6 +2,7 @@
  * and may change. */
 #include "journal/reads/get_proof.h"
 #include "node/service/access.h"
+#include "node/service/limited.h"
 #include "node/service/read.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/receipt.h"
@@ -20,7 +21,7 @@ struct proof_read {
  * everybody who has signed in call GetProof, so only the entry's own actor gets it. */
 static int find_added(struct proof_read *own, struct bytes payload, const Zhurnal__V1__Actor *asker)
 {
-    enum { ENTRY_DRAFT = 1, DRAFT_ACTOR = 3, ACTOR_PERSON = 1 };
+    enum { ENTRY_DRAFT = 1, DRAFT_ACTOR = 3, ACTOR_PERSON = 1, ACTOR_ROLE = 2 };
     struct wire_reader reader = wire_reader_of(payload);
     struct wire_field draft;
     struct bytes actor = bytes_of("", 0);
@@ -30,6 +31,12 @@ static int find_added(struct proof_read *own, struct bytes payload, const Zhurna
         wire_scalar(actor, ACTOR_PERSON, 0) != asker->person) {
         return error_set(&own->read.err, STATUS_DENIED,
             "with_added is for the author of the entry: name the actor that its draft names");
+    }
+    const uint32_t roles = limited_roles(&own->read.caller);
+    const uint64_t role = wire_scalar(actor, ACTOR_ROLE, 0);
+    if (roles != 0 && (role >= READ_RIGHTS_ROLES || (roles >> role & 1) == 0)) {
+        return error_set(&own->read.err, STATUS_DENIED,
+            "the entry was recorded in a role that this certificate lacks: ask without with_added");
     }
     if (tree_leaf_erase(reader.rest, NULL, NULL, &bare) == STATUS_OK) {
         own->added = bytes_of(arena_copy(&own->read.arena, bare.bytes, bare.size), bare.size);

@@ -2,6 +2,7 @@
 
 #include "node/common/logline.h"
 #include "node/service/access.h"
+#include "node/service/limited.h"
 #include "node/threads/pace.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/values.h"
@@ -90,6 +91,7 @@ static void run_for_caller(struct pool_job *job, const struct journal_reader *of
     const Zhurnal__V1__Principal caller = access_principal(&read->caller);
     struct journal_reader reader = *of_node;
     reader.caller = &caller;
+    reader.caller_roles = limited_roles(&read->caller);
     reader.unsure_ms = read->unsure_ms;
     reader.file_quota = read->service->config->file_quota;
     read->status = read->hooks->run(read, &reader);

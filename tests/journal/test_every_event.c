@@ -265,6 +265,81 @@ static void a_stranger_sees_it_in_no_answer_and_no_version(void **state)
     walk(try_strangers, 100);
 }
 
+/* ---- limited certificates ---- */
+
+static bool is_open_to_limited(const struct read_call *call)
+{
+    static const char open[] = " "
+#define LIMITED(service, Method) #Method " "
+#include "journal/reads/calls.def"
+        ;
+    char name[sizeof open];
+    (void)snprintf(name, sizeof name, " %s ", call->name);
+    return strstr(open, name) != NULL;
+}
+
+static void ask_limited(struct planted *p, uint64_t actor, Zhurnal__V1__Role role,
+    void (*check)(void *arg, const struct answered *answered))
+{
+    struct every_request every = planted_requests(p, actor);
+    every.caller_roles = 1U << role;
+    every.is_asked = is_open_to_limited;
+    every.with_reports = role == ROLE(GUARDIAN); /* They are refused, and so take no time. */
+    every.check = check;
+    every_request_ask(&every);
+}
+
+static void check_guardian(void *p, const struct answered *answered)
+{
+    const Zhurnal__V1__GetAccessResponse *access = (const void *)answered->reply;
+    check_family(p, answered);
+    for (size_t i = 0; answered->call->reading == reads_get_access && i < access->n_grants; i++) {
+        assert_int_equal(access->grants[i]->role, ROLE(GUARDIAN));
+        met++;
+    }
+    if (answered->call->request == &zhurnal__v1__run_report_request__descriptor) {
+        planted_fault(p, "a key for guardians gets a report");
+    }
+}
+
+static void check_no_history(void *p, const struct answered *answered)
+{
+    if (is_history(answered->call)) {
+        planted_fault(p, "GetHistory shows it to a limited certificate");
+    }
+}
+
+/* The requests name no role. The head and her teachers are also parents of VERA, and the deputy is
+ * no parent at all. */
+static void try_limits(struct planted *p)
+{
+    static const uint64_t staff[] = {DEPUTY, HEAD, TEACHER, CLASS_TEACHER};
+    struct school_draft *draft = rules_begin(p->school.f, HEAD, ROLE(HEAD), MONDAY);
+    for (size_t i = 1; i < sizeof staff / sizeof *staff; i++) {
+        Zhurnal__V1__GuardianLinked *linked = DRAFT_ADD(draft, guardian_linked, GUARDIAN_LINKED);
+        linked->guardian = staff[i];
+        linked->pupil = VERA;
+        linked->guardian_kind = ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_PARENT;
+    }
+    assert_int_equal(rules_end(p->school.f), 0);
+    if (!planted_take_step(p, PLANTED_RECORD)) {
+        return;
+    }
+    for (size_t i = 0; i < sizeof staff / sizeof *staff; i++) {
+        ask_limited(p, staff[i], ROLE(GUARDIAN), check_guardian);
+    }
+    if ((p->row->flags & EVENT_IS_OF_ACCOUNT) != 0) {
+        ask_limited(p, HEAD, ROLE(HEAD), check_no_history);
+        ask_limited(p, GUARDIAN, ROLE(GUARDIAN), check_no_history);
+    }
+}
+
+static void a_limited_certificate_reads_only_in_its_roles(void **state)
+{
+    (void)state;
+    walk(try_limits, 100);
+}
+
 /* ---- merges ---- */
 
 struct merged {
@@ -553,6 +628,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_planted_text_is_in_her_export_and_gone_after_erasure),
         cmocka_unit_test(a_stranger_sees_it_in_no_answer_and_no_version),
+        cmocka_unit_test(a_limited_certificate_reads_only_in_its_roles),
         cmocka_unit_test(no_dropped_id_remains_after_a_merge),
         cmocka_unit_test(each_pupil_in_an_answer_is_in_the_record_of_reads),
         cmocka_unit_test(no_other_stored_answer_changes),

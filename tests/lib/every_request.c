@@ -245,6 +245,7 @@ void every_request_ask(const struct every_request *every)
         .journal = &every->f->journal,
         .log = &log,
         .caller = every->actor != 0 ? &ledger_front_end : &ledger_auditor,
+        .caller_roles = every->caller_roles,
         .now_ms = every->f->ledger.clock_ms};
     const struct answered answered = {.reader = &reader, .arena = &arena};
     for (size_t i = 0; i < READ_CALLS; i++) {

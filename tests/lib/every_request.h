@@ -20,7 +20,8 @@ struct answered {
 
 struct every_request {
     struct rules_fixture *f;
-    uint64_t actor; /* 0: an auditor asks. */
+    uint64_t actor;        /* 0: an auditor asks. */
+    uint32_t caller_roles; /* As in struct journal_reader. */
     /* What is asked about. Each list ends at its first 0. An id of another kind gets the persons.
      */
     uint64_t persons[EVERY_IDS_MAX], pages[EVERY_IDS_MAX], classes[EVERY_IDS_MAX];

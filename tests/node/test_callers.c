@@ -5,6 +5,7 @@
 #include "node/files/files.h"
 #include "node/peers/peers.h"
 #include "node/service/append.h"
+#include "node/service/limited.h"
 #include "node/service/totals_service.h"
 #include "proto/codec/values.h"
 #include "rpc/client.h"
@@ -222,6 +223,12 @@ static void on_forwarded(
     append_take_forwarded(&f->service, call, request);
 }
 
+static int check_limits(void *context, struct rpc_call *call, const ProtobufCMessage *message,
+    const struct bytes *encoded, struct error *err)
+{
+    return limited_check(context, call, message, encoded, err);
+}
+
 static const struct peers_hooks hooks = {.connected = on_connected, .forwarded = on_forwarded};
 
 /* The head may read everything in the school. */
@@ -252,7 +259,8 @@ static void open_server(struct fixture *f)
     const struct peers_member member = {.node = MEMBER, .address = "127.0.0.1:1"};
     f->server_tls = certificates_context(f->authority, f->authority, TLS_SERVER, &node);
     f->peers_tls = certificates_context(f->authority, f->authority, TLS_CLIENT, &node);
-    const struct rpc_server_options options = {.tls = f->server_tls};
+    const struct rpc_server_options options = {
+        .tls = f->server_tls, .check_limits = check_limits, .context = &f->service};
     f->server = rpc_server_create(&f->loop, &options);
     f->health = health_service_create(f->server);
     assert_non_null(f->health);
@@ -489,6 +497,13 @@ static void every_caller_gets_what_the_table_says(void **state)
     assert_int_equal(wrong, 0);
 }
 
+static bool is_listed(const char *list, size_t row)
+{
+    char method[REQUEST_SIZE];
+    (void)snprintf(method, sizeof method, "%s/", strrchr(table[row].path, '/'));
+    return strstr(list, method) != NULL;
+}
+
 /* The request for a file names no recipient, so it asks for clear text. */
 static void a_copy_gets_encrypted_backups_and_nothing_else(void **state)
 {
@@ -498,14 +513,76 @@ static void a_copy_gets_encrypted_backups_and_nothing_else(void **state)
     struct tls_context *tls = context_of(f, COPY);
     struct rpc_channel *channel = open_channel(f, tls);
     for (size_t row = 0; row < ROWS; row++) {
-        char method[REQUEST_SIZE];
-        (void)snprintf(method, sizeof method, "%s/", strrchr(table[row].path, '/'));
         const enum grpc_code code = call(f, channel, row, false);
-        assert_int_equal(
-            code == GRPC_OK || code == GRPC_INVALID_ARGUMENT, strstr(open, method) != NULL);
-        assert_int_equal(code == GRPC_PERMISSION_DENIED, strstr(open, method) == NULL);
+        assert_int_equal(code == GRPC_OK || code == GRPC_INVALID_ARGUMENT, is_listed(open, row));
+        assert_int_equal(code == GRPC_PERMISSION_DENIED, !is_listed(open, row));
     }
     close_channel(f, channel, tls);
+}
+
+/* ---- limited certificates ---- */
+
+/* A call that is in neither list must be refused, and so must a new one. */
+static const char ALWAYS_OPEN[] = "/Status/Check/Watch/";
+static const char OPEN_TO_LIMITED[] =
+    "/Append/GetAccess/GetSchool/ListPersons/GetPerson/GetRoster/PreviewMerge/ListPages/GetPage"
+    "/GetDiary/GetClass/GetOverallMarks/ListOtherWorks/GetReportCard/GetTimetable/GetHistory"
+    "/ListMessages/ListAbsences/GetControl/GetYearResults/ListPrintouts/ListWitnesses/ListRequests"
+    "/ListErasures/WatchChanges/GetProof/WatchSchool/ListChanges/ListReports/RunReport/PutFile"
+    "/GetFile/ListFiles/ListSchools/";
+
+/* The calls of `open` get what the school's own front end gets, and all others are refused. */
+static void walk_with_limits(struct fixture *f, struct identity_limits limits, const char *open)
+{
+    /* There are many such walks, and each would wait for the watch of the health. */
+    const bool names_calls = limits.lists[IDENTITY_CALLS][0] != '\0';
+    struct certificate_request request = request_of(OURS);
+    request.limits = &limits;
+    struct tls_context *tls =
+        certificates_context(f->authority, f->authority, TLS_CLIENT, &request);
+    struct rpc_channel *channel = open_channel(f, tls);
+    unsigned wrong = 0;
+    for (size_t row = 0; row < ROWS; row++) {
+        const bool is_open = is_listed(open, row) || is_listed(ALWAYS_OPEN, row);
+        /* This node is at level 1, where an entry that is within the limits must wait. */
+        const int expected = !is_open    ? NO
+            : is_listed("/Append/", row) ? GRPC_UNAVAILABLE
+                                         : table[row].expected[OURS];
+        if (expected == STAYS && is_listed(ALWAYS_OPEN, row) && names_calls) {
+            continue;
+        }
+        const enum grpc_code code = call(f, channel, row, expected == STAYS);
+        if ((int)code != expected) {
+            print_error("%s, roles '%s', calls '%s': %s, not %s\n", table[row].path,
+                limits.lists[IDENTITY_ROLES], limits.lists[IDENTITY_CALLS],
+                grpc_code_name((int)code), grpc_code_name(expected));
+            wrong++;
+        }
+    }
+    close_channel(f, channel, tls);
+    assert_int_equal(wrong, 0);
+}
+
+/* The head reads, and a teacher records a mark. */
+static void a_limited_key_makes_only_the_open_calls_that_it_names(void **state)
+{
+    walk_with_limits(*state, (struct identity_limits){{"head,subject_teacher"}}, OPEN_TO_LIMITED);
+    for (size_t row = 0; row < ROWS; row++) {
+        struct identity_limits limits = {0};
+        char open[REQUEST_SIZE];
+        const char *method = strrchr(table[row].path, '/');
+        (void)snprintf(limits.lists[IDENTITY_CALLS], IDENTITY_LIST_SIZE, "%s", method + 1);
+        (void)snprintf(open, sizeof open, "%s/", is_listed(OPEN_TO_LIMITED, row) ? method : "");
+        walk_with_limits(*state, limits, open);
+    }
+}
+
+/* The requests that remain have no actor. An unknown role is one of a later version. */
+static void a_limited_key_acts_in_no_other_role(void **state)
+{
+    static const char open[] = "/Append/WatchSchool/ListChanges/ListSchools/";
+    walk_with_limits(*state, (struct identity_limits){{"guardian,pupil"}}, open);
+    walk_with_limits(*state, (struct identity_limits){{"librarian"}}, open);
 }
 
 /* Returns false if there was enough memory. */
@@ -662,6 +739,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(every_caller_gets_what_the_table_says),
         TEST_WITH_FIXTURE(a_copy_gets_encrypted_backups_and_nothing_else),
+        TEST_WITH_FIXTURE(a_limited_key_makes_only_the_open_calls_that_it_names),
+        TEST_WITH_FIXTURE(a_limited_key_acts_in_no_other_role),
         TEST_WITH_FIXTURE(every_call_ends_without_memory),
         TEST_WITH_FIXTURE(who_writes_without_end_is_held_up),
         TEST_WITH_FIXTURE(writes_that_have_waited_do_not_hold_up_the_loop),

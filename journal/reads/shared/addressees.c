@@ -9,6 +9,7 @@ struct message_reader addressees_actor(const struct reading *reading)
     return (struct message_reader){.facts = access->facts,
         .person = access->person,
         .role = access->role,
+        .barred_roles = access->barred_roles,
         .today = access->today,
         .reads_all = access->reads_all};
 }

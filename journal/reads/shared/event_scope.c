@@ -77,8 +77,17 @@ bool event_scope_may_read(
     struct reading *reading, const struct fact *fact, const struct event_scope *scope)
 {
     const struct read_rights *access = &reading->access;
+    const bool is_limited = reading->source.reader->caller_roles != 0;
+    /* An event that has left no fact comes without its kind, so it may be of an account too. */
+    const struct event_row *row = event_table_find(fact->kind);
+    if (is_limited && (row == NULL || (row->flags & EVENT_IS_OF_ACCOUNT) != 0)) {
+        return false;
+    }
     if (scope->is_for_head && read_rights_to_report(access, BY_HEAD, 0)) {
         return true;
+    }
+    if (scope->is_for_head && is_limited) {
+        return false; /* Its author may have written it in a role that the certificate lacks. */
     }
     if (scope->is_message || scope->is_for_head) {
         const struct message_reader actor = addressees_actor(reading);

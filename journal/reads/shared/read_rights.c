@@ -2,11 +2,15 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "journal/facts/messages.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+/* No person has this id. 0 would not do, because facts name it for "none". */
+#define NOBODY UINT64_MAX
 
 enum { GRANTS_FIRST = 8 };
 
@@ -175,6 +179,25 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
         }
     }
     grant_own_diary(access);
+}
+
+void read_rights_limit(struct read_rights *access, uint32_t roles)
+{
+    if (roles == 0) {
+        return;
+    }
+    const size_t count = access->count;
+    access->count = 0;
+    access->reads_all = false;
+    access->barred_roles = UINT32_MAX;
+    for (size_t i = 0; i < count; i++) {
+        Zhurnal__V1__Grant *grant = access->grants[i];
+        if ((roles >> grant->role & 1) != 0) {
+            access->grants[access->count++] = grant;
+            access->barred_roles &= ~(1U << grant->role);
+        }
+    }
+    access->person = access->count > 0 ? access->person : NOBODY;
 }
 
 /* ---- questions ---- */
@@ -384,9 +407,14 @@ bool read_rights_as_class_teacher(const struct read_rights *access, uint64_t cla
             people_class_teacher(access->facts, access->person, class_id, access->today) != NULL);
 }
 
+uint64_t read_rights_own_teacher(const struct read_rights *access)
+{
+    return messages_reads_as_staff(0, access->barred_roles) ? access->person : NOBODY;
+}
+
 bool read_rights_to_work_letters(const struct read_rights *access)
 {
-    return access->role != ROLE(GUARDIAN) && access->role != ROLE(PUPIL) &&
+    return messages_reads_as_staff(access->role, access->barred_roles) &&
         (access->reads_all || people_is_at_work(access->facts, access->person, access->today));
 }
 

@@ -38,7 +38,8 @@ extern const uint8_t access_table[READ_RIGHTS_ROLES]
 struct read_rights {
     struct facts *facts; /* As of now. */
     uint64_t person;
-    uint32_t role; /* Only what this role reads; 0: what any of the person's roles reads. */
+    uint32_t role;         /* Only what this role reads; 0: what any of the person's roles reads. */
+    uint32_t barred_roles; /* As 1 << role. Only read_rights_limit() sets any. */
     uint32_t today;
     bool reads_all;
     Zhurnal__V1__Grant **grants;
@@ -48,6 +49,10 @@ struct read_rights {
 /* actor may be NULL. The grants live in the facts' arena. */
 void read_rights_init(struct read_rights *access, struct facts *facts,
     const Zhurnal__V1__Actor *actor, bool reads_all, uint32_t today);
+
+/* For a limited certificate: the actor keeps only the grants of these roles (1 << role). If he has
+ * none, he is a stranger, and reads not even what is his own. With 0 nothing changes. */
+void read_rights_limit(struct read_rights *access, uint32_t roles);
 
 /* Whether the actor may see this thing of the whole school. */
 bool read_rights_to_all(const struct read_rights *access, enum read_rights_thing thing);
@@ -76,6 +81,9 @@ bool read_rights_as_family(const struct read_rights *access, uint64_t pupil);
 /* Whether the actor reads as today's class teacher of this class: a post that is only near does not
  * count. */
 bool read_rights_as_class_teacher(const struct read_rights *access, uint64_t class_id);
+/* The teacher whose pages and timetable are the actor's own. That is the actor in every role,
+ * unless the certificate bars all his roles of the staff. Then it is an id that nobody has. */
+uint64_t read_rights_own_teacher(const struct read_rights *access);
 /* Whether the actor reads what he has written or got as a member of the staff. */
 bool read_rights_to_work_letters(const struct read_rights *access);
 

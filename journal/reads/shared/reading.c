@@ -33,6 +33,7 @@ void reading_begin(struct reading *reading, const struct journal_reader *reader,
     }
     read_rights_init(&reading->access, now, values_message(request, "actor"), reads_all(reader),
         deadlines_day_at(now, reader->now_ms));
+    read_rights_limit(&reading->access, reader->caller_roles);
     reading->source.hides_reasons = !read_rights_to_all(&reading->access, READ_RIGHTS_STAFF);
 }
 

@@ -22,10 +22,11 @@ struct journal_reader {
     struct journal *journal;
     struct log_reader *log; /* Opened after views, so that it holds all that facts refer to. */
     const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
-    int64_t now_ms;                       /* Since 1970 UTC. It decides which rights hold today. */
-    int64_t unsure_ms;                    /* So much of it may be a jump (base/sure_time.h). */
-    uint64_t file_quota;                  /* Bytes of files that the node lets a school have. */
-    size_t text_max; /* Not 0: texts with more bytes are shortened. reading_fit() sets it. */
+    uint32_t caller_roles; /* Those of a limited certificate, as 1 << role. 0: it is not limited. */
+    int64_t now_ms;        /* Since 1970 UTC. It decides which rights hold today. */
+    int64_t unsure_ms;     /* So much of it may be a jump (base/sure_time.h). */
+    uint64_t file_quota;   /* Bytes of files that the node lets a school have. */
+    size_t text_max;       /* Not 0: texts with more bytes are shortened. reading_fit() sets it. */
     /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.
      */
     bool (*read_record)(void *arg, uint64_t index, struct record *record);
