@@ -2,6 +2,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/common/text_buffer.h"
+#include "cli/setup/cert/cert_limits.h"
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
 #include "rpc/certs/copy_identity.h"
@@ -194,6 +195,9 @@ static void show_callers(const struct takeover *t)
             if (copy != NULL) {
                 (void)fprintf(out_of(t), "%s    the copy %s: use zhurnalctl copy add %s instead\n",
                     head, copy, copy);
+            } else if (identity_is_limited(identity)) {
+                (void)fprintf(out_of(t), "%s    give --role, --call and --event again: ", head);
+                cert_limits_print(out_of(t), identity->name, &identity->limits);
             } else {
                 (void)fprintf(out_of(t), "%s    %s %s\n", head, identity_kind_text(identity->kind),
                     identity->name);

@@ -65,6 +65,7 @@ def found(here, a, b, c, own):
     count.expect("  and its head has a password", Browser(a.portal_port, "/s/77").choose_password("director", code))
     for command in (["portal", "add", own, "--name", "s77.example", "--school", "77"], ["set", "quota_mib", "700"],
                     ["cert", "issue", "--witness", "college", "--out", here / "witness"],
+                    ["cert", "issue", "--frontend", "sms", "--school", "77", "--role", "pupil", "--out", here / "sms"],
                     ["backup", "save", here / "first.backup"]):
         count.says(f"  {command[0]} {command[1]}", district(*command), 0)
     count.says("  and a witness looks", run("zhurnalctl", "witness", here / "witness"), 0)
@@ -114,7 +115,7 @@ def lost(here, old, a, b, c, own):
         join(machine, "--new-authority", fingerprint.upper())
     count.says("two of three get the new authority, whenever setup is killed", insist(new, "setup", a, b, own), 0,
                "quota_mib 700", "witness college", "copy add town", f"at {c.address} is shut out", "unusable",
-               "2 of 3 nodes vote")
+               "2 of 3 nodes vote", "frontend sms is limited to the roles pupil")
     join(c, "--new-authority", fingerprint)
     count.says("  and the third comes later", new("setup", c), 0, "3 of 3 nodes vote. Backups are encrypted.")
     count.expect("the configurations are as they were", all(path.read_text() == configs[path] for path in configs))

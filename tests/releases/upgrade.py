@@ -177,6 +177,21 @@ class Upgrade:
         self.expect("verify compares what the new node serves, and says that the old ones are not compared",
                     said == {node: (True, []) if node in self.upgraded else (False, ["release"]) for node in IDS}, result)
 
+    def a_limited_key_harms_no_old_program(self):
+        """The new nodes hold its certificate from here on, and the old programs exchange orders with them."""
+        vendor = self.here / "vendor"
+        self.ctl(self.new, "cert", "issue", "--frontend", "vendor", "--school", self.school_id, "--role", "guardian",
+                 "--out", vendor)
+        for node, port in self.ports.items():
+            result = self.new.run("zhurnalctl", "--endpoint", f"127.0.0.1:{port}", "--tls", vendor, "--as", "frontend",
+                                  "call", "Status", "{}", check=False)
+            self.expect(f"{node} takes a limited key only if it is upgraded",
+                        (result.returncode == 0) == (node in self.upgraded), result)
+        for programs in (self.new, self.old) if self.is_same_format else ():
+            result = self.ctl(programs, "cert", "list")
+            self.expect("  and old and new exchange their orders",
+                        result.returncode == 0 and b"gave no" not in result.stderr, result)
+
     def no_way_back(self, node):
         """An old version must not read half of what a new one has written."""
         self.nodes[node].terminate()
@@ -222,6 +237,7 @@ class Upgrade:
                                      stdin=subprocess.PIPE)
         self.old_programs_work("before the upgrade")
         self.upgrade("a1", signal.SIGTERM)
+        self.a_limited_key_harms_no_old_program()
         self.an_old_node_leads()
         self.upgrade("a2", signal.SIGKILL)
         self.lead_by(self.upgraded)

@@ -7,6 +7,7 @@
 #include "base/hex.h"
 #include "base/uuid.h"
 #include "cli/common/options.h"
+#include "cli/setup/cert/cert_limits.h"
 #include "rpc/certs/authority.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/certs/pem_file.h"
@@ -168,7 +169,8 @@ static int hand_on_orders(struct orders *orders, const char *out, struct error *
         has_statements = has_statements || order_der(orders_at(orders, i)).size == 0;
     }
     (void)snprintf(path, sizeof path, "%s/" ORDERS_FILE, out);
-    if (issue.request.kind == IDENTITY_AUDITOR && issue.request.school_count > 0) {
+    if (issue.request.limits != NULL ||
+        (issue.request.kind == IDENTITY_AUDITOR && issue.request.school_count > 0)) {
         return hand_on_orders_of_nodes(orders, path, err);
     }
     return has_statements ? orders_save(orders, path, err) : STATUS_OK;
@@ -194,6 +196,9 @@ static int sign(struct district_orders *district, const char *from, const char *
     if (!name_files(out, &files)) {
         return EXIT_WRONG_USE;
     }
+    if (cert_limits_keep(&issue.request, district->orders) != EXIT_OK) {
+        return EXIT_REFUSED;
+    }
     int status = authority_issue(authority, &issue.request, (int64_t)time(NULL), &issued, &err);
     if (status == STATUS_OK) {
         status = directory_make_one(out, &err);
@@ -215,6 +220,9 @@ static int sign(struct district_orders *district, const char *from, const char *
         return say_error(&err);
     }
     printf("%s, %s\n", files.certificate, files.key);
+    if (issue.request.limits != NULL) {
+        cert_limits_print(stdout, issue.request.name, issue.request.limits);
+    }
     return EXIT_OK;
 }
 
@@ -266,6 +274,9 @@ static int issue_one(const struct context *context)
     }
     if (issue.request.kind == IDENTITY_FRONTEND && issue.request.school_count == 0) {
         say("which schools does the front end serve? give --school ID for each");
+        return EXIT_WRONG_USE;
+    }
+    if (cert_limits_of_options(&issue.request) != EXIT_OK) {
         return EXIT_WRONG_USE;
     }
     issue.request.hosts = issue.hosts;
@@ -346,6 +357,9 @@ static const struct option_row options[] = {
     {"witness", .take = take_who, .arg = &kinds[5]},
     {"address", .take = take_address},
     {"school", .take = take_school},
+    {"role", .take = cert_limits_take_role},
+    {"call", .take = cert_limits_take_call},
+    {"event", .take = cert_limits_take_event},
     {"out", .text = &issue.out},
     {"name", .text = &issue.name},
     {"days", .number = &issue.days, .low = 1, .high = DAYS_MAX},
@@ -420,9 +434,14 @@ const struct command cert_command = {
             "    FILE is the kind, such as node or witness, unless --name is given.\n"
             "    To renew a certificate, issue it into another --out. Then replace both\n"
             "    files.\n"
+            "    These options limit a front end. Repeat each for more. Such a key gets no\n"
+            "    Replay and no accounts, and runs no portal. A name keeps its limits.\n"
+            "  --role ROLE    it reads and writes only in this role, such as guardian\n"
+            "  --call CALL    it makes only this call, such as ListAbsences\n"
+            "  --event EVENT  it records only this event, such as AbsenceReported\n"
             "zhurnalctl cert list\n"
             "    Exchanges the orders with all nodes. Prints each certificate with its end\n"
-            "    and its use, who is revoked, and the recipient of backups.\n"
+            "    and its use, the limits, who is revoked, and the recipient of backups.\n"
             "zhurnalctl cert renew --tls DIR\n"
             "    Gives 30 years to the authority, to the callers that setup has made in\n"
             "    DIR, and to the keys that nodes and portals show now. They fetch their\n"

@@ -6,6 +6,7 @@
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "cli/setup/cert/cert.h"
+#include "cli/setup/cert/cert_limits.h"
 
 #include <jansson.h>
 
@@ -107,12 +108,13 @@ static json_t *certificate_to_json(const struct order_round *round, const struct
         (void)json_array_append_new(
             schools, json_integer((json_int_t)certificate->identity.schools[i]));
     }
-    return json_pack("{ss ss ss so ss sI sI ss sI}", "order", "certificate", "kind", kind_of(order),
-        "name", certificate->identity.name, "schools", schools, "key",
+    return json_pack("{ss ss ss so ss sI sI ss sI so}", "order", "certificate", "kind",
+        kind_of(order), "name", certificate->identity.name, "schools", schools, "key",
         hex_encode(certificate->key_sha256, SHA256_SIZE, key), "begins_ms",
         (json_int_t)certificate->not_before_s * MS_IN_S, "ends_ms",
         (json_int_t)certificate->not_after_s * MS_IN_S, "state", state_of(round, order), "seen_ms",
-        (json_int_t)cert_use_of(round, order).last_ms);
+        (json_int_t)cert_use_of(round, order).last_ms, "limits",
+        cert_limits_to_json(&certificate->identity));
 }
 
 static json_t *order_to_json(const struct order_round *round, const struct order *order)
@@ -227,6 +229,21 @@ static void print_statement(const struct orders *orders, const struct order *ord
     (void)putchar('\n');
 }
 
+/* The certificates of a name stand together, and share a line. */
+static void print_limits(const struct orders *orders, const struct order **sorted, size_t count)
+{
+    const struct identity *last = NULL;
+    for (size_t i = 0; i < count; i++) {
+        const struct identity *identity = &sorted[i]->certificate.identity;
+        const bool is_told = last != NULL && strcmp(last->name, identity->name) == 0 &&
+            identity_limits_equal(&last->limits, &identity->limits);
+        if (identity_is_limited(identity) && !is_told && !orders_revoked(orders, identity)) {
+            cert_limits_print(stdout, identity->name, &identity->limits);
+            last = identity;
+        }
+    }
+}
+
 static int print_table(const struct order_round *round, const struct order **sorted, size_t count)
 {
     struct cli_table table;
@@ -237,6 +254,7 @@ static int print_table(const struct order_round *round, const struct order **sor
     }
     int status = table_write(&table, stdout);
     table_deinit(&table);
+    print_limits(round->district.orders, sorted, at);
     for (; at < count; at++) {
         print_statement(round->district.orders, sorted[at]);
     }

@@ -1,0 +1,31 @@
+/* The options --role, --call and --event of cert issue, and how limits are printed.
+ * node/service/limited.h says what they mean. Threads: one. */
+#ifndef CLI_SETUP_CERT_CERT_LIMITS_H
+#define CLI_SETUP_CERT_CERT_LIMITS_H
+
+#include "rpc/certs/authority.h"
+#include "rpc/orders/orders.h"
+
+#include <jansson.h>
+
+#include <stdio.h>
+
+/* For rows of struct option_row. They need no arg. */
+bool cert_limits_take_role(void *arg, const char *text);
+bool cert_limits_take_call(void *arg, const char *text);
+bool cert_limits_take_event(void *arg, const char *text);
+
+/* Gives the request the limits of the options. Returns the exit code. */
+int cert_limits_of_options(struct certificate_request *request);
+
+/* All certificates of a name have the same limits, because only a whole name can be revoked. So a
+ * request without limits gets those of its name, borrowed from the orders, and one with other
+ * limits is refused. Returns the exit code. */
+int cert_limits_keep(struct certificate_request *request, const struct orders *orders);
+
+/* A line such as "frontend sms is limited to the roles guardian; the calls GetDiary". */
+void cert_limits_print(FILE *out, const char *name, const struct identity_limits *limits);
+/* An object with a list for each limit that there is, or null. The caller owns it. */
+json_t *cert_limits_to_json(const struct identity *identity);
+
+#endif
