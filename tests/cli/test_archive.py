@@ -272,10 +272,11 @@ def check_tables(count, archive):
     count.expect("  verify.py says that it does not compare them", "\nTables not compared" in said, said)
     (copy / "drawn").unlink()
     make_sums_right(copy)
-    code, said, errors = run("archive", "verify", copy)
+    code, said, errors = run("archive", "verify", copy, "--redraw", archive.with_name("redrawn-older"))
     count.expect(
-        "archive verify warns of a forgery that poses as an older archive",
-        code == 0 and "Tables not compared" in said and "entries are of a later one" in said and "WARNING" in errors,
+        "archive verify refuses a forgery that poses as an older archive, and still writes the true tables",
+        code == 1 and "drawn: the file is missing" in said and "whole" not in said and "too new" in errors
+        and archive.with_name("redrawn-older").is_dir(),
         said,
         errors,
     )

@@ -273,7 +273,7 @@ static void archive_verify_notices_a_false_label(void **state)
     expect_said("differ", "row_missing");
     year_archive_free(before);
     remove_file(ARCHIVE_DRAWN);
-    expect_said("not compared", "");
+    expect_said("differ", "'kind': 'file_missing', 'file': 'drawn'");
     replace(ARCHIVE_DRAWN, "format 2", "format 3");
     expect_said("it says that a later release", "forged");
     replace(ARCHIVE_DRAWN, "nodes 12", "nodes 10");
@@ -567,6 +567,15 @@ static void below_level_11_only_an_older_node_under_writes_is_not_compared(void 
     expect_agreement(YEAR);
     replace(MARKS, ";3;1;", ";5;1;");
     expect_said("differ", MARKS);
+    remove_file(ARCHIVE_DRAWN);
+    expect_said("not compared", "");
+    remove_file(ARCHIVE_DRAWN);
+    for (size_t i = file_count; i > 0; i--) {
+        if (strstr(files[i - 1].name, "tables/") != NULL) {
+            remove_file(files[i - 1].name);
+        }
+    }
+    expect_said("differ", "'kind': 'file_missing', 'file': 'tables/'");
     maker.is_old_node = true;
     expect_agreement(YEAR);
     maker.before_call = rename_meanwhile;

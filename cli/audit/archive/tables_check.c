@@ -85,6 +85,29 @@ static int redraw_older(struct archive_files files, const struct archive_finding
     return status;
 }
 
+static bool has_tables(struct archive_files files)
+{
+    for (size_t i = 0; i < files.count; i++) {
+        if (strncmp(files.at[i].name, "tables/", strlen("tables/")) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Every release writes tables, and one that knows these entries writes `drawn` too. */
+static void check_unlabelled(struct archive_files files, uint32_t level, struct tables_check *check)
+{
+    struct archive_difference missing = {
+        .kind = ARCHIVE_FILE_MISSING, .row = "", .heading = "", .shown = "", .truth = ""};
+    check->reason = "it looks like an archive of an earlier release";
+    check->lacks_label = level >= LEVEL_OF_DRAWN;
+    if (check->lacks_label || !has_tables(files)) {
+        missing.file = check->lacks_label ? ARCHIVE_DRAWN : "tables/";
+        note_difference(check, &missing);
+    }
+}
+
 int tables_check_run(struct archive_files files, const struct archive_findings *found,
     bool needs_truth, struct tables_check *check, struct error *err)
 {
@@ -92,9 +115,7 @@ int tables_check_run(struct archive_files files, const struct archive_findings *
     const uint32_t level = redraw_entries_level(files);
     *check = (struct tables_check){.outcome = TABLES_NOT_COMPARED, .differences = json_array()};
     if (label == NULL) {
-        check->reason = level < LEVEL_OF_DRAWN
-            ? "it looks like an archive of an earlier release"
-            : "it looks like an archive of an earlier release, but its entries are of a later one";
+        check_unlabelled(files, level, check);
         return needs_truth ? redraw_older(files, found, &check->truth, err) : STATUS_OK;
     }
     int status = read_drawn(label->bytes, level, &check->drawn, err);
@@ -209,7 +230,12 @@ void tables_check_add_json(const struct tables_check *check, json_t *object)
 
 void tables_check_warn(const struct tables_check *check)
 {
-    if (check->outcome == TABLES_DIFFER) {
+    if (check->lacks_label) {
+        say("the archive does not verify: its entries are too new for an archive without the "
+            "file " ARCHIVE_DRAWN
+            ", so its tables may be forged. Do not sign it. If a program of 0.2.0 has "
+            "made it, make it again with this one. --redraw DIR writes the true tables");
+    } else if (check->outcome == TABLES_DIFFER) {
         say("the archive does not verify: its tables are not those that its entries give. Do not "
             "sign it. --redraw DIR writes the true tables. If nobody has edited the files, run "
             "zhurnalctl verify on the cluster");
@@ -219,7 +245,8 @@ void tables_check_warn(const struct tables_check *check)
         }
     } else if (check->outcome == TABLES_NOT_COMPARED) {
         say("WARNING: the marks in journal/ and tables/ were NOT verified. A forger can make any "
-            "archive look like this one. Read the tables that --redraw DIR writes, or make the "
+            "archive of such old entries look like this one. Read the tables that --redraw DIR "
+            "writes, or make the "
             "archive again when all nodes and programs are upgraded");
     } else if (check->is_dated_early) {
         say("WARNING: the tables are dated before the last entry, so they may lack later absences "

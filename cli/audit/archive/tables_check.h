@@ -15,6 +15,7 @@ struct tables_check {
     enum tables_outcome outcome;
     const char *reason;         /* Why they are not compared. */
     struct archive_drawn drawn; /* It borrows from the files. */
+    bool lacks_label;           /* It has no file `drawn`, although its entries need one. */
     bool is_dated_early;        /* Its day is before that of its last entry. */
     json_t *differences;        /* As the command prints them. */
     struct year_archive *truth; /* NULL: the tables were not made again. */
