@@ -41,9 +41,11 @@ struct command {
     const char *summary;              /* One line. */
     const char *help;                 /* Usage and options. */
     const struct option_row *options; /* The last row is {0}. NULL: it has none of its own. */
-    int operands_max;                 /* Arguments that are no options. */
-    int wrong_use;                    /* The exit code for wrong options. 0: EXIT_WRONG_USE. */
-    const char *usual_caller;         /* For context.usual. */
+    const struct option_row *shared;  /* Those of another command, which it takes too. */
+    bool has_home;    /* Its first operand is a directory, which may hold its certificate. */
+    int operands_max; /* Arguments that are no options. */
+    int wrong_use;    /* The exit code for wrong options. 0: EXIT_WRONG_USE. */
+    const char *usual_caller; /* For context.usual. */
     /* argv holds the operands alone. Returns the exit code. */
     int (*run)(const struct context *context, int argc, char **argv);
 };

@@ -5,12 +5,14 @@
 #include "base/file.h"
 #include "cli/common/text_buffer.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
-enum { TIMEOUT_MAX_S = 86400 };
+enum { TIMEOUT_MAX_S = 86400, JOINED_ROWS_MAX = 32 };
 
 /* ---- where to call ---- */
 
@@ -82,6 +84,30 @@ bool options_from_directory(struct context *context)
     return good;
 }
 
+static bool has_certificate(const char *dir, const char *name)
+{
+    char path[CLI_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%s/%s.pem", dir, name);
+    return access(path, F_OK) == 0;
+}
+
+/* The command line wins over the directory, and the directory over the environment. */
+static void take_home(struct context *context, const char *dir)
+{
+    /* Nothing sets the environment here. NOLINTBEGIN(concurrency-mt-unsafe) */
+    const bool is_tls_given = context->tls != NULL && context->tls != getenv("ZHURNAL_TLS");
+    const bool is_as_inherited = context->as != NULL && context->as == getenv("ZHURNAL_AS");
+    /* NOLINTEND(concurrency-mt-unsafe) */
+    if (is_tls_given || context->cert != NULL || dir[0] == '\0' ||
+        (context->tls != NULL && !has_certificate(dir, "ca"))) {
+        return;
+    }
+    context->tls = dir;
+    if (is_as_inherited && !has_certificate(dir, context->as)) {
+        context->as = NULL;
+    }
+}
+
 int options_save_endpoints(const char *dir, const struct context *endpoints)
 {
     char path[CLI_PATH_SIZE];
@@ -150,6 +176,24 @@ bool options_number(const char *name, const char *text, uint64_t low, uint64_t h
 
 /* ---- the command line ---- */
 
+static const struct option_row *rows_of(
+    const struct command *command, struct option_row joined[JOINED_ROWS_MAX])
+{
+    const struct option_row *const tables[] = {command->options, command->shared};
+    size_t count = 0;
+    if (command->shared == NULL) {
+        return command->options;
+    }
+    for (size_t i = 0; i < sizeof tables / sizeof(const struct option_row *); i++) {
+        for (const struct option_row *row = tables[i]; row->name != NULL; row++) {
+            assert(count + 1 < JOINED_ROWS_MAX);
+            joined[count++] = *row;
+        }
+    }
+    joined[count] = (struct option_row){0};
+    return joined;
+}
+
 static enum options_result read_all(struct context *context, const struct command *command,
     bool stops_at_operand, int argc, char **argv, int *operands)
 {
@@ -172,7 +216,8 @@ static enum options_result read_all(struct context *context, const struct comman
     struct error err;
     snprintf(
         name, sizeof name, "zhurnalctl%s%s", command->name[0] != '\0' ? " " : "", command->name);
-    const struct option_rows rows = {.own = command->options,
+    struct option_row joined[JOINED_ROWS_MAX];
+    const struct option_rows rows = {.own = rows_of(command, joined),
         .common = common,
         .stops_at_operand = stops_at_operand,
         .command = name};
@@ -201,5 +246,8 @@ enum options_result options_read(
         return OPTIONS_WRONG;
     }
     context->usual = command->usual_caller;
+    if (result == OPTIONS_READ && command->has_home && *operands < argc) {
+        take_home(context, argv[*operands]);
+    }
     return result == OPTIONS_READ && !options_from_directory(context) ? OPTIONS_WRONG : result;
 }

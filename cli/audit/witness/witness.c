@@ -158,9 +158,8 @@ static int watch(struct cli_session *session, const char *dir)
     return code;
 }
 
-static int run(const struct context *given, int argc, char **argv)
+static int run(const struct context *context, int argc, char **argv)
 {
-    static struct context context;
     static struct cli_session session;
     if (argc == 0 || argv[0][0] == '\0') {
         say("where does the witness keep what it has seen? give a directory: see 'zhurnalctl "
@@ -175,22 +174,15 @@ static int run(const struct context *given, int argc, char **argv)
         struct findings findings;
         findings_init(&findings);
         witness_compare(argv[0], other, &wish, &findings);
-        return findings_end(&findings, given->json, NULL);
+        return findings_end(&findings, context->json, NULL);
     }
-    context = *given;
-    if (context.tls == NULL && context.cert == NULL) {
-        context.tls = argv[0];
-    }
-    if (!options_from_directory(&context)) {
-        return FINDING_UNKNOWN;
-    }
-    if (context.endpoint_count == 0 && context.tls != NULL) {
+    if (context->endpoint_count == 0 && context->tls != NULL) {
         say("which nodes? write each HOST:PORT on a line of %s/" ENDPOINTS_FILE
             ", or give --endpoint",
-            context.tls);
+            context->tls);
         return FINDING_UNKNOWN;
     }
-    if (session_open(&session, &context) != EXIT_OK) {
+    if (session_open(&session, context) != EXIT_OK) {
         return FINDING_UNKNOWN;
     }
     int code = watch(&session, argv[0]);
@@ -233,6 +225,7 @@ const struct command witness_command = {
             "    Checks that two witnesses were shown the same history. OTHER is a copy of\n"
             "    the other one's directory; it needs no key files. This calls no node.\n",
     .options = options,
+    .has_home = true,
     .operands_max = 1,
     .wrong_use = FINDING_UNKNOWN,
     .usual_caller = "witness",
