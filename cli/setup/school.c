@@ -624,6 +624,13 @@ static int run_change(const struct context *context, int argc)
     return code;
 }
 
+static bool has_authority_key(const struct context *context)
+{
+    char path[CLI_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%s/ca.key", context->tls != NULL ? context->tls : "");
+    return context->tls != NULL && access(path, F_OK) == 0;
+}
+
 /* list, close and reopen. */
 static int run_for_listed(const struct context *context, int argc, const char *verb)
 {
@@ -639,6 +646,9 @@ static int run_for_listed(const struct context *context, int argc, const char *v
     }
     if (closes && !read_closing(&wish, reason)) {
         return EXIT_WRONG_USE;
+    }
+    if (lists && context->endpoint_count > 0 && !has_authority_key(context)) {
+        return school_list_names(context);
     }
     struct district_directory *district = &adding.district;
     int code = reach_cluster(context);
@@ -745,7 +755,7 @@ const struct command school_command = {
             "    Prints a new code for today's head, who has forgotten the password.\n"
             "zhurnalctl school list --tls DIR\n"
             "    Lists the schools, with their addresses, heads, days of closing, zones and\n"
-            "    planned changes.\n"
+            "    planned changes. An auditor gets the numbers and the names.\n"
             "zhurnalctl school change --tls DIR --school ID [--name NAME] [--zone ZONE]\n"
             "    Renames the school, or corrects its zone, from today or from the day of\n"
             "    --from on. Printouts of earlier days and all verdicts stay. To correct a\n"

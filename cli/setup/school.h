@@ -106,6 +106,8 @@ const Zhurnal__V1__Person *school_head_among(const struct rpc_answer *heads, uin
 const char *school_address(
     const struct district_directory *district, uint64_t school, char address[SCHOOL_ADDRESS_SIZE]);
 int school_list(struct district_directory *district);
+/* For a caller without the district's directory, such as an auditor: only ids and names. */
+int school_list_names(const struct context *context);
 
 /* ---- school_choice.c ---- */
 

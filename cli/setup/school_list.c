@@ -2,6 +2,7 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "base/zone_text.h"
+#include "cli/client/school_names.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/school.h"
@@ -279,5 +280,44 @@ int school_list(struct district_directory *district)
     }
     table_deinit(&table);
     rpc_answer_deinit(&answer);
+    return code;
+}
+
+static int show_names(const struct school_names *names, bool json)
+{
+    struct cli_table table;
+    int code = EXIT_OK;
+    table_init(&table, ">school\tname");
+    for (size_t i = 0; i < names->count && code == EXIT_OK; i++) {
+        const Zhurnal__V1__ListedSchool *listed = names->at[i];
+        if (json) {
+            code =
+                json_out_print(json_pack("{so so sb}", "school", json_out_decimal(listed->school),
+                    "name", json_out_text(listed->name), "closed", listed->closed));
+        } else {
+            table_add(&table, "%" PRIu64 "\t%s", listed->school, as_cell(listed->name));
+        }
+    }
+    if (!json && table_write(&table, stdout) == STATUS_NO_MEMORY) {
+        say("out of memory");
+        code = EXIT_REFUSED;
+    }
+    table_deinit(&table);
+    return code;
+}
+
+int school_list_names(const struct context *context)
+{
+    struct cli_session session;
+    struct school_names names;
+    int code = session_open(&session, context);
+    if (code != EXIT_OK) {
+        return code;
+    }
+    code = school_names_read(&names, &session)
+        ? show_names(&names, context->json)
+        : say_failure(names.answer.code, names.answer.sentence);
+    school_names_free(&names);
+    session_close(&session);
     return code;
 }
