@@ -164,9 +164,9 @@ static int verify_piece(const struct context *context, const struct evidence *pi
             (json_int_t)piece->school_index, "result",
             calls ? witness_word_text(found.word) : NULL));
     } else {
-        printf("The cluster has signed that entry %" PRIu64 " of school %" PRIu64
-               " stands at index %" PRIu64 ".\n%s\n",
-            piece->school_index, checkpoint.school, receipt_index(piece->leaf_data),
+        printf("The cluster has signed that school %" PRIu64 " has the entry at index %" PRIu64
+               ".\nThe line \"index\" in the file is only a part of the proof.\n%s\n",
+            checkpoint.school, receipt_index(piece->leaf_data),
             !calls               ? "To ask whether the journal still has it, add --endpoint."
                 : found.is_later ? "The journal has this entry, but a later one was changed since "
                                    "the receipt was made.\nNo recovery explains that."
