@@ -1,5 +1,6 @@
 #include "cli/audit/against.h"
 
+#include "base/array.h"
 #include "base/time_units.h"
 #include "cli/audit/replay_show.h"
 #include "cli/repair/new_epoch.h"
@@ -25,37 +26,53 @@ static struct against_school *find_school(const struct against *against, uint64_
     return NULL;
 }
 
-static void follow_school(struct against *against, uint64_t school)
+static struct log_recovery *recoveries_of(const struct against *against, size_t *count)
 {
-    if (find_school(against, school) == NULL) {
-        against->schools[against->school_count++].school = school;
+    *count = against->recoveries.size / sizeof(struct log_recovery);
+    return (void *)against->recoveries.bytes;
+}
+
+/* Call it before the school's first entry, so the recoveries up to now have kept none. */
+static int follow_school(struct against *against, uint64_t id)
+{
+    if (find_school(against, id) != NULL) {
+        return STATUS_OK;
     }
+    struct against_school *grown = array_grow(
+        against->schools, against->school_count + 1, sizeof *grown, &against->school_room);
+    if (grown == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    against->schools = grown;
+    struct against_school *school = &grown[against->school_count++];
+    *school = (struct against_school){.school = id};
+    size_t count;
+    const struct log_recovery *earlier = recoveries_of(against, &count);
+    int status = STATUS_OK;
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        const struct proof_recovery none_kept = {.epoch = earlier[i].epoch};
+        status = buffer_append(&school->recoveries, &none_kept, sizeof none_kept);
+    }
+    return status;
 }
 
 int against_open(struct against *against, const struct evidence_list *evidence, uint32_t group)
 {
-    size_t most = evidence->count;
-    for (size_t i = 0; i < evidence->count; i++) {
-        most += evidence_checkpoints(&evidence->pieces[i].report.checkpoints).count;
-    }
-    *against = (struct against){.group = group,
-        .results = calloc(evidence->count + 1, sizeof *against->results),
-        .schools = calloc(most + 1, sizeof *against->schools)};
-    if (against->results == NULL || against->schools == NULL) {
-        return STATUS_NO_MEMORY;
-    }
-    for (size_t i = 0; i < evidence->count; i++) {
+    *against = (struct against){
+        .group = group, .results = calloc(evidence->count + 1, sizeof *against->results)};
+    int status = against->results != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    for (size_t i = 0; i < evidence->count && status == STATUS_OK; i++) {
         const struct evidence *piece = &evidence->pieces[i];
         against->results[against->count++].evidence = piece;
         if (piece->kind != EVIDENCE_REPORT) {
-            follow_school(against, piece->checkpoint.school);
+            status = follow_school(against, piece->checkpoint.school);
         }
         const struct evidence_checkpoints trees = evidence_checkpoints(&piece->report.checkpoints);
-        for (size_t k = 0; k < trees.count; k++) {
-            follow_school(against, trees.at[k].school);
+        for (size_t k = 0; k < trees.count && status == STATUS_OK; k++) {
+            status = follow_school(against, trees.at[k].school);
         }
     }
-    return STATUS_OK;
+    return status;
 }
 
 void against_close(struct against *against)
@@ -66,6 +83,7 @@ void against_close(struct against *against)
     for (size_t i = 0; i < against->school_count; i++) {
         buffer_deinit(&against->schools[i].indexes);
         buffer_deinit(&against->schools[i].recoveries);
+        buffer_deinit(&against->schools[i].leaves);
     }
     free(against->results);
     free(against->schools);
@@ -74,12 +92,6 @@ void against_close(struct against *against)
 }
 
 /* ---- the whole log ---- */
-
-static struct log_recovery *recoveries_of(const struct against *against, size_t *count)
-{
-    *count = against->recoveries.size / sizeof(struct log_recovery);
-    return (void *)against->recoveries.bytes;
-}
 
 static uint64_t entries_up_to(const struct against_school *school, uint64_t index)
 {
@@ -235,6 +247,10 @@ static int take_entry(struct against *against, struct against_school *school,
             result->entry = against_describe(record, verdict);
         }
     }
+    if (against->keeps_leaves &&
+        buffer_append(&school->leaves, hashed.leaf, sizeof hashed.leaf) != STATUS_OK) {
+        return STATUS_NO_MEMORY;
+    }
     return buffer_append(&school->indexes, &record->index, sizeof record->index);
 }
 
@@ -250,6 +266,10 @@ int against_take(
     verdict_hash(verdict, of_verdict);
     note_time(against, record);
     /* An entry that does not decode is in no tree. */
+    if (against->keeps_leaves && verdict->school_index != 0 &&
+        follow_school(against, verdict->school) != STATUS_OK) {
+        return STATUS_NO_MEMORY;
+    }
     struct against_school *school =
         verdict->school_index != 0 ? find_school(against, verdict->school) : NULL;
     const int status =
@@ -261,9 +281,13 @@ int against_take(
 int against_know_recoveries(
     struct against *against, const struct checkpoint *present, const struct buffer *recoveries)
 {
+    if (against->keeps_leaves && follow_school(against, present->school) != STATUS_OK) {
+        return STATUS_NO_MEMORY;
+    }
     struct against_school *school = find_school(against, present->school);
     const struct proof_history shown = evidence_history(recoveries);
     against->first_epoch = evidence_first_epoch(&shown, present);
+    against->epoch = present->epoch;
     return school != NULL && recoveries->size > 0
         ? buffer_append(&school->recoveries, recoveries->bytes, recoveries->size)
         : STATUS_OK;

@@ -36,6 +36,7 @@ struct against_school {
     struct merkle_stream tree;
     struct buffer indexes;    /* In the log, as uint64_t: one for each entry. */
     struct buffer recoveries; /* An array of struct proof_recovery. */
+    struct buffer leaves;     /* Only with keeps_leaves. */
 };
 
 struct against {
@@ -43,7 +44,10 @@ struct against {
     struct against_result *results; /* In the order of the evidence. */
     size_t count;
     struct against_school *schools;
-    size_t school_count;
+    size_t school_count, school_room;
+    /* Set it after against_open(): it follows every school that it meets, and keeps the leaves,
+     * as evidence for a later time. */
+    bool keeps_leaves;
     uint64_t records;
     uint8_t digest[SHA256_SIZE];
     uint64_t first_epoch, epoch;

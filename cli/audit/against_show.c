@@ -122,7 +122,9 @@ static void say_signature(const struct evidence *piece, const struct note_keys *
 {
     struct checkpoint checkpoint;
     struct error err;
-    if (keys->count == 0) {
+    if (evidence_is_of_audit(piece)) {
+        say("it says that zhurnalctl audit has made it, so the cluster has not signed it");
+    } else if (keys->count == 0) {
         say("its signature was not checked: name the cluster's log.pub by --keys");
     } else if (checkpoint_open(buffer_bytes(&piece->note), keys, &checkpoint, &err) != STATUS_OK) {
         say("but it has no valid signature of the cluster, so it may be damaged or made up: %s",

@@ -3,7 +3,6 @@
 #include "base/array.h"
 #include "base/file.h"
 #include "cli/common/command.h"
-#include "proto/proof/witness_dir.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -81,6 +80,30 @@ static int read_leaves(struct evidence_list *list, const char *directory, struct
     return evidence_add(list, &piece, err);
 }
 
+int evidence_add_held(
+    struct evidence_list *list, const char *directory, struct witness_copy *held, struct error *err)
+{
+    if (held->note.size == 0) {
+        return STATUS_OK;
+    }
+    struct evidence piece = {.kind = EVIDENCE_LEAVES,
+        .file = directory,
+        .checkpoint = held->checkpoint,
+        .note = held->note,
+        .leaves = held->leaves,
+        .recoveries = held->recoveries,
+        .knows_recoveries = true};
+    *held = (struct witness_copy){0};
+    return evidence_add(list, &piece, err);
+}
+
+bool evidence_is_of_audit(const struct evidence *piece)
+{
+    static const char line[] = "\n— " EVIDENCE_AUDIT_SIGNER " ";
+    const struct bytes note = buffer_bytes(&piece->note);
+    return note.size > 0 && memmem(note.data, note.size, line, strlen(line)) != NULL;
+}
+
 static int read_witnessed_school(
     struct evidence_list *list, const char *directory, uint64_t school, struct error *err)
 {
@@ -93,17 +116,7 @@ static int read_witnessed_school(
                 school, kept.path, kept.cases[i].number);
         }
     }
-    if (status == STATUS_OK && kept.held.note.size > 0) {
-        struct evidence piece = {.kind = EVIDENCE_LEAVES,
-            .file = directory,
-            .checkpoint = kept.held.checkpoint,
-            .note = kept.held.note,
-            .leaves = kept.held.leaves,
-            .recoveries = kept.held.recoveries,
-            .knows_recoveries = true};
-        kept.held = (struct witness_copy){0};
-        status = evidence_add(list, &piece, err);
-    }
+    status = status == STATUS_OK ? evidence_add_held(list, directory, &kept.held, err) : status;
     witness_school_free(&kept);
     return status;
 }

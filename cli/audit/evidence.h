@@ -7,6 +7,7 @@
 
 #include "proto/proof/comparison.h"
 #include "proto/proof/receipt.h"
+#include "proto/proof/witness_dir.h"
 
 enum { EVIDENCE_FILE_MAX = 16 << 20, EVIDENCE_PIECES_MAX = 4096 };
 
@@ -70,8 +71,20 @@ int evidence_read(struct evidence_list *list, const char *path, struct error *er
 int evidence_parse(
     struct evidence_list *list, const char *name, struct bytes file, struct error *err);
 
+/* Whether a report may quote this text. No part of it can then be taken for evidence, or for a sign
+ * of damage. */
+bool evidence_may_quote(const char *text);
+
 /* Moves the piece into the list. If that fails, the piece is freed. */
 int evidence_add(struct evidence_list *list, struct evidence *piece, struct error *err);
+
+/* The same for what a directory in a witness's form holds of one school. It may be nothing. */
+int evidence_add_held(struct evidence_list *list, const char *directory, struct witness_copy *held,
+    struct error *err);
+
+/* Under this name `audit` signs the checkpoints that it has computed itself. */
+#define EVIDENCE_AUDIT_SIGNER "zhurnalctl-audit"
+bool evidence_is_of_audit(const struct evidence *piece);
 
 void evidence_free(struct evidence_list *list);
 

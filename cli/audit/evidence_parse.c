@@ -589,6 +589,16 @@ static int parse_objects(const struct parser *p, char *text)
 
 /* ---- a file ---- */
 
+/* JSON, quoted-printable and times need one of these signs. All else that counts is a long word. */
+bool evidence_may_quote(const char *text)
+{
+    size_t word = 0;
+    for (const char *at = text; *at != '\0' && word <= NUMBER_DIGITS_MAX; at++) {
+        word = plain_of((unsigned char)*at) > ' ' ? word + 1 : 0;
+    }
+    return word <= NUMBER_DIGITS_MAX && strpbrk(text, "{=:") == NULL;
+}
+
 static int found_nothing(const struct parser *p, const char *text)
 {
     const char *why = text[strspn(text, " \n")] == '\0'

@@ -1,9 +1,10 @@
 /* zhurnalctl verify: judges the whole log anew, compares the nodes with each other, and what they
  * serve with the result. */
+#include "cli/audit/verify.h"
+
 #include "base/hex.h"
 #include "cli/audit/against_show.h"
 #include "cli/audit/log_keys.h"
-#include "cli/audit/verify_report.h"
 #include "cli/audit/verify_school.h"
 #include "cli/client/present_nodes.h"
 #include "cli/common/options.h"
@@ -36,7 +37,28 @@ static struct {
     char *other_entry;             /* What a copy has where it differs from the longest one. */
     struct erased_findings erased; /* Of the copy that lacks most texts. */
     uint64_t uncovered;            /* Erased parts of backups that no act covers. */
+    struct verify_observer *observer;
+    struct school_names names; /* Empty if the observer has them. */
 } verify;
+
+static const struct school_names *school_names(void)
+{
+    return verify.observer->schools != NULL ? verify.observer->schools : &verify.names;
+}
+
+/* Only the report in Russian has names, and it can do without them. */
+static void read_school_names(const struct context *context)
+{
+    if (verify.observer->schools == NULL && !context->json && verify.session.tls != NULL) {
+        (void)school_names_read(&verify.names, &verify.session);
+    }
+}
+
+static int log_is_wrong(void)
+{
+    verify.observer->is_log_wrong = true;
+    return EXIT_REFUSED;
+}
 
 /* ---- copies ---- */
 
@@ -178,14 +200,14 @@ static int check_erased(const struct verify_copy *copy, struct error *err)
         say("%s: index %" PRIu64 ": part %" PRIu32 " is withheld, and no block covers it",
             copy->name, found.unblocked.index, found.unblocked.part);
         say("this is a forgery, unless a head has recorded a block while verify ran: verify again");
-        return EXIT_REFUSED;
+        return log_is_wrong();
     }
     if (found.uncovered == 0) {
         return EXIT_OK;
     }
     verify.uncovered = found.uncovered > verify.uncovered ? found.uncovered : verify.uncovered;
     verify_report_say_uncovered(copy->name, &found, copy->backup != NULL);
-    return copy->backup != NULL ? EXIT_OK : EXIT_REFUSED;
+    return copy->backup != NULL ? EXIT_OK : log_is_wrong();
 }
 
 /* The longest copy is judged, and the others are compared with it. */
@@ -210,6 +232,7 @@ static int verify_copies(void)
         code = code == EXIT_OK ? check_erased(copy, &err) : code;
         if (err.status != STATUS_OK) {
             say("%s: %s", copy->name, err.text);
+            code = err.status == STATUS_CORRUPT ? log_is_wrong() : code;
         }
         if (copy->chain != NULL) {
             backup_find_advise(copy->chain);
@@ -246,6 +269,7 @@ static int compare_and_report(const struct context *context)
         .copies = verify.copies,
         .copy_count = verify.count,
         .against = &verify.against,
+        .schools = school_names(),
         .comparison = &verify.comparison.outcome,
         .erased = verify.erased,
         .by = verified_by(),
@@ -261,11 +285,14 @@ static int compare_and_report(const struct context *context)
     if (verifier_list_checkpoints(&verify.verifier, &made.checkpoints, &err) != STATUS_OK) {
         say("%s", err.text);
     } else if (!is_same) {
-        (void)verify_report_write_failure(&made, context->json, stdout);
+        (void)verify_report_deliver(&made, false, context->json, verify.observer);
     } else {
         const bool is_log_right = comparison_run(&verify.comparison) == EXIT_OK;
         comparison_say(made.comparison);
-        if (is_log_right && verify_report_write(&made, context->json, stdout) == STATUS_OK &&
+        if (!is_log_right) {
+            code = log_is_wrong();
+        } else if (verify_report_deliver(&made, true, context->json, verify.observer) ==
+                STATUS_OK &&
             comparison_count_differing(made.comparison) == 0) {
             code = EXIT_OK;
         }
@@ -286,7 +313,8 @@ static int verify_in(const char *path, const struct context *context)
         say("out of memory");
         code = EXIT_REFUSED;
     }
-    if (verify.evidence.count > 0) {
+    verify.against.keeps_leaves = verify.observer->take != NULL;
+    if (verify.evidence.count > 0 || verify.against.keeps_leaves) {
         verify.verifier.on_judged = take_judged;
         verify.verifier.arg = &verify.against;
     }
@@ -307,6 +335,7 @@ static int verify_log(const struct context *context)
     if (code == EXIT_OK && !scratch_make(path)) {
         code = EXIT_REFUSED;
     } else if (code == EXIT_OK) {
+        read_school_names(context);
         code = verify_in(path, context);
         scratch_remove(path);
     }
@@ -350,7 +379,7 @@ static int check_schools_of_evidence(void)
                 piece->file);
             return EXIT_WRONG_USE;
         }
-        if (!is_about_the_schools(piece->file)) {
+        if (piece->file != verify.observer->past && !is_about_the_schools(piece->file)) {
             say("%s is about none of the schools that are verified", piece->file);
             return EXIT_WRONG_USE;
         }
@@ -374,12 +403,17 @@ static int verify_schools(void)
     verify.comparison.outcome.choice = UNCOMPARED_SOME_SCHOOLS;
     int code = check_cluster_of_evidence(tls_context_identity(verify.session.tls)->cluster);
     code = code == EXIT_OK ? check_schools_of_evidence() : code;
+    if (code == EXIT_OK) {
+        read_school_names(verify.session.context);
+    }
     for (size_t i = 0; i < verify.school_count && code <= EXIT_REFUSED; i++) {
         int ended = verify_school(&(struct verify_school){.session = &verify.session,
             .school = verify.schools[i],
             .evidence = &verify.evidence,
             .keys = &verify.keys,
-            .by = verified_by()});
+            .by = verified_by(),
+            .schools = school_names(),
+            .observer = verify.observer});
         code = code == EXIT_OK ? ended : code;
     }
     return code;
@@ -421,14 +455,14 @@ static int verify_with_nodes(const struct context *given)
     return code;
 }
 
-/* Operands come only from `backup verify --against`. Together they name one backup. */
-static int run(const struct context *context, int argc, char **argv)
+struct evidence_list *verify_evidence(void)
 {
-    if (argc > 0) {
-        (void)take_copy((struct verify_copy){.name = argv[0],
-            .backup = argv[0],
-            .paths = {.at = (const char *const *)argv, .count = (size_t)argc}});
-    }
+    return &verify.evidence;
+}
+
+int verify_run(const struct context *context, struct verify_observer *observer)
+{
+    verify.observer = observer;
     /* Nobody who changes a node may know the sample beforehand. The seed is short enough to type.
      */
     uint64_t *seed = &verify.comparison.outcome.seed;
@@ -444,12 +478,26 @@ static int run(const struct context *context, int argc, char **argv)
     }
     evidence_free(&verify.evidence);
     const struct comparison_outcome *outcome = &verify.comparison.outcome;
-    const bool lacks_answers = code == EXIT_OK && verify.must_compare &&
-        outcome->scope != COMPARE_NONE && !comparison_covers_cluster(outcome);
-    return lacks_answers ? EXIT_UNREACHABLE : code;
+    school_names_free(&verify.names);
+    observer->skips_comparison = outcome->scope == COMPARE_NONE;
+    observer->lacks_answers = code == EXIT_OK && verify.must_compare &&
+        !observer->skips_comparison && !comparison_covers_cluster(outcome);
+    return observer->lacks_answers ? EXIT_UNREACHABLE : code;
 }
 
-static const struct option_row options[] = {
+/* Operands come only from `backup verify --against`. Together they name one backup. */
+static int run(const struct context *context, int argc, char **argv)
+{
+    static struct verify_observer nobody;
+    if (argc > 0) {
+        (void)take_copy((struct verify_copy){.name = argv[0],
+            .backup = argv[0],
+            .paths = {.at = (const char *const *)argv, .count = (size_t)argc}});
+    }
+    return verify_run(context, &nobody);
+}
+
+const struct option_row verify_options[] = {
     {"data", .take = take_directory},
     {"backup", .take = take_backup},
     {"backup-key", .text = &verify.backup_key},
@@ -493,7 +541,7 @@ const struct command verify_command = {
             "    Compares the entries of a school with the checkpoint that each node has\n"
             "    signed, and does not judge them anew. An auditor of some schools gets this\n"
             "    for those schools, also without --school.\n",
-    .options = options,
+    .options = verify_options,
     .usual_caller = "auditor",
     .run = run,
 };

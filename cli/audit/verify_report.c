@@ -36,7 +36,7 @@ static void name_nodes(const struct verify_report *report, char text[NODES_SIZE]
     }
 }
 
-static void put_label(FILE *out, const char *label)
+void verify_report_put_label(FILE *out, const char *label)
 {
     enum { LABEL_WIDTH = 20 };
     (void)fprintf(out, "%s%*s", label, LABEL_WIDTH - (int)text_width(label, strlen(label)), "");
@@ -47,7 +47,7 @@ static void put(FILE *out, const char *label, const char *format, ...)
 static void put(FILE *out, const char *label, const char *format, ...)
 {
     va_list arguments;
-    put_label(out, label);
+    verify_report_put_label(out, label);
     va_start(arguments, format);
     (void)vfprintf(out, format, arguments);
     va_end(arguments);
@@ -73,10 +73,46 @@ static void write_head(const struct verify_report *report, FILE *out)
         time_text_of_s(counts->last_ms / MS_IN_S, TIME_AS_RUSSIAN, last));
 }
 
+/* The times above the digest are evidence, and stay in UTC. A name that would spoil the report as
+ * evidence is left out. */
+static void write_schools(const struct verify_report *report, FILE *out)
+{
+    static const struct school_names unnamed;
+    const struct school_names *schools = report->schools;
+    char now[LOCAL_TIME_SIZE];
+    const char *label = "Школа";
+    for (size_t i = 0; i < schools->count; i++) {
+        if (report->tree == NULL || report->tree->checkpoint.school == schools->at[i]->school) {
+            verify_report_put_label(out, label);
+            school_names_write(evidence_may_quote(schools->at[i]->name) ? schools : &unnamed,
+                schools->at[i]->school, out);
+            (void)fputc('\n', out);
+            label = "";
+        }
+    }
+    put(out, "Местное время", "%s", school_names_time(schools, report->now_s, now));
+}
+
+static void write_conclusion(const struct verify_report *report, FILE *out)
+{
+    const struct comparison_outcome *comparison = report->comparison;
+    if (comparison_count_differing(comparison) > 0) {
+        put(out, "Вывод", "Серверы хранят не то, что следует из записей.");
+        return;
+    }
+    put(out, "Вывод", "Записи согласованы%s%s.",
+        report->against->count > 0 ? ", и сверенное прошлое не изменилось"
+                                   : ", но не доказано, что журнал не переписали целиком",
+        comparison_is_complete(comparison) ? "" : "; сверено не всё");
+}
+
 static void write_against(const struct verify_report *report, FILE *out)
 {
+    if (report->against->count == 0) {
+        (void)fputs("С прошлым не сверялось\n", out);
+    }
     for (size_t next = 0; next < report->against->count;) {
-        put_label(out, next == 0 ? "Совпадает с" : "");
+        verify_report_put_label(out, next == 0 ? "Совпадает с" : "");
         against_show_file(report->against, &next, out);
         (void)fputc('\n', out);
     }
@@ -112,6 +148,15 @@ static void write_checkpoints(const struct verify_report *report, FILE *out)
     }
 }
 
+static void write_findings(const struct verify_report *report, FILE *out)
+{
+    write_schools(report, out);
+    write_conclusion(report, out);
+    write_erased(report, out);
+    write_against(report, out);
+    comparison_write_report(report->comparison, verify_report_put_label, out);
+}
+
 static void write_log_text(const struct verify_report *report, FILE *out)
 {
     const struct verifier_counts *counts = report->counts;
@@ -130,9 +175,7 @@ static void write_log_text(const struct verify_report *report, FILE *out)
     put(out, "С опозданием", "%" PRIu64, counts->late);
     put(out, "С продлением срока", "%" PRIu64, counts->extended);
     put(out, "Контрольная сумма", "%s", hex_encode(report->digest, SHA256_SIZE, digest));
-    write_erased(report, out);
-    write_against(report, out);
-    comparison_write_report(report->comparison, put_label, out);
+    write_findings(report, out);
     write_checkpoints(report, out);
 }
 
@@ -145,9 +188,7 @@ static void write_school_text(const struct verify_report *report, FILE *out)
     put(out, "Отклонено", "%" PRIu64, report->counts->refused);
     put(out, "Повторов", "%" PRIu64, report->counts->duplicates);
     put(out, "Восстановлений", "%" PRIu64, report->counts->recoveries);
-    write_erased(report, out);
-    write_against(report, out);
-    comparison_write_report(report->comparison, put_label, out);
+    write_findings(report, out);
     (void)fputs("\nЗаписи совпадают с подписанной контрольной точкой:\n\n", out);
     (void)fwrite(note.data, 1, note.size, out);
     (void)fputc('\n', out);
@@ -253,9 +294,20 @@ int verify_report_write(const struct verify_report *report, bool json, FILE *out
     return ferror(out) ? STATUS_IO : STATUS_OK;
 }
 
-int verify_report_write_failure(const struct verify_report *report, bool json, FILE *out)
+int verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
+    const struct verify_observer *observer)
 {
-    return json ? write_json(report, json_object(), out) : STATUS_OK;
+    int status = STATUS_OK;
+    if (!observer->prints_nothing && is_confirmed) {
+        status = verify_report_write(report, json, stdout);
+    } else if (!observer->prints_nothing && json) {
+        /* Nothing that could be filed as a report, but only what became of each piece. */
+        status = write_json(report, json_object(), stdout);
+    }
+    if (observer->take != NULL) {
+        observer->take(observer->arg, report, is_confirmed);
+    }
+    return status;
 }
 
 void verify_report_say_uncovered(

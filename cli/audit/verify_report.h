@@ -9,6 +9,7 @@
 #include "base/uuid.h"
 #include "cli/audit/against.h"
 #include "cli/audit/verify_copy.h"
+#include "cli/client/school_names.h"
 #include "journal/verifier.h"
 
 #include <stdio.h>
@@ -23,7 +24,8 @@ struct verify_report {
     /* A report of one school has these two: what each node has signed, and the largest of them. */
     const struct evidence_list *trees;
     const struct evidence *tree;
-    const struct against *against;
+    struct against *against;
+    const struct school_names *schools;
     const struct comparison_outcome *comparison;
     struct erased_findings erased; /* Of the copy that lacks most texts. */
     uint8_t cluster[UUID_SIZE];
@@ -31,12 +33,32 @@ struct verify_report {
     int64_t now_s;  /* Since 1970 UTC. */
 };
 
+/* For a command that runs a verification as a part of its work. `verify` leaves it zeroed. */
+struct verify_observer {
+    const struct school_names *schools;
+    const char *past; /* The `file` of its own evidence, which may also be of other schools. */
+    bool prints_nothing;
+    /* Gets each report of a sound log. It may take the leaves out of report->against.
+     * is_confirmed: the log agrees with all evidence. Only then what the nodes serve is compared.
+     */
+    void (*take)(void *arg, const struct verify_report *report, bool is_confirmed);
+    void *arg;
+
+    /* The verification sets these. */
+    bool is_log_wrong;     /* It has failed at a difference, and not at an obstacle. */
+    bool skips_comparison; /* --compare none */
+    bool lacks_answers;    /* Its exit code is that of --must-compare. */
+};
+
+/* Prints the report, or the failure, and shows it to the observer. Returns as the next. */
+int verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
+    const struct verify_observer *observer);
+
 /* STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 int verify_report_write(const struct verify_report *report, bool json, FILE *out);
 
-/* The log does not confirm the evidence. Writes nothing that could be filed as a report: as JSON
- * only what became of each piece, and as text nothing. */
-int verify_report_write_failure(const struct verify_report *report, bool json, FILE *out);
+/* Begins a line of the report. */
+void verify_report_put_label(FILE *out, const char *label);
 
 /* Names the first erased part that no act covers, and says what that means. */
 void verify_report_say_uncovered(

@@ -29,6 +29,12 @@ static int no_memory(void)
     return EXIT_REFUSED;
 }
 
+static int log_is_wrong(const struct job *job)
+{
+    job->order->observer->is_log_wrong = true;
+    return EXIT_REFUSED;
+}
+
 /* ---- what the nodes have signed ---- */
 
 static int take_proof(
@@ -89,7 +95,7 @@ static int fetch_tree(struct job *job, unsigned endpoint)
     merkle_root_of(bytes_of(tree->leaves.bytes, fits ? tree->leaves.size : 0), root);
     if (!fits || memcmp(root, tree->checkpoint.root, SHA256_SIZE) != 0) {
         say("%s: its leaves do not give the root that it has signed", tree->file);
-        return EXIT_REFUSED;
+        return log_is_wrong(job);
     }
     return EXIT_OK;
 }
@@ -120,7 +126,7 @@ static int check_erased(struct job *job, unsigned endpoint)
     if (found.uncovered > 0) {
         verify_report_say_uncovered(job->trees.pieces[endpoint].file, &found, false);
     }
-    return found.uncovered > 0 ? EXIT_REFUSED : EXIT_OK;
+    return found.uncovered > 0 ? log_is_wrong(job) : EXIT_OK;
 }
 
 static int take_entry(
@@ -157,12 +163,12 @@ static int compare_with_trees(const struct job *job, unsigned endpoint)
                 name, result->school_index, job->order->school, result->index,
                 i == endpoint ? "this node" : result->evidence->file);
             say("%s has: %s", name, result->entry != NULL ? result->entry : "an entry");
-            return EXIT_REFUSED;
+            return log_is_wrong(job);
         }
         if (i == endpoint && result->word != WITNESS_SAME) {
             say("%s has signed %" PRIu64 " entries of the school, and sends only %" PRIu64, name,
                 result->evidence->checkpoint.size, result->size);
-            return EXIT_REFUSED;
+            return log_is_wrong(job);
         }
     }
     return EXIT_OK;
@@ -187,6 +193,7 @@ static int read_entries(struct job *job, unsigned endpoint)
     }
     if (err.status != STATUS_OK) {
         say("%s: %s", job->trees.pieces[endpoint].file, err.text);
+        code = err.status == STATUS_CORRUPT ? log_is_wrong(job) : code;
     }
     if (code == EXIT_OK) {
         session_warn_of_crash(job->order->session, endpoint);
@@ -211,11 +218,12 @@ static int choose_evidence(struct job *job, const struct evidence *tree)
             job->kept.pieces[job->kept.count++] = all->pieces[i];
         }
     }
-    return against_open(&job->against_kept, &job->kept, FOUNDING_GROUP) == STATUS_OK &&
-            against_know_recoveries(&job->against_kept, &tree->checkpoint, &tree->recoveries) ==
-                STATUS_OK
-        ? EXIT_OK
-        : no_memory();
+    int status = against_open(&job->against_kept, &job->kept, FOUNDING_GROUP);
+    job->against_kept.keeps_leaves = job->order->observer->take != NULL;
+    if (status == STATUS_OK) {
+        status = against_know_recoveries(&job->against_kept, &tree->checkpoint, &tree->recoveries);
+    }
+    return status == STATUS_OK ? EXIT_OK : no_memory();
 }
 
 static int compare_all(struct job *job)
@@ -226,11 +234,11 @@ static int compare_all(struct job *job)
         const struct evidence *tree = &job->trees.pieces[i];
         longest = tree->checkpoint.size > longest->checkpoint.size ? tree : longest;
     }
-    if (longest->checkpoint.size == 0 && job->order->evidence->count == 0) {
+    int code = choose_evidence(job, longest);
+    if (code == EXIT_OK && longest->checkpoint.size == 0 && job->kept.count == 0) {
         say("the journal has no entry of school %" PRIu64, job->order->school);
         return EXIT_REFUSED;
     }
-    int code = choose_evidence(job, longest);
     for (unsigned i = 0; code == EXIT_OK && i < job->trees.count; i++) {
         job->is_longest = &job->trees.pieces[i] == longest;
         code = read_entries(job, i);
@@ -245,14 +253,14 @@ static int compare_all(struct job *job)
         .trees = &job->trees,
         .tree = longest,
         .against = &job->against_kept,
+        .schools = job->order->schools,
         .erased = job->most_erased,
         .by = job->order->by,
         .now_s = time(NULL)};
     memcpy(report.cluster, longest->checkpoint.cluster, UUID_SIZE);
     const bool is_same = against_end(&job->against_kept) == WITNESS_SAME;
     against_show_differences(&job->against_kept, job->order->keys);
-    int status = is_same ? verify_report_write(&report, context->json, stdout)
-                         : verify_report_write_failure(&report, context->json, stdout);
+    const int status = verify_report_deliver(&report, is_same, context->json, job->order->observer);
     return is_same && status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
 }
 

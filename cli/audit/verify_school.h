@@ -6,7 +6,7 @@
 #define CLI_AUDIT_VERIFY_SCHOOL_H
 
 #include "cli/audit/evidence.h"
-#include "cli/client/session.h"
+#include "cli/audit/verify_report.h"
 
 struct verify_school {
     struct cli_session *session;
@@ -14,6 +14,8 @@ struct verify_school {
     const struct evidence_list *evidence; /* That of other schools is passed over. */
     struct note_keys *keys;               /* See log_keys_open(). */
     const char *by;
+    const struct school_names *schools;
+    struct verify_observer *observer;
 };
 
 /* Reads from every endpoint, and prints the report. Returns an exit code, after it has said what is

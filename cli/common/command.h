@@ -73,6 +73,7 @@ struct command {
     ROW(print, SCHOOL)      \
     ROW(export, SCHOOL)     \
     ROW(files, SCHOOL)      \
+    ROW(audit, AUDIT)       \
     ROW(verify, AUDIT)      \
     ROW(witness, AUDIT)     \
     ROW(receipt, AUDIT)     \

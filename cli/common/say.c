@@ -14,6 +14,12 @@
 enum { SENTENCE_SIZE = 2048, WORD_MAX = 32 };
 
 static _Thread_local char last[SENTENCE_SIZE];
+static _Thread_local FILE *also;
+
+void say_also_to(FILE *copy)
+{
+    also = copy;
+}
 
 const char *say_last(void)
 {
@@ -31,6 +37,10 @@ void say(const char *format, ...)
     if (size >= 0) {
         text_write(text, (size_t)size, stderr);
         (void)snprintf(last, sizeof last, "%s", text);
+        if (also != NULL) {
+            text_write(text, (size_t)size, also);
+            (void)fputc('\n', also);
+        }
         free(text);
     }
     (void)fputc('\n', stderr);

@@ -6,9 +6,13 @@
 #include "base/status.h"
 
 #include <stdbool.h>
+#include <stdio.h>
 
 /* Prints "zhurnalctl: …" and a line end, without control characters. */
 void say(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
+/* From now on say() also writes each line to `copy`. NULL ends that. */
+void say_also_to(FILE *copy);
 
 /* The beginning of what say() has printed last. */
 const char *say_last(void);

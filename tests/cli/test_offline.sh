@@ -46,7 +46,7 @@ modes() { stat -c '%a' "$@" | sort -u; }
 
 # ---- help ----
 
-commands="join setup school portal cert init member set status check clock level scrub append import page report print export files verify witness receipt archive replay reads backup erasures recover call events inspect help version"
+commands="join setup school portal cert init member set status check clock level scrub append import page report print export files audit verify witness receipt archive replay reads backup erasures recover call events inspect help version"
 
 expect 0 "--help" zhurnalctl --help
 for command in $commands; do

@@ -128,7 +128,7 @@ def other_release(nodes):
 def expect_weekly(name, nodes, wanted, words, *more):
     """Runs verify with the options of the timer's unit."""
     unit = pathlib.Path(__file__).resolve().parents[2] / "deploy/zhurnal-verify.service"
-    options = re.search(r"^ExecStart=.* --tls \S+ (.*) \$OPTIONS", unit.read_text(), re.M)[1].split()
+    options = re.search(r"^ExecStart=.* --report (.*) \$OPTIONS", unit.read_text(), re.M)[1].split()
     code, report, errors = caller(nodes)("verify", *options, *more)
     count.expect(f"the weekly run {name}", code == wanted and words in errors and "Проверено" in report, errors)
 

@@ -51,6 +51,8 @@ def audit_weekly(trial):
         trial.type(far, command)
     trial.check(far, "its service verifies, and leaves no rebuild",
                 "systemctl start zhurnal-verify && ! find /tmp /var/tmp -name 'zhurnalctl-*' | grep .")
+    trial.check(far, "its second run compares with the first",
+                "systemctl start zhurnal-verify && grep -q 'С прошлой проверкой' /var/lib/zhurnal-verify/audit/*.txt")
 
 
 def replace_authority(trial, servers, address):

@@ -22,7 +22,7 @@ for name in "zhurnald", "zhurnal-portal":
 hardening = (ROOT / "deploy/zhurnal-witness.service").read_text().partition("UMask=")[2]
 count.expect("the auditor's unit is hardened like the witness's",
              hardening and hardening in (ROOT / "deploy/zhurnal-verify.service").read_text())
-count.expect("it can write only to its private temporary directory",
-             not values("zhurnal-verify", r"\w+Directory|ReadWritePaths|BindPaths|StandardOutput")
+count.expect("it can write only to its own directory, and to a private temporary one",
+             values("zhurnal-verify", r"\w+Directory|ReadWritePaths|BindPaths|StandardOutput") == ["zhurnal-verify"]
              and values("zhurnal-verify", "PrivateTmp|LimitCORE") == ["0", "true"])
 sys.exit(count.end())

@@ -11,10 +11,10 @@ from test_portal import Browser, Count, Node, Portal
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 MANUAL = ROOT / "docs/ru"
-# The files whose Russian texts people see in the portal.
+# The files whose Russian texts people see in the portal, and the page of an inspector.
 SOURCES = ("portal/web/**/*.js", "portal/api/*.c", "portal/auth/*.c", "proto/words/*", "journal/reports/sql/**/*.sql",
            "journal/rules/refusals.def", "journal/reads/calls.def", "node/erasure/sheets.c",
-           "documents/import/guardians.c", "documents/import/model/shown.c")
+           "documents/import/guardians.c", "documents/import/model/shown.c", "cli/audit/inspection/page.c")
 COMMENT = re.compile(r"/\*.*?\*/|(?:^|(?<=\s))(?://|--) (?!title:)[^\n]*", re.DOTALL)
 
 

@@ -131,15 +131,14 @@ def the_timer(story, named):
             "ministry", "--out", home)
     service = (ROOT / "deploy/zhurnal-verify.service").read_text()
     unit = re.search(r"(?m)^ExecStart=/usr/bin/(.*) \$OPTIONS$", service)[1]
-    files = sorted(home.iterdir())
     for form in ("table", "json"):
         done = subprocess.run([*shlex.split(unit.replace("/var/lib/zhurnal-verify", str(home))), "-o", form],
                               capture_output=True, text=True, env={"PATH": os.environ["PATH"], "TMPDIR": scratch})
-        said = done.stdout + done.stderr
+        said = done.stdout + done.stderr + "".join(path.read_text() for path in home.glob("audit/*.txt"))
         texts = [text for name in NAMES.values() for text in (*name, COMMENT) if text in said]
         story.count.expect(f"  the weekly timer notices it, and keeps no name, in -o {form}",
-                           done.returncode == 1 and named in done.stderr and not texts and not list(scratch.iterdir())
-                           and sorted(home.iterdir()) == files, *texts)
+                           done.returncode == 1 and named in done.stderr and not texts and not list(scratch.iterdir()),
+                           *texts)
 
 
 def views_of_one_node(story):

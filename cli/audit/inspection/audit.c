@@ -1,0 +1,471 @@
+/* zhurnalctl audit: verifies the journal, compares it with the last run, and writes one page for an
+ * inspector. */
+#include "base/directory.h"
+#include "base/file.h"
+#include "base/time_text.h"
+#include "cli/audit/inspection/page.h"
+#include "cli/audit/inspection/past.h"
+#include "cli/audit/verify.h"
+#include "cli/common/json_out.h"
+#include "cli/common/owner.h"
+#include "rpc/tls/tls.h"
+#include "storage/disk/lock.h"
+
+#include <dirent.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { NAME_SIZE = 64, RUNS_IN_SECOND_MAX = 100 };
+
+static const struct {
+    const char *key;
+    int code;
+} conclusions[CONCLUSIONS] = {
+    [CONCLUSION_SAME] = {"same", EXIT_OK},
+    [CONCLUSION_FIRST] = {"first", EXIT_OK},
+    [CONCLUSION_INCOMPLETE] = {"incomplete", EXIT_UNREACHABLE},
+    [CONCLUSION_FAILED] = {"failed", EXIT_REFUSED},
+    [CONCLUSION_LOST] = {"lost", EXIT_REFUSED},
+    [CONCLUSION_BEHIND] = {"behind", EXIT_REFUSED},
+    [CONCLUSION_CHANGED] = {"changed", EXIT_REFUSED},
+    [CONCLUSION_WRONG_LOG] = {"wrong_log", EXIT_REFUSED},
+    [CONCLUSION_WRONG_VIEWS] = {"wrong_views", EXIT_REFUSED},
+};
+
+/* A text that is written in memory. */
+struct draft_text {
+    FILE *out;
+    char *text;
+    size_t size;
+};
+
+static struct {
+    bool accepts, prints_report;
+    char folder[DIRECTORY_PATH_SIZE], past[DIRECTORY_PATH_SIZE], page[DIRECTORY_PATH_SIZE];
+    struct context answering; /* It has the endpoints that have answered. */
+    char by[DIRECTORY_PATH_SIZE];
+    struct verify_observer observer;
+    struct inspection found;
+    struct draft_text messages, reports, comparison;
+    bool has_wrong_views, lacks_memory;
+} job;
+
+static bool begin_text(struct draft_text *draft)
+{
+    draft->out = open_memstream(&draft->text, &draft->size);
+    return draft->out != NULL && fflush(draft->out) == 0;
+}
+
+static struct bytes text_so_far(struct draft_text *draft)
+{
+    job.lacks_memory |= fflush(draft->out) != 0 || ferror(draft->out);
+    return bytes_of(draft->text, draft->size);
+}
+
+static void free_text(struct draft_text *draft)
+{
+    if (draft->out != NULL) {
+        (void)fclose(draft->out);
+        free(draft->text);
+    }
+}
+
+/* ---- the directory ---- */
+
+static bool has_file(const char *dir, const char *name)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    return directory_join(path, dir, name) == STATUS_OK && access(path, F_OK) == 0;
+}
+
+static bool has_any_file(const char *dir)
+{
+    enum { DOT_AND_DOTS = 2 };
+    struct dirent **names = NULL;
+    const int count = scandir(dir, &names, NULL, NULL);
+    for (int i = 0; i < count; i++) {
+        free(names[i]);
+    }
+    free((void *)names);
+    return count > DOT_AND_DOTS;
+}
+
+/* It writes nothing, so that a mistyped name leaves no trace. */
+static int check_directory(const struct context *context, const char *dir)
+{
+    if (context->tls == dir && !has_file(dir, "ca.pem")) {
+        say("%s has no ca.pem that can be read. Name the directory that the administrator has made "
+            "by zhurnalctl cert issue --auditor NAME --out DIR",
+            dir);
+    } else if (has_file(dir, "ca.key")) {
+        say("%s is the district's own directory, and evidence there proves nothing. Make one for "
+            "the auditor: zhurnalctl cert issue --auditor NAME --out DIR",
+            dir);
+    } else if (context->endpoint_count == 0) {
+        say("which nodes? ask the administrator for the file %s/" ENDPOINTS_FILE
+            ", which has each HOST:PORT on a line, or give --endpoint",
+            dir);
+    } else if (directory_join(job.folder, dir, "audit") != STATUS_OK ||
+        directory_join(job.past, job.folder, "past") != STATUS_OK) {
+        say("the path of the directory is too long");
+    } else if (has_any_file(job.folder) && access(job.past, F_OK) != 0) {
+        say("%s has files, but not the evidence %s. If you have deleted that, bring it back. To "
+            "begin anew, rename %s",
+            job.folder, job.past, job.folder);
+    } else {
+        return EXIT_OK;
+    }
+    return EXIT_WRONG_USE;
+}
+
+static int take_directory(const char *dir, struct file_lock *lock)
+{
+    struct error err;
+    int status = owner_become(dir, &err);
+    status = status == STATUS_OK ? directory_make_by_umask(job.past, &err) : status;
+    status = status == STATUS_OK ? lock_take(lock, job.folder, &err) : status;
+    if (status == STATUS_LOCKED) {
+        say("another audit is running in %s: try again after it", dir);
+        return EXIT_UNREACHABLE;
+    }
+    return status == STATUS_OK ? EXIT_OK : say_error(&err);
+}
+
+/* ---- the nodes ---- */
+
+/* Two endpoints may lead to one node. */
+static void count_node(uint64_t nodes[ENDPOINTS_MAX], const Zhurnal__V1__StatusResponse *status)
+{
+    struct inspection *found = &job.found;
+    size_t i = 0;
+    while (i < found->heard && nodes[i] != status->node) {
+        i++;
+    }
+    nodes[i] = status->node;
+    found->heard += i == found->heard;
+    const size_t members = status->groups[0]->n_members;
+    found->members = members > found->members ? members : found->members;
+    found->members = found->heard > found->members ? found->heard : found->members;
+}
+
+/* A node that is away must not keep the others from being verified. */
+static void find_nodes(struct cli_session *session)
+{
+    const struct context *context = session->context;
+    uint64_t nodes[ENDPOINTS_MAX];
+    job.answering = *context;
+    job.answering.endpoint_count = 0;
+    job.answering.own_endpoints = true; /* So they are verified also beside a --backup. */
+    for (unsigned i = 0; i < context->endpoint_count; i++) {
+        struct rpc_answer answer;
+        const Zhurnal__V1__StatusResponse *status = session_status(session, i, &answer);
+        if (status == NULL || status->n_groups == 0) {
+            say("%s cannot be verified: %s", context->endpoints[i], answer.sentence);
+            job.found.silent[job.found.silent_count++] = context->endpoints[i];
+        } else {
+            count_node(nodes, status);
+            memcpy(job.answering.endpoints[job.answering.endpoint_count++], context->endpoints[i],
+                ENDPOINT_SIZE);
+            session->current = i;
+        }
+        rpc_answer_deinit(&answer);
+    }
+    if (job.found.heard > 0) {
+        (void)school_names_read(&job.found.names, session);
+    }
+}
+
+/* ---- verifying ---- */
+
+static void take_report(void *arg, const struct verify_report *report, bool is_confirmed)
+{
+    struct inspection *found = &job.found;
+    (void)arg;
+    (void)snprintf(job.by, sizeof job.by, "%s", report->by);
+    found->is_of_whole_log = report->tree == NULL;
+    if (is_confirmed) {
+        job.lacks_memory |= verify_report_write(report, false, job.reports.out) != STATUS_OK;
+    }
+    if (is_confirmed && found->is_of_whole_log && report->comparison->scope != COMPARE_NONE) {
+        job.has_wrong_views = comparison_count_differing(report->comparison) > 0;
+        found->has_compared_all = comparison_is_complete(report->comparison);
+        if (job.has_wrong_views || !found->has_compared_all) {
+            comparison_write_report(
+                report->comparison, verify_report_put_label, job.comparison.out);
+            (void)text_so_far(&job.comparison);
+            found->comparison = job.comparison.text;
+        }
+    }
+    job.lacks_memory |= past_note(job.past, report, found) != STATUS_OK;
+}
+
+static enum witness_word gravest_word(void)
+{
+    enum witness_word word = job.found.other_word;
+    for (size_t i = 0; i < job.found.school_count; i++) {
+        word = job.found.schools[i].word > word ? job.found.schools[i].word : word;
+    }
+    return word;
+}
+
+static bool has_past_of_a_school(void)
+{
+    for (size_t i = 0; i < job.found.school_count; i++) {
+        const struct inspected_school *school = &job.found.schools[i];
+        if (school->is_verified && school->held > 0 && school->school != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_heard_all(void)
+{
+    return job.found.silent_count == 0 && job.found.heard >= job.found.members;
+}
+
+/* Whether a school has fewer entries than it had, and no recovery explains that. */
+static bool is_any_behind(void)
+{
+    bool is_behind = job.found.other_word == WITNESS_BEHIND;
+    for (size_t i = 0; i < job.found.school_count; i++) {
+        is_behind |= job.found.schools[i].word == WITNESS_BEHIND;
+    }
+    return is_behind;
+}
+
+/* `code` is that of the verification. A difference counts, whatever has failed after it. */
+static enum conclusion conclude(int code)
+{
+    const struct verify_observer *observer = &job.observer;
+    const enum witness_word word = gravest_word();
+    if (word == WITNESS_CHANGED) {
+        return CONCLUSION_CHANGED;
+    }
+    if (observer->is_log_wrong || job.has_wrong_views) {
+        return observer->is_log_wrong ? CONCLUSION_WRONG_LOG : CONCLUSION_WRONG_VIEWS;
+    }
+    if (is_any_behind()) { /* The missing entries may be on the node that is away. */
+        return has_heard_all() ? CONCLUSION_BEHIND : CONCLUSION_FAILED;
+    }
+    if (word == WITNESS_LOST) {
+        return CONCLUSION_LOST;
+    }
+    if ((code != EXIT_OK && !observer->lacks_answers) || job.lacks_memory) {
+        return CONCLUSION_FAILED;
+    }
+    if (observer->lacks_answers || job.found.comparison != NULL || job.found.silent_count > 0 ||
+        (!has_heard_all() && !observer->skips_comparison)) {
+        return CONCLUSION_INCOMPLETE;
+    }
+    return has_past_of_a_school() ? CONCLUSION_SAME : CONCLUSION_FIRST;
+}
+
+/* An incomplete run adds its entries too. Otherwise a forger could keep one node away, and nothing
+ * would ever be kept. */
+static void keep_evidence(void)
+{
+    struct inspection *found = &job.found;
+    struct error err;
+    const bool is_accepted = found->conclusion == CONCLUSION_LOST && job.accepts;
+    if (job.lacks_memory || (found->conclusion > CONCLUSION_INCOMPLETE && !is_accepted)) {
+        return;
+    }
+    found->is_kept = past_keep(job.past, found, &err) == STATUS_OK;
+    if (!found->is_kept) {
+        say("%s", err.text);
+        found->cannot_keep = true;
+        found->conclusion = is_accepted ? CONCLUSION_LOST : CONCLUSION_FAILED;
+    }
+}
+
+/* Returns the exit code of the conclusion. */
+static int inspect(void)
+{
+    struct error err;
+    int code = EXIT_UNREACHABLE;
+    job.observer = (struct verify_observer){.schools = &job.found.names,
+        .past = job.past,
+        .prints_nothing = !job.prints_report,
+        .take = take_report};
+    if (past_read(job.past, verify_evidence(), &job.found, &err) != STATUS_OK) {
+        say("the evidence of earlier runs, which is kept as a witness keeps it, cannot be read");
+        code = say_error(&err);
+    } else if (job.found.heard > 0) {
+        code = verify_run(&job.answering, &job.observer);
+    }
+    job.found.conclusion = conclude(code);
+    keep_evidence();
+    if (job.found.conclusion == CONCLUSION_FAILED && is_any_behind()) {
+        return EXIT_UNREACHABLE;
+    }
+    return job.found.conclusion == CONCLUSION_FAILED && code != EXIT_OK && !job.found.cannot_keep
+        ? code
+        : conclusions[job.found.conclusion].code;
+}
+
+/* ---- the page ---- */
+
+/* Files are named by the local time, and never replaced. A difference may name a pupil. */
+static int file_page(struct bytes page, struct error *err)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    char digits[TIME_TEXT_SIZE];
+    char name[NAME_SIZE];
+    int status = STATUS_EXISTS;
+    int stem = 0;
+    const int64_t now_s = job.found.now_s;
+    (void)time_text_of_s(
+        now_s + school_names_offset_s(&job.found.names, now_s), TIME_AS_DIGITS, digits);
+    for (unsigned run = 1; status == STATUS_EXISTS && run <= RUNS_IN_SECOND_MAX; run++) {
+        stem = snprintf(name, sizeof name, "%.4s-%.2s-%.2s_%.6s", digits, digits + strlen("YYYY"),
+            digits + strlen("YYYYMM"), digits + strlen("YYYYMMDD"));
+        stem += run > 1 ? snprintf(name + stem, sizeof name - (size_t)stem, "_%u", run) : 0;
+        (void)snprintf(name + stem, sizeof name - (size_t)stem, ".txt");
+        status = witness_file_path(job.page, job.folder, name, err);
+        status = status == STATUS_OK ? file_create(job.page, page, FILE_PRIVATE, err) : status;
+    }
+    const struct bytes reports = text_so_far(&job.reports);
+    if (status != STATUS_OK || reports.size == 0) {
+        return status;
+    }
+    (void)snprintf(name + stem, sizeof name - (size_t)stem, ".verify.txt");
+    status = witness_file_path(path, job.folder, name, err);
+    return status == STATUS_OK ? file_create(path, reports, FILE_PRIVATE, err) : status;
+}
+
+static int print_json(bool is_filed)
+{
+    json_t *schools = json_array();
+    for (size_t i = 0; i < job.found.school_count; i++) {
+        const struct inspected_school *school = &job.found.schools[i];
+        if (school->is_verified) {
+            (void)json_array_append_new(schools,
+                json_pack("{sI sI sI ss* so* so*}", "school", (json_int_t)school->school, "entries",
+                    (json_int_t)school->shown.checkpoint.size, "held", (json_int_t)school->held,
+                    "result", school->held > 0 ? witness_word_text(school->word) : NULL, "since_s",
+                    school->last_s != 0 ? json_integer(school->last_s) : NULL, "entry",
+                    school->entry != 0 ? json_integer((json_int_t)school->entry) : NULL));
+        }
+    }
+    return json_out_print(json_pack("{ss so sb so}", "conclusion",
+        conclusions[job.found.conclusion].key, "page", json_out_text(is_filed ? job.page : NULL),
+        "kept", job.found.is_kept, "schools", schools));
+}
+
+/* The page is shown also if it cannot be filed. False: it has said what is wrong. */
+static bool hand_over(const struct context *context)
+{
+    struct draft_text page = {0};
+    struct error err;
+    say_also_to(NULL);
+    (void)text_so_far(&job.messages);
+    job.found.messages = job.messages.text;
+    if (!begin_text(&page)) {
+        free_text(&page);
+        say("out of memory");
+        return false;
+    }
+    inspection_page_write(&job.found, page.out);
+    const struct bytes text = text_so_far(&page);
+    bool is_done = file_page(text, &err) == STATUS_OK;
+    if (!is_done) {
+        say("%s", err.text);
+    }
+    if (job.prints_report) {
+        say("the conclusion is \"%s\"%s%s", conclusions[job.found.conclusion].key,
+            is_done ? ": see " : "", is_done ? job.page : "");
+    } else if (context->json) {
+        is_done = print_json(is_done) == EXIT_OK && is_done;
+    } else {
+        (void)fwrite(text.data, 1, text.size, stdout);
+        if (is_done) {
+            printf("\nЭта страница сохранена: %s\n", job.page);
+        }
+    }
+    free_text(&page);
+    return is_done && !job.lacks_memory;
+}
+
+/* ---- the command ---- */
+
+static int prepare(const struct context *context, const char *dir, struct file_lock *lock)
+{
+    struct cli_session session;
+    int code = check_directory(context, dir);
+    code = code == EXIT_OK ? session_open(&session, context) : code;
+    if (code != EXIT_OK) {
+        return code;
+    }
+    const struct identity *own = tls_context_identity(session.tls);
+    if (own->kind != IDENTITY_AUDITOR) {
+        say("this is the certificate of the %s %s. An auditor needs one of his own: zhurnalctl "
+            "cert "
+            "issue --auditor NAME --out DIR",
+            identity_kind_text(own->kind), own->name);
+        code = EXIT_WRONG_USE;
+    }
+    code = code == EXIT_OK ? take_directory(dir, lock) : code;
+    if (code == EXIT_OK) {
+        (void)snprintf(job.by, sizeof job.by, "%s", own->name);
+        job.found.by = job.by;
+        job.found.now_s = time(NULL);
+        say_also_to(job.messages.out);
+        find_nodes(&session);
+    }
+    session_close(&session);
+    return code;
+}
+
+static int run(const struct context *context, int argc, char **argv)
+{
+    struct file_lock lock = {0};
+    if (argc == 0 || argv[0][0] == '\0') {
+        say("name the directory with your certificate: zhurnalctl audit DIR");
+        return EXIT_WRONG_USE;
+    }
+    int code = EXIT_REFUSED;
+    if (!begin_text(&job.messages) || !begin_text(&job.reports) || !begin_text(&job.comparison)) {
+        say("out of memory");
+    } else if ((code = prepare(context, argv[0], &lock)) == EXIT_OK) {
+        code = inspect();
+        code = hand_over(context) || code != EXIT_OK ? code : EXIT_REFUSED;
+    }
+    lock_release(&lock);
+    evidence_free(verify_evidence());
+    past_free(&job.found);
+    school_names_free(&job.found.names);
+    free_text(&job.messages);
+    free_text(&job.reports);
+    free_text(&job.comparison);
+    return code;
+}
+
+static const struct option_row options[] = {
+    {"accept", .flag = &job.accepts},
+    {"report", .flag = &job.prints_report},
+    {0},
+};
+
+const struct command audit_command = {
+    .name = "audit",
+    .summary = "verifies the journal, and compares it with the last audit",
+    .help = "zhurnalctl audit DIR [--by NAME] [--accept] [--report]\n"
+            "    Verifies all schools that the certificate may read, compares them with the\n"
+            "    last run, and prints one page in Russian. DIR is what\n"
+            "    zhurnalctl cert issue --auditor NAME --out DIR has made, unless --tls names\n"
+            "    that. The evidence and the pages are kept in DIR/audit. A run that finds a\n"
+            "    difference leaves the evidence as it is. It takes all options of verify.\n"
+            "    Exit 0 no difference, 1 a difference or a failure, 3 not all was verified.\n"
+            "  --by NAME   who verifies, for the page; else the certificate's name\n"
+            "  --accept    goes on after a recovery that has lost entries. It accepts no\n"
+            "              other difference, and keeps the old evidence too\n"
+            "  --report    prints what verify prints, and only files the page\n",
+    .options = options,
+    .shared = verify_options,
+    .has_home = true,
+    .operands_max = 1,
+    .usual_caller = "auditor",
+    .run = run,
+};

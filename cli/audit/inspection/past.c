@@ -1,0 +1,217 @@
+#include "cli/audit/inspection/past.h"
+
+#include "base/array.h"
+#include "proto/proof/proof_text.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define AUDITED "audited"
+
+enum { NUMBER_SIZE = 24 };
+
+/* Adds the school if it is new. NULL: no memory. */
+static struct inspected_school *school_of(struct inspection *inspection, uint64_t id)
+{
+    for (size_t i = 0; i < inspection->school_count; i++) {
+        if (inspection->schools[i].school == id) {
+            return &inspection->schools[i];
+        }
+    }
+    struct inspected_school *grown = array_grow(
+        inspection->schools, inspection->school_count + 1, sizeof *grown, &inspection->school_room);
+    if (grown == NULL) {
+        return NULL;
+    }
+    inspection->schools = grown;
+    grown[inspection->school_count] = (struct inspected_school){.school = id};
+    return &grown[inspection->school_count++];
+}
+
+void past_free(struct inspection *inspection)
+{
+    for (size_t i = 0; i < inspection->school_count; i++) {
+        witness_copy_free(&inspection->schools[i].shown);
+    }
+    free(inspection->schools);
+}
+
+/* ---- reading ---- */
+
+/* If the file is missing, the run that added the last entry is the last one that is known. */
+static int64_t read_last_time(const struct witness_school *kept)
+{
+    struct buffer text = {0};
+    uint64_t time = 0;
+    (void)witness_file_read(kept->path, AUDITED, NUMBER_SIZE, &text, NULL);
+    struct bytes rest = buffer_bytes(&text);
+    const bool is_known = proof_take_number(&rest, '\n', &time) && time <= INT64_MAX;
+    buffer_deinit(&text);
+    return is_known ? (int64_t)time : witness_school_seen(kept, kept->held.checkpoint.size);
+}
+
+static int note_kept(
+    const struct witness_school *kept, struct inspection *inspection, struct error *err)
+{
+    struct inspected_school *school = school_of(inspection, kept->held.checkpoint.school);
+    if (school == NULL) {
+        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    school->held = kept->held.checkpoint.size;
+    school->first_s = witness_school_seen(kept, 1);
+    school->last_s = read_last_time(kept);
+    school->accepted_s = kept->case_count > 0 ? kept->cases[kept->case_count - 1].alarm.raised : 0;
+    return STATUS_OK;
+}
+
+int past_read(const char *dir, struct evidence_list *evidence, struct inspection *inspection,
+    struct error *err)
+{
+    uint64_t *ids = NULL;
+    size_t count = 0;
+    int status = witness_dir_schools(dir, &ids, &count, err);
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        struct witness_school kept;
+        status = witness_school_read(&kept, dir, ids[i], err);
+        if (status == STATUS_OK && kept.held.note.size > 0) {
+            status = note_kept(&kept, inspection, err);
+        }
+        status = status == STATUS_OK ? evidence_add_held(evidence, dir, &kept.held, err) : status;
+        witness_school_free(&kept);
+    }
+    free(ids);
+    return status;
+}
+
+/* ---- what a verification has seen ---- */
+
+static void take_tree(struct inspected_school *school, struct against_school *from,
+    const struct verify_report *report)
+{
+    witness_copy_free(&school->shown);
+    school->is_verified = true;
+    school->shown = (struct witness_copy){.checkpoint = {.school = from->school,
+                                              .epoch = report->against->epoch,
+                                              .size = from->tree.size},
+        .leaves = from->leaves,
+        .recoveries = from->recoveries};
+    memcpy(school->shown.checkpoint.cluster, report->cluster, UUID_SIZE);
+    merkle_stream_root(&from->tree, school->shown.checkpoint.root);
+    from->leaves = from->recoveries = (struct buffer){0};
+}
+
+static int64_t first_seen(const char *dir, const struct inspected_school *school)
+{
+    struct witness_school kept;
+    const bool is_read = witness_school_read_end(&kept, dir, school->school, NULL) == STATUS_OK;
+    const int64_t seen_s = is_read ? witness_school_seen(&kept, school->entry) : 0;
+    witness_school_free(&kept);
+    return seen_s;
+}
+
+static void take_result(
+    const char *dir, struct inspected_school *school, const struct against_result *result)
+{
+    school->word = result->word;
+    school->was_recovered = result->limit != COMPARISON_NO_LIMIT;
+    if (result->word != WITNESS_SAME) {
+        school->entry = result->school_index != 0 ? result->school_index : result->size + 1;
+        school->seen_s = first_seen(dir, school);
+    }
+}
+
+int past_note(const char *dir, const struct verify_report *report, struct inspection *inspection)
+{
+    struct against *against = report->against;
+    for (size_t i = 0; i < against->school_count; i++) {
+        struct inspected_school *school = school_of(inspection, against->schools[i].school);
+        if (school == NULL) {
+            return STATUS_NO_MEMORY;
+        }
+        take_tree(school, &against->schools[i], report);
+    }
+    for (size_t i = 0; i < against->count; i++) {
+        const struct against_result *result = &against->results[i];
+        if (result->evidence->file == dir) {
+            take_result(dir, school_of(inspection, result->evidence->checkpoint.school), result);
+        } else {
+            inspection->has_other_evidence = true;
+            inspection->other_word =
+                result->word > inspection->other_word ? result->word : inspection->other_word;
+        }
+    }
+    return STATUS_OK;
+}
+
+/* ---- keeping ---- */
+
+/* The directory holds signed notes. This checkpoint was computed here, so a key signs it that is
+ * then thrown away: the signature only says where it is from. */
+static int make_note(struct witness_copy *copy, struct error *err)
+{
+    struct note_signer signer;
+    int status = note_signer_make(&signer, EVIDENCE_AUDIT_SIGNER, NOTE_KEY_LOG, err);
+    if (status == STATUS_OK &&
+        checkpoint_sign(&copy->checkpoint, &signer, &copy->note) != STATUS_OK) {
+        status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    note_signer_wipe(&signer);
+    return status;
+}
+
+/* Checks again that nothing is replaced but what a recovery has given up. */
+static int open_case_of_loss(struct witness_school *kept, const struct inspected_school *school,
+    int64_t now_s, struct error *err)
+{
+    const struct proof_history held = witness_copy_history(&kept->held);
+    const struct proof_history shown = witness_copy_history(&school->shown);
+    const struct proof_comparison found = comparison_of(&held, &shown);
+    if (found.word != school->word) {
+        return error_set(err, STATUS_INVALID, "%s has changed during the run", kept->path);
+    }
+    const struct witness_alarm alarm = {.word = found.word,
+        .entry = found.entry,
+        .differing = found.differing,
+        .held = kept->held.checkpoint.size,
+        .seen = school->seen_s,
+        .raised = now_s,
+        .shown = school->shown.checkpoint};
+    return found.word == WITNESS_SAME ? STATUS_OK
+                                      : witness_school_open_case(kept, &alarm, &school->shown, err);
+}
+
+static int keep_school(
+    const char *dir, struct inspected_school *school, int64_t now_s, struct error *err)
+{
+    struct witness_school kept;
+    char time[NUMBER_SIZE];
+    const struct checkpoint checkpoint = school->shown.checkpoint;
+    assert(school->word == WITNESS_SAME || school->word == WITNESS_LOST);
+    (void)snprintf(time, sizeof time, "%" PRId64 "\n", now_s);
+    int status = witness_school_read(&kept, dir, school->school, err);
+    status = status == STATUS_OK ? make_note(&school->shown, err) : status;
+    status = status == STATUS_OK ? open_case_of_loss(&kept, school, now_s, err) : status;
+    if (status == STATUS_OK) {
+        status = witness_school_hold(&kept, &school->shown, NULL, now_s, err);
+        school->shown.checkpoint = checkpoint;
+    }
+    status = status == STATUS_OK ? witness_school_accept(&kept, now_s, err) : status;
+    if (status == STATUS_OK) {
+        status = witness_file_replace(kept.path, AUDITED, bytes_of(time, strlen(time)), err);
+    }
+    witness_school_free(&kept);
+    return status;
+}
+
+int past_keep(const char *dir, struct inspection *inspection, struct error *err)
+{
+    int status = STATUS_OK;
+    for (size_t i = 0; i < inspection->school_count && status == STATUS_OK; i++) {
+        struct inspected_school *school = &inspection->schools[i];
+        if (school->is_verified && (school->held > 0 || school->shown.checkpoint.size > 0)) {
+            status = keep_school(dir, school, inspection->now_s, err);
+        }
+    }
+    return status;
+}

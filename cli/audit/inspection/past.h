@@ -1,0 +1,26 @@
+/* The evidence that `audit` keeps: a hash for each entry that it has verified. The directory has
+ * the form of a witness's (proto/proof/witness_dir.h), so `verify --against` reads it too. Each
+ * school has one more file, `audited`, with the time of the last run that has kept its entries.
+ *
+ * Threads: one. The caller keeps a second process away. */
+#ifndef CLI_AUDIT_INSPECTION_PAST_H
+#define CLI_AUDIT_INSPECTION_PAST_H
+
+#include "cli/audit/inspection/inspection.h"
+
+/* Adds each school of the directory to the evidence and to the inspection. `dir` must outlive the
+ * evidence. */
+int past_read(const char *dir, struct evidence_list *evidence, struct inspection *inspection,
+    struct error *err);
+
+/* Notes what the log has of each school, and how that compares with the evidence of `dir`. It takes
+ * the leaves out of the report. STATUS_OK or STATUS_NO_MEMORY. */
+int past_note(const char *dir, const struct verify_report *report, struct inspection *inspection);
+
+/* Adds the new entries of each verified school. If entries were lost, the old history stays as an
+ * accepted case. No school may have another word than "same" or "lost". */
+int past_keep(const char *dir, struct inspection *inspection, struct error *err);
+
+void past_free(struct inspection *inspection);
+
+#endif

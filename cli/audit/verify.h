@@ -1,0 +1,17 @@
+/* The verification, for a command that runs it as a part of its work. A process runs it once.
+ *
+ * Threads: one. */
+#ifndef CLI_AUDIT_VERIFY_H
+#define CLI_AUDIT_VERIFY_H
+
+#include "cli/audit/verify_report.h"
+
+extern const struct option_row verify_options[];
+
+/* What --against has named. The caller may add to it, and verify_run() frees it. */
+struct evidence_list *verify_evidence(void);
+
+/* Returns the exit code of `verify`, after it has said what is wrong. */
+int verify_run(const struct context *context, struct verify_observer *observer);
+
+#endif
