@@ -20,6 +20,7 @@
 #include <zhurnal/v1/notice.pb-c.h>
 #include <zhurnal/v1/reads.pb-c.h>
 #include <zhurnal/v1/report.pb-c.h>
+#include <zhurnal/v1/views.pb-c.h>
 #include <zhurnal/v1/watch.pb-c.h>
 
 enum { FAMILY_MAX = 8 };

@@ -2,6 +2,7 @@
 
 #include "base/directory.h"
 #include "base/integer.h"
+#include "base/status.h"
 #include "storage/disk/crc32c.h"
 #include "storage/files/blob.h"
 
@@ -193,4 +194,25 @@ int checked_pages_open(const char *path, int flags, sqlite3 **db)
     return result == SQLITE_OK
         ? sqlite3_file_control(*db, "main", SQLITE_FCNTL_RESERVE_BYTES, &reserved)
         : result;
+}
+
+int checked_pages_status(sqlite3 *db, int result)
+{
+    switch (result & 0xff) {
+    case SQLITE_OK:
+        return STATUS_OK;
+    case SQLITE_NOMEM:
+        return STATUS_NO_MEMORY;
+    case SQLITE_FULL:
+        return STATUS_FULL;
+    case SQLITE_BUSY:
+        return STATUS_BUSY;
+    case SQLITE_INTERRUPT:
+        return STATUS_CANCELLED;
+    case SQLITE_CORRUPT:
+    case SQLITE_NOTADB:
+        return STATUS_CORRUPT;
+    default:
+        return sqlite3_extended_errcode(db) == SQLITE_IOERR_READ ? STATUS_CORRUPT : STATUS_IO;
+    }
 }

@@ -20,4 +20,8 @@ enum { CHECKED_PAGE_SIZE = 4096 };
 /* As sqlite3_open_v2(). A statement that meets a damaged page fails with SQLITE_CORRUPT. */
 int checked_pages_open(const char *path, int flags, sqlite3 **db);
 
+/* The status for the result of a read. STATUS_CORRUPT: the file is damaged. A fault of the query,
+ * or a temporary file that cannot be written, gives STATUS_IO. */
+int checked_pages_status(sqlite3 *db, int result);
+
 #endif

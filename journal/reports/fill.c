@@ -170,7 +170,8 @@ int fill_open(
     const char *mode = options->is_export
         ? "PRAGMA journal_mode = MEMORY"
         : "PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL";
-    *fill = (struct fill){.school = options->school, .with_texts = options->with_texts};
+    *fill = (struct fill){
+        .school = options->school, .with_texts = options->with_texts, .sample = options->sample};
     arena_init(&fill->arena, JOURNAL_ARENA_LIMIT);
     fill->status = schema_init(&fill->schema);
     if (fill->status == STATUS_OK && fill_check(fill, open_file(fill, path, options->is_export))) {

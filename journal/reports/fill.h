@@ -13,6 +13,7 @@
 
 #include "journal/reads/shared/source.h"
 #include "journal/reports/rows.h"
+#include "journal/reports/sample.h"
 #include "journal/rules/verdict.h"
 #include "storage/record.h"
 
@@ -25,6 +26,7 @@ struct fill_options {
     bool is_export;  /* A file for others: it has no companions or checksums, and no other fill uses
                         it. */
     bool with_texts; /* Texts about persons too, in the table `text` and the view `person`. */
+    const struct sample *sample; /* NULL: all is filled. */
 };
 
 /* Where the tables of a node come from: see refresh.h. An export has zeros. */
@@ -36,6 +38,7 @@ struct fill {
     sqlite3 *db;
     uint64_t school;
     bool with_texts;
+    const struct sample *sample;
     bool is_of_level_1; /* The entry is. That level accepts what stands already. */
     uint64_t upto;      /* The last index that was read. */
     uint64_t derived;   /* The last index that the computed tables know. */

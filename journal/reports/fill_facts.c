@@ -114,6 +114,9 @@ static bool add_lesson(struct filling *f, struct schedule *schedule, struct sche
 static bool add_day(struct filling *f, struct schedule *schedule, uint32_t day)
 {
     struct schedule_day lessons;
+    if (!sample_has_day(f->fill->sample, day)) {
+        return true;
+    }
     bool ok = schedule_read_day(schedule, day, &lessons);
     for (size_t i = 0; ok && i < lessons.n_at; i++) {
         struct schedule_lesson *lesson = lessons.at[i];

@@ -29,32 +29,17 @@ static int on_pause(void *arg)
         (query->is_wanted != NULL && !query->is_wanted(query->arg));
 }
 
-/* Not a fault of the query, and no failure to write a temporary file. */
-static bool is_damage(const struct run *run, int result)
-{
-    return (result & 0xff) == SQLITE_CORRUPT || result == SQLITE_NOTADB ||
-        sqlite3_extended_errcode(run->db) == SQLITE_IOERR_READ;
-}
-
 static int fail(struct run *run, int result)
 {
     const char *name = run->query->report->name;
-    switch (result & 0xff) {
-    case SQLITE_NOMEM:
-        return error_set(run->err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
-    case SQLITE_FULL:
-        return error_set(run->err, STATUS_FULL, "%s", status_text(STATUS_FULL));
-    case SQLITE_BUSY:
-        return error_set(run->err, STATUS_BUSY, "%s", status_text(STATUS_BUSY));
-    case SQLITE_INTERRUPT:
-        return run->pauses > QUERY_PAUSES_MAX
-            ? error_set(run->err, STATUS_TOO_LARGE,
-                  "report %s takes too long here: ask for fewer days", name)
-            : error_set(run->err, STATUS_CANCELLED, "%s", status_text(STATUS_CANCELLED));
-    default:
-        return error_set(run->err, is_damage(run, result) ? STATUS_CORRUPT : STATUS_IO,
-            "report %s cannot be read: %s", name, sqlite3_errmsg(run->db));
+    const int status = checked_pages_status(run->db, result);
+    if (status == STATUS_CANCELLED && run->pauses > QUERY_PAUSES_MAX) {
+        return error_set(
+            run->err, STATUS_TOO_LARGE, "report %s takes too long here: ask for fewer days", name);
     }
+    return status == STATUS_CORRUPT || status == STATUS_IO
+        ? error_set(run->err, status, "report %s cannot be read: %s", name, sqlite3_errmsg(run->db))
+        : error_set(run->err, status, "%s", status_text(status));
 }
 
 /* ---- opening ---- */

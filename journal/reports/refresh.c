@@ -122,6 +122,21 @@ static bool is_ahead(const struct journal_reader *reader, uint64_t index)
 
 /* ---- a piece ---- */
 
+/* False: its verdict cannot be read. */
+static bool add_entry(const struct journal_reader *reader, struct fill *fill,
+    const struct record *record, struct arena *arena)
+{
+    struct verdict verdict;
+    if (!journal_verdict(reader->views, reader->journal, record->index, arena, &verdict)) {
+        return false;
+    }
+    if (fill->sample != NULL && verdict.outcome == VERDICT_ACCEPTED) {
+        sample_add_referred(fill, reader, record);
+    }
+    fill_add(fill, record, &verdict);
+    return true;
+}
+
 /* Moves *upto to the last entry that it adds. *has_all: the reader has no further one. */
 static int add_entries(const struct journal_reader *reader, struct fill *fill, uint64_t *upto,
     bool *has_all, struct error *err)
@@ -129,18 +144,17 @@ static int add_entries(const struct journal_reader *reader, struct fill *fill, u
     struct school_entries entries[SCHOOLS];
     struct arena arena;
     struct record record;
-    struct verdict verdict;
     bool is_read = true;
     open_entries(entries, reader->views, reader->journal, fill->school, *upto);
     arena_init(&arena, READING_ARENA_LIMIT);
-    for (unsigned i = 0; i < REFRESH_PIECE_ENTRIES && is_read && fill->status == STATUS_OK &&
-         school_entries_next(entries, SCHOOLS) != SCHOOL_ENTRIES_END;
-         i++) {
+    for (unsigned added = 0; added < REFRESH_PIECE_ENTRIES && is_read &&
+         fill->status == STATUS_OK &&
+         school_entries_next(entries, SCHOOLS) != SCHOOL_ENTRIES_END;) {
         *upto = school_entries_next(entries, SCHOOLS);
-        is_read = log_read(reader->log, *upto, &record) &&
-            journal_verdict(reader->views, reader->journal, *upto, &arena, &verdict);
-        if (is_read) {
-            fill_add(fill, &record, &verdict);
+        is_read = log_read(reader->log, *upto, &record);
+        if (is_read && (fill->sample == NULL || sample_needs(fill->sample, &record))) {
+            is_read = add_entry(reader, fill, &record, &arena);
+            added++;
         }
         arena_reset(&arena);
         school_entries_pass(entries, SCHOOLS);
@@ -156,10 +170,10 @@ static int add_entries(const struct journal_reader *reader, struct fill *fill, u
 }
 
 int refresh_piece(const struct journal_reader *reader, const char *path, uint64_t school,
-    enum refresh_result *result, struct error *err)
+    const struct sample *sample, enum refresh_result *result, struct error *err)
 {
     struct fill fill;
-    const struct fill_options options = {.school = school};
+    const struct fill_options options = {.school = school, .sample = sample};
     bool has_all = false;
     int status = fill_open(&fill, path, &options, err);
     uint64_t upto = fill.upto;

@@ -15,7 +15,7 @@
 #ifndef JOURNAL_REPORTS_REFRESH_H
 #define JOURNAL_REPORTS_REFRESH_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/reports/sample.h"
 
 /* One piece takes a fraction of a second, so that no read transaction is old, and nobody waits long
  * for another fill of the same school. */
@@ -27,8 +27,9 @@ enum refresh_result {
     REFRESH_UNUSABLE, /* They are damaged, or of another origin: delete them. */
 };
 
-/* Makes the file where it is missing. *result is set also after a failure. */
+/* Makes the file where it is missing. *result is set also after a failure. `sample` is NULL on a
+ * node. Otherwise it must be the same for all pieces of a file. */
 int refresh_piece(const struct journal_reader *reader, const char *path, uint64_t school,
-    enum refresh_result *result, struct error *err);
+    const struct sample *sample, enum refresh_result *result, struct error *err);
 
 #endif

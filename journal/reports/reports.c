@@ -85,13 +85,21 @@ static int read_arguments(
     return STATUS_OK;
 }
 
+int reports_check_school(struct reading *reading)
+{
+    struct facts *facts = &reading->source.facts;
+    return people_in_force(facts_of(facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED)) != NULL
+        ? STATUS_OK
+        : error_set(reading->err, STATUS_NOT_FOUND, "there is no school %" PRIu64 " in the journal",
+              facts->school);
+}
+
 /* Otherwise a wrong id would give an empty report, as if there was nothing to report. */
 static int check_ids(struct reading *reading, const struct query *query)
 {
     struct facts *facts = &reading->source.facts;
-    if (people_in_force(facts_of(facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED)) == NULL) {
-        return error_set(reading->err, STATUS_NOT_FOUND,
-            "there is no school %" PRIu64 " in the journal", facts->school);
+    if (reports_check_school(reading) != STATUS_OK) {
+        return STATUS_NOT_FOUND;
     }
     for (size_t i = 0; i < query->report->parameter_count; i++) {
         uint64_t id = (uint64_t)query->arguments[i];
@@ -116,8 +124,8 @@ static int use_tables(struct reading *reading, struct table_file *file, struct q
 {
     struct source *source = &reading->source;
     enum refresh_result result;
-    int status =
-        refresh_piece(source->reader, file->path, source->facts.school, &result, reading->err);
+    int status = refresh_piece(
+        source->reader, file->path, source->facts.school, NULL, &result, reading->err);
     query->is_filling = status == STATUS_OK && result == REFRESH_PARTIAL;
     if (status == STATUS_OK && result == REFRESH_COMPLETE) {
         status = use(arg, file->path, reading, query);
@@ -233,7 +241,7 @@ bool reports_fill_piece(const struct journal_reader *reader, uint64_t school, ui
         return false;
     }
     table_files_evict(directory, disk_budget, reader->now_ms);
-    int status = refresh_piece(reader, file.path, school, &result, NULL);
+    int status = refresh_piece(reader, file.path, school, NULL, &result, NULL);
     if (status == STATUS_FULL) {
         (void)table_file_discard(&file);
     }

@@ -20,6 +20,9 @@
 int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
     struct query *query, struct arena *arena, struct query_answer *answer, struct error *err);
 
+/* STATUS_NOT_FOUND: the school of reading->source is not registered, so it has no tables. */
+int reports_check_school(struct reading *reading);
+
 /* Runs queries on the complete tables at `path`, and returns as query_run() does. */
 typedef int (*reports_use_cb)(
     void *arg, const char *path, struct reading *reading, struct query *query);

@@ -95,8 +95,8 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
     }
     const bool is_new =
         rounds->is_first_done && table_file_has_new(reader->journal->views.path, rounds->school);
-    const int status =
-        refresh_piece(reader, is_new ? file.new_path : file.path, rounds->school, &result, NULL);
+    const int status = refresh_piece(
+        reader, is_new ? file.new_path : file.path, rounds->school, NULL, &result, NULL);
     bool has_more = status == STATUS_OK && result == REFRESH_PARTIAL;
     if (is_new && result == REFRESH_COMPLETE) {
         has_more = !table_file_replace(&file);

@@ -270,6 +270,7 @@ static int create_server(struct daemon *d, struct error *err)
         service_journal_register(&d->service, d->server) != STATUS_OK ||
         service_log_register(&d->service, d->server) != STATUS_OK ||
         service_report_register(&d->service, d->server) != STATUS_OK ||
+        service_views_register(&d->service, d->server) != STATUS_OK ||
         totals_service_register(&d->service, d->server) != STATUS_OK ||
         service_backup_register(&d->service, d->server) != STATUS_OK ||
         service_member_register(&d->service, d->server) != STATUS_OK ||

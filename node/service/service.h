@@ -11,6 +11,7 @@
  *                      signing.c   SetLogKey
  *     ReportService    report.c    ListReports, RunReport, ExportPerson
  *                      totals_service.c   GetTotals
+ *     ViewsService     views_service.c   HashRows, ListRows
  *     AccountService   account.c   GetCredential, SampleCredentials,
  *                                  and ListSchools of ClusterService
  *     NoticeService    account.c   ListNotices, ListSubscriptions
@@ -158,6 +159,7 @@ int service_cluster_register(struct service *service, struct rpc_server *server)
 int service_member_register(struct service *service, struct rpc_server *server);
 int service_orders_register(struct service *service, struct rpc_server *server);
 int service_report_register(struct service *service, struct rpc_server *server);
+int service_views_register(struct service *service, struct rpc_server *server);
 int service_backup_register(struct service *service, struct rpc_server *server);
 int service_proof_register(struct service *service, struct rpc_server *server);
 int service_signing_register(struct service *service, struct rpc_server *server);

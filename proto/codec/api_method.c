@@ -11,6 +11,7 @@
 #include <zhurnal/v1/proof.pb-c.h>
 #include <zhurnal/v1/reads.pb-c.h>
 #include <zhurnal/v1/report.pb-c.h>
+#include <zhurnal/v1/views.pb-c.h>
 #include <zhurnal/v1/watch.pb-c.h>
 
 #include <assert.h>
@@ -31,6 +32,7 @@ static const ProtobufCServiceDescriptor *const services[] = {
     &zhurnal__v1__witness_service__descriptor,
     &zhurnal__v1__act_service__descriptor,
     &zhurnal__v1__watch_service__descriptor,
+    &zhurnal__v1__views_service__descriptor,
 };
 enum { SERVICE_COUNT = sizeof services / sizeof *services };
 

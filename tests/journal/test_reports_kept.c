@@ -151,7 +151,8 @@ static void tables_that_are_ahead_of_a_reader_are_kept(void **state)
     rules_hold_lesson(f, LESSON, MONDAY, 1);
     fill_and_sign(f);
     log_reader_open(&log, &f->ledger.log);
-    assert_int_equal(refresh_piece(&reader, path_of(f), LEDGER_SCHOOL, &result, &err), STATUS_OK);
+    assert_int_equal(
+        refresh_piece(&reader, path_of(f), LEDGER_SCHOOL, NULL, &result, &err), STATUS_OK);
     assert_int_equal(result, REFRESH_PARTIAL);
     assert_int_equal(log_reader_close(&log), STATUS_OK);
     txn_abort(&views);

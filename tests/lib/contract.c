@@ -13,6 +13,7 @@
 #include <zhurnal/v1/proof.pb-c.h>
 #include <zhurnal/v1/reads.pb-c.h>
 #include <zhurnal/v1/report.pb-c.h>
+#include <zhurnal/v1/views.pb-c.h>
 #include <zhurnal/v1/watch.pb-c.h>
 
 const ProtobufCServiceDescriptor *const contract_services[CONTRACT_SERVICES] = {
@@ -22,7 +23,8 @@ const ProtobufCServiceDescriptor *const contract_services[CONTRACT_SERVICES] = {
     &zhurnal__v1__journal_service__descriptor, &zhurnal__v1__log_service__descriptor,
     &zhurnal__v1__notice_service__descriptor, &zhurnal__v1__reads_service__descriptor,
     &zhurnal__v1__report_service__descriptor, &zhurnal__v1__witness_service__descriptor,
-    &zhurnal__v1__act_service__descriptor, &zhurnal__v1__watch_service__descriptor};
+    &zhurnal__v1__act_service__descriptor, &zhurnal__v1__watch_service__descriptor,
+    &zhurnal__v1__views_service__descriptor};
 
 const ProtobufCMethodDescriptor *contract_method(
     unsigned number, const ProtobufCServiceDescriptor **service)

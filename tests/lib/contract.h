@@ -4,7 +4,7 @@
 
 #include <protobuf-c/protobuf-c.h>
 
-enum { CONTRACT_SERVICES = 14 };
+enum { CONTRACT_SERVICES = 15 };
 
 /* Sorted by name. tests/fuzz/seeds.py counts on it. */
 extern const ProtobufCServiceDescriptor *const contract_services[CONTRACT_SERVICES];

@@ -29,6 +29,7 @@
 #include <zhurnal/v1/proof.pb-c.h>
 #include <zhurnal/v1/reads.pb-c.h>
 #include <zhurnal/v1/report.pb-c.h>
+#include <zhurnal/v1/views.pb-c.h>
 #include <zhurnal/v1/watch.pb-c.h>
 
 #include <signal.h>
@@ -134,6 +135,10 @@ static const struct {
     {"/zhurnal.v1.ReportService/RunReport", &zhurnal__v1__run_report_request__descriptor,
         {OUT, OUT, OUT, NONE, NO, NO, NONE, NO, NO, NO, NO}},
     {"/zhurnal.v1.ReportService/GetTotals", &zhurnal__v1__get_totals_request__descriptor,
+        {OUT, OUT, OUT, NO, NO, NO, OK, NO, NO, NO, NO}},
+    {"/zhurnal.v1.ViewsService/HashRows", &zhurnal__v1__hash_rows_request__descriptor,
+        {OUT, OUT, OUT, NO, NO, NO, OK, NO, NO, NO, NO}},
+    {"/zhurnal.v1.ViewsService/ListRows", &zhurnal__v1__list_rows_request__descriptor,
         {OUT, OUT, OUT, NO, NO, NO, OK, NO, NO, NO, NO}},
     {"/zhurnal.v1.AccountService/GetCredential", &zhurnal__v1__get_credential_request__descriptor,
         {OUT, OUT, OUT, BAD, NO, NO, NO, NO, NO, NO, NO}},
@@ -284,6 +289,7 @@ static void open_server(struct fixture *f)
     assert_int_equal(service_journal_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_log_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_report_register(&f->service, f->server), STATUS_OK);
+    assert_int_equal(service_views_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(totals_service_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_backup_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_cluster_register(&f->service, f->server), STATUS_OK);

@@ -14,6 +14,7 @@ from alone import DEPUTY, HEAD, PUPIL, Count, Node, append, day_in  # noqa: E402
 from preloads import preload  # noqa: E402
 from test_portal import GUARDIAN, Portal, register_guardian  # noqa: E402
 from waits import wait_for  # noqa: E402
+from zhurnal.v1 import views_pb2  # noqa: E402
 
 PLACES = 100  # Of one person. Two have more than a connection to a node has streams.
 REPORT = {"name": "remarks", "arguments": [{"name": "day", "value": day_in(0)}]}
@@ -72,6 +73,12 @@ def main():
                 each.getresponse()
             head = portal.signed_in(HEAD, "head")
             count.expect("so does one with tables", head.call("ReportService/RunReport", **REPORT)[0] == 200)
+            before = len(locks_in(notes))
+            for of_reports in (False, True):
+                node.channel("auditor").unary_unary("/zhurnal.v1.ViewsService/HashRows")(views_pb2.HashRowsRequest(
+                    school=node.school, choice={"of_reports": of_reports}).SerializeToString(), timeout=60)
+            count.expect("an auditor's hashes are computed as reports are",
+                         any(int(nice) > os.nice(0) for _, nice, _ in locks_in(notes)[before:]))
             # The thread that applies entries with a low priority is still there.
             lasting = os.listdir(f"/proc/{node.process.pid}/task")
             of_reports = {mutex for thread, nice, mutex in locks_in(notes)

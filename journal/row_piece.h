@@ -1,0 +1,58 @@
+/* One piece of the rows that a node has computed from its log, as a hash or as a list. A node makes
+ * it for ViewsService, and an auditor's verifier by the same code from its own rows.
+ *
+ * Threads: those of the transaction. */
+#ifndef JOURNAL_ROW_PIECE_H
+#define JOURNAL_ROW_PIECE_H
+
+#include "journal/journal.h"
+#include <zhurnal/v1/views.pb-c.h>
+
+/* A piece takes milliseconds, so no snapshot of the views gets old. As a list it fits a message. */
+enum { ROW_PIECE_SIZE = 2 << 20 };
+
+/* Begin it with row_piece_init(). All that it points to is in the arena. */
+struct row_piece {
+    uint64_t school;
+    const Zhurnal__V1__RowChoice *choice;
+    struct arena *arena;
+    bool is_list;
+    size_t full_size; /* ROW_PIECE_SIZE, unless a test lowers it. */
+    /* The result. */
+    uint64_t index, next_school;
+    struct sha256 sha; /* Unless it is a list. */
+    Zhurnal__V1__StoredRow **rows;
+    size_t count;
+    Zhurnal__V1__StoredRow *next; /* NULL: no row is left. */
+    /* Private. */
+    size_t size, room;
+};
+
+/* choice may be NULL. It and the arena are borrowed. */
+void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1__RowChoice *choice,
+    bool is_list, struct arena *arena);
+
+/* Fills it from all tables of the views but `stamp` and `state`. Returns a status. */
+int row_piece_read_views(struct row_piece *piece, struct txn *views, struct journal *journal);
+
+/* Below 0 if a comes before b in a piece, and 0 if they have the same table and key. NULL comes
+ * last. */
+int row_piece_order(const Zhurnal__V1__StoredRow *a, const Zhurnal__V1__StoredRow *b);
+
+/* Of two values of next_school. */
+static inline uint64_t row_piece_lower_school(uint64_t a, uint64_t b)
+{
+    return a == 0 || (b != 0 && b < a) ? b : a;
+}
+
+/* ---- for the code that walks tables ---- */
+
+/* False: the table was in an earlier piece. Otherwise *from is its first key that is wanted, or
+ * empty. */
+bool row_piece_wants_table(const struct row_piece *piece, const char *table, struct bytes *from);
+/* False: the piece is full, and the next one begins with this key; or there is no memory. */
+bool row_piece_goes_on_at(struct row_piece *piece, const char *table, struct bytes key);
+void row_piece_add(
+    struct row_piece *piece, const char *table, struct bytes key, struct bytes value);
+
+#endif
