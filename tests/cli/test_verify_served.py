@@ -1,10 +1,11 @@
 """An honest cluster never fails the comparison of what it serves, and what cannot be compared is said.
 process/test_served_forgeries.py has the dishonest ones, and releases/upgrade.py real nodes of two releases."""
 import contextlib
-import datetime
 import os
 import pathlib
+import random
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -15,17 +16,16 @@ import grpc
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import clocks  # noqa: E402
 import served  # noqa: E402
-from alone import CLASS, PUPIL, SECOND_PUPIL, TEACHER, WAIT_S, Count, append_surely  # noqa: E402
-from alone import cluster_pb2, page_pb2, school_pb2  # noqa: E402
+from alone import CLASS, PUPIL, SECOND_PUPIL, WAIT_S, Count, append_surely  # noqa: E402
+from alone import cluster_pb2  # noqa: E402
 from auditing import caller, output, run  # noqa: E402
 from cluster import SCHOOL, await_leader, ctl, found, wait_for  # noqa: E402
 from restores import restore, save, start_alone  # noqa: E402
 from served import AuditorRelay, as_head, compare, is_all_right, reasons  # noqa: E402
 from witnesses import endpoints_of  # noqa: E402
-from zhurnal.v1 import erasure_pb2, report_pb2  # noqa: E402
+from zhurnal.v1 import erasure_pb2, views_pb2  # noqa: E402
 
 count = Count()
-FAR_SCHOOL, FAR_MINUTES, OWN_MINUTES = 78, 720, 180
 
 
 def expect_right(name, ended):
@@ -80,33 +80,37 @@ def under_writes(here, nodes):
 
     class Busy(AuditorRelay):
         def pass_on(self, method, request, context):
-            if "Get" in method or "Report" in method:
+            if "Rows" in method:
                 index = append_surely(channel, entries.pop(0)).index
                 wait_for(lambda: self.node.group().applied_index >= index)
             return super().pass_on(method, request, context)
 
     with Busy(nodes[1]) as relay:
         ended = compare([nodes[0], relay, nodes[2]])
-        expect_right("under writes all answers of three nodes are compared", ended)
+        expect_right("under writes all rows of three nodes are compared", ended)
         asked = ended[1]["questions"]
-        count.expect("  the rebuild has followed each", relay.asked["Replay"] > sum(asked.values()), relay.asked)
-        count.expect("  the sample has all classes, and some pages and pupils",
-                     asked["class"] >= 2 and (asked["page"], asked["diary"]) == (20, 10), asked)
+        count.expect("  the rebuild has followed each", relay.asked["Replay"] > relay.asked["HashRows"] > 2, relay.asked)
+        count.expect("  no row of an honest node is fetched", not relay.asked["ListRows"])
+        count.expect("  the rows are of all classes, pages and pupils",
+                     asked["class"] == 2 and asked["page"] > 20 and asked["diary"] > 20, asked)
+        expect_right("so are all rows of their tables of reports",
+                     compare([nodes[0], relay, nodes[2]], "--compare", "all"))
 
 
-def seeds(node):
-    def pages(*options):
+def without_reports(node):
+    def refuse_reports(answer, context):
+        if views_pb2.HashRowsRequest.FromString(relay.requests[-1][1]).choice.of_reports:
+            context.abort(code, "no room")
+        return answer
+
+    for code, reason, attempts in ((grpc.StatusCode.UNAVAILABLE, "no_answer", 5), (grpc.StatusCode.INTERNAL, "refused", 1)):
         with AuditorRelay(node) as relay:
-            relay.changes["RunReport"] = lambda _, context: context.abort(grpc.StatusCode.UNAVAILABLE, "no room")
-            ended = compare([relay], *options)
-            return ended, {page_pb2.GetPageRequest.FromString(each).page
-                           for name, each in relay.requests if name == "GetPage"}
-
-    ended, first = pages()
-    expect_uncompared("a node that runs no reports", ended, {"a1": ["no_answer"]})
-    count.expect("  its views are still compared", len(first) == 20 and ended[1]["nodes"][0]["compared"] > 40)
-    count.expect("the seed of a report repeats its sample", pages("--seed", ended[1]["seed"])[1] == first)
-    count.expect("each run takes another sample", pages()[1] != first)
+            relay.changes["HashRows"] = refuse_reports
+            ended = compare([relay])
+            expect_uncompared(f"a node whose tables of reports end with {code.name}", ended, {"a1": [reason]})
+            compared = ended[1]["nodes"][0]["compared"]
+            count.expect(f"  its views are still compared, and the tables are asked for {attempts} times",
+                         compared > 1 and relay.asked["HashRows"] == compared + attempts, relay.asked)
 
 
 def other_release(nodes):
@@ -159,38 +163,6 @@ class Clock:
         self.node.environment = {**os.environ, **clocks.moved(f"+{self.seconds}")}
         start_alone(self.node)
 
-    def in_school(self, minutes):
-        return datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=self.seconds, minutes=minutes)
-
-
-def found_far_school(here, node):
-    """The same school once more, nine hours to the east."""
-    ctl("cert", "issue", "--tls", node.tls, "--frontend", "far", "--school", FAR_SCHOOL, "--out", here / "far")
-    far = type(node)(here, node.id, node.port)
-    far.school, registration = FAR_SCHOOL, far.registration(FAR_SCHOOL)
-    registration.draft.events[0].school_registered.utc_offset_minutes = FAR_MINUTES
-    far.registration = lambda _: registration
-    far.channel = lambda who: node.channel(who, here / "far" if who == "frontend" else None)
-    served.found_school(far)
-    return far
-
-
-def midnights(node, far, clock):
-    """A report card names the class teacher of today, and a new one begins at midnight. The auditor's own clock stays
-    behind."""
-    for school, minutes, cards_before in ((far, FAR_MINUTES, 3), (node, OWN_MINUTES, 0)):
-        now = clock.in_school(minutes)
-        clock.move(24 + 23 - now.hour - now.minute / 60)
-        tomorrow = int((clock.in_school(minutes) + datetime.timedelta(days=1)).strftime("%Y%m%d"))
-        as_head(school, [(TEACHER, "Новикова")], person_updated={"person": TEACHER, "surname_part": 1})
-        served.name_class_teacher(school, TEACHER, tomorrow)
-        with AuditorRelay(node) as relay:
-            relay.overtake_after(cards_before, lambda: clock.move(2), "GetReportCard")
-            ended = compare([relay])
-            expect_right(f"midnight comes in school {school.school} during the comparison, and not in the other", ended)
-            count.expect("  the first answer of the new day is asked for again",
-                         relay.asked["GetReportCard"] == ended[1]["questions"]["report_card"] + 1, relay.asked)
-
 
 def erasure(node, clock):
     lesson = node.mark(4)
@@ -202,13 +174,12 @@ def erasure(node, clock):
              "reason": erasure_pb2.ERASURE_REASON_WITHDRAWN}
     blocks = []
     with AuditorRelay(node) as relay:
-        relay.overtake_after(0, lambda: blocks.append(as_head(node, texts_blocked=block)), "GetClass")
+        relay.overtake_after(0, lambda: blocks.append(as_head(node, texts_blocked=block)), "HashRows")
         expect_right("a block is recorded during the comparison", compare([relay]))
     with AuditorRelay(node) as relay:
         void = {"ref": blocks[0], "reason": served.lesson_pb2.CORRECTION_REASON_SLIP}
-        relay.overtake_after(0, lambda: as_head(node, entry_voided=void), "GetClass")
-        expect_uncompared("a block is voided, so the node shows a text that it has withheld", compare([relay]),
-                          {"a1": ["withheld"]})
+        relay.overtake_after(0, lambda: as_head(node, entry_voided=void), "HashRows")
+        expect_right("a block is voided during the comparison", compare([relay]))
     blocked = as_head(node, texts_blocked=block)
     expect_right("after a block", compare([node]))
     clock.move(73)
@@ -217,7 +188,11 @@ def erasure(node, clock):
     clock.move(0)
     count.expect("the node has scrubbed its log",
                  "Уничтожено текстов" in output(caller([node])("verify", "--compare", "none")))
-    expect_right("after the scrub", compare([node]))
+    expect_right("after the scrub", compare([node], "--compare", "all"))
+    node.stop()
+    shutil.rmtree(node.data / "views")
+    start_alone(node)
+    expect_right("after a rebuild of the views from the scrubbed log", compare([node], "--compare", "all"))
 
 
 def merge(node):
@@ -229,53 +204,42 @@ def merge(node):
     append_surely(node.channel("frontend"), lesson)
     with AuditorRelay(node) as relay:
         merged = {"person": SECOND_PUPIL, "dropped": twin}
-        relay.overtake_after(1, lambda: as_head(node, persons_merged=merged), "RunReport")
+        relay.overtake_after(2, lambda: as_head(node, persons_merged=merged), "HashRows")
         expect_right("two pupils are merged during the comparison", compare([relay]))
     expect_right("after the merge, with everything compared", compare([node], "--compare", "all"))
 
 
-def tables_ahead(node):
-    """Another caller can fill a node's tables beyond the index of an answer. The relay gives such an answer once."""
-    def lower_index(report):
-        report.rows.reverse()  # As another version of SQLite may order equal rows.
-        if not done:
-            done.append(report.index)
-            report.index -= 1
-
-    done, mark = [], {"mark_kind": served.lesson_pb2.MARK_KIND_NUMBER, "number": 4}
-    as_head(node, person_registered={"person": 12})
-    as_head(node, pupil_enrolled={"pupil": 12, "class_id": CLASS})
-    final = {"pupil": 12, "page": served.PAGE_ID, "period": served.PERIOD, "mark": mark}
-    with AuditorRelay(node) as relay:
-        relay.overtake_after(0, lambda: served.record(node, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER,
-                                                      day=served.day_in(-1), final_mark_set=final), "RunReport")
-        relay.changes["RunReport"] = changing(report_pb2.RunReportResponse, lower_index)
-        ended = compare([relay])
-        expect_right("a report is ahead of its index, and rows come in another order", ended)
-        asked = ended[1]["questions"]
-        count.expect("  it is asked for again", relay.asked["RunReport"] == asked["sheet"] + asked["report"] + 1)
-
-
 def evasions(node):
-    def raise_index(page):
-        page.index += 1000
+    def raise_index(answer):
+        answer.index += 1000
+
+    def deny(_, context):
+        context.abort(grpc.StatusCode.NOT_FOUND, "no such school")
 
     for name, change, reason in (
-            ("an answer at an index that the log lacks", changing(page_pb2.GetPageResponse, raise_index), "index"),
-            ("an error", lambda _, context: context.abort(grpc.StatusCode.INTERNAL, "broken"), "refused"),
+            ("an answer at an index that the log lacks", changing(views_pb2.HashRowsResponse, raise_index), "index"),
+            ("an error", deny, "refused"),
             ("bytes that are no answer", lambda *_: b"\xff", "refused")):
         with AuditorRelay(node) as relay:
-            relay.changes["GetPage"] = change
+            relay.changes["HashRows"] = change
             expect_uncompared(name, compare([relay]), {"a1": [reason]})
-    with AuditorRelay(node) as relay:
-        relay.changes["RunReport"] = lambda _, context: context.abort(grpc.StatusCode.INTERNAL, "broken")
-        expect_uncompared("reports that fail", compare([relay]), {"a1": ["refused"]})
-        count.expect("  are asked for only once", relay.asked["RunReport"] == 1, relay.asked)
-    with AuditorRelay(node) as relay:
-        relay.changes["GetPage"] = lambda _, context: context.abort(grpc.StatusCode.NOT_FOUND, "no such page")
-        code, comparison, _ = compare([relay])
-        named = [(each["in"], each["served"], each["rebuilt"]) for each in comparison["differences"]]
-        count.expect("a node that denies a page is named", code == 1 and named == [("page", None, True)])
+
+    def spoil_hash(answer):
+        answer.sha256 = answer.sha256[1:]
+
+    def spoil_rows(answer):
+        for row in answer.rows:
+            row.value = bytes(chance.randrange(256) if chance.randrange(9) == 0 else byte for byte in row.value)
+            row.key = row.key[:chance.randrange(200)]
+
+    chance = random.Random(1)
+    for name, change in (("gives true rows", lambda same, _: same), ("gives no rows", deny),
+                         *[("gives spoiled rows", changing(views_pb2.ListRowsResponse, spoil_rows))] * 5):
+        with AuditorRelay(node) as relay:
+            relay.changes.update(HashRows=changing(views_pb2.HashRowsResponse, spoil_hash), ListRows=change)
+            code, comparison, _ = compare([relay])
+            count.expect(f"a node with a wrong hash is named if it then {name}",
+                         code == 1 and comparison["differences"] and comparison["nodes"][0]["differing"] == 3)
 
     def stay_behind(status):
         if relay.asked["Replay"]:
@@ -290,7 +254,7 @@ def restores(here, node):
     backup = save(node, here / "older.backup")
     append_surely(node.channel("frontend"), node.mark(2))
     with AuditorRelay(node) as relay:
-        relay.overtake_after(0, lambda: restore(node, backup), "GetClass")
+        relay.overtake_after(0, lambda: restore(node, backup), "HashRows")
         expect_uncompared("the node is restored during the comparison", compare([relay], "--timeout", WAIT_S),
                           {"a1": ["restored"]})
     append_surely(node.channel("frontend"), node.mark(3))
@@ -309,14 +273,14 @@ def no_names_on_the_disk(here, node):
     scratch, found_files = here / "scratch", []
     scratch.mkdir()
     with AuditorRelay(node) as relay:
-        relay.overtake_after(1, lambda: found_files.extend(
-            path.read_bytes() for path in scratch.rglob("*") if path.is_file()), "RunReport")
+        relay.overtake_after(2, lambda: found_files.extend(
+            path.read_bytes() for path in scratch.rglob("*") if path.is_file()), "HashRows")
         subprocess.run(["zhurnalctl", "--endpoint", endpoints_of([relay]), "--tls", node.tls, "--as", "auditor",
                         "verify"], env={**os.environ, "TMPDIR": str(scratch)}, check=True, stdout=subprocess.DEVNULL)
     count.expect("no file of the rebuild has a name of a person",
                  found_files and not any("Эвридика".encode() in each for each in found_files))
     with AuditorRelay(node) as relay:
-        relay.overtake_after(1, lambda: verify.send_signal(signal.SIGTERM), "RunReport")
+        relay.overtake_after(2, lambda: verify.send_signal(signal.SIGTERM), "HashRows")
         verify = subprocess.Popen(["zhurnalctl", "--endpoint", endpoints_of([relay]), "--tls", node.tls, "--as",
                                    "auditor", "verify"], env={**os.environ, "TMPDIR": str(scratch)})
         count.expect("a run that is interrupted deletes its rebuild",
@@ -330,7 +294,7 @@ def main():
             (here / name).mkdir()
         nodes = [stack.enter_context(node) for node in found(here / "three")]
         under_writes(here, nodes)
-        seeds(nodes[0])
+        without_reports(nodes[0])
         other_release(nodes)
         weekly_evasions(nodes)
         stack.close()
@@ -341,14 +305,11 @@ def main():
         expect_weekly("succeeds if all was compared", [node], 0, "")
         expect_weekly("fails if it is for one school", [node], 3, "the log of all schools", "--school", SCHOOL)
         expect_weekly("succeeds if no comparison is wanted", [node], 0, "", "--school", SCHOOL, "--compare", "none")
-        tables_ahead(node)
         evasions(node)
         merge(node)
         restores(here, node)
         if clocks.PRELOAD:
-            clock = Clock(node)
-            erasure(node, clock)
-            midnights(node, found_far_school(here / "one", node), clock)
+            erasure(node, Clock(node))
     return count.end()
 
 

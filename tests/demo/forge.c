@@ -5,12 +5,15 @@
  *     forge EDIT INDEX --log DIR           the same, but its views stay, and the old trees in them
  *     forge EDIT INDEX --views DIR         only its facts change, as if the log had been changed
  *     forge EDIT INDEX --backup IN OUT     a backup that is not encrypted
+ *     forge byte TABLE N DIR               byte N of the last row of a table of the views changes
+ *     forge copy TABLE SCHOOL DIR          that row is copied into another school
  *
  * INDEX is an index of the log. EDIT is one of
  *
  *     mark   the first mark of 3 in the entry at INDEX, or in a later one, becomes a 5
  *     final  the same for a final mark
  *     word   the word «сорван» in the entry at INDEX becomes «усвоен»
+ *     day    the day of the entry's first event changes by one
  *     drop   the entry becomes a barrier, so that no other index changes
  *     swap   the entry and the next one change places
  *     time   the entry gets a time beyond the calendar
@@ -19,6 +22,7 @@
  *
  * It prints the index of the first record that it has changed. */
 #include "base/directory.h"
+#include "base/integer.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/erased.h"
 #include "storage/chain/backup_chain.h"
@@ -36,6 +40,7 @@ enum {
     /* The way from an Entry to the number of a mark. */
     ENTRY_DRAFT = 1,
     DRAFT_EVENTS = 4,
+    EVENT_DAY = 1,
     EVENT_MARK_SET = 132,
     MARK_SET_MARK = 5,
     EVENT_FINAL_MARK_SET = 140,
@@ -102,6 +107,17 @@ static bool raise_mark(struct bytes payload, bool is_final)
         }
     }
     return false;
+}
+
+static void change_day(struct bytes payload)
+{
+    struct bytes draft, event;
+    struct wire_field day;
+    need(wire_first(payload, ENTRY_DRAFT, &draft) && wire_first(draft, DRAFT_EVENTS, &event),
+        "the entry has no event");
+    struct wire_reader fields = wire_reader_of(event);
+    need(wire_next(&fields, &day) && day.number == EVENT_DAY, "the event has no day");
+    ((uint8_t *)day.whole.data)[1] ^= 1; /* As above. */
 }
 
 /* Of two fields with one number, the last one counts. */
@@ -177,6 +193,8 @@ static void edit(const char *how, uint64_t index)
         void *word = memmem(records[at].payload.data, records[at].payload.size, "сорван", size);
         need(word != NULL, "the entry lacks that word");
         memcpy(word, "усвоен", size);
+    } else if (strcmp(how, "day") == 0) {
+        change_day(records[at].payload);
     } else if (strcmp(how, "time") == 0) {
         set_endless_time(&records[at]);
     } else if (strcmp(how, "drop") == 0) {
@@ -184,7 +202,7 @@ static void edit(const char *how, uint64_t index)
         records[at].payload.size = 0;
     } else {
         need(strcmp(how, "swap") == 0,
-            "the edit is mark, final, word, drop, swap, time, text or texts");
+            "the edit is mark, final, word, day, drop, swap, time, text or texts");
         size_t other = next_entry(at + 1);
         struct bytes payload = records[at].payload;
         records[at].payload = records[other].payload;
@@ -272,6 +290,48 @@ static void forge_views(const char *how, uint64_t index, const char *data)
     lock_release(&lock);
 }
 
+static void forge_row(const char *how, const char *name, uint64_t number, const char *data)
+{
+    static struct journal journal;
+    static const uint8_t first[1];
+    char path[DIRECTORY_PATH_SIZE];
+    struct buffer key = {0}, value = {0};
+    struct bytes each_key, each_value;
+    struct checked_walk walk;
+    struct txn txn;
+    uint64_t applied;
+    must(directory_join(path, data, "views/1"));
+    must(journal_open(&journal, path, LEDGER_GROUP, &(struct journal_options){0}, &applied, &err));
+    struct sums *sums = journal.sums;
+    while (strcmp(sums->name, name) != 0) {
+        need(++sums < journal.sums + JOURNAL_SUMMED, "the views have no such table");
+    }
+    struct checked_table table = sums->rows;
+    table.sums = sums;
+    sums->only_grows = false; /* So the old row leaves the sum. */
+    journal_begin(&txn, &journal);
+    checked_walk_open(&walk, &txn, table, bytes_of(first, sizeof first), 0);
+    while (checked_walk_next(&walk, &each_key, &each_value)) {
+        buffer_clear(&key);
+        buffer_clear(&value);
+        must(buffer_append(&key, each_key.data, each_key.size));
+        must(buffer_append(&value, each_value.data, each_value.size));
+    }
+    checked_walk_close(&walk);
+    if (strcmp(how, "copy") == 0) {
+        need(key.size > 0, "the table has no row");
+        put_u64_be(key.bytes, number);
+    } else {
+        need(number < value.size, "the table has no row with so many bytes");
+        value.bytes[number] ^= 1;
+    }
+    checked_put(&txn, table, buffer_bytes(&key), buffer_bytes(&value));
+    must(journal_commit(&txn, &journal));
+    journal_close(&journal, false);
+    buffer_deinit(&key);
+    buffer_deinit(&value);
+}
+
 static void forge_node(const char *how, uint64_t index, const char *data, bool keeps_views)
 {
     enum { OPEN_FOLDERS = 8 };
@@ -351,7 +411,9 @@ static void forge_backup(const char *how, uint64_t index, const char *in, const 
 int main(int argc, char **argv)
 {
     const bool keeps_views = argc == 5 && strcmp(argv[3], "--log") == 0;
-    if (keeps_views || (argc == 5 && strcmp(argv[3], "--data") == 0)) {
+    if (argc == 5 && (strcmp(argv[1], "byte") == 0 || strcmp(argv[1], "copy") == 0)) {
+        forge_row(argv[1], argv[2], strtoull(argv[3], NULL, 10), argv[4]);
+    } else if (keeps_views || (argc == 5 && strcmp(argv[3], "--data") == 0)) {
         forge_node(argv[1], strtoull(argv[2], NULL, 10), argv[4], keeps_views);
     } else if (argc == 5 && strcmp(argv[3], "--views") == 0) {
         forge_views(argv[1], strtoull(argv[2], NULL, 10), argv[4]);

@@ -420,6 +420,7 @@ def write_copies():
 
 
 def main():
+    write("rows", bytes([40, 255, 0, 5, 0, 1, 0, 0x80, 1, 0]))
     write_copies()
     write_tables()
     write_lists()

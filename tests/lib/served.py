@@ -1,4 +1,4 @@
-"""The little school of alone.py with names and final marks, and what `verify` says of the answers of its nodes."""
+"""The little school of alone.py with names and final marks, and what `verify` says of the rows of its nodes."""
 import json
 
 from alone import CLASS, DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, TEACHER, YEAR, YEAR_BEGINS
@@ -38,10 +38,6 @@ def found_school(node):
             for pupil in NAMES][0]
 
 
-def name_class_teacher(node, teacher, from_day):
-    as_head(node, class_teacher_assigned={"teacher": teacher, "class_id": CLASS, "from_day": from_day})
-
-
 def compare(nodes, *options):
     """Returns the exit code of verify, its JSON's `comparison`, and its errors."""
     code, out, errors = caller(nodes)("verify", "-o", "json", *options)
@@ -54,11 +50,10 @@ def reasons(comparison):
 
 
 def is_all_right(ended):
-    """Each node has answered all questions as the rebuild does."""
+    """Each node has all rows as the rebuild has them."""
     code, comparison, errors = ended
-    asked = comparison["questions"]
     return (code == 0 and comparison["complete"] and not comparison["differences"] and "not compared" not in errors
-            and all(asked.values()) and all(node["compared"] == sum(asked.values()) for node in comparison["nodes"]))
+            and all(comparison["questions"].values()) and all(node["rows"] > 0 for node in comparison["nodes"]))
 
 
 class AuditorRelay(Relay):

@@ -13,7 +13,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import served  # noqa: E402
-from alone import CLASS, PAGE_ID, PUPIL, ROOT, SUBJECT, TEACHER, Count, append_surely, school_pb2  # noqa: E402
+from alone import CLASS, HEAD, PAGE_ID, PUPIL, ROOT, SUBJECT, TEACHER, YEAR, Count, append_surely, school_pb2  # noqa: E402
 from auditing import caller, output, run  # noqa: E402
 from cluster import SCHOOL, await_leader, ctl, found, wait_for  # noqa: E402
 from served import NAMES, PERIOD, compare, is_all_right  # noqa: E402
@@ -58,7 +58,10 @@ class Story:
         self.mark = served.record(*teacher, day=self.day, mark_set=mark)[0]
         self.comment = served.record(*teacher, [(PUPIL, COMMENT)], self.day,
                                      comment_added={"pupil": PUPIL, "lesson": mark.lesson, "text_part": 1})[0]
-        append_surely(leader.channel("frontend"), leader.mark(4))
+        decided = {"pupil": PUPIL, "year": YEAR, "decision": school_pb2.YEAR_DECISION_PROMOTED, "protocol_number": "7"}
+        self.decision = served.record(leader, HEAD, school_pb2.ROLE_HEAD, day=20200902, year_decided=decided)[0]
+        for _ in range(16):  # The table `tree` gets a row for each 16 entries.
+            self.last = append_surely(leader.channel("frontend"), leader.mark(4)).index
         await_proofs(nodes)
         self.changed = []
         self.witness = Witness(here, "region", nodes)
@@ -97,7 +100,7 @@ class Story:
 
 
 def honest(story):
-    story.count.expect("before any change all answers are right", is_all_right(compare(story.nodes)))
+    story.count.expect("before any change all rows are right", is_all_right(compare(story.nodes)))
 
 
 def tables(story):
@@ -112,14 +115,12 @@ def tables(story):
     story.expect_named(what, story.nodes, {
         "in": "sheet", "class_name": "5А", "subject_name": "Математика", "pupil_name": NAME, "period": str(PERIOD),
         "field": "final_mark", "served": "5", "rebuilt": "3"})
-    the_timer(story, "row 2")
+    the_timer(story, "pupil 9, period")
 
     sql = "UPDATE final_mark_set_all SET number = 3; DELETE FROM lesson_held_all"
     story.change(lambda node: change_tables(node, sql), story.nodes[2:])
-    code, comparison, _ = compare(story.nodes, "--compare", "all")
-    named = [(each["nodes"], each["report"]) for each in comparison["differences"]]
-    story.count.expect("a lesson dropped from one node's tables: verify --compare all names the report",
-                       code == 1 and (["a3"], "hours") in named)
+    story.expect_named("lessons dropped from one node's tables", story.nodes[2:],
+                       {"in": "tables", "event": "LessonHeld", "page": str(PAGE_ID), "served": None})
 
 
 def the_timer(story, named):
@@ -148,13 +149,17 @@ def views_of_one_node(story):
     story.expect_unseen(what)
     cell = {"school": SCHOOL, "class": str(CLASS), "subject": str(SUBJECT), "page": str(PAGE_ID), "pupil": str(PUPIL),
             "pupil_name": NAME, "day": story.day, "served": "5", "rebuilt": "3"}
-    story.expect_named(what, story.nodes[1:2], {"in": "page", **cell}, {"in": "diary", **cell})
+    story.expect_named(what, story.nodes[1:2], {"in": "page", "entry": story.mark, **cell})
+    reads = output(story.auditor("reads", "--school", SCHOOL, "--pupil", PUPIL, "-o", "json"))
+    story.count.expect("  the rows that it has fetched stand in the record of reads", "ListRows" in reads)
     code, report, errors = story.auditor("verify", "--seed", 7)
     day = str(story.day)
     english = (f"node a2: school «Школа» (77), class «5А» (21), subject «Математика» (22), pupil «{NAME}» (9), "
-               f"day {day[:4]}-{day[4:6]}-{day[6:]}; the page 3, the mark: served 5, but the log gives 3")
+               f"day {day[:4]}-{day[4:6]}-{day[6:]}, entry {story.mark}; the page 3, the mark: served 5, "
+               "but the log gives 3")
     russian = (f"узел a2: школа «Школа» (77), класс «5А» (21), предмет «Математика» (22), ученик «{NAME}» (9), "
-               f"день {day[6:]}.{day[4:6]}.{day[:4]}; дневник, отметка: показано 5, по записям 3")
+               f"день {day[6:]}.{day[4:6]}.{day[:4]}, запись № {story.mark}; страница 3, отметка: показано 5, "
+               "по записям 3")
     story.count.expect("  in words", english in errors and "--seed 7" in errors, "\n" + errors)
     story.count.expect("  and in the Russian report", russian in report and not re.search("Расхождений +нет", report),
                        "\n" + report)
@@ -164,8 +169,7 @@ def views_of_one_node(story):
 
     story.change(lambda node: forge("drop", story.comment, "--views", node.data), story.nodes[:1])
     story.expect_named("a comment dropped from the views", story.nodes[:1],
-                       {"in": "page", "pupil": str(PUPIL), "field": "lessons.comments", "served": None,
-                        "rebuilt": True})
+                       {"in": "page", "pupil": str(PUPIL), "event": "CommentAdded", "served": None, "rebuilt": True})
 
 
 def views_of_all_nodes(story):
@@ -174,7 +178,32 @@ def views_of_all_nodes(story):
     story.expect_unseen(what)
     cell = {"subject_name": "Математика", "pupil_name": NAME, "period_name": "I четверть",
             "served": "5", "rebuilt": "3"}
-    story.expect_named(what, story.nodes, {"in": "class", "class_name": "5А", **cell}, {"in": "report_card", **cell})
+    story.expect_named(what, story.nodes, {"in": "class", "class_name": "5А", **cell})
+
+    what = "the day of the council's decision in the views of all nodes"
+    story.change(lambda node: None, [])
+    story.change(lambda node: forge("day", story.decision, "--views", node.data), story.nodes)
+    story.expect_unseen(what)
+    story.expect_named(what, story.nodes, {"in": "report_card", "pupil_name": NAME, "event": "YearDecided",
+                                           "field": "day", "served": "20200903", "rebuilt": "20200902"})
+
+
+def every_table(story):
+    """The bytes are chosen so that the nodes still start, and send their logs."""
+    changes = {"entries": 0, "facts": 0, "schools": 20, "tree": 0, "verdicts": 0}
+    story.change(lambda node: None, [])
+    made = re.findall(r'\{"(\w+)", &journal->', (ROOT / "journal/journal.c").read_text(encoding="utf-8"))
+    story.count.expect("the views have no other tables", sorted(made) == sorted([*changes, "state"]), *made)
+    story.change(lambda node: [forge_row("byte", table, byte, node) for table, byte in changes.items()], story.nodes)
+    story.expect_named("one byte in each table of all nodes", story.nodes, {"table": "verdicts", "entry": story.last},
+                       *({"table": table, "school": SCHOOL} for table in changes))
+    story.change(lambda node: None, [])
+    story.change(lambda node: forge_row("copy", "entries", 999, node), story.nodes[:1])
+    story.expect_named("a row of a school that the log lacks", story.nodes[:1], {"school": 999, "rebuilt": None})
+
+
+def forge_row(how, table, number, node):
+    subprocess.run(["forge", how, table, str(number), node.data], check=True)
 
 
 def logs(story):
@@ -198,7 +227,7 @@ def main():
         nodes = found(pathlib.Path(here))
         with nodes[0], nodes[1], nodes[2]:
             story = Story(count, pathlib.Path(here), nodes)
-            for step in (honest, tables, views_of_one_node, views_of_all_nodes, logs):
+            for step in (honest, tables, views_of_one_node, views_of_all_nodes, every_table, logs):
                 step(story)
     return count.end()
 

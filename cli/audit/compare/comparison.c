@@ -4,13 +4,12 @@
 #include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "base/version.h"
-#include "base/wall_clock.h"
 #include "cli/common/progress.h"
-#include "journal/rules/deadlines.h"
+#include "journal/reports/reports.h"
+#include "proto/codec/values.h"
 
 #include <ctype.h>
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -19,26 +18,21 @@ enum {
     REPORT_TIMEOUT_MS = 10 * 60 * 1000, /* The node may have to fill the school's tables first. */
 };
 
-/* One question at work. */
+/* One school at work. */
 struct asking {
     struct served_comparison *comparison;
-    struct question question;
-    struct question_call call;
-    struct question_answer served, rebuilt;
-    /* `rebuilt` serves the next node too, if that answers at the same index on the same day. */
-    uint64_t rebuilt_index;
-    uint32_t rebuilt_day;
-    struct differences found, before;
+    uint64_t school, next_school;
+    bool has_tables; /* It is registered, so it has tables of reports. */
+    struct sample sample;
+    Zhurnal__V1__RowChoice choice;
+    struct row_piece rebuilt;
+    struct arena arenas[2], *arena; /* One has `rebuilt`, and the other one choice.from. */
+    struct differences found;
     struct error tables; /* Why the rebuild has no tables of this school. */
     struct error log;    /* A node has sent a wrong record. That ends all. */
     uint64_t log_node;
     size_t named; /* Differences of this school. */
 };
-
-static bool is_report(const struct question *question)
-{
-    return question->report[0] != '\0';
-}
 
 /* ---- the state of a node ---- */
 
@@ -50,16 +44,12 @@ static void keep_version(struct compared_node *node, const char *version)
     }
 }
 
-/* Another release may add a field, or correct a result. */
+/* Another release may have other rows. */
 static enum uncompared take_status(
     struct served_comparison *comparison, size_t i, const Zhurnal__V1__StatusResponse *status)
 {
-    static const int64_t year_9000_ms = INT64_C(221845392000000);
     struct asked_node *node = &comparison->nodes[i];
-    const Zhurnal__V1__GroupStatus *group = status->groups[0];
-    const bool has_day = group->clock_ms >= 0 && group->clock_ms < year_9000_ms;
-    node->applied = group->applied_index;
-    node->clock_ms = has_day ? group->clock_ms : node->clock_ms;
+    node->applied = status->groups[0]->applied_index;
     node->why.text[0] = '\0';
     if (strcmp(status->version, zhurnal_version) != 0) {
         keep_version(&comparison->outcome.nodes[i], status->version);
@@ -67,9 +57,7 @@ static enum uncompared take_status(
             comparison->outcome.nodes[i].version, zhurnal_version);
         return UNCOMPARED_RELEASE;
     }
-    return status->epoch != node->source.epoch ? UNCOMPARED_EPOCH
-        : has_day                              ? UNCOMPARED_NOTHING
-                                               : UNCOMPARED_DAY;
+    return status->epoch != node->source.epoch ? UNCOMPARED_EPOCH : UNCOMPARED_NOTHING;
 }
 
 /* Asks for the node's status. A node that is behind, or that starts again, may get some time. */
@@ -111,66 +99,29 @@ static void note_uncompared(
     node->uncompared[reason].answers += answers;
 }
 
-/* ---- the node's answer ---- */
+/* ---- one piece ---- */
 
-struct fetch {
-    struct asking *asking;
-    struct asked_node *node;
-};
-
-static bool take_served(void *arg, const ProtobufCMessage *message, struct bytes encoded)
-{
-    struct fetch *fetch = arg;
-    struct asking *a = fetch->asking;
-    (void)message;
-    return question_answer_add(&a->served, &a->call, encoded, &fetch->node->why) == STATUS_OK;
-}
-
-static enum grpc_code fetch_answer(struct asking *a, struct asked_node *node)
-{
-    struct cli_session *session = node->source.session;
-    const uint64_t timeout_ms = session->context->timeout_s * MS_IN_S;
-    struct fetch fetch = {.asking = a, .node = node};
-    struct session_stream stream = {.take = take_served,
-        .arg = &fetch,
-        .stays_encoded = true,
-        .timeout_ms = timeout_ms + (is_report(&a->question) ? REPORT_TIMEOUT_MS : 0)};
-    question_answer_clear(&a->served);
-    question_make_call(&a->question, rebuild_index(&a->comparison->rebuild), &a->call);
-    (void)session_stream(session, node->source.endpoint, &a->call.request.base, &stream);
-    if (!stream.is_cancelled) {
-        (void)error_set(&node->why, STATUS_UNAVAILABLE, "%s", stream.sentence);
-    }
-    const enum grpc_code code = stream.is_cancelled ? GRPC_INTERNAL : stream.code;
-    if (code != GRPC_OK) {
-        question_answer_clear(&a->served);
-    }
-    return code == GRPC_OK && a->served.message == NULL ? GRPC_INTERNAL : code;
-}
-
-/* Gets the node's answer, and brings the rebuild to its index. */
-static enum uncompared ask_node(struct asking *a, size_t i)
+/* Gets the node's piece, and brings the rebuild to its index. The caller frees the answer. */
+static enum uncompared ask_node(struct asking *a, size_t i, bool is_list, struct rpc_answer *answer)
 {
     struct asked_node *node = &a->comparison->nodes[i];
     struct rebuild *rebuild = &a->comparison->rebuild;
-    const enum grpc_code code = fetch_answer(a, node);
-    if (code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED) {
-        return UNCOMPARED_NO_ANSWER;
+    struct cli_session *session = node->source.session;
+    Zhurnal__V1__HashRowsRequest hash = ZHURNAL__V1__HASH_ROWS_REQUEST__INIT;
+    Zhurnal__V1__ListRowsRequest list = ZHURNAL__V1__LIST_ROWS_REQUEST__INIT;
+    hash.school = list.school = a->school;
+    hash.min_index = list.min_index = rebuild_index(rebuild);
+    hash.choice = list.choice = &a->choice;
+    const enum grpc_code code =
+        session_call_at(session, node->source.endpoint, is_list ? &list.base : &hash.base,
+            session->context->timeout_s * MS_IN_S + (a->choice.of_reports ? REPORT_TIMEOUT_MS : 0),
+            answer);
+    if (code != GRPC_OK) {
+        (void)error_set(&node->why, STATUS_UNAVAILABLE, "%s", answer->sentence);
+        return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED ? UNCOMPARED_NO_ANSWER
+                                                                          : UNCOMPARED_REFUSED;
     }
-    /* The node has filled the school's tables anew in vain, and would do so for each report. */
-    if (code == GRPC_INTERNAL && is_report(&a->question)) {
-        node->off[true] = UNCOMPARED_REFUSED;
-    }
-    if (code != GRPC_OK && code != GRPC_NOT_FOUND) {
-        return UNCOMPARED_REFUSED;
-    }
-    /* "There is no such page" names no index. It was at most the one that the node has now. */
-    const enum uncompared reason =
-        code == GRPC_NOT_FOUND ? look_at_node(a->comparison, i, false) : UNCOMPARED_NOTHING;
-    if (reason != UNCOMPARED_NOTHING) {
-        return reason;
-    }
-    const uint64_t index = code == GRPC_OK ? question_answer_index(&a->served) : node->applied;
+    const uint64_t index = values_named(answer->message, "index");
     if (rebuild_catch_up(rebuild, &node->source, index, &node->why) == STATUS_CORRUPT) {
         a->log = node->why;
         a->log_node = a->comparison->outcome.nodes[i].node;
@@ -182,82 +133,43 @@ static enum uncompared ask_node(struct asking *a, size_t i)
     return rebuild_index(rebuild) == index ? UNCOMPARED_NOTHING : UNCOMPARED_INDEX;
 }
 
-/* ---- the rebuild's answer ---- */
-
-static uint32_t day_of_school(const struct rebuild_view *view, uint64_t school, int64_t at_ms)
+/* Fills a->rebuilt. For a list it also fills a->found, by the node's rows if there are any. */
+static enum uncompared read_rebuilt(
+    struct asking *a, size_t i, bool is_list, const Zhurnal__V1__ListRowsResponse *served)
 {
-    struct source source;
-    struct arena arena;
-    arena_init(&arena, READING_ARENA_LIMIT);
-    source_init(&source, &view->reader, school, 0, &arena);
-    const uint32_t day = deadlines_day_at(&source.facts, at_ms);
-    arena_reset(&arena);
-    return day;
+    struct asked_node *node = &a->comparison->nodes[i];
+    struct rebuild_view view;
+    if (!rebuild_begin_view(&a->comparison->rebuild, &view)) {
+        node->why = a->comparison->rebuild.failure;
+        return UNCOMPARED_HERE;
+    }
+    arena_reset(a->arena);
+    row_piece_init(&a->rebuilt, a->school, &a->choice, is_list, a->arena);
+    const int status = rebuild_read_piece(
+        &view, a->choice.n_months > 0 ? &a->sample : NULL, &a->rebuilt, &node->why);
+    if (status == STATUS_OK && is_list) {
+        differences_find(served, &a->rebuilt, &view.reader, &a->found);
+    } else if (status != STATUS_OK && a->choice.of_reports) {
+        a->tables = node->why;
+    }
+    rebuild_end_view(&view);
+    return status == STATUS_OK ? UNCOMPARED_NOTHING : UNCOMPARED_HERE;
 }
 
-static int answer_here(struct asking *a, const struct rebuild_view *view, struct error *err)
+/* Also notes the next school. One that only the node has is compared too, so its rows are named. */
+static bool take_hash(struct asking *a, const Zhurnal__V1__HashRowsResponse *served)
 {
-    const uint64_t index = rebuild_index(&a->comparison->rebuild);
-    const uint32_t day = day_of_school(view, a->question.school, view->reader.now_ms);
-    if (a->rebuilt_index == index && a->rebuilt_day == day) {
-        return STATUS_OK;
+    uint8_t own[SHA256_SIZE];
+    sha256_final(&a->rebuilt.sha, own);
+    a->next_school = row_piece_lower_school(a->next_school, a->rebuilt.next_school);
+    if (served->next_school > a->school) {
+        a->next_school = row_piece_lower_school(a->next_school, served->next_school);
     }
-    question_answer_clear(&a->rebuilt);
-    int status = rebuild_answer(view, &a->call, &a->rebuilt, err);
-    status = status == STATUS_NOT_FOUND ? STATUS_OK : status;
-    a->rebuilt_index = status == STATUS_OK ? index : 0;
-    a->rebuilt_day = day;
-    if (status == STATUS_UNAVAILABLE) {
-        (void)error_set(&a->tables, status, "the tables of reports must leave 1 GiB free");
-        *err = a->tables;
-    }
-    return status;
+    return bytes_equal(row_pair_bytes(served->sha256), bytes_of(own, sizeof own)) &&
+        row_piece_order(served->next, a->rebuilt.next) == 0;
 }
 
-/* ---- differences ---- */
-
-static void keep_repeated(struct differences *found, const struct differences *before)
-{
-    size_t kept = 0;
-    for (size_t i = 0; i < found->count; i++) {
-        size_t k = 0;
-        while (k < before->count && !difference_is_same(&found->at[i], &before->at[k])) {
-            k++;
-        }
-        if (k < before->count) {
-            found->at[kept++] = found->at[i];
-        }
-    }
-    found->count = kept;
-}
-
-/* An answer that differs is asked for again, between two looks at the node. Only then it is certain
- * that release, epoch and day are those of the rebuild. Other callers may also have filled the
- * tables of reports beyond the answer's index. The next answer has a later index, so that cause
- * does not give the same difference twice. */
-static enum uncompared confirm_differences(
-    struct asking *a, size_t i, struct rebuild_view *view, bool has_looked)
-{
-    const struct differences before = a->before;
-    a->before = a->found;
-    keep_repeated(&a->found, &before);
-    if (!has_looked || a->found.count == 0) {
-        a->comparison->nodes[i].why.text[0] = '\0';
-        return UNCOMPARED_INDEX;
-    }
-    const enum uncompared reason = look_at_node(a->comparison, i, false);
-    if (reason != UNCOMPARED_NOTHING) {
-        return reason;
-    }
-    if (day_of_school(view, a->question.school, a->comparison->nodes[i].clock_ms) !=
-        a->rebuilt_day) {
-        return UNCOMPARED_DAY;
-    }
-    return rebuild_lacks_open_text(&a->comparison->rebuild, view) ? UNCOMPARED_WITHHELD
-                                                                  : UNCOMPARED_NOTHING;
-}
-
-/* What several nodes serve alike is named once. */
+/* What several nodes have alike is named once. */
 static void keep_difference(struct asking *a, size_t i, struct difference *found)
 {
     struct buffer *list = &a->comparison->outcome.differences;
@@ -274,142 +186,151 @@ static void keep_difference(struct asking *a, size_t i, struct difference *found
         a->named < DIFFERENCES_IN_SCHOOL && buffer_append(list, found, sizeof *found) == STATUS_OK;
 }
 
-static enum uncompared compare_answers(struct asking *a, size_t i, int64_t now_ms, bool has_looked)
+/* The hash was wrong, so this is a difference whatever the node answers now. */
+static enum uncompared name_differences(struct asking *a, size_t i)
 {
-    struct asked_node *node = &a->comparison->nodes[i];
-    struct rebuild_view view;
-    if (!rebuild_begin_view(&a->comparison->rebuild, now_ms, &view)) {
-        node->why = a->comparison->rebuild.failure;
-        return UNCOMPARED_HERE;
-    }
-    int status = answer_here(a, &view, &node->why);
-    if (status == STATUS_OK) {
-        status = differences_find(&a->question, &a->served, &a->rebuilt, &a->found);
-    }
-    const enum uncompared reason = status != STATUS_OK ? UNCOMPARED_HERE
-        : a->found.count > 0 ? confirm_differences(a, i, &view, has_looked)
-                             : UNCOMPARED_NOTHING;
+    struct rpc_answer answer;
+    const bool has_rows = ask_node(a, i, true, &answer) == UNCOMPARED_NOTHING;
+    const enum uncompared reason =
+        read_rebuilt(a, i, true, has_rows ? (const void *)answer.message : NULL);
+    rpc_answer_deinit(&answer);
     for (size_t k = 0; reason == UNCOMPARED_NOTHING && k < a->found.count; k++) {
-        difference_name(&a->found.at[k], &view.reader);
         if (a->comparison->hides_texts) {
             difference_hide_texts(&a->found.at[k]);
         }
         keep_difference(a, i, &a->found.at[k]);
     }
-    rebuild_end_view(&view);
+    a->comparison->outcome.nodes[i].differing += reason == UNCOMPARED_NOTHING;
     return reason;
 }
 
-/* ---- questions ---- */
+/* If it returns UNCOMPARED_NOTHING, a->rebuilt is the piece that was compared. */
+static enum uncompared compare_piece(struct asking *a, size_t i)
+{
+    struct rpc_answer answer;
+    enum uncompared reason = ask_node(a, i, false, &answer);
+    reason = reason == UNCOMPARED_NOTHING ? read_rebuilt(a, i, false, NULL) : reason;
+    const bool differs =
+        reason == UNCOMPARED_NOTHING && !take_hash(a, (const void *)answer.message);
+    rpc_answer_deinit(&answer);
+    /* An honest node has other rows only if it was upgraded or restored since the last look. */
+    reason = differs ? look_at_node(a->comparison, i, false) : reason;
+    return differs && reason == UNCOMPARED_NOTHING ? name_differences(a, i) : reason;
+}
 
-static enum uncompared try_node(struct asking *a, size_t i)
+static enum uncompared try_piece(struct asking *a, size_t i)
 {
     struct asked_node *node = &a->comparison->nodes[i];
-    enum uncompared reason = UNCOMPARED_INDEX;
-    a->before.count = 0;
-    for (unsigned attempt = 0; attempt < ATTEMPTS; attempt++) {
+    for (unsigned attempt = 1;; attempt++) {
         const uint64_t began_ms = steady_clock_ms();
-        const enum uncompared off =
-            attempt > 0 ? look_at_node(a->comparison, i, true) : UNCOMPARED_NOTHING;
+        const enum uncompared reason = compare_piece(a, i);
+        /* A node that has filled the school's tables in vain would do so at each attempt. */
+        if (reason == UNCOMPARED_NOTHING || reason == UNCOMPARED_HERE || attempt == ATTEMPTS ||
+            (reason == UNCOMPARED_REFUSED && a->choice.of_reports) ||
+            steady_clock_ms() - began_ms >= REPORT_TIMEOUT_MS) {
+            return reason;
+        }
+        uv_sleep(attempt * PAUSE_MS);
+        const enum uncompared off = look_at_node(a->comparison, i, true);
         if (off != UNCOMPARED_NOTHING) {
-            return node->off[false] = node->off[true] = off;
-        }
-        const int64_t now_ms = node->clock_ms;
-        reason = ask_node(a, i);
-        if (reason == UNCOMPARED_NOTHING) {
-            reason = compare_answers(a, i, now_ms, attempt > 0);
-        }
-        const bool is_failure = reason == UNCOMPARED_NO_ANSWER || reason == UNCOMPARED_REFUSED;
-        if (reason == UNCOMPARED_NOTHING || reason == UNCOMPARED_HERE ||
-            reason == UNCOMPARED_WITHHELD ||
-            node->off[is_report(&a->question)] != UNCOMPARED_NOTHING ||
-            (is_failure && steady_clock_ms() - began_ms >= REPORT_TIMEOUT_MS)) {
-            break;
-        }
-        uv_sleep(is_failure ? attempt * PAUSE_MS : 0);
-    }
-    if (reason == UNCOMPARED_NO_ANSWER) {
-        node->off[is_report(&a->question)] = reason;
-    }
-    return reason;
-}
-
-static void compare_question(struct asking *a)
-{
-    struct served_comparison *comparison = a->comparison;
-    question_answer_clear(&a->rebuilt);
-    a->rebuilt_index = 0;
-    comparison->outcome.questions[a->question.kind]++;
-    for (size_t i = 0; i < comparison->outcome.node_count; i++) {
-        struct asked_node *node = &comparison->nodes[i];
-        const struct error *failure =
-            comparison->rebuild.failure.status != STATUS_OK || !is_report(&a->question)
-            ? &comparison->rebuild.failure
-            : &a->tables;
-        enum uncompared reason = node->off[is_report(&a->question)];
-        if (reason == UNCOMPARED_NOTHING && failure->status != STATUS_OK) {
-            node->why = *failure;
-            reason = UNCOMPARED_HERE;
-        }
-        reason = reason == UNCOMPARED_NOTHING ? try_node(a, i) : reason;
-        if (reason != UNCOMPARED_NOTHING) {
-            note_uncompared(comparison, i, reason, 1);
-        } else {
-            comparison->outcome.nodes[i].compared++;
-            comparison->outcome.nodes[i].differing += a->found.count > 0;
+            return node->off = off;
         }
     }
 }
 
-static void compare_school(struct asking *a, struct bytes list, uint64_t school)
+/* ---- one school ---- */
+
+/* The rebuild says where the next piece begins, so a node cannot hide a row between two pieces. */
+static void compare_pieces(struct asking *a, size_t i, bool of_reports)
 {
     struct served_comparison *comparison = a->comparison;
-    const size_t count = list.size / sizeof a->question;
-    struct progress progress;
-    char what[WORDS_SIZE];
-    (void)snprintf(what, sizeof what, "comparing school %" PRIu64, school);
-    progress_begin(&progress, what, count);
-    progress.unit = "answers";
+    struct asked_node *node = &comparison->nodes[i];
+    const struct error *failure = comparison->rebuild.failure.status != STATUS_OK || !of_reports
+        ? &comparison->rebuild.failure
+        : &a->tables;
+    enum uncompared reason = node->off;
+    if (reason == UNCOMPARED_NOTHING && failure->status != STATUS_OK) {
+        node->why = *failure;
+        reason = UNCOMPARED_HERE;
+    }
+    zhurnal__v1__row_choice__init(&a->choice);
+    a->choice.of_reports = of_reports;
+    a->choice.months = a->sample.months;
+    a->choice.n_months =
+        of_reports && comparison->outcome.scope == COMPARE_SAMPLE ? SAMPLE_MONTHS : 0;
+    while (reason == UNCOMPARED_NOTHING && (reason = try_piece(a, i)) == UNCOMPARED_NOTHING) {
+        comparison->outcome.nodes[i].compared++;
+        comparison->outcome.nodes[i].rows += a->rebuilt.count;
+        if (a->rebuilt.next == NULL) {
+            return;
+        }
+        a->choice.from = a->rebuilt.next;
+        a->arena = &a->arenas[a->arena == a->arenas];
+    }
+    note_uncompared(comparison, i, reason, 1);
+}
+
+static uint64_t count_rows(struct source *source, enum fact_row_kind kind)
+{
+    struct facts_walk walk;
+    struct fact_row row = {.school = source->facts.school, .kind = kind};
+    uint64_t count = 0;
+    facts_walk_open(&walk, &source->facts, kind, 0, 0);
+    for (bool has_more = true; has_more && facts_walk_seek(&walk, &row); count++) {
+        has_more = ++row.a != 0;
+    }
+    facts_walk_close(&walk);
+    return count;
+}
+
+/* False: the rebuild has failed. */
+static bool begin_school(struct asking *a)
+{
+    uint64_t *covered = a->comparison->outcome.covered;
+    struct rebuild_view view;
+    struct reading reading = {0};
+    if (!rebuild_begin_view(&a->comparison->rebuild, &view)) {
+        return false;
+    }
+    arena_reset(a->arena);
+    source_init(&reading.source, &view.reader, a->school, 0, a->arena);
+    a->has_tables = a->school != 0 && reports_check_school(&reading) == STATUS_OK;
+    if (a->has_tables) {
+        a->sample = sample_choose(&view.reader, a->school, a->comparison->outcome.seed);
+        covered[SHOWN_IN_REPORT]++;
+        covered[SHOWN_IN_SHEET] = covered[SHOWN_IN_CLASS] += count_rows(&reading.source, ROW_CLASS);
+        covered[SHOWN_IN_CARD] = covered[SHOWN_IN_DIARY] += count_rows(&reading.source, ROW_PUPIL);
+        covered[SHOWN_IN_PAGE] += count_rows(&reading.source, ROW_PAGE);
+    }
+    a->next_school = a->school;
+    if (!journal_next_school(&view.views, view.reader.journal, &a->next_school)) {
+        a->next_school = 0;
+    }
+    rebuild_end_view(&view);
     a->named = 0;
     a->tables.status = STATUS_OK;
-    for (size_t i = 0; i < comparison->outcome.node_count && count > 0; i++) {
+    return true;
+}
+
+static void compare_school(struct asking *a)
+{
+    struct served_comparison *comparison = a->comparison;
+    struct progress progress;
+    char what[WORDS_SIZE];
+    (void)snprintf(what, sizeof what, "comparing school %" PRIu64, a->school);
+    progress_begin(&progress, what, comparison->outcome.node_count);
+    progress.unit = "nodes";
+    for (size_t i = 0; i < comparison->outcome.node_count && a->log.status == STATUS_OK; i++) {
         struct asked_node *node = &comparison->nodes[i];
-        node->off[false] = node->off[true] =
-            look_at_node(comparison, i, node->off[false] == UNCOMPARED_NOTHING);
-    }
-    for (size_t k = 0; k < count && a->log.status == STATUS_OK; k++) {
-        memcpy(&a->question, list.data + k * sizeof a->question, sizeof a->question);
-        progress_at(&progress, k);
-        do {
-            compare_question(a);
-            a->question.days.from = question_answer_next_day(&a->rebuilt);
-        } while (a->question.days.from != 0);
+        progress_at(&progress, i);
+        node->off = look_at_node(comparison, i, node->off == UNCOMPARED_NOTHING);
+        compare_pieces(a, i, false);
+        if (a->has_tables) {
+            compare_pieces(a, i, true);
+        }
     }
     progress_end(&progress);
     rebuild_drop_tables(&comparison->rebuild);
-}
-
-/* Moves *school to the next one, and lists its questions. False: there is none, or the rebuild has
- * failed. */
-static bool list_next_school(
-    struct served_comparison *comparison, uint64_t *school, struct buffer *list)
-{
-    struct rebuild *rebuild = &comparison->rebuild;
-    const struct question_choice choice = {
-        .is_all = comparison->outcome.scope == COMPARE_ALL, .seed = comparison->outcome.seed};
-    /* No clock of a node decides which year is compared. */
-    const int64_t newest_ms = rebuild->verifier->counts.last_ms;
-    const int64_t now_ms = wall_clock_ms();
-    struct rebuild_view view;
-    buffer_clear(list);
-    if (!rebuild_begin_view(rebuild, now_ms > newest_ms ? now_ms : newest_ms, &view)) {
-        return false;
-    }
-    const bool has_next = journal_next_school(&view.views, view.reader.journal, school);
-    const int status =
-        has_next ? questions_list(&view.reader, *school, choice, list) : view.views.status;
-    rebuild_end_view(&view);
-    return error_set(&rebuild->failure, status, "%s", status_text(status)) == STATUS_OK && has_next;
 }
 
 /* ---- the whole ---- */
@@ -428,7 +349,7 @@ void comparison_add_node(struct served_comparison *comparison, struct cli_sessio
         comparison->outcome.member_count = status->groups[0]->n_members;
     }
     keep_version(&comparison->outcome.nodes[i], status->version);
-    node->off[false] = take_status(comparison, i, status);
+    node->off = take_status(comparison, i, status);
 }
 
 void comparison_begin(
@@ -440,7 +361,7 @@ void comparison_begin(
         : outcome->node_count == 0                   ? UNCOMPARED_NO_NODES
                                                      : UNCOMPARED_NOTHING;
     for (size_t i = 0; i < outcome->node_count; i++) {
-        has_any = has_any || comparison->nodes[i].off[false] == UNCOMPARED_NOTHING;
+        has_any = has_any || comparison->nodes[i].off == UNCOMPARED_NOTHING;
     }
     if (has_any) {
         rebuild_open(&comparison->rebuild, verifier, directory);
@@ -451,26 +372,28 @@ int comparison_run(struct served_comparison *comparison)
 {
     static struct asking a; /* It is too large for a stack. */
     const struct rebuild *rebuild = &comparison->rebuild;
-    struct buffer list = {0};
     char name[NODE_NAME_SIZE];
     a = (struct asking){.comparison = comparison};
-    question_answer_init(&a.served);
-    question_answer_init(&a.rebuilt);
-    for (uint64_t school = 0;
-         rebuild->verifier != NULL && list_next_school(comparison, &school, &list);) {
-        compare_school(&a, buffer_bytes(&list), school);
+    a.arena = a.arenas;
+    arena_init(&a.arenas[0], READING_ARENA_LIMIT);
+    arena_init(&a.arenas[1], READING_ARENA_LIMIT);
+    while (rebuild->verifier != NULL && begin_school(&a)) {
+        compare_school(&a);
+        a.school = a.next_school;
+        if (a.school == 0) {
+            break;
+        }
     }
     for (size_t i = 0; i < comparison->outcome.node_count; i++) {
         if (rebuild->verifier == NULL) {
-            note_uncompared(comparison, i, comparison->nodes[i].off[false], 0);
+            note_uncompared(comparison, i, comparison->nodes[i].off, 0);
         } else if (rebuild->failure.status != STATUS_OK) {
             comparison->nodes[i].why = rebuild->failure;
             note_uncompared(comparison, i, UNCOMPARED_HERE, 0);
         }
     }
-    buffer_deinit(&list);
-    question_answer_clear(&a.served);
-    question_answer_clear(&a.rebuilt);
+    arena_reset(&a.arenas[0]);
+    arena_reset(&a.arenas[1]);
     if (a.log.status != STATUS_OK) {
         say("node %s: %s", node_name(a.log_node, name), a.log.text);
     }

@@ -1,4 +1,4 @@
-/* Compares what running nodes serve with the auditor's own rebuild.
+/* Compares the rows of running nodes with those of the auditor's own rebuild.
  *
  *     comparison_add_node() for each  →  comparison_begin()  →  each judged record: rebuild_keep()
  *         →  comparison_run()  →  comparison_close()
@@ -17,10 +17,8 @@
 struct asked_node {
     struct rebuild_source source;
     uint64_t applied;
-    int64_t clock_ms;
-    /* Why it is asked no more in this school: for its views, and for reports. */
-    enum uncompared off[2];
-    struct error why; /* Of the last reason. */
+    enum uncompared off; /* Why it is asked no more in this school. */
+    struct error why;    /* Of the last reason. */
 };
 
 /* Zero it. Then set outcome.scope, outcome.seed and hides_texts. It may not move. */

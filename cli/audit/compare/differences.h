@@ -1,18 +1,31 @@
-/* Finds the cells in which a node's answer differs from the rebuild's, and names them.
+/* Finds the rows in which a node's piece differs from the rebuild's, and names what they are about.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_COMPARE_DIFFERENCES_H
 #define CLI_AUDIT_COMPARE_DIFFERENCES_H
 
-#include "cli/audit/compare/questions.h"
+#include "journal/reads/shared/source.h"
+#include "journal/row_piece.h"
 #include "proto/words/words.h"
 
-enum { DIFFERENCES_IN_ANSWER = 10 };
+enum { DIFFERENCES_IN_PIECE = 10 };
+
+/* Where people see the data of a row. */
+enum shown_in {
+    SHOWN_IN_CLASS,
+    SHOWN_IN_SHEET,
+    SHOWN_IN_PAGE,
+    SHOWN_IN_DIARY,
+    SHOWN_IN_CARD,
+    SHOWN_IN_REPORT,
+    SHOWN_IN_VIEWS, /* None of these, or it is not known. */
+    SHOWN_IN_KINDS
+};
 
 struct cell_value {
     enum {
         CELL_NOTHING,
-        CELL_RECORD, /* A whole lesson, row or answer, which the other side lacks. */
+        CELL_RECORD, /* A whole row or event, which the other side lacks or has otherwise. */
         CELL_PLAIN,  /* A mark or a number. */
         CELL_TEXT,   /* It may hold a name. */
         CELL_HIDDEN, /* A text that is left out. */
@@ -20,55 +33,65 @@ struct cell_value {
     char text[WORDS_NAME_SIZE];
 };
 
-/* Where a value stands. 0: that is not known, or does not apply. */
+/* Where a value stands. 0 or empty: that is not known, or does not apply. */
 struct cell_place {
-    uint64_t class_id, subject, page, pupil, period;
+    uint64_t school, class_id, subject, page, lesson, period;
+    uint64_t pupil; /* Or another person: see is_of_adult. */
+    uint64_t entry; /* The index of the entry that it comes from. */
     uint32_t day;
-    char field[WORDS_NAME_SIZE]; /* "lessons.marks.mark", or the fixed name of a report's column. */
+    uint32_t event_kind;
+    char table[WORDS_SIZE];
+    char field[WORDS_SIZE]; /* "mark", "final_mark", a member of a fact, or a column. */
 };
 
 struct difference {
-    struct question question;
+    enum shown_in shown_in;
     uint64_t index;
     struct cell_place place;
     struct cell_value served, rebuilt;
-    /* These five are of reports. */
-    size_t row; /* In the rebuild's report, from 1. 0: it has no such row. */
-    size_t column;
-    uint64_t row_hash; /* Of both rows. */
-    char row_texts[WORDS_NAME_SIZE], heading[WORDS_NAME_SIZE];
     /* Empty where the place has no such thing. */
     char school_name[WORDS_NAME_SIZE], class_name[WORDS_NAME_SIZE], subject_name[WORDS_NAME_SIZE],
         pupil_name[WORDS_NAME_SIZE], period_name[WORDS_SIZE];
-    uint32_t nodes; /* A bit for each node that serves it so. The caller sets it. */
+    bool is_of_adult;
+    uint32_t nodes; /* A bit for each node that has it so. The caller sets it. */
 };
 
-/* The first differences of one answer. */
+/* The first differences of one piece. */
 struct differences {
-    struct question question;
-    struct difference at[DIFFERENCES_IN_ANSWER];
+    const struct row_piece *rebuilt;
+    struct difference at[DIFFERENCES_IN_PIECE];
     size_t count;
 };
 
-/* Both answers are of one index. One has no message if that side says that there is no such page,
- * pupil or class. Returns STATUS_OK or STATUS_NO_MEMORY. */
-int differences_find(const struct question *question, const struct question_answer *served,
-    const struct question_answer *rebuilt, struct differences *found);
+/* The pieces begin at the same row and are of one index, and their hashes differ. So it finds at
+ * least one difference, also if `served` is NULL because the node has not listed its rows. The
+ * reader is the rebuild's, and gives the names. */
+void differences_find(const Zhurnal__V1__ListRowsResponse *served, const struct row_piece *rebuilt,
+    const struct journal_reader *reader, struct differences *found);
 
-/* Adds the names, and the index, as the rebuild has them. */
-void difference_name(struct difference *difference, const struct journal_reader *reader);
 /* Takes out all that may be the name of a person, or a text about one. */
 void difference_hide_texts(struct difference *difference);
-/* Whether it is the same cell of the same question, with the same two values. */
+/* Whether it is the same cell, with the same two values. */
 bool difference_is_same(const struct difference *a, const struct difference *b);
 
-/* ---- for report_rows.c ---- */
+/* ---- for fact_differences.c and table_differences.c ---- */
 
-/* The next difference, with the ids of the question. NULL: there are enough. */
-struct difference *differences_add(struct differences *found);
-/* A long text begins shortly before the place where it differs from the other one. */
-void cell_value_set_text(struct cell_value *value, const char *text, const char *other);
-int report_rows_compare(const Zhurnal__V1__RunReportResponse *served,
-    const Zhurnal__V1__RunReportResponse *rebuilt, struct differences *found);
+/* Two rows with one key. One may be NULL. Nothing in `served` can be trusted. */
+struct row_pair {
+    const Zhurnal__V1__StoredRow *served, *rebuilt;
+};
+static inline struct bytes row_pair_bytes(ProtobufCBinaryData data)
+{
+    return bytes_of(data.data, data.len);
+}
+
+/* Each gets the difference of the whole rows, and says more exactly what differs. */
+void fact_differences_add(struct differences *found, struct row_pair pair, struct difference whole);
+void table_differences_add(struct differences *found, struct row_pair pair, struct difference whole,
+    struct bytes column_names);
+/* Does nothing if there are enough. */
+void differences_add(struct differences *found, const struct difference *difference);
+/* Control characters and cut letters cannot come into a report this way. */
+void differences_set_text(char *out, size_t size, struct bytes text);
 
 #endif

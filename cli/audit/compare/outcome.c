@@ -5,6 +5,7 @@
 #include "base/version.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
+#include "journal/rules/event_table.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -36,40 +37,30 @@ static const struct {
     [UNCOMPARED_INDEX] = {"index",
         {"its answers were not of one index of the log. Verify again when less is written",
             "ответы менялись во время сверки"}},
-    [UNCOMPARED_DAY] = {"day",
-        {"its clock did not stay on one day of the school. Verify again",
-            "на часах узла менялась дата"}},
-    [UNCOMPARED_WITHHELD] = {"withheld",
-        {"a block of texts began or ended meanwhile. Verify again",
-            "во время проверки менялась блокировка данных"}},
     [UNCOMPARED_HERE] = {"rebuild",
         {"the rebuild on this machine has failed. If it lacks room, set TMPDIR to a larger disk",
             "ошибка на машине проверяющего"}},
 };
 
 static const struct {
-    const char *key, *one[LANGUAGES], *many;
-} kinds[QUESTION_KINDS] = {
-    {"class", {"the results of the class", "итоги класса"}, "итоги классов"},
-    {"sheet", {"the report", "отчёт"}, "сводные ведомости"},
-    {"page", {"the page", "страница"}, "страницы"},
-    {"diary", {"the diary", "дневник"}, "дневники"},
-    {"report_card", {"the report card", "табель"}, "табели"},
-    {"report", {"the report", "отчёт"}, "другие отчёты"},
+    const char *key, *words[LANGUAGES];
+} kinds[SHOWN_IN_KINDS] = {
+    [SHOWN_IN_CLASS] = {"class", {"the class and its results", "класс и его итоги"}},
+    [SHOWN_IN_SHEET] = {"sheet", {"the report sheet", "сводная ведомость"}},
+    [SHOWN_IN_PAGE] = {"page", {"the page", "страница"}},
+    [SHOWN_IN_DIARY] = {"diary", {"the diary", "дневник"}},
+    [SHOWN_IN_CARD] = {"report_card", {"the report card", "табель"}},
+    [SHOWN_IN_REPORT] = {"tables", {"the tables of reports", "таблицы для отчётов"}},
+    [SHOWN_IN_VIEWS] = {"views", {"the views", "данные сервера"}},
 };
 
-/* Other fields are said by their names in the contract. */
+/* Other fields are said by their own names. */
 static const char *const field_words[][1 + LANGUAGES] = {{"mark", "the mark", "отметка"},
-    {"lessons.marks", "the mark", "отметка"}, {"lesson.marks", "the mark", "отметка"},
-    {"final_mark", "the final mark", "итоговая отметка"}, {"mean", "the mean", "средний балл"},
-    {"results", "the result", "итог"}, {"results.marks", "the number of marks", "число отметок"},
-    {"proposal", "the proposed mark", "предлагаемая отметка"}, {"weight", "the weight", "вес"},
-    {"lessons", "the lesson", "урок"}, {"topic", "the topic", "тема"},
-    {"homework", "the homework", "задание"}, {"homework.text", "the homework", "задание"},
-    {"comments", "the comment", "замечание"}, {"comments.text", "the comment", "замечание"},
-    {"attendance", "the absence", "пропуск"}, {"absences", "absences", "пропуски"},
-    {"pupils", "the pupil", "ученик"}, {"name", "the name", "имя"},
-    {"columns", "a heading", "заголовок"}};
+    {"final_mark", "the final mark", "итоговая отметка"}, {"day", "the day", "дата"},
+    {"decision", "the decision", "решение"}, {"author", "the author", "автор"},
+    {"weight", "the weight", "вес"}, {"topic", "the topic", "тема"},
+    {"gone_index", "the entry that ends it", "номер отменившей записи"},
+    {"columns", "the columns", "столбцы"}, {"index", "a damaged index", "повреждённый индекс"}};
 
 static const struct difference *differences_of(
     const struct comparison_outcome *outcome, size_t *count)
@@ -131,53 +122,66 @@ static void write_day(const char *before, uint32_t day, enum language language, 
 
 static void write_place(const struct difference *d, enum language language, FILE *out)
 {
+    static const char *const person[][LANGUAGES] = {
+        {", pupil", ", ученик"}, {", person", ", человек"}};
     const bool ru = language == RUSSIAN;
-    write_named(ru ? "школа" : "school", d->school_name, d->question.school, out);
+    write_named(ru ? "школа" : "school", d->school_name, d->place.school, out);
     write_named(ru ? ", класс" : ", class", d->class_name, d->place.class_id, out);
     write_named(ru ? ", предмет" : ", subject", d->subject_name, d->place.subject, out);
-    write_named(ru ? ", ученик" : ", pupil", d->pupil_name, d->place.pupil, out);
+    write_named(person[d->is_of_adult][language], d->pupil_name, d->place.pupil, out);
     write_named(ru ? ", период" : ", period", d->period_name, d->place.period, out);
     if (d->place.day != 0) {
         write_day(ru ? ", день " : ", day ", d->place.day, language, out);
     }
-    write_named(ru ? ", строка" : ", row", d->row_texts, d->row, out);
-    write_named(ru ? ", столбец" : ", column", d->heading, 0, out);
-}
-
-static void write_question(const struct question *question, enum language language, FILE *out)
-{
-    (void)fputs(kinds[question->kind].one[language], out);
-    write_named("", "", question->page, out);
-    if (question->report[0] != '\0') {
-        (void)fprintf(out, " %s", question->report);
-    }
-    if (question->kind == QUESTION_REPORT && question->days.from != 0) {
-        write_day(" ", question->days.from, language, out);
-    }
-    if (question->kind == QUESTION_REPORT && question->days.to != question->days.from) {
-        write_day(" – ", question->days.to, language, out);
-    }
+    write_named(ru ? ", запись №" : ", entry", "", d->place.entry, out);
 }
 
 static const char *field_in_words(const char *field, enum language language)
 {
     for (size_t i = 0; i < sizeof field_words / sizeof *field_words; i++) {
-        const size_t size = strlen(field_words[i][0]);
-        const size_t at = strlen(field) >= size ? strlen(field) - size : 0;
-        if (strcmp(field + at, field_words[i][0]) == 0 && (at == 0 || field[at - 1] == '.')) {
+        if (strcmp(field, field_words[i][0]) == 0) {
             return field_words[i][1 + language];
         }
     }
     return field;
 }
 
-static void write_value(const struct cell_value *value, enum language language, FILE *out)
+/* NULL: the row is of no event, or of none that exists. */
+static const char *name_event(const struct cell_place *place, enum language language)
+{
+    const struct event_row *row = event_table_find(place->event_kind);
+    return row == NULL ? NULL : language == RUSSIAN ? row->russian : event_table_name(row->kind);
+}
+
+/* "the page 3, the mark" */
+static void write_what(const struct difference *d, enum language language, FILE *out)
+{
+    const struct cell_place *place = &d->place;
+    const char *event = name_event(place, language);
+    const bool is_mark =
+        strcmp(place->field, "mark") == 0 || strcmp(place->field, "final_mark") == 0;
+    (void)fputs(kinds[d->shown_in].words[language], out);
+    write_named("", "", d->shown_in == SHOWN_IN_PAGE ? place->page : 0, out);
+    if (event == NULL) {
+        write_named(language == RUSSIAN ? ", таблица" : ", table", place->table, 0, out);
+    } else if (!is_mark) {
+        (void)fprintf(out, ", %s", event);
+    }
+    if (place->field[0] != '\0') {
+        (void)fprintf(out, ", %s", field_in_words(place->field, language));
+    }
+}
+
+static void write_value(
+    const struct difference *d, const struct cell_value *value, enum language language, FILE *out)
 {
     static const char *const words[][LANGUAGES] = {[CELL_NOTHING] = {"nothing", "нет"},
         [CELL_RECORD] = {"one", "есть"},
         [CELL_HIDDEN] = {"a text", "текст"}};
     if (value->kind == CELL_TEXT) {
         write_quoted(value->text, out);
+    } else if (value->kind == CELL_PLAIN && strcmp(d->place.field, "day") == 0) {
+        write_day("", (uint32_t)strtoul(value->text, NULL, 10), language, out);
     } else {
         (void)fputs(value->kind == CELL_PLAIN ? value->text : words[value->kind][language], out);
     }
@@ -200,14 +204,17 @@ static void write_difference(const struct comparison_outcome *outcome, const str
     (void)fputs(": ", out);
     write_place(d, language, out);
     (void)fputs("; ", out);
-    write_question(&d->question, language, out);
-    if (d->place.field[0] != '\0' && d->heading[0] == '\0') {
-        (void)fprintf(out, ", %s", field_in_words(d->place.field, language));
+    write_what(d, language, out);
+    if (d->served.kind == CELL_RECORD && d->rebuilt.kind == CELL_RECORD) {
+        (void)fputs(language == RUSSIAN ? ": хранится не то, что следует из записей"
+                                        : ": it is not what the log gives",
+            out);
+        return;
     }
     (void)fputs(language == RUSSIAN ? ": показано " : ": served ", out);
-    write_value(&d->served, language, out);
+    write_value(d, &d->served, language, out);
     (void)fputs(language == RUSSIAN ? ", по записям " : ", but the log gives ", out);
-    write_value(&d->rebuilt, language, out);
+    write_value(d, &d->rebuilt, language, out);
 }
 
 /* ---- on standard error ---- */
@@ -243,7 +250,8 @@ void comparison_say(const struct comparison_outcome *outcome)
         (void)fputc('\n', stderr);
     }
     if (count > 0) {
-        say("answers that do not follow from the log: %" PRIu64 ". The views or the tables of "
+        say("pieces of rows that do not follow from the log: %" PRIu64
+            ". The views or the tables of "
             "reports of these nodes were changed. Tell the head, and have their data directories "
             "copied before anybody mends them. To see it again, verify with --compare %s --seed "
             "%" PRIu64,
@@ -288,16 +296,15 @@ bool comparison_covers_cluster(const struct comparison_outcome *outcome)
 
 static void write_node(const struct compared_node *node, FILE *out)
 {
-    (void)fprintf(out, "сверено ответов %" PRIu64, node->compared);
+    (void)fprintf(out, "сверено строк %" PRIu64, node->rows);
     if (node->differing > 0) {
-        (void)fprintf(out, ", из них неверных %" PRIu64, node->differing);
+        (void)fputs(", есть неверные", out);
     }
     for (size_t k = 0; k < UNCOMPARED_REASONS; k++) {
         if (!node->uncompared[k].holds) {
             continue;
         }
         (void)fputs("; НЕ СВЕРЕНО", out);
-        write_named("", "", node->uncompared[k].answers, out);
         (void)fprintf(out, ": %s", reasons[k].words[RUSSIAN]);
         if (k == UNCOMPARED_RELEASE) {
             (void)fprintf(out, " (%s, у проверяющего %s)", node->version, zhurnal_version);
@@ -308,17 +315,17 @@ static void write_node(const struct compared_node *node, FILE *out)
 
 static void write_scope(const struct comparison_outcome *outcome, FILE *out)
 {
-    const char *before = ": ";
-    (void)fprintf(out, "%s (--seed %" PRIu64 ")",
-        outcome->scope == COMPARE_ALL ? "полная" : "итоговые отметки этого года и выборка",
-        outcome->seed);
-    for (size_t i = 0; i < QUESTION_KINDS; i++) {
-        if (outcome->questions[i] > 0) {
-            (void)fprintf(out, "%s%s %" PRIu64, before, kinds[i].many, outcome->questions[i]);
-            before = ", ";
-        }
+    const uint64_t *covered = outcome->covered;
+    (void)fprintf(out,
+        "все данные за все годы: классов %" PRIu64 ", страниц %" PRIu64 ", учеников %" PRIu64
+        "; таблицы для отчётов: ",
+        covered[SHOWN_IN_CLASS], covered[SHOWN_IN_PAGE], covered[SHOWN_IN_DIARY]);
+    if (outcome->scope == COMPARE_ALL) {
+        (void)fputs("полностью\n", out);
+    } else {
+        (void)fprintf(
+            out, "все итоговые отметки, уроки выборочно (--seed %" PRIu64 ")\n", outcome->seed);
     }
-    (void)fputc('\n', out);
 }
 
 void comparison_write_report(const struct comparison_outcome *outcome,
@@ -341,8 +348,7 @@ void comparison_write_report(const struct comparison_outcome *outcome,
     }
     put_label(out, "Расхождений");
     if (count > 0) {
-        (void)fprintf(
-            out, "ЕСТЬ: неверных ответов %" PRIu64 "\n\n", comparison_count_differing(outcome));
+        (void)fprintf(out, "ЕСТЬ: названо %zu\n\n", count);
     } else {
         const bool is_all = outcome->node_count == 0 || comparison_is_complete(outcome);
         (void)fputs(is_all ? "нет\n" : "нет, но сверено не всё\n", out);
@@ -381,27 +387,27 @@ static json_t *value_json(const struct cell_value *value)
 
 static json_t *difference_json(const struct comparison_outcome *outcome, const struct difference *d)
 {
-    const bool has_days = d->question.kind == QUESTION_REPORT;
+    const struct cell_place *place = &d->place;
+    const bool is_adult = d->is_of_adult;
     json_t *nodes = json_array();
     for (size_t i = 0; i < outcome->node_count; i++) {
         if ((d->nodes >> i & 1) != 0) {
             (void)json_array_append_new(nodes, json_out_node(outcome->nodes[i].node));
         }
     }
-    return json_pack("{so sI ss so* so* so* sI so* so* so* so* so* so* so* so* so* so* so* so* so* "
-                     "so* so* so so}",
-        "nodes", nodes, "index", (json_int_t)d->index, "in", kinds[d->question.kind].key, "report",
-        name_json(d->question.report), "from_day", count_json(has_days ? d->question.days.from : 0),
-        "to_day", count_json(has_days ? d->question.days.to : 0), "school",
-        (json_int_t)d->question.school, "school_name", name_json(d->school_name), "class",
-        id_json(d->place.class_id), "class_name", name_json(d->class_name), "subject",
-        id_json(d->place.subject), "subject_name", name_json(d->subject_name), "page",
-        id_json(d->place.page), "pupil", id_json(d->place.pupil), "pupil_name",
-        name_json(d->pupil_name), "period", id_json(d->place.period), "period_name",
-        name_json(d->period_name), "day", count_json(d->place.day), "row", count_json(d->row),
-        "row_texts", name_json(d->row_texts), "heading", name_json(d->heading), "field",
-        name_json(d->place.field), "served", value_json(&d->served), "rebuilt",
-        value_json(&d->rebuilt));
+    return json_pack("{so sI ss ss* so* so* ss* sI so* so* so* so* so* so* so* so* so* so* so* so* "
+                     "so so}",
+        "nodes", nodes, "index", (json_int_t)d->index, "in", kinds[d->shown_in].key, "report",
+        d->shown_in == SHOWN_IN_SHEET ? "sheet" : NULL, "table", name_json(place->table), "entry",
+        count_json(place->entry), "event", name_event(place, ENGLISH), "school",
+        (json_int_t)place->school, "school_name", name_json(d->school_name), "class",
+        id_json(place->class_id), "class_name", name_json(d->class_name), "subject",
+        id_json(place->subject), "subject_name", name_json(d->subject_name), "page",
+        id_json(place->page), is_adult ? "person" : "pupil", id_json(place->pupil),
+        is_adult ? "person_name" : "pupil_name", name_json(d->pupil_name), "period",
+        id_json(place->period), "period_name", name_json(d->period_name), "day",
+        count_json(place->day), "field", name_json(place->field), "served", value_json(&d->served),
+        "rebuilt", value_json(&d->rebuilt));
 }
 
 static json_t *node_json(const struct compared_node *node)
@@ -415,9 +421,9 @@ static json_t *node_json(const struct compared_node *node)
                     name_json(node->uncompared[k].detail)));
         }
     }
-    return json_pack("{so ss sI sI so}", "node", json_out_node(node->node), "version",
-        node->version, "compared", (json_int_t)node->compared, "differing",
-        (json_int_t)node->differing, "not_compared", uncompared);
+    return json_pack("{so ss sI sI sI so}", "node", json_out_node(node->node), "version",
+        node->version, "compared", (json_int_t)node->compared, "rows", (json_int_t)node->rows,
+        "differing", (json_int_t)node->differing, "not_compared", uncompared);
 }
 
 json_t *comparison_json(const struct comparison_outcome *outcome)
@@ -429,9 +435,9 @@ json_t *comparison_json(const struct comparison_outcome *outcome)
     json_t *questions = json_object(), *nodes = json_array(), *differences = json_array();
     size_t count;
     const struct difference *all = differences_of(outcome, &count);
-    for (size_t i = 0; i < QUESTION_KINDS; i++) {
-        (void)json_object_set_new(
-            questions, kinds[i].key, json_integer((json_int_t)outcome->questions[i]));
+    for (size_t i = 0; i < SHOWN_IN_VIEWS; i++) {
+        (void)json_object_set_new(questions, i == SHOWN_IN_REPORT ? "report" : kinds[i].key,
+            json_integer((json_int_t)outcome->covered[i]));
     }
     for (size_t i = 0; i < outcome->node_count; i++) {
         (void)json_array_append_new(nodes, node_json(&outcome->nodes[i]));

@@ -1,10 +1,11 @@
-/* What a comparison of the nodes' answers with the rebuild has found, and how it is said: in
+/* What a comparison of the nodes' rows with the rebuild has found, and how it is said: in
  * English on standard error, in JSON, and in the Russian report.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_COMPARE_OUTCOME_H
 #define CLI_AUDIT_COMPARE_OUTCOME_H
 
+#include "base/buffer.h"
 #include "cli/audit/compare/differences.h"
 #include "cli/common/command.h"
 
@@ -29,8 +30,6 @@ enum uncompared {
     UNCOMPARED_BEHIND,
     UNCOMPARED_REFUSED,
     UNCOMPARED_INDEX,
-    UNCOMPARED_DAY,
-    UNCOMPARED_WITHHELD,
     UNCOMPARED_HERE,
     UNCOMPARED_REASONS
 };
@@ -38,16 +37,17 @@ enum uncompared {
 enum {
     COMPARED_VERSION_SIZE = 32,
     COMPARED_DETAIL_SIZE = 256,
-    DIFFERENCES_IN_SCHOOL = 50, /* So many are named. All answers that differ are counted. */
+    DIFFERENCES_IN_SCHOOL = 50, /* So many are named. All pieces that differ are counted. */
 };
 
 struct compared_node {
     uint64_t node;
     char version[COMPARED_VERSION_SIZE]; /* Only letters, digits and punctuation. */
-    uint64_t compared, differing;        /* Answers. */
+    uint64_t compared, differing;        /* Answers: each has the hash of one piece of rows. */
+    uint64_t rows;                       /* In these pieces. */
     struct {
         bool holds;
-        uint64_t answers; /* 0 if no node could be compared, so that no question was made. */
+        uint64_t answers; /* 0 if no node could be compared, so that no call was made. */
         char detail[COMPARED_DETAIL_SIZE]; /* The first error's sentence. */
     } uncompared[UNCOMPARED_REASONS];
 };
@@ -56,7 +56,8 @@ struct comparison_outcome {
     enum comparison_scope scope;
     enum uncompared choice; /* Why nothing was compared. */
     uint64_t seed;
-    uint64_t questions[QUESTION_KINDS];
+    /* How many classes, pages and pupils the rows are about. Of reports: how many schools. */
+    uint64_t covered[SHOWN_IN_KINDS];
     struct compared_node nodes[ENDPOINTS_MAX];
     size_t node_count;
     size_t member_count;       /* The most that a node says the cluster has. */

@@ -1,13 +1,12 @@
 #include "cli/audit/compare/rebuild.h"
 
 #include "cli/common/scratch.h"
-#include "journal/coverage.h"
-#include "journal/entry/entry.h"
-#include "journal/reports/reports.h"
+#include "journal/reports/refresh.h"
 #include "journal/reports/table_files.h"
-#include "proto/codec/encode.h"
+#include "journal/reports/table_rows.h"
 
-#include <string.h>
+#include <inttypes.h>
+#include <stdio.h>
 
 enum { BATCH_BYTES = 4 << 20 };
 
@@ -72,7 +71,7 @@ void rebuild_keep(struct rebuild *rebuild, const struct record *record)
         fail_rebuild(rebuild, STATUS_NO_MEMORY);
         return;
     }
-    /* Replay tells no terms, and no answer depends on them. */
+    /* Replay tells no terms, and no row depends on them. */
     rebuild->batch[rebuild->batch_count++] = (struct record){.index = record->index,
         .term = 1,
         .kind = record->kind,
@@ -127,9 +126,9 @@ int rebuild_catch_up(
     return status;
 }
 
-/* ---- answers ---- */
+/* ---- rows ---- */
 
-bool rebuild_begin_view(struct rebuild *rebuild, int64_t now_ms, struct rebuild_view *view)
+bool rebuild_begin_view(struct rebuild *rebuild, struct rebuild_view *view)
 {
     write_batch(rebuild);
     if (rebuild->failure.status != STATUS_OK) {
@@ -143,7 +142,7 @@ bool rebuild_begin_view(struct rebuild *rebuild, int64_t now_ms, struct rebuild_
         .journal = &rebuild->verifier->journal,
         .log = &view->log,
         .caller = &view->auditor,
-        .now_ms = now_ms};
+        .now_ms = rebuild->verifier->counts.last_ms};
     return true;
 }
 
@@ -153,72 +152,25 @@ void rebuild_end_view(struct rebuild_view *view)
     verifier_close_views(&view->views);
 }
 
-/* A reply has some fields only as encoded bytes, so it takes the same way as that of a node. */
-static int add_reply(const struct question_call *call, const ProtobufCMessage *reply,
-    struct arena *arena, struct question_answer *answer, struct error *err)
+int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
+    struct row_piece *piece, struct error *err)
 {
-    struct bytes encoded;
-    return encode_message(reply, arena, &encoded)
-        ? question_answer_add(answer, call, encoded, err)
-        : error_set(err, arena->status, "%s", status_text(arena->status));
-}
-
-int rebuild_answer(const struct rebuild_view *view, const struct question_call *call,
-    struct question_answer *answer, struct error *err)
-{
-    const ProtobufCMessage *reply = NULL;
-    struct query query = {0};
-    struct query_answer report = {0};
-    struct arena arena;
+    struct journal *journal = view->reader.journal;
     int status = STATUS_OK;
-    arena_init(&arena, READING_ARENA_LIMIT);
-    if (call->local.reading != NULL) {
-        status =
-            reading_answer(&view->reader, &call->local, &call->request.base, &arena, &reply, err);
-        status = status == STATUS_OK ? add_reply(call, reply, &arena, answer, err) : status;
+    if (!piece->choice->of_reports) {
+        status = row_piece_read_views(piece, &view->views, journal);
+        return error_set(err, status, "%s", status_text(status));
     }
-    while (call->local.reading == NULL && status == STATUS_OK && report.count == 0) {
-        arena_reset(&arena);
-        status = reports_run(&view->reader, &call->request.report, &query, &arena, &report, err);
+    char path[DIRECTORY_PATH_SIZE];
+    enum refresh_result result = REFRESH_PARTIAL;
+    (void)snprintf(path, sizeof path, "%s/reports-%" PRIu64, journal->views.path, piece->school);
+    while (status == STATUS_OK && result != REFRESH_COMPLETE) {
+        status = refresh_piece(&view->reader, path, piece->school, sample, &result, err);
     }
-    for (size_t i = 0; i < report.count && status == STATUS_OK; i++) {
-        status = add_reply(call, &report.parts[i].base, &arena, answer, err);
-    }
-    arena_reset(&arena);
-    return status;
-}
-
-static bool lacks_open_part(struct rebuild_view *view, uint64_t index, struct arena *arena)
-{
-    struct coverage_parts covered;
-    struct record record;
-    size_t count = 0;
-    const struct bytes *sealed = log_read(&view->log, index, &record) &&
-            coverage_of_record(&view->views, view->reader.journal, &record, arena, &covered) ==
-                STATUS_OK
-        ? entry_sealed(record.payload, arena, &count)
-        : NULL;
-    for (size_t i = 0; sealed != NULL && i < count; i++) {
-        if (entry_lacks_text(sealed[i]) && coverage_of_part(&covered, i + 1) == COVERAGE_OPEN) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool rebuild_lacks_open_text(const struct rebuild *rebuild, struct rebuild_view *view)
-{
-    const struct bytes indexes = buffer_bytes(&rebuild->verifier->erased_indexes);
-    struct arena arena;
-    bool lacks = false;
-    arena_init(&arena, JOURNAL_ARENA_LIMIT);
-    for (size_t at = 0; at < indexes.size && !lacks; at += sizeof(uint64_t)) {
-        uint64_t index;
-        memcpy(&index, indexes.data + at, sizeof index);
-        lacks = lacks_open_part(view, index, &arena);
-        arena_reset(&arena);
-    }
-    return lacks;
+    status = status == STATUS_OK ? table_rows_read(piece, path, false, err) : status;
+    return status == STATUS_FULL
+        ? error_set(err, status, "the tables of reports must leave 1 GiB free")
+        : status;
 }
 
 void rebuild_drop_tables(struct rebuild *rebuild)

@@ -1,5 +1,5 @@
 /* The auditor's own copy of what a node has: the verifier's views, a log, and the tables of
- * reports. It answers questions by the code of the nodes.
+ * reports. It gives their rows by the code of the nodes.
  *
  * Only the log holds names. Its files lose their names before anything is written to them, so
  * nothing of it is left when the process is killed.
@@ -8,8 +8,9 @@
 #ifndef CLI_AUDIT_COMPARE_REBUILD_H
 #define CLI_AUDIT_COMPARE_REBUILD_H
 
-#include "cli/audit/compare/questions.h"
 #include "cli/client/records.h"
+#include "journal/reports/sample.h"
+#include "journal/row_piece.h"
 #include "journal/verifier.h"
 
 enum { REBUILD_BATCH = 500 };
@@ -22,7 +23,7 @@ struct rebuild {
     struct record batch[REBUILD_BATCH]; /* Judged, and not in the log yet. */
     size_t batch_count;
     struct arena batch_arena;
-    struct error failure; /* Why it answers no questions any more. */
+    struct error failure; /* Why it gives no rows any more. */
 };
 
 /* `directory` is the verifier's. A failure stays in rebuild->failure: the log can still be verified
@@ -58,15 +59,13 @@ struct rebuild_view {
     struct journal_reader reader;
 };
 /* False: see rebuild->failure. Then the view needs no end. */
-bool rebuild_begin_view(struct rebuild *rebuild, int64_t now_ms, struct rebuild_view *view);
+bool rebuild_begin_view(struct rebuild *rebuild, struct rebuild_view *view);
 void rebuild_end_view(struct rebuild_view *view);
 
-/* Fills an empty answer. Returns the status that a node would return. */
-int rebuild_answer(const struct rebuild_view *view, const struct question_call *call,
-    struct question_answer *answer, struct error *err);
-/* Whether it lacks a text that nodes show: one that was withheld under a block which does not hold
- * at this index. */
-bool rebuild_lacks_open_text(const struct rebuild *rebuild, struct rebuild_view *view);
+/* Fills the piece as a node would. The tables of reports are filled first, for this sample; NULL:
+ * whole. A school's sample stays the same until rebuild_drop_tables(). Returns a status. */
+int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
+    struct row_piece *piece, struct error *err);
 /* Deletes the tables of reports, so that those of only one school take room. */
 void rebuild_drop_tables(struct rebuild *rebuild);
 
