@@ -5,6 +5,7 @@
 #include "base/version.h"
 #include "base/wall_clock.h"
 #include "portal/auth/accounts.h"
+#include "portal/auth/proxy.h"
 #include "portal/check.h"
 #include "portal/notices/cluster_mail.h"
 #include "portal/notices/courier.h"
@@ -36,6 +37,9 @@ static const char HELP[] =
     "      chooses a password. It replaces the person's password. The head of a new\n"
     "      school begins in this way. A portal of all schools needs --school.\n"
     "      With --card a head also gets a new card of codes, which ends her old one.\n"
+    "  zhurnal-portal bind --config FILE [--school N] PERSON NAME\n"
+    "      Binds a name at another provider to the person's account. It replaces the\n"
+    "      person's password. The portal needs bound_logins = yes under [proxy].\n"
     "  zhurnal-portal notice --config FILE ADDRESS\n"
     "      Sends a test message to an e-mail address or a number (+79281234567), and\n"
     "      says what the server answers.\n"
@@ -59,7 +63,7 @@ struct invocation {
     char **operands;
 };
 
-/* ---- code ---- */
+/* ---- code and bind ---- */
 
 struct issue {
     struct portal *portal;
@@ -100,7 +104,8 @@ static bool issue_card(struct issue *issue, uint64_t head, struct card_entry *en
     return issue->err.status == STATUS_OK;
 }
 
-static int issue_code(const struct invocation *asked)
+/* Nobody sees the code of a bound login. */
+static int set_code(const struct invocation *asked, const char *login)
 {
     static struct site site;
     char code[KEYS_CODE_SIZE];
@@ -114,16 +119,13 @@ static int issue_code(const struct invocation *asked)
         site_open_school(&site, school, &issue.portal, &issue.err) == STATUS_OK) {
         keys_make_code(code);
         uint64_t id = strtoull(asked->operands[0], NULL, DECIMAL);
-        const struct accounts_change change = {.actor = id,
-            .person = id,
-            .login = asked->operands[1],
-            .secret = code,
-            .one_time = true};
+        const struct accounts_change change = {
+            .actor = id, .person = id, .login = login, .secret = code, .one_time = true};
         if (!asked->gives_card || issue_card(&issue, id, &card)) {
             accounts_set(issue.portal, &change, on_issued, &issue);
             (void)uv_run(&site.loop, UV_RUN_DEFAULT);
         }
-        if (issue.err.status == STATUS_OK) {
+        if (issue.err.status == STATUS_OK && !keys_is_bound(login)) {
             printf("%s\n", code);
         }
         if (issue.err.status == STATUS_OK && asked->gives_card) {
@@ -132,6 +134,24 @@ static int issue_code(const struct invocation *asked)
     }
     site_close(&site);
     return issue.err.status == STATUS_OK ? EXIT_SUCCESS : fail(&issue.err);
+}
+
+static int issue_code(const struct invocation *asked)
+{
+    return set_code(asked, asked->operands[1]);
+}
+
+static int bind_name(const struct invocation *asked)
+{
+    char login[SESSION_LOGIN_SIZE];
+    struct error err = {0};
+    if (!asked->config->bound_logins) {
+        (void)error_set(&err, STATUS_INVALID, "set bound_logins = yes under [proxy] first");
+    } else if (!proxy_bound_login(asked->operands[1], login)) {
+        (void)error_set(&err, STATUS_INVALID,
+            "write the name as the proxy sends it: 1 to 98 characters of ASCII");
+    }
+    return err.status == STATUS_OK ? set_code(asked, login) : fail(&err);
 }
 
 /* ---- notice ---- */
@@ -236,6 +256,7 @@ static const struct portal_command {
     {"", "[--check] --config FILE", 0, true, serve},
     {"init", "init FILE", 1, false, init},
     {"code", "code --config FILE [--school N] [--card] PERSON LOGIN", 2, true, issue_code},
+    {"bind", "bind --config FILE [--school N] PERSON NAME", 2, true, bind_name},
     {"notice", "notice --config FILE ADDRESS", 1, true, send_notice},
 };
 
@@ -327,8 +348,8 @@ int main(int argc, char **argv)
         return fail(&err);
     }
     if (argc - first != command->operands || (path != NULL) != command->has_config ||
-        (check && command->run != serve) ||
-        ((school != NULL || card) && command->run != issue_code)) {
+        (check && command->run != serve) || (card && command->run != issue_code) ||
+        (school != NULL && command->run != issue_code && command->run != bind_name)) {
         (void)error_set(&err, STATUS_INVALID, "the usage is: %s %s", program, command->usage);
         return fail(&err);
     }

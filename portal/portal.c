@@ -83,6 +83,8 @@ int portal_reload(struct portal *portal, const struct portal_config *config, str
     if (status == STATUS_OK) {
         memcpy(own->address_header, config->address_header, sizeof own->address_header);
         memcpy(own->login_header, config->login_header, sizeof own->login_header);
+        own->bound_logins = config->bound_logins;
+        memcpy(own->sign_out, config->sign_out, sizeof own->sign_out);
         memcpy(own->web, config->web, sizeof own->web);
         memcpy(own->sub_names, config->sub_names, sizeof own->sub_names);
         own->sub_name_count = config->sub_name_count;

@@ -21,6 +21,7 @@
 #include "portal/auth/cookies.h"
 #include "portal/auth/entrance.h"
 #include "portal/auth/mail_code.h"
+#include "portal/auth/proxy.h"
 #include "portal/auth/session_check.h"
 #include "portal/auth/settings.h"
 #include "portal/auth/signin.h"
@@ -68,6 +69,7 @@ static const struct route {
     {"/api/session/code", "POST", .take = mail_code_take, .users = FOR_ANYBODY},
     {"/api/session/device", "POST", .take = entrance_take_device, .users = FOR_ANYBODY},
     {"/api/session/pages", "POST", .take = stored_pages_take, .users = FOR_ANYBODY},
+    {"/api/session/proxy", "GET", .take = proxy_take_return, .users = FOR_ANYBODY},
     {"/api/school", "GET", .take = signin_take_school, .users = FOR_ANYBODY},
     {"/api/session/password", "POST", .take = settings_take_password, .users = FOR_FAMILIES_TOO},
     {"/api/sessions", .take = settings_take_sessions, .users = FOR_FAMILIES_TOO},
@@ -79,6 +81,8 @@ static const struct route {
     {CALENDAR_FEED_PATH, "HEAD", .take = calendar_feed_take, .users = FOR_ANYBODY},
     {UNSUBSCRIBE_PATH, .take = unsubscribe_take, .type = "", .users = FOR_ANYBODY},
     {"/api/codes", "POST", .take = settings_take_code},
+    {PROXY_BINDINGS_PATH, "POST", .take = proxy_take_binding},
+    {PROXY_BINDINGS_PATH, "DELETE", .take = proxy_take_binding},
     {"/api/cards", "POST", .take = card_giving_take_cards},
     {"/api/cards/number", "POST", .take = card_giving_take_draw},
     {"/api/cards/protection", "POST", .take = card_giving_take_protection},

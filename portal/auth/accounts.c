@@ -299,7 +299,8 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
     check->portal = portal;
     check->done = done;
     check->arg = arg;
-    check->may_be_expired = attempt->may_be_expired;
+    /* A binding expires when its holder gets a role for which its giver could not make it. */
+    check->may_be_expired = attempt->may_be_expired && !keys_is_bound(attempt->login);
     check->takes_mail_code = attempt->takes_mail_code;
     check->session = attempt->session;
     check->device = attempt->device;

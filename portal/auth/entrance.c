@@ -6,6 +6,7 @@
 #include "portal/auth/card_signin.h"
 #include "portal/auth/cookies.h"
 #include "portal/auth/family.h"
+#include "portal/auth/proxy.h"
 #include "portal/auth/sign_in_entry.h"
 #include "portal/auth/sign_out.h"
 #include "portal/auth/signin.h"
@@ -119,6 +120,11 @@ static void end_entrance(struct entrance *entrance)
             : found->wait_s > 0                       ? SIGN_IN_LIMITED
             : found->code == GRPC_UNAUTHENTICATED     ? SIGN_IN_REFUSED
                                                       : SIGN_IN_FAILED]++;
+    if (found->code == GRPC_UNAUTHENTICATED && entrance->session.by_proxy) {
+        proxy_refuse_unknown(entrance->request, entrance->session.login);
+        free(entrance);
+        return;
+    }
     if (found->code != GRPC_OK) {
         signin_keep_out(entrance->request, found);
         free(entrance);
@@ -197,13 +203,13 @@ static void sign_in(struct portal *portal, struct http_request *request, const c
 
 void entrance_take_password(struct portal *portal, struct http_request *request)
 {
-    const char *by_proxy = signin_login_by_proxy(portal, request);
+    char by_proxy[SESSION_LOGIN_SIZE];
     json_t *body = body_read(request);
     const char *login = body_text(body, "login", SESSION_LOGIN_SIZE - 1);
     const char *password = body_text(body, "password", KEYS_SECRET_MAX);
     struct entrance_wish wish = {
         .is_shared = json_is_false(json_object_get(body, "own")), .takes_code = true};
-    if (by_proxy != NULL) {
+    if (proxy_login(portal, request, by_proxy)) {
         sign_in(portal, request, by_proxy, NULL, wish);
     } else if (login != NULL && password != NULL) {
         wish.stay = json_is_true(json_object_get(body, "stay")) ? STAY_ANYWAY
@@ -249,11 +255,11 @@ void entrance_take_device(struct portal *portal, struct http_request *request)
 
 void entrance_take(struct portal *portal, struct http_request *request)
 {
-    const char *by_proxy = signin_login_by_proxy(portal, request);
+    char by_proxy[SESSION_LOGIN_SIZE];
     const struct portal_session *session = signin_session(portal, request);
     if (session != NULL) {
         start_answer(portal, request, session, signin_describe_own(portal, session));
-    } else if (by_proxy != NULL) {
+    } else if (proxy_login(portal, request, by_proxy)) {
         sign_in(portal, request, by_proxy, NULL, (struct entrance_wish){.stay = STAY_NOT});
     } else {
         /* That nobody has signed in yet is no error: browsers would write it into their console. */

@@ -8,6 +8,7 @@
 #include "portal/auth/card_proof.h"
 #include "portal/auth/cookies.h"
 #include "portal/auth/device_token.h"
+#include "portal/auth/proxy.h"
 #include "portal/notices/courier.h"
 
 #include <jansson.h>
@@ -21,13 +22,6 @@ enum { TAKEOVER_SHOWN_DAYS = 30 };
 enum { ID_SIZE = 24 };
 
 /* ---- the browser's session ---- */
-
-const char *signin_login_by_proxy(const struct portal *portal, const struct http_request *request)
-{
-    const char *header = portal->config.login_header;
-    const char *login = header[0] != '\0' ? http_last_header(request, header) : NULL;
-    return login != NULL && login[0] != '\0' && strlen(login) < SESSION_LOGIN_SIZE ? login : NULL;
-}
 
 /* All tabs of a browser have one cookie. So each names the person whom it shows: what is written
  * there is never recorded for somebody who has signed in since. */
@@ -43,9 +37,10 @@ struct portal_session *signin_session(struct portal *portal, const struct http_r
 {
     struct portal_session *session = sessions_find(
         &portal->sessions, cookies_get(portal, request, COOKIE_SESSION), uv_now(portal->loop));
-    const char *login = signin_login_by_proxy(portal, request);
-    if (session == NULL || !session->is_confirmed || session->by_proxy != (login != NULL) ||
-        (login != NULL && strcmp(login, session->login) != 0) || shows_another(request, session)) {
+    char login[SESSION_LOGIN_SIZE];
+    const bool by_proxy = proxy_login(portal, request, login);
+    if (session == NULL || !session->is_confirmed || session->by_proxy != by_proxy ||
+        (by_proxy && strcmp(login, session->login) != 0) || shows_another(request, session)) {
         return NULL; /* Somebody else has signed in meanwhile, or nobody is any more. */
     }
     return session;
@@ -72,8 +67,8 @@ json_t *signin_describe(const struct portal_session *session)
     snprintf(school, sizeof school, "%" PRIu64, session->school);
     snprintf(person, sizeof person, "%" PRIu64, session->person);
     json_t *object = json_pack("{s:s, s:s, s:s, s:s, s:b, s:b}", "id", id, "school", school,
-        "person", person, "login", session->login, "needsPassword", session->needs_password,
-        "stays", session->stays);
+        "person", person, "login", keys_login_name(session->login), "needsPassword",
+        session->needs_password, "stays", session->stays);
     add_if_true(object, "lacksCode", session->lacks_code);
     add_if_true(object, "needsCode", card_proof_is_awaited(session));
     add_if_true(object, "onlyReads", session->only_reads);
@@ -86,6 +81,7 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
     char key[KEYS_BROWSER_KEY_SIZE], token[TICKET_TEXT_SIZE];
     const struct keys_owner owner = {.school = session->school, .person = session->person};
     json_t *object = signin_describe(session);
+    proxy_describe(portal, session->by_proxy, object);
     if (session->lacks_code) { /* The key would open her drafts and marks in a shared browser. */
         return object;
     }
@@ -112,13 +108,13 @@ static void add_takeover(const struct portal_shared *shared, json_t *object)
 
 void signin_take_school(struct portal *portal, struct http_request *request)
 {
-    char school[ID_SIZE];
+    char school[ID_SIZE], login[SESSION_LOGIN_SIZE];
     const struct portal_shared *shared = portal->shared;
     snprintf(school, sizeof school, "%" PRIu64, portal->config.school);
     json_t *object = json_pack("{s:s, s:s, s:b, s:b}", "school", school, "name", portal->name,
         "mayStay", shared->level >= PORTAL_LEVEL_OF_SESSIONS, "codeByMail",
         courier_has(&portal->config, COURIER_EMAIL));
-    add_if_true(object, "byProxy", signin_login_by_proxy(portal, request) != NULL);
+    proxy_describe(portal, proxy_login(portal, request, login), object);
     if (portal->closed_day != 0) {
         (void)json_object_set_new(object, "closedDay", json_integer(portal->closed_day));
     }

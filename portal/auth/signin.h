@@ -13,9 +13,6 @@ struct accounts_found;
  * function is called. */
 struct portal_session *signin_session(struct portal *portal, const struct http_request *request);
 
-/* The login of the person whom a proxy has signed in; NULL: none has. */
-const char *signin_login_by_proxy(const struct portal *portal, const struct http_request *request);
-
 /* GET /api/school: what the sign-in page and the frame need to know. */
 void signin_take_school(struct portal *portal, struct http_request *request);
 

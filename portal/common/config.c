@@ -56,6 +56,24 @@ static bool parse_sub_name(const struct ini_line *line, void *field)
         snprintf(field, CONFIG_NAME_SIZE, "%s", text) < CONFIG_NAME_SIZE;
 }
 
+static bool parse_yes(const struct ini_line *line, void *field)
+{
+    *(bool *)field = strcmp(line->value, "yes") == 0;
+    return *(bool *)field || strcmp(line->value, "no") == 0;
+}
+
+/* The app opens it, so it must be no script. */
+static bool parse_sign_out(const struct ini_line *line, void *field)
+{
+    const char *text = line->value;
+    bool is_valid = text[0] == '/' || strncmp(text, "https://", strlen("https://")) == 0 ||
+        strncmp(text, "http://", strlen("http://")) == 0;
+    for (const char *at = text; *at != '\0'; at++) {
+        is_valid &= *at > ' ' && *at <= '~';
+    }
+    return is_valid && snprintf(field, CONFIG_TEXT_SIZE, "%s", text) < CONFIG_TEXT_SIZE;
+}
+
 static bool parse_school_key(const struct ini_line *line, void *field)
 {
     struct school_key key = {.school = config_section_number(line->section)};
@@ -102,6 +120,10 @@ const struct config_key portal_config_keys[] = {
 
     {"proxy", "address_header", CONFIG_TEXT, FIELD(address_header)},
     {"proxy", "login_header", CONFIG_TEXT, FIELD(login_header)},
+    {"proxy", "bound_logins", CONFIG_PARSED, FIELD(bound_logins), .parse = parse_yes,
+        .needs = "yes or no", .otherwise = "no"},
+    {"proxy", "sign_out", CONFIG_PARSED, FIELD(sign_out), .parse = parse_sign_out,
+        .needs = "an address that begins with / or https://, in Latin letters and without spaces"},
 
     {"https", "certificate", CONFIG_PATH, FIELD(https_certificate)},
     {"https", "key", CONFIG_PATH, FIELD(https_key)},
@@ -181,11 +203,6 @@ static void check_schools(struct portal_config *config, struct config_file *file
             "set school under [portal] for a portal of one school, or orders under [cluster] for a "
             "portal of all schools");
     }
-    if (config->school == 0 && config->login_header[0] != '\0') {
-        config_fault(file, config_line(file, "proxy", "login_header"),
-            "each school has logins of its own, so this header would sign a person in at every "
-            "school that has the same login: set school under [portal], or remove login_header");
-    }
     for (unsigned i = 0; i < config->school_key_count; i++) {
         const struct school_key *key = &config->school_keys[i];
         const char *first = portal_config_key_of(config, key->school);
@@ -193,6 +210,29 @@ static void check_schools(struct portal_config *config, struct config_file *file
             config_fault(file, config_line(file, "school N", "key"),
                 "[school %" PRIu64 "] has two keys: remove one", key->school);
         }
+    }
+}
+
+/* Earlier releases had no sign_out, and their configurations must still start. */
+static void check_proxy(const struct portal_config *config, struct config_file *file)
+{
+    static const char stays_in[] =
+        "after signing out, the next person at that browser would be signed in as the one before: "
+        "set sign_out to the address that ends the proxy's session";
+    const int header = config_line(file, "proxy", "login_header");
+    const int bound = config_line(file, "proxy", "bound_logins");
+    const bool has_header = config->login_header[0] != '\0';
+    const bool has_sign_out = config_line(file, "proxy", "sign_out") != 0;
+    if (config->bound_logins && !has_header) {
+        config_fault(file, bound, "bound_logins needs login_header: set it, or remove this line");
+    } else if (config->bound_logins && !has_sign_out) {
+        config_fault(file, bound, "%s", stays_in);
+    } else if (has_header && config->school == 0 && !config->bound_logins) {
+        config_fault(file, header,
+            "each school has logins of its own, so this header would sign a person in at every "
+            "school that has the same login: set bound_logins = yes, or remove login_header");
+    } else if (has_header && !has_sign_out) {
+        config_warn(file, header, "%s", stays_in);
     }
 }
 
@@ -230,6 +270,7 @@ void portal_config_read(struct portal_config *config, struct config_file *file)
         config_keys_add(config->configured, "portal", "sub_name", config->sub_names[i]);
     }
     check_schools(config, file);
+    check_proxy(config, file);
     check_safety(config, file);
     sub_names_check(config, file);
     check_header(file, "address_header", config->address_header);

@@ -53,6 +53,8 @@ struct portal_config {
      * the person whom it has signed in. Empty: there is none. */
     char address_header[CONFIG_NAME_SIZE];
     char login_header[CONFIG_NAME_SIZE];
+    bool bound_logins; /* That header opens only accounts that are bound to it: auth/proxy.h. */
+    char sign_out[CONFIG_TEXT_SIZE]; /* The address that ends the proxy's session, or "". */
     char web[CONFIG_TEXT_SIZE]; /* Files are read from this directory; empty: from the program. */
     /* The certificate that browsers see; empty: plain HTTP, on loopback only. */
     char https_certificate[CONFIG_TEXT_SIZE], https_key[CONFIG_TEXT_SIZE];

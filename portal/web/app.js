@@ -4,6 +4,7 @@ import './lib/amber.js';
 import * as api from './lib/api.js';
 import * as device from './lib/device.js';
 import * as drafts from './lib/drafts.js';
+import * as proxy from './lib/proxy.js';
 import * as release from './lib/release.js';
 import * as store from './lib/store.js';
 import {details, makeStatus, unsent} from './lib/status.js';
@@ -95,9 +96,13 @@ const hasNotices = role => role === 'family' || (role !== 'department' && me.lev
 const has = (role, place) => ['account', 'check', hasNotices(role) && 'notices', ...ROLES[role].places, ...(ROLES[role].more || [])].includes(place);
 const HOME = storeName('home');
 // Whoever has to sign in again in the middle of the work comes back to the same screen. So does the link of a QR code.
-let interrupted = null;
+// The way to a proxy's provider leaves the page. Whoever is back from there is not sent there again without a click.
+let interrupted = proxy.takePlace(),
+	isFromProxy = interrupted !== null,
+	// Why the school has refused the person whom the proxy has signed in.
+	refusal = '';
 const signIn = () => {
-	if (location.hash !== '#/signin') interrupted = {person: me.person, hash: location.hash};
+	if (location.hash !== '#/signin' && !isFromProxy) interrupted = {person: me.person, hash: location.hash};
 	location.hash = '#/signin';
 };
 const newMain = () => h('main', {id: 'main', tabindex: -1});
@@ -125,8 +130,9 @@ async function signOut() {
 	await store.sent();
 	const leaveNow = async () => {
 		turn++;
-		tellPush('unsubscribe');
-		await Promise.all([api.session.end().catch(() => {}), end()]);
+		const unsubscribing = tellPush('unsubscribe'),
+			forgetting = end();
+		await Promise.all([api.session.end(Promise.all([unsubscribing, forgetting])).catch(() => {}), forgetting]);
 		signIn();
 	};
 	if (!unsent().length && !drafts.all().length) return leaveNow();
@@ -134,7 +140,7 @@ async function signOut() {
 	return dialog('Выйти сейчас?', [details(), back], [['Остаться'], ['Выйти', leaveNow]]);
 }
 // What the browser has stored is safe. But on a shared computer it would wait until its author comes back.
-const mayClose = () => !drafts.isAtRisk() && unsent().every(e => device.isOwn() && !e.isAtRisk);
+const mayClose = () => !drafts.isAtRisk() && unsent().every(e => (device.isOwn() || proxy.isLeaving()) && !e.isAtRisk);
 
 // Each school has its own sign-in. So this is a plain link, and what waits here stays here.
 const schools = () =>
@@ -231,11 +237,16 @@ async function show() {
 				fill(main, ownPassword(enter));
 				return;
 			}
+			if (session.person && isFromProxy && !session.isResumed) {
+				await enter(session);
+				return;
+			}
 			if (session.person) {
 				await begin(session);
 				tellPush('followBrowser');
 			} else if (mine === turn) signIn();
 		} catch (error) {
+			refusal = error.code === 16 ? error.ru : '';
 			if (mine === turn) broken(error);
 		}
 		if (!me.person) return;
@@ -258,7 +269,7 @@ async function show() {
 		bar.hidden = true;
 		search.value = '';
 		document.body.className = 'at-signin';
-		signin(main, enter).then(() => explain('offerPages'));
+		signin(main, enter, {refusal, isFromProxy, toProxy: () => proxy.signIn(interrupted)}).then(() => explain('offerPages'));
 		release.startWorker();
 		return;
 	}
@@ -339,6 +350,8 @@ async function enter(session) {
 	const place = interrupted?.hash.split(/[/?]/)[1],
 		next = (interrupted?.person === me.person || /check\?/.test(interrupted?.hash)) && roles().some(r => has(r, place)) ? interrupted.hash : `#/${home()}`;
 	interrupted = null;
+	isFromProxy = false;
+	refusal = '';
 	if (location.hash === next) show();
 	else location.hash = next;
 	isEntering = true;

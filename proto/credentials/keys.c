@@ -160,6 +160,16 @@ static size_t fold(const uint8_t *text, uint8_t out[2])
     return text[1] != 0 ? 2 : 1;
 }
 
+bool keys_is_bound(const char *login)
+{
+    return login[0] == KEYS_BOUND[0];
+}
+
+const char *keys_login_name(const char *login)
+{
+    return keys_is_bound(login) ? login + 1 : login;
+}
+
 void keys_login(
     const struct keys *keys, uint64_t school, const char *login, uint8_t out[KEYS_LOGIN_SIZE])
 {
@@ -168,6 +178,11 @@ void keys_login(
     put_u64_be(prefix, school);
     (void)crypto_auth_hmacsha256_init(&state, keys->login_key, KEYS_KEY_SIZE);
     (void)crypto_auth_hmacsha256_update(&state, prefix, sizeof prefix);
+    if (keys_is_bound(login)) {
+        (void)crypto_auth_hmacsha256_update(&state, (const uint8_t *)login, strlen(login));
+        (void)crypto_auth_hmacsha256_final(&state, out);
+        return;
+    }
     bool begun = false;
     bool space = false;
     for (const uint8_t *at = (const uint8_t *)login; *at != 0;) {

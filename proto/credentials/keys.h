@@ -67,7 +67,15 @@ struct keys_owner {
     uint64_t school, person;
 };
 
-/* The same for «Иванова  Анна» and «иванова анна»: case, ё and repeated spaces do not count. */
+/* A login that begins with this byte is a name at another provider, which the school has bound to
+ * an account. UTF-8 has no such byte, so it is never a login that somebody has typed. */
+#define KEYS_BOUND "\xff"
+bool keys_is_bound(const char *login);
+/* The login as people see it, without that byte. */
+const char *keys_login_name(const char *login);
+
+/* The same for «Иванова  Анна» and «иванова анна»: case, ё and repeated spaces do not count. In a
+ * bound login they do, because a provider may give such names to different people. */
 void keys_login(
     const struct keys *keys, uint64_t school, const char *login, uint8_t out[KEYS_LOGIN_SIZE]);
 

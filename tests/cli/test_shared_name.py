@@ -19,6 +19,8 @@ from waits import wait_for  # noqa: E402
 
 count = Count()
 OWN_KEYS = "[cluster]\nold_data = 48 h\n[notices]\nsms = https://u:sesame@127.0.0.1:1/\nspool = {}/spool\n"
+# caddy would pass this header on from any browser.
+SIGN_IN_KEYS = "[proxy]\nlogin_header = X-Remote-User\nbound_logins = yes\nsign_out = /out\n"
 
 
 def letters(machine):
@@ -59,7 +61,8 @@ def begin_with_one_portal(district, machines):
 def share_the_name(district, machines):
     a, b, _ = machines
     config = a.path / "portal.conf"
-    config.write_text(config.read_text().replace("X-Forwarded-For", "X-Real-IP") + OWN_KEYS.format(a.path))
+    config.write_text(config.read_text().replace("X-Forwarded-For", "X-Real-IP") + OWN_KEYS.format(a.path) +
+                      SIGN_IN_KEYS)
     config.chmod(0o640)
     with open(a.path / "zhurnald.conf", "a") as file:
         file.write("# ours\n")
@@ -79,7 +82,9 @@ def share_the_name(district, machines):
     count.expect("  the password holds at each", all(map(signs_in, machines)))
     count.expect("  the nodes and the portal's key are as before", unchanged() == before)
     count.says("  the administrator's keys are named", done, 0,
-               "only on this machine: [cluster] old_data, [notices] sms", "lost your values: [proxy] address_header.")
+               "only on this machine: [cluster] old_data, [notices] sms",
+               "lost your values: [proxy] address_header, [proxy] login_header, [proxy] bound_logins, "
+               "[proxy] sign_out.")
     count.expect("  and kept, as private as they were", "sesame" not in done.said and
                  config.stat().st_mode & 0o777 == 0o640 and
                  all(line in config.read_text() for line in OWN_KEYS.format(a.path).splitlines()))

@@ -212,7 +212,7 @@ static void each_key_is_in_the_example_and_works_there_without_its_hash(void **s
 {
     (void)state;
     static const char *const companions[] = {"needs both", "set spool", "set sender", "set address",
-        "not among", "in the same file", NULL};
+        "not among", "in the same file", "set sign_out", NULL};
     config_fixture_try_example(&f, "deploy/zhurnal-portal.conf", read_file, companions);
 }
 
@@ -230,6 +230,13 @@ static void nothing_unsafe_is_accepted(void **state)
     assert_int_equal(read_text(PORTAL("0.0.0.0:8443") CLUSTER HTTPS), 0);
     assert_int_equal(read_text(PORTAL("0.0.0.0:8443") CLUSTER HTTPS PROXY), 1);
     assert_int_equal(read_text(ALL_SCHOOLS PROXY), 1);
+    assert_int_equal(read_text(ALL_SCHOOLS PROXY "bound_logins = no\nsign_out = /out\n"), 1);
+    assert_int_equal(read_text(ALL_SCHOOLS PROXY "bound_logins = yes\n"), 1);
+    assert_int_equal(read_text(ALL_SCHOOLS "[proxy]\nbound_logins = yes\nsign_out = /out\n"), 1);
+    assert_int_equal(read_text(ALL_SCHOOLS PROXY "bound_logins = yes\nsign_out = /out\n"), 0);
+    assert_int_equal(read_text(PORTAL("127.0.0.1:8080") CLUSTER PROXY "bound_logins = 1\n"), 1);
+    assert_int_equal(
+        read_text(PORTAL("127.0.0.1:8080") CLUSTER PROXY "sign_out = javascript:alert(1)\n"), 1);
     assert_int_equal(
         read_text(PORTAL("0.0.0.0:8443") CLUSTER HTTPS "[proxy]\naddress_header = A\n"), 0);
     assert_string_equal(config.address_header, "");

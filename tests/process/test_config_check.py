@@ -138,7 +138,8 @@ def portal_causes(node, here):
         check.expect(f"{value} is not indented", {17: f"[cluster]\nnode = a:1\n{value}"}, 0 if "[" in value else 2,
                      {19: "indent this line, or write node = before it"})
     check.expect("a node twice", {17: f"[cluster]\nnode = 127.0.0.1:{node.port}"}, 0, {18: "warning: node has"})
-    check.expect("no name of a header", {17: "[proxy]\naddress_header = X-Forwarded-For:\nlogin_header = X User"}, 0,
+    check.expect("no name of a header", {17: "[proxy]\naddress_header = X-Forwarded-For:\nlogin_header = X User\n"
+                                             "sign_out = /out"}, 0,
                  {18: "warning: 'X-Forwarded-For:' is not the name", 19: "warning: 'X User'"})
     check.expect("addresses of the example", {15: "sms = https://sms.example/send", 17: "sender = a@school.example"}, 0,
                  {15: "only an example", 17: "only an example"})

@@ -35,6 +35,7 @@ static bool is_assigned(const struct ini_line *line)
 static bool would_break(const struct ini_line *line)
 {
     return is_key(line, "portal", "school") || is_key(line, "proxy", "login_header") ||
+        is_key(line, "proxy", "bound_logins") || is_key(line, "proxy", "sign_out") ||
         is_key(line, "https", NULL);
 }
 

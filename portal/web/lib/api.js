@@ -2,6 +2,7 @@
 import {setServerTime} from './dates.js';
 import * as device from './device.js';
 import {storeName} from './place.js';
+import * as proxy from './proxy.js';
 
 // offline: nobody knows whether it was recorded. Everything else is an answer of the school.
 export class Failure extends Error {
@@ -123,6 +124,11 @@ export async function post(path, text, method, signal = AbortSignal.timeout(MINU
 		if (answer.status < 500 && hasType(answer, 'html') && !answer.headers.has('Content-Disposition')) throw unreached();
 	} catch (error) {
 		if (ours?.aborted) throw new Failure({code: 16, message: 'Войдите снова.'}, true);
+		if (error.name !== 'AbortError' && (await proxy.wantsSignIn())) {
+			setLink({state: ''});
+			if (ours) await refused();
+			throw Object.assign(new Failure({code: 16, message: 'Войдите снова.'}, true), {isOfProxy: true});
+		}
 		if (error.name !== 'AbortError') setLink({state: 'offline'});
 		throw unreached();
 	}
@@ -170,7 +176,12 @@ export async function file(path, body, signal) {
 }
 // With `?start` a session brings the answers of refresh() in me.js, unless the portal is older.
 const turn = async (method, path, body, signal) => {
-	const now = await ask(method, path, body, signal);
+	const now = await ask(method, path, body, signal).catch(error => {
+		// The proxy answers in the portal's place that nobody is signed in.
+		if (error.isOfProxy && method === 'GET') return {};
+		throw error;
+	});
+	if (now.person) proxy.note(now);
 	// Nobody is in before the code from the card.
 	person = (!now.needsCode && now.person) || '';
 	if (!person) return {...now, person};
@@ -237,6 +248,8 @@ export const session = {
 		await send('session/device', {}).catch(() => set(!isOwn));
 	},
 	async begin(login, password, own) {
+		// Otherwise the proxy would sign in the person who has left.
+		if (localStorage[LEAVING] && proxy.settings().signOut) await session.end();
 		requests.abort();
 		const now = await turn('POST', 'session?start', {login, password, own}).catch(error => {
 			// After a wrong password the session before goes on.
@@ -254,11 +267,15 @@ export const session = {
 	list: () => ask('GET', 'sessions'),
 	close: id => ask('DELETE', `sessions/${id}`),
 	// Without a network it stays open at the school. Then it ends before anybody can use it here.
-	async end() {
+	// forgetting: what must be done before the page is left for the proxy's sign-out.
+	async end(forgetting = undefined) {
 		localStorage[LEAVING] = 'yes';
 		requests.abort();
 		await turn('DELETE', 'session', undefined, AbortSignal.timeout(5000));
+		const {signOut} = proxy.settings();
+		if (signOut) await Promise.race([forgetting, after(PATIENCE_MS)]);
 		localStorage.removeItem(LEAVING);
+		if (signOut) await proxy.signOut(signOut);
 	}
 };
 addEventListener('online', () => localStorage[LEAVING] && session.end().catch(() => {}));

@@ -3,6 +3,7 @@ import {column, fill, h, password} from '../lib/ui.js';
 import {isOwn} from '../lib/device.js';
 import {alert} from '../lib/form.js';
 import {markDevice, school} from '../lib/me.js';
+import * as proxy from '../lib/proxy.js';
 import {safariAdvice} from '../lib/safari.js';
 import disowned from '../sessions/disowned.js';
 import ownSessions, {staffRole} from '../sessions/own.js';
@@ -23,7 +24,9 @@ export default async function account(root, part, person) {
 		return sessions.draw();
 	};
 	const about = staffRole() && h('p.dim', 'Где вы вошли за 30 дней и что там записано.', school.protection.on && ' Своё устройство снова спросит код, если закрыть его вход или сменить пароль.');
-	column(root, 'Вход и пароль', demand, ownPassword(changed, old), note, h('h2', 'Без сети'), ownDevice(), title, about, sessions.el);
+	const {byProxy, boundLogins} = proxy.settings(),
+		change = byProxy && boundLogins ? h('p', 'Вы входите через единый вход. Пароль меняют там.') : ownPassword(changed, old);
+	column(root, 'Вход и пароль', demand, change, note, h('h2', 'Без сети'), ownDevice(), title, about, sessions.el);
 	await sessions.draw();
 	if (part === 'sessions' && !demand.firstChild) title.scrollIntoView();
 	return undefined;

@@ -3,6 +3,8 @@ import {button, chooser, column, fill, fullName, h, join} from '../lib/ui.js';
 import {call, newCode, persons} from '../lib/api.js';
 import {classes, me, ofDay} from '../lib/me.js';
 import {schoolInPath} from '../lib/place.js';
+import * as proxy from '../lib/proxy.js';
+import binding from '../people/binding.js';
 
 const OFFICE = ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY', 'ROLE_TECH'];
 const WHO_GIVES = 'Администрации школы, даже будущей, код выдаёт директор, а ему самому – администратор района.';
@@ -114,6 +116,9 @@ export default async function codes(root, person, ...rest) {
 		if (onPaper && made.length) print();
 	}
 	const cards = me.role === 'ROLE_HEAD' && me.level >= 11 && h('a', {href: join(['#/codes/cards', one && person], '/')}, 'Защита входа');
-	column(root, 'Коды входа', (!named || cards) && h('div.tools', !named && who, cards), act, list, slips);
+	const {boundLogins} = proxy.settings(),
+		warning = boundLogins && h('p.dim', 'Новый код отменяет и привязку к единому входу.'),
+		bind = boundLogins && one && person !== me.person && binding(person, me.role === 'ROLE_DEPUTY' ? NOT_DEPUTY : WHO_GIVES);
+	column(root, 'Коды входа', (!named || cards) && h('div.tools', !named && who, cards), warning, act, list, slips, bind);
 	return draw();
 }

@@ -5,13 +5,17 @@ import {mark, ownLogin} from '../lib/device.js';
 import {alert, attempt} from '../lib/form.js';
 import {me} from '../lib/me.js';
 import {ALL_SCHOOLS, schoolInPath} from '../lib/place.js';
+import * as proxy from '../lib/proxy.js';
 import {others} from '../lib/vault.js';
 
 // A link to the manual. It opens in a tab of its own, so that no draft is lost.
 export const help = (page = '') => h('a', {href: `help/${page}`, target: '_blank'}, 'Помощь');
 
-export default async function signin(root, done) {
-	const about = await api.aboutSchool(3000).catch(() => ({}));
+// viaProxy: {refusal, isFromProxy, toProxy}, as app.js explains them.
+export default async function signin(root, done, viaProxy) {
+	const about = await api.aboutSchool(3000).catch(error => ({byProxy: proxy.settings().byProxy, needsProxy: error.isOfProxy}));
+	if (about.school) proxy.note(about);
+	if (about.needsProxy && !viaProxy.isFromProxy) viaProxy.toProxy();
 	const name = h('input', {id: 'n', name: 'username', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false', value: ownLogin()});
 	const secret = password('s');
 	const turn = () => {
@@ -44,6 +48,7 @@ export default async function signin(root, done) {
 	const sent = h('output.sent');
 	const mail = button('Получить код на почту', askForCode, 'button.quiet.mail');
 	const forgot = h('p.dim', about.codeByMail ? 'Всем остальным новый' : 'Нет кода или забыли пароль? Новый', ' код напечатает секретарь школы, а для администрации – директор. ', help()),
+		other = proxy.settings().signOut && button('Войти под другим именем', attempt(() => api.session.end()), 'button.quiet.mail'),
 		lost = h('p.dim', 'Нет карточки? Новую выдаст директор. ', help());
 	root.append(
 		h(
@@ -59,10 +64,10 @@ export default async function signin(root, done) {
 			alert(),
 			go,
 			sent,
-			about.codeByMail && [h('p.dim', 'Вы родитель и забыли пароль?'), mail],
-			forgot
+			about.byProxy ? [!about.needsProxy && other, h('p.dim', help('proxy.html'))] : [about.codeByMail && [h('p.dim', 'Вы родитель и забыли пароль?'), mail], forgot]
 		)
 	);
+	if (about.byProxy) fill(root.querySelector('[role=alert]'), viaProxy.refusal);
 	(name.value ? secret : name).focus();
 	// Whoever left entries here learns of it from anybody who sits down: whose and how many, nothing else.
 	fill(behind, await others(), o =>
@@ -123,7 +128,11 @@ export default async function signin(root, done) {
 		try {
 			const session = await (code ? api.session.answerCard({code: code.value, own: own.checked}) : api.session.begin(login, secret.value, own.checked));
 			await (session.needsCode ? askForCard(session) : letIn(session));
-		} catch ({offline, ru, code: status}) {
+		} catch ({offline, ru, code: status, isOfProxy}) {
+			if (isOfProxy) {
+				viaProxy.toProxy();
+				return;
+			}
 			const isLate = code && (status === 9 || status === 16);
 			if (isLate) dropCode();
 			(code || secret).select();
