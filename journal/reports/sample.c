@@ -20,7 +20,9 @@ static const struct {
     const char *name;
 } sampled_kinds[] = {{KIND(LESSON_HELD), "lesson_held"},
     {KIND(ATTENDANCE_TAKEN), "attendance_taken"}, {KIND(HOMEWORK_SET), "homework_set"},
-    {KIND(MARK_SET), "mark_set"}};
+    {KIND(MARK_SET), "mark_set"}, {KIND(COMMENT_ADDED), "comment_added"},
+    {KIND(NOTE_ADDED), "note_added"}, {KIND(WRITTEN_WORK_CHECKED), "written_work_checked"},
+    {KIND(PLAN_SET), "plan_set"}};
 enum { SAMPLED_KINDS = sizeof sampled_kinds / sizeof *sampled_kinds };
 
 const char *sample_kind_of_table(const char *table)
