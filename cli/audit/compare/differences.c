@@ -137,20 +137,22 @@ static void find_entry(struct cell_place *place, const Zhurnal__V1__StoredRow *o
     }
 }
 
-static struct difference whole_rows(const struct row_piece *piece, struct row_pair pair)
+static struct difference whole_rows(const struct row_piece *piece)
 {
     return (struct difference){
         .shown_in = piece->choice->of_reports ? SHOWN_IN_REPORT : SHOWN_IN_VIEWS,
         .place.school = piece->school,
-        .served.kind = pair.served != NULL || pair.rebuilt == NULL ? CELL_RECORD : CELL_NOTHING,
-        .rebuilt.kind = pair.rebuilt != NULL || pair.served == NULL ? CELL_RECORD : CELL_NOTHING};
+        .served.kind = CELL_RECORD,
+        .rebuilt.kind = CELL_RECORD};
 }
 
 static void add_rows(struct differences *found, struct row_pair pair,
     const Zhurnal__V1__StoredRow *headings, const struct journal_reader *reader)
 {
-    const char *table = (pair.rebuilt != NULL ? pair.rebuilt : pair.served)->table;
-    struct difference whole = whole_rows(found->rebuilt, pair);
+    const char *table = pair.named->table;
+    struct difference whole = whole_rows(found->rebuilt);
+    whole.served.kind = pair.served != NULL ? CELL_RECORD : CELL_NOTHING;
+    whole.rebuilt.kind = pair.rebuilt != NULL ? CELL_RECORD : CELL_NOTHING;
     differences_set_text(whole.place.table, WORDS_SIZE, bytes_of(table, strlen(table)));
     if (found->rebuilt->choice->of_reports) {
         const bool is_known = headings != NULL && strcmp(headings->table, table) == 0;
@@ -176,10 +178,11 @@ static void compare_rows(const Zhurnal__V1__ListRowsResponse *served,
         row_piece_order(served->next, rebuilt->next) < 0 ? served->next : rebuilt->next;
     const Zhurnal__V1__StoredRow *headings = NULL;
     for (size_t i = 0, k = 0; found->count < DIFFERENCES_IN_PIECE;) {
-        struct row_pair pair = {i < served->n_rows ? served->rows[i] : NULL,
-            k < rebuilt->count ? rebuilt->rows[k] : NULL};
+        struct row_pair pair = {.served = i < served->n_rows ? served->rows[i] : NULL,
+            .rebuilt = k < rebuilt->count ? rebuilt->rows[k] : NULL};
         const int order = row_piece_order(pair.served, pair.rebuilt);
-        if (row_piece_order(order < 0 ? pair.served : pair.rebuilt, end) >= 0) {
+        pair.named = order < 0 ? pair.served : pair.rebuilt;
+        if (pair.named == NULL || row_piece_order(pair.named, end) >= 0) {
             return;
         }
         pair.served = order <= 0 ? pair.served : NULL;
@@ -203,7 +206,7 @@ void differences_find(const Zhurnal__V1__ListRowsResponse *served, const struct 
         compare_rows(served, reader, found);
     }
     if (found->count == 0) {
-        const struct difference unknown = whole_rows(rebuilt, (struct row_pair){0});
+        const struct difference unknown = whole_rows(rebuilt);
         differences_add(found, &unknown);
     }
     for (size_t i = 0; i < found->count; i++) {

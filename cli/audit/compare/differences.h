@@ -79,6 +79,7 @@ bool difference_is_same(const struct difference *a, const struct difference *b);
 /* Two rows with one key. One may be NULL. Nothing in `served` can be trusted. */
 struct row_pair {
     const Zhurnal__V1__StoredRow *served, *rebuilt;
+    const Zhurnal__V1__StoredRow *named; /* `rebuilt` if there is one. Never NULL. */
 };
 static inline struct bytes row_pair_bytes(ProtobufCBinaryData data)
 {

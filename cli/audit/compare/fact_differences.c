@@ -112,11 +112,10 @@ static void show_other_member(struct difference *d, const struct fact *a, const 
     }
 }
 
-/* One of the facts may be NULL. */
+/* `d` has their place. One of the facts may be NULL. */
 static void add_facts(struct differences *found, struct difference d, const struct fact *served,
     const struct fact *rebuilt)
 {
-    place_fact(&d, rebuilt != NULL ? rebuilt : served);
     d.served = show_fact(served);
     d.rebuilt = show_fact(rebuilt);
     if (served != NULL && rebuilt != NULL && strcmp(d.served.text, d.rebuilt.text) == 0) {
@@ -147,11 +146,14 @@ static void compare_facts(struct differences *found, const struct difference *wh
     for (size_t i = 0, k = 0; i < served.count || k < rebuilt.count;) {
         const struct fact *a = i < served.count ? &served.at[i] : NULL;
         const struct fact *b = k < rebuilt.count ? &rebuilt.at[k] : NULL;
-        /* Their padding is cleared. NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
-        if (a == NULL || b == NULL || memcmp(a, b, sizeof *a) != 0) {
-            a = served.count - i >= rebuilt.count - k ? a : NULL;
-            b = served.count - i <= rebuilt.count - k ? b : NULL;
-            add_facts(found, *whole, a, b);
+        if (a == NULL || b == NULL ||
+            !bytes_equal(bytes_of(a, sizeof *a), bytes_of(b, sizeof *b))) {
+            const bool is_added = served.count - i > rebuilt.count - k;
+            struct difference difference = *whole;
+            place_fact(&difference, is_added ? &served.at[i] : &rebuilt.at[k]);
+            a = served.count - i < rebuilt.count - k ? NULL : a;
+            b = is_added ? NULL : b;
+            add_facts(found, difference, a, b);
         }
         i += a != NULL;
         k += b != NULL;
@@ -160,8 +162,7 @@ static void compare_facts(struct differences *found, const struct difference *wh
 
 void fact_differences_add(struct differences *found, struct row_pair pair, struct difference whole)
 {
-    const struct fact_row row =
-        row_of_key((pair.rebuilt != NULL ? pair.rebuilt : pair.served)->key);
+    const struct fact_row row = row_of_key(pair.named->key);
     const struct stored_facts served = read_facts(&row, pair.served);
     const struct stored_facts rebuilt = read_facts(&row, pair.rebuilt);
     const size_t before = found->count;

@@ -60,17 +60,16 @@ static void name_column(struct difference *d, const char *column)
 void table_differences_add(struct differences *found, struct row_pair pair, struct difference whole,
     struct bytes column_names)
 {
-    const Zhurnal__V1__StoredRow *named = pair.rebuilt != NULL ? pair.rebuilt : pair.served;
-    const Zhurnal__V1__StoredRow *other = pair.served != NULL ? pair.served : pair.rebuilt;
+    const Zhurnal__V1__StoredRow *other = pair.served != NULL ? pair.served : pair.named;
     struct row_reader names = row_reader_of(column_names);
-    struct row_reader own = row_reader_of(row_pair_bytes(named->value));
+    struct row_reader own = row_reader_of(row_pair_bytes(pair.named->value));
     struct row_reader served = row_reader_of(row_pair_bytes(other->value));
     struct table_cell name, a, b;
     whole.place.event_kind = kind_of_table(whole.place.table);
     if (whole.place.event_kind == KIND(FINAL_MARK_SET)) {
         whole.shown_in = SHOWN_IN_SHEET;
     }
-    if (named->key.len == 0) {
+    if (pair.named->key.len == 0) {
         name_column(&whole, pair.rebuilt == NULL && names.rest.size > 0 ? "index" : "columns");
         names.rest.size = 0;
     }

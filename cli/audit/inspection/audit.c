@@ -153,7 +153,7 @@ static void count_node(uint64_t nodes[ENDPOINTS_MAX], const Zhurnal__V1__StatusR
 static void find_nodes(struct cli_session *session)
 {
     const struct context *context = session->context;
-    uint64_t nodes[ENDPOINTS_MAX];
+    uint64_t nodes[ENDPOINTS_MAX] = {0};
     job.answering = *context;
     job.answering.endpoint_count = 0;
     job.answering.own_endpoints = true; /* So they are verified also beside a --backup. */
@@ -400,9 +400,8 @@ static int prepare(const struct context *context, const char *dir, struct file_l
     }
     const struct identity *own = tls_context_identity(session.tls);
     if (own->kind != IDENTITY_AUDITOR) {
-        say("this is the certificate of the %s %s. An auditor needs one of his own: zhurnalctl "
-            "cert "
-            "issue --auditor NAME --out DIR",
+        say("this is the certificate of the %s %s. An auditor needs one of his own: "
+            "zhurnalctl cert issue --auditor NAME --out DIR",
             identity_kind_text(own->kind), own->name);
         code = EXIT_WRONG_USE;
     }

@@ -134,7 +134,12 @@ int past_note(const char *dir, const struct verify_report *report, struct inspec
     for (size_t i = 0; i < against->count; i++) {
         const struct against_result *result = &against->results[i];
         if (result->evidence->file == dir) {
-            take_result(dir, school_of(inspection, result->evidence->checkpoint.school), result);
+            struct inspected_school *school =
+                school_of(inspection, result->evidence->checkpoint.school);
+            if (school == NULL) {
+                return STATUS_NO_MEMORY;
+            }
+            take_result(dir, school, result);
         } else {
             inspection->has_other_evidence = true;
             inspection->other_word =
