@@ -89,7 +89,8 @@ def under_writes(here, nodes):
         ended = compare([nodes[0], relay, nodes[2]])
         expect_right("under writes all rows of three nodes are compared", ended)
         asked = ended[1]["questions"]
-        count.expect("  the rebuild has followed each", relay.asked["Replay"] > relay.asked["HashRows"] > 2, relay.asked)
+        count.expect("  the rebuild has followed each",
+                     relay.asked["Replay"] > relay.asked["HashRows"] > 2, relay.asked)
         count.expect("  no row of an honest node is fetched", not relay.asked["ListRows"])
         count.expect("  the rows are of all classes, pages and pupils",
                      asked["class"] == 2 and asked["page"] > 20 and asked["diary"] > 20, asked)
@@ -103,7 +104,8 @@ def without_reports(node):
             context.abort(code, "no room")
         return answer
 
-    for code, reason, attempts in ((grpc.StatusCode.UNAVAILABLE, "no_answer", 5), (grpc.StatusCode.INTERNAL, "refused", 1)):
+    for code, reason, attempts in ((grpc.StatusCode.UNAVAILABLE, "no_answer", 5),
+                                   (grpc.StatusCode.INTERNAL, "refused", 1)):
         with AuditorRelay(node) as relay:
             relay.changes["HashRows"] = refuse_reports
             ended = compare([relay])

@@ -120,11 +120,13 @@ static void compare_samples(struct sample samples[SAMPLES], uint64_t seed)
         fill_tables(name, &samples[i]);
         const struct row_piece own = read_piece(name, &choice, true, SIZE_MAX);
         const struct row_piece node = read_piece("node", &choice, true, SIZE_MAX);
-        for (size_t k = 0; k < own.count && k < node.count; k++) {
-            if (!are_same(own.rows[k], node.rows[k])) {
-                fail_msg("seed %u, month %u: a row of %s or %s differs", (unsigned)seed,
-                    (unsigned)samples[i].months[0], own.rows[k]->table, node.rows[k]->table);
-            }
+        size_t k = 0;
+        while (k < own.count && k < node.count && are_same(own.rows[k], node.rows[k])) {
+            k++;
+        }
+        if (k < own.count && k < node.count) {
+            fail_msg("seed %u, month %u: a row of %s or %s differs", (unsigned)seed,
+                (unsigned)samples[i].months[0], own.rows[k]->table, node.rows[k]->table);
         }
         assert_int_equal(own.count, node.count);
         left_out += read_piece("node", &all, false, SIZE_MAX).count -

@@ -1,7 +1,7 @@
 """The little school of alone.py with names and final marks, and what `verify` says of the rows of its nodes."""
 import json
 
-from alone import CLASS, DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, TEACHER, YEAR, YEAR_BEGINS
+from alone import DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, TEACHER, YEAR, YEAR_BEGINS
 from alone import append_surely, day_in, entry_pb2, lesson_pb2, school_pb2
 from auditing import caller
 from relay import Relay

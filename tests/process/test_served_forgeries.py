@@ -13,7 +13,8 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import served  # noqa: E402
-from alone import CLASS, HEAD, PAGE_ID, PUPIL, ROOT, SUBJECT, TEACHER, YEAR, Count, append_surely, school_pb2  # noqa: E402
+from alone import CLASS, HEAD, PAGE_ID, PUPIL, ROOT, SUBJECT, TEACHER, YEAR, Count  # noqa: E402
+from alone import append_surely, school_pb2  # noqa: E402
 from auditing import caller, output, run  # noqa: E402
 from cluster import SCHOOL, await_leader, ctl, found, wait_for  # noqa: E402
 from served import NAMES, PERIOD, compare, is_all_right  # noqa: E402
