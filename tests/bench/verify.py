@@ -34,14 +34,14 @@ def main():
         for school in district.schools:  # A node that has run for a night has these tables.
             district.control("auditor", "--timeout", REBUILD_S, "report", "--school", school.id, "absent",
                              f"day={LAST_DAY}")
-        print("| `--compare` | Answers | Time | Ratio | CPU of the auditor | CPU of the node |")
+        print("| `--compare` | Rows | Time | Ratio | CPU of the auditor | CPU of the node |")
         print("|---|---|---|---|---|---|")
         plain = None
         for scope in ("none", "sample", "all"):
             seconds, own, node, report = measure(district, scope)
             plain = plain or seconds
-            answers = sum(report["comparison"].get("questions", {}).values())
-            print(f"| `{scope}` | {answers:,} | {seconds:.1f} s | **{seconds / plain:.1f}** | {own:.1f} s | "
+            rows = sum(each["rows"] for each in report["comparison"].get("nodes", []))
+            print(f"| `{scope}` | {rows:,} | {seconds:.1f} s | **{seconds / plain:.1f}** | {own:.1f} s | "
                   f"{node:.1f} s |", flush=True)
         print(f"\n{report['records']:,} entries of {len(district.schools)} schools, on one node")
 
