@@ -17,7 +17,7 @@ void differences_set_text(char *out, size_t size, struct bytes text)
         taken--;
     }
     for (size_t i = 0; i < taken; i++) {
-        out[i] = text.data[i] >= ' ' ? (char)text.data[i] : ' ';
+        out[i] = (char)(text.data[i] >= ' ' ? text.data[i] : ' ');
     }
     out[taken] = '\0';
 }
