@@ -24,7 +24,7 @@ NEWCOMER, TWIN, OTHER_SCHOOL = 40, 41, 78
 NOT_RECORDED = {"CompareBackup", "ReportCopy",
                 "Append", "PutFile", "PutStatement", "Status", "ChangeMember", "ExchangeOrders", "SetLogKey"}
 # A call that is here by mistake would show each parent as a reader of every child. calls.def names the others.
-OF_EVERYBODY = {"GetRoster", "Replay"}
+OF_EVERYBODY = {"GetRoster", "ListRows", "Replay"}
 DENIED, INVALID = grpc.StatusCode.PERMISSION_DENIED, grpc.StatusCode.INVALID_ARGUMENT
 count = Count()
 
