@@ -123,7 +123,9 @@ static void say_signature(const struct evidence *piece, const struct note_keys *
     struct checkpoint checkpoint;
     struct error err;
     if (evidence_is_of_audit(piece)) {
-        say("it says that zhurnalctl audit has made it, so the cluster has not signed it");
+        say("%s has no signature of the cluster, because zhurnalctl audit has computed its hashes. "
+            "Trust it if only the auditor could write to it",
+            piece->file);
     } else if (keys->count == 0) {
         say("its signature was not checked: name the cluster's log.pub by --keys");
     } else if (checkpoint_open(buffer_bytes(&piece->note), keys, &checkpoint, &err) != STATUS_OK) {
