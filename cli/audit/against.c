@@ -79,6 +79,7 @@ void against_close(struct against *against)
 {
     for (size_t i = 0; i < against->count; i++) {
         free(against->results[i].entry);
+        buffer_deinit(&against->results[i].payload);
     }
     for (size_t i = 0; i < against->school_count; i++) {
         buffer_deinit(&against->schools[i].indexes);
@@ -245,6 +246,10 @@ static int take_entry(struct against *against, struct against_school *school,
             result->is_entry_intact = piece->kind == EVIDENCE_RECEIPT &&
                 receipt_is_same_entry(piece->leaf_data, hashed.data);
             result->entry = against_describe(record, verdict);
+            if (buffer_append(&result->payload, record->payload.data, record->payload.size) !=
+                STATUS_OK) {
+                return STATUS_NO_MEMORY;
+            }
         }
     }
     if (against->keeps_leaves &&

@@ -27,8 +27,9 @@ struct against_result {
     const struct checkpoint *other_tree;
     /* The first entry that differs, if the evidence has leaves. Otherwise they are 0. */
     uint64_t school_index, index;
-    bool is_entry_intact; /* The entry of a receipt has its bytes, but another past. */
-    char *entry;          /* The entry as `replay` shows it. May be NULL. */
+    bool is_entry_intact;  /* The entry of a receipt has its bytes, but another past. */
+    char *entry;           /* The entry as `replay` shows it. May be NULL. */
+    struct buffer payload; /* Of that entry. */
 };
 
 struct against_school {

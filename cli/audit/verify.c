@@ -460,6 +460,16 @@ struct evidence_list *verify_evidence(void)
     return &verify.evidence;
 }
 
+const char *verify_named_by(void)
+{
+    return verify.by;
+}
+
+bool verify_hides_names(void)
+{
+    return verify.comparison.hides_texts;
+}
+
 int verify_run(const struct context *context, struct verify_observer *observer)
 {
     verify.observer = observer;

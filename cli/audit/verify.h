@@ -10,6 +10,10 @@ extern const struct option_row verify_options[];
 
 /* What --against has named. The caller may add to it, and verify_run() frees it. */
 struct evidence_list *verify_evidence(void);
+/* What --by has named, or NULL. */
+const char *verify_named_by(void);
+/* Whether --no-names was given. */
+bool verify_hides_names(void);
 
 /* Returns the exit code of `verify`, after it has said what is wrong. */
 int verify_run(const struct context *context, struct verify_observer *observer);

@@ -36,7 +36,7 @@ static void name_nodes(const struct verify_report *report, char text[NODES_SIZE]
     }
 }
 
-void verify_report_put_label(FILE *out, const char *label)
+static void put_label(FILE *out, const char *label)
 {
     enum { LABEL_WIDTH = 20 };
     (void)fprintf(out, "%s%*s", label, LABEL_WIDTH - (int)text_width(label, strlen(label)), "");
@@ -47,7 +47,7 @@ static void put(FILE *out, const char *label, const char *format, ...)
 static void put(FILE *out, const char *label, const char *format, ...)
 {
     va_list arguments;
-    verify_report_put_label(out, label);
+    put_label(out, label);
     va_start(arguments, format);
     (void)vfprintf(out, format, arguments);
     va_end(arguments);
@@ -83,7 +83,7 @@ static void write_schools(const struct verify_report *report, FILE *out)
     const char *label = "Школа";
     for (size_t i = 0; i < schools->count; i++) {
         if (report->tree == NULL || report->tree->checkpoint.school == schools->at[i]->school) {
-            verify_report_put_label(out, label);
+            put_label(out, label);
             school_names_write(evidence_may_quote(schools->at[i]->name) ? schools : &unnamed,
                 schools->at[i]->school, out);
             (void)fputc('\n', out);
@@ -112,7 +112,7 @@ static void write_against(const struct verify_report *report, FILE *out)
         (void)fputs("С прошлым не сверялось\n", out);
     }
     for (size_t next = 0; next < report->against->count;) {
-        verify_report_put_label(out, next == 0 ? "Совпадает с" : "");
+        put_label(out, next == 0 ? "Совпадает с" : "");
         against_show_file(report->against, &next, out);
         (void)fputc('\n', out);
     }
@@ -154,7 +154,7 @@ static void write_findings(const struct verify_report *report, FILE *out)
     write_conclusion(report, out);
     write_erased(report, out);
     write_against(report, out);
-    comparison_write_report(report->comparison, verify_report_put_label, out);
+    comparison_write_report(report->comparison, put_label, out);
 }
 
 static void write_log_text(const struct verify_report *report, FILE *out)

@@ -38,7 +38,7 @@ struct verify_observer {
     const struct school_names *schools;
     const char *past; /* The `file` of its own evidence, which may also be of other schools. */
     bool prints_nothing;
-    /* Gets each report of a sound log. It may take the leaves out of report->against.
+    /* Gets each report of a sound log. It may take the buffers out of report->against.
      * is_confirmed: the log agrees with all evidence. Only then what the nodes serve is compared.
      */
     void (*take)(void *arg, const struct verify_report *report, bool is_confirmed);
@@ -56,9 +56,6 @@ int verify_report_deliver(const struct verify_report *report, bool is_confirmed,
 
 /* STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 int verify_report_write(const struct verify_report *report, bool json, FILE *out);
-
-/* Begins a line of the report. */
-void verify_report_put_label(FILE *out, const char *label);
 
 /* Names the first erased part that no act covers, and says what that means. */
 void verify_report_say_uncovered(

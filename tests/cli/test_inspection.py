@@ -1,5 +1,5 @@
 """zhurnalctl audit, as an inspector runs it from docs/ru/inspector.md. Each step is run by an auditor of all schools
-and by one of a single school. With ZHURNAL_PAGES=DIR it saves the pages of the first in DIR."""
+and by one of a single school. With ZHURNAL_PAGES=DIR it saves the pages of the first in DIR, numbered."""
 import datetime
 import fcntl
 import json
@@ -37,6 +37,9 @@ CONCLUSIONS = {
 }
 ALL_DATA = "все данные школы, которые хранят серверы, и таблицы итоговых отметок для отчётов"
 NO_PAST = "С прошлым не сверялось"
+EARLIER = "ЧТО НАШЛИ ПРЕЖНИЕ ПРОВЕРКИ"
+# What no page may have: English sentences, and the words of verify.
+JARGON = r"[a-z]{2,} [a-z]{2,} [a-z]{2,}|seed|[Уу]зел|[Уу]зл"
 TIME = r"\d\d\.\d\d\.\d{4} \d\d:\d\d \(UTC[-+]\d\d:\d\d\)"
 OTHER_SCHOOL, NOBODY = 78, 65534
 QUICK = ["--compare", "none"]
@@ -63,6 +66,7 @@ class Inspector:
         self.name, self.dir, self.schools = name, here / name / "ministry", schools
         self.dir.parent.mkdir()
         self.past = self.dir / "audit/past"
+        self.findings, self.last_file = [], ""
         ctl("cert", "issue", "--tls", nodes[0].tls, "--endpoint", endpoints_of(nodes), "--auditor", name,
             *(f"--school={school}" for school in schools), "--out", self.dir)
 
@@ -76,9 +80,9 @@ class Inspector:
         return ended(self.start(*options, **environment))
 
     def expect(self, what, conclusion, *words, options=(), without=(), keeps=None, code=None, whole=False,
-               **environment):
+               english="", **environment):
         """Checks all that each run promises. Returns the page, as one line. Most of the time goes into comparing the
-        views, so only a `whole` run does that."""
+        views, so only a `whole` run does that. `english` must be in the messages that are filed beside the page."""
         options = [*options, *([] if whole or self.schools else QUICK)]
         wanted, beginning = CONCLUSIONS[conclusion]
         keeps = conclusion in ("first", "same", "incomplete") if keeps is None else keeps
@@ -87,22 +91,32 @@ class Inspector:
         text, _, path = said.rpartition("\nЭта страница сохранена: ")
         page = " ".join(text.split())
         sentence = page.partition("ВЫВОД ")[2].partition(" ЧТО ")[0]
-        faults = [name for name, holds in {
+        name = pathlib.Path(path.strip()).name
+        messages = self.dir / "audit" / name.replace(".txt", ".messages.txt")
+        faults = [promise for promise, holds in {
             "exit code": got == (code or wanted),
             "one sentence": sentence.startswith(beginning) and sentence.count(".") == 1,
             "filed": path and (self.dir.parent / path.strip()).read_text(encoding="utf-8") == text,
             "evidence": ("проверенных записей сохранены" in page) == keeps
             and (keeps or files_in(self.past) == before),
+            "sorted by time": name > self.last_file,
+            "plain Russian": not re.search(JARGON, page),
+            "messages": (messages.is_file() and messages.name in page and english in messages.read_text("utf-8"))
+            if errors or english else "messages" not in page,
+            "earlier findings": (EARLIER in page) == bool(self.findings)
+            and re.findall(f"– ({TIME}), файл (\\S+): «(.*?)»", page) == self.findings,
             **{word: word in page for word in words},
             **{f"without {word}": word not in page for word in without},
         }.items() if not holds]
         count.expect(f"{self.name}: {what}: {conclusion}", not faults, *([faults, said, errors] if faults else []))
         concluded.add(conclusion)
+        self.last_file = name
+        if wanted == 1 and not keeps:
+            self.findings.append((re.search(TIME, page)[0], name, beginning))
         if "ZHURNAL_PAGES" in os.environ and self.name == "all":
-            path = pathlib.Path(os.environ["ZHURNAL_PAGES"], f"{conclusion}.txt")
-            path.parent.mkdir(exist_ok=True)
-            if not path.exists():
-                path.write_text(text, encoding="utf-8")
+            folder = pathlib.Path(os.environ["ZHURNAL_PAGES"])
+            folder.mkdir(exist_ok=True)
+            (folder / f"{len(list(folder.iterdir())) + 1:02}-{conclusion}.txt").write_text(text, encoding="utf-8")
         return page
 
 
@@ -158,7 +172,8 @@ class Story:
 def first_and_second(story):
     began = datetime.datetime.now(datetime.timezone.utc)
     pages = story.expect("the first run", "first", f"Школа «Школа» ({SCHOOL})", NO_PAST, "проверено 3 из 3",
-                         "ЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ", without=["С прошлой проверкой", "СООБЩЕНИЯ"], whole=True)
+                         "ЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ", "в этой папке нет отпечатков", "с прежней папкой",
+                         without=["С проверкой от", "первая проверка"], whole=True)
     count.expect("only the auditor of all schools is told that the stored data were compared",
                  [(ALL_DATA in page, "только проверяющий всех школ" in page) for page in pages]
                  == [(True, False), (False, True)])
@@ -170,11 +185,11 @@ def first_and_second(story):
     story.write(5, 5)
     for inspector, page in zip(story.both, pages):
         entries, time = int(re.search(r"Все записи \((\d+)\)", page)[1]), re.search(TIME, page)[0]
-        inspector.expect("the second run", "same", f"Первая была {time}", "Кто Иванова",
-                         f"С прошлой проверкой от {time} сверены все записи, которые она видела ({entries})",
+        inspector.expect("the second run", "same", f"хранятся в этой папке с {time}", "Кто Иванова",
+                         f"С проверкой от {time} сверены все записи, которые она видела ({entries})",
                          options=["--by", "Иванова"], without=[NO_PAST], whole=True)
         (inspector.past / f"{SCHOOL}/audited").write_text("4102444800\n")
-        inspector.expect("it names the last run, and not the first", "same", "проверкой от 01.01.2100", "Первая была")
+        inspector.expect("it names the last run, and not the first", "same", "проверкой от 01.01.2100", "хранятся")
     code, said, _ = story.one.run("-o", "json")
     result = json.loads(said)
     (school,) = result["schools"]
@@ -213,7 +228,7 @@ def other_commands(story):
 
 def new_school(story):
     story.add_school(OTHER_SCHOOL, "Лицей\x1b[2J № 2")
-    story.all.expect("it finds a new school", "same", f"«Лицей [2J № 2» ({OTHER_SCHOOL}): первая проверка")
+    story.all.expect("it finds a new school", "same", f"«Лицей [2J № 2» ({OTHER_SCHOOL}): с прошлым не сверялось")
     story.one.expect("it learns nothing of another school", "same", without=["Лицей"])
     lists = [[json.loads(line)["school"] for line in output(run("school", "list", "--tls", each.dir, "-o", "json"))
               .splitlines()] for each in story.both]
@@ -233,8 +248,8 @@ def wrong_directories(story, witness):
     (here / "taken/audit").mkdir(parents=True)
     (here / "taken/audit/notes.txt").write_text("mine")
     for folder, options, words in (
-        (here / "typo", [], "has no ca.pem"),
-        (here / "papers", [], "has no ca.pem"),
+        (here / "typo", [], f"Папки «{here / 'typo'}» нет"),
+        (here / "papers", [], "нет сертификата"),
         (witness.dir, [], "certificate of the witness"),
         (story.nodes[0].tls, ["--endpoint", endpoints_of(story.nodes)], "the district's own"),
         (here / "taken", ["--tls", inspector.dir], "but not the evidence"),
@@ -249,13 +264,14 @@ def wrong_directories(story, witness):
     shutil.copytree(inspector.past, here / "true-past")
     leaves = inspector.past / f"{SCHOOL}/leaves"
     leaves.write_bytes(bytes(32) + leaves.read_bytes()[32:])
-    inspector.expect("damaged evidence accuses nobody", "failed", "is damaged", code=1, without=["ЧТО СВЕРЕНО"])
+    inspector.expect("damaged evidence accuses nobody", "failed", english="is damaged", code=1,
+                     without=["ЧТО СВЕРЕНО"])
     shutil.copy(here / f"true-past/{SCHOOL}/leaves", leaves)
     note = inspector.past / f"{SCHOOL}/checkpoint"
     note.write_text(re.sub("[0-9a-f]{32}", 32 * "a", note.read_text(encoding="utf-8")), encoding="utf-8")
-    inspector.expect("nor does that of another cluster", "failed", "of another cluster", code=2)
+    inspector.expect("nor does that of another cluster", "failed", english="of another cluster", code=2)
     shutil.copy(here / f"true-past/{SCHOOL}/checkpoint", note)
-    inspector.expect("nor a machine without room", "failed", "TMPDIR", code=1, TMPDIR=str(here / "none"))
+    inspector.expect("nor a machine without room", "failed", english="TMPDIR", code=1, TMPDIR=str(here / "none"))
     (inspector.past / f"{SCHOOL}/.new/full").mkdir(parents=True)
     code, said, _ = inspector.run(*QUICK)
     count.expect("evidence that cannot be saved fails the run", code == 1 and "Сохранить отпечатки" in said)
@@ -310,7 +326,8 @@ def nodes_away(story):
             return status.SerializeToString()
         old.changes["Status"] = as_older
         story.all.calls([*nodes[:2], old])
-        story.all.expect("a node evades the comparison", "incomplete", "НЕ СВЕРЕНО", without=[ALL_DATA], whole=True)
+        story.all.expect("a node evades the comparison", "incomplete", f"127.0.0.1:{old.port} сверены с записями не",
+                         "другая версия", without=[ALL_DATA], whole=True)
     for inspector in story.both:
         inspector.calls(nodes)
     story.write(4)
@@ -319,7 +336,9 @@ def nodes_away(story):
     story.expect("a node is away", "incomplete", f"127.0.0.1:{nodes[0].port} не ответил", "проверено 2 из 3", "«Школа»")
     count.expect("  the evidence has only grown", (story.one.past / f"{SCHOOL}/leaves").read_bytes()[:-32] == held)
     kill_all(nodes[1:])
-    story.expect("all nodes are away", "failed", "(UTC-09:30)", without=["ЧТО СВЕРЕНО"])
+    story.expect("all nodes are away, and the time is still the school's", "failed",
+                 without=["ЧТО СВЕРЕНО", "(UTC-09:30)"])
+    Inspector(story.here, "new", nodes).expect("  a first run has only the machine's", "failed", "(UTC-09:30)")
     for node in nodes:
         node.start()
     await_leader(nodes)
@@ -331,20 +350,37 @@ def forgeries(story):
     story.copy_disks("true")
     story.write(2)  # A run that finds a difference must not keep this entry.
     story.change(lambda node: forge("final", story.final, "--views", node.data))
-    story.all.expect("a final mark in the views of all nodes", "wrong_views", "Щукина", whole=True)
-    story.all.expect("  with --no-names", "wrong_views", options=["--no-names"], without=["Щукина"], whole=True)
+    story.all.expect("a final mark in the views of all nodes", "wrong_views", "класс 5А, Математика, I четверть",
+                     f"Щукина Эвридика. Итоговая отметка, запись журнала № {story.final}.",
+                     "На всех проверенных серверах стоит 5, а по записям должно быть 3", whole=True)
+    early = Inspector(story.here, "early_bird", story.nodes)
+    early.expect("  with --no-names", "wrong_views", f"№ {PUPIL}.", options=["--no-names"], without=["Щукина"],
+                 whole=True)
+    story.put_back("true")
+    story.all.expect("  it is undone, and the page still tells of it", "same", whole=True)
+    early.expect("  also if no run has kept anything", "first", without=["первая проверка"])
+    code, said, _ = story.all.run("-o", "json", *QUICK)
+    count.expect("  so do the JSON and the timer", (code, json.loads(said).get("earlier_findings")) == (0, 1)
+                 and "earlier runs have found" in story.all.run("--report", *QUICK)[2], said)
+    story.change(lambda node: node is story.nodes[1] and forge("drop", story.three.index, "--views", node.data))
+    story.all.expect("a lesson is gone from the views of one node", "wrong_views",
+                     f"На сервере 127.0.0.1:{story.nodes[1].port} этого нет, а по записям должно быть.",
+                     without=["На всех"], whole=True)
 
     story.put_back("true")
     story.change(lambda node: forge("mark", story.three.index, "--log", node.data))
-    story.expect("a mark in the logs, under the old hashes", "wrong_log", f"index {story.three.index}",
+    story.expect("a mark in the logs, under the old hashes", "wrong_log", english=f"index {story.three.index}",
                  without=["ЧТО СВЕРЕНО"])
 
     story.put_back("true")
     story.change(lambda node: forge("mark", story.three.index, "--data", node.data))
-    named = (f"«Школа» ({SCHOOL}): запись № {story.three.verdict.school_index} из", "изменена. Впервые")
-    story.expect("a journal rewritten on all nodes", "changed", *named, without=[ALL_DATA, "made up"], whole=True)
+    named = (f"«Школа» ({SCHOOL}): {story.three.verdict.school_index}-я по счёту из", "изменена. Впервые",
+             f"запись журнала № {story.three.index},", "Что было в записи раньше, неизвестно")
+    story.expect("a journal rewritten on all nodes", "changed", *named, ": Щукина Эвридика – 5.", without=[ALL_DATA],
+                 english="has no signature of the cluster", whole=True)
     story.write(5)
-    story.expect("  also at the next run, and with --accept", "changed", *named, options=["--accept"])
+    story.expect("  also at the next run, and with --accept", "changed", *named, f": человек № {PUPIL} – 5.",
+                 options=["--accept", "--no-names"], without=["Щукина"])
     Inspector(story.here, "late", story.nodes).expect("  a first run cannot see it, and says so", "first", NO_PAST)
     Inspector(story.here, "filed", story.nodes).expect("  unless it has a report", "changed", "не совпадает с тем",
                                                        options=["--against", story.here / "report.txt"])
@@ -378,7 +414,7 @@ def recoveries(story):
     restore(node, backup)
     story.write(5, 5, 5)
     held = (story.one.past / f"{SCHOOL}/leaves").read_bytes()
-    story.expect("a restore that loses entries", "lost", f"запись № {lost} из", "--accept")
+    story.expect("a restore that loses entries", "lost", f" {lost}-я по счёту из", "--accept")
     story.expect("  the inspector accepts it", "lost", "Вы приняли потерю", options=["--accept"], keeps=True)
     count.expect("  the old evidence stays", (story.one.past / f"{SCHOOL}/cases/1/held/leaves").read_bytes() == held)
     story.expect("  later pages name the exception", "same", "потерю которых проверяющий принял")

@@ -12,11 +12,10 @@
 #include "storage/disk/lock.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
-
-enum { NAME_SIZE = 64, RUNS_IN_SECOND_MAX = 100 };
 
 static const struct {
     const char *key;
@@ -43,12 +42,10 @@ struct draft_text {
 static struct {
     bool accepts, prints_report;
     char folder[DIRECTORY_PATH_SIZE], past[DIRECTORY_PATH_SIZE], page[DIRECTORY_PATH_SIZE];
-    struct context answering; /* It has the endpoints that have answered. */
-    char by[DIRECTORY_PATH_SIZE];
     struct verify_observer observer;
     struct inspection found;
-    struct draft_text messages, reports, comparison;
-    bool has_wrong_views, lacks_memory;
+    struct draft_text messages, reports, text, finding;
+    bool lacks_memory;
 } job;
 
 static bool begin_text(struct draft_text *draft)
@@ -73,12 +70,6 @@ static void free_text(struct draft_text *draft)
 
 /* ---- the directory ---- */
 
-static bool has_file(const char *dir, const char *name)
-{
-    char path[DIRECTORY_PATH_SIZE];
-    return directory_join(path, dir, name) == STATUS_OK && access(path, F_OK) == 0;
-}
-
 static bool has_any_file(const char *dir)
 {
     enum { DOT_AND_DOTS = 2 };
@@ -91,14 +82,19 @@ static bool has_any_file(const char *dir)
     return count > DOT_AND_DOTS;
 }
 
-/* It writes nothing, so that a mistyped name leaves no trace. */
+/* It writes nothing, so that a mistyped name leaves no trace. An inspector makes the first two
+ * mistakes, so they are said in his language too. */
 static int check_directory(const struct context *context, const char *dir)
 {
-    if (context->tls == dir && !has_file(dir, "ca.pem")) {
-        say("%s has no ca.pem that can be read. Name the directory that the administrator has made "
-            "by zhurnalctl cert issue --auditor NAME --out DIR",
+    if (context->tls == dir && access(dir, F_OK) != 0 && errno == ENOENT) {
+        say("there is no directory %s", dir);
+        say("Папки «%s» нет. Проверьте её имя и откройте терминал там, где она лежит.", dir);
+    } else if (context->tls == dir && !witness_file_exists(dir, "ca.pem")) {
+        say("%s has no certificate that can be read. Name the directory that the administrator has "
+            "made by zhurnalctl cert issue --auditor NAME --out DIR",
             dir);
-    } else if (has_file(dir, "ca.key")) {
+        say("В папке «%s» нет сертификата. Назовите ту папку, которую вам дал администратор.", dir);
+    } else if (witness_file_exists(dir, "ca.key")) {
         say("%s is the district's own directory, and evidence there proves nothing. Make one for "
             "the auditor: zhurnalctl cert issue --auditor NAME --out DIR",
             dir);
@@ -135,44 +131,47 @@ static int take_directory(const char *dir, struct file_lock *lock)
 /* ---- the nodes ---- */
 
 /* Two endpoints may lead to one node. */
-static void count_node(uint64_t nodes[ENDPOINTS_MAX], const Zhurnal__V1__StatusResponse *status)
+static bool is_new_node(uint64_t node)
 {
-    struct inspection *found = &job.found;
-    size_t i = 0;
-    while (i < found->heard && nodes[i] != status->node) {
-        i++;
+    for (size_t i = 0; i < job.found.endpoint_count; i++) {
+        if (job.found.endpoints[i].node == node) {
+            return false;
+        }
     }
-    nodes[i] = status->node;
-    found->heard += i == found->heard;
-    const size_t members = status->groups[0]->n_members;
-    found->members = members > found->members ? members : found->members;
-    found->members = found->heard > found->members ? found->heard : found->members;
+    return true;
 }
 
 /* A node that is away must not keep the others from being verified. */
 static void find_nodes(struct cli_session *session)
 {
     const struct context *context = session->context;
-    uint64_t nodes[ENDPOINTS_MAX] = {0};
-    job.answering = *context;
-    job.answering.endpoint_count = 0;
-    job.answering.own_endpoints = true; /* So they are verified also beside a --backup. */
+    struct inspection *found = &job.found;
+    struct context *answering = &found->answering;
+    *answering = *context;
+    answering->endpoint_count = 0;
+    answering->own_endpoints = true; /* So they are verified also beside a --backup. */
     for (unsigned i = 0; i < context->endpoint_count; i++) {
         struct rpc_answer answer;
         const Zhurnal__V1__StatusResponse *status = session_status(session, i, &answer);
-        if (status == NULL || status->n_groups == 0) {
+        found->endpoints[i].endpoint = context->endpoints[i];
+        if (status == NULL || status->n_groups == 0 || status->node == 0) {
             say("%s cannot be verified: %s", context->endpoints[i], answer.sentence);
-            job.found.silent[job.found.silent_count++] = context->endpoints[i];
+            found->silent_count++;
         } else {
-            count_node(nodes, status);
-            memcpy(job.answering.endpoints[job.answering.endpoint_count++], context->endpoints[i],
+            const size_t members = status->groups[0]->n_members;
+            found->heard += is_new_node(status->node);
+            found->members = members > found->members ? members : found->members;
+            found->endpoints[i].node = status->node;
+            memcpy(answering->endpoints[answering->endpoint_count++], context->endpoints[i],
                 ENDPOINT_SIZE);
             session->current = i;
         }
+        found->endpoint_count++;
         rpc_answer_deinit(&answer);
     }
-    if (job.found.heard > 0) {
-        (void)school_names_read(&job.found.names, session);
+    found->members = found->heard > found->members ? found->heard : found->members;
+    if (found->heard > 0) {
+        (void)school_names_read(&found->names, session);
     }
 }
 
@@ -182,20 +181,18 @@ static void take_report(void *arg, const struct verify_report *report, bool is_c
 {
     struct inspection *found = &job.found;
     (void)arg;
-    (void)snprintf(job.by, sizeof job.by, "%s", report->by);
     found->is_of_whole_log = report->tree == NULL;
     if (is_confirmed) {
         job.lacks_memory |= verify_report_write(report, false, job.reports.out) != STATUS_OK;
     }
     if (is_confirmed && found->is_of_whole_log && report->comparison->scope != COMPARE_NONE) {
-        job.has_wrong_views = comparison_count_differing(report->comparison) > 0;
-        found->has_compared_all = comparison_is_complete(report->comparison);
-        if (job.has_wrong_views || !found->has_compared_all) {
-            comparison_write_report(
-                report->comparison, verify_report_put_label, job.comparison.out);
-            (void)text_so_far(&job.comparison);
-            found->comparison = job.comparison.text;
-        }
+        const struct bytes differences = buffer_bytes(&report->comparison->differences);
+        found->has_compared = true;
+        found->comparison = *report->comparison;
+        found->comparison.differences = (struct buffer){0};
+        job.lacks_memory |= differences.size > 0 &&
+            buffer_append(&found->comparison.differences, differences.data, differences.size) !=
+                STATUS_OK;
     }
     job.lacks_memory |= past_note(job.past, report, found) != STATUS_OK;
 }
@@ -243,8 +240,11 @@ static enum conclusion conclude(int code)
     if (word == WITNESS_CHANGED) {
         return CONCLUSION_CHANGED;
     }
-    if (observer->is_log_wrong || job.has_wrong_views) {
-        return observer->is_log_wrong ? CONCLUSION_WRONG_LOG : CONCLUSION_WRONG_VIEWS;
+    if (observer->is_log_wrong) {
+        return CONCLUSION_WRONG_LOG;
+    }
+    if (comparison_count_differing(&job.found.comparison) > 0) {
+        return CONCLUSION_WRONG_VIEWS;
     }
     if (is_any_behind()) { /* The missing entries may be on the node that is away. */
         return has_heard_all() ? CONCLUSION_BEHIND : CONCLUSION_FAILED;
@@ -255,8 +255,8 @@ static enum conclusion conclude(int code)
     if ((code != EXIT_OK && !observer->lacks_answers) || job.lacks_memory) {
         return CONCLUSION_FAILED;
     }
-    if (observer->lacks_answers || job.found.comparison != NULL || job.found.silent_count > 0 ||
-        (!has_heard_all() && !observer->skips_comparison)) {
+    if (observer->lacks_answers || !comparison_is_complete(&job.found.comparison) ||
+        job.found.silent_count > 0 || (!has_heard_all() && !observer->skips_comparison)) {
         return CONCLUSION_INCOMPLETE;
     }
     return has_past_of_a_school() ? CONCLUSION_SAME : CONCLUSION_FIRST;
@@ -289,11 +289,15 @@ static int inspect(void)
         .past = job.past,
         .prints_nothing = !job.prints_report,
         .take = take_report};
-    if (past_read(job.past, verify_evidence(), &job.found, &err) != STATUS_OK) {
-        say("the evidence of earlier runs, which is kept as a witness keeps it, cannot be read");
+    if (past_sync_zone(job.folder, &job.found.names, &err) != STATUS_OK) {
+        say("warning: %s", err.text);
+    }
+    if (past_read_findings(job.folder, &job.found, &err) != STATUS_OK ||
+        past_read(job.past, verify_evidence(), &job.found, &err) != STATUS_OK) {
+        say("the evidence of earlier runs cannot be read");
         code = say_error(&err);
     } else if (job.found.heard > 0) {
-        code = verify_run(&job.answering, &job.observer);
+        code = verify_run(&job.found.answering, &job.observer);
     }
     job.found.conclusion = conclude(code);
     keep_evidence();
@@ -307,32 +311,68 @@ static int inspect(void)
 
 /* ---- the page ---- */
 
-/* Files are named by the local time, and never replaced. A difference may name a pupil. */
-static int file_page(struct bytes page, struct error *err)
+static int path_of_file(char path[DIRECTORY_PATH_SIZE], const char *ending, struct error *err)
 {
-    char path[DIRECTORY_PATH_SIZE];
+    char name[2 * INSPECTION_NAME_SIZE];
+    (void)snprintf(name, sizeof name, "%s%s", job.found.name, ending);
+    return witness_file_path(path, job.folder, name, err);
+}
+
+/* Files are named by the local time. The lock keeps the name free. */
+static void choose_name(void)
+{
     char digits[TIME_TEXT_SIZE];
-    char name[NAME_SIZE];
-    int status = STATUS_EXISTS;
-    int stem = 0;
+    char *name = job.found.name;
     const int64_t now_s = job.found.now_s;
     (void)time_text_of_s(
         now_s + school_names_offset_s(&job.found.names, now_s), TIME_AS_DIGITS, digits);
-    for (unsigned run = 1; status == STATUS_EXISTS && run <= RUNS_IN_SECOND_MAX; run++) {
-        stem = snprintf(name, sizeof name, "%.4s-%.2s-%.2s_%.6s", digits, digits + strlen("YYYY"),
-            digits + strlen("YYYYMM"), digits + strlen("YYYYMMDD"));
-        stem += run > 1 ? snprintf(name + stem, sizeof name - (size_t)stem, "_%u", run) : 0;
-        (void)snprintf(name + stem, sizeof name - (size_t)stem, ".txt");
-        status = witness_file_path(job.page, job.folder, name, err);
-        status = status == STATUS_OK ? file_create(job.page, page, FILE_PRIVATE, err) : status;
+    const size_t size = (size_t)snprintf(name, INSPECTION_NAME_SIZE, "%.4s-%.2s-%.2s_%.6s", digits,
+        digits + strlen("YYYY"), digits + strlen("YYYYMM"), digits + strlen("YYYYMMDD"));
+    for (unsigned run = 2;
+         path_of_file(job.page, INSPECTION_PAGE, NULL) == STATUS_OK && access(job.page, F_OK) == 0;
+         run++) {
+        (void)snprintf(name + size, INSPECTION_NAME_SIZE - size, "_%u", run);
     }
-    const struct bytes reports = text_so_far(&job.reports);
-    if (status != STATUS_OK || reports.size == 0) {
-        return status;
+}
+
+/* The files are private, because a difference may name a pupil. An empty text gets none. */
+static bool file_text(const char *ending, struct draft_text *draft)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct error err;
+    const struct bytes text = text_so_far(draft);
+    if (text.size > 0 &&
+        (path_of_file(path, ending, &err) != STATUS_OK ||
+            file_create(path, text, FILE_PRIVATE, &err) != STATUS_OK)) {
+        say("%s", err.text);
+        return false;
     }
-    (void)snprintf(name + stem, sizeof name - (size_t)stem, ".verify.txt");
-    status = witness_file_path(path, job.folder, name, err);
-    return status == STATUS_OK ? file_create(path, reports, FILE_PRIVATE, err) : status;
+    return true;
+}
+
+/* A forger may undo what a run has found. A loss that the inspector accepts stays in the evidence.
+ */
+static bool remember_finding(void)
+{
+    struct error err;
+    if (job.found.conclusion < CONCLUSION_LOST || job.found.is_kept) {
+        return true;
+    }
+    inspection_page_write_finding(&job.found, job.finding.out);
+    if (past_add_finding(job.folder, text_so_far(&job.finding), &err) != STATUS_OK) {
+        say("later runs will not tell of this difference: %s", err.text);
+        return false;
+    }
+    return true;
+}
+
+static size_t count_earlier_findings(void)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < job.found.earlier.size; i++) {
+        count += job.found.earlier.bytes[i] == '\n';
+    }
+    return count;
 }
 
 static int print_json(bool is_filed)
@@ -349,43 +389,39 @@ static int print_json(bool is_filed)
                     school->entry != 0 ? json_integer((json_int_t)school->entry) : NULL));
         }
     }
-    return json_out_print(json_pack("{ss so sb so}", "conclusion",
-        conclusions[job.found.conclusion].key, "page", json_out_text(is_filed ? job.page : NULL),
-        "kept", job.found.is_kept, "schools", schools));
+    return json_out_print(
+        json_pack("{ss so sb so sI}", "conclusion", conclusions[job.found.conclusion].key, "page",
+            json_out_text(is_filed ? job.page : NULL), "kept", job.found.is_kept, "schools",
+            schools, "earlier_findings", (json_int_t)count_earlier_findings()));
 }
 
 /* The page is shown also if it cannot be filed. False: it has said what is wrong. */
 static bool hand_over(const struct context *context)
 {
-    struct draft_text page = {0};
-    struct error err;
     say_also_to(NULL);
-    (void)text_so_far(&job.messages);
-    job.found.messages = job.messages.text;
-    if (!begin_text(&page)) {
-        free_text(&page);
-        say("out of memory");
-        return false;
-    }
-    inspection_page_write(&job.found, page.out);
-    const struct bytes text = text_so_far(&page);
-    bool is_done = file_page(text, &err) == STATUS_OK;
-    if (!is_done) {
-        say("%s", err.text);
-    }
+    job.found.has_messages = text_so_far(&job.messages).size > 0;
+    choose_name();
+    job.lacks_memory |= !inspection_page_write(&job.found, job.text.out);
+    bool is_done = remember_finding();
+    const bool is_filed = file_text(INSPECTION_PAGE, &job.text);
+    is_done = file_text(INSPECTION_REPORT, &job.reports) && is_done;
+    is_done = file_text(INSPECTION_MESSAGES, &job.messages) && is_done;
     if (job.prints_report) {
-        say("the conclusion is \"%s\"%s%s", conclusions[job.found.conclusion].key,
-            is_done ? ": see " : "", is_done ? job.page : "");
+        say("the conclusion is \"%s\"%s%s%s", conclusions[job.found.conclusion].key,
+            job.found.earlier.size > 0 ? ", and earlier runs have found differences" : "",
+            is_filed ? ": see " : "", is_filed ? job.page : "");
     } else if (context->json) {
-        is_done = print_json(is_done) == EXIT_OK && is_done;
+        is_done = print_json(is_filed) == EXIT_OK && is_done;
     } else {
-        (void)fwrite(text.data, 1, text.size, stdout);
-        if (is_done) {
+        (void)fputs(job.text.text, stdout);
+        if (is_filed) {
             printf("\nЭта страница сохранена: %s\n", job.page);
         }
     }
-    free_text(&page);
-    return is_done && !job.lacks_memory;
+    if (job.lacks_memory) {
+        say("out of memory: the page may lack lines");
+    }
+    return is_done && is_filed && !job.lacks_memory;
 }
 
 /* ---- the command ---- */
@@ -407,8 +443,9 @@ static int prepare(const struct context *context, const char *dir, struct file_l
     }
     code = code == EXIT_OK ? take_directory(dir, lock) : code;
     if (code == EXIT_OK) {
-        (void)snprintf(job.by, sizeof job.by, "%s", own->name);
-        job.found.by = job.by;
+        (void)snprintf(job.found.by, sizeof job.found.by, "%s",
+            verify_named_by() != NULL ? verify_named_by() : own->name);
+        job.found.hides_names = verify_hides_names();
         job.found.now_s = time(NULL);
         say_also_to(job.messages.out);
         find_nodes(&session);
@@ -425,7 +462,8 @@ static int run(const struct context *context, int argc, char **argv)
         return EXIT_WRONG_USE;
     }
     int code = EXIT_REFUSED;
-    if (!begin_text(&job.messages) || !begin_text(&job.reports) || !begin_text(&job.comparison)) {
+    if (!begin_text(&job.messages) || !begin_text(&job.reports) || !begin_text(&job.text) ||
+        !begin_text(&job.finding)) {
         say("out of memory");
     } else if ((code = prepare(context, argv[0], &lock)) == EXIT_OK) {
         code = inspect();
@@ -435,9 +473,11 @@ static int run(const struct context *context, int argc, char **argv)
     evidence_free(verify_evidence());
     past_free(&job.found);
     school_names_free(&job.found.names);
+    buffer_deinit(&job.found.comparison.differences);
     free_text(&job.messages);
     free_text(&job.reports);
-    free_text(&job.comparison);
+    free_text(&job.text);
+    free_text(&job.finding);
     return code;
 }
 
@@ -455,7 +495,8 @@ const struct command audit_command = {
             "    last run, and prints one page in Russian. DIR is what\n"
             "    zhurnalctl cert issue --auditor NAME --out DIR has made, unless --tls names\n"
             "    that. The evidence and the pages are kept in DIR/audit. A run that finds a\n"
-            "    difference leaves the evidence as it is. It takes all options of verify.\n"
+            "    difference leaves the evidence as it is, and each later page names it.\n"
+            "    It takes all options of verify.\n"
             "    Exit 0 no difference, 1 a difference or a failure, 3 not all was verified.\n"
             "  --by NAME   who verifies, for the page; else the certificate's name\n"
             "  --accept    goes on after a recovery that has lost entries. It accepts no\n"

@@ -9,7 +9,7 @@ enum conclusion {
     CONCLUSION_FIRST,      /* Nothing differs, and there was no past. */
     CONCLUSION_INCOMPLETE, /* Nothing differs, but a node was not heard or not compared. */
     CONCLUSION_FAILED,     /* The verification has not come to its end. */
-    CONCLUSION_LOST,
+    CONCLUSION_LOST,       /* From here on the run has found a difference. */
     CONCLUSION_BEHIND,
     CONCLUSION_CHANGED,
     CONCLUSION_WRONG_LOG,
@@ -32,30 +32,48 @@ struct inspected_school {
     enum witness_word word;
     uint64_t entry; /* The first one that differs or is missing, as the school counts them. */
     int64_t seen_s; /* When a run first kept that one. */
+    uint64_t index; /* In the log, of the entry that stands in its place. 0: none does. */
+    struct buffer payload;     /* Of that entry. */
     struct witness_copy shown; /* Its note is empty. */
 };
+
+struct inspected_node {
+    const char *endpoint;
+    uint64_t node; /* 0: it has not answered. */
+};
+
+enum { INSPECTION_NAME_SIZE = 32, INSPECTION_BY_SIZE = 1024 };
+
+/* The ends of the names of a run's files. */
+#define INSPECTION_PAGE     ".txt"
+#define INSPECTION_REPORT   ".verify.txt"
+#define INSPECTION_MESSAGES ".messages.txt"
 
 struct inspection {
     enum conclusion conclusion;
     int64_t now_s;
-    const char *by;
+    char name[INSPECTION_NAME_SIZE]; /* With which the names of its files begin. */
+    char by[INSPECTION_BY_SIZE];
+    bool hides_names;
+    struct buffer earlier; /* A line for each earlier run that has found a difference. */
     struct school_names names;
     struct inspected_school *schools;
     size_t school_count, school_room;
 
-    const char *silent[ENDPOINTS_MAX]; /* Endpoints that have not answered. */
-    size_t silent_count;
-    size_t heard, members; /* Nodes. */
+    struct inspected_node endpoints[ENDPOINTS_MAX];
+    size_t endpoint_count, silent_count;
+    size_t heard, members;    /* Nodes. */
+    struct context answering; /* It has only the endpoints that have answered. */
 
-    bool is_of_whole_log;  /* Otherwise each school was verified by itself. */
-    bool has_compared_all; /* All that the nodes which answered serve. */
-    char *comparison;      /* Its lines of the report, if it has found or left out something. */
+    bool is_of_whole_log; /* Otherwise each school was verified by itself. */
+    bool has_compared;    /* What the nodes serve. Otherwise the next is empty. */
+    struct comparison_outcome comparison;
     bool has_other_evidence;
     enum witness_word other_word; /* The gravest of what --against has named. */
 
     bool is_kept; /* The evidence has this run's entries. */
     bool cannot_keep;
-    char *messages; /* What was said on standard error. */
+    bool has_messages; /* Something was said on standard error. */
 };
 
 #endif

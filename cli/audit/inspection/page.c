@@ -1,28 +1,29 @@
 #include "cli/audit/inspection/page.h"
 
+#include "cli/audit/inspection/found.h"
+#include "cli/audit/inspection/lines.h"
 #include "cli/common/text.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdlib.h>
-
-enum { WIDTH = 80, ITEM_HANG = 2, LABEL_HANG = 11, SCHOOL_SIZE = 1024 };
 
 #define TELL_THE_FOUNDER                                                                                                                                              \
     "Сообщите директору и учредителю. Потребуйте сохранить все резервные копии и ничего не " \
     "чинить на серверах, пока их не осмотрит специалист. Сохраните свою папку: это "                   \
     "доказательство."
 
+/* Later pages quote a sentence up to its first colon or comma. */
 static const struct {
     const char *sentence, *advice;
 } conclusions[CONCLUSIONS] = {
-    [CONCLUSION_SAME] = {"Расхождений нет: все записи, которые видела прошлая проверка, на месте и "
-                         "не изменились.",
+    [CONCLUSION_SAME] = {"Расхождений нет: все записи, которые видела последняя успешная проверка, "
+                         "на месте и не изменились.",
         "Приложите эту страницу к акту. В следующий раз запустите ту же команду с той же папкой."},
-    [CONCLUSION_FIRST] = {"Сегодня расхождений нет, но это первая проверка: не доказано, что "
-                          "журнал не переписали раньше.",
-        "Приложите эту страницу к акту. В следующий раз запустите ту же команду с той же папкой: "
-        "тогда она покажет, менялись ли записи, проверенные сегодня."},
+    [CONCLUSION_FIRST] = {"Сегодня расхождений нет, но в этой папке нет отпечатков от прошлых "
+                          "проверок: не доказано, что журнал не переписали раньше.",
+        "Если вы уже проверяли этот журнал с другой папкой, повторите команду с прежней папкой. "
+        "Иначе приложите эту страницу к акту. В следующий раз запустите ту же команду с той же "
+        "папкой: она покажет, менялись ли записи, проверенные сегодня."},
     [CONCLUSION_INCOMPLETE] = {"Проверка неполная: расхождений не найдено, но сверить удалось не "
                                "всё.",
         "Спросите администратора о причине и повторите проверку. Если серверы сменились, возьмите "
@@ -50,67 +51,6 @@ static const struct {
         TELL_THE_FOUNDER},
 };
 
-/* ---- lines ---- */
-
-static void wrap(FILE *out, size_t hang, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
-static void wrap(FILE *out, size_t hang, const char *format, ...)
-{
-    char *text = NULL;
-    va_list arguments;
-    va_start(arguments, format);
-    const int size = vasprintf(&text, format, arguments);
-    va_end(arguments);
-    if (size < 0) {
-        abort(); /* A page that lacks a line would mislead. */
-    }
-    text_wrap(text, (size_t)size, hang, WIDTH, out);
-    free(text);
-}
-
-#define ITEM(out, ...) wrap(out, ITEM_HANG, "– " __VA_ARGS__)
-
-static void wrap_lines(const char *lines, FILE *out)
-{
-    while (*lines != '\0') {
-        const size_t size = strcspn(lines, "\n");
-        text_wrap(lines, size, ITEM_HANG, WIDTH, out);
-        lines += size + (lines[size] == '\n');
-    }
-}
-
-static void heading(FILE *out, const char *title)
-{
-    (void)fprintf(out, "\n%s\n", title);
-}
-
-static const char *name_of(const struct inspection *in, uint64_t school, char text[SCHOOL_SIZE])
-{
-    text[0] = text[SCHOOL_SIZE - 1] = '\0';
-    FILE *out = fmemopen(text, SCHOOL_SIZE - 1, "w");
-    if (out != NULL) {
-        school_names_write(&in->names, school, out);
-        (void)fclose(out);
-    }
-    return text;
-}
-
-/* "Школа «Лицей» (77)" */
-static const char *whose(const struct inspection *in, uint64_t school, char text[2 * SCHOOL_SIZE])
-{
-    char name[SCHOOL_SIZE];
-    if (school == 0) {
-        return "Служебные записи серверов";
-    }
-    (void)snprintf(text, 2 * (size_t)SCHOOL_SIZE, "Школа %s", name_of(in, school, name));
-    return text;
-}
-
-static const char *when(const struct inspection *in, int64_t time_s, char text[LOCAL_TIME_SIZE])
-{
-    return time_s != 0 ? school_names_time(&in->names, time_s, text) : "(дата не сохранилась)";
-}
-
 /* ---- the head ---- */
 
 static bool is_listed(const struct inspection *in, uint64_t school)
@@ -123,71 +63,56 @@ static bool is_listed(const struct inspection *in, uint64_t school)
     return false;
 }
 
+static void write_school(const struct inspection *in, uint64_t school, FILE *out)
+{
+    (void)fputs("Школа     " HANG, out);
+    school_names_write(&in->names, school, out);
+    (void)fputc('\n', out);
+}
+
 /* The whole log covers each listed school, also one without entries. A run that has verified no
  * school names those that it was meant for. */
 static void write_head(const struct inspection *in, bool has_verified, FILE *out)
 {
-    char name[SCHOOL_SIZE];
     char now[LOCAL_TIME_SIZE];
     const bool names_all = in->is_of_whole_log || !has_verified;
     (void)fputs("ПРОВЕРКА ЭЛЕКТРОННОГО ЖУРНАЛА\n\n", out);
     for (size_t i = 0; names_all && i < in->names.count; i++) {
-        wrap(out, LABEL_HANG, "Школа      %s", name_of(in, in->names.at[i]->school, name));
+        write_school(in, in->names.at[i]->school, out);
     }
     for (size_t i = 0; i < in->school_count; i++) {
         const uint64_t school = in->schools[i].school;
         if (in->schools[i].is_verified && school != 0 && !(names_all && is_listed(in, school))) {
-            wrap(out, LABEL_HANG, "Школа      %s", name_of(in, school, name));
+            write_school(in, school, out);
         }
     }
-    wrap(out, LABEL_HANG, "Когда      %s", when(in, in->now_s, now));
-    wrap(out, LABEL_HANG, "Кто        %s", in->by);
-    heading(out, "ВЫВОД");
-    wrap(out, 0, "%s", conclusions[in->conclusion].sentence);
+    (void)fprintf(out, "Когда     " HANG "%s\n", lines_time(in, in->now_s, now));
+    lines_text("Кто       " HANG, in->by, out);
+    (void)fprintf(out, "\n\nВЫВОД\n%s\n", conclusions[in->conclusion].sentence);
 }
 
-/* ---- what was found ---- */
+/* ---- what earlier runs have found ---- */
 
-static void write_difference(
-    const struct inspection *in, const struct inspected_school *school, FILE *out)
+void inspection_page_write_finding(const struct inspection *inspection, FILE *out)
 {
-    static const char *const words[] = {[WITNESS_BEHIND] = "не найдена на проверенных серверах",
-        [WITNESS_LOST] = "пропала или заменена при восстановлении",
-        [WITNESS_CHANGED] = "изменена"};
-    char name[2 * SCHOOL_SIZE];
-    char seen[LOCAL_TIME_SIZE];
-    ITEM(out,
-        "%s: запись № %" PRIu64 " из %" PRIu64 " прежних %s. Впервые её видела проверка от %s. "
-        "Записи до неё не изменились, а записи после неё не подтверждены.",
-        whose(in, school->school, name), school->entry, school->held, words[school->word],
-        when(in, school->seen_s, seen));
+    char now[LOCAL_TIME_SIZE];
+    const char *sentence = conclusions[inspection->conclusion].sentence;
+    (void)fprintf(out, "%s, файл %s" INSPECTION_PAGE ": «%.*s»\n",
+        lines_time(inspection, inspection->now_s, now), inspection->name,
+        (int)strcspn(sentence, ":,"), sentence);
 }
 
-static void write_found(const struct inspection *in, FILE *out)
+static void write_earlier(struct bytes findings, FILE *out)
 {
-    heading(out, "ЧТО НАЙДЕНО");
-    for (size_t i = 0; i < in->school_count; i++) {
-        if (in->schools[i].word != WITNESS_SAME) {
-            write_difference(in, &in->schools[i], out);
-        }
-    }
-    if (in->other_word != WITNESS_SAME) {
-        ITEM(out, "Журнал не совпадает с тем, что названо в --against.");
-    }
-    for (size_t i = 0; i < in->silent_count; i++) {
-        ITEM(out, "Сервер %s не ответил и не проверен.", in->silent[i]);
-    }
-    if (in->heard + in->silent_count < in->members) {
-        ITEM(out, "В списке адресов есть не все серверы журнала.");
-    }
-    if (in->cannot_keep) {
-        ITEM(out, "Сохранить отпечатки в папке не удалось.");
-    }
-    if (in->comparison != NULL) {
-        wrap_lines(in->comparison, out);
-    }
-    if (in->messages[0] != '\0') {
-        ITEM(out, "Подробности – в конце страницы, в сообщениях программы.");
+    (void)fputs("\nЧТО НАШЛИ ПРЕЖНИЕ ПРОВЕРКИ\nРаньше проверки находили расхождения. Сегодняшний "
+                "вывод их не отменяет: подделку могли убрать. Приложите к акту и эти страницы из "
+                "подпапки audit.\n",
+        out);
+    while (findings.size > 0) {
+        const struct bytes line = lines_take(&findings);
+        (void)fputs(DASH, out);
+        text_write((const char *)line.data, line.size, out);
+        (void)fputs(".\n", out);
     }
 }
 
@@ -222,16 +147,21 @@ static struct totals totals_of(const struct inspection *in)
     return all;
 }
 
+static bool has_compared_all(const struct inspection *in)
+{
+    return in->has_compared && comparison_is_complete(&in->comparison);
+}
+
 static void write_present(const struct inspection *in, const struct totals *all, FILE *out)
 {
-    ITEM(out, "Серверы: проверено %zu из %zu.", in->heard, in->members);
-    ITEM(out, "Все записи (%" PRIu64 "): %s", all->entries,
+    lines_item(out, "Серверы: проверено %zu из %zu.", in->heard, in->members);
+    lines_item(out, "Все записи (%" PRIu64 "): %s", all->entries,
         in->is_of_whole_log
             ? "каждая заново проверена по правилам журнала, и на проверенных "
               "серверах они одинаковы."
             : "они совпадают с отпечатками, которые подписали проверенные серверы.");
-    if (in->has_compared_all) {
-        ITEM(out,
+    if (has_compared_all(in)) {
+        lines_item(out,
             "С записями сверены все данные школы, которые хранят серверы, и таблицы итоговых "
             "отметок для отчётов.");
     }
@@ -240,47 +170,46 @@ static void write_present(const struct inspection *in, const struct totals *all,
 /* Mostly all schools have one last run. The others get a line each. */
 static void write_past(const struct inspection *in, const struct totals *all, FILE *out)
 {
-    char name[2 * SCHOOL_SIZE];
     char time[LOCAL_TIME_SIZE];
     uint64_t held = 0;
     for (size_t i = 0; i < in->school_count; i++) {
         const struct inspected_school *school = &in->schools[i];
         held += school->is_verified && school->last_s == all->last_s ? school->held : 0;
     }
-    ITEM(out, "С прошлой проверкой от %s сверены все записи, которые она видела (%" PRIu64 ").",
-        when(in, all->last_s, time), held);
+    lines_item(out, "С проверкой от %s сверены все записи, которые она видела (%" PRIu64 ").",
+        lines_time(in, all->last_s, time), held);
     for (size_t i = 0; i < in->school_count; i++) {
         const struct inspected_school *school = &in->schools[i];
         if (school->is_verified && school->held == 0) {
-            ITEM(out, "%s: первая проверка, с прошлым не сверялось.",
-                whose(in, school->school, name));
+            lines_begin_school(in, school->school, out);
+            (void)fputs(": с прошлым не сверялось, прежних отпечатков нет.\n", out);
         } else if (school->is_verified && school->last_s != all->last_s) {
-            ITEM(out, "%s: сверено с проверкой от %s, записей %" PRIu64 ".",
-                whose(in, school->school, name), when(in, school->last_s, time), school->held);
+            lines_begin_school(in, school->school, out);
+            (void)fprintf(out, ": сверено с проверкой от %s, записей %" PRIu64 ".\n",
+                lines_time(in, school->last_s, time), school->held);
         }
     }
-    ITEM(out, "Каждая проверка сверяет и всё, что сохранили прежние. Первая была %s.",
-        when(in, all->first_s, time));
+    lines_item(out,
+        "Сверено и то, что видели более ранние проверки: отпечатки хранятся в этой папке с %s.",
+        lines_time(in, all->first_s, time));
     if (all->accepted_s != 0) {
-        ITEM(out,
+        lines_item(out,
             "Исключение – записи, потерю которых проверяющий принял. Последний раз это было %s.",
-            when(in, all->accepted_s, time));
+            lines_time(in, all->accepted_s, time));
     }
 }
 
 static void write_compared(const struct inspection *in, const struct totals *all, FILE *out)
 {
-    heading(out, "ЧТО СВЕРЕНО");
+    (void)fputs("\nЧТО СВЕРЕНО\n", out);
     write_present(in, all, out);
     if (all->with_past > 0) {
         write_past(in, all, out);
-    } else if (in->has_other_evidence) {
-        ITEM(out, "Прошлых проверок в этой папке нет.");
-    } else {
-        ITEM(out, "С прошлым не сверялось: прошлых проверок в этой папке нет.");
+    } else if (!in->has_other_evidence) {
+        lines_item(out, "С прошлым не сверялось: в этой папке нет отпечатков от прошлых проверок.");
     }
     if (in->has_other_evidence) {
-        ITEM(out, "Журнал сверен и с тем, что названо в --against.");
+        lines_item(out, "Журнал сверен и с тем, что названо в --against.");
     }
 }
 
@@ -288,61 +217,83 @@ static void write_compared(const struct inspection *in, const struct totals *all
 
 static void write_limits(const struct inspection *in, const struct totals *all, FILE *out)
 {
-    heading(out, "ЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ");
-    ITEM(out, "Меняли ли запись до того, как проверка впервые сохранила её отпечаток.");
+    (void)fputs("\nЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ\n", out);
+    lines_item(out, "Меняли ли запись до того, как проверка впервые сохранила её отпечаток.");
     if (all->was_recovered) {
-        ITEM(out,
+        lines_item(out,
             "Что пропало из записей, сделанных после прошлой проверки: с тех пор журнал "
             "восстанавливали после сбоя.");
     }
     if (!in->is_of_whole_log) {
-        ITEM(out,
+        lines_item(out,
             "Соблюдены ли правила журнала и следуют ли из записей страницы, дневники и "
             "отчёты. Это видит только проверяющий всех школ.");
-    } else if (!in->has_compared_all) {
-        ITEM(out, "Всё ли на страницах, в дневниках и отчётах следует из записей: эта сверка %s.",
-            in->comparison != NULL ? "прошла не полностью" : "не проводилась");
+    } else if (!has_compared_all(in)) {
+        lines_item(out,
+            "Всё ли на страницах, в дневниках и отчётах следует из записей: эта сверка %s.",
+            in->has_compared ? "прошла не полностью" : "не проводилась");
     }
-    ITEM(out,
+    lines_item(out,
         "Заслужена ли отметка и кто её на самом деле поставил. Администратор или тот, кто "
         "знает пароль учителя, может добавить запись от чужого имени.");
-    ITEM(out,
+    lines_item(out,
         "Были ли исправления. Исправление – это новая запись, а прежняя остаётся. Их "
         "перечисляет отчёт об исправлениях.");
-    ITEM(out,
+    lines_item(out,
         "Что видят другие люди. Изменённая программа сервера может отвечать проверяющему "
         "правду, а родителю – нет.");
 }
 
 static void write_advice(const struct inspection *in, FILE *out)
 {
-    heading(out, "ЧТО ДЕЛАТЬ");
-    if (in->conclusion == CONCLUSION_LOST && in->is_kept) {
-        wrap(out, 0, "Вы приняли потерю. Повторите команду без --accept: она закончит проверку.");
-    } else {
-        wrap(out, 0, "%s", conclusions[in->conclusion].advice);
-    }
-    wrap(out, 0,
-        "%s Не давайте папку администратору: кто может её менять, может подделать и вывод.",
+    (void)fprintf(out, "\nЧТО ДЕЛАТЬ\n%s\n",
+        in->conclusion == CONCLUSION_LOST && in->is_kept
+            ? "Вы приняли потерю. Повторите команду без --accept: она закончит проверку."
+            : conclusions[in->conclusion].advice);
+    (void)fprintf(out,
+        "%s Не давайте папку администратору: кто может её менять, может подделать и вывод.\n",
         in->is_kept ? "Отпечатки проверенных записей сохранены в папке."
                     : "Новые отпечатки записей не сохранены, прежние остались в папке.");
+    if (in->has_messages) {
+        (void)fprintf(out,
+            "Специалисту передайте файл %s" INSPECTION_MESSAGES " из подпапки audit: в нём "
+            "сообщения программы по-английски. Вам читать их не нужно.\n",
+            in->name);
+    }
 }
 
-void inspection_page_write(const struct inspection *inspection, FILE *out)
+static void write_lines(const struct inspection *in, FILE *out)
 {
-    const struct totals all = totals_of(inspection);
-    write_head(inspection, all.schools > 0, out);
-    if (inspection->conclusion > CONCLUSION_FIRST) {
-        write_found(inspection, out);
+    const struct totals all = totals_of(in);
+    write_head(in, all.schools > 0, out);
+    if (in->conclusion > CONCLUSION_FIRST) {
+        found_write(in, out);
     }
-    if (all.schools > 0 && inspection->conclusion != CONCLUSION_FAILED &&
-        inspection->conclusion != CONCLUSION_WRONG_LOG) {
-        write_compared(inspection, &all, out);
-        write_limits(inspection, &all, out);
+    if (in->earlier.size > 0) {
+        write_earlier(buffer_bytes(&in->earlier), out);
     }
-    write_advice(inspection, out);
-    if (inspection->messages[0] != '\0') {
-        heading(out, "СООБЩЕНИЯ ПРОГРАММЫ, ДЛЯ СПЕЦИАЛИСТА");
-        wrap_lines(inspection->messages, out);
+    if (all.schools > 0 && in->conclusion != CONCLUSION_FAILED &&
+        in->conclusion != CONCLUSION_WRONG_LOG) {
+        write_compared(in, &all, out);
+        write_limits(in, &all, out);
     }
+    write_advice(in, out);
+}
+
+bool inspection_page_write(const struct inspection *inspection, FILE *out)
+{
+    char *text = NULL;
+    size_t size = 0;
+    FILE *lines = open_memstream(&text, &size);
+    if (lines == NULL) {
+        return false;
+    }
+    write_lines(inspection, lines);
+    const bool is_whole = !ferror(lines);
+    const bool is_closed = fclose(lines) == 0;
+    if (is_closed) {
+        lines_wrap(text, size, out);
+    }
+    free(text);
+    return is_whole && is_closed;
 }

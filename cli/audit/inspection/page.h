@@ -4,6 +4,10 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-void inspection_page_write(const struct inspection *inspection, FILE *out);
+/* It may call a node for the names in a changed entry. False: out of memory. */
+bool inspection_page_write(const struct inspection *inspection, FILE *out);
+
+/* The line by which later pages name this one. */
+void inspection_page_write_finding(const struct inspection *inspection, FILE *out);
 
 #endif

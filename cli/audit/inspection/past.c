@@ -1,6 +1,7 @@
 #include "cli/audit/inspection/past.h"
 
 #include "base/array.h"
+#include "base/time_units.h"
 #include "proto/proof/proof_text.h"
 
 #include <assert.h>
@@ -8,6 +9,8 @@
 #include <stdlib.h>
 
 #define AUDITED "audited"
+#define FOUND   "found"
+#define ZONE    "zone"
 
 enum { NUMBER_SIZE = 24 };
 
@@ -33,8 +36,10 @@ void past_free(struct inspection *inspection)
 {
     for (size_t i = 0; i < inspection->school_count; i++) {
         witness_copy_free(&inspection->schools[i].shown);
+        buffer_deinit(&inspection->schools[i].payload);
     }
     free(inspection->schools);
+    buffer_deinit(&inspection->earlier);
 }
 
 /* ---- reading ---- */
@@ -111,13 +116,17 @@ static int64_t first_seen(const char *dir, const struct inspected_school *school
 }
 
 static void take_result(
-    const char *dir, struct inspected_school *school, const struct against_result *result)
+    const char *dir, struct inspected_school *school, struct against_result *result)
 {
     school->word = result->word;
     school->was_recovered = result->limit != COMPARISON_NO_LIMIT;
     if (result->word != WITNESS_SAME) {
         school->entry = result->school_index != 0 ? result->school_index : result->size + 1;
         school->seen_s = first_seen(dir, school);
+        school->index = result->index;
+        buffer_deinit(&school->payload);
+        school->payload = result->payload;
+        result->payload = (struct buffer){0};
     }
 }
 
@@ -132,7 +141,7 @@ int past_note(const char *dir, const struct verify_report *report, struct inspec
         take_tree(school, &against->schools[i], report);
     }
     for (size_t i = 0; i < against->count; i++) {
-        const struct against_result *result = &against->results[i];
+        struct against_result *result = &against->results[i];
         if (result->evidence->file == dir) {
             struct inspected_school *school =
                 school_of(inspection, result->evidence->checkpoint.school);
@@ -219,4 +228,35 @@ int past_keep(const char *dir, struct inspection *inspection, struct error *err)
         }
     }
     return status;
+}
+
+/* ---- beside the evidence ---- */
+
+int past_read_findings(const char *folder, struct inspection *inspection, struct error *err)
+{
+    const int status = witness_file_read(folder, FOUND, SIZE_MAX, &inspection->earlier, err);
+    return status == STATUS_NOT_FOUND ? STATUS_OK : status;
+}
+
+int past_add_finding(const char *folder, struct bytes line, struct error *err)
+{
+    return witness_file_extend(folder, FOUND, witness_file_size(folder, FOUND), line, err);
+}
+
+int past_sync_zone(const char *folder, struct school_names *names, struct error *err)
+{
+    if (names->has_zone) {
+        char number[NUMBER_SIZE];
+        (void)snprintf(number, sizeof number, "%" PRId32 "\n", names->zone_minutes);
+        return witness_file_replace(folder, ZONE, bytes_of(number, strlen(number)), err);
+    }
+    struct buffer text = {0};
+    uint64_t minutes = 0;
+    (void)witness_file_read(folder, ZONE, NUMBER_SIZE, &text, NULL);
+    struct bytes rest = buffer_bytes(&text);
+    const int32_t sign = proof_take_word(&rest, "-") ? -1 : 1;
+    names->has_zone = proof_take_number(&rest, '\n', &minutes) && minutes < MINUTES_IN_DAY;
+    names->zone_minutes = names->has_zone ? sign * (int32_t)minutes : 0;
+    buffer_deinit(&text);
+    return STATUS_OK;
 }

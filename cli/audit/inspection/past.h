@@ -2,6 +2,9 @@
  * the form of a witness's (proto/proof/witness_dir.h), so `verify --against` reads it too. Each
  * school has one more file, `audited`, with the time of the last run that has kept its entries.
  *
+ * Beside that directory lie two files: `found` has a line for each run that has found a difference,
+ * and `zone` has the schools' offset from UTC in minutes.
+ *
  * Threads: one. The caller keeps a second process away. */
 #ifndef CLI_AUDIT_INSPECTION_PAST_H
 #define CLI_AUDIT_INSPECTION_PAST_H
@@ -14,12 +17,21 @@ int past_read(const char *dir, struct evidence_list *evidence, struct inspection
     struct error *err);
 
 /* Notes what the log has of each school, and how that compares with the evidence of `dir`. It takes
- * the leaves out of the report. STATUS_OK or STATUS_NO_MEMORY. */
+ * the buffers out of the report. STATUS_OK or STATUS_NO_MEMORY. */
 int past_note(const char *dir, const struct verify_report *report, struct inspection *inspection);
 
 /* Adds the new entries of each verified school. If entries were lost, the old history stays as an
  * accepted case. No school may have another word than "same" or "lost". */
 int past_keep(const char *dir, struct inspection *inspection, struct error *err);
+
+/* ---- `folder` is the directory above the evidence ---- */
+
+/* Fills inspection->earlier. */
+int past_read_findings(const char *folder, struct inspection *inspection, struct error *err);
+int past_add_finding(const char *folder, struct bytes line, struct error *err);
+
+/* Keeps the zone that a node has told. If none has, `names` gets the one that was kept. */
+int past_sync_zone(const char *folder, struct school_names *names, struct error *err);
 
 void past_free(struct inspection *inspection);
 

@@ -1,0 +1,273 @@
+/* «Запись журнала №» is always an index of the log, as in receipts and reports. The place of an
+ * entry among those of its school is «13-я по счёту». */
+#include "cli/audit/inspection/found.h"
+
+#include "base/time_units.h"
+#include "cli/audit/inspection/lines.h"
+#include "journal/entry/entry.h"
+#include "journal/rules/event_table.h"
+#include "proto/codec/values.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+#include <inttypes.h>
+
+enum { EVENTS_SHOWN = 50, DIFFERENCES_SHOWN = 10, ARENA_LIMIT = 64 << 20 };
+
+static void write_person(const char *before, const char *name, uint64_t person, FILE *out)
+{
+    lines_text(before, name, out);
+    if (name[0] == '\0' && person != 0) {
+        (void)fprintf(out, "%sчеловек № %" PRIu64, before, person);
+    }
+}
+
+static const char *event_in_words(uint32_t kind)
+{
+    const struct event_row *row = event_table_find(kind);
+    return row != NULL ? row->russian : "Прочие данные";
+}
+
+/* ---- an entry that is not what it was ---- */
+
+struct naming {
+    struct cli_session *session; /* NULL: persons get only their numbers. */
+    uint64_t school;
+    const char *before; /* The next person. */
+};
+
+static void write_named(struct naming *naming, uint64_t person, FILE *out)
+{
+    Zhurnal__V1__GetPersonRequest request = ZHURNAL__V1__GET_PERSON_REQUEST__INIT;
+    struct rpc_answer answer = {0};
+    char name[WORDS_NAME_SIZE] = "";
+    request.school = naming->school;
+    request.person = person;
+    if (naming->session != NULL &&
+        session_call(naming->session, &request.base, &answer) == GRPC_OK) {
+        const Zhurnal__V1__Person *told = values_message(answer.message, "person");
+        if (told != NULL && told->surname[0] != '\0') {
+            (void)snprintf(name, sizeof name, "%s%s%s", told->surname,
+                told->given_name[0] != '\0' ? " " : "", told->given_name);
+        }
+    }
+    rpc_answer_deinit(&answer);
+    write_person(naming->before, words_cut(name), person, out);
+    naming->before = ", ";
+}
+
+/* Writes the persons and the marks in all fields of a message, so a new event needs no code here.
+ * The decoder has limited the depth. NOLINTNEXTLINE(misc-no-recursion) */
+static void write_fields(struct naming *naming, const ProtobufCMessage *message, FILE *out)
+{
+    char mark[WORDS_SIZE];
+    if (message->descriptor == &zhurnal__v1__mark__descriptor) {
+        lines_text(" – ", words_mark((const void *)message, mark), out);
+    }
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        const struct values values = values_of(message, field);
+        const bool is_person = field->type == PROTOBUF_C_TYPE_FIXED64 &&
+            (strcmp(field->name, "pupil") == 0 || strcmp(field->name, "pupils") == 0 ||
+                strcmp(field->name, "person") == 0);
+        for (size_t k = 0; k < values.count; k++) {
+            if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
+                write_fields(naming, values_pointer(values, k), out);
+            } else if (is_person && values_number(values, k) != 0) {
+                write_named(naming, values_number(values, k), out);
+            }
+        }
+    }
+}
+
+static void write_events(const struct inspection *in, const Zhurnal__V1__Draft *draft, FILE *out)
+{
+    struct cli_session session;
+    char day[WORDS_SIZE];
+    const bool is_open = !in->hides_names && session_open(&session, &in->answering) == EXIT_OK;
+    for (size_t i = 0; i < draft->n_events && i < EVENTS_SHOWN; i++) {
+        const Zhurnal__V1__Event *event = draft->events[i];
+        (void)fprintf(out, "  " DASH "%s", event_in_words(event->kind_case));
+        lines_text(" за ", event->day != 0 ? words_date(event->day, day) : "", out);
+        write_fields(
+            &(struct naming){is_open ? &session : NULL, draft->school, ": "}, &event->base, out);
+        (void)fputs(".\n", out);
+    }
+    if (draft->n_events > EVENTS_SHOWN) {
+        (void)fprintf(
+            out, "  " DASH "Остальное (%zu) не показано.\n", draft->n_events - EVENTS_SHOWN);
+    }
+    if (is_open) {
+        session_close(&session);
+    }
+}
+
+static void write_entry(
+    const struct inspection *in, const struct inspected_school *school, FILE *out)
+{
+    struct arena arena;
+    struct entry entry;
+    char time[LOCAL_TIME_SIZE];
+    arena_init(&arena, ARENA_LIMIT);
+    if (entry_decode(buffer_bytes(&school->payload), &arena, &entry) == STATUS_OK) {
+        (void)fprintf(out,
+            " " HANG "Теперь на её месте стоит запись журнала № %" PRIu64 ", помеченная %s:\n",
+            school->index, lines_time(in, entry.recorded_at_ms / MS_IN_S, time));
+        write_events(in, entry.draft, out);
+    }
+    arena_reset(&arena);
+}
+
+static void write_other_past(
+    const struct inspection *in, const struct inspected_school *school, FILE *out)
+{
+    static const char *const words[] = {[WITNESS_BEHIND] = "не найдена на проверенных серверах",
+        [WITNESS_LOST] = "пропала или заменена при восстановлении",
+        [WITNESS_CHANGED] = "изменена"};
+    char seen[LOCAL_TIME_SIZE];
+    lines_begin_school(in, school->school, out);
+    (void)fprintf(out,
+        ": %" PRIu64 "-я по счёту из %" PRIu64 " прежних записей %s. Впервые её видела проверка от "
+        "%s. Записи до неё не изменились, а записи после неё не подтверждены.\n",
+        school->entry, school->held, words[school->word], lines_time(in, school->seen_s, seen));
+    if (school->index != 0) {
+        write_entry(in, school, out);
+    }
+    (void)fputs(" " HANG "Что было в записи раньше, неизвестно: в папке есть только её отпечаток. "
+                "Она могла быть о ком угодно. Прежнюю запись покажет резервная копия тех дней.\n",
+        out);
+}
+
+/* ---- what the nodes serve ---- */
+
+static const char *endpoint_of(const struct inspection *in, const struct compared_node *node)
+{
+    for (size_t i = 0; i < in->endpoint_count; i++) {
+        if (in->endpoints[i].node == node->node) {
+            return in->endpoints[i].endpoint;
+        }
+    }
+    return "не из вашего списка";
+}
+
+/* `nodes` has a bit for each. */
+static void write_nodes(const struct inspection *in, uint32_t nodes, FILE *out)
+{
+    const struct comparison_outcome *outcome = &in->comparison;
+    const size_t count = (size_t)__builtin_popcount(nodes);
+    const char *before = count == 1 ? "На сервере " : "На серверах ";
+    if (count > 1 && count == outcome->node_count) {
+        (void)fputs("На всех проверенных серверах", out);
+        return;
+    }
+    for (size_t i = 0; i < outcome->node_count; i++) {
+        if ((nodes >> i & 1) != 0) {
+            lines_text(before, endpoint_of(in, &outcome->nodes[i]), out);
+            before = ", ";
+        }
+    }
+}
+
+/* Only the values of marks mean something to an inspector. The report of `verify` has the rest. */
+static void write_values(const struct difference *d, FILE *out)
+{
+    const bool is_mark =
+        strcmp(d->place.field, "mark") == 0 || strcmp(d->place.field, "final_mark") == 0;
+    const bool is_missing = d->served.kind == CELL_NOTHING;
+    const bool is_added = d->rebuilt.kind == CELL_NOTHING;
+    if (d->shown_in == SHOWN_IN_REPORT || d->shown_in == SHOWN_IN_SHEET) {
+        (void)fputs(" в таблицах для отчётов", out);
+    }
+    if (is_mark && d->served.kind == CELL_PLAIN) {
+        lines_text(" стоит ", d->served.text, out);
+    } else {
+        (void)fputs(is_missing ? " этого нет" : is_added ? " это есть" : " хранится одно", out);
+    }
+    (void)fputs(
+        is_added ? ", а по записям этого быть не должно" : ", а по записям должно быть", out);
+    if (is_mark && d->rebuilt.kind == CELL_PLAIN) {
+        lines_text(" ", d->rebuilt.text, out);
+    } else if (!is_missing && !is_added) {
+        (void)fputs(" другое", out);
+    }
+}
+
+static void write_difference(const struct inspection *in, const struct difference *d, FILE *out)
+{
+    char day[WORDS_SIZE];
+    const struct cell_place *place = &d->place;
+    lines_begin_school(in, place->school, out);
+    lines_text(", класс ", d->class_name, out);
+    lines_text(", ", d->subject_name, out);
+    lines_text(", ", d->period_name, out);
+    lines_text(", ", place->day != 0 && place->period == 0 ? words_date(place->day, day) : "", out);
+    write_person(", ", d->pupil_name, place->pupil, out);
+    (void)fprintf(out, ". %s", event_in_words(place->event_kind));
+    if (place->entry != 0) {
+        (void)fprintf(out, ", запись журнала № %" PRIu64, place->entry);
+    }
+    (void)fputs(". ", out);
+    write_nodes(in, d->nodes, out);
+    write_values(d, out);
+    (void)fputs(".\n", out);
+}
+
+static void write_comparison(const struct inspection *in, FILE *out)
+{
+    const struct comparison_outcome *outcome = &in->comparison;
+    const struct difference *all = (const void *)outcome->differences.bytes;
+    const size_t count = outcome->differences.size / sizeof *all;
+    for (size_t i = 0; i < count && i < DIFFERENCES_SHOWN; i++) {
+        write_difference(in, &all[i], out);
+    }
+    if (count > 0) {
+        lines_item(out,
+            "Расхождений может быть больше, чем здесь названо. Подробный список для специалиста – "
+            "в файле %s" INSPECTION_REPORT ".",
+            in->name);
+    }
+    for (size_t i = 0; i < outcome->node_count; i++) {
+        const struct compared_node *node = &outcome->nodes[i];
+        bool is_compared = true;
+        for (size_t k = 0; k < UNCOMPARED_REASONS; k++) {
+            is_compared = is_compared && !node->uncompared[k].holds;
+        }
+        if (!is_compared) {
+            lines_text(DASH "Данные сервера ", endpoint_of(in, node), out);
+            (void)fprintf(out, " сверены с записями не полностью%s.\n",
+                node->uncompared[UNCOMPARED_RELEASE].holds ? ": на нём другая версия программы"
+                                                           : "");
+        }
+    }
+}
+
+/* ---- the whole ---- */
+
+void found_write(const struct inspection *inspection, FILE *out)
+{
+    (void)fputs("\nЧТО НАЙДЕНО\n", out);
+    const long begin = ftell(out);
+    for (size_t i = 0; i < inspection->school_count; i++) {
+        if (inspection->schools[i].word != WITNESS_SAME) {
+            write_other_past(inspection, &inspection->schools[i], out);
+        }
+    }
+    if (inspection->other_word != WITNESS_SAME) {
+        lines_item(out, "Журнал не совпадает с тем, что названо в --against.");
+    }
+    write_comparison(inspection, out);
+    for (size_t i = 0; i < inspection->endpoint_count; i++) {
+        if (inspection->endpoints[i].node == 0) {
+            lines_text(DASH "Сервер ", inspection->endpoints[i].endpoint, out);
+            (void)fputs(" не ответил и не проверен.\n", out);
+        }
+    }
+    if (inspection->heard + inspection->silent_count < inspection->members) {
+        lines_item(out, "В списке адресов есть не все серверы журнала.");
+    }
+    if (inspection->cannot_keep) {
+        lines_item(out, "Сохранить отпечатки в папке не удалось.");
+    }
+    if (ftell(out) == begin) {
+        lines_item(out, "Что именно случилось, скажет специалист по сообщениям программы.");
+    }
+}

@@ -1,0 +1,10 @@
+/* The section «ЧТО НАЙДЕНО» of the page, as the lines of lines.h. */
+#ifndef CLI_AUDIT_INSPECTION_FOUND_H
+#define CLI_AUDIT_INSPECTION_FOUND_H
+
+#include "cli/audit/inspection/inspection.h"
+
+/* It may call a node for the names in a changed entry. */
+void found_write(const struct inspection *inspection, FILE *out);
+
+#endif

@@ -1,0 +1,26 @@
+/* The lines of the page. Each paragraph is written as one line, and all are wrapped at the end. */
+#ifndef CLI_AUDIT_INSPECTION_LINES_H
+#define CLI_AUDIT_INSPECTION_LINES_H
+
+#include "cli/audit/inspection/inspection.h"
+
+/* A space after which the next lines of the paragraph begin. */
+#define HANG "\t"
+#define DASH "–" HANG
+
+/* A whole item of a list. */
+void lines_item(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Begins an item with "Школа «Лицей» (77)". */
+void lines_begin_school(const struct inspection *inspection, uint64_t school, FILE *out);
+/* For a text from people or nodes. Writes nothing if it is empty. */
+void lines_text(const char *before, const char *text, FILE *out);
+/* time_s may be 0. */
+const char *lines_time(
+    const struct inspection *inspection, int64_t time_s, char text[LOCAL_TIME_SIZE]);
+
+/* Removes the first line from *rest, and returns it without its end. */
+struct bytes lines_take(struct bytes *rest);
+/* It changes the text. */
+void lines_wrap(char *text, size_t size, FILE *out);
+
+#endif
