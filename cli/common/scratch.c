@@ -9,13 +9,16 @@
 #include <unistd.h>
 
 static char newest[CLI_PATH_SIZE]; /* Empty: it is removed. */
+static char renamed[CLI_PATH_SIZE + sizeof "-ended"];
 
-/* A handler may not walk a directory, because that allocates. */
+/* A handler may not walk a directory, because that allocates. Other threads go on meanwhile, and
+ * could make new files. They cannot once the directory has another name. */
 static void remove_and_end(int number)
 {
     const pid_t child = newest[0] != '\0' ? _Fork() : -1;
     if (child == 0) {
-        (void)execl("/bin/rm", "rm", "-rf", "--", newest, (char *)NULL);
+        const char *path = rename(newest, renamed) == 0 ? renamed : newest;
+        (void)execl("/bin/rm", "rm", "-rf", "--", path, (char *)NULL);
         _exit(EXIT_REFUSED);
     }
     if (child > 0) {
@@ -30,6 +33,7 @@ static void remove_at_signals(const char *path)
     static const int numbers[] = {SIGHUP, SIGINT, SIGTERM};
     const struct sigaction action = {.sa_handler = remove_and_end, .sa_flags = (int)SA_RESETHAND};
     (void)snprintf(newest, sizeof newest, "%s", path);
+    (void)snprintf(renamed, sizeof renamed, "%s-ended", path);
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
         struct sigaction old;
         if (sigaction(numbers[i], NULL, &old) == 0 && old.sa_handler == SIG_DFL) {
