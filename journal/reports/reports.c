@@ -85,10 +85,15 @@ static int read_arguments(
     return STATUS_OK;
 }
 
+bool reports_has_school(struct facts *facts)
+{
+    return people_in_force(facts_of(facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED)) != NULL;
+}
+
 int reports_check_school(struct reading *reading)
 {
     struct facts *facts = &reading->source.facts;
-    return people_in_force(facts_of(facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED)) != NULL
+    return reports_has_school(facts)
         ? STATUS_OK
         : error_set(reading->err, STATUS_NOT_FOUND, "there is no school %" PRIu64 " in the journal",
               facts->school);

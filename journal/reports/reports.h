@@ -20,7 +20,9 @@
 int reports_run(const struct journal_reader *reader, const Zhurnal__V1__RunReportRequest *request,
     struct query *query, struct arena *arena, struct query_answer *answer, struct error *err);
 
-/* STATUS_NOT_FOUND: the school of reading->source is not registered, so it has no tables. */
+/* Only a registered school has tables. */
+bool reports_has_school(struct facts *facts);
+/* STATUS_NOT_FOUND: the school of reading->source is not registered. */
 int reports_check_school(struct reading *reading);
 
 /* Runs queries on the complete tables at `path`, and returns as query_run() does. */

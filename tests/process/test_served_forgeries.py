@@ -115,7 +115,10 @@ def tables(story):
     story.expect_unseen(what)
     story.expect_named(what, story.nodes, {
         "in": "sheet", "class_name": "5А", "subject_name": "Математика", "pupil_name": NAME, "period": str(PERIOD),
-        "field": "final_mark", "served": "5", "rebuilt": "3"})
+        "field": "final_mark", "heading": "number", "served": "5", "rebuilt": "3"})
+    named = compare(story.nodes)[1]["differences"][0]
+    story.count.expect(f"{what}: its row has a number and texts",
+                       named["row"] >> 10 == named["entry"] and "NUMBER" in named["row_texts"], named)
     the_timer(story, "pupil 9, period")
 
     sql = "UPDATE final_mark_set_all SET number = 3; DELETE FROM lesson_held_all"

@@ -24,6 +24,8 @@ struct asking {
     uint64_t school, next_school;
     bool has_tables; /* It is registered, so it has tables of reports. */
     struct sample sample;
+    uint64_t school_ahead; /* Its tables are filled meanwhile, for sample_ahead. 0: none. */
+    struct sample sample_ahead;
     Zhurnal__V1__RowChoice choice;
     struct row_piece rebuilt;
     struct arena arenas[2], *arena; /* One has `rebuilt`, and the other one choice.from. */
@@ -101,25 +103,49 @@ static void note_uncompared(
 
 /* ---- one piece ---- */
 
-/* Gets the node's piece, and brings the rebuild to its index. The caller frees the answer. */
-static enum uncompared ask_node(struct asking *a, size_t i, bool is_list, struct rpc_answer *answer)
+/* A call for one piece. Whoever has made it frees the answer. */
+struct piece_call {
+    const struct asking *asking;
+    const struct rebuild_source *node;
+    bool is_list;
+    uint64_t min_index;
+    struct rpc_answer answer;
+};
+
+static struct piece_call call_for(const struct asking *a, size_t i, bool is_list)
+{
+    return (struct piece_call){.asking = a,
+        .node = &a->comparison->nodes[i].source,
+        .is_list = is_list,
+        .min_index = rebuild_index(&a->comparison->rebuild)};
+}
+
+/* It does not touch the rebuild, so it may run on another thread. */
+static void make_call(void *arg)
+{
+    struct piece_call *call = arg;
+    struct cli_session *session = call->node->session;
+    Zhurnal__V1__RowChoice choice = call->asking->choice;
+    Zhurnal__V1__HashRowsRequest hash = ZHURNAL__V1__HASH_ROWS_REQUEST__INIT;
+    Zhurnal__V1__ListRowsRequest list = ZHURNAL__V1__LIST_ROWS_REQUEST__INIT;
+    hash.school = list.school = call->asking->school;
+    hash.min_index = list.min_index = call->min_index;
+    hash.choice = list.choice = &choice;
+    (void)session_call_at(session, call->node->endpoint, call->is_list ? &list.base : &hash.base,
+        session->context->timeout_s * MS_IN_S + (choice.of_reports ? REPORT_TIMEOUT_MS : 0),
+        &call->answer);
+}
+
+/* Brings the rebuild to the index of the node's answer. */
+static enum uncompared follow_answer(struct asking *a, size_t i, const struct rpc_answer *answer)
 {
     struct asked_node *node = &a->comparison->nodes[i];
     struct rebuild *rebuild = &a->comparison->rebuild;
-    struct cli_session *session = node->source.session;
-    Zhurnal__V1__HashRowsRequest hash = ZHURNAL__V1__HASH_ROWS_REQUEST__INIT;
-    Zhurnal__V1__ListRowsRequest list = ZHURNAL__V1__LIST_ROWS_REQUEST__INIT;
-    hash.school = list.school = a->school;
-    hash.min_index = list.min_index = rebuild_index(rebuild);
-    hash.choice = list.choice = &a->choice;
-    const enum grpc_code code =
-        session_call_at(session, node->source.endpoint, is_list ? &list.base : &hash.base,
-            session->context->timeout_s * MS_IN_S + (a->choice.of_reports ? REPORT_TIMEOUT_MS : 0),
-            answer);
-    if (code != GRPC_OK) {
+    if (answer->code != GRPC_OK) {
         (void)error_set(&node->why, STATUS_UNAVAILABLE, "%s", answer->sentence);
-        return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED ? UNCOMPARED_NO_ANSWER
-                                                                          : UNCOMPARED_REFUSED;
+        return answer->code == GRPC_UNAVAILABLE || answer->code == GRPC_DEADLINE_EXCEEDED
+            ? UNCOMPARED_NO_ANSWER
+            : UNCOMPARED_REFUSED;
     }
     const uint64_t index = values_named(answer->message, "index");
     if (rebuild_catch_up(rebuild, &node->source, index, &node->why) == STATUS_CORRUPT) {
@@ -127,6 +153,7 @@ static enum uncompared ask_node(struct asking *a, size_t i, bool is_list, struct
         a->log_node = a->comparison->outcome.nodes[i].node;
     }
     if (rebuild->failure.status != STATUS_OK) {
+        node->why = rebuild->failure;
         return UNCOMPARED_HERE;
     }
     node->why.text[0] = '\0';
@@ -189,11 +216,12 @@ static void keep_difference(struct asking *a, size_t i, struct difference *found
 /* The hash was wrong, so this is a difference whatever the node answers now. */
 static enum uncompared name_differences(struct asking *a, size_t i)
 {
-    struct rpc_answer answer;
-    const bool has_rows = ask_node(a, i, true, &answer) == UNCOMPARED_NOTHING;
+    struct piece_call call = call_for(a, i, true);
+    make_call(&call);
+    const bool has_rows = follow_answer(a, i, &call.answer) == UNCOMPARED_NOTHING;
     const enum uncompared reason =
-        read_rebuilt(a, i, true, has_rows ? (const void *)answer.message : NULL);
-    rpc_answer_deinit(&answer);
+        read_rebuilt(a, i, true, has_rows ? (const void *)call.answer.message : NULL);
+    rpc_answer_deinit(&call.answer);
     for (size_t k = 0; reason == UNCOMPARED_NOTHING && k < a->found.count; k++) {
         if (a->comparison->hides_texts) {
             difference_hide_texts(&a->found.at[k]);
@@ -204,15 +232,32 @@ static enum uncompared name_differences(struct asking *a, size_t i)
     return reason;
 }
 
+/* Makes the own piece while the node makes its piece. False: the own one is still to be made. */
+static bool hash_both(struct asking *a, size_t i, struct piece_call *call)
+{
+    uv_thread_t thread;
+    if (uv_thread_create(&thread, make_call, call) != 0) {
+        make_call(call);
+        return false;
+    }
+    const bool is_made = read_rebuilt(a, i, false, NULL) == UNCOMPARED_NOTHING;
+    (void)uv_thread_join(&thread);
+    return is_made;
+}
+
 /* If it returns UNCOMPARED_NOTHING, a->rebuilt is the piece that was compared. */
 static enum uncompared compare_piece(struct asking *a, size_t i)
 {
-    struct rpc_answer answer;
-    enum uncompared reason = ask_node(a, i, false, &answer);
-    reason = reason == UNCOMPARED_NOTHING ? read_rebuilt(a, i, false, NULL) : reason;
+    struct piece_call call = call_for(a, i, false);
+    const bool is_made = hash_both(a, i, &call);
+    enum uncompared reason = follow_answer(a, i, &call.answer);
+    if (reason == UNCOMPARED_NOTHING &&
+        (!is_made || rebuild_index(&a->comparison->rebuild) != call.min_index)) {
+        reason = read_rebuilt(a, i, false, NULL);
+    }
     const bool differs =
-        reason == UNCOMPARED_NOTHING && !take_hash(a, (const void *)answer.message);
-    rpc_answer_deinit(&answer);
+        reason == UNCOMPARED_NOTHING && !take_hash(a, (const void *)call.answer.message);
+    rpc_answer_deinit(&call.answer);
     /* An honest node has other rows only if it was upgraded or restored since the last look. */
     reason = differs ? look_at_node(a->comparison, i, false) : reason;
     return differs && reason == UNCOMPARED_NOTHING ? name_differences(a, i) : reason;
@@ -283,30 +328,55 @@ static uint64_t count_rows(struct source *source, enum fact_row_kind kind)
     return count;
 }
 
+/* Filling a school's tables takes about as long as comparing it. So the next school's are filled
+ * meanwhile. False: there is nothing to fill. */
+static bool choose_school_ahead(struct asking *a, const struct journal_reader *reader)
+{
+    struct source source;
+    /* A school that only a node has may have come in between. */
+    if (a->school_ahead > a->school) {
+        rebuild_drop_tables(&a->comparison->rebuild, a->school_ahead);
+    }
+    source_init(&source, reader, a->next_school, 0, a->arena);
+    a->school_ahead = a->next_school != 0 && reports_has_school(&source.facts) ? a->next_school : 0;
+    if (a->school_ahead != 0) {
+        a->sample_ahead = sample_choose(reader, a->school_ahead, a->comparison->outcome.seed);
+    }
+    return a->school_ahead != 0;
+}
+
 /* False: the rebuild has failed. */
 static bool begin_school(struct asking *a)
 {
     uint64_t *covered = a->comparison->outcome.covered;
     struct rebuild_view view;
-    struct reading reading = {0};
+    struct source source;
+    rebuild_wait(&a->comparison->rebuild);
     if (!rebuild_begin_view(&a->comparison->rebuild, &view)) {
         return false;
     }
     arena_reset(a->arena);
-    source_init(&reading.source, &view.reader, a->school, 0, a->arena);
-    a->has_tables = a->school != 0 && reports_check_school(&reading) == STATUS_OK;
+    source_init(&source, &view.reader, a->school, 0, a->arena);
+    a->has_tables = a->school != 0 && reports_has_school(&source.facts);
     if (a->has_tables) {
-        a->sample = sample_choose(&view.reader, a->school, a->comparison->outcome.seed);
+        a->sample = a->school == a->school_ahead
+            ? a->sample_ahead
+            : sample_choose(&view.reader, a->school, a->comparison->outcome.seed);
         covered[SHOWN_IN_REPORT]++;
-        covered[SHOWN_IN_SHEET] = covered[SHOWN_IN_CLASS] += count_rows(&reading.source, ROW_CLASS);
-        covered[SHOWN_IN_CARD] = covered[SHOWN_IN_DIARY] += count_rows(&reading.source, ROW_PUPIL);
-        covered[SHOWN_IN_PAGE] += count_rows(&reading.source, ROW_PAGE);
+        covered[SHOWN_IN_SHEET] = covered[SHOWN_IN_CLASS] += count_rows(&source, ROW_CLASS);
+        covered[SHOWN_IN_CARD] = covered[SHOWN_IN_DIARY] += count_rows(&source, ROW_PUPIL);
+        covered[SHOWN_IN_PAGE] += count_rows(&source, ROW_PAGE);
     }
     a->next_school = a->school;
     if (!journal_next_school(&view.views, view.reader.journal, &a->next_school)) {
         a->next_school = 0;
     }
+    const bool has_next = choose_school_ahead(a, &view.reader);
     rebuild_end_view(&view);
+    if (has_next) {
+        rebuild_fill_ahead(&a->comparison->rebuild, a->school_ahead,
+            a->comparison->outcome.scope == COMPARE_SAMPLE ? &a->sample_ahead : NULL);
+    }
     a->named = 0;
     a->tables.status = STATUS_OK;
     return true;
@@ -330,7 +400,7 @@ static void compare_school(struct asking *a)
         }
     }
     progress_end(&progress);
-    rebuild_drop_tables(&comparison->rebuild);
+    rebuild_drop_tables(&comparison->rebuild, a->school);
 }
 
 /* ---- the whole ---- */

@@ -6,7 +6,7 @@
  * It makes one call at a time, so it takes at most one thread of one node. After each answer the
  * rebuild reads the log up to that answer's index, so writes do not disturb it.
  *
- * Threads: one. */
+ * Threads: one. It makes the calls for hashes on a second one, and waits for each. */
 #ifndef CLI_AUDIT_COMPARE_COMPARISON_H
 #define CLI_AUDIT_COMPARE_COMPARISON_H
 

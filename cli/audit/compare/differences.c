@@ -112,7 +112,7 @@ void difference_hide_texts(struct difference *difference)
             *values[i] = (struct cell_value){.kind = CELL_HIDDEN};
         }
     }
-    difference->pupil_name[0] = '\0';
+    difference->pupil_name[0] = difference->row_texts[0] = '\0';
 }
 
 /* ---- rows ---- */

@@ -38,9 +38,10 @@ struct cell_place {
     uint64_t school, class_id, subject, page, lesson, period;
     uint64_t pupil; /* Or another person: see is_of_adult. */
     uint64_t entry; /* The index of the entry that it comes from. */
-    uint32_t day;
+    uint64_t row;   /* In a table of reports: the number in its first column. */
+    uint32_t day, from_day, to_day;
     uint32_t event_kind;
-    char table[WORDS_SIZE];
+    char table[WORDS_SIZE], column[WORDS_SIZE];
     char field[WORDS_SIZE]; /* "mark", "final_mark", a member of a fact, or a column. */
 };
 
@@ -49,6 +50,7 @@ struct difference {
     uint64_t index;
     struct cell_place place;
     struct cell_value served, rebuilt;
+    char row_texts[WORDS_NAME_SIZE]; /* The first texts of a row in a table of reports. */
     /* Empty where the place has no such thing. */
     char school_name[WORDS_NAME_SIZE], class_name[WORDS_NAME_SIZE], subject_name[WORDS_NAME_SIZE],
         pupil_name[WORDS_NAME_SIZE], period_name[WORDS_SIZE];

@@ -222,15 +222,11 @@ static void write_difference(const struct comparison_outcome *outcome, const str
 static void say_uncompared(const struct compared_node *node, enum uncompared reason)
 {
     char name[NODE_NAME_SIZE];
-    char answers[WORDS_SIZE] = "all answers";
+    const char *rows = node->uncompared[reason].answers > 0 ? "some rows" : "all rows";
     const char *detail = node->uncompared[reason].detail;
-    if (node->uncompared[reason].answers > 0) {
-        (void)snprintf(answers, sizeof answers, "%" PRIu64 " of the answers",
-            node->uncompared[reason].answers);
-    }
-    say("warning: not compared: %s of node %s, because %s%s%s%s", answers,
-        node_name(node->node, name), reasons[reason].words[ENGLISH], detail[0] != '\0' ? " (" : "",
-        detail, detail[0] != '\0' ? ")" : "");
+    say("warning: not compared: %s of node %s, because %s%s%s%s", rows, node_name(node->node, name),
+        reasons[reason].words[ENGLISH], detail[0] != '\0' ? " (" : "", detail,
+        detail[0] != '\0' ? ")" : "");
 }
 
 void comparison_say(const struct comparison_outcome *outcome)
@@ -396,7 +392,7 @@ static json_t *difference_json(const struct comparison_outcome *outcome, const s
         }
     }
     return json_pack("{so sI ss ss* so* so* ss* sI so* so* so* so* so* so* so* so* so* so* so* so* "
-                     "so so}",
+                     "so* so* so* so* so* so so}",
         "nodes", nodes, "index", (json_int_t)d->index, "in", kinds[d->shown_in].key, "report",
         d->shown_in == SHOWN_IN_SHEET ? "sheet" : NULL, "table", name_json(place->table), "entry",
         count_json(place->entry), "event", name_event(place, ENGLISH), "school",
@@ -406,8 +402,11 @@ static json_t *difference_json(const struct comparison_outcome *outcome, const s
         id_json(place->page), is_adult ? "person" : "pupil", id_json(place->pupil),
         is_adult ? "person_name" : "pupil_name", name_json(d->pupil_name), "period",
         id_json(place->period), "period_name", name_json(d->period_name), "day",
-        count_json(place->day), "field", name_json(place->field), "served", value_json(&d->served),
-        "rebuilt", value_json(&d->rebuilt));
+        count_json(place->day), "from_day", count_json(place->from_day), "to_day",
+        count_json(place->to_day), "row", count_json(place->row), "row_texts",
+        name_json(d->row_texts), "heading", name_json(place->column), "field",
+        name_json(place->field), "served", value_json(&d->served), "rebuilt",
+        value_json(&d->rebuilt));
 }
 
 static json_t *node_json(const struct compared_node *node)

@@ -40,6 +40,7 @@ void rebuild_open(struct rebuild *rebuild, struct verifier *verifier, const char
 
 void rebuild_close(struct rebuild *rebuild)
 {
+    rebuild_wait(rebuild);
     log_files_close(&rebuild->files);
     arena_reset(&rebuild->batch_arena);
     rebuild->batch_count = 0;
@@ -126,7 +127,7 @@ int rebuild_catch_up(
     return status;
 }
 
-/* ---- rows ---- */
+/* ---- views ---- */
 
 bool rebuild_begin_view(struct rebuild *rebuild, struct rebuild_view *view)
 {
@@ -152,28 +153,77 @@ void rebuild_end_view(struct rebuild_view *view)
     verifier_close_views(&view->views);
 }
 
+/* ---- the tables of reports ---- */
+
+static int fill_tables(const struct rebuild_view *view, uint64_t school,
+    const struct sample *sample, char path[DIRECTORY_PATH_SIZE], struct error *err)
+{
+    enum refresh_result result = REFRESH_PARTIAL;
+    int status = STATUS_OK;
+    (void)snprintf(
+        path, DIRECTORY_PATH_SIZE, "%s/reports-%" PRIu64, view->reader.journal->views.path, school);
+    while (status == STATUS_OK && result != REFRESH_COMPLETE) {
+        status = refresh_piece(&view->reader, path, school, sample, &result, err);
+    }
+    return status;
+}
+
+static void fill_ahead(void *arg)
+{
+    struct rebuild_ahead *ahead = arg;
+    char path[DIRECTORY_PATH_SIZE];
+    struct error err;
+    (void)fill_tables(&ahead->view, ahead->school, ahead->sample, path, &err);
+}
+
+void rebuild_fill_ahead(struct rebuild *rebuild, uint64_t school, const struct sample *sample)
+{
+    struct rebuild_ahead *ahead = &rebuild->ahead;
+    if (!rebuild_begin_view(rebuild, &ahead->view)) {
+        return;
+    }
+    ahead->school = school;
+    ahead->sample = sample;
+    ahead->is_running = uv_thread_create(&ahead->thread, fill_ahead, ahead) == 0;
+    if (!ahead->is_running) {
+        rebuild_end_view(&ahead->view);
+    }
+}
+
+void rebuild_wait(struct rebuild *rebuild)
+{
+    struct rebuild_ahead *ahead = &rebuild->ahead;
+    if (ahead->is_running) {
+        (void)uv_thread_join(&ahead->thread);
+        rebuild_end_view(&ahead->view);
+        ahead->is_running = false;
+    }
+}
+
+void rebuild_drop_tables(struct rebuild *rebuild, uint64_t school)
+{
+    struct table_file file;
+    struct error err;
+    if (table_file_hold(&file, rebuild->verifier->journal.views.path, school, 0, &err) ==
+        STATUS_OK) {
+        (void)table_file_discard(&file);
+        table_file_release(&file);
+    }
+}
+
+/* ---- pieces ---- */
+
 int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
     struct row_piece *piece, struct error *err)
 {
-    struct journal *journal = view->reader.journal;
-    int status = STATUS_OK;
     if (!piece->choice->of_reports) {
-        status = row_piece_read_views(piece, &view->views, journal);
+        const int status = row_piece_read_views(piece, &view->views, view->reader.journal);
         return error_set(err, status, "%s", status_text(status));
     }
     char path[DIRECTORY_PATH_SIZE];
-    enum refresh_result result = REFRESH_PARTIAL;
-    (void)snprintf(path, sizeof path, "%s/reports-%" PRIu64, journal->views.path, piece->school);
-    while (status == STATUS_OK && result != REFRESH_COMPLETE) {
-        status = refresh_piece(&view->reader, path, piece->school, sample, &result, err);
-    }
+    int status = fill_tables(view, piece->school, sample, path, err);
     status = status == STATUS_OK ? table_rows_read(piece, path, false, err) : status;
     return status == STATUS_FULL
         ? error_set(err, status, "the tables of reports must leave 1 GiB free")
         : status;
-}
-
-void rebuild_drop_tables(struct rebuild *rebuild)
-{
-    table_files_clear(rebuild->verifier->journal.views.path);
 }

@@ -4,7 +4,8 @@
  * Only the log holds names. Its files lose their names before anything is written to them, so
  * nothing of it is left when the process is killed.
  *
- * Threads: one. */
+ * Threads: one. rebuild_fill_ahead() starts a second one, which only reads the log and the views.
+ */
 #ifndef CLI_AUDIT_COMPARE_REBUILD_H
 #define CLI_AUDIT_COMPARE_REBUILD_H
 
@@ -15,6 +16,23 @@
 
 enum { REBUILD_BATCH = 500 };
 
+/* The rebuild as it stands, for an auditor. It may not move. */
+struct rebuild_view {
+    struct txn views;
+    struct log_reader log;
+    Zhurnal__V1__Principal auditor;
+    struct journal_reader reader;
+};
+
+/* The tables of reports of one school, while a second thread fills them. */
+struct rebuild_ahead {
+    bool is_running;
+    uv_thread_t thread;
+    struct rebuild_view view;
+    uint64_t school;
+    const struct sample *sample;
+};
+
 /* Zero it. It may not move while it is open. */
 struct rebuild {
     struct verifier *verifier;
@@ -23,6 +41,7 @@ struct rebuild {
     struct record batch[REBUILD_BATCH]; /* Judged, and not in the log yet. */
     size_t batch_count;
     struct arena batch_arena;
+    struct rebuild_ahead ahead;
     struct error failure; /* Why it gives no rows any more. */
 };
 
@@ -51,13 +70,6 @@ struct rebuild_source {
 int rebuild_catch_up(struct rebuild *rebuild, const struct rebuild_source *source, uint64_t index,
     struct error *err);
 
-/* The rebuild as it stands, for an auditor. It may not move, and ends before the next catch-up. */
-struct rebuild_view {
-    struct txn views;
-    struct log_reader log;
-    Zhurnal__V1__Principal auditor;
-    struct journal_reader reader;
-};
 /* False: see rebuild->failure. Then the view needs no end. */
 bool rebuild_begin_view(struct rebuild *rebuild, struct rebuild_view *view);
 void rebuild_end_view(struct rebuild_view *view);
@@ -66,7 +78,12 @@ void rebuild_end_view(struct rebuild_view *view);
  * whole. A school's sample stays the same until rebuild_drop_tables(). Returns a status. */
 int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
     struct row_piece *piece, struct error *err);
-/* Deletes the tables of reports, so that those of only one school take room. */
-void rebuild_drop_tables(struct rebuild *rebuild);
+/* Begins to fill a school's tables on a second thread, so that rebuild_read_piece() finds little
+ * left to do. A failure shows there. The sample is borrowed until rebuild_wait(). */
+void rebuild_fill_ahead(struct rebuild *rebuild, uint64_t school, const struct sample *sample);
+/* Call it before those tables are read or dropped, and before the next school is filled ahead. */
+void rebuild_wait(struct rebuild *rebuild);
+/* Deletes a school's tables of reports, so that those of only two schools take room. */
+void rebuild_drop_tables(struct rebuild *rebuild, uint64_t school);
 
 #endif

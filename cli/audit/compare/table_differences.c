@@ -32,6 +32,19 @@ static void place_cell(struct cell_place *place, const char *column, uint64_t nu
     }
     place->entry = strcmp(column, "id") == 0 ? number >> SCHEMA_EVENT_BITS : place->entry;
     place->day = strcmp(column, "day") == 0 ? (uint32_t)number : place->day;
+    place->from_day = strcmp(column, "from_day") == 0 ? (uint32_t)number : place->from_day;
+    place->to_day = strcmp(column, "to_day") == 0 ? (uint32_t)number : place->to_day;
+}
+
+static void add_row_text(char texts[WORDS_NAME_SIZE], struct table_cell cell)
+{
+    char text[WORDS_NAME_SIZE];
+    const size_t used = strlen(texts);
+    differences_set_text(
+        text, sizeof text, cell.type == SQLITE_TEXT ? cell.bytes : bytes_of("", 0));
+    if (text[0] != '\0' && used + strlen(", ") + strlen(text) < WORDS_NAME_SIZE) {
+        (void)snprintf(texts + used, WORDS_NAME_SIZE - used, "%s%s", used > 0 ? ", " : "", text);
+    }
 }
 
 /* A value of an enum, such as EXEMPT, is no text about anybody. */
@@ -73,13 +86,19 @@ void table_differences_add(struct differences *found, struct row_pair pair, stru
         name_column(&whole, pair.rebuilt == NULL && names.rest.size > 0 ? "index" : "columns");
         names.rest.size = 0;
     }
-    while (table_rows_next_cell(&names, &name) && table_rows_next_cell(&own, &b)) {
+    for (bool is_first = true;
+         table_rows_next_cell(&names, &name) && table_rows_next_cell(&own, &b); is_first = false) {
         char column[WORDS_SIZE];
         differences_set_text(column, sizeof column, name.bytes);
         place_cell(&whole.place, column, (uint64_t)b.number);
+        add_row_text(whole.row_texts, b);
+        if (is_first && pair.rebuilt != NULL) {
+            whole.place.row = (uint64_t)b.number;
+        }
         if (table_rows_next_cell(&served, &a) && whole.place.field[0] == '\0' &&
             (a.type != b.type || a.number != b.number || !bytes_equal(a.bytes, b.bytes))) {
             name_column(&whole, column);
+            memcpy(whole.place.column, column, sizeof column);
             whole.served = show_cell(a);
             whole.rebuilt = show_cell(b);
         }
