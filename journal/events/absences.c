@@ -79,7 +79,7 @@ const struct event_row event_absence_reported = {
     .shown_by = "GetDiary ListAbsences",
     .needs = "the own child",
     .meaning = "the child stays away (сообщение о болезни); an AbsenceExcused confirms it. "
-               "A correction without days takes it back",
+               "Its reason is ILLNESS or VALID. A correction without days takes it back",
     .russian = "Сообщение семьи о пропуске",
     .rule = rule_absence_reported,
     .derive = derive_absence_reported,
