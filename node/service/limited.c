@@ -4,6 +4,7 @@
 #include "journal/rules/event_table.h"
 #include "node/common/logline.h"
 #include "proto/codec/values.h"
+#include "rpc/certs/limit_roles.h"
 
 #define PATH(service, Method) "/zhurnal.v1." #service "Service/" #Method
 
@@ -38,10 +39,11 @@ static int refuse_unnamed(
         word, identity_limit_text(limit), caller->limits.lists[limit]);
 }
 
+/* A front end without limits may not do all of this either, so the sentence advises none. */
 static int refuse_closed(const char *word, struct error *err)
 {
     return error_set(err, STATUS_DENIED,
-        "no limited certificate allows %s: use a certificate without limits", word);
+        "no limited certificate allows %s: docs/operating/security.md says who may do what", word);
 }
 
 static int check_call(const struct identity *caller, const char *path, struct error *err)
@@ -57,15 +59,6 @@ static int check_call(const struct identity *caller, const char *path, struct er
 
 /* ---- roles ---- */
 
-/* "GUARDIAN". NULL: it is no role of a person. A portal acts as SYSTEM for sessions and notices. */
-static const char *word_of(Zhurnal__V1__Role role)
-{
-    const ProtobufCEnumValue *value =
-        protobuf_c_enum_descriptor_get_value(&zhurnal__v1__role__descriptor, (int)role);
-    return value != NULL && role <= ZHURNAL__V1__ROLE__ROLE_GUARDIAN ? value->name + strlen("ROLE_")
-                                                                     : NULL;
-}
-
 uint32_t limited_roles(const struct identity *caller)
 {
     if (!identity_is_limited(caller)) {
@@ -73,15 +66,18 @@ uint32_t limited_roles(const struct identity *caller)
     }
     /* With this bit the set is not 0, even if this version knows none of the roles. */
     uint32_t roles = 1U << ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED;
-    for (Zhurnal__V1__Role role = ZHURNAL__V1__ROLE__ROLE_HEAD; word_of(role) != NULL; role++) {
-        roles |= identity_allows(caller, IDENTITY_ROLES, word_of(role)) ? 1U << role : 0;
+    for (unsigned role = 1; limit_role_word(role) != NULL; role++) {
+        roles |= identity_allows(caller, IDENTITY_ROLES, limit_role_word(role)) ? 1U << role : 0;
     }
     return roles;
 }
 
 static int check_role(const struct identity *caller, Zhurnal__V1__Role role, struct error *err)
 {
-    const char *word = word_of(role);
+    const char *word = limit_role_word((unsigned)role);
+    if (role == ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED) {
+        return STATUS_OK;
+    }
     if (word == NULL) {
         return refuse_closed("this role", err);
     }

@@ -3,6 +3,7 @@
 tests/node/test_callers.c walks all calls with limited keys, and test_limited_events.c all events.
 tests/releases/upgrade.py shows such a key to the nodes of each release."""
 import base64
+import json
 import pathlib
 import re
 import shlex
@@ -33,6 +34,10 @@ count = Count()
 
 def issue(nodes, name, out, *options):
     return operate(nodes, "cert", "issue", "--frontend", name, "--school", SCHOOL, "--out", out, *options)
+
+
+def as_vendor(node, vendor, *arguments):
+    return run("--tls", vendor, "--endpoint", f"127.0.0.1:{node.port}", *arguments)
 
 
 def issue_as_the_manual_says(nodes, here):
@@ -98,6 +103,36 @@ def it_only_reports_absences(nodes, vendor):
                          ("GetDiary", {**AS_PARENT, "pupil": PUPIL})):
         codes = [read(follower.channel("frontend", tls), name, **fields)[0] for tls in (vendor, None)]
         count.expect(f"{name} is closed to it, and open to a certificate without limits", codes == [DENIED, OK], codes)
+    said = as_vendor(follower, vendor, "backup", "save", vendor / "backup")
+    count.expect("no front end saves a backup, so no other certificate of one is advised",
+                 "allows SaveBackup" in said and "without limits" not in said, said)
+
+
+def the_example_of_the_manual_works(nodes, vendor):
+    manual = (ROOT / "docs/api/README.md").read_text(encoding="utf-8")
+    example = json.loads(re.search(r"(?s)zhurnalctl --tls vendor append <<END\n(.*?)END", manual)[1])
+    example["draft"]["actor"]["person"] = GUARDIAN
+    event = example["draft"]["events"][0]
+    event["day"] = day_in(0)
+    event["absenceReported"].update(pupil=PUPIL, fromDay=day_in(3), toDay=day_in(3))
+    for reason in lesson_pb2.AbsenceReason.keys():
+        event["absenceReported"]["absenceReason"] = reason
+        (vendor / "request").write_text(json.dumps(example))
+        said = as_vendor(nodes[0], vendor, "append", "--check-only", vendor / "request")
+        count.expect(f"{reason} is taken if the manual names it, and else refused",
+                     said.code == 0 if reason in manual else "rule 60" in said, said)
+
+
+def each_role_has_one_word(nodes, here):
+    """The command line writes the word into the certificate, and the node reads it there."""
+    roles = {name: role for name, role in school_pb2.Role.items() if 0 < role <= school_pb2.ROLE_GUARDIAN}
+    for name, role in roles.items():
+        word = name.removeprefix("ROLE_").lower()
+        issue(nodes, f"role-{role}", here / word, "--role", word)
+        channel = nodes[0].channel("frontend", here / word)
+        allowed = [other for other in school_pb2.Role.values()
+                   if read(channel, "GetAccess", school=SCHOOL, actor={"person": HEAD, "role": other})[0] != DENIED]
+        count.expect(f"{word} opens that role alone", allowed == [school_pb2.ROLE_UNSPECIFIED, role], allowed)
 
 
 def no_role_means_its_roles(nodes, here):
@@ -145,6 +180,11 @@ def a_name_keeps_its_limits(nodes, here):
     for name in ("absences", "f"):
         said = issue(nodes, name, here / "other", "--role", "head")
         count.expect(f"{name} gets no other rights", said.code == 1 and "another name" in said, said)
+    for schools in ([SCHOOL, SCHOOL + 1], [SCHOOL + 1]):
+        said = operate(nodes, "cert", "issue", "--frontend", "absences", "--out", here / "other",
+                       *(f"--school={school}" for school in schools))
+        count.expect(f"nor does it get the schools {schools}",
+                     said.code == 1 and f"for the schools {SCHOOL}," in said and not (here / "other").exists(), said)
     said = operate(nodes, "cert", "list")
     count.expect("cert list prints them once", said.out.count(LINE) == 1 and "f is limited" not in said, said)
     (nodes[0].tls / "orders").unlink()
@@ -177,7 +217,11 @@ def no_portal_trusts_it(district, here):
 def it_can_be_revoked(nodes, vendor):
     said = operate(nodes, "cert", "revoke", "frontend", "absences")
     code = read(nodes[0].channel("frontend", vendor), "GetAccess", **AS_PARENT)[0]
-    count.expect("a revocation ends it", said.code == 0 and code not in (OK, DENIED), said, code)
+    manual = (ROOT / "docs/api/README.md").read_text(encoding="utf-8")
+    count.expect("a revocation ends it, with the status that the manual names",
+                 said.code == 0 and code.name in re.search(r"(?s)\*\*A revoked.*?\n\n", manual)[0], said, code)
+    said = as_vendor(nodes[0], vendor, "status")
+    count.expect("  status says why", "it is revoked" in said, said)
 
 
 def main():
@@ -191,6 +235,8 @@ def main():
         issue_as_the_manual_says(nodes, here)
         wrong_use_is_explained(nodes, here)
         it_only_reports_absences(nodes, here / "vendor")
+        the_example_of_the_manual_works(nodes, here / "vendor")
+        each_role_has_one_word(nodes, here)
         no_role_means_its_roles(nodes, here)
         a_name_keeps_its_limits(nodes, here)
         no_portal_trusts_it(district, here)

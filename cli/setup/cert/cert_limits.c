@@ -1,7 +1,9 @@
 #include "cli/setup/cert/cert_limits.h"
 
 #include "cli/common/options.h"
+#include "cli/common/text.h"
 #include "journal/rules/event_table.h"
+#include "rpc/certs/limit_roles.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -11,14 +13,8 @@ static const char *const CALLS[] = {
 #include "journal/reads/calls.def"
 };
 
-/* By their numbers in zhurnal.v1.Role. */
-static const char *const ROLES[] = {NULL, "head", "deputy", "subject_teacher", "class_teacher",
-    "substitute", "secretary", "tech", "pupil", "guardian"};
-
 enum {
     CALL_COUNT = sizeof CALLS / sizeof *CALLS,
-    ROLE_COUNT = sizeof ROLES / sizeof *ROLES,
-    ALL_ROLES = (1 << ROLE_COUNT) - 2,
     KINDS_END = 1024, /* Above the fields of zhurnal.v1.Event. */
 };
 
@@ -35,15 +31,17 @@ static struct {
 bool cert_limits_take_role(void *arg, const char *text)
 {
     (void)arg;
-    for (unsigned role = 1; role < ROLE_COUNT; role++) {
-        if (strcmp(text, ROLES[role]) == 0) {
+    for (unsigned role = 1; limit_role_word(role) != NULL; role++) {
+        if (strcmp(text, limit_role_word(role)) == 0) {
             named.roles |= 1U << role;
             return true;
         }
     }
-    say("--role is head, deputy, subject_teacher, class_teacher, substitute, secretary, tech, "
-        "pupil or guardian, not '%s'. Give it once for each role",
+    say("a limited certificate has a role of people, not '%s'. Give --role once for each of these:",
         text);
+    for (unsigned role = 1; limit_role_word(role) != NULL; role++) {
+        (void)fprintf(stderr, "  %s\n", limit_role_word(role));
+    }
     return false;
 }
 
@@ -102,8 +100,10 @@ static bool add(struct identity_limits *limits, enum identity_limit limit, const
 static bool can_be_recorded(const struct event_row *row)
 {
     const uint32_t by = row->by | ((row->flags & EVENT_IS_IMPORTED) != 0 ? BY_OFFICE : 0);
-    if ((by & (named.roles != 0 ? named.roles : ALL_ROLES)) != 0) {
-        return true;
+    for (unsigned role = 1; limit_role_word(role) != NULL; role++) {
+        if ((by >> role & 1) != 0 && (named.roles == 0 || (named.roles >> role & 1) != 0)) {
+            return true;
+        }
     }
     say("no role of this certificate records %s: zhurnalctl events says who does",
         event_table_name(row->kind));
@@ -122,8 +122,8 @@ int cert_limits_of_options(struct certificate_request *request)
     }
     /* Events are recorded by this call. */
     bool ok = !named.has_calls || !named.has_events || cert_limits_take_call(NULL, "Append");
-    for (unsigned role = 1; ok && role < ROLE_COUNT; role++) {
-        ok = (named.roles >> role & 1) == 0 || add(&limits, IDENTITY_ROLES, ROLES[role]);
+    for (unsigned role = 1; ok && limit_role_word(role) != NULL; role++) {
+        ok = (named.roles >> role & 1) == 0 || add(&limits, IDENTITY_ROLES, limit_role_word(role));
     }
     for (size_t i = 0; ok && i < CALL_COUNT; i++) {
         ok = !named.calls[i] || add(&limits, IDENTITY_CALLS, CALLS[i]);
@@ -135,6 +135,17 @@ int cert_limits_of_options(struct certificate_request *request)
     }
     request->limits = &limits;
     return ok ? EXIT_OK : EXIT_WRONG_USE;
+}
+
+/* The authority refuses a request that names a school twice. */
+static bool has_same_schools(
+    const struct certificate_request *request, const struct identity *known)
+{
+    bool is_same = request->school_count == known->school_count;
+    for (size_t i = 0; i < request->school_count; i++) {
+        is_same = is_same && identity_names_school(known, request->schools[i]);
+    }
+    return is_same;
 }
 
 int cert_limits_keep(struct certificate_request *request, const struct orders *orders)
@@ -152,6 +163,13 @@ int cert_limits_keep(struct certificate_request *request, const struct orders *o
             say("frontend %s has a certificate with other rights, which would stay valid. Choose "
                 "another name, and then run: zhurnalctl cert revoke frontend %s",
                 known->name, known->name);
+            return EXIT_REFUSED;
+        }
+        if (identity_is_limited(known) && !has_same_schools(request, known)) {
+            char schools[TEXT_SCHOOLS_SIZE];
+            say("frontend %s has a limited certificate for the schools %s, and a name keeps its "
+                "schools. Give the same ones, or choose another name",
+                known->name, text_schools(known->schools, known->school_count, schools));
             return EXIT_REFUSED;
         }
     }

@@ -1,0 +1,26 @@
+/* The roles that a limited certificate can name, for the command that issues it and for the node
+ * that checks it. They are those of people: a portal acts as SYSTEM for sessions and notices. */
+#ifndef RPC_CERTS_LIMIT_ROLES_H
+#define RPC_CERTS_LIMIT_ROLES_H
+
+#include <zhurnal/v1/school.pb-c.h>
+
+/* The word for a zhurnal.v1.Role in a certificate; static text. NULL: no certificate names it. The
+ * roles that have a word are numbered from 1 on, without a gap. */
+static inline const char *limit_role_word(unsigned role)
+{
+    static const char *const words[] = {
+        [ZHURNAL__V1__ROLE__ROLE_HEAD] = "head",
+        [ZHURNAL__V1__ROLE__ROLE_DEPUTY] = "deputy",
+        [ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER] = "subject_teacher",
+        [ZHURNAL__V1__ROLE__ROLE_CLASS_TEACHER] = "class_teacher",
+        [ZHURNAL__V1__ROLE__ROLE_SUBSTITUTE] = "substitute",
+        [ZHURNAL__V1__ROLE__ROLE_SECRETARY] = "secretary",
+        [ZHURNAL__V1__ROLE__ROLE_TECH] = "tech",
+        [ZHURNAL__V1__ROLE__ROLE_PUPIL] = "pupil",
+        [ZHURNAL__V1__ROLE__ROLE_GUARDIAN] = "guardian",
+    };
+    return role < sizeof words / sizeof *words ? words[role] : NULL;
+}
+
+#endif
