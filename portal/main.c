@@ -65,6 +65,8 @@ struct invocation {
 
 /* ---- code and bind ---- */
 
+#define WHERE_IDS_ARE ": zhurnalctl school list and import --found print the id of the head"
+
 struct issue {
     struct portal *portal;
     struct error err;
@@ -75,9 +77,7 @@ static void on_issued(void *arg, const struct nodes_answer *answer)
     struct issue *issue = arg;
     if (answer->code != GRPC_OK) {
         (void)error_set(&issue->err, STATUS_DENIED, "%s%s", answer->sentence,
-            strcmp(answer->sentence, ACCOUNTS_NO_ROLE) == 0
-                ? ": check the id that import --found printed"
-                : "");
+            strcmp(answer->sentence, ACCOUNTS_NO_ROLE) == 0 ? WHERE_IDS_ARE : "");
     }
     uv_stop(issue->portal->loop);
 }
@@ -115,10 +115,14 @@ static int set_code(const struct invocation *asked, const char *login)
     if (choose_school(asked, &school, &issue.err) != STATUS_OK) {
         return fail(&issue.err);
     }
+    const uint64_t id = strtoull(asked->operands[0], NULL, DECIMAL);
+    if (id == 0) {
+        (void)error_set(&issue.err, STATUS_DENIED, "PERSON is a number" WHERE_IDS_ARE);
+        return fail(&issue.err);
+    }
     if (site_open(&site, asked->config, &issue.err) == STATUS_OK &&
         site_open_school(&site, school, &issue.portal, &issue.err) == STATUS_OK) {
         keys_make_code(code);
-        uint64_t id = strtoull(asked->operands[0], NULL, DECIMAL);
         const struct accounts_change change = {
             .actor = id, .person = id, .login = login, .secret = code, .one_time = true};
         if (!asked->gives_card || issue_card(&issue, id, &card)) {

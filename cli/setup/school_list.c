@@ -126,21 +126,31 @@ const Zhurnal__V1__Person *school_head_among(const struct rpc_answer *heads, uin
     return best;
 }
 
-/* Today's heads and acting heads, with commas between them. Empty: no name is known. */
+/* Today's heads and acting heads. The texts have commas between them. */
+struct listed_heads {
+    char names[SCHOOL_TEXT_SIZE]; /* Empty: no name is known. */
+    char ids[SCHOOL_TEXT_SIZE];
+    json_t *json_ids;
+};
+
 static int read_heads(
-    const struct district_directory *district, uint64_t school, char names[SCHOOL_TEXT_SIZE])
+    const struct district_directory *district, uint64_t school, struct listed_heads *out)
 {
+    char *names = out->names;
     struct rpc_answer answer;
     int code = school_list_heads(district, school, &answer);
     if (code != EXIT_OK) {
         return code;
     }
     const Zhurnal__V1__ListPersonsResponse *heads = (const void *)answer.message;
-    names[0] = '\0';
     for (size_t i = 0; answer.code == GRPC_OK && i < heads->n_persons; i++) {
         const Zhurnal__V1__Person *p = heads->persons[i];
         const char *const words[] = {p->surname, p->given_name, p->patronymic};
         const char *gap = ", ";
+        const size_t end = strlen(out->ids);
+        (void)snprintf(
+            out->ids + end, sizeof out->ids - end, "%s%" PRIu64, i > 0 ? gap : "", p->person);
+        (void)json_array_append_new(out->json_ids, json_out_decimal(p->person));
         for (size_t k = 0; k < SCHOOL_HEAD_NAMES; k++) {
             const size_t used = strlen(names);
             if (words[k][0] != '\0') {
@@ -223,12 +233,13 @@ static void look_ahead(
 static int show(const struct district_directory *district, const Zhurnal__V1__ListedSchool *listed,
     struct cli_table *table)
 {
-    char heads[SCHOOL_TEXT_SIZE], place[SCHOOL_ADDRESS_SIZE], date[CIVIL_DAY_TEXT_SIZE];
-    char zone[ZONE_TEXT_SIZE];
+    char place[SCHOOL_ADDRESS_SIZE], date[CIVIL_DAY_TEXT_SIZE], zone[ZONE_TEXT_SIZE];
+    struct listed_heads heads = {.json_ids = json_array()};
     struct rpc_answer answer;
-    int code = read_heads(district, listed->school, heads);
+    int code = read_heads(district, listed->school, &heads);
     code = code == EXIT_OK ? school_get(district, listed->school, &answer) : code;
     if (code != EXIT_OK) {
+        json_decref(heads.json_ids);
         return code;
     }
     struct outlook outlook = {.planned = json_array()};
@@ -241,18 +252,20 @@ static int show(const struct district_directory *district, const Zhurnal__V1__Li
         : NULL;
     const char *day = listed->closed_day != 0 ? civil_day_text(listed->closed_day, date) : NULL;
     if (district->context.json) {
-        return json_out_print(json_pack("{so so ss* so* sb ss* so* so* si so}", "school",
+        return json_out_print(json_pack("{so so ss* so* sb ss* so* so* si so so}", "school",
             json_out_decimal(listed->school), "name", json_out_text(listed->name), "address",
-            address, "head", heads[0] != '\0' ? json_out_text(heads) : NULL, "closed",
+            address, "head", heads.names[0] != '\0' ? json_out_text(heads.names) : NULL, "closed",
             listed->closed, "closedDay", day, "closedReason",
             day != NULL ? json_out_text(listed->closed_reason) : NULL, "department",
             listed->department ? json_true() : NULL, "utcOffsetMinutes", outlook.minutes, "planned",
-            outlook.planned));
+            outlook.planned, "headIds", heads.json_ids));
     }
-    table_add(table, "%" PRIu64 "\t%s%s\t%s\t%s\t%s\t%s\t%s\t%s", listed->school,
+    table_add(table, "%" PRIu64 "\t%s%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s", listed->school,
         as_cell(listed->name), listed->department ? " (the department)" : "",
-        address != NULL ? address : "-", as_cell(heads), day != NULL ? day : "-",
-        as_cell(listed->closed_reason), zone_text(outlook.minutes, zone), as_cell(outlook.text));
+        address != NULL ? address : "-", as_cell(heads.names), day != NULL ? day : "-",
+        as_cell(listed->closed_reason), zone_text(outlook.minutes, zone), as_cell(outlook.text),
+        as_cell(heads.ids));
+    json_decref(heads.json_ids);
     json_decref(outlook.planned);
     return EXIT_OK;
 }
@@ -266,7 +279,7 @@ int school_list(struct district_directory *district)
         return code;
     }
     const Zhurnal__V1__ListSchoolsResponse *all = (const void *)answer.message;
-    table_init(&table, ">school\tname\taddress\thead\tclosed from\twhy\tzone\tplanned");
+    table_init(&table, ">school\tname\taddress\thead\tclosed from\twhy\tzone\tplanned\thead's id");
     for (size_t i = 0; i < all->n_schools && code == EXIT_OK; i++) {
         code = show(district, all->schools[i], &table);
     }

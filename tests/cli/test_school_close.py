@@ -95,11 +95,14 @@ def close(district, stale, machine, browser):
     again = district(*CLOSE, "-o", "json").json()
     count.expect("a repetition keeps it, and records nothing",
                  again == {"school": "12", "closed": True, "closedDay": str(date(-2)), "changed": False}, again)
+    heads = listed(stale)["12"].get("headIds")
     count.expect("the list has all about the school", listed(stale)["12"] == {
         "school": "12", "name": "Школа № 12", "address": "https://journal.example/s/12/", "closed": True,
-        "utcOffsetMinutes": HOURS * 60, "planned": [],
+        "utcOffsetMinutes": HOURS * 60, "planned": [], "headIds": heads,
         "head": "Исаева Малика Юсуповна", "closedDay": str(date(-2)), "closedReason": "Приказ № 41"}, listed(stale))
     count.says("  also as a table", district("school", "list"), 0, "closed from", str(date(-2)), "/s/13/")
+    head = browser.sign_in("director", PASSWORD)["person"]
+    count.expect("  both have the head's id", heads == [head] and head in district("school", "list").out, heads)
 
     status, refusal = hold(browser, -1)
     count.expect("a later lesson is refused in Russian", status != 200 and refusal.get("rule") == "RULE_SCHOOL_CLOSED"

@@ -101,6 +101,10 @@ def what_the_app_learns(portal):
 
 
 def who_may_bind(portal):
+    for person in "director", 4711:
+        done = bind_by_command(portal, 77, person, "maria")
+        count.expect(f"the administrator who binds {person} is told where the id is",
+                     done.returncode == 1 and "zhurnalctl school list" in done.stderr, done.stderr)
     done = bind_by_command(portal, 77, HEAD, "-maria")
     count.expect("the administrator binds a head, and sees no code", (done.returncode, done.stdout) == (0, "") and
                  who(portal, 77, "-maria") == HEAD, done.stderr)
