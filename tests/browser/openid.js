@@ -7,7 +7,7 @@ const {launch, QUIET} = require('./windows.js');
 /** @typedef {import('playwright-core').Page} Page */
 const [, , address] = process.argv;
 const FIRST = `${address}s/77/`;
-const [HEAD, TEACHER] = ['5', '7'];
+const [HEAD, TEACHER, PUPIL] = ['5', '7', '9'];
 const LAST_MONTH = +new Date(Date.now() - 30 * 86400e3).toISOString().slice(0, 10).replaceAll('-', '');
 const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 
@@ -146,6 +146,25 @@ const recordedLessons = p =>
 			}
 		],
 		[
+			'no screen takes people without a password for people who need a code',
+			async () => {
+				const head = await openBinding();
+				assert.deepEqual(await head.locator('main button.go').allInnerTexts(), ['Привязать']);
+				assert.match(await head.innerText('section.binding'), /Исаева Малика/);
+				for (const [screen, shown, wrong] of /** @type {[string, RegExp, RegExp][]} */ ([
+					['codes', /карточке человека/, /без\sпароля/],
+					[`person/${PUPIL}`, /Родители/, /не\sподключён/],
+					['start', /Звонки/, /Коды входа/],
+					['year', /Календарь/, /Коды входа/]
+				])) {
+					await head.goto(`${FIRST}#/${screen}`);
+					await ready(head);
+					assert.doesNotMatch(await head.innerText('main'), wrong);
+					assert.match(await head.innerText('main'), shown);
+				}
+			}
+		],
+		[
 			'the head of one school is unknown in the other, whose head has that login, and can change her name there',
 			async () => {
 				const p = await work('dwho');
@@ -226,9 +245,17 @@ const recordedLessons = p =>
 			'the head unbinds a name, and it is unknown again',
 			async () => {
 				needs('an unknown person');
-				const head = await openBinding();
+				const p = await work('rtyler'),
+					head = await openBinding();
 				await head.click('button:text-is("Отвязать")');
 				await head.waitForSelector('text=Вход закрыт');
+				// Otherwise the portal would end her session only after a minute.
+				await p.context().clearCookies({name: /^(?!mod_auth_openidc|lemonldap)/});
+				await p.goto(`${FIRST}#/messages`);
+				await p.waitForSelector('form.signin :text("Вход закрылся")');
+				assert.doesNotMatch(await p.innerText('main'), /парол/i);
+				await p.click('button:text-is("Войти")');
+				await p.waitForSelector('text=Эта школа вас пока не знает');
 				await (await visit('rtyler')).waitForSelector('text=Эта школа вас пока не знает');
 			}
 		]

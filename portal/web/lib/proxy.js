@@ -9,6 +9,8 @@ const SETTINGS = storeName('proxy'),
 
 /** What the portal has last said of its proxy. @returns {Settings} */
 export const settings = () => JSON.parse(localStorage[SETTINGS] || '{}');
+/** Whether the school binds the provider's names. A bound person has no password, so `hasPassword` does not say who can sign in. */
+export const bindsNames = () => Boolean(settings().boundLogins);
 /** @param {Settings} said a session, or the answer about the school */
 export function note({byProxy, signOut, boundLogins}) {
 	if (byProxy || boundLogins) localStorage[SETTINGS] = JSON.stringify({byProxy, signOut, boundLogins});

@@ -3,8 +3,8 @@ import {post, read} from '../lib/api.js';
 import {alert, attempt} from '../lib/form.js';
 import {field, fill, h} from '../lib/ui.js';
 
-/** @param {string} person @param {string} whoMay what to say if this role may not do it */
-export default function binding(person, whoMay) {
+/** @param {string} person @param {string} fullName @param {string} whoMay what to say if this role may not do it */
+export default function binding(person, fullName, whoMay) {
 	const name = h('input', {autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'}),
 		done = h('output');
 	/** @type {Record<string, string>} */
@@ -26,7 +26,7 @@ export default function binding(person, whoMay) {
 		unbind = () => change('DELETE', {}, 'Вход закрыт. Чтобы открыть его, привяжите имя снова.');
 	return h(
 		'section.binding',
-		h('h2', 'Единый вход'),
+		h('h2', `Единый вход: ${fullName}`),
 		h('p.dim', 'Человек видит своё имя, когда впервые открывает журнал. Обе кнопки отменяют его прежний пароль, код и привязку.'),
 		h('form', {onsubmit: attempt(bind)}, field('Имя в едином входе', name), alert(), h('button.go', 'Привязать')),
 		h('form', {onsubmit: attempt(unbind)}, alert(), h('button', 'Отвязать')),

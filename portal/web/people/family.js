@@ -5,6 +5,7 @@ import {named, press, shortForm} from '../lib/form.js';
 import {letter} from '../lib/letter.js';
 import {me} from '../lib/me.js';
 import {fullNumber} from '../lib/phone.js';
+import {bindsNames} from '../lib/proxy.js';
 import {newNumber} from '../lib/store.js';
 import {button, fill, fullName, h, small, words} from '../lib/ui.js';
 import {className, classOf, personLink, told} from './names.js';
@@ -82,7 +83,7 @@ function addParent({p, reread}) {
 function kinLine({guardian, pupil, restricted, other}, {p, ask, isOffice}, isChanged) {
 	const isParent = pupil === p.person,
 		{name} = other,
-		signsIn = isOffice && isParent && (other.hasPassword ? 'дневник подключён' : 'дневник не подключён'),
+		signsIn = isOffice && isParent && !bindsNames() && (other.hasPassword ? 'дневник подключён' : 'дневник не подключён'),
 		build = () => ['Родитель', {guardianUnlinked: {guardian, pupil}}],
 		unlink = () => ask('Убрать', {title: `Убрать: ${name}`, kids: h('p', 'Родитель не увидит дневник этого ребёнка.'), build});
 	return h(

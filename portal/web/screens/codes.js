@@ -3,12 +3,14 @@ import {button, chooser, column, fill, fullName, h, join} from '../lib/ui.js';
 import {call, newCode, persons} from '../lib/api.js';
 import {classes, me, ofDay} from '../lib/me.js';
 import {schoolInPath} from '../lib/place.js';
-import * as proxy from '../lib/proxy.js';
+import {bindsNames} from '../lib/proxy.js';
 import binding from '../people/binding.js';
 
 const OFFICE = ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY', 'ROLE_TECH'];
 const WHO_GIVES = 'Администрации школы, даже будущей, код выдаёт директор, а ему самому – администратор района.';
 const NOT_DEPUTY = 'Завуч кодов не выдаёт: попросите секретаря или директора.';
+const BINDING = 'Для единого входа код не нужен: новый код отменяет привязку.';
+const WHERE_TO_BIND = 'Имя привязывают в карточке человека, по кнопке «Код входа».';
 const has = (p, ...roles) => p.grants?.some(g => roles.includes(g.role));
 
 // Two people may have one name: then the next way to write it is tried. null: this role may give that person no code.
@@ -51,9 +53,9 @@ export default async function codes(root, person, ...rest) {
 	const tell = () =>
 		fill(
 			act,
-			h('button.go', {onclick: () => make(true), disabled: !chosen().length}, 'Напечатать коды'),
+			h(bindsNames() ? 'button' : 'button.go', {onclick: () => make(true), disabled: !chosen().length}, 'Напечатать коды'),
 			h('button', {onclick: () => make(false), disabled: !chosen().length}, 'Показать на экране'),
-			!one && button('Отметить всех без пароля', tickAll),
+			!one && !bindsNames() && button('Отметить всех без пароля', tickAll),
 			h('output', `Листков: ${chosen().length}. Прежние коды и пароли отмеченных людей перестанут действовать.`)
 		);
 	// Who has no password may still have a sheet at home: so nobody is ticked beforehand.
@@ -116,9 +118,8 @@ export default async function codes(root, person, ...rest) {
 		if (onPaper && made.length) print();
 	}
 	const cards = me.role === 'ROLE_HEAD' && me.level >= 11 && h('a', {href: join(['#/codes/cards', one && person], '/')}, 'Защита входа');
-	const {boundLogins} = proxy.settings(),
-		warning = boundLogins && h('p.dim', 'Новый код отменяет и привязку к единому входу.'),
-		bind = boundLogins && one && person !== me.person && binding(person, me.role === 'ROLE_DEPUTY' ? NOT_DEPUTY : WHO_GIVES);
-	column(root, 'Коды входа', (!named || cards) && h('div.tools', !named && who, cards), warning, act, list, slips, bind);
+	const warning = bindsNames() && h('p', BINDING, ' ', !one && WHERE_TO_BIND),
+		bind = bindsNames() && one && person !== me.person && binding(person, fullName(named[0]), me.role === 'ROLE_DEPUTY' ? NOT_DEPUTY : WHO_GIVES);
+	column(root, 'Коды входа', bind, (!named || cards) && h('div.tools', !named && who, cards), warning, act, list, slips);
 	return draw();
 }

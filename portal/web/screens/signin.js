@@ -8,6 +8,8 @@ import {ALL_SCHOOLS, schoolInPath} from '../lib/place.js';
 import * as proxy from '../lib/proxy.js';
 import {others} from '../lib/vault.js';
 
+const ENDED = 'Вход закрылся: был перерыв, сменился пароль или директор включил защиту входа.';
+
 // A link to the manual. It opens in a tab of its own, so that no draft is lost.
 export const help = (page = '') => h('a', {href: `help/${page}`, target: '_blank'}, 'Помощь');
 
@@ -56,7 +58,7 @@ export default async function signin(root, done, viaProxy) {
 			{onsubmit: attempt(enter), novalidate: true},
 			h('h1', 'Школьный журнал'),
 			Boolean(about.name) && h('p.whose', about.name, ' ', schoolInPath !== '' && h('a', {href: ALL_SCHOOLS}, 'Другая школа')),
-			api.link.isRefused && Boolean(me.person) && h('p.calm', 'Вход закрылся: был перерыв, сменился пароль или директор включил защиту входа.'),
+			api.link.isRefused && Boolean(me.person) && h('p.calm', about.byProxy ? 'Вход закрылся. Нажмите «Войти».' : ENDED),
 			behind,
 			!about.byProxy && [h('label', {for: 'n'}, 'Имя для входа'), name, h('label', {for: 's'}, 'Пароль или код с листка'), h('div.secret', secret, eye)],
 			cardBox,

@@ -6,6 +6,7 @@ import {monday, spanText, today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
 import {inYear, me, readYear, refresh, school, schoolDays, yearDay} from '../lib/me.js';
 import {form as makeForm, named} from '../lib/form.js';
+import {bindsNames} from '../lib/proxy.js';
 import {isTurning} from '../lib/years.js';
 import calendar from '../setup/calendar.js';
 import classSteps from '../setup/classes.js';
@@ -110,7 +111,7 @@ export default async function start(root, asked) {
 					there.filter(c => c.count && !c.withParents)
 				)
 			},
-			{
+			!bindsNames() && {
 				key: 'codes',
 				title: 'Коды входа',
 				done:

@@ -2,6 +2,7 @@
 import {persons} from '../lib/api.js';
 import {monday} from '../lib/dates.js';
 import {inYear, isEnd, me, yearDay} from '../lib/me.js';
+import {bindsNames} from '../lib/proxy.js';
 import {allAbsences, staff} from '../lib/staff.js';
 import {fullName, initials, join, many, pupilCount} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
@@ -156,6 +157,7 @@ async function states(ending, coming, old) {
 
 /** @param {Year} ending @param {?School} coming @param {Pupil[]} old the pupils of the ending year */
 export async function comingSteps(ending, coming, old) {
-	const known = await states(ending, coming, old);
-	return STEPS.map(([key, title, by, text]) => ({title, due: summerDay(ending, by), ...(known[key] || {text})}));
+	const known = await states(ending, coming, old),
+		steps = STEPS.filter(([key]) => key !== 'codes' || !bindsNames());
+	return steps.map(([key, title, by, text]) => ({title, due: summerDay(ending, by), ...(known[key] || {text})}));
 }
