@@ -300,19 +300,35 @@ size_t sheet_row_from(const struct sheet *sheet, uint32_t number)
     return low;
 }
 
+/* Cells with equal texts may share their memory. A merged cell gets its own, so that the address
+ * tells which cells it covers. The lines of the text stand behind it. */
+static int copy_text(struct reader *reader, const char **text)
+{
+    const size_t plain = strlen(*text) + 1;
+    const size_t size = plain + strlen(*text + plain);
+    const int status = count_cells(reader, size / sizeof *text);
+    const char *copy = status == STATUS_OK ? arena_copy(reader->notes->arena, *text, size) : NULL;
+    *text = copy != NULL ? copy : *text;
+    return status == STATUS_OK && copy == NULL ? STATUS_NO_MEMORY : status;
+}
+
 static int spread(struct reader *reader, struct cell_range range)
 {
     struct sheet *sheet = reader->sheet;
     size_t first = sheet_row_from(sheet, range.first_row);
-    const char *text = sheet_spread(sheet, first, range.first_column);
-    if (text[0] == '\0' || sheet->rows[first].number != range.first_row ||
-        range.last_column < range.first_column) {
+    if (sheet_text(sheet, first, range.first_column)[0] == '\0' ||
+        sheet->rows[first].number != range.first_row || range.last_column < range.first_column) {
         return STATUS_OK;
     }
+    int status = copy_text(reader, &sheet->rows[first].cells[range.first_column]);
+    if (status != STATUS_OK) {
+        return status;
+    }
+    const char *text = sheet_text(sheet, first, range.first_column);
     size_t end = range.last_column < sheet->width ? range.last_column + 1 : sheet->width;
     for (size_t r = first; r < sheet->row_count && sheet->rows[r].number <= range.last_row; r++) {
         struct sheet_row *row = &sheet->rows[r];
-        int status = count_cells(reader, row->merged ? end - range.first_column : sheet->width);
+        status = count_cells(reader, row->merged ? end - range.first_column : sheet->width);
         if (status != STATUS_OK) {
             return status;
         }

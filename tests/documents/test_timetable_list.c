@@ -277,6 +277,126 @@ static void test_all_shapes_give_the_same_lessons(void **state)
     }
 }
 
+/* ---- merged cells ---- */
+
+enum { LESSON_ROWS = 3, GRID_ROWS = SLOTS * LESSON_ROWS };
+
+/* Rectangles of cells, over classes and over the rows of lessons. */
+struct merged_grid {
+    struct merged_cell {
+        size_t row, class, rows, classes;
+        const char *subject, *room; /* Both are "" in an empty cell. */
+    } cells[GRID_ROWS][CLASSES];
+    const struct merged_cell *over[GRID_ROWS][CLASSES];
+};
+
+static void merge_at_random(struct merged_grid *grid, unsigned seed)
+{
+    static const char *const subjects[] = {"Алгебра", "Химия", "Физика", "История"};
+    for (size_t i = 0; i < (size_t)GRID_ROWS * CLASSES; i++) {
+        const size_t row = i / CLASSES;
+        const size_t class = i % CLASSES;
+        if (grid->over[row][class] != NULL) {
+            continue;
+        }
+        struct merged_cell *cell = &grid->cells[row][class];
+        *cell = (struct merged_cell){row, class, 1, 1, "", ""};
+        if (row % LESSON_ROWS == 0 || rand_r(&seed) % 3 > 0) {
+            cell->subject = subjects[rand_r(&seed) % 4];
+            cell->room = notes_format(&notes, "%zu", 100 + i);
+            while (class + cell->classes < CLASSES &&
+                grid->over[row][class + cell->classes] == NULL && rand_r(&seed) % 2 == 0) {
+                cell->classes++;
+            }
+            while (row + cell->rows < GRID_ROWS && rand_r(&seed) % 3 == 0) {
+                cell->rows++;
+            }
+        }
+        for (size_t k = 0; k < cell->rows * cell->classes; k++) {
+            grid->over[row + k / cell->classes][class + k % cell->classes] = cell;
+        }
+    }
+}
+
+/* With columns for rooms, a cell of several classes covers these too, and names its room itself. */
+static const char *merged_as_html(const struct merged_grid *grid, bool has_rooms)
+{
+    const char *text = "<table><tr><td>День<td>Урок";
+    for (size_t c = 0; c < CLASSES; c++) {
+        ADD(text, "<td>%s%s", class_names[c], has_rooms ? "<td>Каб." : "");
+    }
+    for (size_t row = 0; row < GRID_ROWS; row++) {
+        ADD(text, "<tr><td>%s", row == 0 ? "Пн" : "");
+        if (row % LESSON_ROWS == 0) {
+            ADD(text, "<td rowspan=%d>%zu", LESSON_ROWS, row / LESSON_ROWS + 1);
+        }
+        for (const struct merged_cell *at = grid->cells[row]; at < grid->cells[row] + CLASSES;
+             at++) {
+            if (at->classes == 1 && has_rooms) {
+                ADD(text, "<td rowspan=%zu>%s<td rowspan=%zu>%s", at->rows, at->subject, at->rows,
+                    at->room);
+            } else if (at->classes > 0) {
+                ADD(text, "<td rowspan=%zu colspan=%zu>%s %s", at->rows,
+                    at->classes * (1 + has_rooms), at->subject, at->room);
+            }
+        }
+    }
+    return ADD(text, "</table>");
+}
+
+/* How often the list has this cell's lesson for the class and the slot, at the cell's own place. */
+static size_t count_lessons(
+    const struct merged_cell *cell, size_t class, size_t slot, bool has_rooms)
+{
+    size_t count = 0;
+    for (const struct listed_hour *at = list.at; at < list.at + list.count; at++) {
+        const char *name =
+            notes_format(&notes, "%u%s", at->class_title.grade, at->class_title.letter);
+        count += at->slot == slot && strcmp(at->room, cell->room) == 0 &&
+            strcmp(at->subject, cell->subject) == 0 && strcmp(name, class_names[class]) == 0 &&
+            at->place.row == 2 + cell->row && at->place.column == 3 + cell->class * (1 + has_rooms);
+    }
+    return count;
+}
+
+static void test_a_merged_cell_counts_once_for_each_class_and_lesson(void **state)
+{
+    (void)state;
+    for (unsigned seed = 1; seed <= SEEDS; seed++) {
+        struct merged_grid grid = {0};
+        size_t count = 0;
+        arena_reset(&arena);
+        merge_at_random(&grid, seed);
+        const char *text = merged_as_html(&grid, seed % 2 == 0);
+        const char *read = read_file(text);
+        for (size_t i = 0; i < (size_t)GRID_ROWS * CLASSES; i++) {
+            const size_t row = i / CLASSES;
+            const struct merged_cell *cell = grid.over[row][i % CLASSES];
+            if (cell->subject[0] == '\0' || (row != cell->row && row % LESSON_ROWS != 0)) {
+                continue;
+            }
+            count++;
+            if (count_lessons(cell, i % CLASSES, row / LESSON_ROWS + 1, seed % 2 == 0) != 1) {
+                fail_msg("seed %u, room %s:\n%s\ngives\n%s", seed, cell->room, text, read);
+            }
+        }
+        assert_int_equal(list.count, count);
+    }
+}
+
+static void test_a_merged_teacher_or_room_counts_for_each_class(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        read_file("<table><tr><td>День<td>Урок<td>5А<td>Каб.<td>5Б<td>Каб.<tr><td>Пн<td>1"
+                  "<td>Химия<td>7<td>Химия<td>8<tr><td><td><td colspan=4>Цой И. Л.</table>"),
+        "5А 1.1.0|Химия|Цой И. Л.|7|\n5Б 1.1.0|Химия|Цой И. Л.|8|\n");
+    assert_string_equal(read_file("<table><tr><td>День<td>Урок<td>5А<td>Каб.<tr><td>Пн<td>1"
+                                  "<td>Химия<td>7<tr><td><td><td>Труд<td rowspan=2>8"
+                                  "<tr><td><td>2<td>Труд</table>"),
+        "5А 1.1.0|Труд||8|2\n5А 1.1.0|Химия||7|1\n5А 1.2.0|Труд||8|\n");
+}
+
 static void assert_has_line(const char *lines, const char *line, unsigned seed)
 {
     if (strstr(lines, line) == NULL) {
@@ -627,6 +747,8 @@ int main(void)
         TEST_WITH_FIXTURE(test_what_a_cell_says),
         TEST_WITH_FIXTURE(test_every_letter_may_be_an_initial),
         TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
+        TEST_WITH_FIXTURE(test_a_merged_cell_counts_once_for_each_class_and_lesson),
+        TEST_WITH_FIXTURE(test_a_merged_teacher_or_room_counts_for_each_class),
         TEST_WITH_FIXTURE(test_no_lesson_inherits_across_an_unknown_title),
         TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
         TEST_WITH_FIXTURE(test_what_only_the_cells_tell),

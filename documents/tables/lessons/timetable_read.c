@@ -4,19 +4,28 @@
 
 #include <string.h>
 
-enum { TALL_SHARE = 8 };
+enum { TALL_SHARE = 8, LESSON_CELLS_MAX = 4 * CELL_PARTS_MAX };
 
 /* A lesson may take several rows, so it is added when the next one begins. */
 struct open_lesson {
     struct timetable_cell cell;
-    struct listed_hour at; /* Its place has no row while none is open. */
-    size_t row, column;    /* Of its first cell with a text. */
-    size_t room_column;    /* The last one that has given it a room. */
+    struct listed_hour at;               /* Its place has no row while none is open. */
+    size_t row, column;                  /* Of its first cell with a text. */
+    size_t room_column;                  /* The last one that has given it a room. */
+    const char *taken[LESSON_CELLS_MAX]; /* The texts of its last cells, by their address. */
+    size_t taken_count;
+};
+
+/* A cell of the sheet. A merged one begins in an earlier row or column. */
+struct whole_cell {
+    const char *text;
+    size_t row, column;
 };
 
 struct lesson_column {
     struct open_lesson lesson; /* The one that begins in this column. */
     struct open_lesson *owner; /* The one that the last cell of this column was part of. */
+    struct whole_cell cell;    /* The one that covers this column in the row that is being read. */
 };
 
 struct lesson_reading {
@@ -130,6 +139,26 @@ static struct listed_hour meaning_of(const struct lesson_reading *r, struct walk
     return at;
 }
 
+static void find_whole_cells(struct lesson_reading *r)
+{
+    const struct sheet *sheet = r->walk.sheet;
+    for (size_t column = 0; column < sheet->width; column++) {
+        struct whole_cell *cell = &r->columns[column].cell;
+        const struct whole_cell own = {
+            sheet_spread(sheet, r->walk.row, column), r->walk.row, column};
+        if (own.text == sheet_text(sheet, own.row, column) || own.text[0] == '\0') {
+            *cell = own;
+        } else if (column > 0 && r->columns[column - 1].cell.text == own.text) {
+            *cell = r->columns[column - 1].cell;
+        } else if (cell->text != own.text) {
+            *cell = own;
+            while (sheet_spread(sheet, cell->row - 1, column) == own.text) {
+                cell->row--;
+            }
+        }
+    }
+}
+
 static struct listed_hour position_of(const struct lesson_reading *r, size_t column)
 {
     struct walk_heading *class = heading_of(r, AS_CLASS, column);
@@ -137,7 +166,8 @@ static struct listed_hour position_of(const struct lesson_reading *r, size_t col
     struct walk_heading *slot = heading_of(r, AS_SLOT, column);
     struct walk_heading *week = heading_of(r, AS_WEEK, column);
     const unsigned shift = r->table.found->facts.shift;
-    return (struct listed_hour){.place = sheet_place(r->walk.sheet, r->walk.row, column),
+    const struct whole_cell *cell = &r->columns[column].cell;
+    return (struct listed_hour){.place = sheet_place(r->walk.sheet, cell->row, cell->column),
         .class_title = class != NULL ? meaning_of(r, class).class_title : r->table.class_title,
         .weekday = weekday != NULL ? meaning_of(r, weekday).weekday : r->table.weekday,
         .slot = slot != NULL ? meaning_of(r, slot).slot : 0,
@@ -230,6 +260,22 @@ static void begin_lesson(
     *lesson = (struct open_lesson){.at = at, .row = r->walk.row, .column = column};
 }
 
+/* A merged cell counts once in each lesson that it covers. Returns false if the lesson has it. */
+static bool take_cell(const struct lesson_reading *r, size_t column, struct open_lesson *lesson)
+{
+    const char *text = r->columns[column].cell.text;
+    const bool is_covered = sheet_text(r->walk.sheet, r->walk.row, column)[0] == '\0';
+    for (size_t i = 0; is_covered && i < LESSON_CELLS_MAX; i++) {
+        if (lesson->taken[i] == text) {
+            return false;
+        }
+    }
+    if (text[0] != '\0') {
+        lesson->taken[lesson->taken_count++ % LESSON_CELLS_MAX] = text;
+    }
+    return true;
+}
+
 /* «5А Алгебра». The subject may also stand beside the teacher, or above the table. */
 static void read_lesson_of_teacher(
     struct lesson_reading *r, size_t column, struct open_lesson *lesson, struct listed_hour at)
@@ -299,16 +345,17 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
     const size_t row = r->walk.row;
     const struct walk_heading *slot = heading_of(r, AS_SLOT, r->walk.first_value);
     const bool is_first = lesson == &r->columns[column].lesson;
-    const bool is_covered = sheet_text(sheet, row, column)[0] == '\0';
     const char *lines = sheet_lines(sheet, row, column);
     for (unsigned count = 0; lines != NULL && count <= TIMETABLE_SLOTS_MAX; count++) {
         struct listed_hour at = position;
         const char *text = timetable_cell_slot(timetable_cell_lesson(&lines, r->notes), &at.slot);
         if (lesson->at.place.row == 0 || !is_same(&lesson->at, &at)) {
             begin_lesson(r, lesson, at, column);
-        } else if (is_covered && text[0] != '\0' && lesson->cell.subjects.count > 0) {
+        }
+        if (!take_cell(r, column, lesson) && count == 0) {
             return;
-        } else if (text[0] == '\0' && r->has_tall_lessons && is_first && lesson->cell.pieces == 1 &&
+        }
+        if (text[0] == '\0' && r->has_tall_lessons && is_first && lesson->cell.pieces == 1 &&
             slot != NULL && slot->row < row && slot->last_row == row) {
             lesson->cell.piece_of[0] = 1; /* The upper half alone is the first group. */
         }
@@ -355,47 +402,40 @@ static void read_room(
     }
 }
 
-/* A merged cell counts once. */
-static void read_detail(struct lesson_reading *r, size_t column, struct open_lesson *lesson)
-{
-    const struct sheet *sheet = r->walk.sheet;
-    const markup_role role = markup_role_at(sheet, r->walk.row, column);
-    struct timetable_cell *cell = &lesson->cell;
-    const char *own = sheet_text(sheet, r->walk.row, column);
-    const char *spread = sheet_spread(sheet, r->walk.row, column);
-    struct timetable_cell alone = {0};
-    if (own[0] == '\0' &&
-        (spread == sheet_spread(sheet, r->walk.row, column - 1) ||
-            (spread == sheet_spread(sheet, r->walk.row - 1, column) &&
-                markup_role_at(sheet, r->walk.row - 1, column) != role))) {
-        return;
-    }
-    const char *split =
-        role != AS_GROUP && role != AS_WEEK ? split_of(r, column, role, spread) : NULL;
-    timetable_cell_read_as(&alone, role == AS_DETAILS ? spread : "", split, r->notes);
-    if (split != NULL) {
-        if (own[0] != '\0' || cell->teachers.count + cell->rooms.count == 0) {
-            (alone.subjects.count > 0 ? timetable_cell_read_next : timetable_cell_read_as)(
-                cell, spread, split, r->notes);
-        }
-    } else if (alone.teachers.count > 0) {
-        timetable_cell_read(cell, cell->teachers.count == 0 ? spread : own, r->notes);
-    } else if (role == AS_TEACHER) {
-        timetable_cell_take(
-            cell, &cell->teachers, cell->teachers.count == 0 ? spread : own, r->notes);
-    } else if (role == AS_GROUP) {
-        timetable_cell_take_group(cell, own, r->notes);
-    } else if (role == AS_WEEK) {
-        (void)timetable_cell_week(
-            spread, &cell->weeks[cell->subjects.count - (cell->subjects.count > 0)]);
-    } else {
-        read_room(r, column, lesson, cell->rooms.count == 0 ? spread : own);
-    }
-}
-
 static bool is_detail(markup_role role)
 {
     return role == AS_TEACHER || (role >= AS_ROOM && role <= AS_WEEK);
+}
+
+/* A merged cell has the role of its first cell. */
+static void read_detail(struct lesson_reading *r, size_t column, struct open_lesson *lesson)
+{
+    const struct whole_cell *whole = &r->columns[column].cell;
+    const markup_role role = markup_role_at(r->walk.sheet, whole->row, whole->column);
+    const char *text = whole->text;
+    struct timetable_cell *cell = &lesson->cell;
+    struct timetable_cell alone = {0};
+    if (text[0] == '\0' || !is_detail(role) || !take_cell(r, column, lesson)) {
+        return;
+    }
+    const char *split =
+        role != AS_GROUP && role != AS_WEEK ? split_of(r, column, role, text) : NULL;
+    timetable_cell_read_as(&alone, role == AS_DETAILS ? text : "", split, r->notes);
+    if (split != NULL) {
+        (alone.subjects.count > 0 ? timetable_cell_read_next : timetable_cell_read_as)(
+            cell, text, split, r->notes);
+    } else if (alone.teachers.count > 0) {
+        timetable_cell_read(cell, text, r->notes);
+    } else if (role == AS_TEACHER) {
+        timetable_cell_take(cell, &cell->teachers, text, r->notes);
+    } else if (role == AS_GROUP) {
+        timetable_cell_take_group(cell, text, r->notes);
+    } else if (role == AS_WEEK) {
+        (void)timetable_cell_week(
+            text, &cell->weeks[cell->subjects.count - (cell->subjects.count > 0)]);
+    } else {
+        read_room(r, column, lesson, text);
+    }
 }
 
 /* All columns of one class and time make one lesson: its groups, teachers and rooms. */
@@ -551,6 +591,7 @@ static void read_rows(struct lesson_reading *r)
             teaching_load_read_row(r->list, walk, r->notes);
             continue;
         }
+        find_whole_cells(r);
         read_margin(r);
         for (size_t column = 0; r->is_list && column < walk->sheet->width; column++) {
             if (walk_has_value(walk, column)) {
@@ -563,7 +604,7 @@ static void read_rows(struct lesson_reading *r)
     }
     for (size_t column = 0; column < walk->sheet->width; column++) {
         end_lesson(r, &r->columns[column].lesson);
-        r->columns[column].owner = NULL;
+        r->columns[column] = (struct lesson_column){0};
     }
 }
 
