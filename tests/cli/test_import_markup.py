@@ -173,6 +173,15 @@ def texts_of_lessons(count, node):
         found = cells(load(rows, **{"split-ОГЭ_2026": "ОГЭ 2026"}))
         count.expect("  also in a list, and in a grid of teachers", found["пн, 1", "5А"].startswith("ОГЭ 2026"), found)
 
+    rows = ["День;Урок;5А", "Пн;1;Физика, Химия Ким А. А., Цой И. Л.", ";;История Ким А. А."]
+    result = load(rows)
+    count.expect("teachers who are not recorded are a warning", result.has("warnings", "Ким А. А. / Цой И. Л."), result)
+    key = "split-Физика%2C_Химия_Ким_А._А.%2C_Цой_И._Л."
+    result = load(rows, **{key: "Физика / Химия|Цой И. Л. / Ким А. А.||фм1 / хб 2"})
+    count.expect("  which a split ends", not result.has("warnings", "check the groups"), result)
+    count.expect("  and its groups keep their names", {note.get("name") for note in result.json["new"]} >=
+                 {"5А группа фм1, Физика", "5А группа хб 2, Химия"}, result)
+
     rows = ["День;Урок;11И (физ);11И (хим);11А (ист)", "Пн;1;Физика;Химия;История"]
     result = load(rows)
     count.expect("headings that become one class are asked about", result.code == 0 and proposed(result) ==

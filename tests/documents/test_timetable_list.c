@@ -111,6 +111,70 @@ static void test_what_a_cell_says(void **state)
     }
 }
 
+/* Some of these words, each once, in any order and with any signs between them. */
+static const char *random_text(const char *const *words, size_t count, unsigned seed)
+{
+    static const char *const signs[] = {" ", " ", ", ", " / ", " - "};
+    const char *text = words[0];
+    for (size_t i = 1, first = (size_t)rand_r(&seed); i < count; i++) {
+        if (rand_r(&seed) % 3 == 0) {
+            ADD(text, "%s%s", signs[rand_r(&seed) % 5], words[1 + (first + 3 * i) % (count - 1)]);
+        }
+    }
+    return text;
+}
+
+static void test_each_word_of_a_lesson_is_recorded_or_named(void **state)
+{
+    static const char *const words[] = {"Химия", "Физика", "Цой И. Л.", "Ким А. А.", "Юн Б. Б.",
+        "214", "305", "гр.7", "гр.8", "девочки", "проект"};
+    size_t clean = 0;
+    (void)state;
+    for (unsigned seed = 1; seed <= 10 * SEEDS; seed++) {
+        arena_reset(&arena);
+        const char *text = random_text(words, sizeof words / sizeof *words, seed);
+        const char *told = read_file(notes_format(&notes, "День\tУрок\t5А\nПн\t1\t%s\n", text));
+        clean += notes.count == 0;
+        for (size_t i = 0; i < notes.count; i++) {
+            ADD(told, "%s", notes.at[i].kind == NOTE_WARNING ? notes.at[i].text : "");
+        }
+        for (size_t i = 0; i < sizeof words / sizeof *words && !list.has_unclear; i++) {
+            const char *word = words[i] + (strstr(words[i], "гр.") != NULL ? strlen("гр.") : 0);
+            if (strstr(text, words[i]) != NULL && strstr(told, word) == NULL) {
+                fail_msg("seed %u: %s loses %s", seed, text, words[i]);
+            }
+        }
+    }
+    assert_true(clean > SEEDS);
+}
+
+static void test_a_doubtful_split_is_named_once(void **state)
+{
+    static const char *const cases[][2] = {
+        /* Both lists may be in the order of the alphabet, so the order pairs nothing. */
+        {"Физика, Химия Ким А. А., Цой И. Л.", "Учителей «Ким А. А. / Цой И. Л.» не запишем"},
+        {"Алгебра гр.1 210, гр.2 310, гр.3 209 Химия 307",
+            "Группы «1 / 2 / 3» не запишем. Кабинетов"},
+        {"Физика / Химия гр.1", "Группы «1» не запишем"},
+        {"Алгебра 210, 310", "несколько кабинетов, а групп нет"},
+        {"Труд / Химия / Физика 210 310", "Кабинетов не столько"},
+        {"Труд / Химия 210/310", NULL},
+        {"Труд / Химия 210", NULL},
+        {"Труд Ким А. А., Цой И. Л. 210, 310", NULL},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        (void)read_file(
+            notes_format(&notes, "День\tУрок\t5А\nПн\t1\t%s\n\t2\t%s\n", cases[i][0], cases[i][0]));
+        assert_int_equal(notes.count, cases[i][1] != NULL);
+        if (cases[i][1] != NULL) {
+            assert_noted(NOTE_WARNING, 2, cases[i][1]);
+        }
+    }
+    (void)read_file("День;Урок;5А;Каб.\nПн;1;Труд 210;14\n;;Химия;7\n");
+    assert_noted(NOTE_WARNING, 2, "Кабинетов не столько");
+}
+
 /* ---- one timetable in many shapes ---- */
 
 static const char *const class_names[CLASSES] = {"5А", "5Б", "10А"};
@@ -745,6 +809,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(test_what_a_cell_says),
+        TEST_WITH_FIXTURE(test_each_word_of_a_lesson_is_recorded_or_named),
+        TEST_WITH_FIXTURE(test_a_doubtful_split_is_named_once),
         TEST_WITH_FIXTURE(test_every_letter_may_be_an_initial),
         TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
         TEST_WITH_FIXTURE(test_a_merged_cell_counts_once_for_each_class_and_lesson),

@@ -244,6 +244,17 @@ static void cells_of_xlsx(void **state)
     assert_refused(xlsx_of("", "", "<row><c t='s'><v>0</v></c></row>"), "damaged");
 }
 
+static void merged_cells_with_one_shared_string_stay_apart(void **state)
+{
+    (void)state;
+    assert_read(xlsx_of("", "<si><t>a</t></si>",
+                    "<row><c t='s'><v>0</v></c><c r='C1' t='s'><v>0</v></c></row></sheetData>"
+                    "<mergeCells><mergeCell ref='A1:B1'/></mergeCells><sheetData>"),
+        "[Л] 1:a|a|a");
+    assert_ptr_equal(sheet_spread(book.sheets, 0, 1), sheet_text(book.sheets, 0, 0));
+    assert_ptr_not_equal(sheet_spread(book.sheets, 0, 1), sheet_text(book.sheets, 0, 2));
+}
+
 static void what_programs_export_as_xls(void **state)
 {
     (void)state;
@@ -484,6 +495,7 @@ int main(void)
         TEST_WITH_FIXTURE(any_table_survives_any_way_of_saving),
         TEST_WITH_FIXTURE(what_libreoffice_saves),
         TEST_WITH_FIXTURE(cells_of_xlsx),
+        TEST_WITH_FIXTURE(merged_cells_with_one_shared_string_stay_apart),
         TEST_WITH_FIXTURE(what_programs_export_as_xls),
         TEST_WITH_FIXTURE(a_document_is_read_as_it_is_shown),
         TEST_WITH_FIXTURE(a_zip_of_files),

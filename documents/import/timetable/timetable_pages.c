@@ -426,7 +426,7 @@ void timetable_place_lessons(struct timetable_load *load)
         lesson.subject = lesson.class->id != 0 ? timetable_subject_of(load, hour) : NULL;
         if (lesson.subject != NULL && lesson.subject->id != 0) {
             const char *digits = strpbrk(hour->group, "0123456789");
-            lesson.label = digits == NULL
+            lesson.label = digits == NULL || hour->has_own_group
                 ? hour->group
                 : job_format(load->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
             lesson.teacher = timetable_teacher_of(load, hour, lesson.subject);

@@ -9,6 +9,7 @@
 enum { WORDS_MAX = 60, ROOM_SIZE_MAX = 8 };
 
 static const char HALLS[] = "спортзал|спзал|с/з|сп/з|зал|стадион|бассейн|мастерская|актзал";
+static const char GROUPS[] = "гр|группа|подгруппа|подгр|п/г|group";
 static const char ODD[] = "неч|нечет|нечетная|нечетн|числитель|числ|odd";
 static const char EVEN[] = "чет|четная|четн|знаменатель|знам|even";
 
@@ -184,21 +185,20 @@ static bool is_time(const char *word)
 static size_t take_detail(
     struct timetable_cell *cell, const struct words *words, size_t i, struct notes *notes)
 {
-    static const char group[] = "гр|группа|подгруппа|подгр|п/г|group";
     static const char room[] = "каб|кабинет|к|ауд|room";
     const char *piece = word_at(words, i);
     const char *next = word_at(words, i + 1);
     int digits = (int)strspn(piece, "0123456789");
-    if (digits == 1 && (value_is(next, group) || value_is(piece + digits, group))) {
+    if (digits == 1 && (value_is(next, GROUPS) || value_is(piece + digits, GROUPS))) {
         push(cell, &cell->groups, notes_format(notes, "%.*s", digits, piece));
-        return value_is(next, group) ? 2 : 1;
+        return value_is(next, GROUPS) ? 2 : 1;
     }
     const size_t numeral = piece[0] == '-' ? strspn(piece + 1, "I") : 0;
     if ((piece[0] == ':' && isdigit((unsigned char)piece[1])) || numeral > 0) {
         push(cell, &cell->groups, numeral > 0 ? notes_format(notes, "%zu", numeral) : piece + 1);
         return 1;
     }
-    bool is_group = value_is(piece, group);
+    bool is_group = value_is(piece, GROUPS);
     if ((is_group || value_is(piece, room)) && isdigit((unsigned char)next[0])) {
         push(cell, is_group ? &cell->groups : &cell->rooms, next);
         return 2;
@@ -209,7 +209,7 @@ static size_t take_detail(
     }
     if ((value_is(piece, "спортивный|актовый|спорт|малый|большой") && value_is(next, "зал")) ||
         (value_is(piece, HALLS) && strlen(next) == 1 && isdigit((unsigned char)next[0]) &&
-            !value_is(word_at(words, i + 2), group))) {
+            !value_is(word_at(words, i + 2), GROUPS))) {
         push(cell, &cell->rooms, joined(words, i, 2, notes));
         return 2;
     }
@@ -279,8 +279,10 @@ void timetable_cell_read_as(
     if (split == NULL) {
         return;
     }
-    for (size_t i = cell->subjects.count; i < CELL_PARTS_MAX; i++) {
-        cell->weeks[i] = guess.weeks[i - cell->subjects.count];
+    const size_t subjects = cell->subjects.count;
+    const size_t groups = cell->groups.count;
+    for (size_t i = subjects; i < CELL_PARTS_MAX; i++) {
+        cell->weeks[i] = guess.weeks[i - subjects];
     }
     for (size_t field = 0; field < sizeof fields / sizeof *fields && *split != '\0';) {
         const char *slash = strstr(split, " / ");
@@ -297,6 +299,12 @@ void timetable_cell_read_as(
         }
         field += is_last;
         split = next;
+    }
+    cell->has_own_groups |= cell->groups.count > groups;
+    /* The names hold also if another cell of the lesson names no group. */
+    const size_t added = cell->subjects.count - subjects;
+    for (size_t i = 0; added == cell->groups.count - groups && i < added; i++) {
+        cell->own_groups[subjects + i] = cell->groups.at[groups + i];
     }
 }
 
@@ -316,13 +324,15 @@ const char *timetable_cell_split(const struct timetable_cell *cell, struct notes
         parts_text(&cell->groups, notes));
 }
 
-/* The rooms from this one on become one: «12/14». */
-static void join_rooms(struct cell_parts *rooms, size_t from, struct notes *notes)
+/* The rooms from this one on become one: «12/14». Returns whether there were several. */
+static bool join_rooms(struct cell_parts *rooms, size_t from, struct notes *notes)
 {
+    const bool has_several = rooms->count > from + 1;
     for (; rooms->count > from + 1; rooms->count--) {
         const char **last = &rooms->at[rooms->count - 2];
         *last = notes_format(notes, "%s/%s", last[0], last[1]);
     }
+    return has_several;
 }
 
 void timetable_cell_read_next(
@@ -344,7 +354,7 @@ void timetable_cell_read_next(
     }
     if (alone.subjects.count > 0) {
         cell->piece_begins = before;
-        join_rooms(&cell->rooms, before - 1, notes);
+        cell->has_odd_rooms |= join_rooms(&cell->rooms, before - 1, notes);
     }
     timetable_cell_read_as(cell, text, split, notes);
     cell->pieces++;
@@ -462,17 +472,88 @@ static bool is_together(const struct timetable_cell *cell)
     return is_same;
 }
 
+/* The parts that are not among the recorded ones. Two groups "1" are told apart by their address.
+ */
+static const char *lost_parts(
+    const struct cell_parts *parts, const struct cell_parts *recorded, struct notes *notes)
+{
+    struct cell_parts lost = {0};
+    for (size_t i = 0; i < parts->count; i++) {
+        size_t at = 0;
+        while (at < recorded->count && recorded->at[at] != parts->at[i]) {
+            at++;
+        }
+        if (at == recorded->count) {
+            lost.at[lost.count++] = parts->at[i];
+        }
+    }
+    return parts_text(&lost, notes);
+}
+
+/* One correction holds for all cells with a text, so one warning is enough. */
+static void warn_once(struct place place, const char *text, struct notes *notes)
+{
+    for (size_t i = 0; i < notes->count; i++) {
+        if (strcmp(notes->at[i].text, text) == 0) {
+            return;
+        }
+    }
+    notes_add(notes, NOTE_WARNING, place, "%s", text);
+}
+
+/* Each word of a lesson is in one of its parts, and each part is recorded or named here. */
+static void check_parts(const struct timetable_cell *cell, const struct timetable_cell *recorded,
+    struct place place, struct notes *notes)
+{
+    const char *teachers = lost_parts(&cell->teachers, &recorded->teachers, notes);
+    const char *groups = lost_parts(&cell->groups, &recorded->groups, notes);
+    const char *doubts = "";
+    if (teachers[0] != '\0') {
+        doubts = notes_format(notes,
+            NOTES_IN(notes, " The teachers %s are not recorded.", " Учителей «%s» не запишем."),
+            notes_excerpt(notes, teachers));
+    }
+    if (groups[0] != '\0') {
+        doubts = notes_format(notes,
+            NOTES_IN(notes, "%s The groups %s are not recorded.", "%s Группы «%s» не запишем."),
+            doubts, notes_excerpt(notes, groups));
+    }
+    /* This is usual and loses nothing, so one warning stands for all such lessons. */
+    if (recorded->has_odd_rooms && recorded->groups.count == 1 && doubts[0] == '\0') {
+        warn_once(place,
+            NOTES_IN(notes,
+                "this lesson has several rooms and no groups. Each such lesson is recorded as one, "
+                "with all its rooms",
+                "У этого урока несколько кабинетов, а групп нет. Каждый такой урок запишем как "
+                "один, со всеми его кабинетами"),
+            notes);
+        return;
+    }
+    if (recorded->has_odd_rooms) {
+        doubts = notes_format(notes,
+            NOTES_IN(notes, "%s It has not as many rooms as groups.",
+                "%s Кабинетов не столько, сколько групп."),
+            doubts);
+    }
+    if (doubts[0] != '\0') {
+        warn_once(place,
+            notes_format(notes,
+                NOTES_IN(notes,
+                    "check the groups of the lesson '%s'.%s The answer split-TEXT names the "
+                    "subject, teacher and room of each group",
+                    "Проверьте группы урока «%s».%s На шаге «Лист» выберите клетку, нажмите "
+                    "«Поправить предмет, учителя или кабинет» и впишите их для каждой группы"),
+                notes_excerpt(notes, parts_text(&cell->subjects, notes)), doubts),
+            notes);
+    }
+}
+
 bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
     struct timetable_list *list, struct notes *notes)
 {
     const size_t subjects = is_together(cell) ? 1 : cell->subjects.count;
     const size_t teachers = cell->is_unpaired ? 0 : cell->teachers.count;
     const size_t count = subjects > teachers ? subjects : teachers;
-    if (cell->is_unpaired) {
-        notes_add(notes, NOTE_NOT_READ, at->place, "%s",
-            NOTES_IN(notes, "the teachers: commas do not tell who has which subject, a slash does",
-                "учителя: по запятым не понять, кто что ведёт. Разделите группы косой чертой"));
-    }
     const bool has_too_many = cell->has_too_many ||
         (subjects > 0 && cell->has_guessed_room && cell->room_columns > count &&
             cell->room_columns > cell->subjects.count);
@@ -494,11 +575,15 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         return count == 0 && !has_too_many && cell->rooms.count == 0;
     }
     struct cell_parts rooms = cell->rooms;
+    struct timetable_cell recorded = {.has_odd_rooms = cell->has_odd_rooms};
     if (subjects < cell->subjects.count) {
         rooms.count = 1;
     } else if (rooms.count > count) {
         /* Nothing tells which room is whose, unless the last group has its own cell. */
-        join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
+        recorded.has_odd_rooms |=
+            join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
+    } else if (rooms.count > 1 && rooms.count < count && cell->piece_begins < rooms.count) {
+        recorded.has_odd_rooms = true;
     }
     for (size_t i = 0; i < count; i++) {
         struct listed_hour hour = *at;
@@ -509,11 +594,18 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         hour.teacher = teachers > 0 ? part_of(&cell->teachers, i) : at->teacher;
         hour.room = rooms.count > 0 ? part_of(&rooms, i) : at->room;
         hour.group = cell->groups.count == count ? cell->groups.at[i] : count == 1 ? at->group : "";
+        if (count == cell->subjects.count && cell->own_groups[i] != NULL) {
+            hour.group = cell->own_groups[i];
+        }
         const size_t piece = count == subjects && week == 0 ? cell->piece_of[i] : 0;
         if (hour.group[0] == '\0' && (piece > 0 || (count > 1 && (week == 0 || subjects == 1)))) {
             hour.group = notes_format(notes, "%zu", piece > 0 ? piece : i + 1);
         }
+        hour.has_own_group = cell->has_own_groups && !value_has(hour.group, GROUPS);
         timetable_list_add(list, &hour, notes);
+        push(&recorded, &recorded.teachers, hour.teacher);
+        push(&recorded, &recorded.groups, hour.group);
     }
+    check_parts(cell, &recorded, at->place, notes);
     return true;
 }
