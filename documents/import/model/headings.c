@@ -190,6 +190,10 @@ static const char *ask(void *arg, const struct text_question *question)
         note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
         note->about = text;
         (void)job_ask(l, note, key, word_question(l, note, question));
+        if (l->book.count > 1 && question->topic == ASK_HEADING && question->place.sheet != NULL) {
+            note->text = job_format(l, SAY(l, "%s (sheet \"%s\")", "%s (Лист \"%s\")"), note->text,
+                question->place.sheet);
+        }
         lookup_add(l, &l->shown, known, note);
     }
     if (note != NULL && is_sign && !note->is_answered &&

@@ -127,6 +127,14 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
     return table->is_left_out ? NULL : setting.value;
 }
 
+/* The portal names the file once, above all questions, and may show them beside another sheet. */
+static const char *place_text(struct lists *l, struct place place)
+{
+    place.file = NULL;
+    place.sheet = l->book.count > 1 ? place.sheet : NULL;
+    return notes_place(&l->notes, place);
+}
+
 bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
 {
     struct markup_count count;
@@ -134,8 +142,7 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
     const bool is_misunderstood = markup_is_misunderstood(table->found, &count);
     bool is_waiting = !table->is_left_out && is_misunderstood && shown_wait_for_signs(l, table);
     if (!table->is_left_out && !is_waiting && (is_misunderstood || has_unclear)) {
-        const char *first = notes_place(&l->notes,
-            (struct place){.row = count.first_wrong.row, .column = count.first_wrong.column});
+        const char *first = place_text(l, count.first_wrong);
         shown_offer(
             l, &choices, "omit", SAY(l, "load the rest", "Пропустить их, загрузить остальное"));
         (void)shown_settle(l, table,
@@ -166,7 +173,10 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
 
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question)
 {
-    const char *unknown = table->found->unknown;
+    const struct found_table *found = table->found;
+    const char *unknown = found->unknown;
+    question = job_format(l, SAY(l, "%s (the table at %s)", "%s (Таблица: %s)"), question,
+        place_text(l, sheet_place(found->sheet, found->begin, SHEET_WHOLE)));
     return unknown == NULL
         ? question
         : job_format(l,
