@@ -17,6 +17,7 @@ struct marks_reading {
     bool is_list;          /* The days stand in a column. */
     bool has_months, has_year_mark, has_means;
     size_t digits, numbers; /* How many values are one digit, and how many are longer numbers. */
+    struct listed_mark undated; /* The last one with neither a day nor a period. */
     bool has_said_plus, has_said_lack, has_said_year;
 };
 
@@ -340,15 +341,30 @@ static void add_mark(struct marks_reading *r, struct listed_mark mark)
     }
 }
 
-/* Beside days, a mark that lacks its day is no final mark. */
-static bool lacks_day(struct marks_reading *r, const struct marks_about *about, struct place place)
+/* A mark with neither a day nor a period may be the final mark of the table's period. But it is
+ * none beside days, or beside another such mark of its pupil and subject. */
+static bool lacks_day(struct marks_reading *r, const struct marks_about *about, size_t column,
+    const struct marked_pupil *pupil)
 {
-    const bool lacks = about->day == 0 && !value_has_period(about->period) && !about->is_final &&
-        r->table->has_days;
+    const struct place place = sheet_place(r->walk->sheet, r->walk->row, column);
+    const struct marks_header *guessed = r->table->found->head->columns;
+    if (about->day != 0 || value_has_period(about->period) || about->is_final) {
+        return false;
+    }
+    const bool lacks = r->table->has_days ||
+        (r->undated.place.row == place.row && r->undated.pupil == pupil &&
+            r->undated.subject == about->subject);
+    r->undated = (struct listed_mark){place, pupil, .subject = about->subject};
+    r->table->doubts_finals |=
+        !lacks && (guessed == NULL || guessed->columns[column].role != AS_VALUE);
     if (lacks && !r->has_said_lack) {
         notes_add(r->notes, NOTE_FAULT, place, "%s",
-            NOTES_IN(r->notes, "nothing names the day or the period of this mark",
-                "Не сказано, за какой день или период эта отметка"));
+            NOTES_IN(r->notes,
+                "nothing names the day or the period of this mark. Marks of lessons cannot be "
+                "loaded without their days: mark the days or the period, or do not read these "
+                "cells",
+                "Не сказано, за какой день или период эта отметка. Текущие отметки без дат "
+                "загрузить нельзя: покажите на листе дни или период либо не читайте эти клетки"));
         r->has_said_lack = true;
     }
     return lacks;
@@ -433,7 +449,7 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
         refuse_cell(r, text, place);
         return VALUE_WRONG;
     }
-    if (lacks_day(r, &about, place)) {
+    if (lacks_day(r, &about, column, pupil)) {
         return VALUE_WAITING;
     }
     if (marks.has_sign && !r->has_said_plus) {

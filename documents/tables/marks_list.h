@@ -44,6 +44,7 @@ struct marks_table {
     /* What the header leaves open. */
     bool needs_month;    /* It does not name the month of its first day. */
     bool has_odd_months; /* A day falls where the header names no next month. */
+    bool doubts_finals;  /* A person has marked cells that have no day and no period over them. */
     bool has_days, has_days_in_rows, has_subjects_in_rows;
     struct listed_mark *at;
     size_t count, room;

@@ -135,7 +135,8 @@ static bool may_have_mark(struct old_marks *m, const struct cell *cell, struct o
     return true;
 }
 
-/* Returns false if the file has this mark twice. Two that differ are a fault. */
+/* Returns false if the file has this mark twice. Two that differ are a fault. Equal final marks
+ * are named: they may be marks of lessons that have lost their days. */
 static bool is_first(
     struct old_marks *m, const struct cell *cell, uint64_t given_for, const struct old_value *value)
 {
@@ -157,6 +158,10 @@ static bool is_first(
             SAY(l, "%s has another mark for the same in %s",
                 "%s: за то же самое стоит другая отметка (%s)"),
             holdings_person_name(l, cell->pupil), notes_place(&l->notes, seen->place));
+    } else if (cell->is_final) {
+        old_leave_out(m, cell->place, "%s",
+            SAY(l, "the file has this final mark more than once, and only the first one counts",
+                "эта итоговая отметка стоит в файле несколько раз, считаем только первую"));
     }
     return false;
 }

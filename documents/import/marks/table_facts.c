@@ -253,7 +253,9 @@ static bool settle_subject(struct tables *t, const struct listed_mark *mark)
 static bool settle_period(struct tables *t)
 {
     struct lists *l = t->l;
-    const struct value_period said = t->table.found->facts.period;
+    const bool is_doubted = t->table.doubts_finals;
+    const struct value_period said =
+        is_doubted ? (struct value_period){0} : t->table.found->facts.period;
     struct job_choice **choices = choices_of_year(t, EVENT_KIND(PERIOD_DEFINED));
     Zhurnal__V1__PeriodDefined named = ZHURNAL__V1__PERIOD_DEFINED__INIT;
     char text[WORDS_SIZE];
@@ -272,8 +274,19 @@ static bool settle_period(struct tables *t)
     value = settle(t,
         (struct shown_setting){"period", SAY(l, "period", "Период"), value,
             value_has_period(t->table.found->own.period), *choices,
-            .question = shown_question(l, t->shown,
-                SAY(l, "for which period are these marks?", "За какой период эти отметки?"))});
+            .question = is_doubted
+                ? SAY(l,
+                      "these marks have no day and no period over them. Marks of lessons cannot be "
+                      "loaded without their days: mark the days, or do not read these cells. If "
+                      "they are final marks, for which period?",
+                      "Над этими отметками нет ни дня, ни периода. Текущие отметки без дат "
+                      "загрузить "
+                      "нельзя: покажите на листе дни или не читайте эти клетки. Если это итоговые, "
+                      "то за какой период?")
+                : shown_question(l, t->shown,
+                      SAY(l, "for which period are these marks?", "За какой период эти отметки?")),
+            /* Tables of different periods must not share the answer. */
+            .shared_by = is_doubted ? t->shown->key : NULL});
     (void)value_period(value != NULL ? value : "", &t->period);
     return !value_has_period(said);
 }
