@@ -662,6 +662,13 @@ const PASTED = {
 				await idle(secretary);
 				assert.equal(await found(), 'отметок 3');
 
+				await secretary.click('text=Разметить заново');
+				await idle(secretary);
+				assert.equal(await found(), undefined);
+				await secretary.click('text=Отменить последнее');
+				await idle(secretary);
+				assert.equal(await found(), 'отметок 3');
+
 				await school.reload(secretary);
 				await paste(secretary, 'load/marks', rows(28));
 				await secretary.click('.band:has-text("<b>журнал") >> text=Применить');

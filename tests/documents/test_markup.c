@@ -166,6 +166,16 @@ static void a_row_that_is_read_after_all_keeps_its_pupil(void **state)
     assert_string_equal(marks(text, "3:3=value "), "Ким 0902 5*0\nЮн 0902 2*0\n");
 }
 
+static void a_column_that_reaches_no_cell_says_why(void **state)
+{
+    static const char text[] = "ФИО;02.09;03.09\nКим Ян;5\nПримечание: после болезни;;4\n";
+    (void)state;
+    (void)marks(text, "B:B=value ");
+    assert_int_equal(notes.counts[NOTE_WARNING], 0);
+    assert_string_equal(marks(text, "C:C=value "), "Ким 0902 5*0\n");
+    assert_said(NOTE_WARNING, "C1:C has changed nothing");
+}
+
 static void no_value_goes_to_the_heading_beside_its_own(void **state)
 {
     static const char text[] = "ФИО;02.09;03.09\nКим Ян;5;4\nЛи Ада;2;3\n;1;1\n";
@@ -586,6 +596,7 @@ int main(void)
         TEST_WITH_FIXTURE(ranges_are_written_as_in_a_spreadsheet),
         TEST_WITH_FIXTURE(a_gesture_holds_for_like_pages),
         TEST_WITH_FIXTURE(a_row_that_is_read_after_all_keeps_its_pupil),
+        TEST_WITH_FIXTURE(a_column_that_reaches_no_cell_says_why),
         TEST_WITH_FIXTURE(one_heading_among_empty_cells_holds_for_them),
         TEST_WITH_FIXTURE(no_value_goes_to_the_heading_beside_its_own),
         TEST_WITH_FIXTURE(a_band_above_a_header_holds_for_its_table),

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TWIN_ROWS_MAX = 300 };
+enum { TWIN_ROWS_MAX = 300, TAIL_MAX = 16 };
 
 /* ---- ranges ---- */
 
@@ -61,13 +61,30 @@ static bool begin_alike(const struct sheet *a, size_t row_a, const struct sheet 
         gestures_are_twins(sheet_text(a, row_a, first), sheet_text(b, row_b, first));
 }
 
-/* Rows of data begin with a number, or like their neighbours. */
+/* Each line of a header may repeat its first cell, so only the first of such rows begins a page. */
+static bool begins_page(
+    const struct sheet *sheet, size_t row, const struct sheet *other, size_t other_top)
+{
+    return begin_alike(sheet, row, other, other_top) &&
+        !begin_alike(sheet, row - 1, other, other_top);
+}
+
+static bool is_first_wide(const struct sheet *sheet, size_t row)
+{
+    while (row > 0 && table_filled(sheet, row - 1, &(size_t){0}) <= 1) {
+        row--;
+    }
+    return row == 0;
+}
+
+/* Rows of data begin with a number, or like their neighbours, and have a header above them. */
 static bool may_top_page(const struct sheet *sheet, size_t row)
 {
     size_t first;
     return table_filled(sheet, row, &first) > 1 &&
         !value_number(sheet_text(sheet, row, first), &(unsigned){0}) &&
-        !begin_alike(sheet, row, sheet, row + 1) && !begin_alike(sheet, row, sheet, row - 1);
+        (is_first_wide(sheet, row) ||
+            (!begin_alike(sheet, row, sheet, row + 1) && !begin_alike(sheet, row, sheet, row - 1)));
 }
 
 size_t gestures_page_top(const struct sheet *sheet)
@@ -77,7 +94,7 @@ size_t gestures_page_top(const struct sheet *sheet)
     for (size_t row = 0; row < sheet->row_count && row < 3; row++) {
         const bool may_top = may_top_page(sheet, row);
         for (size_t at = row + 2; at < TWIN_ROWS_MAX && may_top; at++) {
-            if (begin_alike(sheet, row, sheet, at)) {
+            if (begins_page(sheet, at, sheet, row)) {
                 return row;
             }
         }
@@ -121,13 +138,21 @@ bool gestures_correct(const struct gestures *gestures, const struct sheet *sheet
     return holds;
 }
 
+/* The gestures before this one do not count, because the sheet was marked anew. */
+static size_t first_in_force(const struct gestures *gestures, const struct sheet *sheet)
+{
+    size_t first = gestures != NULL ? gestures->count : 0;
+    while (first > 0 &&
+        !(gestures->at[first - 1].reach == REACH_BLANK &&
+            holds_for(&gestures->at[first - 1], sheet))) {
+        first--;
+    }
+    return first;
+}
+
 bool gestures_blank(const struct gestures *gestures, const struct sheet *sheet)
 {
-    bool holds = false;
-    for (size_t i = 0; gestures != NULL && i < gestures->count && !holds; i++) {
-        holds = gestures->at[i].reach == REACH_BLANK && holds_for(&gestures->at[i], sheet);
-    }
-    return holds;
+    return first_in_force(gestures, sheet) > 0;
 }
 
 /* ---- one range ---- */
@@ -145,6 +170,7 @@ struct marking {
     markup_role role;
     size_t top, left, bottom, right; /* The last two are behind it. */
     bool is_open;                    /* It names columns, and no last row. */
+    bool is_own;                     /* The gesture was made on this sheet. */
     struct notes *notes;
 };
 
@@ -264,6 +290,30 @@ static void mark_cell(const struct marking *m, size_t row, size_t column, const 
     }
 }
 
+/* A person must learn why her columns have reached no filled cell. */
+static void warn_if_idle(const struct marking *m, struct range range)
+{
+    size_t passed = SHEET_WHOLE;
+    for (size_t row = m->bottom; row-- > m->top;) {
+        const bool is_filled = filled_within(m, row, &(const char *){NULL}) > 0;
+        if (is_filled && !passes_over(m, row)) {
+            return;
+        }
+        passed = is_filled && m->header->kinds[row] != TABLE_HEADER && row >= m->header->end
+            ? row
+            : passed;
+    }
+    if (passed != SHEET_WHOLE) {
+        notes_add(m->notes, NOTE_WARNING, sheet_place(m->sheet, passed, SHEET_WHOLE),
+            NOTES_IN(m->notes,
+                "marking %s has changed nothing: a column passes over captions, and over rows that "
+                "are not read. Mark the cells themselves, or mark the sheet anew",
+                "Выделение %s ничего не изменило: столбец обходит заголовки и зачёркнутые строки. "
+                "Выделите сами клетки или разметьте лист заново"),
+            range_text(range, m->notes));
+    }
+}
+
 static void mark_range(struct marking m, struct range range)
 {
     const struct sheet *sheet = m.sheet;
@@ -275,6 +325,9 @@ static void mark_range(struct marking m, struct range range)
     m.right = column_from(sheet, range.right + 1);
     for (size_t row = m.top; row < m.bottom && is_axis(m.role); row++) {
         filled += filled_within(&m, row, &only);
+    }
+    if (m.is_open && m.is_own && m.role != AS_NONE) {
+        warn_if_idle(&m, range);
     }
     only = filled == 1 && !m.is_open && range.right < RANGE_OPEN ? only : NULL;
     for (size_t row = m.top; row < m.bottom && m.left < m.right; row++) {
@@ -320,32 +373,93 @@ static bool mark_bands(const struct marking *m, const struct gesture *gesture)
     return true;
 }
 
+static uint32_t filled_width(const struct sheet *sheet, size_t row)
+{
+    uint32_t width = sheet->width;
+    while (width > 0 && sheet_spread(sheet, row, width - 1)[0] == '\0') {
+        width--;
+    }
+    return width;
+}
+
+/* Whether the heading stands in no column to its left, as «каб.» does beside each class. */
+static bool is_single(const struct sheet *sheet, size_t row, size_t column)
+{
+    const char *text = sheet_text(sheet, row, column);
+    while (column > 0 && strcmp(sheet_text(sheet, row, column - 1), text) != 0) {
+        column--;
+    }
+    return column == 0;
+}
+
+/* Like pages may have different numbers of days, and then end with the same headings: «Ср. балл |
+ * Итог». These columns count from the right, and no other column reaches into them. `own` tops the
+ * page of the gesture, and `row` the other one. */
+static struct range columns_on_page(
+    const struct gesture *gesture, size_t own, const struct sheet *sheet, size_t row)
+{
+    const struct sheet *source = gesture->sheet;
+    const uint32_t own_width = filled_width(source, own);
+    const uint32_t width = filled_width(sheet, row);
+    struct range range = gesture->range;
+    uint32_t own_tail = own_width; /* So many columns stand before these headings. */
+    uint32_t tail = width;
+    while (own_width != width && own_tail > 1 && tail > 1 && width - tail < TAIL_MAX &&
+        strcmp(sheet_text(source, own, own_tail - 1), sheet_text(sheet, row, tail - 1)) == 0 &&
+        is_single(source, own, own_tail - 1)) {
+        own_tail--;
+        tail--;
+    }
+    if (tail == width) {
+        return range;
+    }
+    /* Days may end alike too. A range that takes them all does so on the longer page as well. */
+    const bool takes_all = range.left == own_tail + 1 && range.left < range.right &&
+        strcmp(sheet_text(source, own, own_tail - 1), sheet_text(sheet, row, own_tail - 1)) == 0 &&
+        is_single(source, own, own_tail - 1) && sheet_text(source, own, own_tail - 1)[0] != '\0';
+    const bool is_in_tail = range.left > own_tail && !takes_all;
+    const bool ends_at_tail =
+        range.right > own_tail || (range.right == own_tail && range.left < range.right);
+    range.left = is_in_tail ? range.left - own_tail + tail : range.left;
+    if (range.right < RANGE_OPEN) {
+        range.right = ends_at_tail ? range.right - own_tail + tail
+            : range.right < tail   ? range.right
+                                   : tail;
+    }
+    return range;
+}
+
 static void mark_pages(const struct marking *m, const struct gesture *gesture)
 {
     const struct sheet *source = gesture->sheet;
     const struct sheet *whole = sheet_whole(m->sheet);
     const struct range range = gesture->range;
     const size_t top = gesture->page_top;
-    if (m->is_open || top == source->row_count || range.top < source->rows[top].number) {
+    if (top == source->row_count || (!m->is_open && range.top < source->rows[top].number)) {
         mark_range(*m, range);
+        return;
+    }
+    if (m->is_open) {
+        mark_range(*m, columns_on_page(gesture, top, whole, first_page(whole, source, top)));
         return;
     }
     size_t own = top; /* The top of the page on which the gesture was made. */
     for (size_t row = top; row < source->row_count && source->rows[row].number <= range.top;
          row++) {
-        own = begin_alike(source, row, source, top) ? row : own;
+        own = begins_page(source, row, source, top) ? row : own;
     }
     const uint32_t base = source->rows[own].number;
     for (size_t row = first_page(whole, source, top), next; row < whole->row_count; row = next) {
-        for (next = row + 1; next < whole->row_count && !begin_alike(whole, next, source, top);) {
+        for (next = row + 1; next < whole->row_count && !begins_page(whole, next, source, top);) {
             next++;
         }
         const uint32_t first = whole->rows[row].number;
         const uint32_t last = next < whole->row_count ? whole->rows[next].number - 1 : RANGE_OPEN;
         const uint32_t bottom = range.bottom - base + first;
-        mark_range(*m,
-            (struct range){
-                range.top - base + first, range.left, bottom < last ? bottom : last, range.right});
+        struct range moved = columns_on_page(gesture, own, whole, row);
+        moved.top = range.top - base + first;
+        moved.bottom = bottom < last ? bottom : last;
+        mark_range(*m, moved);
     }
 }
 
@@ -407,11 +521,13 @@ static void mark_lessons(const struct marking *m, struct range range)
 void gestures_apply(
     const struct gestures *gestures, const struct header *header, struct notes *notes)
 {
-    for (size_t i = 0; gestures != NULL && i < gestures->count; i++) {
+    for (size_t i = first_in_force(gestures, header->sheet);
+         gestures != NULL && i < gestures->count; i++) {
         const struct gesture *gesture = &gestures->at[i];
         const struct marking m = {header, header->sheet, gesture->role,
-            .is_open = gesture->range.bottom >= RANGE_OPEN, .notes = notes};
-        if (gesture->reach == REACH_BLANK || !holds_for(gesture, header->sheet)) {
+            .is_open = gesture->range.bottom >= RANGE_OPEN,
+            .is_own = gesture->sheet == sheet_whole(header->sheet), .notes = notes};
+        if (!holds_for(gesture, header->sheet)) {
             continue;
         }
         if (gesture->reach == REACH_EACH) {

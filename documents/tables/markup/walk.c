@@ -179,11 +179,10 @@ static void take_row(struct walk *walk, by_role headings, size_t row, struct row
     }
 }
 
-/* A band that a person has marked between two tables is about the one below it. */
+/* A heading that a person has marked between two tables is about the one below it. */
 static bool heads_table(const struct walk *walk, const struct walk_heading *heading)
 {
-    return heading->is_band && heading->row >= walk->last_data &&
-        walk->sheet->rows[heading->row].markup->is_corrected;
+    return heading->row >= walk->last_data && walk->sheet->rows[heading->row].markup->is_corrected;
 }
 
 /* Forgets the headings that stand above this row: all, or only the narrow ones. */

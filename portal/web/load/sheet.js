@@ -15,7 +15,7 @@ import {splitForm} from './split.js';
  * @typedef {import('./sheet_grid.js').Box} Box
  * @typedef {import('./sheet_grid.js').Place & {markup?: string, saved?: string, isOnlyHere?: boolean, before?: Before}} View
  *   What the person looks at.
- * @typedef {{key: string, box: Box, markup: Markup}} Before The last gesture, and the markup before it.
+ * @typedef {{key: string, role: string, box?: Box, markup: Markup}} Before The last gesture, and the markup before it.
  * @typedef {{kind: keyof ROLES, name: string, markup: Markup, sheets: Sheet[], questions: Note[], waiting?: Set<number>,
  *   about?: (table: string) => string, turn: (sheet: number) => void}} Read
  *   `waiting` has the sheets with a question. about() names what holds for all values of a table. turn() shows another sheet.
@@ -143,7 +143,7 @@ function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
 		// A row or a mark that is left out is that of one pupil, and not of all like sheets.
 		const isHere = view.isOnlyHere || (role === 'none' && !isInEach && box.top > 0 && isOfData),
 			key = `mark-${sheet.sheet}-${isHere ? rangeOf(box) : within && isInEach ? `${within}-each` : `${rangeOf(box)}-like`}`;
-		view.before = {key, box, markup: read.markup};
+		view.before = {key, role, box, markup: read.markup};
 		delete answers[key]; // A later gesture wins, so it goes to the end.
 		choose(key, role);
 	};
@@ -201,8 +201,12 @@ function questionsOf(questions, talk) {
 function actionsOf(sheet, read, view, {answers, choose, redraw}) {
 	const gestures = Object.keys(answers).filter(isGesture);
 	function startAnew() {
-		for (const key of [...gestures, 'markup']) delete answers[key];
-		choose(`mark-${sheet.sheet}-all`, 'none');
+		// The earlier gestures stay: they still hold for other sheets, and «Отменить последнее» brings them back.
+		const key = `mark-${sheet.sheet}-all`;
+		view.before = {key, role: 'none', markup: read.markup};
+		delete answers[key];
+		delete answers.markup;
+		choose(key, 'none');
 	}
 	const save = () =>
 		saveMarkup(read.markup, view.saved || read.name, name => {
@@ -252,12 +256,12 @@ function countsOf(sheet, goTo) {
 }
 
 /**
- * A gesture also holds in like places, so the person must learn what else it has changed.
+ * A gesture also holds in like places, so the person must learn what else it has changed, or why it has changed nothing.
  * @param {Markup} markup
  * @param {Before} before
  * @param {(point: import('./sheet_grid.js').Point) => void} goTo
  */
-function changesOf({view: sheet, sheets}, {box, markup: old}, goTo) {
+function changesOf({view: sheet, sheets}, {role, box = WHOLE, markup: old}, goTo) {
 	if (!sheet || old.view?.sheet !== sheet.sheet) return false;
 	/** @param {Cell & {row: number}} cell */
 	const nameOf = ({row, column}) => rangeOf({top: row, left: column, bottom: row, right: column}),
@@ -265,6 +269,19 @@ function changesOf({view: sheet, sheets}, {box, markup: old}, goTo) {
 	for (const cell of cellsIn(sheet, box)) roles.delete(nameOf(cell));
 	const cells = cellsIn(sheet, WHOLE).filter(cell => (roles.get(nameOf(cell)) ?? cell.role) !== cell.role),
 		others = sheets.filter(({number, ranges}) => number !== sheet.sheet && `${ranges}` !== `${old.sheets.find(s => s.number === number)?.ranges}`);
+	if (!others.length && JSON.stringify(sheet.rows) === JSON.stringify(old.view.rows))
+		return (
+			cellsIn(sheet, box).some(cell => cell.role !== role) &&
+			h(
+				'p.under.changes',
+				{role: 'status'},
+				'Ничего не изменилось. ',
+				box.top
+					? 'Проверьте ответы о заголовках этих клеток'
+					: 'Целый столбец обходит заголовки и зачёркнутые строки. Выделите сами клетки',
+				' или нажмите «Разметить заново».'
+			)
+		);
 	return (
 		cells.length + others.length > 0 &&
 		h(
