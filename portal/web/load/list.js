@@ -485,7 +485,10 @@ function walk(root, kind, from, given, division, opened) {
 				lede && h('p.lede', lede),
 				settings(),
 				group('Нужно исправить', p.faults, talk(), {look: '.faulty'}),
-				group('Нужно решить', p.questions.filter(note => !note.answered || !isOfSheet(note)), talk(), {hint: forAll()}),
+				group('Нужно решить', p.questions.filter(note => !note.answered || !isOfSheet(note)), talk(), {
+					hint: forAll(),
+					count: p.questions.filter(note => !note.answered).length
+				}),
 				group('Братья и сёстры', p.families, talk(), {isFolded: true, hint: 'у родителя будет один пароль для всех детей'}),
 				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
 				group(`Нужен ${superior()}`, waiting, talk(), {

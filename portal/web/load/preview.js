@@ -102,9 +102,9 @@ export const asksOf = (questions, keys, talk) =>
  * @param {string} title
  * @param {Note[]} notes
  * @param {Talk} talk
- * @param {{hint?: unknown, look?: string, isFolded?: boolean}} [more]
+ * @param {{hint?: unknown, look?: string, isFolded?: boolean, count?: number}} [more]
  */
-export function group(title, notes, talk, {hint, look = '', isFolded = false} = {}) {
+export function group(title, notes, talk, {hint, look = '', isFolded = false, count = notes.length} = {}) {
 	if (!notes.length) return false;
 	const isWhole = talk.unfolded.has(title),
 		shown = notes.filter((note, i) => isWhole || i < NOTES_AT_FIRST || note.open);
@@ -118,7 +118,7 @@ export function group(title, notes, talk, {hint, look = '', isFolded = false} = 
 		shown.length < notes.length &&
 			h('li.whole', h('p', button(`Показать ещё ${notes.length - shown.length}`, unfold, 'button.link')))
 	);
-	const heading = `${title}: ${notes.length}`;
+	const heading = count ? `${title}: ${count}` : title;
 	return isFolded
 		? h('details.group', {open: isWhole || notes.some(note => talk.answers[note.key || ''])}, h('summary', h('b', heading), ' ', h('span.dim', hint)), list)
 		: h('section.group', h('div.cap', h('h2', heading), h('span.dim', hint)), list);
