@@ -186,7 +186,18 @@ static const char *explain_sign(
         return answer != NULL && strcmp(answer, ANSWER_APART) == 0 ? apart(sign, walk->notes)
                                                                    : sign;
     }
+    /* «5·2» is two marks, unless a person says otherwise. */
+    answer = answer == NULL && strcmp(sign, "·") == 0 ? ANSWER_NOTHING : answer;
     return answer != NULL && strcmp(answer, ANSWER_NOTHING) == 0 ? "" : answer;
+}
+
+/* «Н» in «2·Н» needs no question, but «б» in «5б» may be «балл». */
+static bool is_word_apart(const char *piece, size_t at, const char *sign)
+{
+    struct listed_mark mark;
+    return read_word(sign, &mark) && mark.kind != MARK_KIND(DEBT) &&
+        (at == 0 || !isdigit((unsigned char)piece[at - 1])) &&
+        !isdigit((unsigned char)piece[at + strlen(sign)]);
 }
 
 const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_digits)
@@ -209,8 +220,9 @@ const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_
             size =
                 is_plain || sign_size(piece + at) == 0 ? strlen(piece + at) : sign_size(piece + at);
             question.text = notes_format(walk->notes, "%.*s", (int)size, piece + at);
-            const char *meaning =
-                is_plain ? question.text : explain_sign(walk, question, has_digits);
+            const char *meaning = is_plain || is_word_apart(piece, at, question.text)
+                ? question.text
+                : explain_sign(walk, question, has_digits);
             if (meaning != NULL && strcmp(meaning, "none") == 0) {
                 return NULL;
             }

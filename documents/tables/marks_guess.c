@@ -165,7 +165,7 @@ static void propose(void *arg, const struct found_table *table)
     r->sheet = table->sheet;
     if (header != NULL && !header->is_proposed) {
         /* What a guesser doubts, a person may have settled. */
-        marks_header_propose(table, r->options->subjects,
+        marks_header_propose(table, r->options,
             gestures_correct(r->options->gestures, r->sheet) ? &silent : r->notes);
     }
     for (size_t row = table->begin; header != NULL && row < table->end; row++) {

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { TEXT_MAX = 300, RUN_MAX = 64, SUNDAY = 7 };
+enum { TEXT_MAX = 300, RUN_MAX = 64, SUNDAY = 7, TOP_MARK = 5 };
 
 /* Columns that hold numbers, but no marks. */
 #define NO_MARKS                                                                                                                                                            \
@@ -643,12 +643,67 @@ static void propose_line(struct heading_reader *h, size_t row, markup_role role)
     }
 }
 
+static bool holds_only_marks(const struct found_table *table, size_t column)
+{
+    size_t count = 0;
+    for (size_t row = table->begin; row < table->end; row++) {
+        const char *text = sheet_text(table->sheet, row, column);
+        struct cell_marks marks;
+        if (table->kinds[row] == TABLE_DATA && !marks_cell_is_empty(text)) {
+            if (!marks_cell_read(text, &marks) || marks.at[0].number > TOP_MARK) {
+                return false;
+            }
+            count++;
+        }
+    }
+    return count > 0;
+}
+
+/* «оц» below «АП1» also stands below the days, and has its own question there. */
+static bool heads_values(const struct found_table *table, size_t line, const char *text)
+{
+    const struct marks_column *columns = ((struct marks_header *)table->head->columns)->columns;
+    size_t count = 0;
+    for (size_t at = 0; at < table->sheet->width; at++) {
+        count += columns[at].role == AS_VALUE && columns[at].texts[line] != NULL &&
+            strcmp(columns[at].texts[line], text) == 0;
+    }
+    return count > 0;
+}
+
+/* A column that is not read, and has marks below an unknown heading, may be that of a period. */
+static void ask_about_column(
+    const struct found_table *table, const struct finder_options *options, size_t at)
+{
+    const struct header *head = table->head;
+    struct marks_column *column = &((struct marks_header *)head->columns)->columns[at];
+    size_t line = head->lines - 1;
+    while (line > 0 && (column->texts[line] == NULL || column->texts[line][0] == '\0')) {
+        line--;
+    }
+    const char *text = column->texts[line];
+    if (options->ask == NULL || column->role != AS_NONE || column->is_unsure ||
+        at <= head->corner || text == NULL || text[0] == '\0' ||
+        value_has(column->heading, NO_MARKS) || marks_names_marks(text) ||
+        heads_values(table, line, text)) {
+        return;
+    }
+    const struct text_question question = {
+        sheet_place(head->sheet, head->begin + line, at), AS_NONE, text, .is_optional = true};
+    const char *answer = holds_only_marks(table, at) ? options->ask(options->arg, &question) : NULL;
+    if (answer != NULL && value_period(answer, &(struct value_period){0})) {
+        column->role = AS_VALUE;
+        column->roles[line] = AS_PERIOD;
+        column->texts[line] = answer;
+    }
+}
+
 void marks_header_propose(
-    const struct found_table *table, struct title_subjects subjects, struct notes *notes)
+    const struct found_table *table, const struct finder_options *options, struct notes *notes)
 {
     const struct header *head = table->head;
     struct marks_header *header = head->columns;
-    struct heading_reader h = {head->sheet, head, subjects, notes, {0}};
+    struct heading_reader h = {head->sheet, head, options->subjects, notes, {0}};
     header->is_proposed = true;
     settle_columns(&h, header, table->facts.month != 0);
     for (size_t at = 0; at < head->sheet->width; at++) {
@@ -656,6 +711,7 @@ void marks_header_propose(
         if (column->role == AS_NONE && strncmp(column->heading, "№", strlen("№")) == 0) {
             column->role = AS_LABEL;
         }
+        ask_about_column(table, options, at);
         if (column->is_unsure) {
             notes_add(notes, NOTE_WARNING, sheet_place(head->sheet, head->begin, at),
                 NOTES_IN(notes,

@@ -76,6 +76,6 @@ bool marks_goes_on(const void *arg, const struct header *above, size_t row);
 void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes);
 /* Gives roles to the cells of the table's header, and to its lines such as «Вес». */
 void marks_header_propose(
-    const struct found_table *table, struct title_subjects subjects, struct notes *notes);
+    const struct found_table *table, const struct finder_options *options, struct notes *notes);
 
 #endif

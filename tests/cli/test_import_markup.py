@@ -118,6 +118,9 @@ def signs(count, node):
     count.expect("a few signs are asked about, and stop nothing", result.code == 0 and
                  proposed(result) == {"sign-•": "долг", "sign-О": "none", "sign-digits": "as-written"} and
                  "--answer sign-О=оп" in result.said, result)
+    result = load(["5·2", "2·Н"])
+    count.expect("  «·» is proposed to stand between marks", proposed(result) == {"sign-·": "nothing"} and
+                 row(result) == row(load(["5 2", "2 Н"])), result)
     texts = ["О", "О 4", "2!3", "!", "••", "•", "33", "О 4/3", "отл."]
     result = load(texts)
     count.expect("many are no misunderstood table, but one question for each sign",
@@ -299,10 +302,82 @@ def printed_pages(count, node):
                      result.has("new", "Сомов", "marks 4,"), result.json["new"])
 
 
+def total(result, what):
+    return sum(table["counts"][what] for table in result.json["tables"])
+
+
+def marks_without_days(count, node):
+    school = school_of(node)
+
+    def load(rows, **answers):
+        path = write_xlsx(school.here / "Табель.xlsx", {"5А": [row.split(";") for row in rows]})
+        return school.load(path, "--dry-run", **KEPT, **answers)
+
+    report = ["Ученик: Белкин Артём", "1 четверть", "Предмет;Оценки;;Итоговая оценка"]
+    marked = {"mark-1-B:C": "value"}
+    result = load([*report, "История;5", "Математика;4"], **marked)
+    count.expect("cells that a person calls marks do not take the period of a caption",
+                 keys(result) == ["tables-period"] and result.has("questions", "without their days"), result)
+    result = load([*report, "История;5", "Математика;4"], **marked, **{note["key"]: "I четверть" for note in result.open})
+    count.expect("  but the one that she names", result.code == 0 and result.has("new", "final marks 1"), result)
+    for rows, answers in (([*report, "История;5;5"], marked), ([*report, "История;5;4"], marked),
+                          (["История, 1 четверть", "ФИО;Оценка;Оценка", "Белкин А.;5;5"], {})):
+        result = load(rows, **answers)
+        count.expect("several of them in a row are no final mark", result.has("faults", "without their days"), result)
+    result = load(["История, 1 четверть", "ФИО;Оценка", "Белкин А.;5"])
+    count.expect("a single column «Оценка» is that of the caption's period", result.code == 0, result)
+    for rows in (["ФИО;1 четверть;1 четверть", "Белкин А.;5;5"], ["ФИО;1 четверть", "Белкин А.;5", "Белкин А.;5"]):
+        result = load(["История", *rows])
+        count.expect("a final mark that stands twice is named", result.has("kept", "more than once") and
+                     result.has("new", "final marks 1"), result)
+
+
+def sheets_of_several_widths(count, node):
+    def sheet(*days):
+        months = ["Сентябрь", *[""] * (len(days) - 2), "Октябрь"]
+        return [["№", "Ученики", *months, "СР", "Ит. 1"], ["№", "Ученики", *days, "СР", "Ит. 1"],
+                [1, "Белкин А.", *[5] * len(days), 5, 5], [2, "Сомов В.", *[4] * len(days), 4, 3]]
+
+    school = school_of(node)
+    sheets = {"5А История": sheet(8, 15, 6), "5А Математика": sheet(7, 14, 21, 28, 5)}
+
+    def load(sheets=sheets, **answers):
+        return school.load(write_xlsx(school.here / "Журнал.xlsx", sheets), "--dry-run", **KEPT, **answers)
+
+    def expect(what, result, finals):
+        count.expect(what, result.code == 0 and (total(result, "marks"), total(result, "finals")) == (16, finals) and
+                     result.json["tables"][1]["head"][5].endswith("05.10.2026"), result, result.json["tables"])
+
+    months = {"mark-1-1:1-like": "month"}
+    result = load(**months)
+    expect("months that a person marks above a header hold, on all like sheets", result, 0)
+    count.expect("a column of marks that is not read on several sheets is asked about",
+                 proposed(result) == {"heading-Ит._1": "none"}, result)
+    count.expect("  but not on one", not proposed(load({"5А История": sheets["5А История"]}, **months)))
+    parts = [["ФИО", "08.09", "09.09", "1 ЧТ"], ["", "оц", "оц", "оц"], ["Белкин А.", 5, 4, 5]]
+    result = load({name: parts for name in sheets}, **{"heading-оц": "value"})
+    count.expect("  nor by a word that also stands below the days", result.code == 0, result)
+    named = {"heading-Ит._1": "1-период"}
+    expect("  and one answer reads it", load(**months, **named), 4)
+    count.expect("  which is needed once a person has marked it",
+                 keys(load(**months, **{"mark-1-G:G-like": "value"})) == ["heading-Ит._1"])
+    for number, last, mean, final in ((1, "E", "F", "G"), (2, "G", "H", "I")):
+        gestures = {"all": "none", f"C:{final}-like": "value", "B:B-like": "pupil", "1:2-like": "none",
+                    f"C1:{last}1-like": "month", f"C2:{last}2-like": "day", f"{final}2-like": "period",
+                    f"{mean}:{mean}-like": "none"}
+        gestures = {f"mark-{number}-{key}": role for key, role in gestures.items()}
+        expect("the last columns of like sheets count from the right", load(**gestures, **named), 4)
+    other = {**sheets, "Прочее": [["Кто", "Что"], ["Белкин А.", "Флейта"]]}
+    expect("to mark a sheet anew leaves the other sheets alone", load(other, **months, **{"mark-3-all": "none"}), 0)
+    count.expect("  and ends what was said of it and of like ones",
+                 not load(**gestures, **named, **{"mark-1-all": "none"}).json["tables"])
+
+
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (files_of_marks, signs, files_of_lessons, texts_of_lessons, saved_markups, printed_pages):
+        for check in (files_of_marks, signs, files_of_lessons, texts_of_lessons, saved_markups, printed_pages,
+                      marks_without_days, sheets_of_several_widths):
             check(count, node)
     return count.end()
 

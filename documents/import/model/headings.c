@@ -79,7 +79,7 @@ static void offer(struct lists *l, struct job_note *note, markup_role role)
         job_choice(l, note, "2", SAY(l, "even weeks", "Чётная неделя"));
     } else if (role == AS_PART) {
         offer_parts(l, note);
-    } else if (role >= AS_MONTH && role <= AS_DAY) {
+    } else if (role == AS_NONE || (role >= AS_MONTH && role <= AS_DAY)) {
         offer_periods(l, note);
     }
     note->input = role == AS_CLASS ? "class" : role == AS_DAY ? "date" : NULL;
@@ -124,7 +124,7 @@ static const char *word_question(
         note->text = job_format(
             l, SAY(l, "what does the sign '%s' mean?", "Что значит «%s» среди отметок?"), text);
         offer_meanings(l, note);
-        return strcmp(text, "•") == 0 ? "долг" : "none";
+        return strcmp(text, "•") == 0 ? "долг" : strcmp(text, "·") == 0 ? ANSWER_NOTHING : "none";
     case ASK_DIGITS:
         note->text = job_format(l,
             SAY(l, "what do numbers such as '%s' mean?", "Что значат такие числа, как «%s»?"),
@@ -152,7 +152,7 @@ static const char *word_question(
                 : SAY(l, "what does the heading '%s' mean?", "Что значит заголовок «%s»?"),
             text);
         offer(l, note, role);
-        return NULL;
+        return role == AS_NONE ? "none" : NULL;
     }
 }
 
@@ -170,6 +170,16 @@ const char *shown_key(struct lists *l, const char *what, const char *text)
     return key;
 }
 
+/* Whether another sheet has had this heading over a column that is not read. */
+static bool is_repeated(struct lists *l, const struct text_question *question, const char *key)
+{
+    const char *sheet =
+        notes_place(&l->notes, (struct place){question->place.file, question->place.sheet, 0, 0});
+    const char *first =
+        lookup_claim(l, &l->shown, LOOKUP_KEY(SHOWN_QUESTION, lookup_text(key), 1), sheet);
+    return first != NULL && strcmp(first, sheet) != 0;
+}
+
 static const char *ask(void *arg, const struct text_question *question)
 {
     struct lists *l = arg;
@@ -183,9 +193,12 @@ static const char *ask(void *arg, const struct text_question *question)
         : shown_key(l, is_sign ? "sign" : "heading", text);
     const struct lookup_key known = LOOKUP_KEY(SHOWN_QUESTION, lookup_text(key), 0);
     struct job_note *note = lookup_first(&l->shown, known);
-    const bool is_wanted = question->topic == ASK_HEADING
-        ? !question->is_optional && l->open_count < QUESTIONS_MAX
-        : l->sections[SECTION_QUESTIONS].count < PROPOSED_MAX;
+    const bool is_needed = question->topic == ASK_HEADING && !question->is_optional;
+    const bool is_doubt = question->topic != ASK_HEADING ||
+        (question->role == AS_NONE && is_repeated(l, question, key));
+    const bool is_wanted = is_needed
+        ? l->open_count < QUESTIONS_MAX
+        : is_doubt && l->sections[SECTION_QUESTIONS].count < PROPOSED_MAX;
     if (note == NULL && (is_wanted || job_answer(l, key) != NULL)) {
         note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
         note->about = text;
@@ -195,6 +208,9 @@ static const char *ask(void *arg, const struct text_question *question)
                 question->place.sheet);
         }
         lookup_add(l, &l->shown, known, note);
+    }
+    if (note != NULL && is_needed && !note->is_answered) {
+        job_reopen(l, note); /* Values wait for it, so a proposed answer is not enough. */
     }
     if (note != NULL && is_sign && !note->is_answered &&
         lookup_claim(l, &l->shown,
