@@ -7,6 +7,7 @@ programs in PATH, and needs room in TMPDIR."""
 import json
 import pathlib
 import resource
+import shutil
 import subprocess
 import sys
 import time
@@ -29,8 +30,18 @@ def measure(district, scope):
     return time.monotonic() - began, own_cpu_s() - own, (district.node.cpu_us() - node) / 1e6, report
 
 
+def drop_older_tables(home):
+    """A node renews the tables of reports that another build has filled. That work would run beside the benchmark."""
+    built_s = pathlib.Path(shutil.which("zhurnald")).stat().st_mtime
+    if any(made.stat().st_mtime < built_s for made in home.glob("*/views/*/reports-*-made")):
+        for table in home.glob("*/views/*/reports-*"):
+            table.unlink()
+
+
 def main():
-    with District(pathlib.Path(sys.argv[1]).resolve(), 1, *map(int, sys.argv[2:])) as district:
+    home = pathlib.Path(sys.argv[1]).resolve()
+    drop_older_tables(home)
+    with District(home, 1, *map(int, sys.argv[2:])) as district:
         for school in district.schools:  # A node that has run for a night has these tables.
             district.control("auditor", "--timeout", REBUILD_S, "report", "--school", school.id, "absent",
                              f"day={LAST_DAY}")
