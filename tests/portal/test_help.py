@@ -51,8 +51,8 @@ def letters(text):
 def is_shown(name, sources):
     """Whether the name is a whole text or a whole sentence of the sources, and not only some words of a longer one.
     A lone … stands for a value, and a number may come from printf()."""
-    before = r"""(?:['"`>]|[.:] |\t|[{,] ?(?=\w+:))"""
-    after = "[$«]" if name.endswith(" …") else r"""(?:['"`<.:,\n]|\$\{)"""
+    before = r"""(?:['"`>]|[.:] |\t|\\n|[{,] ?(?=\w+:))"""
+    after = "[$«]" if name.endswith(" …") else r"""(?:['"`<.:,\n]|\\n|\$\{)"""
     text = re.escape(re.sub("(?<= )…$", "", name)).replace(r"\ …\ ", r" \$\{\w+\} ")
     return re.search(before + re.sub(r"\d+", r"(?:\g<0>|%[0-9]*d)", text) + after, sources)
 
