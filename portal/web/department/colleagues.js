@@ -2,6 +2,7 @@
 import {today} from '../lib/dates.js';
 import {named, press, shortForm} from '../lib/form.js';
 import {me} from '../lib/me.js';
+import {bindsNames} from '../lib/proxy.js';
 import {dismissalOf, officeRoles, staff} from '../lib/staff.js';
 import {newNumber} from '../lib/store.js';
 import {column, fill, fullName, go, h, join, small, words} from '../lib/ui.js';
@@ -19,7 +20,8 @@ const lettersOf = name => name.toLowerCase().replaceAll('ё', 'е').replace(/\s/
 function colleagueRow(p, then) {
 	const place = h('div.asked'),
 		roles = officeRoles(p),
-		post = roles.includes('ROLE_HEAD') ? 'руководитель' : !roles.length ? 'доступа нет' : p.hasPassword ? 'видит таблицу' : 'пароля ещё нет: нужен код входа',
+		access = p.hasPassword || bindsNames() ? 'видит таблицу' : 'пароля ещё нет: нужен код входа',
+		post = roles.includes('ROLE_HEAD') ? 'руководитель' : !roles.length ? 'доступа нет' : access,
 		acts = me.role === 'ROLE_HEAD' &&
 			p.person !== me.person && [
 				roles.length > 0 && small('Код входа', () => go('codes', p.person)),
