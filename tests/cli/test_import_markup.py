@@ -318,7 +318,8 @@ def marks_without_days(count, node):
     result = load([*report, "История;5", "Математика;4"], **marked)
     count.expect("cells that a person calls marks do not take the period of a caption",
                  keys(result) == ["tables-period"] and result.has("questions", "without their days"), result)
-    result = load([*report, "История;5", "Математика;4"], **marked, **{note["key"]: "I четверть" for note in result.open})
+    period = {note["key"]: "I четверть" for note in result.open}
+    result = load([*report, "История;5", "Математика;4"], **marked, **period)
     count.expect("  but the one that she names", result.code == 0 and result.has("new", "final marks 1"), result)
     for rows, answers in (([*report, "История;5;5"], marked), ([*report, "История;5;4"], marked),
                           (["История, 1 четверть", "ФИО;Оценка;Оценка", "Белкин А.;5;5"], {})):
