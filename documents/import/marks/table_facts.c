@@ -254,8 +254,8 @@ static bool settle_period(struct tables *t)
 {
     struct lists *l = t->l;
     const bool is_doubted = t->table.doubts_finals;
-    const struct value_period said =
-        is_doubted ? (struct value_period){0} : t->table.found->facts.period;
+    const struct value_period none = {0};
+    const struct value_period said = is_doubted ? none : t->table.found->facts.period;
     struct job_choice **choices = choices_of_year(t, EVENT_KIND(PERIOD_DEFINED));
     Zhurnal__V1__PeriodDefined named = ZHURNAL__V1__PERIOD_DEFINED__INIT;
     char text[WORDS_SIZE];
@@ -280,9 +280,8 @@ static bool settle_period(struct tables *t)
                       "loaded without their days: mark the days, or do not read these cells. If "
                       "they are final marks, for which period?",
                       "Над этими отметками нет ни дня, ни периода. Текущие отметки без дат "
-                      "загрузить "
-                      "нельзя: покажите на листе дни или не читайте эти клетки. Если это итоговые, "
-                      "то за какой период?")
+                      "загрузить нельзя: покажите на листе дни или не читайте эти клетки. Если это "
+                      "итоговые, то за какой период?")
                 : shown_question(l, t->shown,
                       SAY(l, "for which period are these marks?", "За какой период эти отметки?")),
             /* Tables of different periods must not share the answer. */
