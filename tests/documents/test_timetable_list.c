@@ -124,6 +124,14 @@ static const char *random_text(const char *const *words, size_t count, unsigned 
     return text;
 }
 
+static void assert_told(const char *told, const char *text, const char *word, unsigned seed)
+{
+    const char *name = word + (strstr(word, "гр.") != NULL ? strlen("гр.") : 0);
+    if (strstr(text, word) != NULL && strstr(told, name) == NULL) {
+        fail_msg("seed %u: %s loses %s", seed, text, word);
+    }
+}
+
 static void test_each_word_of_a_lesson_is_recorded_or_named(void **state)
 {
     static const char *const words[] = {"Химия", "Физика", "Цой И. Л.", "Ким А. А.", "Юн Б. Б.",
@@ -139,10 +147,7 @@ static void test_each_word_of_a_lesson_is_recorded_or_named(void **state)
             ADD(told, "%s", notes.at[i].kind == NOTE_WARNING ? notes.at[i].text : "");
         }
         for (size_t i = 0; i < sizeof words / sizeof *words && !list.has_unclear; i++) {
-            const char *word = words[i] + (strstr(words[i], "гр.") != NULL ? strlen("гр.") : 0);
-            if (strstr(text, words[i]) != NULL && strstr(told, word) == NULL) {
-                fail_msg("seed %u: %s loses %s", seed, text, words[i]);
-            }
+            assert_told(told, text, words[i], seed);
         }
     }
     assert_true(clean > SEEDS);
@@ -423,28 +428,33 @@ static size_t count_lessons(
     return count;
 }
 
+static void assert_merged_cells_count_once(unsigned seed)
+{
+    struct merged_grid grid = {0};
+    size_t count = 0;
+    arena_reset(&arena);
+    merge_at_random(&grid, seed);
+    const char *text = merged_as_html(&grid, seed % 2 == 0);
+    const char *read = read_file(text);
+    for (size_t i = 0; i < (size_t)GRID_ROWS * CLASSES; i++) {
+        const size_t row = i / CLASSES;
+        const struct merged_cell *cell = grid.over[row][i % CLASSES];
+        if (cell->subject[0] == '\0' || (row != cell->row && row % LESSON_ROWS != 0)) {
+            continue;
+        }
+        count++;
+        if (count_lessons(cell, i % CLASSES, row / LESSON_ROWS + 1, seed % 2 == 0) != 1) {
+            fail_msg("seed %u, room %s:\n%s\ngives\n%s", seed, cell->room, text, read);
+        }
+    }
+    assert_int_equal(list.count, count);
+}
+
 static void test_a_merged_cell_counts_once_for_each_class_and_lesson(void **state)
 {
     (void)state;
     for (unsigned seed = 1; seed <= SEEDS; seed++) {
-        struct merged_grid grid = {0};
-        size_t count = 0;
-        arena_reset(&arena);
-        merge_at_random(&grid, seed);
-        const char *text = merged_as_html(&grid, seed % 2 == 0);
-        const char *read = read_file(text);
-        for (size_t i = 0; i < (size_t)GRID_ROWS * CLASSES; i++) {
-            const size_t row = i / CLASSES;
-            const struct merged_cell *cell = grid.over[row][i % CLASSES];
-            if (cell->subject[0] == '\0' || (row != cell->row && row % LESSON_ROWS != 0)) {
-                continue;
-            }
-            count++;
-            if (count_lessons(cell, i % CLASSES, row / LESSON_ROWS + 1, seed % 2 == 0) != 1) {
-                fail_msg("seed %u, room %s:\n%s\ngives\n%s", seed, cell->room, text, read);
-            }
-        }
-        assert_int_equal(list.count, count);
+        assert_merged_cells_count_once(seed);
     }
 }
 
