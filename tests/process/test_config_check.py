@@ -145,7 +145,7 @@ def portal_causes(node, here):
                  {15: "only an example", 17: "only an example"})
     check.expect("an address like them", {15: "sms = https://sms.example.invalid/send"}, 0, {})
     code, said = run("zhurnal-portal", "code", "--config", check.path, "987654", "director")
-    count.expect("a code for an id without a role", code == 1 and "the id that import --found printed" in said, said)
+    count.expect("a code for an id without a role", code == 1 and "print the id of the head" in said, said)
 
 
 def portal_options(node, here):
