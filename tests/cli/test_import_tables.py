@@ -19,8 +19,8 @@ def school_of(node, **more):
     return School(node, changed(courses="+maths,Математика\nrussian,Русский язык", classes=f"+{pages}", **more))
 
 
-def marks(school):
-    """Tuples (surname, subject, day or number of the period, mark, weight)."""
+def old_events(school):
+    """The surnames by id, and the events in force with those of old marks."""
     request, events, names = journal_pb2.GetRosterRequest(school=school.number, with_old_marks=True), [], {}
     with school.node.channel("auditor") as channel:
         while True:
@@ -30,7 +30,12 @@ def marks(school):
             events += [told.fact.event for told in answer.facts if not told.HasField("gone_by")]
             request.token = answer.next_token
             if not request.token:
-                break
+                return names, events
+
+
+def marks(school):
+    """Tuples (surname, subject, day or number of the period, mark, weight)."""
+    names, events = old_events(school)
 
     def all_of(kind):
         return [(getattr(event, kind), event.day) for event in events if event.HasField(kind)]

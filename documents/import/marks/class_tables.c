@@ -311,22 +311,6 @@ static const Zhurnal__V1__PeriodDefined *find_period(
 
 /* ---- marks ---- */
 
-static void collect_absence(
-    struct tables *t, const struct listed_mark *mark, struct old_lesson *lesson)
-{
-    (void)old_add_item(t->m, lesson,
-        (struct old_item){.kind = OLD_ABSENCE,
-            .place = mark->place,
-            .pupil = t->pupil,
-            .shown = t->cell,
-            .code = mark->attendance});
-    if (mark->reason != ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_UNSPECIFIED) {
-        old_add_excuse(t->m,
-            (struct old_excuse){
-                mark->place, t->pupil, mark->day, mark->day, mark->reason, .shown = t->cell});
-    }
-}
-
 /* Two lessons of one day may stand on two printed pages. If both pages have the same marks on that
  * day, the second only repeats it. */
 static void find_split_day(struct tables *t)
@@ -378,38 +362,44 @@ static unsigned position_of(
     return counted->count - 1;
 }
 
-/* A table does not say at which lesson of the day a mark was given, so all are of the first. A
- * lesson has room for one mark of a pupil. Each further one is for a work of that lesson. */
+/* A lesson has room for one mark of a pupil. Each further one is for a work of that lesson. */
+static struct old_work *work_of(
+    struct tables *t, const struct listed_mark *mark, struct old_lesson *lesson)
+{
+    const unsigned position = position_of(t, mark, lesson);
+    if (position == 0 && mark->work[0] == '\0') {
+        return NULL;
+    }
+    const char *key = job_format(t->l, "%u %.200s", position, mark->work);
+    const unsigned weight = mark->weight != 0 ? mark->weight : 1;
+    struct old_work *work = old_work_of(t->m, mark->place, lesson, key);
+    const bool is_new = lesson->last->kind == OLD_WORK;
+    /* All marks of a work have its weight. */
+    if (!is_new && work->weight != weight) {
+        work = old_work_of(t->m, mark->place, lesson, job_format(t->l, "%s|%u", key, weight));
+    }
+    work->weight = weight;
+    work->kind = old_work_kind(mark->work);
+    work->title = notes_excerpt(&t->l->notes, mark->work);
+    return work;
+}
+
+/* A table does not say at which lesson of the day a mark was given, so all are of the first. */
 static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
 {
     struct old_lesson *lesson = old_lesson_at(t->m, mark->place, page, mark->day, 1);
-    struct old_work *work = NULL;
-    if (mark->kind == MARK_KIND_OF(UNSPECIFIED)) {
-        collect_absence(t, mark, lesson);
-        return;
-    }
-    const unsigned position = position_of(t, mark, lesson);
-    if (position > 0 || mark->work[0] != '\0') {
-        const char *key = job_format(t->l, "%u %.200s", position, mark->work);
-        const unsigned weight = mark->weight != 0 ? mark->weight : 1;
-        work = old_work_of(t->m, mark->place, lesson, key);
-        /* All marks of a work have its weight. */
-        if (work->place.row != mark->place.row && work->weight != weight) {
-            work = old_work_of(t->m, mark->place, lesson, job_format(t->l, "%s|%u", key, weight));
-        }
-        work->weight = weight;
-        work->kind = old_work_kind(mark->work);
-        work->title = notes_excerpt(&t->l->notes, mark->work);
-    }
+    const bool is_absence = mark->kind == MARK_KIND_OF(UNSPECIFIED);
     (void)old_add_item(t->m, lesson,
-        (struct old_item){.kind = OLD_MARK,
+        (struct old_item){.kind = is_absence ? OLD_ABSENCE : OLD_MARK,
             .place = mark->place,
             .pupil = t->pupil,
             .shown = t->cell,
-            .work = work,
+            .work = is_absence ? NULL : work_of(t, mark, lesson),
             .value = {mark->kind, mark->number},
             .slot = 1,
-            .weight = mark->weight});
+            .weight = mark->weight,
+            .code = mark->attendance,
+            .reason = mark->reason});
 }
 
 static void collect_mark(struct tables *t, const struct listed_mark *mark, uint64_t subject)

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { ID_BITS = 53, SLOT_BITS = 8, DAY_BITS = 9, REASON_SIZE = 1024 };
+enum { ID_BITS = 53, SLOT_BITS = 8, DAY_BITS = 9, REASON_SIZE = 1024, PLACES_LISTED = 30 };
 
 /* ---- what the files say ---- */
 
@@ -101,8 +101,24 @@ Zhurnal__V1__WorkKind old_work_kind(const char *title)
 
 struct left_out {
     struct job_note *note;
-    size_t count;
+    struct place last;
+    const char *others; /* The places after the first, each behind a comma. */
+    size_t other_count;
 };
+
+static void add_place(struct lists *l, struct left_out *out, struct place place)
+{
+    const bool is_same_sheet = place.file == out->last.file && place.sheet == out->last.sheet;
+    if (is_same_sheet && place.row == out->last.row && place.column == out->last.column) {
+        return;
+    }
+    out->last = place;
+    if (out->other_count++ < PLACES_LISTED) {
+        out->others = job_format(l, "%s, %s", out->others,
+            is_same_sheet ? notes_reference(&l->notes, place.row, place.column)
+                          : notes_place(&l->notes, place));
+    }
+}
 
 void old_leave_out(struct old_marks *m, struct place place, const char *format, ...)
 {
@@ -115,12 +131,13 @@ void old_leave_out(struct old_marks *m, struct place place, const char *format, 
     struct left_out *known = lookup_first(&m->lookup, key);
     if (known == NULL) {
         known = job_array(m->l, 1, sizeof *known);
+        *known = (struct left_out){.last = place, .others = ""};
         known->note = job_note(
             m->l, SECTION_KEPT, place, SAY(m->l, "left out: %s", "Не запишем: %s"), reason);
         lookup_add(m->l, &m->lookup, key, known);
         lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0), known);
     }
-    known->count++;
+    add_place(m->l, known, place);
     m->left_out++;
 }
 
@@ -128,11 +145,12 @@ static void count_left_out(struct old_marks *m)
 {
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0))) {
         const struct left_out *out = at->thing;
-        if (out->count > 1) {
+        if (out->other_count > 0) {
             out->note->text = job_format(m->l,
-                SAY(m->l, "%s (here and in %zu more places)",
-                    "%s (здесь и в других местах: ещё %zu)"),
-                out->note->text, out->count - 1);
+                SAY(m->l, "%s (here and in %zu more places: %s%s)",
+                    "%s (здесь и в других местах, ещё %zu: %s%s)"),
+                out->note->text, out->other_count, out->others + strlen(", "),
+                out->other_count > PLACES_LISTED ? "…" : "");
         }
     }
 }

@@ -34,6 +34,7 @@ struct old_item {
     struct old_value value;
     unsigned slot, weight;
     Zhurnal__V1__AttendanceCode code;
+    Zhurnal__V1__AbsenceReason reason; /* A table gives it with the absence. */
     unsigned late_minutes;
     const char *text;
     uint32_t due_day;
@@ -71,7 +72,6 @@ struct old_excuse {
     uint32_t from, to; /* `to` is 0 if it is open. */
     Zhurnal__V1__AbsenceReason reason;
     struct old_excuse *next;
-    const struct shown_cell *shown; /* The absence in a table, or NULL. */
 };
 
 /* The kinds of keys in old_marks.lookup. */
@@ -85,7 +85,7 @@ enum {
     OLD_LINE_ITEM,  /* (sourcedId) */
     OLD_BROUGHT,    /* (line item, pupil): old_final */
     OLD_NAME,       /* (class, pupil or 0): the Person of a pupil */
-    OLD_EXCUSED,    /* (pupil, day): the file gives a reason for that day */
+    OLD_EXCUSED,    /* (pupil, day): the old_item that gives the reason for that day */
     OLD_ANSWERED,   /* (text of a question): class_answer */
     OLD_CHOICES,    /* (year, kind of event): the first job_choice */
     OLD_NEW,        /* (pupil, page): what is new for the preview; (0): all of these */
@@ -125,7 +125,8 @@ struct old_final *old_add_final(struct old_marks *m, struct old_final final);
 void old_add_excuse(struct old_marks *m, struct old_excuse excuse);
 /* The kind of work that a title such as «к/р» or «Диктант № 2» names. Otherwise it is an answer. */
 Zhurnal__V1__WorkKind old_work_kind(const char *title);
-/* Says that something is not recorded. All that has the same reason shares one note. */
+/* Says that something is not recorded. All that has the same reason shares one note, which lists
+ * the first places. */
 void old_leave_out(struct old_marks *m, struct place place, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 

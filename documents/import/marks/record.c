@@ -1,6 +1,9 @@
 /* Compares the old marks of the files with the journal, and plans what is missing or differs. The
  * checks here follow the rules in journal/events/, so that the preview can name what the
- * journal would refuse. */
+ * journal would refuse.
+ *
+ * No value is dropped or merged in silence. Each one takes a place of its own in the journal, or
+ * old_leave_out() names its cell. show_outcome() tells the sheet which of the two has happened. */
 #include "documents/import/marks/old_marks.h"
 #include "proto/words/scales.h"
 #include "proto/words/words.h"
@@ -30,14 +33,17 @@ static struct standing standing_at(const struct old_marks *m, uint32_t kind, uin
     return standing;
 }
 
-static bool is_locked(struct old_marks *m, struct place place, uint64_t page, uint32_t day)
+static const char *signed_off(struct lists *l, uint64_t page)
 {
-    if (!school_is_locked(m, page, day)) {
-        return false;
-    }
-    old_leave_out(m, place, SAY(m->l, "the page %s is signed off", "страница «%s» уже подписана"),
-        holdings_page_name(m->l, page));
-    return true;
+    return job_format(l, SAY(l, "the page %s is signed off", "страница «%s» уже подписана"),
+        holdings_page_name(l, page));
+}
+
+/* An old file must not bring back what people have taken out. */
+static const char *taken_out(const struct lists *l)
+{
+    return SAY(
+        l, "it was deleted or corrected in the journal", "это уже удалили или исправили в журнале");
 }
 
 static void add_old(struct lists *l, struct planned *item)
@@ -135,8 +141,8 @@ static bool may_have_mark(struct old_marks *m, const struct cell *cell, struct o
     return true;
 }
 
-/* Returns false if the file has this mark twice. Two that differ are a fault. Equal final marks
- * are named: they may be marks of lessons that have lost their days. */
+/* Returns false if the file has this mark twice. Two that differ are a fault. Equal ones
+ * are named: they may be two marks that the file does not tell apart. */
 static bool is_first(
     struct old_marks *m, const struct cell *cell, uint64_t given_for, const struct old_value *value)
 {
@@ -158,10 +164,10 @@ static bool is_first(
             SAY(l, "%s has another mark for the same in %s",
                 "%s: за то же самое стоит другая отметка (%s)"),
             holdings_person_name(l, cell->pupil), notes_place(&l->notes, seen->place));
-    } else if (cell->is_final) {
+    } else {
         old_leave_out(m, cell->place, "%s",
-            SAY(l, "the file has this final mark more than once, and only the first one counts",
-                "эта итоговая отметка стоит в файле несколько раз, считаем только первую"));
+            SAY(l, "the file has this mark more than once, and only the first one counts",
+                "эта отметка стоит в файле несколько раз, считаем только первую"));
     }
     return false;
 }
@@ -209,10 +215,7 @@ static bool add_once(struct old_marks *m, struct planned *item, struct standing 
     if (standing.fact != NULL) {
         plan_stands(m->l, item->thing);
     } else if (standing.was_there) {
-        /* An old file must not bring back what people have taken out. */
-        old_leave_out(m, item->place, "%s",
-            SAY(m->l, "it was deleted or corrected in the journal",
-                "это уже удалили или исправили в журнале"));
+        old_leave_out(m, item->place, "%s", taken_out(m->l));
         return false;
     } else {
         add_old(m->l, item);
@@ -315,52 +318,114 @@ static void record_homework(struct old_marks *m, const struct old_lesson *lesson
     (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(HOMEWORK_SET)));
 }
 
-static bool add_exception(struct lists *l, Zhurnal__V1__AttendanceTaken *taken, size_t *room,
-    Zhurnal__V1__AttendanceException *exception)
+/* A roll call has one place for each pupil. Returns what stands in that place afterwards. */
+static const Zhurnal__V1__AttendanceException *add_exception(struct lists *l,
+    Zhurnal__V1__AttendanceTaken *taken, size_t *room, Zhurnal__V1__AttendanceException *exception)
 {
     for (size_t i = 0; i < taken->n_exceptions; i++) {
         if (taken->exceptions[i]->pupil == exception->pupil) {
-            return taken->exceptions[i]->code != exception->code;
+            return taken->exceptions[i];
         }
     }
     taken->exceptions =
         job_grow(l, taken->exceptions, taken->n_exceptions, sizeof *taken->exceptions, room);
     taken->exceptions[taken->n_exceptions++] = exception;
-    return false;
+    return exception;
+}
+
+/* A reason holds for the whole day, and tables repeat it at each lesson. */
+static void take_reason(struct old_marks *m, const struct old_item *old, uint32_t day)
+{
+    const struct old_item *first =
+        lookup_claim(m->l, &m->lookup, LOOKUP_KEY(OLD_EXCUSED, old->pupil, day), old);
+    if (first == NULL) {
+        old_add_excuse(
+            m, (struct old_excuse){old->place, old->pupil, day, day, .reason = old->reason});
+    } else if (first->reason != old->reason) {
+        old_leave_out(m, old->place, "%s",
+            SAY(m->l,
+                "the reason of this absence, because the file has another reason for that day",
+                "причину этого пропуска: на тот же день в файле есть другая"));
+    }
+}
+
+static void take_absence(struct old_marks *m, const struct old_item *old,
+    Zhurnal__V1__AttendanceTaken *taken, size_t *room)
+{
+    Zhurnal__V1__AttendanceException *exception = JOB_MESSAGE(m->l, attendance_exception);
+    exception->pupil = old->pupil;
+    exception->code = old->code;
+    exception->late_minutes = old->late_minutes;
+    const bool has_place = add_exception(m->l, taken, room, exception) == exception;
+    show_outcome(old->shown, has_place);
+    if (!has_place) {
+        old_leave_out(m, old->place, "%s",
+            SAY(m->l,
+                "a second absence or lateness at one lesson. A table gives a subject one lesson a "
+                "day",
+                "второй пропуск или опоздание на одном уроке. Из таблицы переносится один урок "
+                "предмета в день"));
+    }
+}
+
+/* Names each cell of a lesson, or only its absences. A lesson that comes from no table is named by
+ * its own row. */
+static void leave_lesson_out(
+    struct old_marks *m, const struct old_lesson *lesson, bool is_whole, const char *reason)
+{
+    const size_t left_out = m->left_out;
+    for (const struct old_item *old = lesson->first; old != NULL; old = old->next) {
+        if (is_whole ? old->shown != NULL : old->kind == OLD_ABSENCE) {
+            old_leave_out(m, old->place, "%s", reason);
+        }
+    }
+    if (m->left_out == left_out && (is_whole || lesson->has_roll_call)) {
+        old_leave_out(m, lesson->place, "%s", reason);
+    }
 }
 
 /* The file may have only some pupils of the page, so the absences of the journal stay. */
 static void record_roll_call(struct old_marks *m, const struct old_lesson *lesson, struct cell cell)
 {
     struct lists *l = m->l;
-    struct planned *item = PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, ATTENDANCE_TAKEN);
-    Zhurnal__V1__AttendanceTaken *taken = item->event->attendance_taken;
     const struct standing standing =
         standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(ATTENDANCE_TAKEN));
+    if (standing.fact == NULL && standing.was_there) {
+        leave_lesson_out(m, lesson, false, taken_out(l));
+        return;
+    }
+    if (standing.fact != NULL && standing.fact->veiled) {
+        leave_lesson_out(m, lesson, false,
+            SAY(l,
+                "the journal has absences here already, which only the head or a deputy can "
+                "compare",
+                "в журнале здесь уже есть пропуски, а сравнить их может только директор или "
+                "завуч"));
+        return;
+    }
+    struct planned *item = PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, ATTENDANCE_TAKEN);
+    Zhurnal__V1__AttendanceTaken *taken = item->event->attendance_taken;
     size_t room = 0;
     taken->lesson = lesson->id;
     for (const struct old_item *old = lesson->first; old != NULL; old = old->next) {
         cell.place = old->place;
         cell.pupil = old->pupil;
         if (old->kind == OLD_ABSENCE && is_on_page(m, &cell)) {
-            Zhurnal__V1__AttendanceException *exception = JOB_MESSAGE(l, attendance_exception);
-            exception->pupil = old->pupil;
-            exception->code = old->code;
-            exception->late_minutes = old->late_minutes;
-            (void)add_exception(l, taken, &room, exception);
-            show_outcome(
-                old->shown, standing.fact != NULL ? !standing.fact->veiled : !standing.was_there);
+            take_absence(m, old, taken, &room);
+            if (old->reason != ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_UNSPECIFIED) {
+                take_reason(m, old, lesson->day);
+            }
         }
     }
     if (taken->n_exceptions == 0 && !lesson->has_roll_call) {
         return;
     }
-    const Zhurnal__V1__AttendanceTaken *held = standing.fact != NULL && !standing.fact->veiled
-        ? held_event(standing.fact)->attendance_taken
-        : NULL;
+    const Zhurnal__V1__AttendanceTaken *held =
+        standing.fact != NULL ? held_event(standing.fact)->attendance_taken : NULL;
     bool differs = false;
     for (size_t i = 0; held != NULL && i < held->n_exceptions; i++) {
-        differs = add_exception(l, taken, &room, held->exceptions[i]) || differs;
+        differs |=
+            add_exception(l, taken, &room, held->exceptions[i])->code != held->exceptions[i]->code;
     }
     if (held != NULL && (differs || taken->n_exceptions != held->n_exceptions)) {
         plan_replace(item, standing.fact);
@@ -370,41 +435,41 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
             holdings_page_name(l, lesson->page), job_day(l, lesson->day));
         return;
     }
-    if (standing.fact != NULL && standing.fact->veiled) {
-        old_leave_out(m, lesson->place, "%s",
-            SAY(l,
-                "the journal has absences here already, which only the head or a deputy can "
-                "compare",
-                "в журнале здесь уже есть пропуски, а сравнить их может только директор или "
-                "завуч"));
-    }
     const bool is_new = add_once(m, item, standing) && standing.fact == NULL;
     for (size_t i = 0; is_new && i < taken->n_exceptions; i++) {
         old_count_new(m, lesson->place, taken->exceptions[i]->pupil, lesson->page, NEW_ABSENCE);
     }
 }
 
-static bool may_have_lesson(
-    struct old_marks *m, const struct old_lesson *lesson, const Zhurnal__V1__PageOpened *page)
+/* Returns why the journal takes nothing of this lesson, or NULL. */
+static const char *refusal_of(struct old_marks *m, const struct old_lesson *lesson,
+    const Zhurnal__V1__PageOpened *page, struct standing standing)
 {
     struct lists *l = m->l;
     const Zhurnal__V1__SchoolYearOpened *year = holdings_year(l, page->year);
     if (year == NULL || lesson->day < year->first_day || lesson->day > year->last_day) {
-        old_leave_out(m, lesson->place,
-            SAY(l, "%s is not in the school year", "%s не входит в учебный год"),
+        return job_format(l, SAY(l, "%s is not in the school year", "%s не входит в учебный год"),
             job_day(l, lesson->day));
-    } else if (lesson->day > l->today) {
-        old_leave_out(m, lesson->place, "%s",
-            SAY(l, "the day has not come yet", "этот день ещё не наступил"));
-    } else if (lesson->day >= m->kept_from) {
-        old_leave_out(m, lesson->place,
+    }
+    if (lesson->day > l->today) {
+        return SAY(l, "the day has not come yet", "этот день ещё не наступил");
+    }
+    if (lesson->day >= m->kept_from) {
+        return job_format(l,
             SAY(l, "from %s on the journal is kept here, by the teachers",
                 "с %s журнал ведут здесь сами учителя"),
             job_day(l, m->kept_from));
-    } else {
-        return !is_locked(m, lesson->place, lesson->page, lesson->day);
     }
-    return false;
+    if (school_is_locked(m, lesson->page, lesson->day)) {
+        return signed_off(l, lesson->page);
+    }
+    if (standing.fact != NULL && !standing.fact->imported) {
+        return job_format(l,
+            SAY(l, "a teacher has recorded this lesson of %s",
+                "этот урок на странице «%s» записал учитель"),
+            holdings_page_name(l, lesson->page));
+    }
+    return standing.fact == NULL && standing.was_there ? taken_out(l) : NULL;
 }
 
 /* A mark that was deleted from the file is not deleted from the journal. */
@@ -459,14 +524,12 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
     const Zhurnal__V1__PageOpened *page = holdings_page(m->l, lesson->page);
     const struct standing standing =
         standing_at(m, HELD_AT_SLOT, lesson->page, (uint64_t)lesson->day << 8 | lesson->slot);
-    if (page == NULL || !may_have_lesson(m, lesson, page)) {
+    if (page == NULL) {
         return;
     }
-    if (standing.fact != NULL && !standing.fact->imported) {
-        old_leave_out(m, lesson->place,
-            SAY(l, "a teacher has recorded this lesson of %s",
-                "этот урок на странице «%s» записал учитель"),
-            holdings_page_name(l, lesson->page));
+    const char *refusal = refusal_of(m, lesson, page, standing);
+    if (refusal != NULL) {
+        leave_lesson_out(m, lesson, true, refusal);
         return;
     }
     lesson->id =
@@ -478,9 +541,8 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
     item->event->lesson_held->topic =
         put_text(l, item, page, lesson->topic, &item->event->lesson_held->topic_part);
     plan_join(l, true);
-    if (add_once(m, item, standing)) {
-        record_items(m, lesson, page);
-    }
+    (void)add_once(m, item, standing);
+    record_items(m, lesson, page);
     plan_join(l, false);
 }
 
@@ -557,7 +619,11 @@ static bool may_have_final(
             words_period(period, name));
         return false;
     }
-    if (is_locked(m, cell->place, page, period->first_day) || !is_on_page(m, cell)) {
+    if (school_is_locked(m, page, period->first_day)) {
+        old_leave_out(m, cell->place, "%s", signed_off(l, page));
+        return false;
+    }
+    if (!is_on_page(m, cell)) {
         return false;
     }
     const Zhurnal__V1__ClassFormed *class = school_class_on(m, cell->pupil, cell->day);
@@ -626,12 +692,6 @@ static void record_final(struct old_marks *m, const struct old_final *final)
 static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
 {
     struct standing standing = {0};
-    /* Tables repeat the reason at each lesson of the day. */
-    const struct lookup_key key = LOOKUP_KEY(OLD_EXCUSED, excuse->pupil, excuse->from);
-    if (excuse->shown != NULL &&
-        (excuse->shown->is_left_out || lookup_claim(m->l, &m->lookup, key, excuse) != NULL)) {
-        return;
-    }
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_EXCUSE, excuse->pupil, 0))) {
         const Zhurnal__V1__AbsenceExcused *e = held_event(at->thing)->absence_excused;
         if (e->from_day == excuse->from && e->to_day == excuse->to &&
