@@ -162,13 +162,32 @@ static bool may_have_signs(const char *text)
     return may;
 }
 
-static const char *apart(const char *digits, struct notes *notes)
+/* Puts a space before each character. */
+static const char *apart(const char *sign, struct notes *notes)
 {
     const char *text = "";
-    for (; *digits != '\0'; digits++) {
-        text = notes_format(notes, "%s %c", text, *digits);
+    for (int size; *sign != '\0'; sign += size) {
+        size = (int)utf8proc_iterate((const uint8_t *)sign, -1, &(utf8proc_int32_t){0});
+        size = size > 0 ? size : 1;
+        text = notes_format(notes, "%s %.*s", text, size, sign);
     }
     return text;
+}
+
+const char *marks_sign_proposal(const char *sign)
+{
+    if (strcmp(sign, "•") == 0) {
+        return "долг";
+    }
+    if (strcmp(sign, "·") == 0) {
+        return ANSWER_NOTHING;
+    }
+    /* A Latin H looks the same. «б» and «у» beside a digit may be «балл» and «устно». */
+    if (value_is(sign, "н|h|нб")) {
+        return "н";
+    }
+    return value_is(sign, "нн|ннн|бб|ббб|уу|ууу") && strchr(sign, '.') == NULL ? ANSWER_APART
+                                                                               : NULL;
 }
 
 /* What one number or sign stands for: "" for nothing, or "none". NULL while that is not known. */
@@ -182,12 +201,13 @@ static const char *explain_sign(
     }
     question.topic = is_number ? ASK_DIGITS : ASK_SIGN;
     const char *answer = walk_answer(walk, &question);
-    if (is_number) {
-        return answer != NULL && strcmp(answer, ANSWER_APART) == 0 ? apart(sign, walk->notes)
-                                                                   : sign;
+    answer = answer != NULL ? answer : marks_sign_proposal(sign);
+    if (answer != NULL && strcmp(answer, ANSWER_APART) == 0) {
+        return apart(sign, walk->notes);
     }
-    /* «5·2» is two marks, unless a person says otherwise. */
-    answer = answer == NULL && strcmp(sign, "·") == 0 ? ANSWER_NOTHING : answer;
+    if (is_number) {
+        return sign;
+    }
     return answer != NULL && strcmp(answer, ANSWER_NOTHING) == 0 ? "" : answer;
 }
 
@@ -226,7 +246,7 @@ const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_
             if (meaning != NULL && strcmp(meaning, "none") == 0) {
                 return NULL;
             }
-            is_known &= meaning != NULL || strcmp(piece, "•") == 0;
+            is_known &= meaning != NULL;
             meaning = meaning != NULL ? meaning : question.text;
             is_changed |= meaning != question.text;
             explained = notes_format(walk->notes, "%s %s", explained, meaning);

@@ -342,23 +342,25 @@ static void add_mark(struct marks_reading *r, struct listed_mark mark)
 }
 
 /* A mark with neither a day nor a period may be the final mark of the table's period. But it is
- * none beside days, or beside another such mark of its pupil and subject. */
+ * none beside days, or beside a different such mark of its pupil and subject. */
 static bool lacks_day(struct marks_reading *r, const struct marks_about *about, size_t column,
-    const struct marked_pupil *pupil)
+    const struct listed_mark *mark)
 {
-    const struct place place = sheet_place(r->walk->sheet, r->walk->row, column);
+    const struct listed_mark *last = &r->undated;
     const struct marks_header *guessed = r->table->found->head->columns;
     if (about->day != 0 || value_has_period(about->period) || about->is_final) {
         return false;
     }
+    const bool is_beside = last->place.row == mark->place.row && last->pupil == mark->pupil &&
+        last->subject == mark->subject;
     const bool lacks = r->table->has_days ||
-        (r->undated.place.row == place.row && r->undated.pupil == pupil &&
-            r->undated.subject == about->subject);
-    r->undated = (struct listed_mark){place, pupil, .subject = about->subject};
+        (is_beside && (last->kind != mark->kind || last->number != mark->number));
+    r->undated = *mark;
+    r->table->repeats_finals |= !lacks && is_beside;
     r->table->doubts_finals |=
         !lacks && (guessed == NULL || guessed->columns[column].role != AS_VALUE);
     if (lacks && !r->has_said_lack) {
-        notes_add(r->notes, NOTE_FAULT, place, "%s",
+        notes_add(r->notes, NOTE_FAULT, mark->place, "%s",
             NOTES_IN(r->notes,
                 "nothing names the day or the period of this mark. Marks of lessons cannot be "
                 "loaded without their days: mark the days or the period, or do not read these "
@@ -449,9 +451,6 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
         refuse_cell(r, text, place);
         return VALUE_WRONG;
     }
-    if (lacks_day(r, &about, column, pupil)) {
-        return VALUE_WAITING;
-    }
     if (marks.has_sign && !r->has_said_plus) {
         notes_add(r->notes, NOTE_WARNING, place, "%s",
             NOTES_IN(r->notes, "marks are read without their plus or minus",
@@ -467,6 +466,9 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
         mark->period = about.day == 0 ? about.period : (struct value_period){0};
         mark->work = about.work;
         mark->weight = about.day == 0 ? 0 : mark->weight != 0 ? mark->weight : about.weight;
+        if (lacks_day(r, &about, column, mark)) {
+            return VALUE_WAITING;
+        }
         add_mark(r, *mark);
     }
     return VALUE_USED;

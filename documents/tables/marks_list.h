@@ -45,6 +45,7 @@ struct marks_table {
     bool needs_month;    /* It does not name the month of its first day. */
     bool has_odd_months; /* A day falls where the header names no next month. */
     bool doubts_finals;  /* A person has marked cells that have no day and no period over them. */
+    bool repeats_finals; /* A row has several equal marks with no day and no period over them. */
     bool has_days, has_days_in_rows, has_subjects_in_rows;
     struct listed_mark *at;
     size_t count, room;
@@ -55,6 +56,10 @@ bool marks_list_fits(const struct sheet *sheet, struct notes *notes);
 
 /* Whether it has marks with the pupils over the columns. Only a person can mark that up. */
 bool marks_list_is_turned(const struct sheet *sheet);
+
+/* What a sign among marks is read as until a person answers: a mark or an absence, an answer of
+ * finder.h, or NULL if its cells are not read. */
+const char *marks_sign_proposal(const char *sign);
 
 /* Gives the sheet its markup, and adds its tables. */
 void marks_list_find(struct found_tables *tables, const struct sheet *sheet,

@@ -121,6 +121,10 @@ def signs(count, node):
     result = load(["5·2", "2·Н"])
     count.expect("  «·» is proposed to stand between marks", proposed(result) == {"sign-·": "nothing"} and
                  row(result) == row(load(["5 2", "2 Н"])), result)
+    result = load(["Н5", "4Н", "НН", "5б"])
+    count.expect("  «Н» is proposed to be an absence, and a second one is named",
+                 proposed(result) == {"sign-Н": "н", "sign-НН": "apart", "sign-б": "none"} and
+                 row(result) == row(load(["Н 5", "4 Н", "Н Н", ""])) and result.has("kept", "D2", "second"), result)
     texts = ["О", "О 4", "2!3", "!", "••", "•", "33", "О 4/3", "отл."]
     result = load(texts)
     count.expect("many are no misunderstood table, but one question for each sign",
@@ -190,7 +194,7 @@ def texts_of_lessons(count, node):
     path = write_xlsx(school.here / "Листы.xlsx", {name: [row.split(";") for row in sheets[name]] for name in sheets})
     asked = " ".join(note["text"] for note in school.load(path, "--dry-run", kind="timetable").json["questions"])
     count.expect("a question names its sheet and its table", all(words in asked for words in (
-        "'Втроник' mean? (sheet \"Первый\")", 'first sheet "Второй", cell C2',
+        'first sheet "Второй", cell C2',
         'which class is this? (the table at sheet "Третий", row 1)')), asked)
 
     rows = ["День;Урок;11И (физ);11И (хим);11А (ист)", "Пн;1;Физика;Химия;История"]
@@ -321,10 +325,15 @@ def marks_without_days(count, node):
     period = {note["key"]: "I четверть" for note in result.open}
     result = load([*report, "История;5", "Математика;4"], **marked, **period)
     count.expect("  but the one that she names", result.code == 0 and result.has("new", "final marks 1"), result)
-    for rows, answers in (([*report, "История;5;5"], marked), ([*report, "История;5;4"], marked),
-                          (["История, 1 четверть", "ФИО;Оценка;Оценка", "Белкин А.;5;5"], {})):
+    for rows, answers in (([*report, "История;5;4"], marked),
+                          (["История, 1 четверть", "ФИО;Оценка;Оценка", "Белкин А.;5;4"], {})):
         result = load(rows, **answers)
         count.expect("several of them in a row are no final mark", result.has("faults", "without their days"), result)
+    result = load(["История, 1 четверть", "ФИО;Оценка;Оценка", "Белкин А.;5;5"])
+    count.expect("  but equal ones are proposed to be one", result.code == 0 and result.has("new", "final marks 1") and
+                 proposed(result) == {"tables-undated": "final"}, result)
+    count.expect("  and wait for their period if a person has marked them",
+                 keys(load([*report, "История;5;5"], **marked)) == ["tables-period"])
     result = load(["История, 1 четверть", "ФИО;Оценка", "Белкин А.;5"])
     count.expect("a single column «Оценка» is that of the caption's period", result.code == 0, result)
     for rows in (["ФИО;1 четверть;1 четверть", "Белкин А.;5;5"], ["ФИО;1 четверть", "Белкин А.;5", "Белкин А.;5"]):

@@ -290,6 +290,22 @@ static bool settle_period(struct tables *t)
     return !value_has_period(said);
 }
 
+static void settle_repeats(struct tables *t)
+{
+    struct lists *l = t->l;
+    struct job_choice *choices = NULL;
+    shown_offer(l, &choices, "final", SAY(l, "one final mark", "Одна итоговая отметка"));
+    (void)settle(t,
+        (struct shown_setting){"undated", SAY(l, "equal marks", "Одинаковые отметки"),
+            .choices = choices,
+            .question = SAY(l,
+                "a row has several equal marks with no day over them. Marks of lessons cannot be "
+                "loaded without their days. Are these one final mark?",
+                "В строке несколько одинаковых отметок без дат. Текущие отметки без дат загрузить "
+                "нельзя. Это одна итоговая отметка?"),
+            .otherwise = "final", .shared_by = t->shown->key});
+}
+
 /* Numbers below subjects may be anything: absences, debts, a forecast. Days tell more. */
 static void settle_kind(struct tables *t, bool is_explained)
 {
@@ -350,6 +366,9 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
         is_explained |=
             lacks.subject != NULL && !t->shown->is_left_out && settle_subject(t, lacks.subject);
         is_explained |= lacks.period != NULL && settle_period(t);
+        if (t->table.repeats_finals) {
+            settle_repeats(t);
+        }
         if (lacks.has_numbers) {
             settle_kind(t, is_explained);
         }

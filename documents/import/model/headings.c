@@ -2,6 +2,7 @@
  */
 #include "documents/import/model/shown.h"
 #include "documents/import/model/splits.h"
+#include "documents/tables/marks_list.h"
 #include "proto/words/words.h"
 
 #include <ctype.h>
@@ -86,8 +87,9 @@ static void offer(struct lists *l, struct job_note *note, markup_role role)
     job_choice(l, note, "none", SAY(l, "do not read its cells", "Не читать эти клетки"));
 }
 
-/* Each value is a text that marks_cell_read() understands, or an answer of finder.h. */
-static void offer_meanings(struct lists *l, struct job_note *note)
+/* Each value is a text that marks_cell_read() understands, or an answer of finder.h. Returns the
+ * proposed one. */
+static const char *offer_meanings(struct lists *l, struct job_note *note)
 {
     static const char *const meanings[][3] = {
         {ANSWER_NOTHING, "nothing: read the rest of the cell", "Ничего: читать клетку без него"},
@@ -107,13 +109,19 @@ static void offer_meanings(struct lists *l, struct job_note *note)
         {"2", "the mark 2", "Отметка 2"},
         {"none", "do not read its cells", "Не читать эти клетки"},
     };
+    const char *proposal = marks_sign_proposal(note->about);
+    if (proposal != NULL && strcmp(proposal, ANSWER_APART) == 0) {
+        job_choice(
+            l, note, ANSWER_APART, SAY(l, "each letter is an absence", "Каждая буква – пропуск"));
+    }
     for (size_t i = 0; i < sizeof meanings / sizeof *meanings; i++) {
         job_choice(l, note, meanings[i][0], SAY(l, meanings[i][1], meanings[i][2]));
     }
+    return proposal != NULL ? proposal : "none";
 }
 
-/* Gives the note its text and choices. Returns the answer that is proposed, or NULL. A proposed
- * answer is what released versions have recorded, so their loads do not stop. */
+/* Gives the note its text and choices. Returns the answer that is proposed, or NULL. What released
+ * versions have loaded has such an answer, so those loads do not stop. */
 static const char *word_question(
     struct lists *l, struct job_note *note, const struct text_question *question)
 {
@@ -123,8 +131,7 @@ static const char *word_question(
     case ASK_SIGN:
         note->text = job_format(
             l, SAY(l, "what does the sign '%s' mean?", "Что значит «%s» среди отметок?"), text);
-        offer_meanings(l, note);
-        return strcmp(text, "•") == 0 ? "долг" : strcmp(text, "·") == 0 ? ANSWER_NOTHING : "none";
+        return offer_meanings(l, note);
     case ASK_DIGITS:
         note->text = job_format(l,
             SAY(l, "what do numbers such as '%s' mean?", "Что значат такие числа, как «%s»?"),
@@ -203,10 +210,6 @@ static const char *ask(void *arg, const struct text_question *question)
         note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
         note->about = text;
         (void)job_ask(l, note, key, word_question(l, note, question));
-        if (l->book.count > 1 && question->topic == ASK_HEADING && question->place.sheet != NULL) {
-            note->text = job_format(l, SAY(l, "%s (sheet \"%s\")", "%s (Лист \"%s\")"), note->text,
-                question->place.sheet);
-        }
         lookup_add(l, &l->shown, known, note);
     }
     if (note != NULL && is_needed && !note->is_answered) {
