@@ -95,18 +95,13 @@ static const char *teachers_text(struct lists *l, const struct timetable_teacher
     return text;
 }
 
-static void plan_page(const struct timetable_load *load, const struct timetable_page *page)
+static void plan_page(struct timetable_load *load, const struct timetable_page *page)
 {
     struct lists *l = load->l;
     (void)plan_open_page(l,
         &(struct new_page){page->place, page->id, load->year->year, page->subject, page->class->id,
             page->group, page->division, page->group_name, page->division_name});
-    if (page->group != 0) {
-        job_note(l, SECTION_WARNINGS, page->place, "%s",
-            SAY(l, "this group is new, and has no pupils yet",
-                "Это новая группа. Отметьте её учеников: «Расписание», «Учебные группы»"))
-            ->name = page->name;
-    }
+    load->new_groups += page->group != 0;
 }
 
 /* A post that has not begun before the timetable's day cannot end on the day before. It is voided
@@ -272,7 +267,7 @@ static void name_page(
     }
 }
 
-static void plan_hours(const struct timetable_load *load, struct timetable_page *page)
+static void plan_hours(struct timetable_load *load, struct timetable_page *page)
 {
     struct lists *l = load->l;
     const char *gone = gets_hours(page) ? hours_text(l, page->held, page->listed) : "";
@@ -320,6 +315,13 @@ void timetable_plan_pages(struct timetable_load *load)
         if (gets_hours(page) || page->is_in_load) {
             plan_hours(load, page);
         }
+    }
+    /* A warning for each group would hide all others. The new pages name them. */
+    if (load->new_groups > 0) {
+        job_warn(load->l, NOWHERE,
+            SAY(load->l, "new groups, which have no pupils yet: %zu",
+                "Новых групп: %zu. Отметьте их учеников: «Расписание», «Учебные группы»"),
+            load->new_groups);
     }
     timetable_warn_of_clashes(load);
 }

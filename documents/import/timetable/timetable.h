@@ -31,6 +31,9 @@ const struct timetable_booking *timetable_find_clash(
 
 /* ---- for the files timetable_*.c and ../roster_timetable.c ---- */
 
+/* More lessons than a school has at one time. So a search stays linear, whatever a file holds. */
+enum { TIMETABLE_COMPARED_MAX = 256 };
+
 struct timetable_class {
     uint64_t id; /* 0: its lessons are left out. */
     const char *name;
@@ -81,6 +84,20 @@ struct timetable_page {
     struct timetable_page *next;
 };
 
+/* A lesson of the file, or a post of a teaching load, and where it has gone. */
+struct timetable_lesson {
+    const struct listed_hour *hour;
+    const struct timetable_class *class;
+    const struct timetable_subject *subject;
+    const struct timetable_teacher *teacher; /* May be NULL. */
+    const char *label;                       /* Of its group: "1", «мальчики», or "". */
+    const struct timetable_page *page;       /* The last one that has got it. */
+    size_t page_count;                       /* 0 only if a question is about it. */
+    bool is_in_other_group;                  /* Another page has its label. */
+    /* An earlier lesson of its page and time, with which it has become one. May be NULL. */
+    const struct timetable_lesson *joined;
+};
+
 /* The kinds of keys in timetable_load.lookup. */
 enum {
     TIMETABLE_CLASS_BY_NAME,
@@ -94,8 +111,10 @@ enum {
     TIMETABLE_PAGE_BY_LABEL,   /* (class, subject and group) */
     TIMETABLE_CLASSES_OF_GROUP,
     TIMETABLE_GUARDIAN,
-    TIMETABLE_SUBJECT_AT_TIME, /* (class, time and group) */
-    TIMETABLE_WARNED,          /* (name, text) */
+    TIMETABLE_LESSONS_OF_CLASS, /* (class, time) */
+    TIMETABLE_LESSONS_OF_PAGE,  /* (page, time) */
+    TIMETABLE_POST_ANSWER,      /* (key of the question) */
+    TIMETABLE_WARNED,           /* (name, text) */
 };
 
 struct timetable_load {
@@ -107,7 +126,7 @@ struct timetable_load {
     /* NULL, or finds the time of a lesson where classes may have bells of their own. */
     const Zhurnal__V1__Bell *(*bell_of)(
         const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);
-    size_t unknown_subjects;
+    size_t unknown_subjects, new_groups;
     uint32_t odd_weekdays, odd_slots; /* Bits: a warning has named them. */
     struct timetable_subject *subjects;
     struct timetable_page *pages, *last_page;
@@ -133,6 +152,12 @@ void timetable_learn_pages(struct timetable_load *load);
 /* Gives each page its hours and teachers of the file. Pages that the journal lacks are listed too.
  */
 void timetable_place_lessons(struct timetable_load *load);
+/* The key of the lessons that a class or a page has on this weekday and in this slot. */
+struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct listed_hour *hour);
+/* Both are as in TimetableHour. */
+bool timetable_share_week(unsigned a, unsigned b);
+/* Warns unless the lesson is recorded once, and as the file has it. All must be placed before. */
+void timetable_check_lesson(struct timetable_load *load, const struct timetable_lesson *lesson);
 
 struct timetable_page *timetable_add_page(struct timetable_load *load, struct timetable_page model);
 /* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */

@@ -6,8 +6,6 @@
 
 enum { OF_TEACHER, OF_ROOM, OF_CLASS };
 enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, SHIFT_BITS = 8, WEEKDAYS = 7 };
-/* More lessons than a school has at one time. So the search stays linear, whatever a file holds. */
-enum { COMPARED_MAX = 256 };
 
 struct bookings {
     struct lists *l;
@@ -28,10 +26,20 @@ const char *timetable_time_text(struct lists *l, const Zhurnal__V1__TimetableHou
         week);
 }
 
+bool timetable_share_week(unsigned a, unsigned b)
+{
+    return a == 0 || b == 0 || a == b;
+}
+
+struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct listed_hour *hour)
+{
+    return LOOKUP_KEY(kind, id, hour->weekday << SLOT_BITS | hour->slot);
+}
+
 /* The first lesson of one shift is not that of another. */
 static bool is_at_once(const struct timetable_booking *a, const struct timetable_booking *b)
 {
-    return (a->hour->week == 0 || b->hour->week == 0 || a->hour->week == b->hour->week) &&
+    return timetable_share_week(a->hour->week, b->hour->week) &&
         (a->bell == NULL || b->bell == NULL ||
             (a->bell->from_minute < b->bell->to_minute &&
                 b->bell->from_minute < a->bell->to_minute));
@@ -40,7 +48,7 @@ static bool is_at_once(const struct timetable_booking *a, const struct timetable
 const struct timetable_booking *timetable_find_clash(
     const struct lookup_item *booked, const struct timetable_booking *wanted)
 {
-    for (unsigned i = 0; booked != NULL && i < COMPARED_MAX; i++, booked = booked->next) {
+    for (unsigned i = 0; booked != NULL && i < TIMETABLE_COMPARED_MAX; i++, booked = booked->next) {
         const struct timetable_booking *other = booked->thing;
         if (other->page != wanted->page && (other->place != NULL || wanted->place != NULL) &&
             is_at_once(other, wanted)) {
@@ -65,6 +73,14 @@ static void warn(struct lists *l, uint32_t kind, const char *who,
     note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
 }
 
+/* Two groups of a class may have their lesson together, with one teacher in one room. */
+static bool is_together(const struct timetable_booking *a, const struct timetable_booking *b)
+{
+    return a->page->of_roster == NULL && a->page->group != 0 && b->page->group != 0 &&
+        a->page->class == b->page->class && a->page->subject == b->page->subject &&
+        strcmp(a->hour->room, b->hour->room) == 0;
+}
+
 static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const char *who,
     struct timetable_booking wanted)
 {
@@ -76,7 +92,7 @@ static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const ch
         LOOKUP_KEY(kind, id, ((shift << WEEKDAY_BITS | hour->weekday) << SLOT_BITS) | hour->slot);
     const struct timetable_booking *other =
         timetable_find_clash(lookup_all(&bookings->lookup, key), &wanted);
-    if (other != NULL) {
+    if (other != NULL && !is_together(other, &wanted)) {
         warn(bookings->l, kind, who, other, &wanted);
         return;
     }

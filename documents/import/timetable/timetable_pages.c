@@ -163,16 +163,8 @@ void timetable_learn_pages(struct timetable_load *load)
 
 /* ---- the page of a lesson ---- */
 
-struct lesson {
-    const struct listed_hour *hour;
-    const struct timetable_class *class;
-    const struct timetable_subject *subject;
-    const struct timetable_teacher *teacher; /* May be NULL. */
-    const char *label;                       /* Of its group: "1", «мальчики», or "". */
-};
-
 static const struct lookup_item *pages_for(
-    const struct timetable_load *load, const struct lesson *lesson)
+    const struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     return lookup_all(&load->lookup,
         LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, lesson->class->id, lesson->subject->id));
@@ -181,7 +173,7 @@ static const struct lookup_item *pages_for(
 /* A new group joins the division of the class's other groups in the subject. A new division has the
  * id of its subject, so that all classes, loads and years share it. */
 static void form_group(
-    struct timetable_load *load, const struct lesson *lesson, struct timetable_page *page)
+    struct timetable_load *load, const struct timetable_lesson *lesson, struct timetable_page *page)
 {
     page->group = plan_new_id(load->l);
     page->group_name = job_format(
@@ -197,7 +189,8 @@ static void form_group(
     }
 }
 
-static struct timetable_page *open_page(struct timetable_load *load, const struct lesson *lesson)
+static struct timetable_page *open_page(
+    struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     struct lists *l = load->l;
     const char *owner = lesson->label[0] == '\0'
@@ -233,7 +226,7 @@ struct candidates {
 };
 
 static struct candidates find_candidates(
-    const struct timetable_load *load, const struct lesson *lesson)
+    const struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     struct candidates found = {0};
     LOOKUP_EACH (at, pages_for(load, lesson)) {
@@ -249,7 +242,8 @@ static struct candidates find_candidates(
         if (lesson->label[0] != '\0' && value_has(rest, lesson->label)) {
             found.by_label = page;
         }
-        if (timetable_has_teacher(page->is_new ? &page->named : &page->teachers, lesson->teacher)) {
+        if (timetable_has_teacher(
+                page->teachers.count == 0 ? &page->named : &page->teachers, lesson->teacher)) {
             found.by_teacher = page;
             found.taught++;
         }
@@ -259,7 +253,8 @@ static struct candidates find_candidates(
 }
 
 /* Returns NULL while the question is open. */
-static struct timetable_page *ask_group(struct timetable_load *load, const struct lesson *lesson)
+static struct timetable_page *ask_group(
+    struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     static struct timetable_page unanswered;
     struct lists *l = load->l;
@@ -287,37 +282,61 @@ static struct timetable_page *ask_group(struct timetable_load *load, const struc
     return page;
 }
 
-/* One warning for each thing is enough. */
-static void warn_once(
-    struct timetable_load *load, const struct lesson *lesson, const char *name, const char *text)
+/* The lesson that the page has at the time of this hour, or NULL. */
+static const struct timetable_lesson *lesson_on(const struct timetable_load *load,
+    const struct timetable_page *page, const struct listed_hour *hour)
 {
-    const struct lookup_key key =
-        LOOKUP_KEY(TIMETABLE_WARNED, lookup_text(name), lookup_text(text));
-    if (lookup_claim(load->l, &load->lookup, key, text) == NULL) {
-        job_note(load->l, SECTION_WARNINGS, lesson->hour->place, "%s", text)->name = name;
+    LOOKUP_EACH (at,
+        lookup_all(&load->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour))) {
+        const struct timetable_lesson *other = at->thing;
+        if (timetable_share_week(other->hour->week, hour->week)) {
+            return other;
+        }
     }
+    return NULL;
 }
 
-/* A slash numbers the groups of one cell, so the teacher tells more than the number does. But one
- * teacher may have both groups. */
-static struct timetable_page *page_of_group(
-    struct timetable_load *load, const struct lesson *lesson, const struct candidates *found)
+/* The same, but only a lesson of another group with another teacher. */
+static const struct timetable_lesson *other_group_on(const struct timetable_load *load,
+    const struct timetable_page *page, const struct timetable_lesson *lesson)
 {
-    if (found->by_teacher != NULL && (found->by_label != NULL || found->unlabelled > 0)) {
-        const struct timetable_page *page = found->by_label;
-        bool is_taken = page == NULL || page->teachers.count + page->named.count > 0;
-        return is_taken ? found->by_teacher : found->by_label;
+    const struct timetable_lesson *other = lesson_on(load, page, lesson->hour);
+    return other != NULL && other->teacher != lesson->teacher &&
+            strcmp(other->label, lesson->label) != 0
+        ? other
+        : NULL;
+}
+
+/* The teacher tells more than a position within a cell, and the journal may number its groups
+ * otherwise than the file. But one teacher may have both groups. */
+static bool follows_teacher(const struct timetable_load *load,
+    const struct timetable_lesson *lesson, const struct candidates *found)
+{
+    const struct timetable_page *labelled = found->by_label;
+    if (found->by_teacher == NULL || other_group_on(load, found->by_teacher, lesson) != NULL) {
+        return false;
+    }
+    if (labelled == NULL) {
+        return found->unlabelled > 0;
+    }
+    return lesson->hour->is_group_counted ? labelled->teachers.count + labelled->named.count > 0
+                                          : labelled->teachers.count > 0 &&
+            timetable_has_teacher(&found->by_teacher->teachers, lesson->teacher);
+}
+
+static struct timetable_page *page_of_group(struct timetable_load *load,
+    const struct timetable_lesson *lesson, const struct candidates *found)
+{
+    if (follows_teacher(load, lesson, found)) {
+        return found->by_teacher;
     }
     if (found->by_label != NULL) {
-        return found->by_label;
+        /* A lesson that has followed its teacher to this page has left its own page free. */
+        const struct timetable_lesson *other = other_group_on(load, found->by_label, lesson);
+        struct timetable_page *left = other != NULL ? find_candidates(load, other).by_label : NULL;
+        return left != NULL ? left : found->by_label;
     }
     if (found->groups == 0 && found->of_class != NULL && !found->of_class->is_new) {
-        warn_once(load, lesson, found->of_class->name,
-            SAY(load->l,
-                "the file has groups, but the journal has one page, so the whole class gets the "
-                "lesson. Divide the class in the portal, and load the file again",
-                "В файле группы, а в журнале одна страница: урок получит весь класс. Нажмите в "
-                "нагрузке «Разделить на группы» и загрузите файл ещё раз"));
         return found->of_class;
     }
     return found->unlabelled > 0 ? ask_group(load, lesson) : open_page(load, lesson);
@@ -345,8 +364,12 @@ void timetable_list_hour(struct lists *l, struct timetable_page *page, struct pl
 }
 
 /* A workbook may have a lesson twice: among those of its class, and of its teacher. */
-static void add_hour(struct lists *l, struct timetable_page *page, const struct listed_hour *hour)
+static void add_lesson(
+    struct timetable_load *load, struct timetable_page *page, struct timetable_lesson *lesson)
 {
+    const struct listed_hour *hour = lesson->hour;
+    lesson->page = page;
+    lesson->page_count++;
     if (hour->is_of_load) {
         page->place = page->is_in_load || page->listed != NULL ? page->place : hour->place;
         page->is_in_load = true;
@@ -355,42 +378,89 @@ static void add_hour(struct lists *l, struct timetable_page *page, const struct 
     for (size_t i = 0; page->listed != NULL && i < page->listed->n_hours; i++) {
         Zhurnal__V1__TimetableHour *other = page->listed->hours[i];
         if (other->weekday == hour->weekday && other->slot == hour->slot &&
-            (other->week == hour->week || other->week == 0 || hour->week == 0)) {
+            timetable_share_week(other->week, hour->week)) {
             other->week = other->week == hour->week ? other->week : 0;
+            lesson->joined = lesson_on(load, page, hour);
             return;
         }
     }
-    timetable_list_hour(l, page, hour->place, hour);
+    lookup_add(load->l, &load->lookup,
+        timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour), lesson);
+    timetable_list_hour(load->l, page, hour->place, hour);
 }
 
-/* A workbook may hold several versions of a timetable, which would become one. The whole class is
- * checked later, with the lessons that the journal has. */
-static void check_group_is_free(struct timetable_load *load, const struct lesson *lesson)
+/* A teaching load often names the teachers of a divided class without their groups. Returns the
+ * name of a group, "all" or "none". */
+static const char *ask_post(struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     struct lists *l = load->l;
-    const struct listed_hour *hour = lesson->hour;
-    const struct lookup_key key = LOOKUP_KEY(TIMETABLE_SUBJECT_AT_TIME, lesson->class->id,
-        lookup_text(
-            job_format(l, "%u %u %u %s", hour->weekday, hour->slot, hour->week, hour->group)));
-    const struct timetable_subject *other = lookup_claim(l, &load->lookup, key, lesson->subject);
-    if (other != NULL && other->id != lesson->subject->id) {
-        const Zhurnal__V1__TimetableHour time = {
-            .weekday = hour->weekday, .slot = hour->slot, .week = hour->week};
-        warn_once(load, lesson, lesson->class->name,
-            job_format(l,
-                SAY(l, "the group %s has two lessons at once, %s: %s and %s",
-                    "У группы %s два урока сразу, %s: %s и %s"),
-                lesson->label, timetable_time_text(l, &time), other->name, lesson->subject->name));
+    const char *name = job_format(l, "%s, %s", lesson->class->name, lesson->subject->name);
+    const char *key =
+        job_key(l, "post", NOWHERE, job_format(l, "%s|%s", name, lesson->teacher->name));
+    const char *answer = find(load, TIMETABLE_POST_ANSWER, lookup_text(key));
+    if (answer != NULL) {
+        return answer;
+    }
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, lesson->hour->place,
+        SAY(l, "which group does %s teach?", "Какую группу ведёт %s?"), lesson->teacher->name);
+    note->name = name;
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        const struct timetable_page *page = at->thing;
+        job_choice(l, note, page->group_name, page->group_name);
+    }
+    job_choice(l, note, "all", SAY(l, "all groups", "Все группы"));
+    job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
+    answer = job_ask(l, note, key, "none");
+    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_POST_ANSWER, lookup_text(key), 0), answer);
+    return answer;
+}
+
+/* The file does not divide the class, but the journal does. */
+static void add_to_groups(
+    struct timetable_load *load, struct timetable_lesson *lesson, const struct candidates *found)
+{
+    const bool is_asked = lesson->hour->is_of_load && lesson->teacher != NULL &&
+        lesson->teacher->id != 0 && found->taught == 0;
+    const char *answer = is_asked ? ask_post(load, lesson) : "none";
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        struct timetable_page *page = at->thing;
+        add_lesson(load, page, lesson);
+        if (strcmp(answer, "all") == 0 || strcmp(answer, page->group_name) == 0) {
+            timetable_add_teacher(load->l, &page->named, lesson->teacher);
+        }
     }
 }
 
+/* The sheet of teachers may repeat that of classes without the groups. Returns the only page that
+ * has this lesson already, in the same room, or NULL. */
+static struct timetable_page *page_of_original(
+    const struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    struct timetable_page *page = NULL;
+    size_t count = 0;
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        const struct timetable_lesson *other = lesson_on(load, at->thing, lesson->hour);
+        if (other != NULL && other->hour->room[0] != '\0' &&
+            strcmp(other->hour->room, lesson->hour->room) == 0 && lesson->teacher != NULL &&
+            (other->teacher == NULL || other->teacher == lesson->teacher)) {
+            page = at->thing;
+            count++;
+        }
+    }
+    return count == 1 ? page : NULL;
+}
+
 /* Returns false if the lesson must wait until the file has formed all groups. */
-static bool place_lesson(struct timetable_load *load, const struct lesson *lesson, bool may_wait)
+static bool place_lesson(
+    struct timetable_load *load, struct timetable_lesson *lesson, bool may_wait)
 {
     const struct candidates found = find_candidates(load, lesson);
+    struct timetable_page *original = page_of_original(load, lesson);
     struct timetable_page *page = found.of_class;
     if (lesson->label[0] != '\0') {
         page = page_of_group(load, lesson, &found);
+    } else if (original != NULL) {
+        page = original;
     } else if (page == NULL && found.groups == 0) {
         page = open_page(load, lesson);
     } else if (found.by_teacher != NULL &&
@@ -403,43 +473,50 @@ static bool place_lesson(struct timetable_load *load, const struct lesson *lesso
     } else if (page == NULL && found.groups == 1) {
         page = open_page(load, lesson); /* One group is not the whole class. */
     } else if (page == NULL) {
-        /* The file does not divide the class, but the journal does: all groups have the lesson. */
-        LOOKUP_EACH (at, pages_for(load, lesson)) {
-            add_hour(load->l, at->thing, lesson->hour);
-        }
+        add_to_groups(load, lesson, &found);
     }
     if (page != NULL) {
-        add_hour(load->l, page, lesson->hour);
+        lesson->is_in_other_group = found.by_label != NULL && page != found.by_label;
+        add_lesson(load, page, lesson);
         timetable_add_teacher(load->l, &page->named, lesson->teacher);
     }
     return true;
 }
 
+/* Returns false if an answer leaves out its class or its subject, or is still missing. */
+static bool name_lesson(
+    struct timetable_load *load, struct listed_hour *hour, struct timetable_lesson *lesson)
+{
+    *lesson = (struct timetable_lesson){.hour = hour, .class = timetable_class_of(load, hour)};
+    lesson->subject = lesson->class->id != 0 ? timetable_subject_of(load, hour) : NULL;
+    if (lesson->subject == NULL || lesson->subject->id == 0) {
+        return false;
+    }
+    const char *digits = strpbrk(hour->group, "0123456789");
+    lesson->label = digits == NULL || hour->has_own_group
+        ? hour->group
+        : job_format(load->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
+    lesson->teacher = timetable_teacher_of(load, hour, lesson->subject);
+    lookup_add(load->l, &load->lookup,
+        timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, hour), lesson);
+    return true;
+}
+
 void timetable_place_lessons(struct timetable_load *load)
 {
-    struct lesson *waiting = NULL;
-    size_t count = 0;
-    size_t room = 0;
-    for (size_t i = 0; i < load->list.count; i++) {
-        struct listed_hour *hour = &load->list.at[i];
-        struct lesson lesson = {.hour = hour, .class = timetable_class_of(load, hour)};
-        lesson.subject = lesson.class->id != 0 ? timetable_subject_of(load, hour) : NULL;
-        if (lesson.subject != NULL && lesson.subject->id != 0) {
-            const char *digits = strpbrk(hour->group, "0123456789");
-            lesson.label = digits == NULL || hour->has_own_group
-                ? hour->group
-                : job_format(load->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
-            lesson.teacher = timetable_teacher_of(load, hour, lesson.subject);
-            if (lesson.label[0] != '\0' && !hour->is_of_load) {
-                check_group_is_free(load, &lesson);
-            }
-            if (!place_lesson(load, &lesson, true)) {
-                waiting = job_grow(load->l, waiting, count, sizeof *waiting, &room);
-                waiting[count++] = lesson;
-            }
+    const size_t count = load->list.count;
+    struct timetable_lesson *lessons = job_array(load->l, count, sizeof *lessons);
+    bool *waits = job_array(load->l, count, sizeof *waits);
+    for (size_t i = 0; i < count; i++) {
+        waits[i] = name_lesson(load, &load->list.at[i], &lessons[i]) &&
+            !place_lesson(load, &lessons[i], true);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (waits[i]) {
+            (void)place_lesson(load, &lessons[i], false);
         }
     }
     for (size_t i = 0; i < count; i++) {
-        (void)place_lesson(load, &waiting[i], false);
+        timetable_check_lesson(load, &lessons[i]);
     }
 }

@@ -600,6 +600,7 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         const size_t piece = count == subjects && week == 0 ? cell->piece_of[i] : 0;
         if (hour.group[0] == '\0' && (piece > 0 || (count > 1 && (week == 0 || subjects == 1)))) {
             hour.group = notes_format(notes, "%zu", piece > 0 ? piece : i + 1);
+            hour.is_group_counted = true;
         }
         hour.has_own_group = cell->has_own_groups && !value_has(hour.group, GROUPS);
         timetable_list_add(list, &hour, notes);

@@ -27,8 +27,9 @@ struct listed_hour {
     bool is_of_load;  /* It only says who teaches, and has neither weekday nor slot. */
     /* As the file writes them. All but the subject may be "". */
     const char *subject, *teacher, *room;
-    const char *group;  /* "1", "2", «мальчики»; "" for the whole class. */
-    bool has_own_group; /* A person has named it, so its digits are not its number. */
+    const char *group;     /* "1", "2", «мальчики»; "" for the whole class. */
+    bool has_own_group;    /* A person has named it, so its digits are not its number. */
+    bool is_group_counted; /* The file names no group. This is its position within the lesson. */
 };
 
 struct listed_bell {

@@ -1,0 +1,158 @@
+#!/usr/bin/env python3
+"""Each lesson of a timetable, and each post of a teaching load, is recorded once and as the file has it, or is named.
+Random files are loaded one after the other, so that the later ones meet the groups and teachers of the earlier ones."""
+import collections
+import os
+import pathlib
+import random
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from alone import Node  # noqa: E402
+from lists import School, changed  # noqa: E402
+from test_import_tables import QuietCount  # noqa: E402
+from test_import_teaching import NEXT  # noqa: E402
+
+TEACHERS = ["Климов", "Нечаева", "Цой"]
+TABLES = changed(NEXT, users="+t3,teacher,Цой,Ирина,Львовна,,", bells=None)
+SUBJECTS = ["Химия", "Физика", "Биология", "История", "Музыка"]
+DAYS = ["Пн", "Вт", "Ср", "Чт", "Пт"]
+FIRST_SEED = int(os.environ.get("ZHURNAL_SEED", 1))
+Lesson = collections.namedtuple("Lesson", "of_class subject group slot teacher room")
+
+
+def recorded(school):
+    """For each "6А, Химия" its hours as (group, slot, room), and its posts as (group, surname)."""
+    persons, events = school.roster()
+    owners = {e.class_formed.class_id: (f"6{e.class_formed.letter}", "") for e in events}
+    owners |= {e.group_formed.group: (e.group_formed.name[:2], e.group_formed.name[-1:]) for e in events}
+    subjects = {e.subject_defined.subject: e.subject_defined.name for e in events}
+    weeks = {e.timetable_set.page: e.timetable_set.hours for e in events}
+    hours, posts = collections.defaultdict(set), collections.defaultdict(set)
+    for page in (e.page_opened for e in events if e.HasField("page_opened")):
+        of_class, group = owners[page.class_id or page.group]
+        name = f"{of_class}, {subjects[page.subject]}"
+        hours[name] |= {(group, hour.slot, hour.room) for hour in weeks.get(page.page, [])}
+        posts[name] |= {(group, persons[e.teaching_assigned.teacher].surname) for e in events
+                        if e.teaching_assigned.page == page.page}
+    return hours, posts
+
+
+def load(school, table, **answers):
+    """Both teach, where the journal has another teacher."""
+    asked = school.load(table, "--dry-run", subjects="new", **answers)
+    return school.load(table, subjects="new", **answers, **{note["key"]: "both" for note in asked.open})
+
+
+def as_timetable(lessons):
+    """Each subject has a weekday of its own, so that no clash of two subjects hides a lost lesson."""
+    return "Класс;Предмет;Группа;Номер урока;Учитель;Кабинет;День недели\n" + "".join(
+        ";".join(map(str, at)) + f";{DAYS[SUBJECTS.index(at.subject)]}\n" for at in lessons)
+
+
+def as_teaching_load(lessons):
+    return "Учитель;Предмет;Класс;Группа;Часов\n" + "".join(
+        f"{at.teacher};{at.subject};{at.of_class};{at.group};2\n" for at in lessons if at.teacher)
+
+
+def is_copy(at, lessons):
+    """A teacher's own timetable repeats the lessons of her groups without naming these."""
+    return not at.group and any(other.group and (other.slot, other.room) == (at.slot, at.room) for other in lessons)
+
+
+def differing(school, lessons, has_hours):
+    """A teacher without a group may have any."""
+    hours, posts = recorded(school)
+    wanted = collections.defaultdict(list)
+    for at in lessons:
+        wanted[f"{at.of_class}, {at.subject}"].append(at)
+
+    def has_hours_of(name, own):
+        return ({(at.group, at.slot, at.room) for at in own if not is_copy(at, own)} <= hours[name] <=
+                {(at.group, at.slot, at.room) for at in own})
+
+    def has_posts_of(name, own):
+        return ({(at.group, at.teacher) for at in own if at.teacher} <=
+                posts[name] | {("", teacher) for _, teacher in posts[name]})
+
+    return {name for name, own in wanted.items()
+            if (has_hours and not has_hours_of(name, own)) or not has_posts_of(name, own)}
+
+
+def named(result):
+    posts = [note for note in result.json["questions"] if note["key"].startswith("post-")]
+    return {note["name"] for note in result.json["warnings"] + posts if "name" in note}
+
+
+def random_files(count, node, seed):
+    chance = random.Random(seed)
+    school = School(node, TABLES)
+    for write in chance.sample([as_timetable, as_timetable, as_teaching_load], 3):
+        lessons = [Lesson(of_class, subject, chance.choice(["", "1", "2"]), chance.randint(1, 2),
+                          chance.choice(["", *TEACHERS]), chance.choice(["11", "12"]))
+                   for of_class in ("6А", "6Б") for subject in SUBJECTS for _ in range(chance.randint(1, 4))]
+        result = load(school, write(lessons))
+        silent = differing(school, lessons, write is as_timetable) - named(result)
+        count.expect(f"seed {seed}: all that differs from the file is named", result.code == 0 and not silent,
+                     [at for at in lessons if f"{at.of_class}, {at.subject}" in silent], result)
+
+
+def groups_that_teachers_share(count, node):
+    lessons = [Lesson("6А", "Химия", group, slot, teacher, "11") for slot, (teacher, group) in enumerate(
+        ((teacher, group) for teacher in TEACHERS[:2] for group in "12"), 1)]
+    for write in as_timetable, as_teaching_load:
+        school = School(node, TABLES)
+        result = load(school, write(lessons))
+        count.expect("two teachers may share two groups, without a warning",
+                     not differing(school, lessons, write is as_timetable) and not named(result), result)
+        count.expect("  and the same file again records nothing", load(school, write(lessons)).recorded == 0)
+
+
+def groups_behind_slashes(count, node):
+    def week(*cells):
+        school = School(node, TABLES)
+        table = "День;Урок;6А\n" + "".join(f"Пн;{slot};{cell}\n" for slot, cell in enumerate(cells, 1))
+        return school, table, load(school, table)
+
+    first = "Химия Климов Ю. П. / Нечаева Л. И. 11/12"
+    for teachers, rooms in (("Нечаева Л. И. / Климов Ю. П.", "43"), ("Цой И. Л. / Климов Ю. П.", "34"),
+                            ("Нечаева Л. И. / Цой И. Л.", "43")):
+        school, _, result = week(first, f"Химия {teachers} 3/4")
+        count.expect("a group follows its teacher, and never lands on the other group of its cell",
+                     recorded(school)[0]["6А, Химия"] ==
+                     {("1", 1, "11"), ("2", 1, "12"), ("1", 2, rooms[0]), ("2", 2, rooms[1])}, teachers, result)
+    school, table, _ = week("Химия Ким А. А. / Пак Б. Б. 11/12", "Химия Пак Б. Б. / Ким А. А. 12/11")
+    count.expect("  also in a second load, if the journal lacks the teachers", load(school, table).recorded == 0)
+    result = week(first, "Химия 11")[2]
+    count.expect("a lesson that all groups get is named, and is no clash of rooms",
+                 result.has("warnings", "each group gets") and not result.has("warnings", "at once"), result)
+
+    school = School(node, TABLES)
+    rows = ("1", 1, "", "11"), ("2", 1, "", "12"), ("", 1, "Цой", "12"), ("", 1, "Климов", "11")
+    result = load(school, as_timetable(Lesson("6А", "Химия", *row) for row in rows))
+    count.expect("the teachers' copy of a timetable finds the groups by their rooms", not named(result) and
+                 recorded(school)[1]["6А, Химия"] == {("1", "Климов"), ("2", "Цой")}, result)
+
+    school = week("Химия / Химия")[0]
+    table = as_teaching_load([Lesson("6А", "Химия", "", 0, teacher, "") for teacher in TEACHERS[:2]])
+    keys = [note["key"] for note in school.load(table, "--dry-run").json["questions"]]
+    result = school.load(table, **dict(zip(keys, ["6А, Химия, группа 2", "all"])))
+    count.expect("a teaching load without groups asks who has which", recorded(school)[1]["6А, Химия"] ==
+                 {("2", "Климов"), ("1", "Нечаева"), ("2", "Нечаева")}, result)
+    result = load(school, "Класс;День;Урок;Предмет;Группа\n6Б;Пн;1;Физика;\n6Б;Пн;1;Музыка;1\n")
+    count.expect("a group's lesson during one of its whole class is named", result.has("warnings", "at once"), result)
+
+
+def main():
+    count = QuietCount()
+    with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
+        groups_that_teachers_share(count, node)
+        groups_behind_slashes(count, node)
+        for seed in range(FIRST_SEED, FIRST_SEED + 8):
+            random_files(count, node, seed)
+    return count.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
