@@ -69,6 +69,24 @@ static bool is_like_name(const char *text, const char *name)
     return is_like;
 }
 
+/* KEY=VALUE as one word for a shell. A value may be any text of the file or of the journal. */
+static const char *shell_word(const char *key, const char *value, char line[LINE_SIZE])
+{
+    if (strpbrk(value, " \t\n|&;<>()$`\\\"'*?[]{}!#~") == NULL) {
+        (void)snprintf(line, LINE_SIZE, "%s=%-8s", key, value);
+        return line;
+    }
+    char *end = line + snprintf(line, LINE_SIZE, "'%.*s=", LINE_SIZE / 2, key);
+    for (; *value != '\0' && end < line + LINE_SIZE - sizeof "'\\'''"; value++) {
+        if (*value == '\'') {
+            end = stpcpy(end, "'\\'");
+        }
+        *end++ = *value;
+    }
+    (void)stpcpy(end, "'");
+    return line;
+}
+
 static void say_with_choices(const json_t *note, const char *kind)
 {
     const json_t *choices = json_object_get(note, "choices");
@@ -88,8 +106,9 @@ static void say_with_choices(const json_t *note, const char *kind)
             hidden++;
             continue;
         }
-        say(is_lesson ? "    --answer '%s=%s' %s%s" : "    --answer %s=%-8s %s%s", key, value,
-            text_of(choice, "text"), strcmp(value, answer) == 0 ? " (this holds)" : "");
+        char line[LINE_SIZE];
+        say("    --answer %s %s%s", shell_word(key, value, line), text_of(choice, "text"),
+            strcmp(value, answer) == 0 ? " (this holds)" : "");
     }
     if (hidden > 0) {
         say("    -o json lists %zu more, whose names are not like this one", hidden);
