@@ -5,6 +5,7 @@ import collections
 import os
 import pathlib
 import random
+import shlex
 import sys
 import tempfile
 
@@ -144,11 +145,25 @@ def groups_behind_slashes(count, node):
     count.expect("a group's lesson during one of its whole class is named", result.has("warnings", "at once"), result)
 
 
+def names_of_subjects(count, node):
+    school = School(node, changed(TABLES, courses="+finnish,Иностранный язык (финский)\ntalk,Let's talk $HOME"))
+    cells = "Россия - мои горизонты", "Химия / Физика", "Иностранный язык (финский)", "Let's talk"
+    result = school.load("День;Урок;6А\n" + "".join(f"Пн;{slot};{cell}\n" for slot, cell in enumerate(cells, 1)))
+    asked = {note.get("about") or note["name"]: note for note in result.json["questions"]}
+    count.expect("groups without a slash are asked about", cells[0] in asked and cells[1] not in asked, result)
+    count.expect("a subject with brackets is found", asked["Иностранный язык финский"]["answer"] == cells[2], result)
+    offered = shlex.shlex(next(line for line in result.said.splitlines() if "$HOME" in line), posix=True)
+    offered.whitespace_split = True
+    count.expect("an offered answer is one word for a shell",
+                 [offered.get_token() for _ in range(3)][2] == f"{asked[cells[3]]['key']}=Let's talk $HOME", result)
+
+
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
         groups_that_teachers_share(count, node)
         groups_behind_slashes(count, node)
+        names_of_subjects(count, node)
         for seed in range(FIRST_SEED, FIRST_SEED + 8):
             random_files(count, node, seed)
     return count.end()

@@ -25,6 +25,18 @@ static struct timetable_cell guess_of(struct lists *l, const char *text, markup_
     return cell;
 }
 
+/* A dash or a number may divide two groups, or stand within one name: «Россия – мои горизонты». */
+static bool has_guessed_groups(const struct timetable_cell *cell, const char *text)
+{
+    const size_t count = cell->subjects.count;
+    size_t pieces = 1;
+    for (; *text != '\0'; text++) {
+        pieces += *text == '/' || *text == ';';
+    }
+    return count > pieces && count != cell->teachers.count && count != cell->rooms.count &&
+        count != cell->groups.count && cell->weeks[0] == 0;
+}
+
 static bool is_usable(const char *answer)
 {
     size_t bars = 0;
@@ -65,6 +77,10 @@ static const struct job_note *ask(struct lists *l, const struct split *split, st
     const char *guess = split->subject != NULL
         ? job_format(l, SAY(l, "the subject %s", "Предмет «%s»"), split->subject)
         : "";
+    if (split->has_guessed_groups) {
+        guess = job_format(l, SAY(l, "groups with the subjects %.*s", "Группы с предметами «%.*s»"),
+            (int)strcspn(split->parts, "|"), split->parts);
+    }
     if (split->room != NULL) {
         guess = job_format(l, SAY(l, "%s%sthe room %s", "%s%sкабинет «%s»"), guess,
             guess[0] != '\0' ? ", " : "", split->room);
@@ -93,7 +109,8 @@ static struct split *split_of(struct lists *l, const struct text_question *quest
     split = job_array(l, 1, sizeof *split);
     *split = (struct split){shown_key(l, "split", question->text), question->text,
         timetable_cell_split(&guess, &l->notes), guess.subjects.at[0], guess.rooms.at[0],
-        .is_of_value = question->role == AS_VALUE};
+        .is_of_value = question->role == AS_VALUE,
+        .has_guessed_groups = has_guessed_groups(&guess, question->text)};
     if (job_answer(l, split->key) != NULL) {
         const struct job_note *note = ask(l, split, question->place);
         split->is_answered = note->is_answered;
@@ -135,7 +152,9 @@ static struct peers *peers_of(
 static bool is_odd(const struct split *split, const struct peers *peers)
 {
     return split->subject != NULL &&
-        ((ODD_SHARE * peers->subjects <= peers->all && !title_has_usual_subject(split->subject)) ||
+        (split->has_guessed_groups ||
+            (ODD_SHARE * peers->subjects <= peers->all &&
+                !title_has_usual_subject(split->subject)) ||
             (ODD_SHARE * peers->rooms <= peers->all && split->room != NULL &&
                 !value_has(split->text, "каб|кабинет|ауд|room")));
 }

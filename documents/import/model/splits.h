@@ -10,6 +10,8 @@ struct split {
     const char *parts; /* As timetable_cell_split() writes them: the answer, or else the guess. */
     const char *subject, *room; /* The first of each that the guess has found, or NULL. */
     bool is_of_value;           /* No heading or gesture says which part it is. */
+    bool
+        has_guessed_groups; /* It gives several subjects, but nothing in it shows several groups. */
     bool is_answered;
 };
 
@@ -17,8 +19,8 @@ struct split {
 const char *splits_answer(struct lists *l, const struct text_question *question);
 
 /* Call it when all tables are read. It asks about each text that is split unlike most others in its
- * place: a subject where they have teachers, or a room where they have none. The guess is the
- * proposed answer. */
+ * place: a subject where they have teachers, or a room where they have none. It also asks about
+ * guessed groups. The guess is the proposed answer. */
 void splits_ask_about_odd(struct lists *l);
 
 #endif

@@ -177,8 +177,8 @@ static bool is_shortened(const char *shortened, const char *whole)
             }
             shortened += size;
         }
-        shortened += strspn(shortened, " .-/");
-        whole += word + strspn(whole + word, " ");
+        shortened += strspn(shortened, " .-/(");
+        whole += word + strspn(whole + word, " (");
     }
     return true;
 }
