@@ -40,6 +40,15 @@ static bool read_class(const char *text, struct class_title *title)
     return value_class_cell(text, title) || value_class_within(text, title);
 }
 
+/* «Итоговая оценка за период» is not the overall mark of a certificate, so it needs a period. */
+static bool lacks_period(const struct walk_heading *heading)
+{
+    struct value_period period;
+    return value_period(heading->text, &period) &&
+        period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL &&
+        marks_names_final(heading->text) && heading->table->facts.period.number == 0;
+}
+
 /* What is wrong within the rows is a fault, and no question: it may be in each of them. */
 static bool understands(const struct walk_heading *heading, struct notes *notes)
 {
@@ -56,8 +65,9 @@ static bool understands(const struct walk_heading *heading, struct notes *notes)
     case AS_MONTH:
         return marks_month_within(text) != 0 || value_period(text, &period);
     case AS_PERIOD:
-        return read_period(text, &period, notes) || marks_names_final(text) ||
-            marks_names_marks(text);
+        return !lacks_period(heading) &&
+            (read_period(text, &period, notes) || marks_names_final(text) ||
+                marks_names_marks(text));
     case AS_PART:
         return marks_names_marks(text) || value_work_kind(text, 0) != 0;
     case AS_CLASS:

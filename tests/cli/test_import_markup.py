@@ -129,6 +129,7 @@ def signs(count, node):
     result = load(texts)
     count.expect("many are no misunderstood table, but one question for each sign",
                  keys(result) == ["sign-О", "sign-%21", "sign-•", "sign-отл."], result)
+    count.expect("  but «Н» keeps its proposed answer", proposed(load([*texts, "3Н"])).get("sign-Н") == "н")
     answers = {"sign-О": "оп", "sign-%21": "nothing", "sign-•": "nothing", "sign-digits": "apart", "sign-отл.": "5"}
     result, plain = load(texts, **answers), load(["оп", "оп 4", "2 3", "", "", "", "3 3", "оп 4/3", "5"])
     count.expect("  and the answers read them as if they were written out",

@@ -172,6 +172,22 @@ def doubtful_tables(count, node):
     count.expect("an answer that is no choice blocks the load", len(result.open) == 1, result)
 
 
+def one_answer_for_many(count, node):
+    school = school_of(node)
+    path = school.write("".join(f"Класс: 6А\nУченик: {name}\nПредмет;02.09;Итоговая оценка за период\nИстория;5;4\n"
+                                for name in ("Громов Фёдор", "Соколов Матвей")))
+    asked = school.load(path, "--dry-run", **KEPT).open
+    result = school.load(path, **KEPT, **{note["key"]: "1-период" for note in asked})
+    count.expect("the mark of a period that nothing names is no overall mark, but one question",
+                 len(asked) == 1 and ("Соколов", "История", 1, 4, 1) in marks(school), asked, result)
+    path = write_xlsx(school.here / "Журнал.xlsx", {
+        subject: [["ФИО", "03.09"], [name, 3]]
+        for subject, name in zip(SUBJECTS.values(), ("Громов Ф.", "Соколов М.", "Ершова Т."))})
+    first, _, third = school.load(path).open
+    result = school.load(path, **{first["key"]: first["choices"][0]["value"]})
+    count.expect("the class of one sheet is proposed for those that have its pupils", result.open == [third], result)
+
+
 def unknown_pupil(count, node):
     users = "\n".join(f"{c},student,Ли{c}ин,Ян,,2014-01-01," for c in "бвгдзкпст")
     school = school_of(node, users=f"+{users}", enrollments="+" + "\n".join(f"6a,{c},student,," for c in "бвгдзкпст"))
@@ -399,7 +415,7 @@ def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, many_at_once,
-                      pupils_across, any_layout):
+                      one_answer_for_many, pupils_across, any_layout):
             check(count, node)
     return count.end()
 

@@ -32,11 +32,15 @@ static void offer(struct lists *l, struct job_note *note, uint64_t id, const cha
     shown_offer(l, &note->choices, job_format(l, "%" PRIu64, id), text);
 }
 
-static void ask(struct lists *l, struct class_answer *answer, const char *what, const char *about)
+/* `proposed` is an id, or 0 if the question blocks the load. */
+static void ask(struct lists *l, struct class_answer *answer, const char *what, const char *about,
+    uint64_t proposed)
 {
     struct job_note *note = answer->note;
+    const char *otherwise = proposed != 0 ? job_format(l, "%" PRIu64, proposed) : NULL;
     job_choice(l, note, "skip", SAY(l, "leave these marks out", "Не загружать эти отметки"));
-    answer->id = strtoull(job_ask(l, note, job_key(l, what, note->place, about), NULL), NULL, 10);
+    answer->id =
+        strtoull(job_ask(l, note, job_key(l, what, note->place, about), otherwise), NULL, 10);
 }
 
 /* ---- subjects ---- */
@@ -94,7 +98,7 @@ const struct class_answer *class_tables_subject(
         offer(l, answer->note, held_event(at->thing)->subject_defined->subject,
             held_event(at->thing)->subject_defined->name);
     }
-    ask(l, answer, "subject", name);
+    ask(l, answer, "subject", name, 0);
     return answer;
 }
 
@@ -113,8 +117,8 @@ uint64_t class_tables_class_id(const struct tables *t, struct class_title title)
     return id;
 }
 
-const struct class_answer *class_tables_class(
-    struct tables *t, struct class_title title, struct place place, const char *about)
+const struct class_answer *class_tables_class(struct tables *t, struct class_title title,
+    struct place place, const char *about, uint64_t proposed)
 {
     struct lists *l = t->l;
     const char *name = title.grade != 0
@@ -141,7 +145,7 @@ const struct class_answer *class_tables_class(
             offer(l, answer->note, class->class_id, holdings_class_name(l, class->class_id));
         }
     }
-    ask(l, answer, "marks-class", name);
+    ask(l, answer, "marks-class", name, proposed);
     return answer;
 }
 
@@ -243,7 +247,7 @@ uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
         }
     }
     answer->note = note;
-    ask(l, answer, "marks-of", name);
+    ask(l, answer, "marks-of", name, 0);
     return answer->id;
 }
 
@@ -427,7 +431,7 @@ static void find_row(struct tables *t, const struct marked_pupil *row)
     t->row = row;
     t->class = t->table_class;
     if (row != NULL && row->class_title.grade != 0 && t->year != NULL) {
-        const uint64_t id = class_tables_class(t, row->class_title, row->place, "")->id;
+        const uint64_t id = class_tables_class(t, row->class_title, row->place, "", 0)->id;
         t->class = id != 0 ? holdings_class(t->l, id) : NULL;
     }
     t->pupil = t->class == NULL ? 0 : row != NULL ? class_tables_pupil(t, row) : t->table_pupil;

@@ -27,6 +27,7 @@ struct tables {
     struct walk walk;
     const Zhurnal__V1__SchoolYearOpened *usual_year;
     struct job_choice *years, *subjects, *months;
+    const Zhurnal__V1__ClassFormed *last_class; /* Of the last table that had one, or NULL. */
     /* Of the table that is being read. What its rows tell themselves may be zero. */
     struct shown_table *shown;
     struct marks_table table;
@@ -48,9 +49,10 @@ struct tables {
 
 const struct class_answer *class_tables_subject(
     struct tables *t, const char *name, struct place place);
-/* `about` tells apart the tables of one sheet that name no class. */
-const struct class_answer *class_tables_class(
-    struct tables *t, struct class_title title, struct place place, const char *about);
+/* `about` tells apart the tables of one sheet that name no class. The class `proposed` holds until
+ * the question is answered, and may be 0. */
+const struct class_answer *class_tables_class(struct tables *t, struct class_title title,
+    struct place place, const char *about, uint64_t proposed);
 /* The class of this name in t->year, or 0. It asks nothing. */
 uint64_t class_tables_class_id(const struct tables *t, struct class_title title);
 /* How many pupils of the class the name fits, and the last of them. It asks nothing. */

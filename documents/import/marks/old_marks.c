@@ -112,7 +112,9 @@ static void add_place(struct lists *l, struct left_out *out, struct place place)
     if (is_same_sheet && place.row == out->last.row && place.column == out->last.column) {
         return;
     }
+    const bool is_same_file = place.file == out->last.file;
     out->last = place;
+    place.file = is_same_file ? NULL : place.file;
     if (out->other_count++ < PLACES_LISTED) {
         out->others = job_format(l, "%s, %s", out->others,
             is_same_sheet ? notes_reference(&l->notes, place.row, place.column)

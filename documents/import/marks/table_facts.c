@@ -96,8 +96,11 @@ static void settle_months(struct tables *t)
             (struct shown_setting){"month", SAY(l, "first month", "Первый месяц"),
                 table->month != 0 ? job_format(l, "%u", table->month) : NULL,
                 table->found->own.month != 0, t->months,
-                .question = SAY(l, "in which month is the first day of the table?",
-                    "В каком месяце первый день таблицы?"),
+                .question = SAY(l,
+                    "in which month is the first day of the table? If a row names the months, mark "
+                    "that row instead",
+                    "В каком месяце первый день таблицы? Если месяцы написаны на листе, лучше "
+                    "выделите их строку и нажмите «Месяцы»"),
                 .shared_by = t->shown->key});
         table->month = value != NULL ? (unsigned)strtoul(value, NULL, DECIMAL) : 0;
         marks_table_look(table);
@@ -153,10 +156,9 @@ static const struct marked_pupil *pupil_of_report(struct tables *t)
         : NULL;
 }
 
-/* The names of a table tell whether the class above an unknown heading is also its own. */
-static bool has_pupils_of(struct tables *t, struct class_title title)
+/* The names of a table tell whether the class of an earlier one is also its own. */
+static bool has_pupils_of(struct tables *t, uint64_t id)
 {
-    const uint64_t id = class_tables_class_id(t, title);
     const struct marked_pupil *last = NULL;
     const struct marked_pupil *named = pupil_of_report(t);
     size_t rows = 0;
@@ -181,7 +183,8 @@ static void settle_class(struct tables *t, const struct listed_mark *mark)
     struct class_title title = found->facts.class_title;
     if (answer != NULL) {
         (void)value_class(answer, &title);
-    } else if (title.grade == 0 && has_pupils_of(t, found->above.class_title)) {
+    } else if (title.grade == 0 &&
+        has_pupils_of(t, class_tables_class_id(t, found->above.class_title))) {
         title = found->above.class_title;
     }
     struct job_choice **choices = choices_of_year(t, EVENT_KIND(CLASS_FORMED));
@@ -192,10 +195,15 @@ static void settle_class(struct tables *t, const struct listed_mark *mark)
             shown_offer(l, choices, name, name);
         }
     }
+    /* A workbook may have a sheet for each subject, and name its class on none. */
+    const bool goes_on = title.grade == 0 && t->last_class != NULL &&
+        t->last_class->year == t->year->year && has_pupils_of(t, t->last_class->class_id);
     const struct class_answer *class =
         class_tables_class(t, title, mark->pupil != NULL ? mark->pupil->place : mark->place,
-            found->is_first || found->unknown == NULL ? "" : t->shown->key);
+            found->is_first || found->unknown == NULL ? "" : t->shown->key,
+            goes_on ? t->last_class->class_id : 0);
     t->table_class = class->id != 0 ? holdings_class(l, class->id) : NULL;
+    t->last_class = t->table_class != NULL ? t->table_class : t->last_class;
     (void)settle(t,
         (struct shown_setting){"class", SAY(l, "class", "Класс"),
             class->id != 0 ? holdings_class_name(l, class->id) : NULL,

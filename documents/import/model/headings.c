@@ -187,6 +187,13 @@ static bool is_repeated(struct lists *l, const struct text_question *question, c
     return first != NULL && strcmp(first, sheet) != 0;
 }
 
+/* Among other unknown signs, a dot may as well mean that the pupil was present. */
+static bool is_unsure_sign(const char *sign)
+{
+    const char *proposal = marks_sign_proposal(sign);
+    return proposal == NULL || strcmp(proposal, "долг") == 0;
+}
+
 static const char *ask(void *arg, const struct text_question *question)
 {
     struct lists *l = arg;
@@ -215,7 +222,7 @@ static const char *ask(void *arg, const struct text_question *question)
     if (note != NULL && is_needed && !note->is_answered) {
         job_reopen(l, note); /* Values wait for it, so a proposed answer is not enough. */
     }
-    if (note != NULL && is_sign && !note->is_answered &&
+    if (note != NULL && is_sign && !note->is_answered && is_unsure_sign(text) &&
         lookup_claim(l, &l->shown,
             LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)l->last_table, (uintptr_t)note), note) == NULL) {
         lookup_add(l, &l->shown, LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)l->last_table, 0), note);
