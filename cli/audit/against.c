@@ -1,6 +1,7 @@
 #include "cli/audit/against.h"
 
 #include "base/array.h"
+#include "base/memory_text.h"
 #include "base/time_units.h"
 #include "cli/audit/replay_show.h"
 #include "cli/repair/new_epoch.h"
@@ -182,10 +183,8 @@ static void extend_digest(struct against *against, const struct record *record,
 char *against_describe(const struct record *record, const struct verdict *verdict)
 {
     struct arena arena;
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    if (out == NULL) {
+    struct memory_text line;
+    if (!memory_text_open(&line)) {
         return NULL;
     }
     arena_init(&arena, VERDICT_ARENA);
@@ -195,13 +194,9 @@ char *against_describe(const struct record *record, const struct verdict *verdic
     /* The cast is safe: the message is only read. */
     shown.entry = (ProtobufCBinaryData){record->payload.size, (uint8_t *)record->payload.data};
     shown.verdict = verdict != NULL ? verdict_to_message(verdict, &arena) : NULL;
-    replay_show_entry(&shown, out);
+    replay_show_entry(&shown, line.out);
     arena_reset(&arena);
-    if (fclose(out) != 0) {
-        free(text);
-        return NULL;
-    }
-    return text;
+    return memory_text_close(&line);
 }
 
 struct hashed {

@@ -1,5 +1,6 @@
 #include "documents/paper/person_file.h"
 
+#include "base/memory_text.h"
 #include "base/status.h"
 #include "documents/paper/html.h"
 #include "proto/words/collate.h"
@@ -206,16 +207,12 @@ static void write_item(FILE *out, const void *arg)
 static const char *keep(
     struct person_file *file, void (*write)(FILE *out, const void *arg), const void *arg)
 {
-    char *html = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&html, &size);
-    if (out == NULL) {
-        return NULL;
+    struct memory_text memory;
+    if (memory_text_open(&memory)) {
+        write(memory.out, arg);
     }
-    write(out, arg);
-    bool has_failed = ferror(out) != 0;
-    const char *kept =
-        fclose(out) == 0 && !has_failed ? arena_copy(&file->arena, html, size) : NULL;
+    char *html = memory_text_close(&memory);
+    const char *kept = html != NULL ? arena_copy(&file->arena, html, memory.size) : NULL;
     free(html);
     return kept;
 }

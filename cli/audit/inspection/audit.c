@@ -2,6 +2,7 @@
  * inspector. */
 #include "base/directory.h"
 #include "base/file.h"
+#include "base/memory_text.h"
 #include "base/time_text.h"
 #include "cli/audit/inspection/page.h"
 #include "cli/audit/inspection/past.h"
@@ -32,40 +33,19 @@ static const struct {
     [CONCLUSION_WRONG_VIEWS] = {"wrong_views", EXIT_REFUSED},
 };
 
-/* A text that is written in memory. */
-struct draft_text {
-    FILE *out;
-    char *text;
-    size_t size;
-};
-
 static struct {
     bool accepts, prints_report;
     char folder[DIRECTORY_PATH_SIZE], past[DIRECTORY_PATH_SIZE], page[DIRECTORY_PATH_SIZE];
     struct verify_observer observer;
     struct inspection found;
-    struct draft_text messages, reports, text, finding;
+    struct memory_text messages, reports, text, finding;
     bool lacks_memory;
 } job;
 
-static bool begin_text(struct draft_text *draft)
+static struct bytes text_so_far(struct memory_text *draft)
 {
-    draft->out = open_memstream(&draft->text, &draft->size);
-    return draft->out != NULL && fflush(draft->out) == 0;
-}
-
-static struct bytes text_so_far(struct draft_text *draft)
-{
-    job.lacks_memory |= fflush(draft->out) != 0 || ferror(draft->out);
+    job.lacks_memory |= !memory_text_flush(draft);
     return bytes_of(draft->text, draft->size);
-}
-
-static void free_text(struct draft_text *draft)
-{
-    if (draft->out != NULL) {
-        (void)fclose(draft->out);
-        free(draft->text);
-    }
 }
 
 /* ---- the directory ---- */
@@ -336,7 +316,7 @@ static void choose_name(void)
 }
 
 /* The files are private, because a difference may name a pupil. An empty text gets none. */
-static bool file_text(const char *ending, struct draft_text *draft)
+static bool file_text(const char *ending, struct memory_text *draft)
 {
     char path[DIRECTORY_PATH_SIZE];
     struct error err;
@@ -413,7 +393,7 @@ static bool hand_over(const struct context *context)
     } else if (context->json) {
         is_done = print_json(is_filed) == EXIT_OK && is_done;
     } else {
-        (void)fputs(job.text.text, stdout);
+        (void)fputs(job.text.size > 0 ? job.text.text : "", stdout);
         if (is_filed) {
             printf("\nЭта страница сохранена: %s\n", job.page);
         }
@@ -462,8 +442,8 @@ static int run(const struct context *context, int argc, char **argv)
         return EXIT_WRONG_USE;
     }
     int code = EXIT_REFUSED;
-    if (!begin_text(&job.messages) || !begin_text(&job.reports) || !begin_text(&job.text) ||
-        !begin_text(&job.finding)) {
+    if (!memory_text_open(&job.messages) || !memory_text_open(&job.reports) ||
+        !memory_text_open(&job.text) || !memory_text_open(&job.finding)) {
         say("out of memory");
     } else if ((code = prepare(context, argv[0], &lock)) == EXIT_OK) {
         code = inspect();
@@ -474,10 +454,10 @@ static int run(const struct context *context, int argc, char **argv)
     past_free(&job.found);
     school_names_free(&job.found.names);
     buffer_deinit(&job.found.comparison.differences);
-    free_text(&job.messages);
-    free_text(&job.reports);
-    free_text(&job.text);
-    free_text(&job.finding);
+    free(memory_text_close(&job.messages));
+    free(memory_text_close(&job.reports));
+    free(memory_text_close(&job.text));
+    free(memory_text_close(&job.finding));
     return code;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/audit/inspection/page.h"
 
+#include "base/memory_text.h"
 #include "cli/audit/inspection/found.h"
 #include "cli/audit/inspection/lines.h"
 #include "cli/common/text.h"
@@ -282,18 +283,13 @@ static void write_lines(const struct inspection *in, FILE *out)
 
 bool inspection_page_write(const struct inspection *inspection, FILE *out)
 {
-    char *text = NULL;
-    size_t size = 0;
-    FILE *lines = open_memstream(&text, &size);
-    if (lines == NULL) {
+    struct memory_text lines;
+    if (!memory_text_open(&lines)) {
         return false;
     }
-    write_lines(inspection, lines);
-    const bool is_whole = !ferror(lines);
-    const bool is_closed = fclose(lines) == 0;
-    if (is_closed) {
-        lines_wrap(text, size, out);
-    }
-    free(text);
-    return is_whole && is_closed;
+    write_lines(inspection, lines.out);
+    const bool is_whole = memory_text_flush(&lines);
+    lines_wrap(lines.text, lines.size, out);
+    free(memory_text_close(&lines));
+    return is_whole;
 }
