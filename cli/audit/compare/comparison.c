@@ -415,9 +415,7 @@ void comparison_add_node(struct served_comparison *comparison, struct cli_sessio
     struct asked_node *node = &comparison->nodes[i];
     node->source = (struct rebuild_source){session, endpoint, status->epoch};
     comparison->outcome.nodes[i].node = status->node;
-    if (status->groups[0]->n_members > comparison->outcome.member_count) {
-        comparison->outcome.member_count = status->groups[0]->n_members;
-    }
+    heard_nodes_add(&comparison->outcome.heard, status->node, status->groups[0]->n_members);
     keep_version(&comparison->outcome.nodes[i], status->version);
     node->off = take_status(comparison, i, status);
 }

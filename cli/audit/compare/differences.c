@@ -27,6 +27,12 @@ static bool are_same_values(const struct cell_value *a, const struct cell_value 
     return a->kind == b->kind && strcmp(a->text, b->text) == 0;
 }
 
+bool difference_is_of_mark(const struct difference *difference)
+{
+    const char *field = difference->place.field;
+    return strcmp(field, "mark") == 0 || strcmp(field, "final_mark") == 0;
+}
+
 bool difference_is_same(const struct difference *a, const struct difference *b)
 {
     const struct cell_place *x = &a->place, *y = &b->place;

@@ -73,6 +73,8 @@ void differences_find(const Zhurnal__V1__ListRowsResponse *served, const struct 
 
 /* Takes out all that may be the name of a person, or a text about one. */
 void difference_hide_texts(struct difference *difference);
+/* Whether its values are marks, of a lesson or of a period. */
+bool difference_is_of_mark(const struct difference *difference);
 /* Whether it is the same cell, with the same two values. */
 bool difference_is_same(const struct difference *a, const struct difference *b);
 

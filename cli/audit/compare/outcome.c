@@ -7,6 +7,7 @@
 #include "cli/common/text.h"
 #include "journal/rules/event_table.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -69,6 +70,20 @@ static const struct difference *differences_of(
     return (const void *)outcome->differences.bytes;
 }
 
+void heard_nodes_add(struct heard_nodes *heard, uint64_t node, size_t members)
+{
+    bool is_new = true;
+    for (size_t i = 0; i < heard->count; i++) {
+        is_new = is_new && heard->ids[i] != node;
+    }
+    if (is_new) {
+        assert(heard->count < ENDPOINTS_MAX);
+        heard->ids[heard->count++] = node;
+    }
+    heard->members = members > heard->members ? members : heard->members;
+    heard->members = heard->count > heard->members ? heard->count : heard->members;
+}
+
 uint64_t comparison_count_differing(const struct comparison_outcome *outcome)
 {
     uint64_t count = 0;
@@ -78,13 +93,21 @@ uint64_t comparison_count_differing(const struct comparison_outcome *outcome)
     return count;
 }
 
+bool compared_node_is_complete(const struct compared_node *node)
+{
+    for (size_t k = 0; k < UNCOMPARED_REASONS; k++) {
+        if (node->uncompared[k].holds) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool comparison_is_complete(const struct comparison_outcome *outcome)
 {
     bool is_complete = outcome->choice == UNCOMPARED_NOTHING;
     for (size_t i = 0; i < outcome->node_count; i++) {
-        for (size_t k = 0; k < UNCOMPARED_REASONS; k++) {
-            is_complete = is_complete && !outcome->nodes[i].uncompared[k].holds;
-        }
+        is_complete = is_complete && compared_node_is_complete(&outcome->nodes[i]);
     }
     return is_complete;
 }
@@ -158,13 +181,11 @@ static void write_what(const struct difference *d, enum language language, FILE 
 {
     const struct cell_place *place = &d->place;
     const char *event = name_event(place, language);
-    const bool is_mark =
-        strcmp(place->field, "mark") == 0 || strcmp(place->field, "final_mark") == 0;
     (void)fputs(kinds[d->shown_in].words[language], out);
     write_named("", "", d->shown_in == SHOWN_IN_PAGE ? place->page : 0, out);
     if (event == NULL) {
         write_named(language == RUSSIAN ? ", таблица" : ", table", place->table, 0, out);
-    } else if (!is_mark) {
+    } else if (!difference_is_of_mark(d)) {
         (void)fprintf(out, ", %s", event);
     }
     if (place->field[0] != '\0') {
@@ -256,29 +277,14 @@ void comparison_say(const struct comparison_outcome *outcome)
     }
 }
 
-/* Two endpoints may lead to one node. */
-static size_t count_distinct_nodes(const struct comparison_outcome *outcome)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < outcome->node_count; i++) {
-        size_t first = 0;
-        while (outcome->nodes[first].node != outcome->nodes[i].node) {
-            first++;
-        }
-        count += first == i;
-    }
-    return count;
-}
-
 bool comparison_covers_cluster(const struct comparison_outcome *outcome)
 {
-    const size_t asked = count_distinct_nodes(outcome);
     if (outcome->choice != UNCOMPARED_NOTHING) {
         say("NOT COMPARED: all that the nodes serve, because %s",
             reasons[outcome->choice].words[ENGLISH]);
-    } else if (asked < outcome->member_count) {
+    } else if (outcome->heard.count < outcome->heard.members) {
         say("NOT COMPARED: the endpoints lead to %zu of the cluster's %zu nodes. Name them all",
-            asked, outcome->member_count);
+            outcome->heard.count, outcome->heard.members);
     } else if (!comparison_is_complete(outcome)) {
         say("NOT COMPARED: what the warnings name. A forger would aim for that: if it happens "
             "again, tell the head");

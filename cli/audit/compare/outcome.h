@@ -52,6 +52,13 @@ struct compared_node {
     } uncompared[UNCOMPARED_REASONS];
 };
 
+/* How much of the cluster the endpoints reach. Two of them may lead to one node. */
+struct heard_nodes {
+    uint64_t ids[ENDPOINTS_MAX];
+    size_t count;
+    size_t members; /* The most that a node says the cluster has, and at least `count`. */
+};
+
 struct comparison_outcome {
     enum comparison_scope scope;
     enum uncompared choice; /* Why nothing was compared. */
@@ -60,13 +67,17 @@ struct comparison_outcome {
     uint64_t covered[SHOWN_IN_KINDS];
     struct compared_node nodes[ENDPOINTS_MAX];
     size_t node_count;
-    size_t member_count;       /* The most that a node says the cluster has. */
+    struct heard_nodes heard;
     struct buffer differences; /* Of struct difference. The caller frees it. */
 };
+
+/* Call it once for each endpoint that has answered. */
+void heard_nodes_add(struct heard_nodes *heard, uint64_t node, size_t members);
 
 /* Answers of all nodes that differ. */
 uint64_t comparison_count_differing(const struct comparison_outcome *outcome);
 /* False if an answer that was to be compared was not. */
+bool compared_node_is_complete(const struct compared_node *node);
 bool comparison_is_complete(const struct comparison_outcome *outcome);
 /* For --must-compare. Also false if the endpoints leave out a member of the cluster. Says why. */
 bool comparison_covers_cluster(const struct comparison_outcome *outcome);

@@ -110,17 +110,6 @@ static int take_directory(const char *dir, struct file_lock *lock)
 
 /* ---- the nodes ---- */
 
-/* Two endpoints may lead to one node. */
-static bool is_new_node(uint64_t node)
-{
-    for (size_t i = 0; i < job.found.endpoint_count; i++) {
-        if (job.found.endpoints[i].node == node) {
-            return false;
-        }
-    }
-    return true;
-}
-
 /* A node that is away must not keep the others from being verified. */
 static void find_nodes(struct cli_session *session)
 {
@@ -138,9 +127,7 @@ static void find_nodes(struct cli_session *session)
             say("%s cannot be verified: %s", context->endpoints[i], answer.sentence);
             found->silent_count++;
         } else {
-            const size_t members = status->groups[0]->n_members;
-            found->heard += is_new_node(status->node);
-            found->members = members > found->members ? members : found->members;
+            heard_nodes_add(&found->heard, status->node, status->groups[0]->n_members);
             found->endpoints[i].node = status->node;
             memcpy(answering->endpoints[answering->endpoint_count++], context->endpoints[i],
                 ENDPOINT_SIZE);
@@ -149,8 +136,7 @@ static void find_nodes(struct cli_session *session)
         found->endpoint_count++;
         rpc_answer_deinit(&answer);
     }
-    found->members = found->heard > found->members ? found->heard : found->members;
-    if (found->heard > 0) {
+    if (found->heard.count > 0) {
         (void)school_names_read(&found->names, session);
     }
 }
@@ -199,7 +185,7 @@ static bool has_past_of_a_school(void)
 
 static bool has_heard_all(void)
 {
-    return job.found.silent_count == 0 && job.found.heard >= job.found.members;
+    return job.found.silent_count == 0 && job.found.heard.count >= job.found.heard.members;
 }
 
 /* Whether a school has fewer entries than it had, and no recovery explains that. */
@@ -276,7 +262,7 @@ static int inspect(void)
         past_read(job.past, verify_evidence(), &job.found, &err) != STATUS_OK) {
         say("the evidence of earlier runs cannot be read");
         code = say_error(&err);
-    } else if (job.found.heard > 0) {
+    } else if (job.found.heard.count > 0) {
         code = verify_run(&job.found.answering, &job.observer);
     }
     job.found.conclusion = conclude(code);

@@ -170,8 +170,7 @@ static void write_nodes(const struct inspection *in, uint32_t nodes, FILE *out)
 /* Only the values of marks mean something to an inspector. The report of `verify` has the rest. */
 static void write_values(const struct difference *d, FILE *out)
 {
-    const bool is_mark =
-        strcmp(d->place.field, "mark") == 0 || strcmp(d->place.field, "final_mark") == 0;
+    const bool is_mark = difference_is_of_mark(d);
     const bool is_missing = d->served.kind == CELL_NOTHING;
     const bool is_added = d->rebuilt.kind == CELL_NOTHING;
     if (d->shown_in == SHOWN_IN_REPORT || d->shown_in == SHOWN_IN_SHEET) {
@@ -227,11 +226,7 @@ static void write_comparison(const struct inspection *in, FILE *out)
     }
     for (size_t i = 0; i < outcome->node_count; i++) {
         const struct compared_node *node = &outcome->nodes[i];
-        bool is_compared = true;
-        for (size_t k = 0; k < UNCOMPARED_REASONS; k++) {
-            is_compared = is_compared && !node->uncompared[k].holds;
-        }
-        if (!is_compared) {
+        if (!compared_node_is_complete(node)) {
             lines_text(DASH "Данные сервера ", endpoint_of(in, node), out);
             (void)fprintf(out, " сверены с записями не полностью%s.\n",
                 node->uncompared[UNCOMPARED_RELEASE].holds ? ": на нём другая версия программы"
@@ -261,7 +256,7 @@ void found_write(const struct inspection *inspection, FILE *out)
             (void)fputs(" не ответил и не проверен.\n", out);
         }
     }
-    if (inspection->heard + inspection->silent_count < inspection->members) {
+    if (inspection->heard.count + inspection->silent_count < inspection->heard.members) {
         lines_item(out, "В списке адресов есть не все серверы журнала.");
     }
     if (inspection->cannot_keep) {

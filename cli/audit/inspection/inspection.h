@@ -62,7 +62,7 @@ struct inspection {
 
     struct inspected_node endpoints[ENDPOINTS_MAX];
     size_t endpoint_count, silent_count;
-    size_t heard, members;    /* Nodes. */
+    struct heard_nodes heard;
     struct context answering; /* It has only the endpoints that have answered. */
 
     bool is_of_whole_log; /* Otherwise each school was verified by itself. */

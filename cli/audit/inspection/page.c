@@ -155,7 +155,7 @@ static bool has_compared_all(const struct inspection *in)
 
 static void write_present(const struct inspection *in, const struct totals *all, FILE *out)
 {
-    lines_item(out, "Серверы: проверено %zu из %zu.", in->heard, in->members);
+    lines_item(out, "Серверы: проверено %zu из %zu.", in->heard.count, in->heard.members);
     lines_item(out, "Все записи (%" PRIu64 "): %s", all->entries,
         in->is_of_whole_log
             ? "каждая заново проверена по правилам журнала, и на проверенных "
