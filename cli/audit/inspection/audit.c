@@ -255,7 +255,9 @@ static int inspect(void)
         .past = job.past,
         .prints_nothing = !job.prints_report,
         .take = take_report};
-    if (past_sync_zone(job.folder, &job.found.names, &err) != STATUS_OK) {
+    if (!job.found.names.has_zone) {
+        past_read_zone(job.folder, &job.found.names);
+    } else if (past_keep_zone(job.folder, job.found.names.zone_minutes, &err) != STATUS_OK) {
         say("warning: %s", err.text);
     }
     if (past_read_findings(job.folder, &job.found, &err) != STATUS_OK ||

@@ -243,13 +243,15 @@ int past_add_finding(const char *folder, struct bytes line, struct error *err)
     return witness_file_extend(folder, FOUND, witness_file_size(folder, FOUND), line, err);
 }
 
-int past_sync_zone(const char *folder, struct school_names *names, struct error *err)
+int past_keep_zone(const char *folder, int32_t minutes, struct error *err)
 {
-    if (names->has_zone) {
-        char number[NUMBER_SIZE];
-        (void)snprintf(number, sizeof number, "%" PRId32 "\n", names->zone_minutes);
-        return witness_file_replace(folder, ZONE, bytes_of(number, strlen(number)), err);
-    }
+    char number[NUMBER_SIZE];
+    (void)snprintf(number, sizeof number, "%" PRId32 "\n", minutes);
+    return witness_file_replace(folder, ZONE, bytes_of(number, strlen(number)), err);
+}
+
+void past_read_zone(const char *folder, struct school_names *names)
+{
     struct buffer text = {0};
     uint64_t minutes = 0;
     (void)witness_file_read(folder, ZONE, NUMBER_SIZE, &text, NULL);
@@ -258,5 +260,4 @@ int past_sync_zone(const char *folder, struct school_names *names, struct error 
     names->has_zone = proof_take_number(&rest, '\n', &minutes) && minutes < MINUTES_IN_DAY;
     names->zone_minutes = names->has_zone ? sign * (int32_t)minutes : 0;
     buffer_deinit(&text);
-    return STATUS_OK;
 }

@@ -30,8 +30,9 @@ int past_keep(const char *dir, struct inspection *inspection, struct error *err)
 int past_read_findings(const char *folder, struct inspection *inspection, struct error *err);
 int past_add_finding(const char *folder, struct bytes line, struct error *err);
 
-/* Keeps the zone that a node has told. If none has, `names` gets the one that was kept. */
-int past_sync_zone(const char *folder, struct school_names *names, struct error *err);
+int past_keep_zone(const char *folder, int32_t minutes, struct error *err);
+/* Gives `names` the zone that was kept, if there is one. */
+void past_read_zone(const char *folder, struct school_names *names);
 
 void past_free(struct inspection *inspection);
 
