@@ -241,8 +241,9 @@ static int take_entry(struct against *against, struct against_school *school,
             result->is_entry_intact = piece->kind == EVIDENCE_RECEIPT &&
                 receipt_is_same_entry(piece->leaf_data, hashed.data);
             result->entry = against_describe(record, verdict);
-            if (buffer_append(&result->payload, record->payload.data, record->payload.size) !=
-                STATUS_OK) {
+            if (against->keeps_leaves && piece->kind == EVIDENCE_LEAVES &&
+                buffer_append(&result->payload, record->payload.data, record->payload.size) !=
+                    STATUS_OK) {
                 return STATUS_NO_MEMORY;
             }
         }

@@ -29,7 +29,7 @@ struct against_result {
     uint64_t school_index, index;
     bool is_entry_intact;  /* The entry of a receipt has its bytes, but another past. */
     char *entry;           /* The entry as `replay` shows it. May be NULL. */
-    struct buffer payload; /* Of that entry. */
+    struct buffer payload; /* Of that entry. Only with keeps_leaves, and not for a receipt. */
 };
 
 struct against_school {
