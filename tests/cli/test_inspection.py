@@ -200,6 +200,19 @@ def first_and_second(story):
     count.expect("the page fits one sheet", len(page) <= 50 and max(map(len, page)) <= 80)
 
 
+def many_findings(story):
+    inspector = Inspector(story.here, "weekly", story.nodes, SCHOOL)
+    inspector.run()
+    for total, left_out in ((10, []), (11, ["1"]), (60, ["50"])):
+        lines = [f"находка {number}" for number in range(total)]
+        (inspector.dir / "audit/found").write_text("\n".join(lines) + "\n", encoding="utf-8")
+        result = json.loads(inspector.run("-o", "json")[1])
+        page = " ".join((inspector.dir.parent / result["page"]).read_text(encoding="utf-8").split())
+        count.expect(f"of {total} earlier findings the page has both ends, and says where the others are",
+                     re.findall(r"находка \d+", page) == lines[:5] + lines[-5:] and result["earlier_findings"] == total
+                     and re.findall(r"пропущено \D*(\d+)\D* файле found", page) == left_out)
+
+
 def other_commands(story):
     auditor = caller(story.nodes)
     for inspector in story.both:
@@ -463,6 +476,7 @@ def main():
         with nodes[0], nodes[1], nodes[2]:
             story = Story(pathlib.Path(directory), nodes)
             first_and_second(story)
+            many_findings(story)
             wrong_directories(story, other_commands(story))
             for step in (new_school, two_at_once, the_timer, nodes_away, forgeries, recoveries, texts, by_root):
                 step(story)

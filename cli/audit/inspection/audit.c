@@ -4,6 +4,7 @@
 #include "base/file.h"
 #include "base/memory_text.h"
 #include "base/time_text.h"
+#include "cli/audit/inspection/lines.h"
 #include "cli/audit/inspection/page.h"
 #include "cli/audit/inspection/past.h"
 #include "cli/audit/verify.h"
@@ -334,15 +335,6 @@ static bool remember_finding(void)
     return true;
 }
 
-static size_t count_earlier_findings(void)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < job.found.earlier.size; i++) {
-        count += job.found.earlier.bytes[i] == '\n';
-    }
-    return count;
-}
-
 static int print_json(bool is_filed)
 {
     json_t *schools = json_array();
@@ -357,10 +349,10 @@ static int print_json(bool is_filed)
                     school->entry != 0 ? json_integer((json_int_t)school->entry) : NULL));
         }
     }
-    return json_out_print(
-        json_pack("{ss so sb so sI}", "conclusion", conclusions[job.found.conclusion].key, "page",
-            json_out_text(is_filed ? job.page : NULL), "kept", job.found.is_kept, "schools",
-            schools, "earlier_findings", (json_int_t)count_earlier_findings()));
+    return json_out_print(json_pack("{ss so sb so sI}", "conclusion",
+        conclusions[job.found.conclusion].key, "page", json_out_text(is_filed ? job.page : NULL),
+        "kept", job.found.is_kept, "schools", schools, "earlier_findings",
+        (json_int_t)lines_count(buffer_bytes(&job.found.earlier))));
 }
 
 /* The page is shown also if it cannot be filed. False: it has said what is wrong. */

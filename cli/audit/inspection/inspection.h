@@ -49,13 +49,16 @@ enum { INSPECTION_NAME_SIZE = 32, INSPECTION_BY_SIZE = 1024 };
 #define INSPECTION_REPORT   ".verify.txt"
 #define INSPECTION_MESSAGES ".messages.txt"
 
+/* The file with a line for each run that has found a difference. */
+#define INSPECTION_FINDINGS "found"
+
 struct inspection {
     enum conclusion conclusion;
     int64_t now_s;
     char name[INSPECTION_NAME_SIZE]; /* With which the names of its files begin. */
     char by[INSPECTION_BY_SIZE];
     bool hides_names;
-    struct buffer earlier; /* A line for each earlier run that has found a difference. */
+    struct buffer earlier; /* The lines of INSPECTION_FINDINGS. */
     struct school_names names;
     struct inspected_school *schools;
     size_t school_count, school_room;

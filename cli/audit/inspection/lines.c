@@ -48,6 +48,15 @@ struct bytes lines_take(struct bytes *rest)
     return line;
 }
 
+size_t lines_count(struct bytes text)
+{
+    size_t count = 0;
+    for (; text.size > 0; count++) {
+        (void)lines_take(&text);
+    }
+    return count;
+}
+
 void lines_wrap(char *text, size_t size, FILE *out)
 {
     for (struct bytes rest = bytes_of(text, size); rest.size > 0;) {

@@ -20,6 +20,7 @@ const char *lines_time(
 
 /* Removes the first line from *rest, and returns it without its end. */
 struct bytes lines_take(struct bytes *rest);
+size_t lines_count(struct bytes text);
 /* It changes the text. */
 void lines_wrap(char *text, size_t size, FILE *out);
 

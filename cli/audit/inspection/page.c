@@ -8,6 +8,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+enum { FINDINGS_SHOWN = 10 };
+
 #define TELL_THE_FOUNDER                                                                                                                                              \
     "Сообщите директору и учредителю. Потребуйте сохранить все резервные копии и ничего не " \
     "чинить на серверах, пока их не осмотрит специалист. Сохраните свою папку: это "                   \
@@ -103,17 +105,26 @@ void inspection_page_write_finding(const struct inspection *inspection, FILE *ou
         (int)strcspn(sentence, ":,"), sentence);
 }
 
+/* A timer repeats a finding each week. The two ends of the list say when that began and ended. */
 static void write_earlier(struct bytes findings, FILE *out)
 {
+    const size_t count = lines_count(findings), half = FINDINGS_SHOWN / 2;
     (void)fputs("\nЧТО НАШЛИ ПРЕЖНИЕ ПРОВЕРКИ\nРаньше проверки находили расхождения. Сегодняшний "
                 "вывод их не отменяет: подделку могли убрать. Приложите к акту и эти страницы из "
                 "подпапки audit.\n",
         out);
-    while (findings.size > 0) {
+    for (size_t i = 0; i < count; i++) {
         const struct bytes line = lines_take(&findings);
-        (void)fputs(DASH, out);
-        text_write((const char *)line.data, line.size, out);
-        (void)fputs(".\n", out);
+        if (i < half || i + half >= count) {
+            (void)fputs(DASH, out);
+            text_write((const char *)line.data, line.size, out);
+            (void)fputs(".\n", out);
+        } else if (i == half) {
+            lines_item(out,
+                "Здесь пропущено проверок с расхождениями: %zu. Полный список – в текстовом "
+                "файле " INSPECTION_FINDINGS " в той же подпапке.",
+                count - 2 * half);
+        }
     }
 }
 

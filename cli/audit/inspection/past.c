@@ -9,7 +9,6 @@
 #include <stdlib.h>
 
 #define AUDITED "audited"
-#define FOUND   "found"
 #define ZONE    "zone"
 
 enum { NUMBER_SIZE = 24 };
@@ -234,13 +233,15 @@ int past_keep(const char *dir, struct inspection *inspection, struct error *err)
 
 int past_read_findings(const char *folder, struct inspection *inspection, struct error *err)
 {
-    const int status = witness_file_read(folder, FOUND, SIZE_MAX, &inspection->earlier, err);
+    const int status =
+        witness_file_read(folder, INSPECTION_FINDINGS, SIZE_MAX, &inspection->earlier, err);
     return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }
 
 int past_add_finding(const char *folder, struct bytes line, struct error *err)
 {
-    return witness_file_extend(folder, FOUND, witness_file_size(folder, FOUND), line, err);
+    return witness_file_extend(
+        folder, INSPECTION_FINDINGS, witness_file_size(folder, INSPECTION_FINDINGS), line, err);
 }
 
 int past_keep_zone(const char *folder, int32_t minutes, struct error *err)
