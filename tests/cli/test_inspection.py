@@ -248,10 +248,10 @@ def new_school(story):
     count.expect("school list gives an auditor his schools", lists == [["77", "78"], ["77"]]
                  and "Школа" in output(run("school", "list", "--tls", story.one.dir)), lists)
     others = files_in(story.all.past / str(OTHER_SCHOOL))
-    story.all.expect("with --school it claims no more", "same", options=["--school", SCHOOL],
-                     without=["Лицей", ALL_DATA], whole=True)
+    story.all.expect("with --school it claims no more", "same", "Таких школ: 1. Сегодня они не проверены",
+                     options=["--school", SCHOOL], without=["Лицей", ALL_DATA], whole=True)
     count.expect("  and the other schools keep their evidence", files_in(story.all.past / str(OTHER_SCHOOL)) == others)
-    story.all.expect("nor with --compare none", "same", "не проводилась", without=[ALL_DATA])
+    story.all.expect("nor with --compare none", "same", "не проводилась", without=[ALL_DATA, "других школ"])
 
 
 def wrong_directories(story, witness):

@@ -134,6 +134,7 @@ static void write_earlier(struct bytes findings, FILE *out)
 struct totals {
     uint64_t entries;
     size_t schools, with_past;
+    size_t left_out; /* Other schools, which only earlier runs have verified. */
     int64_t first_s, last_s, accepted_s;
     bool was_recovered;
 };
@@ -144,6 +145,7 @@ static struct totals totals_of(const struct inspection *in)
     for (size_t i = 0; i < in->school_count; i++) {
         const struct inspected_school *school = &in->schools[i];
         if (!school->is_verified) {
+            all.left_out += school->held > 0 && school->school != 0;
             continue;
         }
         all.entries += school->shown.checkpoint.size;
@@ -231,6 +233,12 @@ static void write_limits(const struct inspection *in, const struct totals *all, 
 {
     (void)fputs("\nЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ\n", out);
     lines_item(out, "Меняли ли запись до того, как проверка впервые сохранила её отпечаток.");
+    if (all->left_out > 0) {
+        lines_item(out,
+            "Целы ли записи других школ, отпечатки которых есть в папке. Таких школ: %zu. Сегодня "
+            "они не проверены, и сказанное выше к ним не относится.",
+            all->left_out);
+    }
     if (all->was_recovered) {
         lines_item(out,
             "Что пропало из записей, сделанных после прошлой проверки: с тех пор журнал "
