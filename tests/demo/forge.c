@@ -13,7 +13,7 @@
  *     mark   the first mark of 3 in the entry at INDEX, or in a later one, becomes a 5
  *     final  the same for a final mark
  *     word   the word «сорван» in the entry at INDEX becomes «усвоен»
- *     day    the day of the entry's first event changes by one
+ *     day    the day of the entry's first event changes by one, within its month
  *     drop   the entry becomes a barrier, so that no other index changes
  *     swap   the entry and the next one change places
  *     time   the entry gets a time beyond the calendar
@@ -21,6 +21,7 @@
  *     texts  a third of all personal texts are erased so. INDEX is the seed that chooses them
  *
  * It prints the index of the first record that it has changed. */
+#include "base/civil_day.h"
 #include "base/directory.h"
 #include "base/integer.h"
 #include "proto/codec/wire.h"
@@ -117,7 +118,10 @@ static void change_day(struct bytes payload)
         "the entry has no event");
     struct wire_reader fields = wire_reader_of(event);
     need(wire_next(&fields, &day) && day.number == EVENT_DAY, "the event has no day");
-    ((uint8_t *)day.whole.data)[1] ^= 1; /* As above. */
+    const uint64_t other =
+        civil_day_exists((uint32_t)day.value + 1) ? day.value + 1 : day.value - 1;
+    /* The cast is safe as above, and all days of a month take the same number of bytes. */
+    (void)wire_put_varint((uint8_t *)day.whole.data + 1, other);
 }
 
 /* Of two fields with one number, the last one counts. */
