@@ -1,5 +1,6 @@
 /* A teacher's plan of topics (КТП), in the shapes that teachers have. */
 #include "documents/import/columns.h"
+#include "documents/import/model/markups.h"
 #include "documents/tables/lessons/topics.h"
 #include "tests/lib/test.h"
 
@@ -43,8 +44,11 @@ static const char *read_with(const char *text, const char *answers)
     notes_init(&notes, &arena, NOTES_RUSSIAN);
     assert_int_equal(topics_open(&book, NULL, bytes_of(text, strlen(text)), &notes), STATUS_OK);
     choices = columns_choices(json, &book, &notes);
-    topics_read(
-        &list, &book, YEAR_BEGINS, grade, &(struct finder_options){.choices = &choices}, &notes);
+    struct markups markups = {0};
+    assert_true(markups_take(&markups, json, &book, &notes));
+    topics_read(&list, &book, YEAR_BEGINS, grade,
+        &(struct finder_options){.choices = &choices, .gestures = &markups.gestures}, &notes);
+    markups_deinit(&markups);
     json_decref(json);
     const char *lines = "";
     for (size_t i = 0; i < list.count; i++) {
@@ -183,6 +187,35 @@ static void test_a_person_corrects_columns_and_rows(void **state)
         "1|Дроби|2|0|рисунок\n2|Повторение|3|0|\n3|Куб|1|0|модель\n");
 }
 
+static void test_a_merged_cell_counts_once(void **state)
+{
+    (void)state;
+    const char *text = "<table><tr><td>№<td colspan=2>Тема<td>Часы<td>Заметки"
+                       "<tr><td>1<td colspan=2>Доли<td>1"
+                       "<tr><td>2<td>Круг<td><td>1"
+                       "<tr><td rowspan=2>3<td colspan=2 rowspan=2>Углы<td rowspan=2>1<tr><td>устно"
+                       "<tr><td>4<td colspan=2 rowspan=2>Шар<td rowspan=2>2<tr><td>5</table>";
+    const char *topics = "1|Доли|1|0|\n2|Круг|1|0|\n3|Углы|1|0|\n4|Шар|1|0|\n5|Шар|1|0|\n";
+    assert_string_equal(read_with(text, "{\"mark-1-B2:C7\": \"value\"}"), topics);
+    assert_int_equal(notes_status(&notes), STATUS_OK);
+    assert_string_equal(read_plan(text), topics);
+    assert_int_equal(list.hours, 5);
+}
+
+static void test_prose_beside_an_unread_table_is_a_warning(void **state)
+{
+    (void)state;
+    const char *text = "";
+    for (unsigned i = 1; i <= TOPICS; i++) {
+        ADD(text, "Курс учит играть в команде\n");
+    }
+    for (unsigned i = 1; i <= 5; i++) {
+        ADD(text, "%u\tПередача мяча\t1\n", i);
+    }
+    (void)read_plan(text);
+    assert_noted(NOTE_WARNING, TOPICS + 1, "строки с номерами");
+}
+
 static void test_a_programme_gives_the_lessons_of_one_grade(void **state)
 {
     (void)state;
@@ -255,6 +288,8 @@ int main(void)
         TEST_WITH_FIXTURE(test_lines_of_a_document),
         TEST_WITH_FIXTURE(test_what_is_wrong_names_its_row),
         TEST_WITH_FIXTURE(test_a_person_corrects_columns_and_rows),
+        TEST_WITH_FIXTURE(test_a_merged_cell_counts_once),
+        TEST_WITH_FIXTURE(test_prose_beside_an_unread_table_is_a_warning),
         TEST_WITH_FIXTURE(test_a_programme_gives_the_lessons_of_one_grade),
         TEST_WITH_FIXTURE(test_the_shape_of_a_plan_does_not_change_its_topics),
     };

@@ -11,6 +11,7 @@ enum {
     DECIMAL = 10,
     NUMBER_MAX = 9999,
     SECTION_HOURS_MIN = 3, /* A row without a number that has so many hours is a section. */
+    UNREAD_ROWS_MIN = 5,   /* So many numbered rows that are not read may be the true plan. */
     WORD_SIZE = 64,
     /* In UTF-8 the letters of the Latin and Cyrillic scripts begin with these bytes. */
     LETTER_BYTE_MIN = 0xc3,
@@ -397,6 +398,46 @@ static void read_details(
     topic->homework = value_is_none(homework) ? "" : homework;
 }
 
+/* A merged cell is one topic. It comes again only in a row that has its own number, day or hours.
+ */
+static bool begins_topic(const struct walk *walk, size_t column)
+{
+    const struct sheet *sheet = walk->sheet;
+    const size_t row = walk->row;
+    const char *text = sheet_spread(sheet, row, column);
+    if (text[0] == '\0' || sheet_text(sheet, row, column)[0] != '\0') {
+        return text[0] != '\0';
+    }
+    if (markup_role_at(sheet, row, column - 1) == AS_VALUE &&
+        sheet_spread(sheet, row, column - 1) == text) {
+        return false;
+    }
+    const bool is_read_above = markup_role_at(sheet, row - 1, column) == AS_VALUE &&
+        sheet_spread(sheet, row - 1, column) == text;
+    return !is_read_above || text_in_row(walk, AS_SLOT, column, false)[0] != '\0' ||
+        text_in_row(walk, AS_DAY, column, false)[0] != '\0' ||
+        text_in_row(walk, AS_HOURS, column, false)[0] != '\0';
+}
+
+/* Hours that are merged over several topics are their sum, so each takes one from the first. */
+static void take_merged_hour(struct topics_list *list)
+{
+    size_t first = list->count;
+    while (first > 0 && !list->at[first - 1].has_hours && list->count - first < TOPIC_HOURS_MAX) {
+        first--;
+    }
+    if (first > 0 && list->at[first - 1].hours > 1) {
+        list->at[first - 1].hours--;
+        list->hours--;
+    }
+}
+
+static void refuse_row(const struct walk *walk)
+{
+    notes_add(walk->notes, NOTE_FAULT, sheet_place(walk->sheet, walk->row, SHEET_WHOLE), "%s",
+        NOTES_IN(walk->notes, "this row has no topic", "в этой строке нет темы"));
+}
+
 static void read_topic(const struct reader *reader, const struct walk *walk, size_t column)
 {
     struct topics_list *list = reader->list;
@@ -405,13 +446,9 @@ static void read_topic(const struct reader *reader, const struct walk *walk, siz
     const char *text = sheet_spread(walk->sheet, walk->row, column);
     struct line line = read_line(text, notes);
     struct listed_topic topic = {sheet_place(walk->sheet, walk->row, column), .topic = line.topic};
-    if (text[0] == '\0' && number[0] == '\0') {
-        return;
-    }
     walk_settle(walk, column, has_letters(line.topic) ? VALUE_USED : VALUE_WRONG);
     if (!has_letters(line.topic)) {
-        notes_add(notes, NOTE_FAULT, sheet_place(walk->sheet, walk->row, SHEET_WHOLE), "%s",
-            NOTES_IN(notes, "this row has no topic", "в этой строке нет темы"));
+        refuse_row(walk);
         return;
     }
     if (!read_number(number, &topic.number, &topic.hours)) {
@@ -419,6 +456,9 @@ static void read_topic(const struct reader *reader, const struct walk *walk, siz
     }
     topic.hours = line.hours > 0 && line.hours <= TOPIC_HOURS_MAX ? line.hours : topic.hours;
     read_details(reader, walk, column, &topic);
+    if (!topic.has_hours && text_in_row(walk, AS_HOURS, column, true)[0] != '\0') {
+        take_merged_hour(list);
+    }
     unsigned last = list->count > 0 ? list->at[list->count - 1].number : 0;
     topic.number = topic.number > last ? topic.number : last + 1;
     struct listed_topic *at =
@@ -427,6 +467,20 @@ static void read_topic(const struct reader *reader, const struct walk *walk, siz
         list->at = at;
         at[list->count++] = topic;
         list->hours += topic.hours;
+    }
+}
+
+static void read_row(const struct reader *reader, const struct walk *walk)
+{
+    bool lacks_topic = text_in_row(walk, AS_SLOT, walk->sheet->width - 1, false)[0] != '\0';
+    for (size_t column = 0; column < walk->sheet->width; column++) {
+        if (walk_has_value(walk, column) && begins_topic(walk, column)) {
+            read_topic(reader, walk, column);
+            lacks_topic = false;
+        }
+    }
+    if (lacks_topic) {
+        refuse_row(walk);
     }
 }
 
@@ -474,11 +528,7 @@ static void read_topics(struct reader *reader, const struct header *header)
         walk_begin(&walk, &found);
     }
     while (found.end > 0 && walk_next(&walk)) {
-        for (size_t column = 0; column < sheet->width; column++) {
-            if (walk_has_value(&walk, column)) {
-                read_topic(reader, &walk, column);
-            }
-        }
+        read_row(reader, &walk);
     }
     spread_hours(reader->list);
 }
@@ -550,6 +600,28 @@ static void propose(struct reader *reader)
     }
 }
 
+/* Without a header that is known, the paragraphs of a programme are taken for its topics. */
+static void warn_of_unread_table(const struct table *table, struct notes *notes)
+{
+    const struct sheet *sheet = table->sheet;
+    size_t count = 0;
+    size_t top = 0;
+    for (size_t row = sheet->row_count; row-- > 0;) {
+        size_t first;
+        if (table->kinds[row] != TABLE_DATA && table_filled(sheet, row, &first) > 1 &&
+            is_digit(sheet_text(sheet, row, first)[0])) {
+            count++;
+            top = row;
+        }
+    }
+    if (count >= UNREAD_ROWS_MIN) {
+        notes_add(notes, NOTE_WARNING, sheet_place(sheet, top, SHEET_WHOLE), "%s",
+            NOTES_IN(notes, "numbered rows are not read. If they are the plan, mark the sheet anew",
+                "строки с номерами не прочитаны. Если план в них, нажмите «Разметить заново» и "
+                "выделите темы"));
+    }
+}
+
 void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint32_t year_begins,
     const struct finder_options *options, struct notes *notes)
 {
@@ -584,4 +656,7 @@ void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint
     }
     gestures_apply(options->gestures, &header, notes);
     read_topics(&reader, &header);
+    if (is_proposed && !reader.is_numbered) {
+        warn_of_unread_table(table, notes);
+    }
 }
