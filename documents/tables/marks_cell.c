@@ -32,6 +32,10 @@ static bool read_word(const char *text, struct listed_mark *mark)
         {"нп", 0, CODE(ABSENT), REASON(NOT_VALID)},
         {"оп|опоздал|опоздала|late", 0, CODE(LATE), 0},
     };
+    /* value_is() compares only letters, but «Н Б» and «Н·Б» are two absences. */
+    if (value_is(text, "нб") && strlen(text) > strlen("нб") && strpbrk(text, "./\\-") == NULL) {
+        return false;
+    }
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         if (value_is(text, words[i].words)) {
             *mark = (struct listed_mark){.kind = words[i].kind,
@@ -84,6 +88,14 @@ static bool read_one(const char *text, struct cell_marks *marks)
     return true;
 }
 
+/* A slash stands between two marks, but also within «н/з». */
+static const char *next_piece(const char *text, char piece[PIECE_SIZE])
+{
+    const char *rest = people_next_piece(text, " ,;", piece);
+    struct listed_mark mark;
+    return read_word(piece, &mark) ? rest : people_next_piece(text, SEPARATORS, piece);
+}
+
 bool marks_cell_read(const char *text, struct cell_marks *marks)
 {
     char piece[PIECE_SIZE];
@@ -96,7 +108,7 @@ bool marks_cell_read(const char *text, struct cell_marks *marks)
         return false;
     }
     while (text != NULL) {
-        text = people_next_piece(text, SEPARATORS, piece);
+        text = next_piece(text, piece);
         if (piece[0] != '\0' && !read_one(piece, marks)) {
             return false;
         }
@@ -233,7 +245,7 @@ const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_
         return text;
     }
     for (const char *rest = text; rest != NULL;) {
-        rest = people_next_piece(rest, SEPARATORS, piece);
+        rest = next_piece(rest, piece);
         const bool is_plain =
             strcmp(piece, "•") != 0 && piece[strspn(piece, DIGITS)] != '\0' && is_readable(piece);
         for (size_t at = 0, size; piece[at] != '\0'; at += size) {

@@ -438,6 +438,29 @@ static bool settle_time(struct marks_reading *r, size_t column, struct marks_abo
     return true;
 }
 
+/* «Болел» may be merged over a week, but only a person knows on which days of it there were
+ * lessons. */
+static void warn_if_merged(struct marks_reading *r, size_t column)
+{
+    const struct walk *walk = r->walk;
+    const char *text = sheet_text(walk->sheet, walk->row, column);
+    size_t last = column;
+    while (sheet_text(walk->sheet, walk->row, last + 1)[0] == '\0' &&
+        sheet_spread(walk->sheet, walk->row, last + 1) == text) {
+        last++;
+    }
+    bool is_wider = false;
+    for (markup_role role = AS_PUPIL; role <= AS_DAY && last > column; role++) {
+        is_wider |= strcmp(walk_text(walk, role, column), walk_text(walk, role, last)) != 0;
+    }
+    if (is_wider) {
+        notes_add(r->notes, NOTE_WARNING, sheet_place(walk->sheet, walk->row, column),
+            NOTES_IN(r->notes, "'%s' is merged over several columns, and is read only in the first",
+                "«%s» занимает несколько столбцов, а прочитано только в первом"),
+            notes_excerpt(r->notes, text));
+    }
+}
+
 /* Returns what has become of the value. */
 static uint8_t read_value(struct marks_reading *r, size_t column, const struct marked_pupil *pupil)
 {
@@ -481,6 +504,7 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
         }
         add_mark(r, *mark);
     }
+    warn_if_merged(r, column);
     return VALUE_USED;
 }
 

@@ -14,7 +14,7 @@ from test_import_tables import KEPT, QuietCount, marks, old_events, school_of  #
 
 SEEDS = 8
 DAYS = ["02.09", "03.09", "04.09", "02.02"]  # The last one is kept here, so it takes no old marks.
-TEXTS = ["", "5", "4 4", "7", "н", "б", "оп", "н н", "оп н", "н 3"]
+TEXTS = ["", "5", "4 4", "7", "н", "б", "оп", "н н", "н б", "оп н", "н 3"]
 CODES = {lesson_pb2.ATTENDANCE_CODE_ABSENT: "н", lesson_pb2.ATTENDANCE_CODE_LATE: "оп"}
 
 

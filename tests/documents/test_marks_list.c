@@ -73,6 +73,24 @@ static void days_below_months(void **state)
     assert_said(NOTE_WARNING, "without their plus or minus");
 }
 
+static void a_cell_that_is_merged_over_days_is_named(void **state)
+{
+    (void)state;
+    assert_string_equal(marks("5А Труд.html",
+                            "<table><tr><td>ФИО<td colspan=2>02.09<td>03.09<td>04.09"
+                            "<tr><td>Жуков Пётр<td colspan=2>5<td colspan=2>н</table>"),
+        "Жуков 5А Труд 20260902 5\nЖуков 5А Труд 20260903 ABSENT\n");
+    assert_said(NOTE_WARNING, "'н' is merged");
+    assert_int_equal(notes.counts[NOTE_WARNING], 1);
+}
+
+static void a_word_keeps_its_slash_beside_a_mark(void **state)
+{
+    (void)state;
+    assert_string_equal(marks("5А Труд.csv", "ФИО;02.09\nЖуков Пётр;н/з 4/3\n"),
+        "Жуков 5А Труд 20260902 FAILED\nЖуков 5А Труд 20260902 4\nЖуков 5А Труд 20260902 3\n");
+}
+
 static void subjects_or_periods_in_columns(void **state)
 {
     (void)state;
@@ -322,6 +340,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(days_below_months),
+        TEST_WITH_FIXTURE(a_cell_that_is_merged_over_days_is_named),
+        TEST_WITH_FIXTURE(a_word_keeps_its_slash_beside_a_mark),
         TEST_WITH_FIXTURE(subjects_or_periods_in_columns),
         TEST_WITH_FIXTURE(a_row_for_each_mark),
         TEST_WITH_FIXTURE(columns_in_any_order),
