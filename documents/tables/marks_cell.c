@@ -127,6 +127,8 @@ bool marks_cell_is_empty(const char *text)
 /* Longer words are rather a topic or a name, in a column that is taken for marks. */
 enum { SIGN_LETTERS_MAX = 3, SIGNED_SIZE_MAX = 24 };
 
+static const char PROPOSED_DEBT[] = "долг";
+
 static bool is_letter(utf8proc_int32_t character)
 {
     return utf8proc_islower(character) || utf8proc_isupper(character);
@@ -189,7 +191,7 @@ static const char *apart(const char *sign, struct notes *notes)
 const char *marks_sign_proposal(const char *sign)
 {
     if (strcmp(sign, "•") == 0) {
-        return "долг";
+        return PROPOSED_DEBT;
     }
     if (strcmp(sign, "·") == 0) {
         return ANSWER_NOTHING;
@@ -258,7 +260,8 @@ const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_
             if (meaning != NULL && strcmp(meaning, "none") == 0) {
                 return NULL;
             }
-            is_known &= meaning != NULL;
+            /* «••» is rather two lessons that were attended, so it waits for a person. */
+            is_known &= meaning != NULL && (meaning != PROPOSED_DEBT || size == strlen(piece));
             meaning = meaning != NULL ? meaning : question.text;
             is_changed |= meaning != question.text;
             explained = notes_format(walk->notes, "%s %s", explained, meaning);

@@ -125,6 +125,7 @@ def signs(count, node):
     count.expect("  «Н» is proposed to be an absence, and a second one is named",
                  proposed(result) == {"sign-Н": "н", "sign-НН": "apart", "sign-б": "none"} and
                  row(result) == row(load(["Н 5", "4 Н", "Н Н", ""])) and result.has("kept", "D2", "second"), result)
+    count.expect("  many double dots are no owed marks without an answer", keys(load(["••"] * 5)) == ["sign-•"])
     texts = ["О", "О 4", "2!3", "!", "••", "•", "33", "О 4/3", "отл."]
     result = load(texts)
     count.expect("many are no misunderstood table, but one question for each sign",
