@@ -274,6 +274,99 @@ static void one_band_stands_for_all(void **state)
         "5А 1.1 Хор|\n5А 2.1 ИЗО|\n5Б 1.1 ИЗО|\n5Б 2.1 Хор|\n");
 }
 
+static void a_gesture_within_lessons_moves_no_other(void **state)
+{
+    static const char text[] =
+        "<table><tr><td>Класс<td colspan=2>Пн<tr><td>Класс<td>1<td>2"
+        "<tr><td>5А<td>Хор<td>ИЗО<tr><td>5А<td>Цой<td rowspan=4>Ли<tr><td><td>Примечание"
+        "<tr><td><td>Труд<tr><td><td>Ким</table>";
+    static const char *const each[] = {"A2-each=teacher", "A3-each=none", "A5-each=teacher"};
+    (void)state;
+    for (size_t i = 0; i < 3; i++) {
+        assert_string_equal(
+            lessons(text,
+                TEXT("all=none B:C=value 1:1=weekday 2:2=lesson A:A=class %s %s %s ", each[i],
+                    each[(i + 1) % 3], each[(i + 2) % 3])),
+            "5А 1.1 Труд2 Ким|\n5А 1.1 Хор1 Цой|\n5А 1.2 ИЗО Ли|\n");
+    }
+}
+
+static void a_distant_heading_gives_way_to_one_that_is_pointed_at(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        marks("ФИО;;09.09\nФИО;02.09\nКим Ян;5;4\n", "all=none B:C=value C1=day B2=day A:A=pupil "),
+        "Ким 0902 5*0\nКим 0909 4*0\n");
+    assert_string_equal(marks("ФИО;02.09\nФИО;;Год\nКим Ян;5;4\n",
+                            "all=none B:C=value B1=day C2=period A:A=pupil "),
+        "Ким 0000 4*0\nКим 0902 5*0\n");
+    assert_string_equal(marks("ФИО;Когда;02.09\nКим Ян;09.09;5;4\n",
+                            "all=none C:D=value C1=day A:A=pupil B:B=day "),
+        "Ким 0902 5*0\nКим 0909 4*0\n");
+}
+
+static void one_gesture_gives_all_days_their_rows(void **state)
+{
+    static const char *const texts[] = {";;5А;5Б\n;1;Хор\nПн;2;ИЗО\n;1;Труд\nВт;2;;Хор\n",
+        ";;5А;5Б\nП;1;Хор\nН;2;ИЗО\nВ;1;Труд\nТ;2;;Хор\n"};
+    static const char *const gestures[] = {"A:A-like=weekday ",
+        "all=none A:A-like=weekday B:B-like=lesson C1:D1-like=class C:D-like=value "};
+    (void)state;
+    for (size_t i = 0; i < 4; i++) {
+        assert_string_equal(lessons(texts[i / 2], gestures[i % 2]),
+            "5А 1.1 Хор|\n5А 1.2 ИЗО|\n5А 2.1 Труд|\n5Б 2.2 Хор|\n");
+    }
+}
+
+static void a_day_may_stand_among_classes_or_numbers(void **state)
+{
+    static const char *const cases[][2] = {
+        {"Пн;5А\n1;Хор\nВт;5А\n1;ИЗО\n", "1:1-like=class A:A=lesson "},
+        {";5А\nПн\n1;Хор\nВт\n1;ИЗО\n", "1:1=class A:A=lesson "},
+        {"Пн;5А\n;Хор;1\nВт;5А\n;ИЗО;1\n", "B1-like=class C:C=lesson A:A=weekday "}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(lessons(cases[i][0], TEXT("all=none B:B=value %s", cases[i][1])),
+            "5А 1.1 Хор|\n5А 2.1 ИЗО|\n");
+    }
+}
+
+static void a_margin_that_each_class_repeats_is_marked_once(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        lessons("Расписание на вторник\n5А;;;5Б\n1;Хор;31;1;ИЗО;32\n2;;;2\n3;;;3;Хор;33\n",
+            "all=none B:F-like=value 2:2-like=class A:A-like=lesson C1-each=room "),
+        "5А 2.1 Хор|31\n5Б 2.1 ИЗО|32\n5Б 2.3 Хор|33\n");
+}
+
+static void a_column_reaches_lessons_that_were_taken_for_a_header(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        lessons("<table><tr><td rowspan=4>Среда<td><td>5А<td>5Б"
+                "<tr><td>1<td>Хор<td>ИЗО<tr><td>2<td>ИЗО<td>Хор<tr><td>3<tr><td><td>4</table>",
+            "C:D-like=value "),
+        "5А 3.1 Хор|\n5А 3.2 ИЗО|\n5Б 3.1 ИЗО|\n5Б 3.2 Хор|\n");
+    assert_string_equal(
+        lessons("<table><tr><td><td colspan=2>Пн<td>Вт<tr><td>Класс<td>1<td>2<td>1"
+                "<tr><td rowspan=3>5А<td>Хор<td>ИЗО<tr><td>5А<td>5А<tr><td>31<td>32</table>",
+            "B:D-like=value A2-each=none A3-each=room "),
+        "5А 1.1 Хор|31\n5А 1.2 ИЗО|32\n");
+}
+
+static void a_like_page_may_be_longer_or_have_other_headings(void **state)
+{
+    (void)state;
+    assert_string_equal(lessons("Урок;Пн\n1;Хор\n2;ИЗО\nУрок;Вт\n1\n2\n3;Труд\n",
+                            "all=none B2:B3-like=value A2:A3-like=lesson B1-like=weekday "),
+        "5А 1.1 Хор|\n5А 1.2 ИЗО|\n5А 2.3 Труд|\n");
+    assert_string_equal(
+        lessons("День;1;2\n;8:00-8:40;9:00-9:40\nПн;Хор\nДень;8:00-8:40;9:00-9:40\n;1;2\nВт;;ИЗО\n",
+            "all=none B3:C3-like=value A:A=weekday B1:C1-like=lesson B5:C5-like=lesson "),
+        "5А 1.1 Хор|\n5А 2.2 ИЗО|\n");
+}
+
 static void the_printed_ranges_change_nothing(void **state)
 {
     static const char text[] =
@@ -319,7 +412,7 @@ struct layout {
     const char *cells[ROWS][COLUMNS];
     const char *roles[ROWS][COLUMNS];
     size_t rows, columns;
-    bool is_turned;
+    bool is_turned, has_days_in_middle;
     struct lines truth;
 };
 
@@ -490,6 +583,7 @@ static void lay_out_lessons(struct layout *l)
     struct lessons_style style = {
         2 + below(l, 3), 2 + below(l, 3), below(l, 3), below(l, 3), below(l, 2)};
     l->is_turned = style.days_at == DAYS_FIRST && style.rooms != ROOMS_BESIDE && below(l, 2);
+    l->has_days_in_middle = style.days_at == DAYS_MIDDLE;
     const size_t height = 1 + (style.rooms == ROOMS_BELOW);
     size_t row = 1;
     for (unsigned day = 1; day <= 3; day++) {
@@ -503,22 +597,6 @@ static void lay_out_lessons(struct layout *l)
             }
         }
     }
-}
-
-/* A day in the middle of its rows is selected together with them. */
-static const char *days_in_middle(const struct layout *l)
-{
-    const char *gestures = "";
-    for (size_t row = 1, top = 1; !l->is_turned && row <= l->rows; row++) {
-        const bool ends =
-            row == l->rows || (l->cells[row][1] != NULL && strcmp(l->cells[row][1], "1") == 0);
-        if (ends && row > top && l->roles[top][0] == NULL && l->roles[top][1] != NULL &&
-            strcmp(l->roles[top][1], "lesson") == 0 && l->roles[top - 1][0] == NULL) {
-            gestures = TEXT("%sA%zu:A%zu=weekday ", gestures, top + 1, row);
-        }
-        top = ends ? row : top;
-    }
-    return gestures;
 }
 
 /* A mark may lose its weight and a lesson its room, if that cell is named as not read. */
@@ -536,7 +614,7 @@ typedef struct lines reader(const char *text, const char *gestures);
 static void check_true_markup(struct layout *l, reader *read, unsigned seed)
 {
     const char *gestures =
-        TEXT("%s%s", true_markup(l), read == read_lessons ? days_in_middle(l) : "");
+        TEXT("%s%s", true_markup(l), l->has_days_in_middle ? "A:A-like=weekday " : "");
     struct lines lines = read(file_of(l), gestures);
     if (strcmp(joined(&lines), joined(&l->truth)) != 0 || is_asked ||
         notes_status(&notes) != STATUS_OK) {
@@ -605,6 +683,13 @@ int main(void)
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),
         TEST_WITH_FIXTURE(a_split_is_read_as_it_is_written),
         TEST_WITH_FIXTURE(one_band_stands_for_all),
+        TEST_WITH_FIXTURE(a_gesture_within_lessons_moves_no_other),
+        TEST_WITH_FIXTURE(a_distant_heading_gives_way_to_one_that_is_pointed_at),
+        TEST_WITH_FIXTURE(one_gesture_gives_all_days_their_rows),
+        TEST_WITH_FIXTURE(a_day_may_stand_among_classes_or_numbers),
+        TEST_WITH_FIXTURE(a_margin_that_each_class_repeats_is_marked_once),
+        TEST_WITH_FIXTURE(a_column_reaches_lessons_that_were_taken_for_a_header),
+        TEST_WITH_FIXTURE(a_like_page_may_be_longer_or_have_other_headings),
         TEST_WITH_FIXTURE(the_printed_ranges_change_nothing),
         TEST_WITH_FIXTURE(a_table_is_misunderstood_from_five_values_and_five_percent_on),
         TEST_WITH_FIXTURE(marks_in_any_layout),

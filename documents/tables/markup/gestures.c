@@ -3,10 +3,19 @@
 #include "documents/tables/lessons/timetable_list.h"
 
 #include <ctype.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { TWIN_ROWS_MAX = 300, TAIL_MAX = 16 };
+enum {
+    TWIN_ROWS_MAX = 300,
+    TAIL_MAX = 16,
+    MARGIN_MAX = 3,
+    SAMPLE_CELLS = 40,
+    COPIES_AT_LEAST = 3,
+    DAY_SIZE = 32
+};
 
 /* ---- ranges ---- */
 
@@ -39,7 +48,8 @@ const char *range_text(struct range range, struct notes *notes)
 static bool is_class(const char *text)
 {
     struct class_title title;
-    return value_class_cell(text, &title) && title.letter[0] != '\0';
+    return (timetable_class(text, &title) || value_class_cell(text, &title)) &&
+        title.letter[0] != '\0';
 }
 
 bool gestures_are_twins(const char *a, const char *b)
@@ -87,12 +97,29 @@ static bool may_top_page(const struct sheet *sheet, size_t row)
             (!begin_alike(sheet, row, sheet, row + 1) && !begin_alike(sheet, row, sheet, row - 1)));
 }
 
+/* Whether the text is plainly of this role. Only the headings of a timetable can be told so. */
+static bool looks_like(markup_role role, const char *text)
+{
+    return (role == AS_CLASS && is_class(text)) ||
+        (role == AS_WEEKDAY && timetable_weekday(text, &(unsigned){0})) ||
+        (role == AS_SLOT && timetable_slot(text, &(unsigned){0})) ||
+        (role == AS_TIME && timetable_bell(text, &(struct listed_bell){0}));
+}
+
+/* «Пн | 1 | Алгебра» comes again with each day, but begins no page. */
+static bool begins_day(const struct sheet *sheet, size_t row)
+{
+    const char *next = sheet_text(sheet, row, sheet_text(sheet, row, 1)[0] != '\0' ? 1 : 2);
+    return looks_like(AS_WEEKDAY, sheet_text(sheet, row, 0)) &&
+        (looks_like(AS_SLOT, next) || looks_like(AS_TIME, next));
+}
+
 size_t gestures_page_top(const struct sheet *sheet)
 {
     size_t top = sheet->row_count;
     /* «Утверждаю | Согласовано» may stand above the first page only. */
     for (size_t row = 0; row < sheet->row_count && row < 3; row++) {
-        const bool may_top = may_top_page(sheet, row);
+        const bool may_top = may_top_page(sheet, row) && !begins_day(sheet, row);
         for (size_t at = row + 2; at < TWIN_ROWS_MAX && may_top; at++) {
             if (begins_page(sheet, at, sheet, row)) {
                 return row;
@@ -186,6 +213,36 @@ static size_t filled_within(const struct marking *m, size_t row, const char **te
     return count;
 }
 
+/* A guesser may take the first lessons for lines of the header, and then read only their numbers.
+ */
+static bool is_unread_lesson(const struct marking *m, size_t row)
+{
+    const struct sheet *sheet = m->sheet;
+    size_t headings = 0;
+    size_t first;
+    const size_t filled = table_filled(sheet, row, &first);
+    for (size_t column = first + 1; column < sheet->width; column++) {
+        headings += markup_role_at(sheet, row, column) != AS_NONE;
+    }
+    return first < m->left && markup_role_at(sheet, row, first) == AS_SLOT &&
+        2 * headings < filled && !sheet->rows[row].markup->is_corrected;
+}
+
+/* A row that names the class of each lesson looks like a header, but its class is merged over it.
+ */
+static bool is_within_class(const struct marking *m, size_t row)
+{
+    bool is = false;
+    for (size_t column = 0; column < m->left && row > 0; column++) {
+        const char *text = sheet_spread(m->sheet, row, column);
+        is |= text != sheet_text(m->sheet, row, column) &&
+            markup_role_at(m->sheet, row - 1, column) == AS_CLASS &&
+            text == sheet_spread(m->sheet, row - 1, column) && text[0] != '\0';
+    }
+    return is && m->header->kinds[row - 1] == TABLE_DATA &&
+        !m->sheet->rows[row].markup->is_corrected;
+}
+
 /* Columns run through headers and captions, and past the rows that a guesser has set apart. */
 static bool passes_over(const struct marking *m, size_t row)
 {
@@ -194,6 +251,7 @@ static bool passes_over(const struct marking *m, size_t row)
     const bool is_blank =
         kind == TABLE_OTHER && m->header->lines == 0 && !m->sheet->rows[row].markup->is_corrected;
     return m->is_open && kind != TABLE_DATA && !is_blank &&
+        !(m->role == AS_VALUE && (is_unread_lesson(m, row) || is_within_class(m, row))) &&
         !(is_caption && row >= m->header->end && m->role == AS_VALUE &&
             !m->sheet->rows[row].markup->is_corrected &&
             filled_within(m, row, &(const char *){NULL}) > 1);
@@ -209,7 +267,10 @@ static void follow_neighbour(const struct marking *m, size_t row)
     const bool has_other = other < sheet->row_count && kinds[other] == TABLE_DATA;
     const bool is_whole_row = m->left == 0 && m->right == sheet->width && has_other;
     for (size_t column = 0; column < sheet->width; column++) {
-        const markup_role role = has_other ? markup_role_at(sheet, other, column) : AS_NONE;
+        const bool is_number = column < m->left && markup_role_at(sheet, row, column) == AS_SLOT;
+        const markup_role role = is_number ? AS_SLOT
+            : has_other                    ? markup_role_at(sheet, other, column)
+                                           : AS_NONE;
         const bool is_outside = column < m->left || column >= m->right;
         if (is_whole_row || (is_outside && kinds[row] != TABLE_OTHER) ||
             (is_outside && markup_role_at(sheet, row, column) == AS_NONE)) {
@@ -220,12 +281,24 @@ static void follow_neighbour(const struct marking *m, size_t row)
     }
 }
 
+/* A weekday that is alone in its row, above the first lesson, is no part of a lesson. */
+static bool heads_day(const struct sheet *sheet, size_t row)
+{
+    size_t first;
+    unsigned slot;
+    return row + 1 < sheet->row_count && table_filled(sheet, row, &first) == 1 &&
+        markup_role_at(sheet, row, first) == AS_WEEKDAY &&
+        table_filled(sheet, row + 1, &first) > 0 &&
+        timetable_slot(sheet_text(sheet, row + 1, first), &slot) && slot % TIMETABLE_SLOT_ZERO <= 1;
+}
+
 /* A row is one of data while it has a value, or an empty place for one that the gesture has left
  * alone. Otherwise it is what the gesture has said. */
 static void settle_row(const struct marking *m, size_t row, bool has_taken_values)
 {
     const struct sheet *sheet = m->sheet;
     enum table_row_kind *kind = &m->header->kinds[row];
+    const bool was_header = *kind == TABLE_HEADER;
     bool has_value = false;
     for (size_t column = 0; column < sheet->width; column++) {
         has_value |= markup_role_at(sheet, row, column) == AS_VALUE &&
@@ -239,6 +312,8 @@ static void settle_row(const struct marking *m, size_t row, bool has_taken_value
     if (m->role == AS_VALUE && *kind != TABLE_DATA) {
         follow_neighbour(m, row);
         *kind = TABLE_DATA;
+    } else if (m->is_open && is_axis(m->role) && heads_day(sheet, row)) {
+        *kind = TABLE_HEADER;
     } else if (has_value || m->role == AS_VALUE || m->role == AS_LABEL) {
         return;
     } else if (m->role == AS_NONE) {
@@ -259,7 +334,11 @@ static void settle_row(const struct marking *m, size_t row, bool has_taken_value
             (role >= AS_CLASS && *kind == TABLE_HEADER && is_one_row &&
                 sheet_spread(sheet, row, column)[0] == '\0' &&
                 (column < m->left || column >= m->right) && !markup_role_is(role, MARKUP_NARROW));
-        markup_set(sheet, row, column, is_stale ? AS_NONE : role);
+        /* A column that was marked before its header has run through its own name: «День». */
+        const bool is_label = !was_header && *kind == TABLE_HEADER && column < m->left &&
+            role >= AS_CLASS && role <= AS_SLOT &&
+            !looks_like(role, sheet_spread(sheet, row, column));
+        markup_set(sheet, row, column, is_stale ? AS_NONE : is_label ? AS_LABEL : role);
     }
 }
 
@@ -281,8 +360,12 @@ static void mark_cell(const struct marking *m, size_t row, size_t column, const 
         ? markup_text(sheet, row, column)[0] == '\0' && !m->is_open
         : sheet_spread(sheet, row, column)[0] == '\0';
     cell->state = VALUE_UNTAKEN;
+    cell->is_pointed = true;
     if (m->role == AS_NONE && !is_whole_line && !is_empty && is_axis(cell->role)) {
         cell->state = HEADING_STRUCK;
+    } else if ((m->role == AS_CLASS || m->role == AS_SLOT) && is_whole_line &&
+        looks_like(AS_WEEKDAY, sheet_spread(sheet, row, column))) {
+        markup_set(sheet, row, column, AS_WEEKDAY); /* A day may stand among them. */
     } else if (only != NULL && sheet_spread(sheet, row, column)[0] == '\0') {
         markup_set_text(sheet, row, column, m->role, only, m->notes);
     } else {
@@ -332,6 +415,12 @@ static void mark_range(struct marking m, struct range range)
     only = filled == 1 && !m.is_open && range.right < RANGE_OPEN ? only : NULL;
     for (size_t row = m.top; row < m.bottom && m.left < m.right; row++) {
         if (passes_over(&m, row)) {
+            /* The corner of a header may name the day or the class of its table. */
+            if (m.header->kinds[row] == TABLE_HEADER &&
+                (m.role == AS_WEEKDAY || m.role == AS_CLASS) &&
+                looks_like(m.role, sheet_text(sheet, row, m.left))) {
+                markup_set(sheet, row, m.left, m.role);
+            }
             continue;
         }
         bool has_taken_values = false;
@@ -340,6 +429,7 @@ static void mark_range(struct marking m, struct range range)
             mark_cell(&m, row, column, only);
         }
         settle_row(&m, row, has_taken_values);
+        sheet->rows[row].markup->is_corrected |= m.role == AS_VALUE && !m.is_open;
     }
 }
 
@@ -411,6 +501,9 @@ static struct range columns_on_page(
         tail--;
     }
     if (tail == width) {
+        const bool is_to_edge = range.left < range.right && range.right == source->width &&
+            gesture->role != AS_NONE && sheet->width > source->width;
+        range.right = is_to_edge ? sheet->width : range.right;
         return range;
     }
     /* Days may end alike too. A range that takes them all does so on the longer page as well. */
@@ -429,18 +522,77 @@ static struct range columns_on_page(
     return range;
 }
 
+/* The first filled cells of a range, and how many of them look like a role. */
+struct likeness_count {
+    size_t filled, alike;
+};
+
+static struct likeness_count count_alike(
+    const struct sheet *sheet, struct range range, markup_role role)
+{
+    struct likeness_count count = {0};
+    const size_t bottom = sheet_row_from(sheet, range.bottom + 1);
+    for (size_t row = sheet_row_from(sheet, range.top); row < bottom && count.filled < SAMPLE_CELLS;
+         row++) {
+        for (size_t at = range.left - 1; at < range.right && at < sheet->rows[row].count; at++) {
+            const char *text = sheet_text(sheet, row, at);
+            count.filled += text[0] != '\0';
+            count.alike += text[0] != '\0' && looks_like(role, text);
+        }
+    }
+    return count;
+}
+
+/* Each class may have the days and the numbers of lessons again, in columns of its own. */
+static void mark_copies(const struct marking *m, struct range range)
+{
+    const struct sheet *sheet = sheet_whole(m->sheet);
+    const size_t own = range.left - 1;
+    for (uint32_t column = 0; column < sheet->width; column++) {
+        size_t filled = 0;
+        size_t same = 0;
+        for (size_t row = 0; row < sheet->row_count && row < TWIN_ROWS_MAX; row++) {
+            const char *text = sheet_text(sheet, row, column);
+            same += text[0] != '\0' && strcmp(text, sheet_text(sheet, row, own)) == 0 &&
+                looks_like(m->role, text);
+            filled +=
+                text[0] != '\0' && (same > 0 || looks_like(m->role, text) || row > TITLE_ROWS_MAX);
+        }
+        if (column != own && same >= COPIES_AT_LEAST && 3 * same > 2 * filled) {
+            mark_range(*m, (struct range){range.top, column + 1, range.bottom, column + 1});
+        }
+    }
+}
+
+/* A like page may have its headings in another order. Numbers of lessons then stay off its times.
+ */
+static void mark_on_page(const struct marking *m, struct range range, bool is_plain)
+{
+    const struct likeness_count count = count_alike(sheet_whole(m->sheet), range, m->role);
+    if (is_plain && count.filled > 1 && count.alike == 0) {
+        return;
+    }
+    mark_range(*m, range);
+    if (count.alike > 0 && m->is_open && range.left == range.right) {
+        mark_copies(m, range);
+    }
+}
+
 static void mark_pages(const struct marking *m, const struct gesture *gesture)
 {
     const struct sheet *source = gesture->sheet;
     const struct sheet *whole = sheet_whole(m->sheet);
     const struct range range = gesture->range;
     const size_t top = gesture->page_top;
+    const struct likeness_count count = count_alike(source, range, m->role);
+    const bool is_plain = 2 * count.alike > count.filled;
     if (top == source->row_count || (!m->is_open && range.top < source->rows[top].number)) {
-        mark_range(*m, range);
+        mark_on_page(m, range, is_plain);
         return;
     }
     if (m->is_open) {
-        mark_range(*m, columns_on_page(gesture, top, whole, first_page(whole, source, top)));
+        mark_on_page(
+            m, columns_on_page(gesture, top, whole, first_page(whole, source, top)), is_plain);
         return;
     }
     size_t own = top; /* The top of the page on which the gesture was made. */
@@ -449,6 +601,9 @@ static void mark_pages(const struct marking *m, const struct gesture *gesture)
         own = begins_page(source, row, source, top) ? row : own;
     }
     const uint32_t base = source->rows[own].number;
+    const size_t below = sheet_row_from(source, range.bottom + 1);
+    const bool is_to_end = range.top < range.bottom && (m->role == AS_VALUE || is_axis(m->role)) &&
+        count.filled > 1 && (below == source->row_count || begins_page(source, below, source, top));
     for (size_t row = first_page(whole, source, top), next; row < whole->row_count; row = next) {
         for (next = row + 1; next < whole->row_count && !begins_page(whole, next, source, top);) {
             next++;
@@ -458,8 +613,76 @@ static void mark_pages(const struct marking *m, const struct gesture *gesture)
         const uint32_t bottom = range.bottom - base + first;
         struct range moved = columns_on_page(gesture, own, whole, row);
         moved.top = range.top - base + first;
-        moved.bottom = bottom < last ? bottom : last;
-        mark_range(*m, moved);
+        moved.bottom = bottom < last && !is_to_end ? bottom : last;
+        mark_on_page(m, moved, is_plain);
+    }
+}
+
+/* ---- days ---- */
+
+/* The rows of one day have its name in any of them, or a letter of it in each. So it is with a
+ * class. Returns the name, or NULL if the rows do not need it or have several. */
+static const char *name_of_rows(const struct marking *m, size_t column, markup_role *role)
+{
+    char letters[DAY_SIZE] = "";
+    const char *name = NULL;
+    size_t count = 0;
+    for (size_t row = m->top; row < m->bottom; row++) {
+        const char *text = sheet_text(m->sheet, row, column);
+        const markup_role own = markup_role_at(m->sheet, row, column);
+        if (text[0] != '\0' && (own == AS_WEEKDAY || own == AS_CLASS)) {
+            const size_t size = strlen(letters);
+            (void)snprintf(letters + size, sizeof letters - size, "%s", text);
+            name = text;
+            *role = own;
+            count++;
+        }
+    }
+    if (count > 1) {
+        return looks_like(AS_WEEKDAY, letters) && !looks_like(AS_WEEKDAY, name)
+            ? notes_format(m->notes, "%s", letters)
+            : NULL;
+    }
+    return sheet_spread(m->sheet, m->top, column)[0] == '\0' ? name : NULL;
+}
+
+/* Gives the rows the names that stand before this column of numbers. */
+static void name_rows(const struct marking *m, size_t numbers)
+{
+    for (size_t column = numbers > MARGIN_MAX ? numbers - MARGIN_MAX : 0; column < numbers;
+         column++) {
+        markup_role role = AS_NONE;
+        const char *name = name_of_rows(m, column, &role);
+        for (size_t row = m->top; name != NULL && row < m->bottom; row++) {
+            if (markup_role_at(m->sheet, row, numbers) == AS_SLOT ||
+                markup_role_at(m->sheet, row, column) == role) {
+                markup_set_text(m->sheet, row, column, role, name, m->notes);
+            }
+        }
+    }
+}
+
+/* A day ends where the numbers of its lessons begin anew. */
+static void spread_days(struct marking m)
+{
+    for (size_t column = 1; column < m.sheet->width; column++) {
+        unsigned last = UINT_MAX;
+        m.top = m.bottom = 0;
+        for (size_t row = 0; row < m.sheet->row_count; row++) {
+            unsigned slot;
+            if (m.header->kinds[row] == TABLE_HEADER) {
+                last = UINT_MAX;
+            } else if (markup_role_at(m.sheet, row, column) == AS_SLOT &&
+                timetable_slot(sheet_spread(m.sheet, row, column), &slot)) {
+                if (slot % TIMETABLE_SLOT_ZERO < last) {
+                    name_rows(&m, column);
+                    m.top = row;
+                }
+                last = slot % TIMETABLE_SLOT_ZERO;
+                m.bottom = row + 1;
+            }
+        }
+        name_rows(&m, column);
     }
 }
 
@@ -470,34 +693,72 @@ static bool places_values(const struct sheet *sheet, size_t row, size_t column)
     return is_axis(markup_role_at(sheet, row, column)) && sheet_text(sheet, row, column)[0] != '\0';
 }
 
-/* A lesson begins below each heading of a header, and beside each heading of the margin. */
+/* The first column with a value, or 0. */
+static size_t first_value(const struct sheet *sheet)
+{
+    size_t first = sheet->width;
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        for (size_t column = 0; column < first; column++) {
+            first = markup_role_at(sheet, row, column) == AS_VALUE ? column : first;
+        }
+    }
+    return first < sheet->width ? first : 0;
+}
+
+/* Where the lessons begin that a row is part of. */
+struct lesson_edges {
+    bool begins[WORKBOOK_COLUMNS_MAX + 1];
+    uint32_t tops[WORKBOOK_COLUMNS_MAX + 1];
+    size_t first_value;
+};
+
+/* What a gesture says of the cells within a lesson must not move its edges. So a teacher is a
+ * heading only before the first lesson. Headings further left than that are the header's corner. */
+static void number_row(const struct sheet *sheet, size_t row, struct lesson_edges *edges)
+{
+    const uint32_t number = sheet->rows[row].number;
+    size_t origin = edges->first_value;
+    while (origin > 0 && !edges->begins[origin]) {
+        origin--;
+    }
+    bool is_top = false;
+    for (size_t column = 0, across = 0; column < sheet->width; column++) {
+        const markup_role role = markup_role_at(sheet, row, column);
+        across = edges->begins[column] && column >= origin ? 1 : across + (across > 0);
+        const bool is_margin =
+            across == 0 || role == AS_TIME || (is_axis(role) && role != AS_TEACHER);
+        is_top |= is_margin && places_values(sheet, row, column) &&
+            strcmp(markup_text(sheet, row, column),
+                row > 0 ? markup_text(sheet, row - 1, column) : "") != 0;
+        edges->tops[column] = is_top || edges->tops[column] == 0 ? number : edges->tops[column];
+        const size_t down = number - edges->tops[column] + 1;
+        if (!is_margin && across < MARKUP_WITHIN_MAX && down < MARKUP_WITHIN_MAX) {
+            markup_cell(sheet, row, column)->within = (uint8_t)(down * MARKUP_WITHIN_MAX + across);
+        }
+    }
+}
+
+/* A lesson begins below each heading of a header, and beside each new heading of the margin. */
 static void number_cells(const struct header *header)
 {
     const struct sheet *sheet = header->sheet;
-    bool begins[WORKBOOK_COLUMNS_MAX + 1] = {false};
+    struct lesson_edges edges = {.first_value = first_value(sheet)};
     bool follows_data = false;
-    uint32_t top = 0;
     for (size_t row = 0; row < sheet->row_count; row++) {
-        size_t first;
-        if (header->kinds[row] == TABLE_HEADER && table_filled(sheet, row, &first) > 1) {
-            for (size_t column = 0; column < sheet->width; column++) {
-                begins[column] =
-                    (begins[column] && !follows_data) || places_values(sheet, row, column);
+        const bool is_header =
+            header->kinds[row] == TABLE_HEADER && table_filled(sheet, row, &(size_t){0}) > 1;
+        for (size_t column = 0; column < sheet->width; column++) {
+            markup_cell(sheet, row, column)->within = 0;
+            if (is_header) {
+                edges.tops[column] = 0;
+                edges.begins[column] =
+                    (edges.begins[column] && !follows_data) || places_values(sheet, row, column);
             }
-            follows_data = false;
         }
-        follows_data |= header->kinds[row] == TABLE_DATA;
-        for (size_t column = 0, across = 0; column < sheet->width; column++) {
-            const markup_role role = markup_role_at(sheet, row, column);
-            const bool is_margin =
-                role == AS_TIME || (is_axis(role) && (role != AS_TEACHER || across == 0));
-            top = across == 0 && places_values(sheet, row, column) ? sheet->rows[row].number : top;
-            across = begins[column] ? !is_margin : across + (across > 0);
-            const size_t down = sheet->rows[row].number - top + 1;
-            const bool is_within = header->kinds[row] == TABLE_DATA && !is_margin && across > 0 &&
-                across < MARKUP_WITHIN_MAX && down < MARKUP_WITHIN_MAX;
-            markup_cell(sheet, row, column)->within =
-                is_within ? (uint8_t)(down * MARKUP_WITHIN_MAX + across) : 0;
+        follows_data &= !is_header;
+        if (header->kinds[row] == TABLE_DATA) {
+            follows_data = true;
+            number_row(sheet, row, &edges);
         }
     }
 }
@@ -513,6 +774,53 @@ static void mark_lessons(const struct marking *m, struct range range)
             if (down >= range.top && down <= range.bottom && across >= range.left &&
                 across <= range.right) {
                 markup_set(m->sheet, row, column, m->role);
+            }
+        }
+    }
+}
+
+/* A teacher's name may be merged over the place of a second subject. It is no subject there. */
+static void follow_merges(const struct sheet *sheet)
+{
+    for (size_t row = 1; row < sheet->row_count; row++) {
+        for (size_t column = 0; column < sheet->width; column++) {
+            struct markup_cell *cell = markup_cell(sheet, row, column);
+            const char *text = sheet_spread(sheet, row, column);
+            if (cell->role != AS_VALUE || text[0] == '\0' ||
+                sheet_text(sheet, row, column)[0] != '\0') {
+                continue;
+            }
+            if (cell->within / MARKUP_WITHIN_MAX > 1 &&
+                sheet_spread(sheet, row - 1, column) == text) {
+                cell->role = markup_role_at(sheet, row - 1, column);
+            } else if (cell->within % MARKUP_WITHIN_MAX > 1 &&
+                sheet_spread(sheet, row, column - 1) == text) {
+                cell->role = markup_role_at(sheet, row, column - 1);
+            }
+        }
+    }
+}
+
+/* ---- all gestures ---- */
+
+/* Where nothing is proposed, a column of values also runs through the title above the header. */
+static void free_title(const struct header *header)
+{
+    const struct sheet *sheet = header->sheet;
+    size_t top = 0;
+    while (top < sheet->row_count && header->kinds[top] != TABLE_HEADER) {
+        top++;
+    }
+    if (header->lines > 0 || top == sheet->row_count || top > TITLE_ROWS_MAX ||
+        table_filled(sheet, top, &(size_t){0}) == 1) {
+        return;
+    }
+    for (size_t row = 0; row < top; row++) {
+        if (header->kinds[row] == TABLE_DATA && !sheet->rows[row].markup->is_corrected) {
+            const bool is_caption = table_filled(sheet, row, &(size_t){0}) == 1;
+            header->kinds[row] = is_caption ? TABLE_TITLE : TABLE_OTHER;
+            for (size_t column = 0; column < sheet->width; column++) {
+                markup_set(sheet, row, column, is_caption ? AS_CAPTION : AS_NONE);
             }
         }
     }
@@ -537,6 +845,14 @@ void gestures_apply(
         } else if (!mark_bands(&m, gesture)) {
             mark_pages(&m, gesture);
         }
+        if (gesture->reach == REACH_LIKE &&
+            (m.role == AS_WEEKDAY || m.role == AS_CLASS || m.role == AS_SLOT)) {
+            spread_days(m);
+        }
     }
+    free_title(header);
     number_cells(header);
+    if (gestures_correct(gestures, header->sheet)) {
+        follow_merges(header->sheet);
+    }
 }

@@ -63,7 +63,8 @@ enum { MARKUP_WITHIN_MAX = 16 };
 struct markup_cell {
     markup_role role;
     uint8_t state;
-    uint8_t within; /* row * MARKUP_WITHIN_MAX + column; 0 outside the lessons. */
+    uint8_t within;  /* row * MARKUP_WITHIN_MAX + column; 0 outside the lessons. */
+    bool is_pointed; /* A gesture has given it its role. */
 };
 
 struct markup_row {

@@ -11,6 +11,23 @@ static bool has_text(const struct walk_heading *heading)
     return heading != NULL && heading->text[0] != '\0';
 }
 
+static bool is_pointed(const struct walk *walk, const struct walk_heading *heading)
+{
+    return has_text(heading) && markup_cell(walk->sheet, heading->row, heading->column)->is_pointed;
+}
+
+/* A heading of the header may reach a column only across empty cells. Then it gives way to a nearer
+ * one that a person has pointed at: in the row, or further right in the same header. */
+static bool gives_way(const struct walk *walk, const struct walk_heading *heading,
+    const struct walk_heading *other, size_t column)
+{
+    return heading != NULL && is_pointed(walk, other) &&
+        (heading->is_band || markup_role_at(walk->sheet, heading->row, column) != heading->role) &&
+        (other->is_above ? other->table == heading->table && !other->is_band &&
+                    other->column > heading->column
+                         : other->column < column);
+}
+
 struct walk_heading *walk_heading(const struct walk *walk, markup_role role, size_t column)
 {
     struct walk_heading *above = walk->above[role] != NULL ? walk->above[role][column] : NULL;
@@ -20,6 +37,11 @@ struct walk_heading *walk_heading(const struct walk *walk, markup_role role, siz
             (!within->is_above && within->last_row != walk->row &&
                 markup_role_is(role, MARKUP_DETAIL)))) {
         within = NULL;
+    }
+    if (gives_way(walk, above, within, column) ||
+        (role == AS_DAY && walk->above[AS_PERIOD] != NULL &&
+            gives_way(walk, above, walk->above[AS_PERIOD][column], column))) {
+        above = NULL;
     }
     /* What stands over the column is nearer than what the row says of all its columns. */
     const bool is_over = has_text(above) &&
@@ -172,8 +194,8 @@ static void take_row(struct walk *walk, by_role headings, size_t row, struct row
             walk, row, column, !is_data && !shape.is_band && markup_role_is(role, MARKUP_NARROW));
         for (size_t at = begin; at < ends[role]; at++) {
             const struct walk_heading *last = headings[role][at];
-            const bool is_kept = at < column && !is_data && last != NULL && !last->is_band &&
-                last->table == walk->table;
+            const bool is_kept = !is_data && last != NULL && !last->is_band &&
+                last->table == walk->table && (at < column || gives_way(walk, heading, last, at));
             headings[role][at] = is_kept ? headings[role][at] : heading;
         }
     }
