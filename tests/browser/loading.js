@@ -606,6 +606,12 @@ const PASTED = {
 				await paste(secretary, 'load/marks', ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|7|н']);
 				await compare(secretary);
 				assert.match(await text(secretary, '.lede'), /Не всё из файла попадёт/);
+
+				await paste(secretary, 'load/marks', ['Математика', 'ФИО|07.09|09.09', 'Дадаев Ислам|5|н']);
+				await secretary.selectOption('.pointing .asks select', {label: '5А'});
+				await idle(secretary);
+				await secretary.click('.as-is [data-row="3"] [data-column="2"]');
+				assert.match(await text(secretary, '.pointing'), /: 5А, Математика, Дадаев Ислам/);
 			}
 		],
 		[
@@ -684,6 +690,7 @@ const PASTED = {
 				await paste(deputy, 'load/timetable', ['|№|7А||||7Б', 'Пн|1|Труд|1|/Хор|2|Лепка', '||107||306||21', '|2|Хор|1|/|2|Труд', '||14||15||32']);
 				await step(deputy, 'Лист');
 				assert.match(await text(deputy, '.pointing'), /не понять предмет и учителя/);
+				assert.match(await text(deputy, '.pointing .asks .dim'), /трока 1/);
 				for (const [where, role] of [
 					['[data-row="2"] [data-column="4"]', 'group'],
 					['[data-row="2"] [data-column="5"]', 'value'],
@@ -698,6 +705,15 @@ const PASTED = {
 				await deputy.click('.as-is [data-row="2"] [data-column="5"]');
 				assert.match(await text(deputy, '.pointing'), /Запишем: пн, 1, 7А: Хор, группа 2, каб. 306/);
 				assert.match(await text(deputy, '.confirm'), /уроков 6/);
+
+				await deputy.click('.as-is [data-row="2"] [data-column="4"]');
+				const before = await deputy.innerHTML('.as-is');
+				for (const name of ['Не читать ни в одном уроке', 'Отменить последнее']) {
+					await deputy.click(`text=${name}`);
+					await idle(deputy);
+				}
+				assert.equal(await deputy.innerHTML('.as-is'), before);
+				assert.match(await text(deputy, '.pointing'), /В этом уроке запишем: пн, 1, 7А: Труд, группа 1/);
 				await look(deputy, 'sheet-lessons');
 			}
 		],

@@ -194,10 +194,10 @@ def texts_of_lessons(count, node):
     sheets = {"Первый": ["День;Урок;5А", "Пн;1;История", "Втроник;1;История"],
               "Второй": ["День;Урок;5Б", "Пн;1;Цой И. Л."], "Третий": ["Урок;Пн;Вт", "1;История;История"]}
     path = write_xlsx(school.here / "Листы.xlsx", {name: [row.split(";") for row in sheets[name]] for name in sheets})
-    asked = " ".join(note["text"] for note in school.load(path, "--dry-run", kind="timetable").json["questions"])
+    asked = school.load(path, "--dry-run", kind="timetable").said
     count.expect("a question names its sheet and its table", all(words in asked for words in (
         'first sheet "Второй", cell C2',
-        'which class is this? (the table at sheet "Третий", row 1)')), asked)
+        'sheet "Третий", row 1: not recorded yet, question: which class is this?')), asked)
 
     rows = ["День;Урок;11И (физ);11И (хим);11А (ист)", "Пн;1;Физика;Химия;История"]
     result = load(rows)

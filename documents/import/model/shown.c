@@ -173,10 +173,7 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
 
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question)
 {
-    const struct found_table *found = table->found;
-    const char *unknown = found->unknown;
-    question = job_format(l, SAY(l, "%s (the table at %s)", "%s (Таблица: %s)"), question,
-        place_text(l, sheet_place(found->sheet, found->begin, SHEET_WHOLE)));
+    const char *unknown = table->found->unknown;
     return unknown == NULL
         ? question
         : job_format(l,

@@ -8,7 +8,7 @@ import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW, S
 import {columnsStep} from './columns.js';
 import {sheetAnswers} from './markups.js';
 import {isOfSheet, sheetChooser, sheetStep} from './sheet.js';
-import {tablesStep, waitingTables} from './tables.js';
+import {settingText, tablesStep, waitingTables} from './tables.js';
 import {group, openQuestions, withoutRepeats} from './preview.js';
 
 /**
@@ -188,7 +188,7 @@ function walk(root, kind, from, given, division, opened) {
 		asked = () => ({answers, takeBack}),
 		subtitle = () => (takeBack || given ? '' : nameOf(sources)),
 		sent = () => (takeBack ? [] : sources);
-	const talk = () => ({answers, choose, unfolded, redraw: () => draw(), file: sources.length === 1 ? sources[0].name : ''});
+	const talk = () => ({answers, choose, unfolded, redraw: () => draw(), reread: () => compare(draw), file: sources.length === 1 ? sources[0].name : ''});
 	/** @param {() => void} step */
 	const turn = step => {
 		frame.say();
@@ -371,7 +371,7 @@ function walk(root, kind, from, given, division, opened) {
 			questions,
 			waiting: new Set(tables.filter(t => !t.left_out && t.settings.some(s => s.state === 'unknown')).map(t => t.sheet)),
 			// The place of a lesson names its class already.
-			about: key => join(tables.find(t => t.key === key && t.kind === 'marks')?.settings.filter(s => /class|subject/.test(s.what)).map(s => s.value) || []),
+			about: key => join(tables.find(t => t.key === key && t.kind === 'marks')?.settings.filter(s => /class|subject/.test(s.what)).map(s => settingText(s, preview)) || []),
 			turn: number => choose('view', `${number}`)
 		};
 		const found = sums.size > 0 && `Нашли: ${join([...sums].map(sum => sum.join(' ')))}.`;

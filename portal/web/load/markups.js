@@ -49,20 +49,26 @@ export function saveMarkup({to_save: rest}, name, done) {
 /**
  * The markups that fit the file, or the one that holds.
  * @param {Markup} markup
- * @param {{markup?: string}} view Remembers its name.
+ * @param {{markups?: Record<string, string>}} view Remembers their names.
  * @param {Talk} talk
+ * @param {() => void} remember Is called before the markup changes.
  */
-export function offerOf({offers}, view, {answers, choose}) {
+export function offerOf({offers}, view, {answers, choose}, remember) {
+	/** @param {string} [key] */
+	const apply = key => {
+		remember();
+		choose('markup', key);
+	};
 	if (answers.markup)
 		return h(
 			'p.band.chosen',
-			`Лист прочитан по разметке: ${view.markup}. `,
-			button('Убрать разметку', () => choose('markup', undefined), 'button.link')
+			`Лист прочитан по разметке: ${view.markups?.[answers.markup]}. `,
+			button('Убрать разметку', () => apply(), 'button.link')
 		);
 	return offers.map(({key, name}) => {
 		const take = () => {
-			view.markup = name;
-			choose('markup', key);
+			view.markups = {...view.markups, [key]: name};
+			apply(key);
 		};
 		const forget = () => {
 			keep(saved().filter(own => own.key !== key));

@@ -6,7 +6,7 @@ import {splitForm} from './split.js';
  * @typedef {import('./send.js').Answers} Answers
  * @typedef {import('./send.js').Note} Note
  * @typedef {import('./columns.js').Choose} Choose
- * @typedef {{answers: Answers, choose: Choose, unfolded: Set<string>, redraw: () => void, file?: string}} Talk
+ * @typedef {{answers: Answers, choose: Choose, unfolded: Set<string>, redraw: () => void, reread: () => void, file?: string}} Talk
  *   `unfolded` has the titles of the groups that are shown whole. `file` is the name of the only file.
  */
 
@@ -15,6 +15,8 @@ const NOTES_AT_FIRST = 20,
 
 /** @param {string} [text] */
 export const sentence = (text = '') => text.charAt(0).toUpperCase() + text.slice(1);
+/** The heading of the screen names the only file already. @param {Talk} talk */
+export const withoutFile = ({file}, words = '') => (file ? words.replaceAll(`${file}, `, '') : words);
 /** @param {Note} note */
 const who = note => join([note.name, note.class]);
 
@@ -72,10 +74,8 @@ function tickOf({skip = '', name}, {answers, choose}) {
  * @param {Talk} talk
  */
 function lineOf(note, talk) {
-	// The heading of the screen names the file already.
-	const short = (words = '') => (talk.file ? words.replaceAll(`${talk.file}, `, '') : words),
-		where = short(note.where),
-		text = h('p', sentence(short(note.text)));
+	const where = withoutFile(talk, note.where),
+		text = h('p', sentence(withoutFile(talk, note.text)));
 	if (note.key) {
 		const name = h('p', h('b', note.name), h('small', join([note.class, note.born, where])));
 		return h(note.open ? 'li.asks.open' : 'li.asks', name, text, answerOf(note, talk));

@@ -1,7 +1,7 @@
 // The step «Лист»: the sheet with its markup. The person selects cells and says what they are, and that becomes an answer.
 import {button, field, fill, h, join, many, select} from '../lib/ui.js';
 import {offerOf, saveMarkup} from './markups.js';
-import {answerOf, sentence} from './preview.js';
+import {answerOf, sentence, withoutFile} from './preview.js';
 import {boxOf, cellsIn, lookOf, rangeOf, sheetGrid} from './sheet_grid.js';
 import {splitForm} from './split.js';
 
@@ -13,8 +13,9 @@ import {splitForm} from './split.js';
  * @typedef {import('./send.js').SheetView} SheetView
  * @typedef {import('./preview.js').Talk} Talk
  * @typedef {import('./sheet_grid.js').Box} Box
- * @typedef {import('./sheet_grid.js').Place & {markup?: string, saved?: string, isOnlyHere?: boolean, before?: Before}} View
- *   What the person looks at.
+ * @typedef {import('./sheet_grid.js').Place & {markups?: Record<string, string>, saved?: string, isOnlyHere?: boolean, before?: Before,
+ *   steps?: Step[]}} View What the person looks at.
+ * @typedef {[string, string][]} Step The answers that made the markup before a gesture, in their order.
  * @typedef {{key: string, role: string, box?: Box, markup: Markup}} Before The last gesture, and the markup before it.
  * @typedef {{kind: keyof ROLES, name: string, markup: Markup, sheets: Sheet[], questions: Note[], waiting?: Set<number>,
  *   about?: (table: string) => string, turn: (sheet: number) => void}} Read
@@ -71,8 +72,35 @@ const DETAILS = ['teacher', 'room', 'group', 'week', 'weight', 'work'],
 
 /** Of the questions about the sheet itself. @param {Note} note */
 export const isOfSheet = ({key = ''}) => /^(heading|sign|split|caption-of)-/.test(key);
-/** @param {string} key */
-const isGesture = key => key.startsWith('mark-');
+/** @param {Talk['answers']} answers @returns {Step} */
+const stepOf = answers => Object.entries(answers).filter(([key]) => key.startsWith('mark-') || key === 'markup');
+
+/** A gesture may replace an earlier one, so «Отменить последнее» needs them all. @param {View} view @param {Talk['answers']} answers */
+const remember = (view, answers) => (view.steps = [...(view.steps || []), stepOf(answers)]);
+
+/**
+ * @param {Before} gesture Without a box, the sheet is marked anew.
+ * @param {View} view
+ * @param {Talk} talk
+ */
+function makeGesture(gesture, view, {answers, choose}) {
+	remember(view, answers);
+	view.before = gesture;
+	delete answers[gesture.key]; // A later gesture wins, so it goes to the end.
+	if (!gesture.box) delete answers.markup;
+	choose(gesture.key, gesture.role);
+}
+
+/** @param {View} view @param {Talk} talk */
+function undoGesture(view, {answers, reread}) {
+	for (const [key] of stepOf(answers)) delete answers[key];
+	Object.assign(answers, Object.fromEntries(view.steps?.pop() || []));
+	view.before = undefined;
+	reread();
+}
+
+/** How far the first cell of its lesson is from that of the sheet: down and across. @param {Cell & {row: number}} cell */
+const offsetOf = ({row, column, within = 'A1'}) => [row - +within.slice(1), column - (within.charCodeAt(0) - 64)];
 
 /**
  * The same cells counted within their lesson, if they are a part of one beside its first cell.
@@ -80,13 +108,13 @@ const isGesture = key => key.startsWith('mark-');
  * @param {Box} box
  */
 function withinLesson(view, box) {
-	const cells = cellsIn(view, box).filter(cell => cell.within),
-		[, letter, digit] = /^([A-Z])(\d+)$/.exec(cells[0]?.within || '') || [];
-	if (!letter) return undefined;
-	// How far the lesson's first cell is from that of the sheet.
-	const [down, across] = [cells[0].row - +digit, cells[0].column - (letter.charCodeAt(0) - 64)],
-		isOfRows = cells.every(cell => cell.row - Number(cell.within?.slice(1)) === down),
-		isOfColumns = cells.every(cell => cell.column - ((cell.within?.charCodeAt(0) || 0) - 64) === across),
+	const offsets = cellsIn(view, box)
+		.filter(cell => cell.within)
+		.map(offsetOf);
+	if (!offsets.length) return undefined;
+	const [[down, across]] = offsets,
+		isOfRows = offsets.every(offset => offset[0] === down),
+		isOfColumns = offsets.every(offset => offset[1] === across),
 		[top, bottom] = isOfRows && box.top ? [box.top - down, box.bottom - down] : [0, 0],
 		[left, right] = isOfColumns && box.left ? [box.left - across, box.right - across] : [0, 0];
 	return top >= 0 && left >= 0 && (top > 1 || left > 1) ? rangeOf({top, left, bottom, right}) : undefined;
@@ -99,13 +127,18 @@ function withinLesson(view, box) {
  * @param {(role: string) => string} nameOf
  */
 function explain(view, cell, {about}, nameOf) {
-	const records = view.records.filter(record => record.row === cell.row && record.column === cell.column),
+	/** @param {Cell & {row: number}} at */
+	const recordsOf = at => view.records.filter(record => record.row === at.row && record.column === at.column),
+		// A teacher, a room or the rest of a text is recorded with the other cells of its lesson.
+		isPart = cell.within && !recordsOf(cell).length && ['value', 'axis'].includes(lookOf(cell)),
+		lesson = isPart ? cellsIn(view, WHOLE).filter(other => other.within && `${offsetOf(other)}` === `${offsetOf(cell)}`) : [cell],
+		records = lesson.flatMap(recordsOf),
 		name = rangeOf({top: cell.row, left: cell.column, bottom: cell.row, right: cell.column});
 	if (records.length)
 		return records.map(({table, where, text, left_out: isOut}) =>
 			h(
 				'p',
-				isOut ? 'Не запишем, причина на шаге «Проверка»: ' : 'Запишем: ',
+				isOut ? 'Не запишем, причина на шаге «Проверка»: ' : isPart ? 'В этом уроке запишем: ' : 'Запишем: ',
 				join([about?.(table), where]),
 				': ',
 				h('b', text)
@@ -115,7 +148,7 @@ function explain(view, cell, {about}, nameOf) {
 		off: `Клетку ${name} не читаем.`,
 		wait: `Клетка ${name} ждёт ответа на вопрос.`,
 		wrong: `Клетку ${name} не удалось прочитать.`,
-		value: `Клетка ${name} пуста или дополняет соседнюю: что будет записано, видно в первой клетке урока или отметки.`
+		value: `Клетка ${name} прочитана, но отдельной записи из неё нет. Если запись нужна, проверьте вопросы, заголовки и «Нужно исправить».`
 	}[lookOf(cell)];
 	return h('p', why || `Клетка ${name}: ${nameOf(cell.role).toLowerCase()}.`);
 }
@@ -128,7 +161,7 @@ function explain(view, cell, {about}, nameOf) {
  * @param {Talk} talk
  * @param {(role: string) => string} nameOf
  */
-function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
+function selectionOf(sheet, read, view, talk, nameOf) {
 	if (!view.selection)
 		return h(
 			'p.dim',
@@ -136,16 +169,17 @@ function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
 		);
 	const box = boxOf(view.selection),
 		cells = cellsIn(sheet, box),
-		within = withinLesson(sheet, box),
+		// A cell may be merged over the places of other parts, which it must not take in every lesson.
+		[first] = cells,
+		isMerged = cells.length === 1 && box.top === first.row && box.left === first.column && first.rows * first.columns > 1,
+		within = withinLesson(sheet, isMerged ? {...box, bottom: box.top, right: box.left} : box),
 		isOfData = cells.some(cell => cell.role === 'value' || cell.within);
 	/** @type {(role: string, isInEach?: boolean) => void} */
 	const say = (role, isInEach = DETAILS.includes(role) || (role === 'value' && box.top > 0 && box.left > 0)) => {
 		// A row or a mark that is left out is that of one pupil, and not of all like sheets.
 		const isHere = view.isOnlyHere || (role === 'none' && !isInEach && box.top > 0 && isOfData),
 			key = `mark-${sheet.sheet}-${isHere ? rangeOf(box) : within && isInEach ? `${within}-each` : `${rangeOf(box)}-like`}`;
-		view.before = {key, role, box, markup: read.markup};
-		delete answers[key]; // A later gesture wins, so it goes to the end.
-		choose(key, role);
+		makeGesture({key, role, box, markup: read.markup}, view, talk);
 	};
 	const onchange = (/** @type {{target: HTMLInputElement}} */ e) => (view.isOnlyHere = e.target.checked);
 	return [
@@ -164,7 +198,7 @@ function selectionOf(sheet, read, view, {answers, choose}, nameOf) {
 			explain(sheet, cells[0], read, nameOf),
 			sheet.splits
 				.filter(({row, column}) => row === cells[0].row && column === cells[0].column)
-				.map(({key, text, parts}, i, all) => [all.length > 1 && h('p', text), splitForm(key, parts, choose)])
+				.map(({key, text, parts}, i, all) => [all.length > 1 && h('p', text), splitForm(key, parts, talk.choose)])
 		]
 	];
 }
@@ -179,7 +213,12 @@ function questionsOf(questions, talk) {
 		answered = questions.filter(note => note.answered && isOfSheet(note));
 	/** @param {Note} note */
 	const ask = note =>
-		h(note.open ? 'div.asks.open' : note.answered ? 'div.asks' : 'div.asks.proposed', h('h2', sentence(note.text)), answerOf(note, talk, RADIOS_MAX));
+		h(
+			note.open ? 'div.asks.open' : note.answered ? 'div.asks' : 'div.asks.proposed',
+			h('h2', sentence(note.text)),
+			note.where && h('p.dim', sentence(withoutFile(talk, note.where))),
+			answerOf(note, talk, RADIOS_MAX)
+		);
 	/** @type {(title: string, notes: Note[]) => unknown} */
 	const folded = (title, notes) => notes.length > 0 && h('details', h('summary', `${title}: ${notes.length}`), notes.map(ask));
 	return [
@@ -198,16 +237,10 @@ function questionsOf(questions, talk) {
  * @param {View} view
  * @param {Talk} talk
  */
-function actionsOf(sheet, read, view, {answers, choose, redraw}) {
-	const gestures = Object.keys(answers).filter(isGesture);
-	function startAnew() {
-		// The earlier gestures stay: they still hold for other sheets, and «Отменить последнее» brings them back.
-		const key = `mark-${sheet.sheet}-all`;
-		view.before = {key, role: 'none', markup: read.markup};
-		delete answers[key];
-		delete answers.markup;
-		choose(key, 'none');
-	}
+function actionsOf(sheet, read, view, talk) {
+	const {answers, choose, redraw} = talk,
+		// The earlier gestures stay, because they still hold for other sheets.
+		startAnew = () => makeGesture({key: `mark-${sheet.sheet}-all`, role: 'none', markup: read.markup}, view, talk);
 	const save = () =>
 		saveMarkup(read.markup, view.saved || read.name, name => {
 			view.saved = name;
@@ -225,8 +258,7 @@ function actionsOf(sheet, read, view, {answers, choose, redraw}) {
 			),
 		h(
 			'p.acts',
-			gestures.length > 0 &&
-				button('Отменить последнее', () => choose(gestures[gestures.length - 1], undefined), 'button.link'),
+			!!view.steps?.length && button('Отменить последнее', () => undoGesture(view, talk), 'button.link'),
 			button('Разметить заново', startAnew, 'button.link'),
 			Object.keys(read.markup.to_save?.answers || {}).some(key => key !== 'kind') &&
 				button('Сохранить разметку', save, 'button.link')
@@ -350,7 +382,7 @@ export function sheetStep(read, view, talk) {
 		);
 	onselect();
 	return [
-		offerOf(read.markup, view, talk),
+		offerOf(read.markup, view, talk, () => remember(view, talk.answers)),
 		h(
 			'div.beside',
 			h(

@@ -15,6 +15,9 @@ const ROWS_AT_FIRST = 3,
 /** @type {Record<string, string>} */
 const KINDS = {marks: 'Отметки', people: 'Список людей', timetable: 'Расписание', teaching: 'Нагрузка', bells: 'Звонки'};
 
+/** The value of a setting may be an id. @param {Setting} setting @param {Preview} preview */
+export const settingText = ({choices, value}, preview) => preview.choices[choices].find(c => c.value === value)?.text || value;
+
 /** @param {Shown} table */
 const isWaiting = table => !table.left_out && table.settings.some(s => s.state === 'unknown');
 
@@ -108,15 +111,13 @@ function pieceOf(table, number, preview, talk) {
 		talk.unfolded.add(`${key} open`);
 		talk.redraw();
 	};
-	/** @param {Setting} s */
-	const textOf = s => preview.choices[s.choices].find(c => c.value === s.value)?.text || s.value;
 	const header = h(
 		'header',
 		h('h2', `${number}. ${sentence(place)}`, isOut && ': не загружаем'),
 		h(
 			'span.dim',
 			isFolded && !isOut
-				? join([...settings.map(textOf), table.summary])
+				? join([...settings.map(s => settingText(s, preview)), table.summary])
 				: join([KINDS[table.kind], heading && `В файле: «${heading}»`], '. ')
 		),
 		isFolded && !isOut && h('button.link', {onclick: unfold, 'data-key': `${key}-open`}, 'Показать'),

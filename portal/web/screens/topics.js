@@ -105,7 +105,7 @@ function loadPlan(root, page, {title, plan, twins, pages, grade}, pasted) {
 		lessons = null;
 	// Before level 10 the journal has no place for dates and homework.
 	const topics = () => read.topics.map(t => (me.level > 9 ? t : {number: t.number, topic: t.topic, hours: t.hours}));
-	const talk = redraw => ({answers, choose, unfolded, redraw});
+	const talk = redraw => ({answers, choose, unfolded, redraw, reread});
 	const reread = () =>
 		frame.wait(
 			'Читаем план…',
