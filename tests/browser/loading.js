@@ -629,8 +629,8 @@ const PASTED = {
 				await idle(secretary);
 				await secretary.selectOption('[data-key=sheets]', '35');
 				await idle(secretary);
-				await secretary.click('.as-is [data-row="4"] [data-column="3"]');
-				assert.match(await text(secretary, '.pointing'), /Запишем: .*Дадаев Ислам.*14\.10\.2026, вес 2: 5/);
+				await secretary.click('.as-is [data-row="4"] [data-column="5"]');
+				assert.match(await text(secretary, '.pointing'), /Запишем: .*Дадаев Ислам.*15\.10\.2026, вес 2: 5/);
 				assert.match(await text(secretary, '.confirm'), /отметок 70, пропусков 0, итоговых 0/);
 				await look(secretary, 'sheet-marked');
 			}
