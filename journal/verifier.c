@@ -1,6 +1,7 @@
 #include "journal/verifier.h"
 
 #include "base/array.h"
+#include "journal/entry/day_fields.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/leaf.h"
@@ -13,7 +14,7 @@
 
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 
-enum { BATCH_RECORDS = 500 };
+enum { BATCH_RECORDS = 500, ENTRY_DRAFT = 1 };
 
 int verifier_open(
     struct verifier *verifier, const char *directory, uint32_t group, struct error *err)
@@ -211,11 +212,20 @@ static int judge(struct verifier *verifier, const struct record *record, const s
               status_text(status));
 }
 
-bool verifier_has_possible_time(const struct record *record)
+bool verifier_has_possible_time(const struct journal *journal, const struct record *record)
 {
     const int64_t year_9999_ms = INT64_C(253370764800000);
-    const int64_t at_ms = record_is_entry(record->kind) ? entry_recorded_at(record->payload) : 0;
-    return at_ms >= 0 && at_ms < year_9999_ms;
+    if (!record_is_entry(record->kind)) {
+        return true;
+    }
+    const int64_t at_ms = entry_recorded_at(record->payload);
+    /* The leader may not have known the fields of later levels, and the rules do not read them. */
+    const uint32_t level = journal->now.level;
+    struct bytes draft;
+    const bool has_impossible_day = level <= JOURNAL_LEVEL_MAX &&
+        wire_first(record->payload, ENTRY_DRAFT, &draft) &&
+        day_fields_have_impossible(&journal->levels.at[level].draft->descriptor, draft);
+    return at_ms >= 0 && at_ms < year_9999_ms && !has_impossible_day;
 }
 
 int verifier_take(struct verifier *verifier, const struct record *record,
@@ -224,9 +234,6 @@ int verifier_take(struct verifier *verifier, const struct record *record,
     if (record->index != verifier->counts.records + 1) {
         return differ(verifier->counts.records + 1, "the log has a gap here", err);
     }
-    if (!verifier_has_possible_time(record)) {
-        return differ(record->index, "the entry was changed: no clock has shown its time", err);
-    }
     int status = verifier->digest_only ? STATUS_OK : take_erased(verifier, record, err);
     if (status != STATUS_OK) {
         return status;
@@ -234,6 +241,10 @@ int verifier_take(struct verifier *verifier, const struct record *record,
     if (!verifier->in_txn) {
         journal_begin(&verifier->txn, &verifier->journal);
         verifier->in_txn = true;
+    }
+    if (!verifier_has_possible_time(&verifier->journal, record)) {
+        return differ(record->index,
+            "the entry was changed: it has a time or a day that does not exist", err);
     }
     status = judge(verifier, record, said, err);
     arena_reset(&verifier->arena);

@@ -61,9 +61,10 @@ void verifier_close(struct verifier *verifier);
  * STATUS_UNIMPLEMENTED, STATUS_NO_MEMORY or STATUS_FULL: err says why it cannot be judged here. */
 int verifier_take(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err);
-/* False for an entry with a time that no leader stamps, and that the rules cannot count with.
- * verifier_take() refuses it. */
-bool verifier_has_possible_time(const struct record *record);
+/* False for an entry with a time or a day that no leader records, and that the rules cannot count
+ * with. verifier_take() refuses it. Call it after journal_begin(), and before the record is
+ * applied. */
+bool verifier_has_possible_time(const struct journal *journal, const struct record *record);
 /* Adds the files of homework that the log has after the record which was taken last. */
 int verifier_list_files(struct verifier *verifier, struct stored_files *files, struct error *err);
 /* Ends the first copy. Fails as verifier_take() does. */

@@ -1,7 +1,7 @@
 #include "journal/entry/submission.h"
 
-#include "base/civil_day.h"
 #include "base/integer.h"
+#include "journal/entry/day_fields.h"
 #include "journal/entry/form.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/guard.h"
@@ -54,13 +54,6 @@ static uint64_t largest(const struct wire_field *wire)
     return most;
 }
 
-/* In the .proto files every field that holds a day is named `day` or `*_day`. */
-static bool is_day(const ProtobufCFieldDescriptor *field)
-{
-    const char *gap = strrchr(field->name, '_');
-    return strcmp(gap != NULL ? gap + 1 : field->name, "day") == 0;
-}
-
 /* In the .proto files every fixed64 is an id. */
 static int check_value(const ProtobufCMessageDescriptor *type,
     const ProtobufCFieldDescriptor *field, const struct wire_field *wire, struct error *err)
@@ -69,9 +62,7 @@ static int check_value(const ProtobufCMessageDescriptor *type,
         return error_set(err, STATUS_INVALID, "%s.%s is %" PRIu64 ": ids lie in 1 … 2^53 - 1",
             type->short_name, field->name, largest(wire));
     }
-    /* The name is compared last, because that takes longest. */
-    if (field->type == PROTOBUF_C_TYPE_UINT32 && wire->value != 0 &&
-        !civil_day_exists((uint32_t)wire->value) && is_day(field)) {
+    if (day_field_is_impossible(field, wire)) {
         return error_set(err, STATUS_INVALID,
             "%s.%s is %" PRIu64 ", which is no day: write the 23rd of November 2026 as 20261123",
             type->short_name, field->name, wire->value);

@@ -193,7 +193,7 @@ static bool compare(const struct log_copy *log, struct against *against)
     journal_begin(&txn, &judge);
     for (size_t i = 0; i < log->count && status == STATUS_OK; i++) {
         struct verdict verdict;
-        status = verifier_has_possible_time(&log->at[i])
+        status = verifier_has_possible_time(&judge, &log->at[i])
             ? journal_apply(&txn, &judge, &log->at[i], &of_record, &verdict)
             : STATUS_CORRUPT;
         status = status == STATUS_OK ? against_take(against, &log->at[i], &verdict) : status;

@@ -14,6 +14,7 @@
  *     final  the same for a final mark
  *     word   the word «сорван» in the entry at INDEX becomes «усвоен»
  *     day    the day of the entry's first event changes by one, within its month
+ *     no-day that day becomes the 0th of its month
  *     drop   the entry becomes a barrier, so that no other index changes
  *     swap   the entry and the next one change places
  *     time   the entry gets a time beyond the calendar
@@ -110,7 +111,7 @@ static bool raise_mark(struct bytes payload, bool is_final)
     return false;
 }
 
-static void change_day(struct bytes payload)
+static void change_day(struct bytes payload, bool must_exist)
 {
     struct bytes draft, event;
     struct wire_field day;
@@ -118,8 +119,9 @@ static void change_day(struct bytes payload)
         "the entry has no event");
     struct wire_reader fields = wire_reader_of(event);
     need(wire_next(&fields, &day) && day.number == EVENT_DAY, "the event has no day");
-    const uint64_t other =
-        civil_day_exists((uint32_t)day.value + 1) ? day.value + 1 : day.value - 1;
+    const uint64_t other = !must_exist              ? day.value - day.value % 100
+        : civil_day_exists((uint32_t)day.value + 1) ? day.value + 1
+                                                    : day.value - 1;
     /* The cast is safe as above, and all days of a month take the same number of bytes. */
     (void)wire_put_varint((uint8_t *)day.whole.data + 1, other);
 }
@@ -197,8 +199,8 @@ static void edit(const char *how, uint64_t index)
         void *word = memmem(records[at].payload.data, records[at].payload.size, "сорван", size);
         need(word != NULL, "the entry lacks that word");
         memcpy(word, "усвоен", size);
-    } else if (strcmp(how, "day") == 0) {
-        change_day(records[at].payload);
+    } else if (strcmp(how, "day") == 0 || strcmp(how, "no-day") == 0) {
+        change_day(records[at].payload, strcmp(how, "day") == 0);
     } else if (strcmp(how, "time") == 0) {
         set_endless_time(&records[at]);
     } else if (strcmp(how, "drop") == 0) {
@@ -390,7 +392,8 @@ static void forge_backup(const char *how, uint64_t index, const char *in, const 
 
     ledger_open(&ledger);
     write_records(&ledger.log, (struct log_bounds){.committed = count});
-    if (strcmp(how, "time") != 0) { /* No rule can judge that time, so it gives no digest. */
+    /* No rule can judge these two, so they give no digest. */
+    if (strcmp(how, "time") != 0 && strcmp(how, "no-day") != 0) {
         (void)ledger_open_journal(&ledger, &journal, "views");
         must(ledger_apply(&ledger, &journal, count, BATCH));
         const struct journal_progress progress = ledger_state(&journal);

@@ -211,16 +211,17 @@ def old_tree(story):
 
 
 def time_beyond_the_calendar(story):
-    node, forged = story.nodes[0], story.here / "endless.backup"
-    restore(node, story.here / "unchanged.backup")  # A changed log gives no backup.
-    index, _ = story.write(3, 4)
-    forge("time", index, "--backup", save(node, story.here / "timely.backup"), forged)
-    story.stop()
-    forge("time", index, "--data", node.data)
-    for words in (("verify", "--data", node.data), ("verify", "--backup", forged), ("backup", "verify", forged)):
-        code, _, errors = run(*words)
-        story.count.expect(f"a time beyond the calendar: {words[0]} {words[1]} names index {index}",
-                           code == 1 and f"index {index}: the entry was changed" in errors, errors)
+    for how in "time", "no-day":
+        node, forged = story.nodes[0], story.here / f"{how}.backup"
+        restore(node, story.here / "unchanged.backup")  # A changed log gives no backup.
+        index, _ = story.write(3, 4)
+        forge(how, index, "--backup", save(node, story.here / f"before-{how}.backup"), forged)
+        story.stop()
+        forge(how, index, "--data", node.data)
+        for words in (("verify", "--data", node.data), ("verify", "--backup", forged), ("backup", "verify", forged)):
+            code, _, errors = run(*words)
+            story.count.expect(f"beyond the calendar, {how}: {words[0]} {words[1]} names index {index}",
+                               code == 1 and f"index {index}: the entry was changed: it has a time" in errors, errors)
 
 
 def lost_school(story):

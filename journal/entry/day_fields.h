@@ -1,0 +1,15 @@
+/* Finds days that are not in the calendar, such as 20260231. The rules cannot count with them, so
+ * no release has taken a request with one. The day 0 means none. No memory; any thread. */
+#ifndef JOURNAL_ENTRY_DAY_FIELDS_H
+#define JOURNAL_ENTRY_DAY_FIELDS_H
+
+#include "proto/codec/wire.h"
+
+#include <protobuf-c/protobuf-c.h>
+
+bool day_field_is_impossible(const ProtobufCFieldDescriptor *field, const struct wire_field *wire);
+
+/* The same for all fields that `type` knows, also those of the messages within it. */
+bool day_fields_have_impossible(const ProtobufCMessageDescriptor *type, struct bytes encoded);
+
+#endif
