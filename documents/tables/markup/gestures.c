@@ -670,17 +670,18 @@ static void spread_days(struct marking m)
         m.top = m.bottom = 0;
         for (size_t row = 0; row < m.sheet->row_count; row++) {
             unsigned slot;
-            if (m.header->kinds[row] == TABLE_HEADER) {
-                last = UINT_MAX;
-            } else if (markup_role_at(m.sheet, row, column) == AS_SLOT &&
-                timetable_slot(sheet_spread(m.sheet, row, column), &slot)) {
-                if (slot % TIMETABLE_SLOT_ZERO < last) {
-                    name_rows(&m, column);
-                    m.top = row;
-                }
-                last = slot % TIMETABLE_SLOT_ZERO;
-                m.bottom = row + 1;
+            const bool is_header = m.header->kinds[row] == TABLE_HEADER;
+            if (is_header || markup_role_at(m.sheet, row, column) != AS_SLOT ||
+                !timetable_slot(sheet_spread(m.sheet, row, column), &slot)) {
+                last = is_header ? UINT_MAX : last;
+                continue;
             }
+            if (slot % TIMETABLE_SLOT_ZERO < last) {
+                name_rows(&m, column);
+                m.top = row;
+            }
+            last = slot % TIMETABLE_SLOT_ZERO;
+            m.bottom = row + 1;
         }
         name_rows(&m, column);
     }

@@ -11,17 +11,13 @@ static bool has_text(const struct walk_heading *heading)
     return heading != NULL && heading->text[0] != '\0';
 }
 
-static bool is_pointed(const struct walk *walk, const struct walk_heading *heading)
-{
-    return has_text(heading) && markup_cell(walk->sheet, heading->row, heading->column)->is_pointed;
-}
-
 /* A heading of the header may reach a column only across empty cells. Then it gives way to a nearer
  * one that a person has pointed at: in the row, or further right in the same header. */
 static bool gives_way(const struct walk *walk, const struct walk_heading *heading,
     const struct walk_heading *other, size_t column)
 {
-    return heading != NULL && is_pointed(walk, other) &&
+    return heading != NULL && other != NULL && has_text(other) &&
+        markup_cell(walk->sheet, other->row, other->column)->is_pointed &&
         (heading->is_band || markup_role_at(walk->sheet, heading->row, column) != heading->role) &&
         (other->is_above ? other->table == heading->table && !other->is_band &&
                     other->column > heading->column
