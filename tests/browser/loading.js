@@ -633,6 +633,11 @@ const PASTED = {
 				assert.match(await text(secretary, '.pointing'), /Запишем: .*Дадаев Ислам.*15\.10\.2026, вес 2: 5/);
 				assert.match(await text(secretary, '.confirm'), /отметок 70, пропусков 0, итоговых 0/);
 				await look(secretary, 'sheet-marked');
+				await secretary.selectOption('[data-key=sheets]', '2');
+				await idle(secretary);
+				await secretary.click('text=Не загружать следующие листы');
+				await idle(secretary);
+				assert.match(await text(secretary, '.confirm'), /отметок 4,/);
 			}
 		],
 		[

@@ -142,14 +142,22 @@ function pieceOf(table, number, preview, talk) {
  * @param {Sheet} sheet
  * @param {number} count Of its tables.
  * @param {Talk} talk
+ * @param {Sheet[]} sheets
  */
-function sheetLine({number, title, hidden}, count, {answers, choose}) {
+function sheetLine({number, title, hidden}, count, {answers, choose, reread}, sheets) {
 	const key = `sheet-${number}`,
 		name = title ? `«${title}»` : number,
 		isOut = key in answers ? !answers[key] : hidden,
 		flip = () => choose(key, key in answers ? undefined : isOut ? 'read' : ''),
 		act = h('button.small', {onclick: flip, 'data-key': `${key}-whole`}, isOut ? 'Загружать' : 'Не загружать весь лист');
-	if (count) return (count > 1 || answers.view) && h('p.sheet', `Лист ${name}: ${many(count, 'таблица', 'таблицы', 'таблиц')} `, act);
+	// The last sheets often repeat a timetable by teachers or by rooms.
+	const later = sheets.filter(other => other.number > number && !other.hidden && answers[`sheet-${other.number}`] !== '');
+	const dropLater = () => {
+		for (const other of later) answers[`sheet-${other.number}`] = '';
+		reread();
+	};
+	const more = answers.view && later.length > 0 && [' ', button('Не загружать следующие листы', dropLater, 'button.link')];
+	if (count) return (count > 1 || answers.view) && h('p.sheet', `Лист ${name}: ${many(count, 'таблица', 'таблицы', 'таблиц')} `, act, more);
 	const why = !isOut ? 'Таблицы на нём не нашли' : hidden && 'Он скрыт в файле';
 	return h('section.piece.out', h('header', h('h2', `Лист ${name}: не загружаем`), h('span.dim', why), isOut && act));
 }
@@ -173,7 +181,7 @@ export function tablesStep(preview, sheets, talk) {
 			// Beside a sheet stand only its own tables, and the sheets that are not loaded.
 			if (view && view.sheet !== sheet.number && own.length) return false;
 			return [
-				(sheets.length > 1 || !own.length) && sheetLine(sheet, own.length, talk),
+				(sheets.length > 1 || !own.length) && sheetLine(sheet, own.length, talk, sheets),
 				own.map(table => pieceOf(table, preview.tables.indexOf(table) + 1, preview, talk))
 			];
 		})
