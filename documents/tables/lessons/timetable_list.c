@@ -138,9 +138,10 @@ static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct
             "не указан предмет: выделите клетки с предметами на шаге «Лист»");
     }
     if (!hour->is_of_load && hour->weekday == 0) {
-        return NOTES_IN(notes, "has no weekday: mark each day together with all its rows",
-            "не указан день недели: на шаге «Лист» выделите каждый день вместе со всеми его "
-            "строками");
+        return NOTES_IN(notes,
+            "has no weekday: mark the column of the days, or each day with all its rows",
+            "не указан день недели: на шаге «Лист» выделите столбец с днями или каждый день со "
+            "всеми его строками");
     }
     return !hour->is_of_load && (hour->slot == 0 || slot > TIMETABLE_SLOTS_MAX)
         ? NOTES_IN(notes, "has no number: mark the cells that number the lessons",
