@@ -19,7 +19,7 @@ static bool stands_below(void *arg, const struct sheet *sheet, size_t row, const
     const struct place place = sheet_place(sheet, row, SHEET_WHOLE);
     const char *key = job_key(l, "caption-of", place, caption);
     if (l->caption_note == NULL || job_answer(l, key) != NULL ||
-        !gestures_is_like(sheet_whole(sheet), l->caption_sheet)) {
+        !like_pages_match(sheet_whole(sheet), l->caption_sheet)) {
         struct job_note *note = job_note(l, SECTION_QUESTIONS, place,
             SAY(l, "the headings of this sheet seem to stand below their tables. Of which is '%s'?",
                 "Похоже, подписи на этом листе стоят под таблицами. К какой относится «%s»?"),

@@ -87,7 +87,7 @@ static void take_gestures(struct markups *m, json_t *answers, const struct workb
             m->gestures.count > 0 ? &m->gestures.at[m->gestures.count - 1] : NULL;
         gesture.page_top = last != NULL && last->sheet == gesture.sheet
             ? last->page_top
-            : gestures_page_top(gesture.sheet);
+            : like_pages_top(gesture.sheet);
         if (gesture.reach < REACH_EACH && range->bottom + shift <= 0) {
             continue; /* This file lacks that title. */
         }
@@ -114,7 +114,7 @@ static bool has_cells(const struct sheet *sheet, json_t *like, int64_t shift)
         }
         const size_t row = sheet_row_from(sheet, (uint32_t)(cell.top + shift));
         const bool is_there = row < sheet->row_count && sheet->rows[row].number == cell.top + shift;
-        if (!gestures_are_twins(
+        if (!like_pages_are_twins(
                 is_there ? sheet_text(sheet, row, cell.left - 1) : "", json_string_value(text))) {
             return false;
         }
@@ -260,14 +260,15 @@ static json_t *describe_offers(const struct markups *m, const struct workbook *b
 /* The first cells of the row that tops a page. */
 static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
 {
-    const size_t top = gestures_page_top(sheet);
+    const size_t top = like_pages_top(sheet);
     const size_t row = top < sheet->row_count ? top : 0;
     json_t *like = json_object();
     for (size_t at = 0; at < sheet->width && json_object_size(like) < LIKE_CELLS_SAVED; at++) {
         const struct place place = sheet_place(sheet, row, at);
         const char *text = sheet_text(sheet, row, at);
         /* The days of the next file are others. */
-        const bool is_day = strpbrk(text, "0123456789") != NULL && !gestures_are_twins(text, "5А");
+        const bool is_day =
+            strpbrk(text, "0123456789") != NULL && !like_pages_are_twins(text, "5А");
         if (text[0] != '\0' && (!is_day || json_object_size(like) == 0)) {
             (void)json_object_set_new(
                 like, notes_reference(notes, place.row, place.column), json_string(text));
@@ -286,7 +287,7 @@ static json_t *describe_to_save(
     for (size_t i = 0; i < m->gestures.count; i++) {
         const struct gesture *at = &m->gestures.at[i];
         if (at->reach == REACH_HERE ? at->sheet == sheet && at->role != AS_NONE
-                                    : gestures_is_like(at->sheet, sheet)) {
+                                    : like_pages_match(at->sheet, sheet)) {
             key = notes_format(notes, "mark-1-%s%s",
                 at->reach != REACH_BLANK ? range_text(at->range, notes) : "", reaches[at->reach]);
             (void)json_object_del(answers, key); /* A later gesture wins. */

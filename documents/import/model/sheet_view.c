@@ -104,7 +104,7 @@ json_t *sheet_view_cells(
             json_pack("{s:I, s:o}", "number", (json_int_t)sheet->rows[row].number, "cells", cells));
     }
     for (size_t i = 0; i < book->count; i++) {
-        like += i != index && gestures_is_like(&book->sheets[i], sheet);
+        like += i != index && like_pages_match(&book->sheets[i], sheet);
     }
     return json_pack("{s:I, s:I, s:I, s:I, s:o, s:[], s:[]}", "sheet", (json_int_t)index + 1,
         "width", (json_int_t)sheet->width, "like_sheets", (json_int_t)like, "next_row",

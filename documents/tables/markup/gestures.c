@@ -1,6 +1,7 @@
 #include "documents/tables/markup/gestures.h"
 
 #include "documents/tables/lessons/timetable_list.h"
+#include "documents/tables/markup/lesson_cells.h"
 
 #include <ctype.h>
 #include <limits.h>
@@ -8,14 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum {
-    TWIN_ROWS_MAX = 300,
-    TAIL_MAX = 16,
-    MARGIN_MAX = 3,
-    SAMPLE_CELLS = 40,
-    COPIES_AT_LEAST = 3,
-    DAY_SIZE = 32
-};
+enum { TAIL_MAX = 16, MARGIN_MAX = 3, SAMPLE_CELLS = 40, COPIES_AT_LEAST = 3, DAY_SIZE = 32 };
 
 /* ---- ranges ---- */
 
@@ -43,117 +37,14 @@ const char *range_text(struct range range, struct notes *notes)
         : notes_format(notes, "%s:%s", first, corner_text(range.bottom, range.right, notes));
 }
 
-/* ---- like sheets, and printed pages ---- */
-
-static bool is_class(const char *text)
-{
-    struct class_title title;
-    return (timetable_class(text, &title) || value_class_cell(text, &title)) &&
-        title.letter[0] != '\0';
-}
-
-bool gestures_are_twins(const char *a, const char *b)
-{
-    unsigned weekday;
-    return strcmp(a, b) == 0 || (is_class(a) && is_class(b)) ||
-        (timetable_weekday(a, &weekday) && timetable_weekday(b, &weekday)) ||
-        (value_month(a) != 0 && value_month(b) != 0) ||
-        (title_has_usual_subject(a) && title_has_usual_subject(b));
-}
-
-/* Whether the rows begin alike: with twins, in the same column. */
-static bool begin_alike(const struct sheet *a, size_t row_a, const struct sheet *b, size_t row_b)
-{
-    size_t first = 0;
-    size_t other = 0;
-    return row_a < a->row_count && row_b < b->row_count && table_filled(a, row_a, &first) > 1 &&
-        table_filled(b, row_b, &other) > 1 && first == other &&
-        gestures_are_twins(sheet_text(a, row_a, first), sheet_text(b, row_b, first));
-}
-
-/* Each line of a header may repeat its first cell, so only the first of such rows begins a page. */
-static bool begins_page(
-    const struct sheet *sheet, size_t row, const struct sheet *other, size_t other_top)
-{
-    return begin_alike(sheet, row, other, other_top) &&
-        !begin_alike(sheet, row - 1, other, other_top);
-}
-
-static bool is_first_wide(const struct sheet *sheet, size_t row)
-{
-    while (row > 0 && table_filled(sheet, row - 1, &(size_t){0}) <= 1) {
-        row--;
-    }
-    return row == 0;
-}
-
-/* Rows of data begin with a number, or like their neighbours, and have a header above them. */
-static bool may_top_page(const struct sheet *sheet, size_t row)
-{
-    size_t first;
-    return table_filled(sheet, row, &first) > 1 &&
-        !value_number(sheet_text(sheet, row, first), &(unsigned){0}) &&
-        (is_first_wide(sheet, row) ||
-            (!begin_alike(sheet, row, sheet, row + 1) && !begin_alike(sheet, row, sheet, row - 1)));
-}
-
-/* Whether the text is plainly of this role. Only the headings of a timetable can be told so. */
-static bool looks_like(markup_role role, const char *text)
-{
-    return (role == AS_CLASS && is_class(text)) ||
-        (role == AS_WEEKDAY && timetable_weekday(text, &(unsigned){0})) ||
-        (role == AS_SLOT && timetable_slot(text, &(unsigned){0})) ||
-        (role == AS_TIME && timetable_bell(text, &(struct listed_bell){0}));
-}
-
-/* «Пн | 1 | Алгебра» comes again with each day, but begins no page. */
-static bool begins_day(const struct sheet *sheet, size_t row)
-{
-    const char *next = sheet_text(sheet, row, sheet_text(sheet, row, 1)[0] != '\0' ? 1 : 2);
-    return looks_like(AS_WEEKDAY, sheet_text(sheet, row, 0)) &&
-        (looks_like(AS_SLOT, next) || looks_like(AS_TIME, next));
-}
-
-size_t gestures_page_top(const struct sheet *sheet)
-{
-    size_t top = sheet->row_count;
-    /* «Утверждаю | Согласовано» may stand above the first page only. */
-    for (size_t row = 0; row < sheet->row_count && row < 3; row++) {
-        const bool may_top = may_top_page(sheet, row) && !begins_day(sheet, row);
-        for (size_t at = row + 2; at < TWIN_ROWS_MAX && may_top; at++) {
-            if (begins_page(sheet, at, sheet, row)) {
-                return row;
-            }
-        }
-    }
-    for (size_t row = 0; top == sheet->row_count && row < top && row < TITLE_ROWS_MAX; row++) {
-        top = may_top_page(sheet, row) ? row : top;
-    }
-    return top;
-}
-
-/* The first row of the sheet that is like the top of the other's pages, or row_count. */
-static size_t first_page(const struct sheet *sheet, const struct sheet *other, size_t other_top)
-{
-    for (size_t row = 0; row < sheet->row_count && row < TITLE_ROWS_MAX; row++) {
-        if (begin_alike(sheet, row, other, other_top)) {
-            return row;
-        }
-    }
-    return sheet->row_count;
-}
-
-bool gestures_is_like(const struct sheet *sheet, const struct sheet *other)
-{
-    return sheet == other || first_page(sheet, other, gestures_page_top(other)) < sheet->row_count;
-}
+/* ---- which gestures hold for a sheet ---- */
 
 static bool holds_for(const struct gesture *gesture, const struct sheet *sheet)
 {
     const struct sheet *whole = sheet_whole(sheet);
     return gesture->sheet == whole ||
         (gesture->reach != REACH_HERE &&
-            first_page(whole, gesture->sheet, gesture->page_top) < whole->row_count);
+            like_pages_first(whole, gesture->sheet, gesture->page_top) < whole->row_count);
 }
 
 bool gestures_correct(const struct gestures *gestures, const struct sheet *sheet)
@@ -183,12 +74,6 @@ bool gestures_blank(const struct gestures *gestures, const struct sheet *sheet)
 }
 
 /* ---- one range ---- */
-
-/* A heading that places values, and goes on across empty cells. */
-static bool is_axis(markup_role role)
-{
-    return role >= AS_CLASS && !markup_role_is(role, MARKUP_DETAIL);
-}
 
 /* A range within a part of a sheet, as indexes. */
 struct marking {
@@ -275,7 +160,7 @@ static void follow_neighbour(const struct marking *m, size_t row)
         if (is_whole_row || (is_outside && kinds[row] != TABLE_OTHER) ||
             (is_outside && markup_role_at(sheet, row, column) == AS_NONE)) {
             const bool is_empty_heading =
-                is_axis(role) && sheet_spread(sheet, row, column)[0] == '\0';
+                markup_is_axis(role) && sheet_spread(sheet, row, column)[0] == '\0';
             markup_set(sheet, row, column, is_empty_heading ? AS_NONE : role);
         }
     }
@@ -312,7 +197,7 @@ static void settle_row(const struct marking *m, size_t row, bool has_taken_value
     if (m->role == AS_VALUE && *kind != TABLE_DATA) {
         follow_neighbour(m, row);
         *kind = TABLE_DATA;
-    } else if (m->is_open && is_axis(m->role) && heads_day(sheet, row)) {
+    } else if (m->is_open && markup_is_axis(m->role) && heads_day(sheet, row)) {
         *kind = TABLE_HEADER;
     } else if (has_value || m->role == AS_VALUE || m->role == AS_LABEL) {
         return;
@@ -337,7 +222,7 @@ static void settle_row(const struct marking *m, size_t row, bool has_taken_value
         /* A column that was marked before its header has run through its own name: «День». */
         const bool is_label = !was_header && *kind == TABLE_HEADER && column < m->left &&
             role >= AS_CLASS && role <= AS_SLOT &&
-            !looks_like(role, sheet_spread(sheet, row, column));
+            !looks_like_role(role, sheet_spread(sheet, row, column));
         markup_set(sheet, row, column, is_stale ? AS_NONE : is_label ? AS_LABEL : role);
     }
 }
@@ -361,15 +246,15 @@ static void mark_cell(const struct marking *m, size_t row, size_t column, const 
         : sheet_spread(sheet, row, column)[0] == '\0';
     cell->state = VALUE_UNTAKEN;
     cell->is_pointed = true;
-    if (m->role == AS_NONE && !is_whole_line && !is_empty && is_axis(cell->role)) {
+    if (m->role == AS_NONE && !is_whole_line && !is_empty && markup_is_axis(cell->role)) {
         cell->state = HEADING_STRUCK;
     } else if ((m->role == AS_CLASS || m->role == AS_SLOT) && is_whole_line &&
-        looks_like(AS_WEEKDAY, sheet_spread(sheet, row, column))) {
+        looks_like_role(AS_WEEKDAY, sheet_spread(sheet, row, column))) {
         markup_set(sheet, row, column, AS_WEEKDAY); /* A day may stand among them. */
     } else if (only != NULL && sheet_spread(sheet, row, column)[0] == '\0') {
         markup_set_text(sheet, row, column, m->role, only, m->notes);
     } else {
-        markup_set(sheet, row, column, is_axis(m->role) && is_empty ? AS_NONE : m->role);
+        markup_set(sheet, row, column, markup_is_axis(m->role) && is_empty ? AS_NONE : m->role);
     }
 }
 
@@ -406,7 +291,7 @@ static void mark_range(struct marking m, struct range range)
     m.bottom = sheet_row_from(sheet, range.bottom + 1);
     m.left = column_from(sheet, range.left);
     m.right = column_from(sheet, range.right + 1);
-    for (size_t row = m.top; row < m.bottom && is_axis(m.role); row++) {
+    for (size_t row = m.top; row < m.bottom && markup_is_axis(m.role); row++) {
         filled += filled_within(&m, row, &only);
     }
     if (m.is_open && m.is_own && m.role != AS_NONE) {
@@ -418,7 +303,7 @@ static void mark_range(struct marking m, struct range range)
             /* The corner of a header may name the day or the class of its table. */
             if (m.header->kinds[row] == TABLE_HEADER &&
                 (m.role == AS_WEEKDAY || m.role == AS_CLASS) &&
-                looks_like(m.role, sheet_text(sheet, row, m.left))) {
+                looks_like_role(m.role, sheet_text(sheet, row, m.left))) {
                 markup_set(sheet, row, m.left, m.role);
             }
             continue;
@@ -449,13 +334,13 @@ static bool mark_bands(const struct marking *m, const struct gesture *gesture)
     }
     const struct sheet *whole = sheet_whole(m->sheet);
     const char *text = sheet_text(source, own, column);
-    const size_t top = gestures_page_top(whole);
+    const size_t top = like_pages_top(whole);
     const bool needs_twin = m->role == AS_WEEKDAY || m->role == AS_CLASS;
     for (size_t row = 0; row < whole->row_count; row++) {
         size_t first;
         const uint32_t number = whole->rows[row].number;
         if (table_filled(whole, row, &first) == 1 &&
-            (needs_twin ? gestures_are_twins(text, sheet_text(whole, row, first))
+            (needs_twin ? like_pages_are_twins(text, sheet_text(whole, row, first))
                         : first == column && (row > top || row >= own))) {
             mark_range(*m, (struct range){number, 1, number, RANGE_OPEN});
         }
@@ -537,7 +422,7 @@ static struct likeness_count count_alike(
         for (size_t at = range.left - 1; at < range.right && at < sheet->rows[row].count; at++) {
             const char *text = sheet_text(sheet, row, at);
             count.filled += text[0] != '\0';
-            count.alike += text[0] != '\0' && looks_like(role, text);
+            count.alike += text[0] != '\0' && looks_like_role(role, text);
         }
     }
     return count;
@@ -554,9 +439,9 @@ static void mark_copies(const struct marking *m, struct range range)
         for (size_t row = 0; row < sheet->row_count && row < TWIN_ROWS_MAX; row++) {
             const char *text = sheet_text(sheet, row, column);
             same += text[0] != '\0' && strcmp(text, sheet_text(sheet, row, own)) == 0 &&
-                looks_like(m->role, text);
-            filled +=
-                text[0] != '\0' && (same > 0 || looks_like(m->role, text) || row > TITLE_ROWS_MAX);
+                looks_like_role(m->role, text);
+            filled += text[0] != '\0' &&
+                (same > 0 || looks_like_role(m->role, text) || row > TITLE_ROWS_MAX);
         }
         if (column != own && same >= COPIES_AT_LEAST && 3 * same > 2 * filled) {
             mark_range(*m, (struct range){range.top, column + 1, range.bottom, column + 1});
@@ -591,21 +476,24 @@ static void mark_pages(const struct marking *m, const struct gesture *gesture)
         return;
     }
     if (m->is_open) {
-        mark_on_page(
-            m, columns_on_page(gesture, top, whole, first_page(whole, source, top)), is_plain);
+        mark_on_page(m, columns_on_page(gesture, top, whole, like_pages_first(whole, source, top)),
+            is_plain);
         return;
     }
     size_t own = top; /* The top of the page on which the gesture was made. */
     for (size_t row = top; row < source->row_count && source->rows[row].number <= range.top;
          row++) {
-        own = begins_page(source, row, source, top) ? row : own;
+        own = like_page_begins(source, row, source, top) ? row : own;
     }
     const uint32_t base = source->rows[own].number;
     const size_t below = sheet_row_from(source, range.bottom + 1);
-    const bool is_to_end = range.top < range.bottom && (m->role == AS_VALUE || is_axis(m->role)) &&
-        count.filled > 1 && (below == source->row_count || begins_page(source, below, source, top));
-    for (size_t row = first_page(whole, source, top), next; row < whole->row_count; row = next) {
-        for (next = row + 1; next < whole->row_count && !begins_page(whole, next, source, top);) {
+    const bool is_to_end = range.top < range.bottom &&
+        (m->role == AS_VALUE || markup_is_axis(m->role)) && count.filled > 1 &&
+        (below == source->row_count || like_page_begins(source, below, source, top));
+    for (size_t row = like_pages_first(whole, source, top), next; row < whole->row_count;
+         row = next) {
+        for (next = row + 1;
+             next < whole->row_count && !like_page_begins(whole, next, source, top);) {
             next++;
         }
         const uint32_t first = whole->rows[row].number;
@@ -639,7 +527,7 @@ static const char *name_of_rows(const struct marking *m, size_t column, markup_r
         }
     }
     if (count > 1) {
-        return looks_like(AS_WEEKDAY, letters) && !looks_like(AS_WEEKDAY, name)
+        return looks_like_role(AS_WEEKDAY, letters) && !looks_like_role(AS_WEEKDAY, name)
             ? notes_format(m->notes, "%s", letters)
             : NULL;
     }
@@ -689,84 +577,9 @@ static void spread_days(struct marking m)
 
 /* ---- lessons ---- */
 
-static bool places_values(const struct sheet *sheet, size_t row, size_t column)
-{
-    return is_axis(markup_role_at(sheet, row, column)) && sheet_text(sheet, row, column)[0] != '\0';
-}
-
-/* The first column with a value, or 0. */
-static size_t first_value(const struct sheet *sheet)
-{
-    size_t first = sheet->width;
-    for (size_t row = 0; row < sheet->row_count; row++) {
-        for (size_t column = 0; column < first; column++) {
-            first = markup_role_at(sheet, row, column) == AS_VALUE ? column : first;
-        }
-    }
-    return first < sheet->width ? first : 0;
-}
-
-/* Where the lessons begin that a row is part of. */
-struct lesson_edges {
-    bool begins[WORKBOOK_COLUMNS_MAX + 1];
-    uint32_t tops[WORKBOOK_COLUMNS_MAX + 1];
-    size_t first_value;
-};
-
-/* What a gesture says of the cells within a lesson must not move its edges. So a teacher is a
- * heading only before the first lesson. Headings further left than that are the header's corner. */
-static void number_row(const struct sheet *sheet, size_t row, struct lesson_edges *edges)
-{
-    const uint32_t number = sheet->rows[row].number;
-    size_t origin = edges->first_value;
-    while (origin > 0 && !edges->begins[origin]) {
-        origin--;
-    }
-    bool is_top = false;
-    for (size_t column = 0, across = 0; column < sheet->width; column++) {
-        const markup_role role = markup_role_at(sheet, row, column);
-        across = edges->begins[column] && column >= origin ? 1 : across + (across > 0);
-        const bool is_margin =
-            across == 0 || role == AS_TIME || (is_axis(role) && role != AS_TEACHER);
-        is_top |= is_margin && places_values(sheet, row, column) &&
-            strcmp(markup_text(sheet, row, column),
-                row > 0 ? markup_text(sheet, row - 1, column) : "") != 0;
-        edges->tops[column] = is_top || edges->tops[column] == 0 ? number : edges->tops[column];
-        const size_t down = number - edges->tops[column] + 1;
-        if (!is_margin && across < MARKUP_WITHIN_MAX && down < MARKUP_WITHIN_MAX) {
-            markup_cell(sheet, row, column)->within = (uint8_t)(down * MARKUP_WITHIN_MAX + across);
-        }
-    }
-}
-
-/* A lesson begins below each heading of a header, and beside each new heading of the margin. */
-static void number_cells(const struct header *header)
-{
-    const struct sheet *sheet = header->sheet;
-    struct lesson_edges edges = {.first_value = first_value(sheet)};
-    bool follows_data = false;
-    for (size_t row = 0; row < sheet->row_count; row++) {
-        const bool is_header =
-            header->kinds[row] == TABLE_HEADER && table_filled(sheet, row, &(size_t){0}) > 1;
-        for (size_t column = 0; column < sheet->width; column++) {
-            markup_cell(sheet, row, column)->within = 0;
-            if (is_header) {
-                edges.tops[column] = 0;
-                edges.begins[column] =
-                    (edges.begins[column] && !follows_data) || places_values(sheet, row, column);
-            }
-        }
-        follows_data &= !is_header;
-        if (header->kinds[row] == TABLE_DATA) {
-            follows_data = true;
-            number_row(sheet, row, &edges);
-        }
-    }
-}
-
 static void mark_lessons(const struct marking *m, struct range range)
 {
-    number_cells(m->header);
+    lesson_cells_number(m->header);
     for (size_t row = 0; row < m->sheet->row_count; row++) {
         for (size_t column = 0; column < m->sheet->width; column++) {
             const uint32_t within = markup_cell(m->sheet, row, column)->within;
@@ -775,28 +588,6 @@ static void mark_lessons(const struct marking *m, struct range range)
             if (down >= range.top && down <= range.bottom && across >= range.left &&
                 across <= range.right) {
                 markup_set(m->sheet, row, column, m->role);
-            }
-        }
-    }
-}
-
-/* A teacher's name may be merged over the place of a second subject. It is no subject there. */
-static void follow_merges(const struct sheet *sheet)
-{
-    for (size_t row = 1; row < sheet->row_count; row++) {
-        for (size_t column = 0; column < sheet->width; column++) {
-            struct markup_cell *cell = markup_cell(sheet, row, column);
-            const char *text = sheet_spread(sheet, row, column);
-            if (cell->role != AS_VALUE || text[0] == '\0' ||
-                sheet_text(sheet, row, column)[0] != '\0') {
-                continue;
-            }
-            if (cell->within / MARKUP_WITHIN_MAX > 1 &&
-                sheet_spread(sheet, row - 1, column) == text) {
-                cell->role = markup_role_at(sheet, row - 1, column);
-            } else if (cell->within % MARKUP_WITHIN_MAX > 1 &&
-                sheet_spread(sheet, row, column - 1) == text) {
-                cell->role = markup_role_at(sheet, row, column - 1);
             }
         }
     }
@@ -852,8 +643,8 @@ void gestures_apply(
         }
     }
     free_title(header);
-    number_cells(header);
+    lesson_cells_number(header);
     if (gestures_correct(gestures, header->sheet)) {
-        follow_merges(header->sheet);
+        lesson_cells_follow_merges(header->sheet);
     }
 }

@@ -4,10 +4,9 @@
 #ifndef DOCUMENTS_TABLES_MARKUP_GESTURES_H
 #define DOCUMENTS_TABLES_MARKUP_GESTURES_H
 
-#include "documents/tables/markup/markup.h"
+#include "documents/tables/markup/like_pages.h"
 
 enum { GESTURES_MAX = 300 };
-enum { TITLE_ROWS_MAX = 20 };  /* So many rows may stand above the top of the first page. */
 enum { RANGE_OPEN = 1000000 }; /* A last row or column: the range runs to the edge. */
 
 /* As in a spreadsheet, from 1. Rows are numbers, and no indexes. */
@@ -28,7 +27,7 @@ enum gesture_reach {
 
 struct gesture {
     const struct sheet *sheet;
-    size_t page_top; /* gestures_page_top() of the sheet. */
+    size_t page_top; /* like_pages_top() of the sheet. */
     struct range range;
     enum gesture_reach reach;
     markup_role role;
@@ -38,13 +37,6 @@ struct gestures {
     struct gesture at[GESTURES_MAX];
     size_t count;
 };
-
-/* Whether two cells play the same part in their sheets: they have one text, or both name a class,
- * a weekday, a month or a subject. */
-bool gestures_are_twins(const char *a, const char *b);
-/* The row by which the sheet's printed pages and like sheets are known, or row_count. */
-size_t gestures_page_top(const struct sheet *sheet);
-bool gestures_is_like(const struct sheet *sheet, const struct sheet *other);
 
 /* Whether a gesture holds for the sheet; and whether one of REACH_BLANK does. */
 bool gestures_correct(const struct gestures *gestures, const struct sheet *sheet);

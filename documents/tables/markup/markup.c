@@ -35,6 +35,11 @@ bool markup_role_is(markup_role role, enum markup_trait trait)
 
 /* ---- cells ---- */
 
+bool markup_is_axis(markup_role role)
+{
+    return role >= AS_CLASS && !markup_role_is(role, MARKUP_DETAIL);
+}
+
 bool markup_begin(const struct sheet *sheet, struct notes *notes)
 {
     const struct markup_row *before = sheet->row_count > 0 ? sheet->rows->markup : NULL;
@@ -128,8 +133,10 @@ bool markup_is_misunderstood(const struct found_table *table, struct markup_coun
     *count = (struct markup_count){0};
     for (size_t row = table->begin; row < table->end; row++) {
         for (size_t column = 0; column < sheet->rows[row].count; column++) {
-            count->values += is_value(sheet, row, column);
-            if (markup_cell(sheet, row, column)->state == VALUE_WRONG && count->wrong++ == 0) {
+            /* The empty cell of a lesson is wrong if that lesson has only a room. */
+            const bool is_wrong = markup_cell(sheet, row, column)->state == VALUE_WRONG;
+            count->values += is_wrong || is_value(sheet, row, column);
+            if (is_wrong && count->wrong++ == 0) {
                 count->first_wrong = sheet_place(sheet, row, column);
             }
         }

@@ -52,6 +52,8 @@ typedef uint8_t markup_role;
 const char *markup_role_key(markup_role role);
 bool markup_role_find(const char *key, markup_role *role);
 bool markup_role_is(markup_role role, enum markup_trait trait);
+/* A heading that places values, and goes on across empty cells. */
+bool markup_is_axis(markup_role role);
 
 /* What has become of a value. One that no reader has taken is named as not read. The last state is
  * of a heading that a person has struck out: its values are not read either. */

@@ -1,0 +1,13 @@
+/* A lesson may take several cells. Each gets its position within the lesson, markup_cell.within, so
+ * that a gesture can hold in each lesson. Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_TABLES_MARKUP_LESSON_CELLS_H
+#define DOCUMENTS_TABLES_MARKUP_LESSON_CELLS_H
+
+#include "documents/tables/markup/markup.h"
+
+/* A lesson begins below each heading of a header, and beside each new heading of the margin. */
+void lesson_cells_number(const struct header *header);
+/* A teacher's name may be merged over the place of a second subject. It is no subject there. */
+void lesson_cells_follow_merges(const struct sheet *sheet);
+
+#endif
