@@ -68,6 +68,8 @@ def walk(here, district):
         copy("setup")
         count.says("  and works after that advice", copy(*command, input=""), 0)
         walked.add(command[0])
+    count.says("audit refuses it", run("zhurnalctl", "audit", old(here).path), 2, "own directory")
+    walked.add("audit")
     commands = set(re.findall(r"^  (\w+) +[a-z]", run("zhurnalctl", "--help").out, re.M))
     count.expect("no command is left out", commands == walked | WITHOUT_DIRECTORY, commands ^ walked)
 
