@@ -239,6 +239,33 @@ static void test_a_programme_gives_the_lessons_of_one_grade(void **state)
     assert_noted(NOTE_WARNING, 0, "стоит 5 класс");
 }
 
+static void test_hours_of_a_section_name_no_grade(void **state)
+{
+    (void)state;
+    const char *text =
+        "2 класс\n№\tТема урока\n1\tБег\nПодвижные игры- 4ч\n№\tТема урока\n2\tСалки\n"
+        "3 класс\n№\tТема урока\n1\tПрыжки\n";
+    grade = 2;
+    assert_string_equal(read_plan(text), "1|Бег|1|0|\n2|Салки|1|0|\n");
+    assert_int_equal(list.grades, 1 << 2 | 1 << 3);
+    /* Whoever marks a programme anew chooses its rows herself, whatever its grades are. */
+    for (grade = 3; grade <= 4; grade++) {
+        assert_string_equal(read_with(text, "{\"mark-1-all\": \"none\", \"mark-1-B6\": \"value\"}"),
+            "1|Салки|1|0|\n");
+        assert_int_equal(notes.counts[NOTE_FAULT], 0);
+    }
+}
+
+static void test_missing_numbers_of_lessons_are_named(void **state)
+{
+    (void)state;
+    (void)read_plan("№\tТема\n46\tБег\n47\tСалки\n");
+    assert_noted(NOTE_WARNING, 2, "номером 46");
+    (void)read_plan("№\tТема\tЧасы\n1\tБег\t2\n3\tСалки\t1\n5\tПрыжки\t1\n");
+    assert_noted(NOTE_WARNING, 4, "номером 5");
+    assert_int_equal(notes.counts[NOTE_WARNING], 1);
+}
+
 static void test_the_shape_of_a_plan_does_not_change_its_topics(void **state)
 {
     (void)state;
@@ -291,6 +318,8 @@ int main(void)
         TEST_WITH_FIXTURE(test_a_merged_cell_counts_once),
         TEST_WITH_FIXTURE(test_prose_beside_an_unread_table_is_a_warning),
         TEST_WITH_FIXTURE(test_a_programme_gives_the_lessons_of_one_grade),
+        TEST_WITH_FIXTURE(test_hours_of_a_section_name_no_grade),
+        TEST_WITH_FIXTURE(test_missing_numbers_of_lessons_are_named),
         TEST_WITH_FIXTURE(test_the_shape_of_a_plan_does_not_change_its_topics),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

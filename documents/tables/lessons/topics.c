@@ -438,6 +438,21 @@ static void refuse_row(const struct walk *walk)
         NOTES_IN(walk->notes, "this row has no topic", "в этой строке нет темы"));
 }
 
+/* Whatever has lost a part of a plan, its numbers show it. They count topics or hours. */
+static void warn_of_gap(
+    const struct topics_list *list, const struct listed_topic *topic, struct notes *notes)
+{
+    const struct listed_topic *last = list->count > 0 ? &list->at[list->count - 1] : NULL;
+    if (topic->number > list->hours + 1 &&
+        (last == NULL || topic->number > last->number + last->hours)) {
+        notes_add(notes, NOTE_WARNING, topic->place,
+            NOTES_IN(notes,
+                "lessons are missing before the number %u: check that the whole plan is read",
+                "перед номером %u не хватает уроков: проверьте, весь ли план прочитан"),
+            topic->number);
+    }
+}
+
 static void read_topic(const struct reader *reader, const struct walk *walk, size_t column)
 {
     struct topics_list *list = reader->list;
@@ -459,6 +474,7 @@ static void read_topic(const struct reader *reader, const struct walk *walk, siz
     if (!topic.has_hours && text_in_row(walk, AS_HOURS, column, true)[0] != '\0') {
         take_merged_hour(list);
     }
+    warn_of_gap(list, &topic, notes);
     unsigned last = list->count > 0 ? list->at[list->count - 1].number : 0;
     topic.number = topic.number > last ? topic.number : last + 1;
     struct listed_topic *at =

@@ -57,6 +57,13 @@ static bool is_topic(const void *arg, const struct header *above, size_t row)
     return table_has_digits(above->sheet, row);
 }
 
+/* In a plan «4ч» are hours. */
+static bool names_class(const char *text)
+{
+    struct class_title title;
+    return value_class_within(text, &title) && strcmp(title.letter, "Ч") != 0;
+}
+
 /* Sections stand between the tables of one plan, so only a grade counts as a heading here. */
 static void find_grades(void *arg, struct header *header)
 {
@@ -69,7 +76,7 @@ static void find_grades(void *arg, struct header *header)
         const bool is_header = row >= header->begin && row < header->end;
         *kind = is_header ? TABLE_HEADER : is_alone && is_above_header ? TABLE_OTHER : TABLE_DATA;
         is_above_header = *kind != TABLE_DATA;
-        if (is_alone && value_class_within(text, &(struct class_title){0}) &&
+        if (is_alone && names_class(text) &&
             (is_above_header ? !value_has(text, "повторени*|раздел*|глава")
                              : title_read(text, (struct title_subjects){0}, arg).unknown == NULL)) {
             *kind = TABLE_HEADING;
@@ -188,8 +195,16 @@ static const struct sheet *best_plan(struct topics_list *list, const struct work
     struct found_tables *found = arena_alloc(notes->arena, (book->count + 1) * sizeof *found);
     size_t best = book->count;
     size_t most = 0;
+    /* Then the person chooses the rows, and no heading of a grade does. */
+    bool is_marked_anew = false;
+    for (size_t i = 0; i < book->count; i++) {
+        is_marked_anew |=
+            is_wanted(book, i, choices) && gestures_blank(options->gestures, &book->sheets[i]);
+    }
     for (size_t i = 0; found != NULL && i < book->count; i++) {
-        found[i] = is_wanted(book, i, choices) ? find_tables(&book->sheets[i], notes) : found[i];
+        if (is_wanted(book, i, choices) && !is_marked_anew) {
+            found[i] = find_tables(&book->sheets[i], notes);
+        }
         for (size_t k = 0; k < found[i].count; k++) {
             list->grades |= 1U << found[i].at[k].above.class_title.grade & ~1U;
         }
@@ -199,11 +214,9 @@ static const struct sheet *best_plan(struct topics_list *list, const struct work
         struct notes trial;
         struct topics_list tried = {0};
         notes_init(&trial, notes->arena, notes->language);
-        if (gestures_blank(options->gestures, &book->sheets[i])) {
-            found[i].count = 0;
-        }
-        const struct sheet *plan =
-            is_wanted(book, i, choices) && markup_begin(&book->sheets[i], notes)
+        const struct sheet *plan = is_wanted(book, i, choices) &&
+                is_marked_anew == gestures_blank(options->gestures, &book->sheets[i]) &&
+                markup_begin(&book->sheets[i], notes)
             ? plan_within(&book->sheets[i], &found[i], grade, &trial)
             : NULL;
         if (plan != NULL) {
