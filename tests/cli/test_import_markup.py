@@ -248,6 +248,9 @@ def files_of_lessons(count, node):
                  cells(result)["пн, 1", "5А"] == "МАТЕМАТИКА (а), Цой Ирина Львовна, room 2.105" and
                  [table["summary"] for table in result.json["tables"]] == ["lessons 10", "lessons 4"], cells(result))
     count.expect("«< нет урока >» is no lesson", len(cells(load("no-lesson.csv"))) == 3)
+    late = school.write("Пояснительная записка\n" * 50 + "День;Урок;5А\nПн;1;История\n")
+    views = [school.load(late, "--dry-run", kind="timetable", view=at).json["markup"]["view"] for at in ("1", "1-1")]
+    count.expect("a sheet opens near its first value", [view["rows_above"] for view in views] == [46, 0], views)
     count.expect("«1.0» is a number", len(cells(load("number.csv"))) == 4)
     path = school.write("День;Урок;5А\nПн;1;История\nВтроник;1;История\n")
     result = school.load(path, "--dry-run", **{"heading-Втроник": "2"})

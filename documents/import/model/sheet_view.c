@@ -84,6 +84,20 @@ static json_t *describe_cell(
         down > 0 ? notes_reference(notes, down, across) : NULL);
 }
 
+/* A working programme has hundreds of paragraphs above its plan. */
+static size_t first_shown(const struct sheet *sheet)
+{
+    enum { FAR_ROWS = 40, HEADER_ROWS = 5 };
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        for (size_t column = 0; column < sheet->rows[row].count; column++) {
+            if (markup_role_at(sheet, row, column) == AS_VALUE) {
+                return row > FAR_ROWS ? row - HEADER_ROWS : 0;
+            }
+        }
+    }
+    return 0;
+}
+
 json_t *sheet_view_cells(
     const struct workbook *book, size_t index, uint32_t from, struct notes *notes)
 {
@@ -91,7 +105,8 @@ json_t *sheet_view_cells(
     json_t *rows = json_array();
     size_t count = 0;
     size_t like = 0;
-    size_t row = sheet_row_from(sheet, from);
+    const size_t top = from > 0 ? sheet_row_from(sheet, from) : first_shown(sheet);
+    size_t row = top;
     for (; row < sheet->row_count && json_array_size(rows) < ROWS_MAX && count < CELLS_MAX; row++) {
         json_t *cells = json_array();
         for (size_t column = 0; column < sheet->rows[row].count; column++) {
@@ -106,8 +121,9 @@ json_t *sheet_view_cells(
     for (size_t i = 0; i < book->count; i++) {
         like += i != index && like_pages_match(&book->sheets[i], sheet);
     }
-    return json_pack("{s:I, s:I, s:I, s:I, s:o, s:[], s:[]}", "sheet", (json_int_t)index + 1,
-        "width", (json_int_t)sheet->width, "like_sheets", (json_int_t)like, "next_row",
+    return json_pack("{s:I, s:I, s:I, s:I, s:I, s:o, s:[], s:[]}", "sheet", (json_int_t)index + 1,
+        "width", (json_int_t)sheet->width, "like_sheets", (json_int_t)like, "rows_above",
+        (json_int_t)top, "next_row",
         (json_int_t)(row < sheet->row_count ? sheet->rows[row].number : 0), "rows", rows, "records",
         "splits");
 }

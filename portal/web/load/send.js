@@ -18,7 +18,7 @@ import {me} from '../lib/me.js';
  *   head: string[], rows: string[][], row_count: number}} Shown
  * @typedef {{column: number, text: string, role: string, state: string, rows: number, columns: number, within?: string}} Cell
  * @typedef {{row: number, column: number, table: string, where: string, text: string, left_out: boolean}} Recorded
- * @typedef {{sheet: number, width: number, like_sheets: number, next_row: number, rows: {number: number, cells: Cell[]}[],
+ * @typedef {{sheet: number, width: number, like_sheets: number, rows_above: number, next_row: number, rows: {number: number, cells: Cell[]}[],
  *   records: Recorded[], splits: {row: number, column: number, key: string, text: string, parts: string}[]}} SheetView
  * @typedef {{sheets: {number: number, ranges: string[][]}[], offers: {key: string, name: string}[], view?: SheetView,
  *   to_save?: {answers: Answers}}} Markup

@@ -392,7 +392,7 @@ export function sheetStep(read, view, talk) {
 				countsOf(sheet, goTo),
 				h(
 					'p.acts',
-					talk.answers.view?.includes('-') && turn('К началу листа', `${sheet.sheet}`),
+					sheet.rows_above > 0 && turn('К началу листа', `${sheet.sheet}-1`),
 					sheet.next_row > 0 && turn(`Дальше, со строки ${sheet.next_row}`, `${sheet.sheet}-${sheet.next_row}`)
 				)
 			),
