@@ -340,9 +340,29 @@ static int spread(struct reader *reader, struct cell_range range)
         }
         for (size_t column = range.first_column + (r == first); column < end; column++) {
             row->merged[column] = text;
+            /* Some programs keep a text in each covered cell, where nobody sees it. */
+            if (column < row->count) {
+                row->cells[column] = empty_cell;
+            }
         }
     }
     return STATUS_OK;
+}
+
+/* Each row must end with a filled cell, also after merged cells have covered some. */
+static void trim_rows(struct sheet *sheet)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < sheet->row_count; i++) {
+        struct sheet_row row = sheet->rows[i];
+        while (row.count > 0 && row.cells[row.count - 1][0] == '\0') {
+            row.count--;
+        }
+        if (row.count > 0) {
+            sheet->rows[kept++] = row;
+        }
+    }
+    sheet->row_count = kept;
 }
 
 /* ---- sheets ---- */
@@ -355,6 +375,7 @@ int reader_end_sheet(struct reader *reader)
         for (size_t i = 0; i < reader->merge_count && status == STATUS_OK; i++) {
             status = spread(reader, reader->merges[i]);
         }
+        trim_rows(reader->sheet);
     }
     reader->sheet = NULL;
     reader->merge_count = 0;

@@ -255,6 +255,18 @@ static void merged_cells_with_one_shared_string_stay_apart(void **state)
     assert_ptr_not_equal(sheet_spread(book.sheets, 0, 1), sheet_text(book.sheets, 0, 2));
 }
 
+static void a_merged_cell_hides_the_texts_that_it_covers(void **state)
+{
+    (void)state;
+    assert_read(xlsx_of("", "",
+                    "<row><c><v>1</v></c><c><v>1</v></c></row><row><c><v>2</v></c></row>"
+                    "<row><c><v>3</v></c></row></sheetData>"
+                    "<mergeCells><mergeCell ref='A1:B2'/></mergeCells><sheetData>"),
+        "[Л] 1:1 3:3");
+    assert_string_equal(sheet_text(book.sheets, 0, 1), "");
+    assert_string_equal(sheet_spread(book.sheets, 0, 1), "1");
+}
+
 static void what_programs_export_as_xls(void **state)
 {
     (void)state;
@@ -496,6 +508,7 @@ int main(void)
         TEST_WITH_FIXTURE(what_libreoffice_saves),
         TEST_WITH_FIXTURE(cells_of_xlsx),
         TEST_WITH_FIXTURE(merged_cells_with_one_shared_string_stay_apart),
+        TEST_WITH_FIXTURE(a_merged_cell_hides_the_texts_that_it_covers),
         TEST_WITH_FIXTURE(what_programs_export_as_xls),
         TEST_WITH_FIXTURE(a_document_is_read_as_it_is_shown),
         TEST_WITH_FIXTURE(a_zip_of_files),
