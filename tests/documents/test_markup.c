@@ -331,6 +331,14 @@ static void a_day_may_stand_among_classes_or_numbers(void **state)
     }
 }
 
+static void a_word_that_repeats_between_classes_is_no_class(void **state)
+{
+    (void)state;
+    assert_string_equal(lessons(";;5А;каб;5Б;каб\nПн;1;Хор;31;ИЗО;32\n",
+                            "all=none A:A=weekday B:B=lesson C1:F1=class C:F=value B1-each=room "),
+        "5А 1.1 Хор|31\n5Б 1.1 ИЗО|32\n");
+}
+
 static void a_margin_that_each_class_repeats_is_marked_once(void **state)
 {
     (void)state;
@@ -687,6 +695,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_distant_heading_gives_way_to_one_that_is_pointed_at),
         TEST_WITH_FIXTURE(one_gesture_gives_all_days_their_rows),
         TEST_WITH_FIXTURE(a_day_may_stand_among_classes_or_numbers),
+        TEST_WITH_FIXTURE(a_word_that_repeats_between_classes_is_no_class),
         TEST_WITH_FIXTURE(a_margin_that_each_class_repeats_is_marked_once),
         TEST_WITH_FIXTURE(a_column_reaches_lessons_that_were_taken_for_a_header),
         TEST_WITH_FIXTURE(a_like_page_may_be_longer_or_have_other_headings),

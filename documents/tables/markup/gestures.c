@@ -233,6 +233,22 @@ static size_t column_from(const struct sheet *sheet, uint32_t number)
     return column < sheet->width ? column : sheet->width;
 }
 
+/* «каб.» stands between the classes again and again, and is none of them. */
+static bool is_label_among_classes(const struct marking *m, size_t row, size_t column)
+{
+    const char *text = sheet_text(m->sheet, row, column);
+    if (m->role != AS_CLASS || m->top + 1 != m->bottom || text[0] == '\0' ||
+        strpbrk(text, "0123456789") != NULL) {
+        return false;
+    }
+    size_t other = m->left;
+    while (other < m->right &&
+        (other == column || strcmp(sheet_text(m->sheet, row, other), text) != 0)) {
+        other++;
+    }
+    return other < m->right;
+}
+
 /* An empty cell below or beside a heading goes on with it, so it gets no role. But `only`, the one
  * heading among empty cells, holds for all of them, as if they were merged. A single heading that
  * is struck out keeps its role: otherwise its values would go to its neighbour. */
@@ -251,6 +267,8 @@ static void mark_cell(const struct marking *m, size_t row, size_t column, const 
     } else if ((m->role == AS_CLASS || m->role == AS_SLOT) && is_whole_line &&
         looks_like_role(AS_WEEKDAY, sheet_spread(sheet, row, column))) {
         markup_set(sheet, row, column, AS_WEEKDAY); /* A day may stand among them. */
+    } else if (is_label_among_classes(m, row, column)) {
+        markup_set(sheet, row, column, AS_LABEL);
     } else if (only != NULL && sheet_spread(sheet, row, column)[0] == '\0') {
         markup_set_text(sheet, row, column, m->role, only, m->notes);
     } else {
