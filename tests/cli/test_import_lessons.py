@@ -145,6 +145,22 @@ def groups_behind_slashes(count, node):
     count.expect("a group's lesson during one of its whole class is named", result.has("warnings", "at once"), result)
 
 
+def groups_by_position(count, node):
+    def week(*rows):
+        school = School(node, TABLES)
+        result = load(school, "День;Урок;6А;;Каб\n" + "".join(f"Пн;{i};{row}\n" for i, row in enumerate(rows, 1)))
+        return recorded(school)[0], result
+
+    hours, result = week("Химия;Физика;303, 103", "Физика;Химия;103 303", "Музыка;Музыка;7")
+    count.expect("each group gets its room of a list", hours["6А, Химия"] == {("1", 1, "303"), ("2", 2, "303")}, hours)
+    count.expect("a subject that changes its place in the cells is named",
+                 named(result) == {"6А, Химия", "6А, Физика"}, result)
+    count.expect("two equal cells with one room are named", result.has("warnings", "Музыка / Музыка"), result)
+    count.expect("  but a few groups are usual", not result.has("warnings", "most lessons"), result)
+    result = week(*["КимАА/ Химия"] * 20)[1]
+    count.expect("groups in most lessons are named", result.has("warnings", "most lessons"), result)
+
+
 def names_of_subjects(count, node):
     school = School(node, changed(TABLES, courses="+finnish,Иностранный язык (финский)\ntalk,Let's talk $HOME"))
     cells = "Россия - мои горизонты", "Химия / Физика", "Иностранный язык (финский)", "Let's talk"
@@ -163,6 +179,7 @@ def main():
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
         groups_that_teachers_share(count, node)
         groups_behind_slashes(count, node)
+        groups_by_position(count, node)
         names_of_subjects(count, node)
         for seed in range(FIRST_SEED, FIRST_SEED + 8):
             random_files(count, node, seed)

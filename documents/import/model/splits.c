@@ -6,7 +6,7 @@
 #include <string.h>
 
 /* A part is odd if at most one text in ODD_SHARE gives it. */
-enum { ODD_SHARE = 4, ANSWER_SIZE_MAX = 1000 };
+enum { ODD_SHARE = 4, ANSWER_SIZE_MAX = 4000 };
 
 static struct timetable_cell guess_of(struct lists *l, const char *text, markup_role role)
 {

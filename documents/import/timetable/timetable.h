@@ -113,6 +113,7 @@ enum {
     TIMETABLE_GUARDIAN,
     TIMETABLE_LESSONS_OF_CLASS, /* (class, time) */
     TIMETABLE_LESSONS_OF_PAGE,  /* (page, time) */
+    TIMETABLE_FIRST_COUNTED,    /* (class, subject) or (0, page): a lesson whose group is counted */
     TIMETABLE_POST_ANSWER,      /* (key of the question) */
     TIMETABLE_WARNED,           /* (name, text) */
 };
@@ -156,8 +157,9 @@ void timetable_place_lessons(struct timetable_load *load);
 struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct listed_hour *hour);
 /* Both are as in TimetableHour. */
 bool timetable_share_week(unsigned a, unsigned b);
-/* Warns unless the lesson is recorded once, and as the file has it. All must be placed before. */
-void timetable_check_lesson(struct timetable_load *load, const struct timetable_lesson *lesson);
+/* Warns of each that is not recorded once, and as the file has it. There is one for each hour of
+ * load->list. */
+void timetable_check_lessons(struct timetable_load *load, const struct timetable_lesson *lessons);
 
 struct timetable_page *timetable_add_page(struct timetable_load *load, struct timetable_page model);
 /* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */

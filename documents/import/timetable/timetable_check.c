@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+enum { COUNTED_GROUPS_MIN = 30 }; /* A shorter timetable may well have groups in most lessons. */
+
 /* One warning for each class, subject and text is enough. */
 static void warn_once(
     struct timetable_load *load, const struct timetable_lesson *lesson, const char *text)
@@ -109,7 +111,29 @@ static const char *other_pupils_text(struct lists *l, const struct timetable_les
               page->group_name);
 }
 
-void timetable_check_lesson(struct timetable_load *load, const struct timetable_lesson *lesson)
+/* «Химия / Физика» and later «Физика / Химия» may be two groups that take turns, or the same groups
+ * in another order. Two groups of one subject in one cell leave no such doubt. */
+static void check_position(struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    const struct timetable_lesson *first = lookup_claim(load->l, &load->lookup,
+        LOOKUP_KEY(TIMETABLE_FIRST_COUNTED, lesson->class->id, lesson->subject->id), lesson);
+    const bool has_opened_page =
+        lookup_claim(load->l, &load->lookup,
+            LOOKUP_KEY(TIMETABLE_FIRST_COUNTED, 0, lesson->page->id), lesson) == NULL;
+    if (first != NULL && has_opened_page &&
+        (first->hour->weekday != lesson->hour->weekday ||
+            first->hour->slot != lesson->hour->slot)) {
+        warn_once(load, lesson,
+            SAY(load->l,
+                "the subject changes its position in the cells, so it gets several groups. If "
+                "these are the same pupils, name their group",
+                "Предмет стоит в клетках на разных местах, поэтому у него будет несколько групп. "
+                "Если ученики те же, назовите их группу: «Поправить предмет, учителя или "
+                "кабинет»"));
+    }
+}
+
+static void check_lesson(struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     struct lists *l = load->l;
     const char *other_pupils = lesson->page_count > 0 ? other_pupils_text(l, lesson) : NULL;
@@ -133,5 +157,30 @@ void timetable_check_lesson(struct timetable_load *load, const struct timetable_
                 SAY(l, "the same pupils have two lessons at once, %s: %s and %s",
                     "У одних и тех же учеников два урока сразу, %s: %s и %s"),
                 time_text(l, lesson->hour), other->page->name, lesson->page->name));
+    }
+}
+
+void timetable_check_lessons(struct timetable_load *load, const struct timetable_lesson *lessons)
+{
+    size_t counted = 0;
+    for (size_t i = 0; i < load->list.count; i++) {
+        counted += lessons[i].hour->is_group_counted;
+    }
+    if (counted >= COUNTED_GROUPS_MIN && 3 * counted > 2 * load->list.count) {
+        job_warn(load->l, NOWHERE, "%s",
+            SAY(load->l,
+                "most lessons are read as several groups. Check that no teacher or room is taken "
+                "for a second subject",
+                "Большинство уроков прочитано как несколько групп. Проверьте на шаге «Лист», не "
+                "принят ли учитель или кабинет за второй предмет"));
+    }
+    for (size_t i = 0; i < load->list.count; i++) {
+        check_lesson(load, &lessons[i]);
+    }
+    for (size_t i = 0; i < load->list.count; i++) {
+        if (lessons[i].hour->is_group_counted && lessons[i].page_count > 0 &&
+            lessons[i].page->is_new) {
+            check_position(load, &lessons[i]);
+        }
     }
 }

@@ -516,7 +516,5 @@ void timetable_place_lessons(struct timetable_load *load)
             (void)place_lesson(load, &lessons[i], false);
         }
     }
-    for (size_t i = 0; i < count; i++) {
-        timetable_check_lesson(load, &lessons[i]);
-    }
+    timetable_check_lessons(load, lessons);
 }

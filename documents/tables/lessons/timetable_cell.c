@@ -548,6 +548,21 @@ static void check_parts(const struct timetable_cell *cell, const struct timetabl
     }
 }
 
+/* «303, 103» is one text in a column of rooms. It gives a room to each of as many groups. */
+static void divide_rooms(struct cell_parts *rooms, size_t groups, struct notes *notes)
+{
+    struct words words;
+    bool is_list = rooms->count == 1 && groups > 1 && split(rooms->at[0], &words, notes) &&
+        words.count == groups;
+    for (size_t i = 0; is_list && i < groups; i++) {
+        is_list = strpbrk(words.at[i], "0123456789") != NULL;
+    }
+    for (size_t i = 0; is_list && i < groups; i++) {
+        rooms->at[i] = words.at[i];
+        rooms->count = groups;
+    }
+}
+
 bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
     struct timetable_list *list, struct notes *notes)
 {
@@ -576,6 +591,10 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
     }
     struct cell_parts rooms = cell->rooms;
     struct timetable_cell recorded = {.has_odd_rooms = cell->has_odd_rooms};
+    divide_rooms(&rooms, count, notes);
+    /* Groups in one room that nothing but their cells tells apart may be the whole class. */
+    recorded.has_odd_rooms |= cell->piece_begins > 0 && rooms.count == 1 && count > 1 &&
+        teachers + cell->groups.count + cell->weeks[0] == 0;
     if (subjects < cell->subjects.count) {
         rooms.count = 1;
     } else if (rooms.count > count) {

@@ -5,7 +5,7 @@
 
 #include "documents/tables/lessons/timetable_list.h"
 
-enum { CELL_PARTS_MAX = 6 };
+enum { CELL_PARTS_MAX = 10 };
 
 struct cell_parts {
     const char *at[CELL_PARTS_MAX];

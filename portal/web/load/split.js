@@ -9,7 +9,7 @@ const PARTS = ['Предмет', 'Учитель', 'Кабинет', 'Групп
  * @param {import('./columns.js').Choose} choose
  */
 export function splitForm(key, parts, choose) {
-	const inputs = PARTS.map((name, i) => h('input', {value: parts.split('|')[i] || '', maxlength: 120, 'aria-label': name}));
+	const inputs = PARTS.map((name, i) => h('input', {value: parts.split('|')[i] || '', maxlength: 400, 'aria-label': name}));
 	/** @param {Event} e */
 	function onsubmit(e) {
 		e.preventDefault();
