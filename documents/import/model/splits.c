@@ -31,7 +31,7 @@ static bool has_guessed_groups(const struct timetable_cell *cell, const char *te
     const size_t count = cell->subjects.count;
     size_t pieces = 1;
     for (; *text != '\0'; text++) {
-        pieces += *text == '/' || *text == ';';
+        pieces += strchr("/\\|;", *text) != NULL;
     }
     return count > pieces && count != cell->teachers.count && count != cell->rooms.count &&
         count != cell->groups.count && cell->weeks[0] == 0;

@@ -8,6 +8,7 @@
 
 enum { WORDS_MAX = 60, ROOM_SIZE_MAX = 8 };
 
+static const char WORD_ENDS[] = " ,;()/\\|[";
 static const char HALLS[] = "спортзал|спзал|с/з|сп/з|зал|стадион|бассейн|мастерская|актзал";
 static const char GROUPS[] = "гр|группа|подгруппа|подгр|п/г|group";
 static const char ODD[] = "неч|нечет|нечетная|нечетн|числитель|числ|odd";
@@ -21,20 +22,55 @@ struct words {
 
 /* ---- words ---- */
 
+/* Returns the size of the first character if it is a capital letter, and otherwise 0. */
+static size_t capital_size(const char *text)
+{
+    utf8proc_int32_t character;
+    utf8proc_ssize_t size = utf8proc_iterate((const utf8proc_uint8_t *)text, -1, &character);
+    return size > 0 && utf8proc_category(character) == UTF8PROC_CATEGORY_LU ? (size_t)size : 0;
+}
+
+/* «ИвановаИ.И.» and «ИвановаИИ» are typed without their space. Returns the name as it is usually
+ * written, and moves *text behind it. Returns NULL if the text begins with no such name. */
+static const char *take_joined_name(const char **text, struct notes *notes)
+{
+    const char *first = *text + capital_size(*text);
+    while ((unsigned char)*first > SCHAR_MAX && capital_size(first) == 0) {
+        first++;
+    }
+    const size_t size = capital_size(first);
+    const char *second = first + size + (size > 0 && first[size] == '.');
+    if (capital_size(*text) == 0 || first < *text + strlen("Ким") || size == 0 ||
+        capital_size(second) != size) {
+        return NULL;
+    }
+    const char *end = second + size + (second[size] == '.');
+    const char *name = notes_format(
+        notes, "%.*s %.*s.%.*s.", (int)(first - *text), *text, (int)size, first, (int)size, second);
+    if ((*end != '_' && strchr(WORD_ENDS, *end) == NULL) || title_has_usual_subject(name)) {
+        return NULL;
+    }
+    *text = end + (*end == '_');
+    return name;
+}
+
 /* The slash of «с/з» and «ин/яз» belongs to the word. */
 static bool is_in_word(const char *start, const char *slash)
 {
     size_t before = (size_t)(slash - start);
-    size_t after = strcspn(slash + 1, " ,;()/");
+    size_t after = strcspn(slash + 1, WORD_ENDS);
     return before > 0 && after > 0 && before <= strlen("ин") && after <= strlen("яз.") &&
         slash[-1] != '.' && !isdigit((unsigned char)start[0]) && !isdigit((unsigned char)slash[1]);
 }
 
 static size_t word_size(const char *text)
 {
-    size_t size = strcspn(text, " ,;()/");
-    if (text[size] == '/' && is_in_word(text, text + size)) {
-        return size + 1 + strcspn(text + size + 1, " ,;()/");
+    size_t size = strcspn(text, WORD_ENDS);
+    if (text[0] == '[') {
+        return strcspn(text, "]|") + (text[strcspn(text, "]|")] == ']');
+    }
+    if ((text[size] == '/' || text[size] == '\\') && is_in_word(text, text + size)) {
+        return size + 1 + strcspn(text + size + 1, WORD_ENDS);
     }
     /* «каб.14», «Химиякаб.14» from a web page, and «И.Л.:2», «Алгебра-II» and «Химия24» have two
      * words. «Модуль2» and «А108» have one. */
@@ -56,17 +92,27 @@ static size_t word_size(const char *text)
     return size;
 }
 
-/* A slash or a semicolon becomes the word "/". Returns false if the text has too many words. */
+/* A slash, a bar or a semicolon becomes the word "/". Square brackets make one word. Returns false
+ * if the text has too many words. */
 static bool split(const char *text, struct words *words, struct notes *notes)
 {
     words->count = 0;
     for (text += strspn(text, " ,()"); *text != '\0'; text += strspn(text, " ,()")) {
-        size_t size = word_size(text);
-        if (words->count == WORDS_MAX) {
+        const char *name = take_joined_name(&text, notes);
+        if (words->count + (name != NULL) >= WORDS_MAX) {
             return false;
         }
-        words->at[words->count++] = size > 0 ? notes_format(notes, "%.*s", (int)size, text) : "/";
-        text += size > 0 ? size : 1;
+        if (name != NULL) {
+            const size_t surname = strcspn(name, " ");
+            words->at[words->count++] = notes_format(notes, "%.*s", (int)surname, name);
+            words->follows_comma[words->count] = false;
+            words->at[words->count++] = name + surname + (name[surname] == ' ');
+        } else {
+            const size_t size = word_size(text);
+            words->at[words->count++] =
+                size > 0 ? notes_format(notes, "%.*s", (int)size, text) : "/";
+            text += size > 0 ? size : 1;
+        }
         words->follows_comma[words->count % WORDS_MAX] = text[strspn(text, " )")] == ',';
     }
     return true;
@@ -75,14 +121,6 @@ static bool split(const char *text, struct words *words, struct notes *notes)
 static const char *word_at(const struct words *words, size_t i)
 {
     return i < words->count ? words->at[i] : "";
-}
-
-/* Returns the size of the first character if it is a capital letter, and otherwise 0. */
-static size_t capital_size(const char *text)
-{
-    utf8proc_int32_t character;
-    utf8proc_ssize_t size = utf8proc_iterate((const utf8proc_uint8_t *)text, -1, &character);
-    return size > 0 && utf8proc_category(character) == UTF8PROC_CATEGORY_LU ? (size_t)size : 0;
 }
 
 /* «И.», «И.И.» and «И.И». Returns what follows them in the word, or NULL if there are none. */
@@ -138,8 +176,9 @@ static size_t teacher_size(const struct words *words, size_t i)
         /* In «Химия И. И. Иванова» the first word is the subject, and in «Цой И. Химия» the last.
          */
         const char *next = word_at(words, end);
-        return i == 0 && is_name(next) &&
-                (title_has_usual_subject(words->at[0]) || !title_has_usual_subject(next))
+        const bool may_be_surname = !title_has_usual_subject(next) &&
+            (!is_initials(word_at(words, end + 1)) || words->follows_comma[(end + 1) % WORDS_MAX]);
+        return i == 0 && is_name(next) && (title_has_usual_subject(words->at[0]) || may_be_surname)
             ? 0
             : end - i;
     }
@@ -189,6 +228,13 @@ static size_t take_detail(
     const char *piece = word_at(words, i);
     const char *next = word_at(words, i + 1);
     int digits = (int)strspn(piece, "0123456789");
+    if (piece[0] == '[' &&
+        (piece[1] == ']' || value_has(piece, HALLS) || strpbrk(piece, "0123456789") != NULL) &&
+        !value_has(piece, GROUPS)) {
+        push(cell, &cell->rooms,
+            notes_format(notes, "%.*s", (int)strcspn(piece + 1, "]"), piece + 1));
+        return 1;
+    }
     if (digits == 1 && (value_is(next, GROUPS) || value_is(piece + digits, GROUPS))) {
         push(cell, &cell->groups, notes_format(notes, "%.*s", digits, piece));
         return value_is(next, GROUPS) ? 2 : 1;
