@@ -135,6 +135,14 @@ def groups_behind_slashes(count, node):
     count.expect("the teachers' copy of a timetable finds the groups by their rooms", not named(result) and
                  recorded(school)[1]["6А, Химия"] == {("1", "Климов"), ("2", "Цой")}, result)
 
+    school = School(node, TABLES)
+    rows = (1, "Цой", "11"), (1, "Климов", "12"), (2, "Климов", "12"), (2, "Цой", "11")
+    table = as_timetable(Lesson("6А", "Химия", "", *row) for row in rows)
+    result = load(school, table)
+    count.expect("teachers of one lesson in two rooms have groups", named(result) and recorded(school)[0]["6А, Химия"]
+                 == {("1", 1, "11"), ("1", 2, "11"), ("2", 1, "12"), ("2", 2, "12")}, result)
+    count.expect("  which a second load finds", load(school, table).recorded == 0)
+
     school = week("Химия / Химия")[0]
     table = as_teaching_load([Lesson("6А", "Химия", "", 0, teacher, "") for teacher in TEACHERS[:2]])
     keys = [note["key"] for note in school.load(table, "--dry-run").json["questions"]]
@@ -157,7 +165,7 @@ def groups_by_position(count, node):
                  named(result) == {"6А, Химия", "6А, Физика"}, result)
     count.expect("two equal cells with one room are named", result.has("warnings", "Музыка / Музыка"), result)
     count.expect("  but a few groups are usual", not result.has("warnings", "most lessons"), result)
-    result = week(*["КимАА/ Химия"] * 20)[1]
+    result = week(*["Ким/ Химия"] * 20)[1]
     count.expect("groups in most lessons are named", result.has("warnings", "most lessons"), result)
 
 
@@ -168,6 +176,9 @@ def names_of_subjects(count, node):
     asked = {note.get("about") or note["name"]: note for note in result.json["questions"]}
     count.expect("groups without a slash are asked about", cells[0] in asked and cells[1] not in asked, result)
     count.expect("a subject with brackets is found", asked["Иностранный язык финский"]["answer"] == cells[2], result)
+    other = school.load("День;Урок;6А\nПн;1;Химия практика\nПн;2;Химия\nПн;3;Русский язык\nПн;4;рус.\n", subjects="new")
+    count.expect("a new subject takes in no other that only begins its name",
+                 [note["answer"] for note in other.json["questions"]] == ["new"] * 3 + ["Русский язык"], other)
     offered = shlex.shlex(next(line for line in result.said.splitlines() if "$HOME" in line), posix=True)
     offered.whitespace_split = True
     count.expect("an offered answer is one word for a shell",

@@ -48,6 +48,7 @@ struct timetable_subject {
     uint64_t id; /* 0: its lessons are left out. */
     const char *name;
     struct timetable_subject *next;
+    bool is_new;
 };
 
 struct timetable_teacher {
@@ -93,7 +94,8 @@ struct timetable_lesson {
     const char *label;                       /* Of its group: "1", «мальчики», or "". */
     const struct timetable_page *page;       /* The last one that has got it. */
     size_t page_count;                       /* 0 only if a question is about it. */
-    bool is_in_other_group;                  /* Another page has its label. */
+    bool is_parallel; /* It has its label because another teacher has the class at the same time. */
+    bool is_in_other_group; /* Another page has its label. */
     /* An earlier lesson of its page and time, with which it has become one. May be NULL. */
     const struct timetable_lesson *joined;
 };
@@ -114,8 +116,9 @@ enum {
     TIMETABLE_LESSONS_OF_CLASS, /* (class, time) */
     TIMETABLE_LESSONS_OF_PAGE,  /* (page, time) */
     TIMETABLE_FIRST_COUNTED,    /* (class, subject) or (0, page): a lesson whose group is counted */
-    TIMETABLE_POST_ANSWER,      /* (key of the question) */
-    TIMETABLE_WARNED,           /* (name, text) */
+    TIMETABLE_PARALLEL_TEACHERS, /* (class, subject): timetable_teachers */
+    TIMETABLE_POST_ANSWER,       /* (key of the question) */
+    TIMETABLE_WARNED,            /* (name, text) */
 };
 
 struct timetable_load {

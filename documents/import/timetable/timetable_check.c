@@ -80,6 +80,10 @@ static const char *other_pupils_text(struct lists *l, const struct timetable_les
             "В файле группы, а в журнале одна страница: урок получит весь класс. Нажмите в "
             "нагрузке «Разделить на группы» и загрузите файл ещё раз");
     }
+    if (lesson->is_parallel) {
+        return SAY(l, "several teachers have it at once, so each of them has a group",
+            "Его ведут сразу несколько учителей: у каждого будет своя группа");
+    }
     if (lesson->is_in_other_group && !lesson->hour->is_group_counted) {
         return job_format(l,
             SAY(l, "by the teachers in the journal, the group %s of the file is '%s'",

@@ -56,7 +56,7 @@ static struct timetable_subject *learn_subject(
     while (*place != NULL && strcmp((*place)->name, name) < 0) {
         place = &(*place)->next;
     }
-    *subject = (struct timetable_subject){id, name, *place};
+    *subject = (struct timetable_subject){id, name, .next = *place};
     *place = subject;
     keep(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(name), subject);
     return subject;
@@ -160,9 +160,14 @@ static const char *const SYNONYMS[] = {
 };
 
 /* Whether each word of `shortened` begins the word of `whole` in its place: «рус. яз.», «англ».
- * With a hyphen it also ends that word: «лит-ра». Both are folded. */
-static bool is_shortened(const char *shortened, const char *whole)
+ * With a hyphen it also ends that word: «лит-ра». Both are folded. Within one file, «Химия» and
+ * «Химия практика» are two subjects. */
+static bool is_shortened(const char *shortened, const char *whole, bool is_of_file)
 {
+    const size_t length = strlen(shortened);
+    if (is_of_file && strncmp(shortened, whole, length) == 0 && whole[length] == ' ') {
+        return value_is(whole + length, "яз|язык");
+    }
     while (*shortened != '\0') {
         size_t size = strcspn(shortened, " .-/");
         size_t word = strcspn(whole, " ");
@@ -193,7 +198,7 @@ static const struct timetable_subject *likely_subject(
     size_t count = 0;
     (void)fold_name(text, folded);
     for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
-        bool fits = is_shortened(folded, fold_name(at->name, name));
+        bool fits = is_shortened(folded, fold_name(at->name, name), at->is_new);
         for (size_t i = 0; i < sizeof SYNONYMS / sizeof *SYNONYMS; i++) {
             fits = fits || (value_is(text, SYNONYMS[i]) && value_is(at->name, SYNONYMS[i]));
         }
@@ -226,7 +231,9 @@ static const struct timetable_subject *define_subject(
     defined->scale = ZHURNAL__V1__SCALE__SCALE_FIVE;
     defined->marked = defined->homework = true;
     (void)plan_add(l, item);
-    return learn_subject(load, defined->subject, hour->subject);
+    struct timetable_subject *subject = learn_subject(load, defined->subject, hour->subject);
+    subject->is_new = true;
+    return subject;
 }
 
 const struct timetable_subject *timetable_subject_of(

@@ -316,8 +316,8 @@ static bool follows_teacher(const struct timetable_load *load,
     if (found->by_teacher == NULL || other_group_on(load, found->by_teacher, lesson) != NULL) {
         return false;
     }
-    if (labelled == NULL) {
-        return found->unlabelled > 0;
+    if (labelled == NULL || lesson->is_parallel) {
+        return found->unlabelled > 0 || lesson->is_parallel;
     }
     return lesson->hour->is_group_counted ? labelled->teachers.count + labelled->named.count > 0
                                           : labelled->teachers.count > 0 &&
@@ -502,14 +502,60 @@ static bool name_lesson(
     return true;
 }
 
+/* Whether another teacher has the same class and subject at that time, in another room, and the
+ * file names no groups. A timetable of teachers writes groups so. */
+static bool is_parallel(const struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    const struct listed_hour *hour = lesson->hour;
+    const struct lookup_item *at = lookup_all(
+        &load->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, hour));
+    bool is = false;
+    for (unsigned i = 0; at != NULL && i < TIMETABLE_COMPARED_MAX; i++, at = at->next) {
+        const struct timetable_lesson *other = at->thing;
+        if (other->subject != lesson->subject ||
+            !timetable_share_week(other->hour->week, hour->week)) {
+            continue;
+        }
+        if (other->hour->group[0] != '\0' || other->teacher == NULL) {
+            return false;
+        }
+        is |= other->teacher != lesson->teacher && strcmp(other->hour->room, hour->room) != 0;
+    }
+    return is && lesson->teacher != NULL;
+}
+
+/* Such teachers number the groups, in the order in which the file has them. */
+static void label_by_teacher(struct timetable_load *load, struct timetable_lesson *lesson)
+{
+    const struct lookup_key key =
+        LOOKUP_KEY(TIMETABLE_PARALLEL_TEACHERS, lesson->class->id, lesson->subject->id);
+    struct timetable_teachers *all = lookup_first(&load->lookup, key);
+    if (all == NULL) {
+        all = job_array(load->l, 1, sizeof *all);
+        lookup_add(load->l, &load->lookup, key, all);
+    }
+    timetable_add_teacher(load->l, all, lesson->teacher);
+    size_t number = 1;
+    while (all->at[number - 1] != lesson->teacher) {
+        number++;
+    }
+    lesson->label = job_format(load->l, "%zu", number);
+    lesson->is_parallel = true;
+}
+
 void timetable_place_lessons(struct timetable_load *load)
 {
     const size_t count = load->list.count;
     struct timetable_lesson *lessons = job_array(load->l, count, sizeof *lessons);
     bool *waits = job_array(load->l, count, sizeof *waits);
     for (size_t i = 0; i < count; i++) {
-        waits[i] = name_lesson(load, &load->list.at[i], &lessons[i]) &&
-            !place_lesson(load, &lessons[i], true);
+        waits[i] = name_lesson(load, &load->list.at[i], &lessons[i]);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (waits[i] && is_parallel(load, &lessons[i])) {
+            label_by_teacher(load, &lessons[i]);
+        }
+        waits[i] = waits[i] && !place_lesson(load, &lessons[i], true);
     }
     for (size_t i = 0; i < count; i++) {
         if (waits[i]) {
