@@ -165,6 +165,11 @@ bool timetable_share_week(unsigned a, unsigned b);
 void timetable_check_lessons(struct timetable_load *load, const struct timetable_lesson *lessons);
 
 struct timetable_page *timetable_add_page(struct timetable_load *load, struct timetable_page model);
+/* Lists the page among those of the class in its subject. */
+void timetable_give_page(
+    struct timetable_load *load, struct timetable_page *page, const struct timetable_class *class);
+/* The first thing in load->lookup with the key (kind, a, 0), or NULL. */
+void *timetable_find(const struct timetable_load *load, uint32_t kind, uint64_t a);
 /* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */
 void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,
     const struct listed_hour *hour);

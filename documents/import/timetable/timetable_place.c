@@ -1,0 +1,409 @@
+/* Finds the page of the journal on which each lesson of a timetable stands. */
+#include "documents/import/timetable/timetable.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct lookup_item *pages_for(
+    const struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    return lookup_all(&load->lookup,
+        LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, lesson->class->id, lesson->subject->id));
+}
+
+/* A new group joins the division of the class's other groups in the subject. A new division has the
+ * id of its subject, so that all classes, loads and years share it. */
+static void form_group(
+    struct timetable_load *load, const struct timetable_lesson *lesson, struct timetable_page *page)
+{
+    page->group = plan_new_id(load->l);
+    page->group_name = job_format(
+        load->l, "%s, %s, группа %s", lesson->class->name, lesson->subject->name, lesson->label);
+    page->division = lesson->subject->id;
+    page->division_name = lesson->subject->name;
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        const struct timetable_page *other = at->thing;
+        if (other->group != 0) {
+            page->division = other->division;
+            page->division_name = other->division_name;
+        }
+    }
+}
+
+static struct timetable_page *open_page(
+    struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    struct lists *l = load->l;
+    const char *owner = lesson->label[0] == '\0'
+        ? lesson->class->name
+        : job_format(l, "%s группа %s", lesson->class->name, lesson->label);
+    struct timetable_page *page = timetable_add_page(load,
+        (struct timetable_page){.id = plan_new_id(l),
+            .subject = lesson->subject->id,
+            .name = job_format(l, "%s, %s", owner, lesson->subject->name),
+            .group_name = "",
+            .is_new = true});
+    if (lesson->label[0] != '\0') {
+        form_group(load, lesson, page);
+    }
+    timetable_give_page(load, page, lesson->class);
+    return page;
+}
+
+/* The end of the group's name. Classes and the division stand before it, and may have digits too.
+ */
+static const char *label_of(const struct timetable_page *page)
+{
+    const char *comma = page->division != 0 ? strrchr(page->group_name, ',') : NULL;
+    return comma != NULL ? comma : page->group_name + strcspn(page->group_name, " ,-");
+}
+
+/* The pages of the lesson's class and subject that may be meant. */
+struct candidates {
+    struct timetable_page *of_class, *of_group, *by_label, *by_teacher;
+    size_t groups, taught;
+    size_t
+        unlabelled; /* Groups of the journal whose names do not tell which of the file they are. */
+};
+
+static struct candidates find_candidates(
+    const struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    struct candidates found = {0};
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        struct timetable_page *page = at->thing;
+        const char *rest = label_of(page);
+        if (page->group == 0) {
+            found.of_class = page;
+            continue;
+        }
+        found.groups++;
+        found.of_group = page;
+        found.unlabelled += !page->is_new && strpbrk(rest, "0123456789") == NULL;
+        if (lesson->label[0] != '\0' && value_has(rest, lesson->label)) {
+            found.by_label = page;
+        }
+        if (timetable_has_teacher(
+                page->teachers.count == 0 ? &page->named : &page->teachers, lesson->teacher)) {
+            found.by_teacher = page;
+            found.taught++;
+        }
+    }
+    found.by_teacher = found.taught == 1 ? found.by_teacher : NULL;
+    return found;
+}
+
+/* Returns NULL while the question is open. */
+static struct timetable_page *ask_group(
+    struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    static struct timetable_page unanswered;
+    struct lists *l = load->l;
+    const char *name = job_format(l, SAY(l, "%s, %s, group %s", "%s, %s, группа %s"),
+        lesson->class->name, lesson->subject->name, lesson->label);
+    struct timetable_page *page = timetable_find(load, TIMETABLE_PAGE_BY_LABEL, lookup_name(name));
+    if (page != NULL) {
+        return page != &unanswered ? page : NULL;
+    }
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, lesson->hour->place, "%s",
+        SAY(l, "which group of the journal is this?", "Какая это группа в журнале?"));
+    note->name = name;
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        const struct timetable_page *other = at->thing;
+        if (!other->is_new) {
+            job_choice(l, note, job_format(l, "%" PRIu64, other->id), other->name);
+        }
+    }
+    job_choice(l, note, "new", SAY(l, "a new group", "Новая группа"));
+    const char *answer = job_ask(l, note, job_key(l, "group", NOWHERE, name), NULL);
+    page = strcmp(answer, "new") == 0
+        ? open_page(load, lesson)
+        : timetable_find(load, TIMETABLE_PAGE_BY_ID, strtoull(answer, NULL, 0));
+    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_LABEL, lookup_name(name), 0),
+        page != NULL ? page : &unanswered);
+    return page;
+}
+
+/* The lesson that the page has at the time of this hour, or NULL. */
+static const struct timetable_lesson *lesson_on(const struct timetable_load *load,
+    const struct timetable_page *page, const struct listed_hour *hour)
+{
+    LOOKUP_EACH (at,
+        lookup_all(&load->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour))) {
+        const struct timetable_lesson *other = at->thing;
+        if (timetable_share_week(other->hour->week, hour->week)) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
+/* The same, but only a lesson of another group with another teacher. */
+static const struct timetable_lesson *other_group_on(const struct timetable_load *load,
+    const struct timetable_page *page, const struct timetable_lesson *lesson)
+{
+    const struct timetable_lesson *other = lesson_on(load, page, lesson->hour);
+    return other != NULL && other->teacher != lesson->teacher &&
+            strcmp(other->label, lesson->label) != 0
+        ? other
+        : NULL;
+}
+
+/* The teacher tells more than a position within a cell, and the journal may number its groups
+ * otherwise than the file. But one teacher may have both groups. */
+static bool follows_teacher(const struct timetable_load *load,
+    const struct timetable_lesson *lesson, const struct candidates *found)
+{
+    const struct timetable_page *labelled = found->by_label;
+    if (found->by_teacher == NULL || other_group_on(load, found->by_teacher, lesson) != NULL) {
+        return false;
+    }
+    if (labelled == NULL || lesson->is_parallel) {
+        return found->unlabelled > 0 || lesson->is_parallel;
+    }
+    return lesson->hour->is_group_counted ? labelled->teachers.count + labelled->named.count > 0
+                                          : labelled->teachers.count > 0 &&
+            timetable_has_teacher(&found->by_teacher->teachers, lesson->teacher);
+}
+
+static struct timetable_page *page_of_group(struct timetable_load *load,
+    const struct timetable_lesson *lesson, const struct candidates *found)
+{
+    if (follows_teacher(load, lesson, found)) {
+        return found->by_teacher;
+    }
+    if (found->by_label != NULL) {
+        /* A lesson that has followed its teacher to this page has left its own page free. */
+        const struct timetable_lesson *other = other_group_on(load, found->by_label, lesson);
+        struct timetable_page *left = other != NULL ? find_candidates(load, other).by_label : NULL;
+        return left != NULL ? left : found->by_label;
+    }
+    if (found->groups == 0 && found->of_class != NULL && !found->of_class->is_new) {
+        return found->of_class;
+    }
+    return found->unlabelled > 0 ? ask_group(load, lesson) : open_page(load, lesson);
+}
+
+void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,
+    const struct listed_hour *hour)
+{
+    if (page->listed == NULL) {
+        page->listed = JOB_MESSAGE(l, timetable_set);
+        page->listed->page = page->id;
+        page->place = place;
+    }
+    Zhurnal__V1__TimetableSet *set = page->listed;
+    if (hour != NULL) {
+        set->hours =
+            job_grow(l, (void *)set->hours, set->n_hours, sizeof *set->hours, &page->listed_room);
+        Zhurnal__V1__TimetableHour *added = set->hours[set->n_hours++] =
+            JOB_MESSAGE(l, timetable_hour);
+        added->weekday = hour->weekday;
+        added->slot = hour->slot;
+        added->week = hour->week;
+        added->room = plan_text(hour->room);
+    }
+}
+
+/* A workbook may have a lesson twice: among those of its class, and of its teacher. */
+static void add_lesson(
+    struct timetable_load *load, struct timetable_page *page, struct timetable_lesson *lesson)
+{
+    const struct listed_hour *hour = lesson->hour;
+    lesson->page = page;
+    lesson->page_count++;
+    if (hour->is_of_load) {
+        page->place = page->is_in_load || page->listed != NULL ? page->place : hour->place;
+        page->is_in_load = true;
+        return;
+    }
+    for (size_t i = 0; page->listed != NULL && i < page->listed->n_hours; i++) {
+        Zhurnal__V1__TimetableHour *other = page->listed->hours[i];
+        if (other->weekday == hour->weekday && other->slot == hour->slot &&
+            timetable_share_week(other->week, hour->week)) {
+            other->week = other->week == hour->week ? other->week : 0;
+            lesson->joined = lesson_on(load, page, hour);
+            return;
+        }
+    }
+    lookup_add(load->l, &load->lookup,
+        timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour), lesson);
+    timetable_list_hour(load->l, page, hour->place, hour);
+}
+
+/* A teaching load often names the teachers of a divided class without their groups. Returns the
+ * name of a group, "all" or "none". */
+static const char *ask_post(struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    struct lists *l = load->l;
+    const char *name = job_format(l, "%s, %s", lesson->class->name, lesson->subject->name);
+    const char *key =
+        job_key(l, "post", NOWHERE, job_format(l, "%s|%s", name, lesson->teacher->name));
+    const char *answer = timetable_find(load, TIMETABLE_POST_ANSWER, lookup_text(key));
+    if (answer != NULL) {
+        return answer;
+    }
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, lesson->hour->place,
+        SAY(l, "which group does %s teach?", "Какую группу ведёт %s?"), lesson->teacher->name);
+    note->name = name;
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        const struct timetable_page *page = at->thing;
+        job_choice(l, note, page->group_name, page->group_name);
+    }
+    job_choice(l, note, "all", SAY(l, "all groups", "Все группы"));
+    job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
+    answer = job_ask(l, note, key, "none");
+    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_POST_ANSWER, lookup_text(key), 0), answer);
+    return answer;
+}
+
+/* The file does not divide the class, but the journal does. */
+static void add_to_groups(
+    struct timetable_load *load, struct timetable_lesson *lesson, const struct candidates *found)
+{
+    const bool is_asked = lesson->hour->is_of_load && lesson->teacher != NULL &&
+        lesson->teacher->id != 0 && found->taught == 0;
+    const char *answer = is_asked ? ask_post(load, lesson) : "none";
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        struct timetable_page *page = at->thing;
+        add_lesson(load, page, lesson);
+        if (strcmp(answer, "all") == 0 || strcmp(answer, page->group_name) == 0) {
+            timetable_add_teacher(load->l, &page->named, lesson->teacher);
+        }
+    }
+}
+
+/* The sheet of teachers may repeat that of classes without the groups. Returns the only page that
+ * has this lesson already, in the same room, or NULL. */
+static struct timetable_page *page_of_original(
+    const struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    struct timetable_page *page = NULL;
+    size_t count = 0;
+    LOOKUP_EACH (at, pages_for(load, lesson)) {
+        const struct timetable_lesson *other = lesson_on(load, at->thing, lesson->hour);
+        if (other != NULL && other->hour->room[0] != '\0' &&
+            strcmp(other->hour->room, lesson->hour->room) == 0 && lesson->teacher != NULL &&
+            (other->teacher == NULL || other->teacher == lesson->teacher)) {
+            page = at->thing;
+            count++;
+        }
+    }
+    return count == 1 ? page : NULL;
+}
+
+/* Returns false if the lesson must wait until the file has formed all groups. */
+static bool place_lesson(
+    struct timetable_load *load, struct timetable_lesson *lesson, bool may_wait)
+{
+    const struct candidates found = find_candidates(load, lesson);
+    struct timetable_page *original = page_of_original(load, lesson);
+    struct timetable_page *page = found.of_class;
+    if (lesson->label[0] != '\0') {
+        page = page_of_group(load, lesson, &found);
+    } else if (original != NULL) {
+        page = original;
+    } else if (page == NULL && found.groups == 0) {
+        page = open_page(load, lesson);
+    } else if (found.by_teacher != NULL &&
+        (page == NULL || !timetable_has_teacher(&page->teachers, lesson->teacher))) {
+        page = found.by_teacher;
+    } else if (page == NULL && found.groups == 1 && !found.of_group->is_new) {
+        page = found.of_group;
+    } else if (page == NULL && may_wait) {
+        return false;
+    } else if (page == NULL && found.groups == 1) {
+        page = open_page(load, lesson); /* One group is not the whole class. */
+    } else if (page == NULL) {
+        add_to_groups(load, lesson, &found);
+    }
+    if (page != NULL) {
+        lesson->is_in_other_group = found.by_label != NULL && page != found.by_label;
+        add_lesson(load, page, lesson);
+        timetable_add_teacher(load->l, &page->named, lesson->teacher);
+    }
+    return true;
+}
+
+/* Returns false if an answer leaves out its class or its subject, or is still missing. */
+static bool name_lesson(
+    struct timetable_load *load, struct listed_hour *hour, struct timetable_lesson *lesson)
+{
+    *lesson = (struct timetable_lesson){.hour = hour, .class = timetable_class_of(load, hour)};
+    lesson->subject = lesson->class->id != 0 ? timetable_subject_of(load, hour) : NULL;
+    if (lesson->subject == NULL || lesson->subject->id == 0) {
+        return false;
+    }
+    const char *digits = strpbrk(hour->group, "0123456789");
+    lesson->label = digits == NULL || hour->has_own_group
+        ? hour->group
+        : job_format(load->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
+    lesson->teacher = timetable_teacher_of(load, hour, lesson->subject);
+    lookup_add(load->l, &load->lookup,
+        timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, hour), lesson);
+    return true;
+}
+
+/* Whether another teacher has the same class and subject at that time, in another room, and the
+ * file names no groups. A timetable of teachers writes groups so. */
+static bool is_parallel(const struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    const struct listed_hour *hour = lesson->hour;
+    const struct lookup_item *at = lookup_all(
+        &load->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, hour));
+    bool is = false;
+    for (unsigned i = 0; at != NULL && i < TIMETABLE_COMPARED_MAX; i++, at = at->next) {
+        const struct timetable_lesson *other = at->thing;
+        if (other->subject != lesson->subject ||
+            !timetable_share_week(other->hour->week, hour->week)) {
+            continue;
+        }
+        if (other->hour->group[0] != '\0' || other->teacher == NULL) {
+            return false;
+        }
+        is |= other->teacher != lesson->teacher && strcmp(other->hour->room, hour->room) != 0;
+    }
+    return is && lesson->teacher != NULL;
+}
+
+/* Such teachers number the groups, in the order in which the file has them. */
+static void label_by_teacher(struct timetable_load *load, struct timetable_lesson *lesson)
+{
+    const struct lookup_key key =
+        LOOKUP_KEY(TIMETABLE_PARALLEL_TEACHERS, lesson->class->id, lesson->subject->id);
+    struct timetable_teachers *all = lookup_first(&load->lookup, key);
+    if (all == NULL) {
+        all = job_array(load->l, 1, sizeof *all);
+        lookup_add(load->l, &load->lookup, key, all);
+    }
+    timetable_add_teacher(load->l, all, lesson->teacher);
+    size_t number = 1;
+    while (all->at[number - 1] != lesson->teacher) {
+        number++;
+    }
+    lesson->label = job_format(load->l, "%zu", number);
+    lesson->is_parallel = true;
+}
+
+void timetable_place_lessons(struct timetable_load *load)
+{
+    const size_t count = load->list.count;
+    struct timetable_lesson *lessons = job_array(load->l, count, sizeof *lessons);
+    bool *waits = job_array(load->l, count, sizeof *waits);
+    for (size_t i = 0; i < count; i++) {
+        waits[i] = name_lesson(load, &load->list.at[i], &lessons[i]);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (waits[i] && is_parallel(load, &lessons[i])) {
+            label_by_teacher(load, &lessons[i]);
+        }
+        waits[i] = waits[i] && !place_lesson(load, &lessons[i], true);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (waits[i]) {
+            (void)place_lesson(load, &lessons[i], false);
+        }
+    }
+    timetable_check_lessons(load, lessons);
+}
