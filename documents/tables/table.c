@@ -302,9 +302,6 @@ void table_propose(
     }
     for (size_t row = table->begin; row < table->end; row++) {
         const bool is_data = table->kinds[row] == TABLE_DATA;
-        if (is_data) {
-            report_row(table, row, notes);
-        }
         for (size_t at = 0; at < sheet->width && (is_data || table->kinds[row] == TABLE_HEADER);
              at++) {
             const int field = table->fields[at];

@@ -212,6 +212,20 @@ static void a_band_above_a_header_holds_for_its_table(void **state)
         "5Б 1.1 Труд Ким Вик.Вл|\n5Б 2.1 Хор Цой И. Л.|\n5Б 2.2 ИЗО Ли А. А.|\n");
 }
 
+static void hidden_rows_that_are_read_are_named(void **state)
+{
+    static struct timetable_list list;
+    (void)state;
+    open_file("День;Урок;5А;5Б\nПн;1;Химия\n;2;Труд\n;3;Химия\n;4;Труд\n;5;Химия\n;6\n", "");
+    for (size_t row = 1; row < book.sheets->row_count; row++) {
+        book.sheets->rows[row].is_hidden = row != 3 && row != 5;
+    }
+    timetable_list_read(&list, book.sheets, &(struct timetable_options){.finder = options}, &notes);
+    assert_said(NOTE_WARNING, "rows 2 to 3 are hidden");
+    assert_said(NOTE_WARNING, ":5: the row is hidden");
+    assert_int_equal(notes.counts[NOTE_WARNING], 2);
+}
+
 static void a_time_is_no_room(void **state)
 {
     (void)state;
@@ -686,6 +700,7 @@ int main(void)
         TEST_WITH_FIXTURE(one_heading_among_empty_cells_holds_for_them),
         TEST_WITH_FIXTURE(no_value_goes_to_the_heading_beside_its_own),
         TEST_WITH_FIXTURE(a_band_above_a_header_holds_for_its_table),
+        TEST_WITH_FIXTURE(hidden_rows_that_are_read_are_named),
         TEST_WITH_FIXTURE(a_time_is_no_room),
         TEST_WITH_FIXTURE(a_row_without_a_number_is_named),
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),

@@ -202,6 +202,36 @@ static bool has_table(const struct sheet *sheet)
     return has;
 }
 
+static bool has_used_value(const struct sheet *sheet, size_t row)
+{
+    bool has = false;
+    for (size_t column = 0; column < sheet->rows[row].count; column++) {
+        has |= is_value(sheet, row, column) && markup_cell(sheet, row, column)->state == VALUE_USED;
+    }
+    return has;
+}
+
+static void warn_of_hidden_rows(const struct sheet *sheet, struct notes *notes)
+{
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        const size_t first = row;
+        bool is_read = false;
+        for (; row < sheet->row_count && sheet->rows[row].is_hidden; row++) {
+            is_read |= has_used_value(sheet, row);
+        }
+        if (is_read) {
+            notes_add(notes, NOTE_WARNING, sheet_place(sheet, first, SHEET_WHOLE), "%s",
+                first + 1 == row
+                    ? NOTES_IN(
+                          notes, "the row is hidden, but it is read", "Строка скрыта, но прочитана")
+                    : notes_format(notes,
+                          NOTES_IN(notes, "rows %u to %u are hidden, but they are read",
+                              "Строки %u–%u скрыты, но прочитаны"),
+                          sheet->rows[first].number, sheet->rows[row - 1].number));
+        }
+    }
+}
+
 void markup_name_unread(const struct sheet *sheet, struct notes *notes)
 {
     if (sheet->row_count == 0 || sheet->rows->markup == NULL) {
@@ -216,6 +246,7 @@ void markup_name_unread(const struct sheet *sheet, struct notes *notes)
                 "них"));
         return;
     }
+    warn_of_hidden_rows(sheet, notes);
     struct unread_run *runs = arena_alloc(notes->arena, (sheet->width + 1) * sizeof *runs);
     for (size_t row = 0; runs != NULL && row < sheet->row_count; row++) {
         if (is_row_unread(sheet, row, notes)) {
