@@ -240,6 +240,22 @@ static bool has_empty_corner(
         kind->heading_of(kind->arg, name).sense <= HEADING_TEXT;
 }
 
+/* In «Вторник | | 5А | 5Б» the day names the whole grid, and the values begin with the classes. */
+static size_t margin_of(
+    const struct table_kind *kind, const struct sheet *sheet, size_t row, const struct census *c)
+{
+    if (c->opening != HEADING_AXIS || c->axis < 2) {
+        return c->margin;
+    }
+    size_t next = c->margin + 1;
+    while (heading_at(kind, sheet, row, next).sense != HEADING_AXIS) {
+        next++;
+    }
+    const bool is_corner =
+        heading_at(kind, sheet, row, c->margin).field != heading_at(kind, sheet, row, next).field;
+    return is_corner ? next : c->margin;
+}
+
 static bool heads_grid(struct header *header, const struct table_kind *kind, size_t row)
 {
     const struct sheet *sheet = header->sheet;
@@ -261,7 +277,7 @@ static bool heads_grid(struct header *header, const struct table_kind *kind, siz
         (2 * others <= c.values || (c.named > 0 && c.plain == 0 && others <= 2 * c.values));
     if (has_axis || (c.opening == HEADING_MARGIN && c.opens_with_fields && !is_caption)) {
         set_main(header, row, c.first + is_sign_of_numbers(text));
-        header->margin = c.margin;
+        header->margin = margin_of(kind, sheet, row, &c);
         header->has_key = false;
         return true;
     }

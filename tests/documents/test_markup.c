@@ -226,6 +226,14 @@ static void hidden_rows_that_are_read_are_named(void **state)
     assert_int_equal(notes.counts[NOTE_WARNING], 2);
 }
 
+static void a_day_in_the_corner_heads_no_column(void **state)
+{
+    static const char want[] = "5А 2.1 Химия|\n5А 2.2 Труд|\n5Б 2.1 Труд|\n";
+    (void)state;
+    assert_string_equal(lessons("Вторник;;5А;5Б\n;1;Химия;Труд\n;2;Труд\n", ""), want);
+    assert_string_equal(lessons(";Вторник;Урок;5А;5Б\n;;1;Химия;Труд\n;;2;Труд\n", ""), want);
+}
+
 static void a_time_is_no_room(void **state)
 {
     (void)state;
@@ -701,6 +709,7 @@ int main(void)
         TEST_WITH_FIXTURE(no_value_goes_to_the_heading_beside_its_own),
         TEST_WITH_FIXTURE(a_band_above_a_header_holds_for_its_table),
         TEST_WITH_FIXTURE(hidden_rows_that_are_read_are_named),
+        TEST_WITH_FIXTURE(a_day_in_the_corner_heads_no_column),
         TEST_WITH_FIXTURE(a_time_is_no_room),
         TEST_WITH_FIXTURE(a_row_without_a_number_is_named),
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),

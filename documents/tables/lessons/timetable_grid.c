@@ -285,8 +285,9 @@ static markup_role role_in_header(const char *text, const struct census *census)
     return is_number && census->of[OF_CLASSES] == 0 ? AS_SLOT : AS_NONE;
 }
 
-static void propose_header(struct grid *grid, size_t row, bool is_first_row)
+static void propose_header(struct grid *grid, const struct header *header, size_t row)
 {
+    const bool is_first_row = row == header->begin;
     const struct census census = count_cells(grid->sheet, row);
     struct grid_column named = {0};
     enum column_role before = COLUMN_MARGIN;
@@ -300,7 +301,7 @@ static void propose_header(struct grid *grid, size_t row, bool is_first_row)
         }
         grid->has_class |= own == AS_CLASS;
         /* The corner of a grid for one day or for one class may name it. */
-        if (i == 0 &&
+        if ((i == 0 || (i == header->corner && i < header->margin)) &&
             ((own == AS_WEEKDAY && census.of[OF_WEEKDAYS] == 1) ||
                 (own == AS_CLASS && census.of[OF_CLASSES] == 1))) {
             markup_set(grid->sheet, row, i, own);
@@ -548,7 +549,7 @@ static void propose(void *arg, const struct found_table *found)
     grid->sheet = found->sheet;
     grid->has_class = false;
     for (size_t row = found->head->begin; row < found->head->end; row++) {
-        propose_header(grid, row, row == found->head->begin);
+        propose_header(grid, found->head, row);
     }
     for (size_t i = 0; i < grid->sheet->width; i++) {
         struct grid_column *column = &grid->columns[i];
