@@ -54,6 +54,14 @@ static bool set_letter(struct class_title *title, const char *first, const char 
         sizeof title->letter - used;
 }
 
+/* The last word of «1 класс Педагог» says what a column holds, and is no letter of the class. */
+static bool names_column(const char *word, const char *rest)
+{
+    return rest[strspn(rest, ".) ")] == '\0' &&
+        value_is(word,
+            "урок|предмет|учитель|педагог|преподаватель|тьютор|кабинет|каб|комната|аудитория");
+}
+
 bool value_class(const char *text, struct class_title *title)
 {
     char words[4][VALUE_WORD_SIZE] = {"", "", "", ""};
@@ -68,7 +76,9 @@ bool value_class(const char *text, struct class_title *title)
         const char *at = text;
         while (count < 4 && value_next_word(&at, words[count])) {
             bool is_filler = value_is(words[count], CLASS_WORDS "|ый|ой|ий|го") ||
-                (count == 1 && strcmp(words[1], "й") == 0);
+                (count == 1 && strcmp(words[1], "й") == 0) ||
+                (count > 0 && names_column(words[count], at) &&
+                    (count > 1 || value_has(text, CLASS_WORDS)));
             words[count][0] = (char)(is_filler ? '\0' : words[count][0]);
             count += !is_filler;
         }

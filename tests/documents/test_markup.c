@@ -234,6 +234,16 @@ static void a_day_in_the_corner_heads_no_column(void **state)
     assert_string_equal(lessons(";Вторник;Урок;5А;5Б\n;;1;Химия;Труд\n;;2;Труд\n", ""), want);
 }
 
+static void neighbouring_headings_of_one_class_make_one_lesson(void **state)
+{
+    static const char text[] =
+        "День;Урок;1 класс Урок;1 класс Педагог;2Б предмет;2Б учитель\nПн;1;Чтение;Ким;Труд;Цой\n";
+    (void)state;
+    assert_string_equal(
+        lessons(text, "all=none C1:F1=class A2=weekday B2=lesson C2:F2=value B1-each=teacher "),
+        "1 1.1 Чтение Ким|\n2Б 1.1 Труд Цой|\n");
+}
+
 static void a_time_is_no_room(void **state)
 {
     (void)state;
@@ -710,6 +720,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_band_above_a_header_holds_for_its_table),
         TEST_WITH_FIXTURE(hidden_rows_that_are_read_are_named),
         TEST_WITH_FIXTURE(a_day_in_the_corner_heads_no_column),
+        TEST_WITH_FIXTURE(neighbouring_headings_of_one_class_make_one_lesson),
         TEST_WITH_FIXTURE(a_time_is_no_room),
         TEST_WITH_FIXTURE(a_row_without_a_number_is_named),
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),

@@ -8,6 +8,18 @@ static bool places_values(const struct sheet *sheet, size_t row, size_t column)
         sheet_text(sheet, row, column)[0] != '\0';
 }
 
+/* «1 класс Урок | 1 класс Педагог» head one lesson. */
+static bool repeats_class(const struct sheet *sheet, size_t row, size_t column)
+{
+    struct class_title own;
+    struct class_title left;
+    return markup_role_at(sheet, row, column) == AS_CLASS &&
+        markup_role_at(sheet, row, column - 1) == AS_CLASS &&
+        value_class_cell(sheet_text(sheet, row, column), &own) &&
+        value_class_cell(sheet_text(sheet, row, column - 1), &left) && own.grade == left.grade &&
+        strcmp(own.letter, left.letter) == 0;
+}
+
 /* The first column with a value, or 0. */
 static size_t first_value(const struct sheet *sheet)
 {
@@ -65,8 +77,8 @@ void lesson_cells_number(const struct header *header)
             markup_cell(sheet, row, column)->within = 0;
             if (is_header) {
                 edges.tops[column] = 0;
-                edges.begins[column] =
-                    (edges.begins[column] && !follows_data) || places_values(sheet, row, column);
+                edges.begins[column] = (edges.begins[column] && !follows_data) ||
+                    (places_values(sheet, row, column) && !repeats_class(sheet, row, column));
             }
         }
         follows_data &= !is_header;
