@@ -244,6 +244,16 @@ static void neighbouring_headings_of_one_class_make_one_lesson(void **state)
         "1 1.1 Чтение Ким|\n2Б 1.1 Труд Цой|\n");
 }
 
+static void a_range_to_the_last_class_reaches_it_on_each_page(void **state)
+{
+    static const char text[] =
+        "День;Урок;5А;5Б\nПн;1;Химия;Труд\nДень;Урок;6А;6Б;6В\nПн;1;;;Химия;черновик\n";
+    (void)state;
+    assert_string_equal(
+        lessons(text, "all=none C1:D1-like=class C2:D2-like=value A:A=weekday B:B=lesson "),
+        "5А 1.1 Химия|\n5Б 1.1 Труд|\n6В 1.1 Химия|\n");
+}
+
 static void a_time_is_no_room(void **state)
 {
     (void)state;
@@ -721,6 +731,7 @@ int main(void)
         TEST_WITH_FIXTURE(hidden_rows_that_are_read_are_named),
         TEST_WITH_FIXTURE(a_day_in_the_corner_heads_no_column),
         TEST_WITH_FIXTURE(neighbouring_headings_of_one_class_make_one_lesson),
+        TEST_WITH_FIXTURE(a_range_to_the_last_class_reaches_it_on_each_page),
         TEST_WITH_FIXTURE(a_time_is_no_room),
         TEST_WITH_FIXTURE(a_row_without_a_number_is_named),
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),

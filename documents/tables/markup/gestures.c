@@ -404,9 +404,13 @@ static struct range columns_on_page(
         tail--;
     }
     if (tail == width) {
-        const bool is_to_edge = range.left < range.right && range.right == source->width &&
-            gesture->role != AS_NONE && sheet->width > source->width;
-        range.right = is_to_edge ? sheet->width : range.right;
+        /* Notes may stand beside a page, so its last heading is an edge too. */
+        const uint32_t edge = range.right == source->width ? sheet->width
+            : range.right == own_width                     ? width
+                                                           : 0;
+        if (range.left < range.right && range.right < edge && gesture->role != AS_NONE) {
+            range.right = edge;
+        }
         return range;
     }
     /* Days may end alike too. A range that takes them all does so on the longer page as well. */
