@@ -254,6 +254,16 @@ static void a_range_to_the_last_class_reaches_it_on_each_page(void **state)
         "5А 1.1 Химия|\n5Б 1.1 Труд|\n6В 1.1 Химия|\n");
 }
 
+static void a_heading_may_be_marked_before_or_after_the_values_beside_it(void **state)
+{
+    static const char text[] = ";;Пн\n;;1;2\nХимия;Ким А. А.;5А\n;Цой И. Л.;;5Б\n";
+    static const char head[] = "all=none C1=weekday C2:D2=lesson B3:B=teacher ";
+    static const char want[] = "5А 1.1 Химия Ким А. А.|\n5Б 1.2 Химия Цой И. Л.|\n";
+    (void)state;
+    assert_string_equal(lessons(text, TEXT("%sC3:=value A3=subject ", head)), want);
+    assert_string_equal(lessons(text, TEXT("%sA3=subject C3:=value ", head)), want);
+}
+
 static void a_time_is_no_room(void **state)
 {
     (void)state;
@@ -732,6 +742,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_day_in_the_corner_heads_no_column),
         TEST_WITH_FIXTURE(neighbouring_headings_of_one_class_make_one_lesson),
         TEST_WITH_FIXTURE(a_range_to_the_last_class_reaches_it_on_each_page),
+        TEST_WITH_FIXTURE(a_heading_may_be_marked_before_or_after_the_values_beside_it),
         TEST_WITH_FIXTURE(a_time_is_no_room),
         TEST_WITH_FIXTURE(a_row_without_a_number_is_named),
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),

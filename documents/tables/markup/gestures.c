@@ -128,6 +128,18 @@ static bool is_within_class(const struct marking *m, size_t row)
         !m->sheet->rows[row].markup->is_corrected;
 }
 
+/* A heading that is marked before the values beside it makes its row a header, until they come. */
+static bool awaits_values(const struct marking *m, size_t row)
+{
+    bool awaits = m->header->kinds[row] == TABLE_HEADER && m->sheet->rows[row].markup->is_corrected;
+    for (size_t column = m->left; column < m->sheet->width && awaits; column++) {
+        const struct markup_cell *cell = markup_cell(m->sheet, row, column);
+        awaits = column < m->right ? cell->role == AS_NONE && !cell->is_pointed
+                                   : !markup_is_axis(cell->role);
+    }
+    return awaits && filled_within(m, row, &(const char *){NULL}) > 0;
+}
+
 /* Columns run through headers and captions, and past the rows that a guesser has set apart. */
 static bool passes_over(const struct marking *m, size_t row)
 {
@@ -136,7 +148,8 @@ static bool passes_over(const struct marking *m, size_t row)
     const bool is_blank =
         kind == TABLE_OTHER && m->header->lines == 0 && !m->sheet->rows[row].markup->is_corrected;
     return m->is_open && kind != TABLE_DATA && !is_blank &&
-        !(m->role == AS_VALUE && (is_unread_lesson(m, row) || is_within_class(m, row))) &&
+        !(m->role == AS_VALUE &&
+            (is_unread_lesson(m, row) || is_within_class(m, row) || awaits_values(m, row))) &&
         !(is_caption && row >= m->header->end && m->role == AS_VALUE &&
             !m->sheet->rows[row].markup->is_corrected &&
             filled_within(m, row, &(const char *){NULL}) > 1);
@@ -157,8 +170,10 @@ static void follow_neighbour(const struct marking *m, size_t row)
             : has_other                    ? markup_role_at(sheet, other, column)
                                            : AS_NONE;
         const bool is_outside = column < m->left || column >= m->right;
-        if (is_whole_row || (is_outside && kinds[row] != TABLE_OTHER) ||
-            (is_outside && markup_role_at(sheet, row, column) == AS_NONE)) {
+        const struct markup_cell *cell = markup_cell(sheet, row, column);
+        const bool is_kept = kinds[row] == TABLE_OTHER ? cell->role != AS_NONE
+                                                       : cell->is_pointed && cell->role >= AS_CLASS;
+        if (is_whole_row || (is_outside && !is_kept)) {
             const bool is_empty_heading =
                 markup_is_axis(role) && sheet_spread(sheet, row, column)[0] == '\0';
             markup_set(sheet, row, column, is_empty_heading ? AS_NONE : role);
