@@ -118,6 +118,48 @@ static void test_what_a_cell_says(void **state)
     }
 }
 
+static void test_what_a_cell_of_a_teacher_says(void **state)
+{
+    (void)state;
+    static const char both[] = "8А 1.1.0|Труд|Цой И. Л.||\n8Б 1.1.0|Труд|Цой И. Л.||\n";
+    static const char *const cases[][2] = {
+        {"8А, 8Б", both},
+        {"8 а,б", both},
+        {"8 б/а", both},
+        {"8аб", both},
+        {"8 Ч,Ш (дер)", "8Ч 1.1.0|Труд (дер)|Цой И. Л.||\n8Ш 1.1.0|Труд (дер)|Цой И. Л.||\n"},
+        {"8А (3D)", "8А 1.1.0|Труд (3D)|Цой И. Л.||\n"},
+        {"8А (14)", "8А 1.1.0|Труд|Цой И. Л.|14|\n"},
+        {"8А (Физика)", "8А 1.1.0|Физика|Цой И. Л.||\n"},
+        {"8А, с/з", "8А 1.1.0|Труд|Цой И. Л.|с/з|\n"},
+        {"8а-в", ""},
+        {"8а-в Химия", ""},
+        {"8 А Б В", ""},
+        {"8А и 8Б", ""},
+        {"8А Химия / 9Б Физика", ""},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_string_equal(read_file(notes_format(&notes,
+                                "Учитель\tПредмет\tПн\t\tВт\n\t\t1\t2\t1\t2\nЦой И. "
+                                "Л.\tТруд\t%s\nКим А. А.\tИЗО\t\t9В\n",
+                                cases[i][0])),
+            notes_format(&notes, "%s9В 1.2.0|ИЗО|Ким А. А.||\n", cases[i][1]));
+        if (cases[i][1][0] == '\0') {
+            assert_noted(NOTE_WARNING, 3, "не прочитано");
+        }
+    }
+}
+
+static void test_a_lone_teacher_continues_only_the_lesson_right_above(void **state)
+{
+    (void)state;
+    assert_string_equal(
+        read_file("День;Урок;5А;5Б\nПн;1;Химия 14;Труд\n;2;Цой И. Л.;\n;3;Ким А. А.;Ким А. А.\n"),
+        "5А 1.1.0|Химия|Цой И. Л.|14|\n5А 1.2.0|Химия|Цой И. Л.|14|\n5Б 1.1.0|Труд|||\n");
+    assert_noted(NOTE_WARNING, 3, "сдвоенный урок");
+    assert_noted(NOTE_NOT_READ, 4, "непонятно");
+}
+
 /* Some of these words, each once, in any order and with any signs between them. */
 static const char *random_text(const char *const *words, size_t count, unsigned seed)
 {
@@ -826,6 +868,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(test_what_a_cell_says),
+        TEST_WITH_FIXTURE(test_what_a_cell_of_a_teacher_says),
+        TEST_WITH_FIXTURE(test_a_lone_teacher_continues_only_the_lesson_right_above),
         TEST_WITH_FIXTURE(test_each_word_of_a_lesson_is_recorded_or_named),
         TEST_WITH_FIXTURE(test_a_doubtful_split_is_named_once),
         TEST_WITH_FIXTURE(test_every_letter_may_be_an_initial),

@@ -2,11 +2,14 @@
  * and asks for the class or the weekday that nothing tells. */
 #include "documents/import/model/splits.h"
 #include "documents/import/timetable/timetable.h"
+#include "documents/tables/lessons/timetable_cell.h"
 #include "proto/words/words.h"
 
 #include <string.h>
 
 enum { SLOT_BITS = 8, HOUR = 60 };
+
+enum { ODD_WEEK = 1, EVEN_WEEK = 2 };
 
 struct lesson_tables {
     struct lists *l;
@@ -17,6 +20,7 @@ struct lesson_tables {
     size_t first;        /* The first hour of the list that stands in it. */
     struct notes before; /* As they were when that table began. */
     bool is_waiting;
+    bool has_odd_sheet; /* Without one, «чет» in a sheet's name is a Thursday or a quarter. */
 };
 
 static void show_hour(struct lists *l, struct shown_table *shown, const struct listed_hour *hour)
@@ -159,6 +163,80 @@ static bool settle_weekday(struct lesson_tables *t, struct timetable_table *tabl
     return value != NULL && value_weekday(value, &table->weekday);
 }
 
+/* As bits, because a text may name both. */
+static unsigned weeks_in(const char *text, bool may_be_short)
+{
+    const bool is_odd =
+        value_has(text, "неч|нечет|нечетн|нечетная|нечетную|нечетной|числитель|odd");
+    const bool is_even = value_has(text, "четн|четная|четную|четной|знаменатель|even") ||
+        ((may_be_short || is_odd) && value_has(text, "чет"));
+    return (is_odd ? ODD_WEEK : 0) | (is_even ? EVEN_WEEK : 0);
+}
+
+/* Of a caption, or of a week that is alone in its row. A footnote is about single lessons. */
+static unsigned weeks_of_row(const struct sheet *sheet, size_t row)
+{
+    unsigned weeks = 0;
+    for (size_t column = 0; column < sheet->rows[row].count; column++) {
+        const markup_role role = markup_role_at(sheet, row, column);
+        const char *text = sheet_text(sheet, row, column);
+        unsigned week = 0;
+        if (role == AS_CAPTION && text[0] != '*') {
+            weeks |= weeks_in(text, value_has(text, "неделя|нед"));
+        } else if (role == AS_WEEK && text[0] != '\0' && timetable_is_band(sheet, row)) {
+            (void)timetable_cell_week(text, &week);
+            week |= weeks_in(text, true);
+            weeks |= week != 0 ? week : ODD_WEEK | EVEN_WEEK;
+        }
+    }
+    return weeks;
+}
+
+/* A caption that tells nothing but the week would be named as not read. */
+static void mark_as_week(const struct sheet *sheet, size_t row, struct notes *notes)
+{
+    size_t column;
+    const struct title title =
+        title_read(finder_row_text(sheet, row, notes), (struct title_subjects){0}, notes);
+    if (table_filled(sheet, row, &column) == 1 && !title_has_facts(&title.facts)) {
+        markup_set(sheet, row, column, AS_WEEK);
+    }
+}
+
+/* The nearest row above the lessons tells the week, or else the sheet's name. Most schools have no
+ * such weeks, and see no setting. */
+static unsigned settle_week(struct lesson_tables *t, const struct found_table *found)
+{
+    static const char *const keys[] = {
+        [ODD_WEEK] = "odd", [EVEN_WEEK] = "even", [ODD_WEEK | EVEN_WEEK] = "every"};
+    struct lists *l = t->l;
+    struct job_choice *choices = NULL;
+    unsigned weeks = 0;
+    size_t row = found->begin;
+    while (found->kinds[row] != TABLE_DATA) {
+        row++;
+    }
+    while (weeks == 0 && row > 0) {
+        weeks = weeks_of_row(found->sheet, --row);
+    }
+    const bool is_own = weeks != 0 && row >= found->begin;
+    if (weeks != 0) {
+        mark_as_week(found->sheet, row, &l->notes);
+    } else if (found->sheet->title != NULL) {
+        weeks = weeks_in(found->sheet->title, t->has_odd_sheet);
+    }
+    if (weeks == 0) {
+        return 0;
+    }
+    shown_offer(l, &choices, "every", SAY(l, "every week", "Каждая неделя"));
+    shown_offer(l, &choices, "odd", SAY(l, "odd weeks", "Нечётная неделя"));
+    shown_offer(l, &choices, "even", SAY(l, "even weeks", "Чётная неделя"));
+    const char *value = shown_settle(l, t->last,
+        (struct shown_setting){
+            "week", SAY(l, "week", "Неделя"), keys[weeks], is_own, .choices = choices});
+    return value != NULL ? weeks_in(value, false) : 0;
+}
+
 static bool settle_table(void *arg, struct timetable_table *table)
 {
     struct lesson_tables *t = arg;
@@ -180,6 +258,9 @@ static bool settle_table(void *arg, struct timetable_table *table)
     }
     if (table->needs_weekday && !t->last->is_left_out) {
         is_settled = settle_weekday(t, table) && is_settled;
+    }
+    if (!table->is_load && table->bells == NULL && !t->last->is_left_out) {
+        table->week = settle_week(t, table->found);
     }
     return is_settled;
 }
@@ -207,6 +288,10 @@ void timetable_read_files(struct timetable_load *load)
     load->list.counts_from_zero = l->xml == NULL && job_answer_is(l, "lesson-0", "first");
     for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
         shown_offer(l, &t.weekdays, job_format(l, "%u", day), words_of(WORDS_WEEKDAY, day)->screen);
+    }
+    for (size_t i = 0; i < l->book.count; i++) {
+        const char *title = l->book.sheets[i].title;
+        t.has_odd_sheet |= title != NULL && weeks_in(title, false) == ODD_WEEK;
     }
     if (l->xml != NULL) {
         timetable_asc_read(&load->list, l->xml->name, l->xml->content, &l->notes);

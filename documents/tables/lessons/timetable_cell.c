@@ -536,17 +536,6 @@ static const char *lost_parts(
     return parts_text(&lost, notes);
 }
 
-/* One correction holds for all cells with a text, so one warning is enough. */
-static void warn_once(struct place place, const char *text, struct notes *notes)
-{
-    for (size_t i = 0; i < notes->count; i++) {
-        if (strcmp(notes->at[i].text, text) == 0) {
-            return;
-        }
-    }
-    notes_add(notes, NOTE_WARNING, place, "%s", text);
-}
-
 /* Each word of a lesson is in one of its parts, and each part is recorded or named here. */
 static void check_parts(const struct timetable_cell *cell, const struct timetable_cell *recorded,
     struct place place, struct notes *notes)
@@ -566,7 +555,7 @@ static void check_parts(const struct timetable_cell *cell, const struct timetabl
     }
     /* This is usual and loses nothing, so one warning stands for all such lessons. */
     if (recorded->has_odd_rooms && recorded->groups.count == 1 && doubts[0] == '\0') {
-        warn_once(place,
+        timetable_warn_once(place,
             NOTES_IN(notes,
                 "this lesson has several rooms and no groups. Each such lesson is recorded as one, "
                 "with all its rooms",
@@ -582,7 +571,7 @@ static void check_parts(const struct timetable_cell *cell, const struct timetabl
             doubts);
     }
     if (doubts[0] != '\0') {
-        warn_once(place,
+        timetable_warn_once(place,
             notes_format(notes,
                 NOTES_IN(notes,
                     "check the groups of the lesson '%s'.%s The answer split-TEXT names the "

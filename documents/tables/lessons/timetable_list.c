@@ -104,6 +104,15 @@ bool timetable_bell(const char *text, struct listed_bell *bell)
     return count == 2 && minutes[0] < minutes[1];
 }
 
+bool timetable_is_band(const struct sheet *sheet, size_t row)
+{
+    bool is = table_filled(sheet, row, &(size_t){0}) == 1;
+    for (size_t column = 0; is && column < sheet->width; column++) {
+        is = markup_role_at(sheet, row, column) != AS_VALUE;
+    }
+    return is;
+}
+
 static unsigned counted_slot(const struct timetable_list *list, unsigned slot)
 {
     return slot == 0 ? 0 : slot % TIMETABLE_SLOT_ZERO + list->counts_from_zero;
@@ -128,6 +137,16 @@ unsigned timetable_list_add_bell(
     return slot != 0 && slot != TIMETABLE_SLOT_ZERO ? shift : 0;
 }
 
+void timetable_warn_once(struct place place, const char *text, struct notes *notes)
+{
+    for (size_t i = 0; i < notes->count; i++) {
+        if (strcmp(notes->at[i].text, text) == 0) {
+            return;
+        }
+    }
+    notes_add(notes, NOTE_WARNING, place, "%s", text);
+}
+
 static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct notes *notes)
 {
     if (hour->class_title.grade == 0) {
@@ -144,8 +163,8 @@ static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct
             "всеми его строками");
     }
     return !hour->is_of_load && (hour->slot == 0 || slot > TIMETABLE_SLOTS_MAX)
-        ? NOTES_IN(notes, "has no number: mark the cells that number the lessons",
-              "не указан номер: выделите клетки с номерами уроков на шаге «Лист»")
+        ? NOTES_IN(notes, "has no number: mark the cells that number the lessons, or their times",
+              "не указан номер: выделите клетки с номерами уроков или их временем на шаге «Лист»")
         : NULL;
 }
 

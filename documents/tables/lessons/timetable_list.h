@@ -70,6 +70,7 @@ struct timetable_table {
     bool needs_class, needs_weekday; /* Neither its rows nor its columns tell them. */
     struct class_title class_title;  /* These two may be zero. */
     unsigned weekday;
+    unsigned week;                   /* Of the lessons that name none. */
     const struct listed_bell *bells; /* Only of a table of bells: by slot, from 0. */
     unsigned weekdays;               /* Theirs, as bits. 0: all. */
 };
@@ -77,7 +78,7 @@ struct timetable_table {
 struct timetable_options {
     struct finder_options finder;
     /* Is called before each table is read, and returns false to leave it out. It may change the
-     * class and the weekday. May be NULL. */
+     * class and the weekday, and set the week. May be NULL. */
     bool (*settle)(void *arg, struct timetable_table *table);
     /* Is called after each of them, also after one that is left out. May be NULL. */
     void (*finish)(void *arg);
@@ -94,6 +95,8 @@ void timetable_asc_read(
 
 /* ---- for the readers ---- */
 
+/* Adds a warning, unless one has this text: one correction holds for all such cells. */
+void timetable_warn_once(struct place place, const char *text, struct notes *notes);
 /* Adds the hour, or a note that says what it lacks. */
 void timetable_list_add(
     struct timetable_list *list, const struct listed_hour *hour, struct notes *notes);
@@ -127,6 +130,9 @@ bool timetable_slot(const char *text, unsigned *slot);
 bool timetable_weekday(const char *text, unsigned *weekday);
 /* The two times within "8:30-9:10" or «1 урок 8.30 – 9.10». */
 bool timetable_bell(const char *text, struct listed_bell *bell);
+
+/* Whether the row has one filled cell, and no place for a lesson. */
+bool timetable_is_band(const struct sheet *sheet, size_t row);
 
 /* Whether the sheet is of this kind; and its reader, or what proposes its markup. */
 bool timetable_bells_fit(const struct sheet *sheet);

@@ -1,6 +1,7 @@
 /* Makes lessons of the values of a markup. In a grid, all cells of one class and time are one
  * lesson with its groups. In a list, each row is a lesson. */
-#include "documents/tables/lessons/timetable_cell.h"
+#include "documents/tables/lessons/lesson_times.h"
+#include "documents/tables/lessons/teacher_cell.h"
 
 #include <string.h>
 
@@ -14,6 +15,8 @@ struct open_lesson {
     size_t room_column;                  /* The last one that has given it a room. */
     const char *taken[LESSON_CELLS_MAX]; /* The texts of its last cells, by their address. */
     size_t taken_count;
+    struct cell_classes classes; /* Only in a grid of teachers. The first is that of `at`. */
+    size_t above, above_count;   /* The hours of the list that the lesson above it has made. */
 };
 
 /* A cell of the sheet. A merged one begins in an earlier row or column. */
@@ -34,6 +37,7 @@ struct lesson_reading {
     struct notes *notes;
     struct timetable_table table; /* Its class and weekday follow the rows. */
     struct lesson_column *columns;
+    struct lesson_times times;
     unsigned slot, shift; /* Of the margin. */
     size_t days_from;     /* A weekday of the margin above this row holds no longer. */
     bool is_list;
@@ -159,19 +163,33 @@ static void find_whole_cells(struct lesson_reading *r)
     }
 }
 
+/* A row without a time goes on with the lesson above it, as one without a number does. */
+static unsigned slot_of(const struct lesson_reading *r, size_t column)
+{
+    struct walk_heading *heading = heading_of(r, AS_SLOT, column);
+    unsigned slot = r->times.count > 0 ? r->slot : 0;
+    (void)lesson_times_slot(&r->times, &r->walk, column, &slot);
+    return heading != NULL ? meaning_of(r, heading).slot : slot;
+}
+
+/* A week that is alone in its row has become that of the table, which a person may have changed. */
+static unsigned week_of(const struct lesson_reading *r, size_t column)
+{
+    struct walk_heading *heading = heading_of(r, AS_WEEK, column);
+    return heading != NULL && !heading->is_band ? meaning_of(r, heading).week : r->table.week;
+}
+
 static struct listed_hour position_of(const struct lesson_reading *r, size_t column)
 {
     struct walk_heading *class = heading_of(r, AS_CLASS, column);
     struct walk_heading *weekday = heading_of(r, AS_WEEKDAY, column);
-    struct walk_heading *slot = heading_of(r, AS_SLOT, column);
-    struct walk_heading *week = heading_of(r, AS_WEEK, column);
     const unsigned shift = r->table.found->facts.shift;
     const struct whole_cell *cell = &r->columns[column].cell;
     return (struct listed_hour){.place = sheet_place(r->walk.sheet, cell->row, cell->column),
         .class_title = class != NULL ? meaning_of(r, class).class_title : r->table.class_title,
         .weekday = weekday != NULL ? meaning_of(r, weekday).weekday : r->table.weekday,
-        .slot = slot != NULL ? meaning_of(r, slot).slot : 0,
-        .week = week != NULL ? meaning_of(r, week).week : 0,
+        .slot = slot_of(r, column),
+        .week = week_of(r, column),
         .shift = shift != 0 ? shift : r->shift,
         .teacher = r->is_list ? "" : text_of(r, AS_TEACHER, column),
         .room = r->is_list ? "" : text_of(r, AS_ROOM, column),
@@ -218,8 +236,14 @@ static void read_bells(struct lesson_reading *r, unsigned slot)
 static void read_margin(struct lesson_reading *r)
 {
     const size_t first = r->walk.first_value;
-    const bool has_slot = is_in_row(r, AS_SLOT);
+    const bool has_slot = is_in_row(r, r->times.count > 0 ? AS_TIME : AS_SLOT);
+    if (r->times.count > 0 && !has_slot && position_of(r, first).weekday != r->table.weekday) {
+        r->slot = 0;
+    }
     struct listed_hour at = position_of(r, first);
+    if (is_in_row(r, AS_WEEK) && timetable_is_band(r->walk.sheet, r->walk.row)) {
+        r->table.week = at.week;
+    }
     if (has_slot && at.slot != 0 && at.slot % TIMETABLE_SLOT_ZERO < r->slot % TIMETABLE_SLOT_ZERO &&
         !is_in_row(r, AS_WEEKDAY) && !is_in_row(r, AS_CLASS) &&
         (!r->is_list || r->table.found->head->lines == 0)) {
@@ -244,20 +268,71 @@ static const char *split_of(
     return text[0] != '\0' ? walk_answer(walk, &question) : NULL;
 }
 
+/* A double lesson may have its subject at one time, and only its teacher at the next. */
+static bool is_second_half(const struct lesson_reading *r, const struct open_lesson *lesson)
+{
+    const struct timetable_cell *cell = &lesson->cell;
+    const size_t count = lesson->above_count;
+    bool is = count > 0 && cell->subjects.count + cell->groups.count == 0 && !cell->has_too_many &&
+        cell->teachers.count == count && (cell->rooms.count == 0 || cell->rooms.count == count);
+    for (size_t i = 0; is && i < count; i++) {
+        const struct listed_hour *above = &r->list->at[lesson->above + i];
+        is = above->teacher[0] == '\0' && is_same_class(above, &lesson->at) &&
+            above->weekday == lesson->at.weekday &&
+            above->slot + 1 == lesson->at.slot + r->list->counts_from_zero;
+    }
+    return is;
+}
+
+static void add_second_half(struct lesson_reading *r, const struct open_lesson *lesson)
+{
+    const struct timetable_cell *cell = &lesson->cell;
+    for (size_t i = 0; i < lesson->above_count; i++) {
+        struct listed_hour *above = &r->list->at[lesson->above + i];
+        const char *room = i < cell->rooms.count ? cell->rooms.at[i] : above->room;
+        above->teacher = cell->teachers.at[i];
+        above->room = above->room[0] != '\0' ? above->room : room;
+        struct listed_hour hour = *above;
+        hour.place = lesson->at.place;
+        hour.slot = lesson->at.slot;
+        hour.room = room;
+        timetable_list_add(r->list, &hour, r->notes);
+    }
+    timetable_warn_once(lesson->at.place,
+        NOTES_IN(r->notes,
+            "this lesson has only a teacher, and the one above it has none. Each such pair is read "
+            "as a double lesson",
+            "У этого урока указан только учитель, а у урока над ним учителя нет. Каждую такую пару "
+            "запишем как сдвоенный урок"),
+        r->notes);
+}
+
 static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
 {
-    struct timetable_cell *cell = &lesson->cell;
-    if (lesson->at.place.row != 0 && !timetable_cell_add(cell, &lesson->at, r->list, r->notes)) {
+    const size_t first = r->list->count;
+    bool is_read = true;
+    if (is_second_half(r, lesson)) {
+        add_second_half(r, lesson);
+    } else if (lesson->at.place.row != 0) {
+        is_read = timetable_cell_add(&lesson->cell, &lesson->at, r->list, r->notes);
+    }
+    for (size_t i = 1; is_read && i < lesson->classes.count; i++) {
+        lesson->at.class_title = lesson->classes.at[i];
+        is_read = timetable_cell_add(&lesson->cell, &lesson->at, r->list, r->notes);
+    }
+    if (!is_read) {
         markup_cell(r->walk.sheet, lesson->row, lesson->column)->state = VALUE_WRONG;
     }
-    *lesson = (struct open_lesson){0};
+    *lesson = (struct open_lesson){.above = first, .above_count = r->list->count - first};
 }
 
 static void begin_lesson(
     struct lesson_reading *r, struct open_lesson *lesson, struct listed_hour at, size_t column)
 {
     end_lesson(r, lesson);
-    *lesson = (struct open_lesson){.at = at, .row = r->walk.row, .column = column};
+    lesson->at = at;
+    lesson->row = r->walk.row;
+    lesson->column = column;
 }
 
 /* A merged cell counts once in each lesson that it covers. Returns false if the lesson has it. */
@@ -283,19 +358,20 @@ static void read_lesson_of_teacher(
     const struct title_facts *facts = &r->table.found->facts;
     struct timetable_cell *cell = &lesson->cell;
     const char *text = sheet_spread(r->walk.sheet, r->walk.row, column);
-    const char *rest = timetable_cell_class(text, &at.class_title);
-    if (rest == NULL && lesson != &r->columns[column].lesson) {
+    struct cell_classes classes;
+    const char *rest = teacher_cell_classes(text, &classes);
+    if (classes.count == 0 && lesson != &r->columns[column].lesson) {
         timetable_cell_read_as(cell, text, split_of(r, column, AS_VALUE, text), r->notes);
         return;
     }
     end_lesson(r, lesson);
-    /* «5А, 5Б» is a lesson of two classes. */
-    if (rest == NULL ||
-        timetable_cell_class(rest + strspn(rest, ",+ "), &(struct class_title){0}) != NULL) {
+    if (rest == NULL) {
         if (!value_is_none(text)) {
             notes_add(r->notes, NOTE_WARNING, at.place,
-                NOTES_IN(r->notes, "'%s' is not read: a cell must begin with one class",
-                    "«%s» не прочитано: клетка должна начинаться с одного класса"),
+                NOTES_IN(r->notes,
+                    "'%s' is not read: a cell must begin with its classes, such as 5А or 5А, 5Б",
+                    "«%s» не прочитано: клетка должна начинаться с классов, например «5А» или «5А, "
+                    "5Б»"),
                 notes_excerpt(r->notes, text));
             walk_settle(&r->walk, column, VALUE_WRONG);
         }
@@ -304,13 +380,18 @@ static void read_lesson_of_teacher(
     const char *subject = text_of(r, AS_SUBJECT, column);
     subject = subject[0] == '\0' && facts->subject != NULL ? facts->subject : subject;
     at.teacher = at.teacher[0] == '\0' && facts->person != NULL ? facts->person : at.teacher;
+    at.class_title = classes.at[0];
     begin_lesson(r, lesson, at, column);
-    timetable_cell_read_as(cell, rest, split_of(r, column, AS_VALUE, rest), r->notes);
-    if (cell->subjects.count == 0) {
-        cell->subjects = (struct cell_parts){{subject}, 1};
-    } else if (subject[0] != '\0' && strlen(cell->subjects.at[0]) <= strlen("а")) {
-        /* «5А (а)»: one letter tells which of the teacher's subjects it is. */
-        cell->subjects.at[0] = notes_format(r->notes, "%s (%s)", subject, cell->subjects.at[0]);
+    lesson->classes = classes;
+    teacher_cell_read(cell, rest, split_of(r, column, AS_VALUE, rest), subject, r->notes);
+    if (cell->rooms.count > 0 && at.room[0] != '\0' && strcmp(cell->rooms.at[0], at.room) != 0) {
+        timetable_warn_once(at.place,
+            notes_format(r->notes,
+                NOTES_IN(r->notes,
+                    "'%s' is read as the room of this lesson, instead of the teacher's room",
+                    "«%s» прочитано как кабинет этого урока, вместо кабинета учителя"),
+                notes_excerpt(r->notes, cell->rooms.at[0])),
+            r->notes);
     }
 }
 
@@ -321,6 +402,14 @@ static void warn_of_bare_row(struct lesson_reading *r, size_t column)
     const struct sheet *sheet = r->walk.sheet;
     const struct walk_heading *slot = heading_of(r, AS_SLOT, column);
     unsigned next = 0;
+    if (r->times.count > 0 && !lesson_times_slot(&r->times, &r->walk, column, &next)) {
+        timetable_warn_once(sheet_place(sheet, r->walk.row, column),
+            notes_format(r->notes,
+                NOTES_IN(r->notes, "%s has no time, and is read as a group of the lesson above it",
+                    "У «%s» нет времени, это прочитано как группа урока выше"),
+                notes_excerpt(r->notes, sheet_spread(sheet, r->walk.row, column))),
+            r->notes);
+    }
     if (slot == NULL || slot->is_above || slot->last_row == r->walk.row || r->slot <= 1) {
         return;
     }
@@ -438,6 +527,12 @@ static void read_detail(struct lesson_reading *r, size_t column, struct open_les
     }
 }
 
+static bool has_lesson(const struct lesson_reading *r, size_t column)
+{
+    return walk_has_value(&r->walk, column) &&
+        (r->times.count == 0 || !lesson_times_is_break(r->columns[column].cell.text));
+}
+
 /* All columns of one class and time make one lesson: its groups, teachers and rooms. */
 static void read_grid_row(struct lesson_reading *r)
 {
@@ -455,7 +550,7 @@ static void read_grid_row(struct lesson_reading *r)
             lesson = role == AS_VALUE ? &own->lesson : own->owner != NULL ? own->owner : lesson;
             left = at;
         }
-        own->owner = lesson = role == AS_VALUE && !walk_has_value(walk, column) ? NULL : lesson;
+        own->owner = lesson = role == AS_VALUE && !has_lesson(r, column) ? NULL : lesson;
         if (lesson != NULL && role == AS_VALUE) {
             walk_settle(walk, column, VALUE_USED);
             (r->table.is_of_teachers ? read_lesson_of_teacher : read_lesson)(r, column, lesson, at);
@@ -522,7 +617,9 @@ static struct cell_count count_values(const struct found_table *table, size_t fi
             if (markup_role_at(table->sheet, row, column) == AS_VALUE && !value_is_none(text)) {
                 count.all++;
                 count.tall += text == sheet_spread(table->sheet, row - 1, column);
-                count.with_class += timetable_cell_class(text, &(struct class_title){0}) != NULL;
+                struct cell_classes classes;
+                (void)teacher_cell_classes(text, &classes);
+                count.with_class += classes.count > 0;
             }
         }
     }
@@ -538,10 +635,11 @@ bool timetable_has_classes_in_cells(const struct found_table *table, size_t firs
 /* A grid has something above its columns that places their lessons. */
 static bool is_grid(const struct walk *walk)
 {
+    static const markup_role roles[] = {AS_CLASS, AS_WEEKDAY, AS_SLOT, AS_TEACHER, AS_TIME};
     bool is = false;
-    for (unsigned role = AS_CLASS; role <= AS_TEACHER; role++) {
+    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
         for (size_t column = 0; column < walk->sheet->width; column++) {
-            const struct walk_heading *heading = walk_heading(walk, (markup_role)role, column);
+            const struct walk_heading *heading = walk_heading(walk, roles[i], column);
             is |= heading != NULL && heading->is_above;
         }
     }
@@ -557,6 +655,7 @@ static bool begin_table(struct lesson_reading *r, const struct found_table *foun
     const bool goes_on =
         table->found != NULL && table->found->sheet == found->sheet && !found->is_cut_off;
     walk_begin(&r->walk, found);
+    lesson_times_find(&r->times, &r->walk);
     const bool has_class = walk_has_role(&r->walk, AS_CLASS);
     const bool has_weekday = walk_has_role(&r->walk, AS_WEEKDAY);
     if (!goes_on || found->own.class_title.grade != 0 || table->class_title.grade == 0) {
@@ -566,8 +665,8 @@ static bool begin_table(struct lesson_reading *r, const struct found_table *foun
         table->weekday = found->facts.weekday;
     }
     table->found = found;
-    table->is_load =
-        walk_has_role(&r->walk, AS_SUBJECT) && !has_weekday && !walk_has_role(&r->walk, AS_SLOT);
+    table->is_load = walk_has_role(&r->walk, AS_SUBJECT) && !has_weekday &&
+        !walk_has_role(&r->walk, AS_SLOT) && r->times.count == 0;
     r->is_list = !is_grid(&r->walk);
     r->table.is_of_teachers = !has_class && !r->is_list && 2 * count.with_class > count.all;
     r->has_tall_lessons = count.tall > count.all / TALL_SHARE;
@@ -583,6 +682,14 @@ static void read_rows(struct lesson_reading *r)
 {
     const struct walk *walk = &r->walk;
     (void)walk_ask(&r->walk);
+    if (r->times.count > 0) {
+        timetable_warn_once(r->times.place,
+            NOTES_IN(r->notes,
+                "the lessons have no numbers, so those of each table are numbered by the order of "
+                "their times",
+                "У уроков нет номеров, поэтому в каждой таблице пронумеруем их по времени начала"),
+            r->notes);
+    }
     while (!r->list->is_full && walk_next(&r->walk)) {
         if (walk->first_value >= walk->sheet->width) {
             continue;
@@ -594,7 +701,7 @@ static void read_rows(struct lesson_reading *r)
         find_whole_cells(r);
         read_margin(r);
         for (size_t column = 0; r->is_list && column < walk->sheet->width; column++) {
-            if (walk_has_value(walk, column)) {
+            if (has_lesson(r, column)) {
                 read_listed_lesson(r, column);
             }
         }

@@ -1,0 +1,109 @@
+#include "documents/tables/lessons/lesson_times.h"
+
+/* Starts that are closer than this are of one lesson, on days with different bells. */
+enum { LESSON_MINUTES_MIN = 25 };
+
+bool lesson_times_is_break(const char *text)
+{
+    return value_has(text, "перерыв|перемена|обед|завтрак|полдник|пауза");
+}
+
+static bool read_start(const char *text, unsigned *minute)
+{
+    struct listed_bell bell;
+    const bool is_bell = timetable_bell(text, &bell);
+    *minute = bell.from_minute;
+    return is_bell || value_time(text, minute);
+}
+
+/* Of two times side by side in a row of lessons, the second is the end. */
+static bool is_start(const struct sheet *sheet, size_t row, size_t column)
+{
+    return markup_role_at(sheet, row, column) == AS_TIME &&
+        markup_role_at(sheet, row, column - 1) != AS_TIME;
+}
+
+/* Whether the table has breaks and no lesson in this row or column. The other is SHEET_WHOLE. */
+static bool has_only_breaks(const struct found_table *table, size_t row, size_t column)
+{
+    const size_t count = row == SHEET_WHOLE ? table->end - table->begin : table->sheet->width;
+    bool has_break = false;
+    for (size_t i = 0; i < count; i++) {
+        const size_t down = row == SHEET_WHOLE ? table->begin + i : row;
+        const size_t across = row == SHEET_WHOLE ? column : i;
+        const char *text = sheet_spread(table->sheet, down, across);
+        if (lesson_times_is_break(text)) {
+            has_break = true;
+        } else if (markup_role_at(table->sheet, down, across) == AS_VALUE && !value_is_none(text)) {
+            return false;
+        }
+    }
+    return has_break;
+}
+
+static void add_start(
+    struct lesson_times *times, const struct sheet *sheet, size_t row, size_t column)
+{
+    unsigned minute;
+    if (read_start(markup_text(sheet, row, column), &minute)) {
+        times->slots[minute] = 1;
+        times->place = times->place.row != 0 ? times->place : sheet_place(sheet, row, column);
+    }
+}
+
+void lesson_times_find(struct lesson_times *times, const struct walk *walk)
+{
+    const struct found_table *table = walk->table;
+    *times = (struct lesson_times){0};
+    if (walk_has_role(walk, AS_SLOT)) {
+        return;
+    }
+    for (size_t column = 0; column < walk->sheet->width; column++) {
+        const struct walk_heading *above = walk_heading(walk, AS_TIME, column);
+        if (above != NULL && !has_only_breaks(table, SHEET_WHOLE, column)) {
+            add_start(times, walk->sheet, above->row, above->column);
+        }
+        for (size_t row = walk->first_row; row < table->end; row++) {
+            if (is_start(walk->sheet, row, column) && !has_only_breaks(table, row, SHEET_WHOLE)) {
+                add_start(times, walk->sheet, row, column);
+            }
+        }
+    }
+    for (unsigned minute = 0, next = 0; minute < LESSON_TIMES_MINUTES; minute++) {
+        if (times->slots[minute] == 0) {
+            continue;
+        }
+        if (minute >= next) {
+            times->count++;
+            next = minute + LESSON_MINUTES_MIN;
+        }
+        times->slots[minute] = (uint8_t)times->count;
+    }
+}
+
+/* The walk gives no time that stands between two lessons, and of two times it gives the end. */
+static const char *time_of(const struct walk *walk, size_t column)
+{
+    const struct walk_heading *heading = walk_heading(walk, AS_TIME, column);
+    if (heading != NULL && heading->is_above) {
+        return heading->text;
+    }
+    for (size_t at = column; at-- > 0;) {
+        if (is_start(walk->sheet, walk->row, at)) {
+            return markup_text(walk->sheet, walk->row, at);
+        }
+    }
+    return heading != NULL ? heading->text : "";
+}
+
+bool lesson_times_slot(
+    const struct lesson_times *times, const struct walk *walk, size_t column, unsigned *slot)
+{
+    const char *text = times->count > 0 ? time_of(walk, column) : "";
+    unsigned minute;
+    if (text[0] == '\0') {
+        return false;
+    }
+    *slot = read_start(text, &minute) ? times->slots[minute] : 0;
+    return true;
+}

@@ -1,0 +1,27 @@
+/* Numbers the lessons of a table that has only their times.
+ * Memory and threads: see documents/tables/notes.h. */
+#ifndef DOCUMENTS_TABLES_LESSONS_LESSON_TIMES_H
+#define DOCUMENTS_TABLES_LESSONS_LESSON_TIMES_H
+
+#include "documents/tables/lessons/timetable_list.h"
+
+enum { LESSON_TIMES_MINUTES = 24 * 60 };
+
+struct lesson_times {
+    uint8_t slots[LESSON_TIMES_MINUTES]; /* By the minute at which a lesson starts. */
+    unsigned count;
+    struct place place; /* Of the first time. */
+};
+
+/* Call it after walk_begin(). The count is 0 if the table has numbers, or no times. */
+void lesson_times_find(struct lesson_times *times, const struct walk *walk);
+
+/* Returns false if no time holds for this column of the walk's row. Otherwise it sets the slot,
+ * which is 0 if no lesson starts then. */
+bool lesson_times_slot(
+    const struct lesson_times *times, const struct walk *walk, size_t column, unsigned *slot);
+
+/* «Обед» has its time among the lessons, and must not take a number. */
+bool lesson_times_is_break(const char *text);
+
+#endif

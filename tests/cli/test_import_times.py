@@ -1,0 +1,64 @@
+"""zhurnalctl import numbers lessons that have only times, and finds the week of a whole table."""
+import pathlib
+import sys
+import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+from alone import Count, Node  # noqa: E402
+from lists import School, changed, write_xlsx  # noqa: E402
+from test_import_teaching import NEXT  # noqa: E402
+
+ODD, EVEN, EVERY = "Mon lesson 1 of odd weeks", "Mon lesson 1 of even weeks", "Mon lesson 1"
+
+
+def lessons(result):
+    return [note["text"] for note in result.json["new"] if " lesson " in note["text"]]
+
+
+def times(count, load):
+    grids = {
+        "a break takes no number": (
+            "День;Время;5А;5Б\nПн;8:30-9:10;Химия\n;9:10-9:40;Обед\n;9:40-10:20;Физика\n", {"B2:B4": "time"}),
+        "a start is enough": ("День;Время;5А;5Б\nПн;8:30;Химия\n;10:00;Физика\n", {"B2:B3": "time"}),
+        "an end is no start": ("День;Время;;5А;5Б\nПн;8:30;9:10;Химия\n;9:40;10:20;Физика\n", {"B2:C3": "time"}),
+        "times may head the columns": (
+            "Класс;День;8:30;9:25\n5А;Пн;Химия;Физика\n",
+            {"C1:D1": "time", "C2:D2": "value", "A2": "class", "B2": "weekday"}),
+    }
+    for what, (grid, roles) in grids.items():
+        result = load(grid, {f"mark-1-{cells}": role for cells, role in roles.items()})
+        count.expect(what, lessons(result) == ["Mon lesson 1", "Mon lesson 2"] and
+                     result.has("warnings", "order of their times"), result)
+
+
+def weeks(count, load, book):
+    grid = "Нечётная неделя\nДень;Урок;5А;5Б\nПн;1;Химия\nЧётная неделя\nПн;1;Физика\n"
+    result = load(grid, {})
+    count.expect("a caption tells the week", lessons(result) == [ODD, EVEN] and not result.json["unread"], result)
+    result = load(grid, {result.json["tables"][0]["key"] + "-week": "every"})
+    count.expect("  which a person can change", lessons(result) == [EVERY, EVEN], result)
+    result = load(grid, {"mark-1-A1": "week", "mark-1-A4": "week"})
+    count.expect("a marked cell tells it", lessons(result) == [ODD, EVEN], result)
+
+    header = ["День", "Урок", "5А", "5Б"]
+    write_xlsx(book, {"5-е нечет": [header, ["Пн", 1, "Химия"]], "5-е чет": [header, ["Пн", 1, "Физика"]]})
+    count.expect("a sheet's name tells it", lessons(load(book, {})) == [ODD, EVEN])
+    write_xlsx(book, {"1 чет": [header, ["Пн", 1, "Химия"]]})
+    count.expect("  but a quarter is no week", lessons(load(book, {})) == [EVERY])
+
+
+def main():
+    count = Count()
+    with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
+        school = School(node, changed(NEXT, bells=None, courses=None, classes=None, enrollments=None))
+
+        def load(source, answers):
+            return school.load(source, "--dry-run", kind="timetable", **answers)
+
+        times(count, load)
+        weeks(count, load, pathlib.Path(directory) / "weeks.xlsx")
+    return count.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
