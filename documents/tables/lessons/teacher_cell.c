@@ -71,7 +71,8 @@ static bool may_name_class(const char *rest, unsigned grade)
     const size_t letter = lone_letter_size(first);
     const char *behind = first + letter + strspn(first + letter, " ");
     const bool is_last = *behind == '\0' || strchr("(,", *behind) != NULL;
-    const bool is_early = value_begins(first, "б|в|г|д|е");
+    /* A capital may begin the subject: «7Б-В Химия» is an optional lesson of one class. */
+    const bool is_early = strcmp(first, "б") >= 0 && strcmp(first, "ж") < 0;
     bool may =
         letter > 0 && ((*rest != ' ' && (is_last || is_early)) || lone_letter_size(behind) > 0);
     for (const char *at = rest; *at != '\0' && !may; at++) {
