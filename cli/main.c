@@ -24,7 +24,7 @@ enum command_group {
 
 static const char *const GROUP_TITLES[GROUP_COUNT] = {
     [GROUP_SET_UP] = "Set up and change a cluster",
-    [GROUP_WATCH] = "Watch a cluster",
+    [GROUP_WATCH] = "Monitor a cluster",
     [GROUP_SCHOOL] = "Work with a school's journal",
     [GROUP_AUDIT] = "Audit",
     [GROUP_REPAIR] = "Back up and repair",
@@ -38,32 +38,40 @@ static const struct {
 } commands[] = {COMMANDS(ROW)};
 enum { COMMAND_COUNT = sizeof commands / sizeof *commands };
 
-static const char HEAD[] = "zhurnalctl, the tool of the school journal's operators and auditors\n"
+static const char HEAD[] = "zhurnalctl administers and audits the school journal.\n"
                            "\n"
                            "  zhurnalctl [OPTIONS] COMMAND [OPTIONS]\n";
 
 static const char TAIL[] =
     "\n"
     "Options of every command:\n"
-    "  --endpoint HOST:PORT   a node to call. Repeat it, or use commas, to name more:\n"
-    "                         if one does not answer, the next is called\n"
-    "                         (ZHURNAL_ENDPOINTS, or else the file DIR/endpoints)\n"
+    "  --endpoint HOST:PORT   The node to connect to. For several nodes, repeat the\n"
+    "                         option or use commas: if one does not answer, the next\n"
+    "                         is tried. Put an IPv6 address in brackets. The default\n"
+    "                         is ZHURNAL_ENDPOINTS, or else the file DIR/endpoints.\n"
     "  --ca FILE --cert FILE --key FILE\n"
-    "                         the authority's certificate, and yours with its key\n"
-    "  --tls DIR --as NAME    the same as DIR/ca.pem, DIR/NAME.pem, DIR/NAME.key.\n"
-    "                         Without --as: operator, or the only certificate in DIR.\n"
-    "                         In that of setup, each command finds the one it needs\n"
-    "                         (ZHURNAL_TLS, ZHURNAL_AS)\n"
+    "                         The certificate of the certificate authority (CA), your\n"
+    "                         own certificate, and your private key.\n"
+    "  --tls DIR --as NAME    Uses DIR/ca.pem, DIR/NAME.pem and DIR/NAME.key as these\n"
+    "                         three files (default: ZHURNAL_TLS, ZHURNAL_AS). Without\n"
+    "                         a NAME, the certificate \"operator\" is used, or else the\n"
+    "                         only one in DIR. If \"setup\" created DIR, each command\n"
+    "                         selects the certificate that it needs.\n"
     "  -o, --output table|json\n"
-    "                         the form of the output. Some commands have only one,\n"
-    "                         and report and events have more.\n"
-    "                         After print and init, -o names the file to write\n"
-    "  --timeout SECONDS      how long to wait for an answer (30)\n"
-    "  --help, --version\n"
+    "                         The output format. Some commands have only one format,\n"
+    "                         and some have more. For \"print\" and \"init\", this option\n"
+    "                         specifies the output file instead.\n"
+    "  --timeout SECONDS      How long to wait for an answer (default: 30).\n"
+    "  -h, --help             Explains the tool, or the command before this option.\n"
+    "  --version              Prints the version.\n"
     "\n"
-    "Exit: 0 done; 1 refused or failed; 2 wrong use; 3 no node answers,\n"
-    "      or the outcome is not known.\n";
+    "Exit codes:\n"
+    "  0  The command succeeded.\n"
+    "  1  The request was refused, or the command failed.\n"
+    "  2  The command line is wrong.\n"
+    "  3  No node answers, or the outcome is not known.\n";
 
+/* deploy/make-man and deploy/completion.bash read this text and the help of each command. */
 static void print_help(void)
 {
     (void)fputs(HEAD, stdout);
@@ -71,7 +79,7 @@ static void print_help(void)
         printf("\n%s:\n", GROUP_TITLES[group]);
         for (size_t i = 0; i < COMMAND_COUNT; i++) {
             if (commands[i].group == group) {
-                printf("  %-8s %s\n", commands[i].command->name, commands[i].command->summary);
+                printf("  %-10s  %s\n", commands[i].command->name, commands[i].command->summary);
             }
         }
     }
@@ -109,7 +117,7 @@ const struct command help_command = {
     .name = "help",
     .summary = "explains the tool, or one command",
     .help = "zhurnalctl help [COMMAND]\n"
-            "    Prints the same as zhurnalctl [COMMAND] --help.\n",
+            "    Prints the same text as the option --help.\n",
     .operands_max = 1,
     .run = run_help,
 };
@@ -124,7 +132,8 @@ static int run_version(const struct context *context, int argc, char **argv)
 const struct command version_command = {
     .name = "version",
     .summary = "prints the version of this tool",
-    .help = "zhurnalctl version\n",
+    .help = "zhurnalctl version\n"
+            "    Prints the version of zhurnalctl.\n",
     .run = run_version,
 };
 

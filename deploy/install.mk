@@ -44,14 +44,16 @@ install-units:
 
 # The pages and the contract keep their paths, so that links and commands work. The examples also stand at the top, where
 # other files name them. The first line removes what an older version has installed.
+# zhurnalctl.1 is made by running zhurnalctl, so it does not use BUILT, which may be for another processor.
 DOC      := $(TO)/share/doc/zhurnal
 EXAMPLES := $(wildcard deploy/*.conf deploy/*.json deploy/*.yml deploy/*.cfg deploy/Caddyfile)
 CONTRACT  = $(call below,proto/zhurnal/v1 proto/google proto/grpc/health,proto)
 install-docs:
 	rm -rf $(DOC)/*.md $(DOC)/docs $(DOC)/proto
-	$(Q)for file in README.md $(EXAMPLES) $(CONTRACT) $$(find docs -type f ! -name '*.[18]') \
+	$(Q)for file in README.md $(EXAMPLES) $(CONTRACT) $$(find docs -type f ! -path 'docs/man/*') \
 	    $$(find $(LAYERS) tests deploy -name README.md); do \
 	    $(INSTALL) -D -m 644 $$file $(DOC)/$$file || exit 1; done
 	$(INSTALL) -m 644 -t $(DOC) $(EXAMPLES)
-	$(INSTALL) -D -m 644 -t $(TO)/share/man/man1 $(call below,docs,1)
+	page=$$(deploy/make-man $(O)/$(SHIPPED)/zhurnalctl) && printf '%s\n' "$$page" | \
+	    $(INSTALL) -D -m 644 /dev/stdin $(TO)/share/man/man1/zhurnalctl.1
 	$(INSTALL) -D -m 644 -t $(TO)/share/man/man8 $(call below,docs,8)

@@ -22,6 +22,7 @@ DEB      = $(O)/dist/zhurnal_$(VERSION)_$(ARCH).deb
 BUNDLE   = $(O)/dist/zhurnal-$(VERSION)-$(ARCH).tar.gz
 
 # A cross build has a build directory of its own, and the libraries of its architecture in there.
+# It also builds zhurnalctl for this machine, because the man page is made from its help.
 PACK_O   = $(O)$(addprefix /,$(CROSS))
 SYSROOT  = $(if $(CROSS),$(abspath $(PACK_O)/sysroot))
 FOR_ARCH = $(if $(CROSS),O=$(PACK_O) CPU=$(CPU_$(ARCH)) CC='$(TRIPLET)-gcc --sysroot=$(SYSROOT)' AR=$(TRIPLET)-gcc-ar \
@@ -33,6 +34,7 @@ $(O)/%/sysroot.ok: deploy/sysroot deploy/deps | deps
 programs-to-pack: deps
 	$(if $(CROSS),$(Q)$(MAKE) --no-print-directory DEPS=none $(PACK_O)/sysroot.ok)
 	$(Q)$(MAKE) --no-print-directory DEPS=none VARIANT=$(SHIPPED) $(FOR_ARCH) all
+	$(if $(CROSS),$(Q)$(MAKE) --no-print-directory DEPS=none VARIANT=$(SHIPPED) $(O)/$(SHIPPED)/zhurnalctl)
 
 # $(call pack,KIND,PREFIX,FILE)
 define pack

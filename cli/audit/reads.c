@@ -495,23 +495,30 @@ static const struct option_row options[] = {
 
 const struct command reads_command = {
     .name = "reads",
-    .summary = "shows who has read a pupil's data",
-    .help = "zhurnalctl reads --pupil ID\n"
-            "    Shows who has read this pupil's diary or card, a page or a class that has\n"
-            "    the pupil, or the whole school. Refusals are shown too.\n"
-            "zhurnalctl reads --reader NAME\n"
-            "    Shows what was read with the certificate of this name, or by the person\n"
-            "    with this id.\n"
-            "    All members are asked. If one is silent, it is named, and the exit code is\n"
-            "    3. Auditors and heads see names, and may give a surname for an id.\n"
-            "  --school ID    only this school\n"
-            "  --from DAY     from this day of the school on, such as 20260901\n"
-            "  --to DAY       up to this day\n"
-            "  --summary      one line for all days of the same reader and call\n"
-            "  --limit COUNT  the newest so many lines (100)\n"
-            "  --all          all lines\n"
-            "  --person ID    asks as a front end, for the head with this id\n"
-            "  --role ROLE    in this role\n",
+    .summary = "shows the access log: who has read a pupil's data",
+    .help = "zhurnalctl reads [--pupil ID] [--reader NAME] [--school ID] [--from DAY]\n"
+            "                 [--to DAY] [--summary | --limit COUNT | --all]\n"
+            "                 [--person ID --role ROLE]\n"
+            "    Shows the access log of all members, including refused requests. The newest\n"
+            "    line comes first, and times are in the school's time zone. Auditors and\n"
+            "    heads of schools see people's names; operators see only ids.\n"
+            "    You must give --pupil or --reader.\n"
+            "\n"
+            "    If a member does not answer, the command reports it and exits with code 3.\n"
+            "    It also lists removed members, because their reads may be missing.\n"
+            "  --pupil ID     Shows who has read this pupil's diary or card, a journal page\n"
+            "                 or class that includes the pupil, or the whole school.\n"
+            "  --reader NAME  Shows what was read with the certificate of this name, or by\n"
+            "                 the person with this id.\n"
+            "  --school ID    Shows only this school. Auditors and heads may then give the\n"
+            "                 beginning of a surname instead of a person's id.\n"
+            "  --from DAY     The first day to show, such as 20260901.\n"
+            "  --to DAY       The last day to show.\n"
+            "  --summary      Combines all days of one reader and API call into one line.\n"
+            "  --limit COUNT  Shows only the newest COUNT lines (default: 100).\n"
+            "  --all          Shows all lines.\n"
+            "  --person ID --role ROLE\n"
+            "                 The head on whose behalf a front end asks.\n",
     .options = options,
     .run = run,
 };

@@ -237,14 +237,19 @@ const struct command receipt_command = {
     .name = "receipt",
     .summary = "proves that an entry is in the journal",
     .help = "zhurnalctl receipt --school ID [--cosigned] INDEX\n"
-            "    Prints the receipt of the entry at this index of the log, as append and\n"
-            "    replay name it. It is a C2SP tlog-proof, and holds only hashes.\n"
+            "    Prints a receipt: a proof that the entry at this log index is in the\n"
+            "    school's journal. \"append\" and \"replay\" print the indexes of entries. The\n"
+            "    receipt has the format C2SP tlog-proof, and contains only hashes. It is\n"
+            "    based on the newest checkpoint (a signed hash of the history).\n"
+            "  --cosigned   Uses the checkpoint that the most witnesses have signed, with\n"
+            "               their signatures, if any witness has seen the entry.\n"
+            "\n"
             "zhurnalctl receipt verify FILE [--endpoint HOST:PORT]\n"
-            "    Checks its proof and its signature, without a call. With --endpoint on the\n"
-            "    command line it also asks whether the journal still has that entry.\n"
-            "  --cosigned   takes the checkpoint that most witnesses have signed, if any\n"
-            "               have seen the entry. Otherwise it is the newest one\n"
-            "  --keys FILE  the public keys of the cluster; else log.pub of --tls DIR\n",
+            "    Checks the proof and the signature of a receipt offline. With --endpoint on\n"
+            "    the command line, it also checks that the journal still has this entry, and\n"
+            "    the later entries that the receipt covers.\n"
+            "  --keys FILE  The cluster's public keys (default: log.pub in the directory of\n"
+            "               --tls).\n",
     .options = options,
     .operands_max = 2,
     .usual_caller = "auditor",

@@ -501,25 +501,38 @@ static const struct option_row options[] = {
 
 const struct command replay_command = {
     .name = "replay",
-    .summary = "shows the log",
+    .summary = "prints the records of the log",
     .help = "zhurnalctl replay [--from INDEX] [--epoch N] [--follow] [--limit N]\n"
             "                  [--school ID...]\n"
             "                  [--kind command|barrier|membership|erased|all]\n"
-            "                  [--ids | --raw FILE | --summary]\n"
-            "                  [--person ID --role ROLE]\n"
-            "    For auditors, operators, and front ends of the schools. A front end names\n"
-            "    the person for whom it reads, and gets the whole school whoever that is.\n"
-            "  --epoch N   of the records before --from: record.epoch of -o json, or\n"
-            "              status.epoch of status -o json. If a restore may have lost some of\n"
-            "              them, replay ends with 1, and says up to where they are right\n"
-            "  --follow    waits for new records until Ctrl-C. If a node is lost, replay\n"
-            "              continues at the next endpoint\n"
-            "  -o json     prints a line of JSON for each record: as it came, and decoded\n"
-            "  --ids       prints a line for each entry: school, entry id, index, outcome\n"
-            "  --raw FILE  writes index u64, kind u8, length u32 (big-endian) and the stored\n"
-            "              bytes of each record: byte-equal on all nodes\n"
-            "  --summary   only counts records by kind and verdict, and accepted entries that\n"
-            "              appear twice, which would be a fault\n",
+            "                  [--ids | --raw FILE | --summary] [--person ID --role ROLE]\n"
+            "    Prints the log, without texts that a head has blocked. Auditors, operators\n"
+            "    and front ends may use it. A front end specifies the person on whose behalf\n"
+            "    it reads, but always gets the entries of the whole school.\n"
+            "\n"
+            "    If a node fails, the command continues at the next node. If a restore or a\n"
+            "    recovery may have lost records that you have already read, it prints the\n"
+            "    last reliable index and how to continue, and exits with code 1.\n"
+            "  --from INDEX  Begins at this log index.\n"
+            "  --epoch N     For a script that resumes reading: the epoch in which it read\n"
+            "                the records before --from. Each restore or recovery starts a new\n"
+            "                epoch. Take N from record.epoch in the JSON output, or before\n"
+            "                reading from status.epoch in \"status -o json\".\n"
+            "  --follow      Waits for new records until you press Ctrl-C.\n"
+            "  --limit N     Stops after N records.\n"
+            "  --kind KIND   Prints records of this kind (default: command). May be repeated.\n"
+            "                An entry with erased texts counts as a command, unless you\n"
+            "                select erased or all.\n"
+            "  -o json       Prints one line of JSON for each record, with both the raw and\n"
+            "                the decoded record.\n"
+            "  --ids         Prints one line for each entry: school, entry id, index and\n"
+            "                outcome. School 0 is the cluster itself.\n"
+            "  --raw FILE    Writes each record's index (u64), kind (u8), length (u32) and\n"
+            "                stored bytes. Numbers are big-endian. The result is identical on\n"
+            "                all nodes. Only the owner can read FILE, because it contains\n"
+            "                personal data.\n"
+            "  --summary     Only counts the records by kind and verdict. It also counts\n"
+            "                entries that were accepted twice, which would be a bug.\n",
     .options = options,
     .usual_caller = "auditor",
     .run = run,

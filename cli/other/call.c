@@ -59,10 +59,13 @@ const struct command call_command = {
     .name = "call",
     .summary = "calls any method of the API",
     .help = "zhurnalctl call [METHOD [JSON]]\n"
-            "    Sends the request, which is proto3 JSON, and prints the answer. With - it\n"
-            "    reads the request from standard input. Without JSON the request is empty.\n"
-            "    Without METHOD it lists all methods.\n"
-            "    zhurnalctl call JournalService/GetPage '{\"school\": \"77\", \"page\": \"5\"}'\n",
+            "    Sends a request in proto3 JSON, and prints the response. If JSON is -, the\n"
+            "    request is read from standard input. Without JSON the request is empty.\n"
+            "    Without METHOD the command lists all methods.\n"
+            "      zhurnalctl call JournalService/GetPage '{\"school\":\"77\",\"page\":\"5\"}'\n"
+            "\n"
+            "    A list that is too wide for the terminal is printed with one line for each\n"
+            "    value, such as lesson.marks.1.mark.number.\n",
     .operands_max = 2,
     .run = run,
 };

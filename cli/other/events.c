@@ -38,9 +38,12 @@ static const struct option_row options[] = {
 
 const struct command events_command = {
     .name = "events",
-    .summary = "lists all events of the journal, and who may record them",
+    .summary = "lists all kinds of events, and who may record them",
     .help = "zhurnalctl events [-o table|json|markdown]\n"
-            "    Calls no node. The markdown is docs/api/events.md.\n",
+            "    Lists all kinds of events in the journal: who may record each, when it\n"
+            "    counts as late, and what must be recorded before it. The nodes validate\n"
+            "    entries by this table. The command does not connect to a node. Its Markdown\n"
+            "    output is the page docs/api/events.md.\n",
     .options = options,
     .run = run,
 };

@@ -72,12 +72,13 @@ static const struct option_row options[] = {{"why", .text = &why}, {0}};
 const struct command clock_command = {
     .name = "clock",
     .summary = "allows writes again after the nodes' clocks showed a future time",
-    .help = "zhurnalctl clock reset --why \"…\"\n"
-            "    If a majority of the clocks was ahead, the newest entry has a time in the\n"
-            "    future, and writes are refused. Set the clocks first. Then this command\n"
-            "    records that time goes on from what they show now. Past verdicts stay, and\n"
-            "    reports mark the entries with a later time. Operators may do this.\n"
-            "  --why TEXT  the reason. It stays in the journal\n",
+    .help = "zhurnalctl clock reset --why TEXT\n"
+            "    If the clocks of most nodes were ahead, the newest entry has a time in the\n"
+            "    future, and the cluster refuses writes. First correct the clocks. Then run\n"
+            "    this command as an operator. It records that the journal continues from the\n"
+            "    current time. Earlier entries keep their verdicts (accepted or refused), and\n"
+            "    reports flag the entries that have a later time.\n"
+            "  --why TEXT  The reason, which is recorded in the journal.\n",
     .options = options,
     .operands_max = 1,
     .run = run,

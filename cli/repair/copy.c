@@ -285,20 +285,26 @@ static const struct option_row options[] = {
 
 const struct command copy_command = {
     .name = "copy",
-    .summary = "keeps a copy of the backups in another building",
+    .summary = "keeps an off-site copy of the backups",
     .help = "zhurnalctl copy add NAME --tls DIR [--out DIR]\n"
-            "    Makes the directory for a machine in another building, and says how to go\n"
-            "    on. Its certificate fetches encrypted backups, and lasts as long as the\n"
-            "    authority. --tls has ca.key. Without --out, the directory is NAME.\n"
+            "    Creates a directory for a backup machine in another building, and prints the\n"
+            "    next steps. Its certificate allows downloading encrypted backups, and is\n"
+            "    valid as long as that of the certificate authority (CA). The directory of\n"
+            "    --tls must contain ca.key. The default for --out is NAME.\n"
+            "\n"
             "zhurnalctl copy pull DIR\n"
-            "    Saves what DIR/backups lacks, with the files of homework, and verifies it.\n"
-            "    Deletes old chains that the cluster continues, when newer ones are whole.\n"
-            "    Reports to the nodes. zhurnal-copy.timer runs it twice a day.\n"
+            "    Downloads the entries and homework files that DIR/backups does not have yet,\n"
+            "    and verifies them. Deletes old backups if newer ones are intact and the\n"
+            "    cluster still has the same history. Reports the result to the nodes, and\n"
+            "    updates DIR/endpoints. zhurnal-copy.timer runs this twice a day.\n"
+            "\n"
             "zhurnalctl copy list\n"
-            "    Prints each copy with its newest backup.\n"
+            "    Lists each off-site copy with its newest backup.\n"
+            "\n"
             "zhurnalctl copy retire NAME --tls DIR\n"
-            "    Revokes its certificate for good. check and erasures no longer wait for\n"
-            "    it, so wipe its disk.\n",
+            "    Permanently revokes the certificate of an off-site copy. DIR must contain\n"
+            "    ca.key. \"check\" and \"erasures\" no longer track this copy, so wipe its disk\n"
+            "    yourself.\n",
     .options = options,
     .operands_max = 2,
     .run = run,

@@ -89,12 +89,17 @@ static int run(const struct context *context, int argc, char **argv)
 
 const struct command inspect_command = {
     .name = "inspect",
-    .summary = "shows what the files of a node's log hold",
+    .summary = "examines the log files of a stopped node",
     .help = "zhurnalctl inspect DIR\n"
-            "    Reads the log of a stopped node, whose data directory is DIR, and changes\n"
-            "    nothing. The first line is for its database. Each further line is for a\n"
-            "    frame of the write-ahead file, which has the newest records. It\n"
-            "    reads all records, and names the first that is damaged.\n",
+            "    Reads the log in the data directory DIR of a stopped node, and changes\n"
+            "    nothing. The first line of the output describes the log's database. Each\n"
+            "    further line describes a frame of the write-ahead file, which contains the\n"
+            "    newest records.\n"
+            "\n"
+            "    The command reads all records, and reports the first damaged one. It also\n"
+            "    reports blocks of the write-ahead file in which one of the two copies is\n"
+            "    bad. If neither copy of the end of the log is readable, it reports that the\n"
+            "    end is uncertain, and exits with code 1.\n",
     .operands_max = 1,
     .run = run,
 };

@@ -300,15 +300,21 @@ static const struct option_row options[] = {
 
 const struct command recover_command = {
     .name = "recover",
-    .summary = "lets one node go on alone when a majority is lost for good",
+    .summary = "lets one node continue alone after most nodes are lost forever",
     .help = "zhurnalctl recover --data DIR [--yes CLUSTER] [--by NAME] [--why TEXT]\n"
-            "    For a node that is stopped. Says which entries are certainly there, and what\n"
-            "    may be lost. When you confirm, the node becomes the only member of its\n"
-            "    cluster, and the others are refused. Then start it, and add new members.\n"
-            "    It also lets a node without other voters go on if the end of its log is in\n"
-            "    doubt.\n"
-            "  --yes CLUSTER  confirms for a script: eight or more digits of the cluster's id\n"
-            "  --by NAME, --why TEXT  who recovers, and the reason, for the log\n",
+            "    Run this on the data directory of a stopped node. It shows which entries the\n"
+            "    node certainly has, and which may be lost. Confirm by typing the first eight\n"
+            "    digits of the cluster's id. The node then becomes the only member of its\n"
+            "    cluster, and refuses the former members. All certificates stay valid.\n"
+            "    Afterwards, start the node and add new members. If the command is\n"
+            "    interrupted, run it again.\n"
+            "\n"
+            "    The command is also needed if the only voting node does not start because it\n"
+            "    cannot tell whether the end of its log is complete.\n"
+            "  --yes CLUSTER  Confirms without a question, for scripts. CLUSTER is the first\n"
+            "                 eight or more digits of the cluster's id.\n"
+            "  --by NAME, --why TEXT\n"
+            "                 Your name and the reason, which are recorded in the log.\n",
     .options = options,
     .run = run,
 };

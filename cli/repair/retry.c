@@ -42,10 +42,12 @@ static const struct option_row options[] = {
 
 const struct command retry_command = {
     .name = "retry",
-    .summary = "lets a node try the entry again at which it has crashed",
+    .summary = "lets a node retry the entry at which it crashed",
     .help = "zhurnalctl retry --data DIR\n"
-            "    A node that has crashed twice at one entry stops applying there. This lets\n"
-            "    it try again. Run it on the node's machine; the node may be running.\n",
+            "    A node that has crashed twice at the same entry stops applying the log there\n"
+            "    (\"parked\" in \"status\"). This command lets it try that entry again. Run it on\n"
+            "    the node's machine, with the node's data directory as DIR. The node may be\n"
+            "    running.\n",
     .options = options,
     .run = run,
 };

@@ -226,23 +226,34 @@ static const struct option_row options[] = {{"config", .text = &given.config},
 
 const struct command scrub_command = {
     .name = "scrub",
-    .summary = "restarts this machine's node if its log holds erased texts",
-    .help = "zhurnalctl scrub\n"
-            "    A node takes erased texts out of its log when it starts. This restarts the\n"
-            "    node of this machine if that is due. It waits until all members are well\n"
-            "    and it is this node's turn, so two nodes are never off at once.\n"
-            "    zhurnal-scrub.timer runs it each night. Exit 0: the log is scrubbed, or\n"
-            "    nothing was due.\n"
-            "  --config FILE      the node's configuration\n"
-            "                     (default: " OWN_NODE_CONFIG ")\n"
-            "  --restart COMMAND  the shell command that restarts the node\n"
-            "                     (default: systemctl try-restart zhurnald.service)\n"
-            "  --at-night         does nothing unless the schools have 01:00 to 06:00\n"
-            "  --no-wait          ends after that command, and does not wait for the node\n"
-            "  --wait SECONDS     how long to wait for the turn, and again for the node\n"
-            "                     (default: 1800)\n"
-            "  --turn SECONDS     the length of each member's turn. It must be the same on\n"
-            "                     all machines (default: 60)\n",
+    .summary = "restarts this machine's node to remove erased data from its log",
+    .help = "zhurnalctl scrub [--config FILE] [--restart COMMAND] [--at-night] [--no-wait]\n"
+            "                 [--wait SECONDS] [--turn SECONDS]\n"
+            "    When a node starts, it removes erased personal data from its log. This is\n"
+            "    called a scrub. This command restarts the local node if there was an erasure\n"
+            "    after its last scrub. Run it as root, because it uses the node's\n"
+            "    certificate. zhurnal-scrub.timer runs it every night.\n"
+            "\n"
+            "    The members take turns by the clock, in the order of their ids. A node\n"
+            "    restarts only at the start of its turn, and only if all members answer, have\n"
+            "    the complete log and agree on the time. So two nodes are never down at once.\n"
+            "    A cluster with fewer than three voting members accepts no writes during the\n"
+            "    restart.\n"
+            "\n"
+            "    Exits with code 0 if the scrub succeeded or was not needed, 1 if the node\n"
+            "    was not restarted or the scrub failed, and 3 if the node does not answer.\n"
+            "  --config FILE      The node's configuration file\n"
+            "                     (default: " OWN_NODE_CONFIG ").\n"
+            "  --restart COMMAND  The shell command that restarts the node\n"
+            "                     (default: systemctl try-restart zhurnald.service).\n"
+            "  --at-night         Does nothing, and exits with code 0, unless the local time\n"
+            "                     of most schools is between 01:00 and 06:00. A failed scrub\n"
+            "                     waits for the next night.\n"
+            "  --no-wait          Does not wait for the node after the restart command.\n"
+            "  --wait SECONDS     How long to wait for the node's turn, and then again for\n"
+            "                     the node to start (default: 1800).\n"
+            "  --turn SECONDS     The length of each member's turn (default: 60). It must be\n"
+            "                     the same on all machines.\n",
     .options = options,
     .run = run,
 };

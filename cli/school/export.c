@@ -256,16 +256,20 @@ static const struct option_row options[] = {
 
 const struct command export_command = {
     .name = "export",
-    .summary = "writes a whole school into a zip, or into an SQLite file",
+    .summary = "writes a whole school into a zip file or an SQLite file",
     .help = "zhurnalctl export --school ID --zip FILE [--person ID --role ROLE]\n"
-            "    People, classes, timetable, lessons, marks and absences of all years: as a\n"
-            "    workbook for each year, and as a OneRoster set that import reads again.\n"
-            "    An auditor needs no --person. A front end names the head.\n"
+            "    Exports the people, classes, timetable, lessons, marks and absences of all\n"
+            "    years. The zip file contains an Excel workbook for each year, and a\n"
+            "    OneRoster set that \"import\" can read. An auditor does not need --person.\n"
+            "    With a front end's certificate, --person must be the head of the school.\n"
+            "\n"
             "zhurnalctl export --school ID --sqlite FILE [--with-texts]\n"
-            "    For auditors. The file has a table for each kind of event: docs/audit.md\n"
-            "    shows queries to begin with.\n"
-            "  --with-texts  also writes names and other texts about persons\n"
-            "    Only its owner can read FILE. A file that exists is never overwritten.\n",
+            "    Exports a database with one table for each kind of event. It requires an\n"
+            "    auditor's certificate. See docs/audit.md for example queries.\n"
+            "  --with-texts  Also exports names and other texts about people.\n"
+            "\n"
+            "    With both forms, only the owner can read FILE, and an existing file is never\n"
+            "    overwritten.\n",
     .options = options,
     .usual_caller = "auditor",
     .run = run,

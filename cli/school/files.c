@@ -271,18 +271,23 @@ static const struct option_row options[] = {
 
 const struct command files_command = {
     .name = "files",
-    .summary = "shows, uploads and reads the files of homework",
+    .summary = "lists, uploads and downloads the files attached to homework",
     .help = "zhurnalctl files\n"
-            "    Shows what the files of each school take. For operators and auditors.\n"
+            "    Shows how much disk space the homework files of each school use. It requires\n"
+            "    an operator's or an auditor's certificate.\n"
+            "\n"
             "zhurnalctl files list --school ID [--person ID --role ROLE]\n"
-            "    Lists the school's largest files, and until when each is kept.\n"
+            "    Lists the school's largest files, and the date until which each is kept.\n"
+            "\n"
             "zhurnalctl files put FILE --school ID --person ID\n"
-            "    Uploads a file for a teacher, as a front end. It prints the attachment as\n"
-            "    JSON, for a homework of the same teacher. A slow line needs --timeout.\n"
+            "    Uploads a file on behalf of a teacher, with a front end's certificate. It\n"
+            "    prints a JSON attachment, which the same teacher can add to homework. On a\n"
+            "    slow connection, increase --timeout.\n"
+            "\n"
             "zhurnalctl files get HASH [FILE] --school ID [--person ID --role ROLE]\n"
-            "    Reads the file of a homework, and checks its hash. Without FILE it goes to\n"
+            "    Downloads a homework file, checks its hash, and writes it to FILE or to\n"
             "    standard output. HASH is hexadecimal, or base64 as in an attachment.\n"
-            "  --min-index INDEX  waits until the node has applied this entry\n",
+            "  --min-index INDEX  Waits until the node has applied the log up to INDEX.\n",
     .options = options,
     .operands_max = 3,
     .run = run,

@@ -168,18 +168,24 @@ static const struct option_row options[] = {
 
 const struct command page_command = {
     .name = "page",
-    .summary = "shows a page: pupils, lessons, marks, absences, homework",
+    .summary = "shows a journal page: pupils, lessons, marks, absences, homework",
     .help = "zhurnalctl page --school ID --page ID [--from-day YYYYMMDD] [--to-day YYYYMMDD]\n"
             "                [--as-of INDEX] [--min-index INDEX] [--max-age TIME]\n"
             "                [--person ID --role ROLE]\n"
-            "zhurnalctl page --school ID --class 7Б      lists the pages of a class\n"
-            "    For auditors, and for front ends. A front end names the person for whom it\n"
-            "    reads. ROLE is head, deputy, subject_teacher, class_teacher, pupil,\n"
-            "    guardian …\n"
-            "  --as-of INDEX      as the page stood at that index\n"
-            "  --min-index INDEX  waits until the node has applied that index\n"
-            "  --max-age TIME     refuses data that may be older, such as 2s. 0 shows all\n"
-            "                     that was acknowledged before\n",
+            "    Shows one journal page. It requires the certificate of an auditor or of a\n"
+            "    front end (a client application).\n"
+            "  --person ID --role ROLE\n"
+            "                     The person on whose behalf a front end reads. ROLE is, for\n"
+            "                     example, head, deputy, subject_teacher, class_teacher,\n"
+            "                     pupil or guardian.\n"
+            "  --as-of INDEX      Shows the page as it was at this log index.\n"
+            "  --min-index INDEX  Waits until the node has applied the log up to INDEX.\n"
+            "  --max-age TIME     Skips a node whose data may be older than TIME, such as 2s\n"
+            "                     or 5min. With 0, the page includes every write that was\n"
+            "                     acknowledged before the request.\n"
+            "\n"
+            "zhurnalctl page --school ID --class 7Б\n"
+            "    Lists the journal pages of a class.\n",
     .options = options,
     .usual_caller = "auditor",
     .run = run,

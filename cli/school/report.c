@@ -370,22 +370,31 @@ static const struct option_row options[] = {
 
 const struct command report_command = {
     .name = "report",
-    .summary = "runs a report, or lists them",
+    .summary = "runs a report, or lists the available reports",
     .help = "zhurnalctl report --school ID [NAME [ARGUMENT=VALUE]...]\n"
             "                  [-o table|json|csv|xlsx|html] [--min-index INDEX]\n"
             "                  [--max-age TIME] [--person ID --role ROLE]\n"
-            "    Without NAME it lists the reports with their arguments. Days are written\n"
-            "    20261123, classes 7Б, and periods quarter-2, half-year-1 or year.\n"
-            "    zhurnalctl report --school 77 timeliness from=20260901 to=20261231\n"
-            "    zhurnalctl report --school 77 sheet class=7Б period=quarter-2\n"
-            "    `report person` gives all that the journal holds about one person. With\n"
-            "    guardian=ID it also has that guardian's own letters and requests about\n"
-            "    the pupil. Otherwise it has nothing of any guardian.\n"
-            "    zhurnalctl report --school 77 person person=41 guardian=31 -o html > a.html\n"
-            "  -o html         of `report person`: the file that a parent can read\n"
-            "  -o csv          for Excel: UTF-8, semicolons, decimal comma\n"
-            "  -o xlsx         a workbook, on standard output: add > report.xlsx\n"
-            "  --max-age TIME  refuses data that may be older, as in zhurnalctl page\n",
+            "    Runs the report NAME. Without NAME it lists the reports and their arguments.\n"
+            "    Write a day as 20261123, a class as its id or as 7Б, and a period as its id\n"
+            "    or as quarter-2, trimester-1, half-year-1 or year.\n"
+            "      zhurnalctl report --school 77 timeliness from=20260901 to=20261231\n"
+            "      zhurnalctl report --school 77 sheet class=7Б period=quarter-2\n"
+            "\n"
+            "    The report \"person\" contains all that the journal stores about one person,\n"
+            "    and nothing about other children. With guardian=ID it also contains that\n"
+            "    guardian's own letters and requests about the pupil. Otherwise it contains\n"
+            "    no data of any guardian.\n"
+            "      zhurnalctl report --school 77 person person=41 guardian=31 -o html\n"
+            "  -o html            Writes the report \"person\" as a page for a parent.\n"
+            "  -o csv             Writes CSV for Excel: UTF-8, semicolons, decimal comma.\n"
+            "  -o xlsx            Writes an Excel workbook to standard output.\n"
+            "  --min-index INDEX  Waits until the node has applied the log up to INDEX.\n"
+            "  --max-age TIME     Skips a node whose data may be older than TIME.\n"
+            "  --person ID --role ROLE\n"
+            "                     The person on whose behalf a front end asks; auditors do\n"
+            "                     not need it. The head may run all reports, a deputy all\n"
+            "                     except \"retention\" and \"access\", and class teachers those\n"
+            "                     about their own class.\n",
     .options = options,
     .operands_max = 1 + ARGUMENTS_MAX,
     .usual_caller = "auditor",

@@ -468,27 +468,36 @@ static const struct option_row options[] = {
 
 const struct command department_command = {
     .name = "department",
-    .summary = "adds the district's department, or prints its table",
+    .summary = "adds the department of education, or prints its statistics",
     .help = "zhurnalctl department add --tls DIR --name NAME --zone ZONE --head NAME\n"
-            "    Registers the department of education as a school without pupils. Prints\n"
-            "    the address, the login and the one-time code of its head. You may repeat\n"
-            "    it: that ends no password. zhurnalctl school head replaces the head.\n"
+            "    Registers the district's department of education as a school without pupils.\n"
+            "    Its staff can see a table with statistics of all schools. Prints the web\n"
+            "    address, and the login and one-time code of the department's head. Repeating\n"
+            "    the command resets no password. To replace the head, use \"school head\".\n"
+            "  --name NAME    The name of the department.\n"
+            "  --zone ZONE    The time zone, such as +03:00, MSK+2 or Europe/Moscow.\n"
+            "  --head NAME    The head's full name, such as \"Корнеева Татьяна Михайловна\".\n"
+            "  --school ID    The department's number among the schools (default: 1000, or\n"
+            "                 the next free number).\n"
+            "  --login LOGIN  The head's login (default: director).\n"
+            "  --new-code     Gives the head a new one-time code. The old password stops\n"
+            "                 working.\n"
+            "  --card         Prints a new card of sign-in codes for the head.\n"
+            "\n"
             "zhurnalctl department table [--day DAY] [-o table|json|xlsx]\n"
-            "                            [--school ID --person ID --role ROLE]\n"
-            "    Prints the counts of all schools, as the department sees them. It needs\n"
-            "    an auditor's certificate, which it finds in the directory of setup. A front\n"
-            "    end names the department and one of its people.\n"
+            "                      [--school ID --person ID --role ROLE]\n"
+            "    Prints the statistics of all schools, as the department sees them. It uses\n"
+            "    the auditor's certificate in the directory that \"setup\" created. With a\n"
+            "    front end's certificate, specify the department with --school, and one of\n"
+            "    its staff with --person and --role. Exits with code 1 if the figures of a\n"
+            "    school could not be computed.\n"
+            "  --day DAY      A past day, such as 2027-02-10 (default: today in each school's\n"
+            "                 time zone).\n"
+            "  -o xlsx        Writes an Excel workbook to standard output.\n"
+            "\n"
             "zhurnalctl department withdraw --tls DIR\n"
-            "    Takes the table from the department, which becomes an ordinary school.\n"
-            "  --name NAME    of the department\n"
-            "  --zone ZONE    such as +03:00, MSK+2 or Europe/Moscow\n"
-            "  --head NAME    \"Корнеева Татьяна Михайловна\"\n"
-            "  --school ID    its number among the schools (1000, or the next free one)\n"
-            "  --login LOGIN  of the head (director)\n"
-            "  --new-code     gives the head a new code, which ends the password\n"
-            "  --card         prints a new card of codes for the head\n"
-            "  --day DAY      such as 2027-02-10 (today in each school)\n"
-            "  -o xlsx        a workbook, on standard output: add > schools.xlsx\n",
+            "    Ends the department's access to the statistics. The department becomes an\n"
+            "    ordinary school.\n",
     .options = options,
     .operands_max = 1,
     .run = run,

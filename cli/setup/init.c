@@ -134,13 +134,18 @@ static const struct option_row options[] = {
 
 const struct command init_command = {
     .name = "init",
-    .summary = "founds a cluster",
+    .summary = "creates a cluster manually, without \"join\" and \"setup\"",
     .help = "zhurnalctl init --tls DIR --found ID=HOST:PORT... -o FILE\n"
-            "    Writes the founding file: the cluster of the authority in DIR, and its first\n"
-            "    members. Copy the file to each of them.\n"
+            "    Writes the founding file, which identifies the cluster and lists its first\n"
+            "    members. DIR is the directory that \"cert init\" created. Copy the file to\n"
+            "    each member. The first record of the log is made from this file alone, so it\n"
+            "    is identical on all members.\n"
+            "\n"
             "zhurnalctl init --data DIR --founding FILE --node ID\n"
-            "    Creates the data directory of one of these members. Then start the node:\n"
-            "    zhurnald --config FILE. A directory that holds a journal is not changed.\n",
+            "    Creates the data directory of one of these members. DIR may contain\n"
+            "    certificates, but no journal and no other files. If the command is\n"
+            "    interrupted, run it again. Then start the node:\n"
+            "      zhurnald --config FILE\n",
     .options = options,
     .run = run,
 };

@@ -172,12 +172,16 @@ const struct command level_command = {
     .name = "level",
     .summary = "shows the feature level, or raises it after an upgrade",
     .help = "zhurnalctl level [raise]\n"
-            "    The feature level says by which rules the nodes judge new entries. An\n"
-            "    upgrade does not change it, because all nodes must judge alike. When all\n"
-            "    have the new version, raise it: then they use what is new. This cannot be\n"
-            "    taken back. Verdicts of older entries stay. Operators may raise it.\n"
-            "    Without raise it only says what raise would do. raise goes as far as all\n"
-            "    members know, and ends with 1 if an older one holds the level back.\n",
+            "    The feature level selects the rules by which the nodes validate new entries.\n"
+            "    An upgrade does not change it, because all nodes must use the same rules.\n"
+            "    Without \"raise\", the command shows the level and what each higher level\n"
+            "    adds. All but the first line then goes to standard error.\n"
+            "\n"
+            "    When all nodes have the new version, run \"level raise\" as an operator to\n"
+            "    turn on the new features. This cannot be undone. Older entries keep their\n"
+            "    verdicts (accepted or refused). The level rises to the highest one that all\n"
+            "    members support. If a member with an older version limits the level, the\n"
+            "    command reports that member and exits with code 1.\n",
     .operands_max = 1,
     .run = run,
 };

@@ -484,21 +484,35 @@ static const struct option_row options[] = {
 
 const struct command portal_command = {
     .name = "portal",
-    .summary = "adds, lists or removes the machines that serve browsers",
+    .summary = "adds, lists or removes portals (the journal's web servers)",
     .help = "zhurnalctl portal add HOST=CODE --tls DIR [--name NAME] [--school ID]\n"
-            "    The machine serves all schools, also those that are added later. It may be\n"
-            "    a node too. CODE is what zhurnalctl join has printed on HOST.\n"
-            "  --name NAME   browsers come to https://NAME/. Without it: the name of the\n"
-            "                district's portal, or else HOST\n"
-            "  --school ID   it serves only this school, and gets no key of another one\n"
+            "    Sets up a portal on HOST. CODE is the code that \"join\" printed there. The\n"
+            "    portal serves all schools, including those that you add later. The machine\n"
+            "    may also be a node. If it had a portal before, that portal's certificate is\n"
+            "    revoked.\n"
+            "  --name NAME  Users open the portal at https://NAME/. The default is the name\n"
+            "               of the district's portal, or HOST if there is none. If all\n"
+            "               machines share NAME, this machine needs its own or a vacant\n"
+            "               sub-name, such as a.NAME. A subdomain of the shared name is\n"
+            "               refused as NAME.\n"
+            "  --school ID  The portal serves only this school, and gets no keys of other\n"
+            "               schools.\n"
+            "\n"
             "zhurnalctl portal list\n"
-            "    Shows each portal that the cluster knows, with its schools and its state.\n"
-            "    Only -o json has those that were removed or replaced.\n"
+            "    Lists the portals with their schools and states. A state is ok, faulty,\n"
+            "    unreachable, silent (the portal does not report to the nodes), revoked,\n"
+            "    removed, or awaited (the portal or a node is starting). Removed and replaced\n"
+            "    portals are listed only with -o json.\n"
+            "\n"
             "zhurnalctl portal remove NAME --tls DIR [--why TEXT] [--anyway]\n"
-            "    Revokes the portal for good, and check expects none in its place. Says what\n"
-            "    to do on the machine and in the DNS. NAME is as portal list shows it.\n"
-            "  --why TEXT    the reason. Every holder of a certificate can read it\n"
-            "  --anyway      also the last portal of a school, or a name that several use\n",
+            "    Permanently revokes the portal's certificate, and \"check\" no longer expects\n"
+            "    a portal in its place. Prints what you must do on the machine and in the\n"
+            "    DNS. Take NAME from \"portal list\". The command also accepts a portal that is\n"
+            "    already revoked, and is safe to repeat.\n"
+            "  --why TEXT   The reason. Everyone who has a certificate can read it.\n"
+            "  --anyway     Removes the portal even if it is the last one of a school, or the\n"
+            "               last one that works, or if portals of several schools use this\n"
+            "               name.\n",
     .options = options,
     .operands_max = PAIRING_CODE_DIGITS + 2,
     .run = run,

@@ -90,14 +90,18 @@ static const struct option_row options[] = {{"config", .text = &config}, {0}};
 
 const struct command check_command = {
     .name = "check",
-    .summary = "says OK, WARNING or CRITICAL, for Nagios and cron",
-    .help = "zhurnalctl check\n"
-            "    Judges the cluster as status does, and prints a line for each problem, the\n"
-            "    worst first. It leaves out the notices of status.\n"
-            "    Exit 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.\n"
-            "  --config FILE          calls as the node of this configuration, and asks all\n"
-            "                         members. On a node that is the default, if no option\n"
-            "                         names a certificate\n",
+    .summary = "prints OK, WARNING or CRITICAL, for Nagios and cron",
+    .help = "zhurnalctl check [--config FILE]\n"
+            "    Checks the cluster as \"status\" does, and prints one line for each problem,\n"
+            "    the most serious first. It omits the hints that \"status\" prints.\n"
+            "\n"
+            "    The exit code is 0 for OK, 1 for WARNING, 2 for CRITICAL and 3 for UNKNOWN.\n"
+            "    CRITICAL means that writes are refused, that a node's journal cannot be\n"
+            "    trusted, or that a certificate has expired. UNKNOWN means wrong options, or\n"
+            "    that the certificates are not accepted.\n"
+            "  --config FILE  Uses the certificate from this node configuration, and queries\n"
+            "                 all members. On a node, the default is that node's\n"
+            "                 configuration, unless you specify a certificate.\n",
     .options = options,
     .wrong_use = CHECK_UNKNOWN,
     .run = run,

@@ -696,17 +696,23 @@ static const struct option_row options[] = {
 
 const struct command erasures_command = {
     .name = "erasures",
-    .summary = "shows how far each erasure is, and prints its act",
+    .summary = "shows the progress of each erasure of personal data",
     .help = "zhurnalctl erasures [--school ID] [--act INDEX]\n"
-            "    Lists the texts that heads have blocked or erased. An act of erasure is\n"
-            "    complete when no member has the texts in its log, its backups or its files.\n"
-            "    For each member that is missing, it names the reason and says what to do.\n"
-            "    For operators and auditors. Exit 0 also if an act is not complete.\n"
-            "  --school ID            only this school\n"
-            "  --act INDEX            prints this act and its extract from the log, in\n"
-            "                         Russian. Until it is complete, it is marked as a draft\n"
-            "  -o json                a line for each block: erasure, the message as it came;\n"
-            "                         complete; and missing, the members with their reasons\n",
+            "    Lists the personal data that heads of schools have blocked or erased. An\n"
+            "    erasure is complete when no member has the data in its log, its backups or\n"
+            "    its homework files. The command queries all members. For each one that has\n"
+            "    not finished, it prints the reason, what to do, and the files that may still\n"
+            "    contain the data.\n"
+            "\n"
+            "    It requires an operator's or an auditor's certificate. It exits with code 0\n"
+            "    even if an erasure is not complete. \"check\" warns of an incomplete erasure\n"
+            "    from the 20th day.\n"
+            "  --school ID  Lists only this school. An auditor who may read only some schools\n"
+            "               must give this option.\n"
+            "  --act INDEX  Prints the erasure record (акт об уничтожении) at this log index\n"
+            "               and its extract from the log, in Russian, with a form feed\n"
+            "               between the sheets. They are marked as drafts until the erasure\n"
+            "               is complete.\n",
     .options = options,
     .run = run,
 };

@@ -184,21 +184,33 @@ static const struct option_row options[] = {
 
 const struct command status_command = {
     .name = "status",
-    .summary = "shows how each node stands, and whether all is well",
-    .help = "zhurnalctl status [--wait SECONDS | --wait-leader SECONDS]\n"
-            "    Asks every endpoint, and says in words what is wrong. Exit 0 if it\n"
-            "    says \"All is well\" or \"The journal works, but:\"; 1 if anything else is\n"
-            "    wrong; 3 if no node answers. Notices, such as that the nodes run different\n"
-            "    versions, come last and change no exit code.\n"
-            "  --wait SECONDS         asks again until all is well\n"
-            "  --wait-leader SECONDS  asks again until all nodes that answer know one leader,\n"
-            "                         and then exits with 0 whatever else is wrong\n"
-            "  --config FILE          calls as the node of this configuration, and asks all\n"
-            "                         members. On a node that is the default, if no option\n"
-            "                         names a certificate\n"
-            "  -o json                a line for each endpoint: endpoint, node and leader\n"
-            "                         (hexadecimal ids) and status, the message as it came;\n"
-            "                         or endpoint and error. Each also has the notices\n",
+    .summary = "shows the state of each node, and any problems",
+    .help = "zhurnalctl status [--wait SECONDS | --wait-leader SECONDS] [--config FILE]\n"
+            "    Queries every node, and describes each problem. Exits with code 0 if it\n"
+            "    prints \"All is well\" or \"The journal works, but:\", with 1 if anything else\n"
+            "    is wrong, and with 3 if no node answers.\n"
+            "\n"
+            "    The journal works if every node answers, follows the same leader, has\n"
+            "    applied the same log, and reaches the other nodes. Each node also needs free\n"
+            "    disk space, a clock that agrees with the others, and a certificate that is\n"
+            "    valid for 30 more days.\n"
+            "\n"
+            "    The command warns if fewer than three members vote, if no node saves\n"
+            "    backups, or if a backup disk is not mounted. It also reports certificates of\n"
+            "    the CA and of front ends that expire soon, and portals that do not report to\n"
+            "    the nodes or have the wrong key or school.\n"
+            "\n"
+            "    Hints, for example that the nodes run different versions, come last and\n"
+            "    begin with \"Notice:\". They do not affect the exit code.\n"
+            "  --wait SECONDS  Repeats the query until there are no problems, for at most\n"
+            "                  this time.\n"
+            "  --wait-leader SECONDS\n"
+            "                  Repeats the query until all nodes that answer agree on a\n"
+            "                  leader. Then it exits with code 0, even if there are other\n"
+            "                  problems.\n"
+            "  --config FILE   Uses the certificate from this node configuration, and queries\n"
+            "                  all members. On a node, the default is that node's\n"
+            "                  configuration, unless you specify a certificate.\n",
     .options = options,
     .run = run,
 };

@@ -2,7 +2,7 @@
  *
  * Monitors and scripts rely on the exit codes of `status` and `check`. So whatever may be true of a
  * healthy cluster that was set up by the manual of an earlier release is a notice, never a warning.
- * To add one, write a function and a row of NOTICES, and describe it in docs/man/zhurnalctl.1. */
+ * To add one, write a function and a row of NOTICES, and list it in docs/man/zhurnalctl.1.in. */
 #include "base/node_name.h"
 #include "rpc/cluster_health/health_private.h"
 

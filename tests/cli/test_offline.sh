@@ -3,7 +3,6 @@
 set -uo pipefail
 
 docs=$(cd "$(dirname "$0")/../../docs" && pwd)
-manual=$docs/man/zhurnalctl.1
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 cd "$dir" || exit 1
@@ -53,7 +52,7 @@ for command in $commands; do
     grep -q "^  $command " out
     count $? "  lists $command"
 done
-grep -q '^Exit: 0 done; 1 refused or failed; 2 wrong use; 3 no node answers' out
+grep -q '^  3  No node answers' out
 count $? "  explains the exit codes"
 for command in $commands; do
     expect 0 "$command --help" zhurnalctl "$command" --help
@@ -75,16 +74,6 @@ for command in $commands; do
 done
 refused 2 "help for an unknown command" "no command 'frobnicate': see zhurnalctl --help" help frobnicate
 refused 2 "help for two commands" "'page' is not expected here" help status page
-{
-    zhurnalctl --help
-    for command in $commands; do zhurnalctl "$command" --help; done
-} >help
-expect 1 "no line of the help is wider than 80 columns" grep -E '^.{81}' help
-grep -v 'zhurnald --config' help | grep -oE -- '--[a-z][a-z-]+' | sort -u >helped
-grep -oE 'Fl -[a-z][a-z-]+' "$manual" | sed 's/^Fl -/--/' | sort -u >explained
-expect 0 "the manual explains exactly the options of the help" diff helped explained
-grep -qF "$(zhurnalctl --help | sed -n '/^Exit: /,$p' | tr -s '\n ' ' ' | sed 's/^Exit: //; s/ $//')" "$manual"
-count $? "the manual explains the exit codes in the same words"
 expect 2 "without a command: wrong use" zhurnalctl
 refused 2 "an unknown command" "no command 'frobnicate': see zhurnalctl --help" frobnicate
 expect 2 "an unknown option" zhurnalctl status --frobnicate

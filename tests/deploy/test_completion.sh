@@ -43,11 +43,6 @@ expect 'the options of the node' '--check --config' "$(offers zhurnald --c)"
 expect 'the commands of the portal' notice "$(offers zhurnal-portal no)"
 expect 'nothing for a program that is missing' '' "$(offers /missing/zhurnalctl '')"
 
-# Each title, and then its commands.
-helped=$(zhurnalctl --help | sed -nE '/^Options/q; s/^([A-Z].*):$/\1/p; s/^  ([a-z]+) +[a-z].*/\1/p')
-expect 'the help and the man page have the same groups' "$helped" \
-    "$(sed -nE '/^\.Ss Commands by task/,/^\.El/{s/ , /\n/g; s/^\.(It|Cm) //p}' "$root/docs/man/zhurnalctl.1")"
-
 for command in $commands; do
     unknown=
     for option in $(offers zhurnalctl "$command" --); do

@@ -281,22 +281,34 @@ static const struct option_row options[] = {
 
 const struct command archive_command = {
     .name = "archive",
-    .summary = "makes the archive of a school year, and verifies one",
+    .summary = "creates or verifies the archive of a school year",
     .help = "zhurnalctl archive --school ID --year YEAR DIR\n"
-            "    Writes the journals of a year as HTML, its tables as CSV, and its entries\n"
-            "    with a signed checkpoint, into the new directory DIR. The archive can be\n"
-            "    read and verified without this program. Needs an auditor's certificate.\n"
-            "  --year YEAR  the school year, as 2026/27 or 2026, or its id\n"
-            "  --person ID  with the certificate of a front end: the head of the school\n"
-            "  --register   with --person: enters it into the register of documents\n"
-            "  --keys FILE  the public keys of the cluster; else log.pub of --tls DIR\n"
+            "    Writes a school year into the new directory DIR: the journals as HTML, the\n"
+            "    tables as CSV, the entries, a signed checkpoint (a hash of the history), and\n"
+            "    the script verify.py. The archive can be read and verified without zhurnal.\n"
+            "    The command requires an auditor's certificate, or --person.\n"
+            "  --year YEAR   The school year, as 2026/27 or 2026, or its id.\n"
+            "  --person ID   The head of the school, if you use a front end's certificate.\n"
+            "  --register    Adds the archive to the school's register of documents. Requires\n"
+            "                --person.\n"
+            "  --keys FILE   The cluster's public keys (default: log.pub in the directory of\n"
+            "                --tls).\n"
+            "\n"
             "zhurnalctl archive verify DIR [--keys FILE] [--fingerprint SHA256]\n"
-            "    Verifies an archive without a call, as its verify.py does. It also makes\n"
-            "    the tables and journals again from the entries, and compares each cell.\n"
-            "  --keys FILE  keys from elsewhere, which must have signed it: the lines of\n"
-            "              log.pub and of witness.pub\n"
-            "  --fingerprint SHA256  the one that was printed when the archive was made\n"
-            "  --redraw DIR writes the true tables and journals into the new directory DIR\n",
+            "    Verifies an archive offline, as its verify.py does. It also rebuilds the\n"
+            "    tables and journals from the entries. If a cell, row or file differs, it\n"
+            "    reports that and exits with code 1.\n"
+            "\n"
+            "    For an archive of an earlier release it warns \"Tables not compared\", and\n"
+            "    exits with code 0. The exit code is 1 if such an archive has no tables, or\n"
+            "    has entries that are too new for that release.\n"
+            "  --keys FILE   Public keys that you obtained separately, and that must have\n"
+            "                signed the archive: the lines of log.pub and witness.pub.\n"
+            "  --fingerprint SHA256\n"
+            "                The expected hash of the file SHA256SUMS. It was printed when\n"
+            "                the archive was created.\n"
+            "  --redraw DIR  Writes the rebuilt tables and journals into this new directory,\n"
+            "                even for an archive of an earlier release.\n",
     .options = options,
     .operands_max = 2,
     .usual_caller = "auditor",

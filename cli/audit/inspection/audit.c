@@ -451,17 +451,30 @@ const struct command audit_command = {
     .name = "audit",
     .summary = "verifies the journal, and compares it with the last audit",
     .help = "zhurnalctl audit DIR [--by NAME] [--accept] [--report]\n"
-            "    Verifies all schools that the certificate may read, compares them with the\n"
-            "    last run, and prints one page in Russian. DIR is what\n"
-            "    zhurnalctl cert issue --auditor NAME --out DIR has made, unless --tls names\n"
-            "    that. The evidence and the pages are kept in DIR/audit. A run that finds a\n"
-            "    difference leaves the evidence as it is, and each later page names it.\n"
-            "    It takes all options of verify.\n"
-            "    Exit 0 no difference, 1 a difference or a failure, 3 not all was verified.\n"
-            "  --by NAME   who verifies, for the page; else the certificate's name\n"
-            "  --accept    goes on after a recovery that has lost entries. It accepts no\n"
-            "              other difference, and keeps the old evidence too\n"
-            "  --report    prints what verify prints, and only files the page\n",
+            "    Verifies all schools that your certificate may read, compares them with the\n"
+            "    previous audit, and prints a one-page summary in Russian. Nodes that do not\n"
+            "    answer are listed there, and the others are verified. The command accepts\n"
+            "    all options of \"verify\". If you enable zhurnal-verify.timer, it runs every\n"
+            "    week. Create DIR with:\n"
+            "      zhurnalctl cert issue --auditor NAME --out DIR\n"
+            "\n"
+            "    The certificate in DIR is used unless you give --tls; it overrides\n"
+            "    ZHURNAL_TLS. If root runs the command, it runs as the owner of DIR.\n"
+            "\n"
+            "    DIR/audit keeps each summary, each report of \"verify\", and in \"past\" a hash\n"
+            "    of each entry. You can pass a report or \"past\" to --against. An audit that\n"
+            "    finds a difference, or cannot verify, does not update \"past\". Every later\n"
+            "    summary mentions the difference.\n"
+            "\n"
+            "    Exits with code 0 if nothing differs, 1 after a difference or a failure, and\n"
+            "    3 if not everything was verified or another audit is using DIR.\n"
+            "  --by NAME  The auditor's name for the summary (default: the name in the\n"
+            "             certificate).\n"
+            "  --accept   Accepts that a recovery of the cluster has lost entries, so that\n"
+            "             later audits compare with the current journal. No other difference\n"
+            "             is accepted. The old evidence is kept, later summaries mention the\n"
+            "             loss, and this run still exits with code 1.\n"
+            "  --report   Prints the report of \"verify\", and only saves the summary.\n",
     .options = options,
     .shared = verify_options,
     .has_home = true,

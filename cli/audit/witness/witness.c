@@ -210,20 +210,33 @@ static const struct option_row options[] = {
 
 const struct command witness_command = {
     .name = "witness",
-    .summary = "watches from outside that no old entry is changed",
+    .summary = "checks from an independent machine that no old entry has changed",
     .help = "zhurnalctl witness DIR [--school ID]... [--accept]\n"
-            "    Compares the history of each school with the hashes that it keeps in DIR.\n"
-            "    Hands its cosignature, or its alarm, to each node. Run it every hour, on a\n"
-            "    machine that the district does not administer. DIR is what\n"
-            "    zhurnalctl cert issue --witness NAME --out DIR has made, unless --tls names\n"
-            "    that. The first run makes the witness's key, and prints it for the head.\n"
-            "    Exit 0 OK, 1 WARNING, 2 CRITICAL (an alarm), 3 UNKNOWN.\n"
-            "  --school ID    only this school. 0 is the cluster's own entries\n"
-            "  --accept       ends the alarms that earlier runs have printed, and goes on\n"
-            "                 from the history that the cluster shows. The case is kept\n"
+            "    Compares the history of each school with the hashes that earlier runs saved\n"
+            "    in DIR. Then it sends each node its own signature of that history, or an\n"
+            "    alarm. Run it every hour, as zhurnal-witness.timer does, on a machine that\n"
+            "    the district does not administer. Create DIR with:\n"
+            "      zhurnalctl cert issue --witness NAME --out DIR\n"
+            "\n"
+            "    The certificate in DIR is used unless you give --tls; it overrides\n"
+            "    ZHURNAL_TLS. If root runs the command, it runs as the owner of DIR. The\n"
+            "    first run creates the witness's key and prints the public key, which the\n"
+            "    head of each school must record in the journal.\n"
+            "\n"
+            "    It prints one line for each school, the most serious first. The exit code is\n"
+            "    0 for OK, 1 for WARNING, 2 for CRITICAL, and 3 for UNKNOWN (a school was not\n"
+            "    checked). CRITICAL is an alarm: entries were changed, lost or are missing.\n"
+            "    The alarm shows the first such entry, and stays until you close it.\n"
+            "  --school ID  Checks only this school. 0 means the cluster's own entries.\n"
+            "  --accept     Closes the alarms that earlier runs printed, and accepts the\n"
+            "               cluster's current history. DIR keeps both histories, and every\n"
+            "               later run mentions the incident. If this run finds another\n"
+            "               change, it raises a new alarm and closes none.\n"
+            "\n"
             "zhurnalctl witness DIR --compare OTHER [--school ID]...\n"
-            "    Checks that two witnesses were shown the same history. OTHER is a copy of\n"
-            "    the other one's directory; it needs no key files. This calls no node.\n",
+            "    Checks that the cluster has shown the same history to two witnesses. OTHER\n"
+            "    is a copy of the other witness's directory; its key files are not needed.\n"
+            "    This form does not connect to a node.\n",
     .options = options,
     .has_home = true,
     .operands_max = 1,

@@ -320,24 +320,33 @@ static const struct option_row options[] = {
 
 const struct command join_command = {
     .name = "join",
-    .summary = "lets the administrator make this machine a node or a portal",
+    .summary = "prepares this machine to become a node or a portal",
     .help = "zhurnalctl join [--dir DIR] [--listen IP:PORT] [--portal-listen IP:PORT]\n"
             "                [--wait TIME] [--no-start] [--new-authority FINGERPRINT]\n"
-            "    Run it as root on a new machine. It prints a code, and waits on port 7400.\n"
-            "    Give the code to setup, member add, member replace or portal add, as\n"
-            "    HOST=CODE. Then join writes the keys and the configuration, starts the\n"
-            "    services, and ends. A code works once.\n"
-            "  --dir DIR          needs no root and no systemd: all files go into DIR, and\n"
-            "                     the programs run in the background\n"
-            "  --listen IP:PORT   where join waits, and the node then listens\n"
+            "    Run this command as root on a new machine. It creates the machine's keys,\n"
+            "    prints a one-time code, and waits on port 7400 (7402 if a node already runs\n"
+            "    here). On your own machine, pass the code as HOST=CODE to \"setup\",\n"
+            "    \"member add\", \"member replace\" or \"portal add\".\n"
+            "\n"
+            "    Then join writes the keys and the configuration to /etc/zhurnal, enables and\n"
+            "    starts the services, and exits. Without systemd it starts the programs in\n"
+            "    the background, with their logs and process ids in /var/log.\n"
+            "  --dir DIR         Works without root and systemd. All files, including logs\n"
+            "                    and process ids, go into DIR. The node's data goes into\n"
+            "                    DIR/data.\n"
+            "  --listen IP:PORT  The address on which join waits, and on which the node\n"
+            "                    listens afterwards.\n"
             "  --portal-listen IP:PORT\n"
-            "                     where the portal listens (127.0.0.1:8080). Under a\n"
-            "                     shared name it keeps its port, and --dir takes a free one\n"
-            "  --wait TIME        how long the code holds, such as 10min (1h)\n"
+            "                    The address on which the portal listens\n"
+            "                    (default: 127.0.0.1:8080). If all machines serve one DNS\n"
+            "                    name, an existing portal keeps its port, and with --dir a\n"
+            "                    new portal uses the next free port.\n"
+            "  --wait TIME       How long the code is valid, such as 10min (default: 1h).\n"
             "  --new-authority FINGERPRINT\n"
-            "                     lets setup put this machine's journal and portal under\n"
-            "                     the authority whose fingerprint cert init has printed\n"
-            "  --no-start         only writes the files\n",
+            "                    Allows \"setup\" to move this machine's node and portal to a\n"
+            "                    new certificate authority (CA). \"cert init\" prints the\n"
+            "                    fingerprint. The configuration is kept.\n"
+            "  --no-start        Writes the files, but does not start the services.\n",
     .options = options,
     .run = run,
 };
