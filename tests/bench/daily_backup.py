@@ -91,12 +91,13 @@ def measure(bench: Any) -> dict[str, Any]:
     ratio = statistics.median(size / news for news, size, _ in days)
     lines = [
         f"A node has a year of {SCHOOLS} schools, {entries:,.0f} entries, and saves a full backup. Then it records a "
-        f"school day and saves an increment, {len(days)} times. The new bytes are the day's records, as "
+        f"school day and saves an incremental backup, {len(days)} times. The new bytes are the day's records, as "
         "`replay --raw` gives them. The CPU includes the checks of the chain and of the written file.",
         "",
         "| Backup | Bytes written | For each new byte | CPU |",
         "|---|---|---|---|",
-        f"| Daily, for {news / 1e6:.2f} MB of news | {size / 1e6:.2f} MB | **{ratio:.2f}** | {cpu_s * 1000:,.0f} ms |",
+        f"| Daily, for {news / 1e6:.2f} MB of new records | {size / 1e6:.2f} MB | **{ratio:.2f}** | "
+        f"{cpu_s * 1000:,.0f} ms |",
         f"| Full | {full_bytes / 1e6:,.0f} MB | {full_bytes / news:,.0f} | {full_s * 1000:,.0f} ms |",
     ]
     bench.say("\n".join(lines[-2:]))

@@ -47,7 +47,7 @@ def measure(bench):
         shutil.rmtree(home, ignore_errors=True)
     return {"title": "A report of one month, after ten years", "lines": [
         f"One node has {entries:,.0f} entries of {SCHOOLS} schools. Before each start it records another school day. "
-        f"The tables of one school take {size / 1e6:.0f} MB.", "",
+        f"The report tables of one school take {size / 1e6:.0f} MB.", "",
         "| | Time | CPU of the node | Compared with the first |", "|---|---|---|---|",
         row("The very first report, which fills the tables", [first], first),
         *(row(f"`{name}`, the first after a start", [times for each, times in started if each == name], first)

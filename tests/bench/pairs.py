@@ -54,7 +54,7 @@ def load_all(bench, kind):
 
 def table(pairs, heading, loads):
     """The lines of a table with the figures of each load."""
-    lines = [f"| {heading} | Entries a second | p50 | p99 | CPU an entry | Memory of a node |",
+    lines = [f"| {heading} | Entries a second | p50 | p99 | CPU per entry | Memory of a node |",
              "|---|---|---|---|---|---|"]
     for load in loads:
         cells = [compared(pairs, form, lambda f, load=load, name=name: f[load][name]) for name, form in FIGURES.items()]
@@ -71,11 +71,11 @@ def writes(bench):
     flushes = [flush for pair in pairs for figures in pair for flush in figures["flush"]]
     lines += ["", f"At 4 × 64 the ratios of single rounds lie between {ratios[0]:.1f} and {ratios[-1]:.1f}. At 10 × 100, "
               f"on average {flying[0]:.0f} writes wait for an answer of zhurnal, and {flying[1]:.0f} for one of etcd.",
-              "", "Each load follows a smaller one that is not measured. An entry with 50 marks also has their lesson "
-              "and their work. CPU is that of the three nodes together, until all have applied the entries. The load "
-              "generator itself takes another "
-              f"{own[0]:.0f} µs an entry with zhurnal and {own[1]:.0f} µs with etcd (4 × 64). The disk alone "
-              f"writes and flushes 4 KiB in {statistics.median(flushes):.2f} ms."]
+              "", "Before each load, a smaller one runs as a warm-up and is not measured. An entry with 50 marks "
+              "also records the lesson and the work that the marks belong to. CPU is that of the three nodes "
+              f"together, until all have applied the entries. The load generator itself takes another {own[0]:.0f} "
+              f"µs per entry with zhurnal and {own[1]:.0f} µs with etcd (4 × 64). The disk alone writes and flushes "
+              f"4 KiB in {statistics.median(flushes):.2f} ms."]
     chart = [[label, f"{LOADS[load][0] * LOADS[load][1]:,} at a time", FIGURES[name],
               *medians(pairs, lambda f, load=load, name=name: f[load][name])]
              for label, load, name in (
@@ -124,8 +124,8 @@ def pause_after(bench, what, fail, count):
     pairs = in_turns(bench, functools.partial(fail_over, fail=fail, count=count))
     each = [sorted(ms for pair in pairs for ms in pair[side]) for side in (0, 1)]
     ours, theirs = (f"median {statistics.median(times):.0f} ms, longest {times[-1]:.0f} ms" for times in each)
-    return [f"From {what} to the next new entry, {len(each[0])} times each. A client tries the followers in turns. "
-            "Each of them has forwarded a write before, which is the worse case.", "",
+    return [f"From {what} to the next new entry, {len(each[0])} times each. A client tries the followers "
+            "alternately. Each of them has forwarded a write before, which is the worse case.", "",
             "| zhurnal | etcd | Ratio of the medians |", "|---|---|---|",
             f"| {ours} | {theirs} | **{statistics.median(each[0]) / statistics.median(each[1]):.2f}** |"]
 
@@ -137,7 +137,7 @@ def failover(bench):
 
 def dead_machine(bench):
     return {"title": "The leader's machine dies", "beside": Etcd.version(),
-            "lines": [*pause_after(bench, "the moment at which the leader's packets vanish", Node.vanish, 4), "",
+            "lines": [*pause_after(bench, "the moment at which the leader becomes unreachable", Node.vanish, 4), "",
                       "No connection is closed or refused. etcd waits for an election time-out. zhurnal notices that the "
                       "leader's kernel acknowledges nothing."]}
 
@@ -170,9 +170,11 @@ def catch_up(bench):
     cells = (compared(pairs, form, lambda f, name=name: f[name])
              for name, form in (("applied", "{:,.0f}"), ("stored", "{:,.0f}"), ("cpu", "{:.0f} µs")))
     return {"title": "A follower catches up", "beside": Etcd.version(),
-            "lines": [f"It was off while {MISSED:,} entries were written. The time counts from its start. A follower "
-                      "that has flushed all entries counts for a majority again. One that has applied them has caught up: "
-                      "zhurnal has then judged each of them, and has updated its views. So few entries are "
-                      "not slowed down by `copy_mib`, which limits a long copy.", "",
-                      "| Entries a second, until all are applied | Until all are flushed | Its CPU an entry |",
+            "lines": [f"The follower was stopped while {MISSED:,} entries were written. The time is measured from "
+                      "its start. A follower that has flushed all entries counts for a majority again. One that has "
+                      "applied them has caught up: zhurnal has then validated each of them, and has updated its "
+                      "views. The setting `copy_mib` limits the speed of a long copy, but has no effect on this "
+                      "small number of entries.", "",
+                      "| Entries a second, until all are applied | Until all are flushed | The follower's CPU per "
+                      "entry |",
                       "|---|---|---|", f"| {' | '.join(cells)} |"]}

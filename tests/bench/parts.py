@@ -125,11 +125,12 @@ def million(bench):
         "| | |", "|---|---|",
         f"| Start of all nodes, until a new entry is recorded | {statistics.median(starts):.2f} s |",
         f"| Rebuild of all views | {rebuilt:.1f} s of CPU |",
-        f"| Replacement of a dead node, while others write | {copied:.0f} s |",
+        f"| Replacement of a failed node, while clients write | {copied:.0f} s |",
         f"| p99 of writes meanwhile, compared with usual | **{slower:.2f}** |",
         f"| Replay to an auditor | {count / read:,.0f} entries a second |",
-        f"| Disk an entry | {used['log'] / count:.0f} bytes of log, {used['views'] / count:.0f} bytes of views |",
-        f"| Disk beside that: write-ahead file and reserves | {fixed >> 20} MiB |",
+        f"| Disk space per entry | {used['log'] / count:.0f} bytes of log, {used['views'] / count:.0f} bytes of "
+        "views |",
+        f"| Additional disk space: write-ahead file and reserves | {fixed >> 20} MiB |",
         f"| CPU of a write, compared with a short log | {pairs.compared(turns, '{:.0f} µs', lambda f: f['cpu'])} |",
         "| Memory of a node, compared with a short log | "
         f"{pairs.compared(turns, '{:.0f} MiB', lambda f: f['memory'])} |", "",
@@ -186,11 +187,11 @@ def storm(bench):
         if leader.metric("zhurnal_leader") != 1 or leader.metric("zhurnal_term") != term:
             raise Failure("the leader lost its office")
     rows = (f"| {name} | {f['rate']:,.0f} | {f['p50']:.2f} ms | {f['p99']:.1f} ms | {f['max']:.0f} ms |"
-            for name, f in (("usually", usual), ("in the storm", stormy)))
+            for name, f in (("usually", usual), ("under attack", stormy)))
     return {"title": "A front end in a storm",
-            "lines": ["With four entries on their way. The attackers: strangers with certificates that take long to "
-                      f"check ({sum(attempts[:4]):,} attempts), a connection full of PING frames, and a greedy front "
-                      "end with 1,000 entries on their way.", "",
+            "lines": ["A front end keeps four writes in progress while the cluster is attacked. The attackers are "
+                      f"unknown clients with certificates that take long to check ({sum(attempts[:4]):,} attempts), "
+                      "a connection full of PING frames, and another front end with 1,000 writes in progress.", "",
                       "| | Entries a second | p50 | p99 | Longest |", "|---|---|---|---|---|", *rows]}
 
 

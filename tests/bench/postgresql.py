@@ -176,15 +176,16 @@ def writes(bench):
         rounds = pairs.in_turns(bench, lambda _, make: load_all(bench, make()), sides)
     own = pairs.medians(rounds, lambda f: f["64"]["client"])
     lines = [
-        f"PostgreSQL {version} runs as a primary and two standbys, with mutual TLS. A commit is flushed on two of the "
-        f"three (`synchronous_standby_names = '{SETTINGS['synchronous_standby_names']}'`). Its memory, checkpoints and "
-        "write-ahead log have the default settings. Each entry is one row with a number, the entry id as its key, and "
-        "the bytes that zhurnal gets. The client uses libpq and one prepared statement. PostgreSQL judges nothing.", "",
+        f"PostgreSQL {version} runs as a primary and two standbys, with mutual TLS. A commit is flushed on two of "
+        f"the three (`synchronous_standby_names = '{SETTINGS['synchronous_standby_names']}'`). Its memory, "
+        "checkpoints and write-ahead log have the default settings. Each entry is one row with a number, the entry "
+        "id as its key, and the bytes that zhurnal gets. The client uses libpq and one prepared statement. "
+        "PostgreSQL does not validate the entries.", "",
         "The ratios are zhurnal : PostgreSQL. Each writer has its own connection, but 256 writers share 64 connections "
         "to zhurnal.", "", *pairs.table(rounds, "Writers", LOADS), "",
         "CPU is that of all processes of the three nodes, until all have applied the entries. Memory leaves out "
         "PostgreSQL's shared buffers, as it leaves out the page cache. The load generator itself takes another "
-        f"{own[0]:.0f} µs an entry with zhurnal and {own[1]:.0f} µs with PostgreSQL (64 writers)."]
+        f"{own[0]:.0f} µs per entry with zhurnal and {own[1]:.0f} µs with PostgreSQL (64 writers)."]
     chart = [[label, f"{load} at a time", pairs.FIGURES[name],
               *pairs.medians(rounds, lambda f, load=load, name=name: f[load][name])]
              for label, load, name in (("writes a second", "64", "rate"), ("time of a write", "1", "p50"))]

@@ -94,11 +94,11 @@ def power_cut(bench):
         count = cluster.leader().metric(cluster.applied)
         cuts = pairs.in_turns(bench, lambda _, is_calm: one_cut(cluster, generator, school, is_calm), (True, False))
     lines = [
-        f"All three nodes lose their power and start together, with {count:,.0f} entries of {SCHOOLS.load[1]} schools "
-        "and an empty page cache. Calm nodes keep their views, and busy ones rebuild them. A write also waits for an "
-        "election.",
+        f"All three nodes lose their power and start together, with {count:,.0f} entries of {SCHOOLS.load[1]} "
+        "schools and an empty page cache. A node keeps its views if they were flushed to disk, and rebuilds them "
+        "otherwise. A write also waits for an election.",
         "",
-        "| From the start until | Calm, compared with busy |",
+        "| From the start until | Flushed views, compared with unflushed |",
         "|---|---|",
         f"| a school is read | {pairs.compared(cuts, '{:.2f} s', lambda f: f['read'])} |",
         f"| a new entry is recorded | {pairs.compared(cuts, '{:.2f} s', lambda f: f['write'])} |",

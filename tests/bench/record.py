@@ -108,9 +108,10 @@ def cost(bench):
             lines.append(f"| {name} | {' | '.join(cells)} |")
             bench.say(lines[-1])
         seconds, size = search(ours, school)
-    first = (f"One node beside the same program without the record. A client reads diaries of a week, of "
-             f"{figures[0][0]['size'] / 1000:.0f} KB each, 32 at a time. The ratios are with : without.")
-    last = (f"A summary of one pupil's readers takes **{seconds:.1f} s** in a record of {DAYS:,} days with {LINES:,} "
-            f"lines each, when the page cache has the files. Such a day takes {size / 1e6:.0f} MB with its index.")
+    first = ("One node is compared with the same program without the access log. A client reads diaries of a week, "
+             f"of {figures[0][0]['size'] / 1000:.0f} KB each, 32 at a time. The ratios are with : without.")
+    last = (f"A summary of one pupil's readers takes **{seconds:.1f} s** in an access log of {DAYS:,} days with "
+            f"{LINES:,} lines each, when the page cache has the files. Such a day takes {size / 1e6:.0f} MB with its "
+            "index.")
     bench.say(last)
-    return {"title": "What the record of reads costs a diary", "lines": [first, "", *lines, "", last]}
+    return {"title": "What the access log costs a diary", "lines": [first, "", *lines, "", last]}

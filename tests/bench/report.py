@@ -7,10 +7,10 @@ HEAD = """# Benchmarks
 
 ![Writes of zhurnal, etcd and PostgreSQL](benchmarks.svg)
 
-`make bench` writes most of this page. It runs etcd beside zhurnal: three nodes each on one machine, with
-mutual TLS, in turns. Both get the same bytes from the same client: entries as teachers write them, each of them once.
-zhurnal also judges every entry by the rules of the school journal, and updates its views. PostgreSQL gets the same
-entries through libpq.
+`make bench` writes most of this page. It runs zhurnal and etcd alternately on one machine, each with three nodes and
+mutual TLS. Both get the same bytes from the same client: entries as teachers write them, each of them once. zhurnal
+also validates every entry by the rules of the school journal, and updates its *views*, the database that a node
+computes from its log. PostgreSQL gets the same entries through libpq.
 
 All nodes share the processors here, and followers of zhurnal apply entries with a lower priority. What followers still
 have to do after the last answer is added to the time. On three machines the ratios will differ.
@@ -19,8 +19,8 @@ A cell such as **2.00** (10 : 5) has the ratio first, then the figures of zhurna
 and gives one ratio. All three numbers are medians of the rounds, so the first may differ a little from the quotient of
 the others.
 
-`make bench ONLY="PART..."` measures parts, `ROUNDS=2` takes a quick look. [The last part](#other-figures) has
-ten years of a district, and what is measured by other commands.
+`make bench ONLY="PART..."` measures only some parts, and `ROUNDS=2` makes a run shorter. [The last
+part](#other-figures) has the figures for ten years of a district, and those that other commands measure.
 """
 BY_HAND = "\n## Other figures\n"
 

@@ -53,8 +53,9 @@ def scrub(bench):
     size, erased, ms = map(int, found.groups())
     gigabytes = size / 1e9
     lines = [
-        f"The heads of {SCHOOLS} schools erase all notes, which changes {erased:,} of {committed:,} records. The "
-        "time is that of the scrub, and the CPU that of the whole start. The log is in the page cache.",
+        f"A *scrub* removes erased texts from a node's log. The heads of {SCHOOLS} schools erase all notes, which "
+        f"changes {erased:,} of {committed:,} records. The time is that of the scrub, and the CPU time is that of "
+        "the node's whole start. The log is in the page cache.",
         "",
         "| Time for each GB | CPU for each GB | Compared with a plain copy of the file |",
         "|---|---|---|",

@@ -66,8 +66,8 @@ def at_rest(home: pathlib.Path, links: str) -> dict[str, str]:
         before = {name: site.bytes for name, site in sites.wire.sites.items()}
         time.sleep(IDLE_S)
         daily = {name: (site.bytes - before[name]) * DAY_S / IDLE_S / 1e6 for name, site in sites.wire.sites.items()}
-    return {"An idle follower sends and receives, a day": f"{statistics.mean(daily[n.id] for n in followers):.0f} MB",
-            "An idle leader": f"{daily[leader.id]:.0f} MB",
+    return {"Daily traffic of an idle follower": f"{statistics.mean(daily[n.id] for n in followers):.0f} MB",
+            "Daily traffic of an idle leader": f"{daily[leader.id]:.0f} MB",
             "A write at the leader; at a follower, p50": f"{latency[0]:.0f} ms; {latency[1]:.0f} ms"}
 
 
@@ -110,9 +110,9 @@ def measure(bench: Any) -> dict[str, Any]:
     rows = [f"| {name} | {fast[name]} | **{slow[name]}** |" for name in fast]
     bench.say("\n".join(rows))
     return {"title": "Slow links", "lines": [
-        f"Each of three sites has {THIN.bits_a_second / 1e6:.0f} Mbit/s each way, {THIN.delay_s * 1000:.0f} ms "
-        f"of delay, and {THIN.queue >> 10} KiB of queue. No packet is lost. A stall lasts {STALL_S} s, and the leader "
-        "has one in each catch-up.", "",
+        f"Each of three sites has {THIN.bits_a_second / 1e6:.0f} Mbit/s each way, {THIN.delay_s * 1000:.0f} ms of "
+        f"delay, and {THIN.queue >> 10} KiB of queue. No packet is lost. In a *stall*, a site's link delivers "
+        f"nothing for {STALL_S} s, and the leader's link stalls once each time a follower catches up.", "",
         "| | `links = fast` | `links = slow` |", "|---|---|---|", *rows, "",
         "The bytes are all those between the members, with TLS, the headers of TCP and IPv4, and TCP's "
         "acknowledgements. No portal is connected."]}

@@ -217,10 +217,10 @@ ROWS = (
     ("memory", "Memory of the node, without the page cache", "{:.0f} MiB"),
     ("cut read", "A start after a power cut, with an empty page cache, until a diary is read", "{:.2f} s"),
     ("cut write", "The same, until an entry is recorded too", "{:.2f} s"),
-    ("start", "A usual start, until both have worked", "{:.2f} s"),
+    ("start", "A usual start, until a diary is read and an entry is recorded", "{:.2f} s"),
     ("report", "The first report of one month after that start", "{:.2f} s"),
     ("checks", "CPU until the node has checked all views after that start", "{:.1f} s"),
-    ("idle", "CPU of the idle node, which goes on checking its disk", "{:.1f} %"),
+    ("idle", "CPU of the idle node, which continues the background scan of its disk", "{:.1f} %"),
     ("backup", "Bytes of the daily backup, for each new byte", "{:.2f}"),
     ("backup cpu", "CPU of the daily backup", "{:.0f} ms"),
     ("write", "A write, median of a school day", "{:.2f} ms"),
@@ -229,7 +229,7 @@ ROWS = (
     ("status", "`status`", "{:.0f} ms"),
     ("erasures", "`erasures`", "{:.0f} ms"),
     ("scrub", "The nightly `scrub`, when nothing was erased", "{:.0f} ms"),
-    ("witness", "CPU of a witness's round after a school day", "{:.2f} s"),
+    ("witness", "CPU of a round of witness checks after a school day", "{:.2f} s"),
 )
 
 
@@ -245,6 +245,7 @@ def ten_years(bench):
         "| | One year | Ten years | Ratio |", "|---|---|---|---|",
         *(f"| {label} | {form.format(short[key])} | {form.format(long[key])} | **{long[key] / short[key]:.1f}** |"
           for key, label, form in ROWS), "",
-        f"One node without other members holds {SCHOOLS} schools, up to the end of April. Each member of a cluster "
-        "does this work by itself. The times of commands include their start and their TLS handshake. "
-        "With `reports_gib = 1` the node keeps the tables of only some schools."]}
+        f"One node without other members stores {SCHOOLS} schools, with data up to the end of April. In a cluster, "
+        "each member does the same work. The *views* are the database that a node computes from its log. The times "
+        "of commands include their start and their TLS handshake. With `reports_gib = 1`, the node keeps the report "
+        "tables of only some schools."]}

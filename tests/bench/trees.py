@@ -25,8 +25,8 @@ def in_short_turns(bench, generators, load):
 def cost(bench):
     """Both clusters get the same entries in turns. Each load has new clusters, or its school year would run out."""
     other = type(bench)(bench.home / "without", bench.rounds, bench.say)
-    lines = ["zhurnal beside the same program without the trees. The ratios are with : without.", "",
-             "| Connections × streams | Entries a second | CPU an entry |", "|---|---|---|"]
+    lines = ["zhurnal is compared with the same program without the Merkle trees. The ratios are with : without.", "",
+             "| Connections × streams | Entries a second | CPU per entry |", "|---|---|---|"]
     for name, load in pairs.LOADS.items():
         with bench.cluster(Zhurnal) as ours, Generator(ours) as first, \
                 other.cluster(WithoutTree) as theirs, Generator(theirs) as second:
@@ -61,8 +61,9 @@ def proofs(bench):
         size, *times = map(int, run("bench_proofs", cluster.tls, node.port, SCHOOL, CALLS).split())
     p50, p99, longest, leaves = (us / 1000 for us in times)
     lines = [f"One client calls GetProof {CALLS:,} times, one call after another, over mutual TLS. Each answer has a "
-             "signed checkpoint, and both proofs for random places of the tree.", "",
-             "| p50 | p99 | Longest | All leaves, and their root at the client |", "|---|---|---|---|",
+             "signed checkpoint, an inclusion proof and a consistency proof for random positions in the school's "
+             "Merkle tree.", "",
+             "| p50 | p99 | Longest | Fetching all leaves and computing their root |", "|---|---|---|---|",
              f"| {p50:.2f} ms | **{p99:.2f} ms** | {longest:.1f} ms | {leaves:.0f} ms |"]
     bench.say(lines[-1])
     return {"title": f"Proofs in a school of {size:,} entries", "lines": lines}

@@ -43,10 +43,10 @@ def labelled(name, figures):
     if name == "september":
         return {f"1×, {rate} first sign-ins a second": each for rate, each in figures.items()}
     if name == "department":
-        return {"1×, with the department's table": figures["with"]}
+        return {"1×, with the department's statistics": figures["with"]}
     if name == "upgraded":
         return {"1×, after a restart": figures["warm"], "1×, after an upgrade": figures["upgraded"]}
-    label = {"calm": "Calm", "cold": "1×, cold tables"}.get(name) or is_load(name) and f"{name}×"
+    label = {"calm": "Light load", "cold": "1×, report tables not yet filled"}.get(name) or is_load(name) and f"{name}×"
     return {label: figures} if label else {}
 
 
@@ -87,10 +87,10 @@ def findings(results):
         for who, label in (("nodes", "The nodes' CPU"), ("portal", "The portal's CPU")):
             ours, theirs = (1000 * each["cpu"][who] * each["seconds"] / max(each["sent"]["save"], 1)
                             for each in (saves["with"], saves["without"]))
-            yield (f"{label} for a save with {saves['with']['watching']:,} watches, against none",
+            yield (f"{label} for a save with {saves['with']['watching']:,} watches, compared with none",
                    f"**{ours / theirs:.1f}** ({ours:.1f} ms : {theirs:.1f} ms)")
     for name in loads if "calm" in results else ():
-        yield (f"p99 of a family's first screen at {name}×, against a calm portal",
+        yield (f"p99 of a family's first screen at {name}×, compared with light load",
                p99_against(results[name], results["calm"], screens.FAMILY))
     for name in loads[-1:]:
         sent, refused, unanswered = (results[name][key] for key in ("sent", "refused", "unanswered"))
@@ -100,13 +100,14 @@ def findings(results):
     if "1" in results:
         yield "Answers at 1×, without headers and files", f"**{results['1']['mbit']:.1f} Mbit/s**"
         if archive := results["1"]["screens"].get(screens.ARCHIVE.name):
-            yield "A school's archive meanwhile", "failed" if archive["failed"] else f"{archive['p50']:.0f} s"
+            yield "Creating a school's archive meanwhile", "failed" if archive["failed"] else f"{archive['p50']:.0f} s"
     if table := results.get("department"):
-        yield "The department's table, counted anew at 1×", f"{table['table']:.1f} s"
-        yield "p99 of a diary meanwhile, against none", p99_against(table["with"], table["without"], screens.DIARY)
+        yield "Recomputing the department's statistics at 1×", f"{table['table']:.1f} s"
+        yield ("p99 of a diary meanwhile, compared with usual",
+               p99_against(table["with"], table["without"], screens.DIARY))
     if starts := results.get("upgraded"):
         ours, theirs = (starts[key]["screens"][screens.SCHOOL_TODAY.name]["p50"] for key in ("upgraded", "warm"))
-        yield ("p50 of «Школа сегодня» after an upgrade that keeps the tables, against warm",
+        yield ("p50 of «Школа сегодня» after an upgrade that keeps the report tables, compared with a restart",
                f"**{ours / theirs:.1f}** ({milliseconds(ours)} ms : {milliseconds(theirs)} ms)")
     for rate, each in results.get("september", {}).items():
         first = each["screens"].get(screens.FIRST_SIGN_IN.name, {"failed": 0, "count": 0})
@@ -148,9 +149,10 @@ def measure(bench):
             results[name] = each.load(float(name)) if is_load(name) else getattr(each, name)()
             bench.say("\n".join(f"    {line}" for line in figures_of({name: results[name]})[2:] if line.strip("|-")))
     lines = [
-        f"It is the last evening of a quarter in {schools} schools, with {entries:,} entries. Three nodes, one portal "
-        "and the generator share the machine. 1× is the usual peak: families open 25 screens a second, teachers save 8 "
-        "lessons, and 2,400 tabs are open. A calm portal has 0.4×, and neither open tabs nor reports. "
-        "[The method](../tests/bench/peak/README.md) has the rest. Times are p50 / p99 in milliseconds.", "",
+        f"It is the last evening of a quarter in {schools} schools, with {entries:,} entries. Three nodes, one "
+        "portal and the load generator share the machine. 1× is the usual peak: families open 25 screens a second, "
+        "teachers save 8 lessons, and 2,400 tabs are open. Light load is 0.4×, without open tabs and reports. A "
+        "*watch* is a stream that reports changes to an open tab. [The method](../tests/bench/peak/README.md) has "
+        "the details. Times are p50 / p99 in milliseconds.", "",
         *figures_of(results)]
     return {"title": "A district's worst hour", "lines": lines, "full": settings == DEFAULTS}
