@@ -22,6 +22,7 @@ struct office {
     struct buffer text;
     char value[CELL_NUMBER_SIZE]; /* What stands for the text, if that is only how it is shown. */
     bool is_iso;                  /* The text is a date with a time. */
+    bool has_picture;             /* Or a formula, within a cell of a table. */
     uint32_t next_row, row_repeat;
     uint32_t column, width, repeat;
     /* Only for Word. The depths are those of open elements, or 0. */
@@ -112,7 +113,7 @@ static int begin_cell(struct office *o, const struct xml_element *element)
     o->column = number_of(element, "Index", o->column + 1) - 1;
     o->repeat = number_of(element, "number-columns-repeated", 1);
     o->width = 1 + number_of(element, "MergeAcross", 0);
-    o->is_iso = o->is_break_deleted = false;
+    o->is_iso = o->has_picture = o->is_break_deleted = false;
     buffer_clear(&o->text);
     take_value(o, element);
     return merge(o, o->reader->row,
@@ -132,6 +133,16 @@ static int end_cell(struct office *o)
     for (uint32_t i = 0; i < o->repeat && cell[0] != '\0' && status == STATUS_OK; i++) {
         status = reader_put(o->reader, o->column + i, cell);
     }
+    /* A picture without a text, such as a pupil's photograph, leaves no half of a sentence. */
+    if (o->has_picture && cell[0] != '\0' && status == STATUS_OK) {
+        const struct reader *reader = o->reader;
+        notes_add(reader->notes, NOTE_WARNING,
+            (struct place){reader->file, reader->sheet->name, reader->row, o->column + 1}, "%s",
+            NOTES_IN(reader->notes,
+                "this text has a picture or a formula, but only plain text is read: check it",
+                "В тексте есть рисунок или формула, а читается только простой текст. Проверьте "
+                "его"));
+    }
     uint32_t next = o->column + o->repeat - 1 + o->width;
     o->column = next < REPEAT_MAX ? next : REPEAT_MAX;
     o->cell_depth = 0;
@@ -141,6 +152,8 @@ static int end_cell(struct office *o)
 static int begin_within_cell(struct office *o, const struct xml_element *element)
 {
     const char *name = element->name;
+    o->has_picture |=
+        o->text_depth > o->cell_depth && IS(name, "object", "drawing", "pict", "oMath", "image");
     if (IS(name, "p", "h", "Data") && o->text_depth == 0) {
         o->text_depth = o->depth;
         o->is_iso = IS(xml_attribute(element, "Type"), "DateTime");

@@ -264,6 +264,9 @@ static void test_missing_numbers_of_lessons_are_named(void **state)
     (void)read_plan("№\tТема\tЧасы\n1\tБег\t2\n3\tСалки\t1\n5\tПрыжки\t1\n");
     assert_noted(NOTE_WARNING, 4, "номером 5");
     assert_int_equal(notes.counts[NOTE_WARNING], 1);
+    (void)read_plan("№\tТема\n1\tБег\n1\tСалки\n2\tПрыжки\n");
+    assert_noted(NOTE_WARNING, 3, "номер 1 уже был");
+    assert_int_equal(notes.counts[NOTE_WARNING], 1);
 }
 
 static void test_the_shape_of_a_plan_does_not_change_its_topics(void **state)

@@ -288,6 +288,12 @@ static void what_programs_export_as_xls(void **state)
                       "<w:tc><w:p><w:r><w:t>Ким</w:t></w:r></w:p><w:p><w:t>Ян</w:t></w:p></"
                       "w:tc><w:tc><w:p><w:t>b</w:t></w:p></w:tc></w:tr></w:tbl></w:document>")};
     assert_read(zip_of(&docx, 1), "[f] 1:5А 2:Ким Ян|b");
+    const struct member with_formula = {"word/document.xml",
+        bytes_of_text(
+            "<w:document><w:tbl><w:tr><w:tc><w:p><w:drawing/></w:p></w:tc>"
+            "<w:tc><w:p><w:t>График</w:t><w:object/></w:p></w:tc></w:tr></w:tbl></w:document>")};
+    assert_read(zip_of(&with_formula, 1), "[f] 1:|График");
+    assert_said(NOTE_WARNING, "column B: this text has a picture or a formula");
 }
 
 #define RUN(text)      "<w:r><w:t>" text "</w:t></w:r>"

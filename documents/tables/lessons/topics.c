@@ -439,18 +439,24 @@ static void refuse_row(const struct walk *walk)
 }
 
 /* Whatever has lost a part of a plan, its numbers show it. They count topics or hours. */
-static void warn_of_gap(
-    const struct topics_list *list, const struct listed_topic *topic, struct notes *notes)
+static void give_number(struct topics_list *list, struct listed_topic *topic, struct notes *notes)
 {
-    const struct listed_topic *last = list->count > 0 ? &list->at[list->count - 1] : NULL;
-    if (topic->number > list->hours + 1 &&
-        (last == NULL || topic->number > last->number + last->hours)) {
+    const struct listed_topic last =
+        list->count > 0 ? list->at[list->count - 1] : (struct listed_topic){0};
+    if (topic->number > list->hours + 1 && topic->number > last.number + last.hours) {
         notes_add(notes, NOTE_WARNING, topic->place,
             NOTES_IN(notes,
                 "lessons are missing before the number %u: check that the whole plan is read",
                 "перед номером %u не хватает уроков: проверьте, весь ли план прочитан"),
             topic->number);
+    } else if (topic->number != 0 && topic->number <= last.number && !list->is_renumbered) {
+        list->is_renumbered = true;
+        notes_add(notes, NOTE_WARNING, topic->place,
+            NOTES_IN(notes, "the number %u is taken, so the topics are numbered on from %u",
+                "номер %u уже был, поэтому темы получат номера подряд, с %u"),
+            topic->number, last.number + 1);
     }
+    topic->number = topic->number > last.number ? topic->number : last.number + 1;
 }
 
 static void read_topic(const struct reader *reader, const struct walk *walk, size_t column)
@@ -474,9 +480,7 @@ static void read_topic(const struct reader *reader, const struct walk *walk, siz
     if (!topic.has_hours && text_in_row(walk, AS_HOURS, column, true)[0] != '\0') {
         take_merged_hour(list);
     }
-    warn_of_gap(list, &topic, notes);
-    unsigned last = list->count > 0 ? list->at[list->count - 1].number : 0;
-    topic.number = topic.number > last ? topic.number : last + 1;
+    give_number(list, &topic, notes);
     struct listed_topic *at =
         arena_grow(notes->arena, list->at, list->count, sizeof *at, &list->room);
     if (at != NULL) {

@@ -24,6 +24,7 @@ struct topics_list {
     unsigned hours;
     unsigned stated_hours; /* What the last row of totals says; 0 if there is none. */
     unsigned grades;       /* A bit for each grade that the headings of the file name. */
+    bool is_renumbered;    /* A topic has another number than in the file. */
     struct table table;    /* Its sheet is NULL if no sheet was read. */
 };
 
