@@ -219,6 +219,7 @@ def texts_of_lessons(count, node):
                  proposed(result) == {"tables-repeats": "read"}, result)
     key = next(note["key"] for note in result.json["questions"] if note["key"].startswith("tables-repeats"))
     count.expect("  which leaves them all out", cells(load(rows, **{key: "skip"})) == cells(load(week)))
+    count.expect("  and says so", result.has("questions", "leave out all tables"), result)
     faulty = rows[:-1] + ["1;Труд;Труд"]
     result = load(faulty, **{key: "skip"})
     count.expect("  with their faults", load(faulty).json["faults"] and result.code == 0, result)

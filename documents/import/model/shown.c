@@ -92,6 +92,13 @@ static struct job_note *ask(
         job_choice(l, note, "skip", SAY(l, "leave the table out", "Не загружать эту таблицу"));
         (void)job_ask(l, note, setting->key, setting->otherwise);
         lookup_add(l, &l->shown, key, note);
+        return note;
+    }
+    for (struct job_choice *at = note->choices; at != NULL; at = at->next) {
+        if (strcmp(at->value, "skip") == 0) {
+            at->text = SAY(l, "leave out all tables with this question",
+                "Не загружать все таблицы с этим вопросом");
+        }
     }
     return note;
 }
