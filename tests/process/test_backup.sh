@@ -27,13 +27,13 @@ holds() {
 
 shows() { holds "  shows $1" "$(grep -cE -- "$1" "$home/out")" -ge 1; }
 
-# as_printed COMMAND...: runs a command of docs/operating/. Fails if the manual does not have it. There, the data
+# as_printed COMMAND...: runs a command of the manual. Fails if the manual does not have it. There, the data
 # directory is /var/lib/zhurnal, and an operator saves the backup.
-manual=$(cd "$(dirname "$0")/../../docs" && pwd)/operating
+manual=$(cd "$(dirname "$0")/../../docs" && pwd)
 as_printed() {
-    grep -qxF -- "    $*" <(sed -e 's|^    runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|' \
-        -e 's|--tls district backup save j|backup save j|; s| district\b| ca|' "$manual"/*.md) ||
-        { echo "docs/operating/ does not have: $*" && return 99; }
+    grep -qxF -- "    $*" <(sed -e 's|^    [a-z]*# runuser -u zhurnal -- |    |; s|/var/lib/zhurnal$|a2/data|' \
+        -e 's|--tls district backup save j|backup save j|; s| district\b| ca|' "$manual"/{guide,operating}/*.md) ||
+        { echo "the manual does not have: $*" && return 99; }
     "$@"
 }
 

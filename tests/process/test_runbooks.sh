@@ -4,8 +4,8 @@
 set -euo pipefail
 docs=$(cd "$(dirname "$0")/../../docs" && pwd)
 # In the order of reading, because the first command that fits is taken.
-manual=("$docs"/operating/{by-hand,install,schools,members,portal,monitoring,backups}.md
-    "$docs"/operating/{repair,security}.md "$docs/audit.md")
+manual=("$docs/operating/by-hand.md" "$docs"/guide/{install,restore}.md
+    "$docs"/operating/{install,schools,members,portal,monitoring,backups,repair,security}.md "$docs/audit.md")
 
 if [ "${1:-}" != inside ]; then
     unshare --mount --net --pid --fork true 2>/dev/null || { echo "needs root for networks of its own" && exit 77; }
@@ -33,7 +33,8 @@ documented() {
     local command
     # No pipe: grep ends before sed, whose failure would count.
     command=$(grep -F -m 1 -- "$1" < <(sed -n 's/--tls district/--tls ca/; s| district/| ca/|g; s/^ \{4,7\}//p' "${manual[@]}" |
-        sed -e ':again' -e '/\\$/{N;s/\\\n *//;b again' -e '}')) || die "the document has no command with '$1'"
+        sed -e 's/^[a-z,]\+[#$] //' -e ':again' -e '/\\$/{N;s/\\\n *//;b again' -e '}')) ||
+        die "the document has no command with '$1'"
     printf '%s' "${command%%  #*}"
 }
 
