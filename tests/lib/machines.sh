@@ -1,4 +1,4 @@
-# Machines for tests that follow docs/operating/. Each has a network address, a /etc/zhurnal, a /var/lib and a /srv of
+# Machines for tests that follow the manual. Each has a network address, a /etc/zhurnal, a /var/lib and a /srv of
 # its own, so names, ports and paths are those of the document. Sourced by a script that runs in a mount, network and
 # process namespace of its own: when it ends, all processes end.
 #
@@ -31,8 +31,8 @@ machine() {
     chmod 0755 "$home/$name"/*
     cp /etc/zhurnal/*.conf "$home/$name/zhurnal"
     ip netns add "$name"
-    ip link add "$name" type veth peer name eth0 netns "$name"
-    ip link set "$name" master wire up
+    ip link add name "$name" type veth peer name eth0 netns "$name"
+    ip link set dev "$name" master wire up
     on "$name" ip link set lo up
     address "$name" "$2"
 }
@@ -54,5 +54,5 @@ on() {
 # The machine loses its power.
 power_off() {
     ip netns pids "$1" | xargs -r kill -KILL
-    ip link set "$1" down
+    ip link set dev "$1" down
 }
