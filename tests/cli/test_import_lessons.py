@@ -176,7 +176,7 @@ def names_of_subjects(count, node):
     asked = {note.get("about") or note["name"]: note for note in result.json["questions"]}
     count.expect("groups without a slash are asked about", cells[0] in asked and cells[1] not in asked, result)
     count.expect("a subject with brackets is found", asked["Иностранный язык финский"]["answer"] == cells[2], result)
-    other = school.load("День;Урок;6А\nПн;1;Химия практика\nПн;2;Химия\nПн;3;Русский язык\nПн;4;рус.\n", subjects="new")
+    other = school.load("День;Урок;6А\nПн;1;Химия-практика\nПн;2;Химия\nПн;3;Русский язык\nПн;4;рус.\n", subjects="new")
     count.expect("a new subject takes in no other that only begins its name",
                  [note["answer"] for note in other.json["questions"]] == ["new"] * 3 + ["Русский язык"], other)
     offered = shlex.shlex(next(line for line in result.said.splitlines() if "$HOME" in line), posix=True)

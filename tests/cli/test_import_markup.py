@@ -203,6 +203,9 @@ def texts_of_lessons(count, node):
     result = load(rows)
     count.expect("headings that become one class are asked about", result.code == 0 and proposed(result) ==
                  {"heading-11И_%28физ%29": "as-written", "heading-11И_%28хим%29": "as-written"}, result)
+    result = load(rows, **{"heading-11И_%28хим%29": "химики"})
+    count.expect("  an answer that is no class is asked again", keys(result) == ["heading-11И_%28хим%29"] and
+                 result.has("questions", "'химики' is no class"), result)
     count.expect("  and may be two", cells(load(rows, **{"heading-11И_%28хим%29": "11Х"})) ==
                  {("пн, 1", "11И"): "Физика", ("пн, 1", "11Х"): "Химия", ("пн, 1", "11А"): "История"})
 

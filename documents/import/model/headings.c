@@ -194,6 +194,21 @@ static bool is_unsure_sign(const char *sign)
     return proposal == NULL || strcmp(proposal, "долг") == 0;
 }
 
+/* Otherwise the lessons below the heading would be refused for having no class. */
+static void check_class_answer(struct lists *l, struct job_note *note)
+{
+    const char *answer = note->answer;
+    struct class_title title;
+    if (!markup_role_find(answer, &(markup_role){0}) && strcmp(answer, ANSWER_AS_WRITTEN) != 0 &&
+        !value_class_cell(answer, &title) && !value_class_within(answer, &title)) {
+        note->text = job_format(l,
+            SAY(l, "'%s' is no class such as 5А: %s",
+                "«%s» – не класс: нужны номер и буква, например 5А. %s"),
+            notes_excerpt(&l->notes, answer), note->text);
+        job_reopen(l, note);
+    }
+}
+
 static const char *ask(void *arg, const struct text_question *question)
 {
     struct lists *l = arg;
@@ -217,6 +232,9 @@ static const char *ask(void *arg, const struct text_question *question)
         note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
         note->about = text;
         (void)job_ask(l, note, key, word_question(l, note, question));
+        if (question->role == AS_CLASS && note->is_answered) {
+            check_class_answer(l, note);
+        }
         lookup_add(l, &l->shown, known, note);
     }
     if (note != NULL && is_needed && !note->is_answered) {

@@ -165,7 +165,8 @@ static const char *const SYNONYMS[] = {
 static bool is_shortened(const char *shortened, const char *whole, bool is_of_file)
 {
     const size_t length = strlen(shortened);
-    if (is_of_file && strncmp(shortened, whole, length) == 0 && whole[length] == ' ') {
+    if (is_of_file && strncmp(shortened, whole, length) == 0 &&
+        strspn(whole + length, " -:/") > 0) {
         return value_is(whole + length, "яз|язык");
     }
     while (*shortened != '\0') {

@@ -279,6 +279,7 @@ function countsOf(sheet, goTo) {
 		of(...looks).length > 0 && [', ', button(`${text} ${of(...looks).length}`, () => goTo(of(...looks)[0]), 'button.link')];
 	return h(
 		'p.under',
+		sheet.rows_above + sheet.next_row > 0 && 'Показана часть листа. ',
 		`Заполнено клеток: ${cells.length}. Читаем ${of('value').length}, заголовков и пояснений ${of('axis', 'label').length}`,
 		link('не читаем', 'off'),
 		link('ждут ответа', 'wait'),
