@@ -19,6 +19,8 @@ def times(count, load):
     grids = {
         "a break takes no number": (
             "День;Время;5А;5Б\nПн;8:30-9:10;Химия\n;9:10-9:40;Обед\n;9:40-10:20;Физика\n", {"B2:B4": "time"}),
+        "a short lesson has a number": (
+            "День;Время;5А;5Б\nПн;8:45-9:00;Химия\n;9:00-9:45;Физика\n", {"B2:B3": "time"}),
         "a start is enough": ("День;Время;5А;5Б\nПн;8:30;Химия\n;10:00;Физика\n", {"B2:B3": "time"}),
         "an end is no start": ("День;Время;;5А;5Б\nПн;8:30;9:10;Химия\n;9:40;10:20;Физика\n", {"B2:C3": "time"}),
         "times may head the columns": (
@@ -29,6 +31,9 @@ def times(count, load):
         result = load(grid, {f"mark-1-{cells}": role for cells, role in roles.items()})
         count.expect(what, lessons(result) == ["Mon lesson 1", "Mon lesson 2"] and
                      result.has("warnings", "order of their times"), result)
+    result = load("День;Урок;5А;5Б\nПн;1 - 2 урок;Химия\n;3;Физика\n", {"mark-1-B2:B3": "lesson"})
+    count.expect("a row may be two lessons",
+                 lessons(result) == ["Mon lesson 1, Mon lesson 2", "Mon lesson 3"], result)
 
 
 def weeks(count, load, book):

@@ -44,9 +44,15 @@ static bool has_only_breaks(const struct found_table *table, size_t row, size_t 
 static void add_start(
     struct lesson_times *times, const struct sheet *sheet, size_t row, size_t column)
 {
+    const char *text = markup_text(sheet, row, column);
+    struct listed_bell bell;
     unsigned minute;
-    if (read_start(markup_text(sheet, row, column), &minute)) {
-        times->slots[minute] = 1;
+    if (read_start(text, &minute)) {
+        /* Until it gets its number, a start holds the minutes after which the next lesson may
+         * begin. */
+        const bool is_short =
+            timetable_bell(text, &bell) && bell.to_minute < minute + LESSON_MINUTES_MIN;
+        times->slots[minute] = (uint8_t)(is_short ? bell.to_minute - minute : LESSON_MINUTES_MIN);
         times->place = times->place.row != 0 ? times->place : sheet_place(sheet, row, column);
     }
 }
@@ -75,9 +81,9 @@ void lesson_times_find(struct lesson_times *times, const struct walk *walk)
         }
         if (minute >= next) {
             times->count++;
-            next = minute + LESSON_MINUTES_MIN;
+            next = minute + times->slots[minute];
         }
-        times->slots[minute] = (uint8_t)times->count;
+        times->slots[minute] = (uint8_t)(times->count < UINT8_MAX ? times->count : UINT8_MAX);
     }
 }
 

@@ -168,7 +168,7 @@ static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct
         : NULL;
 }
 
-void timetable_list_add(
+static void add_hour(
     struct timetable_list *list, const struct listed_hour *hour, struct notes *notes)
 {
     const unsigned slot = counted_slot(list, hour->slot);
@@ -201,6 +201,18 @@ void timetable_list_add(
         list->at = at;
         at[list->count] = *hour;
         at[list->count++].slot = slot;
+    }
+}
+
+void timetable_list_add(
+    struct timetable_list *list, const struct listed_hour *hour, struct notes *notes)
+{
+    struct listed_hour single = *hour;
+    single.is_double = false;
+    add_hour(list, &single, notes);
+    if (hour->is_double) {
+        single.slot++;
+        add_hour(list, &single, notes);
     }
 }
 

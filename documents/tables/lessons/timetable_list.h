@@ -22,6 +22,7 @@ struct listed_hour {
     struct class_title class_title;
     unsigned weekday; /* 1 is Monday. */
     unsigned slot;    /* From 1 to TIMETABLE_SLOTS_MAX. */
+    bool is_double;   /* For the readers: it takes the next slot too. */
     unsigned week;    /* As in TimetableHour. */
     unsigned shift;   /* 0 if neither a heading nor the time of the lesson tells it. */
     bool is_of_load;  /* It only says who teaches, and has neither weekday nor slot. */

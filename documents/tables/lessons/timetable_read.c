@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { TALL_SHARE = 8, LESSON_CELLS_MAX = 4 * CELL_PARTS_MAX };
+enum { TALL_SHARE = 8, WIDE_SHARE = 4, LESSON_CELLS_MAX = 4 * CELL_PARTS_MAX };
 
 /* A lesson may take several rows, so it is added when the next one begins. */
 struct open_lesson {
@@ -42,10 +42,24 @@ struct lesson_reading {
     size_t days_from;     /* A weekday of the margin above this row holds no longer. */
     bool is_list;
     bool has_tall_lessons; /* Those of a whole class are merged over their rows. */
+    bool has_wide_lessons; /* The same, over their columns. */
     bool has_said_date;
 };
 
 /* ---- when and for whom a lesson is ---- */
+
+/* «1-2», «3 - 4 урок» */
+static bool read_double_slot(const char *text, struct listed_hour *at)
+{
+    char word[VALUE_WORD_SIZE];
+    unsigned first = 0;
+    unsigned second = 0;
+    at->is_double = strpbrk(text, ":.") == NULL && value_next_word(&text, word) &&
+        timetable_slot(word, &first) && timetable_slot(text + strspn(text, " ,-–"), &second) &&
+        second == first + 1;
+    at->slot = at->is_double ? first : at->slot;
+    return at->is_double;
+}
 
 /* Sets the member of `at` that the heading tells. */
 static bool read_heading(const struct walk_heading *heading, struct listed_hour *at)
@@ -58,7 +72,7 @@ static bool read_heading(const struct walk_heading *heading, struct listed_hour 
     case AS_WEEKDAY:
         return timetable_weekday(text, &at->weekday) || value_weekday(text, &at->weekday);
     case AS_SLOT:
-        return timetable_slot(text, &at->slot);
+        return timetable_slot(text, &at->slot) || read_double_slot(text, at);
     case AS_WEEK:
         return timetable_cell_week(text, &at->week);
     default:
@@ -164,12 +178,12 @@ static void find_whole_cells(struct lesson_reading *r)
 }
 
 /* A row without a time goes on with the lesson above it, as one without a number does. */
-static unsigned slot_of(const struct lesson_reading *r, size_t column)
+static struct listed_hour slots_of(const struct lesson_reading *r, size_t column)
 {
     struct walk_heading *heading = heading_of(r, AS_SLOT, column);
-    unsigned slot = r->times.count > 0 ? r->slot : 0;
-    (void)lesson_times_slot(&r->times, &r->walk, column, &slot);
-    return heading != NULL ? meaning_of(r, heading).slot : slot;
+    struct listed_hour by_time = {.slot = r->times.count > 0 ? r->slot : 0};
+    (void)lesson_times_slot(&r->times, &r->walk, column, &by_time.slot);
+    return heading != NULL ? meaning_of(r, heading) : by_time;
 }
 
 /* A week that is alone in its row has become that of the table, which a person may have changed. */
@@ -183,12 +197,14 @@ static struct listed_hour position_of(const struct lesson_reading *r, size_t col
 {
     struct walk_heading *class = heading_of(r, AS_CLASS, column);
     struct walk_heading *weekday = heading_of(r, AS_WEEKDAY, column);
+    const struct listed_hour slots = slots_of(r, column);
     const unsigned shift = r->table.found->facts.shift;
     const struct whole_cell *cell = &r->columns[column].cell;
     return (struct listed_hour){.place = sheet_place(r->walk.sheet, cell->row, cell->column),
         .class_title = class != NULL ? meaning_of(r, class).class_title : r->table.class_title,
         .weekday = weekday != NULL ? meaning_of(r, weekday).weekday : r->table.weekday,
-        .slot = slot_of(r, column),
+        .slot = slots.slot,
+        .is_double = slots.is_double,
         .week = week_of(r, column),
         .shift = shift != 0 ? shift : r->shift,
         .teacher = r->is_list ? "" : text_of(r, AS_TEACHER, column),
@@ -253,7 +269,8 @@ static void read_margin(struct lesson_reading *r)
     r->slot = has_slot && at.slot != 0 ? at.slot : r->slot;
     r->table.weekday = is_in_row(r, AS_WEEKDAY) ? at.weekday : r->table.weekday;
     r->table.class_title = is_in_row(r, AS_CLASS) ? at.class_title : r->table.class_title;
-    read_bells(r, has_slot || r->is_list ? at.slot : 0);
+    /* The time of a double lesson is the bell of neither half. */
+    read_bells(r, (has_slot || r->is_list) && !at.is_double ? at.slot : 0);
 }
 
 /* ---- a lesson ---- */
@@ -434,6 +451,10 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
     const size_t row = r->walk.row;
     const struct walk_heading *slot = heading_of(r, AS_SLOT, r->walk.first_value);
     const bool is_first = lesson == &r->columns[column].lesson;
+    const bool is_lower_half =
+        r->has_tall_lessons && slot != NULL && slot->row < row && slot->last_row == row;
+    const bool is_right_half = r->has_wide_lessons && lesson->column + 1 == column &&
+        sheet_text(sheet, row, column - 1)[0] != '\0';
     const char *lines = sheet_lines(sheet, row, column);
     for (unsigned count = 0; lines != NULL && count <= TIMETABLE_SLOTS_MAX; count++) {
         struct listed_hour at = position;
@@ -444,9 +465,10 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
         if (!take_cell(r, column, lesson) && count == 0) {
             return;
         }
-        if (text[0] == '\0' && r->has_tall_lessons && is_first && lesson->cell.pieces == 1 &&
-            slot != NULL && slot->row < row && slot->last_row == row) {
-            lesson->cell.piece_of[0] = 1; /* The upper half alone is the first group. */
+        /* Where the whole class has merged cells, the first half alone is the first group. */
+        if (text[0] == '\0' && lesson->cell.pieces == 1 &&
+            (is_first ? is_lower_half : is_right_half)) {
+            lesson->cell.piece_of[0] = 1;
         }
         const size_t subjects = lesson->cell.subjects.count;
         lesson->cell.is_side_by_side |= !is_first;
@@ -474,6 +496,15 @@ static void read_room(
         value_date(text, &(struct value_dates){0}, &(uint32_t){0}) != VALUE_DATE_OK) {
         const size_t before = cell->rooms.count;
         timetable_cell_take(cell, &cell->rooms, text, r->notes);
+        if (strlen(text) > strlen("ИЗО") && title_has_usual_subject(text) &&
+            !value_has(text, "каб*|зал")) {
+            timetable_warn_once(sheet_place(r->walk.sheet, r->walk.row, column),
+                notes_format(r->notes,
+                    NOTES_IN(r->notes, "'%s' looks like a subject, but is read as a room",
+                        "«%s» похоже на предмет, но прочитано как кабинет"),
+                    notes_excerpt(r->notes, text)),
+                r->notes);
+        }
         if (cell->rooms.count > before && (before == 0 || lesson->room_column != column)) {
             cell->has_guessed_room |=
                 markup_role_at(r->walk.sheet, r->walk.row, column) == AS_DETAILS;
@@ -605,7 +636,7 @@ static void read_listed_lesson(struct lesson_reading *r, size_t column)
 /* ---- a table ---- */
 
 struct cell_count {
-    size_t all, tall, with_class;
+    size_t all, tall, wide, with_class;
 };
 
 static struct cell_count count_values(const struct found_table *table, size_t first)
@@ -617,6 +648,8 @@ static struct cell_count count_values(const struct found_table *table, size_t fi
             if (markup_role_at(table->sheet, row, column) == AS_VALUE && !value_is_none(text)) {
                 count.all++;
                 count.tall += text == sheet_spread(table->sheet, row - 1, column);
+                count.wide += sheet_text(table->sheet, row, column)[0] == '\0' &&
+                    text == sheet_spread(table->sheet, row, column - 1);
                 struct cell_classes classes;
                 (void)teacher_cell_classes(text, &classes);
                 count.with_class += classes.count > 0;
@@ -670,6 +703,7 @@ static bool begin_table(struct lesson_reading *r, const struct found_table *foun
     r->is_list = !is_grid(&r->walk);
     r->table.is_of_teachers = !has_class && !r->is_list && 2 * count.with_class > count.all;
     r->has_tall_lessons = count.tall > count.all / TALL_SHARE;
+    r->has_wide_lessons = count.wide > count.all / WIDE_SHARE;
     r->slot = r->shift = 0;
     r->days_from = 0;
     table->needs_class = count.all > 0 && !table->is_load && !has_class && !r->table.is_of_teachers;
