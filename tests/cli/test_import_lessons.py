@@ -165,6 +165,19 @@ def groups_by_position(count, node):
                  named(result) == {"6А, Химия", "6А, Физика"}, result)
     count.expect("two equal cells with one room are named", result.has("warnings", "Музыка / Музыка"), result)
     count.expect("  but a few groups are usual", not result.has("warnings", "most lessons"), result)
+    result = week("Химия;;Немецкий язык, сборная группа")[1]
+    count.expect("a subject among the rooms is named", result.has("warnings", "Немецкий", "as a room"), result)
+
+    school = School(node, TABLES)
+    page = school.here / "merged.html"
+    page.write_text("<table><tr><td>День<td>Урок<td colspan=2>6А<td>6Б"
+                    "<tr><td>Пн<td>1<td colspan=2>Химия Цой И.Л<tr><td>Пн<td>2<td>Химия Цой И.Л<td>"
+                    "<tr><td>Пн<td>3<td colspan=2>Химия Цой И.Л</table>")
+    result = load(school, page)
+    hours, posts = recorded(school)
+    count.expect("where a whole class has merged cells, the left half alone is a group",
+                 hours["6А, Химия"] == {("", 1, ""), ("1", 2, ""), ("", 3, "")}, hours, result)
+    count.expect("  and an initial needs no dot", posts["6А, Химия"] == {("", "Цой"), ("1", "Цой")}, posts)
     result = week(*["Ким/ Химия"] * 20)[1]
     count.expect("groups in most lessons are named", result.has("warnings", "most lessons"), result)
 

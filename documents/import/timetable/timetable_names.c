@@ -288,7 +288,7 @@ const struct timetable_subject *timetable_subject_of(
 
 /* ---- teachers ---- */
 
-/* `part` is a whole name, an initial with its dot, or "". */
+/* `part` is a whole name, an initial with or without its dot, or "". */
 static bool part_fits(const char *part, const char *name)
 {
     char a[FOLD_SIZE];
@@ -297,7 +297,8 @@ static bool part_fits(const char *part, const char *name)
     (void)fold_name(name, b);
     size_t size = strcspn(a, ".");
     return size == 0 || b[0] == '\0' ||
-        (strchr(part, '.') != NULL ? strncmp(a, b, size) == 0 : strcmp(a, b) == 0);
+        (strchr(part, '.') != NULL || size <= strlen("И") ? strncmp(a, b, size) == 0
+                                                          : strcmp(a, b) == 0);
 }
 
 /* The staff with this name; only if there is none, the guardians. */

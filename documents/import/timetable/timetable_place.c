@@ -59,6 +59,13 @@ static const char *label_of(const struct timetable_page *page)
     return comma != NULL ? comma : page->group_name + strcspn(page->group_name, " ,-");
 }
 
+/* The file tells the teachers of a page that has none in the journal. */
+static bool is_taught_by(const struct timetable_page *page, const struct timetable_teacher *teacher)
+{
+    return timetable_has_teacher(
+        page->teachers.count == 0 ? &page->named : &page->teachers, teacher);
+}
+
 /* The pages of the lesson's class and subject that may be meant. */
 struct candidates {
     struct timetable_page *of_class, *of_group, *by_label, *by_teacher;
@@ -84,8 +91,7 @@ static struct candidates find_candidates(
         if (lesson->label[0] != '\0' && value_has(rest, lesson->label)) {
             found.by_label = page;
         }
-        if (timetable_has_teacher(
-                page->teachers.count == 0 ? &page->named : &page->teachers, lesson->teacher)) {
+        if (is_taught_by(page, lesson->teacher)) {
             found.by_teacher = page;
             found.taught++;
         }
@@ -306,8 +312,7 @@ static bool place_lesson(
         page = original;
     } else if (page == NULL && found.groups == 0) {
         page = open_page(load, lesson);
-    } else if (found.by_teacher != NULL &&
-        (page == NULL || !timetable_has_teacher(&page->teachers, lesson->teacher))) {
+    } else if (found.by_teacher != NULL && (page == NULL || !is_taught_by(page, lesson->teacher))) {
         page = found.by_teacher;
     } else if (page == NULL && found.groups == 1 && !found.of_group->is_new) {
         page = found.of_group;
