@@ -526,7 +526,7 @@ const struct command verify_command = {
     .name = "verify",
     .summary = "validates the whole log again, and compares the nodes",
     .help = "zhurnalctl verify [--data DIR]... [--backup FILE]... [--against FILE]...\n"
-            "    Reads the log of every node, recomputes each hash, digest and verdict\n"
+            "    Reads the log of each endpoint, recomputes each hash, digest and verdict\n"
             "    (whether an entry was accepted), and prints a report for an inspector. At\n"
             "    the first difference it prints the log index and exits with code 1. A text\n"
             "    that was erased without an erasure record counts as a difference; in a\n"

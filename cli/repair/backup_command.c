@@ -96,7 +96,7 @@ const struct command backup_command = {
     .name = "backup",
     .summary = "saves, verifies and restores backups of the journal",
     .help = "zhurnalctl backup save FILE [--clear] [--after BACKUP]\n"
-            "    Saves the whole journal from the most up-to-date node, and verifies the\n"
+            "    Saves the whole journal from the most up-to-date endpoint, and verifies the\n"
             "    file. The node encrypts it with the configured public key.\n"
             "\n"
             "    Homework files go into the folder zhurnal-files next to FILE, which all\n"

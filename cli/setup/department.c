@@ -471,9 +471,10 @@ const struct command department_command = {
     .summary = "adds the department of education, or prints its statistics",
     .help = "zhurnalctl department add --tls DIR --name NAME --zone ZONE --head NAME\n"
             "    Registers the district's department of education as a school without pupils.\n"
-            "    Its staff can see a table with statistics of all schools. Prints the web\n"
-            "    address, and the login and one-time code of the department's head. Repeating\n"
-            "    the command resets no password. To replace the head, use \"school head\".\n"
+            "    Its head, deputies and secretaries can see a table with statistics of all\n"
+            "    schools. Prints the web address, and the login and one-time code of the\n"
+            "    department's head. Repeating the command resets no password. To replace the\n"
+            "    head, use \"school head\".\n"
             "  --name NAME    The name of the department.\n"
             "  --zone ZONE    The time zone, such as +03:00, MSK+2 or Europe/Moscow.\n"
             "  --head NAME    The head's full name, such as \"Корнеева Татьяна Михайловна\".\n"

@@ -186,7 +186,7 @@ const struct command status_command = {
     .name = "status",
     .summary = "shows the state of each node, and any problems",
     .help = "zhurnalctl status [--wait SECONDS | --wait-leader SECONDS] [--config FILE]\n"
-            "    Queries every node, and describes each problem. Exits with code 0 if it\n"
+            "    Queries each endpoint, and describes each problem. Exits with code 0 if it\n"
             "    prints \"All is well\" or \"The journal works, but:\", with 1 if anything else\n"
             "    is wrong, and with 3 if no node answers.\n"
             "\n"
