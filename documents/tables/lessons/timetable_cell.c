@@ -545,7 +545,9 @@ static void check_parts(const struct timetable_cell *cell, const struct timetabl
     const char *doubts = "";
     if (teachers[0] != '\0') {
         doubts = notes_format(notes,
-            NOTES_IN(notes, " The teachers %s are not recorded.", " Учителей «%s» не запишем."),
+            NOTES_IN(notes,
+                " The teachers %s are not recorded, so a lesson may go to another teacher's group.",
+                " Учителей «%s» не запишем, и урок может попасть в группу другого учителя."),
             notes_excerpt(notes, teachers));
     }
     if (groups[0] != '\0') {
