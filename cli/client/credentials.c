@@ -160,8 +160,8 @@ int credentials_load(const struct context *context, struct tls_context **tls,
     struct error err;
     bool own = context->cert != NULL && context->key != NULL;
     if (context->tls == NULL && (!own || context->ca == NULL)) {
-        say("who calls? give --ca, --cert and --key, or --tls DIR and --as NAME; zhurnalctl cert "
-            "issues certificates");
+        say("which client certificate? give --ca, --cert and --key, or --tls DIR and --as NAME; "
+            "zhurnalctl cert issues certificates");
         return EXIT_WRONG_USE;
     }
     if (context->as != NULL) {

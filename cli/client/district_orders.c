@@ -30,7 +30,7 @@ static int load_authority(struct district_orders *district, const char *director
         return status == STATUS_OK || !must_sign ? EXIT_OK : say_error(&err);
     }
     if (must_sign) {
-        say("only the authority can sign this: give --tls with the directory that has ca.key");
+        say("only the CA can sign this: give --tls with the directory that has ca.key");
         return directory == NULL ? EXIT_WRONG_USE : EXIT_REFUSED;
     }
     return EXIT_OK;
@@ -44,7 +44,8 @@ static int load_orders(struct district_orders *district, const char *path)
         return say_error(&err);
     }
     if (loading.bad_lines > 0) {
-        say("%s has %zu damaged lines, which are left out. The nodes give back what they have",
+        say("%s has %zu damaged lines, which are left out. The nodes send back the signed settings "
+            "that they have",
             path, loading.bad_lines);
     }
     district->saved = loading.bad_lines > 0 ? SIZE_MAX : orders_count(district->orders);
@@ -152,8 +153,8 @@ static bool exchange_with(struct orders *orders, struct cli_session *session, un
         if (code == GRPC_OK) {
             status = order_exchange_take(&exchange, (const void *)answer.message, why);
         } else if (code == GRPC_UNIMPLEMENTED) {
-            status =
-                error_set(why, STATUS_UNIMPLEMENTED, "its version knows no orders: upgrade it");
+            status = error_set(why, STATUS_UNIMPLEMENTED,
+                "its version does not support signed settings: upgrade it");
         } else {
             status = error_set(why, STATUS_UNAVAILABLE, "%s", answer.sentence);
         }

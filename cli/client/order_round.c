@@ -108,21 +108,22 @@ int order_round_spread(struct order_round *round)
     for (unsigned i = 0; round->is_online && i < round->context.endpoint_count; i++) {
         bool is_old = district->why_not[i].status == STATUS_UNIMPLEMENTED;
         if (!district->has_all[i]) {
-            say("%s does not have the orders: %s%s", round->context.endpoints[i],
+            say("%s does not have the signed settings: %s%s", round->context.endpoints[i],
                 district->why_not[i].text,
                 district->reached > 0 && !is_old ? ". It gets them from the other nodes" : "");
             code = is_old && code == EXIT_OK ? EXIT_REFUSED : code;
         }
     }
     if (district->reached == 0 && code == EXIT_OK) {
-        say("the order is signed and kept in %s, but no node has it yet. Run this again with "
+        say("the setting is signed and kept in %s, but no node has it yet. Run this again with "
             "--endpoint and an operator's certificate. Or copy that file into an operator's "
             "directory, and run zhurnalctl cert list there",
             district->path);
         return EXIT_UNREACHABLE;
     }
     if (is_level_too_low(round)) {
-        say("backups keep orders only from feature level %d on: zhurnalctl level raise",
+        say("backups include the signed settings only from feature level %d on: zhurnalctl level "
+            "raise",
             ORDERS_LEVEL);
     }
     return code;
@@ -135,8 +136,8 @@ void order_round_print(const struct order_round *round)
         (void)json_out_print(json_pack(
             "{si si}", "nodes", (int)order_round_count_nodes(round), "reached", (int)reached));
     } else if (reached > 0) {
-        printf("%u of %u nodes have the orders. If %s is your main directory, copy it to its spare "
-               "place again.\n",
+        printf("%u of %u nodes have the signed settings. If %s is your main directory, update its "
+               "spare copy.\n",
             reached, order_round_count_nodes(round), round->context.tls);
     }
 }

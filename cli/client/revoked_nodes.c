@@ -63,9 +63,9 @@ bool revoked_nodes_refuse(const struct cli_session *session, const struct identi
         way_back.is_open && way_back.asked_epoch == orders_lineage(session->orders)->epoch;
     if (!way_back.is_explained) {
         way_back.is_explained = true;
-        say("setup has named node %s as lost after a restore or a recovery. %s", server->name,
+        say("setup has marked node %s as lost after a restore or a recovery. %s", server->name,
             is_admitted
-                ? "No node of that cluster answers, so this command takes it for a rehearsal"
+                ? "No node of that cluster answers, so this command assumes that it was a rehearsal"
                 : "If that was a rehearsal, stop its nodes, and name the real ones: zhurnalctl "
                   "setup --endpoint HOST:PORT");
     }

@@ -17,7 +17,7 @@ int sealed_settings_key(const char *directory, uint8_t key[KEYS_KEY_SIZE])
     char path[CLI_PATH_SIZE];
     struct error err;
     if (access(key_path(directory, path), F_OK) != 0) {
-        say("this setting is sealed under %s, which is missing: copy it from /etc/zhurnal/portal "
+        say("this setting is encrypted with %s, which is missing: copy it from /etc/zhurnal/portal "
             "on a portal for all schools",
             path);
         return EXIT_REFUSED;
@@ -45,8 +45,8 @@ static int set_admin(const struct orders_signer *signer, const uint8_t key[KEYS_
     uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE];
     if (held != NULL && mail_setting_open_admin(old, key, held->sealed, NULL) == STATUS_DENIED) {
         return error_set(err, STATUS_DENIED,
-            "today's admin is sealed under another portal.key than this directory's. Copy that of "
-            "the portals here. If they have got a new one, run set admin --unset first");
+            "the current admin setting is encrypted with another portal.key than this directory's. "
+            "Copy the portals' key here. If they have got a new one, run set admin --unset first");
     }
     if (!again && mail_address_to_ascii(address, ascii) && strcmp(ascii, old) == 0) {
         return STATUS_OK;

@@ -110,9 +110,8 @@ void session_advise_on_endpoints(const struct context *context)
 {
     if (has_called && !has_met_node && !context->own_endpoints && session_is_of_district(context)) {
         say("no node of %s/" ENDPOINTS_FILE
-            " has answered. If that is an old copy, the machines or the authority may have "
-            "changed since. To teach it the present nodes: zhurnalctl --tls %s setup --endpoint "
-            "HOST:PORT",
+            " has answered. If that is an old copy, the machines or the CA may have changed since. "
+            "To update its list of nodes: zhurnalctl --tls %s setup --endpoint HOST:PORT",
             context->tls, context->tls);
     }
 }

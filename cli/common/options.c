@@ -19,7 +19,7 @@ enum { TIMEOUT_MAX_S = 86400, JOINED_ROWS_MAX = 32 };
 static bool add_endpoint(struct context *context, const char *text, size_t size)
 {
     if (context->endpoint_count == ENDPOINTS_MAX) {
-        say("there are at most %d endpoints: leave out '%.*s'", ENDPOINTS_MAX, (int)size, text);
+        say("you can give at most %d endpoints: leave out '%.*s'", ENDPOINTS_MAX, (int)size, text);
         return false;
     }
     char host[ENDPOINT_SIZE];
@@ -79,7 +79,7 @@ bool options_from_directory(struct context *context)
     }
     (void)fclose(file);
     if (!good) {
-        say("mend that line of %s/" ENDPOINTS_FILE ", or give --endpoint", context->tls);
+        say("fix that line of %s/" ENDPOINTS_FILE ", or give --endpoint", context->tls);
     }
     return good;
 }

@@ -193,7 +193,8 @@ int backup_judge(struct backup_chain *chain, const struct backup_pass *also, con
         return judge_in(chain, also, views, true, err);
     }
     if (!scratch_make(scratch)) {
-        return error_set(err, STATUS_IO, "there is no place for the tables that judging needs");
+        return error_set(
+            err, STATUS_IO, "cannot create a temporary directory for validating the entries");
     }
     int status = judge_in(chain, also, scratch, false, err);
     scratch_remove(scratch);
@@ -236,7 +237,7 @@ static int print_json(const struct backup_chain *chain, const struct backup_file
 void backup_print_links(const struct backup_chain *chain)
 {
     if (chain->count > 1) {
-        printf("a chain of %zu links, from %s to %s\n", chain->count, chain->links[0]->path,
+        printf("a chain of %zu backups, from %s to %s\n", chain->count, chain->links[0]->path,
             chain->last->path);
     }
 }
@@ -251,11 +252,11 @@ int backup_print(const struct context *context, const struct backup_chain *chain
         return print_json(chain, files, others);
     }
     printf("%s: %" PRIu64 " records, %s\n"
-           "the newest entry is of %s\n"
+           "the newest entry is from %s\n"
            "digest %s\n",
         chain->last->path, head->last_index, head->sealed ? "encrypted" : "not encrypted",
         head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, newest)
-                             : "no time: there is none",
+                             : "no date: there are no entries",
         hex_encode(head->digest, SHA256_SIZE, digest));
     backup_print_links(chain);
     backup_files_print(files);
@@ -266,13 +267,13 @@ int backup_print(const struct context *context, const struct backup_chain *chain
 
 static void print_others(const struct backup_others *others, bool is_compared)
 {
-    printf("This holds for that chain alone. Other backups: %zu, damaged or without an earlier "
-           "link: %zu\n"
+    printf("This applies only to that chain. Other backups: %zu, damaged or with an incomplete "
+           "chain: %zu\n"
            "Only their checksums were verified. %s\n",
         others->count, others->damaged,
-        others->has_other_history ? "They hold another history"
+        others->has_other_history ? "They contain a different history"
             : is_compared         ? "To verify one in full, name its file"
-                                  : "Without the private key, another history may stay unseen");
+                          : "Without the private key, a different history may go undetected");
 }
 
 /* The log of the backup is whole. The exit code is that of this chain, whatever lies beside it. */
@@ -284,9 +285,9 @@ static int verify_files(const struct context *context, const struct backup_chain
     backup_find_read_others(chain, others);
     int printed = backup_print(context, chain, files, others);
     if (!context->json) {
-        puts(code != EXIT_OK ? "The journal in it is whole, but the files of homework are not"
-                : readable   ? "It is whole, and every entry was judged anew"
-                             : "It is whole. To judge its entries too, give the private key");
+        puts(code != EXIT_OK ? "The journal in it is intact, but the homework files are not"
+                : readable   ? "It is intact, and every entry was validated again"
+                             : "It is intact. To validate its entries too, give the private key");
         if (others->count > 0) {
             print_others(others, readable);
         }

@@ -206,8 +206,8 @@ void backup_files_restore(
         say("the journal works without these files. backup mend adds them from another backup");
     }
     if (files->counts[COPY_DELETED] > 0) {
-        say("heads have deleted files that this backup still names. If the node's log lacks that, "
-            "status names them as lost until they are deleted again");
+        say("heads have deleted files that this backup still lists. If the node's log does not "
+            "have the deletions, status reports the files as lost until they are deleted again");
     }
 }
 

@@ -122,7 +122,7 @@ static int pull_list(struct pulling *p)
     request.min_index = p->head->last_index;
     call(p, &request.base, on_listed);
     if (p->stream.code != GRPC_OK && p->stream.code != GRPC_UNIMPLEMENTED) {
-        say("the journal is saved, but its files of homework are not");
+        say("the journal is saved, but its homework files are not");
         return say_failure(p->stream.code, p->stream.sentence);
     }
     return write_list(p, &err) == STATUS_OK ? EXIT_OK : say_error(&err);

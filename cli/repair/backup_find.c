@@ -52,17 +52,18 @@ static bool is_further(const struct backup_link *link, const struct backup_link 
 
 static const char *newest_entry(const struct backup_head *head, char text[TIME_TEXT_SIZE])
 {
-    return head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, text) : "no time";
+    return head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, text) : "no date";
 }
 
 /* Why `other` is no link of the chain that ends with `last`. */
 static const char *why_apart(const struct backup_head *other, const struct backup_head *last)
 {
-    return !is_same_cluster(other, last) ? "of another cluster"
-        : other->epoch != last->epoch    ? "of another epoch: a restore or recovery lies between"
-        : other->node != last->node      ? "of the chain of another node"
-        : is_same_chain(other, last)     ? "of another branch of the chain"
-                                         : "of another chain";
+    return !is_same_cluster(other, last) ? "from another cluster"
+        : other->epoch != last->epoch
+        ? "from another epoch: a restore or recovery happened in between"
+        : other->node != last->node  ? "from the chain of another node"
+        : is_same_chain(other, last) ? "from another branch of the chain"
+                                     : "from another chain";
 }
 
 static const char *name_in(const char *path)
@@ -105,8 +106,8 @@ static void say_what_is_left(struct backup_chain *chain)
         say("without it, nothing of this chain can be restored: use the backups of another node");
         return;
     }
-    say("to go without it, name %s: that reaches index %" PRIu64 " of %" PRIu64
-        ", and its newest entry is of %s",
+    say("to continue without it, name %s: that reaches index %" PRIu64 " of %" PRIu64
+        ", and its newest entry is from %s",
         left->path, left->head.last_index, wanted->last_index, newest_entry(&left->head, time));
 }
 
@@ -141,7 +142,7 @@ void backup_find_advise(struct backup_chain *chain)
     if (broken == NULL || !backup_is_increment(&chain->last->head)) {
         return;
     }
-    say("this is link %" PRIu64 " of %" PRIu64 " of the chain. Put a good copy in its place",
+    say("this is backup %" PRIu64 " of %" PRIu64 " of the chain. Put a good copy in its place",
         (uint64_t)broken->head.previous.links + 1, (uint64_t)chain->last->head.previous.links + 1);
     for (size_t i = 0; i < chain->catalogue.count; i++) {
         chain->catalogue.links[i].is_cut |= is_same_link(&chain->catalogue.links[i], broken);
@@ -165,7 +166,7 @@ static void say_about_name(const struct backup_link *after, const char *name)
         say("%s", err.text);
         return;
     }
-    say("%s is not that link: it is %s", path, why_apart(&backup.head, &after->head));
+    say("%s is not that backup: it is %s", path, why_apart(&backup.head, &after->head));
     backup_close(&backup);
 }
 
@@ -196,8 +197,8 @@ static void say_missing(struct backup_chain *chain)
         missing->links - 1 - (before != NULL ? before->head.previous.links + 1 : 0);
     (void)(is_full ? backup_name_make : backup_name_make_increment)(
         after->head.node, missing->made_at_ms, name);
-    say("link %" PRIu32 " of %" PRIu64 " of the chain is missing: the %s of %s, up to index "
-        "%" PRIu64 ", which comes before %s",
+    say("backup %" PRIu32 " of %" PRIu64
+        " of the chain is missing: the %s of %s, up to index %" PRIu64 ", which comes before %s",
         missing->links, (uint64_t)chain->last->head.previous.links + 1,
         is_full ? "full backup" : "increment",
         time_text(missing->made_at_ms, TIME_AS_SECOND_UTC, time), missing->last_index, after->path);
@@ -206,9 +207,9 @@ static void say_missing(struct backup_chain *chain)
         say_about_name(after, name);
     }
     if (more > 0 && before != NULL) {
-        say("missing links before it: %" PRIu32 ", back to %s", more, before->path);
+        say("missing backups before it: %" PRIu32 ", back to %s", more, before->path);
     } else if (more > 0) {
-        say("missing links before it: %" PRIu32 ", with the full backup of %s", more,
+        say("missing backups before it: %" PRIu32 ", including the full backup of %s", more,
             time_text(missing->full_made_at_ms, TIME_AS_SECOND_UTC, time));
     }
     say("put it beside the others, or name it too");
@@ -278,15 +279,15 @@ static int show_ends(const struct backup_chain *chain, const struct backup_link 
         const struct backup_head *head = &link->head;
         if (head->last_index >= index && is_end(chain, link)) {
             say("  %s: epoch %" PRIu64 ", up to index %" PRIu64
-                ", the newest entry is of %s, digest %s, saved %s",
+                ", the newest entry is from %s, digest %s, saved %s",
                 link->path, head->epoch, head->last_index, newest_entry(head, newest),
                 hex_encode(head->digest, DIGEST_SHOWN, digest),
                 time_text(head->made_at_ms, TIME_AS_SECOND_UTC, made));
         }
     }
     if (apart->head.epoch == chain->last->head.epoch) {
-        say("no restore lies between those two, so one may have been changed. Ask an auditor to "
-            "compare them with a witness");
+        say("no restore happened between those two, so one may have been changed. Ask an auditor "
+            "to compare them with a witness");
     }
     return error_set(err, STATUS_PRECONDITION,
         "nothing was restored. Name only the file of the history that you mean");
@@ -320,7 +321,7 @@ static int read_other(
     struct backup backup;
     if (backup_is_increment(&link->head) &&
         backup_catalogue_previous(&chain->catalogue, link) == NULL) {
-        return error_set(err, STATUS_CORRUPT, "the link before %s is missing", link->path);
+        return error_set(err, STATUS_CORRUPT, "the backup before %s is missing", link->path);
     }
     int status = backup_open(&backup, link->path, err);
     if (status == STATUS_OK) {
@@ -363,10 +364,11 @@ static void hint_at_later(const struct backup_chain *chain)
         }
     }
     if (newest->head.last_index > chain->last->head.last_index) {
-        say("later increments lie beside %s, up to index %" PRIu64 ". They are left out: %s %s",
+        say("there are later incremental backups beside %s, up to index %" PRIu64
+            ". They are left out: %s %s",
             chain->last->path, newest->head.last_index,
             backup_catalogue_break(&chain->catalogue, newest) == NULL
-                ? "to take them too, name"
+                ? "to include them, name"
                 : "to see what they lack, verify",
             newest->path);
     }
@@ -466,8 +468,8 @@ static int choose_last(struct backup_chain *chain, size_t named, struct backup_p
     for (size_t i = 0; i < named; i++) {
         const struct backup_link *link = &chain->catalogue.links[i];
         if (*last != NULL && !is_same_cluster(&link->head, &(*last)->head)) {
-            say("%s and %s are of different clusters: name only the last link of the backup that "
-                "you mean",
+            say("%s and %s are from different clusters: name only the last backup of the chain "
+                "that you mean",
                 (*last)->path, link->path);
             return EXIT_REFUSED;
         }
@@ -480,7 +482,7 @@ static int choose_last(struct backup_chain *chain, size_t named, struct backup_p
     }
     if (is_unsure) {
         say("a file that cannot be read may be the newest backup. Put a good copy in its place. To "
-            "go without it, name %s: that reaches index %" PRIu64,
+            "continue without it, name %s: that reaches index %" PRIu64,
             (*last)->path, (*last)->head.last_index);
         return EXIT_REFUSED;
     }
@@ -508,7 +510,7 @@ static void say_left_out(const struct backup_chain *chain, size_t named)
             say("and more are left out");
             return;
         }
-        say("%s is left out, with any increments: it is %s", links[i].path,
+        say("%s is left out, with any incremental backups: it is %s", links[i].path,
             why_apart(&links[i].head, &chain->last->head));
     }
 }

@@ -49,7 +49,7 @@ static int compare(void *arg, const struct record *records, size_t count, struct
         (void)log_reader_close(&reader);
         if (found && !same) {
             return error_set(err, STATUS_PRECONDITION,
-                "%s is of another journal: it differs from the log at index %" PRIu64,
+                "%s is from another journal: it differs from the log at index %" PRIu64,
                 mend.chain.file.path, records[i].index);
         }
         mend.same_upto = same ? records[i].index : mend.same_upto;
@@ -81,7 +81,7 @@ static int mend_log(const struct context *context, const struct backup_options *
     struct error err;
     int status = backup_make_readable(&mend.chain, context, options->key, &err);
     status = status == STATUS_OK ? pass(compare, "comparing", &err) : status;
-    status = status == STATUS_OK ? pass(put_back, "putting back", &err) : status;
+    status = status == STATUS_OK ? pass(put_back, "repairing", &err) : status;
     return status == STATUS_OK ? EXIT_OK : backup_say_failure(&mend.chain, &err);
 }
 
@@ -91,7 +91,7 @@ static int judge_log(struct verifier *verifier, uint64_t last, struct error *err
 {
     struct progress progress;
     int status = STATUS_OK;
-    progress_begin(&progress, "judging the log", last);
+    progress_begin(&progress, "validating the log", last);
     for (uint64_t index = 1; index <= last && status == STATUS_OK; index++) {
         struct log_reader reader;
         struct record record;
@@ -176,9 +176,8 @@ static int report(uint64_t before)
             mend.data, left, mend.chain.last->path);
         return EXIT_REFUSED;
     }
-    puts(before > 0
-            ? "The damaged records are whole again. Start the node, and replace its disk soon"
-            : "No record is damaged");
+    puts(before > 0 ? "The damaged records are repaired. Start the node, and replace its disk soon"
+                    : "No record is damaged");
     return EXIT_OK;
 }
 

@@ -66,7 +66,7 @@ static void print_recipient(const struct order_round *round)
     } else if (key != NULL) {
         printf("Backups are encrypted for %s.\n", key);
     } else {
-        (void)puts("The orders name no recipient of backups.");
+        (void)puts("The signed settings specify no recipient of backups.");
     }
     for (unsigned i = 0; recipient != NULL && i < ENDPOINTS_MAX; i++) {
         const Zhurnal__V1__StatusResponse *status = round->status[i];
@@ -76,9 +76,8 @@ static void print_recipient(const struct order_round *round)
                 status->backup_recipient, bytes_of(recipient->recipient, ORDER_RECIPIENT_SIZE)) &&
             !is_key(status->backup_recipient,
                 bytes_of(status->orders->recipient.data, status->orders->recipient.len))) {
-            say("the configuration of %s names another recipient, and wins. Remove recipient "
-                "there, "
-                "and reload the node",
+            say("the configuration of %s names another recipient, which takes precedence. Remove "
+                "recipient there, and reload the node",
                 round->context.endpoints[i]);
         }
     }
@@ -91,7 +90,7 @@ static int set_recipient(
     const struct order *present = orders_recipient(round->district.orders);
     if (present != NULL && memcmp(present->recipient, key, ORDER_RECIPIENT_SIZE) == 0 &&
         why != NULL && strcmp(why, present->why) != 0) {
-        say("this is the recipient already, and that order keeps the --why of its time");
+        say("this is the recipient already, and that setting keeps its original --why");
     }
     if (orders_set_recipient(district_orders_signer(&round->district, why), key, &err) !=
         STATUS_OK) {

@@ -87,9 +87,9 @@ static int restored_orders_open(
     }
     if (memcmp(authority.identity.cluster, head->cluster, UUID_SIZE) != 0) {
         char id[2 * UUID_SIZE + 1];
-        say("%s is of another cluster than the backup, so its orders are left out, and setup will "
-            "refuse the result with it. If the backup's directory is lost, make a new one by "
-            "zhurnalctl cert init --cluster %s",
+        say("%s belongs to another cluster than the backup, so its signed settings are left out, "
+            "and setup will refuse the result with it. If the backup's directory is lost, make a "
+            "new one by zhurnalctl cert init --cluster %s",
             context->tls, hex_encode(head->cluster, UUID_SIZE, id));
         return EXIT_OK;
     }
@@ -116,8 +116,8 @@ static int keep_unchecked(
     struct buffer pem = {0};
     if (restored->unchecked.size > UNCHECKED_MAX) {
         return error_set(err, STATUS_TOO_LARGE,
-            "the backup has too many orders to take them unchecked: give --tls with the cluster's "
-            "ca.pem");
+            "the backup has too many signed settings to accept them unverified: give --tls with "
+            "the cluster's ca.pem");
     }
     int status = orders_append_text(order, &restored->unchecked);
     if (order->kind == ORDER_TAKEOVER && !restored->has_directory) {
@@ -228,8 +228,8 @@ static int restored_orders_end(struct restored_orders *restored, uint64_t node, 
     if (restored->replaced_ms != 0) {
         char day[TIME_TEXT_SIZE];
         return error_set(err, STATUS_DENIED,
-            "the backup records that the authority of --tls was replaced on %s. Give the directory "
-            "of the new one. If that is lost too, make another by zhurnalctl cert init --cluster",
+            "the backup records that the CA of --tls was replaced on %s. Give the directory of the "
+            "new one. If that is lost too, make another by zhurnalctl cert init --cluster",
             time_text(restored->replaced_ms, TIME_AS_DAY, day));
     }
     /* A successor may restore a backup from before its time. */
@@ -327,12 +327,12 @@ static void restored_orders_advise(const struct restored_orders *restored, FILE 
     char fingerprint[FINGERPRINT_TEXT_SIZE];
     if (restored->is_stranger && restored->is_new) {
         (void)fprintf(out,
-            "The directory of --tls is a new authority. So on the machine with this data, run:\n"
+            "The directory of --tls is a new CA. So on the machine with this data, run:\n"
             "    zhurnalctl join --new-authority %s\n",
             fingerprint_text(restored->key_sha256, fingerprint));
     } else if (restored->is_stranger || !restored->has_directory) {
         (void)fprintf(out,
-            "setup needs the directory of this backup's authority%s. If that is lost:\n"
+            "setup needs the directory of this backup's CA%s. If that is lost:\n"
             "    zhurnalctl cert init --tls NEW --cluster %s\n",
             restored->is_stranger ? ", and --tls names another" : "",
             hex_encode(restored->cluster, UUID_SIZE, id));
@@ -347,13 +347,12 @@ static void restored_orders_print(const struct restored_orders *restored)
     if (print_names(orders, true, "These are revoked:\n") == 0) {
         (void)puts("Nobody is revoked.");
     }
-    printf("It %s certificate of the authority. If one is stolen: zhurnalctl cert revoke\n",
+    printf("It %s certificate of the CA. If one is stolen: zhurnalctl cert revoke\n",
         admitted > 0 ? "also admits any other" : "will admit any");
     if (!restored->has_directory) {
         (void)puts(
-            "Revocations after this backup are missing. To add them, give --tls with the "
-            "authority's\ndirectory, or run zhurnalctl cert list with it as soon as the node "
-            "has started.");
+            "Revocations after this backup are missing. To add them, give --tls with the CA's\n"
+            "directory, or run zhurnalctl cert list with it as soon as the node has started.");
     }
 }
 
@@ -396,17 +395,17 @@ static int choose_place(struct error *err)
     const struct backup_until *found = &restore.by_time;
     char time[TIME_TEXT_SIZE];
     if (found->count == 0) {
-        return error_set(err, STATUS_NOT_FOUND, "%s has no entry of %s or before",
+        return error_set(err, STATUS_NOT_FOUND, "%s has no entry from %s or before",
             restore.chain.last->path, restore.options->until);
     }
     if (found->count == 1) {
         restore.until = found->places[0].index;
         return STATUS_OK;
     }
-    say("the clock was set back in this journal, so it came to %s more than once:",
+    say("the clock was set back in this journal, so it reached %s more than once:",
         restore.options->until);
     for (unsigned i = 0; i < found->count; i++) {
-        say("  --until %-10" PRIu64 "  the newest entry is of %s", found->places[i].index,
+        say("  --until %-10" PRIu64 "  the newest entry is from %s", found->places[i].index,
             time_text(found->places[i].time_ms, TIME_AS_SECOND_UTC, time));
     }
     return error_set(err, STATUS_INVALID, "choose one of these indexes");
@@ -434,8 +433,8 @@ static int find_end(const struct backup_head *head, struct error *err)
     }
     if (restored_orders_open(&restore.orders, restore.context, head) != EXIT_OK) {
         return error_set(err, STATUS_PRECONDITION,
-            "nothing was restored. To go without the orders of that directory, leave out --tls and "
-            "give --backup-key FILE");
+            "nothing was restored. To restore without the signed settings of that directory, leave "
+            "out --tls and give --backup-key FILE");
     }
     restore.is_by_time = by_time;
     progress_begin(&pass.progress, "verifying", head->last_index);
@@ -624,12 +623,12 @@ static void warn_of_erasures(const struct backup_head *head)
     }
     FILE *out = restore.context->json ? stderr : stdout;
     (void)fprintf(out,
-        "This undoes all blocks and erasures after %s.\n"
-        "Names, texts and passwords that they had taken may be back. Ask the heads to\n"
-        "repeat them, by their printed acts.\n",
+        "This undoes all processing blocks and erasures after %s.\n"
+        "Names, texts and passwords that they had hidden or erased may be back. Ask the\n"
+        "heads to repeat them, using their printed erasure records.\n",
         time_text(restore.bounds.last_stamp_ms, TIME_AS_SECOND_UTC, time));
     if (act > restore.until) {
-        (void)fprintf(out, "There was such an act of erasure, at index %" PRIu64 ".\n", act);
+        (void)fprintf(out, "There was such an erasure record, at index %" PRIu64 ".\n", act);
     }
 }
 
@@ -642,7 +641,9 @@ static void warn_of_notices(void)
         return;
     }
     if (orders != NULL && settings_held(orders, SETTING_MAIL) != NULL) {
-        (void)fputs("Notices by the setting mail wait for zhurnalctl set mail --confirm.\n", out);
+        (void)fputs(
+            "Notifications that use the mail setting wait for zhurnalctl set mail --confirm.\n",
+            out);
     }
     (void)fputs("A portal with [notices] in its file writes to real families at once. For a\n"
                 "rehearsal, remove that section first.\n",
@@ -695,9 +696,9 @@ static int report(const struct backup_head *head)
     warn_of_notices();
     warn_of_used_id();
     if (restore.options->look) {
-        printf("It is a copy for looking, and takes no writes. Start it on a port of its own:\n"
-               "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 "
-               "--out %s/tls\n"
+        printf("It is a read-only restore, and accepts no writes. Start it on a port of its own:\n"
+               "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 --out "
+               "%s/tls\n"
                "    zhurnald --data %s --listen 127.0.0.1:PORT\n"
                "DIR has ca.key. When you are done, stop the node and delete its directory.\n",
             id, data, data);

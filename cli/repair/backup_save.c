@@ -36,7 +36,8 @@ static void say_if_full(const struct saving *saving, struct bytes beginning, con
     struct error err;
     if (saving->beginning_size > 0 && backup_decode_head(beginning, &head, &err) == STATUS_OK &&
         !backup_is_increment(&head)) {
-        say("%s. A full backup is saved", why[0] != '\0' ? why : "the node knows no increments");
+        say("%s. A full backup is saved",
+            why[0] != '\0' ? why : "the node does not support incremental backups");
     }
 }
 
@@ -142,7 +143,7 @@ static int find_last(struct saving *saving, const char *after)
     const int code = backup_find(
         &saving->chain, (struct backup_paths){.at = &after, .count = 1, .is_quiet = true});
     if (code != EXIT_OK || saving->chain.last->is_cut) {
-        say("%s has no whole chain to go on with. A full backup is saved", after);
+        say("%s has no complete chain to continue. A full backup is saved", after);
         return EXIT_OK;
     }
     return read_beginning(saving, saving->chain.last->path, &err) == STATUS_OK ? EXIT_OK
@@ -191,8 +192,8 @@ static void say_if_apart(const struct backup_chain *saved)
     struct backup_chain found = {0};
     struct error err;
     if (saved->count > 1 && backup_chain_open(&found, saved->last->path, &err) != STATUS_OK) {
-        say("%s is an increment that lies apart from its chain, and restores nothing alone: keep "
-            "it beside %s, or name both to verify and restore",
+        say("%s is an incremental backup that is not stored with its chain, and cannot be restored "
+            "alone: keep it beside %s, or name both to verify and restore",
             saved->last->path, saved->links[saved->count - 2]->path);
     }
     backup_chain_close(&found);

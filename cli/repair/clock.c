@@ -23,7 +23,7 @@ static int show(const struct context *context, const Zhurnal__V1__AppendResponse
     if (context->json) {
         return json_out_print(json_of(&response->base));
     }
-    printf("From entry %" PRIu64 " on, time goes on from %s.\n", response->index,
+    printf("From entry %" PRIu64 " on, the journal's time continues from %s.\n", response->index,
         time_text(response->recorded_at_ms, TIME_AS_SECOND_UTC, date));
     if (llabs(response->recorded_at_ms / MS_IN_S - (int64_t)time(NULL)) > DIFFERENCE_S) {
         say("the clock of this machine shows another time. If it is right, set the clocks of the "

@@ -80,7 +80,7 @@ static int issue(const struct copy_paths *paths, const char *name, struct error 
     if (orders_certify(district->orders, IDENTITY_WITNESS, name)) {
         return error_set(err, STATUS_EXISTS,
             "there is a copy of this name: choose another name. If that copy is gone, or was never "
-            "set up, end it by zhurnalctl copy retire");
+            "set up, remove it with zhurnalctl copy retire");
     }
     if (count_copies(district->orders) >= COPIES_MAX) {
         return error_set(
@@ -105,7 +105,8 @@ static int equip(const char *name, struct error *err)
     static struct copy_paths paths;
     const struct district_orders *district = &orders_round.district;
     if (orders_revocation(district->orders, IDENTITY_WITNESS, name) != NULL) {
-        return error_set(err, STATUS_EXISTS, "this name is retired for good: choose another one");
+        return error_set(
+            err, STATUS_EXISTS, "this name is permanently retired: choose another one");
     }
     if (directory_join(paths.authority, out, "ca.pem") != STATUS_OK ||
         directory_join(paths.certificate, out, COPY_CERTIFICATE) != STATUS_OK ||
@@ -188,7 +189,7 @@ static int retire(const char *name, const char *short_name)
                "Its disk still has the journal, with texts that are erased later. Run there\n\n"
                "    systemctl disable --now zhurnal-copy.timer\n\n"
                "and wipe or destroy the disk of " HOME "/" COPY_BACKUPS ",\n"
-               "before a head signs the next act of erasure.\n",
+               "before a head signs the next erasure record.\n",
             short_name);
     }
     if (district->reached > 0) {

@@ -164,14 +164,14 @@ static int say_silence(void)
     bool is_old = false;
     for (unsigned i = 0; i < own.context.endpoint_count; i++) {
         say("%s: %s", own.context.endpoints[i],
-            own.answers[i].code == GRPC_OK ? "it is no member of a cluster"
+            own.answers[i].code == GRPC_OK ? "it is not a member of a cluster"
                                            : own.answers[i].sentence);
         is_old |= own.answers[i].code == GRPC_PERMISSION_DENIED;
     }
     say("no node gives a backup, so nothing is saved or deleted%s",
-        is_old ? ". Nodes of 0.2.0 take a copy for a witness: upgrade them"
+        is_old ? ". Nodes of 0.2.0 mistake a copy for a witness: upgrade them"
                : ". If the nodes have new addresses, correct the file " ENDPOINTS_FILE
-                 ". Under a new authority, repeat zhurnalctl copy add");
+                 ". If the cluster has a new CA, repeat zhurnalctl copy add");
     return EXIT_UNREACHABLE;
 }
 
@@ -199,7 +199,7 @@ static int pull(const char *home)
         say("%s", own.run.left);
     }
     if (own.reported == 0) {
-        say("no node has taken the report of this run");
+        say("no node has accepted the report of this run");
         code = code == EXIT_OK ? copy_run_fail(&own.run, EXIT_UNREACHABLE) : code;
     }
     return code == EXIT_OK && own.run.failure[0] != '\0' ? EXIT_REFUSED : code;
@@ -278,7 +278,7 @@ int copy_pull(const struct context *context, const char *home)
         code = connect_and_pull(home);
         orders_destroy(own.orders);
     } else if (errno == EWOULDBLOCK) {
-        say("another run works in %s: wait until it has ended", home);
+        say("another run is using %s: wait until it has ended", home);
     } else {
         say("cannot lock %s: %s", home, strerrordesc_np(errno));
     }

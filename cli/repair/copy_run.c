@@ -133,8 +133,7 @@ static int copy_chains_read(struct copy_chains *chains, const char *directory,
     struct backup_catalogue *catalogue = &chains->catalogue;
     copy_chains_free(chains);
     if (access(directory, R_OK) != 0 || !blob_each(directory, add_file, &listing)) {
-        return error_set(
-            err, STATUS_IO, "cannot look into %s: %s", directory, strerrordesc_np(errno));
+        return error_set(err, STATUS_IO, "cannot read %s: %s", directory, strerrordesc_np(errno));
     }
     chains->at = calloc(catalogue->count + 1, sizeof *chains->at);
     chains->of_link = calloc(catalogue->count + 1, sizeof *chains->of_link);
@@ -365,8 +364,8 @@ static bool is_full_due(const struct running *r, const struct own_chain *chain)
     if (free_space_at_path(r->run->directory) >= bytes) {
         return true;
     }
-    say("the disk of %s has no room for the next full backup, so only increments are saved: it "
-        "needs %" PRIu64 " MiB free",
+    say("the disk of %s has no room for the next full backup, so only incremental backups are "
+        "saved: it needs %" PRIu64 " MiB free",
         r->run->directory, bytes / MIB + 1);
     (void)copy_run_fail(r->run, EXIT_REFUSED);
     return false;
@@ -564,8 +563,8 @@ static void conclude(const struct running *r)
                 "has entries that the log lacks: delete its chain when nobody needs them");
         } else if (chain->has_former_key) {
             name_left(run, name,
-                "is unusable without the backup.key of the former authority: delete its chain when "
-                "nobody needs it");
+                "is unusable without the backup.key of the former CA: delete its chain when nobody "
+                "needs it");
         } else if (!chain->is_ours) {
             name_left(
                 run, name, "was saved or renamed by hand: delete its chain when nobody needs it");
@@ -598,7 +597,7 @@ static int save_and_prune(struct running *r)
         read_back(r);
     }
     if (r->present->is_damaged) {
-        say("the new backup cannot be read back whole, so check the disk");
+        say("the new backup cannot be read back intact, so check the disk");
         return EXIT_REFUSED;
     }
     r->run->report.saved_ms = last_of(r, r->present)->head.made_at_ms;

@@ -72,7 +72,7 @@ uint64_t new_epoch_certain_of_backup(const struct new_epoch_restore *restore, ui
 void new_epoch_explain(const struct new_epoch *new_epoch)
 {
     printf("The new epoch is %" PRIu64
-           ". Programs that follow the log are right up to index %" PRIu64 ".\n",
+           ". Programs that follow the log have valid data up to index %" PRIu64 ".\n",
         new_epoch->epoch, new_epoch->certain_index);
 }
 
@@ -115,8 +115,8 @@ static int make_payload(const struct record *present, const struct new_epoch *ne
     int status = next.address != NULL
         ? members_alone(present->payload, &next, payload, size, err)
         : error_set(err, STATUS_INVALID,
-              "%" PRIx64 " was no member. At which address will it be called? Give --address "
-              "HOST:PORT",
+              "%" PRIx64
+              " was not a member. At which address will it be reached? Give --address HOST:PORT",
               new_epoch->node);
     zhurnal__peer__v1__membership__free_unpacked(membership, NULL);
     return status;

@@ -132,10 +132,10 @@ static void explain(const struct found *found)
     } else {
         printf("No other member votes.\n\n");
     }
-    printf("Certain:     records 1 to %" PRIu64 ". The last entry is of %s.\n", bounds->committed,
+    printf("Certain:     records 1 to %" PRIu64 ". The last entry is from %s.\n", bounds->committed,
         time_text(found->certain_ms, TIME_AS_SECOND_UTC, certain));
     if (bounds->last_index > bounds->committed) {
-        printf("Kept too:    records %" PRIu64 " to %" PRIu64 ". The last entry is of %s.\n"
+        printf("Kept too:    records %" PRIu64 " to %" PRIu64 ". The last entry is from %s.\n"
                "             Nobody knows any more if they were confirmed to their writers.\n",
             bounds->committed + 1, bounds->last_index,
             time_text(found->newest_ms, TIME_AS_SECOND_UTC, newest));
@@ -150,12 +150,12 @@ static void explain(const struct found *found)
     if (found->other_voters == 0) {
         return;
     }
-    printf("May be lost: what %s recorded later, without this node. If this node was up to\n"
-           "             date when they were lost, that is nothing.\n"
-           "\n"
-           "Do this only if a majority of the members is lost for good. If another one is left,\n"
-           "recover the one that has more records. Never start the others with their old data:\n"
-           "they are refused from now on.\n",
+    printf(
+        "May be lost: what %s recorded later, without this node. If this node was up to\n"
+        "             date when they were lost, that is nothing.\n\n"
+        "Do this only if a majority of the members is permanently lost. If another one is left,\n"
+        "recover the one that has more records. Never start the others with their old data:\n"
+        "they are refused from now on.\n",
         found->others);
 }
 
@@ -281,7 +281,7 @@ static int run(const struct context *context, int argc, char **argv)
         return EXIT_WRONG_USE;
     }
     if (context->json && recover.yes == NULL) {
-        say("with -o json nobody is asked: confirm by --yes CLUSTER");
+        say("with -o json there is no prompt: confirm by --yes CLUSTER");
         return EXIT_WRONG_USE;
     }
     int code = stopped_open(&recover.node, recover.data, &err) == STATUS_OK ? recover_data(context)

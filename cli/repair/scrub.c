@@ -120,8 +120,8 @@ static int await_turn(struct scene *scene)
         }
         if (strcmp(said.text, scene->why.text) != 0) {
             said = scene->why;
-            say("the node is due for a scrub, but %s. The next look is in %" PRId64 " s", said.text,
-                (pause_ms + MS_IN_S - 1) / MS_IN_S);
+            say("the node is due for a scrub, but %s. The next check is in %" PRId64 " s",
+                said.text, (pause_ms + MS_IN_S - 1) / MS_IN_S);
         }
         uv_sleep((unsigned)pause_ms + 1);
     }
@@ -190,9 +190,9 @@ static void show(const struct scene *scene, bool is_restarted)
     } else if (waits_for_night(scene)) {
         printf("A scrub is due, and waits for the schools' next night.\n");
     } else if (scene->act == 0) {
-        printf("Nothing is due: the journal has no act of erasure.\n");
+        printf("Nothing is due: the journal has no erasure record.\n");
     } else if (!is_restarted || !given.no_wait) {
-        printf("%she log of %s is scrubbed up to the act at index %" PRIu64 ".\n",
+        printf("%she log of %s is scrubbed up to the erasure record at index %" PRIu64 ".\n",
             is_restarted ? "T" : "Nothing is due: t", node_name(scene->node, name),
             scene->scrubbed);
     }

@@ -77,7 +77,7 @@ static const char *trouble_of(
         return "is stopping or starting";
     }
     if (status->disk_full || group->parked[0] != '\0') {
-        return "takes no writes";
+        return "accepts no writes";
     }
     if (group->refill[0] != '\0' || group->doubt[0] != '\0' || group->damaged_index != 0) {
         return "lacks a part of its log";
@@ -87,12 +87,12 @@ static const char *trouble_of(
         return "is catching up";
     }
     if (group->membership_index != own_group(look)->membership_index) {
-        return "knows other members"; /* It would count the turns in another way. */
+        return "has a different list of members"; /* It would count the turns in another way. */
     }
     if (look->count > 1 &&
         (status->machine_clock_ms < look->began_ms - turn_ms / CLOCK_PARTS ||
             status->machine_clock_ms > look->ended_ms + turn_ms / CLOCK_PARTS)) {
-        return "has another time than this machine";
+        return "has a clock that differs from this machine's";
     }
     return NULL;
 }
@@ -109,7 +109,7 @@ int scrub_turn_check(const struct scrub_look *look, int64_t turn_ms, struct erro
         }
     }
     if (look->health->leader == 0 || group->n_members == 0) {
-        return error_set(err, STATUS_UNAVAILABLE, "the members name no common leader");
+        return error_set(err, STATUS_UNAVAILABLE, "the members do not agree on a leader");
     }
     if (look->health->behind > 0) {
         return error_set(err, STATUS_UNAVAILABLE, "a member lacks the newest entries");

@@ -28,8 +28,8 @@ int stopped_open(struct stopped *stopped, const char *data, struct error *err)
     }
     if (status == STATUS_OK && (stopped->state.loss & STATE_LOG_LOST)) {
         status = error_set(err, STATUS_CORRUPT,
-            "this node had lost its log, and was to copy it from the others. %s/log.damaged-1 has "
-            "what is left of the first log that it gave up",
+            "this node has lost its log, and has not finished copying it from the others. "
+            "%s/log.damaged-1 has what is left of the first log that it discarded",
             data);
     }
     if (status == STATUS_OK) {

@@ -157,7 +157,7 @@ static int department_withdraw(const struct context *context, uint64_t school)
     if (id == 0) {
         printf("There is no %sdepartment, so nothing has changed.\n", school != 0 ? "such " : "");
     } else {
-        printf("School %" PRIu64 " is the department no more, and stands in the public list.\n"
+        printf("School %" PRIu64 " is no longer the department, and appears in the public list.\n"
                "To close it: zhurnalctl school close --school %" PRIu64 " --why TEXT\n"
                "To undo this: zhurnalctl department add --school %" PRIu64 "\n",
             id, id, id);

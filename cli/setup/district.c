@@ -52,7 +52,7 @@ int district_enter(
     district->lock = open(district_path(district, "ca.key", path), O_RDONLY | O_CLOEXEC);
     if (district->lock >= 0 && flock(district->lock, LOCK_EX | LOCK_NB) != 0 &&
         errno == EWOULDBLOCK) {
-        say("another zhurnalctl works with %s: wait until it has ended", context->tls);
+        say("another zhurnalctl is using %s: wait until it has ended", context->tls);
         return EXIT_REFUSED;
     }
     int status =
@@ -191,7 +191,8 @@ int district_share(struct district_directory *district)
     code = district_orders_exchange(&district->orders, &session);
     session_close(&session);
     if (code == EXIT_OK && district->orders.reached == 0) {
-        say("%s takes no orders: %s", members.endpoints[0], district->orders.why_not[0].text);
+        say("%s did not accept the signed settings: %s", members.endpoints[0],
+            district->orders.why_not[0].text);
         return EXIT_REFUSED;
     }
     return code;

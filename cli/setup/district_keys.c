@@ -205,7 +205,7 @@ int district_complete(struct district_directory *district)
         IDENTITY_OPERATOR, IDENTITY_FOUNDER, IDENTITY_AUDITOR};
     int code = EXIT_OK;
     if (district_has(district, FINGERPRINT_FILE)) {
-        say("%s is a new authority, and has no machines yet: run zhurnalctl setup first",
+        say("%s is a new CA, and has no machines yet: run zhurnalctl setup first",
             district->context.tls);
         return EXIT_REFUSED;
     }

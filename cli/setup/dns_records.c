@@ -89,15 +89,15 @@ static bool judge_sub_name(
         const char *address = machine->found.list[i];
         const char *expected = expected_for(machine, address);
         if (expected != NULL) {
-            text_buffer_add(faults, "%s leads to %s, but its machine is at %s\n", machine->sub_name,
-                address, expected);
+            text_buffer_add(faults, "%s resolves to %s, but its machine is at %s\n",
+                machine->sub_name, address, expected);
         }
         for (const struct dns_machine *other = machines; expected == NULL && other < machine;
              other++) {
             if (has(&other->found, address) && expected_for(other, address) == NULL) {
                 text_buffer_add(faults,
-                    "%s and %s both lead to %s, but each machine needs its own\n", other->sub_name,
-                    machine->sub_name, address);
+                    "%s and %s both resolve to %s, but each machine needs its own\n",
+                    other->sub_name, machine->sub_name, address);
             }
         }
     }
@@ -123,7 +123,7 @@ void dns_records_judge(struct buffer *faults, const char *name, const struct dns
     /* After a restore all are wrong, and a line for each would only repeat the list of records. */
     if (!has_right_sub_name(machines, count)) {
         text_buffer_add(faults,
-            "no sub-name of %s leads to its machine: set all records, and remove the old ones\n",
+            "no sub-name of %s resolves to its machine: set all records, and remove the old ones\n",
             name);
         return;
     }
@@ -140,8 +140,8 @@ void dns_records_judge(struct buffer *faults, const char *name, const struct dns
             is_known = is_known || is_sure;
             dns_addresses_add(&allowed, address);
             if (is_sure && found->count > 0 && !has(found, address)) {
-                text_buffer_add(
-                    faults, "%s lacks %s, the address of %s\n", name, address, machine->sub_name);
+                text_buffer_add(faults, "%s does not resolve to %s, the address of %s\n", name,
+                    address, machine->sub_name);
             }
         }
         knows_all = knows_all && is_known;
@@ -149,7 +149,7 @@ void dns_records_judge(struct buffer *faults, const char *name, const struct dns
     for (size_t i = 0; knows_all && i < found->count; i++) {
         if (!has(&allowed, found->list[i])) {
             text_buffer_add(faults,
-                "%s also leads to %s, which is none of the machines: remove it\n", name,
+                "%s also resolves to %s, which is none of the machines: remove it\n", name,
                 found->list[i]);
         }
     }

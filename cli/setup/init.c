@@ -106,7 +106,7 @@ static int make_directory(void)
         return say_error(&err);
     }
     if (!is_founder()) {
-        say("node %s is not among the founding members in %s", hex_id(init.node, id), init.from);
+        say("node %s is not among the initial members in %s", hex_id(init.node, id), init.from);
         return EXIT_REFUSED;
     }
     if (install(&err) != STATUS_OK) {

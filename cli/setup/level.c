@@ -13,11 +13,11 @@
 static const char *const NEWS[] = {
     [2] = "the school's rules: who may record what, when, and after what else",
     [3] = "accounts, so that people can sign in to a portal",
-    [4] = "notices to families, and printouts",
-    [5] = "a closed year is locked, and a final mark waits for its period",
+    [4] = "notifications to families, and printouts",
+    [5] = "a closed year is locked, and a final mark is refused before its period",
     [6] = "a guardian may write first to the class teacher",
-    [7] = "a correction counts from where the corrected event stood",
-    [8] = "the journal goes on where a teacher or a pupil has left",
+    [7] = "a correction takes the position of the corrected event",
+    [8] = "entries can be corrected after a teacher or a pupil has left",
     [9] = "teachers who are away, and pupils who move or leave",
     [10] = ("files in homework, erasure of personal data, and witnesses;\n"
             "      sessions that outlive a restart, and revocations that are in the backups;\n"
@@ -25,11 +25,12 @@ static const char *const NEWS[] = {
             "      EntryCorrected and RoleGranted of level 1, which levels 2 to 9 refuse;\n"
             "      the longer time to mark a composition is for grades 10 and 11 only"),
     [11] = ("a school year has at most 500 days, and texts on a pupil's own page can be erased;\n"
-            "      a secretary gives no code to a future member of the office;\n"
-            "      a former teacher writes no letters, and two loads at once double nobody;\n"
+            "      a secretary cannot give a code to a future member of the office;\n"
+            "      a former teacher cannot write messages;\n"
+            "      two imports at the same time cannot register a person twice;\n"
             "      the council's decisions, retakes, dismissals, divisions and overall marks"),
-    [12] = ("a signature also holds against marks that are brought from another school;\n"
-            "      an erasure reaches every text on a pupil's own page"),
+    [12] = ("a signature also prevents marks that are brought from another school;\n"
+            "      an erasure covers every text on a pupil's own page"),
 };
 enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };
 static_assert((int)NEWS_COUNT > (int)JOURNAL_LEVEL_MAX, "each level says what it adds");
@@ -71,10 +72,11 @@ static struct known ask_members(struct leader_search *cluster, FILE *out)
         node_name(group->members[i]->node, name);
         if (levels[i] == 0) {
             (void)fprintf(out,
-                "%s does not answer. The leader goes by the version that it told last.\n", name);
+                "%s does not answer. The leader uses the version that it last reported.\n", name);
             known.all_answer = false;
         } else if (levels[i] < known.by_one) {
-            (void)fprintf(out, "%s knows only level %" PRIu32 ": upgrade it.\n", name, levels[i]);
+            (void)fprintf(
+                out, "%s supports only level %" PRIu32 ": upgrade it.\n", name, levels[i]);
         }
     }
     return known;
@@ -90,8 +92,8 @@ static void say_plan(uint32_t level, uint32_t to, bool raise, FILE *out)
                                                       : "see the manual of the nodes' version");
     }
     (void)fprintf(out,
-        "It cannot be taken back, and a version that does not know level %" PRIu32
-        " cannot run\nin this cluster afterwards. Verdicts of older entries stay.\n",
+        "It cannot be undone, and a version that does not know level %" PRIu32 " cannot run\n"
+        "in this cluster afterwards. Verdicts of older entries do not change.\n",
         to);
 }
 
@@ -108,7 +110,7 @@ static int raise_to(struct cli_session *session, uint32_t level)
     int result = EXIT_OK;
     if (code == GRPC_OK) {
         const Zhurnal__V1__AppendResponse *response = (const void *)answer.message;
-        printf("Level %" PRIu32 " holds from entry %" PRIu64 " on.\n", level, response->index);
+        printf("Level %" PRIu32 " applies from entry %" PRIu64 " on.\n", level, response->index);
     } else {
         result = say_failure(code, answer.sentence);
     }

@@ -97,9 +97,10 @@ static void list_names(const struct former_search *search)
         say("  the former member %" PRIx64 " at %s", trusted.nodes[i],
             former_member_address(search->district, trusted.nodes[i], address));
     }
-    say(listed + trusted.count > 0
-            ? "--lost takes the id, the host or the address of one of these. The codes still hold"
-            : "no machine is known that --lost could name: leave it out. The codes still hold");
+    say(listed + trusted.count > 0 ? "--lost takes the id, the host or the address of one of "
+                                     "these. The codes are still valid"
+                                   : "no machine is known that --lost could name: leave it out. "
+                                     "The codes are still valid");
 }
 
 static int plan_former(struct lost_machines *lost, const char *name)
@@ -172,8 +173,8 @@ int lost_machines_plan(struct lost_machines *lost)
 int lost_machines_check_successors(const struct lost_machines *lost)
 {
     if (lost->vacant != NULL) {
-        say("which machine comes in place of %s? Run zhurnalctl join on an empty one, and name it "
-            "as HOST=CODE",
+        say("which machine replaces %s? Run zhurnalctl join on an empty one, and name it as "
+            "HOST=CODE",
             lost->vacant);
     }
     return lost->vacant != NULL ? EXIT_WRONG_USE : EXIT_OK;
@@ -218,7 +219,7 @@ int lost_machines_replace(struct lost_machines *lost)
             lost->search.district, machine, lost->replaces[i], "its machine is lost");
         newcomer_close(machine);
         if (code == EXIT_OK) {
-            say("%s has taken the place of node %" PRIx64 ". That and its portal are revoked",
+            say("%s has taken the place of node %" PRIx64 ". That node and its portal are revoked",
                 machine->name, lost->replaces[i]);
         }
     }
@@ -236,7 +237,7 @@ int lost_machines_revoke(struct lost_machines *lost)
         }
         code = district_revoke_machine(district, node, "its machine is lost");
         if (code == EXIT_OK) {
-            say("the old node %" PRIx64 " is no member any more. It and its portal are revoked",
+            say("the old node %" PRIx64 " is no longer a member. It and its portal are revoked",
                 node);
         }
     }
@@ -283,7 +284,7 @@ static void advise_on_former(const struct district_directory *district)
         uint64_t node;
         if (principal != NULL && hex_parse_id(principal->name, &node) &&
             former_member_is_trusted(district, node)) {
-            say("node %" PRIx64 " at %s is no member, but is still trusted. Unless this is a "
+            say("node %" PRIx64 " at %s is not a member, but is still trusted. Unless this is a "
                 "rehearsal, revoke it and its portal:",
                 node, former_member_address(district, node, address));
             print_revoking(&district->context, node);
@@ -317,15 +318,15 @@ void lost_machines_advise(struct district_directory *district)
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         if (district->orders.epoch != 0 &&
             has_several_keys(district->orders.orders, member->node)) {
-            say("an earlier key of node %" PRIx64 " stays valid, because %s has the same id. If "
-                "that key is on a lost machine, end both: zhurnalctl member replace %s --with "
-                "HOST=CODE",
+            say("an earlier key of node %" PRIx64
+                " stays valid, because %s has the same id. If that key is on a lost machine, "
+                "revoke both keys: zhurnalctl member replace %s --with HOST=CODE",
                 member->node, member->address, member->address);
         }
         /* The leader may not have tried a member again that has just come. */
         if (member->unreachable[0] != '\0' && !member_answers(&district->cluster, member)) {
             const bool may_go = group->n_members > MEMBERS_VOTERS_MIN;
-            say("%s is still a member, and does not answer. If it is lost for good: zhurnalctl "
+            say("%s is still a member, and does not answer. If it is permanently lost: zhurnalctl "
                 "member %s %s%s",
                 member->address, may_go ? "remove" : "replace", member->address,
                 may_go ? "" : " --with HOST=CODE");

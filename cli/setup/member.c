@@ -96,7 +96,7 @@ static int run_replace(const char *operand)
     const char *address;
     request.change = ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_ADD;
     if (member.with == NULL) {
-        say("which node comes instead? give --with HOST=CODE, or --with ID=HOST:PORT");
+        say("which node replaces it? give --with HOST=CODE, or --with ID=HOST:PORT");
         return EXIT_WRONG_USE;
     }
     if (!take_node(member.with, &request.node, &address)) {
@@ -166,7 +166,7 @@ static int run_move(const char *operand)
     request.replaces = find_displaced(request.node, address);
     int code = run_change(&request);
     if (code == EXIT_OK) {
-        printf("the others now call %s at %s\n", node_name(request.node, name), address);
+        printf("the other nodes now connect to %s at %s\n", node_name(request.node, name), address);
         if (request.replaces != 0) {
             printf("%s is still listed at that address: move it too\n",
                 node_name(request.replaces, name));

@@ -64,7 +64,7 @@ static int sign_and_spread(struct district_orders *district, struct leader_searc
     code = status == STATUS_OK ? district_orders_exchange(district, &cluster->session)
                                : say_error(&err);
     if (code == EXIT_OK && district->reached == 0) {
-        say("no node has taken the new certificate: repeat this command");
+        say("no node has received the new certificate: repeat this command");
         return EXIT_UNREACHABLE;
     }
     if (code == EXIT_OK) {
@@ -82,8 +82,7 @@ int member_certify_address(struct leader_search *cluster, uint64_t node, const c
     (void)endpoint_split(address, host, sizeof host, &port);
     if (!member_has_file(&cluster->context, "ca.key")) {
         say("other gRPC programs refuse the node unless its certificate names %s. For that, repeat "
-            "this "
-            "command with the authority's directory: --tls district",
+            "this command with the CA's directory: --tls district",
             host);
         return EXIT_OK;
     }

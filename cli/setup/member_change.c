@@ -32,7 +32,7 @@ static bool is_judged(enum grpc_code code)
 void member_say_repeated(const char *why)
 {
     if (why[0] != '\0') {
-        say("this change was recorded before, so it keeps the --why of that time");
+        say("this change was recorded before, so it keeps its original --why");
     }
 }
 

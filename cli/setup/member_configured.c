@@ -33,7 +33,8 @@ static void say_keys(const char *file, const char *line)
         const size_t size = strcspn(line, "\n");
         if (!is_usual(line)) {
             if (is_first) {
-                say("the old machine had these keys in %s. The new one does not get them:", file);
+                say("the old machine had these settings in %s. The new one does not get them:",
+                    file);
             }
             is_first = false;
             (void)fputs("    ", stderr);
@@ -78,8 +79,8 @@ void member_say_configured(const struct leader_search *cluster, uint64_t node, c
         say_keys("portal.conf", of_portal->configured->keys);
     }
     if (of_node == NULL || (of_portal == NULL && portal[0] != '\0')) {
-        say("the leader has not heard all that the machine of %" PRIx64
-            " had set in its files. Look whether the new one lacks a key, such as [notices]",
+        say("the leader does not know all settings in the configuration files of node %" PRIx64
+            ". Check whether the new machine is missing one, such as [notices]",
             node);
     }
 }

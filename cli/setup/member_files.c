@@ -49,7 +49,7 @@ static void say_lack(uint64_t node, const Zhurnal__V1__FilesStatus *files, bool 
     char name[NODE_NAME_SIZE];
     (void)node_name(node, name);
     if (files != NULL && files->missing > 0) {
-        say("%s lacks %" PRIu32 " of the files of homework%s%s", name, files->missing,
+        say("%s lacks %" PRIu32 " of the homework files%s%s", name, files->missing,
             files->unfetched > 0 ? ": " : "", files->unfetched > 0 ? files->failure : "");
     } else {
         say("%s %s", name,
@@ -122,7 +122,7 @@ static int await_copies(const struct leaving *l)
         }
         if (good == 0 && !has_said) {
             has_said = true;
-            say("waiting until a majority of the other voters has all files of homework");
+            say("waiting until a majority of the other voters has all homework files");
         }
     }
     (void)count_voters(l, true);

@@ -73,7 +73,7 @@ static void look_at_new_node(struct member_following *f, const Zhurnal__V1__Memb
     } else if (!f->is_paired && !f->hinted && steady_clock_ms() - f->begun_ms >= HINT_MS) {
         f->hinted = true;
         printf("Waiting for %s at %s. If it is not started yet: zhurnald --join %s --node %s\n"
-               "If it shall not come: zhurnalctl member remove %s\n",
+               "To cancel adding it: zhurnalctl member remove %s\n",
             f->name, member->address, f->cluster->context.endpoints[f->cluster->leader], f->name,
             f->name);
         (void)fflush(stdout);
@@ -96,12 +96,12 @@ static bool fetches_files(struct member_following *f, const Zhurnal__V1__MemberS
         f->files_left = files->missing;
         f->moved_ms = steady_clock_ms();
         if (f->terminal) {
-            printf("\r%s votes, and fetches the files of homework: %" PRIu32 " left\033[K", f->name,
+            printf("\r%s votes, and fetches the homework files: %" PRIu32 " left\033[K", f->name,
                 f->files_left);
             (void)fflush(stdout);
         }
     } else if (!fetches && files != NULL && files->unfetched > 0) {
-        say("%s could not fetch %" PRIu32 " of the files of homework. Remove no other member until "
+        say("%s could not fetch %" PRIu32 " of the homework files. Remove no other member until "
             "zhurnalctl status says that all is well",
             f->name, files->unfetched);
     }
@@ -130,15 +130,14 @@ void member_explain_wait(const struct member_following *f, const Zhurnal__V1__Me
         say("waiting for the leader to remove %s: %s votes already", node_name(f->replaced, name),
             f->name);
     } else if (f->fetches) {
-        say("waiting for %s to fetch the files of homework: %" PRIu32 " left", f->name,
-            f->files_left);
+        say("waiting for %s to fetch the homework files: %" PRIu32 " left", f->name, f->files_left);
     } else if (!f->seen || member->voter) {
         say("waiting for %s to answer this computer at %s", f->name, member->address);
     } else if (f->copied < f->total) {
         say("waiting for %s to copy the log: %" PRIu64 " of %" PRIu64 " records", f->name,
             f->copied, f->total);
     } else {
-        say("waiting for %s to get its vote: it has the log, and has confirmed %" PRIu64
+        say("waiting for %s to become a voter: it has the log, and has confirmed %" PRIu64
             " of %" PRIu64 " records to the leader. If that does not change, restart its node",
             f->name, member->match_index, f->total);
     }
@@ -187,7 +186,7 @@ static int end(struct member_following *f)
 static int give_up(const struct member_following *f)
 {
     say("%s has made no progress for %d minutes. The cluster goes on by itself when the node "
-        "answers: zhurnalctl member list shows how it stands",
+        "answers: zhurnalctl member list shows the progress",
         f->name, PATIENCE_MS / MS_IN_S / 60);
     return EXIT_UNREACHABLE;
 }

@@ -74,7 +74,7 @@ static int find_replaced(const struct district_directory *district, const struct
     }
     int code = is_repeated ? EXIT_OK : member_find(&district->cluster, text, node);
     if (code == EXIT_OK && !is_repeated && leader_member(&district->cluster, *node) == NULL) {
-        say("%s is no member: zhurnalctl member list shows who is", text);
+        say("%s is not a member: zhurnalctl member list shows who is", text);
         return EXIT_REFUSED;
     }
     return code;
@@ -215,7 +215,7 @@ int member_pair(const struct context *context, const char *replaced, const char 
         code = EXIT_WRONG_USE;
     }
     if (code == EXIT_OK && strlen(why) > ORDER_WHY_MAX) {
-        say("--why has at most %d bytes", ORDER_WHY_MAX);
+        say("--why can have at most %d bytes", ORDER_WHY_MAX);
         code = EXIT_WRONG_USE;
     }
     if (code == EXIT_OK) {

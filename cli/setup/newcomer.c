@@ -186,7 +186,7 @@ static int dial(const char *host, int port, int *fd, struct error *err)
     }
     return why == ECONNREFUSED
         ? error_set(err, STATUS_UNAVAILABLE,
-              "nobody waits on port %d. Run zhurnalctl join there: a code works once, and only "
+              "nothing listens on port %d. Run zhurnalctl join there: a code works once, and only "
               "while join waits",
               port)
         : error_set(err, STATUS_DEADLINE,
@@ -244,8 +244,9 @@ static int call_at(struct newcomer *newcomer, struct tls_context *context, const
     }
     if (status != STATUS_OK) {
         return error_set(err, STATUS_UNAUTHENTICATED,
-            "what answers on port %d does not know this code. Compare it with what zhurnalctl join "
-            "has printed there: a code works once, and each run of join has its own",
+            "the program that answers on port %d does not know this code. Compare it with what "
+            "zhurnalctl join has printed there: a code works once, and each run of join has its "
+            "own",
             port);
     }
     status = check_pin(newcomer, err);
@@ -330,8 +331,9 @@ static int reach(struct district_directory *district, struct newcomer *newcomer)
 
 static int refuse_clock(const char *fast, int64_t by_ms, const char *slow)
 {
-    say("the clock of %s is %" PRId64 " s ahead of that of %s. Set the clocks, best by NTP "
-        "(timedatectl set-ntp true), and repeat this command. The codes still hold",
+    say("the clock of %s is %" PRId64
+        " s ahead of that of %s. Set the clocks, best by NTP (timedatectl set-ntp true), and "
+        "repeat this command. The codes are still valid",
         fast, by_ms / MS_IN_S, slow);
     return EXIT_REFUSED;
 }

@@ -137,8 +137,8 @@ int newcomer_enrol(struct district_directory *district, struct newcomer *newcome
     }
     const Zhurnal__V1__MemberStatus *member = leader_member(&district->cluster, record->node);
     if (member == NULL && record->state == MACHINE_MEMBER) {
-        say("%s was a member, and is none any more. A code works once: move the machine's data "
-            "directory away, and run zhurnalctl join there again",
+        say("%s is no longer a member. A code works once: move the machine's data directory away, "
+            "and run zhurnalctl join there again",
             newcomer->name);
         return EXIT_REFUSED;
     }

@@ -331,7 +331,7 @@ static int deliver(
         status = read_receipt(newcomer, &err);
     }
     if (status == STATUS_DENIED) {
-        say("%s: %s. Mend that, run zhurnalctl join there again, and repeat this command with the "
+        say("%s: %s. Fix that, run zhurnalctl join there again, and repeat this command with the "
             "new code",
             newcomer->name, err.text);
         return EXIT_REFUSED;

@@ -38,7 +38,7 @@ static int check_log_key(struct district_directory *district)
     if (is_old) {
         say("%s is an old copy: the nodes sign checkpoints with a newer key. Take " LOG_KEY_FILE
             " and " LOG_KEY_PUBLIC_FILE " from the newest copy, or make another key by zhurnalctl "
-            "cert log-key --new. The codes still hold",
+            "cert log-key --new. The codes are still valid",
             district->context.tls);
     }
     return is_old ? EXIT_REFUSED : EXIT_OK;
@@ -74,9 +74,9 @@ int old_copy_check_school(struct district_directory *district, uint64_t school)
     /* A new authority may be about to end all passwords. takeover_end() checks its keys. */
     if (key == KEY_FIT_FAILS && has_portal_with_key(district, school) &&
         !district_has(district, TAKEOVER_FORMER)) {
-        say("%s is an old copy: its key opens no password of school %" PRIu64
-            ". Take %s or portal.key "
-            "from the newest copy, or from /etc/zhurnal/portal on a portal for all schools",
+        say("%s is an old copy: its key matches no password of school %" PRIu64
+            ". Take %s or portal.key from the newest copy, or from /etc/zhurnal/portal on a portal "
+            "for all schools",
             district->context.tls, school, district_older_key(school, name));
         return EXIT_REFUSED;
     }

@@ -65,7 +65,7 @@ static int ask(const struct context *context, bool must_sign)
         is_told = is_told || (asked.status[i] != NULL && asked.status[i]->orders != NULL);
     }
     if (!is_told) {
-        say("no node tells of the portals: name one that runs by --endpoint, and call as an "
+        say("no node reports the portals: give a running node with --endpoint, and call as an "
             "operator");
         return EXIT_UNREACHABLE;
     }
@@ -299,7 +299,7 @@ static void print_steps(const char *name, const struct records *records)
             records->ip.text);
     } else if (records->is_shared || !records->is_known) {
         (void)snprintf(line, sizeof line,
-            "In the DNS, let %s lead only to machines that still have a portal.",
+            "In the DNS, let %s resolve only to machines that still have a portal.",
             records->is_known ? records->name : "its name");
     } else {
         (void)snprintf(line, sizeof line, "In the DNS, remove the records of %s.", records->name);
@@ -348,7 +348,8 @@ static int remove_known(const char *name, const char *why, bool anyway)
     }
     order_round_print(&asked);
     if (records.waiting_notices > 0) {
-        say("at its last report %" PRIu64 " notices waited there. No other portal sends them",
+        say("at its last report %" PRIu64
+            " notifications were waiting there. No other portal sends them",
             records.waiting_notices);
     }
     return code;

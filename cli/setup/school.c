@@ -235,8 +235,9 @@ static int settle_key(void)
     /* It was registered otherwise, so its people may have passwords. */
     if (adding.is_registered && !adding.new_code &&
         inventory_school(&district->inventory, school->id) == NULL) {
-        say("school %" PRIu64 " is in the journal already. If it has a portal, give that portal's "
-            "key by --portal-key FILE, so that all passwords hold. Otherwise give --new-code",
+        say("school %" PRIu64
+            " is in the journal already. If it has a portal, give that portal's key by "
+            "--portal-key FILE, so that all passwords stay valid. Otherwise give --new-code",
             school->id);
         return EXIT_REFUSED;
     }
@@ -377,8 +378,8 @@ static int check_login(void)
         ? school_login_holder(&adding.district, adding.school.id, adding.login, &holder)
         : EXIT_OK;
     if (code == EXIT_OK && holder != adding.school.head) {
-        say("the head has another login. Leave --login out, or add --new-code, which also ends the "
-            "password");
+        say("the head has another login. Leave --login out, or add --new-code, which also "
+            "invalidates the password");
         return EXIT_REFUSED;
     }
     return code;
@@ -549,7 +550,7 @@ static int change_head(uint64_t id)
             head.is_new ? "a new person in the journal" : "a person whom the journal knew already");
     }
     if (code == EXIT_OK && head.later_roles > 0 && !adding.district.context.json) {
-        printf("Taken back, as heads or acting heads for a later day: %u.\n", head.later_roles);
+        printf("Cancelled future appointments of heads or acting heads: %u.\n", head.later_roles);
     }
     return code == EXIT_OK ? report() : code;
 }
@@ -714,7 +715,7 @@ static bool take_answer(void *arg, const char *text)
 {
     (void)arg;
     if (adding.import.answer_count == ANSWERS_MAX) {
-        say("there are at most %d answers", ANSWERS_MAX);
+        say("you can give at most %d answers", ANSWERS_MAX);
         return false;
     }
     adding.answers[adding.import.answer_count++] = text;

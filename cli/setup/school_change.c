@@ -94,8 +94,8 @@ static int plan_zone(struct change *c)
         }
     }
     if (is_past && c->zone_count > 0) {
-        say("a zone cannot change for past days, whose entries were judged by the former one. "
-            "Nothing is changed. Give --zone in a command without --from");
+        say("a zone cannot change for past days, whose entries were validated with the former "
+            "zone. Nothing is changed. Give --zone in a command without --from");
         return EXIT_REFUSED;
     }
     if (!fits) {
@@ -165,11 +165,11 @@ static void print_names(const struct change *c)
     for (size_t i = 0; i < c->history.count; i++) {
         const Zhurnal__V1__Event *event = c->history.facts[i]->event;
         if (is_other_later_name(c, i)) {
-            printf("This takes back the name ");
+            printf("This cancels the name ");
             print_name(event->school_renamed->name, event->day);
         }
     }
-    printf("Printouts of earlier days keep the name of their time.\n");
+    printf("Printouts of earlier days keep the name that the school had then.\n");
 }
 
 static void print_zone(const struct change *c)

@@ -92,8 +92,8 @@ static int compare(const struct district_directory *district,
     }
     int code = facts->has_zone ? school_get_zone(district, id, &minutes) : EXIT_OK;
     if (code == EXIT_OK && facts->has_zone && minutes != facts->utc_offset_minutes) {
-        say("school %" PRIu64 " has the zone %s already, and this command changes none. "
-            "To correct it: " BY_CHANGE " --zone ZONE",
+        say("school %" PRIu64 " has the zone %s already, and this command does not change it. To "
+            "correct it: " BY_CHANGE " --zone ZONE",
             id, zone_text(minutes, zone), id);
         return EXIT_REFUSED;
     }

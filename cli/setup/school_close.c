@@ -55,7 +55,7 @@ static int report(const struct district_directory *district,
         printf("», is open%s.\n", is_changed ? " again" : " already");
         return EXIT_OK;
     }
-    printf("», %s %s. It takes no lessons of later days.\n"
+    printf("», %s %s. It accepts no lessons on later days.\n"
            "Its address still works. To undo this: zhurnalctl school reopen --school %" PRIu64 "\n",
         is_closed ? "is closed since" : "closes on", civil_day_text(day, date), listed->school);
     return EXIT_OK;

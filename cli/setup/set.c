@@ -42,7 +42,7 @@ static int read_operands(int argc, char **argv)
         say("which setting? They are links, prefer, quota_mib, mail and admin: see 'zhurnalctl set "
             "--help'");
     } else if (set.id == SETTING_MAIL && (ways != 1 || argc > 1)) {
-        say("mail has secrets, which must not stand in a command line: give one of --from FILE, "
+        say("mail has secrets, which must not appear on a command line: give one of --from FILE, "
             "--confirm and --unset");
     } else if (set.id != SETTING_MAIL && (ways != 1 || set.from != NULL || set.confirm)) {
         say("use it like this: set %s VALUE, or set %s --unset", argv[0], argv[0]);
@@ -71,14 +71,14 @@ static int check_replacement(
     explicit_bzero(&old, sizeof old);
     if (status == STATUS_DENIED) {
         return error_set(err, status,
-            "today's mail is sealed under another portal.key than this directory's. Copy that of "
-            "the portals here. If they have got a new one, run set mail --unset first");
+            "the current mail setting is encrypted with another portal.key than this directory's. "
+            "Copy the portals' key here. If they have got a new one, run set mail --unset first");
     }
     return lost == NULL
         ? STATUS_OK
         : error_set(err, STATUS_INVALID,
-              "the file replaces the whole setting, and has no %s, so those notices would be "
-              "given up. Add its lines, write %s = off, or run set mail --unset first",
+              "the file replaces the whole setting, and has no %s, so those notifications would be "
+              "dropped. Add its lines, write %s = off, or run set mail --unset first",
               lost, lost);
 }
 
@@ -196,7 +196,7 @@ static const char *sealed_text(enum setting_id id, uint64_t epoch, char text[SHO
             text + size, SHOWN_SIZE - size, "%s ", json_string_value(json_array_get(channels, i)));
     }
     (void)snprintf(text + size, SHOWN_SIZE - size, "(sealed%s)",
-        waits(id, epoch) ? "; notices wait for --confirm" : "");
+        waits(id, epoch) ? "; notifications wait for --confirm" : "");
     json_decref(channels);
     return text;
 }
@@ -255,7 +255,7 @@ static int change(uint64_t epoch)
     uint64_t node;
     if (set.id == SETTING_PREFER && !set.unset &&
         !(hex_parse_id(set.value, &node) && order_round_has_member(&set.round, node))) {
-        say("%s is no member: zhurnalctl member list shows their ids", set.value);
+        say("%s is not a member: zhurnalctl member list shows their ids", set.value);
         return EXIT_REFUSED;
     }
     if (set.confirm && settings_held(signer->orders, SETTING_MAIL) == NULL) {
@@ -281,7 +281,7 @@ static int carry_out(void)
     const bool changes = set.id != SETTING_COUNT;
     const Zhurnal__V1__StatusResponse *status = newest_status();
     if (status == NULL) {
-        say("no node of the cluster tells its settings, and the directory may have old ones. "
+        say("no node of the cluster reports its settings, and the directory may have old ones. "
             "Nothing is changed: see zhurnalctl status");
         return EXIT_UNREACHABLE;
     }

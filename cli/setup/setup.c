@@ -62,7 +62,8 @@ static int read_name(void)
         *port = '\0';
     }
     if (!sub_name_fits_below(setup.site)) {
-        say("--name takes a host name, such as journal.example, below which a.NAME can stand");
+        say("--name takes a host name, such as journal.example, for which a.NAME is also a valid "
+            "host name");
         return EXIT_WRONG_USE;
     }
     return EXIT_OK;
@@ -136,8 +137,8 @@ static int check_heir(const struct newcomer *machine, const struct newcomer_plan
     if (code == EXIT_OK &&
         (plan.site == NULL || strcmp(plan.site, named->site) != 0 ||
             (named->shares && shared_name(&setup.district) == NULL))) {
-        say("%s comes for a machine that was not set up with --%s %s. Leave that option out, and "
-            "change the portals afterwards. The codes still hold",
+        say("%s replaces a machine that was not set up with --%s %s. Leave that option out, and "
+            "change the portals afterwards. The codes are still valid",
             machine->name, named->shares ? "name" : "portal", named->site);
         return EXIT_REFUSED;
     }
@@ -184,9 +185,8 @@ static int pair(struct newcomer *machine, bool founds)
     const char *site = named_site(machine);
     plan.founds = founds;
     if (machine->offer != NULL && site != NULL && strcmp(site, plan.site) != 0) {
-        say("under a new authority %s keeps its portal at %s. To change that name, pair the "
-            "machine "
-            "again afterwards",
+        say("under a new CA %s keeps its portal at %s. To change that name, pair the machine again "
+            "afterwards",
             machine->name, plan.site);
     }
     int code = plan.shares ? shared_name_plan(&setup.district, machine, &plan) : EXIT_OK;
@@ -255,10 +255,10 @@ static struct living_node find_living(void)
 
 static int refuse_empty(void)
 {
-    say("%s belongs to a cluster, and no node of it answers. setup never founds a cluster twice:",
+    say("%s belongs to a cluster, and no node of it answers. setup never creates a cluster twice:",
         setup.district.context.tls);
     (void)fputs("  - If its nodes run, name one by --endpoint HOST:PORT.\n"
-                "  - If all have burned, use zhurnalctl backup restore. Copy the restored data\n"
+                "  - If all are lost, use zhurnalctl backup restore. Copy the restored data\n"
                 "    to one machine, as /var/lib/zhurnal, and run join there afterwards.\n"
                 "  - For a new, empty cluster, name a new directory by --tls.\n",
         stderr);
@@ -305,7 +305,7 @@ static int resume(void)
     }
     if (living.epoch != 0 && living.epoch < restored->offer->epoch) {
         say("%s holds restored data, but the old node at %s still runs. Stop all old nodes first: "
-            "otherwise two clusters take writes. If this is a rehearsal, leave them running, and "
+            "otherwise two clusters accept writes. If this is a rehearsal, leave them running, and "
             "rehearse on a network that does not reach them",
             restored->name, living.address);
         present_nodes_find(&setup.district.context, true); /* So --lost can name them all. */
@@ -337,7 +337,7 @@ static int connect_and_check(void)
             setup.first->name);
     }
     if (code == EXIT_UNREACHABLE && setup.first == NULL && setup.lost.list != NULL) {
-        say("if most nodes are lost for good, first run zhurnalctl recover on one that is left");
+        say("if most nodes are permanently lost, first run zhurnalctl recover on one that is left");
     }
     code = code == EXIT_OK ? guard() : code;
     return code == EXIT_OK ? check_name() : code;
@@ -444,7 +444,8 @@ static void report(void)
         printf("To pair a portal for all schools: zhurnalctl portal add HOST=CODE --name NAME\n");
     }
     if (voters < VOTERS_WANTED) {
-        printf("Only three nodes go on when one is lost: zhurnalctl member add HOST=CODE\n");
+        printf("A cluster needs three nodes to survive the loss of one: zhurnalctl member add "
+               "HOST=CODE\n");
     }
 }
 

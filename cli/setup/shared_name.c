@@ -236,8 +236,8 @@ int shared_name_admit(const struct district_directory *district, const struct ne
         if (code != EXIT_OK || plan->letter != '\0') {
             return code;
         }
-        say("the machines that share %s must all know a further one: " PAIR_ALL " %s. Or give this "
-            "portal another --name",
+        say("the machines that share %s must all be configured for an additional machine: " PAIR_ALL
+            " %s. Or give this portal another --name",
             name, name);
         return EXIT_REFUSED;
     }
@@ -299,14 +299,14 @@ void shared_name_advise(const struct district_directory *district)
             }
         }
         if (!serves) {
-            say("%s does not serve %s. If it shall, " PAIR_ALL " %s", group->members[k]->address,
+            say("%s does not serve %s. If it should, " PAIR_ALL " %s", group->members[k]->address,
                 name, name);
         }
     }
     for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
         if ((known & ~served & sub_name_bit(letter)) != 0) {
-            say("no machine has %c.%s. Remove its records from DNS, also its address of %s. The "
-                "next machine of member add takes it",
+            say("no machine has %c.%s. Remove its records from DNS, and its address from the "
+                "records of %s. The next machine that you add with member add gets this sub-name",
                 letter, name, name);
         } else if ((served & ~known_to_all & sub_name_bit(letter)) != 0) {
             say("not all machines know %c.%s, so it may get no certificate: " PAIR_ALL " %s",

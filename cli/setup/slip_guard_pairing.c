@@ -43,8 +43,8 @@ int slip_guard_address(const struct newcomer *machine, const char *home)
         return EXIT_OK;
     }
     const int code = refuse_clone(machine, home);
-    say("if it is no clone, but the one machine of that member, name it as %s=CODE%s%s. If it has "
-        "moved, run zhurnalctl member move first",
+    say("if it is not a clone, but the real machine of that member, name it as %s=CODE%s%s. If it "
+        "has moved, run zhurnalctl member move first",
         home, via[0] != '\0' ? "@" : "", via);
     return code;
 }
@@ -171,14 +171,14 @@ static int check_place(const struct pairing *p)
         }
         if (member->voter && strcmp(member->address, p->machine->address) == 0) {
             say("%s is the address of the member %" PRIx64
-                ", whose data the machine does not have. "
-                "Give it that place by: zhurnalctl member replace %s --with %s=CODE",
+                ", whose data the machine does not have. To replace that member with it: "
+                "zhurnalctl member replace %s --with %s=CODE",
                 name, member->node, name, name);
             return EXIT_REFUSED;
         }
         if (member->voter || member_answers(cluster, member)) {
-            say("%s would end the node at %s, which has come for the same place. Wait until that "
-                "one votes, or first run: zhurnalctl member remove %" PRIx64,
+            say("%s would remove the node at %s, which is already replacing the same member. Wait "
+                "until that one votes, or first run: zhurnalctl member remove %" PRIx64,
                 name, member->address, member->node);
             return EXIT_REFUSED;
         }
@@ -196,7 +196,7 @@ static const char *find_difference(
         return "a node";
     }
     if (plan->replaces != 0 && plan->replaces != done->replaces) {
-        return "the place of this member";
+        return "replacing this member";
     }
     if (plan->site == NULL) {
         return NULL;

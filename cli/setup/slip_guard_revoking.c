@@ -11,7 +11,7 @@ static int check_not_own(const struct order_round *round, const struct identity 
     if (own == NULL || own->kind != named->kind || strcmp(own->name, named->name) != 0) {
         return EXIT_OK;
     }
-    say("you call as %s %s, and would shut yourself out. Issue a certificate of another name by "
+    say("you call as %s %s, and would lock yourself out. Issue a certificate of another name by "
         "zhurnalctl cert issue --operator NAME --name NAME, and add --as NAME. Nothing was revoked",
         identity_kind_text(own->kind), own->name);
     return EXIT_REFUSED;
@@ -65,7 +65,7 @@ int slip_guard_revoking(const struct order_round *round, enum identity_kind kind
     (void)snprintf(named.name, sizeof named.name, "%s", name);
     int code = check_not_own(round, &named);
     if (before != NULL && why != NULL && strcmp(why, before->why) != 0) {
-        say("%s was revoked before, and that order keeps the --why of its time", name);
+        say("%s was revoked before, and that revocation keeps its original --why", name);
     }
     if (code != EXIT_OK || anyway || before != NULL) {
         return code;

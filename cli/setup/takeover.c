@@ -28,7 +28,7 @@ static int check_fingerprint(const struct takeover *t, const struct newcomer *ma
               bytes_of(t->authority.key_sha256, FINGERPRINT_SIZE))
         : is_in_use && orders_takeover(t->district->orders.orders) == NULL;
     if (is_wrong) {
-        say("%s does not wait for this authority. End join there, and run: zhurnalctl join "
+        say("%s is not waiting for this CA. End join there, and run: zhurnalctl join "
             "--new-authority %s",
             machine->name, fingerprint_text(t->authority.key_sha256, text));
     }
@@ -66,7 +66,7 @@ static int ask(struct takeover *t, size_t i)
     holdings_asking_deinit(&asking);
     buffer_deinit(&answer);
     if (status != STATUS_OK) {
-        say("%s: %s. Its code still holds", machine->name, err.text);
+        say("%s: %s. Its code is still valid", machine->name, err.text);
         return has_answered ? EXIT_REFUSED : EXIT_UNREACHABLE;
     }
     return EXIT_OK;
@@ -102,8 +102,8 @@ static int check_majority(const struct takeover *t, const Zhurnal__Pairing__V1__
             say("the member %" PRIx64 " at %s is missing", member->node, member->address);
         }
     }
-    say("a new authority needs a majority, and these are %u of %u voters. Name more of them; the "
-        "codes still hold. If the others are lost for good, run zhurnalctl recover on one member "
+    say("a new CA needs a majority, and these are %u of %u voters. Name more of them; the codes "
+        "are still valid. If the others are permanently lost, run zhurnalctl recover on one member "
         "first",
         won, voters);
     return EXIT_REFUSED;
@@ -146,8 +146,8 @@ static int check_cluster(const struct takeover *t)
     }
     if (code == EXIT_OK && !has_data && orders_takeover(t->district->orders.orders) == NULL) {
         char text[FINGERPRINT_TEXT_SIZE];
-        say("no machine that is named holds the journal. On the members, or where restored data "
-            "lies, run: zhurnalctl join --new-authority %s",
+        say("none of the given machines holds the journal. On the members, or where the restored "
+            "data is, run: zhurnalctl join --new-authority %s",
             fingerprint_text(t->authority.key_sha256, text));
         return EXIT_REFUSED;
     }
@@ -161,16 +161,16 @@ static int check_options(const struct takeover *t, bool is_new, bool is_asked)
     const struct orders *orders = t->district->orders.orders;
     const struct order *signed_before = orders != NULL ? orders_takeover(orders) : NULL;
     if (!is_new && signed_before == NULL && (is_asked || t->has_new_portal_key)) {
-        say("%s is no new authority. --new-authority, --stolen and --new-portal-key need the "
-            "directory of zhurnalctl cert init --cluster ID",
+        say("%s is not a new CA. --new-authority, --stolen and --new-portal-key need the directory "
+            "of zhurnalctl cert init --cluster ID",
             t->district->context.tls);
         return EXIT_WRONG_USE;
     }
     if (signed_before != NULL &&
         ((t->is_stolen && !signed_before->is_stolen) ||
             (t->has_new_portal_key && !signed_before->has_new_portal_key))) {
-        say("this authority has taken over without that option. To use it, begin again with "
-            "zhurnalctl cert init --cluster ID and another directory");
+        say("this CA has taken over without that option. To use it, begin again with zhurnalctl "
+            "cert init --cluster ID and another directory");
         return EXIT_REFUSED;
     }
     return EXIT_OK;

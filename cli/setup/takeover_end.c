@@ -47,10 +47,9 @@ static int advise_on_absent(const struct takeover *t)
     for (size_t i = 0; code == EXIT_OK && i < group->n_members; i++) {
         if (takeover_is_absent(t, group->members[i])) {
             say("the member %" PRIx64
-                " at %s is shut out, so one more loss may stop the cluster. It "
-                "still obeys the former authority: stop its node and portal. Then run zhurnalctl "
-                "join --new-authority %s there and setup again, or use zhurnalctl member replace "
-                "or member remove",
+                " at %s is locked out, so one more loss may stop the cluster. It still trusts the "
+                "former CA: stop its node and portal. Then run zhurnalctl join --new-authority %s "
+                "there and setup again, or use zhurnalctl member replace or member remove",
                 group->members[i]->node, group->members[i]->address,
                 fingerprint_text(t->authority.key_sha256, fingerprint));
         }
@@ -117,7 +116,7 @@ static int check_keys(struct district_directory *district)
         enum key_fit key = KEY_FIT_UNUSED;
         code = school_check_key(district, id, &key);
         if (key == KEY_FIT_FAILS) {
-            say("the key in %s opens no password of school %" PRIu64
+            say("the key in %s matches no password of school %" PRIu64
                 ", so nobody can sign in there",
                 district->context.tls, id);
         }
@@ -138,7 +137,7 @@ static int check_keys(struct district_directory *district)
 static void show_settings(const struct takeover *t)
 {
     const char *head =
-        "These settings are not copied. Set again what is yours, by zhurnalctl set:\n";
+        "These settings are not copied. Run zhurnalctl set for each that you recognize:\n";
     for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
         const struct order *former = settings_held(t->former, id);
         struct buffer line = {0};
@@ -186,7 +185,7 @@ static bool is_shown_before(const struct takeover *t, size_t position)
 static void show_callers(const struct takeover *t)
 {
     const char *head =
-        "These callers are shut out. Give those that are yours a new certificate, by\n"
+        "These callers are locked out. Give those that are yours a new certificate, by\n"
         "zhurnalctl cert issue, or a portal by join --new-authority and setup:\n";
     for (size_t i = 0; i < orders_count(t->former); i++) {
         const struct identity *identity = &orders_at(t->former, i)->certificate.identity;
@@ -228,7 +227,7 @@ int takeover_end(struct takeover *t)
     int code = advise_on_absent(t);
     if (code == EXIT_OK && takeover->has_new_portal_key) {
         (void)fputs(
-            "All passwords and subscriptions have ended. Give each head the code below. The\n"
+            "All passwords and subscriptions are now invalid. Give each head the code below. The\n"
             "heads give codes to everybody else, and families subscribe again. If a head is\n"
             "not the right person, use zhurnalctl school head.\n",
             out_of(t));
@@ -246,9 +245,9 @@ int takeover_end(struct takeover *t)
         show_callers(t);
     }
     (void)fprintf(out_of(t),
-        "The cluster has a new authority, and its backups a new key. Older ones are\n"
+        "The cluster has a new CA, and its backups have a new key. Older backups are\n"
         "unusable without the former backup.key. They stay until you delete them, and\n"
-        "zhurnalctl status names them. When all is done, delete %s/" TAKEOVER_FORMER ".\n",
+        "zhurnalctl status lists them. When all is done, delete %s/" TAKEOVER_FORMER ".\n",
         district->context.tls);
     return EXIT_OK;
 }

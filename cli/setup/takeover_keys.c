@@ -173,7 +173,7 @@ static int check_portal_keys(const struct takeover *t)
     for (uint64_t id = next_school(t, 0); id != 0; id = next_school(t, id)) {
         if (!district_has(t->district, "portal.key") &&
             !district_has(t->district, district_older_key(id, name))) {
-            say("no machine has handed back the key of the passwords of school %" PRIu64
+            say("no machine has sent back the key of the passwords of school %" PRIu64
                 ". Name a machine with its portal too, or copy portal.key into %s. If that key is "
                 "gone, give --new-portal-key: then everybody needs a new code",
                 id, t->district->context.tls);

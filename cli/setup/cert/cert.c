@@ -73,8 +73,7 @@ static int init(const struct context *context)
     if (status != STATUS_OK) {
         return say_error(&err);
     }
-    printf("cluster %s: its authority is in %s\n", hex_encode(cluster, sizeof cluster, hex),
-        context->tls);
+    printf("cluster %s: its CA is in %s\n", hex_encode(cluster, sizeof cluster, hex), context->tls);
     return EXIT_OK;
 }
 
@@ -120,7 +119,7 @@ static int put_authority(const struct authority *authority, const char *path, st
     if (status == STATUS_OK && !bytes_equal(buffer_bytes(&there), wanted)) {
         status = is_renewal_of(wanted, buffer_bytes(&there))
             ? file_replace(path, wanted, FILE_OF_DIRECTORY_OWNER, err)
-            : error_set(err, STATUS_INVALID, "%s is another authority's: give another --out", path);
+            : error_set(err, STATUS_INVALID, "%s belongs to another CA: give another --out", path);
     }
     buffer_deinit(&there);
     return status;
@@ -234,7 +233,7 @@ static bool is_revoked(const struct orders *orders)
     if (orders_revocation(orders, kind, name) == NULL) {
         return false;
     }
-    say("%s %s is revoked for good, and a new certificate would be refused too: choose another "
+    say("%s %s is revoked permanently, and a new certificate would be refused too: choose another "
         "name",
         identity_kind_text(kind), name);
     return true;
@@ -251,7 +250,7 @@ static int hand_on_endpoints(const struct context *context, const char *out)
         ? options_save_endpoints(out, context)
         : EXIT_OK;
     if (code == EXIT_OK && is_witness) {
-        printf("%s must name each node as the witness reaches it, one HOST:PORT on each line.\n"
+        printf("%s must list each node as the witness reaches it, one HOST:PORT on each line.\n"
                "Then give the directory to the witness, who runs: zhurnalctl witness %s\n",
             path, out);
     }
@@ -268,7 +267,7 @@ static int issue_one(const struct context *context)
         return EXIT_WRONG_USE;
     }
     if (issue.request.kind == IDENTITY_NODE && issue.request.host_count == 0) {
-        say("at which addresses is the node called? give --address HOST for each: its callers "
+        say("at which addresses is the node reached? give --address HOST for each: its clients "
             "accept no other");
         return EXIT_WRONG_USE;
     }
@@ -400,7 +399,7 @@ static int run(const struct context *context, int argc, char **argv)
         return EXIT_WRONG_USE;
     }
     if (context->tls == NULL) {
-        say("where is the authority? give --tls DIR");
+        say("where is the CA's directory? give --tls DIR");
         return EXIT_WRONG_USE;
     }
     if (is_log_key) {

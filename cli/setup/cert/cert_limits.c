@@ -37,7 +37,8 @@ bool cert_limits_take_role(void *arg, const char *text)
             return true;
         }
     }
-    say("a limited certificate has a role of people, not '%s'. Give --role once for each of these:",
+    say("a limited certificate needs the role of a person, not '%s'. Give --role once for each of "
+        "these:",
         text);
     for (unsigned role = 1; limit_role_word(role) != NULL; role++) {
         (void)fprintf(stderr, "  %s\n", limit_role_word(role));

@@ -219,8 +219,7 @@ static void print_statement(const struct orders *orders, const struct order *ord
         printf("The recipient of backups since %s is %s", date,
             hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key));
     } else if (order == orders_takeover(orders)) {
-        printf("This authority has replaced a %s one on %s", order->is_stolen ? "stolen" : "lost",
-            date);
+        printf("This CA has replaced a %s one on %s", order->is_stolen ? "stolen" : "lost", date);
     } else {
         return;
     }
@@ -284,7 +283,8 @@ static int say_who_is_missing(const struct order_round *round)
     const struct district_orders *district = &round->district;
     for (unsigned i = 0; round->is_online && i < round->context.endpoint_count; i++) {
         if (!district->has_all[i]) {
-            say("%s gave no orders: %s", round->context.endpoints[i], district->why_not[i].text);
+            say("%s did not send the signed settings: %s", round->context.endpoints[i],
+                district->why_not[i].text);
         }
     }
     if (district->reached == 0) {

@@ -109,8 +109,8 @@ static int make_key(struct giving *giving, bool is_new)
 {
     struct error err;
     if (giving->round.district.authority == NULL) {
-        say("%s has no ca.key. The key for checkpoints is made in the authority's directory, so "
-            "that it is kept with the other keys: name that one by --tls",
+        say("%s has no ca.key. The key for checkpoints is made in the CA's directory, so that it "
+            "is kept with the other keys: give that directory with --tls",
             giving->dir);
         return EXIT_REFUSED;
     }
@@ -235,7 +235,7 @@ static int finish(struct giving *giving)
     }
     if (giving->refused > 0 || giving->reached < nodes) {
         say("nodes do not pass the key on: run zhurnalctl cert log-key again, without --new, when "
-            "the others can take it");
+            "the others can receive it");
         return EXIT_REFUSED;
     }
     return EXIT_OK;

@@ -159,10 +159,11 @@ static int renew_one(struct renewal *renewal, const struct order *order, struct 
     const struct order *longest = orders_longest(orders, certificate, renewal->now_s);
     int64_t ends_s = (longest != NULL ? longest : order)->certificate.not_after_s;
     bool fetches = use.is_shown && fetches_orders(&renewal->round, certificate);
-    const char *why_not = !use.is_shown        ? "not renewed: no node hears it now"
+    const char *why_not = !use.is_shown        ? "not renewed: no node sees it in use now"
         : !has_newest_key(orders, certificate) ? "not renewed: a newer key has this name"
-        : !fetches ? "not renewed: it fetches no orders. Upgrade it, or use cert issue"
-                   : NULL;
+        : !fetches
+        ? "not renewed: it does not fetch the signed settings. Upgrade it, or use cert issue"
+        : NULL;
     /* A key that was given up, or a front end that calls now and then, is nothing to report. */
     bool is_expected = use.is_reported && longest == NULL && has_newest_key(orders, certificate);
     if (!use.is_shown && (!is_expected || ends_s >= renewal->ends_s)) {
@@ -311,9 +312,8 @@ static int renew(struct renewal *renewal)
         (void)table_write(&renewal->table, stdout);
     }
     if (round->district.reached == 0) {
-        say("only the authority and its directory are renewed, because no node answers and tells "
-            "which certificates are in use: run this again with --endpoint and an operator's "
-            "certificate");
+        say("only the CA and its directory are renewed, because no node reports which certificates "
+            "are in use: run this again with --endpoint and an operator's certificate");
         return district_orders_save(&round->district) == EXIT_OK ? EXIT_UNREACHABLE : EXIT_REFUSED;
     }
     for (unsigned i = 0; i < round->context.endpoint_count; i++) {

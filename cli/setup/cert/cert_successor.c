@@ -27,7 +27,7 @@ static int create(const char *dir, const uint8_t cluster[UUID_SIZE], struct erro
         (!is_begun && access(place(dir, "ca.key", path), F_OK) == 0)) {
         return is_begun ? STATUS_OK
                         : error_set(err, STATUS_EXISTS,
-                              "%s has an authority already: name a new directory by --tls", dir);
+                              "%s has a CA already: name a new directory by --tls", dir);
     }
     int status = directory_make_one(dir, err);
     if (status == STATUS_OK) {
@@ -70,7 +70,7 @@ int cert_init_successor(const struct context *context, const char *id)
     if (context->json) {
         return json_out_print(json_pack("{ss ss}", "cluster", hex, "fingerprint", fingerprint));
     }
-    printf("cluster %s: its new authority is in %s\n"
+    printf("cluster %s: its new CA is in %s\n"
            "Run this as root on each member, and on each machine with a portal:\n"
            "    zhurnalctl join --new-authority %s\n"
            "Then give their codes to: zhurnalctl setup --tls %s HOST=CODE...\n",

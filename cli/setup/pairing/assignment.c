@@ -34,7 +34,7 @@ static int read_authority(
         return status;
     }
     if (!authority.authority) {
-        return error_set(err, STATUS_INVALID, "the message has no authority");
+        return error_set(err, STATUS_INVALID, "the message has no CA certificate");
     }
     memcpy(assignment->cluster, authority.identity.cluster, UUID_SIZE);
     if (offer->node != 0 &&
@@ -159,7 +159,7 @@ static int read_portal(
         return status;
     }
     if (!assignment_name_is_valid(portal->name)) {
-        return error_set(err, STATUS_INVALID, "the name of the portal is no host name");
+        return error_set(err, STATUS_INVALID, "the name of the portal is not a host name");
     }
     if (!has_valid_sub_names(portal) || (portal->n_sub_names > 0 && identity.school_count > 0)) {
         return error_set(err, STATUS_INVALID, "the sub-names do not fit the portal");

@@ -78,7 +78,7 @@ int holdings_open(const struct holdings_asking *asking, struct bytes sealed, str
     buffer_wipe(&clear);
     return *holdings != NULL
         ? STATUS_OK
-        : error_set(err, STATUS_MALFORMED, "what it has handed back cannot be read");
+        : error_set(err, STATUS_MALFORMED, "the data that it has sent back cannot be read");
 }
 
 void holdings_asking_deinit(struct holdings_asking *asking)
@@ -98,7 +98,7 @@ int holdings_check_authority(
         !bytes_equal(
             of_field(offer->new_authority), bytes_of(given.key_sha256, FINGERPRINT_SIZE))) {
         return error_set(err, STATUS_DENIED,
-            "root has not named this authority by zhurnalctl join --new-authority");
+            "root has not approved this CA with zhurnalctl join --new-authority");
     }
     return STATUS_OK;
 }
@@ -118,7 +118,7 @@ int holdings_check_request(const Zhurnal__Pairing__V1__Assignment *message,
             return STATUS_OK;
         }
     }
-    return error_set(err, STATUS_DENIED, "the new authority has not signed this request");
+    return error_set(err, STATUS_DENIED, "the new CA has not signed this request");
 }
 
 int holdings_seal(const Zhurnal__Pairing__V1__Holdings *holdings,
@@ -134,5 +134,5 @@ int holdings_seal(const Zhurnal__Pairing__V1__Holdings *holdings,
         buffer_commit(&clear, size);
     }
     buffer_wipe(&clear);
-    return is_sealed ? STATUS_OK : error_set(err, STATUS_INVALID, "the answer cannot be sealed");
+    return is_sealed ? STATUS_OK : error_set(err, STATUS_INVALID, "the answer cannot be encrypted");
 }

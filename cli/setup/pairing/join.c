@@ -265,8 +265,9 @@ static int wait_and_join(int64_t wait_ms, bool json, struct error *err)
             status = take(&door, buffer_bytes(&message), json, err);
             again = join.listener >= 0;
         } else {
-            (void)error_set(err, status, "%s. The code is void: run zhurnalctl join again",
-                status == STATUS_DEADLINE ? "nobody has come in time"
+            (void)error_set(err, status,
+                "%s. The code is no longer valid: run zhurnalctl join again",
+                status == STATUS_DEADLINE ? "nobody has paired with this machine in time"
                                           : "the process that listens has ended");
         }
         join_door_close(&door);

@@ -46,7 +46,7 @@ static int check_places(
     }
     if (status == STATUS_OK && ini_value(&config, "backup", "recipient", "")[0] != '\0') {
         status = error_set(err, STATUS_PRECONDITION,
-            "recipient under [backup] in %s would win over the new key of the backups. Remove that "
+            "recipient under [backup] in %s would override the new key of the backups. Remove that "
             "line, and run join again. If the node has no other recipient, stop it first",
             program->config);
     }
@@ -120,7 +120,7 @@ int join_authority_admit(const struct join_machine *machine,
     if ((offer->node != 0 || machine->portal.keeps_config) &&
         (!is_whole || !machine->has_handed_back || orders_recipient(assignment->orders) == NULL)) {
         return error_set(
-            err, STATUS_DENIED, "only zhurnalctl setup puts a machine under a new authority");
+            err, STATUS_DENIED, "only zhurnalctl setup can move a machine to a new CA");
     }
     return STATUS_OK;
 }

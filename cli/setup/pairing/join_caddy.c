@@ -155,7 +155,8 @@ static const char *install(struct bytes lines)
     if (status == STATUS_NOT_FOUND) {
         why = "caddy is not installed. Install it, and write these lines into " CADDYFILE;
     } else if (status != STATUS_OK || (!is_ours(buffer_bytes(&text)) && !is_debians())) {
-        why = "somebody has changed " CADDYFILE ", so it stays. Add these lines to it";
+        why = "somebody has changed " CADDYFILE
+              ", so join does not replace it. Add these lines to it";
     } else {
         buffer_clear(&text);
         add_head(&text, lines);

@@ -186,7 +186,7 @@ int join_door_open(struct join_door *door, int listener, struct tls_context *con
 {
     int ends[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) {
-        return error_set(err, STATUS_IO, "the system gives no socket: %s", strerrordesc_np(errno));
+        return error_set(err, STATUS_IO, "cannot create a socket: %s", strerrordesc_np(errno));
     }
     door->child = fork();
     if (door->child == 0) {
@@ -202,7 +202,7 @@ int join_door_open(struct join_door *door, int listener, struct tls_context *con
     (void)close(ends[1]);
     if (door->child < 0) {
         (void)close(ends[0]);
-        return error_set(err, STATUS_IO, "the system gives no process: %s", strerrordesc_np(why));
+        return error_set(err, STATUS_IO, "cannot start a process: %s", strerrordesc_np(why));
     }
     return pairing_wire_open(&door->wire, ends[0], NULL, err);
 }

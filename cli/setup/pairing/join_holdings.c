@@ -236,11 +236,12 @@ static int gather(struct gathering *g, const Zhurnal__Pairing__V1__Offer *offer)
     }
     if (memcmp(cluster, wanted, UUID_SIZE) != 0 ||
         (has_portal && memcmp(portal->cluster, wanted, UUID_SIZE) != 0)) {
-        return error_set(g->err, STATUS_DENIED, "its node or its portal is of another cluster");
+        return error_set(
+            g->err, STATUS_DENIED, "its node or its portal belongs to another cluster");
     }
     if (join_is_replaced(machine, &g->authority)) {
         return error_set(g->err, STATUS_DENIED,
-            "this authority was replaced, and never comes back. Make a new one by zhurnalctl cert "
+            "this CA was replaced, and cannot be used again. Make a new one by zhurnalctl cert "
             "init --cluster");
     }
     int status = add_orders(g, offer->node != 0 ? &machine->node : &machine->portal);

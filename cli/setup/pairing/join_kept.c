@@ -78,7 +78,8 @@ void join_keep_keys(struct join_machine *machine, struct buffer *text)
         }
     }
     if (kept.size > 0) {
-        join_remark(machine, "Your keys in portal.conf are kept, but only on this machine: %.*s.%s",
+        join_remark(machine,
+            "Your settings in portal.conf are kept, but only on this machine: %.*s.%s",
             (int)kept.size, (const char *)kept.bytes,
             ini_value(&old, "notices", "smtp", NULL) != NULL ||
                     ini_value(&old, "notices", "sms", NULL) != NULL
@@ -86,7 +87,7 @@ void join_keep_keys(struct join_machine *machine, struct buffer *text)
                 : "");
     }
     if (lost.size > 0) {
-        join_remark(machine, "These keys of portal.conf have lost your values: %.*s.",
+        join_remark(machine, "These settings in portal.conf no longer have your values: %.*s.",
             (int)lost.size, (const char *)lost.bytes);
     }
     ini_close(&old);

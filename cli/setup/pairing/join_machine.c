@@ -290,15 +290,15 @@ int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1_
     if (offer->node != 0 && !has_authority(&machine->node, assignment) &&
         !has_signed_data(machine, assignment)) {
         return error_set(err, STATUS_DENIED,
-            "nothing on the machine shows that its journal belongs to this authority. If it does, "
-            "copy the district's ca.pem to %s/ca.pem. If the authority has replaced the machine's, "
-            "give join --new-authority",
+            "nothing on the machine shows that its journal belongs to this CA. If it does, copy "
+            "the district's ca.pem to %s/ca.pem. If the CA has replaced the machine's CA, give "
+            "join --new-authority",
             machine->node.keys);
     }
     if (offer->node == 0 && offer->portal[0] != '\0' &&
         !has_authority(&machine->portal, assignment)) {
         return error_set(err, STATUS_DENIED,
-            "the machine has a portal of another authority. To give it up, move %s away",
+            "the machine has a portal of another CA. To discard that portal, move %s away",
             machine->portal.keys);
     }
     const Zhurnal__Pairing__V1__PortalAssignment *portal = assignment->message->portal;

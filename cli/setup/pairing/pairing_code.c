@@ -78,7 +78,7 @@ int pairing_code_parse(struct bytes text, struct pairing_code *code, struct erro
         }
         if (at == NULL) {
             return error_set(err, STATUS_INVALID,
-                "sign %zu of group %zu of the code is wrong: a code has only digits and Latin "
+                "character %zu of group %zu of the code is wrong: a code has only digits and Latin "
                 "letters, and no U",
                 count % GROUP + 1, count / GROUP + 1);
         }
@@ -91,8 +91,8 @@ int pairing_code_parse(struct bytes text, struct pairing_code *code, struct erro
     }
     if (count != PAIRING_CODE_DIGITS) {
         return error_set(err, STATUS_INVALID,
-            "the code has %zu signs. zhurnalctl join prints %d, in eight groups of five", count,
-            PAIRING_CODE_DIGITS);
+            "the code has %zu characters. zhurnalctl join prints %d, in eight groups of five",
+            count, PAIRING_CODE_DIGITS);
     }
     memcpy(code, bytes, sizeof bytes);
     return STATUS_OK;

@@ -50,7 +50,8 @@ static int wait_for(int fd, short event, int wait_ms, struct error *err)
     do {
         count = poll(&waited, 1, wait_ms);
     } while (count < 0 && errno == EINTR);
-    return count > 0 ? STATUS_OK : error_set(err, STATUS_DEADLINE, "the other side is silent");
+    return count > 0 ? STATUS_OK
+                     : error_set(err, STATUS_DEADLINE, "the other side does not answer");
 }
 
 static int send_all(int fd, struct bytes data, struct error *err)
@@ -116,7 +117,7 @@ static int put(struct pairing_wire *wire, struct bytes data, struct error *err)
 
 static int refuse_size(struct error *err)
 {
-    return error_set(err, STATUS_TOO_LARGE, "a message of pairing has at most %d MiB",
+    return error_set(err, STATUS_TOO_LARGE, "a pairing message can have at most %d MiB",
         PAIRING_MESSAGE_MAX >> 20);
 }
 
