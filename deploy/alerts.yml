@@ -14,17 +14,17 @@ groups:
         expr: sum(zhurnal_leader) == 0 or absent(zhurnal_leader)
         for: 30s
         labels: {severity: critical}
-        annotations: {summary: "No node leads: writes are refused"}
+        annotations: {summary: "The cluster has no leader: writes are refused"}
       - alert: ZhurnalTwoLeaders
         expr: sum(zhurnal_leader) > 1
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $value }} nodes lead, so two clusters take writes: zhurnalctl check names the old one"}
+        annotations: {summary: "{{ $value }} leaders exist, so two clusters accept writes: zhurnalctl check shows which is old"}
       - alert: ZhurnalNothingRecorded
         expr: max_over_time(zhurnal_waiting_writes[2m]) > 0 and delta(zhurnal_committed_index[2m]) == 0
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} gets no write confirmed: zhurnalctl check says why"}
+        annotations: {summary: "{{ $labels.instance }} cannot commit any write: zhurnalctl check says why"}
       - alert: ZhurnalNotApplying
         expr: zhurnal_parked == 1
         for: 1m
@@ -39,11 +39,11 @@ groups:
         expr: max(zhurnal_voters) < 3
         for: 1h
         labels: {severity: warning}
-        annotations: {summary: "Only {{ $value }} members vote: one that fails stops the journal"}
+        annotations: {summary: "Only {{ $value }} members vote: if one fails, the journal stops"}
       - alert: ZhurnalDiskFull
         expr: zhurnal_disk_full == 1
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} has no room for its log or its views: it takes no writes"}
+        annotations: {summary: "{{ $labels.instance }} has no room for its log or its views: it accepts no writes"}
       - alert: ZhurnalDiskNearlyFull
         expr: zhurnal_disk_free_bytes < 2 ^ 30 and zhurnal_disk_size_bytes > 0
         for: 5m
@@ -66,7 +66,7 @@ groups:
       - alert: ZhurnalDiskFailing
         expr: increase(zhurnal_log_mended_total[1d]) > 0
         labels: {severity: warning}
-        annotations: {summary: "The disk of {{ $labels.instance }} has damaged records, which were mended: replace it"}
+        annotations: {summary: "The disk of {{ $labels.instance }} has damaged records, which were repaired: replace it"}
       - alert: ZhurnalDiskSlow
         expr: histogram_quantile(0.99, sum by (le, instance) (rate(zhurnal_flush_seconds_bucket[5m]))) > 0.5
         for: 10m
@@ -75,15 +75,15 @@ groups:
       - alert: ZhurnalCertificateExpires
         expr: zhurnal_certificate_expiry_timestamp_seconds - time() < 30 * 86400
         labels: {severity: warning}
-        annotations: {summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"}
+        annotations: {summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"}
       - alert: ZhurnalFrontendCertificateExpires
         expr: min(zhurnal_frontend_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
         labels: {severity: warning}
-        annotations: {summary: "The certificate of a portal or another front end ends: zhurnalctl check names it"}
+        annotations: {summary: "The certificate of a portal or another front end expires soon: zhurnalctl check says which"}
       - alert: ZhurnalAuthorityExpires
         expr: min(zhurnal_authority_expiry_timestamp_seconds) - time() < 180 * 86400
         labels: {severity: warning}
-        annotations: {summary: "The certificate of the authority ends: zhurnalctl cert renew"}
+        annotations: {summary: "The certificate of the CA expires soon: zhurnalctl cert renew"}
       - alert: ZhurnalPortalsSilent
         expr: sum(zhurnal_portals) == 0 and sum(max_over_time(zhurnal_portals[1d])) > 0
         for: 2m
@@ -93,20 +93,20 @@ groups:
         expr: min(zhurnal_schools_without_address) > 0
         for: 2m
         labels: {severity: critical}
-        annotations: {summary: "A school has no working address: zhurnalctl check names it"}
+        annotations: {summary: "A school has no working address: zhurnalctl check says which"}
       - alert: ZhurnalNoticesStuck
         expr: zhurnal_portal_notices_stuck == 1
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: >-
-            The portal {{ $labels.instance }} cannot send notices by {{ $labels.channel }}:
+            The portal {{ $labels.instance }} cannot send notifications by {{ $labels.channel }}:
             zhurnalctl check says what to do
       - alert: ZhurnalPortalOverloaded
         expr: increase(zhurnal_portal_overload_refusals_total{kind="screen"}[5m]) > 0
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "The portal {{ $labels.instance }} keeps refusing screens: look at the processors"}
+        annotations: {summary: "The portal {{ $labels.instance }} keeps refusing requests for screens: check the CPU load"}
       - alert: ZhurnalNeedsAttention
         expr: max(zhurnal_needs_attention) == 1
         for: 10m
@@ -116,12 +116,12 @@ groups:
         expr: zhurnal_files_unfetched > 0 or zhurnal_backup_files_missing > 0
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} or its backup lacks files of homework: zhurnalctl check says which"}
+        annotations: {summary: "{{ $labels.instance }} or its backup lacks homework files: zhurnalctl check says which"}
       - alert: ZhurnalReadsNotRecorded
         expr: zhurnal_reads_failing == 1
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} cannot write or copy its record of reads: zhurnalctl status says why"}
+        annotations: {summary: "{{ $labels.instance }} cannot write or copy its access log: zhurnalctl status says why"}
       - alert: ZhurnalBackupFailing
         expr: zhurnal_backup_failing == 1
         for: 15m
@@ -148,7 +148,7 @@ groups:
         expr: zhurnal_clock_untrusted == 1
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "No majority of the clocks agrees: entries are marked"}
+        annotations: {summary: "No majority of the clocks agrees: new entries are marked as having an untrusted time"}
       - alert: ZhurnalClockBehind
         expr: zhurnal_clock_behind == 1
         labels: {severity: critical}
