@@ -43,13 +43,13 @@ static void say_entry(const struct against_result *result, const char *start)
 {
     const struct evidence *piece = result->evidence;
     if (result->is_entry_intact) {
-        say("%s: entry %" PRIu64 " of school %" PRIu64 " has the bytes of the receipt, but an "
-            "entry before it is not what it was",
+        say("%s: entry %" PRIu64 " of school %" PRIu64
+            " has the bytes of the receipt, but an entry before it has changed",
             start, result->school_index, piece->checkpoint.school);
         return;
     }
-    say("%s: entry %" PRIu64 " of school %" PRIu64 ", at index %" PRIu64 ", is not what it was%s",
-        start, result->school_index, piece->checkpoint.school, result->index,
+    say("%s: entry %" PRIu64 " of school %" PRIu64 ", at index %" PRIu64 ", has changed%s", start,
+        result->school_index, piece->checkpoint.school, result->index,
         piece->kind == EVIDENCE_LEAVES ? ". All entries before it are unchanged" : "");
     if (result->entry != NULL) {
         say("in its place the log has: %s", result->entry);

@@ -71,7 +71,7 @@ static int read_leaves(struct evidence_list *list, const char *directory, struct
     }
     if (status == STATUS_OK && memcmp(root, piece.checkpoint.root, SHA256_SIZE) != 0) {
         status = error_set(err, STATUS_CORRUPT,
-            "it is damaged: its leaves do not give the root of its checkpoint");
+            "it is damaged: its leaf hashes do not match the root hash of its checkpoint");
     }
     if (status != STATUS_OK) {
         free_piece(&piece);
@@ -137,8 +137,8 @@ static int read_directory(struct evidence_list *list, const char *directory, str
     }
     free(schools);
     return status == STATUS_OK && list->count == before
-        ? error_set(err, STATUS_INVALID,
-              "this directory is no archive, and no witness has kept anything in it")
+        ? error_set(
+              err, STATUS_INVALID, "this directory is not an archive, and has no data of a witness")
         : status;
 }
 

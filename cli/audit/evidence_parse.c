@@ -307,7 +307,7 @@ static int take_receipt(const struct parser *p, const char **at)
     struct receipt receipt = {0};
     struct evidence piece = {.kind = EVIDENCE_RECEIPT, .file = p->name};
     int status = !take_receipt_head(at, word, &text) ? no_memory(p)
-        : *word == '\0' ? error_set(p->err, STATUS_INVALID, "a receipt in it lacks its end")
+        : *word == '\0' ? error_set(p->err, STATUS_INVALID, "a receipt in it is truncated")
                         : STATUS_OK;
     const char *checkpoint_at = *at;
     status = status == STATUS_OK ? take_note(p, at, word, &piece) : status;
@@ -518,7 +518,7 @@ static int take_json_report(const struct parser *p, json_t *object)
         struct checkpoint checkpoint;
         status = text != NULL && checkpoint_parse_text(bytes_of(text, strlen(text)), &checkpoint)
             ? add_to_report(p, &checkpoint)
-            : damaged_report(p, "one of its \"checkpoints\" is none");
+            : damaged_report(p, "one of its \"checkpoints\" is not a valid checkpoint");
     }
     return status;
 }
@@ -568,7 +568,7 @@ static int cut_object(const struct parser *p, char *open, const char *end)
     }
     json_t *object = json_loadb(open, size, 0, NULL);
     memset(open, ' ', (size_t)(end - open));
-    int status = object != NULL ? take_json(p, object) : damaged_report(p, "it is no valid JSON");
+    int status = object != NULL ? take_json(p, object) : damaged_report(p, "it is not valid JSON");
     json_decref(object);
     return status;
 }
@@ -581,7 +581,7 @@ static int parse_objects(const struct parser *p, char *text)
         if (at[1 + strspn(at + 1, " \n")] == '"') {
             const char *end = end_of_object(at);
             status =
-                end != NULL ? cut_object(p, at, end) : damaged_report(p, "its JSON has no end");
+                end != NULL ? cut_object(p, at, end) : damaged_report(p, "its JSON is truncated");
         }
     }
     return status;

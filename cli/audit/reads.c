@@ -247,7 +247,7 @@ static int print_table(const struct reads_shown *shown)
 {
     const uint32_t day = shown->first_day;
     const char *none = shown->has_silent
-        ? "No such read was found, but a part of the record is missing."
+        ? "No such read was found, but a part of the access log is missing."
         : "No such read is recorded.";
     text_write(shown->title, strlen(shown->title), stdout);
     (void)putchar('\n');
@@ -259,7 +259,7 @@ static int print_table(const struct reads_shown *shown)
         stdout);
     if (day != 0) {
         char date[CIVIL_DAY_TEXT_SIZE];
-        printf(" The record begins on %s.", civil_day_text(day, date));
+        printf(" The access log begins on %s.", civil_day_text(day, date));
     }
     (void)puts(
         shown->has_more ? "\nThere are older lines: give --all, --to DAY or --summary." : "");
@@ -276,7 +276,7 @@ static int reads_show_end(struct reads_shown *shown, bool wants_table)
     }
     if (shown->removed_count > 0) {
         say("%s %s removed from the cluster. The reads at a removed member are listed only if "
-            "another member has a copy of its record: see \"Who has read what\" in the manual",
+            "another member has a copy of its access log: see \"Who has read what\" in the manual",
             shown->removed, shown->removed_count == 1 ? "was" : "were");
     }
     return code == EXIT_OK && shown->has_silent ? EXIT_UNREACHABLE : code;
@@ -371,8 +371,7 @@ static int find_both(struct cli_session *session, Zhurnal__V1__ListReadsRequest 
 static bool check_day(const char *option, uint32_t day)
 {
     if (day != 0 && !civil_day_exists(day)) {
-        say("--%s %" PRIu32 " is no day of the calendar: a day is written as 20261123", option,
-            day);
+        say("--%s %" PRIu32 " is not a valid date: a day is written as 20261123", option, day);
         return false;
     }
     return true;

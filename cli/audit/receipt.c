@@ -145,7 +145,7 @@ static int verify_piece(const struct context *context, const struct evidence *pi
         [WITNESS_BEHIND] = "The node's journal ends before this entry, and no recovery explains "
                            "that. Try another node.",
         [WITNESS_LOST] =
-            "The journal does not have this entry: a recovery gave up that part of it.",
+            "The journal does not have this entry: a recovery discarded that part of it.",
         [WITNESS_CHANGED] = "This entry or one before it was changed. No recovery explains that."};
     struct checkpoint checkpoint;
     struct error err;
@@ -187,7 +187,8 @@ static int verify_all(const struct context *context, const struct evidence_list 
         }
     }
     if (count == 0) {
-        say("this is no receipt. To compare it with the journal, use zhurnalctl verify --against");
+        say("this is not a receipt. To compare it with the journal, use zhurnalctl verify "
+            "--against");
     }
     return count > 0 ? code : EXIT_WRONG_USE;
 }

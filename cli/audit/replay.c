@@ -308,14 +308,14 @@ static bool enter_epoch(struct replay *replay)
 {
     const struct epoch_changed *changed = &replay->changed;
     if (replay->from - 1 <= changed->certain_index) {
-        say("the cluster was restored or recovered, and has all that was read. This goes on in "
-            "epoch %" PRIu64,
+        say("the cluster was restored or recovered, and still has all records read so far. The "
+            "replay continues in epoch %" PRIu64,
             changed->epoch);
         replay->epoch = changed->epoch;
         return true;
     }
     say("the cluster was restored or recovered. What was read is right up to index %" PRIu64
-        ": forget the rest, and go on with --epoch %" PRIu64 " --from %" PRIu64,
+        ": discard the rest, and continue with --epoch %" PRIu64 " --from %" PRIu64,
         changed->certain_index, changed->epoch, changed->certain_index + 1);
     /* A script that knows nothing of epochs expects a record in each line. */
     if (replay->json && replay->given_epoch != 0) {
@@ -392,7 +392,7 @@ static bool check_form(const struct replay *replay)
         return false;
     }
     if (replay->summary && replay->follow && replay->limit == 0) {
-        say("--follow has no end at which --summary could count: give --limit");
+        say("--follow never ends, so --summary would print nothing: give --limit");
         return false;
     }
     return true;
@@ -471,7 +471,7 @@ static bool take_school(void *arg, const char *text)
 {
     (void)arg;
     if (replay.school_count == SCHOOLS_MAX) {
-        say("--school can be given %d times", SCHOOLS_MAX);
+        say("--school can be given at most %d times", SCHOOLS_MAX);
         return false;
     }
     return options_number("school", text, 0, 0, &replay.schools[replay.school_count++]);

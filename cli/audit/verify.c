@@ -65,7 +65,7 @@ static int log_is_wrong(void)
 static bool take_copy(struct verify_copy copy)
 {
     if (verify.count == ENDPOINTS_MAX) {
-        say("--data and --backup can be given %d times", ENDPOINTS_MAX);
+        say("--data and --backup can be given at most %d times", ENDPOINTS_MAX);
         return false;
     }
     verify.copies[verify.count++] = copy;
@@ -197,9 +197,11 @@ static int check_erased(const struct verify_copy *copy, struct error *err)
     }
     verify.erased = found.parts > verify.erased.parts ? found : verify.erased;
     if (found.unblocked.count > 0) {
-        say("%s: index %" PRIu64 ": part %" PRIu32 " is withheld, and no block covers it",
+        say("%s: index %" PRIu64 ": part %" PRIu32
+            " is withheld, and no processing block covers it",
             copy->name, found.unblocked.index, found.unblocked.part);
-        say("this is a forgery, unless a head has recorded a block while verify ran: verify again");
+        say("this is a forgery, unless a head has recorded a processing block while verify ran: "
+            "verify again");
         return log_is_wrong();
     }
     if (found.uncovered == 0) {
@@ -348,7 +350,7 @@ static bool take_school(void *arg, const char *text)
 {
     (void)arg;
     if (verify.school_count == IDENTITY_SCHOOLS_MAX) {
-        say("--school can be given %d times", IDENTITY_SCHOOLS_MAX);
+        say("--school can be given at most %d times", IDENTITY_SCHOOLS_MAX);
         return false;
     }
     return options_number(
@@ -391,8 +393,9 @@ static int check_schools_of_evidence(void)
 static int verify_schools(void)
 {
     if (verify.count > 0) {
-        say("--data and --backup are verified whole: that goes neither with --school, nor with "
-            "the nodes and the certificate of an auditor of some schools");
+        say("--data and --backup are always verified for all schools: they cannot be combined with "
+            "--school, or with running nodes if the auditor's certificate is for some schools "
+            "only");
         return EXIT_WRONG_USE;
     }
     if (verify.has_scope && verify.comparison.outcome.scope != COMPARE_NONE) {

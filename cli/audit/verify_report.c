@@ -313,15 +313,17 @@ int verify_report_deliver(const struct verify_report *report, bool is_confirmed,
 void verify_report_say_uncovered(
     const char *name, const struct erased_findings *found, bool is_backup)
 {
-    say("%s%s: index %" PRIu64 ": part %" PRIu32 " is erased, and no act covers it",
+    say("%s%s: index %" PRIu64 ": part %" PRIu32 " is erased, and no erasure record covers it",
         is_backup ? "warning: " : "", name, found->index, found->part);
     if (found->uncovered > 1) {
-        say("%" PRIu64 " erased parts in all have no act", found->uncovered);
+        say("%" PRIu64 " erased parts in total have no erasure record", found->uncovered);
     }
     if (is_backup) {
-        say("the act may be newer than this backup: verify it together with the running nodes");
+        say("the erasure record may be newer than this backup: verify it together with the running "
+            "nodes");
         return;
     }
-    say("this is a forgery, unless the node has yet to receive the act, or a recovery has lost "
-        "it. Then verify again later, or have the head record the block and the act again");
+    say("this is a forgery, unless the node has yet to receive the erasure record, or a recovery "
+        "has lost it. Then verify again later, or have the head record the processing block and "
+        "the erasure again");
 }

@@ -94,7 +94,7 @@ static int fetch_tree(struct job *job, unsigned endpoint)
         tree->leaves.size / SHA256_SIZE == tree->checkpoint.size;
     merkle_root_of(bytes_of(tree->leaves.bytes, fits ? tree->leaves.size : 0), root);
     if (!fits || memcmp(root, tree->checkpoint.root, SHA256_SIZE) != 0) {
-        say("%s: its leaves do not give the root that it has signed", tree->file);
+        say("%s: its leaf hashes do not match the root hash that it has signed", tree->file);
         return log_is_wrong(job);
     }
     return EXIT_OK;

@@ -219,7 +219,9 @@ static int get(const struct context *context, const char *hash, const char *path
     struct buffer contents = {0};
     const struct method_taker taker = {.take = take_piece, .arg = &contents};
     if (!parse_hash(hash, file.sha256)) {
-        say("'%s' is no SHA-256: give 64 hexadecimal digits, or the base64 of an attachment", hash);
+        say("'%s' is not a SHA-256 hash: give 64 hexadecimal digits, or the base64 of an "
+            "attachment",
+            hash);
         return EXIT_WRONG_USE;
     }
     if (path == NULL && isatty(STDOUT_FILENO)) {

@@ -66,7 +66,7 @@ static int say_late(struct page *page)
 static int go_on(struct page *page, uint32_t next_day)
 {
     if (next_day != 0 && (next_day <= page->request.from_day || ++page->parts == PARTS_MAX)) {
-        say("the node sends the page without end: ask another node");
+        say("the node never finishes sending the journal page: ask another node");
         return EXIT_REFUSED;
     }
     page->request.from_day = next_day;

@@ -101,7 +101,7 @@ static int pdf_write(struct bytes html, const char *path, struct error *err)
     char directory[CLI_PATH_SIZE];
     char written[ARGUMENT_SIZE]; /* Takes the place of a former file only when it is whole. */
     if (!scratch_make(directory)) {
-        return error_set(err, STATUS_IO, "there is no place for the document");
+        return error_set(err, STATUS_IO, "cannot create a temporary directory for the document");
     }
     int status = STATUS_OK;
     if (!write_document(directory, html)) {
@@ -189,7 +189,8 @@ static int write_paper(const struct paper *paper)
         putchar('\n');
     }
     if (code == EXIT_OK && paper_awaits_level(paper)) {
-        say("the file is a working copy: raise the feature level to 11 to register such a paper");
+        say("the file is a working copy: raise the feature level to 11 to register such a "
+            "printout");
         return EXIT_REFUSED;
     }
     return code;
@@ -204,12 +205,12 @@ static bool read_order(char **argv)
     options->now_ms = wall_clock_ms();
     uuid7(options->now_ms, options->entry_id);
     if (!paper_find_kind(argv[0], &options->kind)) {
-        say("there is no paper '%s': see zhurnalctl print --help", argv[0]);
+        say("there is no printout '%s': see zhurnalctl print --help", argv[0]);
         return false;
     }
     options->id = strtoull(argv[1], &end, DECIMAL);
     if (!paper_is_of_class(options->kind) && (*end != '\0' || options->id == 0)) {
-        say("'%s' is no id", argv[1]);
+        say("'%s' is not an id", argv[1]);
         return false;
     }
     if (options->is_registered && options->person == 0) {
@@ -225,12 +226,12 @@ static bool read_code(void)
     struct paper_name name;
     if (options->period != 0 || options->day != 0 || options->is_of_year || options->as_of != 0 ||
         options->is_registered) {
-        say("the code says which paper it is: give only --school and -o with it");
+        say("the code says which printout it is: give only --school and -o with it");
         return false;
     }
     if (!paper_name_find(bytes_of(asked.code, strlen(asked.code)), &name)) {
-        say("this code names no paper: it must have paper=KIND.ID… For an older printout give its "
-            "kind and id, and the number of its entry by --as-of");
+        say("this code does not specify a printout: it must have paper=KIND.ID… For an older "
+            "printout give its kind and id, and the number of its entry by --as-of");
         return false;
     }
     paper_options_of_name(options, &name);

@@ -107,7 +107,7 @@ static void explain_copy(const Zhurnal__V1__KeptCopy *copy, const struct reasons
         break;
     case ZHURNAL__V1__COPY_KIND__COPY_KIND_UNSEEN:
         kind = "unseen";
-        (void)snprintf(text, sizeof text, "the node cannot look into it: %s", copy->failure);
+        (void)snprintf(text, sizeof text, "the node cannot inspect it: %s", copy->failure);
         advice = text;
         break;
     default:
@@ -129,15 +129,15 @@ static void explain_copies(
     }
     if (named == erasure->n_copies && erasure->more_copies > 0) {
         (void)snprintf(text, sizeof text,
-            "it has up to %" PRIu32 " more such files, which are named when these are gone",
+            "it has up to %" PRIu32 " more such files, which are listed when these are gone",
             erasure->more_copies);
         reasons->take(reasons->arg, "more-copies", NULL, text);
     } else if (named == 0) {
         reasons->take(reasons->arg, "copies", NULL,
             erasure->act_index < act_index
-                ? "it has not looked at its backups since this act. Ask again in a moment"
-                : "it has older backups or other copies. An operator's certificate gets their "
-                  "names");
+                ? "it has not checked its backups since this erasure. Ask again in a moment"
+                : "it has older backups or other copies. Use an operator's certificate to list "
+                  "them");
     }
 }
 
@@ -312,7 +312,7 @@ static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Era
         explain(member, newest->erased->index, &reasons);
     }
     for (unsigned i = 0; i < progress.copies.count; i++) {
-        print_line("The copy %s %s", progress.copies.at[i].name,
+        print_line("The off-site copy %s %s", progress.copies.at[i].name,
             progress.copy_obstacles[i] == 0 ? "is done." : "is not done:");
         explain_far_copy(&progress, i, &reasons);
     }
@@ -348,7 +348,8 @@ static int erasures_show(const struct erasures *erasures)
     if (newest != NULL && oldest != NULL) {
         show_missing(erasures, newest, oldest);
     } else if (has_act) {
-        puts("\nAll acts are complete. To print one: zhurnalctl erasures --act INDEX");
+        puts("\nAll erasures are complete. To print an erasure record: zhurnalctl erasures --act "
+             "INDEX");
     }
     return code;
 }
@@ -648,15 +649,15 @@ static int print_acts(void)
         }
     }
     if (printed == 0) {
-        say("there is no act at index %" PRIu64
+        say("there is no erasure record at index %" PRIu64
             ": zhurnalctl erasures lists them in the column act",
             own.act);
         return EXIT_REFUSED;
     }
     if (own.has_draft) {
         (void)fflush(stdout); /* The warning must not land inside a sheet. */
-        say("this is a draft, because the act is not complete: zhurnalctl erasures says who is "
-            "missing");
+        say("this is a draft, because the erasure is not complete: zhurnalctl erasures shows which "
+            "machines are not done");
     }
     return code;
 }

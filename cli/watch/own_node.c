@@ -53,7 +53,7 @@ static int load(const char *config, struct error *err)
         set_path(own.orders, NULL, data, ORDERS_FILE);
         set_endpoint(ini_value(&ini, "node", "listen", NULL));
     } else if (status == STATUS_OK) {
-        status = error_set(err, STATUS_INVALID, "it has no data under [node]");
+        status = error_set(err, STATUS_INVALID, "it does not set data under [node]");
     }
     ini_close(&ini);
     return status;

@@ -120,7 +120,7 @@ static int verify_files(
                 STATUS_OK) {
             code = say_error(&err);
         } else if (job.redraw != NULL) {
-            say("the tables that the entries give are in %s", job.redraw);
+            say("the tables computed from the entries are in %s", job.redraw);
         }
     }
     tables_check_deinit(&tables);
@@ -180,7 +180,7 @@ static int register_archive(const struct context *context)
     uuid7(wall_clock_ms(), builder.id);
     year_archive_fill_event(job.archive, &builder.event, &issued);
     if (session_call(&job.session, &builder.request.base, &answer) != GRPC_OK) {
-        say("the archive is whole, but the journal has not confirmed its registration");
+        say("the archive is intact, but the journal has not confirmed its registration");
         code = say_failure(answer.code, answer.sentence);
     } else if (!context->json) {
         const Zhurnal__V1__AppendResponse *recorded = (const void *)answer.message;
@@ -213,7 +213,7 @@ static int make_with(const struct context *context, const char *directory)
         printf(
             "\nOpen %s/index.html. Have 'zhurnalctl archive verify' compare its tables, outside\n"
             "the district. Then let the head sign " ARCHIVE_SUMS
-            ", or file the fingerprint apart.\n",
+            ", or store the fingerprint separately.\n",
             directory);
     }
     return code == EXIT_OK && job.is_registered ? register_archive(context) : code;

@@ -112,7 +112,8 @@ static int add_file(
     const FTSENT *entry, size_t prefix, struct archive_file *all, size_t *count, struct error *err)
 {
     if (*count == FILES_MAX) {
-        return error_set(err, STATUS_TOO_LARGE, "no archive has more than %d files", FILES_MAX);
+        return error_set(
+            err, STATUS_TOO_LARGE, "an archive cannot have more than %d files", FILES_MAX);
     }
     struct archive_file *file = &all[(*count)++];
     char *name = (char *)&all[FILES_MAX] + (size_t)(file - all) * NAME_SIZE;
@@ -135,9 +136,9 @@ int archive_directory_read(const char *path, struct archive_files *files, struct
     *files = (struct archive_files){.at = all};
     (void)snprintf(sums, sizeof sums, "%s/" ARCHIVE_SUMS, trimmed(path, top));
     if (access(sums, F_OK) != 0) {
-        return errno == ENOTDIR
-            ? error_set(err, STATUS_INVALID, "%s is no directory: if it is a zip, unpack it", path)
-            : file_error(err, "read", sums);
+        return errno == ENOTDIR ? error_set(err, STATUS_INVALID,
+                                      "%s is not a directory: if it is a zip, unpack it", path)
+                                : file_error(err, "read", sums);
     }
     FTS *walk = all != NULL ? fts_open((char *[]){top, NULL}, FTS_LOGICAL, by_name) : NULL;
     if (walk == NULL) {

@@ -123,7 +123,7 @@ int tables_check_run(struct archive_files files, const struct archive_findings *
         return status;
     }
     if (redraw_archive(files, found, check->drawn, &check->truth, err) != STATUS_OK) {
-        return error_wrap(err, err->status, "its tables cannot be made again");
+        return error_wrap(err, err->status, "its tables cannot be recomputed");
     }
     check->outcome = TABLES_AGREE;
     check->is_dated_early = is_dated_early(&check->drawn, found->last_ms);
@@ -133,7 +133,7 @@ int tables_check_run(struct archive_files files, const struct archive_findings *
     }
     if (check->outcome == TABLES_DIFFER && check->drawn.nodes_level < LEVEL_OF_DRAWN) {
         check->outcome = TABLES_NOT_COMPARED;
-        check->reason = "it says that a node of an earlier release gave them";
+        check->reason = "it says that a node of an earlier release produced them";
     }
     return STATUS_OK;
 }
@@ -236,12 +236,12 @@ void tables_check_warn(const struct tables_check *check)
             ", so its tables may be forged. Do not sign it. If a program of 0.2.0 has "
             "made it, make it again with this one. --redraw DIR writes the true tables");
     } else if (check->outcome == TABLES_DIFFER) {
-        say("the archive does not verify: its tables are not those that its entries give. Do not "
-            "sign it. --redraw DIR writes the true tables. If nobody has edited the files, run "
-            "zhurnalctl verify on the cluster");
+        say("the archive does not verify: its tables do not match its entries. Do not sign it. "
+            "--redraw DIR writes the true tables. If nobody has edited the files, run zhurnalctl "
+            "verify on the cluster");
         if (check->drawn.nodes_level > JOURNAL_LEVEL_MAX) {
-            say("it says that nodes of a later release gave its tables: verify it with that one "
-                "too");
+            say("it says that nodes of a later release produced its tables: verify it with that "
+                "one too");
         }
     } else if (check->outcome == TABLES_NOT_COMPARED) {
         say("WARNING: the marks in journal/ and tables/ were NOT verified. A forger can make any "
@@ -250,6 +250,7 @@ void tables_check_warn(const struct tables_check *check)
             "archive again when all nodes and programs are upgraded");
     } else if (check->is_dated_early) {
         say("WARNING: the tables are dated before the last entry, so they may lack later absences "
-            "and posts. Either a clock was wrong, or the file " ARCHIVE_DRAWN " was changed");
+            "and staff assignments. Either a clock was wrong, or the file " ARCHIVE_DRAWN
+            " was changed");
     }
 }

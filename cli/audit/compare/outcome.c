@@ -36,10 +36,12 @@ static const struct {
         {"it lacks the newest entries. Verify again when it has them", "узел отстаёт от других"}},
     [UNCOMPARED_REFUSED] = {"refused", {"it has answered with an error", "узел ответил ошибкой"}},
     [UNCOMPARED_INDEX] = {"index",
-        {"its answers were not of one index of the log. Verify again when less is written",
+        {"its answers came from different indexes of the log. Verify again when there are fewer "
+         "writes",
             "ответы менялись во время сверки"}},
     [UNCOMPARED_HERE] = {"rebuild",
-        {"the rebuild on this machine has failed. If it lacks room, set TMPDIR to a larger disk",
+        {"the rebuild on this machine has failed. If it ran out of disk space, set TMPDIR to a "
+         "larger disk",
             "ошибка на машине проверяющего"}},
 };
 
@@ -228,7 +230,7 @@ static void write_difference(const struct comparison_outcome *outcome, const str
     write_what(d, language, out);
     if (d->served.kind == CELL_RECORD && d->rebuilt.kind == CELL_RECORD) {
         (void)fputs(language == RUSSIAN ? ": хранится не то, что следует из записей"
-                                        : ": it is not what the log gives",
+                                        : ": it does not match the log",
             out);
         return;
     }
@@ -267,11 +269,10 @@ void comparison_say(const struct comparison_outcome *outcome)
         (void)fputc('\n', stderr);
     }
     if (count > 0) {
-        say("pieces of rows that do not follow from the log: %" PRIu64
-            ". The views or the tables of "
-            "reports of these nodes were changed. Tell the head, and have their data directories "
-            "copied before anybody mends them. To see it again, verify with --compare %s --seed "
-            "%" PRIu64,
+        say("ranges of rows that do not match the log: %" PRIu64
+            ". The views or the tables of reports of these nodes were changed. Tell the head, and "
+            "have their data directories copied before anybody repairs them. To see it again, "
+            "verify with --compare %s --seed %" PRIu64,
             comparison_count_differing(outcome), comparison_scope_names[outcome->scope],
             outcome->seed);
     }
@@ -286,8 +287,8 @@ bool comparison_covers_cluster(const struct comparison_outcome *outcome)
         say("NOT COMPARED: the endpoints lead to %zu of the cluster's %zu nodes. Name them all",
             outcome->heard.count, outcome->heard.members);
     } else if (!comparison_is_complete(outcome)) {
-        say("NOT COMPARED: what the warnings name. A forger would aim for that: if it happens "
-            "again, tell the head");
+        say("NOT COMPARED: the data listed in the warnings. A forger could cause this on purpose: "
+            "if it happens again, tell the head");
     } else {
         return true;
     }

@@ -224,6 +224,7 @@ int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
     int status = fill_tables(view, piece->school, sample, path, err);
     status = status == STATUS_OK ? table_rows_read(piece, path, false, err) : status;
     return status == STATUS_FULL
-        ? error_set(err, status, "the tables of reports must leave 1 GiB free")
+        ? error_set(
+              err, status, "not enough disk space for the report tables: 1 GiB must stay free")
         : status;
 }

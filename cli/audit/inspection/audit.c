@@ -87,8 +87,8 @@ static int check_directory(const struct context *context, const char *dir)
         directory_join(job.past, job.folder, "past") != STATUS_OK) {
         say("the path of the directory is too long");
     } else if (has_any_file(job.folder) && access(job.past, F_OK) != 0) {
-        say("%s has files, but not the evidence %s. If you have deleted that, bring it back. To "
-            "begin anew, rename %s",
+        say("%s has files, but not the evidence %s. If you have deleted that, restore it. To start "
+            "again, rename %s",
             job.folder, job.past, job.folder);
     } else {
         return EXIT_OK;
@@ -329,7 +329,7 @@ static bool remember_finding(void)
     }
     inspection_page_write_finding(&job.found, job.finding.out);
     if (past_add_finding(job.folder, text_so_far(&job.finding), &err) != STATUS_OK) {
-        say("later runs will not tell of this difference: %s", err.text);
+        say("later runs will not report this difference: %s", err.text);
         return false;
     }
     return true;

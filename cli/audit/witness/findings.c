@@ -57,14 +57,14 @@ static void add_open_case(struct findings *findings, const char *dir,
     if (alarm->word == WITNESS_CHANGED) {
         (void)snprintf(what, sizeof what,
             "entry %" PRIu64 " was changed.\n"
-            "This witness has held another entry %" PRIu64 " since %s.\n"
+            "This witness has stored a different entry %" PRIu64 " since %s.\n"
             "With a copy of this directory, an auditor sees its author and its marks by\n"
             "    zhurnalctl verify --school %" PRIu64 " --against %s",
             alarm->entry, alarm->entry, when(alarm->seen, seen), school, dir);
     } else {
         (void)snprintf(what, sizeof what,
             "%" PRIu64 " of %" PRIu64 " entries are %s, from entry %" PRIu64 " on.\n"
-            "This witness has held that entry since %s.\n%s",
+            "This witness has stored that entry since %s.\n%s",
             alarm->differing, alarm->held, alarm->word == WITNESS_LOST ? "lost" : "missing",
             alarm->entry, when(alarm->seen, seen),
             alarm->word == WITNESS_LOST
@@ -73,7 +73,7 @@ static void add_open_case(struct findings *findings, const char *dir,
     }
     findings_add(findings, FINDING_CRITICAL,
         "school %" PRIu64 ": %s\n"
-        "All entries before it are unchanged. The alarm is of %s.\n"
+        "All entries before it are unchanged. The alarm was raised on %s.\n"
         "Both histories are in %s/cases/%u.",
         school, what, when(alarm->raised, raised), kept->path, one->number);
 }
@@ -113,7 +113,7 @@ static void add_look(struct findings *findings, const char *dir, uint64_t school
     uint64_t held = kept->held.checkpoint.size;
     if (witness_school_alarm(kept) != NULL) {
         findings_add(findings, FINDING_CRITICAL,
-            "school %" PRIu64 ": %stell the head. When the cause is known, end the alarm:\n"
+            "school %" PRIu64 ": %stell the head. When the cause is known, close the alarm:\n"
             "    zhurnalctl witness %s --school %" PRIu64 " --accept",
             school,
             look != NULL && look->comparison.word == WITNESS_SAME
@@ -122,15 +122,16 @@ static void add_look(struct findings *findings, const char *dir, uint64_t school
             dir, school);
     } else if (look != NULL && look->accepted) {
         findings_add(findings, FINDING_OK,
-            "school %" PRIu64 ": the alarm is ended. The witness goes on from %" PRIu64 " entries",
+            "school %" PRIu64 ": the alarm is closed. The witness continues from %" PRIu64
+            " entries",
             school, held);
     } else if (look != NULL && look->comparison.word == WITNESS_BEHIND) {
         findings_add(findings, FINDING_WARNING,
             "school %" PRIu64 ": the nodes are behind: entry %" PRIu64 " of %" PRIu64
-            " is missing.\nThat is so since %s. After an hour it is an alarm.",
+            " is missing.\nIt has been missing since %s. After an hour this becomes an alarm.",
             school, look->comparison.entry, held, when(look->behind_since, since));
     } else if (look != NULL && look->added == held && held > 0) {
-        findings_add(findings, FINDING_OK, "school %" PRIu64 ": first look, at %" PRIu64 " %s",
+        findings_add(findings, FINDING_OK, "school %" PRIu64 ": first check, at %" PRIu64 " %s",
             school, held, held == 1 ? "entry" : "entries");
     } else if (look != NULL) {
         findings_add(findings, FINDING_OK,
@@ -153,7 +154,7 @@ void findings_add_school(struct findings *findings, const char *dir, uint64_t sc
         char accepted[TIME_TEXT_SIZE];
         if (one->accepted != 0) {
             findings_add(findings, FINDING_OK,
-                "school %" PRIu64 ": case %u (%s, entry %" PRIu64 ") was accepted on %s", school,
+                "school %" PRIu64 ": alarm %u (%s, entry %" PRIu64 ") was accepted on %s", school,
                 one->number, witness_word_text(one->alarm.word), one->alarm.entry,
                 when(one->accepted, accepted));
         }

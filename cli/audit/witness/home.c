@@ -59,8 +59,8 @@ static int open_key(struct witness_home *home, const char *name, struct error *e
         (note_signer_parse(buffer_bytes(&text), &home->signer, NULL) != STATUS_OK ||
             key->type != NOTE_KEY_WITNESS)) {
         status = error_set(err, STATUS_CORRUPT,
-            "%s/" SIGNING_KEY " is damaged. Bring it back from a copy. Or delete it, and let the "
-            "head record the new key",
+            "%s/" SIGNING_KEY " is damaged. Restore it from a copy. Or delete it, and let the head "
+            "record the new key",
             home->dir);
     }
     buffer_wipe(&text);
@@ -100,7 +100,7 @@ int witness_home_add_log_key(
         }
     }
     if (keys->count == NOTE_KEYS_MAX) {
-        return error_set(err, STATUS_FULL, "%s/" LOG_KEYS " has %d keys, and takes no more",
+        return error_set(err, STATUS_FULL, "%s/" LOG_KEYS " has %d keys, and cannot hold more",
             home->dir, NOTE_KEYS_MAX);
     }
     keys->keys[keys->count++] = *key;
@@ -138,7 +138,8 @@ int witness_home_open(struct witness_home *home, const char *dir, const char *na
     status = status != STATUS_OK ? status : owner_become(dir, err);
     status = status != STATUS_OK ? status : lock_take(&home->lock, dir, err);
     if (status == STATUS_LOCKED) {
-        return error_set(err, status, "another look is running in %s: try again after it", dir);
+        return error_set(
+            err, status, "another witness check is running in %s: try again after it", dir);
     }
     status = status != STATUS_OK ? status : witness_home_read_log_keys(dir, &home->log_keys, err);
     for (size_t i = 0; i < given.count && status == STATUS_OK; i++) {

@@ -90,7 +90,7 @@ static int ask(
         return STATUS_UNAVAILABLE;
     }
     if (response->n_recoveries > WITNESS_RECOVERIES_MAX) {
-        return error_set(err, STATUS_TOO_LARGE, "the node names more than %d recoveries",
+        return error_set(err, STATUS_TOO_LARGE, "the node reports more than %d recoveries",
             WITNESS_RECOVERIES_MAX);
     }
     for (size_t i = 0; i < response->n_recoveries; i++) {
@@ -133,7 +133,7 @@ static int learn_key(struct round *round, const char *text, struct error *err)
     checkpoint_key_name(tls_context_identity(round->session->tls)->cluster, name);
     if (note_key_parse(text_bytes(text), &key, NULL) != STATUS_OK || key.type != NOTE_KEY_LOG ||
         strcmp(key.name, name) != 0) {
-        return error_set(err, STATUS_INVALID, "the node names no log key of this cluster");
+        return error_set(err, STATUS_INVALID, "the node reports no log key of this cluster");
     }
     bool is_first = round->home->log_keys.count == 0;
     int status = witness_home_add_log_key(round->home, &key, err);
@@ -318,7 +318,7 @@ static void hand_in(struct round *round, struct bytes note)
         const Zhurnal__V1__PutStatementResponse *response =
             request.note != NULL ? call(round, &request.base, &err) : NULL;
         if (response == NULL) {
-            error_wrap(&err, err.status, "it has not taken what the witness has signed");
+            error_wrap(&err, err.status, "it has not accepted what the witness has signed");
             note_failure(round, round->at, &err);
         } else if (response->members > round->members) {
             round->members = response->members;
@@ -355,7 +355,7 @@ static void watch_school(struct round *round, bool has_nodes)
     }
     if (open != NULL && round->accept) {
         findings_add(round->findings, FINDING_CRITICAL,
-            "school %" PRIu64 ": --accept has ended nothing, because %s.", round->school,
+            "school %" PRIu64 ": --accept has not closed the alarm, because %s.", round->school,
             status == STATUS_OK ? "the history is not the one that was printed before"
                                 : "the school was not checked");
     }

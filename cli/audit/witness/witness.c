@@ -35,11 +35,12 @@ static void report(const struct pair *pair, uint64_t school, const struct witnes
     } else {
         findings_add(pair->findings, FINDING_CRITICAL,
             "school %" PRIu64 ": entry %" PRIu64 " is not the same for the two witnesses.\n%s\n"
-            "All entries before it agree. An auditor sees what stands there now by\n"
+            "All entries before it agree. An auditor sees the current entry with\n"
             "    zhurnalctl replay --school %" PRIu64 " --limit %" PRIu64 " | tail -n 1",
             school, found.entry,
             found.word == WITNESS_LOST
-                ? "Only one of them knows a recovery that would explain it. Let both look again."
+                ? "Only one of them knows a recovery that would explain it. Run both witnesses "
+                  "again."
                 : "The cluster has signed two histories, and no recovery explains that.",
             school, found.entry);
     }
@@ -95,7 +96,7 @@ static void witness_compare(
     for (size_t i = 0; i < wish->school_count; i++) {
         if (!compare_school(&pair, wish->schools[i])) {
             findings_add(findings, FINDING_UNKNOWN,
-                "school %" PRIu64 " is not compared: one of the witnesses has never looked at it",
+                "school %" PRIu64 " is not compared: one of the witnesses has never checked it",
                 wish->schools[i]);
         }
     }
@@ -194,7 +195,7 @@ static bool take_school(void *arg, const char *text)
 {
     (void)arg;
     if (wish.school_count == WITNESS_SCHOOLS_MAX) {
-        say("a witness looks at no more than %d schools", WITNESS_SCHOOLS_MAX);
+        say("a witness checks at most %d schools", WITNESS_SCHOOLS_MAX);
         return false;
     }
     return options_number(

@@ -262,8 +262,9 @@ static int read_first_page(struct cli_session *session, struct lists *lists, uin
         }
     }
     if (is_denied) {
-        say("the journal has no school %" PRIu64 " with a head. The founder records both: "
-            "'zhurnalctl import --found', or 'zhurnalctl school add'",
+        say("the journal has no school %" PRIu64
+            " with a head. Create both with the founder's certificate: 'zhurnalctl import "
+            "--found', or 'zhurnalctl school add'",
             request->school);
     }
     return is_denied ? EXIT_REFUSED : code;
@@ -377,7 +378,7 @@ static int take_markups(struct import *import)
     const bool is_taken =
         json_object_set_new(import->answers, "markups", json_string(compact)) == 0;
     if (!is_taken) {
-        say("%s is no file of saved markups, as --save-markup writes it", path);
+        say("%s is not a file of saved markups, as --save-markup writes it", path);
     }
     free(compact);
     buffer_deinit(&text);
@@ -686,7 +687,7 @@ static bool take_answer(void *arg, const char *text)
 {
     (void)arg;
     if (given.answer_count == ANSWERS_MAX) {
-        say("at most %d answers can be given: mend the file instead", (int)ANSWERS_MAX);
+        say("at most %d answers can be given: fix the file instead", (int)ANSWERS_MAX);
         return false;
     }
     answers[given.answer_count++] = text;
@@ -707,7 +708,7 @@ static int run(const struct context *context, int argc, char **argv)
     }
     if (given.undo && argc > 0 &&
         option_rows_number("undo", argv[0], 1, 0, &given.load, &err) != STATUS_OK) {
-        say("--undo takes the number of a load, which 'zhurnalctl import --loads' shows");
+        say("--undo takes the number of an import, which 'zhurnalctl import --loads' shows");
         return EXIT_WRONG_USE;
     }
     if (!given.undo && !given.lists_loads && argc == 0) {

@@ -108,7 +108,7 @@ static void say_with_choices(const json_t *note, const char *kind)
         }
         char line[LINE_SIZE];
         say("    --answer %s %s%s", shell_word(key, value, line), text_of(choice, "text"),
-            strcmp(value, answer) == 0 ? " (this holds)" : "");
+            strcmp(value, answer) == 0 ? " (current answer)" : "");
     }
     if (hidden > 0) {
         say("    -o json lists %zu more, whose names are not like this one", hidden);
@@ -146,7 +146,8 @@ static void say_offers(const json_t *preview)
     const json_t *offers = json_object_get(json_object_get(preview, "markup"), "offers");
     for (size_t i = 0; i < json_array_size(offers); i++) {
         const json_t *offer = json_array_get(offers, i);
-        say("the file looks like one with a saved markup (%s): --answer 'markup=%s' reads it so",
+        say("the file looks like one with a saved markup (%s): --answer 'markup=%s' applies that "
+            "markup",
             text_of(offer, "name"), text_of(offer, "key"));
     }
 }
@@ -175,7 +176,7 @@ void import_show_refusal(const json_t *preview, const char *path)
         say("%lld %s%s%s: nothing was recorded", faults, faults == 1 ? "fault" : "faults",
             path != NULL ? " in " : "", path != NULL ? path : "");
     } else {
-        say("questions are open: nothing was recorded. Mend the file, or answer each by --answer");
+        say("questions are open: nothing was recorded. Fix the file, or answer each by --answer");
     }
 }
 
