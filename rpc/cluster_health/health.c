@@ -95,7 +95,8 @@ static void judge_members(struct health *health, const struct health_node *nodes
         char other[NODE_NAME_SIZE];
         node_name(member->node, other);
         if (member->refills && health_find(nodes, count, member->node) == NULL) {
-            warning(health, "%s says that %s has lost data and gets it back", name, other);
+            warning(health, "%s reports that %s has lost data and is copying the log again", name,
+                other);
         }
         if (member->unreachable[0] != '\0') {
             problem(health, "%s cannot reach %s: %s", name, other, member->unreachable);
@@ -155,8 +156,8 @@ static void judge_epochs(struct health *health, const struct health_node *nodes,
         critical(health,
             "two clusters take writes: the one that was recovered, and %s with the old data. Stop "
             "%s: what is recorded there is missing in the journal. But if the recovered one is "
-            "only "
-            "a copy to look into, stop that one, and make it again by backup restore --look",
+            "only for reading old data, stop that one, and create it again with backup restore "
+            "--look",
             old, old);
     } else if (used > 0) {
         problem(health,
@@ -229,7 +230,7 @@ static bool cure_of(const struct health_node *node, const Zhurnal__V1__MemberSta
     if (silent) {
         (void)snprintf(cure, CURE_SIZE, "start %s", name);
     } else if (node != NULL && node->status->disk_full) {
-        (void)snprintf(cure, CURE_SIZE, "free the disk of %s", name);
+        (void)snprintf(cure, CURE_SIZE, "free disk space on %s", name);
     } else if (has_lost_data(node) || member->refills) {
         (void)snprintf(cure, CURE_SIZE, "wait until %s has its data back", name);
     } else {
@@ -325,7 +326,7 @@ static void judge_leader(
         group->committed_index > leading->last_index) {
         critical(health,
             "%s leads, but lacks entries that %s has: %" PRIu64 " of %" PRIu64
-            ". Keep the data of %s: it may be the only whole journal",
+            ". Keep the data of %s: it may be the only complete journal",
             leader, name, leading->committed_index, group->committed_index, name);
     }
 }
@@ -363,8 +364,9 @@ static void compare_backups(
     char name[NODE_NAME_SIZE];
     if (strict->backup_encrypted && status->backup_clear) {
         warning(health,
-            "%s saves the whole journal unencrypted, and other nodes encrypt it: copy recipient "
-            "under [backup] of their configuration, restart it, and delete its old backups",
+            "%s saves the whole journal unencrypted, and other nodes encrypt it: copy the "
+            "recipient line under [backup] from their configuration, restart it, and delete its "
+            "old backups",
             node_name(status->node, name));
     }
 }

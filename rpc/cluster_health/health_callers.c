@@ -459,7 +459,7 @@ static void judge_end(
     char name[WHO_SIZE];
     const char *advice = is_judged_by_use(caller) || caller->ends_ms <= view->now_ms
         ? NULL
-        : "the district's directory calls with it. Run zhurnalctl cert renew there";
+        : "zhurnalctl uses it in the district's directory. Run zhurnalctl cert renew there";
     if (is_witness(caller->principal)) {
         advice = "give it a new one by zhurnalctl cert issue. If it is gone for good: zhurnalctl "
                  "cert revoke";
@@ -512,8 +512,8 @@ void health_notice_people(struct health_notice *notice, const struct health_view
             !district_is_own_name(seen.caller->principal->name);
         if (is_person && join(view, &seen) && ends_soon(view, &seen)) {
             health_notice_list(notice,
-                "these certificates are in use and end soon, or have ended. Issue new ones by "
-                "zhurnalctl cert issue:",
+                "these certificates are in use and expire soon, or have expired. Issue new ones "
+                "with zhurnalctl cert issue:",
                 "%s on %.10s", who(view, seen.caller, name),
                 time_text(seen.caller->ends_ms, TIME_AS_MINUTE_UTC, date));
         }

@@ -135,8 +135,8 @@ void health_judge_copies(struct health *health, const struct health_view *view)
             char whose[2 * IDENTITY_NAME_SIZE];
             (void)snprintf(whose, sizeof whose, "the copy %.63s", copy->name);
             health_judge_end(health, whose, copy->certificate->ends_ms,
-                "give its machine one of another name by zhurnalctl copy add, and retire this "
-                "name");
+                "give its machine a certificate under another name with zhurnalctl copy add, and "
+                "retire this name");
         }
     }
 }
@@ -162,8 +162,8 @@ void health_notice_left_in_copies(struct health_notice *notice, const struct hea
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < copies.count; i++) {
         if (copies.at[i].report != NULL && copies.at[i].report->left[0] != '\0') {
-            health_notice_list(
-                notice, "in the copy", "%s, %s", copies.at[i].name, copies.at[i].report->left);
+            health_notice_list(notice, "in the off-site copy", "%s, %s", copies.at[i].name,
+                copies.at[i].report->left);
         }
     }
 }

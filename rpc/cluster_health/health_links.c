@@ -151,7 +151,7 @@ void health_notice_unknown_prefer(struct health_notice *notice, const struct hea
         if (status != NULL && status->prefer != 0 && !is_any_member(view, status->prefer)) {
             (void)snprintf(notice->text, sizeof notice->text,
                 "%s prefers %" PRIx64
-                ", which is no member, so any voter leads. Run zhurnalctl set "
+                ", which is not a member, so any voter may become the leader. Run zhurnalctl set "
                 "prefer with an id of zhurnalctl member list",
                 node_name(status->node, name), status->prefer);
             return;
@@ -174,8 +174,8 @@ void health_notice_mixed_prefer(struct health_notice *notice, const struct healt
         const node_status *status = status_of(view, i);
         if (status != NULL) {
             health_notice_list(notice,
-                "the nodes do not agree on prefer, so the lead may not be handed over. Give all "
-                "the same setting:",
+                "the nodes do not agree on the setting prefer, so the preferred node may not "
+                "become the leader. Give all the same setting:",
                 "%s has %s", node_name(status->node, name),
                 status->prefer != 0 ? node_name(status->prefer, preferred) : "none");
         }

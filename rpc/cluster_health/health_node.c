@@ -38,7 +38,8 @@ void health_judge_silent(struct health *health, const struct health_node *node, 
         return;
     }
     problem(health, "%s does not answer: %s%s", node->endpoint, why,
-        is_stranger ? ". No member has this address: name those of zhurnalctl member list" : "");
+        is_stranger ? ". No member has this address: use the addresses from zhurnalctl member list"
+                    : "");
 }
 
 bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms)
@@ -94,7 +95,7 @@ static void judge_backup(
         if (left->reason == ZHURNAL__V1__LEFT_REASON__LEFT_REASON_DAMAGED) {
             warning(health,
                 "%s has a damaged chain of backups, up to %s: check its disk, and delete that "
-                "chain when a newer one is whole",
+                "chain when a newer one is intact",
                 name, left->name);
             break;
         }
@@ -146,10 +147,11 @@ void health_judge_machine(
     struct health *health, const char *name, const node_status *status, int64_t now_ms)
 {
     if (status->disk_full) {
-        critical(health, "%s has no room for its log or its views: it takes no writes", name);
+        critical(health, "%s has no room for its log or its views: it accepts no writes", name);
     } else if (status->disk_size_bytes != 0 && status->disk_left_bytes < DISK_LEFT_MIN) {
         problem(health,
-            "%s has only %" PRIu64 " MiB of its disk left: free some before it takes no writes",
+            "%s has only %" PRIu64
+            " MiB of its disk left: free some space, or it will stop accepting writes",
             name, status->disk_left_bytes >> 20);
     }
     if (status->slowest_flush_ms > SLOW_FLUSH_MS) {
@@ -183,8 +185,8 @@ static void judge_log(struct health *health, const char *name, const group_statu
     } else if (group->damaged_index != 0) {
         problem(health,
             "%s has a damaged log at index %" PRIu64
-            ", and can make no backups: put the record back "
-            "from an older one, with zhurnalctl backup mend",
+            ", and can make no backups: repair the record from an older backup, with zhurnalctl "
+            "backup mend",
             name, group->damaged_index);
     }
     if (group->differs_index != 0) {
@@ -198,7 +200,8 @@ static void judge_log(struct health *health, const char *name, const group_statu
     }
     if (group->mended_records > 0) {
         warning(health,
-            "the disk of %s has damaged %" PRIu64 " records, which were copied again: replace it",
+            "the disk of %s has damaged %" PRIu64
+            " records, which were copied again: replace the disk",
             name, group->mended_records);
     }
 }
@@ -217,7 +220,7 @@ void health_judge_progress(
     } else if (group->pulling_to_index > 0) {
         problem(health, "%s is catching up to index %" PRIu64, name, group->pulling_to_index);
     } else if (group->rebuilding) {
-        problem(health, "%s rebuilds its views: until then it answers no reads", name);
+        problem(health, "%s rebuilds its views: it answers no reads until that is done", name);
     } else if (group->applied_index < committed) {
         problem(health, "%s is behind: it has applied index %" PRIu64 " of %" PRIu64, name,
             group->applied_index, committed);
@@ -246,8 +249,8 @@ static void judge_member_clocks(struct health *health, const group_status *group
         char off[DURATION_SIZE];
         if (is_off(member) && agrees_with_us(group, member, now_ms)) {
             problem(health,
-                "the clock of %s is right by this machine, and the others are %s %s: find out who "
-                "is right before you set one",
+                "the clock of %s is right by this machine, and the others are %s %s: find out "
+                "which clock is right before you set one",
                 node_name(member->node, name), duration_text(-member->clock_ahead_ms, off),
                 member->clock_ahead_ms > 0 ? "behind" : "ahead");
         } else if (is_off(member)) {
@@ -288,12 +291,12 @@ static void judge_agreement(struct health *health, const group_status *group, in
     judge_member_clocks(health, group, now_ms);
     if (group->clock_untrusted && group->n_members == 1) {
         problem(health,
-            "the clock has jumped, and entries are marked: time goes on from %s. The node "
-            "believes the clock after ten minutes",
+            "the clock has jumped, and entries are marked: time is counted from %s. The node "
+            "trusts the clock after ten minutes",
             time_text(group->clock_agreed_ms, TIME_AS_MINUTE_UTC, date));
     } else if (group->clock_untrusted) {
         problem(health,
-            "no majority of the clocks agrees, and entries are marked: time goes on from %s",
+            "no majority of the clocks agrees, and entries are marked: time is counted from %s",
             time_text(group->clock_agreed_ms, TIME_AS_MINUTE_UTC, date));
     }
 }

@@ -86,7 +86,7 @@ static void low_level(struct health_notice *notice, const struct health_view *vi
     }
     if (level > 0 && level < known && health_all_members_answer(nodes, count)) {
         add(notice,
-            "the cluster judges by feature level %" PRIu32 ", and all nodes know level %" PRIu32
+            "the cluster uses feature level %" PRIu32 ", and all nodes support level %" PRIu32
             ". To see what is new, and how to use it: zhurnalctl level",
             level, known);
     }
@@ -140,9 +140,9 @@ static void no_recipient(struct health_notice *notice, const struct health_view 
         const node_status *status = view->nodes[i].status;
         if (group_of(&view->nodes[i]) != NULL && status->backup_clear) {
             health_notice_list(notice,
-                "backups are saved in clear, so whoever gets one can read all names and marks. "
-                "Make a key by zhurnalctl backup key, and name it by backup recipient. The nodes "
-                "are:",
+                "backups are saved unencrypted, so whoever gets one can read all names and marks. "
+                "Create a key with zhurnalctl backup key, and set it with backup recipient. The "
+                "nodes are:",
                 "%s", node_name(status->node, name));
         }
     }
@@ -155,7 +155,7 @@ static void left_backups(struct health_notice *notice, const struct health_view 
         [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_UNREADABLE] = "cannot be read",
         [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_BY_HAND] = "saved by hand",
         [ZHURNAL__V1__LEFT_REASON__LEFT_REASON_FORMER_KEY] =
-            "unusable without the backup.key of the former authority"};
+            "unusable without the backup.key of the former CA"};
     for (unsigned i = 0; i < view->count; i++) {
         char name[NODE_NAME_SIZE];
         const node_status *status = view->nodes[i].status;
@@ -179,8 +179,8 @@ static void clear_disk(struct health_notice *notice, const struct health_view *v
         const node_status *status = view->nodes[i].status;
         if (group_of(&view->nodes[i]) != NULL && status->disk_clear[0] != '\0') {
             health_notice_list(notice,
-                "a stolen disk may show all names and marks. These nodes cannot see that the disk "
-                "of their data is encrypted:",
+                "a stolen disk may show all names and marks. These nodes cannot confirm that their "
+                "data disk is encrypted:",
                 "%s (%s)", node_name(status->node, name), status->disk_clear);
         }
     }
@@ -194,7 +194,7 @@ static void unrecorded_reads(struct health_notice *notice, const struct health_v
         const node_status *status = view->nodes[i].status;
         if (group_of(&view->nodes[i]) != NULL &&
             (status->reads_lost > 0 || status->reads_failure[0] != '\0')) {
-            health_notice_list(notice, "the record of reads is not complete on",
+            health_notice_list(notice, "the access log is not complete on",
                 "%s (%" PRIu64 " lost since its start)", node_name(status->node, name),
                 status->reads_lost);
             failure = status->reads_failure[0] != '\0' ? status->reads_failure : failure;

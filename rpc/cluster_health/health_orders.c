@@ -166,8 +166,8 @@ void health_notice_unknown_refusals(struct health_notice *notice, const struct h
         for (size_t j = 0; orders != NULL && j < orders->n_refuses_unknown; j++) {
             if (!is_known_anywhere(view, orders->refuses_unknown[j])) {
                 list_caller(notice,
-                    "refuse in the configuration matches no certificate that the nodes know. The "
-                    "case of letters counts: compare with zhurnalctl cert list:",
+                    "refuse in the configuration matches no certificate that the nodes know. Names "
+                    "are case-sensitive: compare with zhurnalctl cert list:",
                     orders->refuses_unknown[j]);
             }
         }
@@ -195,7 +195,7 @@ void health_notice_ignored(struct health_notice *notice, const struct health_vie
         const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
         for (size_t j = 0; orders != NULL && j < orders->n_ignored; j++) {
             list_caller(notice,
-                "revocations from an epoch that this cluster never had, as of a rehearsal, are "
+                "revocations from an epoch that this cluster never had, such as a rehearsal's, are "
                 "ignored while these machines are members. If one is stolen, replace it:",
                 orders->ignored[j]);
         }
@@ -223,11 +223,11 @@ void health_notice_recipients(struct health_notice *notice, const struct health_
         const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
         if (orders != NULL && status->backup_recipient.len >= SHOWN) {
             health_notice_list(notice,
-                "backups are not encrypted for one key. recipient in a configuration wins over "
-                "zhurnalctl backup recipient:",
-                "%s uses %s… of %s", node_name(status->node, name),
+                "backups are not all encrypted for the same key. recipient in a configuration file "
+                "overrides zhurnalctl backup recipient:",
+                "%s uses %s… from %s", node_name(status->node, name),
                 hex_encode(status->backup_recipient.data, SHOWN, key),
-                is_same_bytes(orders->recipient, status->backup_recipient) ? "the orders"
+                is_same_bytes(orders->recipient, status->backup_recipient) ? "the signed settings"
                                                                            : "its configuration");
         }
     }
@@ -257,8 +257,8 @@ void health_notice_unrecorded(struct health_notice *notice, const struct health_
         if (orders != NULL && orders->unrecorded > 0 && !group->rebuilding &&
             group->pulling_to_index == 0 && group->level < ORDERS_LEVEL) {
             (void)snprintf(notice->text, sizeof notice->text,
-                "revocations and the recipient hold, but backups keep them only from feature level "
-                "%d on: zhurnalctl level raise",
+                "revocations and the backup recipient are in effect, but backups keep them only "
+                "from feature level %d on: zhurnalctl level raise",
                 ORDERS_LEVEL);
         }
     }
@@ -271,9 +271,8 @@ void health_notice_removed(struct health_notice *notice, const struct health_vie
         for (size_t j = 0; orders != NULL && j < orders->n_removed; j++) {
             if (orders->removed[j]->principal != NULL && !is_long(orders->removed[j])) {
                 list_caller(notice,
-                    "portals and zhurnalctl still trust the certificates of removed nodes. End "
-                    "them "
-                    "by zhurnalctl cert revoke node:",
+                    "portals and zhurnalctl still trust the certificates of removed nodes. Revoke "
+                    "them with zhurnalctl cert revoke node:",
                     orders->removed[j]->principal->name);
             }
         }

@@ -39,7 +39,7 @@ static void list_overridden(struct health_notice *notice, const struct health_vi
     for (enum setting_id id = 0; configured != NULL && id < SETTING_COUNT; id++) {
         if (settings_overridden(configured->keys, id) && is_set(view, id)) {
             health_notice_list(notice,
-                "these files win over the cluster's settings. Remove the keys, and restart the "
+                "these files override the cluster's settings. Remove the keys, and restart the "
                 "program:",
                 "%s of %s has %s", id == SETTING_MAIL ? "portal.conf" : "zhurnald.conf", name,
                 id == SETTING_MAIL ? "[notices]" : settings[id].key);
@@ -64,7 +64,7 @@ void health_notice_overridden(struct health_notice *notice, const struct health_
 void health_notice_pending(struct health_notice *notice, const struct health_view *view)
 {
     static const char HEAD[] =
-        "the cluster's settings do not hold everywhere yet. One after another:";
+        "the cluster's settings are not in effect everywhere yet. Do these steps one at a time:";
     char name[NODE_NAME_SIZE];
     bool is_for_nodes = false;
     bool all_know = true;
@@ -113,7 +113,7 @@ void health_notice_no_alerts(struct health_notice *notice, const struct health_v
         return;
     }
     health_notice_list(notice, "nobody gets an e-mail when check finds a fault:", "%s",
-        has_address ? "no portal for all schools says that it can send one. It needs a mail "
-                      "server: zhurnalctl set mail --from FILE. If it has one, read its log"
+        has_address ? "no portal that serves all schools reports that it can send one. It needs a "
+                      "mail server: zhurnalctl set mail --from FILE. If it has one, read its log"
                     : "zhurnalctl set admin ADDRESS");
 }

@@ -233,7 +233,7 @@ static void judge_schools(
     }
     if (out.count > 0) {
         critical(health,
-            "%s %s no working address: zhurnalctl portal list shows why. Mend a portal, or add "
+            "%s %s no working address: zhurnalctl portal list shows why. Repair a portal, or add "
             "one by zhurnalctl portal add. If none is wanted: zhurnalctl portal remove NAME "
             "--anyway",
             out.text, out.count > 1 ? "have" : "has");
