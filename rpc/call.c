@@ -71,7 +71,7 @@ const char *call_lacks_room(const struct rpc_call *call, size_t size)
     bool first = vital || member || is_operator(identity);
     return first || server->held + size <= most
         ? NULL
-        : "this node holds too much for others: try again in a while";
+        : "other calls use too much of this node's memory: try again in a while";
 }
 
 void call_count(struct rpc_call *call)

@@ -180,7 +180,8 @@ static bool is_within_limits(struct rpc_call *call, const ProtobufCMessage *mess
     if (!identity_is_limited(rpc_call_identity(call))) {
         return true;
     }
-    error_set(err, STATUS_DENIED, "this server takes no limited certificate: use another one");
+    error_set(
+        err, STATUS_DENIED, "this server does not accept limited certificates: use another one");
     return options->check_limits != NULL &&
         options->check_limits(options->context, call, message, encoded, err) == STATUS_OK;
 }
@@ -201,8 +202,8 @@ void call_on_headers_end(void *user, bool complete)
     if (is_closed_to_caller(call)) {
         refuse(call, GRPC_PERMISSION_DENIED,
             identity_is_copy(rpc_call_identity(call))
-                ? "the certificate of a copy fetches encrypted backups and nothing else: use "
-                  "another one"
+                ? "the certificate of an off-site copy fetches encrypted backups and nothing else: "
+                  "use another one"
                 : "the certificate of a witness reads proofs and nothing else: use another one");
     } else if (!is_within_limits(call, NULL, NULL, &err)) {
         rpc_call_fail(call, &err);
@@ -259,7 +260,8 @@ static bool unpack(struct rpc_call *call, struct bytes *encoded)
     if (status == STATUS_TOO_LARGE) {
         refuse_frame(call, status);
     } else if (status == STATUS_MALFORMED) {
-        refuse(call, GRPC_INVALID_ARGUMENT, "the message cannot be unpacked: it is not whole gzip");
+        refuse(call, GRPC_INVALID_ARGUMENT,
+            "the message cannot be unpacked: its gzip data is damaged or incomplete");
     } else {
         refuse(call, GRPC_RESOURCE_EXHAUSTED, why);
     }

@@ -154,7 +154,7 @@ static void on_looked_up(uv_getaddrinfo_t *lookup, int status, struct addrinfo *
         part(channel);
     } else if (status != 0) {
         attempt_failed(channel,
-            status == UV_ECANCELED ? "its name is not looked up in time" : uv_strerror(status));
+            status == UV_ECANCELED ? "the lookup of its name timed out" : uv_strerror(status));
     } else {
         try_next(channel, "the name has no address");
     }

@@ -107,12 +107,12 @@ static void on_watch(struct rpc_call *call, const ProtobufCMessage *message, str
     size_t size = strlen(request->service);
     if (size >= HEALTH_SERVICE_NAME_SIZE) {
         rpc_call_finish(
-            call, GRPC_INVALID_ARGUMENT, "no service has a name so long", bytes_of(NULL, 0));
+            call, GRPC_INVALID_ARGUMENT, "the service name is too long", bytes_of(NULL, 0));
         return;
     }
     struct watcher *watcher = free_watcher(health, rpc_call_caller(call));
     if (watcher == NULL) {
-        rpc_call_finish(call, GRPC_RESOURCE_EXHAUSTED, "too many are watching already: use Check",
+        rpc_call_finish(call, GRPC_RESOURCE_EXHAUSTED, "too many Watch calls are open: use Check",
             bytes_of(NULL, 0));
         return;
     }

@@ -122,7 +122,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
             "the request asks for nothing: set one field of message_request");
     } else {
         send_error(call, response, GRPC_NOT_FOUND,
-            "the contract has nothing of this name: ask for the list of services");
+            "the API has nothing with this name: ask for the list of services");
     }
 }
 

@@ -387,8 +387,7 @@ static void on_closed(void *user, uint32_t error)
                      : "the connection was lost; the outcome is unknown",
             not_sent);
     } else {
-        stream_end(
-            stream, metadata_code_of_http2(error), "the server broke the call off", not_sent);
+        stream_end(stream, metadata_code_of_http2(error), "the server aborted the call", not_sent);
     }
 }
 

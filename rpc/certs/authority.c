@@ -88,7 +88,7 @@ static int parse(struct authority *authority, struct error *err)
     }
     struct bytes der = bytes_of(crt->raw.p, crt->raw.len);
     if (identity_authority_from_der(der, authority->cluster, err) != STATUS_OK) {
-        return error_wrap(err, STATUS_INVALID, "the authority");
+        return error_wrap(err, STATUS_INVALID, "the CA");
     }
     if (!mbed_is_pair(&crt->pk, &authority->key)) {
         return error_set(err, STATUS_INVALID, "ca.key is not the key of ca.pem");
@@ -142,7 +142,7 @@ int authority_create(struct authority **authority, const uint8_t cluster[UUID_SI
     *authority = NULL;
     struct authority *made = authority_new();
     if (made == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "authority: out of memory");
+        return error_set(err, STATUS_NO_MEMORY, "CA: out of memory");
     }
     int status = write_new(&made->pem, cluster, now_s, err);
     if (status == STATUS_OK) {
@@ -203,7 +203,7 @@ int authority_load(struct authority **authority, const char *dir, struct error *
     }
     struct authority *made = authority_new();
     if (made == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "authority: out of memory");
+        return error_set(err, STATUS_NO_MEMORY, "CA: out of memory");
     }
     status = pem_file_read(certificate, &made->pem.certificate, err);
     if (status == STATUS_OK) {
@@ -239,10 +239,10 @@ int authority_adopt(struct authority *authority, struct bytes pem, struct error 
     int status = mbed_parse_certificates(&crt, pem, err);
     if (status == STATUS_OK &&
         (crt.next != NULL || !mbed_is_one_of(&crt, &authority->certificate))) {
-        status = error_set(err, STATUS_INVALID, "the certificate is another authority's");
+        status = error_set(err, STATUS_INVALID, "the certificate belongs to another CA");
     }
     if (status == STATUS_OK && buffer_append(&copy, pem.data, pem.size) != STATUS_OK) {
-        status = error_set(err, STATUS_NO_MEMORY, "authority: out of memory");
+        status = error_set(err, STATUS_NO_MEMORY, "CA: out of memory");
     }
     if (status != STATUS_OK) {
         mbedtls_x509_crt_free(&crt);
@@ -281,11 +281,11 @@ int authority_sign(const struct authority *authority, const uint8_t hash[SHA256_
         key, MBEDTLS_MD_SHA256, hash, SHA256_SIZE, signature, &size, mbed_random, NULL);
 #endif
     if (code != 0) {
-        return mbed_error(err, STATUS_INTERNAL, code, "the authority cannot sign");
+        return mbed_error(err, STATUS_INTERNAL, code, "the CA cannot sign");
     }
     return buffer_append(out, signature, size) == STATUS_OK
         ? STATUS_OK
-        : error_set(err, STATUS_NO_MEMORY, "authority: out of memory");
+        : error_set(err, STATUS_NO_MEMORY, "CA: out of memory");
 }
 
 /* ---- issuing ---- */
@@ -300,7 +300,7 @@ static int set_identity(struct identity *identity, const struct authority *autho
     }
     if (request->kind == IDENTITY_NODE) {
         if (request->node == 0) {
-            return error_set(err, STATUS_INVALID, "a node's id is not 0");
+            return error_set(err, STATUS_INVALID, "a node's id must not be 0");
         }
         identity->node = request->node;
         (void)hex_id(request->node, identity->name);
@@ -337,8 +337,8 @@ static int add_host(struct certificate_names *names, const char *host, struct er
     } else if (is_host_name(host)) {
         certificate_names_add_text(names, CERTIFICATE_DNS, host);
     } else {
-        return error_set(err, STATUS_INVALID,
-            "\"%.64s\" is no host name or address that a node may be dialled by", host);
+        return error_set(
+            err, STATUS_INVALID, "\"%.64s\" is not a valid host name or address for a node", host);
     }
     return STATUS_OK;
 }
@@ -416,7 +416,7 @@ static int set_validity(struct certificate_draft *draft, const struct authority 
     int64_t to = mbed_seconds(&authority->certificate.valid_to);
     if (now_s < from || now_s >= to) {
         return error_set(
-            err, STATUS_PRECONDITION, "the authority itself has expired, or the clock is wrong");
+            err, STATUS_PRECONDITION, "the CA itself has expired, or the clock is wrong");
     }
     int64_t wanted = now_s + (int64_t)(days == 0 ? CERTIFICATE_DAYS : days) * S_IN_DAY;
     draft->not_before_s = now_s - CERTIFICATE_EARLY_S;

@@ -119,7 +119,8 @@ static int read_names(struct identity *identity, const mbedtls_x509_crt *crt, st
 static int read_identity(struct identity *identity, const mbedtls_x509_crt *crt, struct error *err)
 {
     if (crt->MBEDTLS_PRIVATE(ca_istrue) != 0) {
-        return error_set(err, STATUS_UNAUTHENTICATED, "an authority's certificate names nobody");
+        return error_set(
+            err, STATUS_UNAUTHENTICATED, "a CA certificate does not identify a node or a client");
     }
     int status = read_names(identity, crt, err);
     if (status != STATUS_OK) {
@@ -127,7 +128,7 @@ static int read_identity(struct identity *identity, const mbedtls_x509_crt *crt,
     }
     if (identity->kind == 0) {
         return error_set(
-            err, STATUS_UNAUTHENTICATED, "the certificate names nobody (no zhurnal:// URI)");
+            err, STATUS_UNAUTHENTICATED, "the certificate has no identity (no zhurnal:// URI)");
     }
     if (!identity_kind_has_schools(identity->kind) && identity->school_count > 0) {
         return error_set(err, STATUS_UNAUTHENTICATED,
@@ -153,7 +154,7 @@ static int parse(mbedtls_x509_crt *crt, struct bytes der, struct error *err)
         return mbed_error(err, STATUS_UNAUTHENTICATED, code, "the certificate does not parse");
     }
     if (crt->raw.len != der.size) {
-        return error_set(err, STATUS_UNAUTHENTICATED, "something stands behind the certificate");
+        return error_set(err, STATUS_UNAUTHENTICATED, "there is extra data after the certificate");
     }
     return STATUS_OK;
 }
@@ -197,7 +198,7 @@ int identity_authority_from_der(struct bytes der, uint8_t cluster[UUID_SIZE], st
     if (status == STATUS_OK &&
         (crt.MBEDTLS_PRIVATE(ca_istrue) == 0 || !find_authority(&crt, cluster))) {
         status = error_set(err, STATUS_UNAUTHENTICATED,
-            "the certificate is no cluster's authority (no zhurnal://<cluster>/authority)");
+            "the certificate is not the CA of a cluster (no zhurnal://<cluster>/authority)");
     }
     mbedtls_x509_crt_free(&crt);
     return status;

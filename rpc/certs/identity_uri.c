@@ -139,8 +139,8 @@ static int add_limit(
     }
     if (size == 0 || size >= IDENTITY_LIST_SIZE || strspn(list, LIST_CHARACTERS) != size ||
         list[0] == ',' || list[size - 1] == ',' || strstr(list, ",,") != NULL) {
-        return error_set(err, STATUS_UNAUTHENTICATED, "the certificate's %s are no list of words",
-            identity_limit_text(limit));
+        return error_set(err, STATUS_UNAUTHENTICATED,
+            "the certificate's %s are not a list of words", identity_limit_text(limit));
     }
     memcpy(identity->limits.lists[limit], list, size + 1);
     return STATUS_OK;
@@ -153,7 +153,7 @@ static int add_path(struct identity *identity, const char *path, struct error *e
     char word[WORD_SIZE] = "";
     size_t size = strcspn(path, "/");
     if (size >= WORD_SIZE || path[size] != '/') {
-        return error_set(err, STATUS_UNAUTHENTICATED, "the certificate's URI names nobody");
+        return error_set(err, STATUS_UNAUTHENTICATED, "the certificate's URI has no identity");
     }
     memcpy(word, path, size);
     const char *name = path + size + 1;
@@ -170,7 +170,7 @@ static int add_path(struct identity *identity, const char *path, struct error *e
             return add_limit(identity, limit, name, err);
         }
     }
-    return error_set(err, STATUS_UNAUTHENTICATED, "the certificate names no kind that we know");
+    return error_set(err, STATUS_UNAUTHENTICATED, "the certificate is of an unknown kind");
 }
 
 static bool copy_text(struct bytes bytes, char *out, size_t size)

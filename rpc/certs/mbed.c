@@ -77,7 +77,7 @@ int mbed_parse_der(mbedtls_x509_crt *crt, struct bytes der, struct error *err)
     }
     return crt->raw.len == der.size
         ? STATUS_OK
-        : error_set(err, STATUS_INVALID, "something stands behind the certificate");
+        : error_set(err, STATUS_INVALID, "there is extra data after the certificate");
 }
 
 static bool is_same(const mbedtls_x509_buf *a, const mbedtls_x509_buf *b)

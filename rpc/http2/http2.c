@@ -142,7 +142,7 @@ static void tick_keepalive(struct http2_connection *c)
     uint64_t now = now_ms(c);
     follow_ping(c);
     if (c->pinged && now - c->pinged_ms >= c->options.keepalive_timeout_ms) {
-        http2_end(c, "the peer gives no sign of life");
+        http2_end(c, "the peer has stopped responding");
     } else if (!c->pinged && now - c->heard_ms >= c->options.keepalive_ms) {
         c->pinged = true;
         c->pinged_ms = now;

@@ -26,7 +26,7 @@ static void run(struct http2_connection *c)
     if (uv_thread_create(&c->shake.thread, on_thread, c) == 0) {
         c->off_loop = true;
     } else {
-        http2_doom(c, "the system gives no thread for the handshake");
+        http2_doom(c, "cannot start a thread for the handshake");
     }
 }
 

@@ -337,7 +337,7 @@ static void take(struct http2_connection *c, ssize_t size, const uv_buf_t *buffe
         http2_session_feed(c, received);
     }
     if (c->state == HTTP2_OPEN && is_unread(c)) {
-        http2_doom(c, "the peer makes us answer and does not read");
+        http2_doom(c, "the peer keeps sending, but does not read our replies");
     }
 }
 

@@ -117,7 +117,7 @@ int http2_stream_open(struct http2_stream *stream, struct http2_connection *conn
     int32_t id =
         nghttp2_submit_request(connection->session, NULL, headers, count, &provider, stream);
     if (id == NGHTTP2_ERR_STREAM_ID_NOT_AVAILABLE) {
-        http2_doom(connection, "all the numbers that a connection has for calls are used up");
+        http2_doom(connection, "the connection has used up its HTTP/2 stream ids");
     }
     if (id < 0) {
         return STATUS_UNAVAILABLE;

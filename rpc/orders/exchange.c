@@ -109,18 +109,20 @@ int order_exchange_take(struct order_exchange *exchange,
     exchange->again = false;
     if (response->n_orders > ORDER_EXCHANGE_BATCH ||
         !are_sorted_ids(response->ids, response->n_ids) || ++exchange->calls > CALLS_MAX) {
-        return error_set(err, STATUS_MALFORMED, "the node does not keep to the exchange of orders");
+        return error_set(err, STATUS_MALFORMED,
+            "the node does not follow the protocol for exchanging signed settings");
     }
     if (!exchange->keeps_lineage &&
         orders_hear_lineage(exchange->orders, response->lineage) != STATUS_OK) {
-        return error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
+        return error_set(err, STATUS_NO_MEMORY, "signed settings: out of memory");
     }
     int status = add_all(exchange->orders, response->orders, response->n_orders, err);
     if (status != STATUS_OK) {
         return status;
     }
     if (!got_all_wanted(exchange)) {
-        return error_set(err, STATUS_MALFORMED, "the node does not send the orders that it lists");
+        return error_set(
+            err, STATUS_MALFORMED, "the node does not send the signed settings that it lists");
     }
     exchange->request.n_orders = exchange->request.n_wanted = 0;
     exchange->request.with_limited = response->with_limited;
@@ -147,7 +149,8 @@ int order_exchange_answer(struct orders *orders, const Zhurnal__V1__ExchangeOrde
     zhurnal__v1__exchange_orders_response__init(response);
     if (request->n_orders > ORDER_EXCHANGE_BATCH || request->n_wanted > ORDER_EXCHANGE_BATCH) {
         return error_set(err, STATUS_INVALID,
-            "one call gives and wants at most %d orders: send the rest in further calls",
+            "one call may send and request at most %d signed settings: send the rest in further "
+            "calls",
             ORDER_EXCHANGE_BATCH);
     }
     int status = add_all(orders, request->orders, request->n_orders, err);
@@ -159,7 +162,7 @@ int order_exchange_answer(struct orders *orders, const Zhurnal__V1__ExchangeOrde
     response->ids = arena_alloc(arena, (count + 1) * sizeof *response->ids);
     response->orders = arena_alloc(arena, ORDER_EXCHANGE_BATCH * sizeof(Zhurnal__V1__Order *));
     if (digest == NULL || response->ids == NULL || response->orders == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
+        return error_set(err, STATUS_NO_MEMORY, "signed settings: out of memory");
     }
     response->with_limited = request->with_limited;
     orders_digest(orders, request->with_limited, digest);

@@ -17,7 +17,7 @@ struct order_verifier {
 
 static int no_memory(struct error *err)
 {
-    return error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
+    return error_set(err, STATUS_NO_MEMORY, "signed settings: out of memory");
 }
 
 static struct bytes bytes_of_field(ProtobufCBinaryData field)
@@ -42,7 +42,8 @@ static int read_certificate(struct order *order, struct error *err)
 {
     int status = certificate_parse_der(order_der(order), &order->certificate, err);
     if (status != STATUS_OK) {
-        return status == STATUS_NO_MEMORY ? status : error_wrap(err, STATUS_INVALID, "an order");
+        return status == STATUS_NO_MEMORY ? status
+                                          : error_wrap(err, STATUS_INVALID, "a signed setting");
     }
     order->kind = order->certificate.authority ? ORDER_AUTHORITY : ORDER_CERTIFICATE;
     memcpy(order->id, order->certificate.signed_sha256, ORDER_ID_SIZE);
@@ -95,8 +96,8 @@ static int read_fields(struct order *order, const Zhurnal__V1__OrderStatement *s
     struct identity *identity = &order->certificate.identity;
     const Zhurnal__V1__EpochRevocation *in_epoch = statement->revoked_in_epoch;
     if (statement->cluster.len != UUID_SIZE || strlen(statement->why) > ORDER_WHY_MAX) {
-        return error_set(
-            err, STATUS_INVALID, "an order names no cluster, or its reason is too long");
+        return error_set(err, STATUS_INVALID,
+            "a signed setting specifies no cluster, or its reason is too long");
     }
     order->number = statement->number;
     memcpy(order->why, statement->why, strlen(statement->why) + 1);
@@ -139,7 +140,7 @@ static int read_statement(struct order *order, uint8_t *room, struct error *err)
         guard_decode(&zhurnal__v1__order_statement__descriptor, encoded, &arena, err);
     int status = statement != NULL         ? read_fields(order, (const void *)statement, room, err)
         : arena.status == STATUS_NO_MEMORY ? no_memory(err)
-                                           : error_wrap(err, STATUS_INVALID, "an order");
+                                           : error_wrap(err, STATUS_INVALID, "a signed setting");
     arena_reset(&arena);
     order_statement_id(encoded, order->id);
     return status;
@@ -160,7 +161,7 @@ int order_parse(struct order **order, const Zhurnal__V1__Order *message, struct 
     *order = NULL;
     if (!has_form(message)) {
         return error_set(err, STATUS_INVALID,
-            "an order is either a certificate, or a statement with its signature");
+            "a signed setting is either a certificate, or a statement with its signature");
     }
     size_t size = message->certificate.len + message->statement.len + message->signature.len;
     struct order *made = calloc(1, sizeof *made + size + message->statement.len);
@@ -187,14 +188,14 @@ int order_decode(struct order **order, struct bytes encoded, struct error *err)
     struct arena arena;
     *order = NULL;
     if (encoded.size > ORDER_ENCODED_MAX) {
-        return error_set(err, STATUS_INVALID, "an order is too large");
+        return error_set(err, STATUS_INVALID, "a signed setting is too large");
     }
     arena_init(&arena, guard_arena_limit(ORDER_ENCODED_MAX));
     const ProtobufCMessage *message =
         guard_decode(&zhurnal__v1__order__descriptor, encoded, &arena, err);
     int status = message != NULL           ? order_parse(order, (const void *)message, err)
         : arena.status == STATUS_NO_MEMORY ? no_memory(err)
-                                           : error_wrap(err, STATUS_INVALID, "an order");
+                                           : error_wrap(err, STATUS_INVALID, "a signed setting");
     arena_reset(&arena);
     return status;
 }
@@ -225,7 +226,7 @@ int order_verifier_create(
     int status = mbed_parse_certificates(&made->roots, authority, err);
     if (status != STATUS_OK) {
         order_verifier_destroy(made);
-        return error_wrap(err, status, "the authority");
+        return error_wrap(err, status, "the CA");
     }
     const mbedtls_x509_crt *root = &made->roots;
     for (; root != NULL && !made->has_cluster; root = root->next) {
@@ -278,13 +279,13 @@ int order_verify(struct order_verifier *verifier, const struct order *order, str
 {
     if (verifier->has_cluster &&
         memcmp(order->certificate.identity.cluster, verifier->cluster, UUID_SIZE) != 0) {
-        return error_set(err, STATUS_INVALID, "an order is for another cluster");
+        return error_set(err, STATUS_INVALID, "a signed setting is for another cluster");
     }
     bool good =
         order_der(order).size > 0 ? is_certified(verifier, order) : is_signed(verifier, order);
-    return good
-        ? STATUS_OK
-        : error_set(err, STATUS_INVALID, "an order is not signed by the cluster's authority");
+    return good ? STATUS_OK
+                : error_set(err, STATUS_INVALID,
+                      "a signed setting has no valid signature of the cluster's CA");
 }
 
 bool order_replaces(const struct order *order, const uint8_t key_sha256[SHA256_SIZE])

@@ -26,12 +26,12 @@ int orders_create(struct orders **orders, struct bytes authority, struct error *
     *orders = NULL;
     struct orders *made = calloc(1, sizeof *made);
     if (made == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
+        return error_set(err, STATUS_NO_MEMORY, "signed settings: out of memory");
     }
     int status = order_verifier_create(&made->verifier, authority, err);
     if (status == STATUS_OK &&
         buffer_append(&made->authority, authority.data, authority.size) != STATUS_OK) {
-        status = error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
+        status = error_set(err, STATUS_NO_MEMORY, "signed settings: out of memory");
     }
     if (status != STATUS_OK) {
         orders_destroy(made);
@@ -300,13 +300,13 @@ static void insert(struct orders *orders, struct order *order)
 static int check_room(const struct orders *orders, const struct order *order, struct error *err)
 {
     if (order_der(order).size > 0 && orders->certificate_count == ORDERS_CERTIFICATES_MAX) {
-        return error_set(
-            err, STATUS_FULL, "the orders hold at most %d certificates", ORDERS_CERTIFICATES_MAX);
+        return error_set(err, STATUS_FULL, "the signed settings can hold at most %d certificates",
+            ORDERS_CERTIFICATES_MAX);
     }
     if (order_der(order).size == 0 &&
         orders->count - orders->certificate_count == ORDERS_STATEMENTS_MAX) {
         return error_set(err, STATUS_FULL,
-            "the orders hold at most %d revocations, recipients and settings",
+            "the signed settings can hold at most %d revocations, recipients and settings",
             ORDERS_STATEMENTS_MAX);
     }
     return STATUS_OK;

@@ -55,7 +55,7 @@ static int read_line(struct orders *orders, struct bytes line, const struct orde
     if (line.size == 0 || line.data[0] == '#') {
         return read_remark(orders, line) == STATUS_OK
             ? STATUS_OK
-            : error_set(err, STATUS_NO_MEMORY, "orders: out of memory");
+            : error_set(err, STATUS_NO_MEMORY, "signed settings: out of memory");
     }
     if (line.size > ORDER_LINE_MAX || !base64_decode(line, encoded, &size)) {
         return STATUS_INVALID;

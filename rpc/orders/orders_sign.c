@@ -31,7 +31,8 @@ static int sign(
     statement->number = next_number(signer);
     statement->why = (char *)why;
     if (zhurnal__v1__order_statement__get_packed_size(statement) > ORDER_STATEMENT_MAX) {
-        return error_set(err, STATUS_INVALID, "an order has at most %d bytes", ORDER_STATEMENT_MAX);
+        return error_set(
+            err, STATUS_INVALID, "a signed setting has at most %d bytes", ORDER_STATEMENT_MAX);
     }
 
     uint8_t encoded[ORDER_STATEMENT_MAX];
@@ -160,8 +161,8 @@ int orders_set(const struct orders_signer *signer, const char *key, const char *
     }
     if (count >= SETTINGS_CHANGES_MAX) {
         return error_set(err, STATUS_FULL,
-            "the settings were changed %d times, and the other orders are kept for revocations: "
-            "use the configuration files",
+            "the settings were changed %d times, and the remaining space in the signed settings is "
+            "reserved for revocations: use the configuration files",
             SETTINGS_CHANGES_MAX);
     }
     setting.key = (char *)key;

@@ -23,7 +23,7 @@ struct reason {
 static const struct reason FLAGS[] = {
     {MBEDTLS_X509_BADCERT_MISSING, STATUS_UNAUTHENTICATED, "the peer sent no certificate"},
     {MBEDTLS_X509_BADCERT_NOT_TRUSTED, STATUS_UNAUTHENTICATED,
-        "the peer's certificate is signed by an unknown authority"},
+        "the peer's certificate is signed by an unknown CA"},
     {MBEDTLS_X509_BADCERT_EXPIRED, STATUS_UNAUTHENTICATED, TLS_PEER_EXPIRED},
     {MBEDTLS_X509_BADCERT_FUTURE, STATUS_UNAUTHENTICATED,
         "the peer's certificate is not valid yet: compare the clocks"},
@@ -53,8 +53,7 @@ static const struct reason CODES[] = {
 /* Alerts from a peer that refuses us (RFC 5246 §7.2, RFC 7301 §3.2). */
 static const struct reason ALERTS[] = {
     {MBEDTLS_SSL_ALERT_MSG_UNKNOWN_CA, STATUS_UNAUTHENTICATED,
-        "the peer refuses our certificate: it is signed by an authority that the peer does not "
-        "know"},
+        "the peer refuses our certificate: it is signed by a CA that the peer does not know"},
     {MBEDTLS_SSL_ALERT_MSG_CERT_EXPIRED, STATUS_UNAUTHENTICATED,
         "the peer refuses our certificate: it has expired, or is not valid yet"},
     {MBEDTLS_SSL_ALERT_MSG_CERT_REVOKED, STATUS_UNAUTHENTICATED, TLS_REFUSED_TEXT},
@@ -353,8 +352,8 @@ static void check_chain(struct tls_connection *connection, struct bytes cipherte
     if (status == STATUS_UNAUTHENTICATED) {
         (void)mbedtls_ssl_send_alert_message(
             &connection->ssl, MBEDTLS_SSL_ALERT_LEVEL_FATAL, MBEDTLS_SSL_ALERT_MSG_UNKNOWN_CA);
-        error_set(failure, status,
-            "the peer sent certificates beside its own that are not our authority's");
+        error_set(
+            failure, status, "the peer sent certificates beside its own that are not our CA's");
     } else if (status != STATUS_OK) {
         error_set(failure, status, "TLS: out of memory");
     }

@@ -58,7 +58,7 @@ static int parse(
 {
     int status = mbed_parse_certificates(&context->authority, credentials->authority, err);
     if (status != STATUS_OK) {
-        return error_wrap(err, status, "the authority");
+        return error_wrap(err, status, "the CA");
     }
     status = mbed_parse_certificates(&context->certificate, credentials->certificate, err);
     if (status != STATUS_OK) {
@@ -85,7 +85,7 @@ static int check_self(struct tls_context *context, struct error *err)
     int code = mbedtls_x509_crt_verify(own, &context->authority, NULL, NULL, &flags, NULL, NULL);
     uint32_t dates = MBEDTLS_X509_BADCERT_EXPIRED | MBEDTLS_X509_BADCERT_FUTURE;
     if (code != 0 && (flags & ~dates) != 0) {
-        return error_set(err, STATUS_INVALID, "our certificate is not signed by our authority");
+        return error_set(err, STATUS_INVALID, "our certificate is not signed by our CA");
     }
     return STATUS_OK;
 }
