@@ -43,9 +43,9 @@ void config_check_expiry(struct config_file *file, int line, const char *path, i
     int64_t left_s = ends_s - (int64_t)time(NULL);
     if (left_s <= 0) {
         config_fault(
-            file, line, "%s has expired: issue another one by zhurnalctl cert issue", path);
+            file, line, "%s has expired: issue another one with zhurnalctl cert issue", path);
     } else if (left_s < SOON_S) {
-        config_warn(file, line, "%s expires in %s: issue another one by zhurnalctl cert issue",
+        config_warn(file, line, "%s expires in %s: issue another one with zhurnalctl cert issue",
             path, duration_text(left_s * MS_IN_S, left));
     }
 }

@@ -260,8 +260,9 @@ static void refuse_name(struct config_file *file, const struct ini_line *line, c
         config_fault(file, line->number, "%s belongs under a line such as %s%s%s", line->name,
             homes, used > 0 ? "; the keys of this section are " : "", names);
     } else if (line->section[0] == '\0') {
-        config_fault(file, line->number, "'%.80s' stands before the first section; they are %s",
-            line->name, list_names(file->keys, NULL, names));
+        config_fault(file, line->number,
+            "'%.80s' comes before the first section; the sections are %s", line->name,
+            list_names(file->keys, NULL, names));
     } else {
         config_fault(file, line->number, "[%s] has no key '%.80s'%s; its keys are %s%s",
             line->section, line->name, letter_advice(line->name),
@@ -273,9 +274,9 @@ static void refuse_name(struct config_file *file, const struct ini_line *line, c
 static const char *value_advice(const struct config_key *key, const char *value)
 {
     if (strchr(value, '#') != NULL) {
-        return ": put a space before # to begin a remark";
+        return ": put a space before # to begin a comment";
     }
-    return key->most > 0 && strchr(value, ',') != NULL ? ": write one value a line" : "";
+    return key->most > 0 && strchr(value, ',') != NULL ? ": write one value per line" : "";
 }
 
 /* Whether the last value of a list of addresses or names equals an earlier one. */
@@ -301,7 +302,7 @@ static const char *path_of(struct config_file *file, const struct ini_line *line
         return line->value;
     }
     config_warn(file, line->number,
-        "'%s' exists, so its # begins no remark. To be safe, give it a name without ' #'",
+        "'%s' exists, so its # does not begin a comment. To be safe, give it a name without ' #'",
         line->with_remark);
     return line->with_remark;
 }
@@ -374,7 +375,7 @@ static void take_lines(struct config_file *file, const struct ini *ini, void *co
             above = NULL;
         } else if (line->kind == INI_NONSENSE) {
             config_fault(file, line->number,
-                "'%.80s' is neither a [section] nor a name = value; a remark begins with #%s",
+                "'%.80s' is neither a [section] nor a name = value; a comment begins with #%s",
                 line->value, advice);
         } else if (is_known) {
             const struct config_key *key = find(file->keys, line->section, line->name);

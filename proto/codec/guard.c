@@ -118,8 +118,8 @@ static int check_message(
         return error_set(walk->err, STATUS_MALFORMED, "%s is nested too deeply", type->short_name);
     }
     if (++walk->messages > GUARD_MESSAGES_MAX) {
-        return error_set(
-            walk->err, STATUS_MALFORMED, "more than %d messages in one", GUARD_MESSAGES_MAX);
+        return error_set(walk->err, STATUS_MALFORMED, "more than %d nested messages in one message",
+            GUARD_MESSAGES_MAX);
     }
     struct wire_reader reader = wire_reader_of(encoded);
     struct wire_field wire;
@@ -152,8 +152,8 @@ ProtobufCMessage *guard_decode(const ProtobufCMessageDescriptor *type, struct by
     }
     message = protobuf_c_message_unpack(type, &arena->allocator, encoded.size, encoded.data);
     if (message == NULL) {
-        error_set(
-            err, STATUS_MALFORMED, "%s does not decode, or decodes to too much", type->short_name);
+        error_set(err, STATUS_MALFORMED, "%s does not decode, or is too large when decoded",
+            type->short_name);
     }
     return message;
 }

@@ -81,8 +81,8 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
         memcpy(field, value.data, value.size);
         return NULL;
     }
-    return "is no KEY = VALUE; the keys are smtp, sender, login, password, sms, app, "
-           "push, daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, "
+    return "is not KEY = VALUE; the keys are smtp, sender, login, password, sms, app, push, "
+           "daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, "
            "sms_refusal, sms_quiet";
 }
 
@@ -175,7 +175,7 @@ int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct erro
     static const char MARK[] = "\xef\xbb\xbf"; /* Editors of Windows begin a file with it. */
     *mail = (struct mail_setting){0};
     if (!guard_is_text(text)) {
-        return error_set(err, STATUS_INVALID, "this is no text in UTF-8: save it as such");
+        return error_set(err, STATUS_INVALID, "this is not UTF-8 text: save it as such");
     }
     bool has_mark = text.size >= strlen(MARK) && memcmp(text.data, MARK, strlen(MARK)) == 0;
     size_t at = has_mark ? strlen(MARK) : 0;
@@ -228,7 +228,7 @@ static int unseal(char *text, size_t size, const uint8_t district[KEYS_KEY_SIZE]
             sealed.data + NONCE_SIZE, sealed.size - NONCE_SIZE, NULL, 0, sealed.data, key) == 0;
     sodium_memzero(key, sizeof key);
     return opens ? STATUS_OK
-                 : error_set(err, STATUS_DENIED, "it was sealed under another portal.key");
+                 : error_set(err, STATUS_DENIED, "it was encrypted with another portal.key");
 }
 
 int mail_setting_seal(const struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
@@ -269,7 +269,7 @@ int mail_setting_seal_admin(const char *address, const uint8_t district[KEYS_KEY
     char text[MAIL_SETTING_VALUE_SIZE] = "";
     char ascii[MAIL_ADDRESS_SIZE];
     if (!mail_address_to_ascii(address, ascii)) {
-        return error_set(err, STATUS_INVALID, "this is no e-mail address");
+        return error_set(err, STATUS_INVALID, "this is not an e-mail address");
     }
     (void)snprintf(text, sizeof text, "%s", ascii);
     seal(text, sizeof text, district, OF_ADMIN, sealed);
@@ -284,7 +284,7 @@ int mail_setting_open_admin(char address[MAIL_SETTING_VALUE_SIZE],
     address[status == STATUS_OK ? MAIL_SETTING_VALUE_SIZE - 1 : 0] = '\0';
     if (status == STATUS_OK && !mail_address_to_ascii(address, ascii)) {
         address[0] = '\0';
-        return error_set(err, STATUS_INVALID, "it is no e-mail address");
+        return error_set(err, STATUS_INVALID, "it is not an e-mail address");
     }
     return status;
 }

@@ -122,7 +122,8 @@ static const char *follow_template(struct writing *w, const char *at)
         if (size == 0) {
             return w->format == SMS_JSON
                 ? "sms_request has a backslash that JSON does not know: write \\\\"
-                : "sms_request has a sign that must be encoded: write a space as %20, % as %25";
+                : "sms_request has a character that must be encoded: write a space as %20, % as "
+                  "%25";
         }
     }
     if (is_in_string) {
@@ -240,7 +241,7 @@ const char *sms_setting_fault(const struct sms_setting *sms, bool has_provider, 
     }
     *key = "sms_quiet";
     return has_quiet && !read_quiet(sms->quiet, &from_ms, &to_ms)
-        ? "sms_quiet needs two different times below 24:00, with all zeros and no spaces: "
+        ? "sms_quiet needs two different times below 24:00, with leading zeros and no spaces: "
           "21:00-08:00"
         : NULL;
 }

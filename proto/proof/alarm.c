@@ -72,7 +72,7 @@ int alarm_open(struct bytes note, const struct note_key *witness, struct witness
         return status;
     }
     if (!alarm_parse_text(parsed.text, alarm)) {
-        return error_set(err, STATUS_INVALID, "the signed note is no alarm of a witness");
+        return error_set(err, STATUS_INVALID, "the signed note is not an alarm of a witness");
     }
     status = witness->type == NOTE_KEY_WITNESS ? signed_note_verify(&parsed, witness, time)
                                                : STATUS_NOT_FOUND;

@@ -54,7 +54,7 @@ static int parse(
 {
     int status = signed_note_parse(whole, note, err);
     if (status == STATUS_OK && !checkpoint_parse_text(note->text, checkpoint)) {
-        return error_set(err, STATUS_INVALID, "the signed note is no checkpoint of zhurnal");
+        return error_set(err, STATUS_INVALID, "the signed note is not a checkpoint of zhurnal");
     }
     return status;
 }

@@ -71,7 +71,7 @@ int receipt_parse(struct bytes text, struct receipt *receipt, struct error *err)
                leaf, position, receipt->checkpoint.size, receipt->checkpoint.root, &receipt->proof)
         ? STATUS_OK
         : error_set(err, STATUS_CORRUPT,
-              "the receipt is damaged or forged: its hashes do not give the root of its "
+              "the receipt is damaged or forged: its hashes do not match the root hash of its "
               "checkpoint");
 }
 

@@ -119,7 +119,7 @@ int note_key_parse(struct bytes text, struct note_key *key, struct error *err)
     }
     if (!read_key(text, key, key->public_key)) {
         return error_set(
-            err, STATUS_INVALID, "this is no public key of the form NAME+ID+KEY with Ed25519");
+            err, STATUS_INVALID, "this is not a public key of the form NAME+ID+KEY with Ed25519");
     }
     if (key->id != id_of(key)) {
         return error_set(
@@ -207,7 +207,7 @@ int note_signer_parse(struct bytes text, struct note_signer *signer, struct erro
     text = trimmed(text);
     if (!proof_take_word(&text, PRIVATE) || !read_key(text, &signer->key, seed)) {
         return error_set(
-            err, STATUS_INVALID, "this is no private key of the form " PRIVATE "NAME+ID+KEY");
+            err, STATUS_INVALID, "this is not a private key of the form " PRIVATE "NAME+ID+KEY");
     }
     grow_from_seed(signer, seed);
     if (signer->key.id != id_of(&signer->key)) {

@@ -31,8 +31,8 @@ static int no_memory(struct error *err)
 static int damaged(const char *folder, const char *name, struct error *err)
 {
     return error_set(err, STATUS_CORRUPT,
-        "%s/%s is damaged or missing. Bring the witness's directory back from a copy, or move the "
-        "school's folder away to begin anew",
+        "%s/%s is damaged or missing. Restore the witness's directory from a copy, or move the "
+        "school's folder away to start again",
         folder, name);
 }
 

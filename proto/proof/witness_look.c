@@ -21,7 +21,7 @@ static int take_head(const struct witness_look *look, const struct witness_answe
     if (shown->checkpoint.size > WITNESS_ENTRIES_MAX ||
         answer->history.recovery_count > WITNESS_RECOVERIES_MAX) {
         return error_set(err, STATUS_TOO_LARGE,
-            "the school has more than %d entries or %d recoveries, which no witness takes",
+            "the school has more than %d entries or %d recoveries, which is too many for a witness",
             WITNESS_ENTRIES_MAX, WITNESS_RECOVERIES_MAX);
     }
     /* Other lines are dropped, because a node could add one that spoils the cosignature. */
@@ -70,7 +70,8 @@ static int fetch_after(const struct witness_look *look, const struct witness_cop
         more = answer.history.leaves;
         if (status == STATUS_OK && (more.size == 0 || more.size % SHA256_SIZE != 0)) {
             status = error_set(err, STATUS_UNAVAILABLE,
-                "the node has signed %" PRIu64 " entries, and gives the leaves of only %" PRIu64,
+                "the node has signed %" PRIu64
+                " entries, and sends the leaf hashes of only %" PRIu64,
                 shown->checkpoint.size, count);
         }
     }
@@ -92,8 +93,8 @@ static int fetch(const struct witness_look *look, struct witness_school *kept,
     }
     if (status == STATUS_OK && !fits) {
         return error_set(err, STATUS_CORRUPT,
-            "the node's leaves do not give the root that it has signed. Its administrator must run "
-            "`zhurnalctl verify`");
+            "the node's leaf hashes do not match the root hash that it has signed. Its "
+            "administrator must run `zhurnalctl verify`");
     }
     return status;
 }
