@@ -141,9 +141,9 @@ static const char INTRODUCTION[] =
     "\n"
     "An event is one fact, and has exactly one kind. Every event has `day`, the school's day "
     "that it belongs to. It may have\n"
-    "`occurred_at_ms`, which the client claims and no rule reads. An event of an unknown kind "
+    "`occurred_at_ms`, which the client sets and no rule uses. An event of an unknown kind "
     "is refused by all nodes alike, but\n"
-    "its bytes are stored and replayed unchanged.\n"
+    "its bytes are stored and replayed unchanged. School 0 means the cluster itself.\n"
     "\n"
     "| Column | Meaning |\n"
     "|---|---|\n"
@@ -155,8 +155,9 @@ static const char INTRODUCTION[] =
     "| Level | The [feature level](README.md#feature-levels) from which the event is known. `1, "
     "10+` means level 1, and from level 10 on. |\n"
     "| Recorded by | The roles in which a person may record it. Founder, operator and node are "
-    "certificates. The office also [copies old marks](writing.md#old-marks). |\n"
-    "| Limit | When it becomes late, by the default [time limits](rules.md#time-limits). |\n"
+    "kinds of certificates. The school office also [imports old marks](writing.md#old-marks). |\n"
+    "| Limit | When the event becomes late, by the default [time limits](rules.md#time-limits). |\n"
+    "| Requires | What must already be recorded, or be true, before the event is accepted. |\n"
     "\n"
     "`zhurnalctl events -o markdown` writes this page, from the table that the rules read. Do "
     "not edit it by hand.\n";
@@ -173,7 +174,8 @@ static const struct {
     {ZHURNAL__V1__EVENT__KIND_FINAL_MARK_SET, "Periods and control (периоды и контроль)"},
     {ZHURNAL__V1__EVENT__KIND_NODE_ADDED, "The cluster (кластер)"},
     {ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET, "Accounts (учётные записи)"},
-    {ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET, "Notices and printouts (рассылка и распечатки)"},
+    {ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET,
+        "Notifications and printouts (рассылка и распечатки)"},
 };
 
 static void begin_section(uint16_t kind, FILE *out)
@@ -182,8 +184,7 @@ static void begin_section(uint16_t kind, FILE *out)
         if (sections[i].kind == kind) {
             (void)fprintf(out,
                 "\n## %s\n\n"
-                "| No. | Event | Fields | Level | Recorded by | Limit | What must stand first | "
-                "Meaning |\n"
+                "| No. | Event | Fields | Level | Recorded by | Limit | Requires | Meaning |\n"
                 "|---|---|---|---|---|---|---|---|\n",
                 sections[i].title);
         }

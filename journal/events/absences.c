@@ -77,9 +77,10 @@ const struct event_row event_absence_reported = {
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "GetDiary ListAbsences",
-    .needs = "the own child",
-    .meaning = "the child stays away (сообщение о болезни); an AbsenceExcused confirms it. "
-               "Its reason is ILLNESS or VALID. A correction without days takes it back",
+    .needs = "the pupil is the guardian's child",
+    .meaning =
+        "a guardian reports the child's absence (сообщение о болезни); an AbsenceExcused confirms "
+        "it. Its reason is ILLNESS or VALID. A correction without days withdraws the report",
     .russian = "Сообщение семьи о пропуске",
     .rule = rule_absence_reported,
     .derive = derive_absence_reported,

@@ -100,8 +100,8 @@ const struct event_row event_credential_set = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
     .needs = "",
-    .meaning =
-        "a person's password or one-time code (учётная запись) for front ends; the newest holds",
+    .meaning = "a person's password or one-time code (учётная запись) for front ends; the newest "
+               "one is valid",
     .russian = "Пароль или код",
     .rule = rule_credential_set,
     .derive = derive_credential_set,

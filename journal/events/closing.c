@@ -36,8 +36,8 @@ const struct event_row event_school_closed = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "no lesson after `day`",
-    .meaning = "the school closes on `day` (закрытие школы), and takes no later lessons. The "
-               "newest holds",
+    .meaning = "the school closes on `day` (закрытие школы), and accepts no later lessons. The "
+               "newest event applies",
     .russian = "Закрытие школы",
     .rule = rule_school_closed,
     .derive = derive_add,
@@ -59,8 +59,8 @@ const struct event_row event_school_reopened = {
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
-    .needs = "the closing",
-    .meaning = "the closing is taken back (отмена закрытия)",
+    .needs = "SchoolClosed",
+    .meaning = "the closing of the school is undone (отмена закрытия)",
     .russian = "Отмена закрытия школы",
     .rule = rule_school_reopened,
     .derive = derive_add,

@@ -30,7 +30,7 @@ const struct event_row event_node_added = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
     .needs = "",
-    .meaning = "a node and its data directory; school 0",
+    .meaning = "a node is added with its data directory; recorded in school 0",
     .russian = "Узел кластера",
     .derive = derive_node_added,
     .stored_in = rows_of_node,
@@ -47,7 +47,7 @@ const struct event_row event_node_removed = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
     .needs = "",
-    .meaning = "the node is a member no more; school 0",
+    .meaning = "the node is no longer a member of the cluster; recorded in school 0",
     .russian = "Удаление узла",
 };
 
@@ -61,7 +61,7 @@ const struct event_row event_clock_skew_seen = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "",
-    .meaning = "a node's clock was off; school 0",
+    .meaning = "a node's clock was wrong; recorded in school 0",
     .russian = "Расхождение часов",
 };
 
@@ -75,7 +75,8 @@ const struct event_row event_feature_level_raised = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "",
-    .meaning = "the next feature level is in force; alone in its entry, school 0",
+    .meaning = "the next feature level takes effect; must be the only event of its entry; recorded "
+               "in school 0",
     .russian = "Уровень журнала",
 };
 
@@ -89,7 +90,8 @@ const struct event_row event_clock_reset = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
     .needs = "",
-    .meaning = "opens the next clock epoch; alone in its entry, school 0",
+    .meaning =
+        "starts the next clock epoch; must be the only event of its entry; recorded in school 0",
     .russian = "Перевод часов",
 };
 
@@ -103,7 +105,7 @@ const struct event_row event_order_recorded = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
     .needs = "",
-    .meaning = "a certificate, revocation, setting or recipient of backups that the authority has "
-               "signed; school 0",
+    .meaning = "a certificate, revocation, setting or public key for backups that the certificate "
+               "authority (CA) has signed; recorded in school 0",
     .russian = "Распоряжение о сертификатах",
 };

@@ -27,9 +27,9 @@ const struct event_row event_entry_corrected = {
     .texts = TEXTS_OF_TARGET,
     .after_signing = SIGNED_REFUSED,
     .shown_by = "*",
-    .needs = "the event, in force",
-    .meaning = "a correction (исправление) that gives only the new value; judged as the same one "
-               "by Event.replaces",
+    .needs = "the event, still in effect",
+    .meaning = "a correction (исправление) that gives only the new value; it is validated like the "
+               "same correction made with Event.replaces",
     .russian = "Исправление",
     .rule = rule_entry_corrected,
     .refers_to = corrected_event,
@@ -78,8 +78,8 @@ const struct event_row event_entry_voided = {
     .texts = TEXTS_OF_TARGET,
     .after_signing = SIGNED_SHOWN,
     .shown_by = "*",
-    .needs = "the event, in force and no longer referred to",
-    .meaning = "an event is taken back (аннулирование); to undo that, set the fact anew",
+    .needs = "the event, still in effect and no longer referred to",
+    .meaning = "an event is cancelled (аннулирование); to undo that, record the event again",
     .russian = "Отмена записи",
     .rule = rule_entry_voided,
     .refers_to = voided_event,

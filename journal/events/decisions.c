@@ -73,7 +73,8 @@ const struct event_row event_year_decided = {
     .after_signing = SIGNED_REGISTERED,
     .shown_by = "*",
     .needs = "the pupil in a class of the year",
-    .meaning = "the council's decision (решение педсовета); the latest holds. It moves nobody",
+    .meaning = "the decision of the teachers' council (решение педсовета); the latest one applies. "
+               "It does not move the pupil to another class",
     .russian = "Решение педсовета",
     .rule = rule_year_decided,
     .derive = derive_year_decided,

@@ -27,8 +27,8 @@ const struct event_row event_department_named = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "no pupils",
-    .meaning = "this school is the department (управление образования): its office may call "
-               "GetTotals",
+    .meaning = "this school is the district's education department (управление образования): its "
+               "office may call GetTotals",
     .russian = "Назначение управления образования",
     .rule = rule_department_named,
     .derive = derive_add,
@@ -50,8 +50,8 @@ const struct event_row event_department_withdrawn = {
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
-    .needs = "the naming",
-    .meaning = "it is the department no more",
+    .needs = "DepartmentNamed",
+    .meaning = "this school is no longer the education department",
     .russian = "Отмена назначения управления образования",
     .rule = rule_department_withdrawn,
     .derive = derive_add,

@@ -113,9 +113,9 @@ const struct event_row event_texts_blocked = {
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
-    .needs = "for a name: a person without a class and without a role",
-    .meaning = "personal texts of earlier entries are hidden from everybody (блокирование); a "
-               "void shows them again",
+    .needs = "to block a name: the person has no class and no role",
+    .meaning = "a processing block (блокирование): personal texts of earlier entries are hidden "
+               "from everybody; voiding it shows them again",
     .russian = "Блокирование данных",
     .rule = rule_texts_blocked,
     .refers_to = request_of_block,
@@ -192,8 +192,8 @@ const struct event_row event_texts_erased = {
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
-    .needs = "the block, in force and 72 hours old",
-    .meaning = "the act of destruction (акт об уничтожении): each node erases the blocked texts",
+    .needs = "the processing block, still in effect and at least 72 hours old",
+    .meaning = "the erasure record (акт об уничтожении): each node erases the blocked texts",
     .russian = "Уничтожение данных",
     .rule = rule_texts_erased,
     .refers_to = block_of_act,

@@ -60,8 +60,8 @@ const struct event_row event_absence_excused = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "GetPerson GetClass GetDiary ListAbsences",
     .needs = "the pupil",
-    .meaning = "the reason of an absence: УП, Б or НП; stands beside the roll call and changes "
-               "nothing in it",
+    .meaning = "the reason for an absence: valid (УП), illness (Б) or not valid (НП). It does not "
+               "change the attendance record",
     .russian = "Причина отсутствия",
     .rule = rule_absence_excused,
     .derive = derive_absence_excused,
@@ -109,7 +109,7 @@ const struct event_row event_diary_acknowledged = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "GetDiary",
     .needs = "the pupil",
-    .meaning = "the parent's signature under the week that `day` is in",
+    .meaning = "a parent signs the diary for the week that contains `day`",
     .russian = "Подпись в дневнике",
     .rule = rule_diary_acknowledged,
     .derive = derive_diary_acknowledged,

@@ -32,8 +32,9 @@ const struct event_row event_file_stored = {
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
-    .needs = "room in the school's quota",
-    .meaning = "a majority of the nodes has a file (файл) that PutFile took; alone in its entry",
+    .needs = "free space in the school's quota",
+    .meaning = "a majority of the nodes has stored a file (файл) that was uploaded with PutFile; "
+               "must be the only event of its entry",
     .russian = "Загрузка файла",
     .rule = rule_file_stored,
 };

@@ -176,7 +176,8 @@ const struct event_row event_written_work_checked = {
     .after_signing = SIGNED_REFUSED,
     .shown_by = "GetPage GetTimetable GetClass GetDiary",
     .needs = "the work",
-    .meaning = "checking of a written work ended on finished_day: its marks are judged by that day",
+    .meaning = "the teacher finished checking a written work on finished_day; the time limit for "
+               "its marks depends on that day",
     .russian = "Проверка работ",
     .rule = rule_written_work_checked,
     .derive = derive_written_work_checked,
@@ -346,7 +347,8 @@ const struct event_row event_mark_set = {
     .after_signing = SIGNED_REFUSED,
     .shown_by = "GetPage GetTimetable GetClass GetDiary",
     .needs = "the lesson or work, and the pupil on its page",
-    .meaning = "a mark (отметка): a number, зачёт, незачёт, or «.» owed",
+    .meaning = "a mark (отметка): a number, pass (зачёт), fail (незачёт), or «.» for a mark that "
+               "the pupil still owes",
     .russian = "Отметка",
     .rule = rule_mark_set,
     .derive = derive_mark_set,

@@ -175,7 +175,8 @@ const struct event_row event_earlier_marks_copied = {
     .after_signing = SIGNED_REGISTERED,
     .shown_by = "*",
     .needs = "the pupil and the subject",
-    .meaning = "final marks of an earlier grade, from a document such as the личное дело",
+    .meaning = "final marks of an earlier grade, from a document such as the pupil's personal file "
+               "(личное дело)",
     .russian = "Отметки прошлых лет",
     .rule = rule_earlier_marks_copied,
     .derive = derive_earlier_marks_copied,

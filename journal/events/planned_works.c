@@ -91,8 +91,8 @@ const struct event_row event_work_planned = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "GetPage GetTimetable GetDiary ListOtherWorks",
     .needs = "the page, and its teacher of today or of `due_day`",
-    .meaning = "a work (контрольная) is announced for `due_day`; a correction moves it, and a void "
-               "cancels it",
+    .meaning = "a work such as a test (контрольная) is announced for `due_day`; correcting the "
+               "event moves the work, and voiding it cancels the work",
     .russian = "Объявленная работа",
     .rule = rule_work_planned,
     .derive = derive_work_planned,

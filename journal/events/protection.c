@@ -51,7 +51,8 @@ const struct event_row event_protection_set = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "the head's own card",
-    .meaning = "from a day on the staff need a card of codes (защита входа), or no longer do",
+    .meaning = "switches two-factor sign-in (защита входа) on from a given day, or off. With it, "
+               "the staff need a card of codes",
     .russian = "Защита входа",
     .rule = rule_protection_set,
     .derive = derive_protection_set,
@@ -121,7 +122,8 @@ const struct event_row event_card_issued = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "the person",
-    .meaning = "a printed card of codes (карточка с кодами); the newest holds",
+    .meaning = "a printed card of codes (карточка с кодами) for two-factor sign-in; the newest one "
+               "is valid",
     .russian = "Карточка с кодами",
     .rule = rule_card_issued,
     .derive = derive_card_issued,

@@ -91,7 +91,8 @@ const struct event_row event_pupil_enrolled = {
     .after_signing = SIGNED_SHOWN,
     .shown_by = "*",
     .needs = "the person and the class; the pupil is in no other class",
-    .meaning = "enrolled (зачислен) on `day`, by order (приказ); gives the role PUPIL",
+    .meaning = "the pupil is enrolled (зачислен) on `day`, by the school's order (приказ); gives "
+               "the role PUPIL",
     .russian = "Зачисление",
     .rule = rule_pupil_enrolled,
     .derive = derive_pupil_enrolled,
@@ -172,8 +173,8 @@ const struct event_row event_pupil_left = {
     .after_signing = SIGNED_SHOWN,
     .shown_by = "*",
     .needs = "the pupil in the class",
-    .meaning = "left (выбыл); `day` is the last in the class. A move that was recorded for later "
-               "has no effect then",
+    .meaning = "the pupil has left (выбыл); `day` is the last day in the class. A move that was "
+               "recorded for a later day then has no effect",
     .russian = "Выбытие",
     .rule = rule_pupil_left,
     .derive = derive_pupil_left,
@@ -216,8 +217,9 @@ const struct event_row event_pupil_moved = {
     .after_signing = SIGNED_SHOWN,
     .shown_by = "*",
     .needs = "the pupil in the first class, and the second class",
-    .meaning = "moved (переведён) to another class, also to that of the next year; `day` is the "
-               "first there. Ends the groups of the former class, but not those across classes",
+    .meaning = "the pupil is moved (переведён) to another class, which may be in the next year; "
+               "`day` is the first day there. The pupil leaves the groups of the former class, but "
+               "not groups across classes",
     .russian = "Перевод",
     .rule = rule_pupil_moved,
     .derive = derive_pupil_moved,
@@ -305,7 +307,7 @@ const struct event_row event_group_left = {
     .after_signing = SIGNED_SHOWN,
     .shown_by = "*",
     .needs = "the group and the pupil in it",
-    .meaning = "`day` is the pupil's last in the group",
+    .meaning = "`day` is the pupil's last day in the group",
     .russian = "Выход из группы",
     .rule = rule_group_left,
     .derive = derive_group_left,
@@ -406,7 +408,7 @@ const struct event_row event_exemption_set = {
     .after_signing = SIGNED_REGISTERED,
     .shown_by = "*",
     .needs = "the pupil and the subject",
-    .meaning = "exempt (освобождён): no marks are due",
+    .meaning = "the pupil is exempt (освобождён) from the subject, and needs no marks in it",
     .russian = "Освобождение",
     .rule = rule_exemption_set,
     .derive = derive_exemption_set,
@@ -466,8 +468,8 @@ const struct event_row event_guardian_linked = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "both persons",
-    .meaning = "a parent or trustee (законный представитель); gives the role GUARDIAN; restricted: "
-               "may not read",
+    .meaning = "links a parent or other legal guardian (законный представитель) to a pupil; gives "
+               "the role GUARDIAN. A restricted guardian may not read the pupil's data",
     .russian = "Законный представитель",
     .rule = rule_guardian_linked,
     .derive = derive_guardian_linked,
@@ -509,8 +511,8 @@ const struct event_row event_guardian_unlinked = {
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
-    .needs = "the link",
-    .meaning = "`day` is the first without it",
+    .needs = "GuardianLinked",
+    .meaning = "`day` is the first day on which the person is no longer the pupil's guardian",
     .russian = "Снятие законного представителя",
     .rule = rule_guardian_unlinked,
     .derive = derive_guardian_unlinked,

@@ -113,7 +113,7 @@ const struct event_row event_person_removed = {
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_SHOWN,
     .shown_by = "*",
-    .needs = "the person, without posts and records",
+    .needs = "the person, without assignments and records",
     .meaning =
         "a person who was registered by mistake is removed (удаление), with enrolments, groups, "
         "links to guardians and codes",
@@ -220,9 +220,9 @@ const struct event_row event_persons_merged = {
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_SHOWN,
     .shown_by = "*",
-    .needs = "both persons; their signed pages unlocked",
-    .meaning = "two ids are one person (объединение), who has the records of both. Only the head "
-               "voids it",
+    .needs = "both persons; their signed-off pages are unlocked",
+    .meaning = "two ids are merged into one person (объединение), who has the records of both. "
+               "Only the head can void it",
     .russian = "Объединение личных карточек",
     .rule = rule_persons_merged,
     .derive = derive_persons_merged,

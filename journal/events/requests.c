@@ -197,8 +197,8 @@ const struct event_row event_request_answered = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
     .needs = "the request, still open",
-    .meaning = "the head's answer (ответ на запрос): done, or refused with a reason; a void opens "
-               "the request again",
+    .meaning = "the head's answer (ответ на запрос): done, or refused with a reason; voiding it "
+               "opens the request again",
     .russian = "Ответ на запрос",
     .rule = rule_request_answered,
     .refers_to = request_of_answer,

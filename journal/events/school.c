@@ -64,7 +64,7 @@ const struct event_row event_school_registered = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "",
-    .meaning = "a school (школа) joins; recorded in school 0",
+    .meaning = "a school (школа) is added to the cluster; recorded in school 0",
     .russian = "Регистрация школы",
     .rule = rule_school_registered,
     .derive = derive_school_registered,
@@ -163,7 +163,8 @@ const struct event_row event_school_renamed = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "",
-    .meaning = "the school has this name from `day` on (переименование школы). The newest holds",
+    .meaning =
+        "the school has this name from `day` on (переименование школы). The newest event applies",
     .russian = "Переименование школы",
     .rule = rule_school_renamed,
     .derive = derive_add,
@@ -249,9 +250,8 @@ const struct event_row event_journal_started = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "no teacher's lesson before `day`",
-    .meaning =
-        "the journal is kept here from `day` on (начало ведения журнала); the office may copy "
-        "earlier lessons and marks. The newest holds",
+    .meaning = "the school uses this journal from `day` on (начало ведения журнала); the office "
+               "may import earlier lessons and marks. The newest event applies",
     .russian = "Начало ведения журнала",
     .rule = rule_journal_started,
     .derive = derive_add,
@@ -532,8 +532,8 @@ const struct event_row event_calendar_day_set = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
     .needs = "",
-    .meaning = "a day without lessons (выходной, карантин), with those of another weekday, or at a "
-               "distance",
+    .meaning = "a day without lessons (выходной, карантин), with the lessons of another weekday, "
+               "or with remote lessons",
     .russian = "День календаря",
     .rule = rule_calendar_day_set,
     .derive = derive_calendar_day_set,

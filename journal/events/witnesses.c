@@ -128,8 +128,8 @@ const struct event_row event_witness_ended = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "",
     .needs = "the witness",
-    .meaning = "a witness checks the journal no more (свидетель больше не следит); it stays in "
-               "the list",
+    .meaning =
+        "a witness no longer checks the journal (свидетель больше не следит); it stays in the list",
     .russian = "Свидетель больше не следит",
     .rule = rule_witness_ended,
     .derive = derive_witness_ended,
