@@ -104,7 +104,7 @@ static int check_verdict(const struct verifier *verifier, uint64_t index,
     }
     uint64_t changed = find_changed(verifier, index, judged, said);
     return changed != index
-        ? differ(changed, "the entry was changed after it was judged", err)
+        ? differ(changed, "the entry was changed after it was validated", err)
         : differ(index, "the rules give another verdict than the one that the node has", err);
 }
 
@@ -208,7 +208,7 @@ static int judge(struct verifier *verifier, const struct record *record, const s
     }
     return status == STATUS_OK
         ? STATUS_OK
-        : error_set(err, status, "index %" PRIu64 " cannot be judged here: %s", record->index,
+        : error_set(err, status, "index %" PRIu64 " cannot be validated here: %s", record->index,
               status_text(status));
 }
 
@@ -400,5 +400,5 @@ int verifier_check_digest(const struct verifier *verifier, uint64_t index,
     }
     return memcmp(expected, digest, SHA256_SIZE) == 0
         ? STATUS_OK
-        : differ(index, "the node's running digest is another one", err);
+        : differ(index, "the node's running digest does not match", err);
 }

@@ -228,7 +228,7 @@ static int check_field(
     if (is_alternative(field)) {
         size_t chosen = quantifier_of(message, field);
         if (chosen == 0) {
-            return refuse_field(form, field, "is missing, and so is what can stand in its place");
+            return refuse_field(form, field, "is missing, and so are its alternatives");
         }
         if (chosen != field->id) {
             return STATUS_OK;
@@ -307,8 +307,8 @@ static int check_part(struct form *form, const ProtobufCFieldDescriptor *field, 
     return may_be_about(form, field, submission->personal[number - 1]->subject)
         ? STATUS_OK
         : refuse(form,
-              "names a part about somebody else: its subject is a person whom the event names, or "
-              "the actor where it names nobody");
+              "names a part about somebody else: its subject must be a person in the event, or the "
+              "actor if the event has none");
 }
 
 /* Does nothing if the number is not that of a part. */

@@ -64,7 +64,8 @@ static int check_value(const ProtobufCMessageDescriptor *type,
     }
     if (day_field_is_impossible(field, wire)) {
         return error_set(err, STATUS_INVALID,
-            "%s.%s is %" PRIu64 ", which is no day: write the 23rd of November 2026 as 20261123",
+            "%s.%s is %" PRIu64
+            ", which is not a date: write the 23rd of November 2026 as 20261123",
             type->short_name, field->name, wire->value);
     }
     return STATUS_OK;
@@ -188,12 +189,13 @@ static int add_personal(
     }
     if (part->subject == 0) {
         return error_set(err, STATUS_INVALID,
-            "part %zu is about nobody: its subject is the id of the person it speaks of", number);
+            "part %zu is about nobody: set its subject to the id of the person it is about",
+            number);
     }
     if (part->basis < ZHURNAL__V1__BASIS__BASIS_LAW ||
         part->basis > ZHURNAL__V1__BASIS__BASIS_CONSENT) {
         return error_set(err, STATUS_INVALID,
-            "part %zu names no basis: say by which right its text is held", number);
+            "part %zu has no basis: specify the legal basis for storing its text", number);
     }
     submission->personal[submission->personal_count++] = part;
     return check_values(&zhurnal__v1__personal__descriptor, encoded, err);
@@ -222,7 +224,7 @@ static int take_field(const struct wire_field *field, struct arena *arena,
         return field->type == WIRE_FIXED64 && field->value <= SUBMISSION_ID_MAX
             ? STATUS_OK
             : error_set(err, STATUS_INVALID,
-                  "AppendRequest.session is no id: send a fixed64 in 1 … 2^53 - 1, or none");
+                  "AppendRequest.session is not an id: send a fixed64 in 1 … 2^53 - 1, or none");
     default:
         return STATUS_OK; /* The draft, which is taken already, or a field of a newer schema. */
     }

@@ -280,7 +280,7 @@ int reads_count_texts(struct reading *reading, const void *request, void *reply)
         try_proposed(&c, asked->proposed);
     } else if (!try_recorded(&c, asked->blocked)) {
         return error_set(reading->err, STATUS_NOT_FOUND,
-            "no such block in this school: ListErasures lists the blocks");
+            "no such processing block in this school: ListErasures lists the blocks");
     }
     arena_init(&c.arena, JOURNAL_ARENA_LIMIT);
     bool ok = count_school(&c, asked->school) && count_school(&c, 0);

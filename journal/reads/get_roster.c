@@ -459,7 +459,7 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
     }
     if (!read_token(asked->token, &number, &from)) {
         return error_set(
-            reading->err, STATUS_INVALID, "this is no token of GetRoster: begin without one");
+            reading->err, STATUS_INVALID, "this is not a token of GetRoster: begin without one");
     }
     a.out->level = journal_progress(a.source->reader->views, a.source->reader->journal).level;
     a.out->known_level = JOURNAL_LEVEL_MAX;

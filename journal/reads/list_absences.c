@@ -303,7 +303,8 @@ int reads_list_absences(struct reading *reading, const void *request, void *repl
         return reading_refuse(reading);
     }
     if (!civil_day_exists(l.from_day) || l.from_day < FIRST_DAY) {
-        return error_set(reading->err, STATUS_INVALID, "from_day is a day, as 20261123, or 0");
+        return error_set(
+            reading->err, STATUS_INVALID, "from_day must be a day such as 20261123, or 0");
     }
     return bells_open(&l.bells, l.source) && add_all(&l, asked) ? STATUS_OK
                                                                 : reading_no_memory(reading);

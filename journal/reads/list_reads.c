@@ -151,7 +151,7 @@ int list_reads_filter(const struct journal_reader *reader,
     reading_begin(&reading, reader, &request->base, arena, err);
     if (!is_operator(reader) &&
         !read_rights_to_report(&reading.access, 1U << ZHURNAL__V1__ROLE__ROLE_HEAD, 0)) {
-        return error_set(err, STATUS_DENIED, "only the head of the school may see who has read");
+        return error_set(err, STATUS_DENIED, "only the head of the school may see the access log");
     }
     int status = school == 0 ? find_school(&reading, request->pupil, &school) : STATUS_OK;
     if (status != STATUS_OK) {

@@ -73,7 +73,7 @@ static int read_arguments(
         if (is_day &&
             (argument->value > READING_LAST_DAY || !civil_day_exists((uint32_t)argument->value))) {
             return error_set(err, STATUS_INVALID,
-                "argument '%s' is a day, written as 20261123, not %" PRId64, parameter->name,
+                "argument '%s' must be a day, written as 20261123, not %" PRId64, parameter->name,
                 argument->value);
         }
         query->arguments[i] = argument->value;

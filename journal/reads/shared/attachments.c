@@ -77,7 +77,7 @@ int attachments_check_upload(struct reading *reading)
         }
     }
     return error_set(reading->err, STATUS_DENIED,
-        "only who may set homework uploads files: a subject teacher or a substitute");
+        "only a person who may set homework can upload files: a subject teacher or a substitute");
 }
 
 /* ---- reading ---- */

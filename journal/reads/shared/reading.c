@@ -48,7 +48,7 @@ static int put_index(struct reading *reading, const ProtobufCMessage *reply)
     return *index <= applied ? STATUS_OK
                              : error_set(reading->err, STATUS_OUT_OF_RANGE,
                                    "this node has applied entries up to index %" PRIu64
-                                   ": ask with min_index for one to come",
+                                   ": use min_index to wait for a later one",
                                    applied);
 }
 

@@ -86,7 +86,7 @@ int totals_check_request(const struct journal_reader *reader, struct totals_call
             "for auditors of all schools");
     } else if (day != 0 && (day < FIRST_DAY || day > last_day || !civil_day_exists(day))) {
         status = error_set(call->err, STATUS_INVALID,
-            "day is one from the year 2000 to today, such as 20261123, not %" PRIu32, day);
+            "day must be a date from the year 2000 to today, such as 20261123, not %" PRIu32, day);
     }
     const bool goes_on = request->asked_at_ms > 0 && request->asked_at_ms < reader->now_ms;
     call->asked_at_ms = goes_on ? request->asked_at_ms : reader->now_ms;
