@@ -154,7 +154,7 @@ static void tell_cells(struct comparison *c, size_t i, size_t k)
         tell(c,
             (struct archive_difference){.kind = ARCHIVE_MARKUP_DIFFERS,
                 .line = shown->line,
-                .shown = "the cells of this row stand in other places"});
+                .shown = "the cells of this row are in different positions"});
     }
 }
 

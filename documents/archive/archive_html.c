@@ -362,7 +362,7 @@ void archive_cells_read_html(struct bytes file, struct archive_cells *out)
     }
     take_text(&r, r.rest);
     if (r.depth > 0) {
-        archive_cells_note_fault(out, r.line, "it is cut", bytes_of("", 0));
+        archive_cells_note_fault(out, r.line, "it is truncated", bytes_of("", 0));
     }
     for (size_t i = 0; i < ARCHIVE_LOOKS; i++) {
         sha256_final(&r.looks[i], out->looks[i]);

@@ -128,7 +128,8 @@ static int end_stream(void *arg, struct error *err)
     }
     if (a->streamed == 0) {
         return error_set(err, STATUS_UNAVAILABLE,
-            "the node lacks entry %" PRIu64 " of the school: try again, or use another node",
+            "the node does not have entry %" PRIu64
+            " of the school: try again, or use another node",
             a->progress.done + 1);
     }
     ask_entries(a);

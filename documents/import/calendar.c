@@ -228,7 +228,7 @@ static void plan_bells(struct lists *l, struct planned *item, bool is_dated)
         plan_stands(l, THING_YEAR);
         if (last == NULL || !plan_says_same(l, held_event(last), item->event)) {
             (void)job_note(l, SECTION_KEPT, item->place, "%s",
-                SAY(l, "the journal has changed these bells since, and keeps its own",
+                SAY(l, "these bells were changed in the journal since, so the journal's are kept",
                     "Эти звонки в журнале уже меняли. Останутся те, что в журнале"));
         }
         return;
@@ -305,7 +305,9 @@ static void read_bell(struct lists *l, const struct roster_row *row)
     if (bell->slot == 0 || bell->from_minute >= bell->to_minute ||
         (set->n_bells > 0 && set->bells[set->n_bells - 1]->slot >= bell->slot)) {
         job_fault(l, row->place, "%s",
-            SAY(l, "a bell has a slot after the one before, and ends later than it begins",
+            SAY(l,
+                "each bell must have a higher slot than the one before, and must end after it "
+                "begins",
                 "Номера уроков должны расти, а урок — кончаться позже, чем начался"));
         return;
     }

@@ -267,7 +267,7 @@ static const char *read_title(struct lists *l, const struct roster_row *row, uns
     *grade = classes_grade_of(l, row->fields[COLUMN_GRADES]);
     if (*grade == 0) {
         (void)job_note(l, l->roster->is_foreign ? SECTION_UNREAD : SECTION_FAULTS, row->place,
-            SAY(l, "%stitle begins with no grade from 1 to 12: %s",
+            SAY(l, "%stitle does not begin with a grade from 1 to 12: %s",
                 "%sНазвание класса не начинается с числа от 1 до 12: «%s»"),
             l->roster->is_foreign ? SAY(l, "not read: ", "Строка не прочитана. ") : "",
             notes_excerpt(&l->notes, text));

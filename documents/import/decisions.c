@@ -99,7 +99,9 @@ static bool check(struct decisions *d, const struct decision_row *row)
     if (row->decision == YEAR_DECISION(CONDITIONAL) &&
         !promotion_may_be_conditional(row->class->grade, d->top_grade)) {
         (void)decisions_note(l, SECTION_WARNINGS, row,
-            SAY(l, "nobody enters the next stage with a debt: check the decision",
+            SAY(l,
+                "a pupil cannot be promoted conditionally to the next stage of school: check the "
+                "decision",
                 "На следующую ступень условно не переводят: проверьте решение"));
     }
     return true;
@@ -231,14 +233,15 @@ void decisions_plan(struct lists *l)
     plan_join(l, false);
     if (d.backdated > 0) {
         job_warn(l, NOWHERE,
-            SAY(l, "pupils who move from a day in the past: %zu. The answer 'from' names another",
+            SAY(l,
+                "pupils who move from a day in the past: %zu. The answer 'from' sets another day",
                 "Новый год уже идёт, и перевод запишется задним числом: %zu чел. Другой день можно "
                 "указать в «Итогах года»"),
             d.backdated);
     }
     if (d.waiting > 0) {
         (void)job_note(l, SECTION_KEPT, NOWHERE,
-            SAY(l, "pupils who wait for their move: %zu. Open the next year, and load this again",
+            SAY(l, "pupils who wait for their move: %zu. Open the next year, and import this again",
                 "Ждут перевода: %zu. Его можно будет записать, когда откроете новый учебный год"),
             d.waiting);
     }

@@ -90,7 +90,7 @@ static void void_beyond(
     const bool is_group = kind == EVENT_KIND(GROUP_JOINED);
     if (count > 0) {
         (void)decisions_note(l, SECTION_CHANGED, row, "%s",
-            is_group ? SAY(l, "is taken out of next year's groups: choose them anew",
+            is_group ? SAY(l, "is taken out of next year's groups: choose them again",
                            "Группы нового года отменяются: выберите их заново")
                 : way->left != NULL
                 ? SAY(l, "the former leaving is voided", "Прежнее выбытие отменяется")

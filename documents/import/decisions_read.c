@@ -216,7 +216,7 @@ static const char *check_row(struct decisions *d, struct decision_row *row, cons
     }
     if (!value_is_none(next) && !value_class(next, &row->next)) {
         return job_format(l,
-            SAY(l, "%s is no class: write it like 8А", "«%s» — не класс. Напишите так: 8А"),
+            SAY(l, "%s is not a class: write it like 8А", "«%s» — не класс. Напишите так: 8А"),
             notes_excerpt(&l->notes, next));
     }
     if (strlen(row->destination) > DESTINATION_MAX) {

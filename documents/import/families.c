@@ -72,8 +72,8 @@ static bool is_a_name(struct lists *l, const struct list_person *parent)
             parent->doubt);
         job_choice(l, note, "no", SAY(l, "no: record nobody", "Нет, никого не записывать"));
         job_choice(l, note, "yes",
-            job_format(
-                l, SAY(l, "yes: %s gains the diary", "Да, открыть дневник: %s"), parent->text));
+            job_format(l, SAY(l, "yes: %s gains access to the diary", "Да, открыть дневник: %s"),
+                parent->text));
         (void)job_ask(l, note, key_of_doubt(l, parent), "no");
         lookup_add(l, &l->school->names, key, note);
     }

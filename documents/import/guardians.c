@@ -46,7 +46,9 @@ static void add_link(
     link->pupil->is_touched = link->guardian->is_touched = true;
     if (!plan_add(l, item)) {
         (void)note_on(l, SECTION_DEPUTY, link,
-            SAY(l, "is of the office: under the protection only the head links him to %s",
+            SAY(l,
+                "works in the school office: with two-factor sign-in, only the head can link this "
+                "person to %s",
                 "При защите входа работника администрации записывает родителем только "
                 "директор. Ребёнок — %s"),
             link->pupil->text);
@@ -72,8 +74,8 @@ static void compare_link(struct lists *l, const struct list_link *link)
     if (!reads(last) && !link->is_restricted) {
         (void)note_on(l, SECTION_KEPT, link,
             SAY(l,
-                "has no access to the diary of %s: it was restricted or ended in the journal, "
-                "and a list does not open it",
+                "has no access to the diary of %s: it was restricted or ended in the journal, and "
+                "an import does not restore it",
                 "Доступ к дневнику закрыт в журнале, и список его не открывает. Ребёнок — %s"),
             link->pupil->text);
     }
@@ -102,8 +104,8 @@ static bool is_cleared(struct lists *l, const struct list_link *link)
                                           "закрыт. Ребёнок — %s. "
                                           "Открыть дневник этому родителю?")
                                     : SAY(l,
-                                          "%s may not read the diary of %s. Shall this person "
-                                          "of a like name read it?",
+                                          "%s may not read the diary of %s. Shall this person with "
+                                          "a similar name read it?",
                                           "У человека с похожим именем (%s) доступ к дневнику "
                                           "закрыт. Ребёнок — %s. "
                                           "Открыть дневник этому родителю?"),
@@ -153,7 +155,7 @@ static void offer_to_end(
     const bool ends = job_answer_is(l, key, "end");
     struct job_note *note = people_note(l, ends ? SECTION_CHANGED : SECTION_KEPT, pupil,
         ends ? SAY(l, "%s loses access to the diary", "%s теряет доступ к дневнику")
-             : SAY(l, "%s is no guardian by this file, but keeps access to the diary",
+             : SAY(l, "%s is not a guardian in this file, but keeps access to the diary",
                    "%s: по файлу это не представитель ученика, но доступ к дневнику останется"),
         holdings_person_name(l, guardian));
     job_choice(l, note, "keep", SAY(l, "keep the access", "Оставить доступ"));

@@ -141,7 +141,7 @@ static void read_files(struct lists *l, const void *arg)
             file->content.size > 0 ? workbook_form_of(file->content) : WORKBOOK_TABLES;
         if (files->count > 1 && (file->content.data == NULL || form != WORKBOOK_TABLES)) {
             (void)job_note(l, SECTION_UNREAD, (struct place){.file = file->name}, "%s",
-                SAY(l, "not read: this is no table", "Файл не прочитан: это не таблица"));
+                SAY(l, "not read: this is not a table", "Файл не прочитан: это не таблица"));
         } else if (has_set && !is_named_as_table(l, file) && !is_part_of_set(file)) {
             read_beside_set(l, file);
         } else if (form == WORKBOOK_TABLES) {
@@ -203,7 +203,7 @@ static void read_day(struct lists *l)
     if (day != NULL &&
         value_date(day, &(struct value_dates){.near = l->today}, &l->school->day) !=
             VALUE_DATE_OK) {
-        job_fault(l, NOWHERE, SAY(l, "the day %s is no date", "«%s» — не дата"),
+        job_fault(l, NOWHERE, SAY(l, "the day %s is not a date", "«%s» — не дата"),
             notes_excerpt(&l->notes, day));
     }
 }

@@ -136,9 +136,9 @@ static void join_group(
         (void)note_on(m, SECTION_KEPT,
             job_format(l,
                 past.was_inside
-                    ? SAY(l, "has left the group %s, and a file does not bring this back",
+                    ? SAY(l, "has left the group %s, and an import does not undo this",
                           "В группе «%s» уже не состоит, и список этого не возвращает")
-                    : SAY(l, "joins the group %s if you load the file again after the move",
+                    : SAY(l, "joins the group %s if you import the file again after the move",
                           "В группу «%s» попадёт, если после перевода загрузить файл "
                           "ещё раз"),
                 group->name));
@@ -212,7 +212,7 @@ static const struct study_group *find_group(const struct member *m, struct divis
     const char *about = job_format(l, "%s, %s", m->class_name, division->name);
     if (division->groups == NULL) {
         note_once(m, SECTION_UNREAD, about)->text = job_format(l,
-            SAY(l, "not read: %s has no groups. Form them in the portal, and load the file again",
+            SAY(l, "not read: %s has no groups. Form them in the portal, and import the file again",
                 "Не прочитано: %s — групп нет. Создайте их в разделе «Учебные группы» и загрузите "
                 "файл ещё раз"),
             about);
@@ -250,9 +250,9 @@ static const char *ask_column(const struct member *m)
         return note->is_open ? "skip" : note->answer;
     }
     note->place.row = 0;
-    note->text =
-        job_format(l, SAY(l, "which groups has the column '%s'?", "О каких группах столбец «%s»?"),
-            notes_excerpt(&l->notes, m->cell->heading));
+    note->text = job_format(l,
+        SAY(l, "which groups does the column '%s' refer to?", "О каких группах столбец «%s»?"),
+        notes_excerpt(&l->notes, m->cell->heading));
     HOLDINGS_EACH (at, l, CLASS_FORMED, 0, 0) {
         const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
         for (const struct division *d =

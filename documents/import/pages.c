@@ -125,7 +125,7 @@ static void set_plan(struct lists *l, const struct list_class *page)
     set->to_day = end != 0 || l->roster->is_export ? end : page->year->last_day;
     if (set->to_day != 0 && set->to_day < set->from_day) {
         job_fault(l, page->place, "%s",
-            SAY(l, "the pupil's own plan would end before it begins",
+            SAY(l, "the pupil's individual plan would end before it begins",
                 "Учебный план ученика кончается раньше, чем начинается"));
     }
     (void)plan_add(l, item);

@@ -61,7 +61,7 @@ struct class_title people_usual_class(struct lists *l)
     struct class_title title = {0};
     const char *answer = job_answer(l, "class");
     if (answer != NULL && !value_class(answer, &title)) {
-        job_fault(l, NOWHERE, SAY(l, "%s is no class such as 5А", "«%s» — не класс вида 5А"),
+        job_fault(l, NOWHERE, SAY(l, "%s is not a class such as 5А", "«%s» — не класс вида 5А"),
             notes_excerpt(&l->notes, answer));
     }
     return title;
@@ -204,7 +204,7 @@ static void list_enrolment(struct lists *l, struct list_enrolment *e)
     job_note(l, is_mild ? SECTION_UNREAD : SECTION_FAULTS, e->place,
         SAY(l, "%s%s: see %s", "%s%s: см. %s"),
         is_mild ? SAY(l, "not read: ", "Строка не прочитана. ") : "",
-        other->where == e->where ? SAY(l, "it is said twice", "Это сказано дважды")
+        other->where == e->where ? SAY(l, "the file has this twice", "Это сказано дважды")
                                  : SAY(l, "the pupil is in another class too",
                                        "В эти дни ученик числится и в другом классе"),
         notes_place(&l->notes, other->place))

@@ -206,7 +206,7 @@ static void read_enrolment(struct lists *l, const struct roster_row *row)
         (class->fields[COLUMN_CLASS][0] != '\0' || class->fields[COLUMN_USER][0] != '\0')) {
         if (!l->roster->is_foreign) {
             job_fault(l, row->place,
-                SAY(l, "%s is no study group: its pupils are those of its class",
+                SAY(l, "%s is not a study group: its pupils are those of its class",
                     "«%s» — не группа: на этой странице ученики её класса"),
                 class->fields[COLUMN_SOURCED_ID]);
         }
@@ -319,8 +319,8 @@ void people_read_sheets(struct lists *l)
     l->people_options.finder.class_title = class_title;
     l->people_options.finder.skips_file_name = class_title.grade != 0;
     if (role != NULL && !read_role(role, &l->people_options.role)) {
-        job_fault(
-            l, NOWHERE, SAY(l, "%s is no role", "«%s» — не роль"), notes_excerpt(&l->notes, role));
+        job_fault(l, NOWHERE, SAY(l, "%s is not a role", "«%s» — не роль"),
+            notes_excerpt(&l->notes, role));
     }
     people_tables_read(l);
     if (l->people.count == 0 && !job_has_faults(l) && !marks_are_in_files(l)) {

@@ -77,8 +77,8 @@ void people_tables_read(struct lists *l)
             notes_add(&l->notes, l->book.count == 1 ? NOTE_FAULT : NOTE_NOT_READ,
                 sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
                 SAY(l,
-                    "not read: the pupils stand over the columns. Answer kind=marks, and mark the "
-                    "cells of pupils, days and marks",
+                    "not read: the pupils' names are column headings. Answer kind=marks, and mark "
+                    "the cells of pupils, days and marks",
                     "Не прочитано: ученики стоят в шапке. Выберите «Прежние отметки» и разметьте "
                     "лист"));
         } else {

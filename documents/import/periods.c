@@ -91,7 +91,7 @@ static bool read_values(struct lists *l, struct roster_row *row, Zhurnal__V1__Pe
     }
     if (grades != 0 && grades != (2U << p->last_grade) - (1U << p->first_grade)) {
         job_fault(l, row->place, "%s",
-            SAY(l, "the grades of a period follow each other: write a row for each range",
+            SAY(l, "the grades of a period must be consecutive: write a row for each range",
                 "Параллели периода должны идти подряд. Сделайте строку для каждого промежутка"));
     }
     struct list_year *year = row->thing;

@@ -137,7 +137,7 @@ static void update(struct lists *l, struct list_person *person)
         (void)people_note(l, SECTION_CHANGED, person, "%s", changes);
     } else {
         (void)people_note(l, SECTION_DEPUTY, person,
-            SAY(l, "%s. Under the protection only the head renames a pupil who has marks",
+            SAY(l, "%s. With two-factor sign-in, only the head can rename a pupil who has marks",
                 "%s. При защите входа имя ученика с отметками меняет только директор"),
             changes);
     }
@@ -223,7 +223,7 @@ static void plan_family(struct lists *l, struct list_person *pupil)
     if (pupil->held == NULL && pupil->homeroom != NULL && pupil->homeroom->is_missing) {
         pupil->is_skipped = true;
         (void)people_note(l, SECTION_DEPUTY, pupil,
-            SAY(l, "waits for the class %s. Load the list again when a deputy has formed it",
+            SAY(l, "waits for the class %s. Import the list again when a deputy has formed it",
                 "Ждёт класса %s. Когда завуч его создаст, загрузите список ещё раз"),
             pupil->homeroom->name);
         return;

@@ -93,7 +93,7 @@ static void end(struct lists *l, const struct post *post, struct held_span *span
     } else if (post->kind == EVENT_KIND(GROUP_JOINED) && e->person->is_moved && !is_new) {
         /* Only the journal knows whether the move ends this group. */
         note(l, SECTION_KEPT, post,
-            SAY(l, ": if the move does not end this, load the file again",
+            SAY(l, ": if the move does not end this, import the file again",
                 ": если перевод не выведет из группы, загрузите файл ещё раз"));
     } else if (plan_add(l, make_end(l, post))) {
         span->to = e->end;
@@ -118,7 +118,7 @@ static void begin(struct lists *l, const struct post *post)
     }
     if (e->teaches && holdings_is_dismissed(l, e->person->id, day)) {
         note(l, SECTION_KEPT, post,
-            SAY(l, ": the person is dismissed, and a file hires nobody again",
+            SAY(l, ": the person is dismissed, and an import does not undo a dismissal",
                 ": сотрудник уволен, принять его снова можно в разделе «Сотрудники»"));
         return;
     }
@@ -166,7 +166,7 @@ static void plan_post(struct lists *l, const struct post *post)
             !post->spans->at[post->spans->count - 1].has_left &&
             post->spans->at[post->spans->count - 1].to < e->where->year->last_day)) {
         note(l, SECTION_KEPT, post,
-            SAY(l, ": this was ended in the journal, and a file does not bring it back",
+            SAY(l, ": this was ended in the journal, and an import does not restore it",
                 ": в журнале это уже завершено, и список этого не возвращает"));
     } else {
         end(l, post, found, false);

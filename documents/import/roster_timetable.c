@@ -22,7 +22,7 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
     }
     if (was_said && (last == NULL || !plan_says_same(l, last, wanted))) {
         (void)job_note(l, SECTION_KEPT, page->place,
-            SAY(l, "the journal has changed the timetable of %s since, and keeps its own",
+            SAY(l, "the timetable of %s was changed in the journal since, so the journal's is kept",
                 "Расписание «%s» в журнале уже меняли. Останется то, что в журнале"),
             page->name);
     }
@@ -87,14 +87,14 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
             SAY(l, "weekday and slot begin at 1", "День недели и урок считаются с 1"));
     } else if (named != NULL && named->is_homeroom) {
         job_fault(l, row->place,
-            SAY(l, "a lesson has a scheduled class, with a subject: %s",
+            SAY(l, "a lesson needs a scheduled class with a subject, not a homeroom class: %s",
                 "Уроку нужна страница с предметом, а «%s» — класс"),
             row->fields[COLUMN_CLASS]);
     } else if (named != NULL && !named->is_missing) {
         struct timetable_page *page = page_of(load, row, named);
         if (page->listed->n_hours == HOURS_MAX) {
             job_fault(l, row->place, "%s",
-                SAY(l, "the page has more lessons than a week",
+                SAY(l, "the page has more lessons than fit into a week",
                     "У страницы больше уроков, чем бывает в неделе"));
         } else if (!is_empty) {
             timetable_list_hour(l, page, row->place, &hour);

@@ -19,7 +19,8 @@ static int32_t read_offset(struct lists *l, const struct roster_row *org)
         minutes > (is_west ? WEST_MAX : EAST_MAX)) {
         job_fault(l, org->place,
             SAY(l,
-                "utcOffsetMinutes is no time zone: %s. Write it in minutes, such as 180 for Moscow",
+                "utcOffsetMinutes is not a time zone: %s. Write it in minutes, such as 180 for "
+                "Moscow",
                 "«%s» — не часовой пояс. Он пишется в минутах: для Москвы 180"),
             notes_excerpt(&l->notes, text));
         return MOSCOW;
@@ -162,7 +163,7 @@ static void plan_role(struct lists *l, struct list_person *person, Zhurnal__V1__
     } else if (holdings_all(l, EVENT_KIND(ROLE_GRANTED), person->id, (uint64_t)role) != NULL) {
         plan_stands(l, THING_ROLES);
         (void)people_note(l, SECTION_KEPT, person,
-            SAY(l, "the role %s was ended in the journal, and a file does not give it again",
+            SAY(l, "the role %s was ended in the journal, and an import does not restore it",
                 "Должность «%s» в журнале снята, и список её не возвращает"),
             name);
     } else if (plan_add(l, grant(l, person->place, person->id, role))) {

@@ -212,15 +212,15 @@ static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
     struct planned *item = plan_make(
         l, is_group ? THING_GROUPS : THING_PUPILS, NOWHERE, e->day, (uint32_t)e->kind_case);
     const char *text = is_group
-        ? SAY(l, "the group holds again", "Возвращается в свою группу")
-        : SAY(l, "the former enrolment holds again", "Возвращается прежнее зачисление");
+        ? SAY(l, "the membership of the group is restored", "Возвращается в свою группу")
+        : SAY(l, "the former enrolment is restored", "Возвращается прежнее зачисление");
     item->event->mark_set = job_copy(l, said);
     if (e->kind_case == EVENT_KIND(PUPIL_LEFT)) {
         item->event->pupil_left->destination_part =
             plan_part(l, item, e->pupil_left->pupil, holdings_destination(fact));
-        text = SAY(l, "the former leaving holds again", "Возвращается прежнее выбытие");
+        text = SAY(l, "the former leaving is restored", "Возвращается прежнее выбытие");
     } else if (e->kind_case == EVENT_KIND(PUPIL_MOVED)) {
-        text = job_format(l, SAY(l, "the move to %s holds again", "Возвращается перевод в %s"),
+        text = job_format(l, SAY(l, "the move to %s is restored", "Возвращается перевод в %s"),
             holdings_class_name(l, e->pupil_moved->to_class));
     }
     if (plan_add(l, item) && e->kind_case != EVENT_KIND(GROUP_LEFT)) {
@@ -494,7 +494,7 @@ static bool has_later(
 static const char *why_person_stays(struct lists *l, uint64_t id)
 {
     return holdings_had_role(l, id)
-        ? SAY(l, "who has had a role in the office stays in the journal",
+        ? SAY(l, "a person who has had a role in the school office cannot be removed",
               "у человека была должность")
         : holdings_last_record(l, id) != 0
         ? SAY(l, "there are marks or absences", "уже есть отметки или пропуски")
@@ -566,11 +566,11 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
             : NULL;
     }
     if (e->kind_case == EVENT_KIND(GUARDIAN_UNLINKED)) {
-        return SAY(l, "only the pupil's card in the portal opens it again",
+        return SAY(l, "only the pupil's card in the portal can restore the access",
             "вернуть доступ можно в карточке ученика");
     }
     if (e->kind_case == EVENT_KIND(JOURNAL_STARTED)) {
-        return SAY(l, "it can only be set anew", "его можно только задать заново");
+        return SAY(l, "it can only be set again", "его можно только задать заново");
     }
     if (e->replaces != NULL || e->kind_case == EVENT_KIND(PERSON_UPDATED)) {
         return NULL;
@@ -633,7 +633,7 @@ static const char *describe_people(struct lists *l, const Zhurnal__V1__Event *e,
     case EVENT_KIND(GROUP_JOINED):
     case EVENT_KIND(GROUP_LEFT):
     case EVENT_KIND(INDIVIDUAL_PLAN_SET):
-        return SAY(l, "a group or an own plan", "группа или учебный план");
+        return SAY(l, "a group or an individual plan", "группа или учебный план");
     default:
         *person = 0;
         return SAY(l, "the year, its periods, days and bells", "год, периоды, каникулы и звонки");
@@ -675,7 +675,7 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
     const char *what = describe(l, held_event(fact), &person);
     const char *text = why != NULL
         ? job_format(l, SAY(l, "%s stays: %s", "Останется: %s — %s"), what, why)
-        : job_format(l, SAY(l, "%s is taken back", "Отменяется: %s"), what);
+        : job_format(l, SAY(l, "%s is undone", "Отменяется: %s"), what);
     if (lookup_claim(l, &u->marks, LOOKUP_KEY(NAMED, person, lookup_text(text)), fact) != NULL) {
         return;
     }
@@ -742,12 +742,11 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
         holdings_all(
             l, EVENT_KIND(GUARDIAN_LINKED), e->guardian_linked->pupil, e->guardian_linked->guardian)
                 ->thing != fact) {
-        why = SAY(
-            l, "taking it back would lift a restriction", "отмена сняла бы ограничение доступа");
+        why = SAY(l, "undoing it would lift a restriction", "отмена сняла бы ограничение доступа");
     }
     if (why == NULL && e->kind_case == EVENT_KIND(PERSON_REGISTERED) &&
         !holdings_is_of_level(l, 10)) {
-        why = SAY(l, "the cluster's feature level removes nobody",
+        why = SAY(l, "the cluster's feature level is too low to remove a person",
             "на этом уровне возможностей людей не удаляют");
     }
     if (why != NULL) {
@@ -755,9 +754,9 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
     } else if (!plan_add(l, opposite_of(l, u, fact))) {
         say(l, u, SECTION_DEPUTY, fact,
             holdings_is_left_to_head(l, e)
-                ? SAY(l, "under the protection only the head takes it back",
+                ? SAY(l, "with two-factor sign-in, only the head can undo it",
                       "при защите входа это отменяет только директор")
-                : SAY(l, "your role may not take it back", "нужен завуч или директор"));
+                : SAY(l, "your role may not undo it", "нужен завуч или директор"));
     } else {
         lookup_add(l, &u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0), fact);
         if (e->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && e->replaces == NULL) {
@@ -836,7 +835,7 @@ void undo_plan(struct lists *l, uint64_t load)
     }
     if (u.count == 0) {
         job_fault(l, NOWHERE, "%s",
-            SAY(l, "the journal has no such load, or it was taken back already",
+            SAY(l, "the journal has no such import, or it was already undone",
                 "Такой загрузки в журнале нет, или она уже отменена"));
         return;
     }

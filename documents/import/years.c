@@ -126,7 +126,7 @@ static bool read_days(
         : !school_year_fits(opened->first_day, opened->last_day) && !is_held(l, opened)
         ? SAY(l, "a school year has at most 500 days", "Учебный год длиннее 500 дней")
         : opened->week_days < WEEK_SHORT
-        ? SAY(l, "weekDays is 5 or 6", "В неделе 5 или 6 учебных дней")
+        ? SAY(l, "weekDays must be 5 or 6", "В неделе 5 или 6 учебных дней")
         : NULL;
     if (fault != NULL) {
         job_fault(l, row->place, "%s", fault);

@@ -82,8 +82,8 @@ static int take_proof(struct paper *paper, const ProtobufCMessage *reply, struct
          i--) {
         if (proof->recoveries[i - 1]->kept < name->size) {
             return error_set(err, STATUS_CORRUPT,
-                "a restore has lost entries that this paper may show, so it cannot be made again: "
-                "use a backup from before the restore");
+                "a restore has lost entries that this printout may show, so it cannot be made "
+                "again: use a backup from before the restore");
         }
     }
     paper->as_of = name->index;
@@ -92,7 +92,7 @@ static int take_proof(struct paper *paper, const ProtobufCMessage *reply, struct
     }
     if (name->size > served.size || paper->as_of > proof->index) {
         return error_set(err, STATUS_NOT_FOUND,
-            "the journal has not come to the moment that the code names: check the school, and "
+            "the journal has not reached the moment that the code refers to: check the school, and "
             "compare the code by zhurnalctl verify --against");
     }
     return paper->as_of != 0 ? job_begin(paper) : redraw_refuse_old_node(err);
@@ -110,7 +110,7 @@ int redraw_begin(struct paper *paper)
 int redraw_refuse_old_node(struct error *err)
 {
     return error_set(err, STATUS_PRECONDITION,
-        "a node of an earlier release cannot show this paper as it stood: upgrade all nodes");
+        "a node of an earlier release cannot show this printout as it was then: upgrade all nodes");
 }
 
 /* ---- what its reader must know ---- */

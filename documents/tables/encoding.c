@@ -146,7 +146,7 @@ static uint32_t damaged_line(struct bytes content)
 static int refuse(struct reader *reader)
 {
     return reader_fail(reader,
-        "the file is no table, and no text in UTF-8, UTF-16, Windows-1251 or CP866. Save it as "
+        "the file is neither a table nor text in UTF-8, UTF-16, Windows-1251 or CP866. Save it as "
         "xlsx or «CSV UTF-8»",
         "Это не таблица и не текст в известной кодировке. Сохраните файл как xlsx или «CSV UTF-8»");
 }

@@ -20,7 +20,8 @@ static void check_title(struct people_reading *r, size_t row)
         strlen(named.letter) <= 2 && named.letter[0] != '-' &&
         (named.grade != title->grade || strcmp(named.letter, title->letter) != 0)) {
         notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, SHEET_WHOLE),
-            NOTES_IN(r->notes, "the list is called '%s', but this title says %u%s. The title holds",
+            NOTES_IN(r->notes,
+                "the list is called '%s', but this title says %u%s. The title is used",
                 "Список называется «%s», а в заголовке стоит %u%s. Прочитано по заголовку"),
             notes_excerpt(r->notes, r->sheet->title), title->grade, title->letter);
     }
@@ -56,7 +57,7 @@ bool people_read_class(
     }
     notes_add(notes, NOTE_FAULT, place,
         NOTES_IN(
-            notes, "'%s' is no class. Write it as 5А", "«%s» — не класс. Запишите его так: 5А"),
+            notes, "'%s' is not a class. Write it as 5А", "«%s» — не класс. Запишите его так: 5А"),
         notes_excerpt(notes, text));
     return false;
 }

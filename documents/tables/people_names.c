@@ -77,8 +77,8 @@ void people_settle_order(struct table *table, struct notes *notes)
     if (is_guessed && !value_is(table->headings[whole], "имя*")) {
         notes_add(notes, NOTE_WARNING, sheet_place(table->sheet, SHEET_WHOLE, whole), "%s",
             NOTES_IN(notes,
-                "the given name seems to stand before the surname, and the whole column is read "
-                "so. If that is wrong, choose the field 'name' for it",
+                "the given name seems to come before the surname, and the whole column is read so. "
+                "If that is wrong, choose the field 'name' for it",
                 "Похоже, имя здесь стоит перед фамилией: так прочитан весь столбец. Если это не "
                 "так, выберите над ним «ФИО»"));
     }

@@ -259,7 +259,7 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
         struct listed_parent parent = {.place = sheet_place(r->sheet, row, column)};
         if (person->roles != ROLE_BIT(PUPIL)) {
             notes_add(r->notes, NOTE_NOT_READ, parent.place, "%s",
-                NOTES_IN(r->notes, "the parent is not read: this is no pupil",
+                NOTES_IN(r->notes, "the parent is not read: this is not a pupil",
                     "Родитель не прочитан: это не ученик"));
         } else if (field == PEOPLE_PARENT) {
             read_parent_cell(r, row, column, person);

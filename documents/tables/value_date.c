@@ -189,7 +189,7 @@ uint32_t value_date_at(
             notes_excerpt(notes, text), words_date(day, first), words_date(swapped, second));
     } else {
         notes_add(notes, NOTE_FAULT, place,
-            NOTES_IN(notes, "'%s' is no date. Write it as 01.09.2026 or 2026-09-01",
+            NOTES_IN(notes, "'%s' is not a date. Write it as 01.09.2026 or 2026-09-01",
                 "«%s» — не дата. Запишите её так: 01.09.2026"),
             notes_excerpt(notes, text));
     }

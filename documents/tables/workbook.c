@@ -137,7 +137,7 @@ static int read_plain(struct reader *reader, struct bytes content, enum format f
     }
     if (foreign != NULL || format == FORMAT_XML || format == FORMAT_JSON) {
         notes_add(notes, NOTE_FAULT, (struct place){.file = reader->file},
-            NOTES_IN(notes, "the file is %s, and no table. Save the list as xlsx or CSV",
+            NOTES_IN(notes, "the file is %s, not a table. Save the list as xlsx or CSV",
                 "Это файл %s, а не таблица. Сохраните список как xlsx или скопируйте таблицу и "
                 "вставьте её"),
             foreign != NULL            ? foreign
@@ -201,14 +201,15 @@ static int read_member(struct reader *reader, zip_t *zip, zip_int64_t index)
     }
     if (!has_ending_of_table(name)) {
         notes_add(notes, NOTE_NOT_READ, (struct place){.file = name}, "%s",
-            NOTES_IN(
-                notes, "the file is not read: it is no table", "Файл не прочитан: это не таблица"));
+            NOTES_IN(notes, "the file is not read: it is not a table",
+                "Файл не прочитан: это не таблица"));
         return STATUS_OK;
     }
     /* The workbooks of our own export repeat its CSV files, and would pass the limits first. */
     if (fnmatch("journal-*.xlsx", name, 0) == 0 && unzip_find(zip, "manifest.csv") >= 0) {
         notes_add(notes, NOTE_NOT_READ, (struct place){.file = name}, "%s",
-            NOTES_IN(notes, "the file is not read: the CSV files beside it have the school",
+            NOTES_IN(notes,
+                "the file is not read: the school's data is read from the CSV files beside it",
                 "Файл не прочитан: школа берётся из файлов CSV рядом с ним"));
         return STATUS_OK;
     }

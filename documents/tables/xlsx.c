@@ -297,7 +297,7 @@ static void warn_if_struck(struct xlsx *x)
     if (!x->row_is_struck && x->style < x->struck.size && buffer_bytes(&x->struck).data[x->style]) {
         x->row_is_struck = true;
         notes_add(notes, NOTE_WARNING, place_of_cell(x), "%s",
-            NOTES_IN(notes, "the text is struck out, but it is read. Delete what no longer holds",
+            NOTES_IN(notes, "the text is struck out, but it is read. Delete what no longer applies",
                 "Текст зачёркнут, но прочитан. Удалите из файла то, что уже не действует"));
     }
 }

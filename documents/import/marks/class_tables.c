@@ -279,8 +279,9 @@ static uint64_t find_page(
     if (page == 0) {
         old_leave_out(t->m, mark->place,
             SAY(l,
-                "%s has no page of %s with this pupil. A deputy opens it, or loads the timetable. "
-                "If the class is divided, check who is in the groups, and from which day",
+                "%s has no page of %s with this pupil. A deputy opens it, or imports the "
+                "timetable. If the class is divided, check who is in the groups, and from which "
+                "day",
                 "в %s нет страницы «%s» с этим учеником. Её открывает завуч, можно загрузкой "
                 "расписания. Если класс делится, проверьте состав групп и день, с которого он "
                 "действует"),

@@ -63,7 +63,7 @@ bool first_day_plan(struct old_marks *m)
     const struct place place = m->lessons != NULL ? m->lessons->place
         : m->finals != NULL                       ? m->finals->place
                                                   : m->excuses->place;
-    if (!plan_needs_level(l, place, SAY(l, "loading old marks", "Перенос прежних отметок"))) {
+    if (!plan_needs_level(l, place, SAY(l, "importing old marks", "Перенос прежних отметок"))) {
         return false;
     }
     const held_fact *started = holdings_find(l, EVENT_KIND(JOURNAL_STARTED), 0, 0);

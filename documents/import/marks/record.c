@@ -131,7 +131,7 @@ static bool may_have_mark(struct old_marks *m, const struct cell *cell, struct o
     if (!fits_scale(
             value, scales_find((uint32_t)subject->scale, l->holdings->level), cell->is_final)) {
         old_leave_out(m, cell->place,
-            SAY(l, "%s is no %s in the subject %s", "«%s» не бывает %s по предмету «%s»"),
+            SAY(l, "%s is not a %s in the subject %s", "«%s» не бывает %s по предмету «%s»"),
             mark_text(l, make_mark(l, value)),
             cell->is_final ? SAY(l, "final mark", "итоговой отметкой")
                            : SAY(l, "mark of a lesson", "отметкой за урок"),
@@ -161,7 +161,7 @@ static bool is_first(
     }
     if (seen->value->kind != value->kind || seen->value->number != value->number) {
         job_fault(l, cell->place,
-            SAY(l, "%s has another mark for the same in %s",
+            SAY(l, "%s has another mark for the same lesson, work or period in %s",
                 "%s: за то же самое стоит другая отметка (%s)"),
             holdings_person_name(l, cell->pupil), notes_place(&l->notes, seen->place));
     } else {
@@ -193,7 +193,7 @@ static void compare_mark(struct old_marks *m, const struct cell *cell, struct pl
                 "в журнале здесь уже есть отметка, а сравнить её может только директор или завуч"));
     } else if (!fact->imported) {
         old_leave_out(m, cell->place, "%s",
-            SAY(l, "the journal has another mark here, which is no copy",
+            SAY(l, "the journal has another mark here, which was not imported",
                 "в журнале здесь другая отметка, и она не из прежнего журнала"));
     } else {
         plan_replace(item, fact);
@@ -485,7 +485,7 @@ static void name_missing_marks(
             lookup_first(
                 &m->lookup, LOOKUP_KEY(OLD_SEEN, given_for << 2 | set->slot, set->pupil)) == NULL) {
             struct job_note *note = job_note(l, SECTION_KEPT, lesson->place,
-                SAY(l, "%s, %s: the file lacks the mark %s. It stays",
+                SAY(l, "%s, %s: the file does not have the mark %s. It stays",
                     "%s, %s: отметки %s в файле нет. Она останется в журнале"),
                 holdings_page_name(l, lesson->page), job_day(l, lesson->day),
                 mark_text(l, set->mark));
@@ -614,7 +614,7 @@ static bool may_have_final(
     if (period->first_day >= m->kept_from ||
         school_is_taught(m, page, m->kept_from, period->last_day)) {
         old_leave_out(m, cell->place,
-            SAY(l, "%s is kept here, so its final marks are the teacher's",
+            SAY(l, "%s is kept in this journal, so the teacher sets its final marks",
                 "период «%s» ведётся здесь, и итоговые отметки ставит учитель"),
             words_period(period, name));
         return false;
@@ -631,7 +631,7 @@ static bool may_have_final(
     if (period->year != cell->page->year || grade < period->first_grade ||
         (period->last_grade != 0 && grade > period->last_grade)) {
         old_leave_out(m, cell->place,
-            SAY(l, "%s is no period of the page %s", "«%s» — не период страницы «%s»"),
+            SAY(l, "%s is not a period of the page %s", "«%s» — не период страницы «%s»"),
             words_period(period, name), holdings_page_name(l, page));
         return false;
     }

@@ -110,7 +110,7 @@ static unsigned number_of(struct row *row, enum field field, unsigned high, unsi
     if (text_of(row, field)[0] != '\0' &&
         (!value_number(text_of(row, field), &number) || number > high)) {
         refuse(row, field,
-            job_format(row->l, SAY(row->l, "is no number up to %u", "— не число до %u"), high));
+            job_format(row->l, SAY(row->l, "is not a number up to %u", "— не число до %u"), high));
         return otherwise;
     }
     return number;
@@ -265,7 +265,7 @@ static void take_item(struct row *row)
 {
     const struct lookup_key key = LOOKUP_KEY(OLD_LINE_ITEM, lookup_text(text_of(row, FIELD_ID)), 0);
     if (text_of(row, FIELD_ID)[0] == '\0' || lookup_first(&row->m->lookup, key) != NULL) {
-        refuse(row, FIELD_ID, SAY(row->l, "is empty, or stands twice", "пуст или повторяется"));
+        refuse(row, FIELD_ID, SAY(row->l, "is empty, or occurs twice", "пуст или повторяется"));
         return;
     }
     struct line_item *item = job_array(row->l, 1, sizeof *item);
@@ -315,7 +315,7 @@ static bool read_value(struct row *row, const struct line_item *item, struct old
             notes_excerpt(&l->notes, status));
     } else if (item->top != NULL) {
         old_leave_out(row->m, whole(row),
-            SAY(l, "scores up to %s are no marks of the journal",
+            SAY(l, "scores up to %s are not marks of the journal",
                 "баллы до %s — не отметки журнала"),
             notes_excerpt(&l->notes, item->top));
     } else if (value_is(score, "зач|зачёт|pass|passed|незач|незачёт|fail|failed")) {
@@ -326,7 +326,7 @@ static bool read_value(struct row *row, const struct line_item *item, struct old
         return true;
     } else {
         old_leave_out(
-            row->m, whole(row), "%s", SAY(l, "the score is no mark", "score — не отметка"));
+            row->m, whole(row), "%s", SAY(l, "the score is not a mark", "score — не отметка"));
     }
     return false;
 }

@@ -285,7 +285,7 @@ static bool settle_period(struct tables *t)
             .question = is_doubted
                 ? SAY(l,
                       "these marks have no day and no period over them. Marks of lessons cannot be "
-                      "loaded without their days: mark the days, or do not read these cells. If "
+                      "imported without their days: mark the days, or do not read these cells. If "
                       "they are final marks, for which period?",
                       "Над этими отметками нет ни дня, ни периода. Текущие отметки без дат "
                       "загрузить нельзя: покажите на листе дни или не читайте эти клетки. Если это "
@@ -308,7 +308,7 @@ static void settle_repeats(struct tables *t)
             .choices = choices,
             .question = SAY(l,
                 "a row has several equal marks with no day over them. Marks of lessons cannot be "
-                "loaded without their days. Are these one final mark?",
+                "imported without their days. Are these one final mark?",
                 "В строке несколько одинаковых отметок без дат. Текущие отметки без дат загрузить "
                 "нельзя. Это одна итоговая отметка?"),
             .otherwise = "final", .shared_by = t->shown->key});

@@ -86,14 +86,14 @@ static const char *why_it_stays(struct old_marks *m, const held_fact *fact, cons
             "это исправление можно только исправить ещё раз");
     }
     if (!fact->imported && l->options.role != ROLE_OF(SECRETARY)) {
-        return SAY(
-            l, "only the secretary can take these back", "их может отменить только секретарь");
+        return SAY(l, "only the secretary can undo these", "их может отменить только секретарь");
     }
     if (e->day >= m->kept_from ||
         (period != NULL &&
             (period->first_day >= m->kept_from ||
                 school_is_taught(m, page, m->kept_from, period->last_day)))) {
-        return SAY(l, "that time is kept here by the teacher", "это время уже ведёт учитель");
+        return SAY(l, "the teacher already keeps this journal for those days",
+            "это время уже ведёт учитель");
     }
     if (school_is_locked(m, page, period != NULL ? period->first_day : e->day)) {
         return SAY(l, "the page is signed off", "страница подписана");
@@ -137,7 +137,7 @@ static void say(struct old_marks *m, uint64_t page, const char *why)
             SAY(l, "some %s stay: %s", "Частично останутся: %s — %s"), what, why);
     } else {
         (void)job_note(
-            l, SECTION_CHANGED, NOWHERE, SAY(l, "%s are taken back", "Отменяются: %s"), what);
+            l, SECTION_CHANGED, NOWHERE, SAY(l, "%s are undone", "Отменяются: %s"), what);
     }
 }
 

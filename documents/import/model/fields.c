@@ -33,7 +33,7 @@ uint32_t field_date(struct lists *l, const struct roster_row *row, enum roster_c
         return day;
     case VALUE_DATE_AMBIGUOUS:
         job_fault(l, row->place,
-            SAY(l, "%s may begin with the day or with the month: write %s as 2026-09-01 is written",
+            SAY(l, "%s may begin with the day or with the month: write %s in the form 2026-09-01",
                 "%s: в «%s» непонятно, где день, а где месяц. Запишите дату как 01.09.2026"),
             name_of(l, column), shown(l, row, column));
         return 0;
@@ -41,7 +41,7 @@ uint32_t field_date(struct lists *l, const struct roster_row *row, enum roster_c
         break;
     }
     job_fault(l, row->place,
-        SAY(l, "%s is no date such as 2026-09-01, or has a mistyped year: %s",
+        SAY(l, "%s is not a date such as 2026-09-01, or has a mistyped year: %s",
             "%s: «%s» — не дата вида 01.09.2026, или опечатка в годе"),
         name_of(l, column), shown(l, row, column));
     return 0;
@@ -60,7 +60,7 @@ unsigned field_number(struct lists *l, const struct roster_row *row, enum roster
     if (row->fields[column][0] != '\0' &&
         (!value_number(row->fields[column], &number) || number > high)) {
         job_fault(l, row->place,
-            SAY(l, "%s is no number up to %u: %s", "%s: нужно число не больше %u, а стоит «%s»"),
+            SAY(l, "%s is not a number up to %u: %s", "%s: нужно число не больше %u, а стоит «%s»"),
             name_of(l, column), high, shown(l, row, column));
         return otherwise;
     }
@@ -87,7 +87,7 @@ uint32_t field_numbers(
         if (!read_range(job_format(l, "%.*s", (int)size, at), column, &from, &to) || from < 1 ||
             from > to || to > high) {
             job_fault(l, row->place,
-                SAY(l, "%s is neither 3 nor 1-5, up to %u: %s",
+                SAY(l, "%s must be a number such as 3 or a range such as 1-5, up to %u: %s",
                     "%s: нужно число, как 3, или 1-5, не больше %u, а стоит «%s»"),
                 name_of(l, column), high, shown(l, row, column));
             return 0;
@@ -103,7 +103,7 @@ unsigned field_time(struct lists *l, const struct roster_row *row, enum roster_c
     unsigned minutes = 0;
     if (!value_time(row->fields[column], &minutes)) {
         job_fault(l, row->place,
-            SAY(l, "%s is no time such as 08:30: %s", "%s: «%s» — не время вида 08:30"),
+            SAY(l, "%s is not a time such as 08:30: %s", "%s: «%s» — не время вида 08:30"),
             name_of(l, column), shown(l, row, column));
     }
     return minutes;

@@ -21,7 +21,9 @@ static bool stands_below(void *arg, const struct sheet *sheet, size_t row, const
     if (l->caption_note == NULL || job_answer(l, key) != NULL ||
         !like_pages_match(sheet_whole(sheet), l->caption_sheet)) {
         struct job_note *note = job_note(l, SECTION_QUESTIONS, place,
-            SAY(l, "the headings of this sheet seem to stand below their tables. Of which is '%s'?",
+            SAY(l,
+                "the headings of this sheet seem to be below their tables. Of which table is '%s' "
+                "the heading?",
                 "Похоже, подписи на этом листе стоят под таблицами. К какой относится «%s»?"),
             notes_excerpt(&l->notes, caption));
         job_choice(l, note, "above", SAY(l, "of the table above it", "К таблице над ней"));
@@ -202,7 +204,7 @@ static void check_class_answer(struct lists *l, struct job_note *note)
     if (!markup_role_find(answer, &(markup_role){0}) && strcmp(answer, ANSWER_AS_WRITTEN) != 0 &&
         !value_class_cell(answer, &title) && !value_class_within(answer, &title)) {
         note->text = job_format(l,
-            SAY(l, "'%s' is no class such as 5А: %s",
+            SAY(l, "'%s' is not a class such as 5А: %s",
                 "«%s» – не класс: нужны номер и буква, например 5А. %s"),
             notes_excerpt(&l->notes, answer), note->text);
         job_reopen(l, note);

@@ -194,7 +194,7 @@ bool markups_take(
     m->saved = json_loads(saved[0] != '\0' ? saved : "[]", 0, NULL);
     if (!json_is_array(m->saved) || json_array_size(m->saved) > SAVED_MAX) {
         notes_add(notes, NOTE_FAULT, (struct place){0},
-            NOTES_IN(notes, "the saved markups are no JSON array of at most %d",
+            NOTES_IN(notes, "the saved markups are not a JSON array of at most %d",
                 "Сохранённые разметки не читаются, или их больше %d"),
             SAVED_MAX);
         json_decref(m->saved);

@@ -221,7 +221,7 @@ bool plan_define(
             l, is_added ? SECTION_CHANGED : SECTION_DEPUTY, item->place, "%s → %s", was, is);
     } else if (!is_added) {
         (void)job_note(l, SECTION_DEPUTY, item->place,
-            SAY(l, "the journal lacks %s", "В журнале ещё нет: %s"), is);
+            SAY(l, "the journal does not have %s", "В журнале ещё нет: %s"), is);
     }
     return is_added;
 }

@@ -98,7 +98,7 @@ static void add_table(struct lists *l, const char *name, json_t *rows, struct li
     struct lookup unread = {0};
     if (table == ROSTER_TABLE_COUNT || !json_is_array(rows)) {
         job_fault(l, lines->place,
-            SAY(l, "\"%s\" is no table that a school has, or no array",
+            SAY(l, "\"%s\" is not one of a school's tables, or is not an array",
                 "«%s» — не таблица школы или не массив"),
             notes_excerpt(&l->notes, name));
     }
@@ -106,7 +106,7 @@ static void add_table(struct lists *l, const char *name, json_t *rows, struct li
         json_t *object = json_array_get(rows, i);
         if (!json_is_object(object)) {
             job_fault(l, lines->place,
-                SAY(l, "%s has something else than objects", "В «%s» есть не только объекты"),
+                SAY(l, "%s has items that are not objects", "В «%s» есть не только объекты"),
                 notes_excerpt(&l->notes, name));
             continue;
         }
@@ -155,7 +155,7 @@ void roster_read_json(struct lists *l, const struct lists_file *file)
         json_loadb((const char *)lines.rest.data, lines.rest.size, JSON_REJECT_DUPLICATES, &failed);
     if (!json_is_object(l->json)) {
         lines.place.row = l->json == NULL && failed.line > 0 ? (uint32_t)failed.line : 1;
-        job_fault(l, lines.place, SAY(l, "this is no JSON object: %s", "Это не объект JSON: %s"),
+        job_fault(l, lines.place, SAY(l, "this is not a JSON object: %s", "Это не объект JSON: %s"),
             l->json == NULL ? failed.text : "[");
     }
     const char *name;

@@ -151,7 +151,7 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
     if (!table->is_left_out && !is_waiting && (is_misunderstood || has_unclear)) {
         const char *first = place_text(l, count.first_wrong);
         shown_offer(
-            l, &choices, "omit", SAY(l, "load the rest", "Пропустить их, загрузить остальное"));
+            l, &choices, "omit", SAY(l, "import the rest", "Пропустить их, загрузить остальное"));
         (void)shown_settle(l, table,
             (struct shown_setting){"cells", SAY(l, "unclear cells", "Непонятные клетки"),
                 .choices = choices,
@@ -164,7 +164,7 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
                               "первая из них: %s. Проверьте разметку листа"),
                           count.wrong, count.values, first)
                     : job_format(l,
-                          SAY(l, "some cells do not tell their subjects and teachers, first %s",
+                          SAY(l, "the subjects and teachers of some cells are not clear, first %s",
                               "В некоторых клетках не понять предмет и учителя. Первая из них: %s"),
                           first),
                 .shared_by = job_format(l, "%zu", sheet_number(l, table->found) - 1)});
@@ -229,7 +229,7 @@ bool shown_settle_class(
     *title = (struct class_title){0};
     if (value != NULL && !(may_be_none && strcmp(value, "-") == 0) && !value_class(value, title)) {
         job_fault(l, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
-            SAY(l, "the answer '%s' is no class. Write it as 5А",
+            SAY(l, "the answer '%s' is not a class. Write it as 5А",
                 "Ответ «%s» — не класс. Запишите его так: 5А"),
             notes_excerpt(&l->notes, value));
         return false;

@@ -307,8 +307,8 @@ static void warn_if_idle(const struct marking *m, struct range range)
     if (passed != SHEET_WHOLE) {
         notes_add(m->notes, NOTE_WARNING, sheet_place(m->sheet, passed, SHEET_WHOLE),
             NOTES_IN(m->notes,
-                "marking %s has changed nothing: a column passes over captions, and over rows that "
-                "are not read. Mark the cells themselves, or mark the sheet anew",
+                "marking %s has changed nothing: a marked column skips captions, and rows that are "
+                "not read. Mark the cells themselves, or mark the sheet from scratch",
                 "Выделение %s ничего не изменило: столбец обходит заголовки и зачёркнутые строки. "
                 "Выделите сами клетки или разметьте лист заново"),
             range_text(range, m->notes));
