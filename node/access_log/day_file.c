@@ -60,7 +60,7 @@ int day_files_list(const char *folder, struct day_files *days, struct error *err
     *days = (struct day_files){0};
     int count = scandir(folder, &names, is_day, by_name);
     if (count < 0) {
-        return errno == ENOENT ? STATUS_OK : file_error(err, "look into", folder);
+        return errno == ENOENT ? STATUS_OK : file_error(err, "list the directory", folder);
     }
     days->at = calloc((size_t)count + 1, sizeof *days->at);
     for (int i = 0; i < count; i++) {

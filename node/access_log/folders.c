@@ -150,7 +150,8 @@ static int each_below(
     if (count < 0) {
         return errno == ENOENT || errno == ENOTDIR
             ? STATUS_OK
-            : error_set(err, STATUS_IO, "cannot look into %s: %s", parent, strerrordesc_np(errno));
+            : error_set(err, STATUS_IO, "cannot list the directory %s: %s", parent,
+                  strerrordesc_np(errno));
     }
     for (int i = 0; i < count; i++) {
         char path[DIRECTORY_PATH_SIZE];
@@ -288,7 +289,7 @@ static int search_folder(void *arg, const char *folder, struct error *err)
         /* A file is made for its first line, so only the newest one may still be empty. */
         wanted.size += wanted.size == 0 && i < days.count;
         if (!goes_on(search->wish)) {
-            status = error_set(err, STATUS_CANCELLED, "nobody waits for the answer");
+            status = error_set(err, STATUS_CANCELLED, "the caller no longer waits for the answer");
         } else if (wanted.day >= first && wanted.day <= last) {
             search_day(search, folder, copy, wanted);
         }
@@ -368,7 +369,7 @@ static void remove_old(const struct reads_round *round, const char *folder)
             (void)unlink(path);
         }
         if (day_file_path(path, folder, days.at[i].day, "") && unlink(path) == 0) {
-            log_info("an old day of the record of reads was deleted: file=%s", path);
+            log_info("an old day of the access log was deleted: file=%s", path);
         }
     }
     free(days.at);
@@ -415,7 +416,7 @@ static int copy_piece(const char *copy, uint32_t day, int source, size_t *done, 
     uint8_t *piece = malloc(size);
     ssize_t got = piece != NULL ? pread(source, piece, size, from) : -1;
     int status = got > 0 ? day_files_check_room(copy, size, err)
-                         : error_set(err, STATUS_IO, "cannot read the reads of day %u", day);
+                         : error_set(err, STATUS_IO, "cannot read the access log of day %u", day);
     if (status == STATUS_OK) {
         status = day_file_extend(copy, day, bytes_of(piece, (size_t)got), err);
         *done = (size_t)got;

@@ -161,11 +161,10 @@ static void take_answer(struct member *member, const Zhurnal__Peer__V1__ScanRead
     if (answer->damaged_days > 0) { /* Older programs look only at `failure`. */
         char why[FAILURE_SIZE];
         (void)snprintf(why, sizeof why,
-            "the file of day %u is damaged or lost (such files in the period: %u). Put a whole "
-            "copy "
-            "into its folder `reads`, or ask for another period",
+            "the file of day %u is damaged or lost (such files in the period: %u). Put an intact "
+            "copy into its folder `reads`, or ask for another period",
             answer->damaged_day, answer->damaged_days);
-        member->shown.failure = keep_text(member->listing, why, "its record is damaged");
+        member->shown.failure = keep_text(member->listing, why, "its access log is damaged");
     }
 }
 
@@ -187,7 +186,7 @@ static void on_member_message(
 static void on_member_status(struct rpc_stream *stream, const struct rpc_result *result)
 {
     end_member(rpc_stream_user(stream),
-        result->code == GRPC_UNIMPLEMENTED ? "it runs an older version, which records no reads"
+        result->code == GRPC_UNIMPLEMENTED ? "it runs an older version, which keeps no access log"
             : result->answered             ? result->sentence
                                            : "it does not answer");
 }

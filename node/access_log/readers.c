@@ -37,7 +37,7 @@ int readers_create(struct service *service, struct rpc_server *server, struct er
 {
     struct readers *readers = calloc(1, sizeof *readers);
     if (readers == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory for the record of reads");
+        return error_set(err, STATUS_NO_MEMORY, "out of memory for the access log");
     }
     readers->service = service;
     readers->started_ms = wall_clock_ms();
@@ -75,8 +75,8 @@ static void keep(struct pool_job *job)
     const uint32_t lost = reads_folders_find_lost(&readers->folders, &keeping->round);
     if (lost != 0) {
         (void)error_set(&keeping->err, STATUS_CORRUPT,
-            HEALTH_LOST_READS ": put back %u from another copy, or accept the loss by an empty "
-                              "file %s/%u" READS_LOST_SUFFIX,
+            HEALTH_LOST_READS ": put back %u from another copy, or accept the loss by creating the "
+                              "empty file %s/%u" READS_LOST_SUFFIX,
             lost, readers->folders.own, lost);
     }
 }
@@ -87,7 +87,7 @@ static void kept(struct pool_job *job)
     readers->keeping.is_running = false;
     readers->service->read_counts.keep_failure = readers->keeping.err;
     if (readers->keeping.err.status != STATUS_OK) {
-        log_warn("the record of reads needs attention: %s", readers->keeping.err.text);
+        log_warn("the access log needs attention: %s", readers->keeping.err.text);
     }
 }
 
@@ -112,7 +112,7 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
         .wish = {goes_on, readers}};
     keeping->job = (struct pool_job){.run = keep,
         .done = kept,
-        .what = "the record of reads or its copy beside the backups",
+        .what = "the access log or its copy beside the backups",
         .caller = keeping};
     pool_give(readers->service->pool, &keeping->job);
 }

@@ -104,7 +104,7 @@ static void set_failure(struct readers *readers, const struct error *err)
 {
     struct error *failure = &readers->service->read_counts.failure;
     if (failure->status == STATUS_OK && err->status != STATUS_OK) {
-        log_warn("reads are answered, but not recorded: %s", err->text);
+        log_warn("reads are answered, but not recorded in the access log: %s", err->text);
     } else if (failure->status != STATUS_OK && err->status == STATUS_OK) {
         log_info("reads are recorded again: lost=%" PRIu64, readers->service->read_counts.lost);
         readers_forget(readers); /* The lines that were lost must not stand for later reads. */
@@ -145,7 +145,7 @@ static void begin(struct readers *readers)
     writing->is_last = readers->stops;
     writing->begun++;
     writing->begun_ms = now_ms;
-    writing->job = (struct pool_job){.run = run, .done = done, .what = "the record of reads"};
+    writing->job = (struct pool_job){.run = run, .done = done, .what = "the access log"};
     pool_give(readers->service->pool, &writing->job);
 }
 

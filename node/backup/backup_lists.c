@@ -24,7 +24,8 @@ int backup_lists_check(
         free(files.at);
         if (is_damaged) {
             return error_set(err, STATUS_CORRUPT,
-                "a list of files of the last chain is lost or damaged: %s", copies.list);
+                "a list of homework files in the last backup chain is lost or damaged: %s",
+                copies.list);
         }
     }
     return STATUS_OK;

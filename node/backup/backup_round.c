@@ -129,8 +129,8 @@ static int compare(
     if (changed != NULL && !does_log_differ(round)) {
         log_differs_note(round->place.differs, changed->head.last_index);
         (void)error_set(&round->trouble, STATUS_CORRUPT,
-            "the log has other records than it had in a backup: file=%s/%s", round->own.directory,
-            changed->name);
+            "the records of the log differ from those in a backup: file=%s/%s",
+            round->own.directory, changed->name);
     }
     return STATUS_OK;
 }
@@ -226,7 +226,8 @@ static void read_back(struct backup_round *round)
         chain_check_begin(&round->chain, &round->own, last, &last->head, UINT64_MAX);
     }
     if (chain_check_step(&round->chain, NULL, NULL, &round->trouble) != STATUS_OK) {
-        (void)error_wrap(&round->trouble, STATUS_CORRUPT, "a chain of backups is not whole");
+        (void)error_wrap(
+            &round->trouble, STATUS_CORRUPT, "a chain of backups is incomplete or damaged");
         chain_check_end(&round->chain);
         round->reading->is_damaged = true;
     } else {
@@ -278,7 +279,7 @@ static int path_of(const struct backup_round *round, int64_t at_ms, bool is_incr
     const uint64_t node = round->place.node->node;
     return (is_increment ? backup_name_make_increment : backup_name_make)(node, at_ms, name)
         ? own_backups_path(&round->own, name, path, err)
-        : error_set(err, STATUS_INVALID, "the clock of this machine shows no date: set it");
+        : error_set(err, STATUS_INVALID, "the clock of this machine shows no valid date: set it");
 }
 
 static int create_file(struct backup_round *round, struct error *err)
@@ -294,8 +295,8 @@ static int create_file(struct backup_round *round, struct error *err)
 static int refuse_full(struct error *err)
 {
     return error_set(err, STATUS_CORRUPT,
-        "the log differs from its hashes. Until it is mended, the node keeps its backups and adds "
-        "no full one");
+        "the log differs from its hashes. Until it is repaired, the node keeps its backups and "
+        "adds no full one");
 }
 
 static int create_full(struct backup_round *round, struct error *err)
@@ -334,8 +335,8 @@ static bool is_full_due(struct backup_round *round, const struct own_backup *las
         return true;
     }
     (void)error_set(&round->put_off, STATUS_FULL,
-        "the disk of %s has no room for the next full one, so only increments are saved: it "
-        "needs %" PRIu64 " MiB free",
+        "the disk of %s has no room for the next full backup, so only incremental ones are saved: "
+        "it needs %" PRIu64 " MiB free",
         round->own.directory, (bytes + bytes / GROWTH_PARTS + BACKUP_LEAVES) / MIB + 1);
     return false;
 }
@@ -349,7 +350,7 @@ static int name_broken_link(
             ? path_of(round, missing->made_at_ms, missing->links > 1, path, NULL)
             : own_backups_path(&round->own, broken->name, path, NULL));
     return error_set(
-        why, STATUS_CORRUPT, "a link of the last chain is missing or damaged: %s", path);
+        why, STATUS_CORRUPT, "a backup of the last chain is missing or damaged: %s", path);
 }
 
 /* Makes the head that of an increment, or says why the backup is a full one. */

@@ -107,8 +107,8 @@ int own_backups_read(struct own_backups *own, struct error *err)
     int status = STATUS_OK;
     if (access(own->directory, R_OK) != 0 || !blob_each(own->directory, add, &found)) {
         found.count = 0;
-        status = error_set(
-            err, STATUS_IO, "cannot look into %s: %s", own->directory, strerrordesc_np(errno));
+        status = error_set(err, STATUS_IO, "cannot list the directory %s: %s", own->directory,
+            strerrordesc_np(errno));
     }
     if (found.count > 1) {
         qsort(found.at, found.count, sizeof *found.at, newest_first);

@@ -92,7 +92,7 @@ static int open_state(struct store *store, struct error *err)
     }
     if (status == STATUS_OK && store->state.identity.group == 0) {
         state_close(&store->state);
-        return error_set(err, STATUS_CORRUPT, "%s is damaged: it names no group", path);
+        return error_set(err, STATUS_CORRUPT, "%s is damaged: it lists no Raft group", path);
     }
     return status;
 }
@@ -176,11 +176,11 @@ static int check_last_end(const struct store *store, struct error *err)
     }
     if (has(store, "log/" BAD_PAGE_TRIED)) {
         return error_set(err, STATUS_CORRUPT,
-            "%s is damaged: the node has crashed in it twice in a row. %s", path,
+            "%s is damaged: the node has crashed twice in a row while using it. %s", path,
             DAMAGED_LOG_ADVICE);
     }
     if (!can_be_read(path)) {
-        return error_set(err, STATUS_CORRUPT, "the disk does not read %s any more. %s", path,
+        return error_set(err, STATUS_CORRUPT, "%s can no longer be read from the disk. %s", path,
             DAMAGED_LOG_ADVICE);
     }
     return rename(bad_page, tried) == 0

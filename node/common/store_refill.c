@@ -82,13 +82,12 @@ static int check_doubt(const struct store *store, struct error *err)
     if (!others) {
         return error_set(err, STATUS_DENIED,
             "the end of the log cannot be read: entries after index %" PRIu64
-            " may be lost, and no other member votes. After a power cut in a write, nobody was "
-            "told "
-            "of them. Keep a copy of the data directory. To go on without them: zhurnalctl recover "
-            "--data %s",
+            " may be lost, and no other member votes. If a power cut interrupted their write, they "
+            "were never acknowledged. Keep a copy of the data directory. To go on without them: "
+            "zhurnalctl recover --data %s",
             last, store->path);
     }
-    log_warn("the end of the log is in doubt, so this node does not vote until all other voters "
+    log_warn("the end of the log is uncertain, so this node does not vote until all other voters "
              "have answered, or a leader has brought it up to date: last_index=%" PRIu64,
         last);
     return STATUS_OK;

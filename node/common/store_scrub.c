@@ -46,7 +46,7 @@ static void tell(void *arg, uint64_t done, uint64_t total)
  * meets the same, and says so. */
 static int catch_up(struct store *store, struct error *err)
 {
-    struct stage stage = {.what = "the views catch up for a scrub"};
+    struct stage stage = {.what = "the views are being updated before a scrub"};
     struct log_bounds bounds;
     static struct bad_page_stack signal_stack;
     bad_page_use_stack(&signal_stack);
@@ -80,7 +80,8 @@ static int clear(const char *path, struct error *why)
     return status != STATUS_OK || !has_crashed
         ? status
         : error_set(why, STATUS_IO,
-              "the node has crashed in its last copy of the log. Check the disk of %s", path);
+              "the node crashed during its last attempt to copy the log. Check the disk of %s",
+              path);
 }
 
 /* ---- the scrub ---- */
@@ -102,8 +103,8 @@ static int scrub_log(struct store *store, const char *path, uint64_t act, struct
         .progress = tell,
         .arg = &stage};
     struct error why = {0};
-    log_info("an act of erasure is carried out before the node takes part: act=%" PRIu64
-             " mark=%" PRIu64 " bytes=%" PRIu64,
+    log_info("erased texts are scrubbed from the log before the node takes part in the cluster: "
+             "act=%" PRIu64 " mark=%" PRIu64 " bytes=%" PRIu64,
         act, log_scrubbed(&store->log), log_size(&store->log));
     if (scrub_copy(&scrub, &why) != STATUS_OK) {
         note_failure(store, act, &why);

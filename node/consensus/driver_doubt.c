@@ -55,6 +55,6 @@ void driver_end_doubt(struct driver *d)
     }
     d->in_doubt = false;
     if (d->hooks->end_doubt(d->arg) != STATUS_OK) {
-        driver_fail(d, STATUS_IO, "the end of the doubt cannot be noted");
+        driver_fail(d, STATUS_IO, "cannot record on disk that the end of the log is certain again");
     }
 }

@@ -262,7 +262,9 @@ static int part_with_leadership(struct driver *d, struct error *err)
 {
     driver_transfer(d, 0);
     return error_set(err, STATUS_NOT_LEADER,
-        "%" PRIx64 " leads, and hands over before it is removed: ask again", d->options.node);
+        "%" PRIx64
+        " is the leader, and must transfer the leadership before it is removed: try again",
+        d->options.node);
 }
 
 int driver_change(

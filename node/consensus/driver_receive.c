@@ -376,7 +376,8 @@ int driver_receive(
     }
     struct driver_peer *peer = driver_meet(d, from);
     if (peer == NULL) {
-        return error_set(err, STATUS_BUSY, "%" PRIx64 " is one node too many", from);
+        return error_set(err, STATUS_BUSY,
+            "%" PRIx64 " is refused: this node has reached its limit of peers", from);
     }
     peer->has_fast_links = !frame->slow_links;
     driver_hear(d, peer, frame);

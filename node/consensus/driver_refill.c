@@ -27,7 +27,7 @@
 void driver_lose(struct driver *d, unsigned loss, const char *why)
 {
     if (d->hooks->mark(d->arg, loss) != STATUS_OK) {
-        driver_fail(d, STATUS_IO, "the loss of data cannot be noted");
+        driver_fail(d, STATUS_IO, "the loss of data cannot be recorded on disk");
         return;
     }
     d->failed = true;
@@ -181,7 +181,7 @@ void driver_refill_answered(
     if (peer->remembers_term > d->raft.current_term && !(d->loss & STATE_PROMISES_LOST)) {
         d->loss |= STATE_PROMISES_LOST;
         if (d->hooks->mark(d->arg, d->loss) != STATUS_OK) {
-            driver_fail(d, STATUS_IO, "the loss of data cannot be noted");
+            driver_fail(d, STATUS_IO, "the loss of data cannot be recorded on disk");
             return;
         }
     }
@@ -206,7 +206,7 @@ void driver_finish_refill(struct driver *d)
         return;
     }
     if (d->hooks->mark(d->arg, STATE_WHOLE) != STATUS_OK) {
-        driver_fail(d, STATUS_IO, "it cannot be noted that the log is complete");
+        driver_fail(d, STATUS_IO, "cannot record on disk that the log is complete");
         return;
     }
     d->failed = true;

@@ -168,13 +168,14 @@ int guards_check(const struct raft *raft, uint64_t from, const Zhurnal__Peer__V1
         return malformed(err, from, "a message in this node's name");
     }
     if (!promise_can_be(raft, frame)) {
-        return malformed(err, from, "an impossible promise");
+        return malformed(err, from, "an impossible report of its own term and log");
     }
     if (!index_can_be(frame->confirmed_index)) {
         return malformed(err, from, "the confirmation of an impossible index");
     }
     if (frame->answer != NULL && !answer_can_be(raft, frame->answer)) {
-        return malformed(err, from, "an impossible memory of this node");
+        return malformed(
+            err, from, "an impossible term or index in its report on this node's log and its own");
     }
     switch (frame->message_case) {
     case ZHURNAL__PEER__V1__FRAME__MESSAGE_APPEND_ENTRIES:
@@ -323,7 +324,8 @@ int guards_change(const struct raft *raft, const struct raft_configuration *next
     }
     if (loses_its_vote(raft, next)) {
         return refuse(err, STATUS_PRECONDITION,
-            "a voter votes until it is removed, and a leader hands over first");
+            "a voter cannot become a standby, and a leader must transfer the leadership before it "
+            "is removed");
     }
     unsigned voters = membership_voters(next);
     return voters >= MEMBERS_VOTERS_MIN || voters >= membership_voters(now)

@@ -136,7 +136,7 @@ enum daemon_command command_line_parse(
     }
     override(&said, config);
     if (config->join_as != 0 && config->join_count == 0) {
-        return refuse(file, "--node goes with --join HOST:PORT: see --help");
+        return refuse(file, "--node needs --join HOST:PORT: see --help");
     }
     if (config_complete(config, &err) != STATUS_OK) {
         if (file->path == NULL) {

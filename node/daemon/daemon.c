@@ -109,7 +109,7 @@ static void on_hangup(uv_signal_t *handle, int number)
 static int open_loop(struct daemon *d, struct error *err)
 {
     if (uv_loop_init(&d->loop) != 0) {
-        return error_set(err, STATUS_NO_MEMORY, "the system gives no event loop");
+        return error_set(err, STATUS_NO_MEMORY, "cannot create an event loop");
     }
     (void)uv_prepare_init(&d->loop, &d->turn);
     (void)uv_timer_init(&d->loop, &d->timer);
@@ -124,7 +124,8 @@ static int open_loop(struct daemon *d, struct error *err)
         uv_signal_start(&d->interrupt, on_end, SIGINT) != 0 ||
         uv_signal_start(&d->hangup, on_hangup, SIGHUP) != 0;
     d->loop_open = !failed;
-    return failed ? error_set(err, STATUS_INTERNAL, "the system gives no signals") : STATUS_OK;
+    return failed ? error_set(err, STATUS_INTERNAL, "cannot install the signal handlers")
+                  : STATUS_OK;
 }
 
 /* ---- server, services, peers ---- */
@@ -356,7 +357,7 @@ static int create_group(struct daemon *d, struct error *err)
         status = start_applier(d, PACE_PATIENT, &d->patient_applier);
     }
     if (status != STATUS_OK) {
-        return error_set(err, status, "the system gives no thread");
+        return error_set(err, status, "cannot start a thread");
     }
     d->log_check = (struct log_check){
         .store = store, .differs = &d->log_differs, .damaged = daemon_log_damaged, .arg = d};
@@ -443,7 +444,8 @@ static int start(struct daemon *d, struct error *err)
         return status;
     }
     if (d->store.state.loss != STATE_WHOLE) {
-        log_warn("this node has lost data and takes no part until it has it back from the others");
+        log_warn("this node has lost data and takes no part in the cluster until it has copied the "
+                 "data from the other members");
     }
     memory_start(&d->memory, &d->pool, d->server);
     daemon_follow_orders(d, uv_now(&d->loop));
@@ -455,7 +457,7 @@ static int start(struct daemon *d, struct error *err)
         backup_schedule_start(&d->backups, &d->service, &d->config->backup);
     }
     if (d->is_look_only) {
-        log_info("this node is a copy for looking into an old state: it takes no writes, and "
+        log_info("this node is a read-only restore of an old state: it accepts no writes, and "
                  "saves no backups");
     }
     log_info("the node starts: version=%s node=%s data=%s applied=%" PRIu64 " committed=%" PRIu64,
@@ -463,8 +465,7 @@ static int start(struct daemon *d, struct error *err)
         d->store.rebuild_to);
     const char *why_dropped = d->store.journal.views.why_dropped;
     if (why_dropped != NULL) {
-        log_info("the views are dropped, and are computed anew from the log: reason=\"%s\"",
-            why_dropped);
+        log_info("the views are dropped, and are rebuilt from the log: reason=\"%s\"", why_dropped);
     }
     if (!d->config->from_file && single_node_is(&d->store)) {
         single_node_greet(&d->store, d->config->listen[0].host, d->port);

@@ -130,7 +130,7 @@ static void check_listen(const struct node_config *config, struct config_file *f
         }
         if (other->line > 0) {
             config_fault(file, own->line,
-                "line %d takes port %d of %s already: choose another port, or remove a line",
+                "line %d uses port %d of %s already: choose another port, or remove a line",
                 other->line, other->port, other->host);
         } else {
             config_fault(file, own->line,

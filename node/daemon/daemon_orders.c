@@ -41,9 +41,10 @@ static void follow_certificate(struct daemon *d)
         return;
     }
     if (daemon_load_certificates(d, &err) == STATUS_OK) {
-        log_info("the node uses a renewed certificate from its orders");
+        log_info("the node uses a renewed certificate from the signed settings");
     } else {
-        log_error("the node cannot use a renewed certificate from its orders: %s", err.text);
+        log_error(
+            "the node cannot use a renewed certificate from the signed settings: %s", err.text);
     }
 }
 
@@ -151,7 +152,7 @@ void daemon_warn_of_refusals(const struct daemon *d)
         const char *similar = similar_name(orders, refused);
         log_warn("refuse = %s %s matches no certificate that this node knows. %s%s",
             identity_kind_text(refused->kind), refused->name,
-            similar != NULL ? "The case of letters counts, and it knows "
+            similar != NULL ? "Names are case-sensitive, and it knows "
                             : "Compare the name with zhurnalctl cert list",
             similar != NULL ? similar : "");
     }
@@ -172,16 +173,16 @@ void daemon_reload(struct daemon *d)
         node_config_read(read, &file);
     }
     if (read == NULL || !file.is_read || file.faults > 0) {
-        log_error(
-            "the configuration has faults, so refuse and recipient stay as they were: file=%s",
+        log_error("the configuration has errors, so the keys refuse and recipient stay as they "
+                  "were: file=%s",
             config->path);
     } else {
         memcpy(config->refused, read->refused, sizeof config->refused);
         config->refused_count = read->refused_count;
         memcpy(config->backup.recipient, read->backup.recipient, sizeof config->backup.recipient);
         config->backup.sealed = read->backup.sealed;
-        log_info("the node has read refuse and recipient; other keys need a restart: refuses=%u "
-                 "recipient=%s",
+        log_info("the node has reloaded the keys refuse and recipient; other keys need a restart: "
+                 "refuses=%u recipient=%s",
             config->refused_count, config->backup.sealed ? "yes" : "no");
         daemon_warn_of_refusals(d);
     }

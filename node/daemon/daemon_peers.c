@@ -282,9 +282,10 @@ static void log_loss(struct daemon *d, const struct driver_member *member)
         }
         told->refills = refills;
         if (refills) {
-            log_warn("%" PRIx64 " has lost data, and gets it back from the others", told->node);
+            log_warn(
+                "%" PRIx64 " has lost data and is copying it from the other members", told->node);
         } else {
-            log_info("%" PRIx64 " has its data back", told->node);
+            log_info("%" PRIx64 " has finished copying the data that it had lost", told->node);
         }
     }
 }

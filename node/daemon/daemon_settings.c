@@ -27,8 +27,8 @@ static void follow_links(struct daemon *d, bool slow)
         d->config->slow_links = slow;
     }
     if (slow != d->config->slow_links && !d->service.needs_restart) {
-        log_info(
-            "the cluster's setting holds here after a restart: links=%s", links_timers(slow)->name);
+        log_info("the cluster's setting takes effect on this node after a restart: links=%s",
+            links_timers(slow)->name);
     }
     d->service.needs_restart = slow != d->config->slow_links;
 }
@@ -46,7 +46,7 @@ void daemon_follow_settings(struct daemon *d)
     }
     if (take(d, SETTING_PREFER, wanted) && wanted->prefer != config->prefer) {
         config->prefer = wanted->prefer;
-        log_info("the node takes the cluster's setting: prefer=%" PRIx64, config->prefer);
+        log_info("the node applies the cluster's setting: prefer=%" PRIx64, config->prefer);
         if (d->group != NULL) {
             group_prefer(d->group, config->prefer);
         }
@@ -54,7 +54,7 @@ void daemon_follow_settings(struct daemon *d)
     if (take(d, SETTING_QUOTA, wanted) && wanted->file_quota != config->file_quota) {
         const uint64_t bytes = wanted->file_quota;
         config->file_quota = bytes;
-        log_info("the node takes the cluster's setting: quota_bytes=%" PRIu64, bytes);
+        log_info("the node applies the cluster's setting: quota_bytes=%" PRIu64, bytes);
     }
     free(wanted);
 }

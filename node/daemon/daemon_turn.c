@@ -86,7 +86,7 @@ static void name_crashing_entry(struct daemon *d, uint64_t index)
     if (log_read(&reader, index, &record) && record_is_entry(record.kind) &&
         wire_first(record.payload, ENTRY_DRAFT, &draft) && wire_first(draft, DRAFT_ENTRY_ID, &id) &&
         id.size == ENTRY_ID_SIZE) {
-        log_error("the entry that crashes: index=%" PRIu64 " school=%" PRIu64
+        log_error("the entry that crashes the node: index=%" PRIu64 " school=%" PRIu64
                   " entry_id=%s recorded=\"%s\"",
             index, wire_scalar(draft, DRAFT_SCHOOL, 0), hex_encode(id.data, id.size, hex),
             time_text(entry_recorded_at(record.payload), TIME_AS_SECOND_UTC, recorded));
@@ -132,8 +132,8 @@ static void log_clock(struct daemon *d, const struct group_status *status)
     if (logged->clock_untrusted != status->clock_untrusted) {
         logged->clock_untrusted = status->clock_untrusted;
         if (status->clock_untrusted) {
-            log_warn("no majority of the clocks agrees: time is counted on, and entries are marked "
-                     "clock_untrusted");
+            log_warn("no majority of the clocks agrees: the leader counts the elapsed time itself, "
+                     "and entries are marked clock_untrusted");
         } else {
             log_info("entries are not marked clock_untrusted any more");
         }
@@ -197,15 +197,16 @@ static void follow_preference(struct daemon *d, const struct group_status *statu
             d->service.damaged_index != 0 || log_differs_index(&d->log_differs) != 0);
     bool hands_over = status->driver.successor == prefer;
     if (hands_over && !logged->hands_to_preferred) {
-        log_info("the lead is handed to the preferred node %" PRIx64, prefer);
+        log_info("the leadership is transferred to the preferred node %" PRIx64, prefer);
     }
     logged->hands_to_preferred = hands_over;
     /* A log that is behind may not know the member yet. */
     bool is_stranger = !is_member(d, prefer);
     if (is_stranger && !logged->prefers_stranger &&
         driver_fresh(group_driver(d->group)).applied > 0) {
-        log_warn("the configuration prefers %" PRIx64 ", which is no member, so any voter leads: "
-                 "set prefer to an id of zhurnalctl member list",
+        log_warn("the configuration prefers %" PRIx64
+                 ", which is not a member, so any voter may lead: set prefer to an id of "
+                 "zhurnalctl member list",
             prefer);
         logged->prefers_stranger = true;
     }
@@ -311,7 +312,7 @@ static void log_disk(struct daemon *d)
 {
     const struct disk_space *disk = &d->service.disk;
     if (disk->size != 0 && disk->left < DISK_SPACE_LITTLE && !d->logged.disk_low) {
-        log_warn("the disk is nearly full: free some before this node takes no writes: "
+        log_warn("the disk is nearly full: free some space before this node has to refuse writes: "
                  "left_mib=%" PRIu64,
             disk->left >> 20);
         d->logged.disk_low = true;
@@ -325,10 +326,10 @@ static void follow_stuck_jobs(struct daemon *d)
     const struct pool_stuck apply = {.what = "the views", .ms = group_apply_hangs_ms(d->group)};
     const struct pool_stuck stuck = apply.ms >= POOL_STUCK_MS ? apply : pool_find_stuck(&d->pool);
     if (stuck.what != NULL && d->service.stuck.what == NULL) {
-        log_warn("a job on %s does not return, so that disk may hang: ms=%" PRIu64, stuck.what,
-            stuck.ms);
+        log_warn("an operation on %s does not finish, so that disk may hang: ms=%" PRIu64,
+            stuck.what, stuck.ms);
     } else if (stuck.what == NULL && d->service.stuck.what != NULL) {
-        log_info("all jobs return again");
+        log_info("no disk operation hangs any more");
     }
     d->service.stuck = stuck;
 }

@@ -12,7 +12,7 @@
 /* Ends the process, which systemd starts again. */
 static _Noreturn void start_again(const char *why)
 {
-    log_warn("the node ends to be started again: %s", why);
+    log_warn("the node exits in order to be restarted: %s", why);
     _exit(DAEMON_FATAL);
 }
 
@@ -38,17 +38,17 @@ void daemon_fatal(void *arg, int status, const char *why)
 void daemon_differs(struct daemon *d, uint64_t index)
 {
     if (d->store.applied == 0) {
-        log_error(
-            "most members have computed something else up to index %" PRIu64
-            ", also after the views were rebuilt. This node stays stopped: test the memory of "
-            "this machine, and compare the versions of all nodes. Keep its data: the other nodes "
-            "may have lost entries. See \"The logs contradict each other\" in "
-            "docs/operating/backups.md",
+        log_error("most members have computed different results from the log up to index %" PRIu64
+                  ", also after the views were rebuilt. This node stays stopped: test the memory "
+                  "of this machine, and compare the versions of all nodes. Keep its data: the "
+                  "other nodes may have lost entries. See \"The logs contradict each other\" in "
+                  "docs/operating/backups.md",
             index);
         _exit(DAEMON_REFUSED);
     }
     journal_distrust(&d->store.journal);
-    log_error("most members have computed something else up to index %" PRIu64, index);
+    log_error(
+        "most members have computed different results from the log up to index %" PRIu64, index);
     start_again("the next start rebuilds the views from the log");
 }
 
@@ -122,7 +122,7 @@ static int on_mark(void *arg, unsigned loss)
 static int on_end_doubt(void *arg)
 {
     struct daemon *d = arg;
-    log_info("the end of the log is no longer in doubt: this node votes as usual");
+    log_info("the end of the log is no longer uncertain: this node votes as usual");
     return state_end_doubt(&d->store.state);
 }
 

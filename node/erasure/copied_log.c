@@ -25,8 +25,9 @@ static void done(struct pool_job *job)
     copied->reads = false;
     copied->is_pending = !has_ended(copied);
     if (copied->status != STATUS_OK) {
-        log_info(
-            "the copied log is left to the next scrub: reason=\"%s\"", status_text(copied->status));
+        log_info("the copied log cannot be checked for erased texts, so this is left to the next "
+                 "scrub: reason=\"%s\"",
+            status_text(copied->status));
     } else if (!copied->is_pending && copied->search.act != 0) {
         log_info("the copied log has no erased texts: act=%" PRIu64, copied->search.act);
     }

@@ -82,7 +82,8 @@ static int find_act(
         request.before_index = page->next_before_index;
     } while (request.before_index != 0);
     return error_set(&own->read.err, STATUS_NOT_FOUND,
-        "school %" PRIu64 " has no such act: give erased.ref of ListErasures", asked->school);
+        "school %" PRIu64 " has no such erasure record: give erased.ref of ListErasures",
+        asked->school);
 }
 
 static int count_texts(
@@ -304,7 +305,8 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
     /* A copy is the only member of its cluster, and would call every act complete. */
     if (service->is_look_only) {
         error_set(&err, STATUS_PRECONDITION,
-            "this node is a copy for looking into an old state: ask the cluster for an act");
+            "this node is a read-only restore of an old state: ask the cluster for the erasure "
+            "record");
         rpc_call_fail(call, &err);
         return;
     }

@@ -211,7 +211,7 @@ static void walk_through(struct walk *walk, const char *root, const char *other)
         if (entry == NULL && errno != 0) {
             add_unseen(walk, root, strerrordesc_np(errno));
         } else if (entry != NULL && seen == ENTRIES_MAX) {
-            add_unseen(walk, root, "it has too many files that are no backups");
+            add_unseen(walk, root, "it has too many files that are not backups");
         }
         if (entry == NULL || seen == ENTRIES_MAX) {
             break;

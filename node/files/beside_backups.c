@@ -167,12 +167,13 @@ static void report(struct files *files)
     const struct beside *beside = &files->beside;
     struct file_counts *counts = &files->service->file_counts;
     if (beside->missing > 0 && beside->missing != counts->backup_missing) {
-        log_error("files of the newest backup are not beside it, and will be tried again: "
-                  "missing=%zu reason=\"%s\"",
+        log_error("homework files of the newest backup are not copied to the backup directory, and "
+                  "will be tried again: missing=%zu reason=\"%s\"",
             beside->missing, beside->failure.text);
     } else if (beside->missing == 0 && beside->files.count > 0) {
-        log_info("the files of a backup are beside it: file=%s files=%zu copied=%zu", beside->path,
-            beside->files.count, beside->written);
+        log_info("the homework files of a backup are in the backup directory: file=%s files=%zu "
+                 "copied=%zu",
+            beside->path, beside->files.count, beside->written);
     }
     counts->backup_missing = beside->missing;
     counts->backup_failure = beside->failure;
@@ -227,7 +228,7 @@ void beside_turn(struct files *files, uint64_t now_ms)
     }
     beside->is_running = true;
     beside->began_ms = now_ms;
-    beside->job = (struct pool_job){
-        .run = run, .done = on_done, .what = "the backups or the files of homework"};
+    beside->job =
+        (struct pool_job){.run = run, .done = on_done, .what = "the backups or the homework files"};
     pool_give(files->service->pool, &beside->job);
 }

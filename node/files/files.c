@@ -58,7 +58,7 @@ bool files_is_up_to_date(const struct files *files)
 bool files_hold(struct files *files, struct files_hold *hold, struct rpc_call *call, size_t size)
 {
     static const struct error err = {.status = STATUS_UNAVAILABLE,
-        .text = "this node moves too many files at once: use another node, or try again"};
+        .text = "this node transfers too many files at once: use another node, or try again"};
     const struct files_hold *other;
     size_t all = size;
     size_t own = size;

@@ -267,7 +267,7 @@ static int check_first(
     if (rate_limit_is_reached(&service->files->allowances, get_u64_le(identity->certificate_sha256),
             uv_now(service->loop), &report)) {
         if (report) {
-            log_warn("a caller uploads without end, and is held up: name=%s", identity->name);
+            log_warn("a caller uploads too much, and is rate-limited: name=%s", identity->name);
         }
         return error_set(
             err, STATUS_BUSY, "this certificate has uploaded too much lately: try again later");

@@ -328,7 +328,8 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
         return;
     }
     if (piece->has_orders && group_take_orders(g) != STATUS_OK) {
-        g->hooks.fatal(g->world.arg, STATUS_INTERNAL, "the orders of an entry cannot be taken");
+        g->hooks.fatal(
+            g->world.arg, STATUS_INTERNAL, "the signed settings in an entry cannot be applied");
         return;
     }
     if (parks && g->parked == STATUS_OK) {

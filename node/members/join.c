@@ -286,7 +286,7 @@ int join_take(struct store *store, const struct node_config *config, struct erro
         status = take_directory(store, config, err);
     }
     if (status == STATUS_OK && uv_loop_init(&joining.loop) != 0) {
-        status = error_set(err, STATUS_NO_MEMORY, "the system gives no event loop");
+        status = error_set(err, STATUS_NO_MEMORY, "cannot create an event loop");
     }
     if (status == STATUS_OK) {
         status = wait_and_join(&joining, err);

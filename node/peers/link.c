@@ -252,7 +252,8 @@ static bool look_if_dead(struct link *link, uint64_t leader)
     }
     bool is_dead = probe_finds_dead(&link->pings, rpc_channel_probe(link->raft), PEERS_TICK_MS);
     if (is_dead && leader == link->node) {
-        peers->hooks->gone(peers->arg, leader, "is silent, and its machine acknowledges nothing");
+        peers->hooks->gone(
+            peers->arg, leader, "does not answer, and its machine acknowledges nothing");
     }
     return is_dead;
 }

@@ -82,7 +82,7 @@ int place_check(struct link *link, ProtobufCBinaryData start, const char *caller
     place->other_is_elsewhere = false;
     place_ask(link);
     return error_set(err, STATUS_UNAVAILABLE,
-        "the node that was called still asks which process runs at %s", link->address);
+        "the node that was called is still checking which process runs at %s", link->address);
 }
 
 void place_serve(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)

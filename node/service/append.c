@@ -245,7 +245,7 @@ static bool is_over_quota(const struct append *append, const Zhurnal__V1__Princi
     bool spent = rate_limit_is_reached(
         &service->rate_limits, append->queued.caller, uv_now(service->loop), &report);
     if (report) {
-        log_warn("a caller writes without end, and is held up: kind=%s name=%s",
+        log_warn("a caller writes too much, and is rate-limited: kind=%s name=%s",
             identity_kind_text((enum identity_kind)principal->kind), principal->name);
     }
     return spent;

@@ -93,7 +93,8 @@ int backup_digest_compare(
 {
     return memcmp(digest->value, head->digest, SHA256_SIZE) == 0
         ? STATUS_OK
-        : error_set(err, STATUS_PRECONDITION, "the last chain has other records than the log");
+        : error_set(err, STATUS_PRECONDITION,
+              "the records of the last backup chain differ from those of the log");
 }
 
 /* ---- the hashes of a full backup ---- */

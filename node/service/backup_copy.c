@@ -59,8 +59,8 @@ static int check_request(
     }
     if (request->cluster.len != UUID_SIZE || request->digest.len != SHA256_SIZE ||
         request->last_index == 0) {
-        return error_set(
-            err, STATUS_INVALID, "give cluster, group, last_index and digest of the backup's head");
+        return error_set(err, STATUS_INVALID,
+            "give cluster, group, last_index and digest of the backup's header");
     }
     if (service->is_look_only || log_differs_index(service->log_differs) != 0) {
         return error_set(err, STATUS_UNAVAILABLE,
@@ -97,7 +97,8 @@ static void on_report(struct rpc_call *call, const ProtobufCMessage *message, st
     const int status = identity_is_copy(caller)
         ? callers_note_copy(
               &service->order_store->callers, caller, request->report, wall_clock_ms(), &err)
-        : error_set(&err, STATUS_DENIED, "only a copy of zhurnalctl copy add reports here");
+        : error_set(&err, STATUS_DENIED,
+              "only an off-site backup copy, added by zhurnalctl copy add, may send this report");
     if (status == STATUS_OK) {
         rpc_call_reply(call, &response.base);
     } else {

@@ -328,8 +328,8 @@ int callers_note_configured(struct callers *callers, const struct identity *iden
 {
     Zhurnal__V1__Configured known = ZHURNAL__V1__CONFIGURED__INIT;
     if (configured != NULL && strlen(configured->keys) >= CONFIG_KEYS_SIZE) {
-        return error_set(err, STATUS_INVALID, "the keys of a configuration take less than %d bytes",
-            CONFIG_KEYS_SIZE);
+        return error_set(err, STATUS_INVALID,
+            "the keys of a configuration must be shorter than %d bytes", CONFIG_KEYS_SIZE);
     }
     if (identity->kind == IDENTITY_NODE) { /* The connections of nodes are not noted. */
         struct certificate shown = {.identity = *identity};

@@ -178,7 +178,7 @@ static void fill_refill(struct answer *answer)
         name_awaited(answer, "a leader to copy it from", text);
         answer->group.refill = text;
     } else if (driver->in_doubt) {
-        (void)snprintf(text, REFILL_SIZE, "is in doubt about the end of its log and waits for");
+        (void)snprintf(text, REFILL_SIZE, "is uncertain about the end of its log and waits for");
         name_awaited(answer, "a leader to bring it up to date", text);
         answer->group.doubt = text;
     }

@@ -108,8 +108,8 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
         return error_set(err, STATUS_UNAUTHENTICATED, "the call has no certificate");
     }
     if (identity_audits_some(caller)) {
-        return error_set(
-            err, STATUS_DENIED, "orders are about all schools, and this auditor reads only some");
+        return error_set(err, STATUS_DENIED,
+            "the signed settings concern all schools, and this auditor reads only some");
     }
     int status = order_exchange_answer(
         service->order_store->orders, request, &exchanging->arena, &exchanging->response, err);

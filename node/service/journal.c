@@ -94,7 +94,8 @@ static void read_take_backups(
         read_answer(call, message);
     } else {
         error_set(&err, status,
-            "the use of all schools is for operators and auditors: a front end calls ListFiles");
+            "only operators and auditors may read the storage use of all schools: a front end "
+            "calls ListFiles");
         read_fail(call, message, &err);
     }
 }

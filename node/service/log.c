@@ -185,8 +185,9 @@ static int tell_parts(struct replay *replay, const struct journal_reader *reader
         status = withhold(record, &covered, &replay->read.arena, response);
     }
     arena_reset(&scratch);
-    return status == STATUS_OK ? STATUS_OK
-                               : fail(replay, "the blocks cannot be read", record->index, status);
+    return status == STATUS_OK
+        ? STATUS_OK
+        : fail(replay, "the processing blocks cannot be read", record->index, status);
 }
 
 /* ---- a piece, on the pool ---- */

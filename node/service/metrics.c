@@ -81,11 +81,12 @@ static void write_log(FILE *out, const struct group_status *status)
             : 0);
     gauge(out, "parked", "1 if committed entries are not applied", status->parked != STATUS_OK);
     gauge(out, "log_in_doubt",
-        "1 if the log may have lost its end, and the node is careful with its vote",
+        "1 if the log may have lost its end, so the node does not vote until all other voters have "
+        "answered or a leader has updated it",
         status->driver.in_doubt);
-    gauge(out, "waiting_writes", "writes without an answer", (double)status->waiting);
-    durations(out, "commit_seconds", "from the stamp of a write to its verdict, on the leader",
-        status->commits);
+    gauge(out, "waiting_writes", "writes that wait for an answer", (double)status->waiting);
+    durations(out, "commit_seconds",
+        "time from the timestamp of a write to its verdict, on the leader", status->commits);
 }
 
 static void write_members(FILE *out, const struct metrics *metrics)
@@ -107,7 +108,7 @@ static void write_members(FILE *out, const struct metrics *metrics)
                 members[i].node, (double)ahead_ms / ms_in_s);
         }
     }
-    begin(out, "silent_seconds", "gauge", "since this node last heard from a member");
+    begin(out, "silent_seconds", "gauge", "time since this node last heard from a member");
     for (unsigned i = 0; i < count; i++) {
         const struct peers *peers = metrics->service->peers;
         bool self = members[i].node == metrics->service->store->state.identity.node;
@@ -126,8 +127,9 @@ static void write_machine(FILE *out, const struct metrics *metrics, bool full)
     const struct histogram flushes = writer_durations(metrics->writer);
     gauge(out, "disk_size_bytes", "size of the disk of the data directory",
         (double)service->disk.size);
-    gauge(out, "disk_free_bytes", "what is left of it", (double)service->disk.left);
-    gauge(out, "job_stuck", "1 if a job does not return, as on a disk that hangs",
+    gauge(out, "disk_free_bytes", "free space on the disk of the data directory",
+        (double)service->disk.left);
+    gauge(out, "job_stuck", "1 if an operation does not finish, for example on a disk that hangs",
         service->stuck.what != NULL);
     gauge(out, "disk_full", "1 if the log or the views cannot grow", full);
     gauge(
@@ -138,15 +140,15 @@ static void write_machine(FILE *out, const struct metrics *metrics, bool full)
         "how often damaged records of the log were copied from another member", service->mended);
     gauge(out, "certificate_expiry_timestamp_seconds", "when the node's certificate expires",
         (double)service->certificate.not_after_s);
-    gauge(out, "authority_expiry_timestamp_seconds", "when the authority's certificate expires",
+    gauge(out, "authority_expiry_timestamp_seconds", "when the CA's certificate expires",
         (double)service->authority.not_after_s);
     gauge(out, "backup_failing", "1 if the last backup failed, or its disk is not mounted",
         service->backup_failure != NULL && service->backup_failure[0] != '\0');
     gauge(out, "backup_interval_seconds", "how often the node saves a backup; 0: it makes none",
         (double)service->backup_every_ms / ms_in_s);
-    gauge(out, "backup_timestamp_seconds", "when it made the newest one; 0: there is none",
+    gauge(out, "backup_timestamp_seconds", "when the node made its newest backup; 0: there is none",
         (double)service->backup_ms / ms_in_s);
-    durations(out, "flush_seconds", "writes to disk with their flush", &flushes);
+    durations(out, "flush_seconds", "duration of writes to disk, including their flush", &flushes);
 }
 
 static void write_views(FILE *out, const struct journal *journal)
@@ -159,23 +161,26 @@ static void write_views(FILE *out, const struct journal *journal)
 
 static void write_files(FILE *out, const struct file_counts *counts)
 {
-    gauge(out, "files_missing", "files of homework of which this node has no good copy",
+    gauge(out, "files_missing", "homework files of which this node has no good copy",
         (double)counts->missing);
-    gauge(out, "files_unfetched", "those of them that it could not fetch from another member",
+    gauge(out, "files_unfetched",
+        "missing or damaged homework files that this node could not fetch from another member",
         (double)counts->unfetched);
-    gauge(out, "backup_files_missing", "files of the newest backup that do not lie beside it",
+    gauge(out, "backup_files_missing",
+        "homework files of the newest backup that are missing from the backup directory",
         (double)counts->backup_missing);
     counter(out, "files_uploaded_total", "uploads that this node has confirmed", counts->uploads);
-    counter(out, "files_mended_total", "missing or damaged copies that it has found and fetched",
-        counts->mended);
-    counter(out, "files_removed_total", "copies that it has removed", counts->removed);
+    counter(out, "files_mended_total",
+        "missing or damaged homework files that this node has found and fetched", counts->mended);
+    counter(out, "files_removed_total", "copies of homework files that this node has removed",
+        counts->removed);
 }
 
 static void write_reads(FILE *out, const struct read_counts *counts)
 {
-    counter(out, "reads_lost_total", "reads that were answered, but could not be recorded",
-        counts->lost);
-    gauge(out, "reads_failing", "1 if the record of reads cannot be written or copied",
+    counter(out, "reads_lost_total",
+        "reads that were answered, but could not be recorded in the access log", counts->lost);
+    gauge(out, "reads_failing", "1 if the access log cannot be written or copied",
         counts->failure.status != STATUS_OK || counts->keep_failure.status != STATUS_OK);
 }
 
@@ -186,10 +191,10 @@ static void write_results(FILE *out, const struct service *service)
         overdue += service->schools->schools[i]->overdue_ms != 0;
     }
     gauge(out, "schools_with_overdue_notices",
-        "schools with notices that no portal has taken over for a day", overdue);
+        "schools with notifications that have waited a day for a portal to queue them", overdue);
     gauge(out, "reports_failing", "1 if reports fail by a fault of this node",
         service->failed_report.shown.status != STATUS_OK);
-    gauge(out, "uploads_failing", "1 if this node cannot store files of homework",
+    gauge(out, "uploads_failing", "1 if this node cannot store homework files",
         service->failed_upload.shown.status != STATUS_OK || service->disk.lacks_inodes);
 }
 
@@ -197,7 +202,7 @@ static void write_erasure(FILE *out, const Zhurnal__V1__ErasureStatus *erasure)
 {
     bool is_open = erasure != NULL && erasure->open_index > erasure->clean_index;
     gauge(out, "erasure_open_timestamp_seconds",
-        "when the oldest act was recorded whose texts this node may still hold; 0: there is none",
+        "time of the oldest erasure record whose texts this node may still hold; 0: there is none",
         is_open ? (double)erasure->open_ms / ms_in_s : 0);
 }
 
@@ -234,10 +239,11 @@ static void write_calls(FILE *out, const struct metrics *metrics)
     struct rpc_server_stats stats;
     rpc_server_stats(metrics->server, &stats);
     gauge(out, "connections", "open connections", (double)stats.connections);
-    gauge(out, "call_memory_bytes", "memory that calls take", (double)stats.held);
+    gauge(out, "call_memory_bytes", "memory that calls use", (double)stats.held);
     counter(out, "refused_connections_total", "connections that were refused",
         metrics->refused_connections);
-    counter(out, "limits_reached_total", "callers that reached one of their limits, once a minute",
+    counter(out, "limits_reached_total",
+        "callers that reached one of their limits, each counted at most once a minute",
         metrics->limits_reached);
     begin(out, "calls_total", "counter", "calls that have ended, by method and status");
     for (unsigned i = 0; i < metrics->method_count; i++) {
@@ -265,7 +271,8 @@ char *metrics_text(const struct metrics *metrics, size_t *size)
     write_log(out, &status);
     gauge(out, "clock_untrusted", "1 if no majority of the clocks agrees, as the leader knows",
         status.clock_untrusted);
-    gauge(out, "clock_behind", "1 if the leader refuses writes, because the newest entry is ahead",
+    gauge(out, "clock_behind",
+        "1 if the leader refuses writes, because the newest entry is ahead of the clocks",
         status.clock_behind);
     write_members(out, metrics);
     write_machine(out, metrics, status.full);

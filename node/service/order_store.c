@@ -24,8 +24,8 @@ static int load(
     int status = orders_load(order_store->orders, path, &loading, err);
     *bad_lines = loading.bad_lines;
     if (loading.bad_lines > 0) {
-        log_warn("some orders are damaged or forged, and are left out. The log and the other nodes "
-                 "give back what they have: file=%s lines=%zu",
+        log_warn("some signed settings are damaged or forged, and are ignored. Those that the log "
+                 "or the other nodes have are restored from there: file=%s lines=%zu",
             path, loading.bad_lines);
     }
     return status;
@@ -40,7 +40,7 @@ void order_store_import(struct order_store *order_store, const char *authority)
     int size = slash != NULL ? (int)(slash - authority) + 1 : 0;
     if (snprintf(path, sizeof path, "%.*s" ORDERS_FILE, size, authority) < (int)sizeof path &&
         load(order_store, path, &bad_lines, &err) != STATUS_OK) {
-        log_warn("the orders beside the authority's certificate are not read: %s", err.text);
+        log_warn("the signed settings beside the CA's certificate cannot be read: %s", err.text);
     }
 }
 
@@ -131,7 +131,8 @@ static void on_saved(struct pool_job *job)
     if (order_store->result.status == STATUS_OK) {
         order_store->saved_count = order_store->saving_count;
     } else if (order_store->failure.status == STATUS_OK) {
-        log_warn("the orders hold, but their file is not up to date: %s", order_store->result.text);
+        log_warn("the signed settings are in effect, but their file is not up to date: %s",
+            order_store->result.text);
     }
     order_store->failure = order_store->result;
     order_store->retry_ms =

@@ -174,7 +174,7 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
     }
     read->job.run = on_run;
     read->job.done = on_ran;
-    read->job.what = "the journal or the files of homework";
+    read->job.what = "the journal or the homework files";
     read->job.caller = pool_caller_of(call, request);
     /* A portal checks the session by this call before it passes a save on. */
     read->job.is_quick =

@@ -24,7 +24,7 @@ static bool is_newer(const struct log_keys *key, const struct log_keys *other)
 static void explain(struct error *failure, int status, const struct error *why)
 {
     error_set(failure, STATUS_PRECONDITION,
-        "the node %s%s. Give it the key, with the authority's directory: zhurnalctl cert log-key",
+        "the node %s%s. Give it the key, with the CA's directory: zhurnalctl cert log-key",
         status == STATUS_NOT_FOUND ? "has no " LOG_KEY_FILE " to sign checkpoints with"
                                    : "cannot use its key for checkpoints: ",
         status == STATUS_NOT_FOUND ? "" : why->text);

@@ -83,7 +83,7 @@ static int find_place(struct statements *statements, const struct orders *orders
             orders_revocation(orders, IDENTITY_WITNESS, name) == NULL;
     }
     if (of_witness >= STATEMENTS_OF_WITNESS_MAX) {
-        return error_set(err, STATUS_FULL, "a witness speaks about at most %d schools",
+        return error_set(err, STATUS_FULL, "a witness may report on at most %d schools",
             STATEMENTS_OF_WITNESS_MAX);
     }
     if (of_school >= STATEMENTS_OF_SCHOOL_MAX) {
@@ -119,8 +119,8 @@ static int merge(struct statement *statement, const struct statement *old, struc
     if (!may_follow(same_key ? &statement->cosigned : note, &old->cosigned) ||
         !may_follow(same_key ? &statement->alarm : note, &old->alarm)) {
         return error_set(err, STATUS_PRECONDITION,
-            "this node has a newer statement of this witness. Check the clock of the witness, and "
-            "that no other machine uses its certificate");
+            "this node has a newer cosignature or alarm of this witness. Check the clock of the "
+            "witness, and that no other machine uses its certificate");
     }
     if (same_key && !has_note(&statement->cosigned)) {
         statement->cosigned = old->cosigned;
@@ -140,7 +140,8 @@ int statement_begin(struct statements *statements, const struct orders *orders,
     }
     assert(*place != NULL);
     if ((*place)->is_saving) {
-        return error_set(err, STATUS_BUSY, "the last statement is still being saved: try again");
+        return error_set(
+            err, STATUS_BUSY, "the last cosignature or alarm is still being saved: try again");
     }
     status = merge(statement, &(*place)->statement, err);
     (*place)->is_saving = status == STATUS_OK;
@@ -310,8 +311,8 @@ void statements_open(
     for (const struct dirent *item; (item = readdir(stream)) != NULL;) {
         const char *dot = strrchr(item->d_name, '.');
         if (dot != NULL && strcmp(dot, SUFFIX) == 0 && !load_file(statements, item->d_name)) {
-            log_warn("a statement of a witness is damaged, and is left out until the witness looks "
-                     "again: file=%s/%s",
+            log_warn("a cosignature or alarm of a witness is damaged, and is ignored until the "
+                     "next witness check: file=%s/%s",
                 statements->folder, item->d_name);
         }
     }

@@ -93,7 +93,8 @@ static int check_request(struct rpc_call *call, const ProtobufCMessage *request,
         return error_set(err, STATUS_INVALID, "give at most %d months", (int)SAMPLE_MONTHS);
     }
     if (choice != NULL && choice->from != NULL && choice->from->key.len > KEY_MAX) {
-        return error_set(err, STATUS_INVALID, "no key is so long: give `next` of an answer");
+        return error_set(
+            err, STATUS_INVALID, "the key in `from` is too long: use `next` of an earlier answer");
     }
     return read_check_views(rpc_call_context(call), err);
 }

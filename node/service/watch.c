@@ -201,7 +201,7 @@ static void on_end(struct read *read)
 void service_watch_stop(struct service *service)
 {
     const struct error err = {
-        .status = STATUS_UNAVAILABLE, .text = "this node is stopping: go on at another"};
+        .status = STATUS_UNAVAILABLE, .text = "this node is stopping: continue at another node"};
     struct read *next;
     for (struct read *read = LIST_FIRST(&service->watches); read != NULL; read = next) {
         next = LIST_NEXT(read, open);

@@ -57,8 +57,8 @@ static int check(struct service *service, const struct identity *caller,
 {
     if (caller == NULL || caller->kind != IDENTITY_WITNESS) {
         return error_set(err, STATUS_DENIED,
-            "only a witness hands in a statement: zhurnalctl cert issue --witness NAME makes its "
-            "certificate");
+            "only a witness may submit a cosignature or an alarm: zhurnalctl cert issue --witness "
+            "NAME makes its certificate");
     }
     int status = statement_read(&service->statements, request->key, request->note, statement, err);
     if (status != STATUS_OK) {
@@ -66,7 +66,7 @@ static int check(struct service *service, const struct identity *caller,
     }
     if (strcmp(statement->key.name, caller->name) != 0) {
         return error_set(err, STATUS_DENIED,
-            "the certificate is of the witness %s, and the key of %s", caller->name,
+            "the certificate belongs to the witness %s, but the key belongs to %s", caller->name,
             statement->key.name);
     }
     int64_t latest = wall_clock_ms() / MS_IN_S + STATEMENT_AHEAD_SECONDS;

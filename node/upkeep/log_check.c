@@ -54,7 +54,7 @@ static void load_place(struct log_check *check)
         memcpy(check->hashes.digest, place + DIGEST_AT, SHA256_SIZE);
     }
     if (check->next > 1) {
-        log_info("the check of the log goes on: index=%" PRIu64, check->next);
+        log_info("the background scan of the log resumes: index=%" PRIu64, check->next);
     }
     (void)close(fd);
 }
