@@ -64,7 +64,7 @@ static const char *why_not_follow(
         return "it is not encrypted in the same way";
     }
     if (head->scrubbed_index != last->scrubbed_index) {
-        return "it and the log are not scrubbed up to the same act of erasure";
+        return "it and the log are not scrubbed up to the same erasure record";
     }
     if (head->last_index < last->last_index) {
         return "it has records that this node lacks";
@@ -86,7 +86,8 @@ int backup_follow(struct backup_head *head, const struct backup_head *last, cons
 {
     const char *why = why_not_follow(head, last, log);
     if (why != NULL) {
-        return error_set(err, STATUS_PRECONDITION, "no increment can follow that backup: %s", why);
+        return error_set(
+            err, STATUS_PRECONDITION, "no incremental backup can follow that backup: %s", why);
     }
     head->previous = (struct backup_previous){.links = last->previous.links + 1,
         .made_at_ms = last->made_at_ms,
@@ -246,8 +247,9 @@ static int make_records(
     }
     if (status == STATUS_CORRUPT) {
         return error_set(err, status,
-            "the disk has damaged the record at index %" PRIu64 ", so no whole backup can be made. "
-            "A node without other members gets it back from an older one: zhurnalctl backup mend",
+            "the disk has damaged the record at index %" PRIu64
+            ", so no complete backup can be made. On a node without other members, repair the "
+            "record from an older backup: zhurnalctl backup mend",
             writer->next);
     }
     if (status != STATUS_OK) {
@@ -258,7 +260,7 @@ static int make_records(
     if (log_scrubbed(writer->log) < writer->head.scrubbed_index) {
         free(records);
         return error_set(err, STATUS_PRECONDITION,
-            "a record of the log was mended while the backup was made: make it again");
+            "a record of the log was repaired while the backup was made: make it again");
     }
     status = make_block(writer, records, count, data, size);
     free(records);
@@ -312,13 +314,13 @@ static int read_bytes(
 /* Reads a block into backup->content. */
 static int read_block(struct backup *backup, uint8_t block[BLOCK_HEAD_SIZE], struct error *err)
 {
-    int status = read_bytes(backup, block, BLOCK_HEAD_SIZE, "the head of a block", err);
+    int status = read_bytes(backup, block, BLOCK_HEAD_SIZE, "the header of a block", err);
     if (status != STATUS_OK) {
         return status;
     }
     size_t size = get_u32_le(block + AT_SIZE);
     if (get_u32_le(block + AT_CRC) != crc32c(0, block, AT_CRC) || size > BACKUP_BLOCK_MAX) {
-        return damaged(backup, "the head of a block does not verify", err);
+        return damaged(backup, "the header of a block does not verify", err);
     }
     status = read_bytes(backup, backup->content, size, "a block", err);
     if (status != STATUS_OK) {
@@ -328,7 +330,7 @@ static int read_block(struct backup *backup, uint8_t block[BLOCK_HEAD_SIZE], str
         char what[128];
         uint64_t first = get_u64_le(block + AT_FIRST);
         (void)snprintf(what, sizeof what,
-            first == 0 ? "its head does not verify"
+            first == 0 ? "its header does not verify"
                        : "the block of %" PRIu32 " records from index %" PRIu64 " does not verify",
             get_u32_le(block + AT_RECORDS), first);
         return damaged(backup, what, err);
@@ -395,7 +397,8 @@ static int read_head(struct backup *backup, struct error *err)
     }
     if (!is_name(name)) {
         return error_set(err, STATUS_CORRUPT,
-            "%s does not begin with \"%s\": it is no backup, a damaged one, or of a newer version",
+            "%s does not begin with \"%s\": it is not a backup, is damaged, or is of a newer "
+            "version",
             backup->path, NAME);
     }
     backup->at = NAME_SIZE;
@@ -417,7 +420,7 @@ static int read_head(struct backup *backup, struct error *err)
     backup->readable = !backup->head.sealed;
     backup->expected = backup->head.previous.last_index + 1;
     backup->at += BLOCK_HEAD_SIZE + size;
-    return good ? STATUS_OK : damaged(backup, "its head does not decode", err);
+    return good ? STATUS_OK : damaged(backup, "its header does not decode", err);
 }
 
 /* Closes the file if it fails. */
@@ -450,7 +453,7 @@ int backup_open(struct backup *backup, const char *path, struct error *err)
 
 int backup_decode_head(struct bytes beginning, struct backup_head *head, struct error *err)
 {
-    struct backup backup = {.path = "the head of the backup",
+    struct backup backup = {.path = "the header of the backup",
         .size = beginning.size,
         .file = fmemopen((void *)beginning.data, beginning.size, "r")};
     int status = begin_reading(&backup, err);
@@ -522,7 +525,7 @@ static int check_end(struct backup *backup, struct error *err)
         return damaged(backup, "it ends before its last record", err);
     }
     if (fgetc(backup->file) != EOF) {
-        return damaged(backup, "something stands behind its end", err);
+        return damaged(backup, "there is extra data after its end", err);
     }
     backup->ended = true;
     return STATUS_OK;

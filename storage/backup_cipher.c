@@ -18,7 +18,7 @@ static int begin(struct error *err)
 {
     return sodium_init() >= 0
         ? STATUS_OK
-        : error_set(err, STATUS_INTERNAL, "the cryptography of this machine does not start");
+        : error_set(err, STATUS_INTERNAL, "the cryptographic library cannot be initialized");
 }
 
 /* ---- keys ---- */
@@ -58,7 +58,7 @@ int backup_cipher_key_read(
     bool good = read_all && hex_decode(line, private_key, BACKUP_CIPHER_KEY_SIZE);
     sodium_memzero(line, sizeof line);
     return good ? STATUS_OK
-                : error_set(err, STATUS_INVALID, "%s: this is no private key of backups", path);
+                : error_set(err, STATUS_INVALID, "%s: this is not a private key for backups", path);
 }
 
 int backup_cipher_key_public(
@@ -67,7 +67,7 @@ int backup_cipher_key_public(
     uint8_t private_key[BACKUP_CIPHER_KEY_SIZE];
     int status = backup_cipher_key_read(path, private_key, err);
     if (status == STATUS_OK && crypto_scalarmult_base(public_key, private_key) != 0) {
-        status = error_set(err, STATUS_INVALID, "%s: this is no private key of backups", path);
+        status = error_set(err, STATUS_INVALID, "%s: this is not a private key for backups", path);
     }
     sodium_memzero(private_key, sizeof private_key);
     return status;

@@ -151,7 +151,7 @@ static int prepare_end(const char *before, char path[PATH_MAX], const char *afte
     say(path[0] != 0 ? path : "a file in memory");
     say(after);
     if (heals && is_log) {
-        say("The next start looks if the log can be used\n");
+        say("The next start checks whether the log can be used\n");
         mark_log(path);
         return BAD_PAGE_AGAIN;
     }

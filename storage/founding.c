@@ -168,7 +168,7 @@ static int check_vacant(const char *dir, struct error *err)
     if (founding_stands(dir)) {
         return error_set(err, STATUS_EXISTS,
             "%s has a log but no state. The votes that its node gave are lost, so it cannot be "
-            "founded again. Keep the directory, and give an empty one",
+            "initialized again. Keep the directory, and give an empty one",
             dir);
     }
     return STATUS_OK;
@@ -194,9 +194,9 @@ static int find_stranger(
 {
     DIR *stream = opendir(dir);
     if (stream == NULL) {
-        return errno == ENOENT
-            ? STATUS_OK
-            : error_set(err, STATUS_IO, "cannot look into %s: %s", dir, strerrordesc_np(errno));
+        return errno == ENOENT ? STATUS_OK
+                               : error_set(err, STATUS_IO, "cannot list the directory %s: %s", dir,
+                                     strerrordesc_np(errno));
     }
     struct dirent *entry;
     while ((entry = readdir(stream)) != NULL) { // NOLINT(concurrency-mt-unsafe): it is ours alone
@@ -347,8 +347,8 @@ int founding_install(const struct founding *founding, const char *dir, uint64_t 
     uint8_t *payload;
     size_t size;
     if (!is_member(founding, node)) {
-        return error_set(
-            err, STATUS_INVALID, "node %s is not among the founding members", hex_id(node, id));
+        return error_set(err, STATUS_INVALID,
+            "node %s is not among the first members of the cluster", hex_id(node, id));
     }
     int status = founding_membership(founding, &payload, &size);
     if (status != STATUS_OK) {

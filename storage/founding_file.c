@@ -46,19 +46,21 @@ static int on_cluster(struct reading *reading, const char *name, const char *val
 {
     if (strcmp(name, "id") == 0) {
         if (reading->has_id || !hex_decode(value, reading->founding->cluster, UUID_SIZE)) {
-            return refuse(reading, "the cluster's id must be 32 hexadecimal digits, once:", value);
+            return refuse(reading,
+                "the cluster's id must be 32 hexadecimal digits, and be given only once:", value);
         }
         reading->has_id = true;
         return STATUS_OK;
     }
     if (strcmp(name, "epoch") == 0) {
-        return read_number(
-            reading, value, "the epoch must be a number from 1, once:", &reading->founding->epoch);
+        return read_number(reading, value,
+            "the epoch must be a number from 1, and be given only once:",
+            &reading->founding->epoch);
     }
     if (strcmp(name, "level") == 0) {
         uint64_t level = reading->founding->level;
-        int status =
-            read_number(reading, value, "the feature level must be a number from 1, once:", &level);
+        int status = read_number(reading, value,
+            "the feature level must be a number from 1, and be given only once:", &level);
         reading->founding->level = (uint32_t)level;
         return status;
     }

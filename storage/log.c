@@ -171,7 +171,7 @@ int log_check_end(const struct log *log, struct error *err)
         return status == STATUS_OK ? STATUS_OK : log_explain(log, 0, status, err);
     }
     return error_set(err, STATUS_CORRUPT,
-        "log %" PRIu32 " is in doubt after index %" PRIu64
+        "log %" PRIu32 " has an uncertain end after index %" PRIu64
         ": its write-ahead file does not verify there. A power cut in a write can do this, and so "
         "can a bad disk. A node that has other voters asks them when it starts. Without them it "
         "needs zhurnalctl recover",

@@ -175,8 +175,8 @@ static int copy_piece(struct copy *copy, uint64_t *next, struct error *err)
     int status = log_reader_close(&reader);
     if (status == STATUS_CORRUPT) {
         return error_set(err, status,
-            "the record at index %" PRIu64 " is damaged. The log is scrubbed at the first start "
-            "after that record is mended",
+            "the record at index %" PRIu64
+            " is damaged. The log is scrubbed at the first start after that record is repaired",
             log_find_damaged(copy->old));
     }
     if (status != STATUS_OK) {
@@ -261,8 +261,8 @@ int log_scrub_copy(struct log *log, const struct log_scrub *scrub, struct error 
     assert(scrub->scrubbed > 0 && !log->files->no_ahead);
     if (scrub->scrubbed > copy.bounds.committed) {
         return error_set(err, STATUS_PRECONDITION,
-            "the node has ended before its log noted the act as committed. The next start scrubs "
-            "it");
+            "the node stopped before its log marked the erasure record as committed. The next "
+            "start scrubs the log");
     }
     int status = join(copy.path, path, LOG_SCRUB_FOLDER, err);
     if (status == STATUS_OK) {

@@ -94,7 +94,8 @@ int backup_catalogue_add_directory(
     }
     int count = scandir(path, &entries, is_finished, alphasort);
     if (count < 0) {
-        return error_set(err, STATUS_IO, "cannot look into %s: %s", path, strerrordesc_np(errno));
+        return error_set(
+            err, STATUS_IO, "cannot list the directory %s: %s", path, strerrordesc_np(errno));
     }
     for (int i = 0; i < count; i++) {
         char file[DIRECTORY_PATH_SIZE];

@@ -21,7 +21,8 @@ static int say_broken(const struct backup_link *link, struct error *err)
             link->size);
     }
     return error_set(err, STATUS_NOT_FOUND,
-        "%s is an increment, and the link before it is missing, which ends at index %" PRIu64,
+        "%s is an incremental backup, and the backup before it is missing, which ends at index "
+        "%" PRIu64,
         link->path, link->head.previous.last_index);
 }
 

@@ -61,8 +61,8 @@ int blob_check_room(const char *directory, uint64_t size, uint64_t leaves, struc
     bool enough = leaves == 0 || free_space_at_path(directory) >= size + leaves;
     return enough ? STATUS_OK
                   : error_set(err, STATUS_FULL,
-                        "the disk of %s is nearly full, and files leave its last %" PRIu64
-                        " MiB to the journal: free some space",
+                        "the disk of %s is nearly full, and its last %" PRIu64
+                        " MiB are reserved for the journal: free some space",
                         directory, leaves >> 20);
 }
 
