@@ -41,7 +41,7 @@ static void check_with_orders(
             "%s is not the certificate of a front end: issue one by zhurnalctl portal add",
             config->certificate);
     } else if (orders_revoked(trust_orders(trust), &chosen.identity)) {
-        config_fault(file, line, "%s is revoked: add the portal anew by zhurnalctl portal add",
+        config_fault(file, line, "%s is revoked: add the portal again by zhurnalctl portal add",
             config->certificate);
     } else {
         config_check_expiry(file, line, config->certificate, chosen.not_after_s);

@@ -75,7 +75,10 @@ static void save_further(const struct district *district)
     if (district->path[0] != '\0' &&
         file_replace(district->path, bytes_of(text, size), FILE_OF_DIRECTORY_OWNER, &err) !=
             STATUS_OK) {
-        (void)fprintf(stderr, "zhurnal-portal: the further members are not saved: %s\n", err.text);
+        (void)fprintf(stderr,
+            "zhurnal-portal: the addresses of the members that are not in the configuration cannot "
+            "be saved: %s\n",
+            err.text);
     }
 }
 
@@ -186,9 +189,9 @@ static void sum_up(struct district *district)
     /* The nodes cut a revoked portal off before it can learn the reason. */
     if (district->said.alerts.node == 0 && district_reach(district, why) == NODES_UNTRUSTED) {
         check_result_add(&district->said.alerts.result, CHECK_LEVEL_CRITICAL,
-            "this portal and the nodes do not accept each other's certificates. The journal may be "
-            "well. If you have removed or replaced this portal, run on its machine: systemctl "
-            "disable --now zhurnal-portal");
+            "this portal and the nodes do not accept each other's certificates. The cluster itself "
+            "may be healthy. If you have removed or replaced this portal, run on its machine: "
+            "systemctl disable --now zhurnal-portal");
     }
     learn_further(district);
     list_addresses(district);
@@ -276,7 +279,8 @@ static void on_exchanged(struct rpc_stream *stream, const struct rpc_result *res
         return;
     }
     if (has_failed && !visited->has_complained) {
-        (void)fprintf(stderr, "zhurnal-portal: orders cannot be exchanged with %s: %s\n",
+        (void)fprintf(stderr,
+            "zhurnal-portal: the signed settings cannot be exchanged with %s: %s\n",
             visited->address,
             visited->err.status != STATUS_OK ? visited->err.text : result->sentence);
     }

@@ -24,7 +24,7 @@ static const struct {
         "the portal's key is not the one with which the passwords were set, so nobody can sign in",
         "Copy the right portal.key here, or name the school's own under [school N], and reload"},
     [FAULT_NOT_OPENED] = {"not_opened", "the portal cannot open this school",
-        "Mend that, and reload the portal"},
+        "Fix that, and reload the portal"},
 };
 
 const char *health_word(enum portal_fault fault)

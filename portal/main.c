@@ -182,8 +182,8 @@ static int hand_over(struct portal_config *config, const char *address, struct e
     }
     if (!courier_has(config, message.channel)) {
         return error_set(err, STATUS_INVALID,
-            "[notices] has no server for %s. Nor has the cluster's setting mail, as far as this "
-            "portal has got it",
+            "[notices] has no server for %s. Nor has this portal received one in the cluster's "
+            "setting mail",
             courier_channel_name(message.channel));
     }
     struct mailbox *mailbox = mailbox_create();
@@ -228,7 +228,7 @@ static int send_notice(const struct invocation *asked)
         hand_over(&config, asked->operands[0], &err) != STATUS_OK) {
         return fail(&err);
     }
-    printf("the server has taken the message\n");
+    printf("the server has accepted the message\n");
     return EXIT_SUCCESS;
 }
 

@@ -34,7 +34,8 @@ static void write_portal(FILE *out, const struct site *site)
     (void)fprintf(out, "zhurnal_portal_healthy %d\n", site_routes_is_healthy(site));
     begin(out, "address_works", "gauge", "1 if the portal reaches its public address.");
     probe_write_metric(site->probe, "zhurnal_portal_address_works", out);
-    begin(out, "certificate_end_seconds", "gauge", "When a certificate expires, since 1970.");
+    begin(out, "certificate_end_seconds", "gauge",
+        "When a certificate expires, in seconds since 1970.");
     (void)fprintf(
         out, "zhurnal_portal_certificate_end_seconds{use=\"cluster\"} %" PRId64 "\n", ends_s);
     if (http_certificate_ends_ms(site->http) != 0) {
@@ -45,7 +46,9 @@ static void write_portal(FILE *out, const struct site *site)
     begin(out, "alerts_failing", "gauge", "1 if e-mails to the administrator cannot be sent.");
     (void)fprintf(
         out, "zhurnal_portal_alerts_failing %d\n", alerts_failure(site->alerts)[0] != '\0');
-    begin(out, "open_pages", "gauge", "Pages that hear of changes by a watch, and that ask.");
+    begin(out, "open_pages", "gauge",
+        "Open browser pages, by how they learn of changes: by a stream (watch) or by polling "
+        "(ask).");
     (void)fprintf(out,
         "zhurnal_portal_open_pages{how=\"watch\"} %u\nzhurnal_portal_open_pages{how=\"ask\"} %u\n",
         site->shared.watches, site->shared.asking_pages);
@@ -62,7 +65,8 @@ static void write_overload(FILE *out, const struct read_queue *queue)
         [READ_OF_SCREEN] = "screen", [READ_IN_BACKGROUND] = "background"};
     begin(out, "reads_waiting", "gauge", "Reads that wait for their turn.");
     (void)fprintf(out, "zhurnal_portal_reads_waiting %u\n", queue->all.waiting);
-    begin(out, "overload_refusals_total", "counter", "Reads that have not got their turn.");
+    begin(
+        out, "overload_refusals_total", "counter", "Reads that were refused because of overload.");
     for (size_t i = 0; i < READ_KINDS; i++) {
         (void)fprintf(out, "zhurnal_portal_overload_refusals_total{kind=\"%s\"} %" PRIu64 "\n",
             kinds[i], queue->refusals[i]);
@@ -108,7 +112,8 @@ static void write_notices(FILE *out, const struct site *site)
 {
     Zhurnal__V1__PortalSchool sum;
     site_routes_sum_notices(site, &sum);
-    begin(out, "notices_waiting", "gauge", "Notices that the portal has taken over and not sent.");
+    begin(out, "notices_waiting", "gauge",
+        "Notifications that the portal has queued and not yet sent.");
     (void)fprintf(out, "zhurnal_portal_notices_waiting %" PRIu32 "\n", sum.waiting_notices);
     begin(out, "notices_stuck", "gauge", "1 if nothing can be sent on the channel.");
     for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {

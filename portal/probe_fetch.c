@@ -105,7 +105,7 @@ static void judge(const struct courier_get *get, const uint8_t *key, struct prob
         (void)snprintf(attempt->failure, sizeof attempt->failure, "%s", get->failure);
     } else if (!probe_verify(key, get->sent, get->received, &attempt->witness)) {
         (void)snprintf(attempt->failure, sizeof attempt->failure,
-            "HTTP %ld, from no portal of this cluster", get->status);
+            "HTTP %ld, not from a portal of this cluster", get->status);
     }
 }
 

@@ -165,7 +165,8 @@ static void take_mail(struct site *site)
     } else if (site->mail != NULL && site->mail_epoch != 0 && !site->is_mail_confirmed &&
         site->config.needs_confirmation) {
         (void)fputs(
-            "zhurnal-portal: notices to families wait for zhurnalctl set mail --confirm\n", stderr);
+            "zhurnal-portal: notifications to families wait for zhurnalctl set mail --confirm\n",
+            stderr);
     }
 }
 
@@ -224,7 +225,7 @@ static void on_answered(void *arg)
     }
     bool cannot_save = trust_save(site->shared.trust, &err) != STATUS_OK;
     if (cannot_save && !site->cannot_save) {
-        (void)fprintf(stderr, "zhurnal-portal: the orders are not saved: %s\n", err.text);
+        (void)fprintf(stderr, "zhurnal-portal: the signed settings are not saved: %s\n", err.text);
     }
     site->cannot_save = cannot_save;
     follow_mail(site);
@@ -348,7 +349,7 @@ static void set_fault(struct site *site, struct site_school *school, enum portal
     enum portal_fault before = school->health.fault;
     school->health.fault = fault;
     if (fault != before && (is_own_fault(fault) || is_own_fault(before))) {
-        say_of_school(school, is_own_fault(fault) ? health_sentence(fault) : "its fault is mended",
+        say_of_school(school, is_own_fault(fault) ? health_sentence(fault) : "its fault is fixed",
             is_own_fault(fault) ? health_advice(fault) : "");
         district_hurry(site->district);
     }
@@ -464,7 +465,7 @@ static void reload(struct site *site)
 {
     struct config_file file = {
         .program = "zhurnal-portal", .path = site->config_path, .messages = stderr};
-    struct error err = {.text = "the file has a fault"};
+    struct error err = {.text = "the file has an error"};
     struct portal_config *config = malloc(sizeof *config);
     struct site_school *school;
     if (config != NULL) {
@@ -473,7 +474,8 @@ static void reload(struct site *site)
     }
     if (config == NULL || file.faults > 0 || take_config(site, config, &err) != STATUS_OK) {
         (void)fprintf(stderr,
-            "zhurnal-portal: %s is not taken, and the portal goes on as it was: %s\n",
+            "zhurnal-portal: %s is not applied, and the portal keeps its previous configuration: "
+            "%s\n",
             site->config_path, config != NULL ? err.text : "out of memory");
         free(config);
         return;

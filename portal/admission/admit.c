@@ -33,10 +33,9 @@ static void log_refusals(uv_timer_t *timer)
     if (in_background + of_screens > admission->logged) {
         admission->logged = in_background + of_screens;
         (void)fprintf(stderr,
-            "zhurnal-portal: overload: since the start %" PRIu64
-            " reads in the background and %" PRIu64
-            " of screens were refused. If the second number grows, look at the processors of the "
-            "portal and the nodes\n",
+            "zhurnal-portal: overload: since the start %" PRIu64 " background reads and %" PRIu64
+            " reads for users' screens were refused. If the second number grows, check the CPU "
+            "load of the portal and the nodes\n",
             in_background, of_screens);
         (void)uv_timer_start(timer, log_refusals, MS_IN_MINUTE, 0);
     }

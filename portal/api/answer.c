@@ -204,7 +204,7 @@ void answer_refused_range(struct http_request *request, uint64_t size)
     char range[2 * NUMBER_SIZE];
     snprintf(range, sizeof range, "bytes */%" PRIu64, size);
     send_object(request, HTTP_BAD_RANGE,
-        error_object(GRPC_OUT_OF_RANGE, "the file has no such bytes: ask without Range",
+        error_object(GRPC_OUT_OF_RANGE, "the range is outside the file: ask without Range",
             "Скачайте файл заново."),
         (struct http_field){"Content-Range", range});
 }

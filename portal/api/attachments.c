@@ -110,7 +110,7 @@ static void refuse_busy(struct http_request *request)
 {
     answer_error(request,
         &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED,
-            .message = "too many files are on their way",
+            .message = "too many files are being transferred",
             .russian = "Сейчас передаётся слишком много файлов. Повторите через минуту.",
             .retry_after_s = RETRY_S});
 }

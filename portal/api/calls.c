@@ -62,7 +62,8 @@ static int put_actor(ProtobufCMessage *message, const struct portal_session *ses
         (*actor)->role = (Zhurnal__V1__Role)session->family_role;
     }
     if (session->family_role != 0 && !family_has_role((int)(*actor)->role)) {
-        return error_set(err, STATUS_UNAUTHENTICATED, "this session is one of a family");
+        return error_set(
+            err, STATUS_UNAUTHENTICATED, "this session has only the roles of parent and pupil");
     }
     *school = session->school;
     (*actor)->person = session->person;
@@ -79,7 +80,7 @@ static const char *own_route_of(const Zhurnal__V1__Event *event)
     case ZHURNAL__V1__EVENT__KIND_CARD_ISSUED:
         return "print a card by /api/cards";
     case ZHURNAL__V1__EVENT__KIND_PROTECTION_SET:
-        return "switch the protection by /api/cards/protection";
+        return "switch two-factor sign-in on or off by /api/cards/protection";
     case ZHURNAL__V1__EVENT__KIND_SESSION_BEGUN:
     case ZHURNAL__V1__EVENT__KIND_SESSION_CONFIRMED:
         return "the portal records sign-ins itself: use /api/session";

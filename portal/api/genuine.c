@@ -114,8 +114,8 @@ static void take_report(struct genuine *genuine, json_t *report)
     }
     if (failure != NULL && !genuine->has_failed) {
         (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": the journal is not compared: %s\n", school,
-            failure);
+            "zhurnal-portal: school %" PRIu64 ": the journal's history cannot be checked: %s\n",
+            school, failure);
     }
     genuine->has_failed = failure != NULL;
     genuine->log_keys = genuine->read_keys;

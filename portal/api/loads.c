@@ -72,7 +72,7 @@ static void fail(struct load *load, const struct answer_error *error)
 }
 
 static const struct answer_error BUSY = {.code = GRPC_RESOURCE_EXHAUSTED,
-    .message = "too many lists are being loaded",
+    .message = "too many lists are being imported",
     .russian = "Сейчас загружают другие списки. Повторите через минуту.",
     .retry_after_s = RETRY_S};
 

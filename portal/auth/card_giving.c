@@ -187,7 +187,7 @@ static void on_account(void *arg, const struct accounts_found *found)
         refuse(giving->request, GRPC_UNAUTHENTICATED, NULL, NULL);
     } else if (needs_code && giving->typed[0] == '\0') {
         refuse(giving->request, GRPC_FAILED_PRECONDITION,
-            "this needs a fresh code: draw its number by /api/cards/number, and send it as code",
+            "this needs a fresh code: get its number from /api/cards/number, and send it as code",
             "Для этого нужен код с вашей карточки. Обновите страницу.");
     } else if (!needs_code || take_code(giving, &found->card)) {
         nodes_append(giving->portal->cluster, &giving->builder.request.base, on_recorded, giving);

@@ -36,7 +36,7 @@ static void refuse(struct http_request *request, enum grpc_code code)
 {
     const struct nodes_answer refusal = {
         .code = code == GRPC_RESOURCE_EXHAUSTED ? code : GRPC_UNAVAILABLE,
-        .sentence = "the journal cannot say now whether the session still holds"};
+        .sentence = "the journal cannot say now whether the session is still valid"};
     if (strncmp(request->path, "/api/", strlen("/api/")) == 0) {
         answer_refusal(request, &refusal);
     } else {

@@ -103,7 +103,7 @@ static void on_names(void *arg, const struct nodes_answer *answer)
     if (renewal->is_weak && renewal->must_be_strong) {
         answer_error(renewal->request,
             &(struct answer_error){.code = GRPC_INVALID_ARGUMENT,
-                .message = "this password is easy to guess, and the school protects sign-ins",
+                .message = "this password is easy to guess, and the school uses two-factor sign-in",
                 .russian = "Такой пароль легко угадать. Придумайте другой: три-четыре случайных "
                            "слова, без имён и дат."});
         explicit_bzero(renewal, sizeof *renewal);

@@ -69,8 +69,10 @@ static void save(struct sign_outs *sign_outs)
         (status != STATUS_OK ||
             file_replace(sign_outs->path, buffer_bytes(&text), FILE_OF_DIRECTORY_OWNER, &err) !=
                 STATUS_OK)) {
-        (void)fprintf(
-            stderr, "zhurnal-portal: ended sessions wait in memory alone: %s\n", err.text);
+        (void)fprintf(stderr,
+            "zhurnal-portal: sign-outs that are not recorded yet cannot be saved to disk, and are "
+            "kept only in memory: %s\n",
+            err.text);
     }
     sign_outs->saved = sign_outs->count;
     buffer_deinit(&text);

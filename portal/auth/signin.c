@@ -146,7 +146,8 @@ void signin_refuse_sending(const struct portal *portal, struct http_request *req
     const bool can_draw = nodes_reach(portal->cluster, why) == NODES_FRESH;
     answer_error(request,
         &(struct answer_error){.code = can_draw ? GRPC_UNAUTHENTICATED : GRPC_UNAVAILABLE,
-            .message = "a reserve code only reads: sign in again when the journal takes entries",
+            .message = "a reserve code gives read-only access: sign in again when the journal "
+                       "accepts writes",
             .russian = can_draw ? "С запасным кодом можно только читать. Войдите заново." : NULL});
 }
 

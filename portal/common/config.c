@@ -178,8 +178,8 @@ static void check_safety(struct portal_config *config, struct config_file *file)
     }
     if (config_line(file, "proxy", "login_header") != 0) {
         config_fault(file, config_line(file, "proxy", "login_header"),
-            "anybody could send this header: listen on 127.0.0.1, where only the proxy comes, or "
-            "remove login_header");
+            "anybody could send this header: listen on 127.0.0.1, where only the proxy can "
+            "connect, or remove login_header");
     }
     if (config_line(file, "proxy", "address_header") != 0) {
         config_warn(file, config_line(file, "proxy", "address_header"),

@@ -56,7 +56,7 @@ static const struct nodes_answer stopping = {
 static const struct nodes_answer no_memory = {
     .code = GRPC_RESOURCE_EXHAUSTED, .sentence = "out of memory"};
 static const struct nodes_answer no_node = {
-    .code = GRPC_UNAVAILABLE, .sentence = "the portal is connecting to the nodes anew"};
+    .code = GRPC_UNAVAILABLE, .sentence = "the portal is reconnecting to the nodes"};
 static const struct nodes_answer too_old = {.code = GRPC_UNAVAILABLE,
     .sentence = "the nodes that answer have no contact with a majority, and their data is too old"};
 

@@ -9,7 +9,8 @@ static const struct nodes_answer long_text = {.code = GRPC_INVALID_ARGUMENT,
     .sentence = "a text has more than 20000 letters: shorten it",
     .russian = "Текст слишком длинный: в нём больше 20 000 знаков. Сократите его."};
 static const struct nodes_answer shortened_text = {.code = GRPC_INVALID_ARGUMENT,
-    .sentence = "a text has the note that an answer has shortened it: send the whole text",
+    .sentence =
+        "a text contains the note that marks it as shortened in an answer: send the whole text",
     .russian = "В тексте есть пометка «" WORDS_SHORTENED "»: он был показан не целиком. "
                "Введите весь текст без этой пометки."};
 static const struct nodes_answer large_request = {.code = GRPC_INVALID_ARGUMENT,

@@ -107,11 +107,11 @@ void sub_names_check(const struct portal_config *config, struct config_file *fil
         const char *name = config->sub_names[i];
         if (!is_well_formed(name) || sub_names_kind(config, name) != NAME_BELOW) {
             config_fault(file, line,
-                "sub_name %s is no name below that of address, so browsers would not be signed in "
-                "there: write one such as a.%s",
+                "sub_name %s is not a subdomain of the host in address, so browsers would not be "
+                "signed in there: write one such as a.%s",
                 name, sub_names_main_host(config, host));
         } else if (is_listed(config, i, name)) {
-            config_fault(file, line, "sub_name %s stands twice: remove one line", name);
+            config_fault(file, line, "sub_name %s is listed twice: remove one line", name);
         }
     }
     if (config->own_sub_name[0] != '\0' &&

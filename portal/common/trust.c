@@ -85,8 +85,8 @@ static int load_orders(struct trust *trust, struct error *err)
     }
     if (loading.bad_lines > 0) {
         (void)fprintf(stderr,
-            "zhurnal-portal: %zu lines of %s are damaged, or not signed by the authority. They are "
-            "left out, and the nodes give back what is missing\n",
+            "zhurnal-portal: %zu lines of %s are damaged, or not signed by the CA. They are "
+            "ignored, and the missing signed settings are fetched from the nodes\n",
             loading.bad_lines, trust->path);
     }
     trust->saved = orders_version(trust->orders);
@@ -120,7 +120,7 @@ int trust_reload(struct trust *trust, const struct portal_config *config, struct
     if (status == STATUS_OK) {
         status = orders_add_pem(trust->orders, buffer_bytes(&own.certificate), err);
         if (status != STATUS_OK) {
-            status = error_wrap(err, status, "%s is of another authority, and that needs a restart",
+            status = error_wrap(err, status, "%s belongs to another CA, and that needs a restart",
                 config->certificate);
         }
     }

@@ -17,8 +17,8 @@ void alert_heard_take(struct alert_heard *heard, uint64_t node,
         heard->senders = answer->senders;
     } else if (response != NULL && response->needs_attention) {
         check_result_add(&heard->result, CHECK_LEVEL_PROBLEM,
-            "check does not say OK: run it. The nodes tell this portal no more, because they are "
-            "of an older version, or its certificate names schools");
+            "zhurnalctl check does not say OK: run it. The nodes give this portal no details, "
+            "because they run an older version, or its certificate is only for some schools");
     } else if (response != NULL) {
         heard->result.level = CHECK_LEVEL_OK;
     }

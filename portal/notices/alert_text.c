@@ -91,7 +91,7 @@ void alert_text_write(struct alert_text *text, const struct alert_plan *plan, en
     }
     if (step == ALERT_SIGN && plan->sign_place > 0) {
         add(text,
-            "\nIt was the turn of another machine, which has not sent it. Read the logs of the "
+            "\nAnother machine should have sent this e-mail, but did not. Read the logs of the "
             "other portals: journalctl -u zhurnal-portal\n");
     }
     add(text, "\nSent by the portal %s on the machine %s.\n", origin->certificate, origin->machine);

@@ -126,7 +126,7 @@ const char *alerts_failure(const struct alerts *alerts)
         return "";
     }
     if (alerts->address[0] == '\0') {
-        return "its portal.key does not open the setting admin";
+        return "its portal.key cannot decrypt the setting admin";
     }
     if (!courier_has(alerts->config, COURIER_EMAIL)) {
         return "it has no mail server";
@@ -179,13 +179,13 @@ static void on_handed_over(uv_work_t *work, int status)
     }
     if (answer->outcome == COURIER_SENT && handing->step != ALERT_TRY_SERVER) {
         save(alerts, now_ms);
-        (void)fprintf(
-            stderr, "zhurnal-portal: the administrator is told: %s\n", handing->text.subject);
+        (void)fprintf(stderr, "zhurnal-portal: an alert was sent to the administrator: %s\n",
+            handing->text.subject);
         alerts->logged_reason = NULL;
         alerts->has_news = true;
     } else if (answer->outcome != COURIER_SENT && answer->reason != alerts->logged_reason) {
-        (void)fprintf(
-            stderr, "zhurnal-portal: the administrator cannot be told: %s\n", alerts->failure);
+        (void)fprintf(stderr, "zhurnal-portal: an alert cannot be sent to the administrator: %s\n",
+            alerts->failure);
         alerts->logged_reason = answer->reason;
     }
     handing->step = ALERT_NONE;
@@ -228,7 +228,7 @@ bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard)
     alert_plan_see(plan, heard, now_ms);
     if (alert_record_is_newer(&plan->record, &alerts->saved)) {
         save(alerts, now_ms);
-        (void)fprintf(stderr, "zhurnal-portal: another portal has told the administrator: %s\n",
+        (void)fprintf(stderr, "zhurnal-portal: another portal has alerted the administrator: %s\n",
             check_level_word(plan->record.level));
     } else if (plan->record.number != 0 && now_ms - alerts->saved_ms >= MS_IN_HOUR) {
         save(alerts, now_ms); /* For its ages. */

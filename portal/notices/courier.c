@@ -145,7 +145,8 @@ void courier_check(const struct portal_config *config, struct config_file *file)
             config_fault(file, line, "%s needs a URL that begins with %s://, or off",
                 names[channel], is_mail ? "smtp:// or smtps" : "https");
         } else if (!is_mail && !url.is_secure && !url.is_local) {
-            config_fault(file, line, "numbers would cross the network unencrypted: use https://");
+            config_fault(
+                file, line, "phone numbers would cross the network unencrypted: use https://");
         }
     }
     if (courier_has(config, COURIER_EMAIL) &&
@@ -159,7 +160,7 @@ void courier_check(const struct portal_config *config, struct config_file *file)
     courier_push_check(config, file);
     if (line != 0 && config->spool[0] == '\0') {
         config_fault(file, line,
-            "set spool under [notices]: a directory that remembers what was handed over");
+            "set spool under [notices]: a directory for the portal's queue of notifications");
     }
 }
 
@@ -231,13 +232,13 @@ static enum courier_outcome judge_refusal(const struct courier *courier, unsigne
 static void judge_email(const struct courier *courier, CURLcode code, struct courier_answer *answer)
 {
     answer->code = (unsigned)strtoul(courier->reply, NULL, 10);
-    const char *what = "the mail server does not take messages";
+    const char *what = "the mail server does not accept messages";
     answer->outcome = COURIER_DOWN;
     answer->russian = "Почтовый сервер школы сейчас не принимает письма. Попробуйте позже.";
     if (courier->command[0] == '\0') {
         what = "no connection to the mail server";
     } else if (email_block_ms(courier->reply) != 0) {
-        what = "the provider has blocked the mailbox, so it is left alone for a while";
+        what = "the provider has blocked the mailbox, so the portal does not use it for a while";
         answer->outcome = COURIER_HELD;
     } else if (code == CURLE_LOGIN_DENIED || is(courier, "AUTH")) {
         what = courier->config->login[0] != '\0'
@@ -250,7 +251,7 @@ static void judge_email(const struct courier *courier, CURLcode code, struct cou
         answer->outcome = COURIER_WRONG_ADDRESS;
         answer->russian = "Почтовый сервер не принял этот адрес. Проверьте его.";
     } else if (is(courier, "RCPT") || is(courier, "DATA")) {
-        what = answer->code == 0 ? "the mail server fell silent at this message"
+        what = answer->code == 0 ? "the mail server stopped answering during this message"
             : is(courier, "DATA")
             ? "the mail server refused the text"
             : "the mail server refused the address, or this machine or the sender";

@@ -255,7 +255,7 @@ static void judge(const struct transfer *transfer, CURLcode result, struct couri
         ? TRY_LATER
         : "Служба уведомлений не знает это устройство. Выключите уведомления и включите их снова.";
     if (code == 0) {
-        answer->reason = transfer->is_private ? "its name leads to a private address"
+        answer->reason = transfer->is_private ? "its name resolves to a private address"
                                               : curl_easy_strerror(result);
         (void)snprintf(answer->service, sizeof answer->service, "%.38s (%s)", host, answer->reason);
     } else {
@@ -328,8 +328,9 @@ void courier_push_send(const struct portal_config *config, const uint8_t key[PUS
     struct push_address address;
     size_t place = 0;
     struct courier_push *courier = courier_push_open(config, key);
-    *answer = (struct courier_answer){
-        .outcome = COURIER_FAILED, .reason = "it could not be begun", .russian = TRY_LATER};
+    *answer = (struct courier_answer){.outcome = COURIER_FAILED,
+        .reason = "the request could not be started",
+        .russian = TRY_LATER};
     if (courier != NULL && push_address_read(&address, message->address, config->push_hosts) &&
         courier_push_begin(courier, place, &address, message->text)) {
         while (!courier_push_step(courier, &place, answer)) { /* libcurl ends it after SEND_MS. */

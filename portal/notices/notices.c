@@ -113,7 +113,7 @@ static void wait_after_refusal(struct notices *n, enum grpc_code code)
         (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
         return;
     }
-    (void)fprintf(stderr, "zhurnal-portal: notices wait, the journal has refused them: %s\n",
+    (void)fprintf(stderr, "zhurnal-portal: notifications wait, the journal has refused them: %s\n",
         n->unsent.caller.sentence);
     wait_unable(n);
 }
@@ -282,7 +282,7 @@ static void take(struct notices *n, struct spool_batch spool)
     if (spool_create(&n->spool, &spool)) {
         begin_batch(n, &spool, false);
     } else {
-        (void)fprintf(stderr, "zhurnal-portal: notices wait: the spool cannot be written\n");
+        (void)fprintf(stderr, "zhurnal-portal: notifications wait: the spool cannot be written\n");
         wait_unable(n);
     }
 }
@@ -425,7 +425,7 @@ static void finish(struct notices *n, struct item *const *items, size_t count)
             lines[size++] = &items[i]->result;
         }
         if (!spool_add(&batch->spool, lines, size)) {
-            (void)fprintf(stderr, "zhurnal-portal: the spool of notices cannot be written\n");
+            (void)fprintf(stderr, "zhurnal-portal: the spool of notifications cannot be written\n");
         }
         end_if_finished(n, batch);
     }
@@ -448,7 +448,7 @@ static void log_failure(const struct notices *n, const struct courier_answer *an
 {
     static const char *const fates[] = {[PACING_ENDED] = "is given up",
         [PACING_AGAIN] = "waits",
-        [PACING_REST] = "is given up, and its address rests"};
+        [PACING_REST] = "is given up, and its address is skipped for a day"};
     const struct item *item = n->message.items[0];
     const char *name = courier_channel_name(item->key.channel);
     const bool has_service = answer->service[0] != '\0';
@@ -456,14 +456,14 @@ static void log_failure(const struct notices *n, const struct courier_answer *an
         !(was_failing && answer->outcome == COURIER_FAILED);
     if (verdict != PACING_AGAIN || is_news) {
         (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": a notice by %s %s: %s (answer %u)%s%s\n",
+            "zhurnal-portal: school %" PRIu64 ": a notification by %s %s: %s (answer %u)%s%s\n",
             n->config->school, name, fates[verdict], answer->reason, answer->code,
             has_service ? ": " : "", answer->service);
     }
     if (!was_failing && pacing_is_failing(&n->pacing, item->key.server)) {
         (void)fprintf(stderr,
-            "zhurnal-portal: notices by %s wait, the server takes none (answer %u): %s%s\n", name,
-            answer->code, has_service ? answer->service : answer->reason,
+            "zhurnal-portal: notifications by %s wait, the server accepts none (answer %u): %s%s\n",
+            name, answer->code, has_service ? answer->service : answer->reason,
             has_service ? "" : ". `zhurnal-portal notice` says more");
     }
 }
@@ -720,7 +720,7 @@ int notices_start(struct notices **out, const struct portal_config *config, cons
     status = nodes_blocking_open(&n->unsent.caller, config, err);
     n->attempts = attempts_open(config, keys->push_key, &n->unsent.caller.is_stopped);
     if (status == STATUS_OK && (n->attempts == NULL || uv_thread_create(&n->thread, run, n) != 0)) {
-        status = error_set(err, STATUS_NO_MEMORY, "out of memory for the thread of notices");
+        status = error_set(err, STATUS_NO_MEMORY, "out of memory for the thread of notifications");
     }
     if (status == STATUS_OK) {
         *out = n;

@@ -15,7 +15,7 @@ static const struct {
     {"status_code:209 | status_code:214 | status_code:215 | status_code:230 | status_code:231 | "
      "status_code:232 | status_code:233 | error_code:8",
         {COURIER_ADDRESS_BUSY, "the provider sends nothing to this number now"}},
-    {"status_code:220 | status_code:500", {COURIER_FAILED, "the provider takes no messages"}},
+    {"status_code:220 | status_code:500", {COURIER_FAILED, "the provider accepts no messages"}},
     {"status:ERROR | error_code:1 | error_code:2 | error_code:3 | error_code:4 | error_code:5 | "
      "error_code:6 | error_code:7 | error_code:9",
         {COURIER_LATER, "the provider refused the message"}},
@@ -50,11 +50,11 @@ static struct sms_meaning read_failure(
         return (struct sms_meaning){COURIER_UNCLEAR, "the provider's proxy got no answer"};
     }
     if (answer->status >= MOVED) {
-        return (struct sms_meaning){COURIER_FAILED, "the provider takes no messages"};
+        return (struct sms_meaning){COURIER_FAILED, "the provider accepts no messages"};
     }
     if (!answer->is_whole) { /* The district's own gateway sends an id only once. */
-        return (struct sms_meaning){
-            is_own ? COURIER_FAILED : COURIER_UNCLEAR, "the provider fell silent at this message"};
+        return (struct sms_meaning){is_own ? COURIER_FAILED : COURIER_UNCLEAR,
+            "the provider stopped answering during this message"};
     }
     return (struct sms_meaning){
         COURIER_UNCLEAR, "neither sms_success nor sms_refusal fits the provider's answer"};
@@ -69,7 +69,7 @@ struct sms_meaning sms_answer_read(const struct sms_setting *sms, const struct s
     if (sms_setting_answer_has(answer->body, sms->account_fault) &&
         !sms_setting_answer_has(answer->body, OF_OPERATOR)) {
         return (struct sms_meaning){
-            COURIER_DOWN, "the provider refused the account: check its password and its money"};
+            COURIER_DOWN, "the provider refused the account: check its password and its balance"};
     }
     if (sms_setting_answer_has(answer->body, sms->wrong_number)) {
         return (struct sms_meaning){COURIER_WRONG_ADDRESS, "the provider refused the number"};

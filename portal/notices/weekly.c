@@ -87,7 +87,7 @@ void weekly_note_sent(int file, uint64_t person)
     const struct sent sent = {.person = person, .at_ms = wall_clock_ms()};
     int64_t before_ms = 0;
     if (pwrite(file, &sent, sizeof sent, find(file, person, &before_ms)) != (ssize_t)sizeof sent) {
-        (void)fputs("zhurnal-portal: cannot note that a checkpoint was sent\n", stderr);
+        (void)fputs("zhurnal-portal: cannot record that a checkpoint was sent\n", stderr);
     }
 }
 

@@ -81,7 +81,8 @@ static int ask_leaves(
         ? NULL
         : arena_alloc(&look->reply, (reply->n_recoveries + 1) * sizeof *recoveries);
     if (recoveries == NULL) {
-        return error_set(err, STATUS_UNAVAILABLE, "a node has not given the leaves: %s",
+        return error_set(err, STATUS_UNAVAILABLE,
+            "a node has not sent the leaves of the school's Merkle tree: %s",
             look->options->caller->sentence);
     }
     for (size_t i = 0; i < reply->n_recoveries; i++) {
