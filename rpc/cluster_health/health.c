@@ -142,8 +142,8 @@ static void judge_epochs(struct health *health, const struct health_node *nodes,
         char name[NODE_NAME_SIZE];
         if (status != NULL && status->look_only) {
             warning(health,
-                "%s is a copy for looking into an old state, and takes no writes. It is no part of "
-                "the cluster: stop it when you are done",
+                "%s is a read-only restore of an old state, and accepts no writes. It is not part "
+                "of the cluster: stop it when you are done",
                 nodes[i].endpoint);
         } else if (status != NULL && (nodes[i].is_old || status->newer_epoch > status->epoch)) {
             int n = snprintf(old + used, sizeof old - used, "%s%s", used > 0 ? ", " : "",
@@ -154,9 +154,9 @@ static void judge_epochs(struct health *health, const struct health_node *nodes,
     }
     if (lead) {
         critical(health,
-            "two clusters take writes: the one that was recovered, and %s with the old data. Stop "
-            "%s: what is recorded there is missing in the journal. But if the recovered one is "
-            "only for reading old data, stop that one, and create it again with backup restore "
+            "two clusters accept writes: the one that was recovered, and %s with the old data. "
+            "Stop %s: what is recorded there is missing in the journal. But if the recovered one "
+            "is only for reading old data, stop that one, and create it again with backup restore "
             "--look",
             old, old);
     } else if (used > 0) {
@@ -301,13 +301,14 @@ static void judge_losses(struct health *health, const struct health_node *nodes,
     }
     if (whole != NULL) {
         critical(health,
-            "most members have lost data%s, so no leader can be elected, and this does not heal. "
-            "Let %s go on alone, and add the others anew: zhurnalctl recover",
-            doubting > 0 ? " or are in doubt" : "", node_name(whole->status->node, name));
+            "most members have lost data%s, so no leader can be elected, and this will not fix "
+            "itself. Let %s continue alone, and add the others again: zhurnalctl recover",
+            doubting > 0 ? " or are uncertain about the end of their log" : "",
+            node_name(whole->status->node, name));
     } else {
         critical(health,
-            "most members have lost data, so no leader can be elected, and this does not heal. "
-            "Start the others, or restore a backup");
+            "most members have lost data, so no leader can be elected, and this will not fix "
+            "itself. Start the others, or restore a backup");
     }
 }
 

@@ -14,10 +14,9 @@ enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_NOTICES_MAX = 32 };
  * versions send these words too, so they must not change. */
 #define HEALTH_LOST_READS "a day of reads is damaged or lost"
 
-#define HEALTH_MAIL_WAITS                                                                       \
-    "since the restore or recovery, notices to families wait. Unless this is a rehearsal, let " \
-    "them "                                                                                     \
-    "go: zhurnalctl set mail --confirm"
+#define HEALTH_MAIL_WAITS                                                                     \
+    "since the restore or recovery, notifications to families are on hold. Unless this is a " \
+    "rehearsal, release them: zhurnalctl set mail --confirm"
 
 struct health_node {
     const char *endpoint;

@@ -265,11 +265,12 @@ static void judge_portal(
         (silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY || is_paired(view, portal->caller))) {
         char waiting[WAITING_SIZE] = "";
         if (health_count_waiting(portal->report) > 0) {
-            (void)snprintf(waiting, sizeof waiting, ", with %" PRIu64 " of its notices unsent",
+            (void)snprintf(waiting, sizeof waiting,
+                ", with %" PRIu64 " of its notifications unsent",
                 health_count_waiting(portal->report));
         }
         problem(health,
-            "the portal %s has been silent for %s%s: start it, or read its log. " IF_GONE " %s",
+            "the portal %s has not reported for %s%s: start it, or read its log. " IF_GONE " %s",
             short_name, duration_text(silent_ms, since), waiting, portal->caller->principal->name);
     }
 }

@@ -111,8 +111,8 @@ static void judge_age(struct health *health, const struct health_copy *copy, int
         (void)snprintf(what, sizeof what, "is %s old", duration_text(now_ms - since_ms, age));
     }
     warning(health,
-        "the copy %s %s: read journalctl -u zhurnal-copy on its machine. If it is gone for good: "
-        "zhurnalctl copy retire %s",
+        "the off-site copy %s %s: read journalctl -u zhurnal-copy on its machine. If it is gone "
+        "for good: zhurnalctl copy retire %s",
         copy->name, what, copy->name);
 }
 
@@ -125,15 +125,15 @@ void health_judge_copies(struct health *health, const struct health_view *view)
         const Zhurnal__V1__CopyReport *report = copy->report;
         judge_age(health, copy, view->now_ms);
         if (report != NULL && report->failure[0] != '\0') {
-            warning(health, "the copy %s fails: %s", copy->name, report->failure);
+            warning(health, "the off-site copy %s fails: %s", copy->name, report->failure);
         } else if (report != NULL && report->left[0] != '\0' &&
             copy->clean_index < newest_act(view)) {
-            warning(health, "the copy %s holds up an erasure: %s", copy->name, report->left);
+            warning(health, "the off-site copy %s delays an erasure: %s", copy->name, report->left);
         }
         if (health_ends_soon(
                 copy->certificate->begins_ms, copy->certificate->ends_ms, view->now_ms)) {
             char whose[2 * IDENTITY_NAME_SIZE];
-            (void)snprintf(whose, sizeof whose, "the copy %.63s", copy->name);
+            (void)snprintf(whose, sizeof whose, "the off-site copy %.63s", copy->name);
             health_judge_end(health, whose, copy->certificate->ends_ms,
                 "give its machine a certificate under another name with zhurnalctl copy add, and "
                 "retire this name");

@@ -76,8 +76,8 @@ static void judge_certificates(
     if (health_ends_soon(status->authority_begins_ms, status->authority_ends_ms, now_ms)) {
         bool is_near = status->authority_ends_ms <= now_ms + EXPIRES_SOON_MS;
         health_add(health, is_near ? HEALTH_PROBLEM : HEALTH_WARNING,
-            "the certificate of the authority expires on %.10s, and then nobody can connect: "
-            "zhurnalctl cert renew",
+            "the certificate of the CA expires on %.10s, and then nobody can connect: zhurnalctl "
+            "cert renew",
             time_text(status->authority_ends_ms, TIME_AS_MINUTE_UTC, date));
     }
 }
@@ -108,7 +108,7 @@ static void judge_backup(
     if (status->backup_ms == 0) {
         problem(health, "%s has made no backup: its log says why", name);
     } else {
-        problem(health, "the newest backup of %s is of %s: its log says why", name,
+        problem(health, "the newest backup of %s is from %s: its log says why", name,
             time_text(status->backup_ms, TIME_AS_MINUTE_UTC, date));
     }
 }
@@ -147,7 +147,8 @@ void health_judge_machine(
     struct health *health, const char *name, const node_status *status, int64_t now_ms)
 {
     if (status->disk_full) {
-        critical(health, "%s has no room for its log or its views: it accepts no writes", name);
+        critical(
+            health, "%s has no disk space for its log or its views: it accepts no writes", name);
     } else if (status->disk_size_bytes != 0 && status->disk_left_bytes < DISK_LEFT_MIN) {
         problem(health,
             "%s has only %" PRIu64
@@ -160,7 +161,7 @@ void health_judge_machine(
     }
     if (status->stuck_job_ms > 0) {
         char since[DURATION_SIZE];
-        warning(health, "a job of %s on %s has not returned for %s: check that disk", name,
+        warning(health, "a job of %s on %s has been stuck for %s: check that disk", name,
             status->stuck_job, duration_text(status->stuck_job_ms, since));
     }
     judge_failures(health, name, status);
@@ -249,7 +250,7 @@ static void judge_member_clocks(struct health *health, const group_status *group
         char off[DURATION_SIZE];
         if (is_off(member) && agrees_with_us(group, member, now_ms)) {
             problem(health,
-                "the clock of %s is right by this machine, and the others are %s %s: find out "
+                "the clock of %s agrees with this machine, and the others are %s %s: find out "
                 "which clock is right before you set one",
                 node_name(member->node, name), duration_text(-member->clock_ahead_ms, off),
                 member->clock_ahead_ms > 0 ? "behind" : "ahead");
@@ -277,7 +278,9 @@ static void name_all_clocks(struct health *health, const group_status *group)
             used += n > 0 ? (size_t)n : 0;
         }
     }
-    problem(health, "no majority of the clocks agrees, and entries are marked: %s", shown + 2);
+    problem(health,
+        "no majority of the clocks agrees, and the time of new entries is marked as untrusted: %s",
+        shown + 2);
 }
 
 /* Without a majority of clocks the leader counts on from their last agreement. */
@@ -291,12 +294,13 @@ static void judge_agreement(struct health *health, const group_status *group, in
     judge_member_clocks(health, group, now_ms);
     if (group->clock_untrusted && group->n_members == 1) {
         problem(health,
-            "the clock has jumped, and entries are marked: time is counted from %s. The node "
-            "trusts the clock after ten minutes",
+            "the clock has jumped, and the time of new entries is marked as untrusted: time is "
+            "counted from %s. The node trusts the clock after ten minutes",
             time_text(group->clock_agreed_ms, TIME_AS_MINUTE_UTC, date));
     } else if (group->clock_untrusted) {
         problem(health,
-            "no majority of the clocks agrees, and entries are marked: time is counted from %s",
+            "no majority of the clocks agrees, and the time of new entries is marked as untrusted: "
+            "time is counted from %s",
             time_text(group->clock_agreed_ms, TIME_AS_MINUTE_UTC, date));
     }
 }

@@ -114,14 +114,14 @@ void health_judge_orders(struct health *health, const char *name, const struct h
                 caller);
         } else if (is_long(orders->removed[i])) {
             warning(health,
-                "a node was removed, but its certificate still holds. Or it has never joined, like "
-                "one of a past rehearsal. %s %s",
+                "a node was removed, but its certificate is still valid. Or it has never joined, "
+                "like one of a past rehearsal. %s %s",
                 advice, removed->name);
         }
     }
     if (orders->failure[0] != '\0' && orders->unrecorded > 0) {
-        warning(
-            health, "%s would forget its newest orders at a restart: %s", name, orders->failure);
+        warning(health, "%s would lose its newest signed settings at a restart: %s", name,
+            orders->failure);
     }
     if (status->clear_backups > 0 && orders->recipient.len > 0) {
         warning(health,

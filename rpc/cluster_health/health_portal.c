@@ -75,7 +75,7 @@ static bool judge_mailbox(struct health *health, const char *name,
     }
     if (mailbox != NULL && mailbox->is_full && is_stuck) {
         warning(health,
-            "the portal %s cannot send notices by e-mail, and has %" PRIu64
+            "the portal %s cannot send notifications by e-mail, and has %" PRIu64
             " waiting: daily_limit is reached. Use a mail service that allows more",
             name, health_count_waiting(report));
         return true;
@@ -122,8 +122,8 @@ static void judge_channels(struct health *health, const char *name,
     }
     if (has_overdue && (stuck | lacking) == 0) {
         warning(health,
-            "notices to families are overdue at the portal %s: some have waited for more than a "
-            "day. Its log says why",
+            "notifications to families are overdue at the portal %s: some have waited for more "
+            "than a day. Its log says why",
             name);
     }
     const uint32_t email = 1U << ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL;
@@ -133,8 +133,8 @@ static void judge_channels(struct health *health, const char *name,
     for (unsigned i = 1; i < sizeof channels / sizeof *channels; i++) {
         if (((stuck | lacking) & 1U << i) != 0) {
             warning(health,
-                "the portal %s cannot send notices by %s, and has %" PRIu64 " waiting: %s", name,
-                channels[i], health_count_waiting(report), why_stuck(report, i, lacking));
+                "the portal %s cannot send notifications by %s, and has %" PRIu64 " waiting: %s",
+                name, channels[i], health_count_waiting(report), why_stuck(report, i, lacking));
         }
     }
 }
@@ -145,8 +145,8 @@ static void judge_mail(struct health *health, const struct health_view *view, co
 {
     if (report->mail_unusable) {
         warning(health,
-            "the portal %s cannot use the setting mail, so it sends no notices and no codes: its "
-            "log says why",
+            "the portal %s cannot use the setting mail, so it sends no notifications and no codes: "
+            "its log says why",
             name);
     }
     if (report->alert_failure[0] != '\0' &&
@@ -236,8 +236,8 @@ static void judge_version(struct health *health, const struct health_view *view,
     }
     if (exposed.count > 0) {
         warning(health,
-            "the portal %s has version %s, which knows no cards: a password alone lets the staff "
-            "of %s in there. Upgrade it",
+            "the portal %s has version %s, which does not support two-factor sign-in: a password "
+            "alone lets the staff of %s in there. Upgrade it",
             name, report->version, exposed.text);
     }
 }
