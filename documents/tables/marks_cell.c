@@ -127,8 +127,6 @@ bool marks_cell_is_empty(const char *text)
 /* Longer words are rather a topic or a name, in a column that is taken for marks. */
 enum { SIGN_LETTERS_MAX = 3, SIGNED_SIZE_MAX = 24 };
 
-static const char PROPOSED_DEBT[] = "долг";
-
 static bool is_letter(utf8proc_int32_t character)
 {
     return utf8proc_islower(character) || utf8proc_isupper(character);
@@ -191,7 +189,7 @@ static const char *apart(const char *sign, struct notes *notes)
 const char *marks_sign_proposal(const char *sign)
 {
     if (strcmp(sign, "•") == 0) {
-        return PROPOSED_DEBT;
+        return "долг";
     }
     if (strcmp(sign, "·") == 0) {
         return ANSWER_NOTHING;
@@ -206,7 +204,7 @@ const char *marks_sign_proposal(const char *sign)
 
 /* What one number or sign stands for: "" for nothing, or "none". NULL while that is not known. */
 static const char *explain_sign(
-    const struct walk *walk, struct text_question question, bool has_digits)
+    const struct walk *walk, struct text_question question, bool has_digits, bool is_alone)
 {
     const char *sign = question.text;
     const bool is_number = isdigit((unsigned char)sign[0]);
@@ -215,6 +213,9 @@ static const char *explain_sign(
     }
     question.topic = is_number ? ASK_DIGITS : ASK_SIGN;
     const char *answer = walk_answer(walk, &question);
+    if (answer == NULL && !is_alone && strcmp(sign, "•") == 0) {
+        return NULL; /* «••» is rather two lessons that were attended, so it waits for a person. */
+    }
     answer = answer != NULL ? answer : marks_sign_proposal(sign);
     if (answer != NULL && strcmp(answer, ANSWER_APART) == 0) {
         return apart(sign, walk->notes);
@@ -256,12 +257,11 @@ const char *marks_cell_explain(const struct walk *walk, size_t column, bool has_
             question.text = notes_format(walk->notes, "%.*s", (int)size, piece + at);
             const char *meaning = is_plain || is_word_apart(piece, at, question.text)
                 ? question.text
-                : explain_sign(walk, question, has_digits);
+                : explain_sign(walk, question, has_digits, size == strlen(piece));
             if (meaning != NULL && strcmp(meaning, "none") == 0) {
                 return NULL;
             }
-            /* «••» is rather two lessons that were attended, so it waits for a person. */
-            is_known &= meaning != NULL && (meaning != PROPOSED_DEBT || size == strlen(piece));
+            is_known &= meaning != NULL;
             meaning = meaning != NULL ? meaning : question.text;
             is_changed |= meaning != question.text;
             explained = notes_format(walk->notes, "%s %s", explained, meaning);

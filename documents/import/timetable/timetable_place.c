@@ -304,7 +304,8 @@ static bool place_lesson(
     struct timetable_load *load, struct timetable_lesson *lesson, bool may_wait)
 {
     const struct candidates found = find_candidates(load, lesson);
-    struct timetable_page *original = page_of_original(load, lesson);
+    struct timetable_page *original =
+        lesson->label[0] == '\0' ? page_of_original(load, lesson) : NULL;
     struct timetable_page *page = found.of_class;
     if (lesson->label[0] != '\0') {
         page = page_of_group(load, lesson, &found);

@@ -41,18 +41,17 @@ static bool has_only_breaks(const struct found_table *table, size_t row, size_t 
     return has_break;
 }
 
-static void add_start(
-    struct lesson_times *times, const struct sheet *sheet, size_t row, size_t column)
+/* For each start, `lengths` gets the minutes after which the next lesson may begin. */
+static void add_start(struct lesson_times *times, uint8_t lengths[LESSON_TIMES_MINUTES],
+    const struct sheet *sheet, size_t row, size_t column)
 {
     const char *text = markup_text(sheet, row, column);
     struct listed_bell bell;
     unsigned minute;
     if (read_start(text, &minute)) {
-        /* Until it gets its number, a start holds the minutes after which the next lesson may
-         * begin. */
         const bool is_short =
             timetable_bell(text, &bell) && bell.to_minute < minute + LESSON_MINUTES_MIN;
-        times->slots[minute] = (uint8_t)(is_short ? bell.to_minute - minute : LESSON_MINUTES_MIN);
+        lengths[minute] = (uint8_t)(is_short ? bell.to_minute - minute : LESSON_MINUTES_MIN);
         times->place = times->place.row != 0 ? times->place : sheet_place(sheet, row, column);
     }
 }
@@ -60,6 +59,7 @@ static void add_start(
 void lesson_times_find(struct lesson_times *times, const struct walk *walk)
 {
     const struct found_table *table = walk->table;
+    uint8_t lengths[LESSON_TIMES_MINUTES] = {0};
     *times = (struct lesson_times){0};
     if (walk_has_role(walk, AS_SLOT)) {
         return;
@@ -67,21 +67,21 @@ void lesson_times_find(struct lesson_times *times, const struct walk *walk)
     for (size_t column = 0; column < walk->sheet->width; column++) {
         const struct walk_heading *above = walk_heading(walk, AS_TIME, column);
         if (above != NULL && !has_only_breaks(table, SHEET_WHOLE, column)) {
-            add_start(times, walk->sheet, above->row, above->column);
+            add_start(times, lengths, walk->sheet, above->row, above->column);
         }
         for (size_t row = walk->first_row; row < table->end; row++) {
             if (is_start(walk->sheet, row, column) && !has_only_breaks(table, row, SHEET_WHOLE)) {
-                add_start(times, walk->sheet, row, column);
+                add_start(times, lengths, walk->sheet, row, column);
             }
         }
     }
     for (unsigned minute = 0, next = 0; minute < LESSON_TIMES_MINUTES; minute++) {
-        if (times->slots[minute] == 0) {
+        if (lengths[minute] == 0) {
             continue;
         }
         if (minute >= next) {
             times->count++;
-            next = minute + times->slots[minute];
+            next = minute + lengths[minute];
         }
         times->slots[minute] = (uint8_t)(times->count < UINT8_MAX ? times->count : UINT8_MAX);
     }
