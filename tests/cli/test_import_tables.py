@@ -176,9 +176,11 @@ def one_answer_for_many(count, node):
     school = school_of(node)
     path = school.write("".join(f"Класс: 6А\nУченик: {name}\nПредмет;02.09;Итоговая оценка за период\nИстория;5;4\n"
                                 for name in ("Громов Фёдор", "Соколов Матвей")))
-    asked = school.load(path, "--dry-run", **KEPT).open
+    preview = school.load(path, "--dry-run", **KEPT)
+    asked = [note for note in preview.json["questions"] if note["key"].startswith("heading-")]
+    count.expect("the mark of a period that nothing names stops no script", preview.code == 0, preview)
     result = school.load(path, **KEPT, **{note["key"]: "1-период" for note in asked})
-    count.expect("the mark of a period that nothing names is no overall mark, but one question",
+    count.expect("  and is no overall mark, but one question",
                  len(asked) == 1 and ("Соколов", "История", 1, 4, 1) in marks(school), asked, result)
     path = write_xlsx(school.here / "Журнал.xlsx", {
         subject: [["ФИО", "03.09"], [name, 3]]

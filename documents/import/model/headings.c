@@ -3,6 +3,7 @@
 #include "documents/import/model/shown.h"
 #include "documents/import/model/splits.h"
 #include "documents/tables/marks_list.h"
+#include "documents/tables/marks_private.h"
 #include "proto/words/words.h"
 
 #include <ctype.h>
@@ -122,6 +123,13 @@ static const char *offer_meanings(struct lists *l, struct job_note *note)
     return proposal != NULL ? proposal : "none";
 }
 
+/* Released versions import the other marks of a table with «Итоговая оценка за период», so this
+ * question must not stop an import. */
+static bool lacks_only_period(const struct text_question *question)
+{
+    return question->role == AS_PERIOD && marks_names_final(question->text);
+}
+
 /* Gives the note its text and choices. Returns the answer that is proposed, or NULL. What released
  * versions have loaded has such an answer, so those loads do not stop. */
 static const char *word_question(
@@ -161,7 +169,7 @@ static const char *word_question(
                 : SAY(l, "what does the heading '%s' mean?", "Что значит заголовок «%s»?"),
             text);
         offer(l, note, role);
-        return role == AS_NONE ? "none" : NULL;
+        return role == AS_NONE || lacks_only_period(question) ? "none" : NULL;
     }
 }
 
@@ -240,6 +248,9 @@ static const char *ask(void *arg, const struct text_question *question)
         lookup_add(l, &l->shown, known, note);
     }
     if (note != NULL && is_needed && !note->is_answered) {
+        if (lacks_only_period(question)) {
+            return note->answer;
+        }
         job_reopen(l, note); /* Values wait for it, so a proposed answer is not enough. */
     }
     if (note != NULL && is_sign && !note->is_answered && is_unsure_sign(text) &&
