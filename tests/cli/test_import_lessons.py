@@ -82,8 +82,10 @@ def differing(school, lessons, has_hours):
 
 
 def named(result):
+    """A warning about two teachers of one page excuses no lost lesson."""
     posts = [note for note in result.json["questions"] if note["key"].startswith("post-")]
-    return {note["name"] for note in result.json["warnings"] + posts if "name" in note}
+    return {note["name"] for note in result.json["warnings"] + posts
+            if "name" in note and "same journal page" not in note["text"]}
 
 
 def random_files(count, node, seed):
@@ -184,7 +186,7 @@ def groups_by_position(count, node):
 
 def names_of_subjects(count, node):
     school = School(node, changed(TABLES, courses="+finnish,Иностранный язык (финский)\ntalk,Let's talk $HOME"))
-    cells = "Россия - мои горизонты", "Химия / Физика", "Иностранный язык (финский)", "Let's talk"
+    cells = "Химия - Физика", "Химия / Физика", "Иностранный язык (финский)", "Let's talk"
     result = school.load("День;Урок;6А\n" + "".join(f"Пн;{slot};{cell}\n" for slot, cell in enumerate(cells, 1)))
     asked = {note.get("about") or note["name"]: note for note in result.json["questions"]}
     count.expect("groups without a slash are asked about", cells[0] in asked and cells[1] not in asked, result)
@@ -198,6 +200,41 @@ def names_of_subjects(count, node):
                  [offered.get_token() for _ in range(3)][2] == f"{asked[cells[3]]['key']}=Let's talk $HOME", result)
 
 
+def guesses_are_reported(count, node):
+    school = School(node, TABLES)
+
+    def preview(*cells, caption="", **answers):
+        rows = "".join(f"Пн;{slot};{cell}\n" for slot, cell in enumerate(cells, 1))
+        return school.load(f"{caption}День;Урок;6А\n{rows}", "--dry-run", subjects="new", **answers)
+
+    def asked(result):
+        return {note.get("about") or note.get("name"): note for note in result.json["questions"]}
+
+    result = preview("Химия-(гум)", "Физика ( гум)", "Лепка (Ким Анна)", "Труд (технология)", "Химия (Цой И. Л.) (каб. 7)")
+    count.expect("each text in brackets that stays in a subject is reported once",
+                 [note["text"].split("'")[1] for note in result.json["warnings"] if "brackets" in note["text"]] ==
+                 ["гум", "Ким Анна"], result)
+    result = preview("Химия (гум)", **{"split-Химия_%28гум%29": "Химия|||гум"})
+    count.expect("  but not after a correction", result.code == 0 and not result.has("warnings", "brackets"), result)
+    count.expect("a slash in brackets is asked about", "Химия (гум/ест)" in asked(preview("Химия (гум/ест)")))
+    result = preview("Россия - мои горизонты", "3D моделирование")
+    count.expect("a dash or 3D may be part of a name", set(asked(result)) == {"Россия - мои горизонты", "3D моделирование"}
+                 and all(note["key"].startswith("subject-") for note in result.json["questions"]), result)
+    result = preview("Кит.яз", "кит-яз")
+    count.expect("punctuation makes no second subject", asked(result)["кит-яз"]["answer"] == "Кит.яз", result)
+    result = preview("Химия Цой И. Л. / Физика Цой И. Л.", "Химия Ким А. А. / Музыка Цой И. Л.")
+    count.expect("two teachers whose groups have no names may not share a page unnoticed",
+                 result.has("warnings", "Цой", "Ким", "same journal page"), result)
+    result = preview("Химия", caption="Музыка только в нечётную неделю\n")
+    count.expect("a week that is taken from a sentence is reported", result.has("warnings", "only in odd weeks"), result)
+
+    path = school.write("Урок;6А\n1;Химия\n2;Физика\n\nУрок;6Б\n1;Музыка\n2;История\n")
+    first = school.load(path, "--dry-run", kind="timetable", subjects="new").open[0]["key"]
+    result = school.load(path, "--dry-run", kind="timetable", subjects="new", **{first: "2"})
+    count.expect("an answered weekday is only proposed for the table below",
+                 [note["answer"] for note in result.json["questions"] if "weekday" in note["key"]] == ["2", "2"], result)
+
+
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
@@ -205,6 +242,7 @@ def main():
         groups_behind_slashes(count, node)
         groups_by_position(count, node)
         names_of_subjects(count, node)
+        guesses_are_reported(count, node)
         for seed in range(FIRST_SEED, FIRST_SEED + 8):
             random_files(count, node, seed)
     return count.end()

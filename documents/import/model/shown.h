@@ -16,6 +16,7 @@ enum {
     SHOWN_SIGNS,
     SHOWN_SPLIT,
     SHOWN_PEERS,
+    SHOWN_REMARK,
     SHOWN_TIME
 };
 

@@ -25,13 +25,14 @@ static struct timetable_cell guess_of(struct lists *l, const char *text, markup_
     return cell;
 }
 
-/* A dash or a number may divide two groups, or stand within one name: «Россия – мои горизонты». */
+/* A dash, a number or a slash in brackets may divide two groups, or stand within one name. */
 static bool has_guessed_groups(const struct timetable_cell *cell, const char *text)
 {
     const size_t count = cell->subjects.count;
     size_t pieces = 1;
-    for (; *text != '\0'; text++) {
-        pieces += strchr("/\\|;", *text) != NULL;
+    for (bool is_in_brackets = false; *text != '\0'; text++) {
+        is_in_brackets = *text == '(' || (is_in_brackets && *text != ')');
+        pieces += !is_in_brackets && strchr("/\\|;", *text) != NULL;
     }
     return count > pieces && count != cell->teachers.count && count != cell->rooms.count &&
         count != cell->groups.count && cell->weeks[0] == 0;
@@ -159,6 +160,37 @@ static bool is_odd(const struct split *split, const struct peers *peers)
                 !value_has(split->text, "каб|кабинет|ауд|room")));
 }
 
+/* Whether the first word of a remark is in one of the text's subjects. */
+static bool is_in_subject(struct lists *l, const struct split *split, const char *remark)
+{
+    char word[VALUE_WORD_SIZE];
+    return value_next_word(&remark, word) &&
+        value_has(job_format(l, "%.*s", (int)strcspn(split->parts, "|"), split->parts), word);
+}
+
+/* Brackets may hold a group, a teacher or a week in any words. «Труд (технология)» is one name. */
+static void warn_of_brackets(struct lists *l, const struct split *split, struct place place)
+{
+    for (const char *at = strchr(split->text, '('); at != NULL; at = strchr(at, '(')) {
+        at += strspn(at, "( ");
+        const char *remark = job_format(l, "%.*s", (int)strcspn(at, "()"), at);
+        const struct lookup_key key = LOOKUP_KEY(SHOWN_REMARK, lookup_name(remark), 0);
+        if (lookup_first(&l->shown, key) != NULL || !is_in_subject(l, split, remark) ||
+            title_has_usual_subject(remark)) {
+            continue;
+        }
+        lookup_add(l, &l->shown, key, remark);
+        job_warn(l, place,
+            SAY(l,
+                "'%s' in brackets is read as part of the subject's name. If it is a group, a "
+                "teacher or a room, say so with the answer split-TEXT",
+                "«%s» в скобках прочитано как часть названия предмета. Если это группа, учитель "
+                "или кабинет, выберите клетку на шаге «Лист» и нажмите «Поправить предмет, учителя "
+                "или кабинет»"),
+            notes_excerpt(&l->notes, remark));
+    }
+}
+
 void splits_ask_about_odd(struct lists *l)
 {
     for (const struct shown_table *table = l->tables; table != NULL; table = table->next) {
@@ -174,6 +206,9 @@ void splits_ask_about_odd(struct lists *l)
              at = at->next) {
             if (at->split->is_of_value && is_odd(at->split, peers_of(l, table, at))) {
                 (void)ask(l, at->split, at->place);
+            }
+            if (!at->split->is_answered) {
+                warn_of_brackets(l, at->split, at->place);
             }
         }
     }

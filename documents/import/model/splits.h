@@ -20,7 +20,8 @@ const char *splits_answer(struct lists *l, const struct text_question *question)
 
 /* Call it when all tables are read. It asks about each text that is split unlike most others in its
  * place: a subject where they have teachers, or a room where they have none. It also asks about
- * guessed groups. The guess is the proposed answer. */
+ * guessed groups. The guess is the proposed answer. Words in brackets that stay in a subject get a
+ * warning. */
 void splits_ask_about_odd(struct lists *l);
 
 #endif

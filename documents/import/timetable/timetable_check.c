@@ -137,6 +137,24 @@ static void check_position(struct timetable_load *load, const struct timetable_l
     }
 }
 
+/* If the file names no groups, another teacher may mean other pupils. */
+static void check_teacher(struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    const bool has_named_group = lesson->label[0] != '\0' && !lesson->hour->is_group_counted;
+    if (has_named_group || lesson->teacher == NULL || lesson->page->named.count < 2 ||
+        lesson->page->named.at[0] == lesson->teacher) {
+        return;
+    }
+    warn_once(load, lesson,
+        job_format(load->l,
+            SAY(load->l,
+                "%s and %s get the same journal page. If they teach different pupils, name their "
+                "groups",
+                "%s и %s получат одну страницу журнала. Если у них разные ученики, назовите их "
+                "группы"),
+            lesson->page->named.at[0]->name, lesson->teacher->name));
+}
+
 static void check_lesson(struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     struct lists *l = load->l;
@@ -152,6 +170,8 @@ static void check_lesson(struct timetable_load *load, const struct timetable_les
                     "В файле %s стоит дважды, с другой группой, учителем или кабинетом. Запишем "
                     "один урок, с кабинетом первого"),
                 time_text(l, lesson->hour)));
+    } else if (lesson->page_count == 1) {
+        check_teacher(load, lesson);
     }
     /* A workbook may hold several versions of a timetable, which would become one. */
     const struct timetable_lesson *other = has_own_hour(lesson) ? find_clash(load, lesson) : NULL;

@@ -12,11 +12,6 @@ enum {
     UNKNOWN_SUBJECTS_MAX = 300, /* Each is compared with all others, and offers them as choices. */
 };
 
-static void *find(const struct timetable_load *load, uint32_t kind, uint64_t a, uint64_t b)
-{
-    return lookup_first(&load->lookup, LOOKUP_KEY(kind, a, b));
-}
-
 static void keep(struct timetable_load *load, uint32_t kind, uint64_t a, const void *thing)
 {
     lookup_add(load->l, &load->lookup, LOOKUP_KEY(kind, a, 0), thing);
@@ -72,7 +67,7 @@ static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person 
     struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
     *teacher = (struct timetable_teacher){.id = person->person,
         .name = holdings_person_name(l, person->person),
-        .is_staff = find(load, TIMETABLE_GUARDIAN, person->person, 0) == NULL ||
+        .is_staff = timetable_find(load, TIMETABLE_GUARDIAN, person->person) == NULL ||
             holdings_had_role(l, person->person)};
     keep(load, TIMETABLE_TEACHER_BY_ID, teacher->id, teacher);
     keep(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(person->surname), teacher);
@@ -100,7 +95,7 @@ void timetable_learn_names(struct timetable_load *load)
     HOLDINGS_EACH (at, load->l, TEACHING_ASSIGNED, 0, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
         struct timetable_teacher *teacher = event->kind_case == EVENT_KIND(TEACHING_ASSIGNED)
-            ? find(load, TIMETABLE_TEACHER_BY_ID, event->teaching_assigned->teacher, 0)
+            ? timetable_find(load, TIMETABLE_TEACHER_BY_ID, event->teaching_assigned->teacher)
             : NULL;
         if (teacher != NULL) {
             teacher->is_staff = true;
@@ -116,7 +111,8 @@ struct timetable_class *timetable_class_of(
     struct lists *l = load->l;
     const struct class_title *title = &hour->class_title;
     const char *name = job_format(l, "%u%s", title->grade, title->letter);
-    struct timetable_class *class = find(load, TIMETABLE_CLASS_BY_NAME, lookup_name(name), 0);
+    struct timetable_class *class =
+        timetable_find(load, TIMETABLE_CLASS_BY_NAME, lookup_name(name));
     if (class != NULL) {
         return class;
     }
@@ -199,7 +195,8 @@ static const struct timetable_subject *likely_subject(
     size_t count = 0;
     (void)fold_name(text, folded);
     for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
-        bool fits = is_shortened(folded, fold_name(at->name, name), at->is_new);
+        bool fits =
+            is_shortened(folded, fold_name(at->name, name), at->is_new) || value_is(text, at->name);
         for (size_t i = 0; i < sizeof SYNONYMS / sizeof *SYNONYMS; i++) {
             fits = fits || (value_is(text, SYNONYMS[i]) && value_is(at->name, SYNONYMS[i]));
         }
@@ -214,8 +211,8 @@ static void take_surname(const struct timetable_load *load, struct listed_hour *
 {
     const char *space = strrchr(hour->subject, ' ');
     if (space != NULL && hour->teacher[0] == '\0' &&
-        find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(hour->subject), 0) == NULL &&
-        find(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(space + 1), 0) != NULL) {
+        timetable_find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(hour->subject)) == NULL &&
+        timetable_find(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(space + 1)) != NULL) {
         hour->teacher = space + 1;
         hour->subject = job_format(load->l, "%.*s", (int)(space - hour->subject), hour->subject);
     }
@@ -244,7 +241,7 @@ const struct timetable_subject *timetable_subject_of(
     struct lists *l = load->l;
     take_surname(load, hour);
     const uint64_t key = lookup_name(hour->subject);
-    const struct timetable_subject *subject = find(load, TIMETABLE_SUBJECT_BY_NAME, key, 0);
+    const struct timetable_subject *subject = timetable_find(load, TIMETABLE_SUBJECT_BY_NAME, key);
     if (subject != NULL) {
         return subject;
     }
@@ -277,7 +274,7 @@ const struct timetable_subject *timetable_subject_of(
     if (strcmp(answer, "new") == 0) {
         return define_subject(load, hour);
     }
-    subject = find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(answer), 0);
+    subject = timetable_find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(answer));
     if (subject == NULL && !note->is_open && strcmp(answer, "skip") != 0) {
         job_fault(l, hour->place,
             SAY(l, "the journal has no subject %s", "Предмета «%s» в журнале нет"), answer);
@@ -395,8 +392,10 @@ const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load
     doubt.text = person_name_text(&l->notes, &doubt.name);
     doubt.is_whole = result == PERSON_NAME_OK;
     const uint64_t text = lookup_name(doubt.text);
-    const struct timetable_teacher *teacher = find(load, TIMETABLE_TEACHER_BY_TEXT, text, 0);
-    teacher = teacher != NULL ? teacher : find(load, TIMETABLE_TEACHER_BY_TEXT, text, subject->id);
+    const struct timetable_teacher *teacher = timetable_find(load, TIMETABLE_TEACHER_BY_TEXT, text);
+    teacher = teacher != NULL
+        ? teacher
+        : lookup_first(&load->lookup, LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, subject->id));
     if (teacher != NULL) {
         return teacher;
     }

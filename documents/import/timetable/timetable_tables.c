@@ -9,8 +9,6 @@
 
 enum { SLOT_BITS = 8, HOUR = 60 };
 
-enum { ODD_WEEK = 1, EVEN_WEEK = 2 };
-
 struct lesson_tables {
     struct lists *l;
     struct timetable_list *list;
@@ -20,6 +18,7 @@ struct lesson_tables {
     size_t first;        /* The first hour of the list that stands in it. */
     struct notes before; /* As they were when that table began. */
     bool is_waiting;
+    bool is_weekday_asked; /* The file does not tell the weekday of that table. */
     bool has_odd_sheet; /* Without one, «чет» in a sheet's name is a Thursday or a quarter. */
 };
 
@@ -150,27 +149,21 @@ static void show_bells(
 static bool settle_weekday(struct lesson_tables *t, struct timetable_table *table)
 {
     struct lists *l = t->l;
+    const char *weekday = table->weekday != 0 ? job_format(l, "%u", table->weekday) : NULL;
+    /* The answer about the table above is only proposed, because this may be the next day. */
+    t->is_weekday_asked =
+        weekday == NULL || (t->is_weekday_asked && table->found->facts.weekday == 0);
     const char *value = shown_settle(l, t->last,
         (struct shown_setting){"weekday", SAY(l, "weekday", "День"),
-            table->weekday != 0 ? job_format(l, "%u", table->weekday) : NULL,
-            table->found->own.weekday != 0, t->weekdays,
+            t->is_weekday_asked ? NULL : weekday, table->found->own.weekday != 0, t->weekdays,
             .question = shown_question(l, t->last,
                 SAY(l, "on which weekday are these lessons?", "В какой день недели эти уроки?")),
+            .otherwise = weekday,
             .shared_by = table->found->unknown != NULL && !table->found->is_first
                 ? table->found->unknown
                 : t->last->key});
     table->weekday = 0;
     return value != NULL && value_weekday(value, &table->weekday);
-}
-
-/* As bits, because a text may name both. */
-static unsigned weeks_in(const char *text, bool may_be_short)
-{
-    const bool is_odd =
-        value_has(text, "неч|нечет|нечетн|нечетная|нечетную|нечетной|числитель|odd");
-    const bool is_even = value_has(text, "четн|четная|четную|четной|знаменатель|even") ||
-        ((may_be_short || is_odd) && value_has(text, "чет"));
-    return (is_odd ? ODD_WEEK : 0) | (is_even ? EVEN_WEEK : 0);
 }
 
 /* Of a caption, or of a week that is alone in its row. A footnote is about single lessons. */
@@ -182,10 +175,9 @@ static unsigned weeks_of_row(const struct sheet *sheet, size_t row)
         const char *text = sheet_text(sheet, row, column);
         unsigned week = 0;
         if (role == AS_CAPTION && text[0] != '*') {
-            weeks |= weeks_in(text, value_has(text, "неделя|нед"));
+            weeks |= timetable_weeks_in(text, value_has(text, "неделя|нед"));
         } else if (role == AS_WEEK && text[0] != '\0' && timetable_is_band(sheet, row)) {
             (void)timetable_cell_week(text, &week);
-            week |= weeks_in(text, true);
             weeks |= week != 0 ? week : ODD_WEEK | EVEN_WEEK;
         }
     }
@@ -201,6 +193,18 @@ static void mark_as_week(const struct sheet *sheet, size_t row, struct notes *no
     if (table_filled(sheet, row, &column) == 1 && !title_has_facts(&title.facts)) {
         markup_set(sheet, row, column, AS_WEEK);
     }
+}
+
+/* The words that name a week may be a remark about one lesson. */
+static void warn_of_week(struct lists *l, const struct found_table *found, unsigned week)
+{
+    job_warn(l, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
+        SAY(l,
+            "all lessons of this table are recorded only in %s weeks, because of its caption or "
+            "the name of its sheet",
+            "Судя по заголовку или названию листа, все уроки этой таблицы идут только по %s "
+            "неделям. Если это не так, поправьте поле «Неделя» под листом"),
+        week == ODD_WEEK ? SAY(l, "odd", "нечётным") : SAY(l, "even", "чётным"));
 }
 
 /* The nearest row above the lessons tells the week, or else the sheet's name. Most schools have no
@@ -223,7 +227,7 @@ static unsigned settle_week(struct lesson_tables *t, const struct found_table *f
     if (weeks != 0) {
         mark_as_week(found->sheet, row, &l->notes);
     } else if (found->sheet->title != NULL) {
-        weeks = weeks_in(found->sheet->title, t->has_odd_sheet);
+        weeks = timetable_weeks_in(found->sheet->title, t->has_odd_sheet);
     }
     if (weeks == 0) {
         return 0;
@@ -234,7 +238,11 @@ static unsigned settle_week(struct lesson_tables *t, const struct found_table *f
     const char *value = shown_settle(l, t->last,
         (struct shown_setting){
             "week", SAY(l, "week", "Неделя"), keys[weeks], is_own, .choices = choices});
-    return value != NULL ? weeks_in(value, false) : 0;
+    const unsigned week = value != NULL ? timetable_weeks_in(value, false) : 0;
+    if (week == weeks) {
+        warn_of_week(l, found, week);
+    }
+    return week;
 }
 
 static bool settle_table(void *arg, struct timetable_table *table)
@@ -291,7 +299,7 @@ void timetable_read_files(struct timetable_load *load)
     }
     for (size_t i = 0; i < l->book.count; i++) {
         const char *title = l->book.sheets[i].title;
-        t.has_odd_sheet |= title != NULL && weeks_in(title, false) == ODD_WEEK;
+        t.has_odd_sheet |= title != NULL && timetable_weeks_in(title, false) == ODD_WEEK;
     }
     if (l->xml != NULL) {
         timetable_asc_read(&load->list, l->xml->name, l->xml->content, &l->notes);

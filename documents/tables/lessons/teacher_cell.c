@@ -118,14 +118,7 @@ static bool is_remark(const char *name, const char *rest)
 void teacher_cell_read(struct timetable_cell *cell, const char *rest, const char *split,
     const char *subject, struct notes *notes)
 {
-    struct cell_parts *rooms = &cell->rooms;
     timetable_cell_read_as(cell, rest, split, notes);
-    if (split == NULL && cell->subjects.count == 0 && rooms->count > 0 &&
-        value_is(rooms->at[0], "2d|3d")) {
-        cell->subjects = (struct cell_parts){{rooms->at[0]}, 1};
-        rooms->count--;
-        memmove((void *)rooms->at, (const void *)(rooms->at + 1), rooms->count * sizeof *rooms->at);
-    }
     if (cell->subjects.count == 0) {
         cell->subjects = (struct cell_parts){{subject}, 1};
     } else if (subject[0] != '\0' && is_remark(cell->subjects.at[0], split == NULL ? rest : "")) {

@@ -11,8 +11,11 @@ enum { WORDS_MAX = 60, ROOM_SIZE_MAX = 8 };
 static const char WORD_ENDS[] = " ,;()/\\|[";
 static const char HALLS[] = "спортзал|спзал|с/з|сп/з|зал|стадион|бассейн|мастерская|актзал";
 static const char GROUPS[] = "гр|группа|подгруппа|подгр|п/г|group";
-static const char ODD[] = "неч|нечет|нечетная|нечетн|числитель|числ|odd";
-static const char EVEN[] = "чет|четная|четн|знаменатель|знам|even";
+static const char ODD[] = "неч|нечет|нечетн|нечетная|нечетную|нечетной|числитель|odd";
+static const char EVEN[] = "четн|четная|четную|четной|знаменатель|even";
+/* In a caption these may be other words, such as «четверг» and «четверть». */
+static const char SHORT_ODD[] = "числ";
+static const char SHORT_EVEN[] = "чет|знам";
 
 struct words {
     const char *at[WORDS_MAX];
@@ -205,12 +208,27 @@ static const char *joined(const struct words *words, size_t from, size_t count, 
     return text;
 }
 
+unsigned timetable_weeks_in(const char *text, bool may_be_short)
+{
+    const bool is_odd = value_has(text, ODD) || (may_be_short && value_has(text, SHORT_ODD));
+    const bool is_even =
+        value_has(text, EVEN) || ((may_be_short || is_odd) && value_has(text, SHORT_EVEN));
+    return (is_odd ? ODD_WEEK : 0) | (is_even ? EVEN_WEEK : 0);
+}
+
 bool timetable_cell_week(const char *text, unsigned *week)
 {
-    bool is_odd = value_has(text, ODD) || strcmp(text, "1") == 0;
-    bool is_even = value_has(text, EVEN) || strcmp(text, "2") == 0;
-    *week = is_odd == is_even ? 0 : is_odd ? 1 : 2;
-    return is_odd || is_even || value_is_none(text) || value_is(text, "0|каждая|все|обе|all");
+    const unsigned weeks = strcmp(text, "1") == 0 ? ODD_WEEK
+        : strcmp(text, "2") == 0                  ? EVEN_WEEK
+                                                  : timetable_weeks_in(text, true);
+    *week = weeks == (ODD_WEEK | EVEN_WEEK) ? 0 : weeks;
+    return weeks != 0 || value_is_none(text) || value_is(text, "0|каждая|все|обе|all");
+}
+
+static bool is_week(const char *word)
+{
+    return value_is(word, ODD) || value_is(word, EVEN) || value_is(word, SHORT_ODD) ||
+        value_is(word, SHORT_EVEN);
 }
 
 /* «8:00» and «8:00-8:40». The lesson's number already tells its time. */
@@ -259,16 +277,23 @@ static size_t take_detail(
         push(cell, &cell->rooms, joined(words, i, 2, notes));
         return 2;
     }
-    /* «Мастерская слова» and «3D-моделирование» are subjects. */
+    /* «Мастерская слова» and «3D моделирование» are subjects. */
     bool is_last = next[0] == '\0' || strcmp(next, "/") == 0;
     const size_t letter = capital_size(piece); /* «А108», but «Английский B1» is a subject. */
     const bool has_wing = letter > 0 && strspn(piece + letter, "0123456789-") >= strlen("108");
-    if (((digits > 0 || has_wing) && strlen(piece) <= ROOM_SIZE_MAX) ||
+    if (((digits > 0 || has_wing) && strlen(piece) <= ROOM_SIZE_MAX && !value_is(piece, "2d|3d")) ||
         (is_last && value_is(piece, HALLS))) {
         push(cell, &cell->rooms, piece);
         return 1;
     }
     return value_is(piece, room) && i > 0 && (strcmp(piece, "к") != 0 || is_last) ? 1 : 0;
+}
+
+/* «Россия - мои горизонты» and «Россия - моя история» are federal courses that most schools have.
+ */
+static bool is_dividing_dash(const struct words *words, size_t i)
+{
+    return value_is_none(words->at[i]) && !value_is(word_at(words, i + 1), "мои|моя");
 }
 
 void timetable_cell_read(struct timetable_cell *cell, const char *text, struct notes *notes)
@@ -298,10 +323,10 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
         } else {
             size = is_time(piece) ? 1 : take_detail(cell, &words, i, notes);
         }
-        if (size > 0 || strcmp(piece, "/") == 0 || value_is_none(piece) ||
-            piece[strspn(piece, "=")] == '\0' || value_is(piece, "неделя|нед")) {
+        if (size > 0 || strcmp(piece, "/") == 0 || is_dividing_dash(&words, i) ||
+            piece[strspn(piece, "=")] == '\0' || value_is(piece, "неделя|неделю|неделе|нед")) {
             is_in_subject = false;
-        } else if (subjects->count > 0 && (value_is(piece, ODD) || value_is(piece, EVEN))) {
+        } else if (subjects->count > 0 && is_week(piece)) {
             (void)timetable_cell_week(piece, &cell->weeks[subjects->count - 1]);
             is_in_subject = false;
         } else if (is_in_subject) {

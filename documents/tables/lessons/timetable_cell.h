@@ -52,6 +52,10 @@ const char *timetable_cell_split(const struct timetable_cell *cell, struct notes
 void timetable_cell_read_next(
     struct timetable_cell *cell, const char *text, const char *split, struct notes *notes);
 
+enum { ODD_WEEK = 1, EVEN_WEEK = 2 };
+
+/* The weeks that a text names, as bits. `may_be_short`: the text is known to be about weeks. */
+unsigned timetable_weeks_in(const char *text, bool may_be_short);
 /* «нечётная», «числитель» and "1" are 1, «чётная» is 2, and «каждая» is 0. */
 bool timetable_cell_week(const char *text, unsigned *week);
 
