@@ -85,7 +85,7 @@ static unsigned read_weight(struct marks_reading *r, const char *text, struct pl
         return weight;
     }
     notes_add(r->notes, NOTE_WARNING, place,
-        NOTES_IN(r->notes, "the weight '%s' is not read: it is no whole number from 1 to %d",
+        NOTES_IN(r->notes, "the weight '%s' is not read: it is not a whole number from 1 to %d",
             "Вес «%s» не прочитан: нужно целое число от 1 до %d"),
         notes_excerpt(r->notes, text), MARKS_WEIGHT_MAX);
     return 0;
@@ -132,7 +132,7 @@ static void read_heading(
         if (!read_period(text, &about->period, r->notes) && !heading->is_above &&
             walk_heading(r->walk, AS_DAY, heading->column) == NULL) {
             notes_add(r->notes, NOTE_FAULT, place,
-                NOTES_IN(r->notes, "'%s' is no period. Write it as «1 четверть»",
+                NOTES_IN(r->notes, "'%s' is not a period. Write it as «1 четверть»",
                     "«%s» — не период. Запишите его так: 1 четверть"),
                 notes_excerpt(r->notes, text));
         }
@@ -373,7 +373,7 @@ static bool lacks_day(struct marks_reading *r, const struct marks_about *about, 
         notes_add(r->notes, NOTE_FAULT, mark->place, "%s",
             NOTES_IN(r->notes,
                 "nothing names the day or the period of this mark. Marks of lessons cannot be "
-                "loaded without their days: mark the days or the period, or do not read these "
+                "imported without their days: mark the days or the period, or do not read these "
                 "cells",
                 "Не сказано, за какой день или период эта отметка. Текущие отметки без дат "
                 "загрузить нельзя: покажите на листе дни или период либо не читайте эти клетки"));
@@ -388,7 +388,7 @@ static bool is_of_other_year(struct marks_reading *r, unsigned year, struct plac
     if (is_other && !r->has_said_year) {
         notes_add(r->notes, NOTE_WARNING, place,
             NOTES_IN(r->notes,
-                "the marks of %u/%02u are not read. To load them, choose that year for the table",
+                "the marks of %u/%02u are not read. To import them, choose that year for the table",
                 "Отметки за %u/%02u год не прочитаны. Чтобы загрузить их, выберите этот год над "
                 "таблицей"),
             year, (year + 1) % 100);
@@ -407,8 +407,8 @@ static void refuse_cell(struct marks_reading *r, const char *text, struct place 
         is_date
             ? NOTES_IN(r->notes, "Excel has made a date of two marks. Write them with a space: 5 4",
                   "Excel превратил две отметки в дату. Запишите их через пробел: 5 4")
-            : NOTES_IN(r->notes, "it is no mark that can stand here",
-                  "такой отметки здесь быть не может"));
+            : NOTES_IN(
+                  r->notes, "it is not a valid mark here", "такой отметки здесь быть не может"));
 }
 
 /* "4.00" beside "3.61" is a mean too. */

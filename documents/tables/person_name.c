@@ -427,8 +427,8 @@ bool person_name_note(enum person_name_result result, const char *text,
         return true;
     case PERSON_NAME_ONE_WORD:
         notes_add(notes, NOTE_FAULT, place,
-            NOTES_IN(
-                notes, "'%s' lacks the surname or the given name", "«%s»: нужны и фамилия, и имя"),
+            NOTES_IN(notes, "'%s' does not have the surname or the given name",
+                "«%s»: нужны и фамилия, и имя"),
             text);
         return false;
     case PERSON_NAME_NONE:
@@ -439,7 +439,7 @@ bool person_name_note(enum person_name_result result, const char *text,
             NOTES_IN(notes, "the surname is missing", "Нет фамилии"));
     } else {
         notes_add(notes, NOTE_FAULT, place,
-            NOTES_IN(notes, "'%s' is no name of a person", "«%s» не похоже на фамилию и имя"),
+            NOTES_IN(notes, "'%s' is not the name of a person", "«%s» не похоже на фамилию и имя"),
             text);
     }
     return false;

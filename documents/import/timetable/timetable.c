@@ -236,7 +236,7 @@ static const char *plan_teachers(const struct timetable_load *load, struct timet
 static const char *change_text(struct lists *l, const char *gone, const char *come)
 {
     return gone[0] == '\0' ? come
-        : come[0] == '\0' ? job_format(l, SAY(l, "no more on %s", "Больше не будет: %s"), gone)
+        : come[0] == '\0' ? job_format(l, SAY(l, "no longer on %s", "Больше не будет: %s"), gone)
                           : job_format(l, "%s → %s", gone, come);
 }
 
@@ -302,7 +302,7 @@ static void plan_hours(struct timetable_load *load, struct timetable_page *page)
     }
     if (page->later_day != 0 && gets_hours(page)) {
         job_note(l, SECTION_KEPT, page->place,
-            SAY(l, "from %s on the journal has other hours, which stay",
+            SAY(l, "from %s on the journal has another timetable, which is kept",
                 "С %s в журнале другое расписание, оно останется"),
             job_day(l, page->later_day))
             ->name = page->name;
@@ -433,7 +433,7 @@ void timetable_check_hour(
     if (hour->weekday > week_days && (load->odd_weekdays >> hour->weekday & 1) == 0) {
         load->odd_weekdays |= 1U << hour->weekday;
         job_warn(l, hour->place,
-            SAY(l, "the weekday %u is no school day: the week has %u days",
+            SAY(l, "the weekday %u is not a school day: the week has %u days",
                 "Есть уроки в выходной, %u-й день недели: учебных дней в ней %u"),
             hour->weekday, week_days);
     } else if (hour->weekday <= week_days && !has_bell &&

@@ -76,7 +76,7 @@ static const char *other_pupils_text(struct lists *l, const struct timetable_les
     if (lesson->label[0] != '\0' && page->group == 0) {
         return SAY(l,
             "the file has groups, but the journal has one page, so the whole class gets the "
-            "lesson. Divide the class in the portal, and load the file again",
+            "lesson. Divide the class in the portal, and import the file again",
             "В файле группы, а в журнале одна страница: урок получит весь класс. Нажмите в "
             "нагрузке «Разделить на группы» и загрузите файл ещё раз");
     }

@@ -349,7 +349,7 @@ static const struct timetable_teacher *ask_teacher(struct lists *l, const struct
         : job_note(l, SECTION_QUESTIONS, doubt->place, "%s",
               doubt->is_whole
                   ? SAY(l, "the journal has no such teacher", "Такого учителя в журнале нет")
-                  : SAY(l, "the journal has no such teacher: load the list of the staff first",
+                  : SAY(l, "the journal has no such teacher: import the list of the staff first",
                         "Такого учителя в журнале нет, а по инициалам его не записать. "
                         "Сначала загрузите список сотрудников"));
     note->name = doubt->text;

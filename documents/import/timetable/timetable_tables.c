@@ -117,8 +117,9 @@ static void finish_table(void *arg)
     }
     const bool is_load = strcmp(t->last->kind, "teaching") == 0;
     t->last->counts[0] = (struct shown_count){is_load ? "posts" : "lessons", count};
-    t->last->summary = is_load ? job_format(t->l, SAY(t->l, "posts %zu", "Назначений: %zu"), count)
-                               : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
+    t->last->summary = is_load
+        ? job_format(t->l, SAY(t->l, "assignments %zu", "Назначений: %zu"), count)
+        : job_format(t->l, SAY(t->l, "lessons %zu", "Уроков: %zu"), count);
 }
 
 static void show_bells(
@@ -328,7 +329,7 @@ void timetable_warn_of_load(struct lists *l, const struct sheet *sheet)
 {
     if (teaching_load_fits(sheet, &l->notes)) {
         job_warn(l, sheet_place(sheet, SHEET_WHOLE, SHEET_WHOLE), "%s",
-            SAY(l, "this seems to be a teaching load: load it without the answer kind",
+            SAY(l, "this seems to be a teaching load: import it without the answer kind",
                 "Похоже, это нагрузка. Чтобы назначить учителей, выберите на первом шаге "
                 "«Нагрузка»"));
     }

@@ -98,7 +98,7 @@ static int on_begin(void *context, const struct xml_element *element)
     struct asc *asc = context;
     if (element->depth == 0 && strcmp(element->name, "timetable") != 0) {
         notes_add(asc->notes, NOTE_FAULT, place_of(asc, 0), "%s",
-            NOTES_IN(asc->notes, "this XML is no export of aSc Timetables",
+            NOTES_IN(asc->notes, "this XML is not an export of aSc Timetables",
                 "этот XML – не выгрузка из aSc Расписания"));
         return STATUS_INVALID;
     }
@@ -186,7 +186,7 @@ static void add_class(struct asc *asc, const struct card *card, struct asc_item 
         if (!class->is_used) {
             notes_add(asc->notes, NOTE_NOT_READ, place_of(asc, class->line),
                 NOTES_IN(asc->notes,
-                    "%s is no name of a class such as 5A: its lessons are left out",
+                    "%s is not the name of a class such as 5A: its lessons are left out",
                     "«%s» – не название класса, такое как 5А: его уроки пропущены"),
                 notes_excerpt(asc->notes, name_of(class)));
         }
@@ -215,7 +215,7 @@ static const char *read_time(const struct asc *asc, struct card *card)
     }
     if (hour->weekday == 0 || hour->weekday > WEEKDAYS || strchr(days, '1') != strrchr(days, '1') ||
         !value_number(card->item->at[PERIOD], &hour->slot)) {
-        return NOTES_IN(notes, "it stands on no day of a week", "он не поставлен на день недели");
+        return NOTES_IN(notes, "it is not placed on any weekday", "он не поставлен на день недели");
     }
     if (hour->slot == 0 || hour->slot > TIMETABLE_SLOTS_MAX) {
         return NOTES_IN(notes, "the journal counts lessons from 1 to 30",

@@ -593,7 +593,7 @@ static void check_parts(const struct timetable_cell *cell, const struct timetabl
     }
     if (recorded->has_odd_rooms) {
         doubts = notes_format(notes,
-            NOTES_IN(notes, "%s It has not as many rooms as groups.",
+            NOTES_IN(notes, "%s The numbers of rooms and groups differ.",
                 "%s Кабинетов не столько, сколько групп."),
             doubts);
     }

@@ -383,14 +383,14 @@ static void read_details(
             topic->hours > TOPIC_HOURS_MAX)) {
         topic->hours = 1;
         notes_add(notes, NOTE_FAULT, walk_place(walk, walk_heading(walk, AS_HOURS, column)),
-            NOTES_IN(notes, "%s is no whole number of hours from 1 to %d",
+            NOTES_IN(notes, "%s is not a whole number of hours from 1 to %d",
                 "«%s» – не число часов: нужно целое число от 1 до %d"),
             notes_excerpt(notes, hours), TOPIC_HOURS_MAX);
     }
     if (!value_is_none(day) && !read_day(day, &reader->dates, &topic->day)) {
         topic->day = 0;
         notes_add(notes, NOTE_WARNING, walk_place(walk, walk_heading(walk, AS_DAY, column)),
-            NOTES_IN(notes, "%s is no date, so the topic has none",
+            NOTES_IN(notes, "%s is not a date, so the topic has none",
                 "«%s» – не дата, тема останется без даты"),
             notes_excerpt(notes, day));
     }
@@ -636,7 +636,8 @@ static void warn_of_unread_table(const struct table *table, struct notes *notes)
     }
     if (count >= UNREAD_ROWS_MIN) {
         notes_add(notes, NOTE_WARNING, sheet_place(sheet, top, SHEET_WHOLE), "%s",
-            NOTES_IN(notes, "numbered rows are not read. If they are the plan, mark the sheet anew",
+            NOTES_IN(notes,
+                "numbered rows are not read. If they are the plan, mark the sheet from scratch",
                 "строки с номерами не прочитаны. Если план в них, нажмите «Разметить заново» и "
                 "выделите темы"));
     }
