@@ -176,8 +176,9 @@ static int report(uint64_t before)
             mend.data, left, mend.chain.last->path);
         return EXIT_REFUSED;
     }
-    puts(before > 0 ? "The damaged records are repaired. Start the node, and replace its disk soon"
-                    : "No record is damaged");
+    puts(before > 0
+            ? "The damaged records are whole again. Start the node, and replace its disk soon"
+            : "No record is damaged");
     return EXIT_OK;
 }
 

@@ -42,7 +42,7 @@ static int judge(const struct log *log, struct error *err)
     if (status != STATUS_OK) {
         return status;
     }
-    printf("log %" PRIu32 " is intact: it ends at index %" PRIu64 " of term %" PRIu64
+    printf("log %" PRIu32 " is whole: it ends at index %" PRIu64 " of term %" PRIu64
            ", committed to %" PRIu64 "\n",
         log->group, bounds.last_index, bounds.last_term, bounds.committed);
     return STATUS_OK;

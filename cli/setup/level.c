@@ -110,7 +110,7 @@ static int raise_to(struct cli_session *session, uint32_t level)
     int result = EXIT_OK;
     if (code == GRPC_OK) {
         const Zhurnal__V1__AppendResponse *response = (const void *)answer.message;
-        printf("Level %" PRIu32 " applies from entry %" PRIu64 " on.\n", level, response->index);
+        printf("Level %" PRIu32 " holds from entry %" PRIu64 " on.\n", level, response->index);
     } else {
         result = say_failure(code, answer.sentence);
     }

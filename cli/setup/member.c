@@ -166,7 +166,7 @@ static int run_move(const char *operand)
     request.replaces = find_displaced(request.node, address);
     int code = run_change(&request);
     if (code == EXIT_OK) {
-        printf("the other nodes now connect to %s at %s\n", node_name(request.node, name), address);
+        printf("the others now call %s at %s\n", node_name(request.node, name), address);
         if (request.replaces != 0) {
             printf("%s is still listed at that address: move it too\n",
                 node_name(request.replaces, name));

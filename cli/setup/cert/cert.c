@@ -73,7 +73,8 @@ static int init(const struct context *context)
     if (status != STATUS_OK) {
         return say_error(&err);
     }
-    printf("cluster %s: its CA is in %s\n", hex_encode(cluster, sizeof cluster, hex), context->tls);
+    printf("cluster %s: its authority is in %s\n", hex_encode(cluster, sizeof cluster, hex),
+        context->tls);
     return EXIT_OK;
 }
 

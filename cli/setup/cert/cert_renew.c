@@ -159,11 +159,10 @@ static int renew_one(struct renewal *renewal, const struct order *order, struct 
     const struct order *longest = orders_longest(orders, certificate, renewal->now_s);
     int64_t ends_s = (longest != NULL ? longest : order)->certificate.not_after_s;
     bool fetches = use.is_shown && fetches_orders(&renewal->round, certificate);
-    const char *why_not = !use.is_shown        ? "not renewed: no node sees it in use now"
+    const char *why_not = !use.is_shown        ? "not renewed: no node hears it now"
         : !has_newest_key(orders, certificate) ? "not renewed: a newer key has this name"
-        : !fetches
-        ? "not renewed: it does not fetch the signed settings. Upgrade it, or use cert issue"
-        : NULL;
+        : !fetches ? "not renewed: it fetches no orders. Upgrade it, or use cert issue"
+                   : NULL;
     /* A key that was given up, or a front end that calls now and then, is nothing to report. */
     bool is_expected = use.is_reported && longest == NULL && has_newest_key(orders, certificate);
     if (!use.is_shown && (!is_expected || ends_s >= renewal->ends_s)) {
