@@ -257,8 +257,8 @@ static int take_note(
     }
     if (ok && !checkpoint_parse_text(buffer_bytes(&to->note), &to->checkpoint)) {
         return error_set(p->err, STATUS_INVALID,
-            "a checkpoint in it is cut or damaged: %s must be followed by a number, and by a hash "
-            "of 44 characters",
+            "a checkpoint in it is truncated or damaged: %s must be followed by a number, and by a "
+            "hash of 44 characters",
             origin);
     }
     ok = ok && add_line(&to->note, "", "");
@@ -364,7 +364,7 @@ static bool take_time(const char **at, const char *word, int64_t *time_s)
 
 static int damaged_report(const struct parser *p, const char *why)
 {
-    return error_set(p->err, STATUS_INVALID, "a report in it is cut or damaged: %s", why);
+    return error_set(p->err, STATUS_INVALID, "a report in it is truncated or damaged: %s", why);
 }
 
 /* Somebody may have typed just the three lines that matter. Otherwise the counts must add up, so

@@ -155,7 +155,7 @@ static int verify_piece(const struct context *context, const struct evidence *pi
         return code;
     }
     if (checkpoint_open(buffer_bytes(&piece->note), &job.keys, &checkpoint, &err) != STATUS_OK) {
-        say("%s is not signed by the cluster of these keys: %s", piece->file, err.text);
+        say("%s is not signed with any of these keys: %s", piece->file, err.text);
         return EXIT_REFUSED;
     }
     if (context->json) {

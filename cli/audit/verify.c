@@ -99,7 +99,7 @@ static int describe(const struct context *context)
         copy->backup_key = verify.backup_key;
         code = verify_copy_describe(copy, &verify.session);
         if (code == EXIT_OK && memcmp(copy->cluster, verify.copies[0].cluster, UUID_SIZE) != 0) {
-            say("%s and %s are of different clusters", verify.copies[0].name, copy->name);
+            say("%s and %s are from different clusters", verify.copies[0].name, copy->name);
             code = EXIT_WRONG_USE;
         }
     }
@@ -133,8 +133,8 @@ static int check_cluster_of_evidence(const uint8_t cluster[UUID_SIZE])
     for (size_t i = 0; i < verify.evidence.count; i++) {
         const struct evidence *piece = &verify.evidence.pieces[i];
         if (memcmp(piece->checkpoint.cluster, cluster, UUID_SIZE) != 0) {
-            say("%s is of another cluster: it names %s, and this journal is of %s", piece->file,
-                hex_encode(piece->checkpoint.cluster, UUID_SIZE, theirs),
+            say("%s is from another cluster: it specifies %s, and this journal belongs to %s",
+                piece->file, hex_encode(piece->checkpoint.cluster, UUID_SIZE, theirs),
                 hex_encode(cluster, UUID_SIZE, ours));
             return EXIT_WRONG_USE;
         }
@@ -240,7 +240,7 @@ static int verify_copies(void)
             backup_find_advise(copy->chain);
         }
         if (verify.other_entry != NULL) {
-            say("there %s has: %s", copy->name, verify.other_entry);
+            say("at that index %s has: %s", copy->name, verify.other_entry);
             say("it was compared with %s, and either may be the wrong one. Verify each alone, "
                 "with --against",
                 verify.copies[0].name);

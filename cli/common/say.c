@@ -88,8 +88,8 @@ void say_if_key_is_open(const char *path)
 {
     struct stat st;
     if (stat(path, &st) == 0 && (st.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
-        say("warning: other users may read the key %s. Run chmod 600 on it, or if it lies on FAT "
-            "or NTFS, mount that with umask=077",
+        say("warning: other users may read the key %s. Run chmod 600 on it, or if it is on FAT or "
+            "NTFS, mount that with umask=077",
             path);
     }
 }

@@ -164,7 +164,7 @@ static int judge_records(void *arg, const struct record *records, size_t count, 
 static int judge_all(struct judging *judging, struct error *err)
 {
     struct backup_pass pass = {.take = judge_records, .arg = judging};
-    progress_begin(&pass.progress, "judging", judging->chain->last->head.last_index);
+    progress_begin(&pass.progress, "validating", judging->chain->last->head.last_index);
     int status = backup_pass(judging->chain, &pass, err);
     /* The last link may have no records. */
     return status == STATUS_OK ? check_digest(judging, err) : status;
@@ -256,7 +256,7 @@ int backup_print(const struct context *context, const struct backup_chain *chain
            "digest %s\n",
         chain->last->path, head->last_index, head->sealed ? "encrypted" : "not encrypted",
         head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, newest)
-                             : "no date: there are no entries",
+                             : "an unknown time, because there are no entries",
         hex_encode(head->digest, SHA256_SIZE, digest));
     backup_print_links(chain);
     backup_files_print(files);
@@ -267,8 +267,8 @@ int backup_print(const struct context *context, const struct backup_chain *chain
 
 static void print_others(const struct backup_others *others, bool is_compared)
 {
-    printf("This applies only to that chain. Other backups: %zu, damaged or with an incomplete "
-           "chain: %zu\n"
+    printf("This applies only to that chain. Other backups: %zu, damaged or without their previous "
+           "backup: %zu\n"
            "Only their checksums were verified. %s\n",
         others->count, others->damaged,
         others->has_other_history ? "They contain a different history"

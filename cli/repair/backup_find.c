@@ -52,7 +52,8 @@ static bool is_further(const struct backup_link *link, const struct backup_link 
 
 static const char *newest_entry(const struct backup_head *head, char text[TIME_TEXT_SIZE])
 {
-    return head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, text) : "no date";
+    return head->newest_ms != 0 ? time_text(head->newest_ms, TIME_AS_SECOND_UTC, text)
+                                : "an unknown time";
 }
 
 /* Why `other` is no link of the chain that ends with `last`. */
@@ -200,7 +201,7 @@ static void say_missing(struct backup_chain *chain)
     say("backup %" PRIu32 " of %" PRIu64
         " of the chain is missing: the %s of %s, up to index %" PRIu64 ", which comes before %s",
         missing->links, (uint64_t)chain->last->head.previous.links + 1,
-        is_full ? "full backup" : "increment",
+        is_full ? "full backup" : "incremental backup",
         time_text(missing->made_at_ms, TIME_AS_SECOND_UTC, time), missing->last_index, after->path);
     if (backup_name_time(after->head.node, name_in(after->path)) != 0) {
         say("its name is %s", name);

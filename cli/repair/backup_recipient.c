@@ -34,8 +34,7 @@ static int read_key(
     struct error err;
     if (hex_decode(text, key, ORDER_RECIPIENT_SIZE)) {
         if (!backup_cipher_is_recipient(key)) {
-            say("nobody can have the private key of this recipient: make one by zhurnalctl backup "
-                "key FILE");
+            say("this recipient is not a valid public key: make one by zhurnalctl backup key FILE");
             return EXIT_WRONG_USE;
         }
         return check_against_directory(context->tls, key);

@@ -429,7 +429,7 @@ static int find_end(const struct backup_head *head, struct error *err)
     }
     if (until != NULL && !by_time &&
         !options_number("until", until, 1, head->last_index, &restore.until)) {
-        return error_set(err, STATUS_INVALID, "the backup ends there");
+        return error_set(err, STATUS_INVALID, "--until must be an index that the backup contains");
     }
     if (restored_orders_open(&restore.orders, restore.context, head) != EXIT_OK) {
         return error_set(err, STATUS_PRECONDITION,
@@ -645,7 +645,7 @@ static void warn_of_notices(void)
             "Notifications that use the mail setting wait for zhurnalctl set mail --confirm.\n",
             out);
     }
-    (void)fputs("A portal with [notices] in its file writes to real families at once. For a\n"
+    (void)fputs("A portal with [notices] in its file notifies real families at once. For a\n"
                 "rehearsal, remove that section first.\n",
         out);
 }

@@ -238,7 +238,7 @@ static int list(void)
     }
     find_copies(&copies);
     if (!orders_round.context.json && copies.count == 0) {
-        puts("There is no copy in another building: zhurnalctl copy add");
+        puts("There is no off-site copy: zhurnalctl copy add");
     } else if (!orders_round.context.json) {
         code = print_table(&copies);
     }

@@ -211,7 +211,7 @@ static int connect_and_pull(const char *home)
         return EXIT_REFUSED;
     }
     if (own.context.endpoint_count == 0) {
-        say("%s/" ENDPOINTS_FILE " names no node. zhurnalctl copy add makes such a directory",
+        say("%s/" ENDPOINTS_FILE " lists no node. zhurnalctl copy add makes such a directory",
             home);
         return EXIT_REFUSED;
     }

@@ -60,7 +60,7 @@ static int write_founding(const struct context *context)
     printf("%s: %u members. On each: zhurnalctl init --data DIR --founding %s --node ID\n",
         init.file, init.founding.count, init.file);
     if (init.founding.count == 2) {
-        say("a cluster of 2 nodes stops when one is lost. With 3 nodes it goes on");
+        say("a cluster of 2 nodes stops when one is lost. With 3 nodes it keeps working");
     }
     return EXIT_OK;
 }

@@ -17,7 +17,7 @@ static const char *const NEWS[] = {
     [5] = "a closed year is locked, and a final mark is refused before its period",
     [6] = "a guardian may write first to the class teacher",
     [7] = "a correction takes the position of the corrected event",
-    [8] = "entries can be corrected after a teacher or a pupil has left",
+    [8] = "corrections of the entries of a former teacher, or about a pupil who has left",
     [9] = "teachers who are away, and pupils who move or leave",
     [10] = ("files in homework, erasure of personal data, and witnesses;\n"
             "      sessions that outlive a restart, and revocations that are in the backups;\n"
@@ -29,7 +29,7 @@ static const char *const NEWS[] = {
             "      a former teacher cannot write messages;\n"
             "      two imports at the same time cannot register a person twice;\n"
             "      the council's decisions, retakes, dismissals, divisions and overall marks"),
-    [12] = ("a signature also prevents marks that are brought from another school;\n"
+    [12] = ("a signed period also refuses marks that are brought from another school;\n"
             "      an erasure covers every text on a pupil's own page"),
 };
 enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };

@@ -79,8 +79,8 @@ void member_say_configured(const struct leader_search *cluster, uint64_t node, c
         say_keys("portal.conf", of_portal->configured->keys);
     }
     if (of_node == NULL || (of_portal == NULL && portal[0] != '\0')) {
-        say("the leader does not know all settings in the configuration files of node %" PRIx64
-            ". Check whether the new machine is missing one, such as [notices]",
+        say("the leader does not know all settings in the configuration files on the machine of "
+            "node %" PRIx64 ". Check whether the new machine is missing one, such as [notices]",
             node);
     }
 }

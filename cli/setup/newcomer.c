@@ -167,7 +167,7 @@ static int dial(const char *host, int port, int *fd, struct error *err)
     int failure = getaddrinfo(host, service, &wanted, &found);
     if (failure != 0) {
         return error_set(
-            err, STATUS_DEADLINE, "its address is not known: %s", gai_strerror(failure));
+            err, STATUS_DEADLINE, "its name cannot be resolved: %s", gai_strerror(failure));
     }
     *fd = -1;
     for (const struct addrinfo *at = found; at != NULL && *fd < 0; at = at->ai_next) {

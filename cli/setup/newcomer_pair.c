@@ -180,7 +180,7 @@ static int add_older_key(
         return EXIT_OK;
     }
     if (at == ASSIGNMENT_SCHOOL_KEYS_MAX) {
-        say("a portal takes the older keys of at most %d schools", ASSIGNMENT_SCHOOL_KEYS_MAX);
+        say("a portal can hold the older keys of at most %d schools", ASSIGNMENT_SCHOOL_KEYS_MAX);
         return EXIT_REFUSED;
     }
     Zhurnal__Pairing__V1__SchoolKey *key = letter->school_key_list[at] = &letter->school_keys[at];

@@ -244,8 +244,8 @@ static int check_not_last(const struct served_portal *portal)
     if (count == 0) {
         return EXIT_OK;
     }
-    say("no other portal serves %s %s. Add one first: zhurnalctl portal add. If nobody shall sign "
-        "in there, add --anyway. Nothing was removed",
+    say("no other portal serves %s %s. Add one first: zhurnalctl portal add. If nobody needs to "
+        "sign in there, add --anyway. Nothing was removed",
         count > 1 ? "the schools" : "school", text_schools(schools, count, listed));
     return EXIT_REFUSED;
 }

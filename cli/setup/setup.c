@@ -444,8 +444,8 @@ static void report(void)
         printf("To pair a portal for all schools: zhurnalctl portal add HOST=CODE --name NAME\n");
     }
     if (voters < VOTERS_WANTED) {
-        printf("A cluster needs three nodes to survive the loss of one: zhurnalctl member add "
-               "HOST=CODE\n");
+        printf(
+            "Three nodes are needed to survive the loss of one: zhurnalctl member add HOST=CODE\n");
     }
 }
 

@@ -177,8 +177,9 @@ static int check_place(const struct pairing *p)
             return EXIT_REFUSED;
         }
         if (member->voter || member_answers(cluster, member)) {
-            say("%s would remove the node at %s, which is already replacing the same member. Wait "
-                "until that one votes, or first run: zhurnalctl member remove %" PRIx64,
+            say("%s would remove the node at %s, which is joining at the same address or to "
+                "replace the same member. Wait until that one votes, or first run: zhurnalctl "
+                "member remove %" PRIx64,
                 name, member->address, member->node);
             return EXIT_REFUSED;
         }

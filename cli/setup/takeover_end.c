@@ -137,7 +137,7 @@ static int check_keys(struct district_directory *district)
 static void show_settings(const struct takeover *t)
 {
     const char *head =
-        "These settings are not copied. Run zhurnalctl set for each that you recognize:\n";
+        "These settings are not copied. Run zhurnalctl set for each that you had set:\n";
     for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
         const struct order *former = settings_held(t->former, id);
         struct buffer line = {0};

@@ -174,7 +174,7 @@ static void explain(
             break;
         case ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_FILES:
             reasons->take(reasons->arg, "files", NULL,
-                "it has not deleted the files of homework yet. If this lasts, its log says why");
+                "it has not deleted the homework files yet. If this lasts, its log says why");
             break;
         default:
             if (!has_named_copies) {

@@ -161,7 +161,7 @@ static int verify(const struct context *context, const char *directory)
 static void show_progress(const void *archive, struct progress *progress)
 {
     static const char *const steps[][2] = {{"step 1 of 3, tables", "pages"},
-        {"step 2 of 3, journals", "papers"}, {"step 3 of 3, entries", "entries"}};
+        {"step 2 of 3, journals", "documents"}, {"step 3 of 3, entries", "entries"}};
     const struct year_archive_progress at = year_archive_progress(archive);
     progress->what = steps[at.step][0];
     progress->unit = steps[at.step][1];

@@ -70,8 +70,9 @@ static int open_key(struct witness_home *home, const char *name, struct error *e
     }
     if (strcmp(key->name, name) != 0) {
         return error_set(err, STATUS_INVALID,
-            "%s/" SIGNING_KEY " is of the witness %s, and the certificate of %s. Use the right "
-            "certificate. Or delete the key, and let the head record the new one",
+            "%s/" SIGNING_KEY
+            " belongs to the witness %s, but the certificate to %s. Use the right certificate. Or "
+            "delete the key, and let the head record the new one",
             home->dir, key->name, name);
     }
     text_buffer_add(&text, "%s\n", note_key_text(key, line));

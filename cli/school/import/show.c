@@ -162,7 +162,7 @@ void import_show_doubts(const json_t *preview, bool takes_back)
         return;
     }
     say_section(preview, "warnings", "warning: ", SIZE_MAX);
-    say_choices_of(preview, "kept", takes_back ? "not taken back: " : "not changed: ");
+    say_choices_of(preview, "kept", takes_back ? "not undone: " : "not changed: ");
     say_section(preview, "deputy", "not recorded: ", SIZE_MAX);
     say_section(preview, "missing", "missing: ", SIZE_MAX);
     say_choices_of(preview, "families", "one family: ");
@@ -322,7 +322,7 @@ void import_show_tables(const json_t *preview)
 int import_show_plan(const json_t *preview, bool takes_back)
 {
     print_section(preview, "new", "New");
-    print_section(preview, "changed", takes_back ? "Taken back" : "Changed");
+    print_section(preview, "changed", takes_back ? "Undone" : "Changed");
     print_section(preview, "moved", "Moved");
     print_section(preview, "access",
         takes_back ? "Who loses access to a diary" : "Who gains access to a diary");

@@ -327,7 +327,7 @@ static bool take_address(void *arg, const char *text)
 {
     (void)arg;
     if (issue.request.host_count == CERTIFICATE_HOSTS_MAX) {
-        say("a certificate names at most %d addresses", CERTIFICATE_HOSTS_MAX);
+        say("a certificate can list at most %d addresses", CERTIFICATE_HOSTS_MAX);
         return false;
     }
     issue.hosts[issue.request.host_count++] = text;
@@ -338,7 +338,7 @@ static bool take_school(void *arg, const char *text)
 {
     (void)arg;
     if (issue.request.school_count == IDENTITY_SCHOOLS_MAX) {
-        say("a certificate names at most %d schools", IDENTITY_SCHOOLS_MAX);
+        say("a certificate can list at most %d schools", IDENTITY_SCHOOLS_MAX);
         return false;
     }
     return options_number(

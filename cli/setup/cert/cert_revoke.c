@@ -9,8 +9,8 @@
 static int read_name(const struct cert_revoking *revoking, struct identity *identity)
 {
     if (!identity_kind_parse(revoking->kind, &identity->kind)) {
-        say("a certificate is of a node, frontend, operator, auditor, founder or witness, not of "
-            "'%s'",
+        say("the kind of a certificate is node, frontend, operator, auditor, founder or witness, "
+            "not '%s'",
             revoking->kind);
         return EXIT_WRONG_USE;
     }
