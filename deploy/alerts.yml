@@ -24,7 +24,7 @@ groups:
         expr: max_over_time(zhurnal_waiting_writes[2m]) > 0 and delta(zhurnal_committed_index[2m]) == 0
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} cannot commit any write: zhurnalctl check says why"}
+        annotations: {summary: "No write is confirmed on {{ $labels.instance }}: zhurnalctl check says why"}
       - alert: ZhurnalNotApplying
         expr: zhurnal_parked == 1
         for: 1m
@@ -39,11 +39,11 @@ groups:
         expr: max(zhurnal_voters) < 3
         for: 1h
         labels: {severity: warning}
-        annotations: {summary: "Only {{ $value }} members vote: if one fails, the journal stops"}
+        annotations: {summary: "Only {{ $value }} members vote: if one is lost, nothing more can be recorded"}
       - alert: ZhurnalDiskFull
         expr: zhurnal_disk_full == 1
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} has no room for its log or its views: it accepts no writes"}
+        annotations: {summary: "{{ $labels.instance }} has no disk space for its log or its views: it accepts no writes"}
       - alert: ZhurnalDiskNearlyFull
         expr: zhurnal_disk_free_bytes < 2 ^ 30 and zhurnal_disk_size_bytes > 0
         for: 5m
@@ -66,7 +66,7 @@ groups:
       - alert: ZhurnalDiskFailing
         expr: increase(zhurnal_log_mended_total[1d]) > 0
         labels: {severity: warning}
-        annotations: {summary: "The disk of {{ $labels.instance }} has damaged records, which were repaired: replace it"}
+        annotations: {summary: "The disk of {{ $labels.instance }} has damaged records, which were copied again: replace it"}
       - alert: ZhurnalDiskSlow
         expr: histogram_quantile(0.99, sum by (le, instance) (rate(zhurnal_flush_seconds_bucket[5m]))) > 0.5
         for: 10m
@@ -148,7 +148,7 @@ groups:
         expr: zhurnal_clock_untrusted == 1
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "No majority of the clocks agrees: new entries are marked as having an untrusted time"}
+        annotations: {summary: "No majority of the clocks agrees: the time of new entries is marked as untrusted"}
       - alert: ZhurnalClockBehind
         expr: zhurnal_clock_behind == 1
         labels: {severity: critical}
