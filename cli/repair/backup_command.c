@@ -97,7 +97,8 @@ const struct command backup_command = {
     .summary = "saves, verifies and restores backups of the journal",
     .help = "zhurnalctl backup save FILE [--clear] [--after BACKUP]\n"
             "    Saves the whole journal from the most up-to-date endpoint, and verifies the\n"
-            "    file. The node encrypts it with the configured public key.\n"
+            "    file. The node encrypts it with the configured public key. The command does\n"
+            "    not look for other nodes, so list all members as endpoints.\n"
             "\n"
             "    Homework files go into the folder zhurnal-files next to FILE, which all\n"
             "    backups there share. Keep that folder with the backups. Files that no backup\n"

@@ -77,7 +77,8 @@ const struct command clock_command = {
             "    future, and the cluster refuses writes. First correct the clocks. Then run\n"
             "    this command as an operator. It records that the journal continues from the\n"
             "    current time. Earlier entries keep their verdicts (accepted or refused), and\n"
-            "    reports flag the entries that have a later time.\n"
+            "    reports flag the entries that have a later time. The leader accepts no other\n"
+            "    write until the reset is recorded.\n"
             "  --why TEXT  The reason, which is recorded in the journal.\n",
     .options = options,
     .operands_max = 1,

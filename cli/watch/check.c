@@ -93,15 +93,17 @@ const struct command check_command = {
     .summary = "prints OK, WARNING or CRITICAL, for Nagios and cron",
     .help = "zhurnalctl check [--config FILE]\n"
             "    Checks the cluster as \"status\" does, and prints one line for each problem,\n"
-            "    the most serious first. It omits the hints that \"status\" prints.\n"
+            "    the most serious first. It omits the hints that \"status\" prints. It queries\n"
+            "    only the endpoints, so list all members there, or see --config.\n"
             "\n"
             "    The exit code is 0 for OK, 1 for WARNING, 2 for CRITICAL and 3 for UNKNOWN.\n"
             "    CRITICAL means that writes are refused, that a node's journal cannot be\n"
             "    trusted, or that a certificate has expired. UNKNOWN means wrong options, or\n"
             "    that the certificates are not accepted.\n"
-            "  --config FILE  Uses the certificate from this node configuration, and queries\n"
-            "                 all members. On a node, the default is that node's\n"
-            "                 configuration, unless you specify a certificate.\n",
+            "  --config FILE  Uses the certificate from this node configuration. If no\n"
+            "                 endpoints are given, it finds and queries all members. On a\n"
+            "                 node, the default is that node's configuration, unless you\n"
+            "                 specify a certificate.\n",
     .options = options,
     .wrong_use = CHECK_UNKNOWN,
     .run = run,

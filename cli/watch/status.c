@@ -188,7 +188,8 @@ const struct command status_command = {
     .help = "zhurnalctl status [--wait SECONDS | --wait-leader SECONDS] [--config FILE]\n"
             "    Queries each endpoint, and describes each problem. Exits with code 0 if it\n"
             "    prints \"All is well\" or \"The journal works, but:\", with 1 if anything else\n"
-            "    is wrong, and with 3 if no node answers.\n"
+            "    is wrong, and with 3 if no node answers. Other nodes are not queried, so\n"
+            "    list all members as endpoints, or see --config.\n"
             "\n"
             "    The journal works if every node answers, follows the same leader, has\n"
             "    applied the same log, and reaches the other nodes. Each node also needs free\n"
@@ -208,9 +209,10 @@ const struct command status_command = {
             "                  Repeats the query until all nodes that answer agree on a\n"
             "                  leader. Then it exits with code 0, even if there are other\n"
             "                  problems.\n"
-            "  --config FILE   Uses the certificate from this node configuration, and queries\n"
-            "                  all members. On a node, the default is that node's\n"
-            "                  configuration, unless you specify a certificate.\n",
+            "  --config FILE   Uses the certificate from this node configuration. If no\n"
+            "                  endpoints are given, it finds and queries all members. On a\n"
+            "                  node, the default is that node's configuration, unless you\n"
+            "                  specify a certificate.\n",
     .options = options,
     .run = run,
 };
