@@ -448,7 +448,7 @@ static void log_failure(const struct notices *n, const struct courier_answer *an
 {
     static const char *const fates[] = {[PACING_ENDED] = "is given up",
         [PACING_AGAIN] = "waits",
-        [PACING_REST] = "is given up, and its address is skipped for a day"};
+        [PACING_REST] = "is given up, and sending to its address is suspended"};
     const struct item *item = n->message.items[0];
     const char *name = courier_channel_name(item->key.channel);
     const bool has_service = answer->service[0] != '\0';
