@@ -120,7 +120,7 @@ static int set_code(const struct invocation *asked, const char *login)
     }
     const uint64_t id = strtoull(asked->operands[0], NULL, DECIMAL);
     if (id == 0) {
-        (void)error_set(&issue.err, STATUS_DENIED, "PERSON is a number" WHERE_IDS_ARE);
+        (void)error_set(&issue.err, STATUS_DENIED, "PERSON must be a number" WHERE_IDS_ARE);
         return fail(&issue.err);
     }
     if (site_open(&site, asked->config, &issue.err) == STATUS_OK &&
@@ -177,7 +177,8 @@ static int hand_over(struct portal_config *config, const char *address, struct e
     if (!courier_address_is_valid(message.channel, address) ||
         (message.channel == COURIER_APP && !courier_has(config, COURIER_APP))) {
         return error_set(err, STATUS_INVALID,
-            "%s is no address such as you@example.org, and no number such as +79281234567",
+            "%s is neither an address such as you@example.org nor a phone number such as "
+            "+79281234567",
             address);
     }
     if (!courier_has(config, message.channel)) {

@@ -91,7 +91,7 @@ static int check_replaced(
     size_t replaced = find(m, change->replaces);
     if (replaced == m->n_members) {
         return error_set(err, STATUS_NOT_FOUND,
-            "%" PRIx64 " is no member, so %" PRIx64 " cannot replace it", change->replaces,
+            "%" PRIx64 " is not a member, so %" PRIx64 " cannot replace it", change->replaces,
             change->node);
     }
     if (m->members[replaced]->role == VOTER && count_voters(m) < MEMBERS_VOTERS_MIN) {
@@ -197,8 +197,9 @@ static int drop(struct draft *draft, size_t i, struct error *err)
     const Zhurnal__Peer__V1__Member *member = m->members[i];
     if (!may_drop(m, member)) {
         return error_set(err, STATUS_PRECONDITION,
-            "%" PRIx64 " cannot be removed: fewer than %d voters would remain. Add the node that "
-            "takes its place, and it is removed when that one votes",
+            "%" PRIx64
+            " cannot be removed: fewer than %d voters would remain. Add the node that takes its "
+            "place, and the old one is removed when the new one votes",
             member->node, MEMBERS_VOTERS_MIN);
     }
     if (!member->joins) {
@@ -218,7 +219,7 @@ static int carry_out(struct draft *draft, const struct members_change *change, s
         return add(draft, change, err);
     }
     if (i == draft->next.n_members) {
-        return error_set(err, STATUS_NOT_FOUND, "%" PRIx64 " is no member", change->node);
+        return error_set(err, STATUS_NOT_FOUND, "%" PRIx64 " is not a member", change->node);
     }
     if (change->kind == MEMBERS_PROMOTE) {
         return promote(draft->next.members[i], err);

@@ -167,7 +167,7 @@ int reports_use_tables(struct reading *reading, struct query *query, reports_use
     return status != STATUS_FULL
         ? status
         : error_set(reading->err, STATUS_UNAVAILABLE,
-              "this node's disk is nearly full, and reports leave its last GiB to the journal: use "
+              "this node's disk is nearly full, and its last GiB is reserved for the journal: use "
               "another node, or free some space");
 }
 

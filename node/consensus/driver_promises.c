@@ -245,7 +245,7 @@ static bool has_lost(struct driver *d, uint64_t from, const struct driver_promis
     error_set(&err, STATUS_CORRUPT,
         "the data of this node is older than what it has told %" PRIx64 ": term %" PRIu64
         ", log %" PRIu64 "/%" PRIu64 "; here are term %" PRIu64 ", log %" PRIu64 "/%" PRIu64
-        ". An old copy was put back, or the disk has lost what it had flushed",
+        ". An old copy was restored, or the disk has lost what it had flushed",
         from, remembered->term, remembered->write_term, remembered->last_index,
         (uint64_t)d->raft.current_term, d->flushed.write_term, d->flushed.last_index);
     driver_lose(d, STATE_LOG_LOST | STATE_PROMISES_LOST, err.text);

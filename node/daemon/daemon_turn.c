@@ -326,7 +326,7 @@ static void follow_stuck_jobs(struct daemon *d)
     const struct pool_stuck apply = {.what = "the views", .ms = group_apply_hangs_ms(d->group)};
     const struct pool_stuck stuck = apply.ms >= POOL_STUCK_MS ? apply : pool_find_stuck(&d->pool);
     if (stuck.what != NULL && d->service.stuck.what == NULL) {
-        log_warn("an operation on %s does not finish, so that disk may hang: ms=%" PRIu64,
+        log_warn("an operation on %s does not finish, so that disk may be hanging: ms=%" PRIu64,
             stuck.what, stuck.ms);
     } else if (stuck.what == NULL && d->service.stuck.what != NULL) {
         log_info("no disk operation hangs any more");

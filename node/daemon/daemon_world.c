@@ -61,7 +61,7 @@ void daemon_log_damaged(void *arg, uint64_t index, int status)
         log_error("the log cannot be read at index %" PRIu64 ", so the disk may be failing: %s",
             index,
             mends ? "the record is copied from another member"
-                  : "no backup can be made until it is put back from an older one, with "
+                  : "no backup can be made until the record is repaired from an older backup, with "
                     "zhurnalctl backup mend");
         d->logged.damaged_index = index;
     }

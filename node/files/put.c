@@ -259,7 +259,7 @@ static int check_first(
             request->size, STORED_FILE_MAX);
     }
     if (request->sha256.len != 0 && request->sha256.len != SHA256_SIZE) {
-        return error_set(err, STATUS_INVALID, "sha256 has 32 bytes, or is left out");
+        return error_set(err, STATUS_INVALID, "sha256 must have 32 bytes, or be left out");
     }
     if (service->is_look_only) {
         return error_set(err, STATUS_PRECONDITION, "%s", GROUP_LOOK_ONLY);

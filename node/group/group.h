@@ -73,7 +73,7 @@ struct group_options {
     /* Entries are judged only when they are committed. One that crashes the node earlier may not
      * reach the log, and its client would send it again for ever, each time for another index. */
     bool judges_late;
-    bool is_look_only; /* The log is a copy for looking into an old state, and takes no writes. */
+    bool is_look_only; /* The log is a read-only restore of an old state, and accepts no writes. */
 };
 
 int group_create(struct group **group, const struct group_options *options,
@@ -93,8 +93,8 @@ struct journal *group_journal(struct group *group);
 
 /* ---- writes ---- */
 
-#define GROUP_LOOK_ONLY                                                                      \
-    "this node is a copy for looking into an old state, and takes no writes: use a node of " \
+#define GROUP_LOOK_ONLY                                                                       \
+    "this node is a read-only restore of an old state, and accepts no writes: use a node of " \
     "the cluster"
 
 struct group_answer {

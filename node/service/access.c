@@ -110,5 +110,5 @@ int access_read_accounts(const struct identity *identity, uint64_t school, struc
     }
     return identity->kind == IDENTITY_FRONTEND && identity_serves(identity, school)
         ? STATUS_OK
-        : error_set(err, STATUS_DENIED, "accounts are read by the front ends of the school alone");
+        : error_set(err, STATUS_DENIED, "only the front ends of the school may read accounts");
 }

@@ -64,7 +64,8 @@ static int check_request(
     }
     if (service->is_look_only || log_differs_index(service->log_differs) != 0) {
         return error_set(err, STATUS_UNAVAILABLE,
-            "the log of this node is an old state, or differs from its hashes: use another node");
+            "this node is a read-only restore, or its log differs from its hashes: use another "
+            "node");
     }
     return read_check_views(service, err);
 }

@@ -48,7 +48,7 @@ int keys_create(const char *path, struct error *err)
 {
     uint8_t key[KEYS_KEY_SIZE];
     if (sodium_init() < 0) {
-        return error_set(err, STATUS_INTERNAL, "the cryptography library cannot be initialised");
+        return error_set(err, STATUS_INTERNAL, "the cryptographic library cannot be initialized");
     }
     randombytes_buf(key, sizeof key);
     int status = keys_write(path, key, err);
@@ -71,7 +71,7 @@ static bool read_key(int file, uint8_t key[KEYS_KEY_SIZE])
 int keys_read_any_mode(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err)
 {
     if (sodium_init() < 0) {
-        return error_set(err, STATUS_INTERNAL, "the cryptography library cannot be initialised");
+        return error_set(err, STATUS_INTERNAL, "the cryptographic library cannot be initialized");
     }
     int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0) {

@@ -107,7 +107,7 @@ static int read_names(struct identity *identity, const mbedtls_x509_crt *crt, st
             }
         } else if (name->buf.tag != CERTIFICATE_DNS && name->buf.tag != CERTIFICATE_IP) {
             return error_set(err, STATUS_UNAUTHENTICATED,
-                "the certificate has a name that is no URI, DNS name or address");
+                "the certificate has a name that is not a URI, DNS name or address");
         } else if (name->buf.tag == CERTIFICATE_DNS &&
             memchr(value.data, '\0', value.size) != NULL) {
             return error_set(err, STATUS_UNAUTHENTICATED, "the certificate hides part of a name");

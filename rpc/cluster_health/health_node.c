@@ -118,10 +118,10 @@ static void judge_files(
     struct health *health, const char *name, const Zhurnal__V1__FilesStatus *files)
 {
     if (files->unfetched > 0) {
-        problem(health, "%s lacks %" PRIu32 " of the files of homework, and cannot fetch them%s%s",
+        problem(health, "%s lacks %" PRIu32 " of the homework files, and cannot fetch them%s%s",
             name, files->unfetched, files->failure[0] != '\0' ? ": " : "", files->failure);
     } else if (files->missing > FILES_UNDER_WAY) {
-        problem(health, "%s fetches the files of homework: %" PRIu32 " are still missing", name,
+        problem(health, "%s fetches the homework files: %" PRIu32 " are still missing", name,
             files->missing);
     }
     if (files->backup_missing > 0) {

@@ -21,7 +21,7 @@ static int say_broken(const struct backup_link *link, struct error *err)
             link->size);
     }
     return error_set(err, STATUS_NOT_FOUND,
-        "%s is an incremental backup, and the backup before it is missing, which ends at index "
+        "%s is an incremental backup, and the backup before it is missing: that one ends at index "
         "%" PRIu64,
         link->path, link->head.previous.last_index);
 }

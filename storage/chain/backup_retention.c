@@ -72,7 +72,7 @@ const char *backup_retention_goes(
     if (!may_go(retention, chain) || !retention->present->is_read) {
         return NULL;
     }
-    return is_pushed_out(retention, chain, false)               ? "enough newer chains are whole"
+    return is_pushed_out(retention, chain, false)               ? "enough newer chains are intact"
         : outdated_ms(retention, chain) <= retention->agreed_ms ? "it may hold erased texts"
                                                                 : NULL;
 }
