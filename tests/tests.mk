@@ -285,7 +285,8 @@ run: $(B)/backdate $(B)/mail_folder $(B)/past_clock.so
 demo run: all $(B)/school_day
 	$(Q)$(WITH_BUILD) exec tests/demo/$@.sh
 
-# pictures: those in docs/ru/pictures. first-pages: how long each role's first page takes in a browser; with VARIANT=release.
+# pictures: those in docs/ru/pictures, from the school of make run.
+# first-pages: how long each role's first page takes in a browser; with VARIANT=release.
 .PHONY: pictures first-pages
 pictures first-pages: all $(TOOLS) $(PRELOADS) try-npm
 	$(Q)$(WITH_BUILD) NODE_PATH=$(abspath $(O)/npm/node_modules) tests/browser/run.sh $@

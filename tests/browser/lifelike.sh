@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # The lifelike school of the tests in a browser: three nodes and a portal in the directory ZHURNAL_RUN, until a signal comes.
-# Unlike that of `make run`, it has gaps and late entries: six weeks and all of today are recorded at one moment. With
-# ZHURNAL_RUN_YEARS=2 it has a last year too.
+# Unlike that of `make run`, it has gaps and late entries: six weeks and all of today are recorded at one moment.
 set -euo pipefail
 home=${ZHURNAL_RUN:?}
 today=$(date +%Y%m%d)
@@ -16,9 +15,7 @@ trap 'exit 0' INT TERM HUP
 mkdir -p "$home"
 start_empty_school
 
-[ "${ZHURNAL_RUN_YEARS:-1}" != 2 ] || write_last_year
 step import import_roster "$home/school.json"
-[ ! -e "$home/last.json" ] || step council end_last_year
 for part in plans finals day; do step "$part" write_part "$part" --days 30; done
 
 # The class teacher will be away from tomorrow on, and nobody takes the lessons yet.

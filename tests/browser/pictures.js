@@ -1,4 +1,5 @@
-// node pictures.js OUTPUT: draws the pictures of the Russian manual, docs/ru/pictures, in the lifelike school.
+// node pictures.js OUTPUT: draws the pictures of the Russian manual, docs/ru/pictures, in the school of `make run`.
+// The heights of the windows are chosen so that no row is cut. Look at each picture after a run.
 const {execFileSync} = require('node:child_process');
 const {writeFileSync} = require('node:fs');
 const {open, settled, PHONE} = require('./lib.js');
@@ -30,14 +31,15 @@ async function pupilsOf(school, p, grade) {
 }
 
 async function teacher(school) {
-	const p = await school.visit('teacher', desk(1180, 900)),
-		lesson = (await p.getAttribute('.plan .today a >> nth=0', 'href')).slice(2);
-	await save(p, 'today', await downTo(p, '.plan', 12));
-	const phone = await school.visit('teacher', {...PHONE, viewport: {width: 360, height: 595}, ...SHARP});
+	const week = await school.visit('teacher', wide(1366, 900)),
+		lesson = (await week.getAttribute('.plan .today a >> nth=0', 'href')).slice(2);
+	await week.mouse.move(0, 0);
+	await save(week, 'today', await downTo(week, '.plan', 12));
+	const phone = await school.visit('teacher', {...PHONE, ...desk(360, 618)});
 	await school.go(phone, lesson);
-	await phone.tap('tbody th >> nth=2');
+	await phone.tap('tbody th >> nth=1');
 	await save(phone, 'phone');
-	await p.setViewportSize({width: 1100, height: 636});
+	const p = await school.visit('teacher', desk(1092, 636));
 	await school.go(p, lesson);
 	await save(p, 'journal');
 
@@ -60,38 +62,37 @@ async function teacher(school) {
 }
 
 async function classTeacher(school) {
-	const p = await school.visit('class-teacher', wide(1100, 472));
+	const p = await school.visit('class-teacher', wide(1366, 478));
 	await school.go(p, 'class');
 	await p.waitForSelector('.chips:not(:has-text("…"))');
 	await p.click('.over tbody tr >> nth=2 >> button >> nth=0');
 	await save(p, 'class');
-	await p.setViewportSize({width: 1060, height: 600});
 	await school.go(p, 'absences');
 	await save(p, 'absences', await downTo(p, '.talks > li >> nth=2'));
 }
 
 async function deputy(school) {
-	const p = await school.visit('deputy', wide(1280, 560));
+	const p = await school.visit('deputy', wide(1280, 590));
 	await p.locator('text=Считается…').first().waitFor({state: 'detached'});
-	// This school's weeks were recorded at one moment, which looks like an outage.
-	await p.getByRole('button', {name: 'Не нужно'}).click();
-	await p.mouse.move(0, 0);
 	await save(p, 'control');
 	await school.go(p, 'results');
 	await p.locator('text=Считается…').first().waitFor({state: 'detached'});
 	await save(p, 'results');
-	await p.setViewportSize({width: 1280, height: 440});
+	await p.setViewportSize({width: 1280, height: 434});
 	await school.go(p, 'journals');
-	await p.locator('.all-pages .is-lacking button').first().click();
-	await p.waitForSelector('.lacks');
+	await p.getByLabel('Период', {exact: true}).selectOption({index: 0});
+	await school.ready(p);
+	await settled(p);
+	await p.click('.all-pages td button >> nth=0');
 	await save(p, 'journals');
 	const [{person}] = await pupilsOf(school, p, 7);
 	await school.go(p, `person/${person}`);
+	await p.setViewportSize({width: 1280, height: 606});
 	await p.click('.unfold >> nth=0');
 	await save(p, 'pupil');
-	await p.setViewportSize({width: 1040, height: 700});
+	await p.setViewportSize({width: 1280, height: 900});
 	await school.go(p, 'report/hours');
-	await save(p, 'report', await downTo(p, 'tbody tr >> nth=4'));
+	await save(p, 'report', await downTo(p, 'tbody tr >> nth=12'));
 }
 
 // All pictures together may have 1 MB, so these have one pixel for each of the screen.
@@ -99,9 +100,9 @@ async function yearEnd(school) {
 	const p = await school.visit('deputy', {viewport: {width: 1366, height: 768}});
 	await school.go(p, 'teaching');
 	await p.getByRole('button', {name: /^5\D+9/}).click();
-	await p.getByRole('button', {name: '5А, Математика:'}).click();
-	await save(p, 'teaching', await downTo(p, '.matrix tbody tr >> nth=8'));
-	await p.setViewportSize({width: 1280, height: 720});
+	await p.getByRole('button', {name: '7А, Алгебра:'}).click();
+	await save(p, 'teaching', await downTo(p, '.matrix tbody tr >> nth=16'));
+	await p.setViewportSize({width: 1280, height: 744});
 	await school.go(p, 'year');
 	await save(p, 'year');
 	await p.getByRole('link', {name: 'Итоги года'}).click();
@@ -116,31 +117,35 @@ async function yearEnd(school) {
 }
 
 async function secretary(school) {
-	const p = await school.visit('secretary', desk(830, 327));
+	const p = await school.visit('secretary', wide(1180, 600));
 	await school.go(p, 'codes');
 	for (const n of [0, 1, 2]) await p.check(`.many input >> nth=${n}`);
 	await p.mouse.move(0, 0);
-	await save(p, 'codes');
+	await save(p, 'codes', await downTo(p, '.many label >> nth=5'));
 }
 
-// The list has the first pupils of a class of the school, one of them with another date of birth, and a newcomer.
+// The list is that of a class. It lacks the last pupil, has another date of birth for the second, and adds a newcomer.
 async function lists(school) {
-	const p = await school.visit('secretary', desk(1000, 700)),
+	const p = await school.visit('secretary', wide(1180, 800)),
 		persons = await pupilsOf(school, p, 5);
-	const rows = persons.map((x, i) => {
-		const [year, month, day] = (x.birthDate || '2015-03-07').split('-');
-		return [[x.surname, x.givenName, x.patronymic].join(' '), `${day}.${i === 1 ? '03' : month}.${year.slice(2)}`, '5 а', ''];
+	const rows = persons.slice(0, -1).map((x, i) => {
+		const [year, month, day] = x.birthDate.split('-');
+		return [[x.surname, x.givenName, x.patronymic].join(' '), `${day}.${i === 1 ? '08' : month}.${year.slice(2)}`, '5 а'];
 	});
-	rows.unshift(['Абаева Лиана Тимуровна', '12.05.15', '5-А', 'Абаева Зара Исаевна']);
+	rows.unshift(['Абаева Лиана Тимуровна', '12.05.15', '5-А']);
 	await school.go(p, 'load');
-	await p.fill('textarea', ['Список учащихся', 'Ф.И.О.\tД. р.\tКл.\tМать', ...rows.map(row => row.join('\t'))].join('\n'));
+	await p.fill('textarea', ['Ф.И.О.\tД. р.\tКл.', ...rows.map(row => row.join('\t'))].join('\n'));
 	await p.click('text=Прочитать таблицу');
 	await p.waitForSelector('.cols');
 	await p.click('.confirm .go');
 	await p.mouse.move(0, 0);
 	await save(p, 'load-preview', await downTo(p, '.confirm', 8));
 
-	const marks = persons.slice(0, 4).map((x, i) => [`${x.surname} ${x.givenName}`, 5 - (i % 3), 2, i === 1 ? 'н' : 4, i === 1 ? '' : 1, '4,5']);
+	const marks = persons.slice(0, 6).map((x, i) => {
+		const mark = 5 - (i % 3),
+			average = ((2 * mark + 4) / 3).toFixed(2).replace('.', ',');
+		return [`${x.surname} ${x.givenName}`, mark, 2, ...(i === 1 ? ['н', ''] : [4, 1]), average];
+	});
 	await school.go(p, 'load/marks');
 	await p.fill(
 		'textarea',
@@ -149,18 +154,24 @@ async function lists(school) {
 	await p.click('text=Прочитать таблицу');
 	await p.waitForSelector('.as-is');
 	await p.mouse.move(0, 0);
-	await save(p, 'load-sheet', await p.locator('.beside').boundingBox());
+	await save(p, 'load-sheet', await downTo(p, '.beside', 8));
 }
 
 async function family(school) {
-	const p = await school.visit('guardian', {...PHONE, viewport: {width: 360, height: 595}, ...SHARP});
-	await p.setViewportSize({width: 360, height: 724});
+	const p = await school.visit('guardian', {...PHONE, ...desk(360, 854)});
+	await p.waitForSelector('.child');
+	await save(p, 'all');
+	await follow(p, p.getByText('Танзила, 7А'));
+	await p.setViewportSize({width: 360, height: 735});
 	await save(p, 'home');
-	await p.setViewportSize({width: 360, height: 595});
+	await p.setViewportSize({width: 360, height: 548});
 	await school.go(p, 'week');
 	await save(p, 'diary');
 	await school.go(p, 'subjects');
+	await follow(p, p.getByText('Бекхан, 3А'));
+	await p.setViewportSize({width: 360, height: 595});
 	await save(p, 'subjects');
+	await p.setViewportSize({width: 360, height: 553});
 	await p.locator('.subjects a:has(svg)').first().click();
 	await p.waitForSelector('.trend');
 	await save(p, 'subject');
@@ -169,7 +180,7 @@ async function family(school) {
 async function messages(school) {
 	const [p, parent] = [await school.visit('teacher', wide(1100, 520)), await school.visit('guardian')];
 	await school.go(p, 'messages');
-	await compose(p, 'Всем');
+	await compose(p, 'Всем', '7А');
 	await say(p, 'В субботу идём в краеведческий музей. Сбор у школы в 10:00.');
 	await school.go(parent, 'messages');
 	await openRow(parent, 'краеведческий');
@@ -181,19 +192,8 @@ async function messages(school) {
 	await save(p, 'messages');
 }
 
-// The guardian gets a second child, so this comes last.
-async function allChildren(school) {
-	const [office, p] = [await school.visit('secretary'), await school.visit('guardian', {...PHONE, ...desk(360, 894)})],
-		[{person: pupil}] = await pupilsOf(school, office, 2),
-		guardianLinked = {guardian: await school.person(p), pupil, guardianKind: 'GUARDIAN_KIND_PARENT'};
-	await school.record(office, 'ROLE_SECRETARY', {day: 20261217, guardianLinked});
-	await school.reload(p);
-	await p.waitForSelector('.child');
-	await save(p, 'all');
-}
-
 (async () => {
 	const school = await open(process.argv[2]);
-	for (const draw of [family, teacher, classTeacher, deputy, yearEnd, secretary, lists, messages, allChildren]) await draw(school);
+	for (const draw of [family, teacher, classTeacher, deputy, yearEnd, secretary, lists, messages]) await draw(school);
 	await school.close();
 })();

@@ -1,11 +1,14 @@
 #!/usr/bin/env bash
-# run.sh NAME: starts the lifelike school, and runs NAME.js of this folder.
+# run.sh NAME: starts a school, and runs NAME.js of this folder. Only the pictures do not use the lifelike school.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/school.sh"
 TMPDIR=$(mktemp -d)
-# The manual also shows how a year has ended.
-[ "$1" != pictures ] || export ZHURNAL_RUN_YEARS=2
+if [ "$1" = pictures ]; then
+    # The school of `make run`, on a Thursday after the last bell, when a family sees tomorrow's lessons.
+    school_script=$here/../demo/run.sh
+    school_time="2026-12-17 12:30 UTC"
+fi
 # The school stops when the subshell ends.
 (
     start_school
