@@ -4,20 +4,22 @@ import collections
 import datetime
 import json
 import math
+import os
 import random
 import re
 
 from clusters import Failure
 from peak import screens
 from peak.client import NO_ANSWER, Exchange, now
-from peak.machines import QUARTER_BEGINS, TODAY
-from peak.people import PASSWORD, Browser, address_of, sign_in
+from peak.machines import QUARTER_BEGINS, TODAY, YEAR_BEGINS
+from peak.people import HALF_YEARS_FROM, PASSWORD, Browser, address_of, sign_in
 from peak.tabs import OpenTab
 
 REFUSED = 429
 UNANSWERED = (NO_ANSWER, 500, 503, 504)
 REPEATS = 3  # As post() of portal/web/lib/api.js repeats what an overloaded portal has refused.
 MARKS_OF_LESSON = 4
+PAGES_OF_SIGNING = 100
 RETURNING = 20  # People whose password has the real hash.
 TABS_AT_ONCE = 100
 INDEX = re.compile(rb'"index": ?"(\d+)"')
@@ -40,7 +42,7 @@ class Visit:
 
     def __init__(self, crowd, browser, values):
         self.crowd, self.browser, self.shown_at = crowd, browser, None
-        self.values = {"index": 0, "period_begins": QUARTER_BEGINS, **browser.values, **values}
+        self.values = {"index": 0, "period_begins": QUARTER_BEGINS, **crowd.version, **browser.values, **values}
 
     def text(self, request):
         return self.browser.text(request.method, request.path % self.values, request.body % self.values,
@@ -89,10 +91,11 @@ class Visit:
 
 
 class Crowd:
-    """Signs everybody in. `newest` is the index of the last entry."""
+    """Signs everybody in. `newest` is the index of the last entry. With `is_release` the screens are those of 0.3.0."""
 
-    def __init__(self, client, people, newest):
+    def __init__(self, client, people, newest, is_release=False):
         self.client, self.newest, self.tally = client, newest, Tally()
+        self.version = {"is_current": not is_release, "is_release": is_release}
         # What is drawn while answers come has a stream of its own, so that the arrivals are always the same.
         self.draws, self.pauses = random.Random(1), random.Random(2)
         self.browsers = {kind: sign_in(client, some) for kind, some in people.items() if kind != "newcomers"}
@@ -100,6 +103,8 @@ class Crowd:
         self.pages = collections.defaultdict(list)  # By the school.
         for teacher in self.browsers["teachers"]:
             self.pages[teacher.values["school"]] += teacher.values["pages"]
+        for deputy in self.browsers["deputies"]:
+            self.sign_first_quarter(deputy)
         self.newcomers = self.draws.sample(people["newcomers"], len(people["newcomers"]))
         self.last_run = max(newest - 150 * len(self.heads), 1)  # A school records so many entries in an afternoon.
         self.lessons = collections.Counter()  # By the page.
@@ -123,6 +128,25 @@ class Crowd:
         return False
 
     # ---- who does what ----
+
+    def sign_first_quarter(self, deputy):
+        """The generated history has no signed pages. A real school has them, and its screens then ask for more."""
+        def ask(method, **request):
+            return self.client.ask_all([deputy.call(method, **request)])[0].json()
+        events = [fact["event"] for fact in ask("GetSchool")["facts"]]
+        periods = [event["periodDefined"] for event in events if "periodDefined" in event]
+        quarter = next(each["period"] for each in periods if YEAR_BEGINS < each["lastDay"] < QUARTER_BEGINS)
+        control = ask("GetControl")
+        pages = [each["page"]["page"] for each in control["pages"] if each["page"]["grade"] < HALF_YEARS_FROM]
+        signed = {"period": quarter, "seenIndex": control["index"]}
+        for first in range(0, len(pages), PAGES_OF_SIGNING):
+            answer = ask("Append", draft={
+                "entryId": base64.b64encode(os.urandom(16)).decode(), "actor": screens.DEPUTY,
+                "events": [{"day": TODAY, "pageSignedOff": {"page": page, **signed}}
+                           for page in pages[first:first + PAGES_OF_SIGNING]]})
+            self.newest = int(answer["index"])
+        for page in self.pages[deputy.values["school"]]:
+            page["is_signed"] = page["page"] in pages
 
     def give_codes(self, count):
         """Returns the values of at most so many parents who have never signed in, each with a one-time code."""

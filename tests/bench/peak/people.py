@@ -19,7 +19,8 @@ from peak.machines import TODAY, YEAR_BEGINS
 PAGES_KNOWN = 3  # So many pages of each teacher get lessons.
 ROLES = {"families": "ROLE_GUARDIAN", "teachers": "ROLE_SUBJECT_TEACHER", "deputies": "ROLE_DEPUTY",
          "heads": "ROLE_HEAD"}
-HALF_YEAR = {"period_begins": YEAR_BEGINS}  # The oldest pupils have no quarters.
+HALF_YEARS_FROM = 10  # From this grade on, pupils have no quarters.
+HALF_YEAR = {"period_begins": YEAR_BEGINS}
 PASSWORD = "the last evening of a quarter"
 LEAST_PASSES, LEAST_MEMORY = 1, 8192
 HASH_SIZE, NONCE_SIZE, TAG_SIZE = 128, 24, 16
@@ -122,7 +123,7 @@ def list_pages(client, head, teachers, subjects):
         marked = [page for page in answer.get("pages", []) if page["grade"] > 1 and page["subject"] in subjects
                   and page.get("classId", "0") != "0"]
         pages += ({"teacher": teacher, "page": page["page"], "class": page["classId"],
-                   **(HALF_YEAR if page["grade"] >= 10 else {})} for page in marked[:PAGES_KNOWN])
+                   **(HALF_YEAR if page["grade"] >= HALF_YEARS_FROM else {})} for page in marked[:PAGES_KNOWN])
     for page, answer in zip(pages, ask(head.call("GetPage", page=each["page"], fromDay=TODAY, toDay=TODAY)
                                        for each in pages)):
         page["pupils"] = [pupil["person"] for pupil in answer.get("pupils", []) if not pupil.get("toDay")]

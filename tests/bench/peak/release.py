@@ -8,7 +8,7 @@ import unittest.mock
 
 import pairs
 from clusters import Failure
-from peak import part, runs, screens
+from peak import part, runs
 from peak.crowd import Crowd
 from peak.district import running_district
 
@@ -18,7 +18,7 @@ SECONDS = 15
 def start_side(stack, bench, name, settings):
     site, client, people = stack.enter_context(running_district(
         bench.home / name, int(settings["SCHOOLS"]), settings["FIRST_DAY"], settings["WATCHES"], name))
-    crowd = Crowd(client, people, int(site.leader().metric(site.applied)))
+    crowd = Crowd(client, people, int(site.leader().metric(site.applied)), is_release=name == "release")
     side = runs.Runs(site, crowd, float(settings["SECONDS"]), int(settings["TABS"]))
     side.warm_up()
     bench.say(f"  {name} is ready")
@@ -36,9 +36,8 @@ def cell(rounds, key):
 def compare(bench, ours, theirs, load):
     """Yields the rows of one load. The district whose turn it is not has neither requests nor open tabs."""
     def turn(_, side):
-        steady = screens.STEADY if side is ours else screens.STEADY_OF_RELEASE
         side.open_tabs(load)
-        figures = side.measure(SECONDS, side.arrivals(screens.GROWING, load), side.arrivals(steady))
+        figures = side.measure(SECONDS, *side.whole_mix(load))
         side.open_tabs(0)
         label = "this tree" if side is ours else "the release"
         bench.say(part.row_of_times(label, figures))

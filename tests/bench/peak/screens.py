@@ -16,8 +16,8 @@ If = collections.namedtuple("If", "value plan")
 # the same person opens another screen, and that screen.
 Screen = collections.namedtuple("Screen", "name shown then tab follows", defaults=((), None, None))
 # `watch` names what a tab follows, and `reads` is its request after a change. Unless that is known to be of a lesson,
-# `more_reads` go beside it.
-Tab = collections.namedtuple("Tab", "watch reads more_reads", defaults=((),))
+# `more_reads` go beside it. `then` follows each successful read.
+Tab = collections.namedtuple("Tab", "watch reads more_reads then", defaults=((), ()))
 
 
 def request(method, path, body="", kind="screen", index=False, status=200):
@@ -43,6 +43,11 @@ def on_own_device(*requests):
     return If("is_own", background(*requests))
 
 
+def by_version(current=(), release=()):
+    """Plays one plan with the portal of this tree, and the other with that of release 0.3.0."""
+    return If("is_current", current), If("is_release", release)
+
+
 GUARDIAN, TEACHER, DEPUTY = ({"role": f"ROLE_{role}"} for role in ("GUARDIAN", "SUBJECT_TEACHER", "DEPUTY"))
 PERIOD = {"fromDay": "$period_begins", "toDay": TODAY}
 
@@ -57,13 +62,15 @@ NEWS = call("GetAccess", changesAfter="$last_run")
 WEEKS = call("GetDiary", pupil="$pupil", fromDay=20261214, toDay=20270117, withHours=True)._replace(index=True)
 WEEK = call("GetDiary", pupil="$pupil", fromDay=20261228, toDay=20270103, withHours=True)
 MARKS = call("GetDiary", pupil="$pupil", **PERIOD)
+MARKS_AND_WORKS = call("GetDiary", pupil="$pupil", **PERIOD, withPlannedWorks=True)
 ABSENCES = call("ListAbsences", pupil="$pupil", fromDay=20261201)
 
 FAMILY_TAB = Tab({"actor": GUARDIAN}, *background(WEEKS), background(MESSAGES, ABSENCES))
 FAMILY = Screen("A family's first screen", [START, (MESSAGES, call("GetPerson", person="$pupil"), ABSENCES, WEEKS)],
-                then=(PROOF, on_own_device(NEWS, MARKS, call("ListMessages", limit=50))), tab=FAMILY_TAB)
+                then=(PROOF, [on_own_device(NEWS), by_version(on_own_device(MARKS_AND_WORKS), on_own_device(MARKS)),
+                              on_own_device(call("ListMessages", limit=100))]), tab=FAMILY_TAB)
 DIARY = Screen("A diary", (MESSAGES, WEEK), tab=FAMILY_TAB)
-SUBJECTS = Screen("Marks by subject", (MESSAGES, MARKS))
+SUBJECTS = Screen("Marks by subject", (MESSAGES, by_version(MARKS_AND_WORKS, MARKS)))
 
 # ---- teachers ----
 
@@ -73,39 +80,51 @@ GAPS_AHEAD = call("GetTimetable", fromDay=20261207, toDay=20270131, withGaps=Tru
 PLANNED = call("GetTimetable", fromDay=20261120, toDay=20270120)
 AROUND_PAGE = (PAGE, call("GetControl", page="$page"), PLANNED,
                call("GetTimetable", classId="$class", fromDay=TODAY, toDay=TODAY))
+OTHER_WORKS = call("ListOtherWorks", page="$page", fromDay=20270112, toDay=20270326)
+PAGE_CHANGES = call("GetControl", page="$page", withChanges=True)
+# A page that is signed for any period asks after each read whether it differs from what was signed.
+SIGNATURE = by_version(If("is_signed", PAGE_CHANGES))
 SESSIONS = call("ListSessions")
 BADGES = (MESSAGES, If("own_class", call("ListAbsences", classId="$own_class", fromDay=20261201)))
 
-TEACHER_TAB = Tab({"pages": ["$page"]}, PAGE)
+TEACHER_TAB = Tab({"pages": ["$page"]}, PAGE, then=SIGNATURE)
 TEACHERS_WEEK = Screen("A teacher's week",
                        [START, (BADGES, GAPS, call("ListPages"), call("GetControl", actor=TEACHER), SESSIONS)],
-                       then=(AROUND_PAGE, PROOF, on_own_device(NEWS, GAPS_AHEAD, PLANNED, PAGE)))
+                       then=(AROUND_PAGE, PROOF, [on_own_device(NEWS, GAPS_AHEAD, PLANNED, PAGE),
+                                                  by_version(on_own_device(OTHER_WORKS))]))
 TEACHERS_PAGE = Screen("A teacher's page", [(BADGES, call("ListPages")), AROUND_PAGE],
-                       then=call("ListAbsences", page="$page"), tab=TEACHER_TAB)
-AFTER_SAVE = Screen("The read after a save", PAGE, then=on_own_device(GAPS_AHEAD))
+                       then=(SIGNATURE, call("ListAbsences", page="$page")), tab=TEACHER_TAB)
+AFTER_SAVE = Screen("The read after a save", PAGE, then=(SIGNATURE, on_own_device(GAPS_AHEAD)))
 SAVE = Screen("A save", Request("POST", "api/JournalService/Append", "%(entry)s", "save", True, 200),
               follows=(0, AFTER_SAVE))
 
 # ---- the office ----
 
+
+def for_both_periods(name):
+    return report(name, {"period": "$period"}), report(name, {"period": "$half_year"})
+
+
 PUPILS_RESULTS = report("results_pupils", {"period": "$period"})
 SCHOOL = request("GET", "api/school")
 RESULTS = Screen("«Успеваемость»", [(MESSAGES, SCHOOL, report("results", {"period": "$period"})), PUPILS_RESULTS])
-
-
-def school_today(counting):
-    """`counting` names the report by which it counts the pupils who fail."""
-    return Screen("«Школа сегодня»", [START, (
-        MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
-        call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), call("ListPersons", staff=True, limit=1000),
-        call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202),
-        SESSIONS, call("GetControl"), SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
-        report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
-        report("silent_days", {"from": 20261125, "to": YESTERDAY}), report(counting, {"period": "$period"}),
-        report(counting, {"period": "$half_year"}))], follows=(3, RESULTS))
-
-
-SCHOOL_TODAY = school_today("results_counts")
+CONTROL = call("GetControl")
+CHANGED_PAGES = by_version(background(call("GetControl", withChanges=True)))
+SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
+    MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
+    call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000),
+    by_version(release=call("ListPersons", staff=True, limit=1000)),
+    call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202),
+    SESSIONS, CONTROL, SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
+    report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
+    report("silent_days", {"from": 20261125, "to": YESTERDAY}),
+    by_version(for_both_periods("results_counts"), for_both_periods("results_pupils")))],
+    then=(CHANGED_PAGES, PROOF), follows=(3, RESULTS))
+# The deputy selects one page in the table. The release has only a list of links here.
+PAGE_PANEL = (PAGE_CHANGES, report("gaps", {"from": "$period_begins", "to": TODAY}),
+              call("GetPage", page="$page", fromDay=TODAY, toDay=TODAY))
+JOURNALS = Screen("«Журналы»", (MESSAGES, SCHOOL, by_version(for_both_periods("journals"), CONTROL)),
+                  then=by_version(PAGE_PANEL))
 PRINT = Screen("A class's journal on paper", request("GET", "paper/journal/$class/0/ROLE_DEPUTY"))
 ARCHIVE = Screen("The year's archive", request("POST", "api/archive", {"year": "$year"}, "file"))
 
@@ -127,6 +146,5 @@ MISTYPED = Screen(FIRST_SIGN_IN.name, [sign_in("0000-0000-0000", 401), FIRST_SIG
 GROWING = [(FAMILY, "families", 12.5), (DIARY, "families", 8.5), (SUBJECTS, "families", 4),
            (TEACHERS_WEEK, "teachers", 0.5), (TEACHERS_PAGE, "teachers", 2), (SAVE, "teachers", 8),
            (SIGN_IN, "returning", 1)]
-STEADY = [(SCHOOL_TODAY, "deputies", 1 / 3), (PRINT, "deputies", 0.1)]
-STEADY_OF_RELEASE = [(school_today("results_pupils"), *STEADY[0][1:]), *STEADY[1:]]  # As 0.3.0 asks.
+STEADY = [(SCHOOL_TODAY, "deputies", 1 / 3), (JOURNALS, "deputies", 0.1), (PRINT, "deputies", 0.1)]
 OPEN_TABS = [(FAMILY_TAB, "families", 2000), (TEACHER_TAB, "teachers", 400)]

@@ -15,8 +15,8 @@ class Renewal:
     """One read at a time, as inTurn() of portal/web/diary/renew.js does. One in the background is repeated until it
     has worked. `shown` has the time and the index of each that has."""
 
-    def __init__(self, tab, plan):
-        self.tab, self.plan, self.shown = tab, plan, []
+    def __init__(self, tab, plan, then=()):
+        self.tab, self.plan, self.then, self.shown = tab, plan, then, []
         self.is_reading, self.is_stale, self.starts = False, False, 0
 
     def start(self):
@@ -32,6 +32,7 @@ class Renewal:
         self.is_reading = False
         if is_whole:
             self.shown.append((now(), int(self.tab.visit.values["index"])))
+            self.tab.visit.play(self.then, lambda _: None)
         if self.is_stale:
             self.start()
         elif not is_whole and self.plan.kind == "background":
@@ -47,7 +48,7 @@ class OpenTab:
 
     def __init__(self, crowd, visit, tab, reads=True):
         self.crowd, self.client, self.visit = crowd, crowd.client, visit
-        self.main = Renewal(self, tab.reads if reads else ())
+        self.main = Renewal(self, tab.reads, tab.then) if reads else Renewal(self, ())
         self.others = [Renewal(self, each) for each in tab.more_reads if reads]
         asked = tab.watch | {"afterIndex": "$after", "epoch": "$epoch"}
         self.watch = request("POST", "api/JournalService/WatchChanges", asked, "watch")
