@@ -193,7 +193,7 @@ class Site:
         before = len(self.said())
         self.configure()
         self.process.send_signal(signal.SIGHUP)
-        wait_for(lambda: re.search("were read again|is not taken", self.said()[before:]))
+        wait_for(lambda: re.search("were read again|is not applied", self.said()[before:]))
         return self.said()[before:]
 
     def move_clock(self, seconds):

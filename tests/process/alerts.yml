@@ -28,7 +28,7 @@ tests:
         alertname: ZhurnalTwoLeaders
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "2 nodes lead, so two clusters take writes: zhurnalctl check names the old one"}
+            exp_annotations: {summary: "2 leaders exist, so two clusters accept writes: zhurnalctl check shows which is old"}
 
   - name: a1 leads, but no majority records
     interval: 1m
@@ -41,7 +41,7 @@ tests:
         alertname: ZhurnalNothingRecorded
         exp_alerts:
           - exp_labels: {severity: critical, instance: a1}
-            exp_annotations: {summary: "a1 gets no write confirmed: zhurnalctl check says why"}
+            exp_annotations: {summary: "No write is confirmed on a1: zhurnalctl check says why"}
 
   - name: nobody leads, and a node is silent
     interval: 1m
@@ -54,7 +54,7 @@ tests:
         alertname: ZhurnalNoLeader
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No node leads: writes are refused"}
+            exp_annotations: {summary: "The cluster has no leader: writes are refused"}
       - eval_time: 5m
         alertname: ZhurnalNodeSilent
         exp_alerts:
@@ -72,7 +72,7 @@ tests:
         alertname: ZhurnalNoLeader
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "No node leads: writes are refused"}
+            exp_annotations: {summary: "The cluster has no leader: writes are refused"}
 
   - name: a clock is off, and a certificate ends
     interval: 1m
@@ -90,7 +90,7 @@ tests:
         alertname: ZhurnalCertificateExpires
         exp_alerts:
           - exp_labels: {severity: warning, instance: a1}
-            exp_annotations: {summary: "The certificate of a1 ends in 10d 0h 0m 0s"}
+            exp_annotations: {summary: "The certificate of a1 expires in 10d 0h 0m 0s"}
 
   - name: a portal's certificate ends, and then the portal falls silent
     interval: 1m
@@ -104,7 +104,7 @@ tests:
         alertname: ZhurnalFrontendCertificateExpires
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The certificate of a portal or another front end ends: zhurnalctl check names it"}
+            exp_annotations: {summary: "The certificate of a portal or another front end expires soon: zhurnalctl check says which"}
       - {eval_time: 18m, alertname: ZhurnalPortalsSilent} # It has only moved to another node.
       - eval_time: 25m
         alertname: ZhurnalPortalsSilent
@@ -123,7 +123,7 @@ tests:
         alertname: ZhurnalSchoolWithoutAddress
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: "A school has no working address: zhurnalctl check names it"}
+            exp_annotations: {summary: "A school has no working address: zhurnalctl check says which"}
 
   - name: an erasure has not reached one node
     interval: 1m
@@ -149,7 +149,7 @@ tests:
         alertname: ZhurnalReadsNotRecorded
         exp_alerts:
           - exp_labels: {severity: warning, instance: a1}
-            exp_annotations: {summary: "a1 cannot write or copy its record of reads: zhurnalctl status says why"}
+            exp_annotations: {summary: "a1 cannot write or copy its access log: zhurnalctl status says why"}
 
   - name: the log of one node differs from its hashes
     interval: 1m
@@ -188,7 +188,7 @@ tests:
         alertname: ZhurnalNoticesStuck
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, channel: e-mail}
-            exp_annotations: {summary: "The portal a cannot send notices by e-mail: zhurnalctl check says what to do"}
+            exp_annotations: {summary: "The portal a cannot send notifications by e-mail: zhurnalctl check says what to do"}
 
   - name: one portal refuses screens for long, another for a moment, and a third only reads in the background
     interval: 1m
@@ -202,4 +202,4 @@ tests:
         alertname: ZhurnalPortalOverloaded
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, kind: screen}
-            exp_annotations: {summary: "The portal a keeps refusing screens: look at the processors"}
+            exp_annotations: {summary: "The portal a keeps refusing requests for screens: check the CPU load"}

@@ -77,7 +77,7 @@ appoint '' 5 ROLE_HEAD >>"$dir/founding.json"
 expect 0 "the founder registers a school and appoints its head" \
     ctl --as founder append "$dir/founding.json"
 expect 1 "a school is registered once" ctl --as founder append "$dir/founding.json"
-says 'the same stands in the journal already'
+says 'the same is already in the journal'
 appoint "$head" 6 ROLE_DEPUTY >"$dir/deputy.json"
 expect 0 "a front end appends" ctl --as frontend append "$dir/deputy.json"
 expect 0 "an auditor replays" ctl --as auditor replay --ids

@@ -75,9 +75,9 @@ wait "$writer"
 expect 1 "backup save over a file" zhurnalctl backup save journal.backup
 expect 0 "backup verify, without the key" \
     env ZHURNAL_TLS="$home/a1/tls" zhurnalctl backup verify journal.backup
-shows 'It is whole. To judge its entries too, give the private key'
+shows 'It is intact. To validate its entries too, give the private key'
 expect 0 "backup verify" as_printed zhurnalctl --tls ca backup verify journal.backup
-shows 'every entry was judged anew'
+shows 'every entry was validated again'
 
 expect 0 "an auditor compares the backup with a running node" \
     zhurnalctl --as auditor verify --backup journal.backup --endpoint "127.0.0.1:${port[a1]}"
@@ -117,7 +117,7 @@ holds "it takes writes with an old front end's certificate" $? = 0
 stop_cluster
 cluster=$(zhurnalctl verify --data a2/data --by test -o json | sed -nE 's/.*"cluster":"([0-9a-f]+)".*/\1/p')
 expect 1 "recover without a confirmation" zhurnalctl recover --data a2/data </dev/null
-shows 'Certain: +records 1 to [0-9]+\. The last entry is of 2'
+shows 'Certain: +records 1 to [0-9]+\. The last entry is from 2'
 shows 'May be lost: what a1, a3 recorded later'
 shows 'nothing was changed'
 expect 1 "recover with another cluster's name" zhurnalctl recover --data a2/data --yes 0000000000000000
@@ -139,7 +139,7 @@ pid[a2]=$!
 await 'the start of a2' grep -qs 'the node starts' short.output # Before that it may not hear SIGTERM.
 stop_cluster
 expect 1 "recover a node that has lost its log" zhurnalctl recover --data short --yes "$cluster"
-shows 'had lost its log'
+shows 'has lost its log, and has not finished'
 shows 'restore a backup: zhurnalctl backup restore'
 printf 'x%.0s' {1..8192} | dd of=first/log/data.mdb conv=notrunc status=none
 expect 1 "recover a node with a damaged log" zhurnalctl recover --data first --yes "$cluster"
@@ -161,7 +161,7 @@ start_node a1
 expect 0 "two old nodes find a leader" zhurnalctl --endpoint "127.0.0.1:${port[a3]}" status --wait-leader 30
 expect 2 "there are two clusters now" \
     env "ZHURNAL_ENDPOINTS=127.0.0.1:${port[a1]},127.0.0.1:${port[a2]},127.0.0.1:${port[a3]}" zhurnalctl check
-shows 'CRITICAL: two clusters take writes: .* Stop a1, a3'
+shows 'CRITICAL: two clusters accept writes: .* Stop a1, a3'
 holds "the old nodes log it" \
     "$(grep -l 'the cluster was recovered or restored without this node' a[13]/output | wc -l)" = 2
 stop_node a1
@@ -212,7 +212,7 @@ newest=$(tail -n 1 out | grep -oE '2[0-9-]+T[0-9:.]+Z')
 holds "its newest entry is of that time" "$newest" = "$time"
 expect 1 "backup restore --until another time" \
     zhurnalctl --tls ca backup restore journal.backup --data older --node a1 --until 2020-01-01
-shows 'has no entry of 2020-01-01 or before'
+shows 'has no entry from 2020-01-01 or before'
 holds "a restore that fails leaves nothing" ! -e older/state
 
 echo "$passed passed, $failed failed"

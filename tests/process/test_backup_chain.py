@@ -65,8 +65,8 @@ class Chain:
                 self.ends.append(write(node, entries) if entries else self.ends[-1])
                 ended = backup("save", link, "--clear", "--after", self.folder, node=node)
                 expect(f"{link.name} is saved", ended, 0,
-                       "A full backup is saved" if link == self.links[0] else f"{len(self.ends)} links",
-                       without="lies apart")
+                       "A full backup is saved" if link == self.links[0] else f"{len(self.ends)} backups",
+                       without="is not stored with")
             told("save", self.full, "--clear", node=node)
             self.entries = {record.index: record.entry for record in node.replay()}
             self.with_a_node(node)
@@ -77,7 +77,7 @@ class Chain:
                backup("save", self.here / "no", "--clear", "--after", self.here / "typo", node=node), 1, "typo")
         expect("an increment that is saved elsewhere says what it needs",
                backup("save", self.here / "apart.backup", "--clear", "--after", self.folder, node=node), 0,
-               "lies apart from its chain", f"beside {self.links[-1]}")
+               "is not stored with its chain", f"beside {self.links[-1]}")
         request = backup_pb2.SaveBackupRequest(clear=True, after=self.links[1].read_bytes()[:50])
         stream = node.channel("auditor").unary_stream("/zhurnal.v1.BackupService/SaveBackup")
         count.expect_refused("half a head is refused", grpc.StatusCode.INVALID_ARGUMENT, "cut short",
@@ -107,11 +107,11 @@ def is_one_backup(chain):
     expect("and misses the end of a shorter one",
            backup("verify", chain.links[1], "--against", chain.here / "report"), 1)
     expect("a full backup means itself, with a hint", backup("verify", chain.links[0]), 0, f": {chain.ends[0]} records",
-           f"to take them too, name {last}")
-    expect("the last link needs no hint", backup("verify", last), 0, without="later increments")
+           f"to include them, name {last}")
+    expect("the last link needs no hint", backup("verify", last), 0, without="later incremental backups")
     expect("a full backup may come through a pipe", backup("verify", "/dev/stdin", input=chain.full.read_bytes()), 0)
     (chain.here / "latest").symlink_to(last)
-    expect("a symbolic link leads to the others", backup("verify", chain.here / "latest"), 0, "4 links")
+    expect("a symbolic link leads to the others", backup("verify", chain.here / "latest"), 0, "4 backups")
 
 
 def restores_as_one_file(chain):
@@ -142,7 +142,7 @@ def names_a_missing_link(chain):
     folder, full, monday, tuesday, last = chain.copy("gap")
     (chain.here / "away").mkdir()
     away = tuesday.rename(chain.here / "away" / "renamed")
-    words = ("link 3 of 4", f"comes before {last}",
+    words = ("backup 3 of 4", f"comes before {last}",
              f"name {monday}: that reaches index {chain.ends[1]} of {chain.ends[3]}")
     expect("verify names a missing link, and what is left", backup("verify", last), 1, *words)
     expect("so does restore", chain.restore("never", folder), 1, *words)
@@ -150,12 +150,12 @@ def names_a_missing_link(chain):
     count.expect("and it writes nothing", not (chain.here / "never").exists())
     expect("so does mend", backup("mend", last, "--data", chain.data), 1, *words)
     expect("the advice works", chain.restore("less", monday), 0, f"has {chain.ends[1]} records")
-    expect("a link may lie elsewhere, under any name", backup("verify", last, away), 0, "4 links")
+    expect("a link may lie elsewhere, under any name", backup("verify", last, away), 0, "4 backups")
     monday.unlink()
-    expect("two missing links", backup("verify", last), 1, f"missing links before it: 1, back to {full}",
+    expect("two missing links", backup("verify", last), 1, f"missing backups before it: 1, back to {full}",
            f"name {full}:")
     full.unlink()
-    expect("an increment alone", backup("verify", last), 1, "before it: 2, with the full backup",
+    expect("an increment alone", backup("verify", last), 1, "before it: 2, including the full backup",
            "nothing of this chain")
     shutil.copy(chain.full, folder)
     expect("another chain may help out", backup("verify", last), 1, f"name {folder / chain.full.name}:")
@@ -171,21 +171,22 @@ def names_a_strange_link(chain):
         expect("no increment follows a backup of another cluster",
                backup("save", chain.here / "other.backup", "--clear", "--after", chain.folder, node=other), 0,
                "another cluster", "A full backup is saved")
-    for name, why in (("other", "of another cluster"), ("epoch", "of another epoch"), ("whole", "of another chain")):
+    for name, why in (("other", "from another cluster"), ("epoch", "from another epoch"),
+                      ("whole", "from another chain")):
         shutil.copy(chain.here / f"{name}.backup", full)
-        expect(f"a link {why}", backup("verify", monday), 1, f"{full} is not that link: it is {why}")
+        expect(f"a link {why}", backup("verify", monday), 1, f"{full} is not that backup: it is {why}")
     expect("of two clusters none is chosen", backup("verify", chain.folder, chain.here / "other.backup"), 1,
            "different clusters")
     expect("of two epochs the later one", backup("verify", chain.folder, chain.here / "epoch.backup"), 0,
            f"furthest is {chain.here / 'epoch.backup'}",
-           f"{chain.links[0]} is left out, with any increments: it is of another epoch")
+           f"{chain.links[0]} is left out, with any incremental backups: it is from another epoch")
     expect("a directory without backups", backup("verify", chain.data / "tls"), 1, "no backup is found")
 
 
 def names_a_damaged_link(chain):
     folder, full, monday, tuesday, last = chain.copy("damage")
     good = monday.read_bytes()
-    words = (monday, "link 2 of 4", f"name {full}:")
+    words = (monday, "backup 2 of 4", f"name {full}:")
     monday.write_bytes(good[:-1000])
     expect("a cut link", backup("verify", last), 1, "cut short", *words)
     monday.write_bytes(good[:-1000] + bytes([good[-1000] ^ 1]) + good[-999:])
@@ -194,7 +195,7 @@ def names_a_damaged_link(chain):
     advice = f"{chain.links[1]} is another copy of it: name that file first, or leave out {monday}"
     expect("verify names the other copy", backup("verify", folder, chain.folder), 1, advice)
     expect("so does restore", chain.restore("never", folder, chain.folder), 1, advice)
-    expect("and that advice works", backup("verify", chain.links[1], folder, chain.folder), 0, "4 links")
+    expect("and that advice works", backup("verify", chain.links[1], folder, chain.folder), 0, "4 backups")
     expect("is not restored", chain.restore("never", last), 1, "damaged at byte", *words)
     expect("a good copy that is named comes first", backup("verify", last, chain.links[1]), 0)
     monday.write_bytes(good)
@@ -211,7 +212,7 @@ def mends(chain):
             node.stop()
     flip_some(chain.data)
     expect("the full backup ends before the damage", backup("mend", chain.links[0], "--data", chain.data), 1,
-           "ends before it", "later increments")
+           "ends before it", "later incremental backups")
     expect("the chain mends it", backup("mend", chain.folder, "--data", chain.data), 0, "whole again")
 
 
@@ -219,7 +220,7 @@ def an_old_copy_of_the_node_comes_back(chain):
     """It passes the same index in the same term, with other records."""
     folder = chain.copy("forked")[0]
     old = shutil.copytree(chain.data, chain.here / "old")
-    for data, entries, words in ((chain.data, 2, "5 links"), (old, 3, "A full backup is saved")):
+    for data, entries, words in ((chain.data, 2, "5 backups"), (old, 3, "A full backup is saved")):
         with Node(data) as node:
             write(node, entries)
             expect(f"the node and then its old copy save: {words}",
@@ -230,7 +231,7 @@ def an_old_copy_of_the_node_comes_back(chain):
         write(node, 1)
         expect("an increment follows also if the comparison takes several steps",
                backup("save", folder / "long.backup", "--clear", "--after", folder / "old.backup", node=node),
-               0, "2 links")
+               0, "2 backups")
 
 
 def encrypted_with_files(here):
@@ -251,13 +252,13 @@ def encrypted_with_files(here):
         save(folder / "3")
         sizes = sorted(path.stat().st_size for path in folder.glob("zhurnal-files/*/*.list"))
         count.expect("a link lists only the files that are new", len(sizes) == 3 and sizes[0] < sizes[1] == sizes[2])
-        expect("without the key the chain is whole, with all files", backup("verify", folder), 0, "3 links", "2 of 2")
+        expect("without the key the chain is whole, with all files", backup("verify", folder), 0, "3 backups", "2 of 2")
         expect("restore asks for the key", backup("restore", folder, "--data", here / "no", "--node", "d1"), 1,
                "--backup-key")
         later.mkdir()
         (folder / "3").rename(later / "3")
         expect("the files may lie beside an earlier link", backup("verify", later, folder, "--backup-key", key), 0,
-               "3 links", "2 of 2", "judged anew")
+               "3 backups", "2 of 2", "validated again")
         for copy in files.copies(node, OLD) + files.copies(node, NEW):
             copy.unlink()
         node.kill()

@@ -137,7 +137,7 @@ class Story:
         self.expect("a missing link begins a chain at once, and the whole one stays", "FiiF", days=0, reason="missing")
         count.expect("the log names that link", self.node.said(f"missing or damaged: {missing}"))
         count.expect("that is a warning, but the age of a chain is none",
-                     self.node.said('warn  a chain of backups has begun: reason="a link')
+                     self.node.said('warn  a chain of backups has begun: reason="a backup of the last chain')
                      and not self.node.said('warn  a chain of backups has begun: reason="the last chain is older'))
 
     def an_old_copy_of_the_node_comes_back(self):
@@ -154,7 +154,7 @@ class Story:
         self.start(0)
         self.write(2, "Вторая")
         self.configure()
-        self.expect("a chain with other records than the log stays as it is", "FiiFiF", reason="other records")
+        self.expect("a chain with other records than the log stays as it is", "FiiFiF", reason="differ from those")
         for link in self.backups()[3:5]:
             link.unlink()
 

@@ -67,7 +67,7 @@ def try_full_disk(count, here):
             config.write("every = 1 s\nfull_every = 1 s\nkeep = 1\n")
         node.start()
         count.expect("without room for a full backup the chain goes on, and check says so",
-                     wait_for(lambda: "no room for the next full one" in operate([node], "check"))
+                     wait_for(lambda: "no room for the next full backup" in operate([node], "check"))
                      and list(disk.glob("*.increment.backup")) and full.exists())
         subprocess.run(["mount", "-o", "remount,size=2g", "--options-mode=ignore", disk], check=True)
         count.expect("with room, the full one takes its place", wait_for(

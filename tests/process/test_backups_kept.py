@@ -79,7 +79,8 @@ def a_restore_is_tried_twice(here):
     code, said = ask(node, "backup", "verify", here / "backups")
     count.expect("verify says so too", code == 0 and f"{chain[-1]}: " in said, said)
     code, said = restore_beside(node, chain[-1])
-    count.expect("it takes a file, and warns of erasures", code == 0 and "undoes all blocks and erasures" in said, said)
+    count.expect("it takes a file, and warns of erasures",
+                 code == 0 and "undoes all processing blocks and erasures" in said, said)
 
 
 def a_chain_is_damaged(here):
@@ -92,7 +93,7 @@ def a_chain_is_damaged(here):
     count.expect("check names it", f"damaged chain of backups, up to {newer.name}" in ask(node, "check")[1])
     code, said = ask(node, "backup", "verify", here / "backups")
     count.expect("so does verify, beside a whole one", code == 0 and f"{newer} is damaged" in said
-                 and "Other backups: 2, damaged or without an earlier link: 1" in said, said)
+                 and "Other backups: 2, damaged or without their previous backup: 1" in said, said)
 
 
 def a_record_is_changed(here):

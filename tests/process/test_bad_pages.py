@@ -18,7 +18,7 @@ from preloads import preload  # noqa: E402
 
 PAGE, MARKS = 4096, 300
 BRANCH, LEAF = 1, 2
-DROPPED = 'the views are dropped, and are computed anew from the log: reason="they were damaged"'
+DROPPED = 'the views are dropped, and are rebuilt from the log: reason="they were damaged"'
 
 
 class Database:
@@ -176,7 +176,8 @@ def alone(count, data):
 def gets_its_log_back(count, what, nodes, node, words):
     with Around(nodes):
         count.expect(f"{what}: the node says so, and gives its log up",
-                     wait_for(lambda: node.said(words) and node.said("has lost data and takes no part until")))
+                     wait_for(lambda: node.said(words)
+                              and node.said("has lost data and takes no part in the cluster until")))
         count.expect(f"{what}: it takes part again",
                      wait_for(lambda: not node.group().refill and node.group().applied_index))
     count.expect(f"{what}: all digests are equal", wait_for(lambda: agree(nodes)))
@@ -215,7 +216,7 @@ def crash_in_a_write(count, nodes, node):
     ends = [crash(number) for number in (signal.SIGSEGV, signal.SIGKILL, signal.SIGABRT)]
     count.expect("two crashes with a kill in between", ends == [START_AGAIN, -signal.SIGKILL, START_AGAIN], ends)
     node.start()
-    gets_its_log_back(count, "the second crash", nodes, node, "crashed in it twice in a row")
+    gets_its_log_back(count, "the second crash", nodes, node, "crashed twice in a row while using it")
 
 
 def member(count, here):

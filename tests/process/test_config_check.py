@@ -96,10 +96,10 @@ def node_causes(node, here):
             check.expect(f"{first}, and {second} under [{section}]",
                          {3: f"listen = {first}", 8: f"[{section}]", 9: f"listen = {second}"},
                          2 * faulty, {9: "line 3"} if faulty else {})
-    for line, cause in (("listen = 127.0.0.1:1, 127.0.0.1:2", "one value a line"),
+    for line, cause in (("listen = 127.0.0.1:1, 127.0.0.1:2", "one value per line"),
                         ("listen = localhost:7400", "an IP address"), ("l\u043eg = info", "Cyrillic")):
         check.expect(line, {3: line}, 2, {3: cause})
-    check.expect("two callers in a line", {8: "refuse = operator a, operator b", 9: ""}, 2, {8: "one value a line"})
+    check.expect("two callers in a line", {8: "refuse = operator a, operator b", 9: ""}, 2, {8: "one value per line"})
     check.expect("a section behind a #", {8: "#[metrics]", 9: "listen = 127.0.0.1:1"}, 2, {9: "[node] or [metrics]"})
     check.expect("a remark without a space", {9: "keep = 7# week"}, 2, {9: "put a space before #"})
 

@@ -125,7 +125,7 @@ def mishaps(d):
     d.backups.mkdir()
     (d.home / "backup-disk").write_text(f"{d.backups}\n", encoding="utf-8")
     count.expect("nothing is saved below a disk that is not mounted", d.pull().returncode == 1 and not d.links())
-    count.expect("and check says so", "the copy town fails: the disk at" in d.check(), d.check())
+    count.expect("and check says so", "the off-site copy town fails: the disk at" in d.check(), d.check())
     (d.home / "backup-disk").unlink()
     (d.home / "away").replace(d.backups)
 
@@ -144,8 +144,8 @@ def mishaps(d):
 def months(d):
     first = d.links()
     d.restart(days=31)
-    count.expect("the report outlives a restart, and check knows its age", "the copy town is 31 d old" in d.check(),
-                 d.check())
+    count.expect("the report outlives a restart, and check knows its age",
+                 "the off-site copy town is 31 d old" in d.check(), d.check())
     second = d.pulls()
     count.expect("a chain begins after a month", is_full(second) and first < d.links())
     flip(second, -100)
@@ -189,7 +189,8 @@ def erasure(d):
     clean = d.pulls()
     count.expect("a scrub begins a chain, and the pupil's file is emptied",
                  is_full(clean) and d.file(OWN).stat().st_size == 0)
-    count.expect("erasures names the copy", "The copy town is not done:\n  it has older" in d.must("erasures"))
+    count.expect("erasures names the copy",
+                 "The off-site copy town is not done:\n  it has older" in d.must("erasures"))
     sheets = json.loads(d.run("-o", "json", "erasures", "--act", index).stdout)
     count.expect("and so does the act of the head", not sheets.get("complete") and sheets["copies"][0]["obstacles"])
     before = d.links()
@@ -231,7 +232,8 @@ def other_histories(d):
     count.expect("a restore from the copy brings the files", files.holds(d.node, FIRST) and files.holds(d.node, SECOND),
                  report)
     count.expect("the restored cluster knows the copy, and waits for it",
-                 "has reported no backup" in d.check() and "The copy town is not done" in d.must("erasures"), d.check())
+                 "has reported no backup" in d.check()
+                 and "The off-site copy town is not done" in d.must("erasures"), d.check())
 
     count.expect("a wrong name retires nothing", d.run("copy", "retire", "twon").returncode == 1)
     count.expect("retire says what to do with the disk", "wipe" in d.must("copy", "retire", "town"))

@@ -236,7 +236,7 @@ class Story:
         self.count.expect(
             "status has notices of clear backups and disks, and exits with 0",
             done.returncode == 0
-            and "Notice: backups are saved in clear" in done.stdout
+            and "Notice: backups are saved unencrypted" in done.stdout
             and (has_luks or "Notice: a stolen disk" in done.stdout),
             done.stdout,
         )
@@ -553,7 +553,7 @@ class Story:
         )
         self.count.expect(
             "who has read the act stands in the record of its person",
-            wait_for(lambda: "act of erasure" in self.district.ctl("reads", "--pupil", GONE, "--all").stdout),
+            wait_for(lambda: "erasure record" in self.district.ctl("reads", "--pupil", GONE, "--all").stdout),
         )
         self.count.expect("a wrong index is refused", self.district.ctl("erasures", "--act", 1).returncode == 1)
 

@@ -106,7 +106,7 @@ def made_by_the_node(here, node, key):
         node.config.write_text(f"{plain}directory = {directory}\nevery = {every}\nkeep = 2\n", encoding="utf-8")
         node.start()
     back_up("24 h")
-    assert wait_for(lambda: node.said("the files of a backup are beside it"))
+    assert wait_for(lambda: node.said("the homework files of a backup are in the backup directory"))
     [backup] = directory.glob("*.backup")
     code, found_files, _ = verify(backup, key)
     count.expect("a node puts the files beside its backup", (code, found_files["count"]) == (0, 3))

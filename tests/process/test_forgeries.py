@@ -103,7 +103,7 @@ def three_stopped_nodes(story):
     story.accept()
     code, said = witness.run()
     count.expect("after --accept it cosigns again, keeps the old leaves, and names the case",
-                 code == 0 and f"case 1 (changed, entry {entry}) was accepted" in said
+                 code == 0 and f"alarm 1 (changed, entry {entry}) was accepted" in said
                  and (witness.dir / "77/cases/1/held/leaves").read_bytes() == old_leaves
                  and witness.statement_at(nodes[0]).cosigned.startswith(get_proof(nodes[0]).checkpoint), said)
 
@@ -164,7 +164,7 @@ def dropped_and_swapped(story):
         story.start()
         code, said = story.witness.run("--accept", *OURS)
         story.count.expect("--accept does not end an alarm that nobody has read",
-                           code == 2 and "has ended nothing" in said)
+                           code == 2 and "has not closed the alarm" in said)
         story.expect(name, "changed", entry)
         story.accept()
 

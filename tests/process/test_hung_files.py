@@ -25,7 +25,7 @@ def hang(count, node, other, sign):
         downloads = [pool.submit(get, node, old) for _ in range(DOWNLOADS)]
         give(other, *new)
         count.expect("another node takes files, and gives them", get(other, new[0]) == new[0])
-        wait_for(lambda: "the files of homework" in node.status().stuck_job)
+        wait_for(lambda: "the homework files" in node.status().stuck_job)
         ended = subprocess.run(command(node, "check"), capture_output=True, text=True, check=False)
         count.expect("check warns", ended.returncode != 0 and f"a job of {node.id} on" in ended.stdout, ended.stdout)
         index = append_surely(node.channel("frontend"), node.mark(5)).index

@@ -25,15 +25,15 @@ def views_hang(count, nodes):
     count.expect("because another node leads", await_leader(nodes) is not leader)
     wait_for(lambda: leader.status().stuck_job == "the views")
     count.expect("a pause of a few seconds is no warning yet", leader.status().stuck_job_ms >= 15000)
-    count.expect("its log says why", wait_for(lambda: leader.said("a job on the views does not return")))
+    count.expect("its log says why", wait_for(lambda: leader.said("an operation on the views does not finish")))
     said = check(nodes).stdout
-    count.expect("so does check", f"a job of {leader.id} on the views has not returned" in said, said)
+    count.expect("so does check", f"a job of {leader.id} on the views has been stuck" in said, said)
     hung.release()
     count.expect("it catches up afterwards", wait_for(lambda: agree(nodes)))
 
 
 def backups_hang(count, nodes, pipe):
-    wait_for(lambda: nodes[0].said("a job on "))
+    wait_for(lambda: nodes[0].said("an operation on "))
     wait_for(lambda: "the backups" in nodes[0].status().stuck_job)
     ended = check(nodes)
     count.expect("check warns of a job that hangs",

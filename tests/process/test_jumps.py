@@ -122,7 +122,7 @@ def live(here, nodes):
                              refused(erase, first, early_block))
     late_block = block(leader)
     restart(nodes, 11)
-    wait_for(lambda: "time goes on" in ctl(first, "clock", "reset", "--why", "a wrong time server"))
+    wait_for(lambda: "time continues" in ctl(first, "clock", "reset", "--why", "a wrong time server"))
     count.expect("a block is erased after its 72 hours", erase(first, early_block))
     count.expect("one from the future 72 hours after the reset", erase(restart(nodes, 14), late_block))
     if len(nodes) > 1:

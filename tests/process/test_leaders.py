@@ -103,7 +103,8 @@ def refusals(count, here):
 
 def handed_over(nodes, preferred):
     def times():
-        return sum(log_of(node).count(f"the lead is handed to the preferred node {preferred.id}") for node in nodes)
+        return sum(log_of(node).count(f"the leadership is transferred to the preferred node {preferred.id}")
+                   for node in nodes)
     preferred.stop()
     await_leader(others_of(nodes, preferred))
     before = times()
@@ -136,8 +137,8 @@ def kills_and_preference(count, here):
     count.expect("kills and hand-overs lose nothing", writer.lost_nothing())
     prefers(nodes[0], "b7")
     count.expect("a node warns of an id that is no member",
-                 wait_for(lambda: nodes[0].said("the configuration prefers b7, which is no member")))
-    count.expect("so does status", wait_for(lambda: "a1 prefers b7, which is no member" in notices(nodes)))
+                 wait_for(lambda: nodes[0].said("the configuration prefers b7, which is not a member")))
+    count.expect("so does status", wait_for(lambda: "a1 prefers b7, which is not a member" in notices(nodes)))
     count.expect("no node warns of a member", not any(node.said("prefers a2, which") for node in nodes))
     said = notices(nodes, "--as", "operator", "set", "prefer", "a3")
     count.expect("a file wins over the cluster's setting, and set names it",

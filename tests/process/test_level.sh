@@ -22,7 +22,7 @@ says() {
 }
 says 'The cluster has feature level 1\. The newest is [0-9]+\.' ctl level
 newest=$(ctl level | sed -E 's/.* ([0-9]+)\.$/\1/')
-says "Notice: the cluster judges by feature level 1, and all nodes know level $newest\..*" ctl status
+says "Notice: the cluster uses feature level 1, and all nodes support level $newest\..*" ctl status
 says "'zhurnalctl level raise' would raise the level to $newest\. That adds:" ctl level
 says '.*(operator|certificate).*' ctl --as auditor level raise
 says "Level $newest holds from entry [0-9]+ on\." ctl level raise

@@ -116,7 +116,7 @@ def place_is_kept(count, here):
             node.start()
             return index > 1 and index
         index = wait_for(stops_inside_a_round)
-        count.expect("a start goes on at the place", wait_for(lambda: node.said(f"the log goes on: index={index}\n")))
+        count.expect("a start goes on at the place", wait_for(lambda: node.said(f"the log resumes: index={index}\n")))
         wait_for(lambda: int.from_bytes(place.read_bytes()[:8], "little") < index)
         count.expect("and that round finds no difference", not node.group().differs_index)
         restart(nodes, node, lambda: change_record(node, 1, b"127.0.0.1", b"127.0.0.2"))

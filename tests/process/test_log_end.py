@@ -15,8 +15,8 @@ from alone import WAIT_S, Count, Node, append, cluster_pb2  # noqa: E402
 from cluster import agree, await_leader, found, kill_all, wait_for  # noqa: E402
 from damaged import START_AGAIN  # noqa: E402
 
-IN_DOUBT, ONE_BAD_COPY = "the end of the log is in doubt", "have one bad copy"
-WAITS = "is in doubt about the end of its log and waits for"
+IN_DOUBT, ONE_BAD_COPY = "the end of the log is uncertain", "have one bad copy"
+WAITS = "is uncertain about the end of its log and waits for"
 
 
 def run(*command):
@@ -274,7 +274,8 @@ def lone_node_in_doubt(count, data):
                  code == 1 and f"zhurnalctl recover --data {data}" in said, said)
     for command in (["inspect", data], ["verify", "--data", data]):
         code, said = run("zhurnalctl", *command)
-        count.expect(f"{command[0]} tells of the doubt", code == 1 and "log 1 is in doubt after index" in said, said)
+        count.expect(f"{command[0]} tells of the doubt",
+                     code == 1 and "log 1 has an uncertain end after index" in said, said)
     code, said = run("zhurnalctl", "recover", "--data", data)
     count.expect("recover asks", code == 1 and "In doubt:" in said and "nothing was changed" in said, said)
     count.expect("nothing has erased the sign of the doubt", files_of(data) == before)

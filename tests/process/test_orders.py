@@ -58,7 +58,7 @@ def revoking(here, nodes):
     said = operate(nodes, "cert", "revoke", "auditor", "Laptop")
     count.expect("a wrong name is not revoked", said.code == 1 and "but one of auditor laptop" in said, said)
     said = operate(nodes, "cert", "revoke", "operator", "o")
-    count.expect("nobody shuts himself out", said.code == 1 and "shut yourself out" in said, said)
+    count.expect("nobody shuts himself out", said.code == 1 and "lock yourself out" in said, said)
     said = operate(nodes[:1], "cert", "revoke", "auditor", "laptop", "--why", "left in a bus")
     count.expect("cert revoke finds the other members", said.code == 0 and "2 of 3 nodes" in said, said)
     count.expect("CLOSE: open connections end", all(wait_for(ended.is_set) for ended in streams))
@@ -66,7 +66,7 @@ def revoking(here, nodes):
                  and wait_for(lambda: nodes[0].said("because it is revoked") and nodes[0].said("name=laptop")))
     count.expect("another caller works", admits(nodes[0], "second"))
     said = run("cert", "issue", "--tls", here / "tls", "--auditor", "laptop", "--name", "again")
-    count.expect("his name gets no new certificate", said.code == 1 and "revoked for good" in said, said)
+    count.expect("his name gets no new certificate", said.code == 1 and "revoked permanently" in said, said)
     ctl("cert", "issue", "--tls", here / "spare", "--auditor", "laptop", "--name", "again", "--out", here / "tls")
     count.expect("BY_NAME: nor does one work that an old copy of the directory signs", not admits(nodes[0], "again"))
     await_start(nodes[2])
@@ -83,7 +83,7 @@ def forging(here, nodes):
     statement.revoked.name = "second"
     forged = order_pb2.Order(statement=statement.SerializeToString(), signature=genuine.signature)
     count.expect_refused("SIGNED: an operator cannot revoke without the authority's key",
-                         grpc.StatusCode.INVALID_ARGUMENT, "not signed",
+                         grpc.StatusCode.INVALID_ARGUMENT, "no valid signature",
                          refused(lambda: exchange(nodes[0].channel("operator"), orders=[forged])))
     nodes[0].stop()
     with (nodes[0].data / "orders").open("a", encoding="utf-8") as file:
@@ -134,7 +134,7 @@ def restore(here, name, *options, node="a1"):
 
 def restoring(here, nodes, before):
     said = operate(nodes, "--as", "auditor", "backup", "save", "--clear", here / "backup", "--after", here / "full")
-    assert said.code == 0 and "a chain of 2 links" in said, said  # So the revocations stand in an increment.
+    assert said.code == 0 and "a chain of 2 backups" in said, said  # So the revocations stand in an increment.
     issue(here, "auditor", "late")
     assert operate(nodes, "cert", "revoke", "auditor", "late").code == 0
     kept_by_portal = [order for order in fetch_all(nodes[0].channel("frontend")) if order.statement]
@@ -160,13 +160,13 @@ def looking(here, nodes):
     with node:
         count.expect("a copy for looking answers reads", wait_for(lambda: len(list(node.replay())) > 0), said)
         last = node.last_index()
-        count.expect_refused("it takes no write", grpc.StatusCode.FAILED_PRECONDITION, "takes no writes",
+        count.expect_refused("it takes no write", grpc.StatusCode.FAILED_PRECONDITION, "accepts no writes",
                              refused(append, node.channel("founder"), node.registration(99)))
         said = operate([node], "member", "add", "b1=127.0.0.1:1")
-        count.expect("nor a member", "takes no writes" in said and node.last_index() == last, said)
+        count.expect("nor a member", "accepts no writes" in said and node.last_index() == last, said)
         said = operate(nodes + [node], "check")
         count.expect("check names the copy, and does not tell to stop the cluster",
-                     "is a copy for looking" in said and "Stop" not in said and said.code == 1, said)
+                     "is a read-only restore" in said and "Stop" not in said and said.code == 1, said)
 
 
 def recipients(here, nodes):
@@ -208,7 +208,7 @@ def reloading(here, nodes, key):
         node.process.send_signal(signal.SIGHUP)
     count.expect("SIGHUP reads refuse", wait_for(ended.is_set) and not admits(nodes[0], "duty"))
     count.expect("and recipient, which wins over the order", nodes[0].status().backup_recipient == key)
-    count.expect("a refuse that matches nobody is logged", nodes[0].said("The case of letters counts, and it knows o"))
+    count.expect("a refuse that matches nobody is logged", nodes[0].said("Names are case-sensitive, and it knows o"))
     wait_for(lambda: operate(nodes, "status").code == 0)
     said = operate(nodes, "status", "-o", "json")
     count.expect("status names the differences, as notices", said.code == 0

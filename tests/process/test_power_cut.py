@@ -141,7 +141,7 @@ def judge(count, nodes, acknowledged, totals):
         complaints = [line for line in lines_of(node) if any(word in line for word in BAD_WORDS)]
         aside = list(node.data.glob("log.*"))
         count.expect(f"{node.id} has kept its log", not complaints and not aside, complaints[:3])
-        totals["starts in doubt"] += sum("the end of the log is in doubt" in line for line in lines_of(node))
+        totals["starts in doubt"] += sum("the end of the log is uncertain" in line for line in lines_of(node))
     totals["acknowledged entries"] = len(acknowledged)
     count.expect("after each cut the cluster took writes", totals["cuts without progress"] == 0)
     count.expect("no node ended by itself", totals["nodes that ended by themselves"] == 0)

@@ -277,7 +277,7 @@ def command(nodes):
     count.expect("JSON is the answer of the call", [each["reader"] for each in answer["reads"]] == [str(PARENT)])
     for words, code, word in ((["reads"], 2, "--pupil"), (["reads", "--pupil", 999], 1, "no person 999"),
                               (["reads", "--pupil", "Новик"], 2, "--school"),
-                              (["reads", "--pupil", PUPIL, "--to", 20261131], 2, "day of the calendar"),
+                              (["reads", "--pupil", PUPIL, "--to", 20261131], 2, "not a valid date"),
                               (["reads", "--pupil", PUPIL, "--from", "2026-09-01"], 2, "20261123")):
         ended = run(*words)
         count.expect(f"{words} says what is wrong", ended[0] == code and word in ended[2], ended)

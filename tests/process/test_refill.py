@@ -31,7 +31,7 @@ def heals(count, what, nodes, node, damage):
         count.expect(f"{what}: the others go on", wait_for(lambda: around.written > before + 10))
         node.start()
         count.expect(f"{what}: the node is told to have lost data",
-                     wait_for(lambda: node.said("has lost data and takes no part until")))
+                     wait_for(lambda: node.said("has lost data and takes no part in the cluster until")))
         count.expect(f"{what}: it takes part again", wait_for(
             lambda: not node.group().refill and node.group().applied_index > 0
             and node.group().last_index >= await_leader(nodes).group().committed_index - 100))
@@ -47,7 +47,7 @@ def cannot_be_read(count, nodes):
     with Around(nodes):
         os.truncate(node.data / "log" / "data.mdb", 2 * PAGE)
         count.expect("pages of the log cannot be read: the node gives it up",
-                     wait_for(lambda: node.said("has lost data and takes no part until")))
+                     wait_for(lambda: node.said("has lost data and takes no part in the cluster until")))
         count.expect("pages of the log cannot be read: it has its log back",
                      wait_for(lambda: not node.group().refill and node.group().applied_index > 0))
     count.expect("pages of the log cannot be read: all digests are equal", wait_for(lambda: agree(nodes)))
@@ -86,7 +86,7 @@ def computed_wrong(count, nodes):
     with Around(nodes):
         node.start()
         count.expect("a node that computes something else: it notices",
-                     wait_for(lambda: node.said("most members have computed something else")))
+                     wait_for(lambda: node.said("most members have computed different results")))
         count.expect("a node that computes something else: it rebuilds its views",
                      wait_for(lambda: node.group().applied_index > applied.applied_index))
     count.expect("a node that computes something else: all digests are equal", wait_for(lambda: agree(nodes)))

@@ -127,7 +127,7 @@ for kind in founder frontend operator auditor; do run office "cert issue --tls c
 eval "$(documented 'export ZHURNAL_ENDPOINTS=')"
 eval "$(documented 'export ZHURNAL_TLS=')"
 run office 'zhurnalctl status --wait'
-slow_disk='is slow: a write took|has not returned' # Other tests keep the disk busy. Every other warning fails `check` below.
+slow_disk='is slow: a write took|has been stuck' # Other tests keep the disk busy. Any other warning fails `check`.
 grep -qE "All is well|$slow_disk" "$home/said" || die 'the cluster does not work'
 pass 'the cluster of the document works'
 cp "$docs/../deploy/school.json" "$office"

@@ -63,7 +63,8 @@ def takes_turns(count, here):
         scrubs.start(node)
     wait_for(lambda: agree(nodes))
     ended = auditing.run(*scrub_command(first))
-    count.expect("without an act nothing is due", ended[0] == 0 and "no act" in ended[1] and not has_turn(first), ended)
+    count.expect("without an act nothing is due",
+                 ended[0] == 0 and "no erasure record" in ended[1] and not has_turn(first), ended)
     act = record_act(first, head)
     wait_for(lambda: all(node.status().erasure.act_index == act for node in nodes))
     third.stop()
@@ -162,7 +163,7 @@ def alone(count, here):
     count.expect(
         "a start without views scrubs too, also behind a link", f"the log is scrubbed: act={act}" in said, said
     )
-    count.expect("it shows its progress", "catch up" in said and "being scrubbed: percent=" in said)
+    count.expect("it shows its progress", "updated before a scrub" in said and "being scrubbed: percent=" in said)
     count.expect("also to systemd", "STATUS=the log is being scrubbed" in told and "EXTEND_TIMEOUT" in told, told)
     wait_for(lambda: node.group().applied_index > act)
     entries = scrubs.entries(node)

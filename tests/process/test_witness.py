@@ -37,8 +37,8 @@ def write_mark(nodes):
 def first_looks(count, nodes, region):
     code, said = region.run()
     count.expect("the first run needs nothing but the directory, and prints the key for the head",
-                 code == 0 and region.key() in said and "«Подлинность»" in said and "school 77: first look" in said
-                 and "school 0: first look" in said, said)
+                 code == 0 and region.key() in said and "«Подлинность»" in said and "school 77: first check" in said
+                 and "school 0: first check" in said, said)
     count.expect("only the owner reads the private key",
                  stat.S_IMODE((region.dir / "signing.key").stat().st_mode) == 0o600)
     write_mark(nodes)
@@ -68,7 +68,7 @@ def statements(count, nodes, region, parents):
     count.expect_refused("an older statement does not replace a newer one", Code.FAILED_PRECONDITION, "newer",
                          refused(region.put, node, region.key(), older))
     count.expect("the same statement may come twice", refused(region.put, node, region.key(), newer)[0] == Code.OK)
-    count.expect_refused("a witness cannot speak for another", Code.PERMISSION_DENIED, "the key of region",
+    count.expect_refused("a witness cannot speak for another", Code.PERMISSION_DENIED, "the key belongs to region",
                          refused(parents.put, node, region.key(), newer))
     count.expect_refused("a note that its key has not signed is refused", Code.INVALID_ARGUMENT, "cosignature",
                          refused(parents.put, node, parents.key(), newer))
@@ -162,7 +162,7 @@ def its_directory(count, here, nodes, region):
     with open(region.dir / "lock", "a") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         code, said = region.run()
-    count.expect("two runs do not share a directory", code == 3 and "another look" in said, said)
+    count.expect("two runs do not share a directory", code == 3 and "another witness check" in said, said)
     leaves = region.dir / "77" / "leaves"
     good, cosigned = leaves.read_bytes(), region.statement_at(nodes[0]).cosigned
     leaves.write_bytes(bytes([good[0] ^ 1]) + good[1:])

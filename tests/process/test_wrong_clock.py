@@ -99,7 +99,8 @@ def two_are_wrong(count, here, library, nodes):
     count.expect("status names the cure", "30 d ahead of the clocks" in said and "zhurnalctl clock reset" in said, said)
     count.expect("a reason is asked for", zhurnalctl(here, nodes, "clock", "reset").returncode == 2)
     done = zhurnalctl(here, nodes, "clock", "reset", "--why", "NTP of two sites was wrong")
-    count.expect("clock reset says from when time goes on", done.returncode == 0 and "time goes on from" in done.stdout,
+    count.expect("clock reset says from when time goes on",
+                 done.returncode == 0 and "time continues from" in done.stdout,
                  done.stdout, done.stderr)
     count.expect("entries get the true time again", is_right(nodes[2]))
     leader = await_leader(nodes)

@@ -190,7 +190,8 @@ class Upgrade:
         for programs in (self.new, self.old) if self.is_same_format else ():
             result = self.ctl(programs, "cert", "list")
             self.expect("  and old and new exchange their orders",
-                        result.returncode == 0 and b"gave no" not in result.stderr, result)
+                        result.returncode == 0 and b"gave no" not in result.stderr  # The text of the release.
+                        and b"did not send" not in result.stderr, result)
 
     def no_way_back(self, node):
         """An old version must not read half of what a new one has written."""
