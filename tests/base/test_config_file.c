@@ -113,7 +113,7 @@ static void every_fault_is_named_with_its_line(void **state)
                                "size = 99999999999999999999\nwords\n[c]\nx = 1\ny = 2\n[b\n"
                                "[b]\nsize = 3\ntime = 5\n= 1\ntext =\ntime = 0\n  \x1b[2J\n"),
         14);
-    config_fixture_expect(&f, ":1: ", "before the first section; they are [a], [b]");
+    config_fixture_expect(&f, ":1: ", "before the first section; the sections are [a], [b]");
     config_fixture_expect(&f, ":3: ", "[a] has no key 'txet'; its keys are text, item, size");
     for (int line = 5; line <= 8; line++) {
         char place[8];

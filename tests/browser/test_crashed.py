@@ -17,7 +17,7 @@ from test_portal import Portal
 def take_id(node):
     """By the command of the manual, with what the node's log says."""
     log = pathlib.Path(node.errors.name).read_text(encoding="utf-8")
-    school, entry_id = re.search(r"the entry that crashes: .* school=(\d+) entry_id=(\w+)", log).groups()
+    school, entry_id = re.search(r"the entry that crashes the node: .* school=(\d+) entry_id=(\w+)", log).groups()
     command = re.search(r"echo '.*entryId.*\n.*", (ROOT / "docs/operating/repair.md").read_text(encoding="utf-8"))[0]
     command = command.replace("SCHOOL", school).replace("ID", entry_id)
     command = command.replace("district", f"{node.tls} --endpoint 127.0.0.1:{node.port}")

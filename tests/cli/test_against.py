@@ -95,9 +95,9 @@ def wrong_files(count, here, ctl, kept):
     (here / "other").write_text(kept.files["report"].replace(cluster, 32 * "a"), encoding="utf-8")
     (here / "empty").mkdir()
     for words, sentence in (
-        (["--against", here / "other"], "of another cluster"),
+        (["--against", here / "other"], "from another cluster"),
         (["--against", here / "none"], "No such file"),
-        (["--against", here / "empty"], "no witness has kept anything"),
+        (["--against", here / "empty"], "has no data of a witness"),
         (["--against", kept.dir / "report", "--school", SCHOOL], "report of the whole log"),
         (["--against", kept.dir / "checkpoint", "--school", SCHOOL + 1], "about none of the schools"),
     ):

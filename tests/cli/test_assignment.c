@@ -97,7 +97,7 @@ static void no_text_adds_a_line_to_a_configuration(void **state)
         char *valid = *places[p];
         for (size_t t = 0; t < sizeof texts / sizeof *texts; t++) {
             *places[p] = (char *)texts[t];
-            assert_read(places[p] == &f.portal.name ? "no host name" : "HOST:PORT");
+            assert_read(places[p] == &f.portal.name ? "not a host name" : "HOST:PORT");
         }
         *places[p] = valid;
     }
@@ -119,7 +119,7 @@ static void certificates_are_for_this_machine(void **state)
     f.message.authority = other.message.authority;
     assert_read("");
     f.message.authority = node;
-    assert_read("no authority");
+    assert_read("no CA certificate");
 }
 
 static void a_revoked_name_is_refused(void **state)

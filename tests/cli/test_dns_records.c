@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #define ALL_WRONG \
-    "no sub-name of j leads to its machine: set all records, and remove the old ones\n"
+    "no sub-name of j resolves to its machine: set all records, and remove the old ones\n"
 
 static struct dns_addresses addresses_of(const char *words)
 {
@@ -29,20 +29,20 @@ static void each_wrong_record_is_named(void **state)
         {{"192.0.2.1", "192.0.2.2"}, {"192.0.2.1", ""}, "",
             "j has no address\nb.j has no address\n"},
         {{"192.0.2.1", "192.0.2.2"}, {"192.0.2.1", "192.0.2.2"}, "192.0.2.1",
-            "j lacks 192.0.2.2, the address of b.j\n"},
+            "j does not resolve to 192.0.2.2, the address of b.j\n"},
         /* A machine was replaced. */
         {{"192.0.2.1", "192.0.2.4"}, {"192.0.2.1", "192.0.2.2"}, "192.0.2.1 192.0.2.2",
-            "b.j leads to 192.0.2.2, but its machine is at 192.0.2.4\n"
-            "j lacks 192.0.2.4, the address of b.j\n"
-            "j also leads to 192.0.2.2, which is none of the machines: remove it\n"},
+            "b.j resolves to 192.0.2.2, but its machine is at 192.0.2.4\n"
+            "j does not resolve to 192.0.2.4, the address of b.j\n"
+            "j also resolves to 192.0.2.2, which is none of the machines: remove it\n"},
         /* The nodes call each other inside a VPN. */
         {{"10.0.0.1", "172.31.0.2"}, {"192.0.2.1", "192.0.2.2"}, "192.0.2.1 192.0.2.2", ""},
         {{"10.0.0.1", "10.0.0.2"}, {"192.0.2.1", ""}, "192.0.2.1 192.0.2.2",
             "b.j has no address\n"},
         {{"10.0.0.1", "10.0.0.2"}, {"192.0.2.1", "192.0.2.1"}, "192.0.2.1",
-            "a.j and b.j both lead to 192.0.2.1, but each machine needs its own\n"},
+            "a.j and b.j both resolve to 192.0.2.1, but each machine needs its own\n"},
         {{"192.0.2.1", ""}, {"192.0.2.1 2001:db8::1", "192.0.2.2"}, "192.0.2.1 192.0.2.2",
-            "j lacks 2001:db8::1, the address of a.j\n"},
+            "j does not resolve to 2001:db8::1, the address of a.j\n"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

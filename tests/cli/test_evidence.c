@@ -307,7 +307,8 @@ static void a_report_takes_only_its_own_checkpoints(void **state)
     assert_int_equal(list.pieces[1].kind, EVIDENCE_CHECKPOINT);
     evidence_free(&list);
     expect_refusal(replaced(file.bytes, "6e54", "6e5"), "must have 64");
-    expect_refusal(replaced(JSON, "\"late\":77", "\"checkpoints\":[7]"), "is none");
+    expect_refusal(
+        replaced(JSON, "\"late\":77", "\"checkpoints\":[7]"), "is not a valid checkpoint");
 }
 
 static void a_wrong_file_gets_its_cause(void **state)
@@ -325,10 +326,10 @@ static void a_wrong_file_gets_its_cause(void **state)
     expect_refusal(replaced(REPORT, "1523, пропусков", "1532, пропусков"), "not the sum");
     expect_refusal(replaced(REPORT, "6e54", "6e5"), "must have 64");
     expect_refusal(replaced(REPORT, "9a61", "9a6"), "must have 32");
-    expect_refusal(replaced(JSON, "\"}\n", ""), "has no end");
+    expect_refusal(replaced(JSON, "\"}\n", ""), "its JSON is truncated");
     expect_refusal(replaced(JSON, "\"records\"", "\"r\""), "\"records\"");
     expect_refusal(replaced(checkpoint, "=\n\n", "\n\n"), "a hash of 44 characters");
-    expect_refusal(replaced(receipt, "index 2", "index 1"), "do not give the root");
+    expect_refusal(replaced(receipt, "index 2", "index 1"), "do not match the root");
 }
 
 /* An edit of one byte never turns a report into one of another size. */

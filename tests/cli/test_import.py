@@ -81,7 +81,8 @@ def faults(count, importer, tables):
     wrong["classes"][1]["sourcedId"] = "5a"
     code, _, said = importer.run(wrong)
     lines = importer.file.read_text(encoding="utf-8").splitlines()
-    for what, text in (("birthDate is no date", '"2015-02-30"'), ("userSourcedId names nothing in users", '"nobody"'),
+    for what, text in (("birthDate is not a date", '"2015-02-30"'),
+                       ("userSourcedId names nothing in users", '"nobody"'),
                        ("the sourcedId 5a is taken", '"5Б"')):
         number = next(i for i, line in enumerate(lines, 1) if text in line)
         count.expect(f"the line is named: {what}", f"{importer.file}:{number}: {what}" in said, said)
@@ -94,8 +95,9 @@ def faults(count, importer, tables):
             ("two subgroups of one class", "classes",
              {"sourcedId": "new", "classType": "scheduled", "courseSourcedId": "mathematics", "classSourcedId": "5a"},
              "the class has a page in this subject already"),
-            ("a teacher named twice", "enrollments", tables["enrollments"][8], "it is said twice: see "),
-            ("a member of a group named twice", "enrollments", tables["enrollments"][6], "it is said twice: see "),
+            ("a teacher named twice", "enrollments", tables["enrollments"][8], "the file has this twice: see "),
+            ("a member of a group named twice", "enrollments", tables["enrollments"][6],
+             "the file has this twice: see "),
             ("a period without an id", "academicSessions",
              {"type": "semester", "startDate": "2026-09-01", "endDate": "2026-12-30"}, "sourcedId is empty")):
         wrong = copy.deepcopy(tables)

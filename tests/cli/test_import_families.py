@@ -106,11 +106,11 @@ def under_the_protection(count, node):
     leave_to_acting_head(school)
     result = school.undo("--dry-run")
     count.expect("  nobody else takes them back",
-                 result.json.get("events") == 0 and result.has("deputy", "under the protection"), result)
+                 result.json.get("events") == 0 and result.has("deputy", "with two-factor sign-in"), result)
     result = school.load(renamed("Громовых", "Ершовская", "2014-11-02"))
     count.expect("  or records such, but the rest of the list goes in",
-                 result.json.get("recorded") == 1 and result.has("deputy", "Громовых", "only the head renames") and
-                 result.has("deputy", "Зуева", "only the head links"), result)
+                 result.json.get("recorded") == 1 and result.has("deputy", "Громовых", "only the head can rename") and
+                 result.has("deputy", "Зуева", "only the head can link"), result)
 
 
 def generated(seed, size):

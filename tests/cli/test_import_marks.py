@@ -80,7 +80,7 @@ def a_table(count, node):
         and {"Громов 20250902 3", "Громов final 4", "Ёжикова 20250916 absent"} <= set(marks(school)),
         result,
     )
-    count.expect("  and names the mark that it lacks", result.has("kept", "Громов", "lacks the mark 4"), result)
+    count.expect("  and names the mark that it lacks", result.has("kept", "Громов", "does not have the mark 4"), result)
     result = school.undo()
     count.expect("the corrections can be taken back", marks(school) == sorted(MARKS), f"{result} {marks(school)}")
     count.expect("a load of marks is listed", "Зуева" in school.run("--loads").stdout.splitlines()[1])
@@ -161,9 +161,9 @@ def left_out(count, node):
     for reason in (
         "from 08.09.2025 on",
         "20.08.2025 is not in the school year",
-        "7 is no mark",
+        "7 is not a mark",
         "Соколов Матвей Олегович is not on the page",
-        "final marks are the teacher's",
+        "the teacher sets its final marks",
         "no such period",
         "has no page of Немецкий язык",
     ):

@@ -205,7 +205,7 @@ def texts_of_lessons(count, node):
                  {"heading-11И_%28физ%29": "as-written", "heading-11И_%28хим%29": "as-written"}, result)
     result = load(rows, **{"heading-11И_%28хим%29": "химики"})
     count.expect("  an answer that is no class is asked again", keys(result) == ["heading-11И_%28хим%29"] and
-                 result.has("questions", "'химики' is no class"), result)
+                 result.has("questions", "'химики' is not a class"), result)
     count.expect("  and may be two", cells(load(rows, **{"heading-11И_%28хим%29": "11Х"})) ==
                  {("пн, 1", "11И"): "Физика", ("пн, 1", "11Х"): "Химия", ("пн, 1", "11А"): "История"})
 
@@ -287,7 +287,7 @@ def saved_markups(count, node):
     count.expect("in place of a sheet that is not read, another is shown", "view" in result.json["markup"], result)
     store.write_text("[{", encoding="utf-8")
     count.expect("a damaged file of markups is named",
-                 "no file of saved markups" in school.run(path, "--markups", store).stderr)
+                 "not a file of saved markups" in school.run(path, "--markups", store).stderr)
     count.expect("a gesture on a sheet that is not there is a fault",
                  school.load(path, **KEPT, **{"mark-3-A1": "day"}).has("faults", "mark-3-A1"))
     many = {f"mark-1-A{i}": "none" for i in range(1, 302)}

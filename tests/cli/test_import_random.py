@@ -81,7 +81,7 @@ def live(node, seed):
             return f"turn {turn}: the journal refuses what the preview accepts: {result.said[-300:]}", loads
         loads += bool(result.recorded)
         again = school.load(files, moves="no")
-        if result.code == 0 and again.recorded != 0 and not result.has("kept", "load the file again"):
+        if result.code == 0 and again.recorded != 0 and not result.has("kept", "import the file again"):
             return f"turn {turn}: a second run records more: {plan_of(again)}", loads
         act_in_portal(dice, school)
         undone = school.undo() if dice.random() < 0.4 else None

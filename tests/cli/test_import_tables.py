@@ -376,9 +376,10 @@ def pupils_across(count, node):
         table = f"6А История\n{corner};Белкин Артём;Ветрова М.;Громов Лев\n{first};5;4;3\n{first};н;5;\n"
         for answers in {}, {"kind": "marks"}:
             result = school.load(table, **KEPT, **answers)
+            faults = str(result.json.get("faults")).replace("names are column headings", "")
             count.expect("marks with pupils over the columns wait for a markup",
-                         result.has("faults", "mark the cells" if answers else "over the columns") and
-                         not result.has("faults", "name"), result)
+                         result.has("faults", "mark the cells" if answers else "are column headings") and
+                         "name" not in faults, result)
 
 
 def any_layout(count, node):

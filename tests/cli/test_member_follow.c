@@ -39,14 +39,14 @@ static void each_step_of_a_replacement_has_its_sentence(void **state)
     f.seen = true;
     assert_waits(&f, &heir, "for d to copy the log: 7 of 9");
     f.copied = f.total;
-    assert_waits(&f, &heir, "for d to get its vote: it has the log, and has confirmed 0 of 9");
+    assert_waits(&f, &heir, "for d to become a voter: it has the log, and has confirmed 0 of 9");
     heir.voter = true;
     assert_waits(&f, &heir, "for the leader to remove a3");
     group.n_members = 1;
     assert_waits(&f, &heir, "for d to answer this computer");
     f.fetches = true;
     f.files_left = 2;
-    assert_waits(&f, &heir, "for d to fetch the files of homework: 2 left");
+    assert_waits(&f, &heir, "for d to fetch the homework files: 2 left");
 }
 
 int main(void)

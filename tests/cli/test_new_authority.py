@@ -88,8 +88,8 @@ def refusals(here, old, new, fingerprint, a, b):
         config.truncate(len(text.encode()))
     join(a, "--new-authority", fingerprint)
     other, _ = successor(here / "other", json.loads(old("setup", "-o", "json").out)["cluster"])
-    count.says("the code serves no other authority", other("setup", a), 1, "does not wait for this authority")
-    count.says("  nor the former one", old("portal", "add", a), 1, "root has not named this authority")
+    count.says("the code serves no other authority", other("setup", a), 1, "is not waiting for this CA")
+    count.says("  nor the former one", old("portal", "add", a), 1, "root has not approved this CA")
     count.says("the address of join is not the member's", new("setup", f"{a.called_at}={a.code}"), 1,
                f"{a.address}=CODE@{a.called_at}")
     count.says("one of three is no majority", new("setup", a), 1, "1 of 3 voters", f"at {b.address} is missing")
@@ -114,7 +114,7 @@ def lost(here, old, a, b, c, own):
     for machine in b, own:
         join(machine, "--new-authority", fingerprint.upper())
     count.says("two of three get the new authority, whenever setup is killed", insist(new, "setup", a, b, own), 0,
-               "quota_mib 700", "witness college", "copy add town", f"at {c.address} is shut out", "unusable",
+               "quota_mib 700", "witness college", "copy add town", f"at {c.address} is locked out", "unusable",
                "2 of 3 nodes vote", "frontend sms is limited to the roles pupil")
     join(c, "--new-authority", fingerprint)
     count.says("  and the third comes later", new("setup", c), 0, "3 of 3 nodes vote. Backups are encrypted.")
@@ -141,7 +141,7 @@ def lost(here, old, a, b, c, own):
     count.expect("the older ones are named",
                  wait_for(lambda: "LEFT_REASON_FORMER_KEY" in new("status", "-o", "json").out)
                  and "unusable" in new("status").said)
-    count.says("the copy goes on, and names its older chain", renew_copy(here, new), 0, "is saved", "former authority")
+    count.says("the copy goes on, and names its older chain", renew_copy(here, new), 0, "is saved", "former CA")
     count.expect("check is content", becomes_well(new))
     count.says("verify accepts the log", new("verify"), 0)
     count.says("cert list shows the change", new("cert", "list"), 0, "has replaced a lost one")
@@ -167,7 +167,7 @@ def stolen(here, old, cluster, machines):
     for machine in a, b:
         join(machine, "--new-authority", fingerprint)
     done = new("setup", a, b, d, "--stolen")
-    count.says("after a theft, a member that is not named is only shut out", done, 0, f"at {c.address} is shut out",
+    count.says("after a theft, a member that is not named is only shut out", done, 0, f"at {c.address} is locked out",
                "3 of 4 nodes vote", "families subscribe again", "frontend school-", "member remove")
     count.says("  it is removed when it is named", new("member", "remove", c.address), 0)
     count.expect("  and the others stay", set(new.members()) == {a.address, b.address, d.address})
@@ -230,7 +230,7 @@ def burned(here, first, second, cluster, machine):
     before = files_of(new.path)
     count.says("  refuses a lost machine that nobody knows", new(*command[:-1], "x.example"), 2, "x.example")
     count.expect("  before it signs", machine.waits() and files_of(new.path) == before)
-    count.says("  and notices a wrong portal.key", new(*command), 1, "opens no password of school 77", "log.pub")
+    count.says("  and notices a wrong portal.key", new(*command), 1, "matches no password of school 77", "log.pub")
     machine.kill("zhurnal-portal")
     for place in new.path, machine.path / "portal":
         shutil.copy(second.path / "portal.key", place)

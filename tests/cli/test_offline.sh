@@ -121,7 +121,7 @@ holds "  but not the authority's key" ! -e new/ca.key
 expect 0 "a second certificate in that directory" zhurnalctl cert issue --tls ca --auditor x --out new
 zhurnalctl cert init --tls theirs >out
 refused 1 "a certificate in the directory of another authority" \
-    'theirs/ca.pem is another authority.s: give another --out' \
+    'theirs/ca.pem belongs to another CA: give another --out' \
     cert issue --tls ca --operator x --out theirs
 holds "  writes nothing" "$(echo theirs/*)" = 'theirs/ca.key theirs/ca.pem theirs/log.key theirs/log.pub'
 
@@ -198,7 +198,7 @@ refused 1 "a data directory that exists" 'a1 is the data of node 0+a1 of cluster
     init --data a1 --founding founding.ini --node a1
 expect 0 "  is not changed" diff -r a1 before.a1
 rm a1/state before.a1/state
-refused 1 "a data directory that has lost its state" 'no state.*cannot be founded again' \
+refused 1 "a data directory that has lost its state" 'no state.*cannot be initialized again' \
     init --data a1 --founding founding.ini --node a1
 expect 0 "  is not changed" diff -r a1 before.a1
 mkdir foreign && touch foreign/notes.txt foreign/zoo
@@ -207,7 +207,7 @@ refused 1 "a directory with other files" 'foreign is not empty: it contains note
 holds "  is not changed" "$(ls foreign)" = "$(printf 'notes.txt\nzoo')"
 mkdir -p certified/tls && touch certified/tls/node.pem
 expect 0 "a directory with certificates only" zhurnalctl init --data certified --founding founding.ini --node a1
-refused 1 "a node that the founding file does not name" 'not among the founding members' \
+refused 1 "a node that the founding file does not name" 'not among the initial members' \
     init --data b1 --founding founding.ini --node b1
 holds "  gets no directory" ! -e b1
 refused 1 "a founding file that does not exist" 'nowhere.ini' init --data b1 --founding nowhere.ini --node a1

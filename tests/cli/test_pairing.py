@@ -24,8 +24,8 @@ def wrong_use(here, district, a):
             ("no machine", [], "which machines?"),
             ("no code", ["127.0.0.1"], "HOST=CODE"),
             ("a forgotten code", [a, "127.0.0.2"], "HOST=CODE"),
-            ("a short code", [str(a)[:-1]], "has 39 signs"),
-            ("a sign that no code has", [str(a)[:-1] + "u"], "sign 5 of group 8"),
+            ("a short code", [str(a)[:-1]], "has 39 characters"),
+            ("a sign that no code has", [str(a)[:-1] + "u"], "character 5 of group 8"),
             ("one code twice", [a, f"127.0.0.1:1={a.code}"], "the same code"),
             ("a portal with a line of its own", [a, "--portal", "x {\nrespond 1\n}"], "a host name")):
         count.says(f"setup with {name}", district("setup", *arguments), 2, words)
@@ -35,7 +35,7 @@ def wrong_use(here, district, a):
                "--listen")
     late = Machine(here / "late", join=False)
     late.join("--wait", "1s")
-    count.says("a code ends with its time", late.joined(), 1, "The code is void")
+    count.says("a code ends with its time", late.joined(), 1, "The code is no longer valid")
     (here / "full/data/restored").mkdir(parents=True)
     count.says("restored data that was copied into the data directory, and not as it",
                run("zhurnalctl", "join", "--dir", here / "full", "--listen", "127.0.0.1:0"), 1, "contains restored")
@@ -46,7 +46,7 @@ def nothing_changes_before_all_are_reached(here, district, a):
     count.says("a wrong secret is refused", district("setup", b, f"{a.address}={with_typo(a.code, 3)}"), 1,
                "does not know this code")
     count.says("a machine that does not wait is named", district("setup", a, f"127.0.0.1:{free_port()}={b.code}"), 3,
-               "nobody waits")
+               "nothing listens")
     for ahead in "+100", "-20y":
         environment = {**os.environ, **clocks.moved(ahead)}
         if clocks.PRELOAD and run("zhurnalctl", "--version", env=environment).code == 0:  # Not with sanitizers.

@@ -283,8 +283,8 @@ class Reads(Tests):
         (node,) = self.nodes(1)
         for sentence, words in (
                 ("a front end reads for a person: name him in actor.person", b"by --person and --role"),
-                ("from_day 1, to_day 2: ask with min_index",
-                 b"--from-day 1, --to-day 2: ask with --min-index")):
+                ("from_day 1, to_day 2: use min_index",
+                 b"--from-day 1, --to-day 2: use --min-index")):
             node.page = fail_first(1, None, grpc.StatusCode.INVALID_ARGUMENT, sentence)
             result = self.ctl("page", "--school", 1, "--page", 1)
             self.expect("page: it names the options instead of the fields", words in result.stderr, result)
@@ -347,11 +347,11 @@ class Reads(Tests):
                           given=delimited(*(request(str(i)) for i in range(100))))
         self.expect("append: it sends nothing to a node of another cluster",
                     result.returncode == 3 and node.asked == [], result)
-        self.expect("append: it says once that it does not trust the node", result.stderr.count(b"authority") == 1 and
+        self.expect("append: it says once that it does not trust the node", result.stderr.count(b"unknown CA") == 1 and
                     b"stopped after entry 1 of standard input" in result.stderr, result)
         result = self.ctl("--tls", other, "replay", "--timeout", patience)
         self.expect("replay: it sends nothing to a node of another cluster", result.returncode == 3 and
-                    b"authority" in result.stderr and node.asked == [], result)
+                    b"unknown CA" in result.stderr and node.asked == [], result)
 
 
 sys.exit(run(Reads))

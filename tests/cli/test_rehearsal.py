@@ -23,7 +23,7 @@ def certified(district, revoked):
 
 
 def warned_of(district):
-    advice = r"still holds\. .* Unless this is a rehearsal of a restore, run: zhurnalctl setup --lost 0*(\w+)"
+    advice = r"still valid\. .* Unless this is a rehearsal of a restore, run: zhurnalctl setup --lost 0*(\w+)"
     return set(re.findall(advice, district("check").said))
 
 
@@ -100,7 +100,7 @@ def burn(here, district, nodes, b):
     count.expect("  and each has its command", set(commands) == left
                  and all(f"--endpoint {new[1].address}" in line for line in commands.values()), done)
     for node, line in commands.items():
-        count.says("a printed command works in a shell", run("sh", "-c", line), 0, f"{node} is no member")
+        count.says("a printed command works in a shell", run("sh", "-c", line), 0, f"{node} is no longer a member")
     count.expect("  then no old node or portal is trusted",
                  certified(district, revoked=False) == set(district.members().values()), district("cert", "list"))
     count.expect("  and the warning of check ends", wait_for(lambda: not warned_of(district)))

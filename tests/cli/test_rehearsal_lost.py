@@ -59,7 +59,7 @@ def rehearse(here, district, real, names):
                  wait_for(lambda: "is revoked" in district("status", "--endpoint", real[0].address).said))
     bench.power_off()
     count.says("a command that only looks reaches them then", district("cert", "list", "--endpoint", addresses), 0,
-               "takes it for a rehearsal")
+               "assumes that it was a rehearsal")
     refused = district("level", "--endpoint", addresses, "--timeout", "2")
     count.expect("  but no other", refused.code != 0 and "setup --endpoint" in refused.said, refused)
     count.says("afterwards --endpoint leads it back", district("setup", "--endpoint", real[0].address), 0,

@@ -47,7 +47,7 @@ def rename(district, machine):
     count.expect("  also in JSON", listed(district)["12"]["planned"] == [{"from": str(date(9)), "name": "Гимназия"}])
     count.expect("a day may have dots", not changes(district, "--name", "Гимназия", "--from", f"{date(9):%d.%m.%Y}"))
     count.says("an earlier one overrides it", district(*CHANGE, "--name", "Лицеи", *since(-3)), 0,
-               "takes back the name «Гимназия»", "replaces the name «Школа № 12»")
+               "cancels the name «Гимназия»", "replaces the name «Школа № 12»")
     count.says("school add shows the zone, and doubts an odd one",
                district("school", "add", "--name", "Школа № 13", "--zone", "+03:07", "--head", "Исаев Умар"), 0,
                "zone is +03:07", "check its minutes")

@@ -137,9 +137,9 @@ static const char *make_trouble(struct cluster *c, unsigned number)
     case 2:
         return group->role = ZHURNAL__V1__NODE_ROLE__NODE_ROLE_UNAVAILABLE, "a1 is stopping";
     case 3:
-        return c->answers[1].disk_full = true, "a1 takes no writes";
+        return c->answers[1].disk_full = true, "a1 accepts no writes";
     case 4:
-        return group->parked = why, "a1 takes no writes";
+        return group->parked = why, "a1 accepts no writes";
     case 5:
         return group->refill = why, "a1 lacks a part";
     case 6:
@@ -153,11 +153,11 @@ static const char *make_trouble(struct cluster *c, unsigned number)
     case 10:
         return c->groups[0].applied_index = c->erasures[0].act_index = 1, "a3 is catching up";
     case 11:
-        return group->membership_index = 9, "a1 knows other members";
+        return group->membership_index = 9, "a1 has a different list of members";
     case 12:
-        return c->answers[1].machine_clock_ms += TURN_MS / 5, "a1 has another time";
+        return c->answers[1].machine_clock_ms += TURN_MS / 5, "a1 has a clock that differs";
     case 13:
-        return c->health.leader = 0, "no common leader";
+        return c->health.leader = 0, "do not agree on a leader";
     case 14:
         return c->health.behind = 1, "lacks the newest entries";
     default:

@@ -138,7 +138,7 @@ def change_heads(district, portal):
         count.says("a head is appointed for a later day",
                    district("--as", who, "append", input=json.dumps({"draft": draft})), 0)
     count.expect("  and would get the role", wait_for(lambda: len(heads(day=20990115)) == 3))
-    count.says("a third head follows", appoint("Лапина Вера"), 0, "a new person", "director3", "later day: 2")
+    count.says("a third head follows", appoint("Лапина Вера"), 0, "a new person", "director3", "acting heads: 2")
     count.expect("  and is the only one", is_only_head("Лапина"))
     count.expect("  also on that day", wait_for(lambda: len(heads(day=20990115)) == 1))
 

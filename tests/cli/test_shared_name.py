@@ -83,7 +83,7 @@ def share_the_name(district, machines):
     count.expect("  the nodes and the portal's key are as before", unchanged() == before)
     count.says("  the administrator's keys are named", done, 0,
                "only on this machine: [cluster] old_data, [notices] sms",
-               "lost your values: [proxy] address_header, [proxy] login_header, [proxy] bound_logins, "
+               "no longer have your values: [proxy] address_header, [proxy] login_header, [proxy] bound_logins, "
                "[proxy] sign_out.")
     count.expect("  and kept, as private as they were", "sesame" not in done.said and
                  config.stat().st_mode & 0o777 == 0o640 and

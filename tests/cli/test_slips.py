@@ -66,7 +66,7 @@ def refuse_to_end_the_living(here, district, living, dead):
     refuses(district, ["setup", empty, "--lost", living.address, "--lost", dead.address], "is not lost", code=2)
     refuses(district, ["setup", empty, "--lost", dead.address, "--portal", "x.example"], "Leave that option out")
     refuses(district, ["cert", "revoke", "node", district.members()[living.address]], "still a member")
-    refuses(district, ["cert", "revoke", "operator", "district"], "shut yourself out")
+    refuses(district, ["cert", "revoke", "operator", "district"], "lock yourself out")
     refuses(district, ["portal", "remove", district("portal", "list", "-o", "json").json()["portal"]], "--anyway")
     refuses(district, ["copy", "retire", "town"], "no copy")
     living.join(listen=f"127.0.0.1:{free_port()}")

@@ -85,7 +85,7 @@ def change_members(here, district, machines):
     first, second, old = Machine(here / "first", join=False), Machine(here / "second"), machines[-1].address
     node = begin_replacement(district, machines, first)
     members, before = district.members(), revoked(district)
-    for command, words in ((["replace", old, "--with", second], "has come for the same place"),
+    for command, words in ((["replace", old, "--with", second], "to replace the same member"),
                            (["replace", old, "--with", f"e1={second.address}"], node),
                            (["add", f"e1={first.address}"], node),
                            (["move", f"{node}={old}"], "give another"),

@@ -45,7 +45,7 @@ class Status(Tests):
                     result)
         second.status = lambda *_: standing(0xa1, last=9)
         self.expect("status: it says what is wrong", "a1 leads. 2 of 3 nodes answer.\n" in said and
-                    "a1 has no room for its log" in said and "a1 is catching up to index 12" in said and
+                    "a1 has no disk space for its log" in said and "a1 is catching up to index 12" in said and
                     f"{gone.address} does not answer: " in said, said)
         result = self.ctl("status", "-o", "json")
         lines = [json.loads(line) for line in result.stdout.splitlines()]
@@ -98,7 +98,7 @@ class Status(Tests):
         member = lambda field, why: number(1, 1) + nested(13, fixed64(1, 0xa3) + nested(field, why))
         other = bytes(32)
         for name, status, words in (
-                ("full", standing(0xa1, id=0xa2, node=number(8, 1)), "a2 has no room"),
+                ("full", standing(0xa1, id=0xa2, node=number(8, 1)), "a2 has no disk space"),
                 ("refused", standing(0xa1, id=0xa2, group=member(7, b"its data directory was replaced")),
                  "a2 refuses a3: its data directory was replaced"),
                 ("different", standing(0xa1, id=0xa2, group=nested(9, other)),
@@ -125,7 +125,7 @@ class Status(Tests):
         answers = iter([standing(0xa1, id=0xa2, group=number(8, 4), node=number(8, 1))])
         second.status = lambda *_: next(answers, standing(0xa1, id=0xa2, node=number(8, 1)))
         said = self.ctl("status").stdout
-        self.expect("status: also if something else is wrong", b"no room" in said and b"behind" not in said, said)
+        self.expect("status: also if something else is wrong", b"no disk space" in said and b"behind" not in said, said)
         answers = iter([standing(0xa1, id=0xa2, node=number(8, 1))] * 3)
         second.status = lambda *_: next(answers, standing(0xa1, id=0xa2))
         result = self.ctl("status", "--wait", 20)
@@ -138,8 +138,8 @@ class Status(Tests):
                 ((second, new, new), 9, ["mixed-versions"], "a1 has 0.1.0 (level 9), a2 has 0.2.0 (level 10), a3"),
                 ((first, second, first), 1, ["mixed-versions"], "a1 has 0.1.0 (level 1), a2 has 0.1.0 (level 9)"),
                 ((new, new, (b"0.2.1", 10)), 10, ["mixed-versions"], "a3 has 0.2.1"),
-                ((new, new, new), 9, ["low-level"], "feature level 9, and all nodes know level 10"),
-                ((new, second, new), 1, ["mixed-versions", "low-level"], "level 1, and all nodes know level 9")):
+                ((new, new, new), 9, ["low-level"], "feature level 9, and all nodes support level 10"),
+                ((new, second, new), 1, ["mixed-versions", "low-level"], "level 1, and all nodes support level 9")):
             cluster(self, *releases, level=level)
             table, check, lines = self.ctl("status"), self.ctl("check"), self.ctl("status", "-o", "json")
             notices = [json.loads(line)["notices"] for line in lines.stdout.splitlines()]
@@ -158,8 +158,9 @@ class Status(Tests):
     def level_raise_asks_every_member(self):
         old, new = (b"0.1.0", 1), (b"9.0.0", 99)
         for name, releases, level, code, steps, words in (
-                ("an old node leads", (old, new, new), 1, 1, 0, "The newest is 99.\na1 knows only level 1: upgrade it."),
-                ("an old node follows", (new, new, old), 1, 1, 0, "a3 knows only level 1: upgrade it."),
+                ("an old node leads", (old, new, new), 1, 1, 0,
+                 "The newest is 99.\na1 supports only level 1: upgrade it."),
+                ("an old node follows", (new, new, old), 1, 1, 0, "a3 supports only level 1: upgrade it."),
                 ("it goes as far as all know", ((b"0.1.0", 3), new, new), 1, 1, 2, "This raises the level to 3."),
                 ("all nodes are older than zhurnalctl", (old, old, old), 1, 0, 0, "upgrade the nodes and restart them"),
                 ("all nodes are newer", (new, new, new), 98, 0, 1, "99  see the manual of the nodes' version")):
@@ -208,7 +209,8 @@ class Status(Tests):
              "WARNING: only one member votes: if one is lost, nothing more can be recorded. Three are needed: "
              "zhurnalctl member add")
         second.status = lambda *_: standing(0xa1, id=0xa2, group=number(15, 12), node=number(8, 1))
-        said("the worst stands first", 2, "CRITICAL: a2 has no room for its log or its views: it takes no writes",
+        said("the worst stands first", 2,
+             "CRITICAL: a2 has no disk space for its log or its views: it accepts no writes",
              "WARNING: a2 is catching up to index 12")
         first.status = second.status = lambda *_: standing(0, node=saves)
         said("nobody leads", 2, "CRITICAL: no node leads, and writes are refused: start the nodes that are off, "

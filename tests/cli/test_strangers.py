@@ -44,7 +44,7 @@ def look(district, bench, late):
 def rehearse(district, unaware, bench, late, node):
     refused = unaware("setup", bench, "--lost", node)
     count.says("a copy that knows no such machine says which one may", refused, 2, "--tls COPY setup")
-    count.expect("  and does not blame its endpoints", "teach it" not in refused.said, refused)
+    count.expect("  and does not blame its endpoints", "update its list" not in refused.said, refused)
     count.says("a machine that is newer than the backup is named",
                district("setup", bench, "--portal", f"bench.localhost:{free_port()}"), 0,
                f"setup --lost {node:0>16}", "rehearsal, delete it")

@@ -155,7 +155,7 @@ def chain_of_backups(story, before):
 
 def forgeries(story, backup):
     first, _, last = story.nodes
-    named = f"index {story.stays}: part 1 is erased, and no act covers it"
+    named = f"index {story.stays}: part 1 is erased, and no erasure record covers it"
     forged = story.here / "forged.backup"
     assert forge("text", story.stays, "--backup", backup, forged) == story.stays
     story.expect("in a backup it is a warning", run("verify", "--backup", forged), 0, "warning: ", named, "Внимание")

@@ -147,7 +147,7 @@ def weekly_evasions(nodes):
         old = [stack.enter_context(AuditorRelay(node)) for node in (nodes[0], *nodes)]
         for relay in old:
             relay.changes["Status"] = changing(cluster_pb2.StatusResponse, set_version)
-        expect_weekly("fails if the nodes evade it", old[1:], 3, "NOT COMPARED: what the warnings name")
+        expect_weekly("fails if the nodes evade it", old[1:], 3, "NOT COMPARED: the data listed in the warnings")
         expect_weekly("fails if one node stands in for another", old[:3], 3, "2 of the cluster's 3 nodes")
 
 

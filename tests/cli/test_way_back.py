@@ -95,7 +95,7 @@ def lose_two(here, stale, b, c, d):
                "--lost")
     b.start("zhurnald", "zhurnald.conf")
     count.expect("  check warns that the lost ones are still trusted",
-                 wait_for(lambda: stale("status").said.count("its certificate still holds") == 2), stale("status"))
+                 wait_for(lambda: stale("status").said.count("its certificate is still valid") == 2), stale("status"))
     count.says("  a mistyped machine is refused", stale(*command[:-1], "x.example"), 2, "x.example", c.address)
     count.says("two machines are lost", stale(*command), 0, "3 of 3 nodes vote")
     expect_whole(stale, [b, *new])

@@ -253,7 +253,7 @@ static void a_column_has_one_order_of_names(void **state)
         assert_people(cases[i][0], cases[i][1]);
     }
     assert_int_equal(notes.counts[NOTE_WARNING], 1);
-    assert_said(NOTE_WARNING, "column A: the given name seems to stand before the surname");
+    assert_said(NOTE_WARNING, "column A: the given name seems to come before the surname");
     assert_string_equal(
         people_list_shown(&list.tables[0], 1, 0, &options, &notes), "Панина · Алиса");
 }
@@ -319,9 +319,9 @@ static void what_is_doubtful_names_its_cell(void **state)
 {
     static const char *const cases[][2] = {
         {"ФИО;Дата рождения\nКим Ян;01/02/2015\n", "row 2, column B: the date 01/02/2015 may be"},
-        {"ФИО;Дата рождения\nКим;01.02.2015\n", "row 2, column A: 'Ким' lacks"},
+        {"ФИО;Дата рождения\nКим;01.02.2015\n", "row 2, column A: 'Ким' does not have"},
         {"ФИО;Дата рождения;Класс\n;01.02.2015;5А\n", "row 2, column A: the surname is missing"},
-        {"ФИО;Класс\nКим Ян;пятый\n", "row 2, column B: 'пятый' is no class"},
+        {"ФИО;Класс\nКим Ян;пятый\n", "row 2, column B: 'пятый' is not a class"},
         {"ФИО;Д.р.;;ФИО;Телефон\nКим Ян;;;Ким Ада\n", "column D: two columns"},
         {"ФИО;Класс;ФИО\nКим Ян;5А;Ким Ада\n", "column C: two columns"},
         {"ФИО учителя\nЦой Ия\nЮн Лев\nФИО;Д.р.\nЛи Ада;\n", "row 4: another list begins here"},

@@ -360,7 +360,8 @@ static void a_zip_of_files(void **state)
     (void)state;
     assert_read(zip_of(members, COUNT(members)), "[Users] 1:a|b[Л] 1:1");
     assert_string_equal(book.sheets[1].file, "5А.xlsx");
-    assert_string_equal(said(NOTE_NOT_READ), "photo.jpg: the file is not read: it is no table\n");
+    assert_string_equal(
+        said(NOTE_NOT_READ), "photo.jpg: the file is not read: it is not a table\n");
 }
 
 static struct bytes changed(struct bytes content, struct bytes from, struct bytes to)
@@ -378,7 +379,7 @@ static void what_is_no_table_names_the_cause(void **state)
     const struct bytes name = encoded("Workbook", "UTF-16LE");
     (void)state;
     assert_refused(bytes_of_text("%PDF-1.7"), "is PDF");
-    assert_refused(bytes_of("a\0\1\2\3", 5), "no text");
+    assert_refused(bytes_of("a\0\1\2\3", 5), "nor text");
     assert_refused(changed(xls, name, encoded("EncryptedPackage", "UTF-16LE")), "password");
     assert_refused(changed(xls, name, encoded("WordDocument", "UTF-16LE")), "Word");
     assert_refused(changed(xls, name, encoded("PowerPoint", "UTF-16LE")), "another program");

@@ -84,7 +84,8 @@ static void a_lesson_without_its_bell(void **state)
     held->lesson = LESSON;
     held->page = PAGE;
     assert_refused(f, RULE_SLOT_MISSING,
-        "event 1, LessonHeld: the lesson has no bell: set slot, from 1 to 255",
+        "event 1, LessonHeld: the lesson has no number in the day's timetable: set slot, from 1 to "
+        "255",
         "Урок: не указан номер урока в расписании");
 }
 

@@ -173,7 +173,7 @@ static void a_day_stands_in_the_calendar(void **state)
     assert_int_equal(parse(f), STATUS_OK);
     set->due_day = 20261332;
     encode(f);
-    assert_refused(f, STATUS_INVALID, "HomeworkSet.due_day is 20261332, which is no day");
+    assert_refused(f, STATUS_INVALID, "HomeworkSet.due_day is 20261332, which is not a date");
 }
 
 static void a_roll_call_has_an_end(void **state)

@@ -217,7 +217,7 @@ static void a_remark_is_no_part_of_a_path_unless_that_path_exists(void **state)
     assert_int_equal(mkdir(path, 0700), 0);
     assert_int_equal(read_text(text), 0);
     assert_string_equal(config.data, path);
-    config_fixture_expect(&f, ":2: warning:", "begins no remark");
+    config_fixture_expect(&f, ":2: warning:", "does not begin a comment");
 }
 
 /* ---- the command line ---- */

@@ -55,11 +55,11 @@ static void the_reason_of_a_lost_connection_is_logged(void **state)
     assert_string_equal(f->note[0], "is reachable");
     f->silent = true;
     run_until_reached(f, &f->notes, 2);
-    assert_string_equal(f->note[1], "is not reachable: the peer gives no sign of life");
+    assert_string_equal(f->note[1], "is not reachable: the peer has stopped responding");
     run_until_reached(f, &f->disconnects, 1); /* A newer libuv ends the stream one turn later. */
     const struct peers_standing standing = peers_standing(f->peers, THEIRS);
     assert_string_equal(standing.refused_by_member, "");
-    assert_string_equal(standing.unreachable, "the peer gives no sign of life");
+    assert_string_equal(standing.unreachable, "the peer has stopped responding");
     assert_int_equal(f->disconnects, 1);
 }
 
@@ -311,7 +311,7 @@ static void a_hello_is_refused_if_its_address_cannot_be_asked(void **state)
     peers_set_members(
         f->peers, &(struct peers_member){.node = THEIRS, .address = "127.0.0.1:1"}, 1);
     greet(f, &f->one, hello);
-    expect_refused(&f->one, GRPC_UNAVAILABLE, "still asks which process");
+    expect_refused(&f->one, GRPC_UNAVAILABLE, "still checking which process");
 }
 
 static void a_hello_that_waits_ends_when_its_member_leaves(void **state)

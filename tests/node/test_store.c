@@ -241,7 +241,7 @@ static void a_log_that_the_disk_does_not_read_is_set_aside(void **state)
     assert_int_equal(unlink(tmpdir_path(&dir, "node/log/data.mdb")), 0);
     assert_int_equal(mkdir(tmpdir_path(&dir, "node/log/data.mdb"), 0700), 0);
     assert_int_equal(open_in(&store, tmpdir_path(&dir, "node"), &err), STATUS_CORRUPT);
-    assert_non_null(strstr(err.text, "the disk does not read"));
+    assert_non_null(strstr(err.text, "can no longer be read from the disk"));
     assert_non_null(strstr(err.text, "stays stopped"));
     note_another_voter(&store);
     store_close(&store, false);

@@ -79,7 +79,7 @@ def one_address(district, portal):
     portal.restart()
     soon(lambda: OUT in district.check(), portal)
     count.expect("another web server does not pass for the portal, also after a restart",
-                 "(HTTP 200, from no portal of this cluster)" in district.check(), district.check())
+                 "(HTTP 200, not from a portal of this cluster)" in district.check(), district.check())
     count.expect("portal list says so",
                  [each["state"] for each in operate(district.nodes, "portal", "list", "-o", "json").objects()]
                  == ["unreachable"])

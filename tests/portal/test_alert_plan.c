@@ -89,7 +89,7 @@ static void judge(unsigned node)
             check_result_add(result, CHECK_LEVEL_PROBLEM, line);
         }
         if (!reaches(node, i) && silent_ms > MINUTE) {
-            (void)snprintf(line, sizeof line, "the portal p%u has been silent for %s: start it", i,
+            (void)snprintf(line, sizeof line, "the portal p%u has not reported for %s: start it", i,
                 duration_text(silent_ms, since));
             check_result_add(result, CHECK_LEVEL_PROBLEM, line);
         }
@@ -421,7 +421,8 @@ static void the_sign_of_life_rotates_and_passes_over_broken_mail(void **state)
         pass(4 * DAY + HOUR);
         expect(world.count == week + 1 && world.mails[week].step == ALERT_SIGN);
         expect(world.mails[week].from == (week == 0 ? 0 : 2));
-        expect((strstr(world.mails[week].text.body, "turn of another") != NULL) == (week == 1));
+        expect(
+            (strstr(world.mails[week].text.body, "Another machine should") != NULL) == (week == 1));
     }
 }
 
@@ -460,9 +461,9 @@ static bool is_same_fault(const char *a, const char *b)
 static void a_fault_is_its_subject_and_not_its_numbers(void **state)
 {
     (void)state;
-    assert_true(is_same_fault("WARNING: the portal p has been silent for 90 s, with 1 of it: a\n",
-        "WARNING: the portal p has been silent for 3 d, with 20 of it: b\n"));
-    assert_false(is_same_fault("WARNING: 1 has no room\n", "WARNING: 2 has no room\n"));
+    assert_true(is_same_fault("WARNING: the portal p has not reported for 90 s, with 1 of it: a\n",
+        "WARNING: the portal p has not reported for 3 d, with 20 of it: b\n"));
+    assert_false(is_same_fault("WARNING: 1 has no disk space\n", "WARNING: 2 has no disk space\n"));
     assert_false(is_same_fault("CRITICAL: school 7 has none\n", "CRITICAL: school 8 has none\n"));
     assert_false(
         is_same_fault("WARNING: at 10.0.0.1:7400 it is\n", "WARNING: at 10.0.0.2:7400 it is\n"));

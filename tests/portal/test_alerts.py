@@ -28,7 +28,8 @@ def subjects(mail):
 
 def has_heard(portal, level, times):
     """From then on it would not send that e-mail itself."""
-    return wait_for(lambda: portal.said().count(f"has told the administrator: {level}") >= times, explain=portal.said)
+    return wait_for(lambda: portal.said().count(f"has alerted the administrator: {level}") >= times,
+                    explain=portal.said)
 
 
 def first_mail(nodes, portals, mail):
@@ -46,7 +47,7 @@ def first_mail(nodes, portals, mail):
     portals[0].more += (f"[notices]\nsmtp = smtp://127.0.0.1:{mail.port}\nsender = own@district.example\n"
                         f"spool = {portals[0].directory}/spool\n")
     portals[0].reload()
-    count.expect("a refusal is logged", wait_for(lambda: "cannot be told" in portals[0].said()))
+    count.expect("a refusal is logged", wait_for(lambda: "alert cannot be sent" in portals[0].said()))
     mail.answer = lambda *_: None
     count.expect("a first e-mail comes, also without a school", mail.wait_for(1) and mail.messages[0].to == ADMIN
                  and subjects(mail)[0].endswith(": zhurnal at journal.example (first e-mail)"), subjects(mail))
@@ -80,7 +81,7 @@ def losses(nodes, portals, mail):
     count.expect("with two machines lost, the last one tells", mail.wait_for(3) and subjects(mail)[2:] ==
                  ["CRITICAL: zhurnal at journal.example"] and "no node leads" in mail.messages[2].text, subjects(mail))
 
-    wait_for(lambda: "is told: CRITICAL" in portals[1].said())
+    wait_for(lambda: "was sent to the administrator: CRITICAL" in portals[1].said())
     portals[1].stop()
     nodes[1].kill()
     nodes[1].start()

@@ -109,11 +109,11 @@ static void sub_names_lie_below_the_address(void **state)
     } cases[] = {
         {PORTAL("127.0.0.1:8080") "sub_name = a.j.example\n" CLUSTER, ":5:", "set address"},
         {SUB("j.example"), ":13:", "such as a.j.example"},
-        {SUB("aj.example"), ":13:", "no name below"},
-        {SUB(".j.example"), ":13:", "no name below"},
-        {SUB("a.j.example.org"), ":13:", "no name below"},
-        {SUB("a.j.example:x"), ":13:", "no name below"},
-        {SUB("a.j.example") "sub_name = a.j.example\n", ":", "stands twice"},
+        {SUB("aj.example"), ":13:", "not a subdomain"},
+        {SUB(".j.example"), ":13:", "not a subdomain"},
+        {SUB("a.j.example.org"), ":13:", "not a subdomain"},
+        {SUB("a.j.example:x"), ":13:", "not a subdomain"},
+        {SUB("a.j.example") "sub_name = a.j.example\n", ":", "is listed twice"},
         {SUB("a.j.example") "own_sub_name = b.j.example\n", ":14:", "not among"},
     };
     (void)state;

@@ -151,7 +151,7 @@ def dead_mailboxes(stage, parent):
                  rests == {address: address.startswith("closed") for address in DEAD}, rests)
     count.expect("the log has each refusal and no address, and does not blame the server",
                  all(f"(answer {reply[:3]})" in stage.said() for reply in DEAD.values())
-                 and "@" not in stage.said() and "takes none" not in stage.said(), stage.said())
+                 and "@" not in stage.said() and "accepts none" not in stage.said(), stage.said())
     for _, other in others.values():
         record(other, {"subscriptionEnded": {"channel": EMAIL}})
     stage.mail.answer = lambda command, argument: None

@@ -161,7 +161,7 @@ def stopped(count, node, portal, mail):
 
 
 def server_is_away(count, node, portal, mail):
-    warnings = lambda: pathlib.Path(portal.errors.name).read_text(encoding="utf-8").count("the server takes none")
+    warnings = lambda: pathlib.Path(portal.errors.name).read_text(encoding="utf-8").count("the server accepts none")
     before = warnings()
     mail.close()
     mark(node, 3)
@@ -217,7 +217,8 @@ def testing(count, portal, mail):
     count.expect("nothing goes to another machine unencrypted", said.returncode == 1 and not mail.messages and "SSL" in said.stderr,
                  said.stderr)
     said = send("nobody")
-    count.expect("what is no address is named", said.returncode == 2 and "no address" in said.stderr, said.stderr)
+    count.expect("what is no address is named", said.returncode == 2 and "neither an address" in said.stderr,
+                 said.stderr)
 
 
 def by_sms(count, node, directory, mail):

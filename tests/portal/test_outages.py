@@ -87,7 +87,7 @@ def an_operator_is_missing(stage):
         mark(stage.school)
         wait_for(lambda: len(stage.gateway.taken) == marks)
     count.expect("the log names the operator, and not the money",
-                 "mobile operator" in stage.said() and "money" not in stage.said(), stage.said())
+                 "mobile operator" in stage.said() and "balance" not in stage.said(), stage.said())
     stage.expect_all("  and its numbers get their SMS later", 2)
 
 

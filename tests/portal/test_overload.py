@@ -64,7 +64,8 @@ def main():
         teacher.ask("GET", "/health")  # The portal has taken the connections before this one.
         portal.process.terminate()
         count.expect("reads that wait do not keep a portal from stopping", portal.process.wait(60) == 0)
-        told = re.findall(r"(\d+) of screens", pathlib.Path(portal.errors.name).read_text(encoding="utf-8"))
+        told = re.findall(r"(\d+) reads for users' screens",
+                          pathlib.Path(portal.errors.name).read_text(encoding="utf-8"))
         count.expect("the log has told of all refusals in the end", int(told[-1]) >= numbers[REFUSALS % "screen"], told)
         for each in polls + screens + waiting:
             each.close()

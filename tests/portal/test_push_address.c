@@ -223,7 +223,7 @@ static void the_courier_calls_no_private_address_and_waits_for_no_silent_one(voi
     struct courier_push *courier = courier_push_open(&config, key);
     assert_true(courier_push_begin(courier, 0, &address, "text"));
     assert_int_equal(await_push(courier, &answer), 0);
-    assert_string_equal(answer.reason, "its name leads to a private address");
+    assert_string_equal(answer.reason, "its name resolves to a private address");
     assert_int_equal(poll(&listener, 1, 0), 0);
 
     /* The socket never answers, and a later push ends all the same. */

@@ -148,7 +148,7 @@ def pushes(world):
 
 def old_portal(world):
     world.other.version = "0.2.0"
-    yield "has version 0.2.0, which knows no cards", None
+    yield "has version 0.2.0, which does not support two-factor sign-in", None
     count.expect("status names an old portal", "after the nodes: f has 0.2.0" in world.run("status"))
     world.other.version = "0.3.0"
 

@@ -54,7 +54,7 @@ def mail_fails(district, school, portal, mail, other):
     count.expect("a portal whose mail works is a sender", wait_for(lambda: report(other)))
     mail.answer = lambda command, _: "554 no service" if command == "MAIL" and not attempts.append(command) else None
     mark(school)
-    while_other_sends(lambda: "the server takes none" in portal.said())
+    while_other_sends(lambda: "the server accepts none" in portal.said())
     index, before = mark(school), len(attempts)
     while_other_sends(lambda: len(attempts) >= before + 2)  # Between two attempts it looks at the journal.
     count.expect("a paused portal leaves new notices to another one", not is_taken_over(school, index))
@@ -64,7 +64,7 @@ def mail_fails(district, school, portal, mail, other):
     count.expect("it takes them if that one is paused too", wait_for(lambda: is_taken_over(school, index)))
     count.expect("and has reported its own pause", wait_for(lambda: not report(other, paused_channels=BY_EMAIL)))
     portal.move_clock(MINUTE)
-    warning = "cannot send notices by e-mail, and has 2 waiting"
+    warning = "cannot send notifications by e-mail, and has 2 waiting"
     count.expect("check warns of a pause that lasts",
                  wait_for(lambda: warning in district.check(), explain=district.check))
 

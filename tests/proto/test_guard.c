@@ -159,7 +159,7 @@ static void the_number_of_messages_is_limited(void **state)
     /* The outer message counts too. */
     assert_int_equal(guard_check(type, bytes_of(encoded, sizeof encoded - EMPTY), NULL), STATUS_OK);
     assert_int_equal(guard_check(type, bytes_of(encoded, sizeof encoded), &err), STATUS_MALFORMED);
-    assert_string_equal(err.text, "more than 65536 messages in one");
+    assert_string_equal(err.text, "more than 65536 nested messages in one message");
 }
 
 static void a_message_that_needs_too_much_memory_is_refused(void **state)
@@ -177,7 +177,7 @@ static void a_message_that_needs_too_much_memory_is_refused(void **state)
     arena_init(&arena, guard_arena_limit(0));
     assert_null(guard_decode(type, all, &arena, &err));
     assert_int_equal(err.status, STATUS_MALFORMED);
-    assert_non_null(strstr(err.text, "too much"));
+    assert_non_null(strstr(err.text, "too large when decoded"));
     assert_true(arena.used <= arena.limit);
     arena_reset(&arena);
     /* With the limit for the largest message, the arena has enough room. */

@@ -121,8 +121,8 @@ static void a_damaged_log_is_a_problem(void **state)
         "those that are off");
     cluster.group[1].n_members = 1;
     assert_problem(1,
-        "a2 has a damaged log at index 20, and can make no backups: put the record back from an "
-        "older one, with zhurnalctl backup mend");
+        "a2 has a damaged log at index 20, and can make no backups: repair the record from an "
+        "older backup, with zhurnalctl backup mend");
 }
 
 static void a_disk_that_damaged_records_is_a_warning(void **state)
@@ -132,7 +132,7 @@ static void a_disk_that_damaged_records_is_a_warning(void **state)
     judge();
     assert_int_equal(cluster.health.problems, 0);
     assert_string_equal(cluster.health.lines[0],
-        "the disk of a2 has damaged 3 records, which were copied again: replace it");
+        "the disk of a2 has damaged 3 records, which were copied again: replace the disk");
 }
 
 static void the_endpoint_of_a_removed_node_is_only_a_warning(void **state)
@@ -161,8 +161,8 @@ static void an_endpoint_that_is_no_members_is_named(void **state)
         }
     }
     assert_problem(1,
-        "three:7400 does not answer: connection refused. No member has this address: name those of "
-        "zhurnalctl member list");
+        "three:7400 does not answer: connection refused. No member has this address: use the "
+        "addresses from zhurnalctl member list");
 }
 
 static void a_missing_leader_is_a_problem(void **state)
@@ -199,7 +199,7 @@ static void a_leader_that_lacks_committed_entries_is_critical(void **state)
     assert_problem(2, "a3 does not follow a1");
     assert_string_equal(cluster.health.lines[1],
         "a1 leads, but lacks entries that a3 has: 100 of 101. Keep the data of a3: it may be the "
-        "only whole journal");
+        "only complete journal");
     assert_int_equal(cluster.health.levels[1], HEALTH_CRITICAL);
     cluster.group[0].last_index = COMMITTED + 1; /* It has the entry, and will commit it. */
     assert_problem(1, "a3 does not follow a1");
@@ -216,9 +216,10 @@ static void two_clusters_after_a_recovery_are_critical(void **state)
     cluster.group[1].applied_index = cluster.group[2].applied_index = COMMITTED - 10;
     set_digest(&cluster.group[1].digest, other);
     assert_problem(1,
-        "two clusters take writes: the one that was recovered, and a2, a3 with the old data. Stop "
-        "a2, a3: what is recorded there is missing in the journal. But if the recovered one is "
-        "only a copy to look into, stop that one, and make it again by backup restore --look");
+        "two clusters accept writes: the one that was recovered, and a2, a3 with the old data. "
+        "Stop a2, a3: what is recorded there is missing in the journal. But if the recovered one "
+        "is only for reading old data, stop that one, and create it again with backup restore "
+        "--look");
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
     assert_int_equal(cluster.health.leads, 0xa1);
     assert_int_equal(cluster.health.answers, NODES);
@@ -234,7 +235,7 @@ static void old_nodes_alone_say_that_there_are_two_clusters(void **state)
     cluster.status[1].newer_epoch = 7;
     judge();
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
-    assert_non_null(strstr(cluster.health.lines[0], "two clusters take writes"));
+    assert_non_null(strstr(cluster.health.lines[0], "two clusters accept writes"));
 }
 
 static void a_refusal_is_reported_once(void **state)
@@ -277,7 +278,7 @@ static void a_node_that_is_behind_is_a_problem(void **state)
     assert_problem(1, "a2 is behind: it has applied index 99 of 100");
     assert_int_equal(cluster.health.behind, 1);
     group->rebuilding = true;
-    assert_problem(1, "a2 rebuilds its views: until then it answers no reads");
+    assert_problem(1, "a2 rebuilds its views: it answers no reads until that is done");
     assert_int_equal(cluster.health.behind, 0);
     group->pulling_to_index = COMMITTED;
     assert_problem(1, "a2 is catching up to index 100");
@@ -289,7 +290,7 @@ static void a_full_disk_is_a_problem(void **state)
 {
     (void)state;
     cluster.status[1].disk_full = true;
-    assert_problem(1, "a2 has no room for its log or its views: it takes no writes");
+    assert_problem(1, "a2 has no disk space for its log or its views: it accepts no writes");
 }
 
 static void let_all_vote(void)
@@ -314,8 +315,8 @@ static void a_leader_without_a_majority_that_records_is_critical(void **state)
     cluster.member[2][1].unreachable = why;
     judge();
     assert_string_equal(cluster.health.lines[0],
-        "no write is confirmed: only 1 of 3 voters can record entries. To go on, free the disk of "
-        "a1, or start a2");
+        "no write is confirmed: only 1 of 3 voters can record entries. To go on, free disk space "
+        "on a1, or start a2");
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
     cluster.member[2][1].unreachable = (char *)protobuf_c_empty_string; /* It is no endpoint. */
     judge();
@@ -325,11 +326,11 @@ static void a_leader_without_a_majority_that_records_is_critical(void **state)
 static void a_node_in_doubt_says_whom_it_waits_for(void **state)
 {
     (void)state;
-    static char doubt[] = "is in doubt about the end of its log and waits for a3";
+    static char doubt[] = "is uncertain about the end of its log and waits for a3";
     cluster.group[1].doubt = doubt;
     judge();
     assert_string_equal(
-        cluster.health.lines[0], "a2 is in doubt about the end of its log and waits for a3");
+        cluster.health.lines[0], "a2 is uncertain about the end of its log and waits for a3");
     assert_int_equal(cluster.health.line_count, 1);
 }
 
@@ -351,8 +352,8 @@ static void a_majority_that_lost_data_does_not_heal(void **state)
     cluster.group[1].refill = refill;
     judge();
     assert_string_equal(cluster.health.lines[0],
-        "most members have lost data, so no leader can be elected, and this does not heal. Let a3 "
-        "go on alone, and add the others anew: zhurnalctl recover");
+        "most members have lost data, so no leader can be elected, and this will not fix itself. "
+        "Let a3 continue alone, and add the others again: zhurnalctl recover");
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
 }
 
@@ -360,7 +361,7 @@ static void a_node_in_doubt_waits_in_vain_for_one_that_lost_data(void **state)
 {
     (void)state;
     static char refill[] = "has lost data and waits for a leader to copy it from";
-    static char doubt[] = "is in doubt about the end of its log and waits for a1";
+    static char doubt[] = "is uncertain about the end of its log and waits for a1";
     let_all_vote();
     for (unsigned i = 0; i < NODES; i++) {
         cluster.group[i].leader = 0;
@@ -370,8 +371,9 @@ static void a_node_in_doubt_waits_in_vain_for_one_that_lost_data(void **state)
     cluster.group[2].last_index++;
     judge();
     assert_string_equal(cluster.health.lines[0],
-        "most members have lost data or are in doubt, so no leader can be elected, and this does "
-        "not heal. Let a3 go on alone, and add the others anew: zhurnalctl recover");
+        "most members have lost data or are uncertain about the end of their log, so no leader can "
+        "be elected, and this will not fix itself. Let a3 continue alone, and add the others "
+        "again: zhurnalctl recover");
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
 }
 
@@ -392,7 +394,7 @@ static void an_old_backup_is_a_problem(void **state)
     judge();
     assert_int_equal(cluster.health.problems, 0);
     cluster.status[1].backup_ms = NOW_MS - 3 * DAY_MS;
-    assert_problem(1, "the newest backup of a2 is of 2026-12-14 00:00 UTC: its log says why");
+    assert_problem(1, "the newest backup of a2 is from 2026-12-14 00:00 UTC: its log says why");
     cluster.status[1].backup_ms = 0;
     judge();
     assert_int_equal(cluster.health.problems, 0);
@@ -423,8 +425,8 @@ static void a_node_that_alone_saves_unencrypted_is_named(void **state)
     assert_int_equal(cluster.health.problems, 0);
     assert_int_equal(cluster.health.line_count, 1);
     assert_string_equal(cluster.health.lines[0],
-        "a3 saves the whole journal unencrypted, and other nodes encrypt it: copy recipient under "
-        "[backup] of their configuration, restart it, and delete its old backups");
+        "a3 saves the whole journal unencrypted, and other nodes encrypt it: copy the recipient "
+        "line under [backup] from their configuration, restart it, and delete its old backups");
 }
 
 /* a3 is new, and got the example configuration. */
@@ -479,9 +481,10 @@ static void a_disk_that_is_nearly_full_is_a_problem(void **state)
     judge();
     assert_int_equal(cluster.health.problems, 0);
     cluster.status[2].disk_left_bytes = UINT64_C(12) << 20;
-    assert_problem(1, "a3 has only 12 MiB of its disk left: free some before it takes no writes");
+    assert_problem(1,
+        "a3 has only 12 MiB of its disk left: free some space, or it will stop accepting writes");
     cluster.status[2].disk_full = true;
-    assert_problem(1, "a3 has no room for its log or its views: it takes no writes");
+    assert_problem(1, "a3 has no disk space for its log or its views: it accepts no writes");
 }
 
 static void the_clocks_of_the_cluster_may_differ_from_this_machine_by_a_minute(void **state)
@@ -522,8 +525,8 @@ static void a_clock_that_agrees_with_this_machine_is_not_blamed(void **state)
     cluster.member[0][2].clock_ahead_ms = -30 * DAY_MS;
     judge();
     assert_string_equal(cluster.health.lines[0],
-        "the clock of a3 is right by this machine, and the others are 30 d ahead: find out who is "
-        "right before you set one");
+        "the clock of a3 agrees with this machine, and the others are 30 d ahead: find out which "
+        "clock is right before you set one");
 }
 
 static void without_a_majority_of_clocks_the_last_agreement_is_named(void **state)
@@ -532,12 +535,12 @@ static void without_a_majority_of_clocks_the_last_agreement_is_named(void **stat
     cluster.group[0].clock_untrusted = true;
     cluster.group[0].clock_agreed_ms = NOW_MS;
     assert_problem(1,
-        "no majority of the clocks agrees, and entries are marked: time goes on from 2026-12-17 "
-        "00:00 UTC");
+        "no majority of the clocks agrees, and the time of new entries is marked as untrusted: "
+        "time is counted from 2026-12-17 00:00 UTC");
     cluster.group[0].n_members = 1;
     assert_problem(1,
-        "the clock has jumped, and entries are marked: time goes on from 2026-12-17 00:00 UTC. The "
-        "node believes the clock after ten minutes");
+        "the clock has jumped, and the time of new entries is marked as untrusted: time is counted "
+        "from 2026-12-17 00:00 UTC. The node trusts the clock after ten minutes");
 }
 
 /* Both have just started, and the third is off. */
@@ -549,8 +552,8 @@ static void if_the_clocks_never_agreed_all_of_them_are_named(void **state)
     cluster.member[0][0].clock_heard = cluster.member[0][1].clock_heard = true;
     cluster.member[0][1].clock_ahead_ms = -60 * MINUTE_MS;
     assert_problem(1,
-        "no majority of the clocks agrees, and entries are marked: a1 shows 2026-12-17 00:00 UTC, "
-        "a2 shows 2026-12-16 23:00 UTC");
+        "no majority of the clocks agrees, and the time of new entries is marked as untrusted: a1 "
+        "shows 2026-12-17 00:00 UTC, a2 shows 2026-12-16 23:00 UTC");
 }
 
 static void an_entry_of_the_future_is_reported_once_with_both_cures(void **state)

@@ -161,7 +161,7 @@ static void a_long_certificate_is_named_half_a_year_ahead(void **state)
     c.status[0].authority_ends_ms = NOW_MS + 181 * DAY_MS;
     assert_well();
     c.status[0].authority_ends_ms -= 2 * DAY_MS;
-    assert_line("the certificate of the authority expires", HEALTH_WARNING);
+    assert_line("the certificate of the CA expires", HEALTH_WARNING);
 }
 
 static void only_the_certificate_that_was_shown_last_counts(void **state)
@@ -202,7 +202,7 @@ static void a_silent_portal_is_named_until_it_is_revoked(void **state)
     (void)state;
     (void)reporting(seen_at(0, certificate("portal", SCHOOL, 700), 5 * MINUTE_MS));
     (void)reporting(seen_at(0, certificate("portal", SCHOOL + 1, 700), 0));
-    assert_out_because("school 77 has", "the portal portal (school 77) has been silent for 5 min");
+    assert_out_because("school 77 has", "the portal portal (school 77) has not reported for 5 min");
     for (unsigned i = 0; i < NODES; i++) {
         c.orders[i].revoked = list;
         c.orders[i].n_revoked = 1;
@@ -275,11 +275,11 @@ static void a_stuck_channel_is_a_warning_and_a_silent_portal_has_its_notices_nam
     portal->school.paused_channels = 1 << ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS;
     assert_well();
     portal->school.stuck_channels = portal->school.paused_channels;
-    assert_line("cannot send notices by SMS, and has 12 waiting", HEALTH_WARNING);
+    assert_line("cannot send notifications by SMS, and has 12 waiting", HEALTH_WARNING);
     portal->status.connected = false;
     portal->status.last_ms = portal->status.reported_ms = NOW_MS - 5 * MINUTE_MS;
     assert_out_because(
-        "school 77 has", "silent for 5 min, with 12 of its notices unsent: start it");
+        "school 77 has", "not reported for 5 min, with 12 of its notifications unsent: start it");
 }
 
 /* ---- orders ---- */

@@ -250,12 +250,12 @@ static void check_warns_of_a_copy_that_is_old_or_whose_certificate_ends(void **s
     town.report[0].saved_ms = NOW_MS - 2 * DAY_MS;
     assert_int_equal(count_warnings("copy"), 0);
     town.report[0].saved_ms--;
-    assert_int_equal(count_warnings("the copy town is 2 d old"), 1);
+    assert_int_equal(count_warnings("the off-site copy town is 2 d old"), 1);
     town.report[0].saved_ms = NOW_MS + 3 * DAY_MS;
-    assert_int_equal(count_warnings("the copy town is"), 1);
+    assert_int_equal(count_warnings("the off-site copy town is"), 1);
     town.seen[0].begins_ms = NOW_MS - 700 * DAY_MS;
     town.seen[0].ends_ms = NOW_MS + 31 * DAY_MS;
-    assert_int_equal(count_warnings("the certificate of the copy town"), 1);
+    assert_int_equal(count_warnings("the certificate of the off-site copy town"), 1);
     health_judge(&c.health, c.nodes, NODES, 0, NOW_MS + DAY_MS);
     assert_int_equal(c.health.problems, 1);
 }

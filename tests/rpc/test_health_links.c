@@ -112,7 +112,7 @@ static void a_preferred_node_must_be_a_member_and_the_same_for_all(void **state)
     assert_int_equal(c.health.notice_count, 0);
     c.status[0].prefer = c.status[1].prefer = c.status[2].prefer = 0xb7;
     c.nodes[0].status = NULL;
-    assert_non_null(strstr(notice("unknown-prefer"), "a2 prefers b7, which is no member"));
+    assert_non_null(strstr(notice("unknown-prefer"), "a2 prefers b7, which is not a member"));
     assert_int_equal(c.health.notice_count, 1);
 }
 

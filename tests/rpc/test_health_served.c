@@ -373,9 +373,9 @@ static void each_bad_result_is_one_line_while_it_lasts(void **state)
     ONLY_WHILE(c.status[C].uploads_failure, why, none, "a3 cannot store uploads: why");
     ONLY_WHILE(c.status[C].lacks_inodes, true, false, "no free inodes");
     p->report.version = old;
-    ONLY_WHILE(school->has_protection, true, false, "knows no cards");
+    ONLY_WHILE(school->has_protection, true, false, "does not support two-factor");
     school->has_protection = true;
-    ONLY_WHILE(p->report.version, old, later, "knows no cards");
+    ONLY_WHILE(p->report.version, old, later, "does not support two-factor");
 }
 
 static void a_portal_that_is_older_than_the_nodes_is_a_notice(void **state)

@@ -335,8 +335,8 @@ static void a_certificate_that_fits_nobody_is_refused(void **state)
         {{{WEB_URI, NODE_HOST}, CLIENT, false}, "names a host"},
         {{{WEB_URI, {CERTIFICATE_IP, "\x7f\0\0\1", 4}}, CLIENT, false}, "names a host"},
         /* Names. */
-        {{{NODE_HOST}, SERVER | CLIENT, false}, "names nobody"},
-        {{{URI_OF(URI "school/7")}, CLIENT, false}, "names nobody"},
+        {{{NODE_HOST}, SERVER | CLIENT, false}, "has no identity"},
+        {{{URI_OF(URI "school/7")}, CLIENT, false}, "has no identity"},
         {{{NODE_URI, NODE_HOST, WEB_URI}, SERVER | CLIENT, false}, "two principals"},
         {{{WEB_URI, URI_OF("https://school.example")}, CLIENT, false}, "not zhurnal://"},
         {{{WEB_URI, URI_OF("zhurnal://" OTHER "/school/7")}, CLIENT, false}, "two clusters"},
@@ -345,8 +345,8 @@ static void a_certificate_that_fits_nobody_is_refused(void **state)
         {{{WEB_URI, URI_OF("zhurnal://" OTHER "/roles/head")}, CLIENT, false}, "two clusters"},
         {{{URI_OF("zhurnal://" OTHER "/roles/head"), WEB_URI}, CLIENT, false}, "two clusters"},
         {{{WEB_URI, {(enum certificate_name)0x81, "web@school.example", 0}}, CLIENT, false},
-            "no URI, DNS name or address"},
-        {{{NODE_URI, NODE_HOST}, NO_USAGES, true}, "an authority's certificate"},
+            "not a URI, DNS name or address"},
+        {{{NODE_URI, NODE_HOST}, NO_USAGES, true}, "a CA certificate"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

@@ -338,7 +338,7 @@ static void health_operators_and_nodes_always_find_room(void **state)
     /* The last one still has room in its share. */
     struct caller *last = &f->callers[OPERATOR - 1];
     assert_int_equal(call(f, OPERATOR - 1, "/t/Echo", PIECE), GRPC_RESOURCE_EXHAUSTED);
-    assert_non_null(strstr(last->outcomes[PIECES].sentence, "too much for others"));
+    assert_non_null(strstr(last->outcomes[PIECES].sentence, "other calls use too much"));
     assert_int_equal(call(f, 0, "/grpc.health.v1.Health/Check", 0), GRPC_OK);
     assert_int_equal(call(f, OPERATOR, "/t/Echo", PIECE), GRPC_OK);
     assert_int_equal(call(f, PEER, "/t/Echo", PIECE), GRPC_OK);

@@ -243,7 +243,7 @@ static void a_server_of_an_unknown_authority_is_refused(void **state)
     use_server(f, certificates_context(other, other, TLS_SERVER, &node));
     authority_destroy(other);
     connect_to(f, NODE);
-    expect_client_refuses(f, "unknown authority");
+    expect_client_refuses(f, "unknown CA");
 }
 
 static void a_client_of_an_unknown_authority_is_refused(void **state)
@@ -258,7 +258,7 @@ static void a_client_of_an_unknown_authority_is_refused(void **state)
     use_client(f, impostor);
     authority_destroy(other);
     connect_to(f, NODE);
-    expect_server_refuses(f, "unknown authority", "an authority that the peer does not know");
+    expect_server_refuses(f, "unknown CA", "a CA that the peer does not know");
 }
 
 static void the_wrong_node_is_refused(void **state)
@@ -381,8 +381,8 @@ static void our_authoritys_certificate_may_follow_the_peers_own(void **state)
 /* The peer's own certificate is valid, so mbedTLS would accept it after checking the other. */
 static void a_foreign_certificate_after_the_peers_own_is_refused(void **state)
 {
-    static const char why[] = "beside its own that are not our authority's";
-    static const char told[] = "an authority that the peer does not know";
+    static const char why[] = "beside its own that are not our CA's";
+    static const char told[] = "a CA that the peer does not know";
     struct fixture *f = *state;
     struct authority *other = certificates_authority(CLUSTER);
     struct tls_context *clean = context_with(f, TLS_CLIENT, bytes_of(NULL, 0));
@@ -409,7 +409,7 @@ static void our_authoritys_certificate_may_not_follow_twice(void **state)
     use_client(f, context_with(f, TLS_CLIENT, buffer_bytes(&twice)));
     buffer_deinit(&twice);
     connect_to(f, NODE);
-    expect_server_refuses(f, "beside its own", "an authority that the peer does not know");
+    expect_server_refuses(f, "beside its own", "a CA that the peer does not know");
 }
 
 static void a_server_needs_a_nodes_certificate(void **state)

@@ -135,7 +135,7 @@ static void a_backup_carries_its_scrubbed_index_and_fails_if_the_log_loses_it(vo
     free(data);
     f->log.files->scrubbed = 0;
     assert_int_equal(backup_make(&writer, &data, &size, &err), STATUS_PRECONDITION);
-    assert_non_null(strstr(err.text, "mended"));
+    assert_non_null(strstr(err.text, "repaired"));
 }
 
 static void many_blocks_make_one_backup(void **state)

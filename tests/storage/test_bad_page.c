@@ -116,7 +116,7 @@ static void a_node_deletes_its_views_and_never_its_log(void **state)
         assert_int_equal(mkdir(tmpdir_path(&dir, *name), 0700), 0);
     }
     assert_int_equal(run(tmpdir_path(&dir, "views/log/data.mdb"), true, said), BAD_PAGE_AGAIN);
-    assert_says(said, "The next start looks if the log can be used");
+    assert_says(said, "The next start checks whether the log can be used");
     assert_true(exists(&dir, "views/log/data.mdb") && exists(&dir, "views/log/" BAD_PAGE_FILE));
     assert_int_equal(run(tmpdir_path(&dir, "views/1/data.mdb"), true, said), BAD_PAGE_AGAIN);
     assert_says(said, "The next start rebuilds the views");

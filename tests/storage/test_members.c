@@ -148,7 +148,7 @@ static void three_voters_remain(void **state)
     assert_int_equal(drop(&history, 0xA3), STATUS_PRECONDITION);
     assert_string_equal(history.err.text,
         "a3 cannot be removed: fewer than 3 voters would remain. Add the node that takes its "
-        "place, and it is removed when that one votes");
+        "place, and the old one is removed when the new one votes");
     free(history.payload);
 
     history = founded_by(1);
