@@ -8,6 +8,7 @@
 #include "proto/codec/values.h"
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/act.pb-c.h>
+#include <zhurnal/v1/journal.pb-c.h>
 
 #include <assert.h>
 #include <inttypes.h>
@@ -150,15 +151,22 @@ static void on_reached(struct group_watch *watch, bool stopped)
     }
 }
 
-/* These two calls read the whole log of a school, and one screen asks for many. They share threads
- * of their own, so that the diaries of the same portal do not wait behind them. */
+static bool reads_whole_school(const ProtobufCMessage *request)
+{
+    if (request->descriptor == &zhurnal__v1__get_control_request__descriptor) {
+        const Zhurnal__V1__GetControlRequest *control = (const void *)request;
+        return control->with_changes && control->page == 0;
+    }
+    return request->descriptor == &zhurnal__v1__count_texts_request__descriptor ||
+        request->descriptor == &zhurnal__v1__get_act_request__descriptor;
+}
+
+/* Calls that read a whole school share threads of their own, so that the diaries of the same portal
+ * do not wait behind them. */
 static const void *pool_caller_of(const struct rpc_call *call, const ProtobufCMessage *request)
 {
-    static const char counts;
-    const bool is_count = request != NULL &&
-        (request->descriptor == &zhurnal__v1__count_texts_request__descriptor ||
-            request->descriptor == &zhurnal__v1__get_act_request__descriptor);
-    return is_count ? &counts : rpc_call_caller(call);
+    static const char long_reads;
+    return request != NULL && reads_whole_school(request) ? &long_reads : rpc_call_caller(call);
 }
 
 void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
