@@ -32,7 +32,7 @@ acknowledged=$home/acknowledged
 # Prints the summary at the end of append.
 summary() { sed -n '/ recorded, /,$p'; }
 
-say "1. An authority, certificates for three nodes and for those who call them, a founding file"
+say "1. A certificate authority (CA), certificates for three nodes and for those who call them, a founding file"
 found_cluster >"$home/founding.output"
 know_cluster
 zhurnalctl cert issue --tls "$home/ca" --frontend portal --school "$school_id" >>"$home/founding.output"
@@ -109,7 +109,7 @@ printf 'The nodes are stopped. In their files a 3 becomes a 5, at index %s, and 
 for node in "${nodes[@]}"; do start_node "$node"; done
 await_applied "$acknowledged"
 ctl --as auditor verify >verify.output || die "verify was expected to find nothing: $(<verify.output)"
-printf 'They start again and agree with each other, and verify finds nothing. The witness looks again:\n\n'
+printf 'They start again and agree with each other, and verify finds nothing. The witness checks again:\n\n'
 code=0
 zhurnalctl witness region --school "$school_id" >witness.output || code=$?
 cat witness.output
