@@ -180,6 +180,18 @@ def groups_by_position(count, node):
     count.expect("where a whole class has merged cells, the left half alone is a group",
                  hours["6А, Химия"] == {("", 1, ""), ("1", 2, ""), ("", 3, "")}, hours, result)
     count.expect("  and an initial needs no dot", posts["6А, Химия"] == {("", "Цой"), ("1", "Цой")}, posts)
+    hours, result = week("------/Химия", "Физика / -")
+    count.expect("a dash beside a slash is a group without a lesson",
+                 (hours["6А, Химия"], hours["6А, Физика"]) == ({("2", 1, "")}, {("1", 2, "")}), hours, result)
+
+    school = School(node, TABLES)
+    page.write_text("<table><tr><td>День<td>Урок<td>6А (с-э)<td>6А (мед)<td>6А (инж)<td>6Б"
+                    "<tr><td>Пн<td>1<td colspan=2>Химия<td>Физика<tr><td>Пн<td>2<td colspan=3>Музыка"
+                    "<tr><td>Пн<td>3<td>Лепка<td colspan=2>Биология</table>")
+    result = load(school, page)
+    groups = {name[4:]: "".join(sorted(group for group, _, _ in own)) for name, own in recorded(school)[0].items() if own}
+    count.expect("where each group has a heading, a merged cell is a lesson of each group that it covers",
+                 groups == {"Химия": "12", "Физика": "3", "Музыка": "", "Лепка": "1", "Биология": "23"}, groups, result)
     result = week(*["Ким/ Химия"] * 20)[1]
     count.expect("groups in most lessons are named", result.has("warnings", "most lessons"), result)
 

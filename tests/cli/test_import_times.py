@@ -31,9 +31,10 @@ def times(count, load):
         result = load(grid, {f"mark-1-{cells}": role for cells, role in roles.items()})
         count.expect(what, lessons(result) == ["Mon lesson 1", "Mon lesson 2"] and
                      result.has("warnings", "order of their times"), result)
-    result = load("День;Урок;5А;5Б\nПн;1 - 2 урок;Химия\n;3;Физика\n", {"mark-1-B2:B3": "lesson"})
-    count.expect("a row may be two lessons",
-                 lessons(result) == ["Mon lesson 1, Mon lesson 2", "Mon lesson 3"], result)
+    for double, single in ("1 - 2 урок", "3"), ("Урок 1 и 2", "Урок № 3"):
+        result = load(f"День;Урок;5А;5Б\nПн;{double};Химия\n;{single};Физика\n", {"mark-1-B2:B3": "lesson"})
+        count.expect(f"the row «{double}» is two lessons",
+                     lessons(result) == ["Mon lesson 1, Mon lesson 2", "Mon lesson 3"], result)
 
 
 def weeks(count, load, book):

@@ -289,17 +289,33 @@ static size_t take_detail(
     return value_is(piece, room) && i > 0 && (strcmp(piece, "к") != 0 || is_last) ? 1 : 0;
 }
 
+static bool is_dash(const char *word)
+{
+    return value_is_none(word) || word[strspn(word, "-=_")] == '\0';
+}
+
+/* In «--- / Химия» only the second group has a lesson. Returns the number of that group, or 0. */
+static unsigned group_beside_dash(const struct words *words)
+{
+    const size_t count = words->count;
+    if (count > 2 && is_dash(words->at[0]) && strcmp(words->at[1], "/") == 0) {
+        return 2;
+    }
+    return count > 2 && is_dash(words->at[count - 1]) && strcmp(words->at[count - 2], "/") == 0;
+}
+
 /* «Россия - мои горизонты» and «Россия - моя история» are federal courses that most schools have.
  */
 static bool is_dividing_dash(const struct words *words, size_t i)
 {
-    return value_is_none(words->at[i]) && !value_is(word_at(words, i + 1), "мои|моя");
+    return is_dash(words->at[i]) && !value_is(word_at(words, i + 1), "мои|моя");
 }
 
 void timetable_cell_read(struct timetable_cell *cell, const char *text, struct notes *notes)
 {
     struct words words;
     struct cell_parts *subjects = &cell->subjects;
+    const bool is_first = subjects->count == 0;
     bool is_in_subject = false;
     if (value_is_none(text) || value_is(text, "нет урока")) {
         return;
@@ -324,7 +340,7 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
             size = is_time(piece) ? 1 : take_detail(cell, &words, i, notes);
         }
         if (size > 0 || strcmp(piece, "/") == 0 || is_dividing_dash(&words, i) ||
-            piece[strspn(piece, "=")] == '\0' || value_is(piece, "неделя|неделю|неделе|нед")) {
+            value_is(piece, "неделя|неделю|неделе|нед")) {
             is_in_subject = false;
         } else if (subjects->count > 0 && is_week(piece)) {
             (void)timetable_cell_week(piece, &cell->weeks[subjects->count - 1]);
@@ -337,6 +353,9 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
             is_in_subject = true;
         }
         i += size > 0 ? size : 1;
+    }
+    if (is_first && subjects->count == 1) {
+        cell->piece_of[0] = group_beside_dash(&words);
     }
 }
 
@@ -352,6 +371,7 @@ void timetable_cell_read_as(
     }
     const size_t subjects = cell->subjects.count;
     const size_t groups = cell->groups.count;
+    cell->piece_of[0] = subjects == 0 ? guess.piece_of[0] : cell->piece_of[0];
     for (size_t i = subjects; i < CELL_PARTS_MAX; i++) {
         cell->weeks[i] = guess.weeks[i - subjects];
     }

@@ -164,7 +164,8 @@ static const char *lack_of(const struct listed_hour *hour, unsigned slot, struct
     }
     return !hour->is_of_load && (hour->slot == 0 || slot > TIMETABLE_SLOTS_MAX)
         ? NOTES_IN(notes, "has no number: mark the cells that number the lessons, or their times",
-              "не указан номер: выделите клетки с номерами уроков или их временем на шаге «Лист»")
+              "не указан номер: выделите клетки с номерами уроков или их временем на шаге «Лист». "
+              "Если их нет, впишите номера в файл")
         : NULL;
 }
 

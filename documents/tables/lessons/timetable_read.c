@@ -48,17 +48,23 @@ struct lesson_reading {
 
 /* ---- when and for whom a lesson is ---- */
 
-/* «1-2», «3 - 4 урок» */
-static bool read_double_slot(const char *text, struct listed_hour *at)
+/* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки». */
+static bool read_slots(const char *text, struct listed_hour *at)
 {
     char word[VALUE_WORD_SIZE];
-    unsigned first = 0;
-    unsigned second = 0;
-    at->is_double = strpbrk(text, ":.") == NULL && value_next_word(&text, word) &&
-        timetable_slot(word, &first) && timetable_slot(text + strspn(text, " ,-–"), &second) &&
-        second == first + 1;
-    at->slot = at->is_double ? first : at->slot;
-    return at->is_double;
+    unsigned slots[2] = {0};
+    size_t count = 0;
+    bool is_read = strpbrk(text, ":.") == NULL;
+    while (is_read && value_next_word(&text, word)) {
+        is_read = value_is(word, "урок|уроки|ур|и|й") ||
+            (count < 2 && timetable_slot(word, &slots[count++]));
+    }
+    if (!is_read || count == 0 || (count == 2 && slots[1] != slots[0] + 1)) {
+        return false;
+    }
+    at->slot = slots[0];
+    at->is_double = count == 2;
+    return true;
 }
 
 /* Sets the member of `at` that the heading tells. */
@@ -72,7 +78,7 @@ static bool read_heading(const struct walk_heading *heading, struct listed_hour 
     case AS_WEEKDAY:
         return timetable_weekday(text, &at->weekday) || value_weekday(text, &at->weekday);
     case AS_SLOT:
-        return timetable_slot(text, &at->slot) || read_double_slot(text, at);
+        return timetable_slot(text, &at->slot) || read_slots(text, at);
     case AS_WEEK:
         return timetable_cell_week(text, &at->week);
     default:
@@ -444,6 +450,27 @@ static void warn_of_bare_row(struct lesson_reading *r, size_t column)
     }
 }
 
+/* Where each group has its own heading, «10В (мед)» and «10В (инж)», a cell that is merged below
+ * several of them is a lesson of each. Below all of them it is one lesson of the class. */
+static bool covers_next_group(const struct lesson_reading *r, size_t column)
+{
+    const struct whole_cell *cell = &r->columns[column].cell;
+    if (cell->row != r->walk.row || cell->column == column ||
+        strcmp(text_of(r, AS_CLASS, column), text_of(r, AS_CLASS, column - 1)) == 0) {
+        return false;
+    }
+    const struct listed_hour own = position_of(r, column);
+    for (size_t other = r->walk.first_value; other < r->walk.sheet->width; other++) {
+        if (r->columns[other].cell.text != cell->text && walk_has_value(&r->walk, other)) {
+            const struct listed_hour at = position_of(r, other);
+            if (is_same(&at, &own)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void read_lesson(struct lesson_reading *r, size_t column, struct open_lesson *lesson,
     struct listed_hour position)
 {
@@ -462,7 +489,7 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
         if (lesson->at.place.row == 0 || !is_same(&lesson->at, &at)) {
             begin_lesson(r, lesson, at, column);
         }
-        if (!take_cell(r, column, lesson) && count == 0) {
+        if (!take_cell(r, column, lesson) && count == 0 && !covers_next_group(r, column)) {
             return;
         }
         /* Where the whole class has merged cells, the first half alone is the first group. */
