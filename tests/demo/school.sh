@@ -60,13 +60,6 @@ record_once() {
 # write_part PART [OPTION...]: records this part of school_day, all at the present time.
 write_part() { school_day "${school[@]}" --part "$@" | ctl --as frontend append --delimited --in-flight 8; }
 
-# Records the lists, plans, last days and final marks of the year before.
-write_last_year() {
-    step import import_roster "$home/last.json" --last-year
-    step plans write_part plans --last-year
-    step day write_part day --last-year --days 3
-}
-
 # Prints the id of the school year in last.json, and the calendar year in which it ends.
 last_year() {
     sed -n 's/.*"sourcedId": \([0-9]*\), "type": "schoolYear".*"endDate": "\(....\).*/\1 \2/p' "$home/last.json"

@@ -21,8 +21,8 @@
  * statistics compares the school year with real schools.
  *
  * --last-year takes the same school at the end of the year before. There finals has all final
- * marks, and so has day. people also names the teacher who leaves. The part decisions prints what
- * the council has decided, as a file for zhurnalctl import.
+ * marks. people also names the teacher who leaves. The part decisions prints what the council has
+ * decided, as a file for zhurnalctl import.
  *
  * --in-good-order takes the school of `make run`. Its part history has the plans and days of the
  * year of --date and of the year before, as far as they are sent after --since and up to --until.
@@ -495,7 +495,7 @@ static bool write_school(const struct arguments *arguments, uint64_t number)
         school_write_decisions(school, stdout);
     }
     write_set_up(school, arguments->part);
-    if (arguments->part == PART_FINALS || (arguments->part == PART_DAY && options.is_last_year)) {
+    if (arguments->part == PART_FINALS) {
         write_finals(school, arguments);
     }
     if (arguments->part >= (options.is_last_year ? PART_FINALS : PART_DAY)) {
