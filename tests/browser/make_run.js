@@ -31,6 +31,30 @@ const SHOWN = {
 };
 const plain = (/** @type {string} */ text) => text.replace(/[\u2060\u00ad]/g, '').replace(/\s+/g, ' ').trim();
 
+/** In the page: what is wrong with the top bar. */
+function barFlaws() {
+	const bar = document.querySelector('.bar'),
+		state = bar.querySelector('.state'),
+		isShown = el => getComputedStyle(el).display !== 'none',
+		isLost = a => ![...bar.querySelectorAll('a')].some(x => x.href === a.href && isShown(x));
+	return [
+		bar.querySelector('.me').getBoundingClientRect().right > innerWidth - 8 && 'it is too wide',
+		state?.offsetHeight > 30 && 'the status wraps',
+		[...bar.querySelectorAll('nav a')].some(isLost) && 'a section is neither in the bar nor in the menu'
+	].filter(Boolean);
+}
+/** @param {import('playwright-core').Page} p */
+async function checkBar(p) {
+	const wrong = [];
+	// Most of these are the narrowest windows of a layout.
+	for (const width of [641, 821, 901, 1000, 1101, 1201, 1280]) {
+		await p.setViewportSize({width, height: 768});
+		await p.waitForSelector(width > 900 ? '.bar .status' : '.status.band', {state: 'attached'});
+		wrong.push(...(await p.evaluate(barFlaws)).map(flaw => `${width} px: ${flaw}`));
+	}
+	assert.deepEqual(wrong, []);
+}
+
 (async () => {
 	const [output, when] = process.argv.slice(2),
 		school = await open(output);
@@ -45,6 +69,8 @@ const plain = (/** @type {string} */ text) => text.replace(/[\u2060\u00ad]/g, ''
 			main = plain(await p.innerText('main'));
 		assert.deepEqual(alarms, []);
 		for (const text of wanted) assert.match(main, text);
+		if (login === 'class-teacher') await school.go(p, 'class');
+		await checkBar(p);
 	}
 	const tests = Object.entries(SHOWN[when]).map(([login, wanted]) => [`${when}: the first screen of the ${login}`, () => look(login, wanted)]);
 	const good = await run(tests, school.windows);
