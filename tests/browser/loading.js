@@ -243,7 +243,7 @@ const PASTED = {
 				await load('Эрдман Илья Петрович');
 				await confirm(secretary);
 				await load('');
-				assert.match(await section(secretary, 'Ученики, чьего родителя нет в файле'), /Эрдман Илья Петрович.*останется/);
+				assert.match(await section(secretary, 'Родители, которых нет в файле'), /Эрдман Илья Петрович.*останется/);
 				assert.doesNotMatch(await text(secretary), /Без изменений|Изменений нет/);
 				await look(secretary, 'struck-off');
 				await answer(secretary, 'Эрдман', /Закрыть.доступ/);

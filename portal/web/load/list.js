@@ -490,7 +490,7 @@ function walk(root, kind, from, given, division, opened) {
 					count: p.questions.filter(note => !note.answered).length
 				}),
 				group('Братья и сёстры', p.families, talk(), {isFolded: true, hint: 'у родителя будет один пароль для всех детей'}),
-				group('Ученики, чьего родителя нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
+				group('Родители, которых нет в файле', struckOff, talk(), {look: '.waiting', hint: 'сами доступ не закрываем'}),
 				group(`Нужен ${superior()}`, waiting, talk(), {
 					look: '.waiting',
 					hint: 'этого мы не запишем; попросите загрузить тот же файл'
