@@ -6,7 +6,7 @@ const {open, bytes, checkScreen, needs, run, settled, PHONE} = require('./lib.js
 const {compose, openRow} = require('./talk_lib.js');
 
 const [UMAR, AMINA, KHAVA, LAPINA, SUBSTITUTE] = ['101', '102', '103', '201', '203'];
-const [SPORT, ENGLISH, ALGEBRA, HISTORY] = ['511', '512', '514', '515'];
+const [SPORT, ENGLISH, ALGEBRA, HISTORY, READING] = ['511', '512', '514', '515', '517'];
 const TODAY = 20261118,
 	TOMORROW = 20261119;
 const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ').trim();
@@ -406,6 +406,21 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				const hidden = await mother.locator('.bar nav').evaluate(nav => nav.scrollWidth - nav.clientWidth);
 				await mother.setViewportSize(PHONE.viewport);
 				assert.equal(hidden, 0);
+			}
+		],
+		[
+			'«Школа сегодня» lists a substitution once, whether or not its teacher is recorded as away',
+			async () => {
+				const days = {fromDay: TODAY, toDay: TODAY},
+					substitutionSet = {absent: SUBSTITUTE, substitute: LAPINA, page: READING, ...days};
+				for (const event of [{substitutionSet}, {staffAway: {person: SUBSTITUTE, ...days}}]) {
+					await record(deputy, 'DEPUTY', event);
+					await go(deputy, 'control');
+					assert.deepEqual(await texts(deputy, '.substitutions li:has-text("3Б")'), [
+						'1-й урок, 3Б: чтение Лапина В. С.',
+						'2-й урок, 3Б: чтение Лапина В. С.'
+					]);
+				}
 			}
 		],
 		[

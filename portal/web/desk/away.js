@@ -17,14 +17,17 @@ const lastDay = () => addDays(today(), LONG_DAYS - 1);
 const hasAbsences = () => me.level > 8;
 
 export async function readAway() {
-	/** @type {[{lessons?: Lesson[], absences?: any[]}, any[]]} */
-	const [{lessons = [], absences = []}, staff] = await Promise.all([
+	/** @type {[{lessons?: Lesson[], absences?: any[]}, {lessons?: Lesson[]}, any[]]} */
+	const [{lessons = [], absences = []}, {lessons: ofToday = []}, staff] = await Promise.all([
 			hasAbsences() ? call('GetTimetable', {away: true, fromDay: today(), toDay: lastDay()}) : {},
+			// A lesson can have a substitute although nobody is recorded as away.
+			hasAbsences() ? call('GetTimetable', {wholeSchool: true, fromDay: today(), toDay: today()}) : {},
 			teachers()
 		]),
-		names = new Map(staff);
+		names = new Map(staff),
+		isMissed = (/** @type {Lesson} */ l) => lessons.some(x => x.day === l.day && x.slot === l.slot && x.page.page === l.page.page);
 	return {
-		lessons,
+		lessons: [...lessons, ...ofToday.filter(l => +l.substitute && !isMissed(l))].sort((a, b) => a.day - b.day || a.slot - b.slot),
 		absences: absencesOf(absences),
 		nameOf: (/** @type {string} */ person) => initials(names.get(person) || 'Учитель')
 	};
