@@ -2,7 +2,7 @@
 const assert = require('node:assert/strict');
 const {alter, open, bytes, checkScreen, needs, run, settled, PHONE} = require('./lib.js');
 
-const [UMAR, AMINA] = ['101', '102'];
+const [UMAR, AMINA, KHAVA] = ['101', '102', '103'];
 const [SPORT, ENGLISH, ALGEBRA, HISTORY, PHYSICS] = ['511', '512', '514', '515', '516'];
 const [YESTERDAY, TODAY, TOMORROW] = [20261117, 20261118, 20261119];
 const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ').trim();
@@ -196,6 +196,22 @@ async function crossedCaptions() {
 				assert.match((await texts('.ahead'))[0], /№ 498.*Амина: дневник не открылся/);
 			},
 			'requests fail'
+		],
+		[
+			"a child's tab has no message that is only about another child",
+			async () => {
+				const personal = [{subject: await school.person(deputy), text: 'Собрание в пятницу.', basis: 'BASIS_LAW'}],
+					events = ['71', '93'].map(classId => ({day: TODAY, messageSent: {classId, textPart: 1}})),
+					draft = {entryId: btoa('for both classes'), actor: {role: 'ROLE_DEPUTY'}, events};
+				assert.equal((await school.ask(deputy, 'Append', {draft, personal})).status, 200);
+				const counts = [];
+				for (const place of ['home', `home/${UMAR}`, `home/${KHAVA}`, `home/${AMINA}`]) {
+					await show(place);
+					await mother.waitForSelector('.bar nav .unread');
+					counts.push(await mother.locator('.fresh .envelope').count());
+				}
+				assert.deepEqual(counts, [1, 1, 1, 0]);
+			}
 		],
 		[
 			'the line of the chart crosses none of its captions',

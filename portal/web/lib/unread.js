@@ -13,7 +13,7 @@ import {h} from './ui.js';
 /**
  * @typedef {{entryId: string, event?: number}} Ref
  * @typedef {{ref: Ref, author: string, authorName?: string, text?: string, recordedAtMs: string, readAtMs?: string,
- *   remindedAtMs?: string, withdrawnAtMs?: string, looksOn?: boolean, forClassTeacher?: boolean}} Message
+ *   remindedAtMs?: string, withdrawnAtMs?: string, looksOn?: boolean, forClassTeacher?: boolean, pupils?: string[]}} Message
  */
 
 const AGAIN_MS = 60000,
@@ -35,13 +35,18 @@ export const previewOf = ({text = '', withdrawnAtMs, textWithheld}) => (withdraw
 /** A withdrawal ends the reminder too. @param {{remindedAtMs?: string, withdrawnAtMs?: string}} m */
 export const remindedMs = m => (m.withdrawnAtMs ? 0 : Number(m.remindedAtMs || 0));
 
-/** The newest first. One text for several classes counts once. @returns {Message[]} */
-export function unread() {
+/**
+ * The newest first. One text for several classes counts once.
+ * @param {string[]} others A message that is only about these pupils is left out.
+ * @returns {Message[]}
+ */
+export function unread(others = []) {
 	/** @type {{state: string, events: {messageRead?: {ref: Ref}}[]}[]} */
 	const sent = entries();
 	const events = sent.filter(entry => entry.state !== 'refused').flatMap(entry => entry.events),
 		read = new Set(events.map(({messageRead}) => messageRead && idOf(messageRead.ref))),
-		list = whose === me.person ? known.filter(m => m.author !== me.person && !m.readAtMs && !read.has(idOf(m.ref))) : [];
+		wanted = known.filter(m => !m.pupils?.length || m.pupils.some(pupil => !others.includes(pupil))),
+		list = whose === me.person ? wanted.filter(m => m.author !== me.person && !m.readAtMs && !read.has(idOf(m.ref))) : [];
 	return list.filter((m, i) => list.findIndex(x => x.ref.entryId === m.ref.entryId) === i);
 }
 

@@ -92,7 +92,8 @@ function newsPart(shown, unfold) {
 			const found = diaryNews(child.id, weeks, (day, ms = 0) => (visit.isFirst ? day > addDays(today(), -7) : +ms > visit.since));
 			return found.map(item => ({...item, who: shown.length > 1 ? child.given : ''}));
 		}),
-		items = [...messageNews(unread()), ...ofDiaries.sort(byImportance)],
+		others = childIds().filter(id => !shown.some(({child}) => child.id === id)),
+		items = [...messageNews(unread(others)), ...ofDiaries.sort(byImportance)],
 		rest = unfold ? items.splice(NEWS_SHOWN).length : 0,
 		visits = shown.map(one => one.visit),
 		since = visits.some(visit => visit.isFirst) ? 'за неделю' : `с прошлого раза (${when(Math.min(...visits.map(visit => visit.since)))})`;
