@@ -113,7 +113,8 @@ CHANGED_PAGES = by_version(background(call("GetControl", withChanges=True)))
 SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
     MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
     call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000),
-    by_version(release=call("ListPersons", staff=True, limit=1000)),
+    by_version(call("GetTimetable", wholeSchool=True, fromDay=TODAY, toDay=TODAY),
+               call("ListPersons", staff=True, limit=1000)),
     call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202),
     SESSIONS, CONTROL, SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
     report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
