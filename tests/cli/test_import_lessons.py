@@ -189,9 +189,11 @@ def groups_by_position(count, node):
                     "<tr><td>Пн<td>1<td colspan=2>Химия<td>Физика<tr><td>Пн<td>2<td colspan=3>Музыка"
                     "<tr><td>Пн<td>3<td>Лепка<td colspan=2>Биология</table>")
     result = load(school, page)
-    groups = {name[4:]: "".join(sorted(group for group, _, _ in own)) for name, own in recorded(school)[0].items() if own}
+    groups = {name[4:]: "".join(sorted(group for group, _, _ in own))
+              for name, own in recorded(school)[0].items() if own}
     count.expect("where each group has a heading, a merged cell is a lesson of each group that it covers",
-                 groups == {"Химия": "12", "Физика": "3", "Музыка": "", "Лепка": "1", "Биология": "23"}, groups, result)
+                 groups == {"Химия": "12", "Физика": "3", "Музыка": "", "Лепка": "1", "Биология": "23"},
+                 groups, result)
     result = week(*["Ким/ Химия"] * 20)[1]
     count.expect("groups in most lessons are named", result.has("warnings", "most lessons"), result)
 
@@ -222,7 +224,8 @@ def guesses_are_reported(count, node):
     def asked(result):
         return {note.get("about") or note.get("name"): note for note in result.json["questions"]}
 
-    result = preview("Химия-(гум)", "Физика ( гум)", "Лепка (Ким Анна)", "Труд (технология)", "Химия (Цой И. Л.) (каб. 7)")
+    result = preview("Химия-(гум)", "Физика ( гум)", "Лепка (Ким Анна)", "Труд (технология)",
+                     "Химия (Цой И. Л.) (каб. 7)")
     count.expect("each text in brackets that stays in a subject is reported once",
                  [note["text"].split("'")[1] for note in result.json["warnings"] if "brackets" in note["text"]] ==
                  ["гум", "Ким Анна"], result)
@@ -230,7 +233,8 @@ def guesses_are_reported(count, node):
     count.expect("  but not after a correction", result.code == 0 and not result.has("warnings", "brackets"), result)
     count.expect("a slash in brackets is asked about", "Химия (гум/ест)" in asked(preview("Химия (гум/ест)")))
     result = preview("Россия - мои горизонты", "3D моделирование")
-    count.expect("a dash or 3D may be part of a name", set(asked(result)) == {"Россия - мои горизонты", "3D моделирование"}
+    count.expect("a dash or 3D may be part of a name",
+                 set(asked(result)) == {"Россия - мои горизонты", "3D моделирование"}
                  and all(note["key"].startswith("subject-") for note in result.json["questions"]), result)
     result = preview("Кит.яз", "кит-яз")
     count.expect("punctuation makes no second subject", asked(result)["кит-яз"]["answer"] == "Кит.яз", result)
@@ -238,13 +242,15 @@ def guesses_are_reported(count, node):
     count.expect("two teachers whose groups have no names may not share a page unnoticed",
                  result.has("warnings", "Цой", "Ким", "same journal page"), result)
     result = preview("Химия", caption="Музыка только в нечётную неделю\n")
-    count.expect("a week that is taken from a sentence is reported", result.has("warnings", "only in odd weeks"), result)
+    count.expect("a week that is taken from a sentence is reported",
+                 result.has("warnings", "only in odd weeks"), result)
 
     path = school.write("Урок;6А\n1;Химия\n2;Физика\n\nУрок;6Б\n1;Музыка\n2;История\n")
     first = school.load(path, "--dry-run", kind="timetable", subjects="new").open[0]["key"]
     result = school.load(path, "--dry-run", kind="timetable", subjects="new", **{first: "2"})
     count.expect("an answered weekday is only proposed for the table below",
-                 [note["answer"] for note in result.json["questions"] if "weekday" in note["key"]] == ["2", "2"], result)
+                 [note["answer"] for note in result.json["questions"] if "weekday" in note["key"]] == ["2", "2"],
+                 result)
 
 
 def main():

@@ -94,7 +94,7 @@ printf '\nThe cluster had no leader for %d ms after the kill. A dead process is 
 [ "$wrong" = 0 ] || die "$wrong entries are missing or doubled, or the nodes' logs differ"
 printf 'Every acknowledged entry is on each of the three nodes, once, in the same place.\n'
 
-say "9. A witness outside the district looks. Then the administrator changes an old mark on all three nodes"
+say "9. A witness outside the district checks the journal. Then the administrator changes an old mark on all three nodes"
 cd "$home"
 ctl cert issue --witness region --out region >/dev/null
 zhurnalctl witness region --school "$school_id" >witness.output || die "the witness fails: $(<witness.output)"

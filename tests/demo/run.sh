@@ -171,7 +171,7 @@ Three nodes run until Ctrl-C. Their data stays in $home. To try the commands, in
   zhurnalctl --as auditor page --school $school_id --page $page      # $class, $subject
   zhurnalctl --as auditor replay --follow      # the whole log, and then each new entry, until Ctrl-C
   zhurnalctl --as auditor department table      # what the district's department sees
-  zhurnalctl --tls $typed_home/witness witness $typed_home/witness      # the witness looks again, for «Подлинность»
+  zhurnalctl --tls $typed_home/witness witness $typed_home/witness      # the witness checks again, for «Подлинность»
   school_day --part history ${school[*]} --since $(<"$home/written_until") | zhurnalctl --as frontend append --delimited      # records the lessons since this start
   kill -9 ${pid[a1]}      # node a1; its output is in $home/a1/output
   zhurnald --config $typed_home/a1/zhurnald.conf      # a1 starts again
