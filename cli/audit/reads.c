@@ -498,13 +498,14 @@ const struct command reads_command = {
     .help = "zhurnalctl reads [--pupil ID] [--reader NAME] [--school ID] [--from DAY]\n"
             "                 [--to DAY] [--summary | --limit COUNT | --all]\n"
             "                 [--person ID --role ROLE]\n"
-            "    Shows the access log of all members, including refused requests. The newest\n"
-            "    line comes first, and times are in the school's time zone. Auditors and\n"
-            "    heads of schools see people's names; operators see only ids.\n"
-            "    You must give --pupil or --reader.\n"
+            "    Shows the access log (who has read which data) of all cluster members,\n"
+            "    including refused requests. The newest line comes first, and times are in\n"
+            "    the school's time zone. Auditors and heads of schools see people's names;\n"
+            "    operators see only ids. You must give --pupil or --reader.\n"
             "\n"
-            "    If a member does not answer, the command reports it and exits with code 3.\n"
-            "    It also lists removed members, because their reads may be missing.\n"
+            "    If a cluster member does not answer, the command reports it and exits with\n"
+            "    code 3. It also lists removed members, because their access logs may be\n"
+            "    missing from the output.\n"
             "  --pupil ID     Shows who has read this pupil's diary or card, a journal page\n"
             "                 or class that includes the pupil, or the whole school.\n"
             "  --reader NAME  Shows what was read with the certificate of this name, or by\n"
@@ -517,7 +518,8 @@ const struct command reads_command = {
             "  --limit COUNT  Shows only the newest COUNT lines (default: 100).\n"
             "  --all          Shows all lines.\n"
             "  --person ID --role ROLE\n"
-            "                 The head on whose behalf a front end asks.\n",
+            "                 The school's head on whose behalf a front end (a client\n"
+            "                 application) asks.\n",
     .options = options,
     .run = run,
 };

@@ -59,9 +59,9 @@ const struct command call_command = {
     .name = "call",
     .summary = "calls any method of the API",
     .help = "zhurnalctl call [METHOD [JSON]]\n"
-            "    Sends a request in proto3 JSON, and prints the response. If JSON is -, the\n"
-            "    request is read from standard input. Without JSON the request is empty.\n"
-            "    Without METHOD the command lists all methods.\n"
+            "    Sends an API request in proto3 JSON, and prints the response. If JSON is -,\n"
+            "    the request is read from standard input. Without JSON the request is empty.\n"
+            "    Without METHOD the command lists all API methods.\n"
             "      zhurnalctl call JournalService/GetPage '{\"school\":\"77\",\"page\":\"5\"}'\n"
             "\n"
             "    A list that is too wide for the terminal is printed with one line for each\n"

@@ -42,8 +42,8 @@ const struct command events_command = {
     .help = "zhurnalctl events [-o table|json|markdown]\n"
             "    Lists all kinds of events in the journal: who may record each, when it\n"
             "    counts as late, and what must be recorded before it. The nodes validate\n"
-            "    entries by this table. The command does not connect to a node. Its Markdown\n"
-            "    output is the page docs/api/events.md.\n",
+            "    journal entries by the listed rules. The command does not connect to a node.\n"
+            "    Its Markdown output is the page docs/api/events.md.\n",
     .options = options,
     .run = run,
 };

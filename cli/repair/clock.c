@@ -75,10 +75,10 @@ const struct command clock_command = {
     .help = "zhurnalctl clock reset --why TEXT\n"
             "    If the clocks of most nodes were ahead, the newest entry has a time in the\n"
             "    future, and the cluster refuses writes. First correct the clocks. Then run\n"
-            "    this command as an operator. It records that the journal continues from the\n"
-            "    current time. Earlier entries keep their verdicts (accepted or refused), and\n"
-            "    reports flag the entries that have a later time. The leader accepts no other\n"
-            "    write until the reset is recorded.\n"
+            "    this command as an operator. The reset records that the journal continues\n"
+            "    from the current time. Earlier entries stay accepted or refused, and reports\n"
+            "    flag the entries that have a time later than the reset. The leader accepts\n"
+            "    no other write until the reset is recorded.\n"
             "  --why TEXT  The reason, which is recorded in the journal.\n",
     .options = options,
     .operands_max = 1,

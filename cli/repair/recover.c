@@ -302,12 +302,12 @@ const struct command recover_command = {
     .name = "recover",
     .summary = "lets one node continue alone after most nodes are lost forever",
     .help = "zhurnalctl recover --data DIR [--yes CLUSTER] [--by NAME] [--why TEXT]\n"
-            "    Run this on the data directory of a stopped node. It shows which entries the\n"
-            "    node certainly has, and which may be lost. Confirm by typing the first eight\n"
-            "    digits of the cluster's id. The node then becomes the only member of its\n"
-            "    cluster, and refuses the former members. All certificates stay valid.\n"
-            "    Afterwards, start the node and add new members. If the command is\n"
-            "    interrupted, run it again.\n"
+            "    Run this command on the data directory of a stopped node. It shows which\n"
+            "    journal entries the node certainly has, and which may be lost. Confirm by\n"
+            "    typing the first eight digits of the cluster's id. The node then becomes the\n"
+            "    only member of its cluster, and refuses the former members. All certificates\n"
+            "    stay valid. Afterwards, start the node and add new members. If the command\n"
+            "    is interrupted, run it again.\n"
             "\n"
             "    The command is also needed if the only voting node does not start because it\n"
             "    cannot tell whether the end of its log is complete.\n"

@@ -45,9 +45,9 @@ const struct command retry_command = {
     .summary = "lets a node retry the entry at which it crashed",
     .help = "zhurnalctl retry --data DIR\n"
             "    A node that has crashed twice at the same entry stops applying the log there\n"
-            "    (\"parked\" in \"status\"). This command lets it try that entry again. Run it on\n"
-            "    the node's machine, with the node's data directory as DIR. The node may be\n"
-            "    running.\n",
+            "    (\"parked\" in \"status\"). This command lets the node try again the entry at\n"
+            "    which it crashed. Run the command on the node's machine, with the node's\n"
+            "    data directory as DIR. The node may be running.\n",
     .options = options,
     .run = run,
 };

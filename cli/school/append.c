@@ -623,9 +623,9 @@ const struct command append_command = {
     .summary = "writes entries to the journal",
     .help = "zhurnalctl append [FILE] [--delimited] [--in-flight N] [--rate N] [--check-only]\n"
             "                  [--acknowledged FILE] [--progress] [--retry SECONDS]\n"
-            "    Reads AppendRequest messages from FILE, and sends them to the cluster.\n"
-            "    Without FILE, or with -, it reads standard input. The messages are proto3\n"
-            "    JSON objects, one after another:\n"
+            "    Reads AppendRequest messages (new journal entries) from FILE, and sends them\n"
+            "    to the cluster. Without FILE, or with -, it reads standard input. The\n"
+            "    messages are proto3 JSON objects, one after another:\n"
             "      {\"draft\": {\"school\": \"77\",\n"
             "       \"actor\": {\"person\": \"7\", \"role\": \"ROLE_SUBJECT_TEACHER\"},\n"
             "       \"events\": [{\"day\": 20261123, \"markSet\": {\"pupil\": \"9\",\n"
@@ -634,8 +634,8 @@ const struct command append_command = {
             "\n"
             "    An entry id is base64, 32 hexadecimal digits or a UUID. Missing ids are\n"
             "    generated. If a node does not answer, the same entry is sent to the next\n"
-            "    node. An entry is never recorded twice: a repeated one gets its first answer\n"
-            "    again, and counts as recorded.\n"
+            "    node. An entry is never recorded twice: a repeated entry gets the cluster's\n"
+            "    first answer again, and counts as recorded.\n"
             "\n"
             "    At the end the command prints a summary, which also shows where it stopped\n"
             "    if it stopped early. It exits with code 1 if an entry was refused, and 3 if\n"
@@ -643,7 +643,7 @@ const struct command append_command = {
             "    already sent. A second Ctrl-C stops it at once.\n"
             "  --delimited      Reads binary protobuf instead of JSON. Each message is\n"
             "                   preceded by its length as a varint.\n"
-            "  --in-flight N    Sends N entries at a time. With 1, the default, they are\n"
+            "  --in-flight N    Sends N entries at a time. With 1, the default, entries are\n"
             "                   recorded in the order of the input. If an entry must be sent\n"
             "                   again, later entries wait for it.\n"
             "  --rate N         Sends at most N entries per second.\n"
@@ -654,7 +654,7 @@ const struct command append_command = {
             "                   school, entry id and log index.\n"
             "  --progress       Shows progress even if standard error is not a terminal.\n"
             "  --retry SECONDS  Stops if an entry gets no answer within this time\n"
-            "                   (default: 60). It is used instead of --timeout.\n",
+            "                   (default: 60). This limit is used instead of --timeout.\n",
     .options = options,
     .operands_max = 1,
     .run = run,

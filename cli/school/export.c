@@ -259,17 +259,18 @@ const struct command export_command = {
     .summary = "writes a whole school into a zip file or an SQLite file",
     .help = "zhurnalctl export --school ID --zip FILE [--person ID --role ROLE]\n"
             "    Exports the people, classes, timetable, lessons, marks and absences of all\n"
-            "    years. The zip file contains an Excel workbook for each year, and a\n"
+            "    school years. The zip file contains an Excel workbook for each year, and a\n"
             "    OneRoster set that \"import\" can read. An auditor does not need --person.\n"
-            "    With a front end's certificate, --person must be the head of the school.\n"
+            "    With the certificate of a front end (a client application), --person must be\n"
+            "    the head of the school.\n"
             "\n"
             "zhurnalctl export --school ID --sqlite FILE [--with-texts]\n"
-            "    Exports a database with one table for each kind of event. It requires an\n"
-            "    auditor's certificate. See docs/audit.md for example queries.\n"
+            "    Exports a database with one table for each kind of journal event. It\n"
+            "    requires an auditor's certificate. See docs/audit.md for example queries.\n"
             "  --with-texts  Also exports names and other texts about people.\n"
             "\n"
-            "    With both forms, only the owner can read FILE, and an existing file is never\n"
-            "    overwritten.\n",
+            "    With both --zip and --sqlite, only the owner can read FILE, and an existing\n"
+            "    file is never overwritten.\n",
     .options = options,
     .usual_caller = "auditor",
     .run = run,

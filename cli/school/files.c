@@ -275,20 +275,21 @@ const struct command files_command = {
     .name = "files",
     .summary = "lists, uploads and downloads the files attached to homework",
     .help = "zhurnalctl files\n"
-            "    Shows how much disk space the homework files of each school use. It requires\n"
-            "    an operator's or an auditor's certificate.\n"
+            "    Shows how much disk space the homework files of each school use. This\n"
+            "    overview requires an operator's or an auditor's certificate.\n"
             "\n"
             "zhurnalctl files list --school ID [--person ID --role ROLE]\n"
             "    Lists the school's largest files, and the date until which each is kept.\n"
             "\n"
             "zhurnalctl files put FILE --school ID --person ID\n"
-            "    Uploads a file on behalf of a teacher, with a front end's certificate. It\n"
-            "    prints a JSON attachment, which the same teacher can add to homework. On a\n"
-            "    slow connection, increase --timeout.\n"
+            "    Uploads a file on behalf of a teacher, with the certificate of a front end\n"
+            "    (a client application). It prints a JSON description of the uploaded file,\n"
+            "    with which the same teacher can attach the file to homework. On a slow\n"
+            "    connection, increase --timeout.\n"
             "\n"
             "zhurnalctl files get HASH [FILE] --school ID [--person ID --role ROLE]\n"
             "    Downloads a homework file, checks its hash, and writes it to FILE or to\n"
-            "    standard output. HASH is hexadecimal, or base64 as in an attachment.\n"
+            "    standard output. HASH is hexadecimal, or base64 as \"files put\" prints it.\n"
             "  --min-index INDEX  Waits until the node has applied the log up to INDEX.\n",
     .options = options,
     .operands_max = 3,

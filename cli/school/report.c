@@ -382,8 +382,8 @@ const struct command report_command = {
             "\n"
             "    The report \"person\" contains all that the journal stores about one person,\n"
             "    and nothing about other children. With guardian=ID it also contains that\n"
-            "    guardian's own letters and requests about the pupil. Otherwise it contains\n"
-            "    no data of any guardian.\n"
+            "    guardian's own letters and requests about the pupil. Without guardian=ID the\n"
+            "    report contains no data of any guardian.\n"
             "      zhurnalctl report --school 77 person person=41 guardian=31 -o html\n"
             "  -o html            Writes the report \"person\" as a page for a parent.\n"
             "  -o csv             Writes CSV for Excel: UTF-8, semicolons, decimal comma.\n"
@@ -391,10 +391,11 @@ const struct command report_command = {
             "  --min-index INDEX  Waits until the node has applied the log up to INDEX.\n"
             "  --max-age TIME     Skips a node whose data may be older than TIME.\n"
             "  --person ID --role ROLE\n"
-            "                     The person on whose behalf a front end asks; auditors do\n"
-            "                     not need it. The head may run all reports, a deputy all\n"
-            "                     except \"retention\" and \"access\", and class teachers those\n"
-            "                     about their own class.\n",
+            "                     The person on whose behalf a front end (a client\n"
+            "                     application) asks; auditors do not need these options. The\n"
+            "                     school's head may run all reports, a deputy all except\n"
+            "                     \"retention\" and \"access\", and class teachers those about\n"
+            "                     their own class.\n",
     .options = options,
     .operands_max = 1 + ARGUMENTS_MAX,
     .usual_caller = "auditor",

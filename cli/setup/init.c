@@ -138,12 +138,12 @@ const struct command init_command = {
     .help = "zhurnalctl init --tls DIR --found ID=HOST:PORT... -o FILE\n"
             "    Writes the founding file, which identifies the cluster and lists its first\n"
             "    members. DIR is the directory that \"cert init\" created. Copy the file to\n"
-            "    each member. The first record of the log is made from this file alone, so it\n"
-            "    is identical on all members.\n"
+            "    each member. The first record of the log is made from the founding file\n"
+            "    alone, so that record is identical on all members.\n"
             "\n"
             "zhurnalctl init --data DIR --founding FILE --node ID\n"
-            "    Creates the data directory of one of these members. DIR may contain\n"
-            "    certificates, but no journal and no other files. If the command is\n"
+            "    Creates the data directory of one of the cluster's first members. DIR may\n"
+            "    contain certificates, but no journal and no other files. If the command is\n"
             "    interrupted, run it again. Then start the node:\n"
             "      zhurnald --config FILE\n",
     .options = options,

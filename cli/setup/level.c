@@ -174,16 +174,16 @@ const struct command level_command = {
     .name = "level",
     .summary = "shows the feature level, or raises it after an upgrade",
     .help = "zhurnalctl level [raise]\n"
-            "    The feature level selects the rules by which the nodes validate new entries.\n"
-            "    An upgrade does not change it, because all nodes must use the same rules.\n"
-            "    Without \"raise\", the command shows the level and what each higher level\n"
-            "    adds. All but the first line then goes to standard error.\n"
+            "    The feature level selects the rules by which the nodes validate new journal\n"
+            "    entries. An upgrade does not change the level, because all nodes must use\n"
+            "    the same rules. Without \"raise\", the command shows the level and what each\n"
+            "    higher level adds. All but the first line then goes to standard error.\n"
             "\n"
             "    When all nodes have the new version, run \"level raise\" as an operator to\n"
-            "    turn on the new features. This cannot be undone. Older entries keep their\n"
-            "    verdicts (accepted or refused). The level rises to the highest one that all\n"
-            "    members support. If a member with an older version limits the level, the\n"
-            "    command reports that member and exits with code 1.\n",
+            "    turn on the new features. Raising the level cannot be undone. Older entries\n"
+            "    stay accepted or refused, as they were. The level rises to the highest one\n"
+            "    that all members support. If a member with an older version limits the\n"
+            "    level, the command reports that member and exits with code 1.\n",
     .operands_max = 1,
     .run = run,
 };

@@ -342,14 +342,14 @@ const struct command set_command = {
             "  --why TEXT   The reason. Everyone who has a certificate can read it.\n"
             "\n"
             "zhurnalctl set admin ADDRESS --tls DIR\n"
-            "    Sets the administrator's e-mail address. It gets an e-mail soon after this\n"
-            "    command, whenever the result of \"check\" changes, and once a week to show\n"
-            "    that alerts work. The address is encrypted like the mail setting.\n"
+            "    Sets the administrator's e-mail address. The address gets an e-mail soon\n"
+            "    after this command, whenever the result of \"check\" changes, and once a week\n"
+            "    to show that alerts work. The address is encrypted like the mail setting.\n"
             "\n"
             "zhurnalctl set mail --from FILE --tls DIR\n"
             "    Sets the servers that send notifications and one-time codes, and replaces\n"
-            "    the whole previous setting. It is encrypted with DIR/portal.key, so only\n"
-            "    portals that serve all schools can read it.\n"
+            "    the whole previous mail setting. The setting is encrypted with\n"
+            "    DIR/portal.key, so only portals that serve all schools can read it.\n"
             "  --from FILE  A file with lines KEY = VALUE, or - for standard input. For\n"
             "               e-mail, set smtp, sender, login and password. For other\n"
             "               providers, set sms or app, with the password in the URL or\n"
@@ -357,9 +357,10 @@ const struct command set_command = {
             "               \"man zhurnal-portal\" explains push, daily_limit and sms_*.\n"
             "\n"
             "zhurnalctl set mail --confirm --tls DIR\n"
-            "    Resumes notifications to families. After a restore or a recovery they are\n"
-            "    paused until you confirm the mail setting or set a new one. Requested codes\n"
-            "    and alerts are not paused.\n",
+            "    Resumes notifications to families. After a restore or a recovery of the\n"
+            "    cluster, notifications are paused until you confirm the mail setting or set\n"
+            "    a new one. Requested one-time codes and the administrator's alerts are not\n"
+            "    paused.\n",
     .options = options,
     .operands_max = 2,
     .run = run,

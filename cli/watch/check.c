@@ -94,15 +94,16 @@ const struct command check_command = {
     .help = "zhurnalctl check [--config FILE]\n"
             "    Checks the cluster as \"status\" does, and prints one line for each problem,\n"
             "    the most serious first. It omits the hints that \"status\" prints. It queries\n"
-            "    only the endpoints, so list all members there, or see --config.\n"
+            "    only the nodes given as endpoints, so list all members there, or see\n"
+            "    --config.\n"
             "\n"
             "    The exit code is 0 for OK, 1 for WARNING, 2 for CRITICAL and 3 for UNKNOWN.\n"
             "    CRITICAL means that writes are refused, that a node's journal cannot be\n"
             "    trusted, or that a certificate has expired. UNKNOWN means wrong options, or\n"
             "    that the certificates are not accepted.\n"
             "  --config FILE  Uses the certificate from this node configuration. If no\n"
-            "                 endpoints are given, it finds and queries all members. On a\n"
-            "                 node, the default is that node's configuration, unless you\n"
+            "                 endpoints are given, the command queries all cluster members.\n"
+            "                 On a node, the default is that node's configuration, unless you\n"
             "                 specify a certificate.\n",
     .options = options,
     .wrong_use = CHECK_UNKNOWN,

@@ -699,21 +699,21 @@ const struct command erasures_command = {
     .name = "erasures",
     .summary = "shows the progress of each erasure of personal data",
     .help = "zhurnalctl erasures [--school ID] [--act INDEX]\n"
-            "    Lists the personal data that heads of schools have blocked or erased. An\n"
-            "    erasure is complete when no member has the data in its log, its backups or\n"
-            "    its homework files. The command queries all members. For each one that has\n"
-            "    not finished, it prints the reason, what to do, and the files that may still\n"
-            "    contain the data.\n"
+            "    Lists the personal data that heads of schools have erased, or blocked from\n"
+            "    processing. An erasure is complete when no member has the data in its log,\n"
+            "    its backups or its homework files. The command queries all cluster members.\n"
+            "    For each member that has not finished erasing, it prints the reason, what to\n"
+            "    do, and the files that may still contain the data.\n"
             "\n"
-            "    It requires an operator's or an auditor's certificate. It exits with code 0\n"
-            "    even if an erasure is not complete. \"check\" warns of an incomplete erasure\n"
-            "    from the 20th day.\n"
+            "    The command requires an operator's or an auditor's certificate. It exits\n"
+            "    with code 0 even if an erasure is not complete. \"check\" warns of an\n"
+            "    incomplete erasure from its 20th day.\n"
             "  --school ID  Lists only this school. An auditor who may read only some schools\n"
             "               must give this option.\n"
             "  --act INDEX  Prints the erasure record (акт об уничтожении) at this log index\n"
             "               and its extract from the log, in Russian, with a form feed\n"
-            "               between the sheets. They are marked as drafts until the erasure\n"
-            "               is complete.\n",
+            "               between the sheets. The sheets are marked as drafts until the\n"
+            "               erasure is complete.\n",
     .options = options,
     .run = run,
 };

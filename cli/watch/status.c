@@ -186,10 +186,10 @@ const struct command status_command = {
     .name = "status",
     .summary = "shows the state of each node, and any problems",
     .help = "zhurnalctl status [--wait SECONDS | --wait-leader SECONDS] [--config FILE]\n"
-            "    Queries each endpoint, and describes each problem. Exits with code 0 if it\n"
-            "    prints \"All is well\" or \"The journal works, but:\", with 1 if anything else\n"
-            "    is wrong, and with 3 if no node answers. Other nodes are not queried, so\n"
-            "    list all members as endpoints, or see --config.\n"
+            "    Queries each endpoint (a node that you specify), and describes each problem.\n"
+            "    Exits with code 0 if it prints \"All is well\" or \"The journal works, but:\",\n"
+            "    with 1 if anything else is wrong, and with 3 if no node answers. Unlisted\n"
+            "    nodes are not queried, so list all members as endpoints, or see --config.\n"
             "\n"
             "    The journal works if every node answers, follows the same leader, has\n"
             "    applied the same log, and reaches the other nodes. Each node also needs free\n"
@@ -198,8 +198,8 @@ const struct command status_command = {
             "\n"
             "    The command warns if fewer than three members vote, if no node saves\n"
             "    backups, or if a backup disk is not mounted. It also reports certificates of\n"
-            "    the CA and of front ends that expire soon, and portals that do not report to\n"
-            "    the nodes or have the wrong key or school.\n"
+            "    the CA and of front ends (client applications) that expire soon, and portals\n"
+            "    that do not report to the nodes or have the wrong key or school.\n"
             "\n"
             "    Hints, for example that the nodes run different versions, come last and\n"
             "    begin with \"Notice:\". They do not affect the exit code.\n"
@@ -210,9 +210,9 @@ const struct command status_command = {
             "                  leader. Then it exits with code 0, even if there are other\n"
             "                  problems.\n"
             "  --config FILE   Uses the certificate from this node configuration. If no\n"
-            "                  endpoints are given, it finds and queries all members. On a\n"
-            "                  node, the default is that node's configuration, unless you\n"
-            "                  specify a certificate.\n",
+            "                  endpoints are given, the command queries all cluster members.\n"
+            "                  On a node, the default is that node's configuration, unless\n"
+            "                  you specify a certificate.\n",
     .options = options,
     .run = run,
 };

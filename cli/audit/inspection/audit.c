@@ -451,19 +451,20 @@ const struct command audit_command = {
     .name = "audit",
     .summary = "verifies the journal, and compares it with the last audit",
     .help = "zhurnalctl audit DIR [--by NAME] [--accept] [--report]\n"
-            "    Verifies all schools that your certificate may read, compares them with the\n"
-            "    previous audit, and prints a one-page summary in Russian. Nodes that do not\n"
-            "    answer are listed there, and the others are verified. The command accepts\n"
-            "    all options of \"verify\". If you enable zhurnal-verify.timer, it runs every\n"
-            "    week. Create DIR with:\n"
+            "    Verifies the journals of all schools that your certificate may read,\n"
+            "    compares them with the previous audit, and prints a one-page summary in\n"
+            "    Russian. Nodes that do not answer are listed in the summary, and the others\n"
+            "    are verified. The command accepts all options of \"verify\". If you enable\n"
+            "    zhurnal-verify.timer, the audit runs every week. Create DIR with:\n"
             "      zhurnalctl cert issue --auditor NAME --out DIR\n"
             "\n"
             "    The certificate in DIR is used unless you give --tls; it overrides\n"
             "    ZHURNAL_TLS. If root runs the command, it runs as the owner of DIR.\n"
             "\n"
-            "    DIR/audit keeps each summary, each report of \"verify\", and in \"past\" a hash\n"
-            "    of each entry. You can pass a report or \"past\" to --against. An audit that\n"
-            "    finds a difference, or cannot verify, does not update \"past\". Every later\n"
+            "    DIR/audit keeps each summary, each report of \"verify\", and in the file\n"
+            "    \"past\" a hash of each journal entry. You can pass a report or the file\n"
+            "    \"past\" to --against. An audit that finds a difference, or cannot verify the\n"
+            "    journal, does not update the saved hashes in DIR/audit/past. Every later\n"
             "    summary mentions the difference.\n"
             "\n"
             "    Exits with code 0 if nothing differs, 1 after a difference or a failure, and\n"
@@ -471,10 +472,12 @@ const struct command audit_command = {
             "  --by NAME  The auditor's name for the summary (default: the name in the\n"
             "             certificate).\n"
             "  --accept   Accepts that a recovery of the cluster has lost entries, so that\n"
-            "             later audits compare with the current journal. No other difference\n"
-            "             is accepted. The old evidence is kept, later summaries mention the\n"
-            "             loss, and this run still exits with code 1.\n"
-            "  --report   Prints the report of \"verify\", and only saves the summary.\n",
+            "             later audits compare with the current journal. Any other change to\n"
+            "             earlier entries still fails the audit. The evidence from earlier\n"
+            "             audits is kept, later summaries mention the loss, and this run\n"
+            "             still exits with code 1.\n"
+            "  --report   Prints the report of \"verify\", and saves the Russian summary\n"
+            "             without printing it.\n",
     .options = options,
     .shared = verify_options,
     .has_home = true,

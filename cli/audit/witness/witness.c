@@ -213,10 +213,10 @@ const struct command witness_command = {
     .name = "witness",
     .summary = "checks from an independent machine that no old entry has changed",
     .help = "zhurnalctl witness DIR [--school ID]... [--accept]\n"
-            "    Compares the history of each school with the hashes that earlier runs saved\n"
-            "    in DIR. Then it sends each node its own signature of that history, or an\n"
-            "    alarm. Run it every hour, as zhurnal-witness.timer does, on a machine that\n"
-            "    the district does not administer. Create DIR with:\n"
+            "    Compares the journal entries of each school with the hashes that earlier\n"
+            "    runs saved in DIR. Then it sends each node its own signature of those\n"
+            "    entries, or an alarm. Run it every hour, as zhurnal-witness.timer does, on a\n"
+            "    machine that the district does not administer. Create DIR with:\n"
             "      zhurnalctl cert issue --witness NAME --out DIR\n"
             "\n"
             "    The certificate in DIR is used unless you give --tls; it overrides\n"
@@ -224,20 +224,22 @@ const struct command witness_command = {
             "    first run creates the witness's key and prints the public key, which the\n"
             "    head of each school must record in the journal.\n"
             "\n"
-            "    It prints one line for each school, the most serious first. The exit code is\n"
-            "    0 for OK, 1 for WARNING, 2 for CRITICAL, and 3 for UNKNOWN (a school was not\n"
-            "    checked). CRITICAL is an alarm: entries were changed, lost or are missing.\n"
-            "    The alarm shows the first such entry, and stays until you close it.\n"
+            "    The command prints one line for each school, the most serious problem first.\n"
+            "    The exit code is 0 for OK, 1 for WARNING, 2 for CRITICAL, and 3 for UNKNOWN\n"
+            "    (a school was not checked). CRITICAL is an alarm: entries were changed, lost\n"
+            "    or are missing. The alarm shows the first affected entry, and stays until\n"
+            "    you close it with --accept.\n"
             "  --school ID  Checks only this school. 0 means the cluster's own entries.\n"
             "  --accept     Closes the alarms that earlier runs printed, and accepts the\n"
-            "               cluster's current history. DIR keeps both histories, and every\n"
-            "               later run mentions the incident. If this run finds another\n"
-            "               change, it raises a new alarm and closes none.\n"
+            "               journal's entries as the cluster has them now. DIR keeps the\n"
+            "               hashes of both the old and the new entries, and every later run\n"
+            "               mentions the incident. If this run finds another change to old\n"
+            "               entries, it raises a new alarm and closes none.\n"
             "\n"
             "zhurnalctl witness DIR --compare OTHER [--school ID]...\n"
-            "    Checks that the cluster has shown the same history to two witnesses. OTHER\n"
-            "    is a copy of the other witness's directory; its key files are not needed.\n"
-            "    This form does not connect to a node.\n",
+            "    Checks that the cluster has shown the same journal entries to two witnesses.\n"
+            "    OTHER is a copy of the other witness's directory; its key files are not\n"
+            "    needed. The comparison does not connect to a node.\n",
     .options = options,
     .has_home = true,
     .operands_max = 1,

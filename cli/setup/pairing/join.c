@@ -326,15 +326,15 @@ const struct command join_command = {
             "                [--wait TIME] [--no-start] [--new-authority FINGERPRINT]\n"
             "    Run this command as root on a new machine. It creates the machine's keys,\n"
             "    prints a one-time code, and waits on port 7400 (7402 if a node already runs\n"
-            "    here). On your own machine, pass the code as HOST=CODE to \"setup\",\n"
+            "    here). On your own machine, pass this join code as HOST=CODE to \"setup\",\n"
             "    \"member add\", \"member replace\" or \"portal add\".\n"
             "\n"
             "    Then join writes the keys and the configuration to /etc/zhurnal, enables and\n"
             "    starts the services, and exits. Without systemd it starts the programs in\n"
             "    the background, with their logs and process ids in /var/log.\n"
-            "  --dir DIR         Works without root and systemd. All files, including logs\n"
-            "                    and process ids, go into DIR. The node's data goes into\n"
-            "                    DIR/data.\n"
+            "  --dir DIR         Sets up the machine without root and systemd. All files,\n"
+            "                    including logs and process ids, go into DIR. The node's data\n"
+            "                    goes into DIR/data.\n"
             "  --listen IP:PORT  The address on which join waits, and on which the node\n"
             "                    listens afterwards.\n"
             "  --portal-listen IP:PORT\n"
@@ -342,12 +342,14 @@ const struct command join_command = {
             "                    (default: 127.0.0.1:8080). If all machines serve one DNS\n"
             "                    name, an existing portal keeps its port, and with --dir a\n"
             "                    new portal uses the next free port.\n"
-            "  --wait TIME       How long the code is valid, such as 10min (default: 1h).\n"
+            "  --wait TIME       How long the one-time join code is valid, such as 10min\n"
+            "                    (default: 1h).\n"
             "  --new-authority FINGERPRINT\n"
             "                    Allows \"setup\" to move this machine's node and portal to a\n"
             "                    new certificate authority (CA). \"cert init\" prints the\n"
-            "                    fingerprint. The configuration is kept.\n"
-            "  --no-start        Writes the files, but does not start the services.\n",
+            "                    fingerprint. The machine's configuration is kept.\n"
+            "  --no-start        Writes the keys and configuration, but does not start the\n"
+            "                    services.\n",
     .options = options,
     .run = run,
 };
