@@ -253,6 +253,15 @@ def guesses_are_reported(count, node):
                  result)
 
 
+def misspelt_teacher(count, node):
+    school = School(node, TABLES)
+    week = "День;Урок;6А\nПн;1;Химия Цои И. Л.\n"
+    question = school.load(week, "--dry-run", subjects="new").json["questions"][-1]
+    result = load(school, week, **{question["key"]: question["choices"][0]["value"]})
+    count.expect("a teacher with a similar name is offered, but not proposed", question["answer"] == "none" and
+                 recorded(school)[1]["6А, Химия"] == {("", "Цой")}, question, result)
+
+
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
@@ -261,6 +270,7 @@ def main():
         groups_by_position(count, node)
         names_of_subjects(count, node)
         guesses_are_reported(count, node)
+        misspelt_teacher(count, node)
         for seed in range(FIRST_SEED, FIRST_SEED + 8):
             random_files(count, node, seed)
     return count.end()

@@ -107,6 +107,7 @@ enum {
     TIMETABLE_SUBJECT_BY_NAME,
     TIMETABLE_TEACHER_BY_ID,
     TIMETABLE_TEACHER_BY_SURNAME,
+    TIMETABLE_STAFF,           /* All under one key. */
     TIMETABLE_TEACHER_BY_TEXT, /* (name, subject) */
     TIMETABLE_PAGE_BY_ID,      /* (id, day) */
     TIMETABLE_PAGES_OF_CLASS,  /* (class, subject) */

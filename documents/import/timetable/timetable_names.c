@@ -1,5 +1,6 @@
 /* Finds the classes, subjects and teachers that a timetable names. A timetable shortens their
  * names: «Рус. яз.», «Иванова И. И.». */
+#include "documents/import/model/likeness.h"
 #include "documents/import/timetable/timetable.h"
 #include "documents/tables/person_name.h"
 #include "proto/words/fold.h"
@@ -57,6 +58,11 @@ static struct timetable_subject *learn_subject(
     return subject;
 }
 
+struct staff_name {
+    const struct timetable_teacher *teacher;
+    struct likeness name;
+};
+
 static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person *person)
 {
     struct lists *l = load->l;
@@ -71,6 +77,11 @@ static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person 
             holdings_had_role(l, person->person)};
     keep(load, TIMETABLE_TEACHER_BY_ID, teacher->id, teacher);
     keep(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(person->surname), teacher);
+    if (teacher->is_staff) {
+        struct staff_name *staff = job_array(l, 1, sizeof *staff);
+        *staff = (struct staff_name){teacher, likeness_of_held(l, person)};
+        keep(load, TIMETABLE_STAFF, 0, staff);
+    }
 }
 
 void timetable_learn_names(struct timetable_load *load)
@@ -339,11 +350,23 @@ struct doubt {
     bool is_whole;              /* The file has the given name, and not only an initial. */
     const struct timetable_teacher *found[CANDIDATES_MAX];
     size_t count;
+    bool is_unknown; /* Nobody has this name, so `found` has similar names. */
 };
+
+static void find_similar_teachers(const struct timetable_load *load, struct doubt *doubt)
+{
+    const struct likeness name = likeness_of(load->l, doubt->name, 0);
+    LOOKUP_EACH (at, lookup_all(&load->lookup, LOOKUP_KEY(TIMETABLE_STAFF, 0, 0))) {
+        const struct staff_name *staff = at->thing;
+        if (doubt->count < CANDIDATES_MAX && likeness_near_name(&name, &staff->name)) {
+            doubt->found[doubt->count++] = staff->teacher;
+        }
+    }
+}
 
 static const struct timetable_teacher *ask_teacher(struct lists *l, const struct doubt *doubt)
 {
-    struct job_note *note = doubt->count > 0
+    struct job_note *note = !doubt->is_unknown
         ? job_note(l, SECTION_QUESTIONS, doubt->place,
               SAY(l, "who teaches %s?", "Кто ведёт предмет «%s»?"), doubt->subject)
         : job_note(l, SECTION_QUESTIONS, doubt->place, "%s",
@@ -365,7 +388,7 @@ static const struct timetable_teacher *ask_teacher(struct lists *l, const struct
     job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
     const char *about = job_format(l, "%s|%s", doubt->text, doubt->subject);
     const char *answer = job_ask(l, note, job_key(l, "teacher", NOWHERE, about),
-        doubt->count > 0                                            ? NULL
+        !doubt->is_unknown                                          ? NULL
             : doubt->is_whole && !job_answer_is(l, "staff", "none") ? "new"
                                                                     : "none");
     for (size_t i = 0; i < doubt->count; i++) {
@@ -400,14 +423,19 @@ const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load
         return teacher;
     }
     doubt.count = find_teachers(load, &doubt.name, doubt.found);
-    if (doubt.count == 1 && doubt.found[0]->is_staff) {
+    const bool has_namesakes = doubt.count > 1;
+    if (doubt.count == 0) {
+        doubt.is_unknown = true;
+        find_similar_teachers(load, &doubt);
+        teacher = ask_teacher(l, &doubt);
+    } else if (doubt.count == 1 && doubt.found[0]->is_staff) {
         teacher = doubt.found[0];
     } else {
-        doubt.subject = doubt.count > 0 ? subject->name : "";
+        doubt.subject = subject->name;
         teacher = ask_teacher(l, &doubt);
     }
     /* Namesakes are told apart by their subjects. */
     lookup_add(l, &load->lookup,
-        LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, doubt.count > 1 ? subject->id : 0), teacher);
+        LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, has_namesakes ? subject->id : 0), teacher);
     return teacher;
 }
