@@ -347,11 +347,11 @@ class Reads(Tests):
                           given=delimited(*(request(str(i)) for i in range(100))))
         self.expect("append: it sends nothing to a node of another cluster",
                     result.returncode == 3 and node.asked == [], result)
-        self.expect("append: it says once that it does not trust the node", result.stderr.count(b"unknown CA") == 1 and
+        self.expect("append: it says once that it does not trust the node", result.stderr.count(b"not our CA") == 1 and
                     b"stopped after entry 1 of standard input" in result.stderr, result)
         result = self.ctl("--tls", other, "replay", "--timeout", patience)
         self.expect("replay: it sends nothing to a node of another cluster", result.returncode == 3 and
-                    b"unknown CA" in result.stderr and node.asked == [], result)
+                    b"not our CA" in result.stderr and node.asked == [], result)
 
 
 sys.exit(run(Reads))
