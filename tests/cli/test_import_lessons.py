@@ -183,6 +183,7 @@ def groups_by_position(count, node):
     hours, result = week("------/Химия", "Физика / -")
     count.expect("a dash beside a slash is a group without a lesson",
                  (hours["6А, Химия"], hours["6А, Физика"]) == ({("2", 1, "")}, {("1", 2, "")}), hours, result)
+    count.expect("  which is reported", result.has("warnings", "a dash"), result)
 
     school = School(node, TABLES)
     page.write_text("<table><tr><td>День<td>Урок<td>6А (с-э)<td>6А (мед)<td>6А (инж)<td>6Б"

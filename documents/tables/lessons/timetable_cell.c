@@ -225,10 +225,10 @@ bool timetable_cell_week(const char *text, unsigned *week)
     return weeks != 0 || value_is_none(text) || value_is(text, "0|каждая|все|обе|all");
 }
 
-static bool is_week(const char *word)
+static bool is_week(const char *text)
 {
-    return value_is(word, ODD) || value_is(word, EVEN) || value_is(word, SHORT_ODD) ||
-        value_is(word, SHORT_EVEN);
+    return value_is(text, ODD) || value_is(text, EVEN) || value_is(text, SHORT_ODD) ||
+        value_is(text, SHORT_EVEN);
 }
 
 /* «8:00» and «8:00-8:40». The lesson's number already tells its time. */
@@ -304,8 +304,7 @@ static unsigned group_beside_dash(const struct words *words)
     return count > 2 && is_dash(words->at[count - 1]) && strcmp(words->at[count - 2], "/") == 0;
 }
 
-/* «Россия - мои горизонты» and «Россия - моя история» are federal courses that most schools have.
- */
+/* «Россия - мои горизонты» and «Россия - моя история» are names of federal courses. */
 static bool is_dividing_dash(const struct words *words, size_t i)
 {
     return is_dash(words->at[i]) && !value_is(word_at(words, i + 1), "мои|моя");
@@ -356,6 +355,7 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
     }
     if (is_first && subjects->count == 1) {
         cell->piece_of[0] = group_beside_dash(&words);
+        cell->has_empty_group = cell->piece_of[0] != 0;
     }
 }
 
@@ -371,7 +371,6 @@ void timetable_cell_read_as(
     }
     const size_t subjects = cell->subjects.count;
     const size_t groups = cell->groups.count;
-    cell->piece_of[0] = subjects == 0 ? guess.piece_of[0] : cell->piece_of[0];
     for (size_t i = subjects; i < CELL_PARTS_MAX; i++) {
         cell->weeks[i] = guess.weeks[i - subjects];
     }
@@ -599,6 +598,16 @@ static void check_parts(const struct timetable_cell *cell, const struct timetabl
         doubts = notes_format(notes,
             NOTES_IN(notes, "%s The groups %s are not recorded.", "%s Группы «%s» не запишем."),
             doubts, notes_excerpt(notes, groups));
+    }
+    /* The dash may as well stand for a teacher, or for every second week. */
+    if (cell->has_empty_group) {
+        timetable_warn_once(place,
+            NOTES_IN(notes,
+                "a dash beside a slash is read as a group without a lesson, so only the other "
+                "group gets each such lesson",
+                "Прочерк рядом с косой чертой прочитан как группа без урока: каждый такой урок "
+                "получит только другая группа"),
+            notes);
     }
     /* This is usual and loses nothing, so one warning stands for all such lessons. */
     if (recorded->has_odd_rooms && recorded->groups.count == 1 && doubts[0] == '\0') {

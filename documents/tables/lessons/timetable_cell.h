@@ -26,6 +26,7 @@ struct timetable_cell {
     bool has_odd_rooms;  /* They are more or fewer than its groups, so nothing tells whose they are.
                           */
     bool has_own_groups; /* A person has named some. */
+    bool has_empty_group; /* A dash stands in place of its lesson. */
     bool is_side_by_side;
     bool is_unpaired; /* Nothing tells which teacher has which subject. */
     bool has_too_many;
