@@ -2,6 +2,7 @@
 
 The machines are those of tests/lib/machines.sh, in a network of their own. apt, scp and systemctl are imitated, and
 there is no caddy: `make test-district` has the real packages and services."""
+import base64
 import dataclasses
 import os
 import pathlib
@@ -133,7 +134,8 @@ class Machines:
 
 
 def start_mail_server(machines):
-    """The machines trust its certificate. /etc is the test's own overlay."""
+    """The machines trust its certificate. /etc is the test's own overlay.
+    Returns a function that tells whether a portal has logged in."""
     key, certificate = machines.home / "mail.key", machines.home / "mail.pem"
     machines.must("ip", "address", "add", f"{MAIL_ADDRESS}/24", "dev", "wire")
     machines.must(*f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={MAIL_HOST}".split(),
@@ -142,7 +144,16 @@ def start_mail_server(machines):
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(certificate, key)
     server = MailServer(465, MAIL_ADDRESS, tls)
-    server.answer = lambda command, _: {"EHLO": "250-test\r\n250 AUTH PLAIN", "AUTH": "235 ok"}.get(command)
+    # The client sends the password in a line of its own, which the server passes on as a command, in upper case.
+    login = base64.b64encode(b"\0journal\0PASSWORD").decode().upper()
+    replies, heard = {"EHLO": "250-test\r\n250 AUTH PLAIN", "AUTH": "334 ", login: "235 ok"}, set()
+
+    def answer(command, _):
+        heard.add(command)
+        return replies.get(command)
+
+    server.answer = answer
+    return lambda: login in heard
 
 
 def start_older_district(machines):
@@ -191,7 +202,7 @@ def run_step(machines, machine, step):
 
 def follow_guide(home):
     count, machines = Count(), Machines(home)
-    start_mail_server(machines)
+    has_logged_in = start_mail_server(machines)
     count.expect("the test knows every page", {path.stem for path in ROOT.glob("docs/guide/*.md")} == set(PAGES))
     for page in PAGES:
         lines = (ROOT / f"docs/guide/{page}.md").read_text().splitlines()
@@ -209,6 +220,7 @@ def follow_guide(home):
                              code == 0 and is_as_shown(step.shown, output), f"\nexit code {code}:\n{output}")
                 if code != 0:
                     return count.end()  # The later steps need this one.
+    count.expect("a portal has logged in at the mail server", has_logged_in())
     count.expect("each planned failure has happened", not FAILURES, FAILURES)
     return count.end()
 
