@@ -57,8 +57,9 @@ static int set_admin(const struct orders_signer *signer, const uint8_t key[KEYS_
             signer, settings[SETTING_ADMIN].key, "", bytes_of(sealed, sizeof sealed), err);
     }
     if (status == STATUS_OK) {
-        say("admin gets a first e-mail within minutes, once a portal for all schools has a mail "
-            "server (zhurnalctl set mail). If none comes, see zhurnalctl status");
+        say("this address gets a first e-mail within minutes, if a mail server is set (zhurnalctl "
+            "set mail). If none comes, run zhurnalctl status. A portal that was added with "
+            "--school sends no alerts");
     }
     return status;
 }

@@ -267,8 +267,8 @@ int backup_print(const struct context *context, const struct backup_chain *chain
 
 static void print_others(const struct backup_others *others, bool is_compared)
 {
-    printf("This applies only to that chain. Other backups: %zu, damaged or without their previous "
-           "backup: %zu\n"
+    printf("This result does not cover the other backups in the directory.\n"
+           "Other backups: %zu. Unusable among them (damaged, or an earlier file is missing): %zu\n"
            "Only their checksums were verified. %s\n",
         others->count, others->damaged,
         others->has_other_history ? "They contain a different history"

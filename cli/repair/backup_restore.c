@@ -645,8 +645,8 @@ static void warn_of_notices(void)
             "Notifications that use the mail setting wait for zhurnalctl set mail --confirm.\n",
             out);
     }
-    (void)fputs("A portal with [notices] in its file notifies real families at once. For a\n"
-                "rehearsal, remove that section first.\n",
+    (void)fputs("If you have added a section [notices] to a portal.conf, that portal notifies\n"
+                "real families at once. For a rehearsal, remove that section first.\n",
         out);
 }
 
@@ -709,7 +709,8 @@ static int report(const struct backup_head *head)
          "there and on two empty machines, and give their codes to zhurnalctl setup.\n"
          "Name the lost machines by --lost, which revokes them. In a rehearsal use\n"
          "a copy of the district's directory, which you delete afterwards.\n"
-         "Without pairing, start the node, and add the others by zhurnalctl member add.");
+         "Only if you configure the machines manually, without join and setup: start this\n"
+         "node, and add the others with zhurnalctl member add.");
     restored_orders_advise(&restore.orders, stdout);
     return EXIT_OK;
 }

@@ -146,7 +146,8 @@ static int add(const char *name, const char *short_name)
         return json_out_print(
             json_pack("{ss so}", "copy", short_name, "directory", json_out_text(out)));
     }
-    printf("%s/" ENDPOINTS_FILE " must name the nodes as the copy reaches them.\n"
+    printf("%s/" ENDPOINTS_FILE " lists the addresses of the nodes. Edit it only if the backup\n"
+           "machine reaches the nodes at other addresses than this computer does.\n"
            "Move %s to the machine in the other building, and run there as root:\n\n"
            "    cp -rT %s " HOME "\n"
            "    chown -R zhurnal-copy: " HOME "\n"

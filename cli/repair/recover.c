@@ -112,12 +112,13 @@ static void warn_of_revocation(const struct context *context, const struct found
     const bool is_revoked = is_revoked_in(recover.data) || is_revoked_in(context->tls);
     if (is_revoked || (found->other_voters > 0 && !context->json)) {
         (void)fprintf(context->json ? stderr : stdout,
-            "\n%s, and zhurnalctl and portals\n"
-            "will refuse it. Take a later member or a backup then. If this data is the best that\n"
-            "is left: go on, and start the node with a directory under [backup]. Restore the\n"
-            "backup that it saves, with a new id: zhurnalctl backup restore FILE --node NEW\n",
+            "\n%s.\n"
+            "zhurnalctl and the portals refuse such a node, so recover another node or\n"
+            "restore a backup instead. If you have no newer data, go on and start this node.\n"
+            "It saves a backup, if zhurnald.conf sets \"directory\" in the section [backup].\n"
+            "Restore that backup with a new id: zhurnalctl backup restore FILE --node NEW\n",
             is_revoked ? "Warning: this node is revoked"
-                       : "If this node was replaced or removed, it is revoked");
+                       : "Skip this paragraph unless this node was replaced or removed earlier");
     }
 }
 
@@ -166,7 +167,7 @@ static bool is_confirmed(void)
     char typed[2 * UUID_SIZE + 2] = "";
     hex_encode(recover.node.state.identity.cluster, UUID_SIZE, cluster);
     if (recover.yes == NULL) {
-        printf("\nTo go on, type the first eight digits of the cluster's id, %.8s: ", cluster);
+        printf("\nTo go on, type the first eight characters of the cluster's id, %.8s: ", cluster);
         (void)fflush(stdout);
         if (fgets(typed, sizeof typed, stdin) == NULL) {
             puts("");
@@ -304,15 +305,15 @@ const struct command recover_command = {
     .help = "zhurnalctl recover --data DIR [--yes CLUSTER] [--by NAME] [--why TEXT]\n"
             "    Run this command on the data directory of a stopped node. It shows which\n"
             "    journal entries the node certainly has, and which may be lost. Confirm by\n"
-            "    typing the first eight digits of the cluster's id. The node then becomes the\n"
-            "    only member of its cluster, and refuses the former members. All certificates\n"
-            "    stay valid. Afterwards, start the node and add new members. If the command\n"
-            "    is interrupted, run it again.\n"
+            "    typing the first eight characters of the cluster's id. The node then becomes\n"
+            "    the only member of its cluster, and refuses the former members. All\n"
+            "    certificates stay valid. Afterwards, start the node and add new members. If\n"
+            "    the command is interrupted, run it again.\n"
             "\n"
             "    The command is also needed if the only voting node does not start because it\n"
             "    cannot tell whether the end of its log is complete.\n"
             "  --yes CLUSTER  Confirms without a question, for scripts. CLUSTER is the first\n"
-            "                 eight or more digits of the cluster's id.\n"
+            "                 eight or more characters of the cluster's id.\n"
             "  --by NAME, --why TEXT\n"
             "                 Your name and the reason, which are recorded in the log.\n",
     .options = options,

@@ -143,8 +143,8 @@ void shared_name_check_records(const struct district_directory *district)
     }
     dns_records_judge(&faults, serving.name, &found, serving.machines, serving.count);
     if (faults.size > 0) {
-        say("the records in DNS are not right yet, as this computer sees them. To check them "
-            "again: "
+        say("the records in DNS are not right yet, as this computer sees them. This is expected "
+            "until you have changed them. This command checks them again, and reinstalls nothing: "
             "zhurnalctl --tls %s setup",
             district->context.tls);
         (void)fwrite(faults.bytes, 1, faults.size, stderr);

@@ -173,7 +173,9 @@ static void on_handed_over(uv_work_t *work, int status)
     const int64_t now_ms = (int64_t)steady_clock_ms();
     (void)status; /* Nobody cancels the work. */
     alert_plan_done(&alerts->plan, handing->step, answer->outcome == COURIER_SENT, now_ms);
-    if (answer->outcome != COURIER_SENT) {
+    if (answer->outcome != COURIER_SENT && answer->code == 0) {
+        (void)snprintf(alerts->failure, sizeof alerts->failure, "%s", answer->reason);
+    } else if (answer->outcome != COURIER_SENT) {
         (void)snprintf(alerts->failure, sizeof alerts->failure, "%s (answer %u)", answer->reason,
             answer->code);
     }

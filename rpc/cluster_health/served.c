@@ -321,7 +321,7 @@ void health_notice_unproven(struct health_notice *notice, const struct health_vi
             probe->sub_name[0] != '\0' ? probe->sub_name : portal->report->address);
         if (strstr(notice->text, item) == NULL) {
             health_notice_list(notice,
-                "check cannot watch these addresses, because no portal has ever reached them. "
+                "no alert comes if these addresses fail, as no portal has ever reached them. "
                 "Some routers forbid that. Try them from outside:",
                 "%s%s)", item + 1, probe->failure);
         }

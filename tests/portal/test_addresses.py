@@ -70,10 +70,10 @@ def one_address(district, portal):
     portal.environment = {**os.environ, "http_proxy": f"http://127.0.0.1:{proxy.port}", "no_proxy": "", "NO_PROXY": ""}
     portal.configure()
     portal.restart()
-    soon(lambda: "cannot watch these addresses" in operate(district.nodes, "status"), portal)
+    soon(lambda: "no portal has ever reached them" in operate(district.nodes, "status"), portal)
     count.expect("an address that has never worked is only a notice", "address" not in district.check())
     front.portal = portal
-    soon(lambda: "cannot watch" not in operate(district.nodes, "status") and "/ works" in portal.said(), portal)
+    soon(lambda: "ever reached" not in operate(district.nodes, "status") and "/ works" in portal.said(), portal)
     count.expect("the proxy of the environment is not used", not proxy.hosts)
     front.portal = None
     portal.restart()

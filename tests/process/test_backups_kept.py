@@ -93,7 +93,7 @@ def a_chain_is_damaged(here):
     count.expect("check names it", f"damaged chain of backups, up to {newer.name}" in ask(node, "check")[1])
     code, said = ask(node, "backup", "verify", here / "backups")
     count.expect("so does verify, beside a whole one", code == 0 and f"{newer} is damaged" in said
-                 and "Other backups: 2, damaged or without their previous backup: 1" in said, said)
+                 and "Other backups: 2. Unusable among them (damaged, or an earlier file is missing): 1" in said, said)
 
 
 def a_record_is_changed(here):
