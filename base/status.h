@@ -10,25 +10,25 @@
     X(NO_MEMORY, -1, 8, "out of memory")                                            \
     X(NOT_LEADER, -2, 14, "this node is not the leader, and knows none: try again") \
     X(OUTCOME_UNKNOWN, -3, 14, "outcome unknown, send again with the same id")      \
-    X(NOT_FOUND, -4, 5, "no such thing")                                            \
+    X(NOT_FOUND, -4, 5, "not found")                                                \
     X(CORRUPT, -5, 15, "stored data does not match its checksum")                   \
     X(FULL, -6, 8, "no room left: free some disk space")                            \
     X(IO, -7, 13, "input/output error")                                             \
-    X(MALFORMED, -8, 3, "the message does not decode")                              \
+    X(MALFORMED, -8, 3, "the message cannot be decoded")                            \
     X(TOO_LARGE, -9, 8, "larger than the limit")                                    \
     X(ENTRY_ID_TAKEN, -10, 6, "the entry id was used before, with other bytes")     \
-    X(UNAUTHENTICATED, -11, 16, "the call names nobody")                            \
+    X(UNAUTHENTICATED, -11, 16, "the caller is not authenticated")                  \
     X(DENIED, -12, 7, "the caller may not do this")                                 \
-    X(PRECONDITION, -13, 9, "something that must stand first is missing")           \
+    X(PRECONDITION, -13, 9, "a precondition is not met")                            \
     X(UNIMPLEMENTED, -14, 12, "this needs a newer zhurnald: install it")            \
     X(DEADLINE, -15, 4, "the deadline passed; the outcome is unknown")              \
     X(CANCELLED, -16, 1, "cancelled")                                               \
-    X(UNAVAILABLE, -17, 14, "not now: try again")                                   \
+    X(UNAVAILABLE, -17, 14, "not available now: try again")                         \
     X(BUSY, -18, 8, "too much is waiting: try again; nothing was recorded")         \
-    X(OUT_OF_RANGE, -19, 11, "past the end")                                        \
+    X(OUT_OF_RANGE, -19, 11, "out of range")                                        \
     X(INVALID, -20, 3, "the request is not valid")                                  \
-    X(EXISTS, -21, 6, "it is there already")                                        \
-    X(LOCKED, -22, 9, "another process holds it")                                   \
+    X(EXISTS, -21, 6, "it already exists")                                          \
+    X(LOCKED, -22, 9, "another process has locked it")                              \
     X(INTERNAL, -23, 13, "internal error")                                          \
     X(MAP_FULL, -24, 8,                                                             \
         "a database is as large as it may be: raise log_gib or views_gib of "       \
