@@ -53,7 +53,7 @@ static const struct {
     [SHOWN_IN_PAGE] = {"page", {"the page", "страница"}},
     [SHOWN_IN_DIARY] = {"diary", {"the diary", "дневник"}},
     [SHOWN_IN_CARD] = {"report_card", {"the report card", "табель"}},
-    [SHOWN_IN_REPORT] = {"tables", {"the tables of reports", "таблицы для отчётов"}},
+    [SHOWN_IN_REPORT] = {"report", {"the tables of reports", "таблицы для отчётов"}},
     [SHOWN_IN_VIEWS] = {"views", {"the views", "данные сервера"}},
 };
 
@@ -442,8 +442,8 @@ json_t *comparison_json(const struct comparison_outcome *outcome)
     size_t count;
     const struct difference *all = differences_of(outcome, &count);
     for (size_t i = 0; i < SHOWN_IN_VIEWS; i++) {
-        (void)json_object_set_new(questions, i == SHOWN_IN_REPORT ? "report" : kinds[i].key,
-            json_integer((json_int_t)outcome->covered[i]));
+        (void)json_object_set_new(
+            questions, kinds[i].key, json_integer((json_int_t)outcome->covered[i]));
     }
     for (size_t i = 0; i < outcome->node_count; i++) {
         (void)json_array_append_new(nodes, node_json(&outcome->nodes[i]));
