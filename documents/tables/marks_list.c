@@ -44,7 +44,7 @@ static bool read_class(const char *text, struct class_title *title)
 static bool lacks_period(const struct walk_heading *heading)
 {
     struct value_period period;
-    return value_period(heading->text, &period) &&
+    return heading->role == AS_PERIOD && value_period(heading->text, &period) &&
         period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL &&
         marks_names_final(heading->text) && heading->table->facts.period.number == 0;
 }
@@ -523,6 +523,7 @@ void marks_table_begin(
     struct marks_table *table, struct walk *walk, const struct found_table *found)
 {
     walk->understands = understands;
+    walk->may_leave_out = lacks_period; /* Released versions import the other marks. */
     walk_begin(walk, found);
     bool has_days_above = false;
     for (size_t column = 0; column < found->sheet->width; column++) {

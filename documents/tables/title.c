@@ -305,7 +305,7 @@ static void read_phrase(struct title_reading *r, size_t begin, size_t end)
     if (is_subject && title->facts.subject == NULL) {
         title->facts.subject =
             has_known && end - begin == r->known_words ? r->known : notes_excerpt(r->notes, text);
-    } else if (is_subject && value_is(title->facts.subject, text)) {
+    } else if (is_subject && value_equals(title->facts.subject, text)) {
         return; /* «История 5А группа, История» names it twice. */
     } else if (is_subject) {
         title->facts.subject =

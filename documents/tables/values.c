@@ -53,7 +53,7 @@ static int32_t next_key(const char **text, bool is_list)
     }
 }
 
-bool value_is(const char *text, const char *words)
+static bool matches(const char *text, const char *words, bool is_list)
 {
     enum { TEXT_MAX = 400 };
     if (strnlen(text, TEXT_MAX) == TEXT_MAX) {
@@ -64,18 +64,28 @@ bool value_is(const char *text, const char *words)
         const char *at = text;
         const char *rest = word;
         int32_t c = first;
-        int32_t wanted = next_key(&rest, true);
+        int32_t wanted = next_key(&rest, is_list);
         while (c == wanted && c != 0) {
             c = next_key(&at, false);
-            wanted = next_key(&rest, true);
+            wanted = next_key(&rest, is_list);
         }
         if (wanted == '*' || (c == 0 && (wanted == 0 || wanted == '|'))) {
             return true;
         }
-        word = strchr(word, '|');
+        word = is_list ? strchr(word, '|') : NULL;
         word = word != NULL ? word + 1 : NULL;
     }
     return false;
+}
+
+bool value_is(const char *text, const char *words)
+{
+    return matches(text, words, true);
+}
+
+bool value_equals(const char *text, const char *other)
+{
+    return matches(text, other, false);
 }
 
 bool value_next_word(const char **text, char word[VALUE_WORD_SIZE])

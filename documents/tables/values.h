@@ -14,6 +14,8 @@ bool value_is_none(const char *text);
  * Latin twins, spaces and punctuation do not count, so "Ф.И.О." is "фио". A word that ends with "*"
  * is a beginning: "итог*". */
 bool value_is(const char *text, const char *words);
+/* The same for two texts that people have typed, so "|" and "*" are only punctuation. */
+bool value_equals(const char *text, const char *other);
 /* Whether one of the words of the text is one of these. */
 bool value_has(const char *text, const char *words);
 /* Whether its first word is. */

@@ -195,6 +195,22 @@ def groups_by_position(count, node):
     count.expect("where each group has a heading, a merged cell is a lesson of each group that it covers",
                  groups == {"Химия": "12", "Физика": "3", "Музыка": "", "Лепка": "1", "Биология": "23"},
                  groups, result)
+    school = School(node, TABLES)
+    page.write_text("<table><tr><td>День<td>Урок<td>6А (с-э)<td>6А (мед)<td>6А (инж)<td>6Б"
+                    "<tr><td>Пн<td>1<td colspan=2 rowspan=2>Химия<td>Физика<tr><td>Пн<td>2<td>Музыка</table>")
+    result = load(school, page)
+    hours = recorded(school)[0]
+    count.expect("  also in the second half of a double lesson",
+                 hours["6А, Химия"] == {(group, slot, "") for group in "12" for slot in (1, 2)} and
+                 hours["6А, Музыка"] == {("3", 2, "")}, hours, result)
+
+    school = School(node, TABLES)
+    text, key = "День;Урок;6А\nПн;1;-/Химия\n", "split-%2D%2FХимия"
+    questions = school.load(text, "--dry-run", **{key: "Химия"}).json["questions"]
+    shown = next(note["choices"][0]["value"] for note in questions if note["key"] == key)
+    result = load(school, text, **{key: shown})
+    count.expect("a split that is accepted as shown keeps the group beside a dash",
+                 recorded(school)[0]["6А, Химия"] == {("2", 1, "")}, shown, recorded(school)[0], result)
     result = week(*["Ким/ Химия"] * 20)[1]
     count.expect("groups in most lessons are named", result.has("warnings", "most lessons"), result)
 
@@ -239,6 +255,8 @@ def guesses_are_reported(count, node):
                  and all(note["key"].startswith("subject-") for note in result.json["questions"]), result)
     result = preview("Кит.яз", "кит-яз")
     count.expect("punctuation makes no second subject", asked(result)["кит-яз"]["answer"] == "Кит.яз", result)
+    result = preview("Хор*еография для всех", "Хоровод")
+    count.expect("an asterisk in a name is no wildcard", asked(result)["Хоровод"]["answer"] == "new", result)
     result = preview("Химия Цой И. Л. / Физика Цой И. Л.", "Химия Ким А. А. / Музыка Цой И. Л.")
     count.expect("two teachers whose groups have no names may not share a page unnoticed",
                  result.has("warnings", "Цой", "Ким", "same journal page"), result)
@@ -261,6 +279,7 @@ def misspelt_teacher(count, node):
     result = load(school, week, **{question["key"]: question["choices"][0]["value"]})
     count.expect("a teacher with a similar name is offered, but not proposed", question["answer"] == "none" and
                  recorded(school)[1]["6А, Химия"] == {("", "Цой")}, question, result)
+    count.expect("  and the question does not ask for the list of the staff", "staff" not in question["text"], question)
 
 
 def main():

@@ -3,7 +3,6 @@
 #include "documents/import/model/shown.h"
 #include "documents/import/model/splits.h"
 #include "documents/tables/marks_list.h"
-#include "documents/tables/marks_private.h"
 #include "proto/words/words.h"
 
 #include <ctype.h>
@@ -123,13 +122,6 @@ static const char *offer_meanings(struct lists *l, struct job_note *note)
     return proposal != NULL ? proposal : "none";
 }
 
-/* Released versions import the other marks of a table with «Итоговая оценка за период», so this
- * question must not stop an import. */
-static bool lacks_only_period(const struct text_question *question)
-{
-    return question->role == AS_PERIOD && marks_names_final(question->text);
-}
-
 /* Gives the note its text and choices. Returns the answer that is proposed, or NULL. What released
  * versions have loaded has such an answer, so those loads do not stop. */
 static const char *word_question(
@@ -169,7 +161,7 @@ static const char *word_question(
                 : SAY(l, "what does the heading '%s' mean?", "Что значит заголовок «%s»?"),
             text);
         offer(l, note, role);
-        return role == AS_NONE || lacks_only_period(question) ? "none" : NULL;
+        return role == AS_NONE || question->may_be_left_out ? "none" : NULL;
     }
 }
 
@@ -248,7 +240,7 @@ static const char *ask(void *arg, const struct text_question *question)
         lookup_add(l, &l->shown, known, note);
     }
     if (note != NULL && is_needed && !note->is_answered) {
-        if (lacks_only_period(question)) {
+        if (question->may_be_left_out) {
             return note->answer;
         }
         job_reopen(l, note); /* Values wait for it, so a proposed answer is not enough. */

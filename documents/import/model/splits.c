@@ -207,7 +207,8 @@ void splits_ask_about_odd(struct lists *l)
             if (at->split->is_of_value && is_odd(at->split, peers_of(l, table, at))) {
                 (void)ask(l, at->split, at->place);
             }
-            if (!at->split->is_answered) {
+            const struct lookup_key known = LOOKUP_KEY(SHOWN_REMARK, 0, (uintptr_t)at->split);
+            if (!at->split->is_answered && lookup_claim(l, &l->shown, known, at) == NULL) {
                 warn_of_brackets(l, at->split, at->place);
             }
         }

@@ -58,11 +58,6 @@ static struct timetable_subject *learn_subject(
     return subject;
 }
 
-struct staff_name {
-    const struct timetable_teacher *teacher;
-    struct likeness name;
-};
-
 static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person *person)
 {
     struct lists *l = load->l;
@@ -77,11 +72,6 @@ static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person 
             holdings_had_role(l, person->person)};
     keep(load, TIMETABLE_TEACHER_BY_ID, teacher->id, teacher);
     keep(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(person->surname), teacher);
-    if (teacher->is_staff) {
-        struct staff_name *staff = job_array(l, 1, sizeof *staff);
-        *staff = (struct staff_name){teacher, likeness_of_held(l, person)};
-        keep(load, TIMETABLE_STAFF, 0, staff);
-    }
 }
 
 void timetable_learn_names(struct timetable_load *load)
@@ -206,8 +196,8 @@ static const struct timetable_subject *likely_subject(
     size_t count = 0;
     (void)fold_name(text, folded);
     for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
-        bool fits =
-            is_shortened(folded, fold_name(at->name, name), at->is_new) || value_is(text, at->name);
+        bool fits = is_shortened(folded, fold_name(at->name, name), at->is_new) ||
+            value_equals(text, at->name);
         for (size_t i = 0; i < sizeof SYNONYMS / sizeof *SYNONYMS; i++) {
             fits = fits || (value_is(text, SYNONYMS[i]) && value_is(at->name, SYNONYMS[i]));
         }
@@ -353,8 +343,30 @@ struct doubt {
     bool is_unknown; /* Nobody has this name, so `found` has similar names. */
 };
 
-static void find_similar_teachers(const struct timetable_load *load, struct doubt *doubt)
+struct staff_name {
+    const struct timetable_teacher *teacher;
+    struct likeness name;
+};
+
+static void learn_staff_names(struct timetable_load *load)
 {
+    const struct holdings *holdings = load->l->holdings;
+    for (size_t i = 0; i < holdings->person_count; i++) {
+        const struct timetable_teacher *teacher =
+            timetable_find(load, TIMETABLE_TEACHER_BY_ID, holdings->persons[i]->person);
+        if (teacher != NULL && teacher->is_staff) {
+            struct staff_name *staff = job_array(load->l, 1, sizeof *staff);
+            *staff = (struct staff_name){teacher, likeness_of_held(load->l, holdings->persons[i])};
+            keep(load, TIMETABLE_STAFF, 0, staff);
+        }
+    }
+}
+
+static void find_similar_teachers(struct timetable_load *load, struct doubt *doubt)
+{
+    if (timetable_find(load, TIMETABLE_STAFF, 0) == NULL) {
+        learn_staff_names(load);
+    }
     const struct likeness name = likeness_of(load->l, doubt->name, 0);
     LOOKUP_EACH (at, lookup_all(&load->lookup, LOOKUP_KEY(TIMETABLE_STAFF, 0, 0))) {
         const struct staff_name *staff = at->thing;
@@ -370,7 +382,7 @@ static const struct timetable_teacher *ask_teacher(struct lists *l, const struct
         ? job_note(l, SECTION_QUESTIONS, doubt->place,
               SAY(l, "who teaches %s?", "Кто ведёт предмет «%s»?"), doubt->subject)
         : job_note(l, SECTION_QUESTIONS, doubt->place, "%s",
-              doubt->is_whole
+              doubt->is_whole || doubt->count > 0
                   ? SAY(l, "the journal has no such teacher", "Такого учителя в журнале нет")
                   : SAY(l, "the journal has no such teacher: import the list of the staff first",
                         "Такого учителя в журнале нет, а по инициалам его не записать. "

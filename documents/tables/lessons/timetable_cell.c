@@ -409,9 +409,12 @@ static const char *parts_text(const struct cell_parts *parts, struct notes *note
 
 const char *timetable_cell_split(const struct timetable_cell *cell, struct notes *notes)
 {
+    const bool has_counted_group = cell->has_empty_group && cell->groups.count == 0 &&
+        cell->weeks[0] == 0 && cell->teachers.count <= 1;
+    const char *groups = has_counted_group ? notes_format(notes, "%u", cell->piece_of[0])
+                                           : parts_text(&cell->groups, notes);
     return notes_format(notes, "%s|%s|%s|%s", parts_text(&cell->subjects, notes),
-        parts_text(&cell->teachers, notes), parts_text(&cell->rooms, notes),
-        parts_text(&cell->groups, notes));
+        parts_text(&cell->teachers, notes), parts_text(&cell->rooms, notes), groups);
 }
 
 /* The rooms from this one on become one: «12/14». Returns whether there were several. */
@@ -556,7 +559,7 @@ static bool is_together(const struct timetable_cell *cell)
     bool is_same = cell->is_side_by_side && count > 1 && count == cell->pieces &&
         count == cell->rooms.count && cell->teachers.count + cell->groups.count == 0;
     for (size_t i = 1; is_same && i < count; i++) {
-        is_same = value_is(cell->subjects.at[i], cell->subjects.at[0]) &&
+        is_same = value_equals(cell->subjects.at[i], cell->subjects.at[0]) &&
             cell->weeks[i] == cell->weeks[0] && strcmp(cell->rooms.at[i], cell->rooms.at[0]) == 0;
     }
     return is_same;

@@ -48,21 +48,33 @@ struct lesson_reading {
 
 /* ---- when and for whom a lesson is ---- */
 
-/* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки». */
+static bool begins_with_bell(const char *text)
+{
+    return strspn(text + strspn(text, " ("), "0123456789:.") >= strlen("8:30") &&
+        timetable_bell(text, &(struct listed_bell){0});
+}
+
+/* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». */
 static bool read_slots(const char *text, struct listed_hour *at)
 {
     char word[VALUE_WORD_SIZE];
-    unsigned slots[2] = {0};
+    unsigned first = 0;
+    unsigned last = 0;
     size_t count = 0;
-    bool is_read = strpbrk(text, ":.") == NULL;
-    while (is_read && value_next_word(&text, word)) {
-        is_read = value_is(word, "урок|уроки|ур|и|й") ||
-            (count < 2 && timetable_slot(word, &slots[count++]));
+    const char *const sign = strpbrk(text, ":.(/");
+    const char *rest = text;
+    while (!begins_with_bell(rest) && value_next_word(&rest, word)) {
+        const bool is_known = value_is(word, "урок|уроки|ур|и|й") ||
+            timetable_slot(word, count++ == 0 ? &first : &last);
+        /* «8:09» is a time, and «1 (7)» has two numbers for one lesson of the second shift. */
+        if (!is_known || (sign != NULL && sign <= rest)) {
+            return timetable_slot(text, &at->slot);
+        }
     }
-    if (!is_read || count == 0 || (count == 2 && slots[1] != slots[0] + 1)) {
+    if (count != 1 && (count != 2 || last != first + 1)) {
         return false;
     }
-    at->slot = slots[0];
+    at->slot = first;
     at->is_double = count == 2;
     return true;
 }
@@ -78,7 +90,7 @@ static bool read_heading(const struct walk_heading *heading, struct listed_hour 
     case AS_WEEKDAY:
         return timetable_weekday(text, &at->weekday) || value_weekday(text, &at->weekday);
     case AS_SLOT:
-        return timetable_slot(text, &at->slot) || read_slots(text, at);
+        return read_slots(text, at);
     case AS_WEEK:
         return timetable_cell_week(text, &at->week);
     default:
@@ -287,7 +299,7 @@ static const char *split_of(
 {
     const struct walk *walk = &r->walk;
     const struct text_question question = {sheet_place(walk->sheet, walk->row, column), role, text,
-        true, ASK_LESSON, markup_cell(walk->sheet, walk->row, column)->within};
+        true, ASK_LESSON, .within = markup_cell(walk->sheet, walk->row, column)->within};
     return text[0] != '\0' ? walk_answer(walk, &question) : NULL;
 }
 
@@ -452,10 +464,13 @@ static void warn_of_bare_row(struct lesson_reading *r, size_t column)
 
 /* Where each group has its own heading, «10В (мед)» and «10В (инж)», a cell that is merged below
  * several of them is a lesson of each. Below all of them it is one lesson of the class. */
-static bool covers_next_group(const struct lesson_reading *r, size_t column)
+static bool covers_next_group(
+    const struct lesson_reading *r, size_t column, const struct open_lesson *lesson)
 {
     const struct whole_cell *cell = &r->columns[column].cell;
-    if (cell->row != r->walk.row || cell->column == column ||
+    /* The cell of a double lesson begins in the row of the lesson before. */
+    const bool is_first_row = cell->row == r->walk.row || lesson->row == r->walk.row;
+    if (!is_first_row || cell->column == column ||
         strcmp(text_of(r, AS_CLASS, column), text_of(r, AS_CLASS, column - 1)) == 0) {
         return false;
     }
@@ -489,7 +504,7 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
         if (lesson->at.place.row == 0 || !is_same(&lesson->at, &at)) {
             begin_lesson(r, lesson, at, column);
         }
-        if (!take_cell(r, column, lesson) && count == 0 && !covers_next_group(r, column)) {
+        if (!take_cell(r, column, lesson) && count == 0 && !covers_next_group(r, column, lesson)) {
             return;
         }
         /* Where the whole class has merged cells, the first half alone is the first group. */

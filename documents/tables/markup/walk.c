@@ -222,8 +222,8 @@ void walk_begin(struct walk *walk, const struct found_table *table)
 {
     const struct sheet *sheet = table->sheet;
     if (sheet != walk->sheet) {
-        *walk = (struct walk){
-            walk->options, walk->notes, walk->understands, walk->doubts_class, .sheet = sheet};
+        *walk = (struct walk){walk->options, walk->notes, walk->understands, walk->doubts_class,
+            walk->may_leave_out, .sheet = sheet};
     }
     walk->table = table;
     walk->has_asked = walk->is_waiting = false;
@@ -275,7 +275,8 @@ static void check(const struct walk *walk, struct walk_heading *heading, bool is
         return;
     }
     const struct text_question question = {walk_place(walk, heading), heading->role, heading->text,
-        is_understood || !is_needed, .topic = is_doubted ? ASK_CLASS : ASK_HEADING};
+        is_understood || !is_needed, .topic = is_doubted ? ASK_CLASS : ASK_HEADING,
+        .may_be_left_out = walk->may_leave_out != NULL && walk->may_leave_out(heading)};
     const char *answer = walk_answer(walk, &question);
     heading->is_checked = answer != NULL || is_understood || is_needed;
     heading->is_waiting = answer == NULL && !question.is_optional;

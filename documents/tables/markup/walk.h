@@ -27,7 +27,7 @@ struct walk_heading {
     markup_role gives; /* this role. */
 };
 
-/* The caller sets the first four members, and zeroes the rest. */
+/* The caller sets the first five members, and zeroes the rest. */
 struct walk {
     const struct finder_options *options;
     struct notes *notes;
@@ -35,6 +35,9 @@ struct walk {
     bool (*understands)(const struct walk_heading *heading, struct notes *notes);
     /* Whether a class that is understood may be meant as another. May be NULL. */
     bool (*doubts_class)(const struct walk_heading *heading);
+    /* Whether an import goes on without the values of a heading that is not understood. May be
+     * NULL. */
+    bool (*may_leave_out)(const struct walk_heading *heading);
     const struct found_table *table;
     const struct sheet *sheet;
     size_t row;         /* The one that is being read. */
