@@ -58,10 +58,11 @@ static void on_sent(uv_work_t *work, int status)
     struct portal_shared *shared = sending->portal->shared;
     (void)status; /* Nobody cancels the work. */
     if (sending->answer.outcome != COURIER_SENT) {
+        char code[COURIER_CODE_SIZE];
         (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": a code was not sent by %s: %s (answer %u)%s%s\n",
+            "zhurnal-portal: school %" PRIu64 ": a code was not sent by %s: %s%s%s%s\n",
             sending->config.school, courier_channel_name(sending->message.channel),
-            sending->answer.reason, sending->answer.code,
+            sending->answer.reason, courier_code_text(&sending->answer, code),
             sending->answer.service[0] != '\0' ? ": " : "", sending->answer.service);
     }
     shared->sendings--;

@@ -173,11 +173,10 @@ static void on_handed_over(uv_work_t *work, int status)
     const int64_t now_ms = (int64_t)steady_clock_ms();
     (void)status; /* Nobody cancels the work. */
     alert_plan_done(&alerts->plan, handing->step, answer->outcome == COURIER_SENT, now_ms);
-    if (answer->outcome != COURIER_SENT && answer->code == 0) {
-        (void)snprintf(alerts->failure, sizeof alerts->failure, "%s", answer->reason);
-    } else if (answer->outcome != COURIER_SENT) {
-        (void)snprintf(alerts->failure, sizeof alerts->failure, "%s (answer %u)", answer->reason,
-            answer->code);
+    if (answer->outcome != COURIER_SENT) {
+        char code[COURIER_CODE_SIZE];
+        (void)snprintf(alerts->failure, sizeof alerts->failure, "%s%s", answer->reason,
+            courier_code_text(answer, code));
     }
     if (answer->outcome == COURIER_SENT && handing->step != ALERT_TRY_SERVER) {
         save(alerts, now_ms);

@@ -88,6 +88,15 @@ const char *courier_channel_name(enum courier_channel channel)
     return names[channel];
 }
 
+const char *courier_code_text(const struct courier_answer *answer, char text[COURIER_CODE_SIZE])
+{
+    text[0] = '\0';
+    if (answer->code != 0) {
+        (void)snprintf(text, COURIER_CODE_SIZE, " (answer %u)", answer->code);
+    }
+    return text;
+}
+
 struct url {
     bool is_valid, is_secure, is_mail, is_local;
 };

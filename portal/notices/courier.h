@@ -19,6 +19,7 @@ enum {
     COURIER_SENTENCE_SIZE = 400,
     COURIER_PROVIDER_ID_SIZE = 64,
     COURIER_SERVICE_SIZE = 160,
+    COURIER_CODE_SIZE = 24,
     /* So many notices of a school may be under way to one server. That is more e-mails or SMS than
      * can begin before the first one times out. */
     COURIER_AT_ONCE_MAX = 64,
@@ -88,6 +89,8 @@ void courier_close(struct courier *courier);
 
 /* "e-mail", for the log and /health. */
 const char *courier_channel_name(enum courier_channel channel);
+/* Returns text, which is then " (answer 550)", or "" if the server has not answered. */
+const char *courier_code_text(const struct courier_answer *answer, char text[COURIER_CODE_SIZE]);
 /* Whether this portal can send there. */
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
 /* Whether the district has switched the channel off, so that its notices need not wait. */

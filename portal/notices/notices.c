@@ -454,16 +454,17 @@ static void log_failure(const struct notices *n, const struct courier_answer *an
     const bool has_service = answer->service[0] != '\0';
     const bool is_news = answer->outcome != COURIER_DOWN && answer->code != last_code &&
         !(was_failing && answer->outcome == COURIER_FAILED);
+    char code[COURIER_CODE_SIZE];
     if (verdict != PACING_AGAIN || is_news) {
         (void)fprintf(stderr,
-            "zhurnal-portal: school %" PRIu64 ": a notification by %s %s: %s (answer %u)%s%s\n",
-            n->config->school, name, fates[verdict], answer->reason, answer->code,
-            has_service ? ": " : "", answer->service);
+            "zhurnal-portal: school %" PRIu64 ": a notification by %s %s: %s%s%s%s\n",
+            n->config->school, name, fates[verdict], answer->reason,
+            courier_code_text(answer, code), has_service ? ": " : "", answer->service);
     }
     if (!was_failing && pacing_is_failing(&n->pacing, item->key.server)) {
         (void)fprintf(stderr,
-            "zhurnal-portal: notifications by %s wait, the server accepts none (answer %u): %s%s\n",
-            name, answer->code, has_service ? answer->service : answer->reason,
+            "zhurnal-portal: notifications by %s wait, the server accepts none%s: %s%s\n", name,
+            courier_code_text(answer, code), has_service ? answer->service : answer->reason,
             has_service ? "" : ". `zhurnal-portal notice` says more");
     }
 }
