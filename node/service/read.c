@@ -4,6 +4,7 @@
 #include "node/service/access.h"
 #include "node/service/limited.h"
 #include "node/threads/pace.h"
+#include "proto/codec/api_method.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/values.h"
 #include <zhurnal/v1/account.pb-c.h>
@@ -153,10 +154,6 @@ static void on_reached(struct group_watch *watch, bool stopped)
 
 static bool reads_whole_school(const ProtobufCMessage *request)
 {
-    if (request->descriptor == &zhurnal__v1__get_control_request__descriptor) {
-        const Zhurnal__V1__GetControlRequest *control = (const void *)request;
-        return control->with_changes && control->page == 0;
-    }
     return request->descriptor == &zhurnal__v1__count_texts_request__descriptor ||
         request->descriptor == &zhurnal__v1__get_act_request__descriptor;
 }
@@ -166,6 +163,9 @@ static bool reads_whole_school(const ProtobufCMessage *request)
 static const void *pool_caller_of(const struct rpc_call *call, const ProtobufCMessage *request)
 {
     static const char long_reads;
+    if (request != NULL && api_method_compares_all_pages(request)) {
+        return &pool_reports;
+    }
     return request != NULL && reads_whole_school(request) ? &long_reads : rpc_call_caller(call);
 }
 

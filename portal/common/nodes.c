@@ -30,6 +30,7 @@ struct call {
     struct rpc_stream *stream; /* NULL between two attempts. */
     struct outcome outcome;
     struct api_method method;
+    bool is_report;
     bool stays_encoded;
     uint8_t *request;
     size_t request_size;
@@ -111,7 +112,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
 static uint64_t patience_ms(const struct call *call)
 {
     const ProtobufCServiceDescriptor *service = call->method.service;
-    bool is_report = service == &zhurnal__v1__report_service__descriptor ||
+    bool is_slow = call->is_report || service == &zhurnal__v1__report_service__descriptor ||
         service == &zhurnal__v1__reads_service__descriptor ||
         service == &zhurnal__v1__act_service__descriptor;
     unsigned count = 0;
@@ -121,7 +122,7 @@ static uint64_t patience_ms(const struct call *call)
     bool is_file = call->method.request == &zhurnal__v1__put_file_request__descriptor ||
         call->method.request == &zhurnal__v1__get_file_request__descriptor;
     uint64_t whole_ms = is_file ? NODES_FILE_MS : NODES_TIMEOUT_MS;
-    uint64_t part_ms = is_report || count == 0 ? whole_ms : whole_ms / count;
+    uint64_t part_ms = is_slow || count == 0 ? whole_ms : whole_ms / count;
     uint64_t least_ms = call->cluster->slow_links ? nodes_refusal_ms(call->cluster) : 0;
     return part_ms > least_ms ? part_ms : least_ms;
 }
@@ -150,7 +151,7 @@ static struct rpc_channel *channel_for(const struct call *call)
     const struct nodes_link *node = &call->cluster->nodes[call->node];
     const bool has_both =
         node->watch_channel != NULL && rpc_channel_state(node->watch_channel) == RPC_CHANNEL_READY;
-    return has_both && nodes_is_report(call->method.request) ? node->watch_channel : node->channel;
+    return has_both && call->is_report ? node->watch_channel : node->channel;
 }
 
 static void try_node(struct call *call, unsigned node)
@@ -324,6 +325,8 @@ static void begin(struct nodes *cluster, const ProtobufCMessage *request, bool s
     call->done = done;
     call->arg = arg;
     call->method = api_method_of(request);
+    call->is_report =
+        nodes_is_report(request->descriptor) || api_method_compares_all_pages(request);
     call->stays_encoded = stays_encoded;
     call->request_size = protobuf_c_message_get_packed_size(request);
     call->request = malloc(call->request_size + 1);

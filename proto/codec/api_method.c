@@ -86,6 +86,13 @@ struct api_method api_method_of(const ProtobufCMessage *request)
     return method;
 }
 
+bool api_method_compares_all_pages(const ProtobufCMessage *request)
+{
+    const Zhurnal__V1__GetControlRequest *control = (const void *)request;
+    return request->descriptor == &zhurnal__v1__get_control_request__descriptor &&
+        control->with_changes && control->page == 0;
+}
+
 const char *api_method_path(const struct api_method *method, char path[API_PATH_SIZE])
 {
     (void)snprintf(path, API_PATH_SIZE, "/%s/%s", method->service->name, method->name);

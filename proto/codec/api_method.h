@@ -24,6 +24,10 @@ bool api_method_find(const char *name, struct api_method *method);
 /* The message must be the request of a method. */
 struct api_method api_method_of(const ProtobufCMessage *request);
 
+/* Whether the request compares all pages of a school with their signed versions. That takes as long
+ * as a report, so nodes and portals treat it as one. */
+bool api_method_compares_all_pages(const ProtobufCMessage *request);
+
 /* Returns path, which is then such as "/zhurnal.v1.JournalService/GetPage". */
 const char *api_method_path(const struct api_method *method, char path[API_PATH_SIZE]);
 

@@ -24,12 +24,16 @@ def answered(connections):
     return [each for each in connections if select.select([each.sock], [], [], 0)[0]]
 
 
+def send(browser, method, body, **headers):
+    connection = http.client.HTTPConnection("127.0.0.1", browser.port, timeout=60)
+    connection.request("POST", f"/api/{method}", json.dumps(body),
+                       {"Content-Type": "application/json", "Cookie": browser.cookie, **headers})
+    return connection
+
+
 def fill_places(count, browser, **headers):
     """Returns the open reports. The refusal of one more shows that the portal has taken them all."""
-    sent = [http.client.HTTPConnection("127.0.0.1", browser.port, timeout=60) for _ in range(PLACES + 1)]
-    for each in sent:
-        each.request("POST", "/api/ReportService/RunReport", json.dumps(REPORT),
-                     {"Content-Type": "application/json", "Cookie": browser.cookie, **headers})
+    sent = [send(browser, "ReportService/RunReport", REPORT, **headers) for _ in range(PLACES + 1)]
     refused = wait_for(lambda: answered(sent))[0]
     said = json.loads(refused.getresponse().read())
     count.expect("reports keep no place among the reads", "too many requests open" in said.get("message", ""), said)
@@ -45,6 +49,7 @@ def beside_held_reports(count, node, portal):
     register_guardian(node)
     head, deputy, parent = (portal.signed_in(person, f"person{person}") for person in (HEAD, DEPUTY, GUARDIAN))
     reports = fill_places(count, head) + fill_places(count, deputy, Background="1")
+    comparison = send(deputy, "JournalService/GetControl", {"withChanges": True})
     index = append(node.channel("frontend"), node.mark(5)).index
     for who, browser in (("a parent", parent), ("somebody who waits for reports", head)):
         status, said = browser.call("JournalService/GetDiary", pupil=PUPIL, minIndex=index)
@@ -54,7 +59,9 @@ def beside_held_reports(count, node, portal):
         "events": [{"day": day_in(1), "calendarDaySet": {"noLessons": True}}]})
     count.expect("and saves", status == 200, said)
     count.expect("no report had to end for that", not answered(reports))
-    return reports
+    count.expect("the list of signatures is an ordinary read", deputy.call("JournalService/GetControl")[0] == 200)
+    count.expect("but the comparison of all signed pages waits among the reports", not answered([comparison]))
+    return [*reports, comparison]
 
 
 def main():
@@ -69,8 +76,8 @@ def main():
                 reports = beside_held_reports(count, node, portal)
                 of_others = {mutex for _, _, mutex in locks_in(notes)}
             count.expect("a report ends when it may go on", reports[0].getresponse().status == 200)
-            for each in reports[1:]:
-                each.getresponse()
+            statuses = [each.getresponse().status for each in reports[1:]]
+            count.expect("and so does the comparison", statuses[-1] == 200, statuses[-1])
             head = portal.signed_in(HEAD, "head")
             count.expect("so does one with tables", head.call("ReportService/RunReport", **REPORT)[0] == 200)
             before = len(locks_in(notes))
