@@ -48,28 +48,39 @@ struct lesson_reading {
 
 /* ---- when and for whom a lesson is ---- */
 
-static bool begins_with_bell(const char *text)
+/* Returns where the last two times of the text begin, or else its end. */
+static const char *find_bell(const char *text)
 {
-    return strspn(text + strspn(text, " ("), "0123456789:.") >= strlen("8:30") &&
-        timetable_bell(text, &(struct listed_bell){0});
+    const char *found = NULL;
+    while (*text != '\0') {
+        const size_t size = strspn(text, "0123456789:.");
+        if (size > 0 && timetable_bell(text, &(struct listed_bell){0})) {
+            found = text;
+        }
+        text += size > 0 ? size : 1;
+    }
+    return found != NULL ? found : text;
 }
 
 /* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». */
 static bool read_slots(const char *text, struct listed_hour *at)
 {
+    enum { HEADING_MAX = 200 };
     char word[VALUE_WORD_SIZE];
     unsigned first = 0;
     unsigned last = 0;
     size_t count = 0;
-    const char *const sign = strpbrk(text, ":.(/");
-    const char *rest = text;
-    while (!begins_with_bell(rest) && value_next_word(&rest, word)) {
-        const bool is_known = value_is(word, "урок|уроки|ур|и|й") ||
-            timetable_slot(word, count++ == 0 ? &first : &last);
-        /* «8:09» is a time, and «1 (7)» has two numbers for one lesson of the second shift. */
-        if (!is_known || (sign != NULL && sign <= rest)) {
-            return timetable_slot(text, &at->slot);
-        }
+    bool is_read = strnlen(text, HEADING_MAX) < HEADING_MAX;
+    const char *const end = is_read ? find_bell(text) : text;
+    for (const char *rest = text; is_read && value_next_word(&rest, word) && rest <= end;) {
+        is_read = value_is(word, "урок|уроки|ур|и|й|с") ||
+            (strspn(rest, "0123456789:.") <= 1 &&
+                timetable_slot(word, count++ == 0 ? &first : &last));
+        /* «1 (7)» has two numbers for one lesson of the second shift. */
+        is_read &= count != 2 || last == first + 1 || text + strcspn(text, "(/") >= rest;
+    }
+    if (!is_read) {
+        return timetable_slot(text, &at->slot);
     }
     if (count != 1 && (count != 2 || last != first + 1)) {
         return false;
