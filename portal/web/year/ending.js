@@ -1,5 +1,5 @@
 // The steps that end a school year, and where its pupils are.
-import {call} from '../lib/api.js';
+import {call, fresh} from '../lib/api.js';
 import {addDays, dayOf, dayText} from '../lib/dates.js';
 import {inYear, me} from '../lib/me.js';
 import {h, join, many, pupilCount} from '../lib/ui.js';
@@ -110,7 +110,8 @@ function councilSteps(year, pupils) {
  */
 export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 	const whole = periods.filter(p => p.periodKind === 'PERIOD_KIND_YEAR').map(p => p.period),
-		asked = await Promise.all(whole.map(period => call('GetControl', {year: year.year, period, withChanges: true}))),
+		// The comparison can take as long as a report. That is no reason to show an older copy.
+		asked = await Promise.all(whole.map(period => fresh('GetControl', {year: year.year, period, withChanges: true}))),
 		/** @type {import('../page/signature.js').Lock[]} */
 		locks = asked.flatMap(answer => answer.pages || []).flatMap(page => page.locks || []),
 		{pages = []} = asked[0] || (await call('GetControl', {year: year.year})),
