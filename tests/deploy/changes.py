@@ -52,7 +52,7 @@ def audit_weekly(trial):
     trial.check(far, "its service verifies, and leaves no rebuild",
                 "systemctl start zhurnal-verify && ! find /tmp /var/tmp -name 'zhurnalctl-*' | grep .")
     trial.check(far, "its second run compares with the first",
-                "systemctl start zhurnal-verify && grep -q 'С прошлой проверкой' /var/lib/zhurnal-verify/audit/*.txt")
+                "systemctl start zhurnal-verify && grep -q 'С проверкой от' /var/lib/zhurnal-verify/audit/*.txt")
 
 
 def replace_authority(trial, servers, address):

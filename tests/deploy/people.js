@@ -66,7 +66,7 @@ async function beginLesson(teacher) {
 		{lessons = [], pupils} = await ask(teacher, 'call', 'GetPage', {page});
 	await teacher.goto(`${address}#/page/${page}`);
 	await teacher.waitForSelector('.panel');
-	if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=/рок сегодня/');
+	if (!(await teacher.isVisible('text=Начать урок'))) await teacher.click('.panel summary >> text=Добавить урок');
 	await teacher.selectOption('[aria-label="Номер урока"]', String(FREE_SLOT + lessons.length));
 	await teacher.click('text=Начать урок');
 	await teacher.waitForSelector(`td.today >> nth=${(lessons.length + 1) * pupils.length - 1}`);

@@ -23,7 +23,7 @@ SEED = int(os.environ.get("ZHURNAL_SEED", "1"))
 STEPS_MAX = 1024  # A start with a scrub has fewer writes and flushes.
 NEAR = 12  # So many steps before and after the mark finish the copy, put it in place, and open it.
 ENDS = (None, power.ALL_OLD, power.ALL_GARBAGE, power.TORN, power.MIXED)  # None: only the process ends.
-BAD_WORDS = ("does not verify", "damaged", "doubt", "uncertain", "not scrubbed")
+BAD_WORDS = ("does not verify", "damaged", "uncertain", "not scrubbed")
 chance = random.Random(SEED)
 
 

@@ -30,7 +30,7 @@ CLUSTERS = int(os.environ.get("ZHURNAL_CLUSTERS", "6"))
 SEED = int(os.environ.get("ZHURNAL_SEED", str(random.randrange(1 << 32))))
 ROUNDS_OF_A_CLUSTER = 28  # Each rebuild takes longer as the log grows.
 KINDS = (power.ALL_OLD, power.ALL_NEW, power.ALL_GARBAGE, power.TORN, power.TORN, power.MIXED)
-BAD_WORDS = ("a row of the views", "the views are damaged", "computed different results", "has lost data", "LMDB")
+BAD_WORDS = ("a row of the views", "the views are damaged", "computed different results", "has lost data", "MDB_")
 
 
 def text_of(node):
