@@ -115,9 +115,10 @@ def get_certificates(here, machines):
         adapted = subprocess.run([f"{servers.root}/usr/bin/caddy", "adapt", "--config", "Caddyfile.1"], cwd=here,
                                  capture_output=True, check=True)
         apps = json.loads(adapted.stdout)["apps"]
-        policy = apps["tls"]["automation"]["policies"][0]
-        issuers = policy["issuers"]
-        assert set(policy["subjects"]) == {HOST, f"a.{HOST}"} and {each["ca"] for each in issuers} == {acme}, policy
+        policies = [policy for policy in apps["tls"]["automation"]["policies"] if "subjects" in policy]
+        issuers = [issuer for policy in policies for issuer in policy["issuers"]]
+        assert {name for policy in policies for name in policy["subjects"]} == {HOST, f"a.{HOST}"}, policies
+        assert {each["ca"] for each in issuers} == {acme}, policies
         count.expect("caddy has neither TLS-ALPN nor HTTP/3",
                      all(issuer["challenges"]["tls-alpn"]["disabled"] for issuer in issuers) and
                      all(server["protocols"] == ["h1", "h2"] for server in apps["http"]["servers"].values()), apps)
@@ -130,6 +131,9 @@ def get_certificates(here, machines):
                          wait_for(lambda: visitor.ask("GET", "/s/77/health")[0] == 200))
             count.expect("  and for its sub-name",
                          wait_for(lambda: list((here / f"store{number}").rglob(f"{[*own][number - 1]}.crt"))))
+            accounts = list((here / f"store{number}").glob("acme/*/users/*/*.json"))
+            count.expect("  with an account for each, so that two registrations write no file at once",
+                         len(accounts) == 2, accounts)
         asked = http.client.HTTPConnection("127.0.0.1", plain, timeout=90)
         for name, path, status in (("an unknown challenge does not go round", "/.well-known/acme-challenge/x", 502),
                                    ("all else is sent to HTTPS", "/s/77/calendar/SECRET.ics", 308)):

@@ -53,28 +53,22 @@ static void add_challenges(
         ROUNDS * (portal->n_sub_names - 1), portal->name);
 }
 
-/* portal has passed assignment_read(), and has sub-names. listen is the portal's IP:PORT. */
-static void caddyfile_add(
-    struct buffer *text, const Zhurnal__Pairing__V1__PortalAssignment *portal, const char *listen)
+/* Debian's caddy 2.6 registers an account for each name at the same moment. Accounts with the same
+ * e-mail address share their files, which then get damaged, and no certificate is ever issued. */
+static void add_site(struct buffer *text, const char *name, const char *listen)
 {
-    const bool is_public = !sub_name_is_local(portal->name);
-    text_buffer_add(text,
-        "{\n"
-        "\t# Over HTTP/3, a browser would not notice that the port is closed.\n"
-        "\tservers {\n"
-        "\t\tprotocols h1 h2\n"
-        "\t}\n"
-        "}\n"
-        "\n%s, %s {\n",
-        portal->name, portal->own_sub_name);
-    if (is_public) {
+    text_buffer_add(text, "\n%s {\n", name);
+    if (!sub_name_is_local(name)) {
         text_buffer_add(text,
-            "\t# A challenge inside TLS cannot be passed on to another machine.\n"
             "\ttls {\n"
             "\t\tissuer acme {\n"
+            "\t\t\t# Each name needs an account of its own. The mailbox need not exist.\n"
+            "\t\t\temail hostmaster@%.*s\n"
+            "\t\t\t# A challenge inside TLS cannot be passed on to another machine.\n"
             "\t\t\tdisable_tlsalpn_challenge\n"
             "\t\t}\n"
-            "\t}\n");
+            "\t}\n",
+            sub_name_host_size(name), name);
     }
     text_buffer_add(text,
         "\treverse_proxy %s\n"
@@ -85,7 +79,22 @@ static void caddyfile_add(
         "\t}\n"
         "}\n",
         listen);
-    if (is_public && portal->n_sub_names > 1) {
+}
+
+/* portal has passed assignment_read(), and has sub-names. listen is the portal's IP:PORT. */
+static void caddyfile_add(
+    struct buffer *text, const Zhurnal__Pairing__V1__PortalAssignment *portal, const char *listen)
+{
+    text_buffer_add(text,
+        "{\n"
+        "\t# Over HTTP/3, a browser would not notice that the port is closed.\n"
+        "\tservers {\n"
+        "\t\tprotocols h1 h2\n"
+        "\t}\n"
+        "}\n");
+    add_site(text, portal->name, listen);
+    add_site(text, portal->own_sub_name, listen);
+    if (!sub_name_is_local(portal->name) && portal->n_sub_names > 1) {
         add_challenges(text, portal);
     }
 }
