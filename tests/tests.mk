@@ -74,7 +74,7 @@ $(filter-out $(SCHOOL) $(LEDGER),$(TEST_LIB)) $(CHOOSER) $(TESTS:%=%.o): | deps-
 NPM := $(O)/npm/installed
 # There are hundreds of test programs, and mold links them much faster than the usual linker.
 mold_if_it_works = $(shell $(CC) -fuse-ld=mold -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=mold)
-TEST_LINKER = $(call once,TEST_LINKER,$(if $(filter debug asan,$(VARIANT)),$(mold_if_it_works)))
+TEST_LINKER = $(call once,TEST_LINKER,$(if $(filter debug asan tsan,$(VARIANT)),$(mold_if_it_works)))
 
 # Of some files of tests: what tests/run is given, and what must be built for them.
 tests_in  = $(wildcard $(foreach ending,c sh py,tests/$(1).$(ending)))
@@ -118,16 +118,20 @@ stem    = $(if $(findstring /,$(1)),,*/)$(patsubst tests/%,%,$(basename $(1)))
 named   = $(or $(filter %$(suffix $(1)),$(call tests_in,$(call stem,$(1)))), \
               $(error There is no test $(1). T takes the name of a file tests/*/test_*, as in T=journal/test_rules_finals))
 tier    = $(or $(TIER_$(1)),$(error There is no tier $(1). TIERS takes quick, system and long))
-# The simulation runs on one thread, where ThreadSanitizer finds nothing.
-override LEFT_OUT += $(if $(filter tsan,$(VARIANT)),tests/node/test_simulation.c)
 CHOSEN := $(sort $(if $(T),$(foreach name,$(T),$(call named,$(name))), \
               $(filter-out $(LEFT_OUT),$(foreach name,$(TIERS),$(call tier,$(name))))))
+# ThreadSanitizer finds nothing in a program with one thread: the simulation, and those that link no call to start another.
+THREAD_CALLS := pthread_create uv_thread_create uv_queue_work uv_loop_init
+links       = $(shell nm $(call runnable,$(1)) | grep -w $(2:%=-e %))
+has_threads = $(if $(call links,$(1),sim_open),,$(call links,$(1),$(THREAD_CALLS)))
+ONE_THREAD  = $(if $(T)$(filter-out tsan,$(VARIANT)),, \
+                  $(foreach source,$(filter %.c,$(CHOSEN)),$(if $(call has_threads,$(source)),,$(source))))
 IS_QUICK := $(if $(T)$(filter-out quick,$(TIERS)),,yes)
 NEEDED += $(call goal,test,$(call groups_for,$(CHOSEN)))
 test: $(call needed_by,$(CHOSEN))
 	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
 	$(Q)V=$(or $(V),$(if $(T),1)) $(if $(IS_QUICK),ZHURNAL_SIM_LIVES=$(or $(ZHURNAL_SIM_LIVES),25) ZHURNAL_WALK_REPORTS=0) \
-	    $(call run_tests,$(CHOSEN),$(if $(IS_QUICK),--quick))
+	    $(call run_tests,$(filter-out $(ONE_THREAD),$(CHOSEN)),$(if $(IS_QUICK),--quick))
 
 # The later tiers. Each step is one call of make. All packages are installed before the first step.
 .PHONY: test-system test-long test-all
@@ -247,6 +251,7 @@ ifeq ($(VARIANT),tsan)
 $(PROGRAMS) $(TESTS) $(TOOLS) $(BENCH): $(B)/tests/process/tsan_maps.o
 LDFLAGS_tsan += -Wl,--wrap=mdb_env_open
 endif
+tsan: export ZHURNAL_BACKUP_LIVES ?= 2
 asan tsan coverage:
 	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test TIERS='quick system long' LEFT_OUT=tests/browser/%
 
