@@ -114,7 +114,7 @@ static bool raise_mark(struct bytes payload, bool is_final)
 static void change_day(struct bytes payload, bool must_exist)
 {
     struct bytes draft, event;
-    struct wire_field day;
+    struct wire_field day = {0};
     need(wire_first(payload, ENTRY_DRAFT, &draft) && wire_first(draft, DRAFT_EVENTS, &event),
         "the entry has no event");
     struct wire_reader fields = wire_reader_of(event);
