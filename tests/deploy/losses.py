@@ -16,8 +16,7 @@ from post_office import MailServer  # noqa: E402
 ADMIN = "admin@district.example"
 # The first loss has the usual times. With them, the others would take hours.
 ALERT_WAIT = "[alerts]\nwait = 3 s\n"
-# After six alerts in a row, OK takes nine minutes even so.
-MAIL_PATIENCE_S = 1200
+MAIL_PATIENCE_S = 600
 
 
 class Mailbox:
@@ -84,6 +83,7 @@ def lose(trial, machine, is_silent, address, mailbox):
 
 
 def lose_two(trial, machines, address, mailbox):
+    await_ok(trial)
     for machine in machines:
         machine.plug(False)
         machine.cut_power()
@@ -117,12 +117,15 @@ def main(trial):
     for machine in servers:
         await_service(trial, machine, address)
     mailbox = set_mail(trial)
-    for number, (is_silent, machine) in enumerate(itertools.product((True, False), servers)):
+    losses = list(itertools.product((True, False), servers))
+    for number, (is_silent, machine) in enumerate(losses):
         mail = lose(trial, machine, is_silent, address, mailbox)
         if number == 0:
             trial.expect("  which names the record to remove", trial.network.addresses[machine.host] in mail.text)
             shorten_waits(trial, servers)
-        bring_back(trial, [machine], address, mailbox)
+        # After six alerts in a row, OK would take nine minutes. Its sender would then die before it has told the
+        # other portals, and one of them would repeat it.
+        bring_back(trial, [machine], address, mailbox if number + 1 < len(losses) else None)
         trial.save("losses.txt")
     lose_two(trial, servers[:2], address, mailbox)
     caddy_follows_portal(trial, servers[2], address)
