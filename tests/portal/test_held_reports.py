@@ -76,10 +76,11 @@ def main():
                 reports = beside_held_reports(count, node, portal)
                 of_others = {mutex for _, _, mutex in locks_in(notes)}
             count.expect("a report ends when it may go on", reports[0].getresponse().status == 200)
-            statuses = [each.getresponse().status for each in reports[1:]]
-            count.expect("and so does the comparison", statuses[-1] == 200, statuses[-1])
+            for each in reports[1:]:
+                each.getresponse()
             head = portal.signed_in(HEAD, "head")
             count.expect("so does one with tables", head.call("ReportService/RunReport", **REPORT)[0] == 200)
+            count.expect("and a comparison", head.call("JournalService/GetControl", withChanges=True)[0] == 200)
             before = len(locks_in(notes))
             for of_reports in (False, True):
                 node.channel("auditor").unary_unary("/zhurnal.v1.ViewsService/HashRows")(views_pb2.HashRowsRequest(
