@@ -19,7 +19,7 @@ from alone import Node, append, entry_pb2, journal_pb2, lesson_pb2, log_pb2, sch
 import lists  # noqa: E402
 from google.protobuf import json_format, message_factory  # noqa: E402
 from zhurnal.peer.v1 import peer_pb2 as peer  # noqa: E402
-from zhurnal.v1 import order_pb2, reads_pb2, watch_pb2  # noqa: E402
+from zhurnal.v1 import act_pb2, order_pb2, reads_pb2, views_pb2, watch_pb2  # noqa: E402
 from zhurnal.v1 import account_pb2, backup_pb2, cluster_pb2, file_pb2, notice_pb2, proof_pb2, report_pb2  # noqa: E402
 
 OUT = pathlib.Path(sys.argv[1])
@@ -38,9 +38,9 @@ SERVICES = [
     journal_pb2.DESCRIPTOR.services_by_name["JournalService"], log_pb2.DESCRIPTOR.services_by_name["LogService"],
     notice_pb2.DESCRIPTOR.services_by_name["NoticeService"], reads_pb2.DESCRIPTOR.services_by_name["ReadsService"],
     report_pb2.DESCRIPTOR.services_by_name["ReportService"],
-    proof_pb2.DESCRIPTOR.services_by_name["WitnessService"]]
+    proof_pb2.DESCRIPTOR.services_by_name["WitnessService"], act_pb2.DESCRIPTOR.services_by_name["ActService"],
+    watch_pb2.DESCRIPTOR.services_by_name["WatchService"], views_pb2.DESCRIPTOR.services_by_name["ViewsService"]]
 CONTRACT = [method for service in SERVICES for method in service.methods]
-WATCHES = list(watch_pb2.DESCRIPTOR.services_by_name["WatchService"].methods)
 REFLECTION, PACKED = 255, 32  # A method and a flag of fuzz_server.c.
 # The calls of fuzz_journal.c.
 READS = re.findall(r"^READ\(\w+, +(\w+)", (TESTS.parent / "journal/reads/calls.def").read_text(encoding="utf-8"), re.M)
@@ -83,7 +83,7 @@ def number_of(method):
 
 def query(method, known):
     """A request of this method, with what is known for each of its fields."""
-    kind = next(each.input_type for each in CONTRACT + WATCHES if each.name == method)
+    kind = next(each.input_type for each in CONTRACT if each.name == method)
     request = message_factory.MessageFactory().GetPrototype(kind)()
     for field in kind.fields:
         value = known.get(field.name)
@@ -240,7 +240,8 @@ def write_calls(known, request):
     for method in CONTRACT:
         encoded = {"Forward": forward, "Pull": pull}.get(method.name) or query(method.name, known)
         write("messages", bytes([METHODS + 2 * number_of(method.name)]) + encoded)
-        for who in ("member", "node") if method.containing_service.name == "PeerService" else ("frontend", "operator"):
+        is_of_peers = method.containing_service.name == "PeerService"
+        for who in ("member", "node") if is_of_peers else ("frontend", "operator", "auditor"):
             write("server", bytes([CALLERS[who]]) + piece([number_of(method.name), 0], encoded))
     for method in range(HEALTH_METHODS):
         write("server", bytes([CALLERS["operator"]]) + piece([method, 0], b""))
