@@ -33,11 +33,13 @@ def times(count, load):
                      result.has("warnings", "order of their times"), result)
     for double, single in (("1 - 2 урок", "3"), ("Урок 1 и 2", "Урок № 3"), ("1-2 (8.00 - 9.30)", "3."),
                            ("1 и 2 уроки 8:00-9:30", "3 урок 4 этаж 9:40-10:20"), ("1-2", "3 (9) 15:00-15:40"),
-                           ("1 и 2 ур., с 8:00 до 9:30", "(3)"), ("1 урок / 2 урок", "3.0")):
+                           ("1 и 2 ур., с 8:00 до 9:30", "(3)"), ("1 урок / 2 урок", "3.0"),
+                           ("1, 2", "3 пара 12:00-13:30")):
         result = load(f"День;Урок;5А;5Б\nПн;{double};Химия\n;{single};Физика\n", {"mark-1-B2:B3": "lesson"})
         count.expect(f"the row «{double}» is two lessons",
                      lessons(result) == ["Mon lesson 1, Mon lesson 2", "Mon lesson 3"], result)
-    for unclear in "1 - 3 (8:00-10:20)", "Урок 1 8:00-8:40 Урок 2 8:50-9:30":
+    for unclear in ("1 - 3 (8:00-10:20)", "Урок 1 8:00-8:40 Урок 2 8:50-9:30", "1 и 2 занятия 8:00-9:30",
+                    "1 8:00-8:40 2 8:50-9:30", "1. 8.00-8.40 2. 8.50-9.30"):
         result = load(f"День;Урок;5А;5Б\nПн;{unclear};Химия\n;4;Физика\n", {"mark-1-B2:B3": "lesson"})
         count.expect(f"the row «{unclear}» is asked about", len(result.open) == 1, result)
 

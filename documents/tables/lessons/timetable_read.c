@@ -62,6 +62,26 @@ static const char *find_bell(const char *text)
     return found != NULL ? found : text;
 }
 
+/* Whether a heading that begins with a number has a second one, and times that are too long for one
+ * lesson. In «3 урок 4 этаж 9:40-10:20» the second number means something else. */
+static bool spans_lessons(const char *text, const char *last_bell)
+{
+    enum { LESSON_MINUTES_MAX = 60 };
+    struct listed_bell first, last;
+    if (!timetable_bell(text, &first) || !timetable_bell(last_bell, &last) ||
+        last.to_minute <= first.from_minute + LESSON_MINUTES_MAX) {
+        return false;
+    }
+    size_t numbers = 0;
+    while (*text != '\0') {
+        text += strcspn(text, "0123456789");
+        const size_t size = strspn(text, "0123456789:.");
+        numbers += size > 0 && size < strlen("8:30");
+        text += size;
+    }
+    return numbers > 1;
+}
+
 /* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». */
 static bool read_slots(const char *text, struct listed_hour *at)
 {
@@ -80,7 +100,7 @@ static bool read_slots(const char *text, struct listed_hour *at)
         is_read &= count != 2 || last == first + 1 || text + strcspn(text, "(/") >= rest;
     }
     if (!is_read) {
-        return timetable_slot(text, &at->slot);
+        return !spans_lessons(text, end) && timetable_slot(text, &at->slot);
     }
     if (count != 1 && (count != 2 || last != first + 1)) {
         return false;
