@@ -133,6 +133,34 @@ bool catalogue_next(const char **at, struct report *report)
     return true;
 }
 
+static bool reads_table(const char *sql, const char *table)
+{
+    for (const char *at = sql; *at != '\0'; at++) {
+        if (strncmp(at, "FROM ", strlen("FROM ")) != 0 &&
+            strncmp(at, "JOIN ", strlen("JOIN ")) != 0) {
+            continue;
+        }
+        const char *name = strchr(at, ' ') + 1;
+        const size_t size = strspn(name, "abcdefghijklmnopqrstuvwxyz_");
+        if (size > 0 && strncmp(table, name, size) == 0 &&
+            (table[size] == '\0' || strcmp(table + size, "_all") == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *catalogue_reader_of(const char *table)
+{
+    struct report report;
+    for (const char *at = NULL; catalogue_next(&at, &report);) {
+        if (report.roles != 0 && reads_table(report.sql, table)) {
+            return report.name;
+        }
+    }
+    return "";
+}
+
 const char *catalogue_sql(const char *name)
 {
     struct report report;

@@ -5,6 +5,7 @@
 #include "base/version.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
+#include "journal/reports/catalogue.h"
 #include "journal/rules/event_table.h"
 
 #include <assert.h>
@@ -388,6 +389,15 @@ static json_t *value_json(const struct cell_value *value)
                                                                 : json_true();
 }
 
+/* NULL: the difference is not in the tables of reports. */
+static const char *name_report(const struct difference *d)
+{
+    if (d->shown_in == SHOWN_IN_REPORT) {
+        return catalogue_reader_of(d->place.table);
+    }
+    return d->shown_in == SHOWN_IN_SHEET ? "sheet" : NULL;
+}
+
 static json_t *difference_json(const struct comparison_outcome *outcome, const struct difference *d)
 {
     const struct cell_place *place = &d->place;
@@ -401,14 +411,13 @@ static json_t *difference_json(const struct comparison_outcome *outcome, const s
     return json_pack("{so sI ss ss* so* so* ss* sI so* so* so* so* so* so* so* so* so* so* so* so* "
                      "so* so* so* so* so* so so}",
         "nodes", nodes, "index", (json_int_t)d->index, "in", kinds[d->shown_in].key, "report",
-        d->shown_in == SHOWN_IN_SHEET ? "sheet" : NULL, "table", name_json(place->table), "entry",
-        count_json(place->entry), "event", name_event(place, ENGLISH), "school",
-        (json_int_t)place->school, "school_name", name_json(d->school_name), "class",
-        id_json(place->class_id), "class_name", name_json(d->class_name), "subject",
-        id_json(place->subject), "subject_name", name_json(d->subject_name), "page",
-        id_json(place->page), is_adult ? "person" : "pupil", id_json(place->pupil),
-        is_adult ? "person_name" : "pupil_name", name_json(d->pupil_name), "period",
-        id_json(place->period), "period_name", name_json(d->period_name), "day",
+        name_report(d), "table", name_json(place->table), "entry", count_json(place->entry),
+        "event", name_event(place, ENGLISH), "school", (json_int_t)place->school, "school_name",
+        name_json(d->school_name), "class", id_json(place->class_id), "class_name",
+        name_json(d->class_name), "subject", id_json(place->subject), "subject_name",
+        name_json(d->subject_name), "page", id_json(place->page), is_adult ? "person" : "pupil",
+        id_json(place->pupil), is_adult ? "person_name" : "pupil_name", name_json(d->pupil_name),
+        "period", id_json(place->period), "period_name", name_json(d->period_name), "day",
         count_json(place->day), "from_day", count_json(place->from_day), "to_day",
         count_json(place->to_day), "row", count_json(place->row), "row_texts",
         name_json(d->row_texts), "heading", name_json(place->column), "field",
