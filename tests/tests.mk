@@ -122,7 +122,7 @@ CHOSEN := $(sort $(if $(T),$(foreach name,$(T),$(call named,$(name))), \
               $(filter-out $(LEFT_OUT),$(foreach name,$(TIERS),$(call tier,$(name))))))
 # ThreadSanitizer finds nothing in a program with one thread: the simulation, and those that link no call to start another.
 THREAD_CALLS := pthread_create uv_thread_create uv_queue_work uv_loop_init
-links       = $(shell nm $(call runnable,$(1)) | grep -w $(2:%=-e %))
+links       = $(filter $(2),$(or $(shell nm $(call runnable,$(1))),$(error nm cannot read $(call runnable,$(1)))))
 has_threads = $(if $(call links,$(1),sim_open),,$(call links,$(1),$(THREAD_CALLS)))
 ONE_THREAD  = $(if $(T)$(filter-out tsan,$(VARIANT)),, \
                   $(foreach source,$(filter %.c,$(CHOSEN)),$(if $(call has_threads,$(source)),,$(source))))
