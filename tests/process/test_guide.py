@@ -32,6 +32,8 @@ PROMPT = re.compile(r" {4}([a-z,]+)[#$] (.*)")
 READ_ONLY = re.compile(r"zhurnalctl .*\b(status|check|list|level)( --wait \d+)?$")
 # What differs from run to run: codes, ids, sizes, numbers, and which node is the leader.
 VARYING = re.compile(r"(\w{5}-){7}\w{5}|\b[0-9a-f]{7,}\b|[\d.]+ ([kKMGT]i?B|bytes)|\d+|\b(d1|leader|follower|voter)\b")
+# A page leaves out the hints of status, and the progress that only a slow machine shows.
+LEFT_OUT = re.compile(r"^(Notice: |zhurnalctl: waiting for ).*", re.M)
 # These numbers are the point of their line.
 EXACT = re.compile(r"\d of \d nodes|[Ll]evel \d+")
 
@@ -69,11 +71,11 @@ def commands_not_run(lines, steps):
 
 
 def is_as_shown(shown, output):
-    """A line "..." stands for any lines. A page may wrap a long line, and leaves out the hints of status."""
+    """A line "..." stands for any lines. A page may wrap a long line."""
     def plain(text):
         return "".join(VARYING.sub("#", text).split())
 
-    text, output = "\n".join(shown), re.sub(r"(?m)^Notice: .*", "", output).replace("127.0.0.1", "[::1]")
+    text, output = "\n".join(shown), LEFT_OUT.sub("", output).replace("127.0.0.1", "[::1]")
     pattern = ".*".join(re.escape(plain(part)) for part in re.split(r"(?m)^\.\.\.$", text))
     return bool(re.fullmatch(pattern, plain(output))) and all(words in output for words in EXACT.findall(text))
 

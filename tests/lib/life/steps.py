@@ -163,6 +163,7 @@ def recovery(life: Life) -> str:
     recover = "zhurnalctl", "recover", "--data", left.data
     must(paired.run(*recover, "--yes", paired.run(*recover, input="").out.split(", ")[-1][:8]))
     left.power_on()
+    wait_for(district.ctl.members)  # As systemctl start waits until the node answers.
     district.set_up_again(new, lost)
     district.retire(former, new)
     if district.erasures():  # These backups open all erasures again, so the manual has them deleted.
