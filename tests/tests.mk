@@ -62,8 +62,8 @@ $(B)/zhurnald-without-record: $(B)/node/main.o $(B)/tests/bench/no_record.o $(ca
 # still. Loaded into zhurnalctl: a kill at a chosen step. Loaded with libfaketime: a clock that is shared with nobody.
 # For `make run`: a clock in the past. For a long life: clocks that the test sets.
 PRELOADS := $(patsubst %,$(B)/%.so,power_cut crash hang still_clock interrupt own_clock past_clock set_clock note_locks)
-# tests/run loads this one into every script, if it is there. A sanitizer must be loaded first, and would refuse it.
-PRELOADS += $(if $(filter asan tsan,$(VARIANT)),,$(B)/cheap_hash.so)
+# tests/run loads this one into every script, if it is there. AddressSanitizer must be loaded first, and would refuse it.
+PRELOADS += $(if $(filter asan,$(VARIANT)),,$(B)/cheap_hash.so)
 $(PRELOADS): $(B)/%.so: tests/process/%.c Makefile tests/tests.mk | deps
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(SEEN_CFLAGS) $(W) -O1 -g -shared -fPIC -o $@ $<
@@ -248,7 +248,9 @@ sim-plants: deps-test
 	$(Q)tests/plants/run.py
 
 ifeq ($(VARIANT),tsan)
-$(PROGRAMS) $(TESTS) $(TOOLS) $(BENCH): $(B)/tests/process/tsan_maps.o
+$(PROGRAMS) $(TESTS) $(TOOLS) $(BENCH): $(B)/tests/process/tsan_maps.o $(B)/tests/process/tsan_close.o
+# The checksums only read what is also copied or written, where the sanitizer sees it at a much lower cost.
+$(B)/storage/disk/crc32c.o: ALL_CFLAGS += -fno-sanitize=thread
 LDFLAGS_tsan += -Wl,--wrap=mdb_env_open
 endif
 tsan: export ZHURNAL_BACKUP_LIVES ?= 2

@@ -56,6 +56,10 @@ class Job:
         environment = {**SANITIZERS, **os.environ, "LC_ALL": "C.UTF-8", "TMPDIR": self.directory,
                        "PATH": f"{self.build}:{os.environ['PATH']}", "ZHURNAL_BUILD": str(self.build),
                        "ZHURNAL_PORTS": f"{first + 1}-{first + PORT_RANGES.step - 1}", "ZHURNAL_MEMORY": self.memory}
+        # A test may kill a server and never read its log. Servers of other users write here too.
+        self.reports = pathlib.Path(tempfile.mkdtemp())
+        self.reports.chmod(0o1733)
+        environment["TSAN_OPTIONS"] += f":log_path='{self.reports}/tsan'"
         if self.is_script and (cheap_hash := self.build / "cheap_hash.so").exists():
             environment["LD_PRELOAD"] = str(cheap_hash)
         for variable in NOT_INHERITED:
@@ -75,7 +79,7 @@ class Job:
                     os.kill(int(process), signal.SIGKILL)
 
     def finish(self) -> None:
-        """Waits for the end, and sets code, output, wall_s and cpu_s."""
+        """Waits for the end, and sets code, output, tsan_output, wall_s and cpu_s."""
         # Until the process is reaped, the id of its group can be nobody else's.
         os.waitid(os.P_PID, self.process.pid, os.WEXITED | os.WNOWAIT)
         with contextlib.suppress(ProcessLookupError):
@@ -88,4 +92,5 @@ class Job:
         with self.log, self.reservation:
             self.log.seek(0)
             self.output = self.log.read().decode(errors="replace")
-        subprocess.run(["rm", "-rf", "--one-file-system", self.directory, self.memory], check=False)
+        self.tsan_output = "".join(path.read_text(errors="replace") for path in sorted(self.reports.iterdir()))
+        subprocess.run(["rm", "-rf", "--one-file-system", self.directory, self.memory, self.reports], check=False)

@@ -8,6 +8,7 @@ from runner.schedule import read_list
 
 SKIPPED = 77
 FAILED_CASE = re.compile(r"^(?:FAIL(?:ED)?:?|\[ +FAILED +\]) +(.{1,100})", re.M)
+TSAN_REPORT = re.compile(r"^WARNING: (ThreadSanitizer: .+)", re.M)
 EXCEPTION = re.compile(r"^Traceback .*\n(?: .*\n)+(.{1,200})", re.M)
 
 
@@ -48,7 +49,9 @@ def judge_job(job: Job, is_ci: bool) -> Outcome:
     outcome = count_cases(job)
     unlisted = [skip for skip in outcome.skips if is_ci and not is_skip_listed(job, skip)]
     case = FAILED_CASE.search(job.output)
-    if job.wall_s >= job.limit_s:
+    if report := TSAN_REPORT.search(job.tsan_output):
+        outcome.cause = report[1]
+    elif job.wall_s >= job.limit_s:
         outcome.cause = f"stopped after {job.limit_s} s"
     elif job.code < 0:
         outcome.cause = f"ended by signal {-job.code}"

@@ -48,6 +48,8 @@ def check_counts():
                                   ("echo FAIL the first; echo no more; exit 77", "the first", 0),
                                   ("python3 -c 'raise TimeoutError(7)'", "exit code 1, TimeoutError: 7", 0),
                                   ("echo 0 passed, 0 failed", "no case has run", 0),
+                                  ('eval "echo WARNING: ThreadSanitizer: data race >${TSAN_OPTIONS##*log_path=}.7"',
+                                   "ThreadSanitizer: data race", 1),
                                   ("kill -USR1 $$", "ended by signal 10", 0)):
         ends(f"the last lines name a failure: {cause}", start({"a/bad.sh": script}),
              1, f"FAILED a/bad.sh: {cause}", f"{passed} passed, 1 failed")

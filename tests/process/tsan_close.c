@@ -1,0 +1,34 @@
+/* Is linked into every program of `make tsan`.
+ *
+ * libuv closes a socket by syscall(), which ThreadSanitizer does not see. If another thread then
+ * gets the same number for a file, the sanitizer reports a race. So that call goes to close(). */
+#include <dlfcn.h>
+#include <stdarg.h>
+#include <stdatomic.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+enum { ARGUMENTS = 6 };
+
+/* It is weak, because a test may have its own. A preloaded clock calls it before the sanitizer has
+ * started. */
+__attribute__((weak, no_sanitize("thread"))) long syscall(long number, ...)
+{
+    static void *_Atomic next;
+    long (*real)(long, ...);
+    long a[ARGUMENTS];
+    va_list list;
+    va_start(list, number);
+    for (int i = 0; i < ARGUMENTS; i++) {
+        a[i] = va_arg(list, long);
+    }
+    va_end(list);
+    if (number == SYS_close) {
+        return close((int)a[0]);
+    }
+    if (atomic_load(&next) == NULL) {
+        atomic_store(&next, dlsym(RTLD_NEXT, "syscall"));
+    }
+    *(void **)&real = atomic_load(&next);
+    return real(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+}
