@@ -73,6 +73,10 @@ static void offer(struct lists *l, struct job_note *note, markup_role role)
         job_choice(
             l, note, job_format(l, "%u", i), job_format(l, SAY(l, "lesson %u", "%u-й урок"), i));
     }
+    for (unsigned i = 1; role == AS_SLOT && i < SLOTS_OFFERED; i++) {
+        job_choice(l, note, job_format(l, "%u-%u", i, i + 1),
+            job_format(l, SAY(l, "lessons %u and %u", "%u-й и %u-й уроки"), i, i + 1));
+    }
     for (unsigned i = 1; role == AS_MONTH && i <= MONTHS; i++) {
         job_choice(l, note, words_of(WORDS_MONTH, i)->screen, words_of(WORDS_MONTH, i)->screen);
     }

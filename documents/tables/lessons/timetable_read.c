@@ -3,6 +3,7 @@
 #include "documents/tables/lessons/lesson_times.h"
 #include "documents/tables/lessons/teacher_cell.h"
 
+#include <ctype.h>
 #include <string.h>
 
 enum { TALL_SHARE = 8, WIDE_SHARE = 4, LESSON_CELLS_MAX = 4 * CELL_PARTS_MAX };
@@ -62,24 +63,28 @@ static const char *find_bell(const char *text)
     return found != NULL ? found : text;
 }
 
-/* Whether a heading that begins with a number has a second one, and times that are too long for one
- * lesson. In «3 урок 4 этаж 9:40-10:20» the second number means something else. */
-static bool spans_lessons(const char *text, const char *last_bell)
+/* Whether a heading that begins with this lesson names another one: at once, as «1 и 2 пары», or
+ * before its own time, as «1 8:00-8:40 2 8:50». Other numbers are floors, rooms or shifts. */
+static bool names_second_slot(const char *text, unsigned first)
 {
-    enum { LESSON_MINUTES_MAX = 60 };
-    struct listed_bell first, last;
-    if (!timetable_bell(text, &first) || !timetable_bell(last_bell, &last) ||
-        last.to_minute <= first.from_minute + LESSON_MINUTES_MAX) {
-        return false;
+    char word[VALUE_WORD_SIZE];
+    bool is_joined = true;     /* Only «и» or punctuation has followed the first number. */
+    bool follows_next = false; /* The last word was the number of the next lesson. */
+    text += strspn(text, "0123456789.");
+    for (const char *rest = text; value_next_word(&rest, word);) {
+        const size_t minutes = strspn(rest, "0123456789:.");
+        const bool is_time = isdigit((unsigned char)word[0]) && minutes > 1;
+        unsigned number = 0;
+        if (is_time ? follows_next
+                    : timetable_slot(word, &number) && is_joined &&
+                    text + strcspn(text, "(/") >= rest) {
+            return true;
+        }
+        rest += is_time ? minutes : 0;
+        is_joined &= value_is(word, "и");
+        follows_next = number == first + 1 || (follows_next && value_is(word, "урок|ур|й"));
     }
-    size_t numbers = 0;
-    while (*text != '\0') {
-        text += strcspn(text, "0123456789");
-        const size_t size = strspn(text, "0123456789:.");
-        numbers += size > 0 && size < strlen("8:30");
-        text += size;
-    }
-    return numbers > 1;
+    return false;
 }
 
 /* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». */
@@ -99,10 +104,11 @@ static bool read_slots(const char *text, struct listed_hour *at)
         /* «1 (7)» has two numbers for one lesson of the second shift. */
         is_read &= count != 2 || last == first + 1 || text + strcspn(text, "(/") >= rest;
     }
-    if (!is_read) {
-        return !spans_lessons(text, end) && timetable_slot(text, &at->slot);
+    if ((!is_read || count == 1) && timetable_slot(text, &first)) {
+        is_read = !names_second_slot(text, first);
+        count = 1;
     }
-    if (count != 1 && (count != 2 || last != first + 1)) {
+    if (!is_read || (count != 1 && (count != 2 || last != first + 1))) {
         return false;
     }
     at->slot = first;
