@@ -249,8 +249,9 @@ sim-plants: deps-test
 
 ifeq ($(VARIANT),tsan)
 $(PROGRAMS) $(TESTS) $(TOOLS) $(BENCH): $(B)/tests/process/tsan_maps.o $(B)/tests/process/tsan_close.o
-# The checksums only read what is also copied or written, where the sanitizer sees it at a much lower cost.
-$(B)/storage/disk/crc32c.o: ALL_CFLAGS += -fno-sanitize=thread
+# These are not instrumented, for speed. The sanitizer sees the bytes of a checksum when they are copied or written, and
+# the test school is made on one thread.
+$(B)/storage/disk/crc32c.o $(SCHOOL): ALL_CFLAGS += -fno-sanitize=thread
 LDFLAGS_tsan += -Wl,--wrap=mdb_env_open
 endif
 tsan: export ZHURNAL_BACKUP_LIVES ?= 2

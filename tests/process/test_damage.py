@@ -20,7 +20,7 @@ from cluster import wait_for
 PAGE = 4096
 ENTRIES = 30000  # More than a node reads of its log when it starts.
 DAMAGED = 5000
-WAIT_S = 60
+WAIT_S = 300  # Under ThreadSanitizer a node needs minutes for these entries.
 ADVICE = "stays stopped"
 ROW_NODE = b"\x11"
 

@@ -10,8 +10,8 @@
 
 enum { ARGUMENTS = 6 };
 
-/* It is weak, because a test may have its own. A preloaded clock calls it before the sanitizer has
- * started. */
+/* It is weak, because a test may have its own. It is not instrumented, because a preloaded clock
+ * calls it before the sanitizer has started. */
 __attribute__((weak, no_sanitize("thread"))) long syscall(long number, ...)
 {
     static void *_Atomic next;
