@@ -71,13 +71,13 @@ static bool names_second_slot(const char *text, unsigned first)
     bool is_joined = true;     /* Only «и» or punctuation has followed the first number. */
     bool follows_next = false; /* The last word was the number of the next lesson. */
     text += strspn(text, "0123456789.");
+    const char *const aside = text + strcspn(text, "(/"); /* «1 (7)» is one lesson. */
     for (const char *rest = text; value_next_word(&rest, word);) {
         const size_t minutes = strspn(rest, "0123456789:.");
         const bool is_time = isdigit((unsigned char)word[0]) && minutes > 1;
         unsigned number = 0;
-        if (is_time ? follows_next
-                    : timetable_slot(word, &number) && is_joined &&
-                    text + strcspn(text, "(/") >= rest) {
+        const bool is_number = !is_time && timetable_slot(word, &number);
+        if ((is_time && follows_next) || (is_number && is_joined && rest <= aside)) {
             return true;
         }
         rest += is_time ? minutes : 0;
