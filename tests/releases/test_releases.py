@@ -154,17 +154,21 @@ class Release:
     def opens_after_a_stop(self):
         """For the first release this is also the backup: a copy of the directory of a stopped node."""
         with self.node("stopped") as node:
+            self.is_well(node)
             self.holds_the_journal("stopped", node)
             self.gets_its_trees(node)
+
+    def is_well(self, node):
+        """This comes first, because a minute after its start the node reports that the portal of that time is off."""
+        status = node.command("--as", "operator", "status", "--wait", str(WAIT_S))
+        self.expect("status asks for a key for checkpoints if the release had none, and exits with 0", status["exit"] == 0 and
+                    ("zhurnalctl cert log-key" in str(status["lines"])) != (self.tls / "log.key").exists(), status)
 
     def gets_its_trees(self, node):
         """The key is made in a copy of the directory, so the node gets it only by the call."""
         def today(method, request, answer):
             stream = node.relays["auditor"].channel.unary_stream(f"/zhurnal.v1.{method}", response_deserializer=answer.FromString)
             return list(stream(request.SerializeToString(), timeout=WAIT_S))
-        status = node.command("--as", "operator", "status", "--wait", str(WAIT_S))
-        self.expect("status asks for a key for checkpoints if the release had none, and exits with 0", status["exit"] == 0 and
-                    ("zhurnalctl cert log-key" in str(status["lines"])) != (self.tls / "log.key").exists(), status)
         authority = shutil.copytree(self.tls, self.here / "authority")
         given = node.command("--tls", authority, "--as", "operator", "cert", "log-key")
         self.expect("the running node gets one", given["exit"] == 0, given, node.sentence)
