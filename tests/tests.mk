@@ -255,6 +255,7 @@ $(B)/storage/disk/crc32c.o $(SCHOOL): ALL_CFLAGS += -fno-sanitize=thread
 LDFLAGS_tsan += -Wl,--wrap=mdb_env_open
 endif
 tsan: export ZHURNAL_BACKUP_LIVES ?= 2
+tsan: export SECONDS_EACH ?= 3600
 asan tsan coverage:
 	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test TIERS='quick system long' LEFT_OUT=tests/browser/%
 

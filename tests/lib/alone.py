@@ -19,10 +19,10 @@ import uuid
 
 import grpc
 
-from waits import wait_for
+from waits import SLOWDOWN, wait_for
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-WAIT_S = 60
+WAIT_S = 60 * SLOWDOWN
 
 
 def generate():

@@ -12,12 +12,12 @@ import struct
 import subprocess
 
 from ports import free_port, is_port_free
-from waits import wait_for
+from waits import SLOWDOWN, wait_for
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCHOOL_FILE = ROOT / "deploy/school.json"
 PASSWORD = "ключ от сарая"
-WAIT_S = 90
+WAIT_S = 90 * SLOWDOWN
 for variable in "ZHURNAL_ENDPOINTS", "ZHURNAL_TLS", "ZHURNAL_AS":
     os.environ.pop(variable, None)
 

@@ -1,8 +1,11 @@
 """Waits for a condition. Needs only Python's own modules."""
 import inspect
+import os
 import time
 
-PATIENCE_S = 120  # Only a test that fails waits so long.
+# Programs are much slower under ThreadSanitizer, so the time limits of the tests grow by this factor.
+SLOWDOWN = 4 if os.environ.get("ZHURNAL_BUILD", "").endswith("/tsan") else 1
+PATIENCE_S = 120 * SLOWDOWN  # Only a test that fails waits so long.
 
 
 def watch_for(condition, seconds):

@@ -13,14 +13,13 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE as GET_PAGE
-from alone import PAGE_ID, TEACHER, Count, Node, append, call, refused
+from alone import PAGE_ID, TEACHER, WAIT_S, Count, Node, append, call, refused
 from alone import page_pb2, school_pb2
 from cluster import wait_for
 
 PAGE = 4096
 ENTRIES = 30000  # More than a node reads of its log when it starts.
 DAMAGED = 5000
-WAIT_S = 300  # Under ThreadSanitizer a node needs minutes for these entries.
 ADVICE = "stays stopped"
 ROW_NODE = b"\x11"
 
