@@ -15,10 +15,9 @@ import time
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from health import is_check_well, is_status_well
 from preloads import preload
-from waits import wait_for
+from waits import PATIENCE_S, wait_for
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[1] / "demo" / "run.sh"
-WAIT_S = 120
 passed = failed = 0
 
 
@@ -55,12 +54,12 @@ class Run:
         """At a terminal, Ctrl-C goes to all processes of the run."""
         os.killpg(self.process.pid, signal.SIGINT)
         self.rest = self.process.stdout.read()
-        self.code = self.process.wait(WAIT_S)
+        self.code = self.process.wait(PATIENCE_S)
 
     def type(self, command):
         """Runs a command as in another terminal. Returns its exit code and its output."""
         result = subprocess.run(["bash", "-c", "\n".join(["set -o pipefail", *self.exports, command])], text=True,
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=self.env, timeout=WAIT_S)
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=self.env, timeout=PATIENCE_S)
         return result.returncode, result.stdout
 
     def find(self, words):
@@ -125,7 +124,8 @@ def call(run, method, **request):
 
 
 def report(run, name, days):
-    code, said = run.type(f"zhurnalctl --as auditor report --school {run.arguments[0]} {name} {days} -o json")
+    code, said = run.type(f"zhurnalctl --as auditor report --school {run.arguments[0]} {name} {days} -o json "
+                          f"--timeout {PATIENCE_S}")
     assert code == 0, said
     return [json.loads(line) for line in said.splitlines()]
 
@@ -185,7 +185,7 @@ def a_node_is_killed(run):
 
 def is_refused(home, words):
     ended = subprocess.run(["bash", SCRIPT], env={**os.environ, "ZHURNAL_RUN": str(home)}, text=True,
-                           capture_output=True, timeout=WAIT_S)
+                           capture_output=True, timeout=PATIENCE_S)
     return ended.returncode == 1 and words in ended.stderr
 
 
