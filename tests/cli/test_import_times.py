@@ -15,6 +15,10 @@ def lessons(result):
     return [note["text"] for note in result.json["new"] if " lesson " in note["text"]]
 
 
+def heading_questions(result):
+    return [note["key"] for note in result.json["questions"] if note["key"].startswith("heading-")]
+
+
 def times(count, load):
     grids = {
         "a break takes no number": (
@@ -38,17 +42,27 @@ def times(count, load):
         result = load(f"День;Урок;5А;5Б\nПн;{double};Химия\n;{single};Физика\n", {"mark-1-B2:B3": "lesson"})
         count.expect(f"the row «{double}» is two lessons",
                      lessons(result) == ["Mon lesson 1, Mon lesson 2", "Mon lesson 3"], result)
+    for clear in ("2", "2.0", "2-й урок (08:30–09:15)", "2 (8) 14:50-15:30", "2 пара 10:10-11:40 ауд. 3", "2-3"):
+        result = load(f"День;Урок;5А;5Б\nПн;1;Химия\n;{clear};Физика\n", {"mark-1-B2:B3": "lesson"})
+        count.expect(f"the row «{clear}» needs no question", not heading_questions(result), result)
     for single in ("2 урок 9:20-10:05 перемена 20 мин 10:05-10:25", "2 урок 10:10-10:45 (1 кл.) 10:30-11:15 (3-4 кл.)",
                    "2 урок 1 смена 8:50-9:30 2 смена 14:50-15:30", "2 8:50-9:30 (8 14:20-15:00)",
                    "2 пара 10:10-11:40 ауд. 3", "2 (2 смена) 14:50-15:30"):
         result = load(f"День;Урок;5А;5Б\nПн;1;Химия\n;{single};Физика\n", {"mark-1-B2:B3": "lesson"})
         count.expect(f"the row «{single}» is one lesson", lessons(result) == ["Mon lesson 1", "Mon lesson 2"], result)
     for unclear in ("1 - 3 (8:00-10:20)", "Урок 1 8:00-8:40 Урок 2 8:50-9:30", "1 и 2 занятия 8:00-9:00",
-                    "1 8:00-8:40 2 8:50-9:30", "1. 8.00-8.40 2. 8.50-9.30.", "1 урок 8:00-8:40 2 урок 8:50"):
+                    "1 8:00-8:40 2 8:50-9:30", "1. 8.00-8.40 2. 8.50-9.30.", "1 урок 8:00-8:40 2 урок 8:50",
+                    "1. 8.00-8.40 2.8.50-9.30", "1 - 2 смена 14:00-14:40", "1 12 каб. 9:40-10:20"):
         grid, marks = f"День;Урок;5А;5Б\nПн;{unclear};Химия\n;4;Физика\n", {"mark-1-B2:B3": "lesson"}
         result = load(grid, marks)
-        count.expect(f"the row «{unclear}» is asked about", len(result.open) == 1, result)
-        result = load(grid, marks | {question["key"]: "1-2" for question in result.open})
+        keys = heading_questions(result)
+        count.expect(f"the row «{unclear}» is asked about", len(keys) == 1, result)
+        if unclear[0].isdigit():
+            count.expect("without an answer it is one lesson, as in release 0.3.0",
+                         not result.open and lessons(result) == ["Mon lesson 1", "Mon lesson 4"], result)
+        else:
+            count.expect("the import waits for the answer", len(result.open) == 1, result)
+        result = load(grid, marks | dict.fromkeys(keys, "1-2"))
         count.expect("the answer may name two lessons",
                      lessons(result) == ["Mon lesson 1, Mon lesson 2", "Mon lesson 4"], result)
 

@@ -7,6 +7,7 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { QUESTIONS_MAX = 60, PROPOSED_MAX = 300, SIGNS_MAX = 8 };
@@ -63,19 +64,27 @@ static void offer_periods(struct lists *l, struct job_note *note)
     job_choice(l, note, "итог", SAY(l, "the overall mark", "Итоговая отметка"));
 }
 
+/* A double lesson is offered only from the first number of the heading. */
+static void offer_slots(struct lists *l, struct job_note *note)
+{
+    enum { DECIMAL = 10 };
+    const char *digits = note->about + strcspn(note->about, "0123456789");
+    const unsigned long first = strtoul(digits, NULL, DECIMAL);
+    if (first > 0 && first < SLOTS_OFFERED) {
+        job_choice(l, note, job_format(l, "%lu-%lu", first, first + 1),
+            job_format(l, SAY(l, "lessons %lu and %lu", "%lu-й и %lu-й уроки"), first, first + 1));
+    }
+    for (unsigned i = 0; i <= SLOTS_OFFERED; i++) {
+        job_choice(
+            l, note, job_format(l, "%u", i), job_format(l, SAY(l, "lesson %u", "%u-й урок"), i));
+    }
+}
+
 /* Each value is a text that the role understands, or the key of a role. */
 static void offer(struct lists *l, struct job_note *note, markup_role role)
 {
     for (unsigned i = 1; role == AS_WEEKDAY && i <= WEEKDAYS; i++) {
         job_choice(l, note, job_format(l, "%u", i), words_of(WORDS_WEEKDAY, i)->screen);
-    }
-    for (unsigned i = 0; role == AS_SLOT && i <= SLOTS_OFFERED; i++) {
-        job_choice(
-            l, note, job_format(l, "%u", i), job_format(l, SAY(l, "lesson %u", "%u-й урок"), i));
-    }
-    for (unsigned i = 1; role == AS_SLOT && i < SLOTS_OFFERED; i++) {
-        job_choice(l, note, job_format(l, "%u-%u", i, i + 1),
-            job_format(l, SAY(l, "lessons %u and %u", "%u-й и %u-й уроки"), i, i + 1));
     }
     for (unsigned i = 1; role == AS_MONTH && i <= MONTHS; i++) {
         job_choice(l, note, words_of(WORDS_MONTH, i)->screen, words_of(WORDS_MONTH, i)->screen);
@@ -84,6 +93,8 @@ static void offer(struct lists *l, struct job_note *note, markup_role role)
         job_choice(l, note, "0", SAY(l, "every week", "Каждая неделя"));
         job_choice(l, note, "1", SAY(l, "odd weeks", "Нечётная неделя"));
         job_choice(l, note, "2", SAY(l, "even weeks", "Чётная неделя"));
+    } else if (role == AS_SLOT) {
+        offer_slots(l, note);
     } else if (role == AS_PART) {
         offer_parts(l, note);
     } else if (role == AS_NONE || (role >= AS_MONTH && role <= AS_DAY)) {
@@ -126,6 +137,27 @@ static const char *offer_meanings(struct lists *l, struct job_note *note)
     return proposal != NULL ? proposal : "none";
 }
 
+static void word_doubt(struct lists *l, struct job_note *note, markup_role role)
+{
+    const char *text = note->about;
+    if (role == AS_SLOT) {
+        note->text = job_format(l,
+            SAY(l, "'%s' is read as one lesson. If it means two lessons, choose them",
+                "«%s» прочитано как один урок. Если это два урока, выберите их"),
+            text);
+        job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one lesson", "Это один урок"));
+        return;
+    }
+    note->text = job_format(l,
+        SAY(l,
+            "'%s' is read as one class with another heading. If it is a class of its own, name "
+            "it",
+            "«%s» и другой заголовок прочитаны как один класс. Если это отдельный класс, "
+            "назовите его"),
+        text);
+    job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one class", "Это один класс"));
+}
+
 /* Gives the note its text and choices. Returns the answer that is proposed, or NULL. What released
  * versions have loaded has such an answer, so those loads do not stop. */
 static const char *word_question(
@@ -145,15 +177,8 @@ static const char *word_question(
         job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "one mark", "Это одна отметка"));
         job_choice(l, note, ANSWER_APART, SAY(l, "each digit is a mark", "Каждая цифра – отметка"));
         return ANSWER_AS_WRITTEN;
-    case ASK_CLASS:
-        note->text = job_format(l,
-            SAY(l,
-                "'%s' is read as one class with another heading. If it is a class of its own, name "
-                "it",
-                "«%s» и другой заголовок прочитаны как один класс. Если это отдельный класс, "
-                "назовите его"),
-            text);
-        job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one class", "Это один класс"));
+    case ASK_DOUBT:
+        word_doubt(l, note, role);
         offer(l, note, role);
         return ANSWER_AS_WRITTEN;
     case ASK_HEADING:

@@ -49,71 +49,60 @@ struct lesson_reading {
 
 /* ---- when and for whom a lesson is ---- */
 
-/* Returns where the last two times of the text begin, or else its end. */
-static const char *find_bell(const char *text)
-{
-    const char *found = NULL;
-    while (*text != '\0') {
-        const size_t size = strspn(text, "0123456789:.");
-        if (size > 0 && timetable_bell(text, &(struct listed_bell){0})) {
-            found = text;
-        }
-        text += size > 0 ? size : 1;
-    }
-    return found != NULL ? found : text;
-}
+/* The words of a heading such as «3 и 4 уроки 9:50-11:20». After the first time, only further times
+ * are counted, because the rest tells a room or a break. */
+struct slot_words {
+    unsigned first, last; /* Of the numbers that a lesson can have. */
+    size_t numbers, times;
+    bool has_other_words;
+};
 
-/* Whether a heading that begins with this lesson names another one: at once, as «1 и 2 пары», or
- * before its own time, as «1 8:00-8:40 2 8:50». Other numbers are floors, rooms or shifts. */
-static bool names_second_slot(const char *text, unsigned first)
+static struct slot_words count_slot_words(const char *text)
 {
+    enum { WORDS_MAX = 60 };
+    struct slot_words words = {0};
     char word[VALUE_WORD_SIZE];
-    bool is_joined = true;     /* Only «и» or punctuation has followed the first number. */
-    bool follows_next = false; /* The last word was the number of the next lesson. */
-    text += strspn(text, "0123456789.");
-    const char *const aside = text + strcspn(text, "(/"); /* «1 (7)» is one lesson. */
-    for (const char *rest = text; value_next_word(&rest, word);) {
-        const size_t minutes = strspn(rest, "0123456789:.");
-        const bool is_time = isdigit((unsigned char)word[0]) && minutes > 1;
+    const char *const aside = text + strcspn(text, "(/");
+    for (size_t i = 0; i < WORDS_MAX && value_next_word(&text, word); i++) {
+        const size_t minutes = strspn(text, "0123456789:.");
         unsigned number = 0;
-        const bool is_number = !is_time && timetable_slot(word, &number);
-        if ((is_time && follows_next) || (is_number && is_joined && rest <= aside)) {
-            return true;
+        if (isdigit((unsigned char)word[0]) && minutes > 1) {
+            text += minutes;
+            words.times++;
+        } else if (words.times > 0 || value_is(word, "урок|уроки|ур|и|й|с")) {
+            continue;
+        } else if (!timetable_slot(word, &number) ||
+            (words.numbers > 0 && text > aside && number != words.last + 1)) {
+            /* «1 (7)» has two numbers for one lesson of the second shift. */
+            words.has_other_words = true;
+        } else {
+            words.first = words.numbers++ == 0 ? number : words.first;
+            words.last = number;
         }
-        rest += is_time ? minutes : 0;
-        is_joined &= value_is(word, "и");
-        follows_next = number == first + 1 || (follows_next && value_is(word, "урок|ур|й"));
     }
-    return false;
+    return words;
 }
 
-/* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». */
-static bool read_slots(const char *text, struct listed_hour *at)
+enum slot_reading { SLOT_UNKNOWN, SLOT_DOUBTED, SLOT_CLEAR };
+
+/* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». Any other
+ * text that begins with a number and has a bell is that one lesson, as in released versions. It is
+ * doubted if it has more numbers or times, which may be those of a second lesson. */
+static enum slot_reading read_slots(const char *text, struct listed_hour *at)
 {
-    enum { HEADING_MAX = 200 };
-    char word[VALUE_WORD_SIZE];
-    unsigned first = 0;
-    unsigned last = 0;
-    size_t count = 0;
-    bool is_read = strnlen(text, HEADING_MAX) < HEADING_MAX;
-    const char *const end = is_read ? find_bell(text) : text;
-    for (const char *rest = text; is_read && value_next_word(&rest, word) && rest <= end;) {
-        is_read = value_is(word, "урок|уроки|ур|и|й|с") ||
-            (strspn(rest, "0123456789:.") <= 1 &&
-                timetable_slot(word, count++ == 0 ? &first : &last));
-        /* «1 (7)» has two numbers for one lesson of the second shift. */
-        is_read &= count != 2 || last == first + 1 || text + strcspn(text, "(/") >= rest;
+    const struct slot_words words = count_slot_words(text);
+    const bool is_double = words.numbers == 2 && words.last == words.first + 1;
+    const bool has_one_bell = words.times == 2 && timetable_bell(text, &(struct listed_bell){0});
+    if ((words.numbers == 1 || is_double) && !words.has_other_words &&
+        (words.times == 0 || has_one_bell)) {
+        at->slot = words.first;
+        at->is_double = is_double;
+        return SLOT_CLEAR;
     }
-    if ((!is_read || count == 1) && timetable_slot(text, &first)) {
-        is_read = !names_second_slot(text, first);
-        count = 1;
+    if (!timetable_slot(text, &at->slot)) {
+        return SLOT_UNKNOWN;
     }
-    if (!is_read || (count != 1 && (count != 2 || last != first + 1))) {
-        return false;
-    }
-    at->slot = first;
-    at->is_double = count == 2;
-    return true;
+    return words.numbers > 1 || words.times > 2 ? SLOT_DOUBTED : SLOT_CLEAR;
 }
 
 /* Sets the member of `at` that the heading tells. */
@@ -127,7 +116,7 @@ static bool read_heading(const struct walk_heading *heading, struct listed_hour 
     case AS_WEEKDAY:
         return timetable_weekday(text, &at->weekday) || value_weekday(text, &at->weekday);
     case AS_SLOT:
-        return read_slots(text, at);
+        return read_slots(text, at) != SLOT_UNKNOWN;
     case AS_WEEK:
         return timetable_cell_week(text, &at->week);
     default:
@@ -169,6 +158,14 @@ static bool doubts_class(const struct walk_heading *heading)
         }
     }
     return false;
+}
+
+static bool doubts(const struct walk_heading *heading)
+{
+    if (heading->role == AS_SLOT) {
+        return read_slots(heading->text, &(struct listed_hour){0}) == SLOT_DOUBTED;
+    }
+    return heading->role == AS_CLASS && doubts_class(heading);
 }
 
 /* A heading of all columns gives way to the caption of a later table. In a grid, what stands to the
@@ -832,8 +829,7 @@ void timetable_read_tables(struct timetable_list *list, const struct found_table
     const struct timetable_options *options, struct notes *notes)
 {
     struct lesson_reading r = {list,
-        {&options->finder, notes, .understands = understands, .doubts_class = doubts_class},
-        .notes = notes};
+        {&options->finder, notes, .understands = understands, .doubts = doubts}, .notes = notes};
     const size_t width = tables->count > 0 ? sheet_whole(tables->at->sheet)->width : 0;
     r.columns = arena_alloc(notes->arena, (width + 1) * sizeof *r.columns);
     for (size_t i = 0; i < tables->count && r.columns != NULL; i++) {
