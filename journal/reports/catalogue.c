@@ -133,9 +133,19 @@ bool catalogue_next(const char **at, struct report *report)
     return true;
 }
 
+/* Returns the query of a view of base.sql, which ends at the next CREATE, or else NULL. */
+static const char *find_view(const char *name, size_t size)
+{
+    char head[2 * REPORT_WORD_SIZE];
+    snprintf(head, sizeof head, "CREATE VIEW %.*s AS", (int)size, name);
+    return strstr(catalogue_sql("base"), head);
+}
+
+/* It searches the text of the query, and that of each view which the query names. */
 static bool reads_table(const char *sql, const char *table)
 {
-    for (const char *at = sql; *at != '\0'; at++) {
+    const char *const end = strstr(sql, "\nCREATE ");
+    for (const char *at = sql; *at != '\0' && at != end; at++) {
         if (strncmp(at, "FROM ", strlen("FROM ")) != 0 &&
             strncmp(at, "JOIN ", strlen("JOIN ")) != 0) {
             continue;
@@ -144,6 +154,10 @@ static bool reads_table(const char *sql, const char *table)
         const size_t size = strspn(name, "abcdefghijklmnopqrstuvwxyz_");
         if (size > 0 && strncmp(table, name, size) == 0 &&
             (table[size] == '\0' || strcmp(table + size, "_all") == 0)) {
+            return true;
+        }
+        const char *view = find_view(name, size);
+        if (view != NULL && reads_table(view, table)) {
             return true;
         }
     }

@@ -56,8 +56,8 @@ struct report {
 /* The next file by name. *at begins as NULL. False: there is none left. */
 bool catalogue_next(const char **at, struct report *report);
 bool catalogue_find(const char *name, struct report *report);
-/* The name of the first report whose query names this table, or its view of the rows in force. It
- * is "" if there is none. */
+/* The name of the first report whose query reads this table, directly or through views. It is ""
+ * if there is none. */
 const char *catalogue_reader_of(const char *table);
 /* The text of a file that must be there, such as `base`. */
 const char *catalogue_sql(const char *name);

@@ -205,6 +205,13 @@ static void no_personal_text_is_in_the_tables(void **state)
     assert_int_equal(sqlite3_close(db), SQLITE_OK);
 }
 
+static void a_report_that_reads_a_table_is_found_through_views(void **state)
+{
+    (void)state;
+    assert_string_equal(catalogue_reader_of("absence_excused_all"), "absences");
+    assert_string_equal(catalogue_reader_of("absence_of_nobody"), "");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -218,6 +225,7 @@ int main(void)
         TEST(a_correction_and_a_void_leave_the_old_row),
         TEST(every_entry_of_the_school_has_a_row),
         TEST(no_personal_text_is_in_the_tables),
+        cmocka_unit_test(a_report_that_reads_a_table_is_found_through_views),
     };
     return cmocka_run_group_tests_name("journal/reports", tests, NULL, NULL);
 }

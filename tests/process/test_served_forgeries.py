@@ -124,7 +124,7 @@ def tables(story):
     sql = "UPDATE final_mark_set_all SET number = 3; DELETE FROM lesson_held_all"
     story.change(lambda node: change_tables(node, sql), story.nodes[2:])
     story.expect_named("lessons dropped from one node's tables", story.nodes[2:],
-                       {"in": "report", "report": "absent", "event": "LessonHeld", "page": str(PAGE_ID),
+                       {"in": "report", "report": "absences", "event": "LessonHeld", "page": str(PAGE_ID),
                         "served": None})
 
 
