@@ -7,8 +7,9 @@ import tempfile
 import grpc
 from ports import free_port
 from relay import stand_in
+from waits import SLOWDOWN
 
-WAIT_S = 60
+WAIT_S = 60 * SLOWDOWN
 SCHOOL = 77
 OK = grpc.StatusCode.OK
 

@@ -12,7 +12,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Count, Node, append, refused
-from waits import wait_for
+from waits import SLOWDOWN, wait_for
 
 SKIPPED = 77
 WRITES_MAX = 600
@@ -20,7 +20,7 @@ TOPIC = "x" * 200000
 EVENTS, PLACES = 250, 1 << 19
 SCATTERED = 0x9E3779B97F4A7C15
 SPARE_MIB = 30  # The reserve of the views can grow by one step, and not by two.
-WAIT_S = 60
+WAIT_S = 60 * SLOWDOWN
 
 
 class Disk:

@@ -16,9 +16,10 @@ import grpc
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import HEAD, Count, append, call, entry_pb2, journal_pb2, school_pb2
 from cluster import SCHOOL, Member, agree, found, free_ports, member, wait_for
+from waits import SLOWDOWN
 
 ENTRIES = int(os.environ.get("ZHURNAL_ENTRIES", "60000"))
-WAIT_S = 120 + ENTRIES // 1000
+WAIT_S = (120 + ENTRIES // 1000) * SLOWDOWN
 GET_ACCESS = "/zhurnal.v1.JournalService/GetAccess"
 
 

@@ -22,9 +22,10 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "lib"))
 import clocks  # noqa: E402
 from ports import free_port  # noqa: E402
+from waits import SLOWDOWN  # noqa: E402
 
 APPEND = "JournalService/Append"
-WAIT_S = 120
+WAIT_S = 120 * SLOWDOWN
 X509_V_FLAG_NO_CHECK_TIME = 0x200000
 
 
