@@ -52,12 +52,13 @@ def times(count, load):
         count.expect(f"the row «{single}» is one lesson", lessons(result) == ["Mon lesson 1", "Mon lesson 2"], result)
     for unclear in ("1 - 3 (8:00-10:20)", "Урок 1 8:00-8:40 Урок 2 8:50-9:30", "1 и 2 занятия 8:00-9:00",
                     "1 8:00-8:40 2 8:50-9:30", "1. 8.00-8.40 2. 8.50-9.30.", "1 урок 8:00-8:40 2 урок 8:50",
-                    "1. 8.00-8.40 2.8.50-9.30", "1 - 2 смена 14:00-14:40", "1 12 каб. 9:40-10:20"):
+                    "1. 8.00-8.40 2.8.50-9.30", "1 - 2 смена 14:00-14:40", "1 12 каб. 9:40-10:20",
+                    "1 урок 8:00 2 урок 8:50", "Урок 1 8:00 Урок 2 8:50", "8:00-9:30 (1-2 урок)", "I-II"):
         grid, marks = f"День;Урок;5А;5Б\nПн;{unclear};Химия\n;4;Физика\n", {"mark-1-B2:B3": "lesson"}
         result = load(grid, marks)
         keys = heading_questions(result)
         count.expect(f"the row «{unclear}» is asked about", len(keys) == 1, result)
-        if unclear[0].isdigit():
+        if unclear.startswith("1"):
             count.expect("without an answer it is one lesson, as in release 0.3.0",
                          not result.open and lessons(result) == ["Mon lesson 1", "Mon lesson 4"], result)
         else:

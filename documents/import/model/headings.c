@@ -7,7 +7,6 @@
 
 #include <ctype.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { QUESTIONS_MAX = 60, PROPOSED_MAX = 300, SIGNS_MAX = 8 };
@@ -64,19 +63,16 @@ static void offer_periods(struct lists *l, struct job_note *note)
     job_choice(l, note, "итог", SAY(l, "the overall mark", "Итоговая отметка"));
 }
 
-/* A double lesson is offered only from the first number of the heading. */
 static void offer_slots(struct lists *l, struct job_note *note)
 {
-    enum { DECIMAL = 10 };
-    const char *digits = note->about + strcspn(note->about, "0123456789");
-    const unsigned long first = strtoul(digits, NULL, DECIMAL);
-    if (first > 0 && first < SLOTS_OFFERED) {
-        job_choice(l, note, job_format(l, "%lu-%lu", first, first + 1),
-            job_format(l, SAY(l, "lessons %lu and %lu", "%lu-й и %lu-й уроки"), first, first + 1));
-    }
     for (unsigned i = 0; i <= SLOTS_OFFERED; i++) {
         job_choice(
             l, note, job_format(l, "%u", i), job_format(l, SAY(l, "lesson %u", "%u-й урок"), i));
+    }
+    /* All pairs are offered, because «2 пара» and «III-IV» do not begin with a lesson's number. */
+    for (unsigned i = 1; i < SLOTS_OFFERED; i++) {
+        job_choice(l, note, job_format(l, "%u-%u", i, i + 1),
+            job_format(l, SAY(l, "lessons %u and %u", "%u-й и %u-й уроки"), i, i + 1));
     }
 }
 
@@ -142,10 +138,10 @@ static void word_doubt(struct lists *l, struct job_note *note, markup_role role)
     const char *text = note->about;
     if (role == AS_SLOT) {
         note->text = job_format(l,
-            SAY(l, "'%s' is read as one lesson. If it means two lessons, choose them",
-                "«%s» прочитано как один урок. Если это два урока, выберите их"),
-            text);
-        job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one lesson", "Это один урок"));
+            SAY(l, "'%s' is read as lesson %.*s. If it means another lesson, or two, choose them",
+                "«%s» прочитано как %.*s-й урок. Если это другой урок или два урока, выберите их"),
+            text, (int)strspn(text, "0123456789"), text);
+        job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "that is right", "Прочитано верно"));
         return;
     }
     note->text = job_format(l,

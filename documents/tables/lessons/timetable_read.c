@@ -49,7 +49,7 @@ struct lesson_reading {
 
 /* ---- when and for whom a lesson is ---- */
 
-/* The words of a heading such as «3 и 4 уроки 9:50-11:20». After the first time, only further times
+/* The words of a heading such as «3 и 4 уроки 9:50-11:20». After two times, only further times
  * are counted, because the rest tells a room or a break. */
 struct slot_words {
     unsigned first, last; /* Of the numbers that a lesson can have. */
@@ -69,7 +69,7 @@ static struct slot_words count_slot_words(const char *text)
         if (isdigit((unsigned char)word[0]) && minutes > 1) {
             text += minutes;
             words.times++;
-        } else if (words.times > 0 || value_is(word, "урок|уроки|ур|и|й|с")) {
+        } else if (words.times >= 2 || value_is(word, "урок|уроки|ур|и|й|с|до|по")) {
             continue;
         } else if (!timetable_slot(word, &number) ||
             (words.numbers > 0 && text > aside && number != words.last + 1)) {
@@ -78,6 +78,7 @@ static struct slot_words count_slot_words(const char *text)
         } else {
             words.first = words.numbers++ == 0 ? number : words.first;
             words.last = number;
+            words.has_other_words |= words.times > 0; /* The two times are not one bell. */
         }
     }
     return words;
