@@ -8,10 +8,9 @@ import shutil
 import sys
 
 import pairs
-from clusters import IDS, Failure, Generator, Zhurnal, run
+import two_builds
+from clusters import IDS, Failure, Zhurnal, run
 from parts import Bench, rebuild
-
-ROWS = {"rate": ("entries a second", "{:,.0f}"), "cpu": ("CPU an entry", "{:.0f} µs")}
 
 
 class Released(Zhurnal):
@@ -31,11 +30,12 @@ class Released(Zhurnal):
         return self.programs / "zhurnald", *super().command(node)[1:]
 
 
-def measure(bench, kind):
-    with bench.cluster(kind) as cluster, Generator(cluster) as generator:
-        generator.set_up()
-        figures = {name: generator.load_warm(*load) for name, load in pairs.LOADS.items()}
-        return figures | {"rebuild": rebuild(cluster)}
+def compare_rebuilds(bench):
+    with two_builds.start_both(bench, Released) as generators:
+        for generator in generators:
+            generator.load(*pairs.LOADS["4 × 64"])
+        seconds = pairs.in_turns(bench, lambda _, generator: rebuild(generator.cluster), generators)
+    return pairs.compared(seconds, "{:.2f} s")
 
 
 def main():
@@ -44,16 +44,13 @@ def main():
     home.parent.mkdir(parents=True, exist_ok=True)
     try:
         bench = Bench(home, int(sys.argv[2]), lambda *words: print(*words, flush=True))
-        both = pairs.in_turns(bench, measure, (Zhurnal, Released))
+        table = two_builds.compare_writes(bench, Released)
+        rebuilds = compare_rebuilds(bench)
     except Failure as failure:
         sys.exit(f"bench: {failure}")
     finally:
         shutil.rmtree(home)
-    print("\n| Load | Figure | Ratio (this tree : the release) |\n|---|---|---|")
-    for load in pairs.LOADS:
-        for name, (title, form) in ROWS.items():
-            print(f"| {load} | {title} | {pairs.compared(both, form, lambda f, at=load, of=name: f[at][of])} |")
-    print(f"| all of these | CPU of a rebuild | {pairs.compared(both, '{:.2f} s', lambda f: f['rebuild'])} |")
+    print("", "The ratios are this tree : the release.", "", *table, "", f"CPU of a rebuild: {rebuilds}", sep="\n")
 
 
 main()

@@ -1,10 +1,8 @@
 """The parts of `make bench` about the schools' trees: what they cost a write, and how fast they give proofs."""
-import pairs
-from clusters import Generator, Zhurnal, await_applied, run
+import two_builds
+from clusters import Zhurnal, await_applied, run
 
 SCHOOL, ENTRIES, CALLS = 77, 1_000_000, 20_000
-ROWS = {"rate": "{:,.0f}", "cpu": "{:.1f} µs"}
-TURNS = 3  # Of each load in a round. They are short, so that both sides meet the same machine.
 
 
 class WithoutTree(Zhurnal):
@@ -12,31 +10,10 @@ class WithoutTree(Zhurnal):
         return "zhurnald-without-tree", *super().command(node)[1:]
 
 
-def in_short_turns(bench, generators, load):
-    connections, streams, count, events = load
-    figures = []
-    for turn in range(bench.rounds * TURNS):
-        order = generators if turn % 2 == 0 else reversed(generators)
-        measured = {each: each.load(connections, streams, count // (2 * TURNS), events) for each in order}
-        figures.append(tuple(measured[each] for each in generators))
-    return figures
-
-
 def cost(bench):
-    """Both clusters get the same entries in turns. Each load has new clusters, or its school year would run out."""
-    other = type(bench)(bench.home / "without", bench.rounds, bench.say)
-    lines = ["zhurnal is compared with the same program without the Merkle trees. The ratios are with : without.", "",
-             "| Connections × streams | Entries a second | CPU per entry |", "|---|---|---|"]
-    for name, load in pairs.LOADS.items():
-        with bench.cluster(Zhurnal) as ours, Generator(ours) as first, \
-                other.cluster(WithoutTree) as theirs, Generator(theirs) as second:
-            first.set_up()
-            second.set_up()
-            figures = in_short_turns(bench, (first, second), load)
-        cells = (pairs.compared(figures, form, lambda f, of=figure: f[of]) for figure, form in ROWS.items())
-        lines.append(f"| {name} | {' | '.join(cells)} |")
-        bench.say(lines[-1])
-    return {"title": "What the trees cost a write", "lines": lines}
+    return {"title": "What the trees cost a write", "lines": [
+        "zhurnal is compared with the same program without the Merkle trees. The ratios are with : without.", "",
+        *two_builds.compare_writes(bench, WithoutTree)]}
 
 
 class Long(Zhurnal):
