@@ -1,7 +1,7 @@
 /* Takes the place of the schools' trees in zhurnald-without-tree, so that the benchmark can tell
  * what they cost. The linker takes these functions, and leaves those of the product out. The node
  * still counts the entries of each school. It cannot answer GetProof, erase texts, compare its log
- * with the hashes, or fill the tables of reports. */
+ * with the hashes, find overdue notifications, or fill the tables of reports. */
 #include "journal/hash_check.h"
 #include "journal/reports/rounds.h"
 #include "journal/tree.h"
@@ -24,6 +24,17 @@ void tree_get_tail(struct row_reader *row, struct tree_tail *tail)
 void tree_add(const struct tree *tree, uint64_t index, const uint8_t leaf[SHA256_SIZE])
 {
     tree->tail->size++;
+}
+
+/* Background work asks for a school's new entries. These two answer that there are none. */
+uint64_t tree_size_at(const struct tree *tree, uint64_t index)
+{
+    return tree->tail->size;
+}
+
+uint64_t tree_log_index(const struct tree *tree, uint64_t position)
+{
+    return 0;
 }
 
 bool tree_leaf_is_bare(struct bytes payload)
@@ -58,16 +69,6 @@ struct merkle_tree tree_merkle(struct tree *tree)
 }
 
 void tree_copy_leaves(const struct tree *tree, uint64_t position, size_t count, uint8_t *out)
-{
-    abort();
-}
-
-uint64_t tree_log_index(const struct tree *tree, uint64_t position)
-{
-    abort();
-}
-
-uint64_t tree_size_at(const struct tree *tree, uint64_t index)
 {
     abort();
 }
