@@ -321,10 +321,18 @@ static void log_disk(struct daemon *d)
     }
 }
 
-static void follow_stuck_jobs(struct daemon *d)
+static struct pool_stuck find_stuck_job(const struct daemon *d, uint64_t now_ms)
 {
+    if (views_check_delays_jobs(&d->views_check, now_ms)) {
+        return (struct pool_stuck){0};
+    }
     const struct pool_stuck apply = {.what = "the views", .ms = group_apply_hangs_ms(d->group)};
-    const struct pool_stuck stuck = apply.ms >= POOL_STUCK_MS ? apply : pool_find_stuck(&d->pool);
+    return apply.ms >= POOL_STUCK_MS ? apply : pool_find_stuck(&d->pool);
+}
+
+static void follow_stuck_jobs(struct daemon *d, uint64_t now_ms)
+{
+    const struct pool_stuck stuck = find_stuck_job(d, now_ms);
     if (stuck.what != NULL && d->service.stuck.what == NULL) {
         log_warn("an operation on %s does not finish, so that disk may be hanging: ms=%" PRIu64,
             stuck.what, stuck.ms);
@@ -341,7 +349,7 @@ static void look_at_disk(struct daemon *d)
     if (d->stage == DAEMON_RUNNING) {
         disk_space_look(&d->service.disk, &d->pool, d->store.path, now_ms);
         log_disk(d);
-        follow_stuck_jobs(d);
+        follow_stuck_jobs(d, now_ms);
         log_check_look(&d->log_check, &d->pool, now_ms);
         views_check_look(&d->views_check, &d->pool, now_ms);
         reports_upkeep_look(&d->reports_upkeep, &d->service);

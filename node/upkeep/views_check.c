@@ -58,10 +58,24 @@ static void done(struct pool_job *job)
     check->next_ms = check->began_ms + check->pause_ms;
 }
 
+static void note_progress(struct views_check *check, uint64_t now_ms)
+{
+    const size_t unchecked = scan_count_unchecked(check->journal);
+    if (unchecked != check->unchecked) {
+        check->unchecked = unchecked;
+        check->progress_ms = now_ms;
+    }
+}
+
+bool views_check_delays_jobs(const struct views_check *check, uint64_t now_ms)
+{
+    return now_ms - check->progress_ms < POOL_STUCK_MS;
+}
+
 /* Small views are checked before anybody could wonder. */
 static void log_first_round(struct views_check *check, uint64_t now_ms)
 {
-    const size_t left = scan_count_unchecked(check->journal);
+    const size_t left = check->unchecked;
     if (check->began_ms == 0 && left > 0 && env_used(&check->journal->views.env) > LOGGED_BYTES) {
         log_info("the views are kept and are being checked, each school before its first call: "
                  "parts=%zu",
@@ -78,6 +92,7 @@ void views_check_look(struct views_check *check, struct pool *pool, uint64_t now
     if (check->reads || now_ms < check->next_ms) {
         return;
     }
+    note_progress(check, now_ms);
     log_first_round(check, now_ms);
     check->reads = true;
     check->began_ms = now_ms;

@@ -17,6 +17,8 @@ struct views_check {
     bool reads;
     uint64_t began_ms, next_ms;
     uint64_t logged_ms; /* When the first round began. 0: its end is not to be logged. */
+    size_t unchecked;
+    uint64_t progress_ms; /* When `unchecked` has last changed. */
     /* The thread writes them. */
     struct scan scan;
     uint64_t pause_ms;
@@ -27,5 +29,9 @@ uint64_t views_check_pace(uint64_t size);
 
 /* Call it often: it reads on when that is due. */
 void views_check_look(struct views_check *check, struct pool *pool, uint64_t now_ms);
+
+/* True while the check after the start makes progress, and shortly after its end. A job that reads
+ * all schools waits for that check. With years of data this takes a minute on a healthy disk. */
+bool views_check_delays_jobs(const struct views_check *check, uint64_t now_ms);
 
 #endif
