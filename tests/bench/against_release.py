@@ -30,27 +30,20 @@ class Released(Zhurnal):
         return self.programs / "zhurnald", *super().command(node)[1:]
 
 
-def compare_rebuilds(bench):
-    with two_builds.start_both(bench, Released) as generators:
-        for generator in generators:
-            generator.load(*pairs.LOADS["4 × 64"])
-        seconds = pairs.in_turns(bench, lambda _, generator: rebuild(generator.cluster), generators)
-    return pairs.compared(seconds, "{:.2f} s")
-
-
 def main():
     home = pathlib.Path(sys.argv[1]).resolve() / "against-release"
     shutil.rmtree(home, ignore_errors=True)
     home.parent.mkdir(parents=True, exist_ok=True)
     try:
         bench = Bench(home, int(sys.argv[2]), lambda *words: print(*words, flush=True))
-        table = two_builds.compare_writes(bench, Released)
-        rebuilds = compare_rebuilds(bench)
+        rebuilds = []
+        table = two_builds.compare_writes(bench, Released, lambda *clusters: rebuilds.append(rebuild(*clusters)))
     except Failure as failure:
         sys.exit(f"bench: {failure}")
     finally:
         shutil.rmtree(home)
-    print("", "The ratios are this tree : the release.", "", *table, "", f"CPU of a rebuild: {rebuilds}", sep="\n")
+    print("", "The ratios are this tree : the release.", "", *table, "",
+          f"CPU of a rebuild: {pairs.compared(rebuilds, '{:.2f} s')}", sep="\n")
 
 
 main()

@@ -71,7 +71,7 @@ def measure(output, rounds, name, quiet):
         shutil.rmtree(home)
     result |= {"date": datetime.date.today().isoformat(), "commit": commit(), "machine": machine(),
                "full": result.get("full", rounds >= FULL_ROUNDS), "quiet": quiet,
-               "seconds": round(time.monotonic() - begun)}
+               "rounds": rounds, "seconds": round(time.monotonic() - begun)}
     (output / f"{name}.json").write_text(json.dumps(result, ensure_ascii=False, indent=1), encoding="utf-8")
     if name in LONG_PARTS:
         (output / f"{name}.md").write_text(report.section(name, result), encoding="utf-8")

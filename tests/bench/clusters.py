@@ -218,6 +218,7 @@ class Cluster:
 
 class Zhurnal(Cluster):
     name, leads, applied = "zhurnal", "zhurnal_leader", "zhurnal_applied_index"
+    fills_tables = True  # Those of the reports, in the background.
     stored = "zhurnal_stored_index"
     client = "bench_load", name
 
@@ -335,12 +336,15 @@ class Generator:
         return {"rate": count / (seconds + later), "p50": p50 / 1000, "p99": p99 / 1000, "max": longest / 1000,
                 "cpu": cpu / count, "client": own / count, "flying": waited / 1e6 / seconds}
 
+    def load_connected(self, connections, streams, count, events):
+        """As load(), but no handshake is counted."""
+        self.ask("connect", self.cluster.leader().port, connections, streams)
+        return self.load(connections, streams, count, events)
+
     def load_warm(self, connections, streams, count, events):
-        """As load(), after a smaller load of the same kind. No handshake is counted."""
-        for entries in (count // WARM_UP_PART, count):
-            self.ask("connect", self.cluster.leader().port, connections, streams)
-            figures = self.load(connections, streams, entries, events)
-        return figures
+        """As load_connected(), after a smaller load of the same kind."""
+        self.load_connected(connections, streams, count // WARM_UP_PART, events)
+        return self.load_connected(connections, streams, count, events)
 
 
 def first_entry_ms(generator, nodes, begin):

@@ -8,13 +8,18 @@ import time
 from clusters import ANSWER_S, Etcd, Generator, Node, Zhurnal, await_alike, first_entry_ms, wait_for
 
 
+def one_turn(number, measure, sides):
+    """Returns the figures of each side. The side that goes first changes with each turn."""
+    figures = {side: measure(side) for side in (sides if number % 2 == 0 else reversed(sides))}
+    return tuple(figures[side] for side in sides)
+
+
 def in_turns(bench, measure, sides=(Zhurnal, Etcd)):
     """Whatever disturbs the machine disturbs both."""
     pairs = []
     for number in range(bench.rounds):
         bench.say(f"  round {number + 1} of {bench.rounds}")
-        figures = {side: measure(bench, side) for side in (sides if number % 2 == 0 else reversed(sides))}
-        pairs.append(tuple(figures[side] for side in sides))
+        pairs.append(one_turn(number, functools.partial(measure, bench), sides))
     return pairs
 
 

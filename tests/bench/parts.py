@@ -70,14 +70,17 @@ def start_all(cluster, generator):
     return first_entry_ms(generator, cluster.nodes, lambda: begun)
 
 
-def rebuild(cluster):
-    """Returns how many seconds of CPU a follower takes to compute its views anew."""
-    follower = cluster.followers()[0]
-    follower.kill()
-    shutil.rmtree(follower.data / "views")
-    follower.start()
-    await_alike(cluster, follower)
-    return follower.cpu_us() / 1e6
+def rebuild(*clusters):
+    """A follower of each cluster computes its views anew, all at the same time. Returns their seconds of CPU."""
+    followers = [cluster.followers()[0] for cluster in clusters]
+    for follower in followers:
+        follower.kill()
+        shutil.rmtree(follower.data / "views")
+    for follower in followers:
+        follower.start()
+    for follower in followers:
+        await_alike(follower.cluster, follower)
+    return [follower.cpu_us() / 1e6 for follower in followers]
 
 
 def replay(cluster):
@@ -119,7 +122,7 @@ def million(bench):
         fixed = size_of(leader.data) - sum(used.values())
         read = replay(cluster)
         starts = [start_all(cluster, generator) / 1000 for _ in range(min(bench.rounds, 5))]
-        rebuilt = rebuild(cluster)
+        [rebuilt] = rebuild(cluster)
         copied, slower = replaced(cluster, generator)
     return {"title": f"A log of {count:,.0f} entries", "lines": [
         "| | |", "|---|---|",

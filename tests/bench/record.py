@@ -6,6 +6,7 @@ import random
 import time
 
 import pairs
+import two_builds
 from clusters import Schools, Zhurnal, run, wait_for
 
 SCHOOL = Schools(count=1)
@@ -13,7 +14,6 @@ MONDAY, CALLS, TURNS = 20260112, 5000, 4
 # By name: the first reader of a turn, and how many readers it has.
 LOADS = {"Each read has its line already": lambda turn: (1, 1),
          "Each read gets a line": lambda turn: (1000 * (turn + 1), 1000)}
-ROWS = {"rate": "{:,.0f}", "cpu": "{:.1f} µs"}
 DAYS, LINES, PUPILS, SCHOOLS = 1095, 100_000, 10_000, 20
 
 
@@ -55,10 +55,8 @@ class WithoutRecord(Alone):
 
 
 def in_turns(bench, sides, school, load):
-    figures = []
-    for turn in range(bench.rounds * TURNS + 1):
-        measured = {side: side.diaries(school, *load(turn)) for side in (sides if turn % 2 else reversed(sides))}
-        figures.append(tuple(measured[side] for side in sides))
+    figures = [pairs.one_turn(turn, lambda side, turn=turn: side.diaries(school, *load(turn)), sides)
+               for turn in range(bench.rounds * TURNS + 1)]
     return figures[1:]  # The first turn fills the caches.
 
 
@@ -104,8 +102,7 @@ def cost(bench):
         theirs.fill()
         for name, load in LOADS.items():
             figures = in_turns(bench, (ours, theirs), school, load)
-            cells = (pairs.compared(figures, form, lambda f, of=figure: f[of]) for figure, form in ROWS.items())
-            lines.append(f"| {name} | {' | '.join(cells)} |")
+            lines.append(two_builds.row(name, figures))
             bench.say(lines[-1])
         seconds, size = search(ours, school)
     first = ("One node is compared with the same program without the access log. A client reads diaries of a week, "

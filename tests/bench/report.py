@@ -58,7 +58,8 @@ def wrapped(line):
 
 def section(name, result):
     beside = f"beside {result['beside']}, " if "beside" in result else ""
-    source = (f"`make bench ONLY={name}`: {result['date']}, commit {result['commit']}, {beside}{result['machine']}, in "
+    command = f"make bench ONLY={name}" + (f" ROUNDS={result['rounds']}" if "rounds" in result else "")
+    source = (f"`{command}`: {result['date']}, commit {result['commit']}, {beside}{result['machine']}, in "
               f"{result['seconds'] / 60:.1f} minutes" + ("" if result["quiet"] else
                                                         ". **Other programs used this machine: trust ratios only**"))
     return f"## {result['title']}\n\n" + "\n".join(map(wrapped, result["lines"])) + f"\n\n{wrapped(source)}\n"

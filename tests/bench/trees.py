@@ -6,6 +6,8 @@ SCHOOL, ENTRIES, CALLS = 77, 1_000_000, 20_000
 
 
 class WithoutTree(Zhurnal):
+    fills_tables = False
+
     def command(self, node):
         return "zhurnald-without-tree", *super().command(node)[1:]
 
