@@ -25,6 +25,7 @@ IDS = ("a1", "a2", "a3")
 NEW = "a4"  # May take the place of one of them.
 WAIT_S = 60
 ANSWER_S = 600  # Of a program that measures.
+IDLE_SHARE = 0.1  # Of one core.
 WARM_UP_PART = 4  # A load is measured after one with a quarter of its entries.
 
 
@@ -164,6 +165,15 @@ class Node:
         if self.process is None:
             return 0
         return time.clock_gettime_ns(~self.process.pid << 3 | 2) // 1000  # As clock_getcpuclockid(3) names it.
+
+    def cpu_share(self, seconds):
+        """Waits so long, and returns the share of one core that the node has used meanwhile."""
+        before = self.cpu_us()
+        time.sleep(seconds)
+        return (self.cpu_us() - before) / 1e6 / seconds
+
+    def is_idle(self):
+        return self.cpu_share(0.5) < IDLE_SHARE
 
     def memory_kib(self):
         status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text(encoding="utf-8")

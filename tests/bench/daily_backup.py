@@ -11,7 +11,6 @@ from districts import REBUILD_S, District
 
 SCHOOLS, DAYS_MAX = 10, 5
 MADE = "a backup was made"
-IDLE_SHARE = 0.1  # Of one processor.
 
 
 def files_of(directory: pathlib.Path) -> list[pathlib.Path]:
@@ -21,10 +20,8 @@ def files_of(directory: pathlib.Path) -> list[pathlib.Path]:
 def await_idle(node: Node) -> None:
     """After a start a node checks its views, and that is no work of a backup."""
     def is_idle() -> bool:
-        before = node.cpu_us()
-        time.sleep(0.5)
         return bool(node.metric("zhurnal_leader") == 1 and node.metric("zhurnal_views_unchecked_parts") == 0
-                    and node.cpu_us() - before < IDLE_SHARE * 0.5e6)
+                    and node.is_idle())
     wait_for("the node is idle", is_idle, REBUILD_S)
 
 

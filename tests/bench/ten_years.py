@@ -47,15 +47,9 @@ def median_ms(rounds, work, *arguments):
     return 1000 * statistics.median(seconds_of(work, *arguments) for _ in range(rounds))
 
 
-def cpu_share(node, seconds):
-    before = node.cpu_us()
-    time.sleep(seconds)
-    return (node.cpu_us() - before) / 1e6 / seconds
-
-
 def await_tables(node: Node) -> None:
     time.sleep(ROUND_PAUSE_S)
-    wait_for("the tables of reports are filled", lambda: cpu_share(node, 3) < FILLING_SHARE, REBUILD_S)
+    wait_for("the tables of reports are filled", lambda: node.cpu_share(3) < FILLING_SHARE, REBUILD_S)
 
 
 # ---- starts ----
@@ -179,7 +173,7 @@ def school_day(district, rounds):
     figures = usual_start(district)
     figures["checks"] = node.cpu_us() / 1e6
     await_tables(node)
-    figures["idle"] = 100 * cpu_share(node, IDLE_S)
+    figures["idle"] = 100 * node.cpu_share(IDLE_S)
     figures |= writes(district) | family(district, rounds) | commands(district, rounds)
     figures |= {"witness": look(district), "memory": node.memory_kib() / 1024,
                 "entries": node.metric(district.applied) / 1e6}

@@ -37,7 +37,8 @@ def started(bench, kind):
 def await_tables(generator):
     """At night a node fills its first report tables even under load, and that would count for the writes."""
     def has_all(node):
-        return len(list(node.data.glob("views/*/reports-*-made"))) == schools
+        begun = list(node.data.glob("views/*/reports-*-made"))
+        return len(begun) == schools and node.is_idle()
 
     schools = len(generator.schools.ids())
     if generator.cluster.fills_tables:
@@ -50,7 +51,9 @@ def compare_writes(bench, other_kind, after_round=lambda *clusters: None):
     figures = {name: [] for name in pairs.LOADS}
     for number in range(bench.rounds):
         bench.say(f"  round {number + 1} of {bench.rounds}")
-        with started(bench, Zhurnal) as ours, started(other, other_kind) as theirs:
+        with contextlib.ExitStack() as stack:
+            sides = started(bench, Zhurnal), started(other, other_kind)
+            ours, theirs = pairs.one_turn(number, stack.enter_context, sides)
             await_tables(ours)
             await_tables(theirs)
             for name, load in pairs.LOADS.items():
