@@ -3,6 +3,7 @@ erased early. When the time has really passed, all goes on its day. The same hol
 import contextlib
 import os
 import pathlib
+import struct
 import subprocess
 import sys
 import tempfile
@@ -82,6 +83,19 @@ def erase(node, block_id):
     return files.record(node, request)
 
 
+def saved_jumps(node):
+    """Returns jump_count of base/sure_time.h, as the node has saved it."""
+    return struct.unpack_from("<6q", (node.data / "time").read_bytes())[-1]
+
+
+def reset_clock(nodes):
+    """Waits until each node has saved the jump back. A node that is stopped before that notes the jump at its next
+    start. Then the others seem to have missed a jump, and it does not count the time in which only they have run."""
+    before = [saved_jumps(node) for node in nodes]
+    wait_for(lambda: "time continues" in ctl(nodes[0], "clock", "reset", "--why", "a wrong time server"))
+    wait_for(lambda: all(saved_jumps(node) > jumps for node, jumps in zip(nodes, before)))
+
+
 def switch_off(nodes, day):
     """The 72 hours pass while all machines but the first are off. Then only those run."""
     first, *others = nodes
@@ -122,7 +136,7 @@ def live(here, nodes):
                              refused(erase, first, early_block))
     late_block = block(leader)
     restart(nodes, 11)
-    wait_for(lambda: "time continues" in ctl(first, "clock", "reset", "--why", "a wrong time server"))
+    reset_clock(nodes)
     count.expect("a block is erased after its 72 hours", erase(first, early_block))
     count.expect("one from the future 72 hours after the reset", erase(restart(nodes, 14), late_block))
     if len(nodes) > 1:
