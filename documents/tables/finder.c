@@ -332,7 +332,7 @@ bool finder_find(struct found_tables *tables, const struct sheet *sheet,
         const struct sheet *part =
             end < rest->width ? finder_part(rest, NULL, 0, end, notes) : rest;
         if (part != NULL && part != rest) {
-            (void)header_find(header, part, kind);
+            header_find_in_part(header, part, kind);
         }
         if (part != NULL && header_find_rows(header, kind, options->choices, notes)) {
             if (has_markup) {

@@ -3,6 +3,7 @@
 #include "documents/tables/person_name.h"
 #include "documents/tables/values.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <string.h>
 
@@ -453,6 +454,24 @@ bool header_find(struct header *header, const struct sheet *sheet, const struct 
     return is_found;
 }
 
+void header_find_in_part(
+    struct header *header, const struct sheet *part, const struct table_kind *kind)
+{
+    const struct header whole = *header;
+    if (header_find(header, part, kind) || kind->form != NULL) {
+        return;
+    }
+    /* «ФИО» alone makes no header of a grid, but here it was one beside the next table. The part
+     * stays a table without values, so that its captions hold for that next table too. */
+    size_t row = 0;
+    while (part->rows[row].number < whole.sheet->rows[whole.main].number) {
+        row++;
+    }
+    set_main(header, row, whole.corner);
+    header->has_key = true;
+    header->lines = 1;
+}
+
 /* Sets *next if a header with other columns begins in this row. */
 static enum table_row_kind kind_of_row(
     const struct header *header, const struct table_kind *kind, size_t row, struct header *next)
@@ -487,6 +506,7 @@ bool header_find_rows(struct header *first, const struct table_kind *kind,
 {
     const struct sheet *sheet = first->sheet;
     struct header *header = first;
+    assert(kind->form != NULL || first->end > 0);
     first->kinds = arena_alloc(notes->arena, (sheet->row_count + 1) * sizeof *first->kinds);
     for (size_t row = 0; row < sheet->row_count && notes->arena->status == STATUS_OK; row++) {
         struct header next = {0};

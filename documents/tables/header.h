@@ -65,8 +65,13 @@ struct table_kind {
 
 /* Finds the first header, but not yet its rows. Returns false if there is none. */
 bool header_find(struct header *header, const struct sheet *sheet, const struct table_kind *kind);
-/* Goes on after header_find(), whatever that has returned. It finds the further headers, and the
- * kinds of all rows. `choices` may be NULL. Returns false if the arena is used up. */
+/* Finds the header again in `part`, which has the columns of its sheet before header->width. A grid
+ * always keeps a header. */
+void header_find_in_part(
+    struct header *header, const struct sheet *part, const struct table_kind *kind);
+/* Goes on after header_find(), which must have found a header if the kind is a grid. It finds the
+ * further headers, and the kinds of all rows. `choices` may be NULL. Returns false if the arena is
+ * used up. */
 bool header_find_rows(struct header *first, const struct table_kind *kind,
     const struct table_choices *choices, struct notes *notes);
 

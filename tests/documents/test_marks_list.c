@@ -185,6 +185,19 @@ static void weights_reports_and_tables_side_by_side(void **state)
     assert_said(NOTE_WARNING, "f.csv:3, column F: 'x' is not read");
 }
 
+static void names_without_marks_may_stand_before_a_table(void **state)
+{
+    static const char *const heads[] = {"ФИО;;ФИО;02.09\n", "ФИО;№;ФИО;02.09\n"};
+    (void)state;
+    for (size_t i = 0; i < sizeof heads / sizeof *heads; i++) {
+        const char *rows = TEXT("%sКим Ян;;Ли Ада;5\nЮн Лев;;Цой Ия;3\n", heads[i]);
+        const char *wanted = "Ли 5А Труд 20260902 5\nЦой 5А Труд 20260902 3\n";
+        assert_string_equal(marks("5А Труд.csv", rows), wanted);
+        assert_string_equal(marks("f.csv", TEXT("5А класс\nПредмет: Труд\n%s", rows)), wanted);
+        assert_string_equal(marks("f.csv", TEXT(";;5А класс\n;;Предмет: Труд\n%s", rows)), wanted);
+    }
+}
+
 static void a_heading_may_stand_above_the_middle_of_its_columns(void **state)
 {
     static const char *const cases[][2] = {
@@ -348,6 +361,7 @@ int main(void)
         TEST_WITH_FIXTURE(what_is_not_said_is_not_guessed),
         TEST_WITH_FIXTURE(a_month_begins_where_the_days_fall),
         TEST_WITH_FIXTURE(weights_reports_and_tables_side_by_side),
+        TEST_WITH_FIXTURE(names_without_marks_may_stand_before_a_table),
         TEST_WITH_FIXTURE(a_heading_may_stand_above_the_middle_of_its_columns),
         TEST_WITH_FIXTURE(weights_stand_above_the_header_or_below_the_pupils),
         TEST_WITH_FIXTURE(tables_of_other_journals),

@@ -728,6 +728,35 @@ static void lessons_in_any_layout(void **state)
     check_layouts(lay_out_lessons, read_lessons);
 }
 
+/* Random bytes hardly ever make a header. These words make headers in every place and of every
+ * size, which the readers of marks and of lessons must both survive. */
+static void a_sheet_of_shuffled_words_gives_no_more_marks_than_it_has(void **state)
+{
+    static const char *const words[] = {"", "", "", "ФИО", "ФИО", "№", "Ким Ян", "Ли Ада", "02.09",
+        "Вес", "Итог", "1", "5", "Учитель", "Урок", "Понедельник", "5А", "5Б", "Химия"};
+    size_t values = 0;
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct random_stream random = {seed};
+        const char *text = "";
+        size_t numbers = 0;
+        begin_anew();
+        const unsigned width = 2 + random_below(&random, 5);
+        const unsigned cells = width * (2 + random_below(&random, 4));
+        for (unsigned cell = 1; cell <= cells; cell++) {
+            const char *word = words[random_below(&random, sizeof words / sizeof *words)];
+            numbers += strlen(word) == 1;
+            text = TEXT("%s%s%c", text, cell == cells ? "Химия" : word, cell % width ? ';' : '\n');
+        }
+        const size_t marks = read_marks(text, "").count;
+        if (marks > numbers) {
+            fail_msg("seed %u: %zu marks are read from\n%s", (unsigned)seed, marks, text);
+        }
+        values += marks + read_lessons(text, "").count;
+    }
+    assert_true(values > 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -760,6 +789,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_table_is_misunderstood_from_five_values_and_five_percent_on),
         TEST_WITH_FIXTURE(marks_in_any_layout),
         TEST_WITH_FIXTURE(lessons_in_any_layout),
+        TEST_WITH_FIXTURE(a_sheet_of_shuffled_words_gives_no_more_marks_than_it_has),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
