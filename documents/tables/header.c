@@ -463,11 +463,7 @@ void header_find_in_part(
     }
     /* «ФИО» alone makes no header of a grid, but here it was one beside the next table. The part
      * stays a table without values, so that its captions hold for that next table too. */
-    size_t row = 0;
-    while (part->rows[row].number < whole.sheet->rows[whole.main].number) {
-        row++;
-    }
-    set_main(header, row, whole.corner);
+    set_main(header, sheet_row_from(part, whole.sheet->rows[whole.main].number), whole.corner);
     header->has_key = true;
     header->lines = 1;
 }
