@@ -109,7 +109,7 @@ test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
 # A browser computes more than it waits, and so does a node under a sanitizer. So fewer of these tests run at a time.
-test-browser test-system test-long test-all asan tsan: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
+test-browser test-system test-long test-all test-release asan tsan: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
 
 # T names tests by their files, as journal/test_rules_finals. The folder and the ending may be left out, and tests/ may
 # stand before it. Without T the tests of TIERS run, but not those that match LEFT_OUT.
