@@ -28,7 +28,8 @@ const isExpected = (text, isRough) =>
 	text.startsWith('Failed to load resource') && (isRough || /status of 50[34].*\/(Append|WatchChanges)$/.test(text));
 
 /**
- * @param {[string, () => Promise<unknown>, unknown?][]} tests a third value says that requests fail on purpose
+ * @param {[string, () => Promise<unknown>, unknown?, RegExp?][]} tests a third value says that requests fail on purpose, and a
+ *     fourth matches other errors that the test expects
  * @param {Awaited<ReturnType<import('./windows.js').launch>>} windows
  * @param {() => Promise<unknown>} setUp
  * @returns {Promise<boolean>} whether none has failed
@@ -40,7 +41,7 @@ async function run(tests, windows, setUp = async () => {}) {
 	let passed = 0,
 		failed = 0,
 		isSetUp = false;
-	async function attempt(test, isRough) {
+	async function attempt(test, isRough, allowed) {
 		if (!isSetUp) {
 			await windows.closeAll();
 			windows.errors.length = 0;
@@ -50,16 +51,16 @@ async function run(tests, windows, setUp = async () => {}) {
 		}
 		await test();
 		await windows.tidy();
-		const unexpected = windows.errors.splice(0).filter(text => !isExpected(text, isRough));
+		const unexpected = windows.errors.splice(0).filter(text => !isExpected(text, isRough) && !allowed?.test(text));
 		assert.deepEqual(unexpected, [], 'errors in the browser');
 	}
 	process.on('unhandledRejection', stray);
-	for (const [name, test, isRough] of tests) {
+	for (const [name, test, isRough, allowed] of tests) {
 		outcomes.set(name, false);
 		if (!only.test(name)) continue;
 		const begun = Date.now();
 		try {
-			await bounded(attempt(test, isRough), 'the end of the test', TEST_MS);
+			await bounded(attempt(test, isRough, allowed), 'the end of the test', TEST_MS);
 			outcomes.set(name, true);
 			passed++;
 			isSetUp = !process.env.FRESH;

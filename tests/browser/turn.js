@@ -9,6 +9,8 @@ const {plan, have, startSwitchboard, ready, signIn, visit, recordMark} = require
 const MACHINES = Object.keys(plan.machines);
 const PATH = new URL(plan.address).pathname;
 const ROUGH = 'requests fail';
+// For a test in which an answer without CORS headers is expected. Chromium may report it after the test's last step.
+const CORS_ERROR = /blocked by CORS policy/;
 const machineOf = url => MACHINES.find(machine => url.startsWith(plan.machines[machine].origin));
 // Calls a function of one of the app's modules.
 const use = (p, module, name, ...values) =>
@@ -79,8 +81,6 @@ const textOf = async p => (await p.innerText('main')).replace(/\s/g, ' ');
 		assert.equal(await have(`count ${900 + marks}`), '1');
 		return machineOf(urls.findLast(url => url.endsWith('/Append')));
 	}
-	const forgetCorsErrors = () =>
-		windows.errors.splice(0, Infinity, ...windows.errors.filter(text => !text.includes('blocked by CORS policy')));
 	async function parentSignsIn() {
 		await parent.context().clearCookies();
 		await signIn(parent, 'parent');
@@ -115,9 +115,9 @@ const textOf = async p => (await p.innerText('main')).replace(/\s/g, ' ');
 				});
 				for (const path of ['/genuine/proof', '/files/'])
 					assert.equal(machineOf(followers.find(url => url.includes(path))), third);
-				forgetCorsErrors();
 			},
-			ROUGH
+			ROUGH,
+			CORS_ERROR
 		],
 		[
 			'papers open, and are registered, at the machine to which the app has turned',
@@ -255,9 +255,9 @@ const textOf = async p => (await p.innerText('main')).replace(/\s/g, ' ');
 				await other.close();
 				assert.deepEqual(statuses, [403, 403, 403]);
 				await markOnce();
-				forgetCorsErrors();
 			},
-			ROUGH
+			ROUGH,
+			CORS_ERROR
 		],
 		[
 			'the list of sessions has those of all portals, closes each, and names a portal that is lost',
