@@ -11,6 +11,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import CLASS, HEAD, PUPIL, SECRETARY, TEACHER, WAIT_S, Count, Node, entry_pb2, school_pb2  # noqa: E402
+from alone import append_surely, call, journal_pb2  # noqa: E402
 from relay import Relay  # noqa: E402
 from test_portal import Portal  # noqa: E402
 from waits import wait_for  # noqa: E402
@@ -187,14 +188,18 @@ def overtaken(count, node, directory, fast, class_name):
 
 def overtaken_while_reading(count, node, directory, class_name):
     """The school is so large by now that its roster comes in several answers. The last one may show only a part of what
-    another load has just recorded."""
-    text, staff = as_text(many_pupils([class_name], 1, 5000)), "ФИО\nЩеглов Эдуард Юрьевич".encode()
-    with Portal(node, directory) as other, Relay(node) as relay, Portal(relay, directory) as portal:
-        fast, slow = other.signed_in(SECRETARY, "secretary"), portal.signed_in(HEAD, "head")
+    another load has just recorded. That load is one prepared entry, because the waiting call has a deadline."""
+    text, channel = as_text(many_pupils([class_name], 1, 5000)), node.channel("frontend")
+    other = node.persons([5000])
+    asked = journal_pb2.GetRosterRequest(school=node.school, actor=other.draft.actor)
+    roster = journal_pb2.GetRosterResponse.FromString(call(channel, "/zhurnal.v1.JournalService/GetRoster", asked))
+    other.draft.last_load = roster.last_load
+    with Relay(node) as relay, Portal(relay, directory) as portal:
+        slow = portal.signed_in(HEAD, "head")
         digest = preview(slow, text, role="ROLE_HEAD")["digest"]
         answers = relay.asked["GetRoster"]
         assert answers > 1
-        relay.overtake_after(answers - 1, lambda: record_list(fast, staff, answers={"role": "teacher"}), "GetRoster")
+        relay.overtake_after(answers - 1, lambda: append_surely(channel, other), "GetRoster")
         line = json.loads(send(slow, "record", text, "ROLE_HEAD", digest=digest).read().splitlines()[-1])
         count.expect("a load between two answers of the roster counts as unknown", has_lost(line, 0), line)
 
