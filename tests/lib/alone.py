@@ -19,6 +19,7 @@ import uuid
 
 import grpc
 
+import grpc_workaround  # noqa: F401
 from waits import SLOWDOWN, wait_for
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -220,15 +221,7 @@ class Node:
 def call(channel, method, request, timeout=WAIT_S):
     """Calls a method and returns the bytes of the answer. `request` is a message or its bytes."""
     encode = lambda message: message if isinstance(message, bytes) else message.SerializeToString()
-    send = channel.unary_unary(method, request_serializer=encode)
-    try:
-        return send(request, timeout=timeout)
-    except grpc.RpcError as error:
-        # Debian's gRPC 1.51 overwrites errno after connect(), so on a busy machine it may give up a sound connection.
-        # It has sent nothing then. https://github.com/grpc/grpc/pull/35064
-        if not re.fullmatch(r"failed to connect to all addresses; .*: Invalid argument", error.details() or ""):
-            raise
-    return send(request, timeout=timeout, wait_for_ready=True)
+    return channel.unary_unary(method, request_serializer=encode)(request, timeout=timeout)
 
 
 def append(channel, request, timeout=WAIT_S):

@@ -21,6 +21,7 @@ from google.protobuf import descriptor_pb2, descriptor_pool, json_format, messag
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "lib"))
 import clocks  # noqa: E402
+import grpc_workaround  # noqa: E402, F401
 from ports import free_port  # noqa: E402
 from waits import SLOWDOWN  # noqa: E402
 
