@@ -301,21 +301,35 @@ static uint64_t least(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-/* A report counts its recoveries. One that a restore has left out may have given up anything. */
-static uint64_t limit_of_report(const struct against *against, const struct evidence_report *report)
+/* The epoch in which a report was made. 0: it is none of this log's. */
+static uint64_t epoch_of_report(const struct against *against, const struct evidence_report *report)
 {
+    const struct evidence_checkpoints trees = evidence_checkpoints(&report->checkpoints);
+    if (report->recoveries == 0) {
+        return against->first_epoch;
+    }
+    if (trees.count > 0) {
+        return trees.at[0].epoch;
+    }
+    /* Without checkpoints, only the auditor's clock tells whether he saw this very recovery. */
     size_t count;
     const struct log_recovery *recoveries = recoveries_of(against, &count);
-    size_t known = 0;
-    while (known < count && known < report->recoveries &&
-        recoveries[known].next_ms / MS_IN_S <= report->made_s) {
-        known++;
+    const struct log_recovery *last =
+        report->recoveries <= count ? &recoveries[report->recoveries - 1] : NULL;
+    return last != NULL && last->next_ms / MS_IN_S <= report->made_s ? last->epoch : 0;
+}
+
+/* If a restore has left out the report's epoch, it may have given up anything. */
+static uint64_t limit_of_report(const struct against *against, const struct evidence_report *report)
+{
+    const uint64_t epoch = epoch_of_report(against, report);
+    size_t count;
+    const struct log_recovery *recoveries = recoveries_of(against, &count);
+    uint64_t limit = COMPARISON_NO_LIMIT;
+    for (; count > 0 && recoveries[count - 1].epoch != epoch; count--) {
+        limit = least(limit, recoveries[count - 1].certain_index);
     }
-    uint64_t limit = known < report->recoveries ? 0 : COMPARISON_NO_LIMIT;
-    for (size_t i = known; i < count; i++) {
-        limit = least(limit, recoveries[i].certain_index);
-    }
-    return limit;
+    return count > 0 || epoch == against->first_epoch ? limit : 0;
 }
 
 static void judge(const struct against *against, struct against_result *result)

@@ -7,13 +7,17 @@ import pathlib
 import shutil
 import sys
 import tempfile
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PUPIL, YEAR, Count, append_surely  # noqa: E402
 from auditing import caller, output, run  # noqa: E402
 from cluster import SCHOOL, await_leader, found, kill_all  # noqa: E402
 from restores import restore, save  # noqa: E402
+from waits import wait_for  # noqa: E402
 from witnesses import Witness, await_proofs, forge, get_proof  # noqa: E402
+
+DAY_S = 24 * 60 * 60
 
 
 class Kept:
@@ -23,9 +27,18 @@ class Kept:
         ctl, self.dir = caller(nodes), here / name
         self.dir.mkdir()
         await_proofs(nodes)
-        self.files = {
+        report = output(ctl("verify", "-o", "json"))
+        fields = json.loads(report)
+        self.made_s = fields["verified_at_s"]
+        reports = {
             "report": output(ctl("verify")),
-            "report.json": output(ctl("verify", "-o", "json")),
+            "report.json": report,
+            "clock-ahead.json": json.dumps({**fields, "verified_at_s": self.made_s + DAY_S}),
+            "clock-behind.json": json.dumps({**fields, "verified_at_s": self.made_s - DAY_S}),
+            "no-checkpoints.json": json.dumps({key: fields[key] for key in fields if key != "checkpoints"}),
+        }
+        self.files = {
+            **reports,
             "school": output(ctl("verify", "--school", SCHOOL)),
             "school.json": output(ctl("verify", "--school", SCHOOL, "-o", "json")),
             "checkpoint": "QR-Code:" + get_proof(nodes[0]).checkpoint,
@@ -40,6 +53,7 @@ class Kept:
         witness.run()
         witness.dir.rename(self.dir / "witness")
         self.names = [*self.files, "archive", "witness"]
+        self.names_of_school = [name for name in self.names if name not in reports]
 
     def words(self, verify, names=None):
         """Compares with all at once. Returns the gravest word for each file, the JSON, and the errors."""
@@ -164,7 +178,7 @@ def forged_nodes(count, nodes, kept, three):
         "  nor does the school alone",
         lambda *words: ctl("verify", "--school", SCHOOL, *words),
         "changed",
-        kept.names[2:],
+        kept.names_of_school,
     )
     code, said, _ = ctl("receipt", "verify", kept.dir / "receipt")
     count.expect("  and the receipt says so", code == 1 and "was changed" in said, said)
@@ -192,7 +206,8 @@ def recoveries(count, here, node, early, late, three):
     index = write_marks(node, *[4] * 8)[-1].index
     late.expect(count, "  also when the log has grown again", verify, "lost")
     late.expect(
-        count, "  and for the school alone", lambda *words: verify("--school", SCHOOL, *words), "lost", late.names[2:]
+        count, "  and for the school alone", lambda *words: verify("--school", SCHOOL, *words), "lost",
+        late.names_of_school,
     )
     count.expect("  and for a receipt", "a recovery" in ctl("receipt", "verify", late.dir / "receipt")[1])
     code, said, _ = ctl("receipt", "verify", "-", text=late.receipt_of_three)
@@ -203,6 +218,8 @@ def recoveries(count, here, node, early, late, three):
     restored.expect(count, "  nor one for who has seen the recovery", of_backup(here / "covered.backup"), "changed")
     words = late.words(of_backup(here / "covered.backup"))[0]
     count.expect("  and leaves find it beside what was lost", words["witness"] == words["archive"] == "changed", words)
+    # A report without checkpoints, as of release 0.2.0, knows its recoveries only by their count and its second.
+    wait_for(lambda: time.time() >= restored.made_s + 1)
     restore(node, here / "restored.backup", "--until", three.index + 1)
     restored.expect(count, "a restore that leaves out a recovery", verify, "lost")
 
