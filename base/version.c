@@ -5,4 +5,4 @@
 #endif
 
 /* Each release has its own number: status tells by it that an upgrade is not finished. */
-const char zhurnal_version[] = "0.4.0" ZHURNAL_COMMIT;
+const char zhurnal_version[] = "0.5.0" ZHURNAL_COMMIT;

@@ -2,7 +2,7 @@
 #ifndef BASE_VERSION_H
 #define BASE_VERSION_H
 
-/* "0.4.0", and in a release that was built from a git repository also the commit: "0.4.0-g1a2b3c4"
+/* "0.5.0", and in a release that was built from a git repository also the commit: "0.5.0-g1a2b3c4"
  */
 extern const char zhurnal_version[];
 
