@@ -510,7 +510,7 @@ static derive_cb adder_of(const struct evolution *e, size_t k)
 static void leave_groups(
     struct evolution *e, const struct fact *head, const Zhurnal__V1__PupilMoved *moved)
 {
-    const struct fact_list list = facts_of(e->facts, ROW_PUPIL, moved->pupil, 0);
+    const struct fact_list list = facts_with_history(e->facts, ROW_PUPIL, moved->pupil, 0);
     struct fact *left = arena_alloc_as(e->arena, list.count * sizeof *left, list.count * COST_FACT);
     size_t count = 0;
     if (left == NULL) {

@@ -528,7 +528,7 @@ bool journal_node(
     struct facts facts;
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
     facts_init(&facts, txn, journal->facts, &arena, 0);
-    const struct fact_list list = facts_of(&facts, ROW_NODE, node, 0);
+    const struct fact_list list = facts_with_history(&facts, ROW_NODE, node, 0);
     uint64_t epoch_index = journal_progress(txn, journal).epoch_index;
     size_t first = 0; /* The first one that was said stays. */
     while (first < list.count && list.at[first].index < epoch_index) {
@@ -570,7 +570,7 @@ bool journal_has_school(struct txn *txn, struct journal *journal)
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
     for (uint64_t id = 0; !is_found && journal_next_school(txn, journal, &id);) {
         facts_init(&facts, txn, journal->facts, &arena, id);
-        is_found = facts_of(&facts, ROW_SCHOOL, 0, 0).count > 0;
+        is_found = facts_with_history(&facts, ROW_SCHOOL, 0, 0).count > 0;
         arena_reset(&arena);
     }
     return is_found;

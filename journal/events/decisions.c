@@ -8,7 +8,7 @@
 
 static bool was_in_year(struct judgement *j, uint64_t pupil, uint64_t year)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PUPIL, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         bool enters = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED);

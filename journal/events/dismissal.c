@@ -46,7 +46,7 @@ static bool check_order(struct judgement *j, const Zhurnal__V1__StaffDismissed *
 
 static bool check_staff(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     const struct fact *post = NULL;
     for (size_t i = 0; i < list.count && post == NULL; i++) {
         post = dismissals_holder(&list.at[i]) == person ? &list.at[i] : NULL;

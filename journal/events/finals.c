@@ -20,7 +20,7 @@
 /* Another school's sheet may have closed the period in place of a FinalMarkSet. */
 static bool check_key(struct judgement *j, uint64_t pupil, uint64_t subject, uint64_t period)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_FINALS, pupil, subject);
+    const struct fact_list list = facts_with_history(j->facts, ROW_FINALS, pupil, subject);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->gone_index == 0 && fact->final.period == period && fact->final.mark_kind != 0 &&
@@ -184,7 +184,7 @@ static void derive_final_mark_set(struct derivation *d)
 {
     const Zhurnal__V1__FinalMarkSet *e = d->event->final_mark_set;
     const struct fact *opened =
-        people_in_force(facts_of(d->facts, ROW_PAGE, e->page, 0), KIND(PAGE_OPENED));
+        people_in_force(facts_with_history(d->facts, ROW_PAGE, e->page, 0), KIND(PAGE_OPENED));
     d->fact.final.pupil = e->pupil;
     d->fact.final.page = e->page;
     d->fact.final.period = e->period;

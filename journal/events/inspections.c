@@ -41,7 +41,8 @@ static bool is_inspected(const Zhurnal__V1__InspectionRecorded *inspection, uint
 
 static const struct fact *find_remark(struct judgement *j, uint64_t remark)
 {
-    return people_in_force(facts_of(j->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
+    return people_in_force(
+        facts_with_history(j->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
 }
 
 static bool check_remark(struct judgement *j, size_t i)
@@ -137,7 +138,8 @@ static const struct fact *open_remark(struct judgement *j, uint64_t remark)
 {
     const struct fact *recorded = find_remark(j, remark);
     if (recorded == NULL ||
-        people_in_force(facts_of(j->facts, ROW_REMARK, remark, 0), KIND(REMARK_CLOSED)) != NULL) {
+        people_in_force(facts_with_history(j->facts, ROW_REMARK, remark, 0), KIND(REMARK_CLOSED)) !=
+            NULL) {
         (void)judge_refuse_about(j, RULE_REMARK_UNKNOWN, remark);
         return NULL;
     }
@@ -171,8 +173,8 @@ static bool rule_remark_answered(struct judgement *j)
 
 static void add_to_remark(struct derivation *d, uint64_t remark)
 {
-    const struct fact *recorded =
-        people_in_force(facts_of(d->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
+    const struct fact *recorded = people_in_force(
+        facts_with_history(d->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
     d->fact.remark.remark = remark;
     d->fact.remark.page = recorded != NULL ? recorded->remark.page : 0;
     derive_add(d);
@@ -310,7 +312,8 @@ const struct event_row event_page_signed_off = {
 
 static bool fails(struct judgement *j, uint64_t pupil, const struct fact *opened, uint64_t period)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_FINALS, pupil, opened->page.subject);
+    const struct fact_list list =
+        facts_with_history(j->facts, ROW_FINALS, pupil, opened->page.subject);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *mark = &list.at[i];
         if (mark->gone_index == 0 && mark->final.page == opened->page.page &&
@@ -335,7 +338,7 @@ static bool is_for_retake(struct judgement *j, uint64_t page, const struct fact 
     }
     bool is_group = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     const struct fact_list members =
-        facts_of(j->facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
+        facts_with_history(j->facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
     for (size_t i = 0; i < members.count; i++) {
         if (people_entered(&members.at[i]) == opened->page.owner &&
             fails(j, members.at[i].move.pupil, opened, period->period.period)) {
@@ -469,7 +472,7 @@ static bool rule_summary_sheet_issued(struct judgement *j)
     if (period->period.year != formed->class_formed.year) {
         return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, issued->period);
     }
-    const struct fact_list list = facts_of(j->facts, ROW_CLASS, issued->class_id, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_CLASS, issued->class_id, 0);
     uint32_t revision = 0;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -519,7 +522,7 @@ const struct event_row event_summary_sheet_issued = {
 /* Signed off for the year, and not unlocked since. */
 static bool is_settled(struct judgement *j, uint64_t page)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PAGE, page, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PAGE, page, 0);
     bool settled = false;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -543,7 +546,7 @@ static bool rule_year_closed(struct judgement *j)
     if (holder != NULL) {
         return judge_refuse_clash(j, holder);
     }
-    const struct fact_list list = facts_of(j->facts, ROW_NAMED_BY, year, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_NAMED_BY, year, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(PAGE_OPENED) && fact->gone_index == 0 &&

@@ -128,8 +128,8 @@ static bool rule_attendance_taken(struct judgement *j)
     if (!lessons_open(j, taken->lesson, &place)) {
         return false;
     }
-    const struct fact *holder =
-        people_in_force(facts_of(j->facts, ROW_LESSON, taken->lesson, 0), KIND(ATTENDANCE_TAKEN));
+    const struct fact *holder = people_in_force(
+        facts_with_history(j->facts, ROW_LESSON, taken->lesson, 0), KIND(ATTENDANCE_TAKEN));
     if (holder != NULL && j->replaced == NULL) {
         return judge_refuse_clash(j, holder);
     }

@@ -33,7 +33,7 @@ static uint64_t class_of(struct judgement *j, uint64_t pupil)
 
 static bool teaches_class(struct judgement *j, uint64_t class_id)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PAGES_OF, class_id, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PAGES_OF, class_id, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(PAGE_OPENED) && list.at[i].gone_index == 0 &&
             people_teaching(j->facts, actor(j), list.at[i].page.page, j->today) != NULL) {
@@ -68,7 +68,7 @@ static bool may_write_about(struct judgement *j, uint64_t pupil)
 
 static bool may_write_to_guardian(struct judgement *j, uint64_t guardian)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, guardian, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, guardian, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
@@ -83,7 +83,7 @@ static bool may_write_to_guardian(struct judgement *j, uint64_t guardian)
 
 static bool is_staff(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         bool is_post = fact->kind == KIND(TEACHING_ASSIGNED) ||
@@ -118,7 +118,7 @@ static bool is_teacher_of(struct judgement *j, uint64_t person, uint64_t pupil)
 
 static bool has_own_child(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, actor(j), 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, actor(j), 0);
     for (size_t i = 0; i < list.count; i++) {
         uint64_t pupil = own_child(j, &list.at[i]);
         if (pupil != 0 && is_teacher_of(j, person, pupil)) {
@@ -152,8 +152,9 @@ static bool stands_with(struct judgement *j, uint64_t of)
 {
     const struct fact_row row = {
         .school = j->facts->school, .kind = ROW_MESSAGES, .a = of, .b = fact_month(j->named->day)};
-    const struct fact *sent =
-        of != 0 ? facts_find_in(facts_row(j->facts, &row), j->named->index, j->named->event) : NULL;
+    const struct fact *sent = of != 0
+        ? facts_find_in(facts_row_with_history(j->facts, &row), j->named->index, j->named->event)
+        : NULL;
     return sent != NULL && (sent->message.audience & (AUDIENCE_PERSON | AUDIENCE_GUARDIANS)) != 0 &&
         !(sent->message.is_of_work && has_left_work(j));
 }
@@ -167,7 +168,7 @@ static bool has_received(struct judgement *j)
     if (stands_with(j, person) || stands_with(j, class_on(j, person, day))) {
         return true;
     }
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         uint64_t pupil = own_child(j, &list.at[i]);
         if (pupil != 0 && (stands_with(j, pupil) || stands_with(j, class_on(j, pupil, day)))) {
@@ -274,7 +275,7 @@ static void add_class_teachers(struct derivation *d, const Zhurnal__V1__MessageS
         uint64_t class_id =
             messages_class_of(d->facts, &d->fact, merges_kept(d->facts, e->pupils[i]));
         const struct fact_list row =
-            facts_of(d->facts, ROW_MESSAGES, class_id, fact_month(d->fact.day));
+            facts_with_history(d->facts, ROW_MESSAGES, class_id, fact_month(d->fact.day));
         add_for_each(d, &class_id, facts_find_in(row, d->fact.index, d->fact.event) == NULL);
     }
 }

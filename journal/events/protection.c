@@ -65,7 +65,7 @@ const struct event_row event_protection_set = {
 /* With an earlier nonce, the codes that were used would be good again. */
 static bool check_nonce(struct judgement *j, const Zhurnal__V1__CardIssued *issued)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_CARDS, issued->person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_CARDS, issued->person, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].card.nonce == issued->nonce) {
             return judge_refuse_clash(j, &list.at[i]);

@@ -24,7 +24,7 @@ static bool check_later_moves(struct judgement *j, uint64_t pupil)
     if (j->replaced != NULL) {
         return true; /* A correction keeps the day. */
     }
-    const struct fact_list list = facts_of(j->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PUPIL, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         bool is_move = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
@@ -153,7 +153,7 @@ static bool ends_stay_in_class(const struct fact *fact, const struct fact *begun
 static bool has_returned(struct judgement *j, const struct fact *left)
 {
     const uint64_t pupil = merges_kept(j->facts, left->move.pupil);
-    const struct fact_list list = facts_of(j->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PUPIL, pupil, 0);
     for (size_t i = 0; j->level >= LEVEL_OF_SIGNATURES && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(PUPIL_ENROLLED) && fact->gone_index == 0 && fact->day > left->day) {

@@ -23,7 +23,7 @@ static bool is_wide_role(const struct fact *fact)
  * it has written nothing on their pages. */
 static bool check_no_posts(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (is_wide_role(fact) ||
@@ -128,7 +128,7 @@ const struct event_row event_person_removed = {
 
 static bool are_linked(struct judgement *j, uint64_t person, uint64_t other)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
@@ -142,8 +142,8 @@ static bool are_linked(struct judgement *j, uint64_t person, uint64_t other)
 static bool check_size(struct judgement *j, uint64_t person, uint64_t dropped)
 {
     size_t ids = merges_ids_of(j->facts, person).count + merges_ids_of(j->facts, dropped).count;
-    size_t moves = facts_of(j->facts, ROW_PUPIL, person, 0).count +
-        facts_of(j->facts, ROW_PUPIL, dropped, 0).count;
+    size_t moves = facts_with_history(j->facts, ROW_PUPIL, person, 0).count +
+        facts_with_history(j->facts, ROW_PUPIL, dropped, 0).count;
     return (ids <= MERGES_IDS_MAX && moves <= MOVES_MAX) || judge_refuse(j, RULE_ROW_FULL);
 }
 

@@ -37,7 +37,7 @@ static bool is_guardian(struct judgement *j, uint64_t person, uint64_t pupil)
 
 static bool has_child(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
             is_guardian(j, person, list.at[i].guardian.pupil)) {
@@ -59,7 +59,7 @@ static bool check_guardian(struct judgement *j, const Zhurnal__V1__DataRequested
 /* A person who was removed is still in the log, so the head may name one. */
 static bool check_paper(struct judgement *j, const Zhurnal__V1__DataRequested *asked)
 {
-    if (facts_of(j->facts, ROW_PERSON, asked->person, 0).count == 0) {
+    if (facts_with_history(j->facts, ROW_PERSON, asked->person, 0).count == 0) {
         return judge_refuse_about(j, RULE_PERSON_UNKNOWN, asked->person);
     }
     if (!civil_day_exists(j->event->day)) {
@@ -79,7 +79,7 @@ static bool check_not_open(struct judgement *j, uint64_t requester)
     const Zhurnal__V1__DataRequested *asked = j->event->data_requested;
     const struct merges_ids ids = merges_ids_of(j->facts, asked->person);
     for (size_t k = 0; k < ids.count; k++) {
-        const struct fact_list list = facts_of(j->facts, ROW_REQUESTS, ids.at[k], 0);
+        const struct fact_list list = facts_with_history(j->facts, ROW_REQUESTS, ids.at[k], 0);
         for (size_t i = 0; i < list.count; i++) {
             const struct fact *fact = &list.at[i];
             if (fact->kind == KIND(DATA_REQUESTED) &&

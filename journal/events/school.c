@@ -36,7 +36,8 @@ static bool rule_school_registered(struct judgement *j)
                 school->utc_offset_minutes <= OFFSET_MAX)) {
         return false;
     }
-    const struct fact *holder = people_in_force(facts_row(j->facts, &row), KIND(SCHOOL_REGISTERED));
+    const struct fact *holder =
+        people_in_force(facts_row_with_history(j->facts, &row), KIND(SCHOOL_REGISTERED));
     return holder == NULL || judge_refuse_clash(j, holder);
 }
 
@@ -80,7 +81,7 @@ static bool is_day_near(struct judgement *j)
 /* Each time limit walks over the changes of zone that are near it, so they must be few. */
 static bool has_room_for_offset(struct judgement *j, int64_t from_ms)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);
     size_t count = 0;
     for (size_t i = 0; i < list.count; i++) {
         count += list.at[i].kind == KIND(UTC_OFFSET_SET) &&
@@ -279,7 +280,7 @@ static bool rule_school_year_opened(struct judgement *j)
         !school_year_fits(opened->first_day, opened->last_day)) {
         return judge_refuse(j, RULE_YEAR_TOO_LONG);
     }
-    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
@@ -316,7 +317,7 @@ static bool is_same_year(const struct fact *a, const struct fact *b)
 
 static bool has_period(struct judgement *j, uint64_t year)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(PERIOD_DEFINED) && list.at[i].gone_index == 0 &&
             list.at[i].period.year == year) {
@@ -362,7 +363,7 @@ static bool share_a_grade(const struct fact *a, const Zhurnal__V1__PeriodDefined
 
 static bool check_other_periods(struct judgement *j, const Zhurnal__V1__PeriodDefined *defined)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind != KIND(PERIOD_DEFINED) || fact->gone_index != 0 ||
@@ -389,12 +390,14 @@ static bool is_signed_off(struct judgement *j, const struct fact *period)
         locks_find_closing(j->facts, period->period.year) != NULL) {
         return true;
     }
-    const struct fact_list pages = facts_of(j->facts, ROW_NAMED_BY, period->period.year, 0);
+    const struct fact_list pages =
+        facts_with_history(j->facts, ROW_NAMED_BY, period->period.year, 0);
     for (size_t i = 0; i < pages.count; i++) {
         if (pages.at[i].kind != KIND(PAGE_OPENED)) {
             continue;
         }
-        const struct fact_list list = facts_of(j->facts, ROW_PAGE, pages.at[i].page.page, 0);
+        const struct fact_list list =
+            facts_with_history(j->facts, ROW_PAGE, pages.at[i].page.page, 0);
         for (size_t k = 0; k < list.count; k++) {
             if (list.at[k].kind == KIND(PAGE_SIGNED_OFF) &&
                 list.at[k].control.period == period->period.period) {

@@ -162,7 +162,7 @@ static bool rule_entries_disowned(struct judgement *j)
         return judge_refuse(j, RULE_VALUE_MISSING);
     }
     const struct fact_list list =
-        facts_of(j->facts, ROW_DISOWNED, j->entry->draft->actor->person, 0);
+        facts_with_history(j->facts, ROW_DISOWNED, j->entry->draft->actor->person, 0);
     return list.count < DISOWNINGS_A_DAY ||
         accounts_day(list.at[list.count - DISOWNINGS_A_DAY].recorded_at_ms) !=
         accounts_day(j->entry->recorded_at_ms) ||

@@ -74,7 +74,7 @@ static bool rule_witness_recorded(struct judgement *j)
     if (!read_key(recorded->key, key)) {
         return judge_refuse(j, RULE_NOT_WITNESS_KEY);
     }
-    const struct fact_list list = facts_of(j->facts, ROW_WITNESSES, 0, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_WITNESSES, 0, 0);
     return known_unheld(j, find_witness(list, key)) &&
         (list.count < WITNESS_RECORDS_MAX || judge_refuse(j, RULE_ROW_FULL));
 }
@@ -108,7 +108,7 @@ static bool rule_witness_ended(struct judgement *j)
 {
     uint8_t key[KEY_SIZE];
     return (read_key(j->event->witness_ended->key, key) &&
-               find_witness(facts_of(j->facts, ROW_WITNESSES, 0, 0), key) != NULL) ||
+               find_witness(facts_with_history(j->facts, ROW_WITNESSES, 0, 0), key) != NULL) ||
         judge_refuse(j, RULE_WITNESS_UNKNOWN);
 }
 
@@ -149,7 +149,7 @@ static bool rule_audit_recorded(struct judgement *j)
     return known_day(j) &&
         known_value(j, known_is_text(title) && strlen(title) <= WITNESS_TITLE_MAX) &&
         (j->event->day <= j->today || judge_refuse(j, RULE_IN_FUTURE)) &&
-        (facts_of(j->facts, ROW_AUDITS, 0, 0).count < AUDIT_RECORDS_MAX ||
+        (facts_with_history(j->facts, ROW_AUDITS, 0, 0).count < AUDIT_RECORDS_MAX ||
             judge_refuse(j, RULE_ROW_FULL));
 }
 

@@ -15,14 +15,14 @@ void accounts_login(struct bytes hmac, uint64_t login[2])
 
 const struct fact *accounts_of_person(struct facts *facts, uint64_t person)
 {
-    const struct fact_list list = facts_of(facts, ROW_ACCOUNT, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
     const struct fact *newest = list.count > 0 ? &list.at[list.count - 1] : NULL;
     return newest != NULL && newest->gone_index == 0 ? newest : NULL; /* Gone by PersonRemoved. */
 }
 
 const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2])
 {
-    const struct fact_list list = facts_of(facts, ROW_LOGIN, login[0], login[1]);
+    const struct fact_list list = facts_with_history(facts, ROW_LOGIN, login[0], login[1]);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         const struct fact *newest = accounts_of_person(facts, fact->credential.person);
@@ -35,7 +35,7 @@ const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2
 
 bool accounts_is_before_code(struct facts *facts, uint64_t person, uint64_t index)
 {
-    const struct fact_list list = facts_of(facts, ROW_ACCOUNT, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
     for (size_t i = list.count; i > 0; i--) {
         if (list.at[i - 1].credential.one_time) {
             return i == list.count || index < list.at[i].index;

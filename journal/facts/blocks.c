@@ -15,17 +15,17 @@ static uint64_t id_of_entry(const uint8_t entry_id[16])
 
 struct fact_list blocks_of_person(struct facts *facts, uint64_t person)
 {
-    return facts_of(facts, ROW_BLOCKS, person, OF_PERSON);
+    return facts_with_history(facts, ROW_BLOCKS, person, OF_PERSON);
 }
 
 struct fact_list blocks_of_entry(struct facts *facts, const uint8_t entry_id[16])
 {
-    return facts_of(facts, ROW_BLOCKS, id_of_entry(entry_id), OF_ENTRY);
+    return facts_with_history(facts, ROW_BLOCKS, id_of_entry(entry_id), OF_ENTRY);
 }
 
 struct fact_list blocks_of_all(struct facts *facts)
 {
-    return facts_of(facts, ROW_BLOCKS, 1, OF_ALL);
+    return facts_with_history(facts, ROW_BLOCKS, 1, OF_ALL);
 }
 
 static bool is_first(const struct fact *fact)
@@ -49,7 +49,7 @@ void blocks_rows(struct fact_rows *rows, const struct fact *fact)
 
 const struct fact *blocks_newest(struct facts *facts, uint16_t kind)
 {
-    return facts_of(facts, ROW_NEWEST_BLOCK, kind, 0).at;
+    return facts_with_history(facts, ROW_NEWEST_BLOCK, kind, 0).at;
 }
 
 struct fact_list blocks_list(struct facts *facts, uint16_t kind)

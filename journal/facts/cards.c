@@ -47,7 +47,7 @@ static uint32_t end_by_dismissal(struct facts *facts, const struct fact *card)
 
 struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_CARDS, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_CARDS, person, 0);
     const struct fact *newest = NULL;
     for (size_t i = 0; i < list.count; i++) {
         newest = fact_stood_at(&list.at[i], facts->as_of) ? &list.at[i] : newest;
@@ -62,7 +62,7 @@ struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day)
 
 struct fact_list cards_draws(struct facts *facts, const struct fact *issued)
 {
-    return facts_of(facts, ROW_DRAWS, issued->card.person, issued->index);
+    return facts_with_history(facts, ROW_DRAWS, issued->card.person, issued->index);
 }
 
 uint32_t cards_draws_left(struct facts *facts, const struct fact *issued, uint32_t day)

@@ -51,7 +51,7 @@ static struct fact_list keep_day(struct facts *facts, struct fact_list row, uint
 
 struct fact_list days_on(struct facts *facts, uint64_t page, uint32_t day)
 {
-    return keep_day(facts, facts_of(facts, ROW_DAYS, fact_ten_days(day), page), day);
+    return keep_day(facts, facts_with_history(facts, ROW_DAYS, fact_ten_days(day), page), day);
 }
 
 /* ---- day by day ---- */
@@ -125,7 +125,7 @@ void days_close(struct days *days)
 
 const struct fact *days_find_year(struct facts *facts, uint64_t year)
 {
-    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->year.year == year &&
@@ -139,7 +139,7 @@ const struct fact *days_find_year(struct facts *facts, uint64_t year)
 void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day)
 {
     enum { YEAR = 10000, LAST_OF_YEAR = 1231 };
-    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     *first_day = UINT32_MAX;
     *last_day = 0;
     for (size_t i = 0; i < list.count; i++) {

@@ -4,7 +4,7 @@
 
 const struct fact *department_find_naming(struct facts *facts)
 {
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if ((fact->kind == KIND(DEPARTMENT_NAMED) || fact->kind == KIND(DEPARTMENT_WITHDRAWN)) &&

@@ -38,7 +38,7 @@ const struct fact *dismissals_next(struct facts *facts, uint64_t person, const s
     if (facts->until_level_10) {
         return NULL;
     }
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     bool is_behind = after == NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -72,7 +72,8 @@ bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day)
 static bool stands_before(
     struct facts *facts, const struct fact *post, const struct fact *dismissal)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, dismissal->dismissal.person, 0);
+    const struct fact_list list =
+        facts_with_history(facts, ROW_PERSON, dismissal->dismissal.person, 0);
     const struct fact *first = facts_find_in(list, post->index, post->event);
     const struct fact *second = facts_find_in(list, dismissal->index, dismissal->event);
     return first == NULL || second == NULL || first < second;

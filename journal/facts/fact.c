@@ -65,6 +65,13 @@ bool fact_clashes(const struct fact *a, const struct fact *b)
     }
 }
 
+bool fact_counts_as_of(const struct fact *fact, uint64_t index)
+{
+    const bool is_always_of_now = fact->kind == KIND(TEXTS_BLOCKED) ||
+        fact->kind == KIND(TEXTS_ERASED) || fact->kind == KIND(SUBSCRIPTION_SET);
+    return fact_stood_at(fact, is_always_of_now ? 0 : index);
+}
+
 size_t fact_cut_row(enum fact_row_kind kind, struct fact *list, size_t count, uint64_t last_index)
 {
     if (kind == ROW_BLOCKS || fact_row_is_single(kind)) {

@@ -421,6 +421,9 @@ static inline bool fact_stood_at(const struct fact *fact, uint64_t index)
                       : fact->index <= index && (fact->gone_index == 0 || fact->gone_index > index);
 }
 
+/* The same for a reader of the past, to whom blocks and subscriptions are given as they are now. */
+bool fact_counts_as_of(const struct fact *fact, uint64_t index);
+
 /* Undoes what the entries after last_index have done to the facts of a row, and returns how many
  * are left. Blocks stay as they are, and so does a single row, which has forgotten its past. */
 size_t fact_cut_row(enum fact_row_kind kind, struct fact *list, size_t count, uint64_t last_index);

@@ -376,17 +376,18 @@ static struct fact_list show_merged(struct facts *facts, struct loaded_row *load
     return loaded->merged;
 }
 
-struct fact_list facts_row(struct facts *facts, const struct fact_row *row)
+struct fact_list facts_row_with_history(struct facts *facts, const struct fact_row *row)
 {
     struct loaded_row *loaded = find_row(facts, row);
     return loaded != NULL && merges_concern(facts, row->kind) ? show_merged(facts, loaded)
                                                               : list_of(loaded);
 }
 
-struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b)
+struct fact_list facts_with_history(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b)
 {
     const struct fact_row row = {.school = facts->school, .kind = kind, .a = a, .b = b};
-    return facts_row(facts, &row);
+    return facts_row_with_history(facts, &row);
 }
 
 const struct fact *facts_first(
@@ -430,6 +431,20 @@ bool facts_scan(
     }
     arena_reset(&arena);
     return ok;
+}
+
+const struct fact *facts_newest(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind)
+{
+    return facts_newest_in(facts, facts_with_history(facts, kind, a, 0), fact_kind);
+}
+
+const struct fact *facts_newest_in(const struct facts *facts, struct fact_list list, uint16_t kind)
+{
+    FOR_EACH_FACT_BACKWARDS_IN (fact, facts, list, kind) {
+        return fact;
+    }
+    return NULL;
 }
 
 const struct fact *facts_only(struct fact_list list, uint16_t kind)
@@ -684,7 +699,7 @@ bool facts_walk_next(struct facts_walk *walk, struct fact_row *row, struct fact_
         return false;
     }
     *row = walk->row;
-    *list = facts_row(walk->facts, row);
+    *list = facts_row_with_history(walk->facts, row);
     walk->row.b++;
     return row->b != UINT64_MAX;
 }

@@ -104,19 +104,65 @@ struct fact_list {
     size_t count;
 };
 
-/* The row as rules and readers see it: persons who were merged are one (merges.h). Borrowed until
- * the row is next changed, or the arena is reset. */
-struct fact_list facts_row(struct facts *facts, const struct fact_row *row);
-/* The row as it is stored, with the ids that its events named. Only these facts can be retired. */
-struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
+/* The whole row, also what was voided or corrected, and of every kind. Most code wants
+ * FOR_EACH_FACT instead. Persons who were merged are one (merges.h). The list is borrowed until the
+ * row is next changed, or the arena is reset. */
+struct fact_list facts_row_with_history(struct facts *facts, const struct fact_row *row);
 /* The same for a row of the facts' own school. */
-struct fact_list facts_of(struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b);
+struct fact_list facts_with_history(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b);
+/* The whole row as it is stored, with the ids that its events named. Only these facts can be
+ * retired. */
+struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
+
+/* The usual way to read facts. The body runs for each fact of the row that is in force and has one
+ * of the kinds, oldest first. It may use `break` and `continue`, and must not change the row.
+ *
+ *     FOR_EACH_FACT (away, facts, ROW_PERSON, teacher, KIND(STAFF_AWAY)) {
+ *
+ * `facts` is evaluated more than once. ANY_KIND stands for all kinds. */
+#define FOR_EACH_FACT(fact, facts, row, id, ...) \
+    FOR_EACH_FACT_OF_PAIR (fact, facts, row, id, 0, __VA_ARGS__)
+/* The same for a row with two ids. */
+#define FOR_EACH_FACT_OF_PAIR(fact, facts, row, a, b, ...) \
+    FOR_EACH_FACT_IN (fact, facts, facts_with_history(facts, row, a, b), __VA_ARGS__)
+/* The same for a list that the caller has already. */
+#define FOR_EACH_FACT_IN(name, facts, list, ...)                                 \
+    for (const struct fact *name##_end, *name = facts_bounds(list, &name##_end); \
+         facts_step(facts, &name, name##_end, FACT_KINDS(__VA_ARGS__)); name++)
+
+/* The same, newest first. */
+#define FOR_EACH_FACT_BACKWARDS(fact, facts, row, id, ...) \
+    FOR_EACH_FACT_BACKWARDS_IN (fact, facts, facts_with_history(facts, row, id, 0), __VA_ARGS__)
+#define FOR_EACH_FACT_BACKWARDS_IN(name, facts, list, ...)                   \
+    for (const struct fact *name, *name##_first = facts_bounds(list, &name); \
+         facts_step_back(facts, &name, name##_first, FACT_KINDS(__VA_ARGS__));)
+
+/* Every fact of the list, also one that was voided or corrected. It is only for code that asks what
+ * has ever happened. */
+#define FOR_EACH_FACT_WITH_HISTORY(name, list)                                     \
+    for (const struct fact *name##_end, *(name) = facts_bounds(list, &name##_end); \
+         (name) != name##_end; (name)++)
+
+enum { ANY_KIND = 0 };
+
+/* Whether the fact is in force: now, or at facts->as_of. */
+static inline bool facts_in_force(const struct facts *facts, const struct fact *fact)
+{
+    return facts->as_of == 0 ? fact->gone_index == 0 : fact_counts_as_of(fact, facts->as_of);
+}
+
+/* The newest fact in force of this kind in a row with one id. NULL: there is none. */
+const struct fact *facts_newest(
+    struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
+/* The same in a list that the caller has already. */
+const struct fact *facts_newest_in(const struct facts *facts, struct fact_list list, uint16_t kind);
 
 /* The fact in force, of a kind of which a row has only one. NULL: there is none.
  */
 const struct fact *facts_only(struct fact_list list, uint16_t kind);
 
-/* The oldest fact in force of a kind, as facts_only(facts_of(…)) finds it. The judge unpacks the
+/* The oldest fact in force of a kind, as facts_only() finds it. The judge unpacks the
  * row only so far: each entry asks this of long rows, and the answer stands at their beginning. */
 const struct fact *facts_first(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
@@ -168,5 +214,56 @@ bool facts_walk_seek(struct facts_walk *walk, struct fact_row *row);
 /* The facts of the row that it stands at. */
 bool facts_walk_read(struct facts_walk *walk, struct fact_list *list);
 void facts_walk_close(struct facts_walk *walk);
+
+/* ---- the parts of FOR_EACH_FACT ---- */
+
+/* They are always inlined, so that the compiler turns the kinds into plain comparisons. */
+#define FACTS_INLINE static inline __attribute__((always_inline))
+#define FACT_KINDS(...) \
+    (const uint16_t[]){__VA_ARGS__}, sizeof((const uint16_t[]){__VA_ARGS__}) / sizeof(uint16_t)
+
+/* Returns the first fact. An empty list may have no memory, and C forbids adding 0 to NULL. */
+FACTS_INLINE const struct fact *facts_bounds(struct fact_list list, const struct fact **end)
+{
+    *end = list.count > 0 ? list.at + list.count : list.at;
+    return list.at;
+}
+
+FACTS_INLINE bool facts_is_wanted(
+    const struct facts *facts, const struct fact *fact, const uint16_t *kinds, size_t count)
+{
+#pragma GCC unroll 8
+    for (size_t i = 0; i < count; i++) {
+        if (kinds[i] == ANY_KIND || kinds[i] == fact->kind) {
+            return facts_in_force(facts, fact);
+        }
+    }
+    return false;
+}
+
+/* Moves *at to the first wanted fact from *at on. False: there is none. */
+FACTS_INLINE bool facts_step(const struct facts *facts, const struct fact **at,
+    const struct fact *end, const uint16_t *kinds, size_t count)
+{
+    for (; *at != end; (*at)++) {
+        if (facts_is_wanted(facts, *at, kinds, count)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Moves *at to the last wanted fact before *at. False: there is none. */
+FACTS_INLINE bool facts_step_back(const struct facts *facts, const struct fact **at,
+    const struct fact *first, const uint16_t *kinds, size_t count)
+{
+    while (*at != first) {
+        (*at)--;
+        if (facts_is_wanted(facts, *at, kinds, count)) {
+            return true;
+        }
+    }
+    return false;
+}
 
 #endif

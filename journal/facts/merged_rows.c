@@ -238,7 +238,7 @@ static struct fact_list show_members(struct facts *facts, uint64_t owner, struct
         if (has_member(&list, owner, pupil)) {
             continue;
         }
-        const struct fact_list moves = facts_of(facts, ROW_PUPIL, pupil, 0);
+        const struct fact_list moves = facts_with_history(facts, ROW_PUPIL, pupil, 0);
         for (size_t k = 0; k < moves.count; k++) {
             if (is_move_of(&moves.at[k], owner)) {
                 merges_append(facts, &list, &moves.at[k]);

@@ -78,7 +78,7 @@ static bool is_addressee(const struct message_reader *reader, const struct fact 
 /* A pupil of full age may be his own guardian. That makes him no second reader beside himself. */
 static unsigned ways_as_guardian(const struct message_reader *reader, const struct fact *fact)
 {
-    const struct fact_list list = facts_of(reader->facts, ROW_PERSON, reader->person, 0);
+    const struct fact_list list = facts_with_history(reader->facts, ROW_PERSON, reader->person, 0);
     const bool is_for_pupil = (fact->message.audience & AUDIENCE_PERSON) != 0;
     unsigned ways = 0;
     for (size_t i = 0; i < list.count; i++) {
@@ -106,7 +106,7 @@ unsigned messages_ways_by_fact(const struct message_reader *reader, const struct
 /* The person's own row, and those of the classes in which he has been a pupil. */
 static bool each_row_of(struct facts *facts, uint64_t person, messages_row_cb each, void *arg)
 {
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, person, 0);
     bool ok = each(arg, person);
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -118,7 +118,7 @@ static bool each_row_of(struct facts *facts, uint64_t person, messages_row_cb ea
 
 bool messages_each_row(const struct message_reader *reader, messages_row_cb each, void *arg)
 {
-    const struct fact_list list = facts_of(reader->facts, ROW_PERSON, reader->person, 0);
+    const struct fact_list list = facts_with_history(reader->facts, ROW_PERSON, reader->person, 0);
     bool ok = each_row_of(reader->facts, reader->person, each, arg);
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -144,7 +144,7 @@ static bool search_row(void *arg, uint64_t of)
 {
     struct search *s = arg;
     const struct fact_list list =
-        facts_of(s->reader->facts, ROW_MESSAGES, of, fact_month(s->sent->day));
+        facts_with_history(s->reader->facts, ROW_MESSAGES, of, fact_month(s->sent->day));
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].index == s->sent->index && list.at[i].event == s->sent->event) {
             s->ways |= messages_ways_by_fact(s->reader, &list.at[i]);
@@ -176,12 +176,13 @@ static const struct fact *find_act(struct fact_list list, const struct fact *sen
 const struct fact *messages_withdrawal(struct facts *facts, const struct fact *sent)
 {
     return find_act(
-        facts_of(facts, ROW_MESSAGE_ACTS, sent->index, 0), sent, KIND(MESSAGE_WITHDRAWN));
+        facts_with_history(facts, ROW_MESSAGE_ACTS, sent->index, 0), sent, KIND(MESSAGE_WITHDRAWN));
 }
 
 const struct fact *messages_reminder(struct facts *facts, const struct fact *sent)
 {
-    return find_act(facts_of(facts, ROW_MESSAGE_ACTS, sent->index, 0), sent, KIND(REMINDER_SENT));
+    return find_act(
+        facts_with_history(facts, ROW_MESSAGE_ACTS, sent->index, 0), sent, KIND(REMINDER_SENT));
 }
 
 const struct fact *messages_of_act(struct facts *facts, const struct fact *act)
@@ -190,7 +191,8 @@ const struct fact *messages_of_act(struct facts *facts, const struct fact *act)
         .kind = ROW_MESSAGES,
         .a = merges_kept(facts, act->message.message_author),
         .b = fact_month(act->message.message_day)};
-    return facts_find_in(facts_row(facts, &row), act->message.message, act->message.message_event);
+    return facts_find_in(
+        facts_row_with_history(facts, &row), act->message.message, act->message.message_event);
 }
 
 /* No member of the staff can write to a child and then hide it from the parents. */
@@ -208,14 +210,14 @@ bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t 
         .school = facts->school, .kind = ROW_MESSAGES, .a = person, .b = fact_month(sent->day)};
     bool is_read = false;
     for (; !is_read && merges_next_row(facts, &row); row.b++) {
-        is_read = find_act(facts_row(facts, &row), sent, KIND(MESSAGE_READ)) != NULL;
+        is_read = find_act(facts_row_with_history(facts, &row), sent, KIND(MESSAGE_READ)) != NULL;
     }
     return is_read;
 }
 
 static bool has_chosen_password(struct facts *facts, uint64_t person)
 {
-    const struct fact_list list = facts_of(facts, ROW_ACCOUNT, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
     bool has = false;
     for (size_t i = 0; i < list.count && !has; i++) {
         has = !list.at[i].credential.one_time;
@@ -226,7 +228,7 @@ static bool has_chosen_password(struct facts *facts, uint64_t person)
 enum message_receipt messages_receipt(
     struct facts *facts, const struct fact *sent, uint64_t pupil, uint32_t today)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
     bool has_signed_in = false;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *link = &list.at[i];

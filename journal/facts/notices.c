@@ -16,7 +16,7 @@ static const struct fact *find(struct fact_list list, uint16_t kind)
 
 const struct fact *notices_subscription(struct facts *facts, uint64_t person, uint64_t place)
 {
-    return find(facts_of(facts, ROW_SUBSCRIPTION, person, place), KIND(SUBSCRIPTION_SET));
+    return find(facts_with_history(facts, ROW_SUBSCRIPTION, person, place), KIND(SUBSCRIPTION_SET));
 }
 
 uint32_t notices_rests_until(
@@ -24,7 +24,7 @@ uint32_t notices_rests_until(
 {
     const uint64_t index = subscription->index;
     const struct fact *rest =
-        find(facts_of(facts, ROW_SUBSCRIPTION, subscription->subscription.person,
+        find(facts_with_history(facts, ROW_SUBSCRIPTION, subscription->subscription.person,
                  notices_rest_key(subscription->subscription.channel)),
             KIND(ADDRESS_RESTED));
     if (rest == NULL || rest->address_rested.subscription_index != index) {
@@ -44,7 +44,8 @@ const struct fact *notices_calendar(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today)
 {
     const struct fact *set = person != 0
-        ? find(facts_of(facts, ROW_CALENDAR_ADDRESS, person, pupil), KIND(CALENDAR_ADDRESS_SET))
+        ? find(facts_with_history(facts, ROW_CALENDAR_ADDRESS, person, pupil),
+              KIND(CALENDAR_ADDRESS_SET))
         : NULL;
     if (set == NULL || set->calendar_address.ended || merges_kept(facts, person) != person) {
         return NULL;
@@ -58,13 +59,14 @@ const struct fact *notices_calendar(
 
 uint64_t notices_through(struct facts *facts)
 {
-    const struct fact *newest = find(facts_of(facts, ROW_NOTICES, 0, 0), KIND(NOTICE_PROGRESS));
+    const struct fact *newest =
+        find(facts_with_history(facts, ROW_NOTICES, 0, 0), KIND(NOTICE_PROGRESS));
     return newest != NULL ? newest->notices.through_index : 0;
 }
 
 const struct fact *notices_digests(struct facts *facts, uint32_t hour)
 {
-    return find(facts_of(facts, ROW_DIGESTS, hour, 0), KIND(DIGEST_PROGRESS));
+    return find(facts_with_history(facts, ROW_DIGESTS, hour, 0), KIND(DIGEST_PROGRESS));
 }
 
 uint64_t notices_digest_start(const struct fact *subscription, uint64_t through_index)
@@ -75,7 +77,7 @@ uint64_t notices_digest_start(const struct fact *subscription, uint64_t through_
 
 const struct fact *notices_printout(struct facts *facts, uint64_t pupil)
 {
-    return find(facts_of(facts, ROW_PRINTOUT, pupil, 0), KIND(PRINTOUT_REQUESTED));
+    return find(facts_with_history(facts, ROW_PRINTOUT, pupil, 0), KIND(PRINTOUT_REQUESTED));
 }
 
 /* As with a calendar, the request does not come back with a younger link. */
@@ -83,7 +85,7 @@ bool notices_printout_has_ended(struct facts *facts, const struct fact *asked, u
 {
     const uint64_t author = merges_kept(facts, asked->author);
     const uint64_t pupil = merges_kept(facts, asked->printout.pupil);
-    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
     bool is_of_guardian = false;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -98,13 +100,15 @@ bool notices_printout_has_ended(struct facts *facts, const struct fact *asked, u
 
 uint32_t notices_printed_to(struct facts *facts, uint64_t pupil)
 {
-    const struct fact *last = find(facts_of(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
+    const struct fact *last =
+        find(facts_with_history(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
     return last != NULL ? clock_resets_day_of(facts, last, last->printout.to_day) : 0;
 }
 
 bool notices_may_print(struct facts *facts, uint64_t pupil, uint32_t today)
 {
-    const struct fact *last = find(facts_of(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
+    const struct fact *last =
+        find(facts_with_history(facts, ROW_PRINTOUT, pupil, 1), KIND(PRINTOUT_ISSUED));
     const struct fact *asked = notices_printout(facts, pupil);
     return asked != NULL
         ? !notices_printout_has_ended(facts, asked, today)

@@ -71,14 +71,14 @@ const struct fact *people_teaching(
     struct facts *facts, uint64_t person, uint64_t page, uint32_t day)
 {
     return find_post(
-        facts, facts_of(facts, ROW_PAGE, page, 0), KIND(TEACHING_ASSIGNED), person, day);
+        facts, facts_with_history(facts, ROW_PAGE, page, 0), KIND(TEACHING_ASSIGNED), person, day);
 }
 
 const struct fact *people_class_teacher(
     struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day)
 {
-    return find_post(
-        facts, facts_of(facts, ROW_CLASS, class_id, 0), KIND(CLASS_TEACHER_ASSIGNED), person, day);
+    return find_post(facts, facts_with_history(facts, ROW_CLASS, class_id, 0),
+        KIND(CLASS_TEACHER_ASSIGNED), person, day);
 }
 
 uint32_t people_post_end(struct facts *facts, struct fact_list list, const struct fact *assigned)
@@ -108,7 +108,7 @@ static uint32_t end_of_absence(const struct facts *facts, struct fact_list list,
 
 bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32_t to_day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     uint32_t end = end_of_absence(facts, list, from_day);
     while (end != 0 && end < to_day) { /* Who stays away longer gets another event. */
         end = end_of_absence(facts, list, civil_day_of_number(civil_day_number(end) + 1));
@@ -129,7 +129,7 @@ static bool opens(struct facts *facts, const struct fact *fact, uint64_t page, u
 const struct fact *people_substitution(
     struct facts *facts, uint64_t person, uint64_t page, uint32_t day, uint8_t slot)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(SUBSTITUTION_SET) && holds(facts, fact) &&
@@ -174,7 +174,7 @@ static bool grants_role_on(
 
 const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t role, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (grants_role_on(facts, list, fact, day) && fact->role.role == role &&
@@ -202,7 +202,7 @@ enum people_rank people_rank_of_grant(const struct fact *grant)
 
 enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     enum people_rank highest = RANK_OF_OTHERS;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -217,7 +217,7 @@ enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t
 
 enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     enum people_rank highest = RANK_OF_OTHERS;
     for (size_t i = 0; i < list.count && highest != RANK_OF_HEAD; i++) {
         const struct fact *fact = &list.at[i];
@@ -246,7 +246,7 @@ bool people_post_is_near(uint32_t from_day, uint32_t to_day, uint32_t today)
 
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     bool found = false;
     for (size_t i = 0; i < list.count && !found; i++) {
         const struct fact *fact = &list.at[i];
@@ -298,7 +298,7 @@ const struct fact *people_forestalling(
 
 const struct fact *people_enrolment(struct facts *facts, uint64_t pupil, uint32_t day)
 {
-    return people_enrolment_in(facts, facts_of(facts, ROW_PUPIL, pupil, 0), day);
+    return people_enrolment_in(facts, facts_with_history(facts, ROW_PUPIL, pupil, 0), day);
 }
 
 const struct fact *people_enrolment_in(
@@ -326,7 +326,7 @@ uint64_t people_entered(const struct fact *fact)
 static bool has_left_since(
     struct facts *facts, uint64_t pupil, const struct fact *joined, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(PUPIL_LEFT) && holds(facts, fact) && fact->move.pupil == pupil &&
@@ -344,7 +344,7 @@ static bool has_left_since(
 /* The same as people_is_forestalled(), for a move that was found in its group's row. */
 static bool is_forestalled_in_group(struct facts *facts, const struct fact *move)
 {
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, move->move.pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, move->move.pupil, 0);
     for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
         if (fact->index == move->index && fact->event == move->event && fact->kind == move->kind) {
             return people_is_forestalled(facts, list, fact);
@@ -358,7 +358,7 @@ static bool is_forestalled_in_group(struct facts *facts, const struct fact *move
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_GROUP, group, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_GROUP, group, 0);
     const struct fact *last = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -375,7 +375,7 @@ const struct fact *people_in_group(
 
 static const struct fact *year_of(struct facts *facts, const struct fact *group)
 {
-    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; group != NULL && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
@@ -390,7 +390,7 @@ static const struct fact *year_of(struct facts *facts, const struct fact *group)
  */
 bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_GROUP, group, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_GROUP, group, 0);
     const struct fact *formed = people_in_force(list, KIND(GROUP_FORMED));
     const struct fact *year = year_of(facts, formed);
     bool is_own = year != NULL && !formed->group.is_across && day <= year->year.last_day;
@@ -426,7 +426,7 @@ uint32_t people_plan_end(struct facts *facts, const struct fact *plan)
     if (plan->plan.to_day != 0 || facts->until_level_8) {
         return plan->plan.to_day;
     }
-    const struct fact_list years = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < years.count; i++) {
         const struct fact *fact = &years.at[i];
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && holds(facts, fact) &&
@@ -441,7 +441,7 @@ uint32_t people_plan_end(struct facts *facts, const struct fact *plan)
 bool people_has_own_plan(
     struct facts *facts, uint64_t pupil, uint64_t subject, uint32_t from_day, uint32_t to_day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
@@ -456,7 +456,7 @@ bool people_has_own_plan(
 bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint32_t today)
 {
     const struct fact *opened =
-        people_in_force(facts_of(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+        people_in_force(facts_with_history(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
     if (opened == NULL || opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         return false;
     }
@@ -464,7 +464,7 @@ bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint
     if (year == NULL || !people_post_is_near(0, year->year.last_day, today)) {
         return false;
     }
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, opened->page.owner, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, opened->page.owner, 0);
     for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
         const bool is_over = fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
             fact->plan.subject == opened->page.subject && fact->plan.to_day != 0 &&
@@ -502,7 +502,7 @@ const struct fact *people_on_page(
 const struct fact *people_guardian(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
     const struct fact *last = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -517,15 +517,15 @@ const struct fact *people_guardian(
 
 bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind != KIND(TEACHING_ASSIGNED) || fact->gone_index != 0 ||
             people_teaching(facts, person, fact->post.of, day) == NULL) {
             continue;
         }
-        const struct fact *page =
-            people_in_force(facts_of(facts, ROW_PAGE, fact->post.of, 0), KIND(PAGE_OPENED));
+        const struct fact *page = people_in_force(
+            facts_with_history(facts, ROW_PAGE, fact->post.of, 0), KIND(PAGE_OPENED));
         if (page != NULL && people_on_page(facts, page, pupil, day) != NULL) {
             return true;
         }

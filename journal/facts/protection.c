@@ -13,7 +13,7 @@ bool protection_holds(struct facts *facts, uint32_t day)
     if (facts->until_level_10) {
         return false;
     }
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (counts(facts, fact) && fact->protection.from_day <= day) {
@@ -40,7 +40,7 @@ static uint32_t since_day_of(const struct facts *facts, struct fact_list list, u
 struct protection protection_find(struct facts *facts, uint32_t day)
 {
     struct protection found = {.on = protection_holds(facts, day)};
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     found.since_day = found.on ? since_day_of(facts, list, day) : 0;
     for (size_t i = 0; i < list.count; i++) {
         const uint32_t from_day = counts(facts, &list.at[i]) ? list.at[i].protection.from_day : 0;

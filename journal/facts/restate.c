@@ -97,7 +97,7 @@ static bool is_exception_of(const struct fact *fact, const struct fact *roll)
 static bool put_roll(struct facts *facts, Zhurnal__V1__AttendanceTaken *taken,
     const struct fact *roll, Zhurnal__V1__AttendanceException *said)
 {
-    const struct fact_list list = facts_of(facts, ROW_LESSON, roll->attendance.lesson, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_LESSON, roll->attendance.lesson, 0);
     size_t room = 1;
     for (size_t i = 0; i < list.count; i++) {
         room += is_exception_of(&list.at[i], roll);

@@ -240,7 +240,7 @@ bool file_rows_each_homework(
     checked_walk_open(&walk, facts->txn, facts->table, key_bytes(&from), from.size);
     while (goes_on && checked_walk_next(&walk, &key, &value)) {
         struct row_reader row = row_reader_of(value);
-        const struct fact_list lesson = facts_of(facts, ROW_LESSON, row_get_u64(&row), 0);
+        const struct fact_list lesson = facts_with_history(facts, ROW_LESSON, row_get_u64(&row), 0);
         for (size_t i = 0; goes_on && i < lesson.count; i++) {
             if (lesson.at[i].kind == KIND(HOMEWORK_SET)) {
                 const struct key its = key_of_fact(facts->school, sha256, &lesson.at[i]);

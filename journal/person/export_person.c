@@ -220,7 +220,7 @@ static bool is_granted(struct reading *reading, uint64_t person)
     const struct merges_ids ids = merges_ids_of(now, person);
     const struct fact *last = NULL;
     for (size_t k = 0; k < ids.count; k++) {
-        const struct fact_list list = facts_of(now, ROW_REQUESTS, ids.at[k], 0);
+        const struct fact_list list = facts_with_history(now, ROW_REQUESTS, ids.at[k], 0);
         for (size_t i = 0; i < list.count; i++) {
             const struct fact *asked = &list.at[i];
             bool is_his = asked->kind == KIND(DATA_REQUESTED) &&
@@ -262,7 +262,7 @@ static int check_rights(
                   "only the head gets this export, or a guardian whose request to see these data "
                   "the head has granted");
     }
-    if (facts_of(access->facts, ROW_PERSON, person, 0).count == 0) {
+    if (facts_with_history(access->facts, ROW_PERSON, person, 0).count == 0) {
         return error_set(reading->err, STATUS_NOT_FOUND,
             "the school has no person %" PRIu64 ": ListPersons has the ids", asked->person);
     }

@@ -123,7 +123,7 @@ static const struct fact *newest(struct fact_list list, uint16_t kind)
 
 static const struct fact *find(struct making *m, enum fact_row_kind row, uint64_t id, uint16_t kind)
 {
-    return id != 0 ? newest(facts_of(&m->brief->facts, row, id, 0), kind) : NULL;
+    return id != 0 ? newest(facts_with_history(&m->brief->facts, row, id, 0), kind) : NULL;
 }
 
 static void set_subject(struct making *m, uint64_t subject)

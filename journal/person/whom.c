@@ -61,7 +61,7 @@ static bool add_person(struct source *source, struct whom_ids *ids, uint64_t per
 /* Links that have ended or were voided count too, because leaving a name out harms nobody. */
 static bool add_guardians_of(struct whom *whom, struct source *source, uint64_t pupil)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, pupil, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *link = &list.at[i];
@@ -75,7 +75,7 @@ static bool add_guardians_of(struct whom *whom, struct source *source, uint64_t 
 static bool add_children(struct whom *whom, struct source *source, uint32_t today)
 {
     uint64_t person = whom->person.at[0];
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, person, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         if (list.at[i].kind != KIND(GUARDIAN_LINKED) || list.at[i].guardian.guardian != person) {
@@ -92,7 +92,7 @@ static bool add_children(struct whom *whom, struct source *source, uint32_t toda
 
 static bool add_siblings(struct whom *whom, struct source *source, uint64_t guardian)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, guardian, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, guardian, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *link = &list.at[i];
@@ -105,7 +105,8 @@ static bool add_siblings(struct whom *whom, struct source *source, uint64_t guar
 
 static bool add_own_pages(struct whom *whom, struct source *source)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_PAGES_OF, whom->person.at[0], 0);
+    const struct fact_list list =
+        facts_with_history(&source->facts, ROW_PAGES_OF, whom->person.at[0], 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *opened = &list.at[i];

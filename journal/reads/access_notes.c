@@ -32,7 +32,7 @@ static void keep_act(void *arg, const struct unusual_act *act)
 /* A merge of another parent opens the diary to somebody else. His codes are his own affair. */
 static void find_of_child(const struct unusual_search *search, uint64_t pupil)
 {
-    const struct fact_list list = facts_of(&search->source->facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(&search->source->facts, ROW_PERSON, pupil, 0);
     unusual_acts_find(search, pupil);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *link = &list.at[i];

@@ -111,7 +111,7 @@ static bool may_give_homework(struct hours *h, const struct schedule_lesson *les
 {
     return lesson->held == 0 ||
         !planned_works_has_task(
-            h->source, facts_of(&h->source->facts, ROW_LESSON, lesson->held, 0));
+            h->source, facts_with_history(&h->source->facts, ROW_LESSON, lesson->held, 0));
 }
 
 /* What the days so far leave to the page's next lesson. */
@@ -251,7 +251,7 @@ static int by_time(const void *left, const void *right)
 
 static int64_t roll_call_at_ms(struct hours *h, uint64_t lesson)
 {
-    const struct fact_list list = facts_of(&h->source->facts, ROW_LESSON, lesson, 0);
+    const struct fact_list list = facts_with_history(&h->source->facts, ROW_LESSON, lesson, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == h->pupil &&

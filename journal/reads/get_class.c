@@ -74,8 +74,8 @@ static bool read_class(struct response *r)
 {
     struct pupil_ids ids;
     struct page_list pages = {0};
-    bool ok = pages_pupils_of_row(
-                  r->source, facts_of(&r->source->facts, ROW_CLASS, r->class_id, 0), &ids) &&
+    bool ok = pages_pupils_of_row(r->source,
+                  facts_with_history(&r->source->facts, ROW_CLASS, r->class_id, 0), &ids) &&
         pages_of_class(r->source, r->class_id, r->days, &pages);
     for (size_t i = 0; ok && i < ids.count; i++) {
         ok = add_pupil(r, ids.at[i]);
@@ -104,8 +104,8 @@ int reads_get_class(struct reading *reading, const void *request, void *reply)
     if (!read_rights_to_class(&reading->access, r.class_id)) {
         return reading_refuse(reading);
     }
-    const struct fact *formed = source_find(
-        r.source, facts_of(&r.source->facts, ROW_CLASS, r.class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed = source_find(r.source,
+        facts_with_history(&r.source->facts, ROW_CLASS, r.class_id, 0), KIND(CLASS_FORMED));
     if (formed == NULL) {
         return error_set(reading->err, STATUS_NOT_FOUND,
             "no class %" PRIu64 " in school %" PRIu64

@@ -51,7 +51,8 @@ static uint32_t text_part(const Zhurnal__V1__Event *event, uint64_t remark)
 /* An inspection that found nothing on the page has a fact without a remark. */
 static bool add_remark(struct response *r, const struct fact *made)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_REMARK, made->remark.remark, 0);
+    const struct fact_list list =
+        facts_with_history(&r->source->facts, ROW_REMARK, made->remark.remark, 0);
     if (made->remark.remark == 0 || source_find(r->source, list, KIND(REMARK_CLOSED)) != NULL) {
         return true;
     }
@@ -283,6 +284,7 @@ int reads_get_control(struct reading *reading, const void *request, void *reply)
         !(r.with_texts || (asked->with_changes && read_rights_to_page(&reading->access, opened)))) {
         return reading_refuse(reading);
     }
-    const struct fact_list list = facts_of(&reading->source.facts, ROW_PAGE, asked->page, 0);
+    const struct fact_list list =
+        facts_with_history(&reading->source.facts, ROW_PAGE, asked->page, 0);
     return add_page(&r, reply, opened, list) ? STATUS_OK : reading_no_memory(reading);
 }

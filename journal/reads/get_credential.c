@@ -64,9 +64,9 @@ static bool list_ended(
     struct facts_walk walk;
     struct fact_row row;
     struct fact_list list;
-    bool has_memory =
-        add_ended(source, facts_of(&source->facts, ROW_DISOWNED, credential->credential.person, 0),
-            credential->index, reply);
+    bool has_memory = add_ended(source,
+        facts_with_history(&source->facts, ROW_DISOWNED, credential->credential.person, 0),
+        credential->index, reply);
     facts_walk_open(&walk, &source->facts, ROW_ENDED_SESSIONS, credential->credential.person,
         accounts_period(source->reader->now_ms - ENDED_FOR_MS));
     while (has_memory && facts_walk_next(&walk, &row, &list)) {

@@ -177,7 +177,7 @@ static int check_days_of_hours(struct reading *reading, struct day_span days)
 
 static bool was_conditional(struct diary *d)
 {
-    const struct fact_list list = facts_of(&d->source->facts, ROW_PERSON, d->pupil, 0);
+    const struct fact_list list = facts_with_history(&d->source->facts, ROW_PERSON, d->pupil, 0);
     bool was = false;
     for (size_t i = 0; i < list.count && !was; i++) {
         const struct fact *fact = &list.at[i];
@@ -300,7 +300,7 @@ static bool find_pages(struct diary *d, const struct period_list *periods, struc
 /* Parents often have the names of their children: an empty diary would not say what is wrong. */
 static int check_pupil(struct reading *reading, uint64_t pupil)
 {
-    const struct fact_list list = facts_of(&reading->source.facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(&reading->source.facts, ROW_PUPIL, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(PUPIL_ENROLLED)) {
             return STATUS_OK;

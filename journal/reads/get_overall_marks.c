@@ -112,9 +112,10 @@ static bool add_pupils(struct response *r)
 {
     struct pupil_ids ids = {0};
     bool ok = proposals_subjects(r->source, &r->subjects) &&
-        (r->opened != NULL ? pages_pupils_ever(r->source, r->opened, &ids)
-                           : pages_pupils_of_row(r->source,
-                                 facts_of(&r->source->facts, ROW_CLASS, r->class_id, 0), &ids));
+        (r->opened != NULL
+                ? pages_pupils_ever(r->source, r->opened, &ids)
+                : pages_pupils_of_row(r->source,
+                      facts_with_history(&r->source->facts, ROW_CLASS, r->class_id, 0), &ids));
     for (size_t i = 0; ok && i < ids.count; i++) {
         ok = !is_there(r, ids.at[i], r->last_day) || add_pupil(r, ids.at[i]);
     }
@@ -165,8 +166,8 @@ int reads_get_overall_marks(struct reading *reading, const void *request, void *
         .reply = reply,
         .opened = pages_find(source, asked->page),
         .class_id = asked->class_id};
-    const struct fact *formed =
-        source_find(source, facts_of(&source->facts, ROW_CLASS, r.class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed = source_find(
+        source, facts_with_history(&source->facts, ROW_CLASS, r.class_id, 0), KIND(CLASS_FORMED));
     if (asked->page != 0 ? !read_rights_to_page(&reading->access, r.opened)
                          : !read_rights_to_class(&reading->access, r.class_id)) {
         return reading_refuse(reading);

@@ -37,7 +37,7 @@ static struct day_span year_of(struct response *r)
 /* They tell why the pupil is away from the page of his class or group. */
 static bool add_plans(struct response *r, Zhurnal__V1__PagePupil *pupil, struct day_span year)
 {
-    const struct fact_list row = facts_of(&r->source->facts, ROW_PUPIL, pupil->person, 0);
+    const struct fact_list row = facts_with_history(&r->source->facts, ROW_PUPIL, pupil->person, 0);
     struct span_list plans = {0};
     bool ok = true;
     for (const struct fact *fact = row.at; ok && fact < row.at + row.count; fact++) {
@@ -85,7 +85,7 @@ static bool add_pupil(struct response *r, uint64_t id)
 
 static bool add_posts(struct response *r, Zhurnal__V1__PageTeacher *teacher)
 {
-    const struct fact_list row = facts_of(&r->source->facts, ROW_PAGE, r->id, 0);
+    const struct fact_list row = facts_with_history(&r->source->facts, ROW_PAGE, r->id, 0);
     struct span_list posts = {0};
     bool ok = true;
     for (const struct fact *fact = row.at; ok && fact < row.at + row.count; fact++) {
@@ -122,7 +122,7 @@ static int read_people(struct response *r)
 
 static char *year_label(struct response *r)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, ROW_YEARS, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(r->source, fact) &&
@@ -160,8 +160,8 @@ static int read_head(struct response *r)
 
 static const Zhurnal__V1__PlanSet *plan_on(struct source *source, uint64_t page, uint32_t day)
 {
-    const struct fact *set =
-        source_latest(source, facts_of(&source->facts, ROW_PAGE, page, 0), KIND(PLAN_SET), day);
+    const struct fact *set = source_latest(
+        source, facts_with_history(&source->facts, ROW_PAGE, page, 0), KIND(PLAN_SET), day);
     const Zhurnal__V1__Event *event = set != NULL ? source_event(source, set) : NULL;
     return event != NULL && event->kind_case == KIND(PLAN_SET) ? event->plan_set : NULL;
 }
@@ -177,7 +177,7 @@ static void read_plan(struct response *r)
 
 static const struct fact *year_before(struct response *r)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, ROW_YEARS, 0, 0);
     const uint32_t first_day = year_of(r).from;
     const struct fact *found = NULL;
     for (size_t i = 0; i < list.count; i++) {
@@ -195,7 +195,8 @@ static const struct fact *year_before(struct response *r)
 static bool read_former_plans(struct response *r)
 {
     const struct fact *year = year_before(r);
-    const struct fact_list list = facts_of(&r->source->facts, ROW_NAMED_BY, r->page->subject, 0);
+    const struct fact_list list =
+        facts_with_history(&r->source->facts, ROW_NAMED_BY, r->page->subject, 0);
     size_t size = 0;
     for (size_t i = 0; year != NULL && i < list.count && size < READING_REPLY_MAX / 4; i++) {
         const struct fact *opened = &list.at[i];
@@ -266,7 +267,8 @@ struct lessons {
 static bool add_not_called(
     struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
+    const struct fact_list list =
+        facts_with_history(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
     const struct fact *roll = NULL;
     for (size_t i = 0; i < list.count && roll == NULL; i++) {
         if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].attendance.pupil == 0 &&
@@ -293,7 +295,8 @@ static bool add_not_called(
 static void note_extensions(
     struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
+    const struct fact_list list =
+        facts_with_history(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
     size_t marks = 0; /* The lesson has them in the order of the row. */
     lesson->extended_later = extensions_cover_fact(r->source, r->id, list, held);
     for (size_t i = 0; i < list.count; i++) {
@@ -438,7 +441,7 @@ static int read_planned_works(struct response *r)
 /* The first day from this one on that is a distance day for anybody. UINT32_MAX: there is none. */
 static uint32_t next_remote_day(struct response *r, uint32_t from)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_CALENDAR, 0, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, ROW_CALENDAR, 0, 0);
     uint32_t next = UINT32_MAX;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];

@@ -467,7 +467,7 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
     a.with_old_marks = asked->with_old_marks;
     a.only_year = asked->only_year;
     if (a.only_year != 0) {
-        a.of_year = facts_of(&a.source->facts, ROW_NAMED_BY, a.only_year, 0);
+        a.of_year = facts_with_history(&a.source->facts, ROW_NAMED_BY, a.only_year, 0);
     }
     a.kept_from = imports_kept_from(&a.source->facts);
     bool ok = add_last_load(&a) &&

@@ -47,7 +47,7 @@ static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t
 /* Of periods and days, those of the year. */
 static bool quote_year(struct response *r, enum fact_row_kind row_kind, uint16_t kind)
 {
-    const struct fact_list list = facts_of(&r->source->facts, row_kind, 0, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, row_kind, 0, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count && r->year != NULL; i++) {
         const struct fact *fact = &list.at[i];
@@ -84,7 +84,7 @@ static bool add_policy(struct source *source, uint32_t day, Zhurnal__V1__GetScho
 /* The first day after this one from which a policy holds; 0: there is none. */
 static uint32_t next_policy_day(struct source *source, uint32_t day)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_SCHOOL, 0, 0);
     uint32_t next = 0;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -122,13 +122,13 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
         return status;
     }
     struct facts *facts = &reading->source.facts;
-    bool ok = quote_kinds(r.source, facts_of(facts, ROW_SCHOOL, 0, 0), of_school, COUNT(of_school),
-                  true, &r.facts) &&
-        quote_kinds(r.source, facts_of(facts, ROW_YEARS, 0, 0), of_years, COUNT(of_years), true,
-            &r.facts) &&
+    bool ok = quote_kinds(r.source, facts_with_history(facts, ROW_SCHOOL, 0, 0), of_school,
+                  COUNT(of_school), true, &r.facts) &&
+        quote_kinds(r.source, facts_with_history(facts, ROW_YEARS, 0, 0), of_years, COUNT(of_years),
+            true, &r.facts) &&
         quote_year(&r, ROW_YEARS, KIND(PERIOD_DEFINED)) &&
         quote_year(&r, ROW_CALENDAR, KIND(CALENDAR_DAY_SET)) &&
-        quote(&r, facts_of(facts, ROW_CALENDAR, 0, 0), KIND(BELL_SCHEDULE_SET)) &&
+        quote(&r, facts_with_history(facts, ROW_CALENDAR, 0, 0), KIND(BELL_SCHEDULE_SET)) &&
         quote_rows(&r, ROW_SUBJECT, KIND(SUBJECT_DEFINED)) &&
         quote_rows(&r, ROW_CLASS, KIND(CLASS_FORMED)) &&
         quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED)) && add_policies(r.source, out) &&

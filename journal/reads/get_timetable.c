@@ -103,7 +103,7 @@ static bool add_substitution(struct timetable *t, const struct fact *fact)
 static bool add_teacher(struct timetable *t, uint64_t teacher)
 {
     struct page_list own = {0};
-    const struct fact_list person = facts_of(&t->source->facts, ROW_PERSON, teacher, 0);
+    const struct fact_list person = facts_with_history(&t->source->facts, ROW_PERSON, teacher, 0);
     t->teacher = teacher;
     bool ok = pages_of_teacher(t->source, teacher, t->days, &own) && add_pages(t, &own, NULL);
     for (size_t i = 0; ok && i < person.count; i++) {
@@ -249,7 +249,8 @@ static void put_limit(
         .page = holder->page,
         .is_substitute = holder->substitution != NULL};
     if (lesson->lesson != 0) {
-        const struct fact_list facts = facts_of(&t->source->facts, ROW_LESSON, lesson->lesson, 0);
+        const struct fact_list facts =
+            facts_with_history(&t->source->facts, ROW_LESSON, lesson->lesson, 0);
         duty.kind = source_find(t->source, facts, KIND(ATTENDANCE_TAKEN)) == NULL
             ? KIND(ATTENDANCE_TAKEN)
             : 0;
@@ -475,7 +476,8 @@ static bool read_page(struct timetable *t, struct planned_page *page)
 
 static bool add_hours(struct timetable *t, const struct planned_page *page)
 {
-    const struct fact_list list = facts_of(&t->source->facts, ROW_PAGE, page->opened->page.page, 0);
+    const struct fact_list list =
+        facts_with_history(&t->source->facts, ROW_PAGE, page->opened->page.page, 0);
     const struct fact *set = source_latest(t->source, list, KIND(TIMETABLE_SET), READING_LAST_DAY);
     while (set != NULL && set->day > t->days.to) {
         if (!SOURCE_ADD(t->source, t->reply, later_hours, quote_fact(t->source, set, false))) {

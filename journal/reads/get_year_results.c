@@ -54,7 +54,7 @@ struct way {
 static struct way find_way(const struct response *r, uint64_t pupil)
 {
     struct facts *facts = &r->source->facts;
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, pupil, 0);
     const uint32_t begins = r->year.opened->year.first_day;
     const uint32_t ends = r->year.opened->year.last_day;
     const struct fact *at_end = people_enrolment_in(facts, list, ends);
@@ -170,7 +170,7 @@ static bool is_last_word(
 
 static bool put_decisions(struct response *r, Zhurnal__V1__PupilYear *row)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, row->pupil, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, row->pupil, 0);
     bool has_condition = false;
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
@@ -222,7 +222,7 @@ static bool add_debts_of(struct response *r, const struct fact *opened, Zhurnal_
 
 static bool add_earlier_debts(struct response *r, Zhurnal__V1__PupilYear *row)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, row->pupil, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, row->pupil, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -403,7 +403,7 @@ static bool add_class(struct response *r, const struct fact *formed)
     const uint64_t wanted = merges_kept(facts, r->asked->pupil);
     struct pupil_ids ids;
     bool ok = pages_pupils_of_row(
-        r->source, facts_of(facts, ROW_CLASS, formed->class_formed.class_id, 0), &ids);
+        r->source, facts_with_history(facts, ROW_CLASS, formed->class_formed.class_id, 0), &ids);
     for (size_t i = 0; ok && i < ids.count; i++) {
         ok = (wanted != 0 && ids.at[i] != wanted) || add_pupil(r, formed, ids.at[i]);
     }
@@ -422,7 +422,8 @@ static int by_class_and_name(const void *left, const void *right)
 
 static bool add_classes(struct response *r)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_NAMED_BY, r->asked->year, 0);
+    const struct fact_list list =
+        facts_with_history(&r->source->facts, ROW_NAMED_BY, r->asked->year, 0);
     bool ok = true;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -448,7 +449,7 @@ static bool add_classes(struct response *r)
 
 static uint64_t year_after(struct source *source, const struct fact *year)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     const struct fact *next = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];

@@ -38,7 +38,8 @@ static uint32_t days_after(uint32_t day, int64_t count)
 
 static const struct fact *find_answer(struct listing *l, const struct fact *report)
 {
-    const struct fact_list list = facts_of(&l->source->facts, ROW_PERSON, report->excuse.pupil, 0);
+    const struct fact_list list =
+        facts_with_history(&l->source->facts, ROW_PERSON, report->excuse.pupil, 0);
     const struct fact *found = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -168,7 +169,8 @@ static bool add_reports(struct listing *l, uint64_t pupil)
 
 static bool add_roll_call(struct listing *l, uint64_t pupil, const struct fact *held, bool *missed)
 {
-    const struct fact_list list = facts_of(&l->source->facts, ROW_LESSON, held->lesson.lesson, 0);
+    const struct fact_list list =
+        facts_with_history(&l->source->facts, ROW_LESSON, held->lesson.lesson, 0);
     if (source_find(l->source, list, KIND(ATTENDANCE_TAKEN)) == NULL) {
         return true;
     }
@@ -227,7 +229,8 @@ static bool add_class(struct listing *l, uint64_t class_id, bool with_roll_calls
 {
     struct facts *facts = &l->source->facts;
     struct pupil_ids ids = {0};
-    bool ok = pages_pupils_of_row(l->source, facts_of(facts, ROW_CLASS, class_id, 0), &ids);
+    bool ok =
+        pages_pupils_of_row(l->source, facts_with_history(facts, ROW_CLASS, class_id, 0), &ids);
     for (size_t i = 0; ok && i < ids.count; i++) {
         const struct fact *enrolled = people_enrolment(facts, ids.at[i], l->today);
         ok = enrolled == NULL || enrolled->move.to != class_id ||
@@ -240,7 +243,7 @@ static bool add_class(struct listing *l, uint64_t class_id, bool with_roll_calls
 static bool add_school(struct listing *l)
 {
     struct facts *facts = &l->source->facts;
-    const struct fact_list years = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(facts, ROW_YEARS, 0, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < years.count; i++) {
         const struct fact *year = &years.at[i];
@@ -248,7 +251,7 @@ static bool add_school(struct listing *l)
             year->year.last_day < l->from_day) {
             continue;
         }
-        const struct fact_list named = facts_of(facts, ROW_NAMED_BY, year->year.year, 0);
+        const struct fact_list named = facts_with_history(facts, ROW_NAMED_BY, year->year.year, 0);
         for (size_t k = 0; ok && k < named.count; k++) {
             ok = named.at[k].kind != KIND(CLASS_FORMED) || !source_holds(l->source, &named.at[k]) ||
                 add_class(l, named.at[k].class_formed.class_id, false);

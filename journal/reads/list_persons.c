@@ -89,7 +89,7 @@ static bool had_post(struct fact_list row, uint64_t person)
 
 static bool read_employment(struct source *source, Zhurnal__V1__Person *person)
 {
-    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person->person, 0);
+    const struct fact_list row = facts_with_history(&source->facts, ROW_PERSON, person->person, 0);
     const struct fact *dismissal = people_in_force(row, KIND(STAFF_DISMISSED));
     person->had_post = had_post(row, person->person);
     person->dismissal = dismissal != NULL ? quote_fact(source, dismissal, false) : NULL;
@@ -162,7 +162,7 @@ static bool add_guardian(
 
 static bool read_stay(struct source *source, Zhurnal__V1__Person *pupil, uint32_t day)
 {
-    const struct fact_list row = facts_of(&source->facts, ROW_PUPIL, pupil->person, 0);
+    const struct fact_list row = facts_with_history(&source->facts, ROW_PUPIL, pupil->person, 0);
     struct span_list stays = {0};
     bool ok = true;
     for (size_t i = 0; ok && i < row.count; i++) {
@@ -187,7 +187,8 @@ static bool read_stay(struct source *source, Zhurnal__V1__Person *pupil, uint32_
 
 static bool read_family(struct reading *reading, Zhurnal__V1__Person *pupil, uint32_t day)
 {
-    const struct fact_list row = facts_of(&reading->source.facts, ROW_PERSON, pupil->person, 0);
+    const struct fact_list row =
+        facts_with_history(&reading->source.facts, ROW_PERSON, pupil->person, 0);
     bool ok = !reading_may_read_private(reading, pupil->person) ||
         read_stay(&reading->source, pupil, day);
     for (size_t i = 0; ok && i < row.count; i++) {
@@ -205,7 +206,7 @@ static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct 
     struct facts *known = &reading->source.facts;
     const struct fact *enrolled = people_enrolment(known, pupil, reading->access.today);
     uint64_t class_id = enrolled != NULL ? enrolled->move.to : 0;
-    const struct fact_list list = facts_of(known, ROW_CLASS, class_id, 0);
+    const struct fact_list list = facts_with_history(known, ROW_CLASS, class_id, 0);
     bool ok = true;
     for (size_t i = 0; ok && class_id != 0 && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -280,8 +281,8 @@ static bool quote_person(struct reading *reading, uint64_t person, struct quote_
         KIND(ABSENCE_EXCUSED), KIND(ROLE_GRANTED), KIND(ROLE_REVOKED), KIND(ACTING_HEAD_APPOINTED),
         KIND(TEACHING_ASSIGNED), KIND(CLASS_TEACHER_ASSIGNED), KIND(STAFF_DISMISSED)};
     struct source *source = &reading->source;
-    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person, 0);
-    const struct fact_list pupil = facts_of(&source->facts, ROW_PUPIL, person, 0);
+    const struct fact_list row = facts_with_history(&source->facts, ROW_PERSON, person, 0);
+    const struct fact_list pupil = facts_with_history(&source->facts, ROW_PUPIL, person, 0);
     return !reading_may_read_private(reading, person) ||
         (quote_kinds(source, pupil, kinds, COUNT(kinds), true, facts) &&
             quote_left_groups(source, pupil, facts) &&
@@ -291,8 +292,8 @@ static bool quote_person(struct reading *reading, uint64_t person, struct quote_
 
 static bool read_spans(struct source *source, uint64_t person, Zhurnal__V1__GetPersonResponse *out)
 {
-    const struct fact_list pupil = facts_of(&source->facts, ROW_PUPIL, person, 0);
-    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person, 0);
+    const struct fact_list pupil = facts_with_history(&source->facts, ROW_PUPIL, person, 0);
+    const struct fact_list row = facts_with_history(&source->facts, ROW_PERSON, person, 0);
     struct span_list stays = {0};
     struct span_list posts = {0};
     bool ok = true;
@@ -323,8 +324,8 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
     if (!reading_may_read_person(reading, READ_RIGHTS_ROSTER, id)) {
         return reading_refuse(reading);
     }
-    const struct fact_list row = facts_of(&reading->source.facts, ROW_PERSON, id, 0);
-    const struct fact_list pupil = facts_of(&reading->source.facts, ROW_PUPIL, id, 0);
+    const struct fact_list row = facts_with_history(&reading->source.facts, ROW_PERSON, id, 0);
+    const struct fact_list pupil = facts_with_history(&reading->source.facts, ROW_PUPIL, id, 0);
     if ((row.count == 0 && pupil.count == 0) || is_removed(row)) {
         return error_set(reading->err, STATUS_NOT_FOUND,
             "no person %" PRIu64 " in school %" PRIu64
@@ -366,7 +367,7 @@ static bool is_called(const Zhurnal__V1__Person *person, const char *asked)
 
 static bool has_guardian_so_called(struct listing *l, uint64_t pupil)
 {
-    const struct fact_list row = facts_of(&l->source->facts, ROW_PERSON, pupil, 0);
+    const struct fact_list row = facts_with_history(&l->source->facts, ROW_PERSON, pupil, 0);
     bool found = false;
     for (size_t i = 0; i < row.count && !found; i++) {
         if (is_shown_link(l->reading, pupil, &row.at[i], l->day)) {
@@ -395,16 +396,16 @@ static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
 
 static bool is_of_staff(struct facts *facts, uint64_t id)
 {
-    const struct fact_list row = facts_of(facts, ROW_PERSON, id, 0);
+    const struct fact_list row = facts_with_history(facts, ROW_PERSON, id, 0);
     return had_post(row, id) || people_in_force(row, KIND(STAFF_DISMISSED)) != NULL ||
         (people_in_force(row, KIND(PERSON_REGISTERED)) != NULL &&
             people_in_force(row, KIND(GUARDIAN_LINKED)) == NULL &&
-            facts_of(facts, ROW_PUPIL, id, 0).count == 0);
+            facts_with_history(facts, ROW_PUPIL, id, 0).count == 0);
 }
 
 static bool is_pupil_without_class(struct listing *l, uint64_t id)
 {
-    const struct fact_list row = facts_of(&l->source->facts, ROW_PUPIL, id, 0);
+    const struct fact_list row = facts_with_history(&l->source->facts, ROW_PUPIL, id, 0);
     return source_find(l->source, row, KIND(PUPIL_ENROLLED)) != NULL &&
         people_enrolment(&l->source->facts, id, l->day) == NULL;
 }
@@ -444,7 +445,7 @@ static bool add_school(struct listing *l)
 
 static bool add_pupil(struct listing *l, uint64_t pupil)
 {
-    const struct fact_list list = facts_of(&l->source->facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(&l->source->facts, ROW_PERSON, pupil, 0);
     bool ok = add_person(l, pupil);
     for (size_t i = 0; ok && i < list.count; i++) {
         uint64_t guardian = list.at[i].guardian.guardian;
@@ -460,7 +461,8 @@ static bool add_pupil(struct listing *l, uint64_t pupil)
 static bool add_class(struct listing *l)
 {
     const struct day_span day = {l->day, l->day};
-    const struct fact_list list = facts_of(&l->source->facts, ROW_CLASS, l->asked->class_id, 0);
+    const struct fact_list list =
+        facts_with_history(&l->source->facts, ROW_CLASS, l->asked->class_id, 0);
     struct pupil_ids ids;
     struct day_span stay;
     bool ok = pages_pupils_of_row(l->source, list, &ids);

@@ -55,7 +55,7 @@ static void each_fact(struct session_listing *l, enum fact_row_kind kind, uint64
 static const struct fact *find_credential(
     struct source *source, uint64_t person, int64_t after_ms, uint64_t but_of)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_ACCOUNT, person, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_ACCOUNT, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].recorded_at_ms > after_ms &&
             (but_of == 0 || recording_session(source, list.at[i].index) != but_of)) {
@@ -97,7 +97,8 @@ static int64_t add_disownings(struct session_listing *l, bool of_all)
     const uint64_t first = accounts_period(l->since_ms);
     for (uint64_t period = accounts_period(l->source->reader->now_ms) + 1; period >= first;
          period--) {
-        const struct fact_list list = facts_of(&l->source->facts, ROW_DISOWNINGS, period, 0);
+        const struct fact_list list =
+            facts_with_history(&l->source->facts, ROW_DISOWNINGS, period, 0);
         for (size_t i = list.count; l->has_memory && i > 0; i--) {
             const struct fact *fact = &list.at[i - 1];
             const bool is_hers = fact->session.person == l->person;
@@ -216,7 +217,7 @@ static int64_t start_of(const Summary *summary)
 
 static void finish_session(struct session_listing *l, Summary *summary)
 {
-    const struct fact_list list = facts_of(&l->source->facts, ROW_DISOWNED, l->person, 0);
+    const struct fact_list list = facts_with_history(&l->source->facts, ROW_DISOWNED, l->person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (summary->session != 0 && fact->session.id == summary->session) {

@@ -19,7 +19,7 @@ static int64_t find_end(struct fact_list list, size_t i)
 
 static bool add_audits(struct source *source, Zhurnal__V1__ListWitnessesResponse *out)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_AUDITS, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_AUDITS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const Zhurnal__V1__Event *event = source_event(source, &list.at[i]);
         if (event->kind_case != KIND(AUDIT_RECORDED)) {
@@ -42,7 +42,7 @@ int reads_list_witnesses(struct reading *reading, const void *request, void *rep
 {
     Zhurnal__V1__ListWitnessesResponse *out = reply;
     struct source *source = &reading->source;
-    const struct fact_list list = facts_of(&source->facts, ROW_WITNESSES, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_WITNESSES, 0, 0);
     (void)request;
     for (size_t i = 0; i < list.count; i++) {
         const Zhurnal__V1__Event *event = source_event(source, &list.at[i]);

@@ -51,7 +51,7 @@ static size_t find_children(
     struct reading *reading, const struct letter *letter, enum tie loosest, uint64_t *pupils)
 {
     struct facts *now = reading->access.facts;
-    const struct fact_list list = facts_of(now, ROW_PERSON, letter->guardian, 0);
+    const struct fact_list list = facts_with_history(now, ROW_PERSON, letter->guardian, 0);
     size_t count = 0;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *link = &list.at[i];
@@ -76,7 +76,7 @@ bool message_persons_put_pupils(struct reading *reading, const struct fact *fact
 {
     const struct read_rights *access = &reading->access;
     size_t count = 0;
-    size_t links = facts_of(access->facts, ROW_PERSON, fact->author, 0).count;
+    size_t links = facts_with_history(access->facts, ROW_PERSON, fact->author, 0).count;
     message->pupils = arena_alloc(
         reading->source.arena, (sent->n_pupils + access->count + links + 1) * sizeof(uint64_t));
     if (message->pupils == NULL) {
@@ -233,7 +233,7 @@ static bool put_about(struct making *m, unsigned ways)
         ids = (struct pupil_ids){&m->pupil, 1};
     } else if (ways != WAY_AS_CLASS_TEACHER) {
         const struct letter letter = {m->guardian, m->teacher, m->sent->day};
-        size_t links = facts_of(&m->source->facts, ROW_PERSON, m->guardian, 0).count;
+        size_t links = facts_with_history(&m->source->facts, ROW_PERSON, m->guardian, 0).count;
         ids.at = arena_alloc(m->source->arena, (links + 1) * sizeof *ids.at);
         ok = ids.at != NULL;
         ids.count = ok ? find_children(m->reading, &letter, TIE_SCHOOL, ids.at) : 0;

@@ -104,8 +104,9 @@ static bool is_task(const Zhurnal__V1__PageHomework *homework)
 /* The first grade gets no homework. */
 static bool is_awaited(struct child *c, const Hour *hour)
 {
-    const struct fact *defined = source_find(c->source,
-        facts_of(&c->source->facts, ROW_SUBJECT, hour->subject, 0), KIND(SUBJECT_DEFINED));
+    const struct fact *defined =
+        source_find(c->source, facts_with_history(&c->source->facts, ROW_SUBJECT, hour->subject, 0),
+            KIND(SUBJECT_DEFINED));
     if (!hour->homework_awaited || hour->line != 0 || defined == NULL) {
         return false;
     }
@@ -235,7 +236,7 @@ static bool add_child(struct response *r, const struct fact *subscription, uint6
 static bool add_children(struct response *r, const struct fact *subscription)
 {
     const uint64_t person = subscription->subscription.person;
-    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, person, 0);
     bool ok = add_child(r, subscription, person);
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *link = &list.at[i];

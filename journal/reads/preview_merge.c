@@ -46,8 +46,8 @@ static bool may_read(struct facts *facts, uint64_t reader, uint64_t pupil, uint3
 
 static bool is_pupil(struct preview *p, uint64_t id)
 {
-    return people_in_force(facts_of(&p->source->facts, ROW_PUPIL, id, 0), KIND(PUPIL_ENROLLED)) !=
-        NULL;
+    return people_in_force(facts_with_history(&p->source->facts, ROW_PUPIL, id, 0),
+               KIND(PUPIL_ENROLLED)) != NULL;
 }
 
 static bool is_listed(
@@ -95,7 +95,7 @@ static bool compare_access(struct preview *p, uint64_t reader, uint64_t pupil)
 /* The merged person may be the pupil of a link, or its guardian. */
 static bool read_access(struct preview *p)
 {
-    const struct fact_list list = facts_of(&p->after, ROW_PERSON, p->person, 0);
+    const struct fact_list list = facts_with_history(&p->after, ROW_PERSON, p->person, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *link = &list.at[i];
@@ -119,7 +119,8 @@ static bool read_access(struct preview *p)
 
 static bool shares_cell(struct preview *p, const struct fact *mark)
 {
-    const struct fact_list list = facts_of(&p->source->facts, ROW_LESSON, mark->mark.lesson, 0);
+    const struct fact_list list =
+        facts_with_history(&p->source->facts, ROW_LESSON, mark->mark.lesson, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *other = &list.at[i];
         if (other->kind == KIND(MARK_SET) && other->gone_index == 0 &&
@@ -200,8 +201,8 @@ static bool read_changes(struct preview *p)
 static bool is_there(struct source *source, uint64_t id)
 {
     return merges_dropping(&source->facts, id) == NULL &&
-        source_find(source, facts_of(&source->facts, ROW_PERSON, id, 0), KIND(PERSON_REGISTERED)) !=
-        NULL;
+        source_find(source, facts_with_history(&source->facts, ROW_PERSON, id, 0),
+            KIND(PERSON_REGISTERED)) != NULL;
 }
 
 int reads_preview_merge(struct reading *reading, const void *request, void *reply)

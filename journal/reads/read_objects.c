@@ -140,7 +140,7 @@ static struct asker asker_of(struct source *source, const ProtobufCMessage *mess
 {
     const Zhurnal__V1__Actor *actor = values_message(message, "actor");
     const uint64_t person = merges_kept(&source->facts, actor != NULL ? actor->person : 0);
-    return (struct asker){person, facts_of(&source->facts, ROW_PERSON, person, 0)};
+    return (struct asker){person, facts_with_history(&source->facts, ROW_PERSON, person, 0)};
 }
 
 static bool is_of_family(struct asker asker, uint64_t pupil)
@@ -244,7 +244,7 @@ static void of_export(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
     const uint64_t person = merges_kept(&source->facts, values_named(request, "person"));
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, person, 0);
     bool is_staff = false;
     (void)reply;
     add_fields(objects, request);

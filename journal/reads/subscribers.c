@@ -115,7 +115,7 @@ bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_c
 {
     struct facts *facts = &reading->source.facts;
     bool ok = subscribers_person(reading, pupil, each, arg);
-    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *link = &list.at[i];
         ok = !subscribers_link_holds(facts, link, reading->access.today) ||

@@ -115,7 +115,7 @@ static void find_switches(const struct unusual_search *s)
 
 static bool was_linked_long_before(struct facts *facts, uint64_t pupil, int64_t at_ms)
 {
-    const struct fact_list list = facts_of(facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(GUARDIAN_LINKED) && list.at[i].guardian.pupil == pupil &&
             list.at[i].recorded_at_ms < at_ms - UNUSUAL_LINK_AFTER_DAYS * DAY_MS) {

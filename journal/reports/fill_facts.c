@@ -73,7 +73,7 @@ static bool add_on_page(struct filling *f, uint64_t pupil)
 
 static bool add_teaching(struct filling *f, uint64_t page)
 {
-    const struct fact_list list = facts_of(&f->one.facts, ROW_PAGE, page, 0);
+    const struct fact_list list = facts_with_history(&f->one.facts, ROW_PAGE, page, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(TEACHING_ASSIGNED) && source_holds(&f->one, fact) &&
@@ -89,7 +89,7 @@ static bool add_teaching(struct filling *f, uint64_t page)
 static bool add_lesson(struct filling *f, struct schedule *schedule, struct schedule_lesson *lesson)
 {
     uint64_t page = schedule->opened->page.page;
-    const struct fact_list list = facts_of(&f->one.facts, ROW_PAGE, page, 0);
+    const struct fact_list list = facts_with_history(&f->one.facts, ROW_PAGE, page, 0);
     bool has_teacher = false;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *post = &list.at[i];
@@ -129,7 +129,8 @@ static bool add_day(struct filling *f, struct schedule *schedule, uint32_t day)
 static struct day_span days_of_timetable(struct source *source, const struct fact *opened)
 {
     const struct fact *year = pages_year(source, opened);
-    const struct fact_list list = facts_of(&source->facts, ROW_PAGE, opened->page.page, 0);
+    const struct fact_list list =
+        facts_with_history(&source->facts, ROW_PAGE, opened->page.page, 0);
     if (year == NULL || !civil_day_exists(year->year.first_day) ||
         !civil_day_exists(year->year.last_day) ||
         source_find(source, list, KIND(TIMETABLE_SET)) == NULL) {

@@ -14,7 +14,7 @@ static bool next_school(const struct journal_reader *reader, bool has_room, uint
         struct source source;
         source_init(&source, reader, *school, 0, &arena);
         is_found = table_file_exists(reader->journal->views.path, *school) ||
-            (has_room && facts_of(&source.facts, ROW_SCHOOL, 0, 0).count > 0);
+            (has_room && facts_with_history(&source.facts, ROW_SCHOOL, 0, 0).count > 0);
         arena_reset(&arena);
     }
     return is_found;

@@ -10,7 +10,7 @@ static bool counts(const struct facts *facts, const struct fact *fact)
 
 const struct fact *closing_find(struct facts *facts)
 {
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (counts(facts, fact)) {
@@ -34,7 +34,7 @@ bool closing_check_day(struct judgement *j, uint32_t day)
 
 int64_t closing_undone_at_ms(struct facts *facts, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     int64_t at_ms = 0;
     bool was_closed = false;
     for (size_t i = 0; i < list.count; i++) {

@@ -30,7 +30,7 @@ struct zone {
 
 static struct zone zone_at(struct facts *facts, int64_t at_ms)
 {
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     int32_t minutes = 0;
     int64_t from_ms = INT64_MIN;
     int64_t until_ms = INT64_MAX;
@@ -64,7 +64,7 @@ static bool goes_by_one_zone(struct facts *facts, int64_t at_ms)
     if (facts->until_level_11) {
         return true;
     }
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.is_from_level_12 &&
@@ -122,7 +122,7 @@ static uint32_t or_else(uint32_t said, uint32_t otherwise)
 
 struct deadlines_policy deadlines_policy_of(struct facts *facts, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     const struct fact *policy = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -160,7 +160,8 @@ static bool is_senior_on(struct facts *facts, const struct fact *page, uint64_t 
 
 static bool is_senior_page(struct facts *facts, uint64_t id, uint32_t day)
 {
-    const struct fact *page = people_in_force(facts_of(facts, ROW_PAGE, id, 0), KIND(PAGE_OPENED));
+    const struct fact *page =
+        people_in_force(facts_with_history(facts, ROW_PAGE, id, 0), KIND(PAGE_OPENED));
     if (page == NULL) {
         return false;
     }
@@ -170,7 +171,7 @@ static bool is_senior_page(struct facts *facts, uint64_t id, uint32_t day)
     if (page->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
         return is_senior_class(facts, page->page.owner);
     }
-    const struct fact_list list = facts_of(facts, ROW_GROUP, page->page.owner, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_GROUP, page->page.owner, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0 &&
@@ -194,7 +195,7 @@ uint32_t deadlines_last_checking_day(struct facts *facts, const struct deadline_
 
 static unsigned week_days_on(struct facts *facts, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
@@ -207,7 +208,7 @@ static unsigned week_days_on(struct facts *facts, uint32_t day)
 
 static bool has_lessons(struct facts *facts, uint32_t day)
 {
-    const struct fact_list list = facts_of(facts, ROW_CALENDAR, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_CALENDAR, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(CALENDAR_DAY_SET) && fact->gone_index == 0 && fact->day == day &&
@@ -242,7 +243,7 @@ static uint32_t day_of_limit(struct facts *facts, int64_t limit_ms)
 static int64_t extend(
     struct facts *facts, const struct deadline_question *question, int64_t limit_ms)
 {
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     uint32_t day = 0;
     int64_t extended_ms = limit_ms;
     for (size_t i = 0; i < list.count; i++) {

@@ -149,7 +149,7 @@ struct fact_list event_table_first_row(struct facts *facts, const struct fact *f
 {
     struct fact_rows rows;
     event_table_rows(facts->school, fact, &rows);
-    return rows.count > 0 ? facts_row(facts, &rows.at[0]) : (struct fact_list){0};
+    return rows.count > 0 ? facts_row_with_history(facts, &rows.at[0]) : (struct fact_list){0};
 }
 
 bool event_table_same_key(uint64_t school, const struct fact *fact, const struct fact *other)

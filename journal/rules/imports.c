@@ -5,7 +5,7 @@
 
 uint32_t imports_kept_from(struct facts *facts)
 {
-    const struct fact_list list = facts_of(facts, ROW_SCHOOL, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(JOURNAL_STARTED) && fact_stood_at(fact, facts->as_of)) {

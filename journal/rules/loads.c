@@ -4,7 +4,7 @@ static_assert(sizeof(struct fact){0}.ids == ENTRY_ID_SIZE, "a fact holds an entr
 
 void loads_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE])
 {
-    const struct fact_list list = facts_of(facts, ROW_LAST_LOAD, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_LAST_LOAD, 0, 0);
     memset(id, 0, ENTRY_ID_SIZE);
     if (list.count > 0) {
         memcpy(id, list.at[0].ids, ENTRY_ID_SIZE);

@@ -7,7 +7,7 @@
 
 const struct fact *locks_find_period(struct facts *facts, uint64_t period)
 {
-    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(PERIOD_DEFINED) && fact->gone_index == 0 &&
@@ -31,7 +31,7 @@ static bool has_lessons_on(const struct fact *period, uint32_t day)
 
 const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
 {
-    const struct fact_list list = facts_of(facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(YEAR_CLOSED) && list.at[i].closing.of == year) {
             return &list.at[i];
@@ -44,7 +44,7 @@ const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
 static const struct fact *find_closing(struct judgement *j, uint64_t page)
 {
     const struct fact *opened = j->level >= LEVEL_OF_YEARS
-        ? people_in_force(facts_of(j->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED))
+        ? people_in_force(facts_with_history(j->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED))
         : NULL;
     const struct fact *closing =
         opened != NULL ? locks_find_closing(j->facts, opened->page.year) : NULL;
@@ -68,7 +68,7 @@ static enum lock find_lock(
     struct judgement *j, uint64_t page, uint64_t period, uint64_t part, uint32_t day)
 {
     const struct fact *closing = find_closing(j, page);
-    const struct fact_list list = facts_of(j->facts, ROW_PAGE, page, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PAGE, page, 0);
     enum lock lock = closing != NULL ? LOCK_SHUT : LOCK_NONE;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -98,7 +98,7 @@ enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day)
 
 bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_PAGE, page, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PAGE, page, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(UNLOCK_GRANTED) && fact->gone_index == 0 &&
@@ -117,7 +117,7 @@ enum lock locks_of_period(struct judgement *j, uint64_t page, uint64_t period)
 
 const struct fact *locks_find_signing(struct facts *facts, const struct fact *page, uint64_t period)
 {
-    const struct fact_list list = facts_of(facts, ROW_PAGE, page->page.page, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PAGE, page->page.page, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(PAGE_SIGNED_OFF) && fact->control.period == period) {
@@ -181,7 +181,7 @@ static bool is_shut(const struct result *r, const struct fact *page, uint64_t pe
 
 static bool is_signed_on(const struct result *r, const struct fact *page)
 {
-    const struct fact_list years = facts_of(r->facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(r->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < years.count; i++) {
         const struct fact *other = &years.at[i];
         if (other->kind == KIND(PERIOD_DEFINED) && other->gone_index == 0 &&
@@ -197,11 +197,12 @@ static bool is_signed_on(const struct result *r, const struct fact *page)
 static const struct fact *find_signed_page(const struct result *r)
 {
     /* Orders that were voided count too. The last owner of pages is the pupil himself. */
-    const struct fact_list orders = facts_of(r->facts, ROW_PUPIL, r->pupil, 0);
+    const struct fact_list orders = facts_with_history(r->facts, ROW_PUPIL, r->pupil, 0);
     for (size_t i = 0; i <= orders.count; i++) {
         const uint64_t owner = i < orders.count ? people_entered(&orders.at[i]) : r->pupil;
-        const struct fact_list pages =
-            owner != 0 ? facts_of(r->facts, ROW_PAGES_OF, owner, 0) : (struct fact_list){0};
+        const struct fact_list pages = owner != 0
+            ? facts_with_history(r->facts, ROW_PAGES_OF, owner, 0)
+            : (struct fact_list){0};
         for (size_t k = 0; k < pages.count; k++) {
             const struct fact *page = &pages.at[k];
             if (page->gone_index == 0 && page->page.subject == r->subject &&

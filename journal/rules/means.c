@@ -106,7 +106,7 @@ static bool add_page(struct question *q, struct means_pupil *pupil, const struct
 /* owner: a class, a group, or the pupil himself. */
 static bool add_pages_of(struct question *q, struct means_pupil *pupil, uint64_t owner)
 {
-    const struct fact_list list = facts_of(q->facts, ROW_PAGES_OF, owner, 0);
+    const struct fact_list list = facts_with_history(q->facts, ROW_PAGES_OF, owner, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         ok = list.at[i].kind != KIND(PAGE_OPENED) || list.at[i].gone_index != 0 ||
@@ -125,7 +125,7 @@ static int by_number(const void *left, const void *right)
 /* A pupil may come back to a class: its pages count once. */
 static bool find_pages(struct question *q, struct means_pupil *pupil)
 {
-    const struct fact_list list = facts_of(q->facts, ROW_PUPIL, q->pupil, 0);
+    const struct fact_list list = facts_with_history(q->facts, ROW_PUPIL, q->pupil, 0);
     uint64_t *owners = allocate(q, list.count + 1, sizeof *owners, COST_MEANS_OWNER);
     size_t count = 0;
     if (owners == NULL) {
@@ -179,7 +179,7 @@ static void count_lessons(struct question *q)
 
 static bool is_part_of_year(struct question *q, uint64_t period)
 {
-    const struct fact_list list = facts_of(q->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(q->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(PERIOD_DEFINED) && fact->gone_index == 0 &&
@@ -193,7 +193,7 @@ static bool is_part_of_year(struct question *q, uint64_t period)
 
 static void count_finals(struct question *q)
 {
-    const struct fact_list list = facts_of(q->facts, ROW_FINALS, q->pupil, q->subject);
+    const struct fact_list list = facts_with_history(q->facts, ROW_FINALS, q->pupil, q->subject);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         bool is_wanted = q->of_lessons

@@ -28,7 +28,7 @@ static uint32_t last_day_of(struct facts *facts, uint64_t year)
 
 struct fact_list overall_courses(struct facts *facts, uint64_t year, uint8_t grade)
 {
-    const struct fact_list list = facts_of(facts, ROW_COURSES, grade, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_COURSES, grade, 0);
     const uint32_t wanted = last_day_of(facts, year);
     struct fact_list found = {0};
     uint32_t newest = 1;
@@ -84,7 +84,7 @@ static uint64_t next_course(const struct overall_pupil *p, uint64_t carrier, siz
 
 static void find_years(struct overall_pupil *p, uint32_t before)
 {
-    const struct fact_list list = facts_of(p->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(p->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *year = &list.at[i];
         if (!is_a(p->facts, year, KIND(SCHOOL_YEAR_OPENED)) || year->year.last_day >= before) {
@@ -115,7 +115,7 @@ uint64_t overall_page_of(const struct overall_pupil *p, uint64_t subject, uint8_
 /* owner: a class, a group, or the pupil himself. */
 static void add_pages(struct overall_pupil *p, uint64_t owner, uint8_t grade, uint32_t day)
 {
-    const struct fact_list list = facts_of(p->facts, ROW_PAGES_OF, owner, 0);
+    const struct fact_list list = facts_with_history(p->facts, ROW_PAGES_OF, owner, 0);
     for (size_t i = 0; i < list.count && p->page_count < OVERALL_PAGES_MAX; i++) {
         const struct fact *opened = &list.at[i];
         if (is_a(p->facts, opened, KIND(PAGE_OPENED)) && opened->page.year == p->years[grade] &&
@@ -129,7 +129,7 @@ static void add_pages(struct overall_pupil *p, uint64_t owner, uint8_t grade, ui
 
 static void find_pages(struct overall_pupil *p, uint8_t grade)
 {
-    const struct fact_list moves = facts_of(p->facts, ROW_PUPIL, p->pupil, 0);
+    const struct fact_list moves = facts_with_history(p->facts, ROW_PUPIL, p->pupil, 0);
     const uint32_t day = last_day_of(p->facts, p->years[grade]);
     const size_t before = p->page_count;
     for (size_t i = 0; i < moves.count; i++) {
@@ -169,7 +169,7 @@ void overall_open(
 
 const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject, uint64_t period)
 {
-    const struct fact_list list = facts_of(p->facts, ROW_FINALS, p->pupil, subject);
+    const struct fact_list list = facts_with_history(p->facts, ROW_FINALS, p->pupil, subject);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact_stood_at(fact, p->facts->as_of) && fact->final.period == period &&
@@ -184,7 +184,7 @@ const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject
 static const struct fact *next_period(
     const struct overall_pupil *p, uint8_t grade, uint8_t kind, const struct fact *after)
 {
-    const struct fact_list list = facts_of(p->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(p->facts, ROW_YEARS, 0, 0);
     const struct fact *next = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -225,7 +225,7 @@ static uint8_t kind_of_parts(const struct overall_pupil *p, uint64_t subject, ui
 
 static const struct fact *find_copy(const struct overall_pupil *p, uint64_t subject, uint8_t grade)
 {
-    const struct fact_list list = facts_of(p->facts, ROW_PERSON, p->pupil, 0);
+    const struct fact_list list = facts_with_history(p->facts, ROW_PERSON, p->pupil, 0);
     const struct fact *last = NULL;
     for (size_t i = 0; i < list.count && grade < p->grade; i++) {
         const struct fact *fact = &list.at[i];

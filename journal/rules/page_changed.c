@@ -15,7 +15,7 @@ static bool is_after(const struct fact *fact, uint64_t seen_index)
 
 static bool lesson_changed(struct facts *facts, uint64_t lesson, uint64_t seen_index)
 {
-    const struct fact_list list = facts_of(facts, ROW_LESSON, lesson, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_LESSON, lesson, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (is_after(&list.at[i], seen_index)) {
             return true;
@@ -58,7 +58,7 @@ static bool merges_changed(struct facts *facts, uint64_t pupil, uint64_t seen_in
     if (facts->until_level_9) {
         return false;
     }
-    const struct fact_list list = facts_of(facts, ROW_MERGES, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_MERGES, 0, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (is_after(fact, seen_index) &&
@@ -72,7 +72,7 @@ static bool merges_changed(struct facts *facts, uint64_t pupil, uint64_t seen_in
 static bool finals_changed(
     struct facts *facts, const struct fact_row *row, uint64_t period, uint64_t seen_index)
 {
-    const struct fact_list list = facts_row(facts, row);
+    const struct fact_list list = facts_row_with_history(facts, row);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].final.period == period && is_after(&list.at[i], seen_index)) {
             return true;
@@ -91,7 +91,7 @@ static bool results_changed(
     }
     bool is_group = page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     const struct fact_list members =
-        facts_of(facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
+        facts_with_history(facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
     for (size_t i = 0; i < members.count; i++) {
         const struct fact *fact = &members.at[i];
         bool is_move = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
@@ -108,7 +108,7 @@ bool page_changed(
     struct facts *facts, uint64_t page, const struct fact *period, uint64_t seen_index)
 {
     const struct fact *opened =
-        people_in_force(facts_of(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+        people_in_force(facts_with_history(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
     bool has_lessons = period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
     return (has_lessons && lessons_changed(facts, page, period, seen_index)) ||
         (opened != NULL && results_changed(facts, opened, period->period.period, seen_index));

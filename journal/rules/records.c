@@ -15,7 +15,7 @@ static void add_pages_of(struct facts *facts, uint64_t owner, struct merges_list
             return;
         }
     }
-    const struct fact_list list = facts_of(facts, ROW_PAGES_OF, owner, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PAGES_OF, owner, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].gone_index == 0) {
             merges_append(facts, pages, &list.at[i]);
@@ -138,7 +138,7 @@ static bool give_clashing(void *arg, const struct fact *fact)
 {
     const struct comparing *c = arg;
     const struct fact_list list =
-        facts_of(c->facts, ROW_FINALS, c->search.person, fact->final.subject);
+        facts_with_history(c->facts, ROW_FINALS, c->search.person, fact->final.subject);
     for (size_t i = 0; is_final_mark(fact) && i < list.count; i++) {
         if (is_final_mark(&list.at[i]) && list.at[i].final.period == fact->final.period) {
             return c->search.each(c->search.arg, fact);
@@ -186,7 +186,7 @@ bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
     struct facts_walk walk;
     struct fact_row row;
     struct fact_list list;
-    bool has = has_mark_in(facts_of(facts, ROW_PERSON, pupil, 0), &search);
+    bool has = has_mark_in(facts_with_history(facts, ROW_PERSON, pupil, 0), &search);
     facts_walk_open(&walk, facts, ROW_FINALS, pupil, 0);
     while (!has && facts_walk_next(&walk, &row, &list)) {
         has = has_mark_in(list, &search);
@@ -207,7 +207,7 @@ bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
 /* Who has chosen a password may have signed a diary, or subscribed to notices. */
 static bool has_signed_in(struct facts *facts, uint64_t person)
 {
-    const struct fact_list list = facts_of(facts, ROW_ACCOUNT, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (!list.at[i].credential.one_time) {
             return true;
@@ -219,7 +219,7 @@ static bool has_signed_in(struct facts *facts, uint64_t person)
 /* While a merge stood, the kept id may have got marks on pages on which it is not by itself. */
 static bool was_ever_kept(struct facts *facts, uint64_t person)
 {
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, person, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(PERSONS_MERGED)) {
             return true;
@@ -241,8 +241,10 @@ static bool has_own_records(struct fact_list own)
 bool records_keep_person(struct facts *facts, uint64_t person)
 {
     return merges_name(facts, person) || was_ever_kept(facts, person) ||
-        has_signed_in(facts, person) || has_own_records(facts_of(facts, ROW_PERSON, person, 0)) ||
-        people_in_force(facts_of(facts, ROW_PAGES_OF, person, 0), KIND(PAGE_OPENED)) != NULL;
+        has_signed_in(facts, person) ||
+        has_own_records(facts_with_history(facts, ROW_PERSON, person, 0)) ||
+        people_in_force(facts_with_history(facts, ROW_PAGES_OF, person, 0), KIND(PAGE_OPENED)) !=
+        NULL;
 }
 
 /* ---- what a teacher has written ---- */
@@ -266,14 +268,16 @@ static bool has_given_final_mark(struct facts *facts, uint64_t person, const str
 {
     uint64_t subject = opened->page.subject;
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
-        return has_author(facts_of(facts, ROW_FINALS, opened->page.owner, subject), person);
+        return has_author(
+            facts_with_history(facts, ROW_FINALS, opened->page.owner, subject), person);
     }
     bool is_group = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     const struct fact_list members =
-        facts_of(facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
+        facts_with_history(facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
     for (size_t i = 0; i < members.count; i++) {
         if (people_entered(&members.at[i]) != 0 &&
-            has_author(facts_of(facts, ROW_FINALS, members.at[i].move.pupil, subject), person)) {
+            has_author(
+                facts_with_history(facts, ROW_FINALS, members.at[i].move.pupil, subject), person)) {
             return true;
         }
     }
@@ -282,7 +286,7 @@ static bool has_given_final_mark(struct facts *facts, uint64_t person, const str
 
 bool records_has_written(struct facts *facts, uint64_t person, uint64_t page)
 {
-    const struct fact_list list = facts_of(facts, ROW_PAGE, page, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PAGE, page, 0);
     const struct fact *opened = people_in_force(list, KIND(PAGE_OPENED));
     return has_author(list, person) || !scan_lessons(facts, page, 0, 0, is_by_another, &person) ||
         (opened != NULL && has_given_final_mark(facts, person, opened));
@@ -294,7 +298,7 @@ bool records_locked(
     struct judgement *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg)
 {
     const struct fact_list moves = merges_moves_of(j->facts, dropped);
-    const struct fact_list years = facts_of(j->facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(j->facts, ROW_YEARS, 0, 0);
     struct span span = span_of(moves);
     struct merges_list pages = {0};
     bool goes_on = true;

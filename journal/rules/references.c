@@ -26,7 +26,7 @@ bool references_in_row(
 
 bool references_marks_of_others(struct judgement *j, uint64_t lesson, uint64_t work)
 {
-    const struct fact_list list = facts_of(j->facts, ROW_LESSON, lesson, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_LESSON, lesson, 0);
     uint64_t actor = j->entry->draft->actor->person;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];

@@ -34,7 +34,7 @@ static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
     if (role == ROLE(SUBJECT_TEACHER) && dismissals_next(j->facts, person, NULL) == NULL) {
         return facts_first(j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) != NULL;
     }
-    const struct fact_list list = facts_of(j->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     switch (role) {
     case ROLE(HEAD):
     case ROLE(DEPUTY):

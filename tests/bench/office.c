@@ -87,7 +87,7 @@ static int64_t find_quarter(struct bench *b, struct arena *arena)
     uint64_t found = 0;
     txn_begin_read(&views, &b->journal.views.env);
     facts_init(&facts, &views, b->journal.facts, arena, b->year.schools[0]);
-    const struct fact_list years = facts_of(&facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(&facts, ROW_YEARS, 0, 0);
     for (const struct fact *fact = years.at; fact < years.at + years.count; fact++) {
         if (fact->kind == KIND(PERIOD_DEFINED) &&
             fact->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_QUARTER &&

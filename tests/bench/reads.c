@@ -211,7 +211,7 @@ static void check_quarter(struct bench *b, struct arena *arena)
     request.with_changes = true;
     txn_begin_read(&views, &b->journal.views.env);
     facts_init(&facts, &views, b->journal.facts, arena, request.school);
-    const struct fact_list years = facts_of(&facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(&facts, ROW_YEARS, 0, 0);
     for (const struct fact *fact = years.at; fact < years.at + years.count; fact++) {
         if (fact->kind == KIND(PERIOD_DEFINED) &&
             fact->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_QUARTER &&

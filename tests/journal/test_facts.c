@@ -86,7 +86,7 @@ static bool add_person(struct fixture *f, uint64_t person, uint64_t index)
 
 static size_t count_of(struct fixture *f, uint64_t person)
 {
-    return facts_of(&f->facts, ROW_PERSON, person, 0).count;
+    return facts_with_history(&f->facts, ROW_PERSON, person, 0).count;
 }
 
 /* An entry like any other: reads some rows, and changes some. */
@@ -198,7 +198,7 @@ static void a_row_that_was_unpacked_in_part_is_whole_for_who_asks_next(void **st
     size_t used = keep_teacher(f);
     assert_int_equal(first_post(f), 1);
     assert_int_equal(f->entry.used, used);
-    const struct fact_list list = facts_of(&f->facts, ROW_PERSON, TEACHER, 0);
+    const struct fact_list list = facts_with_history(&f->facts, ROW_PERSON, TEACHER, 0);
     assert_int_equal(list.count, 1 + POSTS);
     for (uint64_t page = 1; page <= POSTS; page++) {
         assert_int_equal(list.at[page].post.of, page);
@@ -384,7 +384,7 @@ static void an_entry_that_could_not_be_written_leaves_nothing(void **state)
     facts_undo(&f->facts);
     f->txn.status = STATUS_OK; /* It is refused, and the transaction goes on. */
     next_entry(f);
-    assert_int_equal(facts_of(&f->facts, ROW_CLASS, CLASS, 0).count, 0);
+    assert_int_equal(facts_with_history(&f->facts, ROW_CLASS, CLASS, 0).count, 0);
 }
 
 /* What is made from the marks of a page hears of each, also where the lesson was held elsewhere
@@ -454,7 +454,8 @@ static void a_kept_row_follows_each_change(void **state)
         assert_true(add(f, &moved));
         facts_write(&f->facts);
         next_entry(f);
-        assert_int_equal(facts_of(&f->facts, ROW_PUPIL, moved.move.pupil, 0).count, 1 + i / PUPILS);
+        assert_int_equal(
+            facts_with_history(&f->facts, ROW_PUPIL, moved.move.pupil, 0).count, 1 + i / PUPILS);
     }
 }
 

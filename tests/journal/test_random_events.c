@@ -187,7 +187,7 @@ static bool changes_all_answers(struct random_school *s, uint64_t index)
     txn_begin_read(&txn, &s->f->journal.views.env);
     facts_init(&facts, &txn, s->f->journal.facts, &arena, LEDGER_SCHOOL);
     const struct fact_list lists[] = {blocks_list(&facts, KIND(TEXTS_BLOCKED)),
-        blocks_list(&facts, KIND(TEXTS_ERASED)), facts_of(&facts, ROW_SCHOOL, 0, 0)};
+        blocks_list(&facts, KIND(TEXTS_ERASED)), facts_with_history(&facts, ROW_SCHOOL, 0, 0)};
     for (size_t k = 0; k < sizeof lists / sizeof *lists; k++) {
         for (size_t i = 0; i < lists[k].count; i++) {
             const struct fact *fact = &lists[k].at[i];

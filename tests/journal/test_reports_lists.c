@@ -152,7 +152,7 @@ static int64_t ask(sqlite3_stmt *statement, uint64_t page, uint64_t pupil, uint3
 
 static void print_facts(struct facts *facts, uint64_t pupil)
 {
-    const struct fact_list list = facts_of(facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, pupil, 0);
     for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
         if (fact->gone_index == 0 && fact->kind != KIND(INDIVIDUAL_PLAN_SET)) {
             print_message("index %" PRIu64 ": kind %u, day %u, from %" PRIu64 " to %" PRIu64 "%s\n",
@@ -166,7 +166,7 @@ static void compare_days(
     struct facts *facts, sqlite3_stmt *statement, uint64_t page, uint64_t pupil)
 {
     const struct fact *opened =
-        people_in_force(facts_of(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+        people_in_force(facts_with_history(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
     for (uint32_t day = MONTH + 1; day <= MONTH + DAYS; day++) {
         bool is_there = people_on_page(facts, opened, pupil, day) != NULL;
         int64_t rows = ask(statement, page, pupil, day);

@@ -43,7 +43,7 @@ static struct fact read_single(
     struct fact fact = {0};
     txn_begin_read(&txn, &f->journal.views.env);
     facts_init(&facts, &txn, f->journal.facts, &f->arena, LEDGER_SCHOOL);
-    const struct fact_list list = facts_of(&facts, kind, a, b);
+    const struct fact_list list = facts_with_history(&facts, kind, a, b);
     assert_true(list.count <= 1);
     if (list.count == 1) {
         fact = list.at[0];

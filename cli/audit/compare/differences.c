@@ -60,7 +60,8 @@ static void set_name(char name[WORDS_NAME_SIZE], const char *text)
 /* A lesson has a page, a page has a subject, and a pupil has a class. */
 static void complete_place(struct source *source, struct cell_place *place)
 {
-    const struct fact_list lesson = facts_of(&source->facts, ROW_LESSON, place->lesson, 0);
+    const struct fact_list lesson =
+        facts_with_history(&source->facts, ROW_LESSON, place->lesson, 0);
     if (place->page == 0 && lesson.count > 0 && lesson.at[0].kind == KIND(LESSON_HELD)) {
         place->page = lesson.at[0].lesson.page;
     }
@@ -97,7 +98,8 @@ static void add_names(struct difference *difference, const struct journal_reader
     }
     if (place->pupil != 0) {
         set_name(difference->pupil_name, source_person_name(&source, place->pupil));
-        difference->is_of_adult = facts_of(&source.facts, ROW_PUPIL, place->pupil, 0).count == 0;
+        difference->is_of_adult =
+            facts_with_history(&source.facts, ROW_PUPIL, place->pupil, 0).count == 0;
     }
     if (difference->is_of_adult && difference->shown_in == SHOWN_IN_DIARY) {
         difference->shown_in = SHOWN_IN_VIEWS;

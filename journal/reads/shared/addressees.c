@@ -29,7 +29,8 @@ bool addressees_pupils(struct source *source, const struct fact *fact, struct pu
         }
         return pupils->at != NULL;
     }
-    bool ok = pages_pupils_of_row(source, facts_of(&source->facts, ROW_CLASS, of, 0), &ever);
+    bool ok =
+        pages_pupils_of_row(source, facts_with_history(&source->facts, ROW_CLASS, of, 0), &ever);
     pupils->at = ever.at;
     for (size_t i = 0; ok && i < ever.count; i++) {
         if (messages_class_of(&source->facts, fact, ever.at[i]) == of) {
@@ -55,7 +56,7 @@ static bool try_person(struct search *s, const struct fact *fact, uint64_t perso
 
 static bool try_guardians(struct search *s, const struct fact *fact, uint64_t pupil)
 {
-    const struct fact_list list = facts_of(s->reader.facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(s->reader.facts, ROW_PERSON, pupil, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         s->reader.person = list.at[i].guardian.guardian;
@@ -67,7 +68,8 @@ static bool try_guardians(struct search *s, const struct fact *fact, uint64_t pu
 
 static bool try_all(struct search *s, const struct fact *fact)
 {
-    const struct fact_list posts = facts_of(s->reader.facts, ROW_CLASS, fact->message.of, 0);
+    const struct fact_list posts =
+        facts_with_history(s->reader.facts, ROW_CLASS, fact->message.of, 0);
     struct pupil_ids pupils;
     bool ok = addressees_pupils(s->source, fact, &pupils) &&
         (pupils.count > 0 || try_person(s, fact, fact->message.of, WAY_IN_PERSON));

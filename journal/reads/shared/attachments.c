@@ -109,8 +109,8 @@ static bool may_read(struct reading *reading, const struct fact *homework)
         return is_in_diary(reading, opened, homework, opened->page.owner);
     }
     bool is_class = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
-    const struct fact_list list =
-        facts_of(&reading->source.facts, is_class ? ROW_CLASS : ROW_GROUP, opened->page.owner, 0);
+    const struct fact_list list = facts_with_history(
+        &reading->source.facts, is_class ? ROW_CLASS : ROW_GROUP, opened->page.owner, 0);
     for (size_t i = 0; i < list.count && !may; i++) {
         const struct fact *fact = &list.at[i];
         may = (fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
@@ -175,7 +175,7 @@ int attachments_open(struct reading *reading, const uint8_t sha256[SHA256_SIZE],
 static uint32_t last_day_of(struct source *source, const struct fact *homework)
 {
     const struct fact *opened = pages_find(source, homework->text.page);
-    const struct fact_list years = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     uint32_t day = homework->day;
     for (size_t i = 0; opened != NULL && i < years.count; i++) {
         const struct fact *year = &years.at[i];

@@ -138,7 +138,7 @@ static bool find_staff(struct response *r)
 static bool add_absences(struct response *r, uint64_t person, uint32_t from_day,
     Zhurnal__V1__GetTimetableResponse *reply)
 {
-    const struct fact_list list = facts_of(&r->source->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, person, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];

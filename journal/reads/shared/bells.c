@@ -9,7 +9,7 @@ enum { WEEK_DAYS = 7 };
 
 bool bells_open(struct bells *bells, struct source *source)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_CALENDAR, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_CALENDAR, 0, 0);
     *bells = (struct bells){.source = source};
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
@@ -39,8 +39,8 @@ static bool add_class(struct bells *bells, uint64_t class_id)
             return true;
         }
     }
-    const struct fact *formed = source_find(
-        bells->source, facts_of(&bells->source->facts, ROW_CLASS, class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed = source_find(bells->source,
+        facts_with_history(&bells->source->facts, ROW_CLASS, class_id, 0), KIND(CLASS_FORMED));
     if (classes->count == BELLS_CLASSES_MAX) {
         return false;
     }
@@ -74,7 +74,7 @@ static const struct bells_classes *classes_of(struct bells *bells, const struct 
         fits = add_class_of(bells, opened, opened->page.owner, opened->day);
     } else {
         const struct fact_list list =
-            facts_of(&bells->source->facts, ROW_GROUP, opened->page.owner, 0);
+            facts_with_history(&bells->source->facts, ROW_GROUP, opened->page.owner, 0);
         for (size_t i = 0; fits && i < list.count; i++) {
             const struct fact *fact = &list.at[i];
             fits = fact->kind != KIND(GROUP_JOINED) || !source_holds(bells->source, fact) ||

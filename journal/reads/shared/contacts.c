@@ -20,7 +20,7 @@ bool contacts_is_hidden(struct source *source, const struct fact *fact)
     /* The address of a calendar is in no part. It ends with the password under which it was made.
      */
     const struct fact_list list =
-        facts_of(&source->facts, ROW_ACCOUNT, fact->calendar_address.person, 0);
+        facts_with_history(&source->facts, ROW_ACCOUNT, fact->calendar_address.person, 0);
     for (size_t i = list.count; i > 0; i--) {
         if (list.at[i - 1].index <= fact->index) {
             return has_hidden_part(source, &list.at[i - 1]);
@@ -42,7 +42,7 @@ static bool holds_in_some_version(
 
 bool contacts_read_phone(struct source *source, Zhurnal__V1__Person *person)
 {
-    const struct fact_list row = facts_of(&source->facts, ROW_PERSON, person->person, 0);
+    const struct fact_list row = facts_with_history(&source->facts, ROW_PERSON, person->person, 0);
     for (size_t i = row.count; i > 0; i--) {
         const struct fact *fact = &row.at[i - 1];
         const bool is_card =

@@ -105,7 +105,7 @@ static bool has_changed(struct fact_list list, const struct fact *mark, const st
 static uint32_t open_to_day(const struct debts_year *year, const struct fact *mark)
 {
     struct source *source = &year->reading->source;
-    const struct fact_list list = facts_of(&source->facts, ROW_PAGE, mark->final.page, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PAGE, mark->final.page, 0);
     uint32_t day = 0;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
@@ -234,8 +234,8 @@ bool debts_add(struct debts_year *year, Zhurnal__V1__PupilYear *row, bool own_pa
 static bool is_due(struct source *source, uint64_t pupil, uint64_t subject, uint32_t day)
 {
     const struct fact *defined = source_find(
-        source, facts_of(&source->facts, ROW_SUBJECT, subject, 0), KIND(SUBJECT_DEFINED));
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, pupil, 0);
+        source, facts_with_history(&source->facts, ROW_SUBJECT, subject, 0), KIND(SUBJECT_DEFINED));
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, pupil, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->kind == KIND(EXEMPTION_SET) && source_holds(source, fact) &&
@@ -265,7 +265,7 @@ bool debts_add_missing(const struct debts_year *year, Zhurnal__V1__PupilYear *ro
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         const struct fact *opened = pages.at[i]->opened;
         const struct fact_list marks =
-            facts_of(&source->facts, ROW_FINALS, row->pupil, opened->page.subject);
+            facts_with_history(&source->facts, ROW_FINALS, row->pupil, opened->page.subject);
         if (find_mark(source, marks, period->period.period) == NULL &&
             is_due(source, row->pupil, opened->page.subject, last.to)) {
             Zhurnal__V1__PageSummary *page = pages_summary(source, opened, last);

@@ -10,7 +10,7 @@
 /* Also of a lesson that was voided since. */
 static uint64_t page_of_lesson(struct source *source, uint64_t lesson)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
     for (size_t i = list.count; i > 0; i--) {
         if (list.at[i - 1].kind == KIND(LESSON_HELD)) {
             return list.at[i - 1].lesson.page;

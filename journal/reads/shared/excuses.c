@@ -6,7 +6,7 @@
 
 uint8_t excuses_reason(struct source *source, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, pupil, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, pupil, 0);
     const struct fact *newest = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];

@@ -174,7 +174,7 @@ static struct fact_list read_works(struct source *source, uint64_t page)
     struct cache_rows rows = {0};
     struct source own;
     source_begin_part(&own, source, &rows);
-    const struct fact_list list = facts_of(&own.facts, ROW_PAGE, page, 0);
+    const struct fact_list list = facts_with_history(&own.facts, ROW_PAGE, page, 0);
     struct fact *works = arena_alloc(source->arena, (list.count + 1) * sizeof *works);
     size_t count = 0;
     for (size_t i = 0; works != NULL && i < list.count; i++) {
@@ -331,7 +331,7 @@ Zhurnal__V1__PageLesson *reading_lesson(
 
     struct viewing v = {.source = source,
         .lesson = arena_alloc(source->arena, sizeof *v.lesson),
-        .facts = facts_of(&source->facts, ROW_LESSON, held->lesson.lesson, 0),
+        .facts = facts_with_history(&source->facts, ROW_LESSON, held->lesson.lesson, 0),
         .opened = opened,
         .pupil = pupil};
     if (v.lesson == NULL) {
@@ -357,7 +357,7 @@ static bool find_void(struct source *source, const struct fact *fact, struct fac
 bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson, uint64_t pupil,
     struct voided_marks *list)
 {
-    const struct fact_list row = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    const struct fact_list row = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
     for (size_t i = 0; i < row.count; i++) {
         const struct fact *fact = &row.at[i];
         struct fact by;

@@ -106,7 +106,7 @@ bool lesson_gaps_add(
 {
     struct search s = {.source = source, .holder = holder, .lesson = lesson};
     if (lesson->lesson != 0) {
-        s.facts = facts_of(&source->facts, ROW_LESSON, lesson->lesson, 0);
+        s.facts = facts_with_history(&source->facts, ROW_LESSON, lesson->lesson, 0);
     }
     const struct fact *held = source_find(source, s.facts, KIND(LESSON_HELD));
     const Zhurnal__V1__Event *event = held != NULL ? source_event(source, held) : NULL;

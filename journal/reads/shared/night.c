@@ -12,7 +12,7 @@ int32_t night_zone_minutes(const struct journal_reader *reader)
     for (uint64_t id = 0; journal_next_school(reader->views, reader->journal, &id);) {
         struct source source;
         source_init(&source, reader, id, 0, &arena);
-        if (facts_of(&source.facts, ROW_SCHOOL, 0, 0).count > 0) {
+        if (facts_with_history(&source.facts, ROW_SCHOOL, 0, 0).count > 0) {
             const int32_t offset = deadlines_offset_minutes(&source.facts, reader->now_ms);
             const int32_t zone = (offset % MINUTES_IN_DAY + MINUTES_IN_DAY) % MINUTES_IN_DAY;
             schools[zone]++;

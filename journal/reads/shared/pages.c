@@ -10,7 +10,8 @@
 
 const struct fact *pages_find(struct source *source, uint64_t page)
 {
-    return source_find(source, facts_of(&source->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    return source_find(
+        source, facts_with_history(&source->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
 }
 
 /* ---- days ---- */
@@ -28,7 +29,7 @@ static uint32_t last_day(uint32_t to_day)
 
 const struct fact *pages_year(struct source *source, const struct fact *opened)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(source, fact) &&
@@ -64,7 +65,7 @@ bool pages_has_lesson(struct source *source, const struct fact *opened, struct d
 static struct day_span without_other_years(
     struct source *source, const struct fact *opened, struct day_span days)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     const struct fact *year = pages_year(source, opened);
     for (size_t i = 0; year != NULL && year->year.last_day != 0 && i < list.count; i++) {
         const struct fact *other = &list.at[i];
@@ -119,7 +120,7 @@ static uint32_t next_plan(
 static bool add_without_plans(struct source *source, const struct fact *opened, uint64_t pupil,
     struct day_span days, struct page_list *list)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     bool ok = true;
     while (ok && days.from <= days.to) {
         uint32_t plan_end = 0;
@@ -207,7 +208,7 @@ static bool is_begin(const struct source *source, struct fact_list person, size_
 bool pages_stay_in(struct source *source, uint64_t pupil, uint64_t owner, struct day_span days,
     struct day_span *stay)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     bool found = false;
     for (size_t i = 0; i < person.count; i++) {
         if (!is_begin(source, person, i) || person.at[i].move.to != owner) {
@@ -236,7 +237,7 @@ static bool add_owner(struct source *source, const struct fact *opened, uint64_t
     if (owner == pupil || days.from > days.to) {
         return days.from > days.to || add_stay(source, opened, days, list);
     }
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < person.count; i++) {
         const struct fact *fact = &person.at[i];
@@ -251,7 +252,7 @@ static bool add_owner(struct source *source, const struct fact *opened, uint64_t
 const struct fact *pages_next_class(
     struct source *source, uint64_t pupil, size_t *at, struct day_span days, struct day_span *stay)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     while (*at < person.count) {
         size_t i = (*at)++;
         const struct fact *fact = &person.at[i];
@@ -292,7 +293,7 @@ static struct fact_list pages_of(struct source *source, uint64_t owner)
         return (struct fact_list){(const void *)kept.data, kept.size / sizeof(struct fact)};
     }
     source_begin_part(&part, source, &rows);
-    const struct fact_list list = facts_of(&part.facts, ROW_PAGES_OF, owner, 0);
+    const struct fact_list list = facts_with_history(&part.facts, ROW_PAGES_OF, owner, 0);
     source_put_part(source, &key, &rows, bytes_of(list.at, list.count * sizeof *list.at));
     return list;
 }
@@ -324,7 +325,7 @@ static bool is_again(const struct source *source, struct fact_list person, size_
 bool pages_of_pupil(
     struct source *source, uint64_t pupil, struct day_span days, struct page_list *list)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     struct day_span stay;
     size_t at = 0;
     bool ok = true;
@@ -354,7 +355,7 @@ static bool has_page(const struct page_list *list, uint64_t page)
 
 static struct day_span with_whole_years(struct source *source, struct day_span days)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     struct day_span whole = days;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *year = &list.at[i];
@@ -388,7 +389,7 @@ static bool add_left_out(
 bool pages_of_marks(
     struct source *source, uint64_t pupil, struct day_span days, struct page_list *list)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     days = with_whole_years(source, days);
     bool ok = pages_of_pupil(source, pupil, days, list);
     for (size_t i = 0; ok && i < person.count; i++) {
@@ -427,9 +428,11 @@ bool pages_pupils_ever(struct source *source, const struct fact *opened, struct 
     const uint64_t owner = opened->page.owner;
     switch (opened->page.owner_kind) {
     case ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID:
-        return pages_pupils_of_row(source, facts_of(&source->facts, ROW_CLASS, owner, 0), ids);
+        return pages_pupils_of_row(
+            source, facts_with_history(&source->facts, ROW_CLASS, owner, 0), ids);
     case ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP:
-        return pages_pupils_of_row(source, facts_of(&source->facts, ROW_GROUP, owner, 0), ids);
+        return pages_pupils_of_row(
+            source, facts_with_history(&source->facts, ROW_GROUP, owner, 0), ids);
     default:
         *ids = (struct pupil_ids){arena_alloc(source->arena, sizeof *ids->at), owner != 0};
         if (ids->at != NULL) {
@@ -443,7 +446,7 @@ bool pages_pupils_ever(struct source *source, const struct fact *opened, struct 
 static bool add_pages_of_member(struct source *source, uint64_t pupil, uint64_t class_id,
     struct day_span days, struct page_list *list)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     struct page_list own = {0};
     bool ok = true;
     for (size_t i = 0; ok && i < person.count; i++) {
@@ -463,8 +466,9 @@ bool pages_of_class(
     struct source *source, uint64_t class_id, struct day_span days, struct page_list *list)
 {
     struct pupil_ids ids;
-    const struct fact_list pages = facts_of(&source->facts, ROW_PAGES_OF, class_id, 0);
-    bool ok = pages_pupils_of_row(source, facts_of(&source->facts, ROW_CLASS, class_id, 0), &ids);
+    const struct fact_list pages = facts_with_history(&source->facts, ROW_PAGES_OF, class_id, 0);
+    bool ok = pages_pupils_of_row(
+        source, facts_with_history(&source->facts, ROW_CLASS, class_id, 0), &ids);
     for (size_t i = 0; ok && i < pages.count; i++) {
         ok = pages.at[i].kind != KIND(PAGE_OPENED) || !source_holds(source, &pages.at[i]) ||
             add_stay(source, &pages.at[i], days, list);
@@ -478,7 +482,7 @@ bool pages_of_class(
 bool pages_of_teacher(
     struct source *source, uint64_t teacher, struct day_span days, struct page_list *list)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PERSON, teacher, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PERSON, teacher, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < person.count; i++) {
         const struct fact *fact = &person.at[i];
@@ -500,7 +504,7 @@ bool pages_of_teacher(
 
 bool pages_add_kept(struct source *source, uint64_t teacher, uint32_t today, struct page_list *list)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PERSON, teacher, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PERSON, teacher, 0);
     bool ok = true;
     for (const struct fact *fact = person.at; ok && fact < person.at + person.count; fact++) {
         const bool is_kept = fact->kind == KIND(TEACHING_ASSIGNED) &&
@@ -516,7 +520,7 @@ bool pages_add_kept(struct source *source, uint64_t teacher, uint32_t today, str
 
 uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list person = facts_of(&source->facts, ROW_PUPIL, pupil, 0);
+    const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     const struct fact *last = NULL;
     for (size_t i = 0; i < person.count; i++) {
         const struct fact *fact = &person.at[i];
@@ -540,7 +544,7 @@ uint8_t pages_grade(struct source *source, const struct fact *opened)
     uint8_t grade = 0;
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
         (void)pages_pupils_of_row(
-            source, facts_of(&source->facts, ROW_GROUP, opened->page.owner, 0), &ids);
+            source, facts_with_history(&source->facts, ROW_GROUP, opened->page.owner, 0), &ids);
     }
     for (size_t i = 0; i < ids.count; i++) {
         uint8_t own = pages_pupil_grade(source, ids.at[i], day);
@@ -586,14 +590,15 @@ static bool add_posts(struct source *source, struct fact_list row, uint16_t assi
 bool pages_teachers(struct source *source, const struct fact *opened, struct day_span days,
     struct page_teachers *list)
 {
-    const struct fact_list page = facts_of(&source->facts, ROW_PAGE, opened->page.page, 0);
+    const struct fact_list page =
+        facts_with_history(&source->facts, ROW_PAGE, opened->page.page, 0);
     return add_posts(source, page, KIND(TEACHING_ASSIGNED), days, list);
 }
 
 bool pages_class_teachers(
     struct source *source, uint64_t class_id, struct day_span days, struct page_teachers *list)
 {
-    const struct fact_list row = facts_of(&source->facts, ROW_CLASS, class_id, 0);
+    const struct fact_list row = facts_with_history(&source->facts, ROW_CLASS, class_id, 0);
     return add_posts(source, row, KIND(CLASS_TEACHER_ASSIGNED), days, list);
 }
 

@@ -30,8 +30,9 @@ void plan_open(struct plan *plan, struct source *source, const struct fact *open
     uint32_t first;
     uint32_t last;
     uint32_t day;
-    const struct fact *set = source_latest(source,
-        facts_of(&source->facts, ROW_PAGE, opened->page.page, 0), KIND(PLAN_SET), UINT32_MAX);
+    const struct fact *set =
+        source_latest(source, facts_with_history(&source->facts, ROW_PAGE, opened->page.page, 0),
+            KIND(PLAN_SET), UINT32_MAX);
     const Zhurnal__V1__Event *event = set != NULL ? source_event(source, set) : NULL;
     *plan = (struct plan){0};
     if (event == NULL || event->kind_case != KIND(PLAN_SET)) {

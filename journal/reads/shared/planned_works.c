@@ -200,7 +200,8 @@ bool planned_works_add(struct source *source, const struct fact *opened, struct 
         due = with_origins(source, opened->page.page, due);
     } while (due.from != before.from || due.to != before.to);
 
-    const struct fact_list list = facts_of(&source->facts, ROW_PLANNED, opened->page.page, 0);
+    const struct fact_list list =
+        facts_with_history(&source->facts, ROW_PLANNED, opened->page.page, 0);
     bool ok = add_announced(&s, due);
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];

@@ -121,7 +121,7 @@ char *quote_school_name(struct source *source, uint32_t last_day)
 {
     static const uint16_t kinds[] = {KIND(SCHOOL_REGISTERED), KIND(SCHOOL_RENAMED)};
     struct quote_list names = {0};
-    if (!quote_kinds(source, facts_of(&source->facts, ROW_SCHOOL, 0, 0), kinds,
+    if (!quote_kinds(source, facts_with_history(&source->facts, ROW_SCHOOL, 0, 0), kinds,
             sizeof kinds / sizeof *kinds, false, &names)) {
         return NULL;
     }

@@ -116,7 +116,8 @@ static void grant_substitution(struct read_rights *access, const struct fact *fa
         grant_page(access, ROLE(SUBSTITUTE), page, from_day, to_day);
         return;
     }
-    const struct fact_list list = facts_of(access->facts, ROW_PERSON, fact->substitution.absent, 0);
+    const struct fact_list list =
+        facts_with_history(access->facts, ROW_PERSON, fact->substitution.absent, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *post = &list.at[i];
         if (post->kind == KIND(TEACHING_ASSIGNED) && post->gone_index == 0 &&
@@ -162,7 +163,7 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
         return;
     }
     grant_roles(access);
-    const struct fact_list list = facts_of(facts, ROW_PERSON, access->person, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, access->person, 0);
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         if (fact->gone_index != 0 || !dismissals_allow(facts, fact, access->today)) {
@@ -277,7 +278,8 @@ static bool is_page_of_class(
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         return is_in_class_for(access, opened, opened->page.owner, class_id);
     }
-    const struct fact_list list = facts_of(access->facts, ROW_GROUP, opened->page.owner, 0);
+    const struct fact_list list =
+        facts_with_history(access->facts, ROW_GROUP, opened->page.owner, 0);
     bool found = false;
     for (size_t i = 0; i < list.count && !found; i++) {
         found = list.at[i].kind == KIND(GROUP_JOINED) && list.at[i].gone_index == 0 &&
@@ -311,7 +313,7 @@ bool read_rights_to_class(const struct read_rights *access, uint64_t class_id)
 static bool is_guardian_in_class(
     const struct read_rights *access, uint64_t person, uint64_t class_id)
 {
-    const struct fact_list list = facts_of(access->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(access->facts, ROW_PERSON, person, 0);
     bool found = false;
     for (size_t i = 0; i < list.count && !found; i++) {
         const struct fact *fact = &list.at[i];
@@ -333,15 +335,15 @@ static bool is_own_person(
         return is_in_class(access, person, grant->class_id) ||
             is_guardian_in_class(access, person, grant->class_id);
     }
-    const struct fact *opened =
-        people_in_force(facts_of(access->facts, ROW_PAGE, grant->page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened = people_in_force(
+        facts_with_history(access->facts, ROW_PAGE, grant->page, 0), KIND(PAGE_OPENED));
     return opened != NULL && people_on_page(access->facts, opened, person, access->today) != NULL;
 }
 
 /* Who has, or had, a post or an office in the school. */
 static bool is_staff(const struct read_rights *access, uint64_t person)
 {
-    const struct fact_list list = facts_of(access->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(access->facts, ROW_PERSON, person, 0);
     bool found = false;
     for (size_t i = 0; i < list.count && !found; i++) {
         const struct fact *fact = &list.at[i];
@@ -377,7 +379,7 @@ bool read_rights_to_private(const struct read_rights *access, uint64_t person)
 
 bool read_rights_to_phone(const struct read_rights *access, uint64_t person)
 {
-    const struct fact_list list = facts_of(access->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(access->facts, ROW_PERSON, person, 0);
     bool may = read_rights_to_all(access, READ_RIGHTS_ROSTER) || person == access->person;
     for (size_t i = 0; i < list.count && !may; i++) {
         const uint64_t pupil = list.at[i].guardian.pupil;

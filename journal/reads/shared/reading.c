@@ -199,7 +199,7 @@ static struct day_span days_of_year(const struct fact *year)
 
 int reading_find_year(struct reading *reading, uint64_t id, const struct fact **year)
 {
-    const struct fact_list list = facts_of(&reading->source.facts, ROW_YEARS, 0, 0);
+    const struct fact_list list = facts_with_history(&reading->source.facts, ROW_YEARS, 0, 0);
     *year = NULL;
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];

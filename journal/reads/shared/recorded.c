@@ -19,8 +19,9 @@ static bool read_along(struct reading *r, const struct fact *gone)
     uint64_t lesson = gone->kind == KIND(LESSON_HELD) ? gone->lesson.lesson
         : gone->kind == KIND(WORK_SET)                ? gone->work.lesson
                                                       : 0;
-    const struct fact_list row =
-        lesson != 0 ? facts_of(&r->source->facts, ROW_LESSON, lesson, 0) : (struct fact_list){0};
+    const struct fact_list row = lesson != 0
+        ? facts_with_history(&r->source->facts, ROW_LESSON, lesson, 0)
+        : (struct fact_list){0};
     bool ok = true;
     for (size_t i = 0; ok && i < row.count; i++) {
         ok = row.at[i].gone_index != r->index || row.at[i].gone_event != r->k ||

@@ -20,7 +20,7 @@ static bool is_for_grade(const struct fact *period, uint8_t grade)
 bool results_periods(struct source *source, struct day_span days, uint64_t year, uint8_t grade,
     struct period_list *periods)
 {
-    const struct fact_list years = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < years.count; i++) {
         const struct fact *fact = &years.at[i];
@@ -130,7 +130,7 @@ static const struct tally_list *find_tallies(
 
 const struct fact *results_find_period(struct source *source, uint64_t id)
 {
-    const struct fact_list years = facts_of(&source->facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     for (size_t i = 0; i < years.count; i++) {
         const struct fact *fact = &years.at[i];
         if (fact->kind == KIND(PERIOD_DEFINED) && fact->period.period == id &&
@@ -204,7 +204,7 @@ static struct fact_list finals_of(struct source *source, uint64_t pupil, uint64_
 {
     const struct source_finals *finals = &source->finals;
     if (finals->pupil != pupil) {
-        return facts_of(&source->facts, ROW_FINALS, pupil, subject);
+        return facts_with_history(&source->facts, ROW_FINALS, pupil, subject);
     }
     for (size_t i = 0; i < finals->n_at; i++) {
         if (finals->at[i]->subject == subject) {
@@ -350,7 +350,7 @@ static bool make_results(struct source *part, uint64_t pupil, const struct perio
     struct period_list periods = {0};
     struct page_list pages = {0};
     struct result_list results = {0};
-    const struct fact_list years = facts_of(&part->facts, ROW_YEARS, 0, 0);
+    const struct fact_list years = facts_with_history(&part->facts, ROW_YEARS, 0, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < wanted->n_at; i++) {
         for (size_t k = 0; ok && k < years.count; k++) {

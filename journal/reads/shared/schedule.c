@@ -36,7 +36,8 @@ static struct schedule_lesson *put_slot(
 static const Zhurnal__V1__TimetableSet *timetable_on(struct schedule *s, uint32_t day)
 {
     const struct fact *set = source_latest(s->source,
-        facts_of(&s->source->facts, ROW_PAGE, s->opened->page.page, 0), KIND(TIMETABLE_SET), day);
+        facts_with_history(&s->source->facts, ROW_PAGE, s->opened->page.page, 0),
+        KIND(TIMETABLE_SET), day);
     if (set != NULL && set != s->set) {
         s->set = set;
         s->set_event = source_event(s->source, set);
@@ -210,7 +211,8 @@ static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
 static const struct fact *find_substitution(const struct schedule *s,
     const struct schedule_lesson *lesson, const struct schedule_holder *absent)
 {
-    const struct fact_list list = facts_of(&s->source->facts, ROW_PERSON, absent->person, 0);
+    const struct fact_list list =
+        facts_with_history(&s->source->facts, ROW_PERSON, absent->person, 0);
     const struct fact *called = absent->substitution;
     const struct fact *found = NULL;
     for (size_t i = 0; i < list.count; i++) {
@@ -248,7 +250,7 @@ bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *les
 
 uint64_t schedule_recorder(struct source *source, uint64_t lesson)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
     for (size_t i = 0; i < list.count; i++) {
         if (list.at[i].kind == KIND(LESSON_HELD)) {
             return list.at[i].author;
@@ -309,7 +311,7 @@ bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesso
         return true;
     }
     const struct fact_list list =
-        facts_of(&source->facts, ROW_PERSON, schedule_recorder(source, lesson->held), 0);
+        facts_with_history(&source->facts, ROW_PERSON, schedule_recorder(source, lesson->held), 0);
     bool ok = true;
     for (size_t i = 0; ok && lesson->held != 0 && i < list.count; i++) {
         const struct fact *fact = &list.at[i];

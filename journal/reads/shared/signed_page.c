@@ -47,7 +47,7 @@ static bool add_line(struct version *v, struct line line)
 /* A fact never changes, but a merge can give it to another pupil. */
 static bool add_lesson(struct version *v, uint64_t lesson)
 {
-    const struct fact_list list = facts_of(&v->source.facts, ROW_LESSON, lesson, 0);
+    const struct fact_list list = facts_with_history(&v->source.facts, ROW_LESSON, lesson, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < list.count; i++) {
         struct fact fact = list.at[i];
@@ -219,7 +219,7 @@ static bool has_period_mark(
     struct source *source, const struct fact *opened, const struct fact *period)
 {
     const struct fact_list list =
-        facts_of(&source->facts, ROW_FINALS, opened->page.owner, opened->page.subject);
+        facts_with_history(&source->facts, ROW_FINALS, opened->page.owner, opened->page.subject);
     bool has = false;
     for (size_t i = 0; !has && i < list.count; i++) {
         const struct fact *fact = &list.at[i];

@@ -511,7 +511,7 @@ static uint64_t number_of_hidden(struct source *source, uint64_t person)
 /* Of each part, the newest that was said: PersonUpdated leaves out what stays. */
 void source_name_of(struct source *source, uint64_t person, struct source_name *name)
 {
-    const struct fact_list list = facts_of(&source->facts, ROW_PERSON, person, 0);
+    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, person, 0);
     struct bytes *const parts[] = {
         &name->surname, &name->given_name, &name->patronymic, &name->birth_date};
     for (size_t k = 0; k < sizeof parts / sizeof *parts; k++) {
@@ -582,8 +582,8 @@ char *source_person_name(struct source *source, uint64_t person)
 static char *make_class(struct source *source, uint64_t class_id)
 {
     enum { GRADE_SIZE = 11 };
-    const struct fact *formed =
-        source_find(source, facts_of(&source->facts, ROW_CLASS, class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed = source_find(
+        source, facts_with_history(&source->facts, ROW_CLASS, class_id, 0), KIND(CLASS_FORMED));
     const Zhurnal__V1__Event *event = formed != NULL ? source_event(source, formed) : NULL;
     bool is_readable = event != NULL && event->kind_case == KIND(CLASS_FORMED);
     const char *letter = is_readable ? event->class_formed->letter : "";
@@ -631,8 +631,8 @@ uint8_t source_class_grade(struct source *source, uint64_t class_id)
 
 char *source_group_name(struct source *source, uint64_t group)
 {
-    const struct fact *formed =
-        source_find(source, facts_of(&source->facts, ROW_GROUP, group, 0), KIND(GROUP_FORMED));
+    const struct fact *formed = source_find(
+        source, facts_with_history(&source->facts, ROW_GROUP, group, 0), KIND(GROUP_FORMED));
     const Zhurnal__V1__Event *event = formed != NULL ? source_event(source, formed) : NULL;
     return event != NULL && event->kind_case == KIND(GROUP_FORMED) ? event->group_formed->name
                                                                    : source_copy(source, "");
@@ -641,7 +641,7 @@ char *source_group_name(struct source *source, uint64_t group)
 char *source_subject_name(struct source *source, uint64_t subject)
 {
     const struct fact *defined = source_find(
-        source, facts_of(&source->facts, ROW_SUBJECT, subject, 0), KIND(SUBJECT_DEFINED));
+        source, facts_with_history(&source->facts, ROW_SUBJECT, subject, 0), KIND(SUBJECT_DEFINED));
     const Zhurnal__V1__Event *event = defined != NULL ? source_event(source, defined) : NULL;
     return event != NULL && event->kind_case == KIND(SUBJECT_DEFINED) ? event->subject_defined->name
                                                                       : source_copy(source, "");

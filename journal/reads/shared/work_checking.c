@@ -51,15 +51,15 @@ static const struct fact *find_first_mark(
 bool work_checking_find(
     struct source *source, uint64_t lesson, uint64_t work, struct work_checking *checking)
 {
-    const struct fact_list facts = facts_of(&source->facts, ROW_LESSON, lesson, 0);
+    const struct fact_list facts = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
     const struct fact *held = source_find(source, facts, KIND(LESSON_HELD));
     *checking =
         (struct work_checking){.finished_day = work_checking_stated_day(source, facts, work)};
     if (checking->finished_day != 0 || held == NULL) {
         return true;
     }
-    const struct fact *page = source_find(
-        source, facts_of(&source->facts, ROW_PAGE, held->lesson.page, 0), KIND(PAGE_OPENED));
+    const struct fact *page = source_find(source,
+        facts_with_history(&source->facts, ROW_PAGE, held->lesson.page, 0), KIND(PAGE_OPENED));
     struct pupil_ids pupils = {0};
     int64_t last_ms = 0;
     if (page != NULL && !pages_pupils_ever(source, page, &pupils)) {
