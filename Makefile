@@ -194,7 +194,10 @@ $(B)/zhurnalctl: $(B)/cli/main.o $(call archives,$(USES_cli))
 
 # The portal holds all files of portal/web, and those that the build makes in $(GEN)/web.
 WEB      := $(wildcard portal/web/*.* portal/web/*/*.*)
-WEB_MADE := $(GEN)/web/help/index.html $(GEN)/web/lib/words.js $(GEN)/web/lib/rows.js
+WEB_MADE := $(GEN)/web/help/index.html $(GEN)/web/lib/words.js $(GEN)/web/lib/rows.js $(GEN)/web/lib/levels.js
+$(GEN)/web/lib/levels.js: portal/http/levels_js.sh proto/feature_levels.def | deps
+	@mkdir -p $(@D)
+	$(Q)CC='$(CC)' $< >$@
 $(GEN)/web/lib/words.js: portal/http/words_js.sh $(wildcard proto/words/*.def) | deps
 	@mkdir -p $(@D)
 	$(Q)CC='$(CC)' $< >$@

@@ -8,10 +8,15 @@ const COMMENT_IN_TEXT = {
 	message: 'portal/http/embed.sh would take this line of a text for a comment, and leave it out.'
 };
 
+const LEVEL_AS_NUMBER = {
+	selector: 'BinaryExpression[right.value>1]:matches([left.name=/level$/i], [left.property.name=/level$/i])',
+	message: 'Compare a feature level with its name from lib/levels.js.'
+};
+
 module.exports = [
 	configs.recommended,
 	{files: ['portal/**'], languageOptions: {ecmaVersion: 2022, sourceType: 'module', globals: globals.browser}},
-	{files: ['portal/**'], rules: {'no-restricted-syntax': ['error', COMMENT_IN_TEXT]}},
+	{files: ['portal/**'], rules: {'no-restricted-syntax': ['error', COMMENT_IN_TEXT, LEVEL_AS_NUMBER]}},
 	{files: ['portal/web/oldest.js'], languageOptions: {ecmaVersion: 5, sourceType: 'script'}},
 	{files: ['tests/**/*.{js,cjs}', '.ci/**'], languageOptions: {sourceType: 'commonjs'}},
 	{ignores: ['portal/**'], languageOptions: {globals: {...globals.node, ...globals.browser}}}

@@ -2,6 +2,7 @@
 
 #include "cli/client/present_nodes.h"
 #include "cli/common/json_out.h"
+#include "proto/feature_levels.h"
 
 #include <stdio.h>
 
@@ -94,7 +95,8 @@ static bool is_level_too_low(const struct order_round *round)
     for (unsigned i = 0; i < round->asked; i++) {
         const Zhurnal__V1__StatusResponse *status = round->status[i];
         if (status != NULL && status->n_groups > 0 && !status->groups[0]->rebuilding &&
-            status->groups[0]->leader == status->node && status->groups[0]->level < ORDERS_LEVEL) {
+            status->groups[0]->leader == status->node &&
+            status->groups[0]->level < LEVEL_OF_PROMISES) {
             return true;
         }
     }
@@ -124,7 +126,7 @@ int order_round_spread(struct order_round *round)
     if (is_level_too_low(round)) {
         say("backups include the signed settings only from feature level %d on: zhurnalctl level "
             "raise",
-            ORDERS_LEVEL);
+            LEVEL_OF_PROMISES);
     }
     return code;
 }

@@ -14,6 +14,7 @@
 #include "journal/entry/kind.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/credentials/credential_entry.h"
+#include "proto/feature_levels.h"
 #include <zhurnal/v1/report.pb-c.h>
 
 #include <errno.h>
@@ -29,7 +30,7 @@
  * have said what is wrong. */
 
 /* Lower numbers are left to the schools that have them in their names. */
-enum { USUAL_NUMBER = 1000, LEVEL_OF_DEPARTMENT = 11 };
+enum { USUAL_NUMBER = 1000 };
 
 /* What the journal has before the command. */
 struct found {
@@ -94,10 +95,10 @@ static int choose_school(
 {
     const uint32_t level = leader_group(&district->cluster)->level;
     const bool names_one = wish->school != 0 || wish->name != NULL;
-    if (level < LEVEL_OF_DEPARTMENT) {
+    if (level < LEVEL_OF_SECOND_YEAR) {
         say("a department needs feature level %d, and the cluster has level %" PRIu32
             ". Upgrade all nodes, and run zhurnalctl level raise",
-            LEVEL_OF_DEPARTMENT, level);
+            LEVEL_OF_SECOND_YEAR, level);
         return EXIT_REFUSED;
     }
     if (found->department != 0 && names_one && found->named != found->department) {

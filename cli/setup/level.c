@@ -4,36 +4,16 @@
 #include "cli/client/leader.h"
 #include "journal/rules/decide.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 /* What each level adds to the one before. docs/operating/upgrade.md has the details. */
 static const char *const NEWS[] = {
-    [2] = "the school's rules: who may record what, when, and after what else",
-    [3] = "accounts, so that people can sign in to a portal",
-    [4] = "notifications to families, and printouts",
-    [5] = "a closed year is locked, and a final mark is refused before its period",
-    [6] = "a guardian may write first to the class teacher",
-    [7] = "a correction takes the position of the corrected event",
-    [8] = "corrections of the entries of a former teacher, or about a pupil who has left",
-    [9] = "teachers who are away, and pupils who move or leave",
-    [10] = ("files in homework, erasure of personal data, and witnesses;\n"
-            "      sessions that outlive a restart, and revocations that are in the backups;\n"
-            "      merging of persons, and old marks from a former journal;\n"
-            "      EntryCorrected and RoleGranted of level 1, which levels 2 to 9 refuse;\n"
-            "      the longer time to mark a composition is for grades 10 and 11 only"),
-    [11] = ("a school year has at most 500 days, and texts on a pupil's own page can be erased;\n"
-            "      a secretary cannot give a code to a future member of the office;\n"
-            "      a former teacher cannot write messages;\n"
-            "      two imports at the same time cannot register a person twice;\n"
-            "      the council's decisions, retakes, dismissals, divisions and overall marks"),
-    [12] = ("a signed period also refuses marks that are brought from another school;\n"
-            "      an erasure covers every text on a pupil's own page"),
+#define FEATURE_LEVEL(name, number, news) [name] = (news),
+#include "proto/feature_levels.def"
+#undef FEATURE_LEVEL
 };
-enum { NEWS_COUNT = sizeof NEWS / sizeof NEWS[0] };
-static_assert((int)NEWS_COUNT > (int)JOURNAL_LEVEL_MAX, "each level says what it adds");
 
 /* The levels that the software of the members knows. */
 struct known {
@@ -88,8 +68,7 @@ static void say_plan(uint32_t level, uint32_t to, bool raise, FILE *out)
         raise ? "This raises" : "'zhurnalctl level raise' would raise", to);
     while (level++ < to) {
         (void)fprintf(out, "  %2" PRIu32 "  %s\n", level,
-            level < NEWS_COUNT && NEWS[level] != NULL ? NEWS[level]
-                                                      : "see the manual of the nodes' version");
+            level <= JOURNAL_LEVEL_MAX ? NEWS[level] : "see the manual of the nodes' version");
     }
     (void)fprintf(out,
         "It cannot be undone, and a version that does not know level %" PRIu32 " cannot run\n"

@@ -5,6 +5,7 @@
 #include "base/time_units.h"
 #include "cli/setup/member.h"
 #include "journal/files/file_rows.h"
+#include "proto/feature_levels.h"
 #include "storage/members.h"
 #include <zhurnal/v1/file.pb-c.h>
 
@@ -149,7 +150,7 @@ static int await_files(
     }
     /* The leader refuses to remove one of the last voters, and says why. */
     if (member == NULL || !member->voter || voters <= MEMBERS_VOTERS_MIN ||
-        group->level < LEVEL_OF_FILES || leader_member(cluster, successor) != NULL) {
+        group->level < LEVEL_OF_PROMISES || leader_member(cluster, successor) != NULL) {
         return EXIT_OK;
     }
     const struct leaving l = {.cluster = cluster,

@@ -6,6 +6,7 @@
 #include "base/time_units.h"
 #include "cli/setup/member.h"
 #include "journal/files/file_rows.h"
+#include "proto/feature_levels.h"
 
 #include <stdio.h>
 #include <unistd.h>
@@ -88,7 +89,7 @@ static bool fetches_files(struct member_following *f, const Zhurnal__V1__MemberS
     struct rpc_answer answer;
     const Zhurnal__V1__StatusResponse *its = leader_ask(f->cluster, member->address, &answer);
     const Zhurnal__V1__FilesStatus *files = its != NULL && its->node == f->node ? its->files : NULL;
-    bool fetches = files != NULL && leader_group(f->cluster)->level >= LEVEL_OF_FILES &&
+    bool fetches = files != NULL && leader_group(f->cluster)->level >= LEVEL_OF_PROMISES &&
         (!files->compared || files->missing > files->unfetched);
     f->fetches = fetches;
     f->silent_looks = its != NULL ? 0 : f->silent_looks + 1;

@@ -11,6 +11,7 @@
 #include "journal/rules/change_day.h"
 #include "journal/rules/judge.h"
 #include "proto/codec/draft_builder.h"
+#include "proto/feature_levels.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>

@@ -8,6 +8,7 @@
 #include "journal/entry/kind.h"
 #include "journal/rules/judge.h"
 #include "proto/codec/draft_builder.h"
+#include "proto/feature_levels.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -4,6 +4,7 @@
 #include "documents/export/zip_file.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
+#include "proto/feature_levels.h"
 #include "proto/words/school_history.h"
 
 #include <assert.h>
@@ -97,7 +98,7 @@ static int take_school(struct year_archive *a, struct bytes message, struct erro
     if (a->school == NULL) {
         return err->status;
     }
-    if (a->options.redraw == NULL && a->school->index_level < PAPER_LEVEL_OF_SIGNATURES) {
+    if (a->options.redraw == NULL && a->school->index_level < LEVEL_OF_SIGNATURES) {
         a->drawn.format = ARCHIVE_FORMAT_FIRST;
     }
     if (a->year != NULL) {

@@ -1,18 +1,19 @@
 /* A pupil's week: homework stands at the lesson it is due for, as in a paper diary.
  *
- * The journal holds the hashes of diaries that were printed below LEVEL_OF_HOURS. So a diary as of
- * such a level keeps its short text: the usual days of the week, without numbers, times or changes.
+ * The journal holds the hashes of diaries that were printed below LEVEL_OF_PROMISES. So a diary as
+ * of such a level keeps its short text: the usual days of the week, without numbers, times or
+ * changes.
  */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "documents/paper/job.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { LEVEL_OF_HOURS = 10, LEVEL_OF_CARRIED = 11, LEVEL_OF_PLANNED = 12 };
 enum { LAST_WEEKDAY = 7, COLUMNS = 5 };
 
 /* Of the short text: a lesson of the timetable, of the journal, or of both. */
@@ -226,7 +227,8 @@ static void write_task(struct html *html, const Zhurnal__V1__PageHomework *homew
 /* The words of reports never change, so the hash of the text stays. */
 static void write_works(struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
-    for (size_t i = 0; w->diary->level >= LEVEL_OF_PLANNED && i < w->diary->n_planned_works; i++) {
+    for (size_t i = 0; w->diary->level >= LEVEL_OF_SIGNATURES && i < w->diary->n_planned_works;
+         i++) {
         const Zhurnal__V1__PlannedWork *work = w->diary->planned_works[i];
         if (work->page == hour->page && work->day == hour->day && work->slot == hour->slot) {
             html_begin(html, "b", NULL);
@@ -244,8 +246,8 @@ static void write_homework(
     struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
     const Zhurnal__V1__DiaryLesson *line = line_at(w, hour->due_line);
-    const size_t carried = w->diary->level >= LEVEL_OF_CARRIED ? hour->n_carried : 0;
-    const bool has_works = w->diary->level >= LEVEL_OF_PLANNED;
+    const size_t carried = w->diary->level >= LEVEL_OF_SECOND_YEAR ? hour->n_carried : 0;
+    const bool has_works = w->diary->level >= LEVEL_OF_SIGNATURES;
     size_t written = 0;
     for (size_t i = 0; i < carried; i++) {
         if (!has_works || !hour->carried[i]->is_announcement) {
@@ -323,7 +325,7 @@ static int write_week(struct paper *paper, const struct work *w, struct error *e
     struct html *html = &paper->html;
     char first[WORDS_SIZE];
     char last[WORDS_SIZE];
-    bool has_hours = w->diary->level >= LEVEL_OF_HOURS;
+    bool has_hours = w->diary->level >= LEVEL_OF_PROMISES;
     uint32_t to_day = w->to_day;
     for (size_t i = 0; has_hours && i < w->diary->n_hours; i++) {
         uint32_t day = w->diary->hours[i]->day;
@@ -405,8 +407,9 @@ static int take_diary(struct paper *paper, const ProtobufCMessage *reply, struct
 {
     struct work *w = paper->work;
     w->diary = (const void *)reply;
-    return w->diary->level >= LEVEL_OF_HOURS ? write_week(paper, w, err)
-                                             : ask_days(paper, w->to_day, false, take_short_diary);
+    return w->diary->level >= LEVEL_OF_PROMISES
+        ? write_week(paper, w, err)
+        : ask_days(paper, w->to_day, false, take_short_diary);
 }
 
 /* The number of the week's first day. */

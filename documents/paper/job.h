@@ -28,9 +28,6 @@ struct document {
 };
 
 enum { DOCUMENTS_MAX = 1000 };
-/* This feature level brought the council's decisions, and registers the kinds from PAPER_CARD on.
- */
-enum { JOB_LEVEL_OF_CARDS = 11 };
 
 struct paper {
     struct paper_options options;

@@ -1,6 +1,7 @@
 /* A class: its list. For the journal of a class also which pages it has, and for its diaries whose
  * they are. */
 #include "documents/paper/job.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
@@ -201,7 +202,7 @@ static void write_list(struct paper *paper, const struct work *w)
     html_end(html, "tbody");
     html_end(html, "table");
     html_begin(html, "p", "key");
-    const size_t gone = paper->level >= PAPER_LEVEL_OF_SIGNATURES ? count_gone(paper, w) : 0;
+    const size_t gone = paper->level >= LEVEL_OF_SIGNATURES ? count_gone(paper, w) : 0;
     html_format(html, "Всего: %zu", count - gone);
     if (gone > 0) {
         html_format(html, ", не считая тех, кто в этот день в классе не учится: %zu", gone);

@@ -1,6 +1,7 @@
 /* A page of the journal: the marks in blocks as wide as a sheet, then topics and homework, then
  * what was corrected. */
 #include "documents/paper/job.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
@@ -63,7 +64,7 @@ static bool has_mark(const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
     return false;
 }
 
-/* The form below PAPER_LEVEL_OF_SIGNATURES has the day of the last mark, if that is later than the
+/* The form below LEVEL_OF_SIGNATURES has the day of the last mark, if that is later than the
  * day of the order. */
 static void keep_until_last_mark(const struct work *w)
 {
@@ -102,7 +103,7 @@ static bool join_parts(struct paper *paper, struct work *w)
     }
     w->pupils = w->parts[0]->pupils;
     w->pupil_count = w->parts[0]->n_pupils;
-    if (paper->level < PAPER_LEVEL_OF_SIGNATURES) {
+    if (paper->level < LEVEL_OF_SIGNATURES) {
         keep_until_last_mark(w);
     }
     return true;
@@ -324,7 +325,7 @@ static void write_key(struct html *html, const struct work *w)
 
 static bool is_away(const struct paper *paper, const Zhurnal__V1__PagePupil *pupil, uint32_t day)
 {
-    bool is = paper->level >= PAPER_LEVEL_OF_SIGNATURES;
+    bool is = paper->level >= LEVEL_OF_SIGNATURES;
     for (size_t i = 0; is && i < pupil->n_stays; i++) {
         is = !job_stay_meets(pupil->stays[i], day, day);
     }
@@ -468,7 +469,7 @@ static void write_homework(
     struct html *html = &paper->html;
     char name[WORDS_NAME_SIZE];
     html_text(html, homework->text);
-    if (homework->n_pupils == 0 || paper->level < PAPER_LEVEL_OF_SIGNATURES) {
+    if (homework->n_pupils == 0 || paper->level < LEVEL_OF_SIGNATURES) {
         return;
     }
     for (size_t i = 0; i < homework->n_pupils; i++) {
@@ -750,9 +751,8 @@ static int take_page(struct paper *paper, const ProtobufCMessage *reply, struct 
     if (!join_parts(paper, w)) {
         return STATUS_NO_MEMORY;
     }
-    return paper->level >= PAPER_LEVEL_OF_SIGNATURES
-        ? signature_ask(paper, w->page, 0, take_control)
-        : find_corrections(paper, w, err);
+    return paper->level >= LEVEL_OF_SIGNATURES ? signature_ask(paper, w->page, 0, take_control)
+                                               : find_corrections(paper, w, err);
 }
 
 static uint32_t last_day(const struct paper *paper, uint32_t from_day)

@@ -4,6 +4,7 @@
 #include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/values.h"
+#include "proto/feature_levels.h"
 #include "proto/proof/checkpoint.h"
 #include "proto/words/words.h"
 
@@ -295,7 +296,7 @@ static int take_level(struct paper *paper, const ProtobufCMessage *reply, struct
 {
     (void)err;
     paper->awaits_level =
-        ((const Zhurnal__V1__GetAccessResponse *)reply)->level < JOB_LEVEL_OF_CARDS;
+        ((const Zhurnal__V1__GetAccessResponse *)reply)->level < LEVEL_OF_SECOND_YEAR;
     return paper->awaits_level ? finish(paper) : register_paper(paper);
 }
 
@@ -405,7 +406,7 @@ void job_put_name(
     }
     html_text(html, same > 1 ? pupils[i]->name : name);
     html_begin(html, "small", NULL);
-    for (size_t k = 0; paper->level >= PAPER_LEVEL_OF_SIGNATURES && k < pupils[i]->n_stays; k++) {
+    for (size_t k = 0; paper->level >= LEVEL_OF_SIGNATURES && k < pupils[i]->n_stays; k++) {
         const Zhurnal__V1__Span *stay = pupils[i]->stays[k];
         if (job_stay_meets(stay, paper->period->first_day, paper->period->last_day)) {
             html_text(html, stays++ > 0 ? "," : "");
@@ -415,7 +416,7 @@ void job_put_name(
     if (stays == 0) {
         put_stay(paper, pupils[i]->from_day, pupils[i]->to_day);
     }
-    for (size_t k = 0; paper->level >= PAPER_LEVEL_OF_SIGNATURES && k < pupils[i]->n_plans; k++) {
+    for (size_t k = 0; paper->level >= LEVEL_OF_SIGNATURES && k < pupils[i]->n_plans; k++) {
         const Zhurnal__V1__Span *plan = pupils[i]->plans[k];
         if (job_stay_meets(plan, paper->period->first_day, paper->period->last_day)) {
             html_text(html, " (на дому");

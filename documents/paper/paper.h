@@ -15,9 +15,8 @@
 #include "proto/words/words.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* From this feature level on, papers show signatures and days away. A paper as of an earlier level
+/* From LEVEL_OF_SIGNATURES on, papers show signatures and days away. A paper as of an earlier level
  * keeps its form, because the journal holds its hash. */
-enum { PAPER_LEVEL_OF_SIGNATURES = 12 };
 
 struct paper_options {
     enum paper_kind kind;

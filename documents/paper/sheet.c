@@ -1,6 +1,7 @@
 /* The summary sheet of a class (сводная ведомость): its final marks of a period, subject by
  * subject. Of a year each pupil has a line for every period in it, and the council's decision. */
 #include "documents/paper/job.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
@@ -272,7 +273,7 @@ static int take_control(struct paper *paper, const ProtobufCMessage *reply, stru
 {
     struct work *w = paper->work;
     const Zhurnal__V1__PageSummary *page = w->class->pages[w->next_page++];
-    const bool is_at_home = page->pupil != 0 && paper->level >= PAPER_LEVEL_OF_SIGNATURES;
+    const bool is_at_home = page->pupil != 0 && paper->level >= LEVEL_OF_SIGNATURES;
     for (size_t i = 0; i < w->period_count; i++) {
         const Zhurnal__V1__PeriodLock *lock =
             signature_find(paper, (const void *)reply, w->periods[i]);
@@ -299,7 +300,7 @@ static int ask_control(struct paper *paper, struct work *w, struct error *err)
 {
     const bool is_class_teacher = paper->options.role == ROLE(CLASS_TEACHER);
     if (w->next_page == w->class->n_pages ||
-        (is_class_teacher && paper->level < PAPER_LEVEL_OF_SIGNATURES)) {
+        (is_class_teacher && paper->level < LEVEL_OF_SIGNATURES)) {
         return write_sheet(paper, w, err);
     }
     int status = signature_ask(paper, w->class->pages[w->next_page]->page,
@@ -322,7 +323,7 @@ static int take_decisions(struct paper *paper, const ProtobufCMessage *reply, st
 /* Below this level there are no decisions, and a node may not know the call. */
 static int take_level(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
-    return ((const Zhurnal__V1__GetAccessResponse *)reply)->level >= JOB_LEVEL_OF_CARDS
+    return ((const Zhurnal__V1__GetAccessResponse *)reply)->level >= LEVEL_OF_SECOND_YEAR
         ? decision_ask(paper, paper->period->year, paper->options.id, 0, take_decisions)
         : ask_control(paper, paper->work, err);
 }

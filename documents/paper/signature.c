@@ -1,8 +1,9 @@
-/* What a paper says of the signatures of a page, from PAPER_LEVEL_OF_SIGNATURES on.
+/* What a paper says of the signatures of a page, from LEVEL_OF_SIGNATURES on.
  *
  * A check makes the paper again on a later day, and must get the same text. So nothing here depends
  * on whether an unlock is still running. */
 #include "documents/paper/job.h"
+#include "proto/feature_levels.h"
 
 #define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
 #define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
@@ -12,7 +13,7 @@ int signature_ask(struct paper *paper, uint64_t page, uint64_t period, job_take 
     Zhurnal__V1__GetControlRequest *request = JOB_NEW(paper, get_control_request);
     if (request != NULL) {
         request->page = page;
-        request->with_changes = paper->level >= PAPER_LEVEL_OF_SIGNATURES;
+        request->with_changes = paper->level >= LEVEL_OF_SIGNATURES;
         request->period = request->with_changes ? period : 0;
     }
     return job_call(paper, request, take);
@@ -34,7 +35,7 @@ static bool is_closed(const struct paper *paper, uint64_t year)
 const Zhurnal__V1__PeriodLock *signature_find(const struct paper *paper,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period)
 {
-    const bool ends_by_unlock = paper->level < PAPER_LEVEL_OF_SIGNATURES ||
+    const bool ends_by_unlock = paper->level < LEVEL_OF_SIGNATURES ||
         (period->period_kind == WHOLE_YEAR && !is_closed(paper, period->year));
     for (size_t i = 0; control->n_pages > 0 && i < control->pages[0]->n_locks; i++) {
         const Zhurnal__V1__PeriodLock *lock = control->pages[0]->locks[i];

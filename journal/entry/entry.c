@@ -3,6 +3,7 @@
 #include "proto/codec/frozen.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
+#include "proto/feature_levels.h"
 #include "proto/proof/tree_leaf.h"
 
 #include <assert.h>
@@ -15,7 +16,6 @@ enum {
     FIELD_PRINCIPAL = 5,
     FIELD_LEVEL = 8,
     FIELD_SESSION = 13,
-    LEVEL_OF_SESSION = 11,
 
     SEALED_SUBJECT = 1,
     SEALED_BASIS = 2,
@@ -131,7 +131,7 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
     message.level = stamp->level;
     message.clock_epoch = stamp->clock_epoch;
     message.clock_untrusted = stamp->clock_untrusted;
-    message.session = stamp->level >= LEVEL_OF_SESSION ? submission->session : 0;
+    message.session = stamp->level >= LEVEL_OF_SECOND_YEAR ? submission->session : 0;
 
     int status = STATUS_NO_MEMORY;
     *payload = NULL;

@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/files/file_rows.h"
 #include "journal/rules/judge.h"
+#include "proto/feature_levels.h"
 
 static bool rule_file_stored(struct judgement *j)
 {
@@ -25,7 +26,7 @@ static bool rule_file_stored(struct judgement *j)
 
 const struct event_row event_file_stored = {
     .kind = KIND(FILE_STORED),
-    .level = LEVEL_OF_FILES,
+    .level = LEVEL_OF_PROMISES,
     .by = BY_NODE,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_LEAVES_NO_FACT,
     .persons = {PERSONS_NONE},
@@ -52,7 +53,7 @@ static bool rule_file_deleted(struct judgement *j)
 
 const struct event_row event_file_deleted = {
     .kind = KIND(FILE_DELETED),
-    .level = LEVEL_OF_FILES,
+    .level = LEVEL_OF_PROMISES,
     .by = BY_HEAD | BY_NODE,
     .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_LEAVES_NO_FACT,
     .persons = {PERSONS_NONE},

@@ -20,7 +20,7 @@
 #include "storage/files/stored_file.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-enum { LEVEL_OF_FILES = 10, FILE_KEY_SIZE = 8 + 1 + 1 + SHA256_SIZE + 8 + 8 };
+enum { FILE_KEY_SIZE = 8 + 1 + 1 + SHA256_SIZE + 8 + 8 };
 
 struct file_state {
     struct stored_file file; /* Its generation is that of the next upload, if it is deleted. */

@@ -9,13 +9,13 @@
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/schedule.h"
 #include "journal/rules/deadlines.h"
+#include "proto/feature_levels.h"
 
 #include <stdlib.h>
 
 enum {
     BACK_DAYS = 28,   /* So far the lesson before an hour is sought. */
     AHEAD_DAYS = 120, /* So far the next school day is sought: the summer is shorter. */
-    LEVEL_OF_PLANNED = 12,
 };
 
 typedef Zhurnal__V1__DiaryHour Hour;
@@ -341,7 +341,7 @@ static bool has_hour(const struct hours *h, const Zhurnal__V1__PlannedWork *work
  * Diaries that were printed below level 12 have no such hours, and must keep their hashes. */
 static bool join_works(struct hours *h)
 {
-    const size_t count = h->reply->level >= LEVEL_OF_PLANNED ? h->reply->n_planned_works : 0;
+    const size_t count = h->reply->level >= LEVEL_OF_SIGNATURES ? h->reply->n_planned_works : 0;
     bool ok = true;
     for (size_t i = 0; ok && i < count; i++) {
         Zhurnal__V1__PlannedWork *work = h->reply->planned_works[i];

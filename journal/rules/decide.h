@@ -10,9 +10,7 @@
 
 #include "journal/entry/entry.h"
 #include "journal/rules/verdict.h"
-
-/* The highest feature level this software knows. */
-enum { JOURNAL_LEVEL_MAX = 12 };
+#include "proto/feature_levels.h"
 
 /* What decide() needs to know beside the entry itself. */
 struct decide_state {

@@ -14,6 +14,7 @@
 #include "journal/facts/facts.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/verdict.h"
+#include "proto/feature_levels.h"
 
 /* Bits of EventVerdict.warnings. */
 enum judge_warning {
@@ -21,34 +22,6 @@ enum judge_warning {
     WARNING_FAR_FROM_MEAN = 1 << 1,
     WARNING_MARK_THOUGH_ABSENT = 1 << 2,
 };
-
-/* From this feature level on a closed year is locked as a whole, and a final mark waits until its
- * period has begun. */
-enum { LEVEL_OF_YEARS = 5 };
-/* From this one on a guardian writes first to the class teacher of his child. */
-enum { LEVEL_OF_LETTERS = 6 };
-/* From this one on a correction stands in the place of what it corrects, not behind what was said
- * since; a message to a class has reached those who were in it that day; and a moved lesson takes
- * only its own bell on the new day. */
-enum { LEVEL_OF_PLACES = 7 };
-/* From this one on the journal goes on where somebody has left: a page's present teacher corrects
- * what others wrote there, and what was said about a pupil who has left can still be corrected. */
-enum { LEVEL_OF_LEAVERS = 8 };
-/* From this one on the journal knows better who is there on a day: the end of a role leaves those
- * that begin later, a pupil may leave before a day for which he was moved, a move ends the groups
- * of the former class, a plan without an end is for its school year, and an id names one person,
- * class or group. */
-enum { LEVEL_OF_PRESENCE = 9 };
-/* From this one on programs of level 1 work again: EntryCorrected is judged as the same correction
- * by Event.replaces, and a role that follows from other events may be granted, without effect. All
- * that the judge reads counts against its limit. A composition has its longer time for checking in
- * grades 10 and 11 only. A pupil who has left and returned stays in a group that he joins anew. A
- * guardian writes first to the subject teachers of his child too. */
-enum { LEVEL_OF_PROMISES = 10 };
-/* The level of release 0.3.0. docs/operating/upgrade.md lists what the levels below it lack. */
-enum { LEVEL_OF_SECOND_YEAR = 11 };
-/* The level of release 0.4.0. */
-enum { LEVEL_OF_SIGNATURES = 12 };
 
 struct judgement {
     struct facts *facts; /* Of the school; with the earlier events of this entry. */

@@ -8,8 +8,6 @@
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-enum { LEVEL_OF_SYSTEM = 4 };
-
 /* ---- roles ---- */
 
 /* Any post of this kind that the person has, or had: which page it opens is asked for each event.

@@ -14,6 +14,7 @@
 #include "journal/coverage.h"
 #include "journal/rules/deadlines.h"
 #include "node/files/files_private.h"
+#include "proto/feature_levels.h"
 #include "storage/chain/backup_disk.h"
 
 #include <inttypes.h>
@@ -407,7 +408,7 @@ void sweep_turn(struct files *files, uint64_t now_ms)
     }
     const struct group_status status = group_status(files->service->group);
     sweep->look_ms = now_ms + SCAN_FILE_MS;
-    if (status.applied.level < LEVEL_OF_FILES || !files_is_up_to_date(files)) {
+    if (status.applied.level < LEVEL_OF_PROMISES || !files_is_up_to_date(files)) {
         return;
     }
     sweep->sure_ms = group_sure_ms(files->service->group);

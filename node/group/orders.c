@@ -5,6 +5,7 @@
 #include "journal/facts/order_entries.h"
 #include "node/group/group_private.h"
 #include "proto/codec/draft_builder.h"
+#include "proto/feature_levels.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <stdlib.h>
@@ -270,7 +271,7 @@ void group_record_orders(struct group *g)
     uint64_t now_ms = g->hooks.now_ms(g->world.arg);
     /* Until a leader has applied all that it found, it does not know what the log lacks. */
     if (!is_due(g, now_ms) || g->led_term == 0 || g->applied.index < g->found_index ||
-        g->applied.level < ORDERS_LEVEL || g->retiring || log->is_recording ||
+        g->applied.level < LEVEL_OF_PROMISES || g->retiring || log->is_recording ||
         now_ms < log->retry_ms) {
         return;
     }

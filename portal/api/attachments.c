@@ -9,6 +9,7 @@
 #include "portal/http/served_file.h"
 #include "proto/codec/json.h"
 #include "proto/codec/wire.h"
+#include "proto/feature_levels.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/file.pb-c.h>
 
@@ -154,7 +155,7 @@ static const char *why_not_stored(
         return "У школы кончилось место для файлов. Директор может удалить ненужные, а пока дайте "
                "в задании ссылку.";
     }
-    return shared->level != 0 && shared->level < PORTAL_LEVEL_OF_FILES
+    return shared->level != 0 && shared->level < LEVEL_OF_PROMISES
         ? "Журнал ещё не принимает файлы: администратор не закончил его обновление."
         : "На сервере журнала кончилось место для файлов. Скажите администратору, а пока дайте в "
           "задании ссылку.";

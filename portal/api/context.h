@@ -15,11 +15,6 @@
 enum {
     PORTAL_PREFIX_SIZE = 32,
     PORTAL_NAME_SIZE = 1024,
-    PORTAL_LEVEL_OF_SESSIONS = 10, /* The feature level that knows SessionEnded. */
-    PORTAL_LEVEL_OF_FILES = 10,
-    PORTAL_LEVEL_OF_PUSHES = 11,
-    /* Below it a portal of 0.2.0 may be at work, which reads no ticket with former issuers. */
-    PORTAL_LEVEL_OF_FORMER_ISSUERS = 11,
 };
 
 /* What all schools of one process have in common. */

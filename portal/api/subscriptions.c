@@ -9,6 +9,7 @@
 #include "portal/http/body.h"
 #include "portal/notices/courier.h"
 #include "portal/notices/push_address.h"
+#include "proto/feature_levels.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
 #include <jansson.h>
@@ -83,7 +84,7 @@ bool subscriptions_is_proved(
 static bool has_pushes(const struct portal *portal)
 {
     return courier_has(&portal->config, COURIER_PUSH) &&
-        portal->shared->level >= PORTAL_LEVEL_OF_PUSHES;
+        portal->shared->level >= LEVEL_OF_SECOND_YEAR;
 }
 
 /* A new device takes a free number, or that of the oldest subscription. NULL: pushes are off. */

@@ -7,6 +7,7 @@
 #include "portal/api/school_list.h"
 #include "portal/auth/family.h"
 #include "proto/codec/draft_builder.h"
+#include "proto/feature_levels.h"
 #include <zhurnal/v1/notice.pb-c.h>
 
 #include <stdlib.h>
@@ -44,8 +45,6 @@ static void answer_page(const struct portal *portal, struct http_request *reques
 }
 
 /* ---- ending the subscription ---- */
-
-enum { LEVEL_OF_STAFF_NOTICES = 12 };
 
 struct ending {
     struct portal *portal;
@@ -140,8 +139,7 @@ static void on_newest(void *arg, uint64_t index)
 static void on_family(void *arg, const struct family_found *found)
 {
     struct ending *ending = arg;
-    const bool is_staff =
-        found->role == 0 && ending->portal->shared->level >= LEVEL_OF_STAFF_NOTICES;
+    const bool is_staff = found->role == 0 && ending->portal->shared->level >= LEVEL_OF_SIGNATURES;
     ending->role = (Zhurnal__V1__Role)(is_staff ? found->subscriber_role : found->role);
     if (found->code == GRPC_OK) {
         nodes_newest(ending->portal->cluster, on_newest, ending);

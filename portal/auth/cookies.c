@@ -4,6 +4,7 @@
 #include "base/wall_clock.h"
 #include "portal/auth/sign_out.h"
 #include "portal/common/sub_names.h"
+#include "proto/feature_levels.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -216,8 +217,9 @@ void cookies_renew(
     char text[TICKET_TEXT_SIZE];
     const uint8_t *own = trust_own_issuer(portal->shared->trust);
     struct portal_session said = *session;
+    /* Below that level a portal of 0.2.0 may run, which reads no ticket with former issuers. */
     if (session->ends_ms == 0 || memcmp(session->issuer, own, SESSION_ISSUER_SIZE) == 0 ||
-        (portal->shared->level >= PORTAL_LEVEL_OF_FORMER_ISSUERS && list_issuer(&said, own))) {
+        (portal->shared->level >= LEVEL_OF_SECOND_YEAR && list_issuer(&said, own))) {
         (void)sign(portal, request, session, &said, text);
     }
 }

@@ -12,6 +12,7 @@
 #include "portal/auth/signin.h"
 #include "portal/auth/start.h"
 #include "portal/http/body.h"
+#include "proto/feature_levels.h"
 
 #include <jansson.h>
 
@@ -45,7 +46,7 @@ static const struct portal_session *open_session(struct entrance *entrance)
     struct portal *portal = entrance->portal;
     struct portal_session *from = &entrance->session;
     char token[TICKET_TEXT_SIZE];
-    if (entrance->found.level >= PORTAL_LEVEL_OF_SESSIONS) {
+    if (entrance->found.level >= LEVEL_OF_PROMISES) {
         return cookies_issue(portal, entrance->request, from, token)
             ? sessions_adopt(&portal->sessions, from, uv_now(portal->loop), token)
             : NULL;
@@ -99,7 +100,7 @@ static void fill_session(struct entrance *entrance)
     entrance->session.browser =
         keys_browser_of(&portal->keys, login, cookies_get(portal, entrance->request, COOKIE_MARK));
     entrance->session.is_unrecorded =
-        found->level >= SIGN_IN_ENTRY_LEVEL && entrance->family.is_staff;
+        found->level >= LEVEL_OF_SECOND_YEAR && entrance->family.is_staff;
     entrance->session.person = found->person;
     entrance->session.needs_password =
         (found->one_time || found->by_mail) && !entrance->session.by_proxy;
@@ -160,12 +161,12 @@ static void on_checked(void *arg, const struct accounts_found *found)
     struct entrance *entrance = arg;
     entrance->request->as_of_ms = found->as_of_ms;
     entrance->found = *found;
-    entrance->wish.stay = found->level >= PORTAL_LEVEL_OF_SESSIONS ? entrance->wish.stay : STAY_NOT;
+    entrance->wish.stay = found->level >= LEVEL_OF_PROMISES ? entrance->wish.stay : STAY_NOT;
     if (found->code == GRPC_OK && found->by_mail) {
         family_find(entrance->portal, found->person, on_family, entrance);
     } else if (found->code == GRPC_OK &&
         (entrance->wish.stay != STAY_NOT || found->card.is_protected ||
-            found->level >= SIGN_IN_ENTRY_LEVEL)) {
+            found->level >= LEVEL_OF_SECOND_YEAR)) {
         family_find_roles(entrance->portal, found->person, on_family, entrance);
     } else {
         end_entrance(entrance);

@@ -4,6 +4,7 @@
 #include "portal/auth/card_proof.h"
 #include "portal/auth/cookies.h"
 #include "portal/auth/family.h"
+#include "proto/feature_levels.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -93,8 +94,8 @@ static void judge(struct session_check *check, const struct family_found *family
     session->checked_ms = check->of.checked_ms;
     session->old_reads = check->of.old_reads;
     session->epoch = session->ends_ms == 0 ? found->epoch : session->epoch;
-    session->may_be_renewed = found->as_of_ms == 0 && found->epoch == session->epoch &&
-        found->level >= PORTAL_LEVEL_OF_SESSIONS;
+    session->may_be_renewed =
+        found->as_of_ms == 0 && found->epoch == session->epoch && found->level >= LEVEL_OF_PROMISES;
 }
 
 static void end_check(void *arg, const struct family_found *family)

@@ -6,7 +6,7 @@
 #include "portal/auth/sessions.h"
 #include "portal/common/nodes.h"
 
-enum { SIGN_IN_ENTRY_LEVEL = 11, SIGN_IN_DEVICE_SIZE = 64 };
+enum { SIGN_IN_DEVICE_SIZE = 64 };
 
 /* If the session is_unrecorded, records its SessionBegun. Nobody waits for that.
  * While the cluster takes no entry the session stays unrecorded, and a later call tries again. */

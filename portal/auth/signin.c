@@ -10,6 +10,7 @@
 #include "portal/auth/device_token.h"
 #include "portal/auth/proxy.h"
 #include "portal/notices/courier.h"
+#include "proto/feature_levels.h"
 
 #include <jansson.h>
 
@@ -112,7 +113,7 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     const struct portal_shared *shared = portal->shared;
     snprintf(school, sizeof school, "%" PRIu64, portal->config.school);
     json_t *object = json_pack("{s:s, s:s, s:b, s:b}", "school", school, "name", portal->name,
-        "mayStay", shared->level >= PORTAL_LEVEL_OF_SESSIONS, "codeByMail",
+        "mayStay", shared->level >= LEVEL_OF_PROMISES, "codeByMail",
         courier_has(&portal->config, COURIER_EMAIL));
     proxy_describe(portal, proxy_login(portal, request, login), object);
     if (portal->closed_day != 0) {

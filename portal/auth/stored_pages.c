@@ -7,6 +7,7 @@
 #include "portal/auth/session_check.h"
 #include "portal/auth/sign_out.h"
 #include "portal/http/body.h"
+#include "proto/feature_levels.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <jansson.h>
@@ -68,7 +69,7 @@ static bool has_only_run_out(const struct question *question, const struct accou
     const struct portal_session *of = &question->of;
     return found->person == of->person && found->epoch == of->epoch &&
         memcmp(found->credential, of->credential, sizeof of->credential) == 0 &&
-        found->level >= PORTAL_LEVEL_OF_SESSIONS && !found->is_ended &&
+        found->level >= LEVEL_OF_PROMISES && !found->is_ended &&
         !session_check_has_old_card(of, found) &&
         !sign_out_has_session(question->portal->sign_outs, of);
 }

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "base/time_text.h"
 #include "base/time_units.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
@@ -11,7 +12,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { LINE_OCTETS = 75, TEXT_SIZE = 160, LEVEL_OF_PLANNED = 12 };
+enum { LINE_OCTETS = 75, TEXT_SIZE = 160 };
 
 struct ical {
     FILE *out;
@@ -245,7 +246,7 @@ char *ical_write(const Zhurnal__V1__GetDiaryResponse *diary, const struct ical_o
     size_t size;
     size_t events = 0;
     struct ical ical = {
-        .out = open_memstream(&text, &size), .has_works = diary->level >= LEVEL_OF_PLANNED};
+        .out = open_memstream(&text, &size), .has_works = diary->level >= LEVEL_OF_SIGNATURES};
     if (ical.out == NULL) {
         return NULL;
     }

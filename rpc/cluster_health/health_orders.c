@@ -2,6 +2,7 @@
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "base/time_units.h"
+#include "proto/feature_levels.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/orders/order.h"
@@ -255,11 +256,11 @@ void health_notice_unrecorded(struct health_notice *notice, const struct health_
         const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
         const group_status *group = group_of(&view->nodes[i]);
         if (orders != NULL && orders->unrecorded > 0 && !group->rebuilding &&
-            group->pulling_to_index == 0 && group->level < ORDERS_LEVEL) {
+            group->pulling_to_index == 0 && group->level < LEVEL_OF_PROMISES) {
             (void)snprintf(notice->text, sizeof notice->text,
                 "revocations and the backup recipient are in effect, but backups keep them only "
                 "from feature level %d on: zhurnalctl level raise",
-                ORDERS_LEVEL);
+                LEVEL_OF_PROMISES);
         }
     }
 }

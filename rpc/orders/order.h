@@ -12,10 +12,9 @@
 enum {
     ORDER_ID_SIZE = SHA256_SIZE,
     ORDER_RECIPIENT_SIZE = 32,
-    ORDERS_LEVEL = 10,          /* From this feature level on the log keeps orders. */
-    ORDER_WHY_MAX = 500,        /* In bytes. */
-    ORDER_KEY_SIZE = 48,        /* Of a setting, with its NUL. */
-    ORDER_STATEMENT_MAX = 2048, /* Older versions refuse a larger one. */
+    ORDER_WHY_MAX = 500,                       /* In bytes. */
+    ORDER_KEY_SIZE = 48,                       /* Of a setting, with its NUL. */
+    ORDER_STATEMENT_MAX = 2048,                /* Older versions refuse a larger one. */
     ORDER_ENCODED_MAX = IDENTITY_DER_MAX + 64, /* Of a zhurnal.v1.Order. */
 };
 

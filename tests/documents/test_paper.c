@@ -7,6 +7,7 @@
 #include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
+#include "proto/feature_levels.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -439,7 +440,7 @@ static void homework_for_some_names_them_from_level_12_on(void **state)
     const char *const cells[] = {
         ">№ 2; § 14<", ">№ 2 (только Алиева Анна, выбывший ученик); § 14<"};
     for (uint32_t i = 0; i < 2; i++) {
-        nodes->level = PAPER_LEVEL_OF_SIGNATURES - 1 + i;
+        nodes->level = LEVEL_OF_SIGNATURES - 1 + i;
         struct paper *paper = print(nodes, PAPER_PAGE, PAGE, false);
         assert_int_equal(count_in(paper, cells[i]), 1);
         paper_free(paper);

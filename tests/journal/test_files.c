@@ -2,6 +2,7 @@
  * is needed. Seeded histories are compared with a model that keeps plain lists. */
 #include "base/civil_day.h"
 #include "journal/reads/shared/attachments.h"
+#include "proto/feature_levels.h"
 #include "tests/lib/random.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
@@ -322,7 +323,7 @@ static void homework_of_an_old_level_gets_its_file_later(void **state)
     assert_int_equal(seen.upload, STATUS_PRECONDITION);
     assert_int_equal(store(f, 1, TEACHER, 0), RULE_MAY_NOT_WRITE);
     assert_int_equal(f->verdict.event, 0);
-    rules_raise_level(f, LEVEL_OF_FILES);
+    rules_raise_level(f, LEVEL_OF_PROMISES);
     upload(f, 1, TEACHER);
     assert_int_equal(open_as(f, GUARDIAN, 1), STATUS_OK);
 }

@@ -9,6 +9,7 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/judge.h"
 #include "proto/codec/encode.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

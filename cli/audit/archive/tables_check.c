@@ -8,10 +8,9 @@
 #include "documents/archive/archive_cells.h"
 #include "documents/archive/archive_compare.h"
 #include "journal/levels.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 
-/* The nodes of this level answer every read as of one index, and its programs write `drawn`. */
-enum { LEVEL_OF_DRAWN = 11 };
 enum { PRINTED_MAX = 200 };
 
 static const char *const KINDS[] = {[ARCHIVE_CELL_DIFFERS] = "cell",
@@ -52,7 +51,8 @@ static int read_drawn(
             "it says that a later release has made its tables. Verify it with that release. If "
             "there is none, it is forged");
     }
-    return drawn->nodes_level < LEVEL_OF_DRAWN && level >= LEVEL_OF_DRAWN
+    /* From this level on nodes answer every read as of one index, and programs write `drawn`. */
+    return drawn->nodes_level < LEVEL_OF_SECOND_YEAR && level >= LEVEL_OF_SECOND_YEAR
         ? error_set(err, STATUS_CORRUPT,
               "the file " ARCHIVE_DRAWN " was changed: it names a node that is too old for these "
               "entries")
@@ -101,7 +101,7 @@ static void check_unlabelled(struct archive_files files, uint32_t level, struct 
     struct archive_difference missing = {
         .kind = ARCHIVE_FILE_MISSING, .row = "", .heading = "", .shown = "", .truth = ""};
     check->reason = "it looks like an archive of an earlier release";
-    check->lacks_label = level >= LEVEL_OF_DRAWN;
+    check->lacks_label = level >= LEVEL_OF_SECOND_YEAR;
     if (check->lacks_label || !has_tables(files)) {
         missing.file = check->lacks_label ? ARCHIVE_DRAWN : "tables/";
         note_difference(check, &missing);
@@ -131,7 +131,7 @@ int tables_check_run(struct archive_files files, const struct archive_findings *
         STATUS_OK) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    if (check->outcome == TABLES_DIFFER && check->drawn.nodes_level < LEVEL_OF_DRAWN) {
+    if (check->outcome == TABLES_DIFFER && check->drawn.nodes_level < LEVEL_OF_SECOND_YEAR) {
         check->outcome = TABLES_NOT_COMPARED;
         check->reason = "it says that a node of an earlier release produced them";
     }

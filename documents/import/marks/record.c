@@ -5,6 +5,7 @@
  * No value is dropped or merged in silence. Each one takes a place of its own in the journal, or
  * old_leave_out() names its cell. show_outcome() tells the sheet which of the two has happened. */
 #include "documents/import/marks/old_marks.h"
+#include "proto/feature_levels.h"
 #include "proto/words/scales.h"
 #include "proto/words/words.h"
 
@@ -228,9 +229,8 @@ static bool add_once(struct old_marks *m, struct planned *item, struct standing 
 static char *put_text(struct lists *l, struct planned *item, const Zhurnal__V1__PageOpened *page,
     const char *text, uint32_t *part)
 {
-    enum { LEVEL_OF_OWN_TEXTS = 11 };
     if (page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL &&
-        (l->options.founds || l->holdings->level >= LEVEL_OF_OWN_TEXTS)) {
+        (l->options.founds || l->holdings->level >= LEVEL_OF_SECOND_YEAR)) {
         *part = plan_part(l, item, page->pupil, text);
     }
     return plan_text(*part != 0 ? "" : text);

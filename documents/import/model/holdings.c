@@ -4,6 +4,7 @@
 #include "documents/import/model/load_id.h"
 #include "documents/tables/person_name.h"
 #include "documents/tables/values.h"
+#include "proto/feature_levels.h"
 #include "proto/words/promotion.h"
 
 #include <inttypes.h>
@@ -317,8 +318,7 @@ bool holdings_was_finished(const struct lists *l, uint64_t load)
 
 bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response)
 {
-    enum { LEVEL = 12 };
-    return response->known_level >= LEVEL;
+    return response->known_level >= LEVEL_OF_SIGNATURES;
 }
 
 bool holdings_is_of_level(const struct lists *l, uint32_t level)

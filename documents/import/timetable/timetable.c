@@ -1,11 +1,12 @@
 #include "documents/import/timetable/timetable.h"
 
 #include "documents/tables/marks_list.h"
+#include "proto/feature_levels.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-enum { HOURS_OF_PAGE_MAX = 200, LEVEL_OF_SHIFTS = 10 };
+enum { HOURS_OF_PAGE_MAX = 200 };
 
 /* ---- the file, and its first day ---- */
 
@@ -472,7 +473,7 @@ void timetable_plan(struct lists *l)
         class->is_in_file = true;
         class->has_hours |= !hour->is_of_load;
         class->listed_shifts |= 1U << hour->shift & ~1U;
-        load->has_second_shift |= hour->shift == 2 && l->holdings->level >= LEVEL_OF_SHIFTS;
+        load->has_second_shift |= hour->shift == 2 && l->holdings->level >= LEVEL_OF_PROMISES;
     }
     for (size_t i = 0; i < load->list.count && load->has_second_shift; i++) {
         plan_shift(load, timetable_class_of(load, &load->list.at[i]), load->list.at[i].place);
@@ -481,7 +482,7 @@ void timetable_plan(struct lists *l)
     timetable_place_lessons(load);
     const unsigned last_bell = plan_bells(load, 1);
     const unsigned last_late_bell =
-        load->has_second_shift || (load->list.has_bells && l->holdings->level >= LEVEL_OF_SHIFTS)
+        load->has_second_shift || (load->list.has_bells && l->holdings->level >= LEVEL_OF_PROMISES)
         ? plan_bells(load, 2)
         : 0;
     const unsigned last = last_bell > last_late_bell ? last_bell : last_late_bell;

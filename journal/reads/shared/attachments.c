@@ -8,6 +8,7 @@
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/rules/event_table.h"
+#include "proto/feature_levels.h"
 
 #include <inttypes.h>
 
@@ -63,11 +64,11 @@ int attachments_check_upload(struct reading *reading)
     const struct journal_reader *reader = reading->source.reader;
     const struct read_rights *access = &reading->access;
     uint32_t level = journal_progress(reader->views, reader->journal).level;
-    if (level < LEVEL_OF_FILES) {
+    if (level < LEVEL_OF_PROMISES) {
         return error_set(reading->err, STATUS_PRECONDITION,
             "files need feature level %d, and the cluster has level %" PRIu32
             ": upgrade all nodes, then run zhurnalctl level raise",
-            LEVEL_OF_FILES, level);
+            LEVEL_OF_PROMISES, level);
     }
     uint32_t may = event_table_find(KIND(HOMEWORK_SET))->by;
     for (size_t i = 0; i < access->count; i++) {

@@ -2,6 +2,7 @@
 import {knows, send} from '../lib/api.js';
 import {dayOf, dayText, today} from '../lib/dates.js';
 import {alert, attempt} from '../lib/form.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me, refresh, school} from '../lib/me.js';
 import {button, column, dayField, field, fill, h, join, many} from '../lib/ui.js';
 import {codeField} from './code_field.js';
@@ -128,8 +129,8 @@ export default async function cardsScreen(root, person) {
 		sheets = h('div.cards'),
 		keep = (/** @type {Event} */ e) => sheets.firstChild && e.preventDefault();
 	document.title = 'Защита входа';
-	if (me.role !== 'ROLE_HEAD' || !(me.level >= 11)) {
-		column(root, 'Защита входа', h('p', me.level >= 11 ? 'Карточки для входа выдаёт директор.' : 'Она появится, когда администратор закончит обновление журнала.'));
+	if (me.role !== 'ROLE_HEAD' || !(me.level >= LEVEL_OF_SECOND_YEAR)) {
+		column(root, 'Защита входа', h('p', me.level >= LEVEL_OF_SECOND_YEAR ? 'Карточки для входа выдаёт директор.' : 'Она появится, когда администратор закончит обновление журнала.'));
 		return undefined;
 	}
 	/** @param {string} [chosen] */

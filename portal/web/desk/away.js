@@ -1,6 +1,7 @@
 // On «Школа сегодня»: who is away, today's substitutions, and the lessons that still need a teacher. «Расписание» settles them.
 import {call} from '../lib/api.js';
 import {addDays, clock, dayText, moment, now, spanText, today} from '../lib/dates.js';
+import {LEVEL_OF_PRESENCE} from '../lib/levels.js';
 import {me, teachers} from '../lib/me.js';
 import {absenceOn, absencesOf, LONG_DAYS} from '../lib/staff.js';
 import {button, go, h, initials, inSentence, join, lessonsText} from '../lib/ui.js';
@@ -14,7 +15,7 @@ import {caption, grouped, section} from './parts.js';
 
 const lastDay = () => addDays(today(), LONG_DAYS - 1);
 // The journal knows absences from level 9 on.
-const hasAbsences = () => me.level > 8;
+const hasAbsences = () => me.level >= LEVEL_OF_PRESENCE;
 
 export async function readAway() {
 	/** @type {[{lessons?: Lesson[], absences?: any[]}, {lessons?: Lesson[]}, any[]]} */

@@ -2,6 +2,7 @@
 import {BACKGROUND, call, link} from '../lib/api.js';
 import {askPortal} from '../lib/attention.js';
 import {addDays, spanText, today} from '../lib/dates.js';
+import {LEVEL_OF_PROMISES, LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {inYear, me, school} from '../lib/me.js';
 import {h, join, many, pageName} from '../lib/ui.js';
 import {isClosed, retakesYear} from '../lib/years.js';
@@ -32,7 +33,7 @@ export async function servers() {
 
 /** Most heads have no request and no block, so the module is loaded only for those who have. @returns {Tasks} */
 export async function dataRequests() {
-	if (!isHead() || me.level < 10 || link.state) return [];
+	if (!isHead() || me.level < LEVEL_OF_PROMISES || link.state) return [];
 	const [{requests = []}, {erasures = []}] = await Promise.all([
 		call('ListRequests', {onlyOpen: true}, me.role),
 		call('ListErasures', {}, me.role)
@@ -97,7 +98,7 @@ export async function earlierRemarks(pages) {
 /** Absences of which families have told, and which no class teacher has answered for a school day. @returns {Tasks} */
 export async function unansweredFamilies() {
 	/** @type {{reports?: Json[]}} */
-	const {reports = []} = me.level >= 11 ? await call('ListAbsences', {fromDay: addDays(today(), -REPORT_DAYS)}) : {};
+	const {reports = []} = me.level >= LEVEL_OF_SECOND_YEAR ? await call('ListAbsences', {fromDay: addDays(today(), -REPORT_DAYS)}) : {};
 	return grouped(
 		reports.filter(r => r.overdue),
 		r => r.classId

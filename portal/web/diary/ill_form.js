@@ -2,6 +2,7 @@
 import {addDays, dayText, monday, today} from '../lib/dates.js';
 import {children, choose, isParentOf} from '../lib/family.js';
 import {alert, attempt} from '../lib/form.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me, schoolDays} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {button, column, dayField, field, go, h, redirect, select} from '../lib/ui.js';
@@ -115,12 +116,12 @@ function showForm(root, id, {title, who, offered, firstDay, old, shortcuts, back
  */
 export default async function illForm(root, id, {sentAtMs, missedDay}) {
 	// Where the journal takes no report, a letter to the class teacher does.
-	if (missedDay && (!(me.level >= 11) || missedDay < addDays(today(), -BACK_DAYS))) return redirect(`#/messages/${id}/${missedDay}`);
+	if (missedDay && (!(me.level >= LEVEL_OF_SECOND_YEAR) || missedDay < addDays(today(), -BACK_DAYS))) return redirect(`#/messages/${id}/${missedDay}`);
 	const pupil = choose(id),
 		/** @type {Child[]} */
 		all = await children(),
 		old = sentAtMs ? (await readReports(pupil)).find(r => r.recordedAtMs === sentAtMs && r.author === me.person) : undefined;
-	if (!(me.level >= 11) || !isParentOf(pupil) || (sentAtMs && !old)) return redirect(`#/home/${pupil}`);
+	if (!(me.level >= LEVEL_OF_SECOND_YEAR) || !isParentOf(pupil) || (sentAtMs && !old)) return redirect(`#/home/${pupil}`);
 	const own = all.filter(child => child.id === pupil);
 	if (missedDay) {
 		const back = `week/${pupil}/${missedDay}`;

@@ -3,6 +3,7 @@ import {call} from '../lib/api.js';
 import {addDays, spanText, today, when} from '../lib/dates.js';
 import {isParentOf} from '../lib/family.js';
 import {press} from '../lib/form.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me} from '../lib/me.js';
 import {entries} from '../lib/store.js';
 import {richText} from '../lib/text.js';
@@ -18,7 +19,7 @@ const KEPT_DAYS = 3;
 
 /** @param {string} pupil @param {import('../lib/ahead.js').Read} read @returns {Promise<Report[]>} */
 export async function readReports(pupil, read = /** @type {any} */ (call), day = today()) {
-	const {reports = []} = me.level >= 11 ? await read('ListAbsences', {pupil, fromDay: reportsFrom(day)}) : {};
+	const {reports = []} = me.level >= LEVEL_OF_SECOND_YEAR ? await read('ListAbsences', {pupil, fromDay: reportsFrom(day)}) : {};
 	return reports.filter((/** @type {Report} */ report) => report.toDay >= addDays(day, -KEPT_DAYS));
 }
 
@@ -34,7 +35,7 @@ function stateOf({answer, fromDay, toDay, absenceReason}) {
 
 /** @param {import('./kids.js').Child} child @param {Report[]} reports @param {() => unknown} changed */
 export function illnessPart(child, reports, changed) {
-	if (!(me.level >= 11)) return {};
+	if (!(me.level >= LEVEL_OF_SECOND_YEAR)) return {};
 	/** @param {{absenceReason?: string, fromDay: number, toDay: number}} report */
 	const title = ({absenceReason, fromDay, toDay}) => {
 		// A verb of the past would need the child's sex.

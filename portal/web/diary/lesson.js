@@ -4,6 +4,7 @@ import {nameOf} from '../lib/book.js';
 import {clock, daysBetween, dayText, today, WD, weekday} from '../lib/dates.js';
 import {dot, peek} from '../lib/family.js';
 import {history} from '../lib/history.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {me} from '../lib/me.js';
 import {richText} from '../lib/text.js';
@@ -67,7 +68,7 @@ const changes = hour => [
 
 /** A pupil asks his teacher about homework that he still has to do. @param {Hour} hour @param {Child} child */
 function askLink(hour, child) {
-	if (child.id !== me.person || me.level < 12 || !hasTick(hour)) return false;
+	if (child.id !== me.person || me.level < LEVEL_OF_SIGNATURES || !hasTick(hour)) return false;
 	const href = `#/messages/${child.id}/subject/${hour.subject}/${hour.day}`;
 	return [' ', h('a.aside', {href, 'aria-label': `Спросить: ${hour.subjectName}`}, 'Спросить')];
 }

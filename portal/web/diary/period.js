@@ -2,6 +2,7 @@
 import {call, whole} from '../lib/api.js';
 import {nameOf} from '../lib/book.js';
 import {monday, addDays, today} from '../lib/dates.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {endsOf, isEnd, me, periodFor, school} from '../lib/me.js';
 import {byText} from '../lib/ui.js';
 import {subjectById} from './hours.js';
@@ -30,7 +31,7 @@ export function periodRequest(child, day) {
 	const {firstDay = 0, lastDay = 0} = period || (school.years.length > 1 && school.year) || {};
 	const request = {pupil: child.id, fromDay: firstDay, toDay: Math.max(lastDay, ...finals.map(p => p.lastDay))};
 	// Below level 12 a portal of an older release may answer, and it would refuse the field.
-	return {grade, period, isYear, finals, request: me.level >= 12 ? {...request, withPlannedWorks: true} : request};
+	return {grade, period, isYear, finals, request: me.level >= LEVEL_OF_SIGNATURES ? {...request, withPlannedWorks: true} : request};
 }
 
 /** @param {import('./hours.js').Lesson} lesson @returns {Given[]} */

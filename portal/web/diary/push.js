@@ -1,4 +1,5 @@
 // Notifications on this device, by Web Push: the browser's subscription, and its part of «Уведомления».
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {button, fill, h} from '../lib/ui.js';
 import {notices, send} from '../lib/api.js';
 import {about, append} from '../lib/store.js';
@@ -18,7 +19,7 @@ const FAMILY = ['ROLE_GUARDIAN', 'ROLE_PUPIL'],
 const heldOf = roles => roles.find(role => /** @type {string[]} */ (me.roles).includes(role));
 /** The roles in which this person may subscribe. */
 export const familyRole = () => heldOf(FAMILY),
-	staffRole = () => (me.level >= 12 ? heldOf(STAFF) : undefined);
+	staffRole = () => (me.level >= LEVEL_OF_SIGNATURES ? heldOf(STAFF) : undefined);
 // By this app.js knows whether a sign-in concerns this module. It holds what remember() has noted.
 const MARK = storeName('push');
 

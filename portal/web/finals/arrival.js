@@ -1,4 +1,5 @@
 // The next school loads a pupil's file of marks. The form shows what will be recorded, and names all that will not.
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {choice, field, fill, fullName, h, join} from '../lib/ui.js';
 import {addDays} from '../lib/dates.js';
 import {about} from '../lib/store.js';
@@ -6,7 +7,7 @@ import {isEnd, isFor, me, readYear, school, subjectOf} from '../lib/me.js';
 import {NOT_ASSESSED, finalsOf, markOf, markText, scaleOf} from '../lib/marks.js';
 import {grouped} from '../desk/parts.js';
 import {WHOLE_YEAR, readMarks} from './marks_file.js';
-import {LEVEL, UPGRADE} from './terms.js';
+import {UPGRADE} from './terms.js';
 
 /** @typedef {import('./marks_file.js').Row} Row */
 /**
@@ -79,7 +80,7 @@ function planEarlier(place, subject, rows, notes) {
 			parts = end > PARTS_MAX ? [] : own.slice(0, end).map(row => markOf(row.mark || NOT_ASSESSED));
 		if (!own.some(row => row.mark)) return [];
 		if (grade >= place.grade || !own[end]?.mark) notes.add(`Отметки за незаконченный ${grade} класс останутся в справке.`);
-		else if (Number(/** @type {any} */ (me).level) < LEVEL) notes.add(`Отметки прошлых лет пока не записываются. ${UPGRADE}`);
+		else if (Number(/** @type {any} */ (me).level) < LEVEL_OF_SECOND_YEAR) notes.add(`Отметки прошлых лет пока не записываются. ${UPGRADE}`);
 		else if (place.facts.some(f => f.earlierMarksCopied?.subject === subject && f.earlierMarksCopied.grade === grade))
 			notes.add(AGAIN);
 		else {

@@ -1,8 +1,9 @@
 // Which courses share one overall mark in a grade, and whose page carries it.
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {chooser, h, heads, region, words} from '../lib/ui.js';
 import {shortForm} from '../lib/form.js';
 import {school, subjectOf} from '../lib/me.js';
-import {LEVEL, UPGRADE, isSecondary} from './terms.js';
+import {UPGRADE, isSecondary} from './terms.js';
 
 /** @typedef {import('./terms.js').Answer} Answer */
 /** @typedef {import('./terms.js').Course} Course */
@@ -46,7 +47,7 @@ function row({subject, name}, taught, hasExams, course) {
 /** @type {(answers: Answer[], then: () => void) => unknown} of all classes of one grade */
 export default function coursesForm(answers, then) {
 	const [{year, grade, level, courses}] = answers;
-	if (level < LEVEL) return h('p', `Состав предметов пока не записывается. ${UPGRADE}`);
+	if (level < LEVEL_OF_SECOND_YEAR) return h('p', `Состав предметов пока не записывается. ${UPGRADE}`);
 	const pages = answers.flatMap(a => a.pages),
 		named = new Set([...pages, ...courses, ...answers.flatMap(a => a.marks)].map(x => x.subject)),
 		subjects = school.subjects.filter(s => s.marked && named.has(s.subject)),

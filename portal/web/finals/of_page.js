@@ -1,4 +1,5 @@
 // The proposed overall marks of one page. Its teacher records them with one button.
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {button, h, join, many, region} from '../lib/ui.js';
 import {dayText, today} from '../lib/dates.js';
 import {called} from '../lib/book.js';
@@ -11,7 +12,6 @@ import {askEarlier, askMark, finalEvent} from './questions.js';
 import {
 	CAUTION,
 	EXAM,
-	LEVEL,
 	NO_COURSES,
 	UPGRADE,
 	calculation,
@@ -86,7 +86,7 @@ function termCells(answer, mark, group, redraw) {
 
 /** Below this level a pupil who has left gets no new mark. @type {(answer: Answer, mark: Overall) => boolean} */
 const isTooLate = (answer, mark) =>
-	answer.level < LEVEL && !mark.finalMark && answer.pupils.some(p => p.person === mark.pupil && p.toDay);
+	answer.level < LEVEL_OF_SECOND_YEAR && !mark.finalMark && answer.pupils.some(p => p.person === mark.pupil && p.toDay);
 
 /** Why this person records nothing here; '' if she does. @param {Answer} answer */
 function whyNot(answer) {

@@ -1,11 +1,12 @@
 // What a person records about one pupil's overall mark, in a dialog.
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {choice, h, words} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
 import {about} from '../lib/store.js';
 import {school, subjectOf} from '../lib/me.js';
 import {EXEMPT, finalsOf, markOf, markText, scaleOf} from '../lib/marks.js';
-import {LEVEL, UPGRADE, calculation, isSecondary} from './terms.js';
+import {UPGRADE, calculation, isSecondary} from './terms.js';
 
 /** @typedef {import('./terms.js').Answer} Answer */
 /** @typedef {import('./terms.js').Overall} Overall */
@@ -73,7 +74,7 @@ export function askEarlier(answer, of, then) {
 		const said = text.match(/\d|[^\s,;\d]+/g) || [],
 			wrong = said.find(word => !known.includes(word)),
 			marks = said.map(markOf);
-		if (answer.level < LEVEL) throw Error(`Такие отметки пока не записываются. ${UPGRADE}`);
+		if (answer.level < LEVEL_OF_SECOND_YEAR) throw Error(`Такие отметки пока не записываются. ${UPGRADE}`);
 		if (wrong) throw Error(`«${wrong}» – не отметка. Ставят ${known.join(', ')}.`);
 		if (text !== EXEMPT && !(hasParts ? [3, 4, 5] : [1]).includes(said.length))
 			throw Error(hasParts ? 'Напишите отметки за все периоды и за год, например: 4 5 5.' : 'Напишите одну отметку, за год.');

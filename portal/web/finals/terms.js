@@ -19,7 +19,6 @@ import {PERIOD_KIND, PERIOD_NUMBER} from '../lib/words.js';
 
 export const EXAM = 'PERIOD_KIND_EXAM',
 	YEAR = 'PERIOD_KIND_YEAR',
-	LEVEL = 11,
 	UPGRADE = 'Попросите администратора завершить обновление журнала.',
 	NO_COURSES = 'Завуч ещё не записал состав предметов, поэтому каждый курс считается отдельным предметом.',
 	CAUTION = 'Это предложение журнала: сверьте правило с действующим порядком выдачи аттестатов.';

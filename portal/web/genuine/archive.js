@@ -1,4 +1,5 @@
 // The archive of a year, which the portal makes while the head waits.
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {button, fill, h} from '../lib/ui.js';
 import {today} from '../lib/dates.js';
 import {post, read} from '../lib/api.js';
@@ -10,11 +11,10 @@ import {retakesOf} from '../year/later.js';
 
 const MEGABYTE = 1 << 20;
 const ASK_MS = 1000;
-const LEVEL_OF_REGISTER = 11;
 
 /** Enters an archive into «Реестр документов». @param {string} year @param {string} sums in hexadecimal digits */
 async function register(year, sums) {
-	if (/** @type {any} */ (me).level < LEVEL_OF_REGISTER) throw Error('Попросите администратора завершить обновление журнала.');
+	if (/** @type {any} */ (me).level < LEVEL_OF_SECOND_YEAR) throw Error('Попросите администратора завершить обновление журнала.');
 	const {firstDay, lastDay} = school.years.find(y => y.year === year),
 		sha256 = btoa(sums.replace(/../g, byte => String.fromCharCode(parseInt(byte, 16))));
 	await record('Архив года', {

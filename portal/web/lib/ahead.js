@@ -5,6 +5,7 @@
 import {answerOf, BACKGROUND, fresh, link, onLink, whole} from './api.js';
 import {addDays, dayOf, monday, now, today} from './dates.js';
 import * as device from './device.js';
+import {LEVEL_OF_SIGNATURES} from './levels.js';
 import {endsOf, gradeOf, grantsOf, isOtherYear, me, periodFor, periodsOf, school} from './me.js';
 import {EVENTS} from './rows.js';
 import * as store from './store.js';
@@ -129,7 +130,7 @@ async function page(read, about) {
 		await whole('GetPage', {page: id, fromDay: firstDay, toDay: lastDay}, /** @type {any} */ (read));
 	if (year && year.lastDay <= lastSunday()) await read('GetPage', {page: id, fromDay: year.firstDay, toDay: 0});
 	for (const {firstDay, lastDay} of periods)
-		if (me.level >= 12 && lastDay > today()) await read('ListOtherWorks', {page: id, fromDay: firstDay, toDay: lastDay});
+		if (me.level >= LEVEL_OF_SIGNATURES && lastDay > today()) await read('ListOtherWorks', {page: id, fromDay: firstDay, toDay: lastDay});
 	await read('GetControl', {page: id});
 }
 /** @param {Read} read @param {Message[]} grants of her pages, which she has from two weeks before the first lesson there */

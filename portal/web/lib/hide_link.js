@@ -1,11 +1,10 @@
 // The head's way from a comment or a message to the screen that hides it.
+import {LEVEL_OF_PROMISES} from './levels.js';
 import {me} from './me.js';
 import {h} from './ui.js';
 
-const LEVEL_OF_ERASURE = 10;
-
 /** Whether the journal knows requests and erasure yet. */
-export const knowsErasure = () => Number(/** @type {{level?: number}} */ (me).level) >= LEVEL_OF_ERASURE;
+export const knowsErasure = () => Number(/** @type {{level?: number}} */ (me).level) >= LEVEL_OF_PROMISES;
 
 /** @param {{ref?: {entryId: string}, pupil?: string, textState?: string}} said A text that is still on its way has no ref. */
 export function hideLink({ref, pupil = '', textState}, words = 'Скрыть от всех') {

@@ -2,6 +2,7 @@
 import {dayText, spanText, today, when} from './dates.js';
 import {line, shortForm} from './form.js';
 import {letter} from './letter.js';
+import {LEVEL_OF_SIGNATURES} from './levels.js';
 import {isHeadOrDeputy, me} from './me.js';
 import {about} from './store.js';
 import {richText} from './text.js';
@@ -20,7 +21,7 @@ import {ABSENCE_REASON} from './words.js';
 const REASONS = ABSENCE_REASON;
 
 /** The head and deputies may record a reason from level 12 on. */
-export const mayExcuse = () => me.level >= 12 || !isHeadOrDeputy(me.role);
+export const mayExcuse = () => me.level >= LEVEL_OF_SIGNATURES || !isHeadOrDeputy(me.role);
 
 /**
  * @param {{pupil: string, fromDay: number, toDay?: number, absenceReason?: string, document?: string}} said

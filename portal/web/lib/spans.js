@@ -1,4 +1,5 @@
 // Who is where, as the journal says it: the stays of pupils and the posts of the staff. No screen computes them from events.
+import {LEVEL_OF_SIGNATURES} from './levels.js';
 
 /**
  * @typedef {object} Span as GetRoster and GetPerson give it. A day that is left out is open.
@@ -13,10 +14,9 @@
  * @property {object[]} [endedBy]
  */
 
-const LEVEL_OF_SPANS = 12;
 export const NO_SPANS = 'Это откроется, когда администратор закончит обновление журнала.';
 /** A node of an earlier release gives none, and a screen would show an empty school. @param {{knownLevel?: number}} answer */
-export const hasSpans = ({knownLevel = 0}) => knownLevel >= LEVEL_OF_SPANS;
+export const hasSpans = ({knownLevel = 0}) => knownLevel >= LEVEL_OF_SIGNATURES;
 /** @param {any} ref of an event */
 export const refKey = ref => `${ref.entryId}/${ref.event || 0}`;
 /** False if it was ended before it began. @param {Span} span */

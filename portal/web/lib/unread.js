@@ -4,6 +4,7 @@
 // It is asked for with each screen, and again when somebody is at work. There is no timer: that would keep the session of an
 // abandoned computer from ending.
 import {BACKGROUND, fresh, link} from './api.js';
+import {LEVEL_OF_SECOND_YEAR} from './levels.js';
 import {grantsOf, holds, me} from './me.js';
 import {addDays, today} from './dates.js';
 import {findAnswer} from './device.js';
@@ -71,7 +72,7 @@ export const reportsFrom = (day = today()) => Math.floor(addDays(day, -28) / 100
 /** @param {object} [more] */
 async function countReported(more) {
 	/** @type {any} */
-	const own = me.level >= 11 && grantsOf('ROLE_CLASS_TEACHER').find((/** @type {any} */ grant) => holds(grant)),
+	const own = me.level >= LEVEL_OF_SECOND_YEAR && grantsOf('ROLE_CLASS_TEACHER').find((/** @type {any} */ grant) => holds(grant)),
 		{reports = []} = own ? await fresh('ListAbsences', {classId: own.classId, fromDay: reportsFrom()}, undefined, undefined, more) : {};
 	return reports.filter((/** @type {{answer?: object}} */ report) => !report.answer).length;
 }

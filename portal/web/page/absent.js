@@ -2,6 +2,7 @@
 // Neither sets «н»: only the teacher does.
 import {fresh, link} from '../lib/api.js';
 import {today} from '../lib/dates.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me} from '../lib/me.js';
 import {h, join} from '../lib/ui.js';
 
@@ -34,7 +35,7 @@ export function makeHints(page, grid) {
 		const {pupils, cols} = grid.book(),
 			lesson = cols[grid.at.j]?.lesson,
 			isWanted = !!page.may && lesson?.day >= today() && !lesson.attendanceTaken;
-		if (isWanted && me.level >= 11 && !link.state && Date.now() - askedMs > AGAIN_MS) ask();
+		if (isWanted && me.level >= LEVEL_OF_SECOND_YEAR && !link.state && Date.now() - askedMs > AGAIN_MS) ask();
 		for (const [i, name] of [...grid.el.querySelectorAll('tbody .who')].entries()) {
 			const text = isWanted ? hintOf(pupils[i].id, lesson) : '',
 				old = name.querySelector('.hint');

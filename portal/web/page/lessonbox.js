@@ -2,6 +2,7 @@
 import {showFiles} from '../lib/attachments.js';
 import {isForSome, nameOf, onPage, surname} from '../lib/book.js';
 import {dayText, today, until} from '../lib/dates.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {ABSENT, ATT, LATE} from '../lib/marks.js';
 import {me} from '../lib/me.js';
@@ -143,7 +144,7 @@ export function makeLessonBox(page, lessons, host) {
 	function drawSome(l, may) {
 		const given = (l.homework || []).filter((/** @type {Json} */ x) => x.text && x.pupils?.length),
 			// Below level 11 the queue makes no personal text of it.
-			mayGive = may && me.level >= 11 && !page.here.pupil,
+			mayGive = may && me.level >= LEVEL_OF_SECOND_YEAR && !page.here.pupil,
 			now = stampOf(given, mayGive);
 		if (now === drawnSome) return;
 		drawnSome = now;

@@ -3,6 +3,7 @@ import {call, timetable, whole} from '../lib/api.js';
 import {nameOf, workOf, WORKS} from '../lib/book.js';
 import {addDays, dayText, month, shortDay, today, WD, weekday} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {holds, me, periodsOf, school} from '../lib/me.js';
 import * as store from '../lib/store.js';
@@ -19,7 +20,7 @@ const TEST = 'WORK_KIND_TEST',
 	// So long before a period ends, she can plan for the next one.
 	DAYS_BEFORE_END = 14;
 // Below this level the journal takes an announcement only as homework, whose text is the work's name.
-const hasEvent = () => me.level >= 12;
+const hasEvent = () => me.level >= LEVEL_OF_SIGNATURES;
 /** Lighter works are shown, and warn of nothing. @param {Json} work */
 const isTest = work => workOf(work.workKind)[1] >= workOf(TEST)[1];
 /** @param {Json} work */

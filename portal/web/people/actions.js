@@ -1,4 +1,5 @@
 // All that the present role can do with a person, in groups.
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {classOf as schoolClass, me} from '../lib/me.js';
 import {mayExcuse} from '../lib/reported.js';
 import {hasDays} from '../lib/spans.js';
@@ -43,7 +44,7 @@ function records({p, facts, stays, ask, isOffice}) {
 			isSecretary &&
 			asking('Отметки из файла', async () => (await import('../finals/arrival.js')).default(p, facts, lastClass)),
 		isOffice && p.person !== me.person && !p.nameState && button('Код входа', () => go('codes', p.person)),
-		me.role === 'ROLE_HEAD' && me.level >= 10 && button('Выписка и удаление', () => go('requests', 'person', p.person))
+		me.role === 'ROLE_HEAD' && me.level >= LEVEL_OF_PROMISES && button('Выписка и удаление', () => go('requests', 'person', p.person))
 	];
 }
 

@@ -1,6 +1,7 @@
 // The orders about a person, and how one is ended or deleted.
 import {caption, section} from '../desk/parts.js';
 import {dayText, spanText, today} from '../lib/dates.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {isHeadOrDeputy, me, ROLE, school, subjectOf} from '../lib/me.js';
 import {hasDays, refKey} from '../lib/spans.js';
 import {about} from '../lib/store.js';
@@ -39,7 +40,7 @@ function mayEnd(kind, {role}) {
 	if (role === 'ROLE_HEAD' || me.role === 'ROLE_CLASS_TEACHER') return false;
 	if (kind === 'roleGranted' || kind === 'actingHeadAppointed') return me.role === 'ROLE_HEAD';
 	if (isOfSubject(kind)) return me.role !== 'ROLE_SECRETARY';
-	return kind !== 'marksBrought' || me.level >= 12 || me.role === 'ROLE_SECRETARY';
+	return kind !== 'marksBrought' || me.level >= LEVEL_OF_SIGNATURES || me.role === 'ROLE_SECRETARY';
 }
 
 /** The event after which a fact holds until this day. What would have no day at all is taken back. @param {Json} fact */

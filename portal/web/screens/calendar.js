@@ -3,6 +3,7 @@ import {fresh, send} from '../lib/api.js';
 import {when} from '../lib/dates.js';
 import {children} from '../lib/family.js';
 import {form} from '../lib/form.js';
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {me} from '../lib/me.js';
 import {button, column, field, fill, h} from '../lib/ui.js';
 
@@ -63,7 +64,7 @@ export default async function calendar(root) {
 		root,
 		'Календарь',
 		h('p', 'Уроки, отмены и задания появятся в календаре телефона. Отметок, пропусков и имени ребёнка там нет.'),
-		level >= 10 ? await Promise.all(all.map(child => childPart(child, index))) : h('p.msg', 'Школа ещё не включила календари.'),
+		level >= LEVEL_OF_PROMISES ? await Promise.all(all.map(child => childPart(child, index))) : h('p.msg', 'Школа ещё не включила календари.'),
 		h('p.dim.write', 'Расписание увидит каждый, кто знает адрес. Если он попал к чужим, отключите его и получите новый.'),
 		h('p.dim.write', 'Календарь обновляется с задержкой, иногда до суток. Перед школой смотрите «Главную».')
 	);

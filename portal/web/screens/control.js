@@ -8,12 +8,13 @@ import {desk, printButton, twoColumns} from '../desk/parts.js';
 import * as tasks from '../desk/tasks.js';
 import {call} from '../lib/api.js';
 import {dayText, today, WEEKDAY, weekday} from '../lib/dates.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me, school, sessionNotice} from '../lib/me.js';
 import {button, fill, h} from '../lib/ui.js';
 
 const protectionOffer = () =>
 	me.role === 'ROLE_HEAD' &&
-	me.level >= 11 &&
+	me.level >= LEVEL_OF_SECOND_YEAR &&
 	!school.protection.on &&
 	!school.protection.changesDay &&
 	h(

@@ -1,4 +1,5 @@
 // «Подлинность»: up to when outside witnesses confirm the journal, the alarm, and the archive of a year.
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {button, fill, h} from '../lib/ui.js';
 import {dayInput, today} from '../lib/dates.js';
 import {post, read, send} from '../lib/api.js';
@@ -17,8 +18,6 @@ import {countOpen} from '../requests/lists.js';
 import {title} from '../requests/parts.js';
 
 /** @typedef {import('../genuine/report.js').Report} Report */
-
-const LEVEL_OF_AUDITS = 11;
 
 const meaning = () =>
 	h(
@@ -98,7 +97,7 @@ export default async function genuine(root) {
 		showAlarm('portal', said.word);
 		fill(stamp, `${school.name}. ${isAlarm ? 'Протокол сверки' : 'Справка о сверке'}. Сегодня ${dayInput(today())}.`);
 		fill(top, silentLines(unheard, 'Если у него есть тревога, здесь её не видно.'), isAlarm ? alarmBoxes(report, inWords) : verdict(report, acts));
-		top.append(checks(report, isHead && me.level >= LEVEL_OF_AUDITS ? load : null));
+		top.append(checks(report, isHead && me.level >= LEVEL_OF_SECOND_YEAR ? load : null));
 		fill(below, witnesses(report, isHead ? load : null), pastCases(report), troubles(report), evidence(report));
 		fill(beside, isAlarm ? whatToDo(report, isHead ? recordOutcome : null) : meaning());
 	}

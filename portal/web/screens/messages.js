@@ -4,6 +4,7 @@ import {readerWith} from '../diary/weeks.js';
 import {BACKGROUND, setLink, watch} from '../lib/api.js';
 import {now} from '../lib/dates.js';
 import {children} from '../lib/family.js';
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {grantsOf, me} from '../lib/me.js';
 import {EVENTS} from '../lib/rows.js';
 import {refKey} from '../lib/spans.js';
@@ -30,7 +31,7 @@ const REST_MS = 2000;
 /** Lets an own device store the messages. @param {Read} read */
 export async function ahead(read) {
 	await readList(read);
-	for (const {pupil} of me.level >= 10 ? grantsOf('ROLE_GUARDIAN', 'ROLE_PUPIL') : []) await read('ListPages', {pupil});
+	for (const {pupil} of me.level >= LEVEL_OF_PROMISES ? grantsOf('ROLE_GUARDIAN', 'ROLE_PUPIL') : []) await read('ListPages', {pupil});
 }
 
 /** Leaves the box alone if it would look the same, and else keeps the focus in its place. @param {HTMLElement} box @param {unknown[]} kids */

@@ -3,6 +3,7 @@
 // #/people/class/ID    #/people/staff    #/people/unplaced    #/people/left
 import {caption, desk, grouped} from '../desk/parts.js';
 import {call, persons} from '../lib/api.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {classes, me, ofDay, paper, refresh, school, sessionNotice} from '../lib/me.js';
 import {button, fill, fullName, go, h, heads, initials, pupilCount, region} from '../lib/ui.js';
 import {
@@ -85,7 +86,7 @@ const firstParent = ({guardians = []}) =>
 function pupilRow(p, i, tick, askPhone) {
 	const parent = firstParent(p),
 		others = p.guardians?.length > 1 && h('span.dim', ` +${p.guardians.length - 1}`),
-		write = parent && me.level >= 12 && button('Вписать', () => askPhone(parent.person), 'button.link');
+		write = parent && me.level >= LEVEL_OF_SIGNATURES && button('Вписать', () => askPhone(parent.person), 'button.link');
 	return h(
 		'tr',
 		h('td', tick),

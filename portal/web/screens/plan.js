@@ -3,6 +3,7 @@
 // #/plan/school/DAY    #/plan/class/ID/DAY    #/plan/teacher/ID/DAY    #/plan/room/NAME/DAY    #/plan/wall/DAY
 import {desk, printButton} from '../desk/parts.js';
 import {addDays, dayInput, monday, parseDay, spanText} from '../lib/dates.js';
+import {LEVEL_OF_PRESENCE} from '../lib/levels.js';
 import {isOtherYear, me, school, schoolDays, yearDay} from '../lib/me.js';
 import {button, empty, fill, go, h, many, select, tabs} from '../lib/ui.js';
 import {bells} from '../setup/bells.js';
@@ -70,7 +71,7 @@ function titleOf(editor, {kind, day, classId}, choosers, wall) {
 				h('a', {href: '#/teaching'}, 'Нагрузка'),
 				h('a', {href: classId ? `#/groups/${classId}` : '#/groups'}, 'Группы')
 			],
-			me.level > 8 && !isOtherYear() && button('Нет учителя', askAway),
+			me.level >= LEVEL_OF_PRESENCE && !isOtherYear() && button('Нет учителя', askAway),
 			wall,
 			printButton()
 		)

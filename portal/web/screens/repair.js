@@ -1,4 +1,5 @@
 // Mistakes in the lists, mended on a card: a name, a date of birth, a telephone, a person too many, and the name of a class.
+import {LEVEL_OF_PROMISES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {button, fullName, h, words} from '../lib/ui.js';
 import {dayInput, parseDay, today} from '../lib/dates.js';
 import {about, nothingAbout} from '../lib/store.js';
@@ -144,9 +145,9 @@ export function repairs(p, card, level, isGuardian) {
 	return [
 		button('Исправить имя', () => rename(p, card)),
 		button('Исправить дату рождения', () => setBirthDate(p, card)),
-		...(level >= 12 && (isGuardian || p.phone) ? [button('Указать телефон', () => setPhone(p, card))] : []),
-		...(level >= 10 ? [button('Объединить с двойником', merge)] : []),
-		...(level >= 10 && !isStaff ? [button('Удалить карточку', () => remove(p, card))] : [])
+		...(level >= LEVEL_OF_SIGNATURES && (isGuardian || p.phone) ? [button('Указать телефон', () => setPhone(p, card))] : []),
+		...(level >= LEVEL_OF_PROMISES ? [button('Объединить с двойником', merge)] : []),
+		...(level >= LEVEL_OF_PROMISES && !isStaff ? [button('Удалить карточку', () => remove(p, card))] : [])
 	];
 }
 

@@ -1,6 +1,7 @@
 // One subject in a period: the running mean, the way to the next final mark, and what each mark was for.
 import {addDays, dayText, today} from '../lib/dates.js';
 import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
+import {LEVEL_OF_PROMISES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {markWord, scaleOf, WORDS} from '../lib/marks.js';
 import {me, periodAt} from '../lib/me.js';
 import {meanOf, sumsOf} from '../lib/mean.js';
@@ -153,7 +154,7 @@ export default async function subject(root, id, subjectId, day = '') {
 			h('section.calm.goal', verdict),
 			marks.length > 0 && markTable(marks, visitOf(pupil).since),
 			numbers.length > 1 && h('p.calm.aside', sumText(numbers)),
-			level >= (isParentOf(pupil) ? 10 : 12) &&
+			level >= (isParentOf(pupil) ? LEVEL_OF_PROMISES : LEVEL_OF_SIGNATURES) &&
 				h('p.calm', h('a.press', {href: `#/messages/${pupil}/subject/${subjectId}`}, 'Написать учителю'))
 		)
 	);

@@ -2,6 +2,7 @@
 import {fresh, send, session} from '../lib/api.js';
 import {when} from '../lib/dates.js';
 import {alert, attempt} from '../lib/form.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me} from '../lib/me.js';
 import {askEach, silentLines} from '../lib/portals.js';
 import {makeEntry} from '../lib/store.js';
@@ -17,7 +18,7 @@ const UNFOLDED = 3;
 const UNFOLDED_ENTRIES = 30;
 
 /** The role in which she says «Это не я». Nothing: the journal keeps no sessions of this person. */
-export const staffRole = () => me.level >= 11 && /** @type {string[]} */ (me.roles).find(role => !/GUARDIAN|PUPIL/.test(role));
+export const staffRole = () => me.level >= LEVEL_OF_SECOND_YEAR && /** @type {string[]} */ (me.roles).find(role => !/GUARDIAN|PUPIL/.test(role));
 
 /** Each portal lists the sessions that it has seen. The one that has seen a session last describes it. @param {Json[]} lists @returns {Json[]} */
 function merged(lists) {

@@ -1,4 +1,5 @@
 // The bells: of the whole school, of a shift, or of one class. The timetable and the wizard show them.
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {button, dayField, fill, h, select} from '../lib/ui.js';
 import {clock, today, WD, weekday} from '../lib/dates.js';
 import {me, refresh, school} from '../lib/me.js';
@@ -61,7 +62,7 @@ export function hasBells(klass, day) {
 export function bells(klass, days, may, changed = () => {}) {
 	const box = h('div'),
 		// Shifts have bells of their own from level 10 on.
-		hasShifts = /** @type {any} */ (me).level > 9;
+		hasShifts = /** @type {any} */ (me).level >= LEVEL_OF_PROMISES;
 	/** @param {number[]} list */
 	const names = list => list.map(d => WD[weekday(d)]).join(', ');
 	const then = async () => {

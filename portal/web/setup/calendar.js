@@ -2,6 +2,7 @@
 import {caption} from '../desk/parts.js';
 import {addDays, dayText, month, spanText, today, WEEKDAY, weekday} from '../lib/dates.js';
 import {form, press} from '../lib/form.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {me, school, yearDay} from '../lib/me.js';
 import {button, choice, daySpan, field, fill, h, heads, join, region} from '../lib/ui.js';
 import {MONTH} from '../lib/words.js';
@@ -24,7 +25,7 @@ const REASON_LETTERS_MAX = 100,
 	MONTH_DAYS = 31;
 /** @type {Record<string, number>} */
 const STEPS = {ArrowLeft: -1, ArrowRight: 1, ArrowUp: -100, ArrowDown: 100};
-const hasReasons = () => me.level >= 12;
+const hasReasons = () => me.level >= LEVEL_OF_SIGNATURES;
 
 /**
  * @param {Day[]} run the line that is changed, if any

@@ -1,6 +1,7 @@
 // The step of «Школа» for the day from which the journal is kept here.
 import {dayText, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {me, school} from '../lib/me.js';
 import {dayField, field, h} from '../lib/ui.js';
 import {loadLink} from './step.js';
@@ -26,7 +27,7 @@ export default function firstDaySteps({before, draw}) {
 		// A school that is set up in the middle of a year has kept its journal elsewhere.
 		isMovingIn = !keptFrom && !before && year?.firstDay < today() && !school.classes.length,
 		done = year && !isMovingIn && (keptFrom > year.firstDay ? `с ${dayText(keptFrom)}` : 'с начала года');
-	return me.level >= 10
+	return me.level >= LEVEL_OF_PROMISES
 		? [{key: 'kept', title: 'Журнал ведётся здесь', done, form: () => keptForm(draw), more: 'Изменить'}]
 		: [];
 }

@@ -1,13 +1,13 @@
 // The school's name and time zone, which its head changes from a day on.
 import {clock, dayInput, dayOf, midnightIn, moment, now, offsetAt, today} from '../lib/dates.js';
 import {form, press} from '../lib/form.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {me, nameOn, school} from '../lib/me.js';
 import {dayField, fill, h, join, select, small, words} from '../lib/ui.js';
 
 /** @typedef {import('./step.js').Setup} Setup */
 
-const LEVEL = 12,
-	NAME_BYTES_MAX = 510,
+const NAME_BYTES_MAX = 510,
 	// The journal refuses a zone that begins before its entry is recorded.
 	LEAD_MS = 60000,
 	// A zone that begins later than this can still be replaced.
@@ -142,5 +142,5 @@ export default function nameAndZoneSteps({draw}) {
 	return [
 		{key: 'name', title: 'Название школы', done: join([school.name || 'не задано', ...names], '; '), form: () => nameForm(draw)},
 		{key: 'zone', title: 'Часовой пояс', done: join([zoneText(offsetAt(now())), ...zones], '; '), form: () => zoneForm(draw)}
-	].map(step => ({...step, form: me.level >= LEVEL ? step.form : tooEarly, more: 'Изменить'}));
+	].map(step => ({...step, form: me.level >= LEVEL_OF_SIGNATURES ? step.form : tooEarly, more: 'Изменить'}));
 }

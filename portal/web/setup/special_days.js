@@ -2,6 +2,7 @@
 //
 // Each is a CalendarDaySet of one day. Of several that speak of a class on one day, the last one holds.
 import {addDays, daysBetween, dayText, today, WEEKDAY, weekday} from '../lib/dates.js';
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {YEAR_DAYS_MAX} from '../lib/limits.js';
 import {me, school} from '../lib/me.js';
 import {join} from '../lib/ui.js';
@@ -61,7 +62,7 @@ export function readWhose(text) {
 			c => name.toUpperCase().replace('-', '') === c.name.toUpperCase() || grades.includes(c.grade)
 		);
 		// From level 10 on a day is for a grade, and so also for its classes that are formed later.
-		if (grades.length && me.level >= 10) whose.grades.push(...grades);
+		if (grades.length && me.level >= LEVEL_OF_PROMISES) whose.grades.push(...grades);
 		else if (found.length) whose.classIds.push(...found.map(c => c.classId));
 		else throw Error(`Класса «${name}» нет.`);
 	}

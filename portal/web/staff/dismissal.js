@@ -1,6 +1,7 @@
 // The forms that dismiss a person, take that back, and hire her again. «Сотрудники» and the person's card show them.
 import {addDays, dayText, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me, school} from '../lib/me.js';
 import {absenceOn, allAbsences, dismissalOf, isLongAbsence, officeRoles, pagesOf} from '../lib/staff.js';
 import {dayField, fill, fullName, h, join, pageName} from '../lib/ui.js';
@@ -95,7 +96,7 @@ export const staffActs = (p, {then, back}) =>
 	Object.entries(questions(p)).map(([go, ask]) => [
 		go,
 		() => {
-			if (/** @type {Json} */ (me).level < 11)
+			if (/** @type {Json} */ (me).level < LEVEL_OF_SECOND_YEAR)
 				return h('p.warn', 'Чтобы увольнять, попросите администратора завершить обновление журнала: zhurnalctl level raise.');
 			const {fields, kids, events} = ask(p),
 				title = `${go}: ${fullName(p)}`;

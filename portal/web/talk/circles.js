@@ -2,6 +2,7 @@
 import {call, persons, whole} from '../lib/api.js';
 import {today} from '../lib/dates.js';
 import {children} from '../lib/family.js';
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {classOf, gradeOf, grantsOf, holds, isHeadOrDeputy, me, periodAt, school} from '../lib/me.js';
 import {byText, fullName, initials, join} from '../lib/ui.js';
 import {isFamily, knowsTalks} from './threads.js';
@@ -16,8 +17,6 @@ import {isFamily, knowsTalks} from './threads.js';
  * @property {string[]} [classes] whom an announcement is for. That of a group names its members instead.
  * @property {Json} [child] as a MessagePupil
  */
-
-const LEVEL_OF_SUBJECT_LETTERS = 10;
 
 /** The present period of a page, as an own device stores it. @param {Json} about @returns {Promise<Json>} */
 export function readPeriod(about) {
@@ -73,7 +72,7 @@ async function families() {
 /** The class teacher is first. @param {Json} child of children() */
 async function teachersOf(child) {
 	/** @type {Record<string, Json[]>} */
-	const {pages = [], classTeachers} = me.level >= LEVEL_OF_SUBJECT_LETTERS ? await call('ListPages', {pupil: child.id}).catch(() => ({})) : {},
+	const {pages = [], classTeachers} = me.level >= LEVEL_OF_PROMISES ? await call('ListPages', {pupil: child.id}).catch(() => ({})) : {},
 		/** @type {(t: Json, id: string, post: string) => Json} */
 		one = ({person, name = ''}, id, post) => ({person, name: name || post, id: `${person}/${id}`, label: join([post, initials(name)], ': ')}),
 		// A node of an earlier release does not tell her name.

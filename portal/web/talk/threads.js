@@ -1,5 +1,6 @@
 // Sorts the journal's messages, and those that are on their way, into conversations and announcements.
 import {isClassTeacherOf} from '../lib/family.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {classOf, isHeadOrDeputy, me, ROLE, school} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {entries} from '../lib/store.js';
@@ -22,9 +23,8 @@ import {idOf, remindedMs} from '../lib/unread.js';
  * @property {Message[]} said the oldest first
  */
 
-const LEVEL_OF_TALKS = 12;
 /** Whether the journal takes withdrawals, reminders, and pupils and class teachers as readers. */
-export const knowsTalks = () => me.level >= LEVEL_OF_TALKS;
+export const knowsTalks = () => me.level >= LEVEL_OF_SIGNATURES;
 export const isFamily = (role = '') => /GUARDIAN|PUPIL/.test(role);
 /** @param {Json} m */
 export const isMine = m => m.author === me.person;

@@ -1,4 +1,5 @@
 // Divisions of classes into groups, and the names of groups.
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {byText, join} from '../lib/ui.js';
 import {me, subjectOf} from '../lib/me.js';
 
@@ -8,7 +9,7 @@ import {me, subjectOf} from '../lib/me.js';
  * @typedef {{division: string, name: string, isOptional: boolean, classIds: string[], groups: Group[]}} Part
  */
 
-export const hasDivisions = () => /** @type {any} */ (me).level >= 11;
+export const hasDivisions = () => /** @type {any} */ (me).level >= LEVEL_OF_SECOND_YEAR;
 export const NEEDS_UPGRADE = 'Это станет возможно, когда администратор закончит обновление журнала.';
 /** @type {(subject: string) => {name: string, marked?: boolean}} */
 export const subjectBy = /** @type {any} */ (subjectOf);

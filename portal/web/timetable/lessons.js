@@ -1,5 +1,6 @@
 // The lessons of the whole school on some days, from one read, and the questions that all views ask about them.
 import {call} from '../lib/api.js';
+import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {me, school} from '../lib/me.js';
 import {NO_SPANS} from '../lib/spans.js';
 import {absenceOn, absencesOf} from '../lib/staff.js';
@@ -13,7 +14,7 @@ import {overlap} from '../staff/substitute.js';
 
 // A node of an earlier release ignores wholeSchool, and its answer would look like a school without lessons.
 async function checkRelease() {
-	if (me.level >= 12 || !school.classes.length) return;
+	if (me.level >= LEVEL_OF_SIGNATURES || !school.classes.length) return;
 	const {pages} = await call('ListPages', {classId: school.classes[0].classId});
 	if (pages?.length) throw Error(NO_SPANS);
 }

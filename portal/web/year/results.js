@@ -1,6 +1,7 @@
 // The results of a school year as the journal tells them. proto/zhurnal/v1/year_results.proto explains the fields.
 import {call} from '../lib/api.js';
 import {dayOf, parseDay, today} from '../lib/dates.js';
+import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {markText} from '../lib/marks.js';
 import {inYear, me, school} from '../lib/me.js';
 import {addressYear, join, pupilCount, redirect} from '../lib/ui.js';
@@ -41,13 +42,12 @@ export const MOVED = 'PUPIL_PLACE_NEXT_CLASS',
 	UNDECIDED = 'PUPIL_PLACE_UNDECIDED';
 export const RETAKES_MAX = 2,
 	NO_EXAMS = 'Пока не записаны экзамены, учителя не поставят итоговых отметок';
-const LEVEL_OF_DECISIONS = 11,
-	NAMED_MAX = 3;
+const NAMED_MAX = 3;
 
 // The regulation's day for the new year, as month * 100 + day. The other days of the summer are advice.
 export const READY_BY = 905;
 
-export const keepsDecisions = () => /** @type {any} */ (me).level >= LEVEL_OF_DECISIONS;
+export const keepsDecisions = () => /** @type {any} */ (me).level >= LEVEL_OF_SECOND_YEAR;
 
 /** @param {string} year @param {boolean} [debtsOnly] @param {string} [pupil] @returns {Promise<Results>} */
 export async function readResults(year, debtsOnly = false, pupil = undefined) {
