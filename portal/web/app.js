@@ -151,7 +151,7 @@ const schools = () =>
 		h('a', {href: ALL_SCHOOLS}, 'Другая школа')
 	);
 // The field stays while the bar is drawn anew. What it finds is no part of a first page.
-const search = h('input', {type: 'search', 'aria-label': 'Найти по фамилии', placeholder: 'Найти по фамилии', autocomplete: 'off'}),
+const search = h('input', {type: 'search', 'aria-label': 'Найти по фамилии', placeholder: 'Найти по фамилии'}),
 	searchBox = h('form.search', {role: 'search'}, search);
 for (const kind of ['input', 'submit', 'focusin'])
 	searchBox.addEventListener(kind, e => {

@@ -10,7 +10,7 @@ import {fill, h} from '../lib/ui.js';
  * @returns {HTMLInputElement}
  */
 export function codeField(box, {number, reserveDay}) {
-	const input = h('input', {id: 'c', inputmode: 'numeric', autocomplete: 'off', required: true, placeholder: '8 цифр'});
+	const input = h('input', {id: 'c', inputmode: 'numeric', required: true, placeholder: '8 цифр'});
 	fill(
 		box,
 		h('label', {for: 'c'}, number ? `Код № ${number} с вашей карточки` : `Запасной код № ${reserveDay} с карточки`),

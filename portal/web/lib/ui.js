@@ -30,6 +30,8 @@ export function h(tag, props, ...kids) {
 	if (classes.length) el.className = classes.join(' ');
 	// A button without an act of its own sends its form.
 	if (name === 'button') el.type = props.onclick ? name : 'submit';
+	// Otherwise the browser writes what is typed into its own files, unencrypted. A login or a password names its own value.
+	if (['input', 'textarea', 'select'].includes(name)) el.setAttribute('autocomplete', 'off');
 	for (const [key, value] of Object.entries(props)) {
 		if ((value ?? false) === false) continue;
 		if (key.startsWith('on')) el.addEventListener(key.slice(2), value);

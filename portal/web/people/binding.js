@@ -5,7 +5,7 @@ import {field, fill, h} from '../lib/ui.js';
 
 /** @param {string} person @param {string} fullName @param {string} whoMay what to say if this role may not do it */
 export default function binding(person, fullName, whoMay) {
-	const name = h('input', {autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'}),
+	const name = h('input', {autocapitalize: 'none', spellcheck: 'false'}),
 		done = h('output');
 	/** @type {Record<string, string>} */
 	const reasons = {

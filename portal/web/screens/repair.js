@@ -105,7 +105,7 @@ export function setPhone(p, card) {
 		if (!phonePart) throw Error('В журнале уже записано так.');
 		return [`Телефон: ${fullName(p)}`, {personUpdated: {person: p.person, phonePart}}];
 	};
-	const fields = {Телефон: h('input', {type: 'tel', maxlength: 40, autocomplete: 'off', value: p.phone || ''})},
+	const fields = {Телефон: h('input', {type: 'tel', maxlength: 40, value: p.phone || ''})},
 		kids = h('p.then', 'Чтобы убрать номер из карточки, оставьте поле пустым.');
 	card.put(form({title: `Телефон: ${fullName(p)}`, fields, kids, build, then: () => card.open(p.person), back: card.back}));
 }
