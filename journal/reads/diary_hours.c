@@ -327,29 +327,47 @@ static bool join_lines(struct hours *h, const struct diary_lines *lines)
     return ok;
 }
 
-static bool has_hour(const struct hours *h, const Zhurnal__V1__PlannedWork *work)
+static Hour *hour_of(const struct hours *h, const Zhurnal__V1__PlannedWork *work)
 {
-    bool has = false;
-    for (size_t i = 0; i < h->reply->n_hours && !has; i++) {
-        const Hour *hour = h->reply->hours[i];
-        has = hour->page == work->page && hour->day == work->day && hour->slot == work->slot;
+    for (size_t i = 0; i < h->reply->n_hours; i++) {
+        Hour *hour = h->reply->hours[i];
+        if (hour->page == work->page && hour->day == work->day && hour->slot == work->slot) {
+            return hour;
+        }
     }
-    return has;
+    return NULL;
+}
+
+/* A line may have the work as homework (diary_works.h). If it has other homework too, an hour shows
+ * the line already. */
+static void join_work_as_homework(struct hours *h, const struct diary_lines *lines, Hour *hour)
+{
+    const size_t number = diary_line_number_of_due(lines, hour->page, hour->day);
+    if (number != 0 && h->reply->lessons[number - 1]->n_due > 0 &&
+        !has_homework(h, lines->at[number - 1])) {
+        hour->due_line = (uint32_t)number;
+    }
 }
 
 /* A work gets an hour of its own if its lesson is cancelled, or has gone to another subject.
  * Diaries that were printed below level 12 have no such hours, and must keep their hashes. */
-static bool join_works(struct hours *h)
+static bool join_works(struct hours *h, const struct diary_lines *lines)
 {
     const size_t count = h->reply->level >= LEVEL_OF_SIGNATURES ? h->reply->n_planned_works : 0;
-    bool ok = true;
-    for (size_t i = 0; ok && i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         Zhurnal__V1__PlannedWork *work = h->reply->planned_works[i];
-        work->slot = has_hour(h, work) ? work->slot : 0;
-        const struct fact *opened = has_hour(h, work) ? NULL : pages_find(h->source, work->page);
-        ok = opened == NULL || add_hour(h, opened, work->day, 0) != NULL;
+        work->slot = hour_of(h, work) != NULL ? work->slot : 0;
+        const struct fact *opened =
+            hour_of(h, work) == NULL ? pages_find(h->source, work->page) : NULL;
+        if (opened != NULL && add_hour(h, opened, work->day, 0) == NULL) {
+            return false;
+        }
+        Hour *hour = hour_of(h, work);
+        if (hour != NULL) {
+            join_work_as_homework(h, lines, hour);
+        }
     }
-    return ok;
+    return true;
 }
 
 /* ---- the next school day ---- */
@@ -393,7 +411,7 @@ bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span day
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         ok = add_stay(&h, pages.at[i], days.from);
     }
-    ok = ok && join_lines(&h, lines) && join_works(&h) &&
+    ok = ok && join_lines(&h, lines) && join_works(&h, lines) &&
         (reply->next_day != 0 || find_next_day(&h, days.to));
     if (ok && reply->n_hours > 1) {
         qsort(reply->hours, reply->n_hours, sizeof *reply->hours, by_time);

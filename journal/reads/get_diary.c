@@ -8,6 +8,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/diary_hours.h"
 #include "journal/reads/diary_missed.h"
+#include "journal/reads/diary_works.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/diary_cache.h"
 #include "journal/reads/shared/lesson.h"
@@ -150,14 +151,26 @@ static int read_voided_marks(struct diary *d)
     return ok ? STATUS_OK : reading_no_memory(d->reading);
 }
 
-static int read_planned_works(struct diary *d)
+static int read_planned_works(
+    struct diary *d, const struct page_list *pages, const Zhurnal__V1__GetDiaryRequest *asked)
 {
-    struct planned_works works = {0};
+    const bool is_listed = asked->with_hours || asked->with_planned_works;
+    struct planned_works works = {.skips_homework = !is_listed};
     struct day_span days = d->days;
     days.to = d->reply->next_day != 0 ? d->reply->next_day - 1 : days.to;
-    const bool ok = planned_works_of_pupil(d->source, d->pupil, days, &works);
-    d->reply->planned_works = works.at;
-    d->reply->n_planned_works = works.n_at;
+    bool ok = true;
+    for (size_t i = 0; ok && i < pages->n_at; i++) {
+        const struct day_span stay = day_span_common(pages->at[i]->days, days);
+        ok =
+            stay.from > stay.to || planned_works_add(d->source, pages->at[i]->opened, stay, &works);
+    }
+    if (is_listed) {
+        d->reply->planned_works = works.at;
+        d->reply->n_planned_works = works.n_at;
+    }
+    if (ok && !asked->with_planned_works) {
+        ok = diary_works_add_as_homework(d->source, &works, &d->lines, d->reply);
+    }
     return ok ? STATUS_OK : reading_no_memory(d->reading);
 }
 
@@ -339,9 +352,7 @@ int reads_get_diary(struct reading *reading, const void *request, void *reply)
         add_lines(&d, &pages);
     status = ok ? read_lines(&d) : reading_no_memory(reading);
     status = status == STATUS_OK && asked->with_voided_marks ? read_voided_marks(&d) : status;
-    if (status == STATUS_OK && (asked->with_hours || asked->with_planned_works)) {
-        status = read_planned_works(&d);
-    }
+    status = status == STATUS_OK ? read_planned_works(&d, &pages, asked) : status;
     status = status == STATUS_OK && asked->with_hours ? read_hours(&d) : status;
     if (status == STATUS_OK && !diary_missed_read(d.source, d.pupil, &d.lines, d.reply)) {
         return reading_no_memory(reading);

@@ -156,6 +156,90 @@ static void only_homework_of_older_levels_announces_a_work(void **state)
     assert_int_equal(report_count(schedule(f), "Сочинение"), 0);
 }
 
+/* What a diary of release 0.3.0 shows: the `due` of each line, and then that of each hour. */
+static const char *due_in(struct rules_fixture *f, Zhurnal__V1__GetDiaryRequest request)
+{
+    static char text[1024];
+    request.pupil = ANNA;
+    const Zhurnal__V1__GetDiaryResponse *days =
+        views_read_as(f, GUARDIAN, 0, VIEWS_CALL(get_diary, reads_get_diary), &request);
+    FILE *out = fmemopen(text, sizeof text, "w");
+    for (size_t i = 0; i < days->n_lessons; i++) {
+        const Zhurnal__V1__DiaryLesson *line = days->lessons[i];
+        (void)fprintf(out, "%u", line->lesson->day % 10000);
+        for (size_t k = 0; k < line->n_due; k++) {
+            assert_int_equal(line->due[k]->due_day, line->lesson->day);
+            assert_true(line->due[k]->ref != NULL && line->due[k]->recorded_at_ms != 0);
+            (void)fprintf(
+                out, " %s%s", line->due[k]->text, line->due[k]->is_announcement ? "!" : "");
+        }
+        (void)fputs(";", out);
+    }
+    for (size_t i = 0; i < days->n_hours; i++) {
+        const Zhurnal__V1__DiaryHour *hour = days->hours[i];
+        (void)fprintf(
+            out, " %u/%u=%u,%u", hour->day % 10000, hour->slot, hour->line, hour->due_line);
+        for (size_t k = 0; k < hour->n_carried; k++) {
+            (void)fprintf(out, "+%s", hour->carried[k]->text);
+        }
+    }
+    (void)fputc('\0', out);
+    assert_int_equal(fclose(out), 0);
+    return text;
+}
+
+static Zhurnal__V1__GetDiaryRequest request_for(uint32_t from, uint32_t to, bool with_hours)
+{
+    Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
+    request.from_day = from;
+    request.to_day = to;
+    request.with_hours = with_hours;
+    return request;
+}
+
+static void an_old_diary_gets_a_work_as_homework(void **state)
+{
+    struct rules_fixture *f = after_monday(state);
+    const struct rules_event first = STORY(f, TEACHER, MONDAY, PLAN, PAGE, SECOND);
+    STORY(f, TEACHER, MONDAY, HOMEWORK, THIRD, "№ 5");
+    STORY(f, TEACHER, MONDAY,
+        PLAN ", {'work_planned': {'page': 130, 'due_day': %d, 'work_kind': 5}}", PAGE, THIRD,
+        THIRD);
+    assert_string_equal(due_in(f, request_for(MONDAY, THIRD, true)),
+        "1123;1130 Контрольная работа!;1207 Контрольная работа! Сочинение! № 5;"
+        " 1123/1=1,0 1130/1=0,2 1207/1=0,3");
+    /* The lines of one week come from the cache. */
+    assert_string_equal(
+        due_in(f, request_for(THIRD, THIRD, false)), "1207 Контрольная работа! Сочинение! № 5;");
+
+    Zhurnal__V1__GetDiaryRequest newer = request_for(MONDAY, THIRD, true);
+    newer.with_planned_works = true;
+    assert_string_equal(due_in(f, newer), "1123;1207 № 5; 1123/1=1,0 1130/1=0,0 1207/1=0,2");
+
+    rules_wait_until(f, SECOND, AT(9, 0));
+    rules_hold_lesson(f, LESSON + 1, SECOND, 1);
+    assert_string_equal(
+        due_in(f, request_for(SECOND, SECOND, true)), "1130 Контрольная работа!; 1130/1=1,1");
+    STORY(f, TEACHER, MONDAY, "{'entry_voided': {'ref': %s}}", story_ref(first));
+    assert_string_equal(due_in(f, request_for(SECOND, SECOND, true)), "1130; 1130/1=1,0");
+}
+
+static void an_old_diary_shows_a_work_once_and_on_its_real_day(void **state)
+{
+    struct rules_fixture *f = after_monday(state);
+    rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
+    STORY(f, TEACHER, MONDAY, HOMEWORK, THIRD, "Диктант");
+    rules_raise_level(f, LEVEL_OF_SIGNATURES);
+    STORY(f, TEACHER, MONDAY, PLAN "," PLAN, PAGE, SECOND, PAGE, FOURTH);
+    STORY(f, DEPUTY, SECOND, LESSON_MOVED, THIRD + 1);
+    STORY(f, DEPUTY, FOURTH, "{'lesson_cancelled': {'page': 130, 'slot': 1, 'reason_part': 1}}");
+    assert_string_equal(due_in(f, request_for(SECOND, FOURTH + 7, true)),
+        "1207 Диктант!;1208 Контрольная работа!;1214 Контрольная работа!;"
+        " 1130/1=0,0 1207/1=0,1 1208/1=0,2 1214/1=0,0 1214/0=0,3 1221/1=0,0");
+    assert_string_equal(
+        due_in(f, request_for(THIRD, THIRD + 1, false)), "1207 Диктант!;1208 Контрольная работа!;");
+}
+
 static void teacher_and_deputy_see_the_works_that_share_a_pupil(void **state)
 {
     enum { GROUP = 140, GROUP_PAGE = 150 };
@@ -198,6 +282,9 @@ int main(void)
         TEST(a_wrong_plan_is_refused),
         TEST(a_work_follows_a_moved_lesson_and_outlives_a_cancelled_one),
         cmocka_unit_test_setup_teardown(only_homework_of_older_levels_announces_a_work,
+            rules_set_up_at_level_4, rules_tear_down),
+        TEST(an_old_diary_gets_a_work_as_homework),
+        cmocka_unit_test_setup_teardown(an_old_diary_shows_a_work_once_and_on_its_real_day,
             rules_set_up_at_level_4, rules_tear_down),
         TEST(teacher_and_deputy_see_the_works_that_share_a_pupil),
     };

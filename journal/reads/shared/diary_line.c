@@ -52,6 +52,17 @@ bool diary_line_add_all(struct source *source, struct page_stay *stay, struct di
     return ok;
 }
 
+size_t diary_line_number_of_due(const struct diary_lines *lines, uint64_t page, uint32_t day)
+{
+    for (size_t i = 0; i < lines->n_at; i++) {
+        const struct diary_line *line = lines->at[i];
+        if (line->has_due && line->day == day && line->stay->opened->page.page == page) {
+            return i + 1;
+        }
+    }
+    return 0;
+}
+
 /* ---- what they say ---- */
 
 static bool add_due(

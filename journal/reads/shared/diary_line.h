@@ -26,6 +26,9 @@ struct diary_lines {
 /* Adds the lines of the stay's page on its days. False: no memory. */
 bool diary_line_add_all(struct source *source, struct page_stay *stay, struct diary_lines *lines);
 
+/* The position, from 1, of the line that shows the page's homework for that day. 0: none does. */
+size_t diary_line_number_of_due(const struct diary_lines *lines, uint64_t page, uint32_t day);
+
 /* What concerns the pupil; 0: everything. NULL: no memory. */
 Zhurnal__V1__DiaryLesson *diary_line_read(
     struct source *source, const struct diary_line *line, uint64_t pupil);

@@ -6,6 +6,7 @@
 #include "journal/facts/homework.h"
 #include "journal/reads/shared/schedule.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define WORK(name) ZHURNAL__V1__WORK_KIND__WORK_KIND_##name
@@ -44,6 +45,25 @@ Zhurnal__V1__WorkKind planned_works_announced_by(struct source *source, const st
         }
     }
     return WORK(UNSPECIFIED);
+}
+
+Zhurnal__V1__PageHomework *planned_works_as_homework(
+    struct source *source, const Zhurnal__V1__PlannedWork *work)
+{
+    /* The rule of WorkPlanned accepts no other kind. */
+    assert(work->work_kind > 0 && work->work_kind < sizeof recorded_names / sizeof *recorded_names);
+
+    Zhurnal__V1__PageHomework *homework =
+        source_new(source, &zhurnal__v1__page_homework__descriptor);
+    if (homework == NULL) {
+        return NULL;
+    }
+    homework->text = source_copy(source, recorded_names[work->work_kind]);
+    homework->due_day = work->day;
+    homework->ref = work->ref;
+    homework->recorded_at_ms = work->recorded_at_ms;
+    homework->is_announcement = true;
+    return homework->text != NULL ? homework : NULL;
 }
 
 static bool is_for_all(struct source *source, const struct fact *homework)
@@ -190,6 +210,11 @@ static bool add_announced(struct search *s, struct day_span due)
 bool planned_works_add(struct source *source, const struct fact *opened, struct day_span days,
     struct planned_works *works)
 {
+    const struct fact_list list =
+        facts_with_history(&source->facts, ROW_PLANNED, opened->page.page, 0);
+    if (works->skips_homework && list.count == 0) {
+        return true;
+    }
     struct search s = {{.source = source, .bells = &works->bells, .opened = opened}, days, works};
     struct day_span due;
     struct day_span before;
@@ -200,9 +225,7 @@ bool planned_works_add(struct source *source, const struct fact *opened, struct 
         due = with_origins(source, opened->page.page, due);
     } while (due.from != before.from || due.to != before.to);
 
-    const struct fact_list list =
-        facts_with_history(&source->facts, ROW_PLANNED, opened->page.page, 0);
-    bool ok = add_announced(&s, due);
+    bool ok = works->skips_homework || add_announced(&s, due);
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         const uint32_t day = fact->planned.due_day;

@@ -14,11 +14,16 @@ Zhurnal__V1__WorkKind planned_works_announced_by(
 /* Whether the list has homework in force that is for all pupils, and is no announcement. */
 bool planned_works_has_task(struct source *source, struct fact_list list);
 
+/* The work as homework of those levels. NULL: no memory. */
+Zhurnal__V1__PageHomework *planned_works_as_homework(
+    struct source *source, const Zhurnal__V1__PlannedWork *work);
+
 /* It begins zeroed. */
 struct planned_works {
     Zhurnal__V1__PlannedWork **at; /* By day and slot. */
     size_t n_at;
-    struct bells bells; /* Private: they are read when the first work is found. */
+    bool skips_homework; /* The caller wants no work that homework has announced. */
+    struct bells bells;  /* Private: they are read when the first work is found. */
 };
 
 /* These add the works of the days: of one page, or of all pages while the pupil is on them.

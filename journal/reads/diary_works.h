@@ -1,0 +1,16 @@
+/* Planned works for a diary that was written before feature level 12. It knows a work only as
+ * homework whose text is the work's name. Newer diaries skip that by `is_announcement`.
+ *
+ * Threads: the source's. */
+#ifndef JOURNAL_READS_DIARY_WORKS_H
+#define JOURNAL_READS_DIARY_WORKS_H
+
+#include "journal/reads/shared/diary_line.h"
+#include "journal/reads/shared/planned_works.h"
+
+/* Puts each WorkPlanned into `due` of its day, and adds a line where the day has none. lines: one
+ * for each of the reply's lessons, in their order. False: no memory. */
+bool diary_works_add_as_homework(struct source *source, const struct planned_works *works,
+    struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply);
+
+#endif
