@@ -37,8 +37,13 @@ lint-proto: $(NPM) deps-lint
 LINT_NPM := $(O)/lint/npm
 $(LINT_NPM)/installed: .ci/package.json .ci/package-lock.json | deps-node
 	$(install_npm)
-lint-scripts: $(LINT_NPM)/installed $(WEB_MADE) deps-lint
-	$(Q).ci/lint-scripts $(LINT_NPM) $(GEN)/web $(CLIENT_TYPES)
+# It is not in $(GEN)/web, whose files the portal serves.
+API_TYPES := $(GEN)/contract.d.ts
+$(API_TYPES): .ci/api-types.cjs $(wildcard proto/zhurnal/v1/*.proto) $(LINT_NPM)/installed
+	@mkdir -p $(@D)
+	$(Q)NODE_PATH=$(LINT_NPM)/node_modules node $< $(filter %.proto,$^) >$@
+lint-scripts: $(LINT_NPM)/installed $(WEB_MADE) $(API_TYPES) deps-lint
+	$(Q).ci/lint-scripts $(LINT_NPM) $(GEN)/web $(CLIENT_TYPES) $(API_TYPES)
 
 lint-man: deps-lint
 	$(Q)mandoc -Tlint -Wwarning $(call below,docs,[18])

@@ -306,6 +306,8 @@ def guarding(count, portal):
         caching += [status, browser.headers["Cache-Control"]]
     count.expect("files are kept for as long as their version is that of the portal",
                  caching == ["no-cache", 200, "max-age=31536000, immutable", 200, "no-cache", 404, "no-cache"], caching)
+    count.expect("declarations of types are not served",
+                 [browser.ask("GET", path)[0] for path in ("/lib/api.js", "/lib/api.d.ts")] == [200, 404])
 
     def fetch(encoding, known=None):
         headers = {"Accept-Encoding": encoding, **({"If-None-Match": known} if known else {})}

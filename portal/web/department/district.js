@@ -112,7 +112,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 		if (!totals) fill(state, 'Считается…');
 		try {
 			/** @type {Totals} */
-			const answer = await send('ReportService/GetTotals', {...request(), askedAtMs}, headers);
+			const answer = /** @type {Totals} */ (await send('ReportService/GetTotals', {...request(), askedAtMs}, headers));
 			if (mine !== turn) return;
 			totals = answer;
 			fill(failure);

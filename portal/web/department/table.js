@@ -1,13 +1,13 @@
 // One section of the department's table. The node names its columns, hides what is too small, and adds up the sum.
 import {fill, h, join, region} from '../lib/ui.js';
 
-/** @typedef {{number?: string, decimal?: string, text?: string, hidden?: boolean, alarming?: boolean}} Cell */
-/** @typedef {{school?: string, name?: string, asOfMs?: string, failed?: boolean, cells: Cell[]}} Row */
-/** @typedef {{name: string, heading: string, group?: string, totalsKind: string}} Column */
-/** @typedef {{name: string, title: string, columns: number[], explanation: string}} Section */
+/** @typedef {Api.TotalsCell} Cell */
+/** @typedef {Required<Api.TotalsRow>} Row */
+/** @typedef {Api.TotalsColumn} Column */
+/** @typedef {Required<Api.TotalsSection>} Section */
 /**
- * @typedef {{department?: string, day: number, columns: Column[], sections: Section[], rows?: Row[], sum: Row,
- *   waiting?: number, askedAtMs: string}} Totals
+ * @typedef {Omit<Api.GetTotalsResponse, 'columns' | 'sections' | 'rows' | 'sum'> &
+ *   {columns: Column[], sections: Section[], rows?: Row[], sum: Row}} Totals
  */
 /** By the name of a column; '' is that of the schools. @typedef {{by: string, isDown: boolean}} Order */
 /** Takes the place of a note that is empty. @typedef {{column: string, head: unknown, of: (row: Row) => unknown}} Chart */

@@ -34,7 +34,7 @@ function periodLink(day, {child, week}) {
 		results = (!week?.storedAtMs && week?.results) || [],
 		count = results.filter(result => result.period === period?.period).reduce((sum, result) => sum + (result.absences || 0), 0),
 		href = `#/missed/${child.id}/${day}`;
-	return count ? [`За ${period.name} `, h('a', {href}, lessonsText(count))] : h('a', {href}, 'Все пропуски');
+	return count ? [`За ${period?.name} `, h('a', {href}, lessonsText(count))] : h('a', {href}, 'Все пропуски');
 }
 
 /**

@@ -25,7 +25,7 @@ import {subjectOf} from '../lib/me.js';
  *   hours?: Planned[], results?: Result[], nextSchoolDay?: number, acknowledgedWeeks?: number[], acknowledgedAtMs?: string[],
  *   wasConditional?: boolean, nextDay?: number, storedAtMs?: number}} Diary
  * @typedef {Omit<Diary, 'hours'> & {hours: Hour[], monday: number}} Week
- * @typedef {(method: string, request?: object) => Promise<Diary>} Read
+ * @typedef {Api.Read} Read
  */
 
 // Without bells a school day counts as over at 15:00.

@@ -51,8 +51,7 @@ export async function readPeriod(child, day) {
 	const found = periodRequest(child, day),
 		{period, isYear, request} = found;
 	// A year needs only final marks, and the first portion has them all.
-	/** @type {Diary} */
-	const diary = await (isYear ? call : whole)('GetDiary', request);
+	const diary = await (isYear ? call('GetDiary', request) : whole('GetDiary', request));
 	/** @type {Map<string, Subject>} */
 	const subjects = new Map();
 	/** @param {string} name */
@@ -95,7 +94,7 @@ export const counted = marks =>
  */
 export async function lessonsLeft(pupil, name, period) {
 	const fromDay = Math.max(addDays(monday(today()), -7), period.firstDay);
-	/** @type {Diary} */
+	/** @type {Partial<Diary>} */
 	const {hours = []} = await whole('GetDiary', {pupil, fromDay, toDay: period.lastDay, withHours: true}).catch(() => ({}));
 	const own = hours.filter(hour => hour.subjectName === name && hour.slot && !hour.cancelled),
 		left = own.filter(hour => hour.day >= today() && !hour.line).length;

@@ -57,7 +57,7 @@ function weekOf(pupil, monday, diary) {
 /** @param {string} pupil @param {number} monday @param {import('./hours.js').Read} read */
 export const readWeek = async (pupil, monday, read = call) => weekOf(pupil, monday, await whole('GetDiary', requestFor(pupil, monday), read));
 
-/** @param {object} [more] headers @returns {(method: string, request?: object) => Promise<any>} */
+/** @param {object} [more] headers @returns {Api.Read} */
 export const readerWith = more => (method, request) => call(method, request, undefined, more);
 
 /** newestMs() of a week. It is read unless this window has just done so. @param {string} pupil @param {number} monday */

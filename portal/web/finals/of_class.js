@@ -35,7 +35,7 @@ function columnsOf(answer) {
 				hasEnded && marks.length * 2 > answer.pupils.length
 					? answer.pupils.filter(p => !marks.some(m => m.pupil === p.person))
 					: [];
-		marks.push(...lacking.map(p => ({pupil: p.person, subject, terms: [{subject, grade, periodKind: YEAR, awaited: true}]})));
+		marks.push(...lacking.map(p => /** @type {Overall} */ ({pupil: p.person, subject, terms: [{subject, grade, periodKind: YEAR, awaited: true}]})));
 		return {marks, hasEnded, name: wholeName(answer, subject) + (hasEnded ? ` (${grade} кл.)` : '')};
 	});
 	return columns.sort(byText((/** @type {{name: string}} */ c) => c.name)).sort((a, b) => +a.hasEnded - +b.hasEnded);

@@ -27,7 +27,7 @@ function ask(answer, pupil, parts, then) {
 /** @type {(answer: Answer, old: Overall, text: string, why?: string) => object} */
 export function finalEvent(answer, old, text, why = '') {
 	const {pupil, page, mean, ref} = old,
-		{period, lastDay} = school.periods.find(p => p.period === answer.period);
+		{period, lastDay} = /** @type {Api.PeriodDefined} */ (school.periods.find(p => p.period === answer.period));
 	return {
 		day: old.day || Math.min(today(), lastDay),
 		...(ref && {

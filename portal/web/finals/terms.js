@@ -5,17 +5,10 @@ import {markText} from '../lib/marks.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from '../lib/words.js';
 
 /** @typedef {import('../lib/marks.js').Mark} Mark */
-/** @typedef {{subject: string, grade: number, periodKind: string, number?: number, mark?: Mark, copied?: boolean, awaited?: boolean}} Term */
-/**
- * @typedef {{pupil: string, subject: string, page?: string, terms: Term[], proposal?: Mark, sum?: number, count?: number,
- *   mean?: number, finalMark?: Mark, ref?: object, day?: number, reason?: string}} Overall
- */
+/** @typedef {Api.OverallTerm} Term */
+/** @typedef {Api.OverallMark & {terms: Term[]}} Overall */
 /** @typedef {{subject: string, carrier: string, name?: string, examForAll?: boolean}} Course */
-/** @typedef {{person: string, name: string, toDay?: number}} Pupil */
-/**
- * @typedef {{year: string, grade: number, period?: string, level: number, pupils: Pupil[], pages: any[], courses: Course[],
- *   marks: Overall[]}} Answer
- */
+/** @typedef {Required<Omit<Api.GetOverallMarksResponse, 'marks'>> & {marks: Overall[]}} Answer */
 
 export const EXAM = 'PERIOD_KIND_EXAM',
 	YEAR = 'PERIOD_KIND_YEAR',

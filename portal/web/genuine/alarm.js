@@ -67,8 +67,9 @@ const nameOf = person =>
 /** @param {import('./report.js').EntryEvent} event */
 async function markInWords({day, mark: said}) {
 	if (!said) return '';
+	/** @type {Partial<Api.GetDiaryResponse>} */
 	const diary = await call('GetDiary', {pupil: said.pupil, fromDay: day, toDay: day}).catch(() => ({})),
-		held = diary.lessons?.find((/** @type {{lesson?: {lesson: string, marks?: {work?: string}[]}}} */ {lesson}) =>
+		held = diary.lessons?.find(({lesson}) =>
 			said.work ? lesson?.marks?.some(mark => mark.work === said.work) : said.lesson && lesson?.lesson === said.lesson
 		);
 	return h(

@@ -15,7 +15,7 @@ const ASK_MS = 1000;
 /** Enters an archive into «Реестр документов». @param {string} year @param {string} sums in hexadecimal digits */
 async function register(year, sums) {
 	if (/** @type {any} */ (me).level < LEVEL_OF_SECOND_YEAR) throw Error('Попросите администратора завершить обновление журнала.');
-	const {firstDay, lastDay} = school.years.find(y => y.year === year),
+	const {firstDay, lastDay} = /** @type {Api.SchoolYearOpened} */ (school.years.find(y => y.year === year)),
 		sha256 = btoa(sums.replace(/../g, byte => String.fromCharCode(parseInt(byte, 16))));
 	await record('Архив года', {
 		printoutIssued: {printoutKind: 'PRINTOUT_KIND_ARCHIVE', year, fromDay: firstDay, toDay: lastDay, sha256}
@@ -77,7 +77,7 @@ export default function archive(signal) {
 				),
 				start
 			),
-			retakesOf('outdated', school.years.find(y => y.year === year)),
+			retakesOf('outdated', /** @type {Api.SchoolYearOpened} */ (school.years.find(y => y.year === year))),
 			said
 		);
 	}

@@ -7,6 +7,7 @@ import {NO_SPANS} from '../lib/spans.js';
 import {isClosed} from '../lib/years.js';
 
 /**
+ * @typedef {import('../lib/me.js').Period} Period
  * @typedef {Record<string, any>} Json
  * @typedef {keyof typeof STATES} State
  * @typedef {ReturnType<typeof pageOf>} Page
@@ -30,7 +31,7 @@ export const isYear = period => period.periodKind === 'PERIOD_KIND_YEAR';
 export function periodChoices() {
 	const begun = school.periods.filter(p => p.firstDay <= today()),
 		all = begun.length ? begun : school.periods,
-		beside = (/** @type {Json} */ p) => {
+		beside = (/** @type {Period} */ p) => {
 			const day = Math.min(p.lastDay, Math.max(p.firstDay, today()));
 			const found = school.classes.flatMap(c => periodAt(c.grade, day) || []);
 			return found.includes(p) ? [...new Set(found)] : [p];
@@ -90,7 +91,7 @@ export async function readPages(periods) {
 	const ofPeriods = periods.map(async (period, i) => {
 		const {
 			index,
-			columnNames,
+			columnNames = [],
 			rows = []
 		} = await reportAnswer(me.role, 'journals', {period: period.period}).catch(error => {
 			throw error.code === NOT_FOUND ? Error(NO_SPANS) : error;

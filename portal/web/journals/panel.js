@@ -84,7 +84,7 @@ const signatureLines = (p, lock) => [
 /** @param {Page} p @param {Screen} screen */
 export async function pagePanel(p, screen) {
 	const {reread} = screen,
-		[{pages}, lacks] = await Promise.all([call('GetControl', {page: p.page, withChanges: true}), lacksOf(p, screen)]),
+		[{pages = []}, lacks] = await Promise.all([call('GetControl', {page: p.page, withChanges: true}), lacksOf(p, screen)]),
 		[control] = pages,
 		lock = control.locks?.find((/** @type {Json} */ l) => l.period === p.period.period),
 		acts = h('div.page-acts');

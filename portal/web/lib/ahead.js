@@ -13,7 +13,9 @@ import {passRefusal} from './store.js';
 import * as vault from './vault.js';
 
 /** @typedef {Record<string, any>} Message */
-/** @typedef {(method: string, request?: Message, role?: string) => Promise<any>} Read */
+/** @import {Period} from './me.js' */
+/** @typedef {Pick<Api.PageSummary, 'page' | 'grade' | 'className' | 'teachers'> & {classId?: string}} PageAbout GetPage names no class. */
+/** @typedef {Api.Read} Read */
 /** @typedef {{kind: number, index: string, page?: string, pupil?: string, day?: number}} Change */
 /** @typedef {{index: string, after: string, ms: number, changes: Change[], grants: Message[]}} News all changes after an index */
 /** @typedef {{days: number[], periodsOf: (grade: number) => Message[]}} Kept the days on which a copy may be opened, and their periods */
@@ -61,9 +63,9 @@ function isStale(stored, {after, changes, grants}) {
 }
 
 /** A busy portal refuses these first. @type {Read} */
-const readInBackground = (method, request, role) => fresh(method, request, /** @type {any} */ (role), undefined, BACKGROUND);
+const readInBackground = (method, request, role) => fresh(method, request, role, undefined, BACKGROUND);
 
-/** @param {string} method @param {Message} request @param {string | undefined} role @param {News} news */
+/** @param {Api.Method} method @param {Message} request @param {string | undefined} role @param {News} news */
 async function renew(method, request, role, news) {
 	const asked = {...request, ...(role && {actor: {role}})},
 		copy = await device.findAnswer(method, asked);
@@ -79,7 +81,7 @@ function reader(news) {
 	const asked = new Map();
 	/** @type {Promise<unknown>} */
 	let last = Promise.resolve();
-	return (method, request = {}, role = undefined) => {
+	return (method, /** @type {Message} */ request = {}, role = undefined) => {
 		const name = JSON.stringify([method, request, role]),
 			answer = asked.get(name) || last.then(() => renew(method, request, role, news));
 		asked.set(name, answer);
@@ -103,7 +105,7 @@ async function readNews([after = '0', ...later]) {
 /** The period before today's, and all up to the last day that is kept. @param {number} grade @returns {Message[]} */
 function periodsKept(grade) {
 	const all = periodsOf(grade),
-		[first, last] = [0, DAYS_KEPT].map(n => all.indexOf(periodFor(grade, addDays(today(), n))));
+		[first, last] = [0, DAYS_KEPT].map(n => all.indexOf(/** @type {Period} */ (periodFor(grade, addDays(today(), n)))));
 	return all.slice(Math.max(first - 1, 0), last + 1);
 }
 // Timetables are asked for in whole weeks, so that the request of the last run still serves.
@@ -121,13 +123,13 @@ async function timetable(read, request, fromDay, toDay) {
 /** What the teacher's week says is still to record, from three weeks back to the next week. @param {Read} read */
 const weeks = read => timetable(read, {withGaps: true}, addDays(monday(today()), -21), addDays(lastSunday(), 7));
 
-/** The reads of a page, as the page makes them on any of the next days. @param {Read} read @param {Message} about */
+/** The reads of a page, as the page makes them on any of the next days. @param {Read} read @param {PageAbout} about */
 async function page(read, about) {
 	const id = about.page,
 		periods = periodsKept(gradeOf(about)),
 		[year] = endsOf(gradeOf(about));
 	for (const {firstDay, lastDay} of periods.length ? periods : [{firstDay: school.year?.firstDay || 0, lastDay: 0}])
-		await whole('GetPage', {page: id, fromDay: firstDay, toDay: lastDay}, /** @type {any} */ (read));
+		await whole('GetPage', {page: id, fromDay: firstDay, toDay: lastDay}, read);
 	if (year && year.lastDay <= lastSunday()) await read('GetPage', {page: id, fromDay: year.firstDay, toDay: 0});
 	for (const {firstDay, lastDay} of periods)
 		if (me.level >= LEVEL_OF_SIGNATURES && lastDay > today()) await read('ListOtherWorks', {page: id, fromDay: firstDay, toDay: lastDay});
@@ -136,6 +138,7 @@ async function page(read, about) {
 /** @param {Read} read @param {Message[]} grants of her pages, which she has from two weeks before the first lesson there */
 async function teacher(read, grants) {
 	const {pages = []} = await read('ListPages'),
+		/** @type {(PageAbout | void)[]} */
 		others = [];
 	await weeks(read).catch(passRefusal);
 	for (const role of new Set(grants.map(g => g.role))) await read('GetControl', {}, role).catch(passRefusal);
@@ -143,7 +146,7 @@ async function teacher(read, grants) {
 	for (const {page: id, fromDay} of grants.filter((g, i) => grants.findIndex(x => x.page === g.page) === i))
 		if (!pages.some((/** @type {Message} */ p) => p.page === id))
 			others.push(await read('GetPage', {page: id, fromDay, toDay: fromDay}).catch(passRefusal));
-	const all = [...pages, ...others.filter(Boolean)],
+	const all = [...pages, ...others.filter(about => !!about)],
 		// The page of a period that is over shows its last days.
 		ends = all.flatMap(about => periodsKept(gradeOf(about))).map(p => p.lastDay),
 		[fromDay, toDay] = [addDays(Math.min(monday(today()), ...ends), 1 - DAYS_AT_ONCE), addDays(lastSunday(), DAYS_PLANNED)],
@@ -151,7 +154,7 @@ async function teacher(read, grants) {
 		given = lessons.filter(l => l.substitute === me.person && grants.some(g => g.page === l.page.page)).map(l => l.page);
 	for (const about of all) await page(read, about).catch(passRefusal);
 	for (const classId of new Set([...all, ...given].map(about => about.classId)))
-		if (+classId) await timetable(read, {classId}, monday(today()), lastSunday()).catch(passRefusal);
+		if (Number(classId)) await timetable(read, {classId}, monday(today()), lastSunday()).catch(passRefusal);
 	for (const person of new Set([...others, ...given].map(about => about?.teachers?.[0]?.person)))
 		if (person) await timetable(read, {teacher: person}, fromDay, toDay).catch(passRefusal);
 }

@@ -88,8 +88,9 @@ export async function lookForUnread(more) {
 	askedMs = Date.now();
 	drawBadges();
 	const isAsked = !link.state || more === BACKGROUND,
+		/** @type {[Promise<Api.ListMessagesResponse>, Promise<number>] | []} */
 		reads = isAsked ? [fresh('ListMessages', REQUEST, undefined, undefined, more), countReported(more)] : [],
-		[given, count = 0] = await Promise.all(more === BACKGROUND ? reads : reads.map(read => read.catch(() => {}))),
+		[given, count = 0] = await Promise.all(more === BACKGROUND ? reads : /** @type {typeof reads} */ (reads.map(read => read.catch(() => {})))),
 		answer = given || (whose !== person && (await findAnswer('ListMessages', REQUEST)));
 	if (!answer || person !== me.person || (mine !== turn && whose === person)) return;
 	known = answer.messages || [];

@@ -76,9 +76,10 @@ export async function openPage(here, day) {
 	let answer = {};
 	async function load() {
 		const fromDay = period ? period.firstDay : school.year?.firstDay || 0,
-			toDay = period && !isYear ? period.lastDay : 0;
+			toDay = period && !isYear ? period.lastDay : 0,
+			request = {page: id, fromDay, toDay};
 		// The first portion has all final marks.
-		answer = await (isYear ? call : whole)('GetPage', {page: id, fromDay, toDay});
+		answer = await (isYear ? call('GetPage', request) : whole('GetPage', request));
 		store.settle(id, answer.index);
 	}
 	const [, [own, theirs, ofClass], control] = await Promise.all([
@@ -97,7 +98,7 @@ export async function openPage(here, day) {
 
 	// A period that is signed off is read, until somebody opens it again.
 	/** @type {(of: Json | null) => Json | undefined} */
-	const lockOf = of => control?.pages[0].locks?.find((/** @type {Json} */ l) => l.period === of?.period);
+	const lockOf = of => control?.pages?.[0].locks?.find((/** @type {Json} */ l) => l.period === of?.period);
 	/** Why the period is only read. The end of the year locks also one that nobody has signed. @param {any} of */
 	function locked(of) {
 		const lock = lockOf(of);
@@ -212,7 +213,7 @@ export async function openPage(here, day) {
 		answer: () => answer,
 		lock: () => lockOf(period),
 		// Who only reads the page has not asked for its locks.
-		mayBeSigned: !control || !!control.pages[0].locks || (!!period && isClosed(period)),
+		mayBeSigned: !control || !!control.pages?.[0].locks || (!!period && isClosed(period)),
 		/** @param {Json} lesson @returns {number[]} */
 		nextDays: lesson => [...new Set(theirs.filter(l => isHere(l) && l.day > lesson.day).map(l => l.day))].slice(0, 5),
 		/** The lesson that the class or the teacher has elsewhere at this bell. @param {number} on @param {number} slot */

@@ -86,7 +86,7 @@ async function readDays(page, period) {
 	const {firstDay, lastDay} = period,
 		request = {page: page.id, fromDay: firstDay, toDay: lastDay},
 		others = hasEvent() && call('ListOtherWorks', request).catch(() => null),
-		unseen = isOther(page, period) && whole('GetPage', request).catch(() => null),
+		unseen = isOther(page, period) ? whole('GetPage', request).catch(() => null) : null,
 		reads = [],
 		all = [];
 	for (let day = Math.max(firstDay, addDays(today(), 1)); day <= lastDay; day = addDays(day, 1)) all.push(day);

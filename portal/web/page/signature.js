@@ -37,7 +37,7 @@ export function makeSignature(page, note) {
 		askedAt = page.answer().index;
 		const control = await call('GetControl', {page: id, withChanges: true}).catch(() => null);
 		if (!control) return;
-		const changed = changedPeriods(control.pages[0].locks || [], period),
+		const changed = changedPeriods(control.pages?.[0].locks || [], period),
 			link = (/** @type {any} */ p) => signedLink(id, p.period, p.period === period.period ? undefined : `Подписанная версия: ${p.name}`);
 		fill(said, changed.length > 0 && [h('b', `${CHANGED}.`), changed.map(p => [' ', link(p), ' '])]);
 		el.classList.toggle('is-changed', changed.length > 0);

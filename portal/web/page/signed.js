@@ -63,7 +63,7 @@ function whoChanged(lock) {
 export default async function signedPage(root, here, id) {
 	const {page} = here,
 		period = /** @type {Json} */ (school.periods.find(p => p.period === id)),
-		lock = period && (await call('GetControl', {page, period: id, withChanges: true})).pages[0].locks?.[0],
+		lock = period && (await call('GetControl', {page, period: id, withChanges: true})).pages?.[0].locks?.[0],
 		isYear = !!period && isEnd(period),
 		back = h('a', {href: `#/page/${page}/${isYear ? WHOLE : period?.lastDay || ''}`}, 'Страница сегодня');
 	if (!lock) return root.append(empty('Подписи нет', 'За этот период страница не подписана.', back));

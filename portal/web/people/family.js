@@ -37,8 +37,8 @@ export async function readKin({person, guardians = []}, facts) {
 		const known = guardians.find((/** @type {Json} */ g) => g.person === id);
 		if (known) return known;
 		// A class teacher may know a parent, but not his children in other classes.
-		const answer = await call('GetPerson', {person: id}).catch(error => (error.code === REFUSED ? {} : Promise.reject(error)));
-		return answer.person && {...answer.person, name: fullName(answer.person)};
+		const answer = await call('GetPerson', {person: id}).catch(error => (error.code === REFUSED ? null : Promise.reject(error)));
+		return answer?.person && {...answer.person, name: fullName(answer.person)};
 	}
 	const all = await Promise.all([...links].map(async ([id, link]) => ({...link, other: await read(id)})));
 	return all.filter(link => link.other);

@@ -177,7 +177,7 @@ export async function rejoin(entry, refusal) {
  * @returns {Promise<Json>} the journal's answer
  */
 export async function sendUnlessDouble(entry, page) {
-	const send = (/** @type {unknown} */ request) => api.send('JournalService/Append', request),
+	const send = (/** @type {string | object} */ request) => api.send('JournalService/Append', request),
 		plan = !JSON.stringify(page).includes(entry.id) && compare(entry, page);
 	if (!plan || changesNothing(plan) || !plan.lesson.lesson) return send(entry.text);
 	const request = JSON.parse(entry.text),

@@ -3,7 +3,7 @@ import {button, h} from '../lib/ui.js';
 import {readCases} from './lists.js';
 import {readAct} from './steps.js';
 
-/** @param {import('./steps.js').Sheet} sheet */
+/** @param {Api.ActSheet} sheet */
 const paper = ({title, draft, preamble, rows = [], signers = [], footer}) =>
 	h(
 		'article.act-sheet',

@@ -4,8 +4,8 @@ import {me} from '../lib/me.js';
 import {join, many} from '../lib/ui.js';
 
 /**
- * @typedef {{category: string, kind?: string, texts: number, erasedBefore?: number}} Count
- * @typedef {{entryId: string, recordedAtMs: string, category: string, kind?: string, authorName?: string, text?: string}} Text
+ * @typedef {Api.TextCount} Count
+ * @typedef {Api.CoveredText} Text
  * @typedef {{counts: Count[], shared: number, inDrafts: number, missed: number, newest: Text[]}} Counted
  */
 
@@ -41,7 +41,7 @@ const NOUNS = {
 
 /**
  * The node reads all texts of the school for each of these, so they are asked for one after another.
- * @param {({blocked: import('./lists.js').Ref} | {proposed: import('./lists.js').Block})[]} blocks
+ * @param {({blocked: Api.EventRef} | {proposed: Api.Sent<Api.TextsBlocked>})[]} blocks
  * @returns {Promise<Counted>} without the texts that earlier acts have erased
  */
 export async function count(blocks) {
@@ -49,7 +49,7 @@ export async function count(blocks) {
 	const all = {counts: [], shared: 0, inDrafts: 0, missed: 0, newest: []};
 	for (const block of blocks) {
 		const {counts = [], shared = 0, inDrafts = 0, missed = 0, newest = []} = await call('CountTexts', {...block, actor: {role: me.role}});
-		all.counts.push(...counts.map((/** @type {Count} */ c) => ({...c, texts: c.texts - (c.erasedBefore || 0)})));
+		all.counts.push(...counts.map(c => ({...c, texts: c.texts - (c.erasedBefore || 0)})));
 		all.shared += shared;
 		all.inDrafts += inDrafts;
 		all.missed += missed;
@@ -88,12 +88,12 @@ export function keptText({shared, inDrafts, missed}) {
 
 /**
  * What no block of these takes.
- * @param {Pick<import('./lists.js').Block, 'categories'>[]} blocks
+ * @param {{categories?: string[]}[]} blocks
  * @param {boolean} isPupil false: the person may be a guardian or of the staff, who have no marks
  */
 export function whatStays(blocks, isPupil) {
 	const kept = isPupil ? 'отметки и пропуски' : 'остальные записи';
-	return blocks.some(b => b.categories.includes(NAME))
+	return blocks.some(b => b.categories?.includes(NAME))
 		? `${kept[0].toUpperCase()}${kept.slice(1)}, но уже без имени.`
 		: `Имя${isPupil ? ',' : ' и'} ${kept}: школа обязана хранить журнал.`;
 }

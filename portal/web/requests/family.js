@@ -3,8 +3,8 @@ import {call} from '../lib/api.js';
 import {fullName} from '../lib/ui.js';
 
 /**
- * @typedef {{guardian: string, pupil: string, restricted?: boolean}} Link
- * @typedef {{person: {person: string, grants?: {role: string}[]}, facts?: {event: Record<string, Link>}[]}} Known
+ * @typedef {Api.GuardianLinked} Link
+ * @typedef {Api.GetPersonResponse} Known
  */
 
 /** @param {string} person @returns {Promise<Known>} */

@@ -3,41 +3,8 @@ import {call} from '../lib/api.js';
 import {me} from '../lib/me.js';
 
 /**
- * @typedef {{entryId: string, event: number}} Ref
- * @typedef {{ref: Ref, index: string, recordedAtMs: string, day: number, eventDay: number, author: string}} Recording
- * @typedef {object} Block The event TextsBlocked.
- * @property {string} [person]
- * @property {string[]} categories
- * @property {string} [entryId]
- * @property {string} [beforeIndex]
- * @property {string} [reason]
- * @property {Ref} [request]
- * @typedef {object} Erasure
- * @property {string} state
- * @property {Block} block
- * @property {Recording} blocked
- * @property {string} [personName]
- * @property {string} erasableAtMs
- * @property {Recording} [erased]
- * @property {string} [actNumber]
- * @property {Recording} [lifted]
- * @typedef {object} Request
- * @property {Recording} asked
- * @property {string} requestKind
- * @property {string} [reason]
- * @property {string} person
- * @property {string} [personName]
- * @property {string} [className]
- * @property {string} [requester] A request on paper may name nobody.
- * @property {string} [requesterName]
- * @property {string} [text]
- * @property {number} receivedDay
- * @property {number} dueDay
- * @property {number} [actDueDay]
- * @property {Recording} [answered]
- * @property {string} [outcome]
- * @property {string} [answerText]
- * @property {Ref[]} [blocks]
+ * @typedef {Api.Erasure} Erasure
+ * @typedef {Api.DataRequest} Request
  * @typedef {Erasure[]} Case Blocks that the head has recorded together. He lifts or erases them together too.
  * @typedef {() => Promise<unknown>} Redraw Reads the journal anew, and draws the screen.
  */
@@ -47,20 +14,26 @@ export const SEE = 'REQUEST_KIND_SEE',
 	DONE = 'REQUEST_OUTCOME_DONE',
 	REFUSED = 'REQUEST_OUTCOME_REFUSED';
 
-/** @param {string} method @param {string} field the list in its answers */
-async function readAll(method, field) {
+/**
+ * @template {'ListRequests' | 'ListErasures'} M
+ * @template T
+ * @param {M} method
+ * @param {(answer: Api.Answer<M>) => T[] | undefined} listOf
+ */
+async function readAll(method, listOf) {
 	const all = [];
 	let beforeIndex;
 	do {
-		const answer = await call(method, {beforeIndex, actor: {role: me.role}});
-		all.push(...(answer[field] || []));
+		/** @type {Api.Answer<M>} */
+		const answer = await call(method, /** @type {Api.Request<M>} */ ({beforeIndex, actor: {role: me.role}}));
+		all.push(...(listOf(answer) || []));
 		beforeIndex = answer.nextBeforeIndex;
 	} while (beforeIndex);
 	return all;
 }
 
 /** The newest is first. @returns {Promise<Request[]>} */
-export const readRequests = () => readAll('ListRequests', 'requests');
+export const readRequests = () => readAll('ListRequests', answer => answer.requests);
 
 /** The people whose names the head needs for an answer. @returns {Promise<Set<string>>} */
 export async function readWaiting() {
@@ -73,6 +46,7 @@ export const isAboutPupil = ({person, className, requester = person}) => !!class
 
 /** For a badge. Without an answer there is none. @returns {Promise<number>} */
 export async function countOpen() {
+	/** @type {Partial<Api.ListRequestsResponse>} */
 	const {requests = []} = await call('ListRequests', {onlyOpen: true, actor: {role: me.role}}).catch(() => ({}));
 	return requests.length;
 }
@@ -89,7 +63,7 @@ export function casesOf(erasures) {
 }
 
 /** The newest is first. */
-export const readCases = async () => casesOf(await readAll('ListErasures', 'erasures'));
+export const readCases = async () => casesOf(await readAll('ListErasures', answer => answer.erasures));
 
 /** @param {Case} one @param {Request} request */
 export function isFor([{block, lifted}], {asked: {ref}}) {
@@ -102,5 +76,5 @@ export function nextDue(request, cases) {
 	return (!hasAct && request.actDueDay) || request.dueDay;
 }
 
-/** The event that takes another one back. @param {Recording} recording */
+/** The event that takes another one back. @param {Api.Recording} recording */
 export const takingBack = ({ref, eventDay}) => ({day: eventDay, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}});

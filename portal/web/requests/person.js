@@ -13,8 +13,6 @@ import {ERASE, SEE} from './lists.js';
 import {card, facts, opener} from './parts.js';
 import readers from './readers.js';
 
-/** @typedef {{person: string, grants?: {role: keyof ROLE, classId?: string}[]}} Person */
-
 const FOUND_AT_MOST = 20;
 // What the paper asks for, as the event says it.
 const WISHES = {
@@ -24,7 +22,7 @@ const WISHES = {
 	'Удалить данные: записаны незаконно': {requestKind: ERASE, reason: 'ERASURE_REASON_UNLAWFUL'}
 };
 
-/** @param {Person} p */
+/** @param {Api.Person} p */
 const rolesOf = ({grants = []}) =>
 	join([...new Set(grants.map(g => join([ROLE[g.role], g.role === 'ROLE_PUPIL' && classOf(g.classId).name], ' ')))]) ||
 	'без роли';
@@ -36,7 +34,7 @@ export function find() {
 	async function look() {
 		const mine = ++turn,
 			surname = input.value.trim(),
-			line = (/** @type {Person} */ p) =>
+			line = (/** @type {Api.Person} */ p) =>
 				h('li', h('a', {href: `#/requests/person/${p.person}`}, fullName(p)), ' ', h('span.dim', rolesOf(p)));
 		try {
 			const {persons = [], nextToken} = surname ? await call('ListPersons', {surname, limit: FOUND_AT_MOST}) : {};

@@ -11,10 +11,6 @@ import {card, facts, later, opener, whose} from './parts.js';
 /**
  * @typedef {import('./lists.js').Case} Case
  * @typedef {import('./lists.js').Redraw} Redraw
- * @typedef {{label: string, lines?: string[]}} Row
- * @typedef {{title: string, draft?: string, preamble?: string, rows?: Row[], signers?: string[], footer?: string}} Sheet
- * @typedef {{name: string, obstacles?: string[]}} Server
- * @typedef {{complete?: boolean, members?: Server[], copies?: Server[], sheets?: Sheet[]}} Act
  */
 
 // Each count reads the school's whole log. More blocks than these are counted only if the head asks.
@@ -33,7 +29,7 @@ const OBSTACLE = {
 	ACT_OBSTACLE_FILES: 'ещё не удалил файлы заданий'
 };
 
-/** @param {import('./lists.js').Erasure} erasure one that is erased @returns {Promise<Act>} */
+/** @param {import('./lists.js').Erasure} erasure one that is erased @returns {Promise<Api.GetActResponse>} */
 export const readAct = ({erased}) =>
 	send('ActService/GetAct', {actor: {role: me.role}, minIndex: erased?.index, act: erased?.ref});
 
@@ -42,13 +38,13 @@ export const step = (look, ...kids) => h('li', {class: look || null}, h('div', k
 
 /** @param {Case} one */
 function covered(one) {
-	const categories = Object.keys(CATEGORY).filter(c => one.some(x => x.block.categories.includes(c))),
+	const categories = Object.keys(CATEGORY).filter(c => one.some(x => x.block.categories?.some(category => category === c))),
 		counted = () =>
 			later('Считаем тексты…', async () => {
 				const counted = await count(one.map(x => ({blocked: x.blocked.ref}))),
 					{counts} = counted;
 				// Each block is counted by itself. Only an act gives a text to the first block that covers it.
-				const mayRepeat = !one[0].erased && one.filter(x => x.block.categories.includes(NOTE)).length > 1;
+				const mayRepeat = !one[0].erased && one.filter(x => x.block.categories?.includes(NOTE)).length > 1;
 				return [`${countsText(counts)}.`, keptText(counted), mayRepeat && ' Текст о двух людях сосчитан здесь дважды.'];
 			});
 	if (one.length <= COUNTED_AT_ONCE) return counted();
@@ -74,7 +70,7 @@ function eraseStep(one, redraw) {
 			kids: [
 				h('small', 'Номер останется в журнале навсегда, поэтому не пишите в нём имён.'),
 				h('p.due', h('b', 'Это нельзя отменить.'), ' Тексты не вернут ни администратор, ни резервная копия.'),
-				one.some(x => x.block.categories.includes(NAME)) &&
+				one.some(x => x.block.categories?.includes(NAME)) &&
 					h(
 						'p.due',
 						h('b', 'Вы уничтожаете имя.'),

@@ -34,7 +34,7 @@ export default async function files(root) {
 				`, ${many(count, 'файл', 'файла', 'файлов')}.`
 			),
 			h('meter', {min: 0, max: quotaBytes, value: usedBytes, 'aria-label': 'Занятое место'}),
-			+usedBytes >= quotaBytes * NEARLY_FULL &&
+			+usedBytes >= +quotaBytes * NEARLY_FULL &&
 				h('p.warn', 'Место кончается. Удалите ненужные файлы или попросите администратора добавить места.')
 		);
 		fill(

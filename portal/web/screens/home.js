@@ -67,7 +67,7 @@ async function weeksAround(pupil, {read, more} = {}) {
  * @param {import('../lib/ahead.js').Kept} kept
  */
 export async function ahead(read, {days, periodsOf}) {
-	for (const child of await children(/** @type {any} */ (read))) {
+	for (const child of await children(read)) {
 		const {grade, request} = periodRequest(child);
 		await read('GetPerson', {person: child.id});
 		await whole('GetDiary', request, read);
@@ -117,7 +117,7 @@ export default async function home(root, id, part, which) {
 	if (part === 'ill' || part === 'reason')
 		return (await import('../diary/ill_form.js')).default(root, id, part === 'ill' ? {sentAtMs: which} : {missedDay: Number(which)});
 	/** @type {string[]} */
-	const pupils = childIds().includes(id) ? [choose(id)] : childIds(),
+	const pupils = childIds().includes(id ?? '') ? [choose(id)] : childIds(),
 		isAll = pupils.length > 1,
 		visits = pupils.map(visitOf),
 		askedMs = now(),
@@ -225,7 +225,7 @@ export default async function home(root, id, part, which) {
 	lookAtOthers();
 	document.addEventListener('visibilitychange', onReturn);
 	const afterIndex = Math.min(...opened.flat().map(week => +week.index)),
-		stop = watch({actor: {role: me.role}, afterIndex}, (/** @type {number} */ _, /** @type {{kind?: number}[]} */ changes) => load(changes));
+		stop = watch({actor: {role: me.role}, afterIndex}, (_, changes) => load(changes));
 	return () => {
 		isLeft = true;
 		clearTimeout(timer);

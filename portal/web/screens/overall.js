@@ -10,8 +10,9 @@ import {NO_COURSES} from '../finals/terms.js';
 
 /** @typedef {import('../finals/terms.js').Answer} Answer */
 
-/** @type {(request: object) => Promise<Answer>} */
-const read = async request => ({pupils: [], pages: [], courses: [], marks: [], ...(await call('GetOverallMarks', request))});
+/** @param {Api.Request<'GetOverallMarks'>} request */
+const read = async request =>
+	/** @type {Answer} */ ({pupils: [], pages: [], courses: [], marks: [], ...(await call('GetOverallMarks', request))});
 const isOffice = () => isHeadOrDeputy(me.role);
 const ownClasses = () =>
 	school.classes.filter(

@@ -15,7 +15,6 @@ export default async function papers(root, id) {
 		{period} = whole || periodAt(grade, yearDay()) || {};
 	if (!period)
 		return root.append(empty('Табелей пока нет', 'Сначала завуч записывает классы и учебные периоды в разделе «Школа».'));
-	/** @type {{pupils?: import('../finals/terms.js').Pupil[]}} */
 	const {pupils = []} = await call('GetClass', {classId, period}),
 		// Their own pages are closed to the former class teacher.
 		isOver = school.year.lastDay < today(),
@@ -26,7 +25,7 @@ export default async function papers(root, id) {
 		isOffice && paper('council', school.year.year, 0, 'Списки к протоколу'),
 		overallOf(grade) && h('a.quiet', {href: `#/overall/class/${classId}`}, 'Расчёт итоговых')
 	];
-	/** @param {import('../finals/terms.js').Pupil} pupil */
+	/** @param {Api.PagePupil} pupil */
 	const line = ({person, name, toDay}) =>
 		h('li', name, toDay && h('span.dim', ` в классе по ${dayText(toDay)}`), pupilPapers(person, period));
 	return desk(

@@ -81,7 +81,7 @@ const sumText = marks =>
 
 /** «за I четверть поставлена 4». @param {string} pupil @param {string} subject @param {Period | undefined} period */
 async function formerText(pupil, subject, period) {
-	/** @type {import('../diary/hours.js').Diary} */
+	/** @type {Partial<Api.GetDiaryResponse>} */
 	const {results = []} = period
 		? await call('GetDiary', {pupil, fromDay: period.lastDay, toDay: period.lastDay}).catch(() => ({}))
 		: {};
@@ -92,7 +92,7 @@ async function formerText(pupil, subject, period) {
 /** @param {HTMLElement} root @param {string} id @param {string} subjectId @param {string} [day] */
 export default async function subject(root, id, subjectId, day = '') {
 	const pupil = choose(id),
-		child = (await children()).find((/** @type {{id: string}} */ c) => c.id === pupil),
+		child = /** @type {import('../lib/family.js').Child} */ ((await children()).find(c => c.id === pupil)),
 		{name} = subjectById(subjectId),
 		back = `#/subjects/${pupil}/${day}`;
 	if (!name) {

@@ -97,7 +97,7 @@ function classesForm({before, there, draw}, behind) {
 	];
 }
 
-/** @param {string} year the one before @param {Pupil[]} behind */
+/** @param {string | undefined} year the one before @param {Pupil[]} behind */
 function promotion(year, behind) {
 	const [text, address] = behind.some(isWaiting)
 		? ['Перевести учеников', '#/council/moves']

@@ -17,7 +17,6 @@ import {firstOf, isWaiting, READY_BY} from '../year/results.js';
  * @typedef {import('../year/results.js').Pupil} Pupil
  * @typedef {import('../year/results.js').Year} Year
  * @typedef {Omit<import('../year/ending.js').Step, 'title' | 'due'>} State
- * @typedef {{person: string, hasPassword?: boolean, grants: {role: string, classId?: string, pupil?: string}[]}} Person
  */
 
 /** Each step's key, title and day, and what it says while it cannot begin. @type {[string, string, number, string][]} */
@@ -48,7 +47,7 @@ function calendar({year, periods, classes}) {
 	};
 }
 
-/** @type {(ending: Year, coming: School, old: Pupil[], pupils: Person[], newcomers: number) => State} */
+/** @type {(ending: Year, coming: School, old: Pupil[], pupils: Api.Person[], newcomers: number) => State} */
 function classesAndPupils(ending, {year, classes}, old, pupils, newcomers) {
 	const form = [classes.length || !old.length ? 'Записать классы' : 'Записать заранее', inYear(year.year, '#/start/classes')],
 		list = ['Загрузить новых учеников', inYear(year.year, '#/load/pupils/year')],
@@ -62,7 +61,7 @@ function classesAndPupils(ending, {year, classes}, old, pupils, newcomers) {
 	const lack =
 		lackOf(
 			'Нет учеников',
-			classes.filter(c => !pupils.some(p => p.grants.some(g => g.classId === c.classId)))
+			classes.filter(c => !pupils.some(p => p.grants?.some(g => g.classId === c.classId)))
 		) ||
 		(old.some(p => p.grade === 1) && !classes.some(c => c.grade === 1) && 'Нет первых классов');
 	return {text, isDone: !lack, lack, links: lack ? [list, form] : [['Добавить', list[1]]]};
@@ -91,9 +90,9 @@ const staffState = ({year}, idle) => ({
 	links: [['Проверить', inYear(year, '#/staff')]]
 });
 
-/** Some families never sign in, so the step waits only for the first. @type {(year: Year, teachers: Person[], guardians: Person[], newcomers: Person[]) => State} */
+/** Some families never sign in, so the step waits only for the first. @type {(year: Year, teachers: Api.Person[], guardians: Api.Person[], newcomers: Api.Person[]) => State} */
 function codes({year}, teachers, guardians, newcomers) {
-	const inside = new Set(guardians.filter(p => p.hasPassword).flatMap(p => p.grants.map(g => g.pupil))),
+	const inside = new Set(guardians.filter(p => p.hasPassword).flatMap(p => (p.grants || []).map(g => g.pupil))),
 		families = newcomers.filter(p => !p.hasPassword && !inside.has(p.person)).length,
 		outside = teachers.filter(p => !p.hasPassword).length,
 		whom = join(
@@ -119,7 +118,7 @@ async function states(ending, coming, old) {
 			calendar: {text: 'Журнал предложит четверти и каникулы', links: [['Открыть год', inYear(ending.year, '#/start/year')]]}
 		};
 	if (!coming.classes.length) return {calendar: calendar(coming), classes: classesAndPupils(ending, coming, old, [], 0)};
-	/** @type {(role: string) => Promise<Person[]>} */
+	/** @type {(role: string) => Promise<Api.Person[]>} */
 	const having = role => persons({role, day: yearDay(coming.year)});
 	const {year} = coming,
 		[pupils, guardians, teachers, idle, {load, groups, plans, taught}] = await Promise.all([
@@ -130,7 +129,7 @@ async function states(ending, coming, old) {
 			teachingState(coming)
 		]),
 		hours = timetable(coming, taught),
-		placed = pupils.filter(p => p.grants.some(g => coming.classes.some(c => c.classId === g.classId))),
+		placed = pupils.filter(p => p.grants?.some(g => coming.classes.some(c => c.classId === g.classId))),
 		known = new Set(old.map(p => p.pupil)),
 		newcomers = placed.filter(p => !known.has(p.person)),
 		busy = teachers.filter(t => !idle.some(p => p.person === t.person)),

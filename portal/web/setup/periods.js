@@ -40,7 +40,7 @@ const periodsOfKind = kind => school.periods.filter(p => p.periodKind === `PERIO
 function yearForm({draw, toChecklist}) {
 	const isOpen = !school.periods.length && school.year?.lastDay >= today(),
 		newest = isOpen ? school.year : school.years.at(-1),
-		id = isOpen ? newest.year : newNumber(),
+		id = isOpen ? school.year.year : newNumber(),
 		y = newest ? Math.floor(newest.firstDay / 10000) + +!isOpen : Math.floor(today() / 10000) - +(today() % 10000 < 600),
 		terms = h('div'),
 		winter = WINTER.map(d => dayField(y * 10000 + d)),
@@ -154,7 +154,7 @@ function correctedPeriods(periods) {
 	}
 	const {year} = school,
 		taught = periods.filter(p => !/EXAM|OVERALL/.test(p.periodKind)),
-		isMoved = (/** @type {string} */ end) => taught.some(p => old(p)[end] === year[end] && p[end] !== year[end]),
+		isMoved = (/** @type {'firstDay' | 'lastDay'} */ end) => taught.some(p => old(p)[end] === year[end] && p[end] !== year[end]),
 		firstDay = Math.min(...taught.map(p => p.firstDay), isMoved('firstDay') ? Infinity : year.firstDay),
 		lastDay = Math.max(...taught.map(p => p.lastDay), isMoved('lastDay') ? 0 : year.lastDay),
 		isSame = firstDay === year.firstDay && lastDay === year.lastDay;
@@ -236,15 +236,15 @@ function examsText() {
 export default function periodSteps(setup) {
 	const {draw} = setup,
 		{year, years, periods} = school,
-		newest = years.at(-1),
+		newestEnd = Number(years.at(-1)?.lastDay),
 		terms = periods.filter(p => /QUARTER|TRIMESTER/.test(p.periodKind));
 	return [
 		{
 			key: 'year',
 			title: 'Учебный год',
-			done: newest?.lastDay >= today() && (periods.length || year.lastDay < today()) && year.label,
+			done: newestEnd >= today() && (periods.length || year.lastDay < today()) && year.label,
 			form: () => yearForm(setup),
-			more: newest?.lastDay < addDays(today(), 90) && 'Открыть следующий'
+			more: newestEnd < addDays(today(), 90) && 'Открыть следующий'
 		},
 		{
 			key: 'periods',

@@ -7,16 +7,16 @@ import {me} from '../lib/me.js';
 import {onPageOf, record} from '../lib/store.js';
 
 /**
- * @typedef {{page: string, className: string, subjectName: string, pupil?: string, teachers?: {person: string, name: string}[]}} Summary
- * @typedef {{page: Summary, topics: object[]}} Plan
- * @typedef {Summary & {plan?: object[], formerPlans?: Plan[]}} Answer of GetPage
+ * @typedef {Pick<Api.PageSummary, 'page'>} Summary
+ * @typedef {{page: Api.PageSummary, topics: object[]}} Plan
+ * @typedef {Api.GetPageResponse} Answer
  */
 
 /** Without their days, and the teacher's own ones first. @param {Answer} answer @returns {Plan[]} */
 function offeredIn({plan, formerPlans = []}) {
 	const isOwn = (/** @type {Plan} */ p) => Number(!!p.page.teachers?.some(t => t.person === me.person));
 	return (plan?.length ? [] : formerPlans)
-		.map(p => ({...p, topics: p.topics.map(topic => ({...topic, day: undefined}))}))
+		.map(p => ({...p, topics: (p.topics || []).map(topic => ({...topic, day: undefined}))}))
 		.sort((a, b) => isOwn(b) - isOwn(a));
 }
 /** @param {Summary} summary @returns {Promise<Answer>} */
@@ -24,7 +24,7 @@ const read = ({page}) => call('GetPage', {page, fromDay: today(), toDay: today()
 
 /**
  * @param {Answer} answer about a page without a plan
- * @param {Summary[]} pages all of the teacher in that year
+ * @param {Api.PageSummary[]} pages all of the teacher in that year
  * @param {(topics: object[]) => Node} show
  * @param {() => unknown} then
  */

@@ -20,12 +20,12 @@ export async function changeHour({classId, page, day}, {removed, added}) {
 		fresh('ListPages', {classId, day})
 	]);
 	// Otherwise its week would seem empty, and the entry would take all its other lessons away.
-	if (!pages.some((/** @type {{page: string}} */ p) => p.page === page))
+	if (!pages.some(p => p.page === page))
 		throw Error('В этот день на странице нет учеников. Выберите другую неделю.');
 	/** @type {Map<number, Hour[]>} */
 	const weeks = new Map([[day, []]]);
 	for (const {event} of [...hours, ...laterHours])
-		if (event.timetableSet.page === page) weeks.set(Math.max(day, event.day), event.timetableSet.hours || []);
+		if (event.timetableSet?.page === page) weeks.set(Math.max(day, event.day), event.timetableSet.hours || []);
 	const present = /** @type {Hour[]} */ (weeks.get(day));
 	if (removed && !present.some(x => isSameBell(x, removed))) throw Error('В постоянном расписании этого урока нет.');
 	if (added && !isSameBell(added, removed) && present.some(x => isSameBell(x, added)))

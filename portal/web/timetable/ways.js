@@ -218,10 +218,11 @@ export function waysFor(timetable, l) {
 
 // ---- the way back ----
 
-/** @param {object} ref @returns {Promise<{ref: any, index: number, event: any}>} */
+/** @param {Api.EventRef} ref */
 async function readChange(ref) {
-	const {versions} = await call('GetHistory', {ref});
-	return {ref, index: +versions.at(-1).index, event: versions.at(-1).fact.event};
+	const {versions = []} = await call('GetHistory', {ref}),
+		{index, fact} = versions[versions.length - 1];
+	return {ref, index: +index, event: fact.event};
 }
 
 /**
@@ -231,7 +232,7 @@ async function readChange(ref) {
  * @param {(text: string) => void} warn
  */
 export async function undoing(timetable, l, warn) {
-	const own = await Promise.all(/** @type {object[]} */ (l.changes).map(readChange)),
+	const own = await Promise.all(/** @type {Api.EventRef[]} */ (l.changes).map(readChange)),
 		last = own.reduce((a, b) => (b.index >= a.index ? b : a)),
 		isMoved = own.some(change => change.index === last.index && !change.event.substitutionSet),
 		ofEntry = timetable.lessons.flatMap(x => x.changes || []).filter(ref => ref.entryId === last.ref.entryId),

@@ -77,7 +77,9 @@ export const RETAKES = {
 /** @param {Stage} stage @param {Pupil} p @returns {Choice} */
 function recordedIn(stage, p) {
 	if (stage === ADMISSION) return {decision: p.admission?.decision || '', next: ''};
-	const next = {[MOVED]: p.nextClassName, [LEFT]: p.leavingReason || ELSEWHERE, [WAITING]: p.decided?.nextClass}[p.place] || '';
+	/** @type {Partial<Record<Api.PupilPlace, string>>} */
+	const byPlace = {[MOVED]: p.nextClassName, [LEFT]: p.leavingReason || ELSEWHERE, [WAITING]: p.decided?.nextClass},
+		next = byPlace[p.place] || '';
 	// A journal that keeps no decisions has all that it can get when the pupil has a place.
 	return {decision: p.decided?.decision || (next && !keepsDecisions() && stage.propose(p)) || '', next};
 }

@@ -11,18 +11,9 @@ import {rowsOf, twoNames} from '../desk/parts.js';
 /**
  * @typedef {import('../lib/marks.js').Mark} Mark
  * @typedef {import('../lib/years.js').Year} Year
- * @typedef {{page?: string, subject: string, subjectName: string, className: string,
- *   teachers?: {person: string, name: string}[]}} Page
- * @typedef {{mark: Mark, recordedAtMs: string}} Retake
- * @typedef {{page: Page, period: string, periodKind: string, mark: Mark, retakes?: Retake[], settled?: boolean, ref: object,
- *   day: number, openToDay?: number, periodMarks?: Mark[], absences?: number, authorName?: string,
- *   year?: string, yearLabel?: string}} Debt
- * @typedef {{decision: string, protocolNumber?: string, orderNumber?: string, nextClass?: string, retakeDay?: number,
- *   commissionDay?: number}} Decided
- * @typedef {{pupil: string, name: string, classId: string, className: string, grade: number, finalGrade?: boolean, earlierDebts: Debt[],
- *   debts: Debt[], missing: Page[], proposal?: string, proposedClass?: string, proposedAdmission?: string, admission?: Decided,
- *   decided?: Decided, wasConditional?: boolean, place: string, nextClassName?: string, day?: number, leavingReason?: string,
- *   destination?: string, classNameToday?: string, missingOverall?: Page[], lacksOverall?: boolean}} Pupil
+ * @typedef {Api.PageSummary} Page
+ * @typedef {Api.AcademicDebt} Debt
+ * @typedef {Api.PupilYear & {earlierDebts: Debt[], debts: Debt[], missing: Page[], lacksOverall?: boolean}} Pupil
  *   lacksOverall: choices.js has put missingOverall in the place of missing.
  * @typedef {{pupils: Pupil[], nextYear?: string, closedAtMs: number, changedMarks?: number}} Results
  */
@@ -52,8 +43,8 @@ export const keepsDecisions = () => /** @type {any} */ (me).level >= LEVEL_OF_SE
 /** @param {string} year @param {boolean} [debtsOnly] @param {string} [pupil] @returns {Promise<Results>} */
 export async function readResults(year, debtsOnly = false, pupil = undefined) {
 	const request = {year, debtsOnly, pupil},
-		{pupils = [], closedAtMs = 0, ...rest} = await call('GetYearResults', request, /** @type {any} */ (me.role)),
-		whole = (/** @type {object} */ p) => ({debts: [], earlierDebts: [], missing: [], ...p});
+		{pupils = [], closedAtMs = 0, ...rest} = await call('GetYearResults', request, me.role),
+		whole = (/** @type {Api.PupilYear} */ p) => ({debts: [], earlierDebts: [], missing: [], ...p});
 	return {...rest, closedAtMs: +closedAtMs, pupils: pupils.map(whole)};
 }
 
