@@ -1,5 +1,6 @@
 // Building blocks of all screens: elements without markup from text, Russian typography, questions, tables.
 import {addDays, dayInput, parseDay, spanText, today, WEEKDAY, weekday} from './dates.js';
+import {noteMove, redraw} from './redraw.js';
 
 // Short words and signs keep their neighbour; a number keeps its unit; a dash never starts a line.
 const NB = '\u00a0';
@@ -65,20 +66,25 @@ function limit(el, most) {
 		for (const kind of ['keydown', 'blur']) el.addEventListener(kind, () => say(''), {once: true});
 	});
 }
-export function add(el, kids) {
+function nodesOf(kids) {
 	if (typeof kids.at(-1) === 'function') {
 		const make = kids.pop();
 		kids.push(kids.pop().map(make));
 	}
-	for (const kid of [kids].flat(9)) {
-		if (typeof (kid ?? false) === 'boolean') continue;
-		el.append(kid instanceof Node ? kid : ty(String(kid)));
+	const shown = [kids].flat(9).filter(kid => typeof (kid ?? false) !== 'boolean');
+	return shown.map(kid => (kid instanceof Node ? kid : ty(String(kid))));
+}
+export function add(el, kids) {
+	for (const node of nodesOf(kids)) {
+		if (node.isConnected) noteMove(node);
+		el.append(node);
 	}
 	return el;
 }
+// The one way to draw a box anew. It takes kids as h() does, and keeps a press, the focus and typed text.
 export const fill = (el, ...kids) => {
-	el.replaceChildren();
-	return add(el, kids);
+	redraw(el, nodesOf(kids));
+	return el;
 };
 
 // 1 запись, 2 записи, 5 записей
