@@ -163,8 +163,7 @@ function frame(screen) {
 	const other = {teacher: 'klass', klass: 'teacher'}[role],
 		places = [...ROLES[role].places, ...(roles().includes(other) ? [ROLES[other].places[0]] : [])],
 		place = places.includes(screen) ? screen : screen === 'person' && role === 'klass' ? 'class' : TAB_OF[screen] || screen,
-		inYears = screen === 'report' || screen === 'person' ? screen : place,
-		isSearching = document.activeElement === search;
+		inYears = screen === 'report' || screen === 'person' ? screen : place;
 	fill(
 		bar,
 		h('nav', {'aria-label': 'Разделы'}, places, p => link(p, {'aria-current': p === place && 'page'})),
@@ -196,7 +195,6 @@ function frame(screen) {
 	);
 	fill(otherYear, yearLine(inYears));
 	placeStatus();
-	if (isSearching) search.focus();
 }
 const sheets = {};
 const sheet = name =>

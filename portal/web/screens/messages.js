@@ -34,15 +34,6 @@ export async function ahead(read) {
 	for (const {pupil} of me.level >= LEVEL_OF_PROMISES ? grantsOf('ROLE_GUARDIAN', 'ROLE_PUPIL') : []) await read('ListPages', {pupil});
 }
 
-/** Leaves the box alone if it would look the same, and else keeps the focus in its place. @param {HTMLElement} box @param {unknown[]} kids */
-function update(box, ...kids) {
-	const next = h('div', kids),
-		stops = () => /** @type {HTMLElement[]} */ ([...box.querySelectorAll('a, button')]),
-		focused = stops().findIndex(el => el === document.activeElement);
-	if (next.innerHTML === box.innerHTML) return;
-	box.replaceChildren(...next.childNodes);
-	if (focused >= 0) (stops()[focused] || box).focus({preventScroll: true});
-}
 /** @param {unknown} title @param {unknown[]} kids */
 const paneOf = (title, ...kids) => h('section.talk', h('header', h('h1.sr', 'Сообщения'), h('a', {href: '#/messages'}, '‹ Сообщения'), title), kids);
 
@@ -81,9 +72,9 @@ function threadPane(id, isAnswer, key = '') {
 		drawForm(answered);
 		const [name, more] = thread ? heading(thread) : ['Сообщения здесь нет', 'Оно не было отправлено, слишком старое или написано не вам.'],
 			isTalk = el.classList.toggle('flow', thread?.kind !== 'announcement');
-		update(title, name);
-		update(line, more);
-		update(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads)));
+		fill(title, name);
+		fill(line, more);
+		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads)));
 		if (!thread) return key;
 		if (isTalk && wasAtEnd) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
 		const {about, other} = thread;
@@ -154,7 +145,7 @@ export default async function messages(root, ...path) {
 		const all = messagesOf(answer),
 			threads = threadsOf(all),
 			earlier = answer.nextToken && h('p', button('Показать более ранние', showEarlier));
-		update(list, inbox(threads, pane?.draw(all, threads)), earlier);
+		fill(list, inbox(threads, pane?.draw(all, threads)), earlier);
 	}
 	function showEarlier() {
 		visit.steps = answer.steps + 1;
