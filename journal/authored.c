@@ -69,11 +69,8 @@ void authored_each(
 
 bool authored_is_disowned(struct facts *facts, uint64_t person, uint64_t session, uint64_t index)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_DISOWNED, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact_stood_at(fact, facts->as_of) && fact->session.id == session &&
-            index >= fact->session.from_index &&
+    FOR_EACH_FACT (fact, facts, ROW_DISOWNED, person, ANY_KIND) {
+        if (fact->session.id == session && index >= fact->session.from_index &&
             (fact->session.to_index == 0 || index <= fact->session.to_index)) {
             return true;
         }

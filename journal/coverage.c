@@ -96,8 +96,7 @@ static uint8_t by_list(
     const struct question *q, struct fact_list list, const struct text_use *use, uint64_t person)
 {
     uint8_t most = COVERAGE_OPEN;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (counts(q, fact) && reaches(q, fact) && covers(q, fact, use, person)) {
             most =
                 higher(most, fact->kind == KIND(TEXTS_ERASED) ? COVERAGE_ERASED : COVERAGE_BLOCKED);
@@ -279,8 +278,7 @@ struct coverage_act coverage_act_after(struct txn *txn, struct journal *journal,
         const struct fact_list acts = newest != NULL && newest->index > index
             ? blocks_list(&facts, KIND(TEXTS_ERASED))
             : (struct fact_list){0};
-        for (size_t i = 0; i < acts.count; i++) {
-            const struct fact *act = &acts.at[i];
+        FOR_EACH_FACT_WITH_HISTORY (act, acts) {
             if (act->index > index && (first.index == 0 || act->index < first.index)) {
                 first = (struct coverage_act){act->index, clock_resets_time_of(&facts, act)};
             }

@@ -232,11 +232,8 @@ static void retire(struct evolution *e, const struct fact *fact, size_t k)
 /* Level 1 corrected the pupils of a roll call singly, each by an event of its own. */
 static void retire_roll_call(struct evolution *e, uint64_t lesson, size_t k)
 {
-    const struct fact_list list = stored(e, ROW_LESSON, lesson);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].gone_index == 0) {
-            retire(e, &list.at[i], k);
-        }
+    FOR_EACH_FACT_IN (fact, e->facts, stored(e, ROW_LESSON, lesson), KIND(ATTENDANCE_TAKEN)) {
+        retire(e, fact, k);
     }
 }
 
@@ -259,7 +256,7 @@ static void retire_event(struct evolution *e, const Zhurnal__V1__EventRef *ref, 
             const struct fact *fact =
                 &list.at[e->level >= LEVEL_OF_LEAVERS ? list.count - 1 - i : i];
             if (fact->index == target.index && fact->event == target.event &&
-                fact->gone_index == 0) {
+                facts_in_force(e->facts, fact)) {
                 retire(e, fact, k);
             }
         }
@@ -286,9 +283,9 @@ static void retire_along(struct evolution *e, const struct fact *voided, size_t 
     const struct fact gone = *voided;
     const struct fact_list list =
         stored(e, ROW_LESSON, is_lesson ? gone.lesson.lesson : gone.work.lesson);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].gone_index == 0 && belongs_to(&list.at[i], &gone)) {
-            retire(e, &list.at[i], k);
+    FOR_EACH_FACT_IN (fact, e->facts, list, ANY_KIND) {
+        if (belongs_to(fact, &gone)) {
+            retire(e, fact, k);
         }
     }
 }
@@ -300,21 +297,17 @@ static void retire_person(struct evolution *e, uint64_t person, size_t k)
     /* Reading a row costs, so the levels without cards leave the last one out. */
     const size_t count = sizeof kinds / sizeof *kinds - (e->level < LEVEL_OF_SECOND_YEAR);
     for (size_t r = 0; r < count; r++) {
-        const struct fact_list list = stored(e, kinds[r], person);
-        for (size_t i = list.count; i > 0; i--) {
-            if (list.at[i - 1].gone_index == 0) {
-                retire(e, &list.at[i - 1], k);
-            }
+        FOR_EACH_FACT_BACKWARDS_IN (fact, e->facts, stored(e, kinds[r], person), ANY_KIND) {
+            retire(e, fact, k);
         }
     }
 }
 
 static void retire_clashing(struct evolution *e, const struct fact *fact)
 {
-    const struct fact_list list = event_table_first_row(e->facts, fact);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].gone_index == 0 && fact_clashes(&list.at[i], fact)) {
-            retire(e, &list.at[i], fact->event);
+    FOR_EACH_FACT_IN (other, e->facts, event_table_first_row(e->facts, fact), ANY_KIND) {
+        if (fact_clashes(other, fact)) {
+            retire(e, other, fact->event);
         }
     }
 }
@@ -517,9 +510,8 @@ static void leave_groups(
         txn_fail(e->txn, e->arena->status);
         return;
     }
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0 && fact->day < head->day &&
+    FOR_EACH_FACT_IN (fact, e->facts, list, KIND(GROUP_JOINED)) {
+        if (fact->day < head->day &&
             people_group_is_of_class(e->facts, fact->move.to, moved->from_class, head->day)) {
             left[count] = *head;
             left[count].kind = KIND(GROUP_LEFT);

@@ -66,8 +66,7 @@ static const struct fact *find_then(
     const struct fact_row row = {.school = of->facts->school, .kind = row_kind, .a = id};
     const struct fact_list list = id != 0 ? facts_stored(of->facts, &row) : (struct fact_list){0};
     const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (fact->kind == kind && fact->index <= of->index &&
             (found == NULL || fact->index >= found->index)) {
             found = fact;

@@ -16,13 +16,15 @@ void accounts_login(struct bytes hmac, uint64_t login[2])
 const struct fact *accounts_of_person(struct facts *facts, uint64_t person)
 {
     const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
+    /* Only PersonRemoved retires a credential, and it retires all of them. */
     const struct fact *newest = list.count > 0 ? &list.at[list.count - 1] : NULL;
-    return newest != NULL && newest->gone_index == 0 ? newest : NULL; /* Gone by PersonRemoved. */
+    return newest != NULL && facts_in_force(facts, newest) ? newest : NULL;
 }
 
 const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2])
 {
     const struct fact_list list = facts_with_history(facts, ROW_LOGIN, login[0], login[1]);
+    /* The limit of an entry counts the rows that are read, and so those of removed persons too. */
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         const struct fact *newest = accounts_of_person(facts, fact->credential.person);

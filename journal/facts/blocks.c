@@ -61,11 +61,9 @@ const struct fact *blocks_act_of(struct facts *facts, const struct fact *block)
 {
     struct fact_rows rows = {.school = facts->school};
     blocks_rows(&rows, block);
-    const struct fact_list list = facts_stored(facts, &rows.at[0]);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(TEXTS_ERASED) &&
-            list.at[i].block.number == block->block.number) {
-            return &list.at[i];
+    FOR_EACH_FACT_IN (act, facts, facts_stored(facts, &rows.at[0]), KIND(TEXTS_ERASED)) {
+        if (act->block.number == block->block.number) {
+            return act;
         }
     }
     return NULL;

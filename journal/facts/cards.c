@@ -1,5 +1,6 @@
 #include "journal/facts/cards.h"
 
+#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/people.h"
 #include <zhurnal/v1/entry.pb-c.h>
@@ -47,11 +48,7 @@ static uint32_t end_by_dismissal(struct facts *facts, const struct fact *card)
 
 struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_CARDS, person, 0);
-    const struct fact *newest = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        newest = fact_stood_at(&list.at[i], facts->as_of) ? &list.at[i] : newest;
-    }
+    const struct fact *newest = facts_newest(facts, ROW_CARDS, person, KIND(CARD_ISSUED));
     if (newest == NULL) {
         return (struct card){0};
     }
@@ -68,11 +65,10 @@ struct fact_list cards_draws(struct facts *facts, const struct fact *issued)
 uint32_t cards_draws_left(struct facts *facts, const struct fact *issued, uint32_t day)
 {
     const struct fact *credential = accounts_of_person(facts, issued->card.person);
-    const struct fact_list draws = cards_draws(facts, issued);
     uint32_t left = CARDS_DRAWS_A_DAY;
-    for (size_t i = 0; i < draws.count && left > 0; i++) {
+    FOR_EACH_FACT_IN (draw, facts, cards_draws(facts, issued), ANY_KIND) {
         left -=
-            draws.at[i].day == day && (credential == NULL || draws.at[i].index > credential->index);
+            left > 0 && draw->day == day && (credential == NULL || draw->index > credential->index);
     }
     return left;
 }

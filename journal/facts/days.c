@@ -33,8 +33,8 @@ static struct fact_list keep_day(struct facts *facts, struct fact_list row, uint
 {
     size_t wanted = 0;
     size_t count = 0;
-    for (size_t i = 0; i < row.count; i++) {
-        wanted += is_on(&row.at[i], day);
+    FOR_EACH_FACT_WITH_HISTORY (fact, row) {
+        wanted += is_on(fact, day);
     }
     struct fact *list = arena_alloc_as(facts->arena, wanted * sizeof *list, wanted * COST_FACT);
     if (list == NULL) {
@@ -125,25 +125,22 @@ void days_close(struct days *days)
 
 const struct fact *days_find_year(struct facts *facts, uint64_t year)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->year.year == year &&
-            fact_stood_at(fact, facts->as_of)) {
+    FOR_EACH_FACT (fact, facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.year == year) {
             return fact;
         }
     }
     return NULL;
 }
 
+/* Lessons may lie in the days of any version of the year. */
 void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day)
 {
     enum { YEAR = 10000, LAST_OF_YEAR = 1231 };
     const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     *first_day = UINT32_MAX;
     *last_day = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->year.year == year) {
             uint32_t last = fact->year.last_day != 0 ? fact->year.last_day : UINT32_MAX;
             *first_day = fact->year.first_day < *first_day ? fact->year.first_day : *first_day;

@@ -4,13 +4,9 @@
 
 const struct fact *department_find_naming(struct facts *facts)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if ((fact->kind == KIND(DEPARTMENT_NAMED) || fact->kind == KIND(DEPARTMENT_WITHDRAWN)) &&
-            fact_stood_at(fact, facts->as_of)) {
-            return fact->kind == KIND(DEPARTMENT_NAMED) ? fact : NULL;
-        }
+    FOR_EACH_FACT_BACKWARDS (
+        fact, facts, ROW_SCHOOL, 0, KIND(DEPARTMENT_NAMED), KIND(DEPARTMENT_WITHDRAWN)) {
+        return fact->kind == KIND(DEPARTMENT_NAMED) ? fact : NULL;
     }
     return NULL;
 }
@@ -24,7 +20,7 @@ bool department_finds_pupils(struct facts *facts)
     facts_walk_open(&walk, facts, ROW_PUPIL, 0, 0);
     walk.as_stored = true;
     while (!found && facts_walk_next(&walk, &row, &list)) {
-        found = facts_only(list, KIND(PUPIL_ENROLLED)) != NULL;
+        found = facts_newest_in(facts, list, KIND(PUPIL_ENROLLED)) != NULL;
     }
     facts_walk_close(&walk);
     return found;

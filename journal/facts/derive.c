@@ -4,10 +4,16 @@
 
 const struct fact *derive_lesson(struct facts *facts, uint64_t lesson)
 {
-    return facts_only(facts_with_history(facts, ROW_LESSON, lesson, 0), KIND(LESSON_HELD));
+    FOR_EACH_FACT (held, facts, ROW_LESSON, lesson, KIND(LESSON_HELD)) {
+        return held;
+    }
+    return NULL;
 }
 
 const struct fact *derive_work(struct facts *facts, uint64_t work)
 {
-    return facts_only(facts_with_history(facts, ROW_WORK, work, 0), KIND(WORK_SET));
+    FOR_EACH_FACT (set, facts, ROW_WORK, work, KIND(WORK_SET)) {
+        return set;
+    }
+    return NULL;
 }

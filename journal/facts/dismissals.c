@@ -40,12 +40,11 @@ const struct fact *dismissals_next(struct facts *facts, uint64_t person, const s
     }
     const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     bool is_behind = after == NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (!is_behind) {
             is_behind = fact->index == after->index && fact->event == after->event;
         } else if (fact->kind == KIND(STAFF_DISMISSED) && fact->dismissal.person == person &&
-            fact_stood_at(fact, facts->as_of)) {
+            facts_in_force(facts, fact)) {
             return fact;
         }
     }

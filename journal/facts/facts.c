@@ -399,7 +399,7 @@ const struct fact *facts_first(
         if (loaded->packed.size > 0 && i == loaded->unpacked && !unpack(facts, loaded, i + 1)) {
             return NULL;
         }
-        if (loaded->list[i].kind == fact_kind && loaded->list[i].gone_index == 0) {
+        if (loaded->list[i].kind == fact_kind && facts_in_force(facts, &loaded->list[i])) {
             return &loaded->list[i];
         }
     }
@@ -447,16 +447,6 @@ const struct fact *facts_newest_in(const struct facts *facts, struct fact_list l
     return NULL;
 }
 
-const struct fact *facts_only(struct fact_list list, uint16_t kind)
-{
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == kind && list.at[i].gone_index == 0) {
-            return &list.at[i];
-        }
-    }
-    return NULL;
-}
-
 const struct fact *facts_find(
     struct facts *facts, const struct fact_row *row, uint64_t index, uint32_t event)
 {
@@ -465,9 +455,9 @@ const struct fact *facts_find(
 
 const struct fact *facts_find_in(struct fact_list list, uint64_t index, uint32_t event)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].index == index && list.at[i].event == event) {
-            return &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->index == index && fact->event == event) {
+            return fact;
         }
     }
     return NULL;

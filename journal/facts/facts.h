@@ -116,7 +116,7 @@ struct fact_list facts_with_history(
 struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
 
 /* The usual way to read facts. The body runs for each fact of the row that is in force and has one
- * of the kinds, oldest first. It may use `break` and `continue`, and must not change the row.
+ * of the kinds, oldest first. It may use `break` and `continue`, and must not add facts to the row.
  *
  *     FOR_EACH_FACT (away, facts, ROW_PERSON, teacher, KIND(STAFF_AWAY)) {
  *
@@ -146,6 +146,12 @@ struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
 
 enum { ANY_KIND = 0 };
 
+/* The end of the list, from this fact of it on. */
+static inline struct fact_list facts_from(struct fact_list list, const struct fact *first)
+{
+    return (struct fact_list){.at = first, .count = list.count - (size_t)(first - list.at)};
+}
+
 /* Whether the fact is in force: now, or at facts->as_of. */
 static inline bool facts_in_force(const struct facts *facts, const struct fact *fact)
 {
@@ -158,11 +164,7 @@ const struct fact *facts_newest(
 /* The same in a list that the caller has already. */
 const struct fact *facts_newest_in(const struct facts *facts, struct fact_list list, uint16_t kind);
 
-/* The fact in force, of a kind of which a row has only one. NULL: there is none.
- */
-const struct fact *facts_only(struct fact_list list, uint16_t kind);
-
-/* The oldest fact in force of a kind, as facts_only() finds it. The judge unpacks the
+/* The oldest fact in force of a kind, with the ids that its event named. The judge unpacks the
  * row only so far: each entry asks this of long rows, and the answer stands at their beginning. */
 const struct fact *facts_first(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);

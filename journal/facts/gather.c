@@ -22,9 +22,9 @@ struct fact_list facts_gather(struct facts *facts, enum fact_row_kind rows, uint
     struct fact_list list;
     facts_walk_open(&walk, facts, rows, 0, 0);
     while (facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            if (list.at[i].kind == kind && (takes == NULL || takes(&list.at[i]))) {
-                merges_append(facts, &found, &list.at[i]);
+        FOR_EACH_FACT_WITH_HISTORY (other, list) {
+            if (other->kind == kind && (takes == NULL || takes(other))) {
+                merges_append(facts, &found, other);
             }
         }
     }

@@ -15,11 +15,6 @@ struct joining {
     struct merges_list *all;
 };
 
-static bool holds(const struct joining *j, const struct fact *fact)
-{
-    return fact_stood_at(fact, j->facts->as_of);
-}
-
 static bool is_group_move(const struct fact *fact)
 {
     return fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
@@ -48,10 +43,8 @@ static uint32_t first_day_of(const struct fact *move)
 static uint32_t next_change(
     const struct joining *j, struct fact_list list, uint32_t from, uint32_t before)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (is_move(fact) && holds(j, fact) && first_day_of(fact) >= from &&
-            first_day_of(fact) < before) {
+    FOR_EACH_FACT_IN (fact, j->facts, list, ANY_KIND) {
+        if (is_move(fact) && first_day_of(fact) >= from && first_day_of(fact) < before) {
             before = first_day_of(fact);
         }
     }
@@ -75,10 +68,8 @@ static void add_begin(struct joining *j, const struct fact *begin, uint32_t day)
 static void add_end(struct joining *j, uint16_t kind, uint64_t owner, uint32_t day)
 {
     struct fact end = *j->merge;
-    for (size_t i = 0; i < j->dropped.count; i++) {
-        const struct fact *fact = &j->dropped.at[i];
-        if (fact->kind == kind && holds(j, fact) && fact->move.from == owner &&
-            first_day_of(fact) == day) {
+    FOR_EACH_FACT_IN (fact, j->facts, j->dropped, kind) {
+        if (fact->move.from == owner && first_day_of(fact) == day) {
             end = *fact;
         }
     }
@@ -113,11 +104,10 @@ static const struct fact *joining_of(
     const struct joining *j, struct fact_list list, uint64_t group, uint32_t day)
 {
     const struct fact *last = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_IN (fact, j->facts, list, ANY_KIND) {
         bool concerns = fact->kind == KIND(PUPIL_LEFT) ||
             (is_group_move(fact) && (fact->move.to == group || fact->move.from == group));
-        if (concerns && holds(j, fact) && first_day_of(fact) <= day &&
+        if (concerns && first_day_of(fact) <= day &&
             (last == NULL || first_day_of(fact) > first_day_of(last) ||
                 (first_day_of(fact) == first_day_of(last) && fact->move.to != 0)) &&
             !people_is_forestalled(j->facts, list, fact)) {
@@ -144,11 +134,8 @@ static void settle_group(struct joining *j, uint64_t group, uint32_t day, bool i
 static void settle_day(struct joining *j, uint32_t day)
 {
     bool is_same_class = settle_class(j, day);
-    for (size_t i = 0; i < j->dropped.count; i++) {
-        const struct fact *fact = &j->dropped.at[i];
-        if (fact->kind == KIND(GROUP_JOINED) && holds(j, fact)) {
-            settle_group(j, fact->move.to, day, is_same_class);
-        }
+    FOR_EACH_FACT_IN (joined, j->facts, j->dropped, KIND(GROUP_JOINED)) {
+        settle_group(j, joined->move.to, day, is_same_class);
     }
 }
 
@@ -162,7 +149,7 @@ static void add_the_rest(struct joining *j)
         copy.merge.owner = is_move(fact)         ? fact->move.to
             : fact->kind == KIND(PERSONS_MERGED) ? fact->merge.owner
                                                  : 0;
-        if (copy.merge.owner != 0 && holds(j, fact)) {
+        if (copy.merge.owner != 0 && facts_in_force(j->facts, fact)) {
             merges_append(j->facts, j->all, &copy);
         } else if (fact->kind == KIND(INDIVIDUAL_PLAN_SET)) {
             copy = *fact;
@@ -197,9 +184,8 @@ struct fact_list merges_moves_of(struct facts *facts, uint64_t person)
     struct merges_list all = {0};
     uint64_t as_of = facts->as_of;
     facts->as_of = facts->merges.as_of;
-    for (size_t i = 0; i < stored.count; i++) {
-        const struct fact *fact = &stored.at[i];
-        if (fact->kind == KIND(PERSONS_MERGED) && fact_stood_at(fact, facts->as_of)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, stored) {
+        if (fact->kind == KIND(PERSONS_MERGED) && facts_in_force(facts, fact)) {
             join(facts, fact, &all);
         }
         merges_append(facts, &all, fact);

@@ -10,8 +10,8 @@ static struct fact_list list_of(const struct merges_list *list)
 
 static void append_all(struct facts *facts, struct merges_list *list, struct fact_list more)
 {
-    for (size_t i = 0; i < more.count; i++) {
-        merges_append(facts, list, &more.at[i]);
+    FOR_EACH_FACT_WITH_HISTORY (fact, more) {
+        merges_append(facts, list, fact);
     }
 }
 
@@ -29,8 +29,8 @@ static bool names_a_merged_id(struct facts *facts, const struct fact *fact)
 
 static bool is_touched(struct facts *facts, struct fact_list list)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        if (names_a_merged_id(facts, &list.at[i])) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (names_a_merged_id(facts, fact)) {
             return true;
         }
     }
@@ -136,10 +136,10 @@ static void merge_links(struct facts *facts, struct merges_list *list)
 static struct fact_list show_dropped(struct facts *facts, struct fact_list stored)
 {
     struct merges_list list = {0};
-    for (size_t i = 0; i < stored.count; i++) {
-        uint16_t kind = stored.at[i].kind;
+    FOR_EACH_FACT_WITH_HISTORY (fact, stored) {
+        uint16_t kind = fact->kind;
         if (kind == KIND(PERSON_REGISTERED) || kind == KIND(PERSON_UPDATED)) {
-            merges_append(facts, &list, &stored.at[i]);
+            merges_append(facts, &list, fact);
         }
     }
     return list_of(&list);
@@ -228,8 +228,7 @@ static bool has_member(const struct merges_list *list, uint64_t owner, uint64_t 
 static struct fact_list show_members(struct facts *facts, uint64_t owner, struct fact_list stored)
 {
     struct merges_list list = {0};
-    for (size_t i = 0; i < stored.count; i++) {
-        const struct fact *fact = &stored.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, stored) {
         if (!is_move_of(fact, owner) || !merges_name(facts, fact->move.pupil)) {
             merges_append(facts, &list, fact);
             continue;
@@ -239,9 +238,9 @@ static struct fact_list show_members(struct facts *facts, uint64_t owner, struct
             continue;
         }
         const struct fact_list moves = facts_with_history(facts, ROW_PUPIL, pupil, 0);
-        for (size_t k = 0; k < moves.count; k++) {
-            if (is_move_of(&moves.at[k], owner)) {
-                merges_append(facts, &list, &moves.at[k]);
+        FOR_EACH_FACT_WITH_HISTORY (other, moves) {
+            if (is_move_of(other, owner)) {
+                merges_append(facts, &list, other);
             }
         }
     }

@@ -30,10 +30,10 @@ void merges_read(struct facts *facts)
     struct facts_merges *merges = &facts->merges;
     *merges = (struct facts_merges){
         .as_of = merges->as_of, .is_read = true, .at = list.at, .count = list.count};
-    for (size_t i = 0; i < list.count; i++) {
-        if (fact_stood_at(&list.at[i], merges->as_of)) {
-            add_to_filter(merges, list.at[i].merge.person);
-            add_to_filter(merges, list.at[i].merge.dropped);
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact_stood_at(fact, merges->as_of)) {
+            add_to_filter(merges, fact->merge.person);
+            add_to_filter(merges, fact->merge.dropped);
             merges->has_any = true;
         }
     }

@@ -35,7 +35,7 @@ bool people_ends_post(
 {
     uint16_t ended = assigned->kind == KIND(TEACHING_ASSIGNED) ? KIND(TEACHING_ENDED)
                                                                : KIND(CLASS_TEACHER_ENDED);
-    return fact->kind == ended && holds(facts, fact) &&
+    return fact->kind == ended && facts_in_force(facts, fact) &&
         fact->post.person == assigned->post.person && fact->post.of == assigned->post.of &&
         (fact->post.from_day == 0 || assigned->post.from_day <= fact->post.to_day);
 }
@@ -44,7 +44,7 @@ bool people_ends_post(
 static bool has_ended(
     const struct facts *facts, struct fact_list list, const struct fact *assigned, uint32_t day)
 {
-    for (const struct fact *fact = assigned; fact < list.at + list.count; fact++) {
+    FOR_EACH_FACT_IN (fact, facts, facts_from(list, assigned), ANY_KIND) {
         if (people_ends_post(facts, fact, assigned) && fact->post.to_day < day) {
             return true;
         }
@@ -56,10 +56,8 @@ static bool has_ended(
 static const struct fact *find_post(
     struct facts *facts, struct fact_list list, uint16_t assigned, uint64_t person, uint32_t day)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == assigned && holds(facts, fact) && fact->post.person == person &&
-            covers(fact->post.from_day, fact->post.to_day, day) &&
+    FOR_EACH_FACT_IN (fact, facts, list, assigned) {
+        if (fact->post.person == person && covers(fact->post.from_day, fact->post.to_day, day) &&
             !has_ended(facts, list, fact, day) && dismissals_allow(facts, fact, day)) {
             return fact;
         }
@@ -84,7 +82,7 @@ const struct fact *people_class_teacher(
 uint32_t people_post_end(struct facts *facts, struct fact_list list, const struct fact *assigned)
 {
     uint32_t end = assigned->post.to_day;
-    for (const struct fact *fact = assigned; fact < list.at + list.count; fact++) {
+    FOR_EACH_FACT_IN (fact, facts, facts_from(list, assigned), ANY_KIND) {
         if (people_ends_post(facts, fact, assigned) && (end == 0 || fact->post.to_day < end)) {
             end = fact->post.to_day;
         }
@@ -96,10 +94,8 @@ uint32_t people_post_end(struct facts *facts, struct fact_list list, const struc
 static uint32_t end_of_absence(const struct facts *facts, struct fact_list list, uint32_t day)
 {
     uint32_t end = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(STAFF_AWAY) && holds(facts, fact) && fact->away.from_day <= day &&
-            day <= fact->away.to_day && end < fact->away.to_day) {
+    FOR_EACH_FACT_IN (fact, facts, list, KIND(STAFF_AWAY)) {
+        if (fact->away.from_day <= day && day <= fact->away.to_day && end < fact->away.to_day) {
             end = fact->away.to_day;
         }
     }
@@ -129,11 +125,8 @@ static bool opens(struct facts *facts, const struct fact *fact, uint64_t page, u
 const struct fact *people_substitution(
     struct facts *facts, uint64_t person, uint64_t page, uint32_t day, uint8_t slot)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(SUBSTITUTION_SET) && holds(facts, fact) &&
-            fact->substitution.substitute == person &&
+    FOR_EACH_FACT_BACKWARDS (fact, facts, ROW_PERSON, person, KIND(SUBSTITUTION_SET)) {
+        if (fact->substitution.substitute == person &&
             covers(fact->substitution.from_day, fact->substitution.to_day, day) &&
             (fact->slot == 0 || slot == 0 || fact->slot == slot) && opens(facts, fact, page, day) &&
             dismissals_allow(facts, fact, day)) {
@@ -156,8 +149,8 @@ bool people_revokes(const struct fact *revoked, const struct fact *granted)
 static bool is_revoked(
     const struct facts *facts, struct fact_list list, const struct fact *granted, uint32_t day)
 {
-    for (const struct fact *fact = granted; fact < list.at + list.count; fact++) {
-        if (holds(facts, fact) && people_revokes(fact, granted) && fact->role.to_day < day) {
+    FOR_EACH_FACT_IN (fact, facts, facts_from(list, granted), ANY_KIND) {
+        if (people_revokes(fact, granted) && fact->role.to_day < day) {
             return true;
         }
     }
@@ -168,15 +161,14 @@ static bool grants_role_on(
     const struct facts *facts, struct fact_list list, const struct fact *fact, uint32_t day)
 {
     return (fact->kind == KIND(ROLE_GRANTED) || fact->kind == KIND(ACTING_HEAD_APPOINTED)) &&
-        holds(facts, fact) && covers(fact->role.from_day, fact->role.to_day, day) &&
-        !is_revoked(facts, list, fact, day);
+        covers(fact->role.from_day, fact->role.to_day, day) && !is_revoked(facts, list, fact, day);
 }
 
 const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t role, uint32_t day)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
+    FOR_EACH_FACT_BACKWARDS_IN (
+        fact, facts, list, KIND(ROLE_GRANTED), KIND(ACTING_HEAD_APPOINTED)) {
         if (grants_role_on(facts, list, fact, day) && fact->role.role == role &&
             dismissals_allow(facts, fact, day)) {
             return fact;
@@ -204,8 +196,7 @@ enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t
 {
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     enum people_rank highest = RANK_OF_OTHERS;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
         /* A dismissal lowers no rank: its void gives the role back to whoever has the account. */
         if (grants_role_on(facts, list, fact, first) && people_rank_of_grant(fact) > highest) {
@@ -219,10 +210,9 @@ enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, ui
 {
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     enum people_rank highest = RANK_OF_OTHERS;
-    for (size_t i = 0; i < list.count && highest != RANK_OF_HEAD; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
-        if (grants_role_on(facts, list, fact, first) &&
+        if (highest != RANK_OF_HEAD && grants_role_on(facts, list, fact, first) &&
             people_rank_of_grant(fact) != RANK_OF_OTHERS) {
             highest = fact->role.role == ZHURNAL__V1__ROLE__ROLE_HEAD && fact->author == 0
                 ? RANK_OF_HEAD
@@ -247,22 +237,23 @@ bool people_post_is_near(uint32_t from_day, uint32_t to_day, uint32_t today)
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
-    bool found = false;
-    for (size_t i = 0; i < list.count && !found; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
+        bool found;
         if (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED)) {
-            found = holds(facts, fact) &&
+            found =
                 people_post_is_near(fact->post.from_day, people_post_end(facts, list, fact), today);
         } else if (fact->kind == KIND(SUBSTITUTION_SET)) {
-            found = holds(facts, fact) && fact->substitution.substitute == person &&
+            found = fact->substitution.substitute == person &&
                 people_post_is_near(fact->substitution.from_day, fact->substitution.to_day, today);
         } else {
             found = grants_role_on(facts, list, fact, today) &&
                 people_rank_of_grant(fact) != RANK_OF_OTHERS;
         }
-        found = found && dismissals_allow(facts, fact, today);
+        if (found && dismissals_allow(facts, fact, today)) {
+            return true;
+        }
     }
-    return found;
+    return false;
 }
 
 /* ---- pupils ---- */
@@ -287,9 +278,8 @@ static bool is_class_move(const struct fact *fact)
 const struct fact *people_forestalling(
     const struct facts *facts, struct fact_list list, const struct fact *move)
 {
-    for (const struct fact *fact = move; fact < list.at + list.count; fact++) {
-        if (fact->kind == KIND(PUPIL_LEFT) && fact->move.for_good && fact->day < move->day &&
-            holds(facts, fact)) {
+    FOR_EACH_FACT_IN (fact, facts, facts_from(list, move), KIND(PUPIL_LEFT)) {
+        if (fact->move.for_good && fact->day < move->day) {
             return fact;
         }
     }
@@ -305,9 +295,8 @@ const struct fact *people_enrolment_in(
     const struct facts *facts, struct fact_list list, uint32_t day)
 {
     const struct fact *last = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (holds(facts, fact) && is_class_move(fact) && has_effect(fact, day) &&
+    FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
+        if (is_class_move(fact) && has_effect(fact, day) &&
             (is_later(fact, last) || fact->move.for_good)) {
             last = fact;
         }
@@ -327,10 +316,9 @@ static bool has_left_since(
     struct facts *facts, uint64_t pupil, const struct fact *joined, uint32_t day)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PUPIL, pupil, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(PUPIL_LEFT) && holds(facts, fact) && fact->move.pupil == pupil &&
-            has_effect(fact, day) && fact->day >= joined->day) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->kind == KIND(PUPIL_LEFT) && facts_in_force(facts, fact) &&
+            fact->move.pupil == pupil && has_effect(fact, day) && fact->day >= joined->day) {
             return true;
         }
         if (fact->index == joined->index && fact->event == joined->event &&
@@ -358,13 +346,9 @@ static bool is_forestalled_in_group(struct facts *facts, const struct fact *move
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_GROUP, group, 0);
     const struct fact *last = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool is_move = fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
-        if (holds(facts, fact) && is_move && fact->move.pupil == pupil && has_effect(fact, day) &&
-            is_later(fact, last) &&
+    FOR_EACH_FACT (fact, facts, ROW_GROUP, group, KIND(GROUP_JOINED), KIND(GROUP_LEFT)) {
+        if (fact->move.pupil == pupil && has_effect(fact, day) && is_later(fact, last) &&
             (facts->until_level_9 || !is_forestalled_in_group(facts, fact))) {
             last = fact;
         }
@@ -375,11 +359,8 @@ const struct fact *people_in_group(
 
 static const struct fact *year_of(struct facts *facts, const struct fact *group)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; group != NULL && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
-            fact->year.year == group->group.year) {
+    FOR_EACH_FACT (fact, facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (group != NULL && fact->year.year == group->group.year) {
             return fact;
         }
     }
@@ -391,12 +372,11 @@ static const struct fact *year_of(struct facts *facts, const struct fact *group)
 bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day)
 {
     const struct fact_list list = facts_with_history(facts, ROW_GROUP, group, 0);
-    const struct fact *formed = people_in_force(list, KIND(GROUP_FORMED));
+    const struct fact *formed = facts_newest_in(facts, list, KIND(GROUP_FORMED));
     const struct fact *year = year_of(facts, formed);
     bool is_own = year != NULL && !formed->group.is_across && day <= year->year.last_day;
-    for (size_t i = 0; is_own && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0) {
+    FOR_EACH_FACT_IN (fact, facts, list, KIND(GROUP_JOINED)) {
+        if (is_own) {
             uint32_t begin = year->year.first_day > fact->day ? year->year.first_day : fact->day;
             const struct fact *enrolled = people_enrolment(facts, fact->move.pupil, begin);
             is_own = enrolled != NULL && enrolled->move.to == class_id;
@@ -409,10 +389,8 @@ bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t clas
 static uint32_t next_year_after(const struct facts *facts, struct fact_list years, uint32_t day)
 {
     uint32_t next = 0;
-    for (size_t i = 0; i < years.count; i++) {
-        const struct fact *fact = &years.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && holds(facts, fact) &&
-            fact->year.first_day > day && (next == 0 || fact->year.first_day < next)) {
+    FOR_EACH_FACT_IN (fact, facts, years, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.first_day > day && (next == 0 || fact->year.first_day < next)) {
             next = fact->year.first_day;
         }
     }
@@ -427,10 +405,8 @@ uint32_t people_plan_end(struct facts *facts, const struct fact *plan)
         return plan->plan.to_day;
     }
     const struct fact_list years = facts_with_history(facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < years.count; i++) {
-        const struct fact *fact = &years.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && holds(facts, fact) &&
-            fact->year.last_day >= day && (year_end == 0 || fact->year.last_day < year_end)) {
+    FOR_EACH_FACT_IN (fact, facts, years, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.last_day >= day && (year_end == 0 || fact->year.last_day < year_end)) {
             year_end = fact->year.last_day;
         }
     }
@@ -441,11 +417,8 @@ uint32_t people_plan_end(struct facts *facts, const struct fact *plan)
 bool people_has_own_plan(
     struct facts *facts, uint64_t pupil, uint64_t subject, uint32_t from_day, uint32_t to_day)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, pupil, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
-            fact->plan.subject == subject && fact->plan.from_day <= to_day &&
+    FOR_EACH_FACT (fact, facts, ROW_PUPIL, pupil, KIND(INDIVIDUAL_PLAN_SET)) {
+        if (fact->plan.subject == subject && fact->plan.from_day <= to_day &&
             covers(0, people_plan_end(facts, fact), from_day)) {
             return true;
         }
@@ -455,8 +428,7 @@ bool people_has_own_plan(
 
 bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint32_t today)
 {
-    const struct fact *opened =
-        people_in_force(facts_with_history(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened = facts_newest(facts, ROW_PAGE, page, KIND(PAGE_OPENED));
     if (opened == NULL || opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         return false;
     }
@@ -464,10 +436,8 @@ bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint
     if (year == NULL || !people_post_is_near(0, year->year.last_day, today)) {
         return false;
     }
-    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, opened->page.owner, 0);
-    for (const struct fact *fact = list.at; fact < list.at + list.count; fact++) {
-        const bool is_over = fact->kind == KIND(INDIVIDUAL_PLAN_SET) && holds(facts, fact) &&
-            fact->plan.subject == opened->page.subject && fact->plan.to_day != 0 &&
+    FOR_EACH_FACT (fact, facts, ROW_PUPIL, opened->page.owner, KIND(INDIVIDUAL_PLAN_SET)) {
+        const bool is_over = fact->plan.subject == opened->page.subject && fact->plan.to_day != 0 &&
             fact->plan.to_day < today;
         const struct fact *post =
             is_over ? people_teaching(facts, person, page, fact->plan.to_day) : NULL;
@@ -517,15 +487,11 @@ const struct fact *people_guardian(
 
 bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(TEACHING_ASSIGNED) || fact->gone_index != 0 ||
-            people_teaching(facts, person, fact->post.of, day) == NULL) {
+    FOR_EACH_FACT (fact, facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) {
+        if (people_teaching(facts, person, fact->post.of, day) == NULL) {
             continue;
         }
-        const struct fact *page = people_in_force(
-            facts_with_history(facts, ROW_PAGE, fact->post.of, 0), KIND(PAGE_OPENED));
+        const struct fact *page = facts_newest(facts, ROW_PAGE, fact->post.of, KIND(PAGE_OPENED));
         if (page != NULL && people_on_page(facts, page, pupil, day) != NULL) {
             return true;
         }

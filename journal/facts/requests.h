@@ -10,12 +10,8 @@
 /* The answer in force; NULL: the request is open. */
 static inline const struct fact *requests_answer(struct facts *facts, const struct fact *request)
 {
-    const struct fact_list list =
-        facts_with_history(facts, ROW_REQUESTS, request->request.person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(REQUEST_ANSWERED) && fact->gone_index == 0 &&
-            fact->request.index == request->index && fact->request.event == request->event) {
+    FOR_EACH_FACT (fact, facts, ROW_REQUESTS, request->request.person, KIND(REQUEST_ANSWERED)) {
+        if (fact->request.index == request->index && fact->request.event == request->event) {
             return fact;
         }
     }

@@ -99,8 +99,8 @@ static bool put_roll(struct facts *facts, Zhurnal__V1__AttendanceTaken *taken,
 {
     const struct fact_list list = facts_with_history(facts, ROW_LESSON, roll->attendance.lesson, 0);
     size_t room = 1;
-    for (size_t i = 0; i < list.count; i++) {
-        room += is_exception_of(&list.at[i], roll);
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        room += is_exception_of(fact, roll);
     }
     zhurnal__v1__attendance_taken__init(taken);
     taken->lesson = roll->attendance.lesson;
@@ -110,8 +110,7 @@ static bool put_roll(struct facts *facts, Zhurnal__V1__AttendanceTaken *taken,
     if (next == NULL || taken->exceptions == NULL) {
         return false;
     }
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (is_exception_of(fact, roll) && fact->attendance.pupil != said->pupil) {
             zhurnal__v1__attendance_exception__init(next);
             next->pupil = fact->attendance.pupil;

@@ -75,7 +75,7 @@ static struct tally *tally_for(struct counting *c, uint64_t pupil)
 static bool count(void *arg, const struct fact *fact)
 {
     struct counting *c = arg;
-    if (!fact_stood_at(fact, c->facts->as_of)) {
+    if (!facts_in_force(c->facts, fact)) {
         return true;
     }
     bool is_mark = fact->kind == KIND(MARK_SET);

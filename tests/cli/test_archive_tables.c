@@ -193,8 +193,7 @@ static void archive_verify_notices_changed_views(void **state)
         f, TEACHER, MONDAY, STORY_LESSON "," STORY_MARK, LESSON + 1, PAGE, 2, VERA, LESSON + 1, 3);
     journal_begin(&txn, &f->journal);
     facts_init(&facts, &txn, f->journal.facts, &f->arena, LEDGER_SCHOOL);
-    struct fact mark =
-        *facts_only(facts_with_history(&facts, ROW_LESSON, LESSON + 1, 0), KIND(MARK_SET));
+    struct fact mark = *facts_first(&facts, ROW_LESSON, LESSON + 1, KIND(MARK_SET));
     event_table_rows(LEDGER_SCHOOL, &mark, &rows);
     facts_retire(&facts, &mark, &rows, mark.index, UINT16_MAX);
     mark.mark.number = 5;

@@ -109,8 +109,7 @@ static bool list_school(struct district *district, const struct totals_call *cal
         district->department = is_first ? id : district->department;
         return true;
     }
-    if (facts_only(facts_with_history(&source.facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED)) ==
-            NULL ||
+    if (facts_newest(&source.facts, ROW_SCHOOL, 0, KIND(SCHOOL_REGISTERED)) == NULL ||
         closing_is_before(&source.facts, day)) {
         return true;
     }
