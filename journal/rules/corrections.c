@@ -50,7 +50,7 @@ bool corrections_check(struct judgement *j, const struct fact *named)
     if (named == NULL) {
         return judge_refuse(j, RULE_EVENT_UNKNOWN);
     }
-    if (named->gone_index != 0) {
+    if (!facts_in_force(j->facts, named)) {
         return judge_refuse(j, RULE_STALE);
     }
     if (is_the_founders(named) && j->entry->draft->actor != NULL) {

@@ -30,15 +30,10 @@ struct zone {
 
 static struct zone zone_at(struct facts *facts, int64_t at_ms)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     int32_t minutes = 0;
     int64_t from_ms = INT64_MIN;
     int64_t until_ms = INT64_MAX;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->gone_index != 0) {
-            continue;
-        }
+    FOR_EACH_FACT (fact, facts, ROW_SCHOOL, 0, KIND(SCHOOL_REGISTERED), KIND(UTC_OFFSET_SET)) {
         if (fact->kind == KIND(SCHOOL_REGISTERED) && from_ms == INT64_MIN) {
             minutes = fact->school.utc_offset_minutes;
         } else if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.from_ms > at_ms) {
@@ -64,11 +59,8 @@ static bool goes_by_one_zone(struct facts *facts, int64_t at_ms)
     if (facts->until_level_11) {
         return true;
     }
-    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(UTC_OFFSET_SET) && fact->utc_offset.is_from_level_12 &&
-            fact->recorded_at_ms <= at_ms) {
+    FOR_EACH_FACT (fact, facts, ROW_SCHOOL, 0, KIND(UTC_OFFSET_SET)) {
+        if (fact->utc_offset.is_from_level_12 && fact->recorded_at_ms <= at_ms) {
             return false;
         }
     }
@@ -122,12 +114,9 @@ static uint32_t or_else(uint32_t said, uint32_t otherwise)
 
 struct deadlines_policy deadlines_policy_of(struct facts *facts, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     const struct fact *policy = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(POLICY_ADOPTED) && fact->gone_index == 0 && fact->day <= day &&
-            (policy == NULL || fact->day >= policy->day)) {
+    FOR_EACH_FACT (fact, facts, ROW_SCHOOL, 0, KIND(POLICY_ADOPTED)) {
+        if (fact->day <= day && (policy == NULL || fact->day >= policy->day)) {
             policy = fact;
         }
     }
@@ -160,8 +149,7 @@ static bool is_senior_on(struct facts *facts, const struct fact *page, uint64_t 
 
 static bool is_senior_page(struct facts *facts, uint64_t id, uint32_t day)
 {
-    const struct fact *page =
-        people_in_force(facts_with_history(facts, ROW_PAGE, id, 0), KIND(PAGE_OPENED));
+    const struct fact *page = facts_newest(facts, ROW_PAGE, id, KIND(PAGE_OPENED));
     if (page == NULL) {
         return false;
     }
@@ -171,11 +159,8 @@ static bool is_senior_page(struct facts *facts, uint64_t id, uint32_t day)
     if (page->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
         return is_senior_class(facts, page->page.owner);
     }
-    const struct fact_list list = facts_with_history(facts, ROW_GROUP, page->page.owner, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(GROUP_JOINED) && fact->gone_index == 0 &&
-            is_senior_on(facts, page, fact->move.pupil, day)) {
+    FOR_EACH_FACT (fact, facts, ROW_GROUP, page->page.owner, KIND(GROUP_JOINED)) {
+        if (is_senior_on(facts, page, fact->move.pupil, day)) {
             return true;
         }
     }
@@ -195,11 +180,8 @@ uint32_t deadlines_last_checking_day(struct facts *facts, const struct deadline_
 
 static unsigned week_days_on(struct facts *facts, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
-            fact->year.first_day <= day && day <= fact->year.last_day) {
+    FOR_EACH_FACT_BACKWARDS (fact, facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.first_day <= day && day <= fact->year.last_day) {
             return fact->year.week_days;
         }
     }
@@ -208,11 +190,8 @@ static unsigned week_days_on(struct facts *facts, uint32_t day)
 
 static bool has_lessons(struct facts *facts, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_CALENDAR, 0, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(CALENDAR_DAY_SET) && fact->gone_index == 0 && fact->day == day &&
-            fact->calendar.whole_school) {
+    FOR_EACH_FACT_BACKWARDS (fact, facts, ROW_CALENDAR, 0, KIND(CALENDAR_DAY_SET)) {
+        if (fact->day == day && fact->calendar.whole_school) {
             return !fact->calendar.no_lessons;
         }
     }
@@ -243,13 +222,10 @@ static uint32_t day_of_limit(struct facts *facts, int64_t limit_ms)
 static int64_t extend(
     struct facts *facts, const struct deadline_question *question, int64_t limit_ms)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
     uint32_t day = 0;
     int64_t extended_ms = limit_ms;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(DEADLINE_EXTENDED) || fact->gone_index != 0 ||
-            (fact->extension.page != 0 && fact->extension.page != question->page) ||
+    FOR_EACH_FACT (fact, facts, ROW_SCHOOL, 0, KIND(DEADLINE_EXTENDED)) {
+        if ((fact->extension.page != 0 && fact->extension.page != question->page) ||
             (fact->extension.teacher != 0 && fact->extension.teacher != question->author)) {
             continue;
         }

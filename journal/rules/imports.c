@@ -5,14 +5,8 @@
 
 uint32_t imports_kept_from(struct facts *facts)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_SCHOOL, 0, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(JOURNAL_STARTED) && fact_stood_at(fact, facts->as_of)) {
-            return fact->day;
-        }
-    }
-    return 0;
+    const struct fact *started = facts_newest(facts, ROW_SCHOOL, 0, KIND(JOURNAL_STARTED));
+    return started != NULL ? started->day : 0;
 }
 
 /* What the heads record for the former journal's days stays a copy, although they may now record
@@ -62,13 +56,12 @@ static bool was_imported(struct fact_list list, const struct fact *held)
     return false;
 }
 
-static bool has_lesson(
-    struct fact_list list, uint32_t first_day, uint32_t last_day, bool with_copied)
+static bool has_lesson(const struct facts *facts, struct fact_list list, uint32_t first_day,
+    uint32_t last_day, bool with_copied)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && fact->day >= first_day &&
-            fact->day <= last_day && (with_copied || !was_imported(list, fact))) {
+    FOR_EACH_FACT_IN (fact, facts, list, KIND(LESSON_HELD)) {
+        if (fact->day >= first_day && fact->day <= last_day &&
+            (with_copied || !was_imported(list, fact))) {
             return true;
         }
     }
@@ -83,7 +76,7 @@ bool imports_is_taught(struct facts *facts, uint64_t page, uint32_t first_day, u
     bool found = false;
     days_open(&days, facts, page, first_day, last_day);
     while (!found && days_next(&days, &day, &list)) {
-        found = has_lesson(list, day, day, false);
+        found = has_lesson(facts, list, day, day, false);
     }
     days_close(&days);
     return found;
@@ -100,7 +93,7 @@ static bool has_any_lesson(
     facts_walk_open(&walk, facts, ROW_DAYS, 0, 0);
     bool has_row = facts_walk_seek(&walk, &row) && facts_walk_read(&walk, &list);
     while (has_row && !found && row.a <= fact_ten_days(last_day)) {
-        found = has_lesson(list, first_day, last_day, with_copied);
+        found = has_lesson(facts, list, first_day, last_day, with_copied);
         has_row = facts_walk_next(&walk, &row, &list);
     }
     facts_walk_close(&walk);

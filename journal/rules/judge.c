@@ -34,7 +34,7 @@ static bool check_school(struct judgement *j)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);
     return j->facts->school == 0 ||
-        people_in_force(list, ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED) != NULL ||
+        facts_newest_in(j->facts, list, ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED) != NULL ||
         judge_refuse_about(j, RULE_SCHOOL_UNKNOWN, j->facts->school);
 }
 

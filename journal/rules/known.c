@@ -9,8 +9,7 @@
 static const struct fact *find(
     struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t kind, enum rule missing)
 {
-    const struct fact *fact =
-        id != 0 ? people_in_force(facts_with_history(j->facts, row, id, 0), kind) : NULL;
+    const struct fact *fact = id != 0 ? facts_newest(j->facts, row, id, kind) : NULL;
     if (fact == NULL) {
         (void)judge_refuse_about(j, missing, id);
     }
@@ -30,8 +29,7 @@ const struct fact *known_pupil(struct judgement *j, uint64_t pupil)
     if (person == NULL) {
         return NULL;
     }
-    if (people_in_force(facts_with_history(j->facts, ROW_PUPIL, pupil, 0), KIND(PUPIL_ENROLLED)) ==
-        NULL) {
+    if (facts_newest(j->facts, ROW_PUPIL, pupil, KIND(PUPIL_ENROLLED)) == NULL) {
         (void)judge_refuse_about(j, RULE_NOT_IN_CLASS, pupil);
         return NULL;
     }
@@ -67,8 +65,7 @@ const struct fact *known_class(struct judgement *j, uint64_t class_id, uint32_t 
     if (formed == NULL) {
         return NULL;
     }
-    const struct fact *closed =
-        people_in_force(facts_with_history(j->facts, ROW_CLASS, class_id, 0), KIND(CLASS_CLOSED));
+    const struct fact *closed = facts_newest(j->facts, ROW_CLASS, class_id, KIND(CLASS_CLOSED));
     if (closed != NULL && closed->day < day) {
         (void)judge_refuse_about(j, RULE_CLASS_UNKNOWN, class_id);
         return NULL;
@@ -93,9 +90,8 @@ const struct fact *known_page(struct judgement *j, uint64_t page)
 
 bool known_as_class_or_group(struct judgement *j, uint64_t id)
 {
-    return people_in_force(facts_with_history(j->facts, ROW_CLASS, id, 0), KIND(CLASS_FORMED)) !=
-        NULL ||
-        people_in_force(facts_with_history(j->facts, ROW_GROUP, id, 0), KIND(GROUP_FORMED)) != NULL;
+    return facts_newest(j->facts, ROW_CLASS, id, KIND(CLASS_FORMED)) != NULL ||
+        facts_newest(j->facts, ROW_GROUP, id, KIND(GROUP_FORMED)) != NULL;
 }
 
 bool known_as_free(struct judgement *j, uint64_t id)
@@ -103,8 +99,7 @@ bool known_as_free(struct judgement *j, uint64_t id)
     if (j->level < LEVEL_OF_PRESENCE || j->replaced != NULL) {
         return true; /* A correction keeps the id of its event. */
     }
-    bool is_taken = people_in_force(facts_with_history(j->facts, ROW_PERSON, id, 0),
-                        KIND(PERSON_REGISTERED)) != NULL ||
+    bool is_taken = facts_newest(j->facts, ROW_PERSON, id, KIND(PERSON_REGISTERED)) != NULL ||
         known_as_class_or_group(j, id);
     return !is_taken || judge_refuse_about(j, RULE_ID_TAKEN, id);
 }

@@ -46,8 +46,7 @@ static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct l
 {
     uint32_t day = j->event->day;
     *place = (struct lesson_place){.day = day, .slot = slot};
-    place->page =
-        people_in_force(facts_with_history(j->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    place->page = facts_newest(j->facts, ROW_PAGE, page, KIND(PAGE_OPENED));
     if (place->page == NULL) {
         return judge_refuse_about(j, RULE_PAGE_UNKNOWN, page);
     }
@@ -115,11 +114,9 @@ static bool stood_there(struct judgement *j, uint64_t pupil)
     if (j->replaced == NULL || j->replaced->kind != KIND(ATTENDANCE_TAKEN)) {
         return j->replaced != NULL && j->replaced->kind != KIND(HOMEWORK_SET);
     }
-    const struct fact_list list =
-        facts_with_history(j->facts, ROW_LESSON, j->replaced->attendance.lesson, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].gone_index == 0 &&
-            list.at[i].attendance.pupil == pupil) {
+    FOR_EACH_FACT (
+        fact, j->facts, ROW_LESSON, j->replaced->attendance.lesson, KIND(ATTENDANCE_TAKEN)) {
+        if (fact->attendance.pupil == pupil) {
             return true;
         }
     }

@@ -7,11 +7,8 @@
 
 const struct fact *locks_find_period(struct facts *facts, uint64_t period)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(PERIOD_DEFINED) && fact->gone_index == 0 &&
-            fact->period.period == period) {
+    FOR_EACH_FACT_BACKWARDS (fact, facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (fact->period.period == period) {
             return fact;
         }
     }
@@ -31,10 +28,9 @@ static bool has_lessons_on(const struct fact *period, uint32_t day)
 
 const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(YEAR_CLOSED) && list.at[i].closing.of == year) {
-            return &list.at[i];
+    FOR_EACH_FACT (closing, facts, ROW_YEARS, 0, KIND(YEAR_CLOSED)) {
+        if (closing->closing.of == year) {
+            return closing;
         }
     }
     return NULL;
@@ -44,7 +40,7 @@ const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
 static const struct fact *find_closing(struct judgement *j, uint64_t page)
 {
     const struct fact *opened = j->level >= LEVEL_OF_YEARS
-        ? people_in_force(facts_with_history(j->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED))
+        ? facts_newest(j->facts, ROW_PAGE, page, KIND(PAGE_OPENED))
         : NULL;
     const struct fact *closing =
         opened != NULL ? locks_find_closing(j->facts, opened->page.year) : NULL;
@@ -68,17 +64,13 @@ static enum lock find_lock(
     struct judgement *j, uint64_t page, uint64_t period, uint64_t part, uint32_t day)
 {
     const struct fact *closing = find_closing(j, page);
-    const struct fact_list list = facts_with_history(j->facts, ROW_PAGE, page, 0);
     enum lock lock = closing != NULL ? LOCK_SHUT : LOCK_NONE;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(PAGE_SIGNED_OFF), KIND(UNLOCK_GRANTED)) {
         if (closing != NULL && fact->index < closing->index) {
             continue; /* No unlock outlasts the year's end. */
         }
         bool is_sign_off = fact->kind == KIND(PAGE_SIGNED_OFF);
-        if (fact->gone_index != 0 || (!is_sign_off && fact->kind != KIND(UNLOCK_GRANTED))) {
-            continue;
-        }
+
         bool concerns = day != 0
             ? has_lessons_on(locks_find_period(j->facts, fact->control.period), day)
             : fact->control.period == period || (!is_sign_off && fact->control.period == part);
@@ -98,11 +90,8 @@ enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day)
 
 bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PAGE, page, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(UNLOCK_GRANTED) && fact->gone_index == 0 &&
-            j->today <= fact->control.to_day &&
+    FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(UNLOCK_GRANTED)) {
+        if (j->today <= fact->control.to_day &&
             has_lessons_on(locks_find_period(j->facts, fact->control.period), day)) {
             return true;
         }
@@ -117,10 +106,8 @@ enum lock locks_of_period(struct judgement *j, uint64_t page, uint64_t period)
 
 const struct fact *locks_find_signing(struct facts *facts, const struct fact *page, uint64_t period)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_PAGE, page->page.page, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(PAGE_SIGNED_OFF) && fact->control.period == period) {
+    FOR_EACH_FACT_BACKWARDS (fact, facts, ROW_PAGE, page->page.page, KIND(PAGE_SIGNED_OFF)) {
+        if (fact->control.period == period) {
             return fact;
         }
     }
@@ -181,11 +168,8 @@ static bool is_shut(const struct result *r, const struct fact *page, uint64_t pe
 
 static bool is_signed_on(const struct result *r, const struct fact *page)
 {
-    const struct fact_list years = facts_with_history(r->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < years.count; i++) {
-        const struct fact *other = &years.at[i];
-        if (other->kind == KIND(PERIOD_DEFINED) && other->gone_index == 0 &&
-            counts_in(r->period, other) && is_shut(r, page, other->period.period) &&
+    FOR_EACH_FACT (other, r->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (counts_in(r->period, other) && is_shut(r, page, other->period.period) &&
             ends_on(r->facts, page, r->pupil, other)) {
             return true;
         }
@@ -203,10 +187,9 @@ static const struct fact *find_signed_page(const struct result *r)
         const struct fact_list pages = owner != 0
             ? facts_with_history(r->facts, ROW_PAGES_OF, owner, 0)
             : (struct fact_list){0};
-        for (size_t k = 0; k < pages.count; k++) {
-            const struct fact *page = &pages.at[k];
-            if (page->gone_index == 0 && page->page.subject == r->subject &&
-                page->page.year == r->period->period.year && is_signed_on(r, page)) {
+        FOR_EACH_FACT_IN (page, r->facts, pages, ANY_KIND) {
+            if (page->page.subject == r->subject && page->page.year == r->period->period.year &&
+                is_signed_on(r, page)) {
                 return page;
             }
         }

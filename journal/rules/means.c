@@ -106,11 +106,9 @@ static bool add_page(struct question *q, struct means_pupil *pupil, const struct
 /* owner: a class, a group, or the pupil himself. */
 static bool add_pages_of(struct question *q, struct means_pupil *pupil, uint64_t owner)
 {
-    const struct fact_list list = facts_with_history(q->facts, ROW_PAGES_OF, owner, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        ok = list.at[i].kind != KIND(PAGE_OPENED) || list.at[i].gone_index != 0 ||
-            add_page(q, pupil, &list.at[i]);
+    FOR_EACH_FACT (fact, q->facts, ROW_PAGES_OF, owner, KIND(PAGE_OPENED)) {
+        ok = ok && add_page(q, pupil, fact);
     }
     return ok;
 }
@@ -131,8 +129,8 @@ static bool find_pages(struct question *q, struct means_pupil *pupil)
     if (owners == NULL) {
         return false;
     }
-    for (size_t i = 0; i < list.count; i++) {
-        owners[count] = list.at[i].gone_index == 0 ? people_entered(&list.at[i]) : 0;
+    FOR_EACH_FACT_IN (move, q->facts, list, ANY_KIND) {
+        owners[count] = people_entered(move);
         count += owners[count] != 0;
     }
     qsort(owners, count, sizeof *owners, by_number);
@@ -179,11 +177,8 @@ static void count_lessons(struct question *q)
 
 static bool is_part_of_year(struct question *q, uint64_t period)
 {
-    const struct fact_list list = facts_with_history(q->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(PERIOD_DEFINED) && fact->gone_index == 0 &&
-            fact->period.period == period) {
+    FOR_EACH_FACT (fact, q->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (fact->period.period == period) {
             return fact->period.year == q->period->period.year &&
                 fact->period.period_kind < PERIOD(YEAR);
         }
@@ -193,13 +188,11 @@ static bool is_part_of_year(struct question *q, uint64_t period)
 
 static void count_finals(struct question *q)
 {
-    const struct fact_list list = facts_with_history(q->facts, ROW_FINALS, q->pupil, q->subject);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_OF_PAIR (fact, q->facts, ROW_FINALS, q->pupil, q->subject, ANY_KIND) {
         bool is_wanted = q->of_lessons
             ? fact->final.of_lessons && fact->final.period == q->period->period.period
             : !fact->final.of_lessons && is_part_of_year(q, fact->final.period);
-        if (fact->gone_index == 0 && is_wanted) {
+        if (is_wanted) {
             tally_mark(&q->sum, fact->final.mark_kind, fact->final.number, 1);
         }
     }

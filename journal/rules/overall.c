@@ -12,11 +12,6 @@
 /* The first grades of the two stages that end with a certificate. */
 enum { BASIC_BEGINS = 5, SECONDARY_BEGINS = 10, HUNDREDTHS = 100 };
 
-static bool is_a(const struct facts *facts, const struct fact *fact, uint16_t kind)
-{
-    return fact->kind == kind && fact_stood_at(fact, facts->as_of);
-}
-
 /* 0: there is no such year. */
 static uint32_t last_day_of(struct facts *facts, uint64_t year)
 {
@@ -33,11 +28,10 @@ struct fact_list overall_courses(struct facts *facts, uint64_t year, uint8_t gra
     struct fact_list found = {0};
     uint32_t newest = 1;
     bool is_taken = false;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_IN (fact, facts, list, KIND(COURSES_SET)) {
         if (fact->course.subject == 0) {
             const uint32_t day = last_day_of(facts, fact->course.year);
-            is_taken = is_a(facts, fact, KIND(COURSES_SET)) && newest <= day && day <= wanted;
+            is_taken = newest <= day && day <= wanted;
             newest = is_taken ? day : newest;
             if (is_taken) {
                 found = (struct fact_list){.at = fact};
@@ -84,10 +78,8 @@ static uint64_t next_course(const struct overall_pupil *p, uint64_t carrier, siz
 
 static void find_years(struct overall_pupil *p, uint32_t before)
 {
-    const struct fact_list list = facts_with_history(p->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *year = &list.at[i];
-        if (!is_a(p->facts, year, KIND(SCHOOL_YEAR_OPENED)) || year->year.last_day >= before) {
+    FOR_EACH_FACT (year, p->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (year->year.last_day >= before) {
             continue;
         }
         const struct fact *enrolled = people_enrolment(p->facts, p->pupil, year->year.last_day);
@@ -115,10 +107,8 @@ uint64_t overall_page_of(const struct overall_pupil *p, uint64_t subject, uint8_
 /* owner: a class, a group, or the pupil himself. */
 static void add_pages(struct overall_pupil *p, uint64_t owner, uint8_t grade, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(p->facts, ROW_PAGES_OF, owner, 0);
-    for (size_t i = 0; i < list.count && p->page_count < OVERALL_PAGES_MAX; i++) {
-        const struct fact *opened = &list.at[i];
-        if (is_a(p->facts, opened, KIND(PAGE_OPENED)) && opened->page.year == p->years[grade] &&
+    FOR_EACH_FACT (opened, p->facts, ROW_PAGES_OF, owner, KIND(PAGE_OPENED)) {
+        if (p->page_count < OVERALL_PAGES_MAX && opened->page.year == p->years[grade] &&
             overall_page_of(p, opened->page.subject, grade) == 0 &&
             people_on_page(p->facts, opened, p->pupil, day) != NULL) {
             p->pages[p->page_count++] =
@@ -127,13 +117,15 @@ static void add_pages(struct overall_pupil *p, uint64_t owner, uint8_t grade, ui
     }
 }
 
+/* A move that was voided adds no page. It is still tried, because the limit of an entry counts the
+ * rows that are read. */
 static void find_pages(struct overall_pupil *p, uint8_t grade)
 {
     const struct fact_list moves = facts_with_history(p->facts, ROW_PUPIL, p->pupil, 0);
     const uint32_t day = last_day_of(p->facts, p->years[grade]);
     const size_t before = p->page_count;
-    for (size_t i = 0; i < moves.count; i++) {
-        const uint64_t owner = people_entered(&moves.at[i]);
+    FOR_EACH_FACT_WITH_HISTORY (fact, moves) {
+        const uint64_t owner = people_entered(fact);
         if (owner != 0) {
             add_pages(p, owner, grade, day);
         }
@@ -170,10 +162,8 @@ void overall_open(
 const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject, uint64_t period)
 {
     const struct fact_list list = facts_with_history(p->facts, ROW_FINALS, p->pupil, subject);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact_stood_at(fact, p->facts->as_of) && fact->final.period == period &&
-            fact->final.mark_kind != 0 && !fact->final.of_lessons) {
+    FOR_EACH_FACT_BACKWARDS_IN (fact, p->facts, list, ANY_KIND) {
+        if (fact->final.period == period && fact->final.mark_kind != 0 && !fact->final.of_lessons) {
             return fact;
         }
     }
@@ -184,12 +174,10 @@ const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject
 static const struct fact *next_period(
     const struct overall_pupil *p, uint8_t grade, uint8_t kind, const struct fact *after)
 {
-    const struct fact_list list = facts_with_history(p->facts, ROW_YEARS, 0, 0);
     const struct fact *next = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (is_a(p->facts, fact, KIND(PERIOD_DEFINED)) && fact->period.year == p->years[grade] &&
-            fact->period.period_kind == kind && marks_period_serves(fact, grade) &&
+    FOR_EACH_FACT (fact, p->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (fact->period.year == p->years[grade] && fact->period.period_kind == kind &&
+            marks_period_serves(fact, grade) &&
             (after == NULL || fact->period.first_day > after->period.first_day) &&
             (next == NULL || fact->period.first_day < next->period.first_day)) {
             next = fact;
@@ -225,12 +213,10 @@ static uint8_t kind_of_parts(const struct overall_pupil *p, uint64_t subject, ui
 
 static const struct fact *find_copy(const struct overall_pupil *p, uint64_t subject, uint8_t grade)
 {
-    const struct fact_list list = facts_with_history(p->facts, ROW_PERSON, p->pupil, 0);
     const struct fact *last = NULL;
-    for (size_t i = 0; i < list.count && grade < p->grade; i++) {
-        const struct fact *fact = &list.at[i];
-        if (is_a(p->facts, fact, KIND(EARLIER_MARKS_COPIED)) && fact->earlier.subject == subject &&
-            fact->earlier.grade == grade && (last == NULL || fact->index >= last->index)) {
+    FOR_EACH_FACT (fact, p->facts, ROW_PERSON, p->pupil, KIND(EARLIER_MARKS_COPIED)) {
+        if (grade < p->grade && fact->earlier.subject == subject && fact->earlier.grade == grade &&
+            (last == NULL || fact->index >= last->index)) {
             last = fact;
         }
     }

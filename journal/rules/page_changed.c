@@ -16,8 +16,8 @@ static bool is_after(const struct fact *fact, uint64_t seen_index)
 static bool lesson_changed(struct facts *facts, uint64_t lesson, uint64_t seen_index)
 {
     const struct fact_list list = facts_with_history(facts, ROW_LESSON, lesson, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (is_after(&list.at[i], seen_index)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (is_after(fact, seen_index)) {
             return true;
         }
     }
@@ -26,9 +26,9 @@ static bool lesson_changed(struct facts *facts, uint64_t lesson, uint64_t seen_i
 
 static bool day_changed(struct facts *facts, struct fact_list day, uint64_t seen_index)
 {
-    for (size_t i = 0; i < day.count; i++) {
-        if (day.at[i].kind == KIND(LESSON_HELD) &&
-            lesson_changed(facts, day.at[i].lesson.lesson, seen_index)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, day) {
+        if (fact->kind == KIND(LESSON_HELD) &&
+            lesson_changed(facts, fact->lesson.lesson, seen_index)) {
             return true;
         }
     }
@@ -59,8 +59,7 @@ static bool merges_changed(struct facts *facts, uint64_t pupil, uint64_t seen_in
         return false;
     }
     const struct fact_list list = facts_with_history(facts, ROW_MERGES, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (is_after(fact, seen_index) &&
             (merges_kept(facts, fact->merge.person) == pupil || fact->merge.dropped == pupil)) {
             return true;
@@ -73,8 +72,8 @@ static bool finals_changed(
     struct facts *facts, const struct fact_row *row, uint64_t period, uint64_t seen_index)
 {
     const struct fact_list list = facts_row_with_history(facts, row);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].final.period == period && is_after(&list.at[i], seen_index)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->final.period == period && is_after(fact, seen_index)) {
             return true;
         }
     }
@@ -92,8 +91,7 @@ static bool results_changed(
     bool is_group = page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     const struct fact_list members =
         facts_with_history(facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
-    for (size_t i = 0; i < members.count; i++) {
-        const struct fact *fact = &members.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, members) {
         bool is_move = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
             fact->kind == KIND(GROUP_JOINED);
         row.a = is_move ? fact->move.pupil : 0;
@@ -107,8 +105,7 @@ static bool results_changed(
 bool page_changed(
     struct facts *facts, uint64_t page, const struct fact *period, uint64_t seen_index)
 {
-    const struct fact *opened =
-        people_in_force(facts_with_history(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened = facts_newest(facts, ROW_PAGE, page, KIND(PAGE_OPENED));
     bool has_lessons = period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
     return (has_lessons && lessons_changed(facts, page, period, seen_index)) ||
         (opened != NULL && results_changed(facts, opened, period->period.period, seen_index));

@@ -11,13 +11,8 @@ static uint32_t later_of(uint32_t a, uint32_t b)
 /* The summer between two years belongs to the first one: its pupils wait to be moved up. */
 static bool is_past_year(struct facts *facts, uint64_t year, uint32_t today)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_YEARS, 0, 0);
     uint32_t own_first_day = UINT32_MAX, newest_first_day = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(SCHOOL_YEAR_OPENED) || fact->gone_index != 0) {
-            continue;
-        }
+    FOR_EACH_FACT (fact, facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
         if (fact->year.year == year) {
             own_first_day = fact->year.first_day;
         } else if (fact->year.first_day <= today) {
@@ -30,26 +25,25 @@ static bool is_past_year(struct facts *facts, uint64_t year, uint32_t today)
 static bool is_past_class(struct facts *facts, uint64_t class_id, uint32_t today)
 {
     const struct fact_list list = facts_with_history(facts, ROW_CLASS, class_id, 0);
-    const struct fact *closed = people_in_force(list, KIND(CLASS_CLOSED));
-    const struct fact *formed = people_in_force(list, KIND(CLASS_FORMED));
+    const struct fact *closed = facts_newest_in(facts, list, KIND(CLASS_CLOSED));
+    const struct fact *formed = facts_newest_in(facts, list, KIND(CLASS_FORMED));
     return (closed != NULL && closed->day < today) ||
         (formed != NULL && is_past_year(facts, formed->class_formed.year, today));
 }
 
 static bool is_past_page(struct facts *facts, uint64_t page, uint32_t today)
 {
-    const struct fact *opened =
-        people_in_force(facts_with_history(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened = facts_newest(facts, ROW_PAGE, page, KIND(PAGE_OPENED));
     return opened != NULL && is_past_year(facts, opened->page.year, today);
 }
 
-/* A pupil's class changes only on the days of his moves. */
+/* A pupil's class changes only on the days of his moves. Trying the day of a voided move too does
+ * no harm. */
 static bool has_class(struct facts *facts, uint64_t pupil, uint32_t today)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PUPIL, pupil, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *enrolled =
-            people_enrolment_in(facts, list, later_of(today, list.at[i].day));
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        const struct fact *enrolled = people_enrolment_in(facts, list, later_of(today, fact->day));
         if (enrolled != NULL && !is_past_class(facts, enrolled->move.to, today)) {
             return true;
         }
@@ -88,9 +82,8 @@ static bool keeps_here(
 
 bool presence_in_school(struct facts *facts, uint64_t person, uint32_t today)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].gone_index == 0 && keeps_here(facts, person, &list.at[i], today)) {
+    FOR_EACH_FACT (fact, facts, ROW_PERSON, person, ANY_KIND) {
+        if (keeps_here(facts, person, fact, today)) {
             return true;
         }
     }

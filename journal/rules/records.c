@@ -15,11 +15,8 @@ static void add_pages_of(struct facts *facts, uint64_t owner, struct merges_list
             return;
         }
     }
-    const struct fact_list list = facts_with_history(facts, ROW_PAGES_OF, owner, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].gone_index == 0) {
-            merges_append(facts, pages, &list.at[i]);
-        }
+    FOR_EACH_FACT (fact, facts, ROW_PAGES_OF, owner, ANY_KIND) {
+        merges_append(facts, pages, fact);
     }
 }
 
@@ -27,8 +24,8 @@ static void add_pages_of(struct facts *facts, uint64_t owner, struct merges_list
 static void add_pages(struct facts *facts, uint64_t pupil, struct merges_list *pages)
 {
     const struct fact_list moves = merges_moves_of(facts, pupil);
-    for (size_t i = 0; i < moves.count; i++) {
-        uint64_t owner = people_entered(&moves.at[i]);
+    FOR_EACH_FACT_WITH_HISTORY (fact, moves) {
+        uint64_t owner = people_entered(fact);
         if (owner != 0) {
             add_pages_of(facts, owner, pages);
         }
@@ -44,8 +41,7 @@ struct span {
 static struct span span_of(struct fact_list moves)
 {
     struct span span = {.first = UINT32_MAX};
-    for (size_t i = 0; i < moves.count; i++) {
-        const struct fact *fact = &moves.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, moves) {
         if (fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
             fact->kind == KIND(PUPIL_LEFT)) {
             span.first = fact->day < span.first ? fact->day : span.first;
@@ -58,6 +54,7 @@ static struct span span_of(struct fact_list moves)
 /* ---- lessons ---- */
 
 struct search {
+    struct facts *facts;
     uint64_t person;
     facts_each_cb each;
     void *arg;
@@ -89,13 +86,13 @@ static bool give_own(void *arg, const struct fact *fact)
     const struct search *s = arg;
     struct fact copy = *fact;
     uint64_t *fields[EVENT_PERSONS_MAX];
-    return fact->gone_index != 0 || event_table_persons(&copy, fields) == 0 ||
+    return !facts_in_force(s->facts, fact) || event_table_persons(&copy, fields) == 0 ||
         *fields[0] != s->person || s->each(s->arg, fact);
 }
 
 bool records_of_lessons(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg)
 {
-    struct search search = {.person = pupil, .each = each, .arg = arg};
+    struct search search = {.facts = facts, .person = pupil, .each = each, .arg = arg};
     struct merges_list pages = {0};
     uint32_t first_day = span_of(merges_moves_of(facts, pupil)).first;
     bool goes_on = true;
@@ -116,8 +113,8 @@ bool records_of_periods(struct facts *facts, uint64_t pupil, facts_each_cb each,
     bool goes_on = true;
     facts_walk_open(&walk, facts, ROW_FINALS, pupil, 0);
     while (goes_on && facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; goes_on && i < list.count; i++) {
-            goes_on = list.at[i].gone_index != 0 || each(arg, &list.at[i]);
+        FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
+            goes_on = goes_on && each(arg, fact);
         }
     }
     facts_walk_close(&walk);
@@ -126,22 +123,15 @@ bool records_of_periods(struct facts *facts, uint64_t pupil, facts_each_cb each,
 
 static bool is_final_mark(const struct fact *fact)
 {
-    return fact->gone_index == 0 && fact->final.mark_kind != 0 && !fact->final.of_lessons;
+    return fact->final.mark_kind != 0 && !fact->final.of_lessons;
 }
-
-struct comparing {
-    struct facts *facts;
-    struct search search;
-};
 
 static bool give_clashing(void *arg, const struct fact *fact)
 {
-    const struct comparing *c = arg;
-    const struct fact_list list =
-        facts_with_history(c->facts, ROW_FINALS, c->search.person, fact->final.subject);
-    for (size_t i = 0; is_final_mark(fact) && i < list.count; i++) {
-        if (is_final_mark(&list.at[i]) && list.at[i].final.period == fact->final.period) {
-            return c->search.each(c->search.arg, fact);
+    const struct search *s = arg;
+    FOR_EACH_FACT_OF_PAIR (own, s->facts, ROW_FINALS, s->person, fact->final.subject, ANY_KIND) {
+        if (is_final_mark(fact) && is_final_mark(own) && own->final.period == fact->final.period) {
+            return s->each(s->arg, fact);
         }
     }
     return true;
@@ -150,8 +140,8 @@ static bool give_clashing(void *arg, const struct fact *fact)
 bool records_clashing(
     struct facts *facts, uint64_t person, uint64_t dropped, facts_each_cb each, void *arg)
 {
-    struct comparing comparing = {facts, {.person = person, .each = each, .arg = arg}};
-    return records_of_periods(facts, dropped, give_clashing, &comparing);
+    struct search search = {.facts = facts, .person = person, .each = each, .arg = arg};
+    return records_of_periods(facts, dropped, give_clashing, &search);
 }
 
 /* ---- any mark ---- */
@@ -171,8 +161,8 @@ static bool is_no_mark(void *arg, const struct fact *fact)
 
 static bool has_mark_in(struct fact_list list, struct marks_search *search)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        if (!is_no_mark(search, &list.at[i])) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (!is_no_mark(search, fact)) {
             return true;
         }
     }
@@ -208,8 +198,8 @@ bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
 static bool has_signed_in(struct facts *facts, uint64_t person)
 {
     const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (!list.at[i].credential.one_time) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (!fact->credential.one_time) {
             return true;
         }
     }
@@ -220,18 +210,18 @@ static bool has_signed_in(struct facts *facts, uint64_t person)
 static bool was_ever_kept(struct facts *facts, uint64_t person)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PUPIL, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(PERSONS_MERGED)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->kind == KIND(PERSONS_MERGED)) {
             return true;
         }
     }
     return false;
 }
 
-static bool has_own_records(struct fact_list own)
+static bool has_own_records(struct facts *facts, uint64_t person)
 {
-    for (size_t i = 0; i < own.count; i++) {
-        if (own.at[i].gone_index == 0 && event_table_tie(&own.at[i]) == PERSONS_RECORD) {
+    FOR_EACH_FACT (fact, facts, ROW_PERSON, person, ANY_KIND) {
+        if (event_table_tie(fact) == PERSONS_RECORD) {
             return true;
         }
     }
@@ -241,10 +231,8 @@ static bool has_own_records(struct fact_list own)
 bool records_keep_person(struct facts *facts, uint64_t person)
 {
     return merges_name(facts, person) || was_ever_kept(facts, person) ||
-        has_signed_in(facts, person) ||
-        has_own_records(facts_with_history(facts, ROW_PERSON, person, 0)) ||
-        people_in_force(facts_with_history(facts, ROW_PAGES_OF, person, 0), KIND(PAGE_OPENED)) !=
-        NULL;
+        has_signed_in(facts, person) || has_own_records(facts, person) ||
+        facts_newest(facts, ROW_PAGES_OF, person, KIND(PAGE_OPENED)) != NULL;
 }
 
 /* ---- what a teacher has written ---- */
@@ -254,10 +242,11 @@ static bool is_by_another(void *arg, const struct fact *fact)
     return fact->author != *(const uint64_t *)arg;
 }
 
+/* What was voided or corrected still names its author. */
 static bool has_author(struct fact_list list, uint64_t person)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].author == person) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->author == person) {
             return true;
         }
     }
@@ -274,10 +263,9 @@ static bool has_given_final_mark(struct facts *facts, uint64_t person, const str
     bool is_group = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     const struct fact_list members =
         facts_with_history(facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
-    for (size_t i = 0; i < members.count; i++) {
-        if (people_entered(&members.at[i]) != 0 &&
-            has_author(
-                facts_with_history(facts, ROW_FINALS, members.at[i].move.pupil, subject), person)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, members) {
+        if (people_entered(fact) != 0 &&
+            has_author(facts_with_history(facts, ROW_FINALS, fact->move.pupil, subject), person)) {
             return true;
         }
     }
@@ -287,7 +275,7 @@ static bool has_given_final_mark(struct facts *facts, uint64_t person, const str
 bool records_has_written(struct facts *facts, uint64_t person, uint64_t page)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PAGE, page, 0);
-    const struct fact *opened = people_in_force(list, KIND(PAGE_OPENED));
+    const struct fact *opened = facts_newest_in(facts, list, KIND(PAGE_OPENED));
     return has_author(list, person) || !scan_lessons(facts, page, 0, 0, is_by_another, &person) ||
         (opened != NULL && has_given_final_mark(facts, person, opened));
 }
@@ -301,23 +289,23 @@ bool records_locked(
     const struct fact_list years = facts_with_history(j->facts, ROW_YEARS, 0, 0);
     struct span span = span_of(moves);
     struct merges_list pages = {0};
-    bool goes_on = true;
+
     if (people_enrolment_in(j->facts, moves, UINT32_MAX) != NULL) {
         span.last = UINT32_MAX;
     }
     add_pages(j->facts, person, &pages);
     add_pages(j->facts, dropped, &pages);
-    for (size_t i = 0; goes_on && i < pages.count; i++) {
+    for (size_t i = 0; i < pages.count; i++) {
         const struct fact *opened = &pages.at[i];
-        for (size_t k = 0; goes_on && k < years.count; k++) {
-            const struct fact *period = &years.at[k];
-            bool concerns = period->kind == KIND(PERIOD_DEFINED) && period->gone_index == 0 &&
-                period->period.year == opened->page.year && period->period.last_day >= span.first &&
-                period->period.first_day <= span.last;
-            goes_on = !concerns ||
-                locks_of_period(j, opened->page.page, period->period.period) != LOCK_SHUT ||
-                each(arg, opened, period);
+        FOR_EACH_FACT_IN (period, j->facts, years, KIND(PERIOD_DEFINED)) {
+            bool concerns = period->period.year == opened->page.year &&
+                period->period.last_day >= span.first && period->period.first_day <= span.last;
+            if (concerns &&
+                locks_of_period(j, opened->page.page, period->period.period) == LOCK_SHUT &&
+                !each(arg, opened, period)) {
+                return false;
+            }
         }
     }
-    return goes_on;
+    return true;
 }

@@ -15,9 +15,8 @@ bool references_in_row(
     /* A merge may hide an enrolment, and its void shows it again. */
     const struct fact_list list = facts_stored(
         j->facts, &(struct fact_row){.school = j->facts->school, .kind = kind, .a = id});
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].gone_index == 0 && list.at[i].kind != KIND(WORK_SET) &&
-            is_other_event(&list.at[i], fact)) {
+    FOR_EACH_FACT_IN (other, j->facts, list, ANY_KIND) {
+        if (other->kind != KIND(WORK_SET) && is_other_event(other, fact)) {
             return true;
         }
     }
@@ -26,15 +25,12 @@ bool references_in_row(
 
 bool references_marks_of_others(struct judgement *j, uint64_t lesson, uint64_t work)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_LESSON, lesson, 0);
     uint64_t actor = j->entry->draft->actor->person;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT (fact, j->facts, ROW_LESSON, lesson, KIND(MARK_SET)) {
         bool is_of_another = j->is_import
             ? !imports_made(fact)
             : fact->author != actor && fact->author != j->replaced->author;
-        if (fact->kind == KIND(MARK_SET) && fact->gone_index == 0 && is_of_another &&
-            (work == 0 || fact->mark.work == work)) {
+        if (is_of_another && (work == 0 || fact->mark.work == work)) {
             return true;
         }
     }
@@ -45,10 +41,9 @@ bool references_has_end(struct judgement *j, const struct fact *begun)
 {
     const struct fact_list list = event_table_first_row(j->facts, begun);
     bool is_later = false;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         const struct event_row *row = event_table_find(fact->kind);
-        if (fact->gone_index == 0 && is_later && row != NULL && row->ends != NULL &&
+        if (facts_in_force(j->facts, fact) && is_later && row != NULL && row->ends != NULL &&
             row->ends(fact, begun)) {
             return true;
         }
