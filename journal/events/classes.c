@@ -11,7 +11,7 @@
 /* False, with the entry refused: the id is taken. */
 static bool check_free(struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t kind)
 {
-    const struct fact *holder = people_in_force(facts_with_history(j->facts, row, id, 0), kind);
+    const struct fact *holder = facts_newest(j->facts, row, id, kind);
     return known_value(j, id != 0) &&
         (holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder));
 }
@@ -263,11 +263,9 @@ static bool rule_page_opened(struct judgement *j)
         !check_free(j, ROW_PAGE, opened->page, KIND(PAGE_OPENED))) {
         return false;
     }
-    const struct fact_list list = facts_with_history(j->facts, ROW_PAGES_OF, owner, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->gone_index == 0 && fact->page.subject == opened->subject &&
-            fact->page.year == opened->year && !judge_replaces(j, fact)) {
+    FOR_EACH_FACT (fact, j->facts, ROW_PAGES_OF, owner, ANY_KIND) {
+        if (fact->page.subject == opened->subject && fact->page.year == opened->year &&
+            !judge_replaces(j, fact)) {
             return judge_refuse_clash(j, fact);
         }
     }
@@ -315,8 +313,8 @@ static bool has_lesson(struct judgement *j, uint64_t page)
     bool found = false;
     days_open(&days, j->facts, page, 0, UINT32_MAX);
     while (!found && days_next(&days, &day, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            found = found || (list.at[i].gone_index == 0 && !days_is_result(&list.at[i]));
+        FOR_EACH_FACT_IN (fact, j->facts, list, ANY_KIND) {
+            found = found || !days_is_result(fact);
         }
     }
     days_close(&days);
@@ -325,12 +323,9 @@ static bool has_lesson(struct judgement *j, uint64_t page)
 
 static bool has_final_mark_of(struct judgement *j, const struct fact *page, uint64_t pupil)
 {
-    const struct fact_list list =
-        facts_with_history(j->facts, ROW_FINALS, pupil, page->page.subject);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(FINAL_MARK_SET) && fact->gone_index == 0 &&
-            fact->final.page == page->page.page) {
+    FOR_EACH_FACT_OF_PAIR (
+        fact, j->facts, ROW_FINALS, pupil, page->page.subject, KIND(FINAL_MARK_SET)) {
+        if (fact->final.page == page->page.page) {
             return true;
         }
     }
@@ -346,9 +341,9 @@ static bool has_final_mark(struct judgement *j, const struct fact *page)
     const bool is_group = page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     const struct fact_list orders =
         facts_with_history(j->facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
-    for (size_t i = 0; i < orders.count; i++) {
-        if (people_entered(&orders.at[i]) == page->page.owner &&
-            has_final_mark_of(j, page, orders.at[i].move.pupil)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, orders) {
+        if (people_entered(fact) == page->page.owner &&
+            has_final_mark_of(j, page, fact->move.pupil)) {
             return true;
         }
     }
@@ -357,11 +352,8 @@ static bool has_final_mark(struct judgement *j, const struct fact *page)
 
 static bool has_only_plans(struct judgement *j, uint64_t page)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PAGE, page, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->gone_index == 0 && fact->kind != KIND(PAGE_OPENED) &&
-            fact->kind != KIND(PLAN_SET)) {
+    FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, ANY_KIND) {
+        if (fact->kind != KIND(PAGE_OPENED) && fact->kind != KIND(PLAN_SET)) {
             return false;
         }
     }

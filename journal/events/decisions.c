@@ -8,13 +8,9 @@
 
 static bool was_in_year(struct judgement *j, uint64_t pupil, uint64_t year)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PUPIL, pupil, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool enters = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED);
-        const struct fact *formed = enters && fact->gone_index == 0
-            ? facts_first(j->facts, ROW_CLASS, fact->move.to, KIND(CLASS_FORMED))
-            : NULL;
+    FOR_EACH_FACT (move, j->facts, ROW_PUPIL, pupil, KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED)) {
+        const struct fact *formed =
+            facts_first(j->facts, ROW_CLASS, move->move.to, KIND(CLASS_FORMED));
         if (formed != NULL && formed->class_formed.year == year) {
             return true;
         }

@@ -152,7 +152,7 @@ static bool rule_texts_erased(struct judgement *j)
     if (block == NULL || block->kind != KIND(TEXTS_BLOCKED)) {
         return judge_refuse(j, RULE_EVENT_UNKNOWN);
     }
-    if (block->gone_index != 0) {
+    if (!facts_in_force(j->facts, block)) {
         return judge_refuse(j, RULE_BLOCK_LIFTED);
     }
     if (!known_value(j, known_is_text(number) && strlen(number) <= ACT_NUMBER_MAX) ||

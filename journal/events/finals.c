@@ -20,11 +20,9 @@
 /* Another school's sheet may have closed the period in place of a FinalMarkSet. */
 static bool check_key(struct judgement *j, uint64_t pupil, uint64_t subject, uint64_t period)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_FINALS, pupil, subject);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->gone_index == 0 && fact->final.period == period && fact->final.mark_kind != 0 &&
-            !fact->final.of_lessons && !judge_replaces(j, fact)) {
+    FOR_EACH_FACT_OF_PAIR (fact, j->facts, ROW_FINALS, pupil, subject, ANY_KIND) {
+        if (fact->final.period == period && fact->final.mark_kind != 0 && !fact->final.of_lessons &&
+            !judge_replaces(j, fact)) {
             return judge_refuse_clash(j, fact);
         }
     }
@@ -183,8 +181,7 @@ static void put_mark(struct derivation *d, const Zhurnal__V1__Mark *mark)
 static void derive_final_mark_set(struct derivation *d)
 {
     const Zhurnal__V1__FinalMarkSet *e = d->event->final_mark_set;
-    const struct fact *opened =
-        people_in_force(facts_with_history(d->facts, ROW_PAGE, e->page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened = facts_newest(d->facts, ROW_PAGE, e->page, KIND(PAGE_OPENED));
     d->fact.final.pupil = e->pupil;
     d->fact.final.page = e->page;
     d->fact.final.period = e->period;

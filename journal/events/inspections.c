@@ -41,8 +41,7 @@ static bool is_inspected(const Zhurnal__V1__InspectionRecorded *inspection, uint
 
 static const struct fact *find_remark(struct judgement *j, uint64_t remark)
 {
-    return people_in_force(
-        facts_with_history(j->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
+    return facts_newest(j->facts, ROW_REMARK, remark, KIND(INSPECTION_RECORDED));
 }
 
 static bool check_remark(struct judgement *j, size_t i)
@@ -138,8 +137,7 @@ static const struct fact *open_remark(struct judgement *j, uint64_t remark)
 {
     const struct fact *recorded = find_remark(j, remark);
     if (recorded == NULL ||
-        people_in_force(facts_with_history(j->facts, ROW_REMARK, remark, 0), KIND(REMARK_CLOSED)) !=
-            NULL) {
+        facts_newest(j->facts, ROW_REMARK, remark, KIND(REMARK_CLOSED)) != NULL) {
         (void)judge_refuse_about(j, RULE_REMARK_UNKNOWN, remark);
         return NULL;
     }
@@ -173,8 +171,8 @@ static bool rule_remark_answered(struct judgement *j)
 
 static void add_to_remark(struct derivation *d, uint64_t remark)
 {
-    const struct fact *recorded = people_in_force(
-        facts_with_history(d->facts, ROW_REMARK, remark, 0), KIND(INSPECTION_RECORDED));
+    const struct fact *recorded =
+        facts_newest(d->facts, ROW_REMARK, remark, KIND(INSPECTION_RECORDED));
     d->fact.remark.remark = remark;
     d->fact.remark.page = recorded != NULL ? recorded->remark.page : 0;
     derive_add(d);
@@ -312,19 +310,17 @@ const struct event_row event_page_signed_off = {
 
 static bool fails(struct judgement *j, uint64_t pupil, const struct fact *opened, uint64_t period)
 {
-    const struct fact_list list =
-        facts_with_history(j->facts, ROW_FINALS, pupil, opened->page.subject);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *mark = &list.at[i];
-        if (mark->gone_index == 0 && mark->final.page == opened->page.page &&
-            mark->final.period == period && marks_is_failing(mark)) {
+    FOR_EACH_FACT_OF_PAIR (mark, j->facts, ROW_FINALS, pupil, opened->page.subject, ANY_KIND) {
+        if (mark->final.page == opened->page.page && mark->final.period == period &&
+            marks_is_failing(mark)) {
             return true;
         }
     }
     return false;
 }
 
-/* From level 11 on a deputy opens a closed year too, but only where a debt waits for its retake. */
+/* From level 11 on a deputy opens a closed year too, but only where a debt waits for its retake. A
+ * pupil keeps the marks of an enrolment that was voided. */
 static bool is_for_retake(struct judgement *j, uint64_t page, const struct fact *period)
 {
     const struct fact *opened = j->level >= LEVEL_OF_SECOND_YEAR && marks_period_has_debts(period)
@@ -339,9 +335,9 @@ static bool is_for_retake(struct judgement *j, uint64_t page, const struct fact 
     bool is_group = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     const struct fact_list members =
         facts_with_history(j->facts, is_group ? ROW_GROUP : ROW_CLASS, opened->page.owner, 0);
-    for (size_t i = 0; i < members.count; i++) {
-        if (people_entered(&members.at[i]) == opened->page.owner &&
-            fails(j, members.at[i].move.pupil, opened, period->period.period)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, members) {
+        if (people_entered(fact) == opened->page.owner &&
+            fails(j, fact->move.pupil, opened, period->period.period)) {
             return true;
         }
     }
@@ -472,11 +468,9 @@ static bool rule_summary_sheet_issued(struct judgement *j)
     if (period->period.year != formed->class_formed.year) {
         return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, issued->period);
     }
-    const struct fact_list list = facts_with_history(j->facts, ROW_CLASS, issued->class_id, 0);
     uint32_t revision = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SUMMARY_SHEET_ISSUED) && fact->closing.period == issued->period) {
+    FOR_EACH_FACT (fact, j->facts, ROW_CLASS, issued->class_id, KIND(SUMMARY_SHEET_ISSUED)) {
+        if (fact->closing.period == issued->period) {
             if (fact->closing.revision == issued->revision) {
                 return judge_refuse_clash(j, fact);
             }
@@ -522,13 +516,11 @@ const struct event_row event_summary_sheet_issued = {
 /* Signed off for the year, and not unlocked since. */
 static bool is_settled(struct judgement *j, uint64_t page)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PAGE, page, 0);
     bool settled = false;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->gone_index == 0 && fact->kind == KIND(UNLOCK_GRANTED)) {
+    FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(UNLOCK_GRANTED), KIND(PAGE_SIGNED_OFF)) {
+        if (fact->kind == KIND(UNLOCK_GRANTED)) {
             settled = false;
-        } else if (fact->kind == KIND(PAGE_SIGNED_OFF)) {
+        } else {
             const struct fact *period = locks_find_period(j->facts, fact->control.period);
             settled = settled || (period != NULL && period->period.period_kind == PERIOD(YEAR));
         }
@@ -546,11 +538,8 @@ static bool rule_year_closed(struct judgement *j)
     if (holder != NULL) {
         return judge_refuse_clash(j, holder);
     }
-    const struct fact_list list = facts_with_history(j->facts, ROW_NAMED_BY, year, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(PAGE_OPENED) && fact->gone_index == 0 &&
-            !is_settled(j, fact->page.page)) {
+    FOR_EACH_FACT (fact, j->facts, ROW_NAMED_BY, year, KIND(PAGE_OPENED)) {
+        if (!is_settled(j, fact->page.page)) {
             return judge_refuse_about(j, RULE_NOT_SIGNED_OFF, fact->page.page);
         }
     }

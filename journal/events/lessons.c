@@ -16,10 +16,8 @@ static bool judge_time(struct judgement *j, const struct lesson_place *place)
 
 static const struct fact *lesson_at(struct judgement *j, uint64_t page, uint32_t day, uint8_t slot)
 {
-    const struct fact_list list = days_on(j->facts, page, day);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && fact->slot == slot) {
+    FOR_EACH_FACT_IN (fact, j->facts, days_on(j->facts, page, day), KIND(LESSON_HELD)) {
+        if (fact->slot == slot) {
             return fact;
         }
     }
@@ -128,8 +126,8 @@ static bool rule_attendance_taken(struct judgement *j)
     if (!lessons_open(j, taken->lesson, &place)) {
         return false;
     }
-    const struct fact *holder = people_in_force(
-        facts_with_history(j->facts, ROW_LESSON, taken->lesson, 0), KIND(ATTENDANCE_TAKEN));
+    const struct fact *holder =
+        facts_newest(j->facts, ROW_LESSON, taken->lesson, KIND(ATTENDANCE_TAKEN));
     if (holder != NULL && j->replaced == NULL) {
         return judge_refuse_clash(j, holder);
     }

@@ -135,8 +135,8 @@ static bool rule_written_work_checked(struct judgement *j)
     if (checked->finished_day < place.day) {
         return judge_refuse(j, RULE_BEFORE_LESSON);
     }
-    const struct fact *holder = people_in_force(
-        facts_with_history(j->facts, ROW_WORK, checked->work, 0), KIND(WRITTEN_WORK_CHECKED));
+    const struct fact *holder =
+        facts_newest(j->facts, ROW_WORK, checked->work, KIND(WRITTEN_WORK_CHECKED));
     if (holder != NULL && j->replaced == NULL) {
         return judge_refuse_clash(j, holder);
     }
@@ -216,11 +216,8 @@ static bool check_key(struct judgement *j, const struct fact *work, uint64_t les
 {
     const Zhurnal__V1__MarkSet *set = j->event->mark_set;
     uint8_t slot = set->slot > 0 ? (uint8_t)set->slot : 1;
-    const struct fact_list list = facts_with_history(j->facts, ROW_LESSON, lesson, 0);
-    for (size_t i = 0; i < list.count && j->replaced == NULL; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(MARK_SET) && fact->gone_index == 0 &&
-            fact->mark.pupil == set->pupil && fact->slot == slot &&
+    FOR_EACH_FACT (fact, j->facts, ROW_LESSON, lesson, KIND(MARK_SET)) {
+        if (j->replaced == NULL && fact->mark.pupil == set->pupil && fact->slot == slot &&
             fact->mark.work == (work != NULL ? work->work.work : 0)) {
             return judge_refuse_clash(j, fact);
         }
@@ -230,11 +227,8 @@ static bool check_key(struct judgement *j, const struct fact *work, uint64_t les
 
 static bool is_absent(struct judgement *j, uint64_t pupil, uint64_t lesson)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_LESSON, lesson, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->gone_index == 0 &&
-            fact->attendance.pupil == pupil &&
+    FOR_EACH_FACT (fact, j->facts, ROW_LESSON, lesson, KIND(ATTENDANCE_TAKEN)) {
+        if (fact->attendance.pupil == pupil &&
             fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT) {
             return true;
         }
@@ -247,8 +241,8 @@ static bool is_absent(struct judgement *j, uint64_t pupil, uint64_t lesson)
 static uint32_t due_day(
     struct judgement *j, const struct lesson_place *place, const struct fact *work)
 {
-    const struct fact *checked = people_in_force(
-        facts_with_history(j->facts, ROW_WORK, work->work.work, 0), KIND(WRITTEN_WORK_CHECKED));
+    const struct fact *checked =
+        facts_newest(j->facts, ROW_WORK, work->work.work, KIND(WRITTEN_WORK_CHECKED));
     if (checked != NULL) {
         return checked->work.finished_day;
     }

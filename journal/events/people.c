@@ -20,8 +20,7 @@ static bool check_end(struct judgement *j, uint32_t last_day)
 static bool rule_person_registered(struct judgement *j)
 {
     uint64_t person = j->event->person_registered->person;
-    const struct fact *holder = people_in_force(
-        facts_with_history(j->facts, ROW_PERSON, person, 0), KIND(PERSON_REGISTERED));
+    const struct fact *holder = facts_newest(j->facts, ROW_PERSON, person, KIND(PERSON_REGISTERED));
     if (person == 0) {
         return judge_refuse(j, RULE_VALUE_MISSING);
     }
@@ -59,8 +58,8 @@ static bool was_somebody(struct judgement *j, const struct fact *registered)
         return true;
     }
     const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind != KIND(PERSON_REGISTERED) && list.at[i].kind != KIND(PERSON_UPDATED)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->kind != KIND(PERSON_REGISTERED) && fact->kind != KIND(PERSON_UPDATED)) {
             return true;
         }
     }

@@ -29,11 +29,8 @@ static bool may_change(struct judgement *j)
 
 static const struct fact *find_same(struct judgement *j, const Zhurnal__V1__WorkPlanned *work)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PLANNED, work->page, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->gone_index == 0 && fact->planned.due_day == work->due_day &&
-            fact->planned.work_kind == work->work_kind) {
+    FOR_EACH_FACT (fact, j->facts, ROW_PLANNED, work->page, ANY_KIND) {
+        if (fact->planned.due_day == work->due_day && fact->planned.work_kind == work->work_kind) {
             return fact;
         }
     }

@@ -62,13 +62,14 @@ const struct event_row event_protection_set = {
 
 /* ---- cards ---- */
 
-/* With an earlier nonce, the codes that were used would be good again. */
+/* With an earlier nonce, the codes that were used would be good again. So the cards of a person who
+ * was removed count too. */
 static bool check_nonce(struct judgement *j, const Zhurnal__V1__CardIssued *issued)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_CARDS, issued->person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].card.nonce == issued->nonce) {
-            return judge_refuse_clash(j, &list.at[i]);
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->card.nonce == issued->nonce) {
+            return judge_refuse_clash(j, fact);
         }
     }
     return true;

@@ -25,12 +25,10 @@ static bool check_later_moves(struct judgement *j, uint64_t pupil)
         return true; /* A correction keeps the day. */
     }
     const struct fact_list list = facts_with_history(j->facts, ROW_PUPIL, pupil, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool is_move = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
-            fact->kind == KIND(PUPIL_MOVED);
-        if (is_move && fact->gone_index == 0 && fact->day > j->event->day &&
-            !may_forestall(j, fact) && !people_is_forestalled(j->facts, list, fact)) {
+    FOR_EACH_FACT_IN (
+        fact, j->facts, list, KIND(PUPIL_ENROLLED), KIND(PUPIL_LEFT), KIND(PUPIL_MOVED)) {
+        if (fact->day > j->event->day && !may_forestall(j, fact) &&
+            !people_is_forestalled(j->facts, list, fact)) {
             return judge_refuse_clash(j, fact);
         }
     }
@@ -153,10 +151,8 @@ static bool ends_stay_in_class(const struct fact *fact, const struct fact *begun
 static bool has_returned(struct judgement *j, const struct fact *left)
 {
     const uint64_t pupil = merges_kept(j->facts, left->move.pupil);
-    const struct fact_list list = facts_with_history(j->facts, ROW_PUPIL, pupil, 0);
-    for (size_t i = 0; j->level >= LEVEL_OF_SIGNATURES && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(PUPIL_ENROLLED) && fact->gone_index == 0 && fact->day > left->day) {
+    FOR_EACH_FACT (fact, j->facts, ROW_PUPIL, pupil, KIND(PUPIL_ENROLLED)) {
+        if (j->level >= LEVEL_OF_SIGNATURES && fact->day > left->day) {
             return true;
         }
     }

@@ -24,10 +24,9 @@ static bool is_wide_role(const struct fact *fact)
 static bool check_no_posts(struct judgement *j, uint64_t person)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (is_wide_role(fact) ||
-            (event_table_tie(fact) == PERSONS_POST && fact->gone_index == 0) ||
+            (event_table_tie(fact) == PERSONS_POST && facts_in_force(j->facts, fact)) ||
             (fact->kind == KIND(TEACHING_ASSIGNED) &&
                 records_has_written(j->facts, person, fact->post.of))) {
             return judge_refuse_about(j, RULE_HAS_POSTS, person);

@@ -79,11 +79,8 @@ static bool check_not_open(struct judgement *j, uint64_t requester)
     const Zhurnal__V1__DataRequested *asked = j->event->data_requested;
     const struct merges_ids ids = merges_ids_of(j->facts, asked->person);
     for (size_t k = 0; k < ids.count; k++) {
-        const struct fact_list list = facts_with_history(j->facts, ROW_REQUESTS, ids.at[k], 0);
-        for (size_t i = 0; i < list.count; i++) {
-            const struct fact *fact = &list.at[i];
-            if (fact->kind == KIND(DATA_REQUESTED) &&
-                fact->request.request_kind == asked->request_kind &&
+        FOR_EACH_FACT (fact, j->facts, ROW_REQUESTS, ids.at[k], KIND(DATA_REQUESTED)) {
+            if (fact->request.request_kind == asked->request_kind &&
                 merges_kept(j->facts, fact->request.requester) == requester &&
                 requests_answer(j->facts, fact) == NULL) {
                 return judge_refuse(j, RULE_REQUEST_OPEN);
@@ -150,7 +147,7 @@ static bool check_block(struct judgement *j, const Zhurnal__V1__EventRef *ref)
     if (block == NULL || block->kind != KIND(TEXTS_BLOCKED)) {
         return judge_refuse(j, RULE_EVENT_UNKNOWN);
     }
-    return block->gone_index == 0 || judge_refuse(j, RULE_BLOCK_LIFTED);
+    return facts_in_force(j->facts, block) || judge_refuse(j, RULE_BLOCK_LIFTED);
 }
 
 static bool rule_request_answered(struct judgement *j)

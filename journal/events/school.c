@@ -37,7 +37,7 @@ static bool rule_school_registered(struct judgement *j)
         return false;
     }
     const struct fact *holder =
-        people_in_force(facts_row_with_history(j->facts, &row), KIND(SCHOOL_REGISTERED));
+        facts_newest_in(j->facts, facts_row_with_history(j->facts, &row), KIND(SCHOOL_REGISTERED));
     return holder == NULL || judge_refuse_clash(j, holder);
 }
 
@@ -78,14 +78,15 @@ static bool is_day_near(struct judgement *j)
     return change_day_is_near(j->event->day, j->today) || judge_refuse(j, RULE_DAY_MISSING);
 }
 
-/* Each time limit walks over the changes of zone that are near it, so they must be few. */
+/* Each time limit walks over the changes of zone that are near it, so they must be few. Those that
+ * level 1 has voided count too. */
 static bool has_room_for_offset(struct judgement *j, int64_t from_ms)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);
     size_t count = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        count += list.at[i].kind == KIND(UTC_OFFSET_SET) &&
-            list.at[i].utc_offset.from_ms / MS_IN_DAY == from_ms / MS_IN_DAY;
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        count += fact->kind == KIND(UTC_OFFSET_SET) &&
+            fact->utc_offset.from_ms / MS_IN_DAY == from_ms / MS_IN_DAY;
     }
     return count < OFFSETS_IN_DAY_MAX || judge_refuse(j, RULE_ROW_FULL);
 }
@@ -280,11 +281,8 @@ static bool rule_school_year_opened(struct judgement *j)
         !school_year_fits(opened->first_day, opened->last_day)) {
         return judge_refuse(j, RULE_YEAR_TOO_LONG);
     }
-    const struct fact_list list = facts_with_history(j->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && fact->gone_index == 0 &&
-            !judge_replaces(j, fact) &&
+    FOR_EACH_FACT (fact, j->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (!judge_replaces(j, fact) &&
             (fact->year.year == opened->year ||
                 overlap(opened->first_day, opened->last_day, fact->year.first_day,
                     fact->year.last_day))) {
@@ -317,10 +315,8 @@ static bool is_same_year(const struct fact *a, const struct fact *b)
 
 static bool has_period(struct judgement *j, uint64_t year)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(PERIOD_DEFINED) && list.at[i].gone_index == 0 &&
-            list.at[i].period.year == year) {
+    FOR_EACH_FACT (fact, j->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (fact->period.year == year) {
             return true;
         }
     }
@@ -363,11 +359,8 @@ static bool share_a_grade(const struct fact *a, const Zhurnal__V1__PeriodDefined
 
 static bool check_other_periods(struct judgement *j, const Zhurnal__V1__PeriodDefined *defined)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(PERIOD_DEFINED) || fact->gone_index != 0 ||
-            judge_replaces(j, fact)) {
+    FOR_EACH_FACT (fact, j->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (judge_replaces(j, fact)) {
             continue;
         }
         if (fact->period.period == defined->period) {
@@ -390,17 +383,14 @@ static bool is_signed_off(struct judgement *j, const struct fact *period)
         locks_find_closing(j->facts, period->period.year) != NULL) {
         return true;
     }
-    const struct fact_list pages =
-        facts_with_history(j->facts, ROW_NAMED_BY, period->period.year, 0);
-    for (size_t i = 0; i < pages.count; i++) {
-        if (pages.at[i].kind != KIND(PAGE_OPENED)) {
+    /* The limit of an entry counts the rows that are read, and so those of voided pages too. */
+    FOR_EACH_FACT_WITH_HISTORY (
+        page, facts_with_history(j->facts, ROW_NAMED_BY, period->period.year, 0)) {
+        if (page->kind != KIND(PAGE_OPENED)) {
             continue;
         }
-        const struct fact_list list =
-            facts_with_history(j->facts, ROW_PAGE, pages.at[i].page.page, 0);
-        for (size_t k = 0; k < list.count; k++) {
-            if (list.at[k].kind == KIND(PAGE_SIGNED_OFF) &&
-                list.at[k].control.period == period->period.period) {
+        FOR_EACH_FACT (signing, j->facts, ROW_PAGE, page->page.page, KIND(PAGE_SIGNED_OFF)) {
+            if (signing->control.period == period->period.period) {
                 return true;
             }
         }

@@ -23,15 +23,15 @@ static bool arrives(const struct fact *fact, uint32_t day, uint32_t slot)
 }
 
 /* Whether a later change of the same page concerns this bell. The list is of that day. */
-static bool is_followed_at(
-    struct fact_list list, const struct fact *change, uint32_t day, uint32_t slot)
+static bool is_followed_at(const struct facts *facts, struct fact_list list,
+    const struct fact *change, uint32_t day, uint32_t slot)
 {
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         if (fact->index == change->index && fact->event == change->event) {
             break;
         }
-        if (fact->gone_index == 0 && (leaves(fact, day, slot) || arrives(fact, day, slot))) {
+        if (facts_in_force(facts, fact) && (leaves(fact, day, slot) || arrives(fact, day, slot))) {
             return true;
         }
     }
@@ -48,10 +48,10 @@ static bool is_change_followed(struct judgement *j, const struct fact *change)
         return references_has_end(j, change);
     }
     return is_followed_at(
-               days_on(j->facts, page, change->day), change, change->day, change->slot) ||
+               j->facts, days_on(j->facts, page, change->day), change, change->day, change->slot) ||
         (change->kind == KIND(LESSON_MOVED) &&
             is_followed_at(
-                days_on(j->facts, page, to_day), change, to_day, change->change.to_slot));
+                j->facts, days_on(j->facts, page, to_day), change, to_day, change->change.to_slot));
 }
 
 /* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. From
@@ -68,15 +68,12 @@ static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
         return judge_refuse(j, RULE_IN_PAST);
     }
     const struct fact_list list = days_on(j->facts, page, j->event->day);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool is_taken = fact->kind == KIND(LESSON_HELD) || fact->kind == KIND(LESSON_CANCELLED) ||
-            fact->kind == KIND(LESSON_MOVED);
+    FOR_EACH_FACT_IN (
+        fact, j->facts, list, KIND(LESSON_HELD), KIND(LESSON_CANCELLED), KIND(LESSON_MOVED)) {
         bool is_of_day = fact->day == j->event->day || j->level < LEVEL_OF_PLACES;
-        if (is_taken && is_of_day && fact->gone_index == 0 && fact->slot == slot &&
-            !judge_replaces(j, fact) &&
+        if (is_of_day && fact->slot == slot && !judge_replaces(j, fact) &&
             (j->level < LEVEL_OF_SIGNATURES || fact->kind == KIND(LESSON_HELD) ||
-                !is_followed_at(list, fact, fact->day, slot))) {
+                !is_followed_at(j->facts, list, fact, fact->day, slot))) {
             return judge_refuse_clash(j, fact);
         }
     }

@@ -46,10 +46,9 @@ static bool read_key(const char *line, uint8_t key[KEY_SIZE])
 }
 
 /* The WitnessRecorded of this key, unless the witness has ended since. */
-static const struct fact *find_witness(struct fact_list list, const uint8_t key[KEY_SIZE])
+static const struct fact *find_witness(struct facts *facts, const uint8_t key[KEY_SIZE])
 {
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
+    FOR_EACH_FACT_BACKWARDS (fact, facts, ROW_WITNESSES, 0, ANY_KIND) {
         if (memcmp(fact->witness.key, key, KEY_SIZE) == 0) {
             return fact->kind == KIND(WITNESS_RECORDED) ? fact : NULL;
         }
@@ -75,7 +74,7 @@ static bool rule_witness_recorded(struct judgement *j)
         return judge_refuse(j, RULE_NOT_WITNESS_KEY);
     }
     const struct fact_list list = facts_with_history(j->facts, ROW_WITNESSES, 0, 0);
-    return known_unheld(j, find_witness(list, key)) &&
+    return known_unheld(j, find_witness(j->facts, key)) &&
         (list.count < WITNESS_RECORDS_MAX || judge_refuse(j, RULE_ROW_FULL));
 }
 
@@ -107,8 +106,7 @@ const struct event_row event_witness_recorded = {
 static bool rule_witness_ended(struct judgement *j)
 {
     uint8_t key[KEY_SIZE];
-    return (read_key(j->event->witness_ended->key, key) &&
-               find_witness(facts_with_history(j->facts, ROW_WITNESSES, 0, 0), key) != NULL) ||
+    return (read_key(j->event->witness_ended->key, key) && find_witness(j->facts, key) != NULL) ||
         judge_refuse(j, RULE_WITNESS_UNKNOWN);
 }
 
