@@ -37,7 +37,7 @@ static void find_of_child(const struct unusual_search *search, uint64_t pupil)
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *link = &list.at[i];
         if (link->kind == KIND(GUARDIAN_LINKED) && link->guardian.pupil == pupil &&
-            source_holds(search->source, link)) {
+            facts_in_force(&search->source->facts, link)) {
             unusual_acts_find_merges(search, link->guardian.guardian);
         }
     }

@@ -104,8 +104,8 @@ int reads_get_class(struct reading *reading, const void *request, void *reply)
     if (!read_rights_to_class(&reading->access, r.class_id)) {
         return reading_refuse(reading);
     }
-    const struct fact *formed = source_find(r.source,
-        facts_with_history(&r.source->facts, ROW_CLASS, r.class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed =
+        facts_newest(&r.source->facts, ROW_CLASS, r.class_id, KIND(CLASS_FORMED));
     if (formed == NULL) {
         return error_set(reading->err, STATUS_NOT_FOUND,
             "no class %" PRIu64 " in school %" PRIu64

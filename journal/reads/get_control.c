@@ -53,7 +53,8 @@ static bool add_remark(struct response *r, const struct fact *made)
 {
     const struct fact_list list =
         facts_with_history(&r->source->facts, ROW_REMARK, made->remark.remark, 0);
-    if (made->remark.remark == 0 || source_find(r->source, list, KIND(REMARK_CLOSED)) != NULL) {
+    if (made->remark.remark == 0 ||
+        facts_newest_in(&r->source->facts, list, KIND(REMARK_CLOSED)) != NULL) {
         return true;
     }
     Zhurnal__V1__OpenRemark *remark = source_new(r->source, &zhurnal__v1__open_remark__descriptor);
@@ -67,9 +68,8 @@ static bool add_remark(struct response *r, const struct fact *made)
     remark->text = source_stated_part(r->source, made,
         text_part(source_event(r->source, made), made->remark.remark), &remark->text_state);
     bool ok = remark->author_name != NULL && remark->text != NULL;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        ok = list.at[i].kind != KIND(REMARK_ANSWERED) || !source_holds(r->source, &list.at[i]) ||
-            add_answer(r, remark, &list.at[i]);
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(REMARK_ANSWERED)) {
+        ok = ok && add_answer(r, remark, fact);
     }
     return ok;
 }
@@ -190,7 +190,7 @@ static bool add_changes(struct response *r, const struct fact *opened)
 
 static bool add_fact(struct response *r, const struct fact *fact)
 {
-    switch (source_holds(r->source, fact) ? fact->kind : 0) {
+    switch (fact->kind) {
     case KIND(INSPECTION_RECORDED):
         return !r->with_texts || add_remark(r, fact);
     case KIND(PAGE_SIGNED_OFF):
@@ -227,8 +227,8 @@ static bool add_page(struct response *r, Zhurnal__V1__GetControlResponse *reply,
         r->page->page = pages_summary(r->source, opened, (struct day_span){0, r->day});
     }
     bool ok = r->page->page != NULL;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        ok = add_fact(r, &list.at[i]);
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, ANY_KIND) {
+        ok = ok && add_fact(r, fact);
     }
     ok = ok && (!r->asked->with_changes || lock_closed_year(r, opened));
     if (r->asked->period != 0 && r->page->n_locks > 0) {
@@ -256,7 +256,7 @@ static int add_pages(struct response *r, Zhurnal__V1__GetControlResponse *reply)
     bool ok = true;
     facts_walk_open(&walk, &r->source->facts, ROW_PAGE, 0, 0);
     while (ok && facts_walk_next(&walk, &row, &list)) {
-        const struct fact *opened = source_find(r->source, list, KIND(PAGE_OPENED));
+        const struct fact *opened = facts_newest_in(&r->source->facts, list, KIND(PAGE_OPENED));
         const bool is_listed = opened != NULL && opened->page.year == year &&
             may_read(&r->reading->access, row.a) &&
             (period == NULL || signed_page_is_in_period(r->source, opened, period));

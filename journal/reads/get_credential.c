@@ -47,9 +47,9 @@ static bool add_ended(struct source *source, struct fact_list list, uint64_t sin
     if (count > 0) {
         memcpy(ids, reply->ended_sessions, count * sizeof *ids);
     }
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].index >= since_index && list.at[i].session.id != 0) {
-            ids[count++] = list.at[i].session.id;
+    FOR_EACH_FACT_IN (ended, &source->facts, list, ANY_KIND) {
+        if (ended->index >= since_index && ended->session.id != 0) {
+            ids[count++] = ended->session.id;
         }
     }
     reply->ended_sessions = ids;

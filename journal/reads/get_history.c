@@ -81,7 +81,7 @@ static const struct fact *find_first(const struct response *r, const struct fact
 /* NULL: it is in force, or was voided. */
 static const struct fact *find_next(const struct response *r, const struct fact *fact)
 {
-    for (size_t i = 0; i < r->row.count && !source_holds(r->source, fact); i++) {
+    for (size_t i = 0; i < r->row.count && !fact_stood_at(fact, r->source->facts.as_of); i++) {
         const struct fact *next = &r->row.at[i];
         if (next->kind == fact->kind && next->index == fact->gone_index &&
             next->event == fact->gone_event) {
@@ -146,7 +146,7 @@ static bool read_versions(struct response *r, const struct fact *fact)
         last = fact;
     }
     return ok &&
-        (!may || source_holds(r->source, last) ||
+        (!may || fact_stood_at(last, r->source->facts.as_of) ||
             !source_find_event(r->source, last->gone_index, last->gone_event, &voiding) ||
             add_version(r, &voiding));
 }

@@ -166,8 +166,8 @@ int reads_get_overall_marks(struct reading *reading, const void *request, void *
         .reply = reply,
         .opened = pages_find(source, asked->page),
         .class_id = asked->class_id};
-    const struct fact *formed = source_find(
-        source, facts_with_history(&source->facts, ROW_CLASS, r.class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed =
+        facts_newest(&source->facts, ROW_CLASS, r.class_id, KIND(CLASS_FORMED));
     if (asked->page != 0 ? !read_rights_to_page(&reading->access, r.opened)
                          : !read_rights_to_class(&reading->access, r.class_id)) {
         return reading_refuse(reading);

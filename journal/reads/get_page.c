@@ -40,9 +40,8 @@ static bool add_plans(struct response *r, Zhurnal__V1__PagePupil *pupil, struct 
     const struct fact_list row = facts_with_history(&r->source->facts, ROW_PUPIL, pupil->person, 0);
     struct span_list plans = {0};
     bool ok = true;
-    for (const struct fact *fact = row.at; ok && fact < row.at + row.count; fact++) {
-        if (fact->kind == KIND(INDIVIDUAL_PLAN_SET) &&
-            fact->plan.subject == r->opened->page.subject && fact->plan.from_day <= year.to) {
+    FOR_EACH_FACT_IN (fact, &r->source->facts, row, KIND(INDIVIDUAL_PLAN_SET)) {
+        if (ok && fact->plan.subject == r->opened->page.subject && fact->plan.from_day <= year.to) {
             const uint32_t end = people_plan_end(&r->source->facts, fact);
             ok = (end != 0 && end < year.from) || spans_add_stay(r->source, row, fact, &plans);
         }
@@ -88,9 +87,10 @@ static bool add_posts(struct response *r, Zhurnal__V1__PageTeacher *teacher)
     const struct fact_list row = facts_with_history(&r->source->facts, ROW_PAGE, r->id, 0);
     struct span_list posts = {0};
     bool ok = true;
-    for (const struct fact *fact = row.at; ok && fact < row.at + row.count; fact++) {
-        ok = dismissals_holder(fact) != teacher->person ||
-            spans_add_post(r->source, row, fact, &posts);
+    FOR_EACH_FACT_IN (fact, &r->source->facts, row, ANY_KIND) {
+        ok = ok &&
+            (dismissals_holder(fact) != teacher->person ||
+                spans_add_post(r->source, row, fact, &posts));
     }
     teacher->posts = posts.at;
     teacher->n_posts = posts.n_at;
@@ -122,11 +122,8 @@ static int read_people(struct response *r)
 
 static char *year_label(struct response *r)
 {
-    const struct fact_list list = facts_with_history(&r->source->facts, ROW_YEARS, 0, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(r->source, fact) &&
-            fact->year.year == r->opened->page.year) {
+    FOR_EACH_FACT_BACKWARDS (fact, &r->source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.year == r->opened->page.year) {
             const Zhurnal__V1__Event *event = source_event(r->source, fact);
             if (event->kind_case == KIND(SCHOOL_YEAR_OPENED)) {
                 return event->school_year_opened->label;
@@ -177,13 +174,10 @@ static void read_plan(struct response *r)
 
 static const struct fact *year_before(struct response *r)
 {
-    const struct fact_list list = facts_with_history(&r->source->facts, ROW_YEARS, 0, 0);
     const uint32_t first_day = year_of(r).from;
     const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(r->source, fact) &&
-            fact->year.first_day < first_day &&
+    FOR_EACH_FACT (fact, &r->source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.first_day < first_day &&
             (found == NULL || fact->year.first_day > found->year.first_day)) {
             found = fact;
         }
@@ -195,12 +189,9 @@ static const struct fact *year_before(struct response *r)
 static bool read_former_plans(struct response *r)
 {
     const struct fact *year = year_before(r);
-    const struct fact_list list =
-        facts_with_history(&r->source->facts, ROW_NAMED_BY, r->page->subject, 0);
     size_t size = 0;
-    for (size_t i = 0; year != NULL && i < list.count && size < READING_REPLY_MAX / 4; i++) {
-        const struct fact *opened = &list.at[i];
-        const bool fits = opened->kind == KIND(PAGE_OPENED) && source_holds(r->source, opened) &&
+    FOR_EACH_FACT (opened, &r->source->facts, ROW_NAMED_BY, r->page->subject, KIND(PAGE_OPENED)) {
+        const bool fits = year != NULL && size < READING_REPLY_MAX / 4 &&
             opened->page.year == year->year.year &&
             opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL &&
             pages_grade(r->source, opened) == r->page->grade;
@@ -267,13 +258,12 @@ struct lessons {
 static bool add_not_called(
     struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
 {
-    const struct fact_list list =
-        facts_with_history(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
     const struct fact *roll = NULL;
-    for (size_t i = 0; i < list.count && roll == NULL; i++) {
-        if (list.at[i].kind == KIND(ATTENDANCE_TAKEN) && list.at[i].attendance.pupil == 0 &&
-            source_holds(r->source, &list.at[i])) {
-            roll = &list.at[i];
+    FOR_EACH_FACT (
+        fact, &r->source->facts, ROW_LESSON, held->lesson.lesson, KIND(ATTENDANCE_TAKEN)) {
+        if (fact->attendance.pupil == 0) {
+            roll = fact;
+            break;
         }
     }
     if (roll == NULL) {
@@ -299,11 +289,7 @@ static void note_extensions(
         facts_with_history(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
     size_t marks = 0; /* The lesson has them in the order of the row. */
     lesson->extended_later = extensions_cover_fact(r->source, r->id, list, held);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (!source_holds(r->source, fact)) {
-            continue;
-        }
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, ANY_KIND) {
         if (fact->kind == KIND(MARK_SET)) {
             assert(marks < lesson->n_marks);
             lesson->marks[marks++]->extended_later =
@@ -339,12 +325,10 @@ static const struct fact *next_lesson(
     const struct response *r, struct fact_list list, const struct fact *after)
 {
     const struct fact *next = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(LESSON_HELD)) {
         bool is_later = after == NULL || fact->slot > after->slot ||
             (fact->slot == after->slot && fact > after);
-        if (fact->kind == KIND(LESSON_HELD) && is_later && source_holds(r->source, fact) &&
-            (next == NULL || fact->slot < next->slot)) {
+        if (is_later && (next == NULL || fact->slot < next->slot)) {
             next = fact;
         }
     }
@@ -357,10 +341,8 @@ enum { EARLIER_HOMEWORK_MAX = 100 };
 /* The list is of the day on which the homework is due. */
 static int add_earlier_homework(struct response *r, struct fact_list list)
 {
-    for (size_t i = 0; i < list.count && r->page->n_earlier_homework < EARLIER_HOMEWORK_MAX; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(HOMEWORK_SET) || fact->day >= r->days.from ||
-            !source_holds(r->source, fact)) {
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(HOMEWORK_SET)) {
+        if (fact->day >= r->days.from || r->page->n_earlier_homework >= EARLIER_HOMEWORK_MAX) {
             continue;
         }
         Zhurnal__V1__PageHomework *homework = reading_homework(r->source, fact);
@@ -441,12 +423,9 @@ static int read_planned_works(struct response *r)
 /* The first day from this one on that is a distance day for anybody. UINT32_MAX: there is none. */
 static uint32_t next_remote_day(struct response *r, uint32_t from)
 {
-    const struct fact_list list = facts_with_history(&r->source->facts, ROW_CALENDAR, 0, 0);
     uint32_t next = UINT32_MAX;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(CALENDAR_DAY_SET) && fact->calendar.remote && fact->day >= from &&
-            fact->day < next) {
+    FOR_EACH_FACT (fact, &r->source->facts, ROW_CALENDAR, 0, KIND(CALENDAR_DAY_SET)) {
+        if (fact->calendar.remote && fact->day >= from && fact->day < next) {
             next = fact->day;
         }
     }

@@ -57,7 +57,7 @@ static void find_class(struct response *r, uint32_t today)
 
 static bool is_head(struct response *r, struct fact_list person)
 {
-    const struct fact *granted = source_find(r->source, person, KIND(ROLE_GRANTED));
+    const struct fact *granted = facts_newest_in(&r->source->facts, person, KIND(ROLE_GRANTED));
     const struct fact *role = granted != NULL
         ? people_role(&r->source->facts, granted->role.person, ZHURNAL__V1__ROLE__ROLE_HEAD, r->day)
         : NULL;
@@ -128,7 +128,7 @@ static bool count_absence(void *arg, const struct fact *fact)
     struct response *r = arg;
     if (fact->kind == KIND(MARK_SET) || fact->attendance.pupil != r->pupil ||
         fact->attendance.code != ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT ||
-        !source_holds(r->source, fact)) {
+        !facts_in_force(&r->source->facts, fact)) {
         return true;
     }
     const uint8_t reason = excuses_reason(r->source, r->pupil, fact->day);

@@ -71,9 +71,9 @@ struct roster_answer {
 /* Whether the row is that of a class, group or page of the year. */
 static bool is_of_year(const struct roster_answer *a, struct fact_list list)
 {
-    const struct fact *class = source_find(a->source, list, KIND(CLASS_FORMED));
-    const struct fact *group = source_find(a->source, list, KIND(GROUP_FORMED));
-    const struct fact *page = source_find(a->source, list, KIND(PAGE_OPENED));
+    const struct fact *class = facts_newest_in(&a->source->facts, list, KIND(CLASS_FORMED));
+    const struct fact *group = facts_newest_in(&a->source->facts, list, KIND(GROUP_FORMED));
+    const struct fact *page = facts_newest_in(&a->source->facts, list, KIND(PAGE_OPENED));
     return (class != NULL && class->class_formed.year == a->only_year) ||
         (group != NULL && group->group.year == a->only_year) ||
         (page != NULL && page->page.year == a->only_year);
@@ -108,7 +108,8 @@ static bool year_has_fact(
     const struct roster_answer *a, enum fact_row_kind row, const struct fact *fact)
 {
     const bool is_of_group = fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
-    return fact->gone_index == 0 && (row != ROW_PERSON || fact->kind == KIND(STAFF_DISMISSED)) &&
+    return facts_in_force(&a->source->facts, fact) &&
+        (row != ROW_PERSON || fact->kind == KIND(STAFF_DISMISSED)) &&
         (!is_of_group || is_move_of_year(a, fact));
 }
 
@@ -261,18 +262,19 @@ static bool add_row(
     if (a->only_year != 0 && !year_has_row(a, part->row, list)) {
         return true;
     }
-    bool ok = a->only_year == 0 || source_find(a->source, list, KIND(PLAN_SET)) == NULL ||
+    bool ok = a->only_year == 0 ||
+        facts_newest_in(&a->source->facts, list, KIND(PLAN_SET)) == NULL ||
         add_id(a->source, &a->out->planned_pages, &a->out->n_planned_pages, id);
     for (size_t i = 0; ok && i < list.count; i++) {
         ok = !is_wanted(a, part, id, &list.at[i]) ||
             (add_fact(a, &list.at[i]) && add_span(a, list, &list.at[i]));
     }
     if (ok && part->row == ROW_PERSON && a->only_year == 0 &&
-        source_find(a->source, list, KIND(PERSON_REGISTERED)) != NULL) {
+        facts_newest_in(&a->source->facts, list, KIND(PERSON_REGISTERED)) != NULL) {
         return add_person(a, id);
     }
     const struct fact *opened =
-        part->row == ROW_PAGE ? source_find(a->source, list, KIND(PAGE_OPENED)) : NULL;
+        part->row == ROW_PAGE ? facts_newest_in(&a->source->facts, list, KIND(PAGE_OPENED)) : NULL;
     return ok && (opened == NULL || add_if_taught(a, opened));
 }
 
@@ -332,7 +334,7 @@ static Zhurnal__V1__PersonRecords *records_of(const struct roster_answer *a, uin
 
 static uint64_t pupil_of_record(const struct fact *fact)
 {
-    switch (fact->gone_index == 0 ? fact->kind : 0) {
+    switch (fact->kind) {
     case KIND(MARK_SET):
         return fact->mark.pupil;
     case KIND(ATTENDANCE_TAKEN):
@@ -347,7 +349,8 @@ static uint64_t pupil_of_record(const struct fact *fact)
     }
 }
 
-/* The lessons of many years would fill the arena, so each row is given back. */
+/* The lessons of many years would fill the arena, so each row is given back. Whoever wrote
+ * something has acted, also if it was voided. */
 static void note_records(struct roster_answer *a, enum fact_row_kind kind)
 {
     struct facts *facts = &a->source->facts;
@@ -359,10 +362,10 @@ static void note_records(struct roster_answer *a, enum fact_row_kind kind)
     (void)merges_exist(facts);
     const struct arena_mark mark = arena_mark(a->source->arena);
     while (facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            const struct fact *fact = &list.at[i];
-            Zhurnal__V1__PersonRecords *about =
-                records_of(a, merges_kept(facts, pupil_of_record(fact)));
+        FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+            Zhurnal__V1__PersonRecords *about = facts_in_force(facts, fact)
+                ? records_of(a, merges_kept(facts, pupil_of_record(fact)))
+                : NULL;
             Zhurnal__V1__PersonRecords *by =
                 records_of(a, merges_kept(facts, kind == ROW_MESSAGES ? row.a : fact->author));
             if (about != NULL && about->last_index < fact->index) {

@@ -30,7 +30,7 @@ static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t
     bool ok = true;
     facts_walk_open(&walk, &r->source->facts, row_kind, 0, 0);
     while (ok && facts_walk_next(&walk, &row, &list)) {
-        const struct fact *fact = source_find(r->source, list, kind);
+        const struct fact *fact = facts_newest_in(&r->source->facts, list, kind);
         uint64_t year = fact == NULL     ? 0
             : kind == KIND(CLASS_FORMED) ? fact->class_formed.year
             : kind == KIND(GROUP_FORMED) ? fact->group.year
@@ -47,14 +47,15 @@ static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t
 /* Of periods and days, those of the year. */
 static bool quote_year(struct response *r, enum fact_row_kind row_kind, uint16_t kind)
 {
-    const struct fact_list list = facts_with_history(&r->source->facts, row_kind, 0, 0);
+    if (r->year == NULL) {
+        return true;
+    }
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count && r->year != NULL; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT (fact, &r->source->facts, row_kind, 0, kind) {
         bool is_in = kind == KIND(PERIOD_DEFINED)
-            ? fact->kind == kind && fact->period.year == r->year->year.year
+            ? fact->period.year == r->year->year.year
             : fact->day >= r->year->year.first_day && fact->day <= r->year->year.last_day;
-        ok = !is_in || quote(r, (struct fact_list){.at = fact, .count = 1}, kind);
+        ok = ok && (!is_in || quote(r, (struct fact_list){.at = fact, .count = 1}, kind));
     }
     return ok;
 }
@@ -84,12 +85,9 @@ static bool add_policy(struct source *source, uint32_t day, Zhurnal__V1__GetScho
 /* The first day after this one from which a policy holds; 0: there is none. */
 static uint32_t next_policy_day(struct source *source, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_SCHOOL, 0, 0);
     uint32_t next = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(POLICY_ADOPTED) && source_holds(source, fact) && fact->day > day &&
-            (next == 0 || fact->day < next)) {
+    FOR_EACH_FACT (fact, &source->facts, ROW_SCHOOL, 0, KIND(POLICY_ADOPTED)) {
+        if (fact->day > day && (next == 0 || fact->day < next)) {
             next = fact->day;
         }
     }

@@ -103,13 +103,10 @@ static bool add_substitution(struct timetable *t, const struct fact *fact)
 static bool add_teacher(struct timetable *t, uint64_t teacher)
 {
     struct page_list own = {0};
-    const struct fact_list person = facts_with_history(&t->source->facts, ROW_PERSON, teacher, 0);
     t->teacher = teacher;
     bool ok = pages_of_teacher(t->source, teacher, t->days, &own) && add_pages(t, &own, NULL);
-    for (size_t i = 0; ok && i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
-        ok = fact->kind != KIND(SUBSTITUTION_SET) || !source_holds(t->source, fact) ||
-            fact->substitution.substitute != teacher || add_substitution(t, fact);
+    FOR_EACH_FACT (fact, &t->source->facts, ROW_PERSON, teacher, KIND(SUBSTITUTION_SET)) {
+        ok = ok && (fact->substitution.substitute != teacher || add_substitution(t, fact));
     }
     return ok;
 }
@@ -123,7 +120,7 @@ static bool add_school(struct timetable *t)
     bool ok = true;
     facts_walk_open(&walk, &t->source->facts, ROW_PAGE, 0, 0);
     while (ok && facts_walk_next(&walk, &row, &list)) {
-        const struct fact *opened = source_find(t->source, list, KIND(PAGE_OPENED));
+        const struct fact *opened = facts_newest_in(&t->source->facts, list, KIND(PAGE_OPENED));
         ok = opened == NULL || !pages_is_of_days(t->source, opened, t->days) ||
             add_page(t, opened, t->days, NULL);
     }
@@ -161,11 +158,9 @@ struct holder {
 
 static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t day, uint32_t slot)
 {
-    const struct fact_list list = days_on(&source->facts, page, day);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(LESSON_HELD) && source_holds(source, &list.at[i]) &&
-            list.at[i].slot == slot) {
-            return list.at[i].lesson.lesson;
+    FOR_EACH_FACT_IN (fact, &source->facts, days_on(&source->facts, page, day), KIND(LESSON_HELD)) {
+        if (fact->slot == slot) {
+            return fact->lesson.lesson;
         }
     }
     return 0;
@@ -251,7 +246,7 @@ static void put_limit(
     if (lesson->lesson != 0) {
         const struct fact_list facts =
             facts_with_history(&t->source->facts, ROW_LESSON, lesson->lesson, 0);
-        duty.kind = source_find(t->source, facts, KIND(ATTENDANCE_TAKEN)) == NULL
+        duty.kind = facts_newest_in(&t->source->facts, facts, KIND(ATTENDANCE_TAKEN)) == NULL
             ? KIND(ATTENDANCE_TAKEN)
             : 0;
     }

@@ -60,10 +60,8 @@ static struct way find_way(const struct response *r, uint64_t pupil)
     const struct fact *at_end = people_enrolment_in(facts, list, ends);
     struct way way = {.own = year_entered(r->source, at_end) == begins ? at_end : NULL};
     uint32_t next_begins = UINT32_MAX;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(PUPIL_LEFT) && source_holds(r->source, fact) &&
-            (way.left == NULL || fact->day >= way.left->day)) {
+    FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
+        if (fact->kind == KIND(PUPIL_LEFT) && (way.left == NULL || fact->day >= way.left->day)) {
             way.left = fact;
         }
         if (fact->day <= ends || people_enrolment_in(facts, list, fact->day) != fact) {
@@ -131,11 +129,6 @@ static Zhurnal__V1__YearDecided *decision_of(struct source *source, const struct
     return event != NULL && event->kind_case == KIND(YEAR_DECIDED) ? event->year_decided : NULL;
 }
 
-static bool is_decision(struct source *source, const struct fact *fact)
-{
-    return fact->kind == KIND(YEAR_DECIDED) && source_holds(source, fact);
-}
-
 static const char *protocol_of(struct source *source, const struct fact *fact)
 {
     const Zhurnal__V1__YearDecided *decided = decision_of(source, fact);
@@ -155,9 +148,8 @@ static bool is_later(const struct fact *a, const struct fact *b)
 static bool is_last_word(
     struct source *source, struct fact_list list, const struct fact *fact, bool in_protocol)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *other = &list.at[i];
-        if (is_decision(source, other) && other->decided.year == fact->decided.year &&
+    FOR_EACH_FACT_IN (other, &source->facts, list, KIND(YEAR_DECIDED)) {
+        if (other->decided.year == fact->decided.year &&
             promotion_is_admission(other->decided.decision) ==
                 promotion_is_admission(fact->decided.decision) &&
             is_later(other, fact) &&
@@ -173,9 +165,8 @@ static bool put_decisions(struct response *r, Zhurnal__V1__PupilYear *row)
     const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, row->pupil, 0);
     bool has_condition = false;
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (!is_decision(r->source, fact) || fact->decided.year != r->asked->year) {
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(YEAR_DECIDED)) {
+        if (!ok || fact->decided.year != r->asked->year) {
             continue;
         }
         Zhurnal__V1__YearDecided *decided = decision_of(r->source, fact);
@@ -224,9 +215,8 @@ static bool add_earlier_debts(struct response *r, Zhurnal__V1__PupilYear *row)
 {
     const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, row->pupil, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (!is_decision(r->source, fact) || fact->decided.decision != YEAR_DECISION(CONDITIONAL) ||
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(YEAR_DECIDED)) {
+        if (!ok || fact->decided.decision != YEAR_DECISION(CONDITIONAL) ||
             !is_last_word(r->source, list, fact, false)) {
             continue;
         }
@@ -425,17 +415,13 @@ static bool add_classes(struct response *r)
     const struct fact_list list =
         facts_with_history(&r->source->facts, ROW_NAMED_BY, r->asked->year, 0);
     bool ok = true;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(CLASS_FORMED) && source_holds(r->source, fact) &&
-            fact->class_formed.grade > r->top_grade) {
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(CLASS_FORMED)) {
+        if (fact->class_formed.grade > r->top_grade) {
             r->top_grade = fact->class_formed.grade;
         }
     }
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(CLASS_FORMED) && source_holds(r->source, fact) &&
-            (r->asked->class_id == 0 || r->asked->class_id == fact->class_formed.class_id)) {
+    FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(CLASS_FORMED)) {
+        if (ok && (r->asked->class_id == 0 || r->asked->class_id == fact->class_formed.class_id)) {
             ok = add_class(r, fact);
         }
     }
@@ -449,12 +435,9 @@ static bool add_classes(struct response *r)
 
 static uint64_t year_after(struct source *source, const struct fact *year)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     const struct fact *next = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(source, fact) &&
-            fact->year.first_day > year->year.first_day &&
+    FOR_EACH_FACT (fact, &source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.first_day > year->year.first_day &&
             (next == NULL || fact->year.first_day < next->year.first_day)) {
             next = fact;
         }

@@ -38,14 +38,9 @@ static uint32_t days_after(uint32_t day, int64_t count)
 
 static const struct fact *find_answer(struct listing *l, const struct fact *report)
 {
-    const struct fact_list list =
-        facts_with_history(&l->source->facts, ROW_PERSON, report->excuse.pupil, 0);
     const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(ABSENCE_EXCUSED) || !source_holds(l->source, fact)) {
-            continue;
-        }
+    FOR_EACH_FACT (
+        fact, &l->source->facts, ROW_PERSON, report->excuse.pupil, KIND(ABSENCE_EXCUSED)) {
         const uint32_t from = fact->excuse.from_day;
         const uint32_t to = fact->excuse.to_day != 0 ? fact->excuse.to_day : READING_LAST_DAY;
         const bool answers = fact->index > report->index
@@ -155,10 +150,8 @@ static bool add_reports(struct listing *l, uint64_t pupil)
     facts_walk_open(&walk, &l->source->facts, ROW_MESSAGES, pupil,
         fact_month(days_after(l->from_day, -ABSENCES_AHEAD_DAYS)));
     while (ok && facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; ok && i < list.count; i++) {
-            const struct fact *fact = &list.at[i];
-            ok = fact->kind != KIND(ABSENCE_REPORTED) || !source_holds(l->source, fact) ||
-                fact->excuse.to_day < l->from_day || add_report(l, fact);
+        FOR_EACH_FACT_IN (fact, &l->source->facts, list, KIND(ABSENCE_REPORTED)) {
+            ok = ok && (fact->excuse.to_day < l->from_day || add_report(l, fact));
         }
     }
     facts_walk_close(&walk);
@@ -171,7 +164,7 @@ static bool add_roll_call(struct listing *l, uint64_t pupil, const struct fact *
 {
     const struct fact_list list =
         facts_with_history(&l->source->facts, ROW_LESSON, held->lesson.lesson, 0);
-    if (source_find(l->source, list, KIND(ATTENDANCE_TAKEN)) == NULL) {
+    if (facts_newest_in(&l->source->facts, list, KIND(ATTENDANCE_TAKEN)) == NULL) {
         return true;
     }
     Zhurnal__V1__PupilRollCall *call =
@@ -182,10 +175,8 @@ static bool add_roll_call(struct listing *l, uint64_t pupil, const struct fact *
     call->pupil = pupil;
     call->day = held->day;
     call->slot = held->slot;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == pupil &&
-            source_holds(l->source, fact)) {
+    FOR_EACH_FACT_IN (fact, &l->source->facts, list, KIND(ATTENDANCE_TAKEN)) {
+        if (fact->attendance.pupil == pupil) {
             call->absent =
                 fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
         }
@@ -201,11 +192,10 @@ static bool add_roll_calls(struct listing *l, uint64_t pupil)
     bool missed = false;
     bool ok = pages_of_pupil(l->source, pupil, (struct day_span){l->today, l->today}, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
-        const struct fact_list day =
-            days_on(&l->source->facts, pages.at[i]->opened->page.page, l->today);
-        for (size_t k = 0; ok && k < day.count; k++) {
-            ok = day.at[k].kind != KIND(LESSON_HELD) || !source_holds(l->source, &day.at[k]) ||
-                add_roll_call(l, pupil, &day.at[k], &missed);
+        FOR_EACH_FACT_IN (fact, &l->source->facts,
+            days_on(&l->source->facts, pages.at[i]->opened->page.page, l->today),
+            KIND(LESSON_HELD)) {
+            ok = ok && add_roll_call(l, pupil, fact, &missed);
         }
     }
     l->reply->n_roll_calls = missed ? l->reply->n_roll_calls : before;
@@ -243,18 +233,13 @@ static bool add_class(struct listing *l, uint64_t class_id, bool with_roll_calls
 static bool add_school(struct listing *l)
 {
     struct facts *facts = &l->source->facts;
-    const struct fact_list years = facts_with_history(facts, ROW_YEARS, 0, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < years.count; i++) {
-        const struct fact *year = &years.at[i];
-        if (year->kind != KIND(SCHOOL_YEAR_OPENED) || !source_holds(l->source, year) ||
-            year->year.last_day < l->from_day) {
+    FOR_EACH_FACT (year, facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (year->year.last_day < l->from_day) {
             continue;
         }
-        const struct fact_list named = facts_with_history(facts, ROW_NAMED_BY, year->year.year, 0);
-        for (size_t k = 0; ok && k < named.count; k++) {
-            ok = named.at[k].kind != KIND(CLASS_FORMED) || !source_holds(l->source, &named.at[k]) ||
-                add_class(l, named.at[k].class_formed.class_id, false);
+        FOR_EACH_FACT (formed, facts, ROW_NAMED_BY, year->year.year, KIND(CLASS_FORMED)) {
+            ok = ok && add_class(l, formed->class_formed.class_id, false);
         }
     }
     return ok;

@@ -37,7 +37,8 @@ static bool is_asked(const struct search *s, struct facts *facts, const struct f
 }
 
 /* Keeps the newest blocks of the school, one entry more than an answer takes. All blocks of a
- * district would not fit into the answer's arena. False: no memory. */
+ * district would not fit into the answer's arena. False: no memory. Lifted blocks are listed too.
+ */
 static bool search_school(struct search *s, uint64_t school)
 {
     const struct source *all = &s->reading->source;

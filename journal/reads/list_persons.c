@@ -77,10 +77,10 @@ static bool add_merged(struct source *source, uint64_t id, Zhurnal__V1__Person *
         merged->birth_date != NULL && merged->merge != NULL;
 }
 
-static bool had_post(struct fact_list row, uint64_t person)
+static bool had_post(struct facts *facts, uint64_t person)
 {
-    for (size_t i = 0; i < row.count; i++) {
-        if (row.at[i].gone_index == 0 && dismissals_holder(&row.at[i]) == person) {
+    FOR_EACH_FACT (fact, facts, ROW_PERSON, person, ANY_KIND) {
+        if (dismissals_holder(fact) == person) {
             return true;
         }
     }
@@ -89,9 +89,9 @@ static bool had_post(struct fact_list row, uint64_t person)
 
 static bool read_employment(struct source *source, Zhurnal__V1__Person *person)
 {
-    const struct fact_list row = facts_with_history(&source->facts, ROW_PERSON, person->person, 0);
-    const struct fact *dismissal = people_in_force(row, KIND(STAFF_DISMISSED));
-    person->had_post = had_post(row, person->person);
+    const struct fact *dismissal =
+        facts_newest(&source->facts, ROW_PERSON, person->person, KIND(STAFF_DISMISSED));
+    person->had_post = had_post(&source->facts, person->person);
     person->dismissal = dismissal != NULL ? quote_fact(source, dismissal, false) : NULL;
     return dismissal == NULL || person->dismissal != NULL;
 }
@@ -165,10 +165,8 @@ static bool read_stay(struct source *source, Zhurnal__V1__Person *pupil, uint32_
     const struct fact_list row = facts_with_history(&source->facts, ROW_PUPIL, pupil->person, 0);
     struct span_list stays = {0};
     bool ok = true;
-    for (size_t i = 0; ok && i < row.count; i++) {
-        const bool is_of_class =
-            row.at[i].kind == KIND(PUPIL_ENROLLED) || row.at[i].kind == KIND(PUPIL_MOVED);
-        ok = !is_of_class || spans_add_stay(source, row, &row.at[i], &stays);
+    FOR_EACH_FACT_IN (move, &source->facts, row, KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED)) {
+        ok = ok && spans_add_stay(source, row, move, &stays);
     }
     for (size_t i = 0; ok && i < stays.n_at; i++) {
         Zhurnal__V1__Span *stay = stays.at[i];
@@ -206,14 +204,11 @@ static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct 
     struct facts *known = &reading->source.facts;
     const struct fact *enrolled = people_enrolment(known, pupil, reading->access.today);
     uint64_t class_id = enrolled != NULL ? enrolled->move.to : 0;
-    const struct fact_list list = facts_with_history(known, ROW_CLASS, class_id, 0);
     bool ok = true;
-    for (size_t i = 0; ok && class_id != 0 && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        const struct fact *held = fact->kind == KIND(CLASS_TEACHER_ASSIGNED)
-            ? people_class_teacher(known, fact->post.person, class_id, reading->access.today)
-            : NULL;
-        if (held != NULL && held->index == fact->index && held->event == fact->event) {
+    FOR_EACH_FACT (fact, known, ROW_CLASS, class_id, KIND(CLASS_TEACHER_ASSIGNED)) {
+        const struct fact *held =
+            people_class_teacher(known, fact->post.person, class_id, reading->access.today);
+        if (ok && held != NULL && held->index == fact->index && held->event == fact->event) {
             Zhurnal__V1__Fact *quote = quote_fact(&reading->source, fact, false);
             ok = SOURCE_ADD(&reading->source, facts, at, quote);
         }
@@ -248,10 +243,8 @@ static bool quote_left_groups(
     struct source *source, struct fact_list pupil, struct quote_list *facts)
 {
     bool ok = true;
-    for (size_t i = 0; ok && i < pupil.count; i++) {
-        const struct fact *fact = &pupil.at[i];
-        if (fact->kind != KIND(GROUP_LEFT) || !source_holds(source, fact) ||
-            !ends_groups(source_event(source, fact))) {
+    FOR_EACH_FACT_IN (fact, &source->facts, pupil, KIND(GROUP_LEFT)) {
+        if (!ok || !ends_groups(source_event(source, fact))) {
             continue;
         }
         Zhurnal__V1__Fact *quote = source_new(source, &zhurnal__v1__fact__descriptor);
@@ -297,11 +290,11 @@ static bool read_spans(struct source *source, uint64_t person, Zhurnal__V1__GetP
     struct span_list stays = {0};
     struct span_list posts = {0};
     bool ok = true;
-    for (size_t i = 0; ok && i < pupil.count; i++) {
-        ok = spans_add_stay(source, pupil, &pupil.at[i], &stays);
+    FOR_EACH_FACT_IN (fact, &source->facts, pupil, ANY_KIND) {
+        ok = ok && spans_add_stay(source, pupil, fact, &stays);
     }
-    for (size_t i = 0; ok && i < row.count; i++) {
-        ok = spans_add_post(source, row, &row.at[i], &posts);
+    FOR_EACH_FACT_IN (fact, &source->facts, row, ANY_KIND) {
+        ok = ok && spans_add_post(source, row, fact, &posts);
     }
     out->stays = stays.at;
     out->n_stays = stays.n_at;
@@ -397,16 +390,16 @@ static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
 static bool is_of_staff(struct facts *facts, uint64_t id)
 {
     const struct fact_list row = facts_with_history(facts, ROW_PERSON, id, 0);
-    return had_post(row, id) || people_in_force(row, KIND(STAFF_DISMISSED)) != NULL ||
-        (people_in_force(row, KIND(PERSON_REGISTERED)) != NULL &&
-            people_in_force(row, KIND(GUARDIAN_LINKED)) == NULL &&
+    return had_post(facts, id) || facts_newest_in(facts, row, KIND(STAFF_DISMISSED)) != NULL ||
+        (facts_newest_in(facts, row, KIND(PERSON_REGISTERED)) != NULL &&
+            facts_newest_in(facts, row, KIND(GUARDIAN_LINKED)) == NULL &&
             facts_with_history(facts, ROW_PUPIL, id, 0).count == 0);
 }
 
 static bool is_pupil_without_class(struct listing *l, uint64_t id)
 {
     const struct fact_list row = facts_with_history(&l->source->facts, ROW_PUPIL, id, 0);
-    return source_find(l->source, row, KIND(PUPIL_ENROLLED)) != NULL &&
+    return facts_newest_in(&l->source->facts, row, KIND(PUPIL_ENROLLED)) != NULL &&
         people_enrolment(&l->source->facts, id, l->day) == NULL;
 }
 
@@ -470,9 +463,8 @@ static bool add_class(struct listing *l)
         ok = !pages_stay_in(l->source, ids.at[i], l->asked->class_id, day, &stay) ||
             add_pupil(l, ids.at[i]);
     }
-    for (size_t i = 0; ok && i < list.count; i++) {
-        ok = list.at[i].kind != KIND(CLASS_TEACHER_ASSIGNED) ||
-            !source_holds(l->source, &list.at[i]) || add_person(l, list.at[i].post.person);
+    FOR_EACH_FACT_IN (fact, &l->source->facts, list, KIND(CLASS_TEACHER_ASSIGNED)) {
+        ok = ok && add_person(l, fact->post.person);
     }
     return ok;
 }

@@ -80,6 +80,7 @@ static Zhurnal__Peer__V1__ScannedObject *add_object(struct source *source, scan_
     return object;
 }
 
+/* A page that was voided may have been read before. */
 static bool add_pages(
     struct source *source, scan_filter *filter, uint64_t owner, const struct fact *since)
 {

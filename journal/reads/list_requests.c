@@ -146,10 +146,10 @@ static bool add_blocks(struct response *r)
         return true;
     }
     const uint64_t oldest = r->out->requests[r->out->n_requests - 1]->asked->index;
-    const struct fact_list list = blocks_list(&r->source->facts, KIND(TEXTS_BLOCKED));
+    struct facts *facts = &r->source->facts;
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        ok = list.at[i].index < oldest || list.at[i].gone_index != 0 || add_block(r, &list.at[i]);
+    FOR_EACH_FACT_IN (block, facts, blocks_list(facts, KIND(TEXTS_BLOCKED)), ANY_KIND) {
+        ok = ok && (block->index < oldest || add_block(r, block));
     }
     return ok;
 }
@@ -169,9 +169,8 @@ int reads_list_requests(struct reading *reading, const void *request, void *repl
     const struct fact_list list =
         facts_gather(&r.source->facts, ROW_REQUESTS, KIND(DATA_REQUESTED), NULL);
     uint64_t last_index = 0;
-    for (size_t i = list.count; ok && i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if ((asked->before_index != 0 && fact->index >= asked->before_index) ||
+    FOR_EACH_FACT_BACKWARDS_IN (fact, &r.source->facts, list, ANY_KIND) {
+        if (!ok || (asked->before_index != 0 && fact->index >= asked->before_index) ||
             (!r.reads_all && !is_own(&r, fact))) {
             continue;
         }

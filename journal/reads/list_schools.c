@@ -26,8 +26,8 @@ static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchools
 {
     struct source source;
     source_init(&source, all->reader, id, 0, all->arena);
-    const struct fact *registered = source_find(
-        &source, facts_with_history(&source.facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED));
+    const struct fact *registered =
+        facts_newest(&source.facts, ROW_SCHOOL, 0, KIND(SCHOOL_REGISTERED));
     if (registered == NULL) {
         return true;
     }

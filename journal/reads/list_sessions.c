@@ -41,9 +41,9 @@ static void each_fact(struct session_listing *l, enum fact_row_kind kind, uint64
     struct fact_list list;
     facts_walk_open(&walk, &l->source->facts, kind, l->person, from);
     while (l->has_memory && facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; l->has_memory && i < list.count; i++) {
-            if (list.at[i].recorded_at_ms >= l->since_ms) {
-                each(l, &list.at[i]);
+        FOR_EACH_FACT_IN (fact, &l->source->facts, list, ANY_KIND) {
+            if (l->has_memory && fact->recorded_at_ms >= l->since_ms) {
+                each(l, fact);
             }
         }
     }
@@ -55,11 +55,10 @@ static void each_fact(struct session_listing *l, enum fact_row_kind kind, uint64
 static const struct fact *find_credential(
     struct source *source, uint64_t person, int64_t after_ms, uint64_t but_of)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_ACCOUNT, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].recorded_at_ms > after_ms &&
-            (but_of == 0 || recording_session(source, list.at[i].index) != but_of)) {
-            return &list.at[i];
+    FOR_EACH_FACT (set, &source->facts, ROW_ACCOUNT, person, KIND(CREDENTIAL_SET)) {
+        if (set->recorded_at_ms > after_ms &&
+            (but_of == 0 || recording_session(source, set->index) != but_of)) {
+            return set;
         }
     }
     return NULL;
@@ -97,12 +96,9 @@ static int64_t add_disownings(struct session_listing *l, bool of_all)
     const uint64_t first = accounts_period(l->since_ms);
     for (uint64_t period = accounts_period(l->source->reader->now_ms) + 1; period >= first;
          period--) {
-        const struct fact_list list =
-            facts_with_history(&l->source->facts, ROW_DISOWNINGS, period, 0);
-        for (size_t i = list.count; l->has_memory && i > 0; i--) {
-            const struct fact *fact = &list.at[i - 1];
+        FOR_EACH_FACT_BACKWARDS (fact, &l->source->facts, ROW_DISOWNINGS, period, ANY_KIND) {
             const bool is_hers = fact->session.person == l->person;
-            if (fact->recorded_at_ms >= l->since_ms && (is_hers || of_all)) {
+            if (l->has_memory && fact->recorded_at_ms >= l->since_ms && (is_hers || of_all)) {
                 l->has_memory = add_disowning(l, fact);
                 oldest_ms = is_hers ? fact->recorded_at_ms : oldest_ms;
             }
@@ -217,9 +213,7 @@ static int64_t start_of(const Summary *summary)
 
 static void finish_session(struct session_listing *l, Summary *summary)
 {
-    const struct fact_list list = facts_with_history(&l->source->facts, ROW_DISOWNED, l->person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT (fact, &l->source->facts, ROW_DISOWNED, l->person, ANY_KIND) {
         if (summary->session != 0 && fact->session.id == summary->session) {
             summary->disowned = true;
             end_session(summary, fact);

@@ -5,13 +5,12 @@
 
 /* A key that is recorded again after its end is listed again, so the first end after a record is
  * its own. 0: there is none. */
-static int64_t find_end(struct fact_list list, size_t i)
+static int64_t find_end(
+    const struct facts *facts, struct fact_list list, const struct fact *recorded)
 {
-    const struct fact *recorded = &list.at[i];
-    for (size_t k = i + 1; k < list.count; k++) {
-        if (memcmp(list.at[k].witness.key, recorded->witness.key, sizeof recorded->witness.key) ==
-            0) {
-            return list.at[k].recorded_at_ms;
+    FOR_EACH_FACT_IN (end, facts, facts_from(list, recorded), KIND(WITNESS_ENDED)) {
+        if (memcmp(end->witness.key, recorded->witness.key, sizeof recorded->witness.key) == 0) {
+            return end->recorded_at_ms;
         }
     }
     return 0;
@@ -19,9 +18,8 @@ static int64_t find_end(struct fact_list list, size_t i)
 
 static bool add_audits(struct source *source, Zhurnal__V1__ListWitnessesResponse *out)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_AUDITS, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const Zhurnal__V1__Event *event = source_event(source, &list.at[i]);
+    FOR_EACH_FACT (fact, &source->facts, ROW_AUDITS, 0, KIND(AUDIT_RECORDED)) {
+        const Zhurnal__V1__Event *event = source_event(source, fact);
         if (event->kind_case != KIND(AUDIT_RECORDED)) {
             continue;
         }
@@ -33,7 +31,7 @@ static bool add_audits(struct source *source, Zhurnal__V1__ListWitnessesResponse
         audit->title = event->audit_recorded->title;
         audit->agreed = event->audit_recorded->agreed;
         audit->day = event->day;
-        audit->recorded_at_ms = list.at[i].recorded_at_ms;
+        audit->recorded_at_ms = fact->recorded_at_ms;
     }
     return true;
 }
@@ -44,8 +42,8 @@ int reads_list_witnesses(struct reading *reading, const void *request, void *rep
     struct source *source = &reading->source;
     const struct fact_list list = facts_with_history(&source->facts, ROW_WITNESSES, 0, 0);
     (void)request;
-    for (size_t i = 0; i < list.count; i++) {
-        const Zhurnal__V1__Event *event = source_event(source, &list.at[i]);
+    FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(WITNESS_RECORDED)) {
+        const Zhurnal__V1__Event *event = source_event(source, fact);
         if (event->kind_case != KIND(WITNESS_RECORDED)) {
             continue;
         }
@@ -56,8 +54,8 @@ int reads_list_witnesses(struct reading *reading, const void *request, void *rep
         }
         witness->key = event->witness_recorded->key;
         witness->title = event->witness_recorded->title;
-        witness->recorded_at_ms = list.at[i].recorded_at_ms;
-        witness->ended_at_ms = find_end(list, i);
+        witness->recorded_at_ms = fact->recorded_at_ms;
+        witness->ended_at_ms = find_end(&source->facts, list, fact);
     }
     return add_audits(source, out) ? STATUS_OK : reading_no_memory(reading);
 }

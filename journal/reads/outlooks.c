@@ -105,8 +105,7 @@ static bool is_task(const Zhurnal__V1__PageHomework *homework)
 static bool is_awaited(struct child *c, const Hour *hour)
 {
     const struct fact *defined =
-        source_find(c->source, facts_with_history(&c->source->facts, ROW_SUBJECT, hour->subject, 0),
-            KIND(SUBJECT_DEFINED));
+        facts_newest(&c->source->facts, ROW_SUBJECT, hour->subject, KIND(SUBJECT_DEFINED));
     if (!hour->homework_awaited || hour->line != 0 || defined == NULL) {
         return false;
     }

@@ -46,8 +46,7 @@ static bool may_read(struct facts *facts, uint64_t reader, uint64_t pupil, uint3
 
 static bool is_pupil(struct preview *p, uint64_t id)
 {
-    return people_in_force(facts_with_history(&p->source->facts, ROW_PUPIL, id, 0),
-               KIND(PUPIL_ENROLLED)) != NULL;
+    return facts_newest(&p->source->facts, ROW_PUPIL, id, KIND(PUPIL_ENROLLED)) != NULL;
 }
 
 static bool is_listed(
@@ -119,12 +118,8 @@ static bool read_access(struct preview *p)
 
 static bool shares_cell(struct preview *p, const struct fact *mark)
 {
-    const struct fact_list list =
-        facts_with_history(&p->source->facts, ROW_LESSON, mark->mark.lesson, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *other = &list.at[i];
-        if (other->kind == KIND(MARK_SET) && other->gone_index == 0 &&
-            other->mark.pupil == p->person && other->mark.work == mark->mark.work &&
+    FOR_EACH_FACT (other, &p->source->facts, ROW_LESSON, mark->mark.lesson, KIND(MARK_SET)) {
+        if (other->mark.pupil == p->person && other->mark.work == mark->mark.work &&
             other->slot == mark->slot) {
             return true;
         }
@@ -201,8 +196,7 @@ static bool read_changes(struct preview *p)
 static bool is_there(struct source *source, uint64_t id)
 {
     return merges_dropping(&source->facts, id) == NULL &&
-        source_find(source, facts_with_history(&source->facts, ROW_PERSON, id, 0),
-            KIND(PERSON_REGISTERED)) != NULL;
+        facts_newest(&source->facts, ROW_PERSON, id, KIND(PERSON_REGISTERED)) != NULL;
 }
 
 int reads_preview_merge(struct reading *reading, const void *request, void *reply)

@@ -41,7 +41,7 @@ bool proposals_subjects(struct source *source, struct subject_list *subjects)
     bool ok = true;
     facts_walk_open(&walk, &source->facts, ROW_SUBJECT, 0, 0);
     while (ok && facts_walk_next(&walk, &row, &list)) {
-        const struct fact *fact = source_find(source, list, KIND(SUBJECT_DEFINED));
+        const struct fact *fact = facts_newest_in(&source->facts, list, KIND(SUBJECT_DEFINED));
         ok = fact == NULL || !fact->subject.marked || SOURCE_ADD(source, subjects, at, fact);
     }
     facts_walk_close(&walk);

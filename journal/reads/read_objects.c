@@ -221,6 +221,7 @@ static void of_persons(
     }
 }
 
+/* An export also quotes what stood on a page that was voided since. */
 static void add_own_pages(struct source *source, struct read_objects *objects)
 {
     struct facts_walk walk;
@@ -229,9 +230,9 @@ static void add_own_pages(struct source *source, struct read_objects *objects)
     facts_walk_open(&walk, &source->facts, ROW_PAGES_OF, 0, 0);
     walk.as_stored = true;
     while (facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            if (list.at[i].page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
-                add_id(objects, READ_OBJECT_PAGE, list.at[i].page.page);
+        FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+            if (fact->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+                add_id(objects, READ_OBJECT_PAGE, fact->page.page);
             }
         }
     }

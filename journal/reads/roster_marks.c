@@ -154,14 +154,14 @@ static bool tell_lesson(struct telling *t, struct fact_list list)
 {
     bool is_copy = false;
     bool ok = true;
-    for (size_t i = 0; i < list.count; i++) {
-        is_copy = is_copy || (list.at[i].kind == KIND(LESSON_HELD) && imports_made(&list.at[i]));
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        is_copy = is_copy || (fact->kind == KIND(LESSON_HELD) && imports_made(fact));
     }
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        const bool is_wanted = is_copy
-            ? is_of_lesson(fact)
-            : fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && fact->day < t->kept_from;
+        const bool is_wanted = is_copy ? is_of_lesson(fact)
+                                       : fact->kind == KIND(LESSON_HELD) &&
+                facts_in_force(&t->source->facts, fact) && fact->day < t->kept_from;
         ok = !is_wanted || tell(t, fact, list.at + list.count);
     }
     return ok;
@@ -184,11 +184,8 @@ static bool tell_first_lesson(struct telling *t, const struct fact *opened)
     }
     days_open(&days, facts, opened->page.page, first, last);
     while (found == NULL && days_next(&days, &day, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            const struct fact *fact = &list.at[i];
-            found = fact->kind == KIND(LESSON_HELD) && fact->gone_index == 0 && !imports_made(fact)
-                ? fact
-                : found;
+        FOR_EACH_FACT_IN (held, facts, list, KIND(LESSON_HELD)) {
+            found = imports_made(held) ? found : held;
         }
     }
     const bool ok = found == NULL || tell(t, found, found + 1);
@@ -204,7 +201,8 @@ bool roster_marks_add(struct reading *reading, uint32_t kept_from, const struct 
     bool ok = row->kind != ROW_LESSON || tell_lesson(&t, list);
     for (size_t i = 0; ok && i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        if (row->kind == ROW_PAGE && fact->kind == KIND(PAGE_OPENED) && fact->gone_index == 0) {
+        if (row->kind == ROW_PAGE && fact->kind == KIND(PAGE_OPENED) &&
+            facts_in_force(&t.source->facts, fact)) {
             ok = tell_first_lesson(&t, fact);
         } else if ((row->kind == ROW_FINALS && !fact->final.of_lessons) ||
             (row->kind == ROW_PERSON && fact->kind == KIND(ABSENCE_EXCUSED) &&

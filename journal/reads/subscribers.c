@@ -67,8 +67,8 @@ static bool is_signed_in(struct facts *facts, const struct fact *push)
     facts_walk_open(&walk, facts, ROW_ENDED_SESSIONS, push->subscription.person,
         accounts_period(clock_resets_time_of(facts, push)) - 1);
     while (holds && facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            holds = holds && list.at[i].session.id != push->subscription.session;
+        FOR_EACH_FACT_IN (ended, facts, list, ANY_KIND) {
+            holds = holds && ended->session.id != push->subscription.session;
         }
     }
     facts_walk_close(&walk);

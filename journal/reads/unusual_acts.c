@@ -87,9 +87,9 @@ static void find_cards(const struct unusual_search *s, uint64_t id)
 static void find_disownings(const struct unusual_search *s, uint64_t id)
 {
     const struct fact_list list = stored(s->source, ROW_DISOWNED, id);
-    for (size_t i = 0; i < list.count; i++) {
-        if (is_asked(s, &list.at[i])) {
-            give(s, &list.at[i], UNUSUAL(ENTRIES_DISOWNED), id, 0);
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (is_asked(s, fact)) {
+            give(s, fact, UNUSUAL(ENTRIES_DISOWNED), id, 0);
         }
     }
 }
@@ -97,8 +97,7 @@ static void find_disownings(const struct unusual_search *s, uint64_t id)
 static void find_switches(const struct unusual_search *s)
 {
     const struct fact_list list = stored(s->source, ROW_SCHOOL, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *set = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (set, list) {
         if (set->kind != KIND(PROTECTION_SET) || set->protection.on || !is_asked(s, set)) {
             continue;
         }
@@ -245,8 +244,7 @@ void unusual_acts_find_merges(const struct unusual_search *search, uint64_t pers
 {
     struct source *source = search->source;
     const struct fact_list list = stored(source, ROW_MERGES, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *at = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (at, list) {
         const uint64_t kept = at->merge.person;
         const uint64_t dropped = at->merge.dropped;
         if (!is_asked(search, at) ||

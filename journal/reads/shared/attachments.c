@@ -17,8 +17,7 @@
 /* The version that this homework has corrected; NULL: it is the first. */
 static const struct fact *corrected_by(struct fact_list lesson, const struct fact *homework)
 {
-    for (size_t i = 0; i < lesson.count; i++) {
-        const struct fact *fact = &lesson.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, lesson) {
         if (fact->kind == KIND(HOMEWORK_SET) && fact->gone_index == homework->index &&
             fact->gone_event == homework->event) {
             return fact;
@@ -110,13 +109,9 @@ static bool may_read(struct reading *reading, const struct fact *homework)
         return is_in_diary(reading, opened, homework, opened->page.owner);
     }
     bool is_class = opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
-    const struct fact_list list = facts_with_history(
-        &reading->source.facts, is_class ? ROW_CLASS : ROW_GROUP, opened->page.owner, 0);
-    for (size_t i = 0; i < list.count && !may; i++) {
-        const struct fact *fact = &list.at[i];
-        may = (fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
-                  fact->kind == KIND(GROUP_JOINED)) &&
-            is_in_diary(reading, opened, homework, fact->move.pupil);
+    FOR_EACH_FACT (move, &reading->source.facts, is_class ? ROW_CLASS : ROW_GROUP,
+        opened->page.owner, KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(GROUP_JOINED)) {
+        may = may || is_in_diary(reading, opened, homework, move->move.pupil);
     }
     return may;
 }
@@ -135,7 +130,7 @@ static bool look_at(void *arg, struct fact_list lesson, const struct fact *homew
     struct opening *o = arg;
     struct facts *facts = &o->reading->source.facts;
     const uint8_t *sha256 = o->state.file.sha256;
-    if (homework->gone_index == 0 && may_read(o->reading, homework) &&
+    if (facts_in_force(facts, homework) && may_read(o->reading, homework) &&
         source_files_state(&o->reading->source, homework) == 0) {
         o->is_named = true;
         o->was_had = o->was_had || has_file(facts, sha256, 0, lesson, homework);
@@ -176,12 +171,9 @@ int attachments_open(struct reading *reading, const uint8_t sha256[SHA256_SIZE],
 static uint32_t last_day_of(struct source *source, const struct fact *homework)
 {
     const struct fact *opened = pages_find(source, homework->text.page);
-    const struct fact_list years = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     uint32_t day = homework->day;
-    for (size_t i = 0; opened != NULL && i < years.count; i++) {
-        const struct fact *year = &years.at[i];
-        if (year->kind == KIND(SCHOOL_YEAR_OPENED) && year->gone_index == 0 &&
-            year->year.year == opened->page.year && year->year.last_day > day) {
+    FOR_EACH_FACT (year, &source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (opened != NULL && year->year.year == opened->page.year && year->year.last_day > day) {
             day = year->year.last_day;
         }
     }
@@ -218,7 +210,7 @@ static int64_t needed_until_ms(struct source *source, const struct fact *homewor
     int64_t until_ms = civil_day_exists(last_day)
         ? (civil_day_number(last_day) + 1 + ATTACHMENTS_YEAR_DAYS) * (int64_t)MS_IN_DAY
         : homework->recorded_at_ms + ATTACHMENTS_YEAR_DAYS * (int64_t)MS_IN_DAY;
-    if (homework->gone_index == 0) {
+    if (facts_in_force(&source->facts, homework)) {
         return until_ms;
     }
     int64_t unused_ms =
@@ -247,7 +239,7 @@ static bool add_need(void *arg, struct fact_list lesson, const struct fact *home
     }
     int64_t until_ms = needed_until_ms(n->source, homework);
     n->need.until_ms = until_ms > n->need.until_ms ? until_ms : n->need.until_ms;
-    if (homework->gone_index == 0) {
+    if (facts_in_force(&n->source->facts, homework)) {
         n->need.homeworks++;
         n->need.newest = state == 0 ? homework : n->need.newest;
     }

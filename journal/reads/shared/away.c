@@ -138,13 +138,11 @@ static bool find_staff(struct response *r)
 static bool add_absences(struct response *r, uint64_t person, uint32_t from_day,
     Zhurnal__V1__GetTimetableResponse *reply)
 {
-    const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, person, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        ok = fact->kind != KIND(STAFF_AWAY) || !source_holds(r->source, fact) ||
-            fact->away.to_day < from_day ||
-            SOURCE_ADD(r->source, reply, absences, quote_fact(r->source, fact, false));
+    FOR_EACH_FACT (fact, &r->source->facts, ROW_PERSON, person, KIND(STAFF_AWAY)) {
+        ok = ok &&
+            (fact->away.to_day < from_day ||
+                SOURCE_ADD(r->source, reply, absences, quote_fact(r->source, fact, false)));
     }
     return ok;
 }

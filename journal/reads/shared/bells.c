@@ -9,21 +9,17 @@ enum { WEEK_DAYS = 7 };
 
 bool bells_open(struct bells *bells, struct source *source)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_CALENDAR, 0, 0);
     *bells = (struct bells){.source = source};
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        if (!source_holds(source, &list.at[i])) {
-            continue;
-        }
+    FOR_EACH_FACT (fact, &source->facts, ROW_CALENDAR, 0, ANY_KIND) {
         struct bells_event *event = arena_alloc(source->arena, sizeof *event);
         if (event != NULL) {
-            *event = (struct bells_event){&list.at[i], source_event(source, &list.at[i])};
+            *event = (struct bells_event){fact, source_event(source, fact)};
         }
-        if (list.at[i].kind == KIND(CALENDAR_DAY_SET) && list.at[i].calendar.remote) {
+        if (fact->kind == KIND(CALENDAR_DAY_SET) && fact->calendar.remote) {
             bells->has_remote_days = true;
         }
-        ok = SOURCE_ADD(source, bells, events, event);
+        ok = ok && SOURCE_ADD(source, bells, events, event);
     }
     return ok;
 }
@@ -39,8 +35,8 @@ static bool add_class(struct bells *bells, uint64_t class_id)
             return true;
         }
     }
-    const struct fact *formed = source_find(bells->source,
-        facts_with_history(&bells->source->facts, ROW_CLASS, class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed =
+        facts_newest(&bells->source->facts, ROW_CLASS, class_id, KIND(CLASS_FORMED));
     if (classes->count == BELLS_CLASSES_MAX) {
         return false;
     }
@@ -73,12 +69,9 @@ static const struct bells_classes *classes_of(struct bells *bells, const struct 
     } else if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         fits = add_class_of(bells, opened, opened->page.owner, opened->day);
     } else {
-        const struct fact_list list =
-            facts_with_history(&bells->source->facts, ROW_GROUP, opened->page.owner, 0);
-        for (size_t i = 0; fits && i < list.count; i++) {
-            const struct fact *fact = &list.at[i];
-            fits = fact->kind != KIND(GROUP_JOINED) || !source_holds(bells->source, fact) ||
-                add_class_of(bells, opened, fact->move.pupil, fact->day);
+        FOR_EACH_FACT (
+            fact, &bells->source->facts, ROW_GROUP, opened->page.owner, KIND(GROUP_JOINED)) {
+            fits = fits && add_class_of(bells, opened, fact->move.pupil, fact->day);
         }
     }
     bells->classes.count = fits ? bells->classes.count : 0;

@@ -33,7 +33,7 @@ bool contacts_is_hidden(struct source *source, const struct fact *fact)
 static bool holds_in_some_version(
     struct source *source, struct fact_list row, const struct fact *fact)
 {
-    while (fact != NULL && !source_holds(source, fact)) {
+    while (fact != NULL && !facts_in_force(&source->facts, fact)) {
         const struct fact *next = facts_find_in(row, fact->gone_index, fact->gone_event);
         fact = next != NULL && next->kind == fact->kind ? next : NULL;
     }

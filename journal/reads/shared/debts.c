@@ -18,9 +18,8 @@ static bool is_final_mark(const struct fact *fact)
 
 static const struct fact *find_mark(struct source *source, struct fact_list list, uint64_t period)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->final.period == period && is_final_mark(fact) && source_holds(source, fact)) {
+    FOR_EACH_FACT_IN (fact, &source->facts, list, ANY_KIND) {
+        if (fact->final.period == period && is_final_mark(fact)) {
             return fact;
         }
     }
@@ -41,8 +40,7 @@ static Zhurnal__V1__Mark *mark_of(struct source *source, const struct fact *fact
 
 static const struct fact *corrected_by(struct fact_list list, const struct fact *fact)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *before = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (before, list) {
         if (before->gone_index == fact->index && before->gone_event == fact->event &&
             is_final_mark(before)) {
             return before;
@@ -105,17 +103,16 @@ static bool has_changed(struct fact_list list, const struct fact *mark, const st
 static uint32_t open_to_day(const struct debts_year *year, const struct fact *mark)
 {
     struct source *source = &year->reading->source;
-    const struct fact_list list = facts_with_history(&source->facts, ROW_PAGE, mark->final.page, 0);
     uint32_t day = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (!source_holds(source, fact) || fact->control.period != mark->final.period ||
+    FOR_EACH_FACT (fact, &source->facts, ROW_PAGE, mark->final.page, KIND(PAGE_SIGNED_OFF),
+        KIND(UNLOCK_GRANTED)) {
+        if (fact->control.period != mark->final.period ||
             (year->closed != NULL && fact->index < year->closed->index)) {
             continue;
         }
         if (fact->kind == KIND(PAGE_SIGNED_OFF)) {
             day = 0;
-        } else if (fact->kind == KIND(UNLOCK_GRANTED) && fact->control.to_day > day) {
+        } else if (fact->control.to_day > day) {
             day = fact->control.to_day;
         }
     }
@@ -233,13 +230,10 @@ bool debts_add(struct debts_year *year, Zhurnal__V1__PupilYear *row, bool own_pa
 
 static bool is_due(struct source *source, uint64_t pupil, uint64_t subject, uint32_t day)
 {
-    const struct fact *defined = source_find(
-        source, facts_with_history(&source->facts, ROW_SUBJECT, subject, 0), KIND(SUBJECT_DEFINED));
-    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, pupil, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(EXEMPTION_SET) && source_holds(source, fact) &&
-            fact->plan.subject == subject && fact->plan.from_day <= day &&
+    const struct fact *defined =
+        facts_newest(&source->facts, ROW_SUBJECT, subject, KIND(SUBJECT_DEFINED));
+    FOR_EACH_FACT (fact, &source->facts, ROW_PERSON, pupil, KIND(EXEMPTION_SET)) {
+        if (fact->plan.subject == subject && fact->plan.from_day <= day &&
             (fact->plan.to_day == 0 || day <= fact->plan.to_day)) {
             return false;
         }

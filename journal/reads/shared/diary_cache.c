@@ -67,11 +67,8 @@ static uint8_t *copy(uint8_t *at, struct bytes field)
 /* More than one roll call stood at level 1. Which one counts depends on when the pupil came. */
 static void note_roll(struct source *shared, struct diary_record *record)
 {
-    const struct fact_list list = facts_with_history(&shared->facts, ROW_LESSON, record->lesson, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == 0 &&
-            source_holds(shared, fact)) {
+    FOR_EACH_FACT (fact, &shared->facts, ROW_LESSON, record->lesson, KIND(ATTENDANCE_TAKEN)) {
+        if (fact->attendance.pupil == 0) {
             record->is_personal = record->is_personal || record->roll_index != 0;
             record->roll_index = fact->index;
             record->roll_day = fact->day;

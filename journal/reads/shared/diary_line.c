@@ -22,15 +22,11 @@ static bool add_day(struct source *source, struct diary_line line, struct fact_l
     bool has_homework = false;
     bool ok = true;
     line.has_due = true;
-    for (size_t i = 0; ok && i < facts.count; i++) {
-        const struct fact *fact = &facts.at[i];
-        if (!source_holds(source, fact)) {
-            continue;
-        }
+    FOR_EACH_FACT_IN (fact, &source->facts, facts, KIND(LESSON_HELD), KIND(HOMEWORK_SET)) {
         if (fact->kind == KIND(LESSON_HELD)) {
             line.lesson = fact->lesson.lesson;
             line.slot = fact->slot;
-            ok = add_line(source, &line, lines);
+            ok = ok && add_line(source, &line, lines);
             line.has_due = false;
         }
         has_homework = has_homework || fact->kind == KIND(HOMEWORK_SET);
@@ -69,13 +65,9 @@ static bool add_due(
     struct source *source, struct fact_list day, uint64_t pupil, Zhurnal__V1__DiaryLesson *lesson)
 {
     bool ok = true;
-    for (size_t i = 0; ok && i < day.count; i++) {
-        const struct fact *fact = &day.at[i];
-        if (fact->kind != KIND(HOMEWORK_SET) || !source_holds(source, fact)) {
-            continue;
-        }
+    FOR_EACH_FACT_IN (fact, &source->facts, day, KIND(HOMEWORK_SET)) {
         Zhurnal__V1__PageHomework *homework = reading_homework(source, fact);
-        ok = homework != NULL &&
+        ok = ok && homework != NULL &&
             (!reading_homework_narrow(homework, pupil) ||
                 SOURCE_ADD(source, lesson, due, homework));
     }
@@ -85,10 +77,8 @@ static bool add_due(
 static Zhurnal__V1__PageLesson *read_lesson(
     struct source *source, const struct diary_line *line, struct fact_list day, uint64_t pupil)
 {
-    for (size_t i = 0; i < day.count; i++) {
-        const struct fact *fact = &day.at[i];
-        if (fact->kind == KIND(LESSON_HELD) && fact->lesson.lesson == line->lesson &&
-            source_holds(source, fact)) {
+    FOR_EACH_FACT_IN (fact, &source->facts, day, KIND(LESSON_HELD)) {
+        if (fact->lesson.lesson == line->lesson) {
             return reading_lesson(source, fact, line->stay->opened, pupil);
         }
     }

@@ -6,12 +6,9 @@
 
 uint8_t excuses_reason(struct source *source, uint64_t pupil, uint32_t day)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, pupil, 0);
     const struct fact *newest = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(ABSENCE_EXCUSED) && source_holds(source, fact) &&
-            fact->excuse.from_day <= day &&
+    FOR_EACH_FACT (fact, &source->facts, ROW_PERSON, pupil, KIND(ABSENCE_EXCUSED)) {
+        if (fact->excuse.from_day <= day &&
             (fact->excuse.to_day == 0 || day <= fact->excuse.to_day) &&
             (newest == NULL || fact->index >= newest->index)) {
             newest = fact;
@@ -32,10 +29,8 @@ bool excuses_is_reported(struct source *source, uint64_t pupil, uint32_t day)
     facts_walk_open(&walk, &source->facts, ROW_MESSAGES, pupil,
         fact_month(civil_day_of_number(civil_day_number(day) - ABSENCES_AHEAD_DAYS)));
     while (!is_found && facts_walk_next(&walk, &row, &list)) {
-        for (size_t i = 0; i < list.count && !is_found; i++) {
-            const struct fact *report = &list.at[i];
-            is_found = report->kind == KIND(ABSENCE_REPORTED) && source_holds(source, report) &&
-                report->excuse.from_day <= day && day <= report->excuse.to_day;
+        FOR_EACH_FACT_IN (report, &source->facts, list, KIND(ABSENCE_REPORTED)) {
+            is_found = is_found || (report->excuse.from_day <= day && day <= report->excuse.to_day);
         }
     }
     facts_walk_close(&walk);

@@ -13,11 +13,8 @@ bool extensions_cover(struct source *source, const struct extensions_event *even
     /* These were due on the lesson's own day, before their limit on the next one. */
     const bool has_two_limits = event->kind == KIND(ATTENDANCE_TAKEN) ||
         (event->kind == KIND(MARK_SET) && !event->is_of_written_work);
-    const struct fact_list list = facts_with_history(&source->facts, ROW_SCHOOL, 0, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(DEADLINE_EXTENDED) && source_holds(source, fact) &&
-            (fact->extension.page == 0 || fact->extension.page == event->page) &&
+    FOR_EACH_FACT (fact, &source->facts, ROW_SCHOOL, 0, KIND(DEADLINE_EXTENDED)) {
+        if ((fact->extension.page == 0 || fact->extension.page == event->page) &&
             (fact->extension.teacher == 0 || fact->extension.teacher == event->author) &&
             event->recorded_day <= fact->extension.due_day &&
             ((event->is_late && has_day(fact, event->limit_day)) ||
@@ -56,8 +53,7 @@ bool extensions_cover_fact(
 {
     const bool is_late = fact->timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE;
     if ((!is_late && fact->timeliness != ZHURNAL__V1__TIMELINESS__TIMELINESS_GRACE) ||
-        source_find(source, facts_with_history(&source->facts, ROW_SCHOOL, 0, 0),
-            KIND(DEADLINE_EXTENDED)) == NULL) {
+        facts_newest(&source->facts, ROW_SCHOOL, 0, KIND(DEADLINE_EXTENDED)) == NULL) {
         return false;
     }
     const struct extensions_event event = {.kind = fact->kind,

@@ -198,9 +198,8 @@ uint32_t reading_weight(struct source *source, uint64_t page, const struct fact 
         source->works_of = page;
     }
     const struct fact_list list = source->works;
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->work.work == mark->mark.work && source_holds(source, fact)) {
+    FOR_EACH_FACT_BACKWARDS_IN (fact, &source->facts, list, ANY_KIND) {
+        if (fact->work.work == mark->mark.work) {
             return fact->work.weight;
         }
     }
@@ -339,8 +338,8 @@ Zhurnal__V1__PageLesson *reading_lesson(
     }
     zhurnal__v1__page_lesson__init(v.lesson);
     bool ok = fill_lesson(&v, held);
-    for (size_t i = 0; ok && i < v.facts.count; i++) {
-        ok = !source_holds(source, &v.facts.at[i]) || add_fact(&v, &v.facts.at[i]);
+    FOR_EACH_FACT_IN (fact, &source->facts, v.facts, ANY_KIND) {
+        ok = ok && add_fact(&v, fact);
     }
     return ok ? v.lesson : NULL;
 }
@@ -358,8 +357,7 @@ bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson,
     struct voided_marks *list)
 {
     const struct fact_list row = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
-    for (size_t i = 0; i < row.count; i++) {
-        const struct fact *fact = &row.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, row) {
         struct fact by;
         if (fact->kind != KIND(MARK_SET) || (pupil != 0 && pupil != fact->mark.pupil) ||
             !find_void(source, fact, &by)) {

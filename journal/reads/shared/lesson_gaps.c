@@ -73,10 +73,8 @@ static bool add_work(struct search *s, const struct fact *work)
 static bool add_works(struct search *s)
 {
     bool ok = true;
-    for (size_t i = 0; ok && i < s->facts.count; i++) {
-        const struct fact *fact = &s->facts.at[i];
-        if (fact->kind == KIND(WORK_SET) && source_holds(s->source, fact) &&
-            fact->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER) {
+    FOR_EACH_FACT_IN (fact, &s->source->facts, s->facts, KIND(WORK_SET)) {
+        if (ok && fact->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER) {
             ok = add_work(s, fact);
         }
     }
@@ -87,7 +85,7 @@ static bool add_works(struct search *s)
 
 static bool has(const struct search *s, uint16_t kind)
 {
-    return source_find(s->source, s->facts, kind) != NULL;
+    return facts_newest_in(&s->source->facts, s->facts, kind) != NULL;
 }
 
 static bool has_pupils(const struct search *s, const struct pupil_ids *ever)
@@ -108,7 +106,7 @@ bool lesson_gaps_add(
     if (lesson->lesson != 0) {
         s.facts = facts_with_history(&source->facts, ROW_LESSON, lesson->lesson, 0);
     }
-    const struct fact *held = source_find(source, s.facts, KIND(LESSON_HELD));
+    const struct fact *held = facts_newest_in(&source->facts, s.facts, KIND(LESSON_HELD));
     const Zhurnal__V1__Event *event = held != NULL ? source_event(source, held) : NULL;
     if (event != NULL && event->kind_case == KIND(LESSON_HELD)) {
         lesson->topic = source_copy(source, event->lesson_held->topic);

@@ -10,8 +10,7 @@
 
 const struct fact *pages_find(struct source *source, uint64_t page)
 {
-    return source_find(
-        source, facts_with_history(&source->facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    return facts_newest(&source->facts, ROW_PAGE, page, KIND(PAGE_OPENED));
 }
 
 /* ---- days ---- */
@@ -29,11 +28,8 @@ static uint32_t last_day(uint32_t to_day)
 
 const struct fact *pages_year(struct source *source, const struct fact *opened)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(source, fact) &&
-            fact->year.year == opened->page.year) {
+    FOR_EACH_FACT_BACKWARDS (fact, &source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (fact->year.year == opened->page.year) {
             return fact;
         }
     }
@@ -54,7 +50,7 @@ bool pages_has_lesson(struct source *source, const struct fact *opened, struct d
     bool has = false;
     days_open(&walk, &source->facts, opened->page.page, days.from, days.to);
     while (!has && days_next(&walk, &day, &list)) {
-        has = source_find(source, list, KIND(LESSON_HELD)) != NULL;
+        has = facts_newest_in(&source->facts, list, KIND(LESSON_HELD)) != NULL;
     }
     days_close(&walk);
     return has;
@@ -65,13 +61,11 @@ bool pages_has_lesson(struct source *source, const struct fact *opened, struct d
 static struct day_span without_other_years(
     struct source *source, const struct fact *opened, struct day_span days)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     const struct fact *year = pages_year(source, opened);
-    for (size_t i = 0; year != NULL && year->year.last_day != 0 && i < list.count; i++) {
-        const struct fact *other = &list.at[i];
-        if (other->kind != KIND(SCHOOL_YEAR_OPENED) || !source_holds(source, other)) {
-            continue;
-        }
+    if (year == NULL || year->year.last_day == 0) {
+        return days;
+    }
+    FOR_EACH_FACT (other, &source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
         if (other->year.first_day > year->year.last_day && other->year.first_day <= days.to) {
             days.to = pages_day_beside(other->year.first_day, -1);
         }
@@ -100,10 +94,8 @@ static uint32_t next_plan(
     struct source *source, struct fact_list person, uint64_t subject, uint32_t day, uint32_t *end)
 {
     uint32_t first = UINT32_MAX;
-    for (size_t i = 0; i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
-        if (fact->kind != KIND(INDIVIDUAL_PLAN_SET) || fact->plan.subject != subject ||
-            !source_holds(source, fact)) {
+    FOR_EACH_FACT_IN (fact, &source->facts, person, KIND(INDIVIDUAL_PLAN_SET)) {
+        if (fact->plan.subject != subject) {
             continue;
         }
         uint32_t last = last_day(people_plan_end(&source->facts, fact));
@@ -168,10 +160,10 @@ static bool ends(const struct fact *fact, const struct fact *begin)
 const struct fact *pages_next_end(const struct source *source, struct fact_list person,
     const struct fact *begin, const struct fact *after, uint32_t *to_day)
 {
-    for (const struct fact *fact = after != NULL ? after + 1 : person.at;
-         fact < person.at + person.count; fact++) {
-        if (fact->move.pupil != begin->move.pupil || !source_holds(source, fact) ||
-            !ends(fact, begin) || people_is_forestalled(&source->facts, person, fact)) {
+    FOR_EACH_FACT_IN (
+        fact, &source->facts, after != NULL ? facts_from(person, after + 1) : person, ANY_KIND) {
+        if (fact->move.pupil != begin->move.pupil || !ends(fact, begin) ||
+            people_is_forestalled(&source->facts, person, fact)) {
             continue;
         }
         /* PupilLeft and GroupLeft name the last day, all others the first in another class. */
@@ -197,12 +189,11 @@ static struct day_span days_from(
     return days;
 }
 
-/* Whether number i of the pupil's row brought him into a class or a group. */
-static bool is_begin(const struct source *source, struct fact_list person, size_t i)
+/* Whether this fact of the pupil's row, which is in force, brought him into a class or a group. */
+static bool is_begin(const struct source *source, struct fact_list person, const struct fact *fact)
 {
-    const struct fact *fact = &person.at[i];
     return (is_class_move(fact) || is_group_move(fact)) && fact->move.to != 0 &&
-        source_holds(source, fact) && !people_is_forestalled(&source->facts, person, fact);
+        !people_is_forestalled(&source->facts, person, fact);
 }
 
 bool pages_stay_in(struct source *source, uint64_t pupil, uint64_t owner, struct day_span days,
@@ -210,11 +201,11 @@ bool pages_stay_in(struct source *source, uint64_t pupil, uint64_t owner, struct
 {
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     bool found = false;
-    for (size_t i = 0; i < person.count; i++) {
-        if (!is_begin(source, person, i) || person.at[i].move.to != owner) {
+    FOR_EACH_FACT_IN (fact, &source->facts, person, ANY_KIND) {
+        if (!is_begin(source, person, fact) || fact->move.to != owner) {
             continue;
         }
-        const struct day_span one = day_span_common(days, days_from(source, person, &person.at[i]));
+        const struct day_span one = day_span_common(days, days_from(source, person, fact));
         if (one.from <= one.to) {
             stay->from = !found || one.from < stay->from ? one.from : stay->from;
             stay->to = !found || one.to > stay->to ? one.to : stay->to;
@@ -239,9 +230,8 @@ static bool add_owner(struct source *source, const struct fact *opened, uint64_t
     }
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
-        if (is_group_move(fact) && is_begin(source, person, i) && fact->move.to == owner) {
+    FOR_EACH_FACT_IN (fact, &source->facts, person, KIND(GROUP_JOINED)) {
+        if (ok && is_begin(source, person, fact) && fact->move.to == owner) {
             ok = add_without_plans(source, opened, pupil,
                 day_span_common(days, days_from(source, person, fact)), list);
         }
@@ -254,9 +244,9 @@ const struct fact *pages_next_class(
 {
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     while (*at < person.count) {
-        size_t i = (*at)++;
-        const struct fact *fact = &person.at[i];
-        if (is_class_move(fact) && is_begin(source, person, i)) {
+        const struct fact *fact = &person.at[(*at)++];
+        if (is_class_move(fact) && facts_in_force(&source->facts, fact) &&
+            is_begin(source, person, fact)) {
             *stay = day_span_common(days, days_from(source, person, fact));
             if (stay->from <= stay->to) {
                 return fact;
@@ -303,19 +293,18 @@ static bool add_pages_of(struct source *source, uint64_t owner, uint64_t pupil,
 {
     const struct fact_list pages = pages_of(source, owner);
     bool ok = true;
-    for (size_t i = 0; ok && i < pages.count; i++) {
-        ok = pages.at[i].kind != KIND(PAGE_OPENED) || !source_holds(source, &pages.at[i]) ||
-            add_owner(source, &pages.at[i], pupil, entered, days, list);
+    FOR_EACH_FACT_IN (fact, &source->facts, pages, KIND(PAGE_OPENED)) {
+        ok = ok && add_owner(source, fact, pupil, entered, days, list);
     }
     return ok;
 }
 
 /* Whether the pupil joined the same group before: its pages are in the list then. */
-static bool is_again(const struct source *source, struct fact_list person, size_t i)
+static bool is_again(
+    const struct source *source, struct fact_list person, const struct fact *joined)
 {
-    for (size_t k = 0; k < i; k++) {
-        if (person.at[k].kind == KIND(GROUP_JOINED) && is_begin(source, person, k) &&
-            person.at[k].move.to == person.at[i].move.to) {
+    FOR_EACH_FACT_IN (fact, &source->facts, person, KIND(GROUP_JOINED)) {
+        if (fact < joined && fact->move.to == joined->move.to && is_begin(source, person, fact)) {
             return true;
         }
     }
@@ -333,11 +322,10 @@ bool pages_of_pupil(
          ok && entered != NULL; entered = pages_next_class(source, pupil, &at, days, &stay)) {
         ok = add_pages_of(source, entered->move.to, pupil, entered, stay, list) &&
             add_pages_of(source, pupil, pupil, entered, stay, list);
-        for (size_t i = 0; ok && i < person.count; i++) {
-            const struct fact *fact = &person.at[i];
-            ok = !is_group_move(fact) || !is_begin(source, person, i) ||
-                is_again(source, person, i) ||
-                add_pages_of(source, fact->move.to, pupil, entered, stay, list);
+        FOR_EACH_FACT_IN (fact, &source->facts, person, KIND(GROUP_JOINED)) {
+            if (ok && is_begin(source, person, fact) && !is_again(source, person, fact)) {
+                ok = add_pages_of(source, fact->move.to, pupil, entered, stay, list);
+            }
         }
     }
     return ok;
@@ -355,12 +343,9 @@ static bool has_page(const struct page_list *list, uint64_t page)
 
 static struct day_span with_whole_years(struct source *source, struct day_span days)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     struct day_span whole = days;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *year = &list.at[i];
-        if (year->kind == KIND(SCHOOL_YEAR_OPENED) && source_holds(source, year) &&
-            year->year.first_day <= days.to && year->year.last_day >= days.from) {
+    FOR_EACH_FACT (year, &source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (year->year.first_day <= days.to && year->year.last_day >= days.from) {
             whole.from = year->year.first_day < whole.from ? year->year.first_day : whole.from;
             whole.to = year->year.last_day > whole.to ? year->year.last_day : whole.to;
         }
@@ -376,10 +361,8 @@ static bool add_left_out(
     const struct day_span none = {.from = 1, .to = 0};
     const struct fact_list pages = pages_of(source, owner);
     bool ok = true;
-    for (size_t i = 0; ok && i < pages.count; i++) {
-        const struct fact *opened = &pages.at[i];
-        if (opened->kind == KIND(PAGE_OPENED) && source_holds(source, opened) &&
-            !has_page(list, opened->page.page)) {
+    FOR_EACH_FACT_IN (opened, &source->facts, pages, KIND(PAGE_OPENED)) {
+        if (ok && !has_page(list, opened->page.page)) {
             ok = !pages_is_of_days(source, opened, days) || add_stay(source, opened, none, list);
         }
     }
@@ -392,11 +375,11 @@ bool pages_of_marks(
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     days = with_whole_years(source, days);
     bool ok = pages_of_pupil(source, pupil, days, list);
-    for (size_t i = 0; ok && i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
+    FOR_EACH_FACT_IN (fact, &source->facts, person, ANY_KIND) {
         uint64_t owner = people_entered(fact);
-        bool counts = fact->kind == KIND(PERSONS_MERGED) ? owner != 0 : is_begin(source, person, i);
-        ok = !counts || add_left_out(source, owner, days, list);
+        bool counts =
+            fact->kind == KIND(PERSONS_MERGED) ? owner != 0 : is_begin(source, person, fact);
+        ok = ok && (!counts || add_left_out(source, owner, days, list));
     }
     return ok;
 }
@@ -410,9 +393,8 @@ bool pages_is_again(const struct page_list *list, size_t i)
 bool pages_pupils_of_row(struct source *source, struct fact_list row, struct pupil_ids *ids)
 {
     *ids = (struct pupil_ids){.at = arena_alloc(source->arena, row.count * sizeof *ids->at)};
-    for (size_t i = 0; ids->at != NULL && i < row.count; i++) {
-        const struct fact *fact = &row.at[i];
-        bool is_new = (is_class_move(fact) || is_group_move(fact)) && source_holds(source, fact);
+    FOR_EACH_FACT_IN (fact, &source->facts, row, ANY_KIND) {
+        bool is_new = ids->at != NULL && (is_class_move(fact) || is_group_move(fact));
         for (size_t k = 0; is_new && k < ids->count; k++) {
             is_new = ids->at[k] != fact->move.pupil;
         }
@@ -449,10 +431,10 @@ static bool add_pages_of_member(struct source *source, uint64_t pupil, uint64_t 
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     struct page_list own = {0};
     bool ok = true;
-    for (size_t i = 0; ok && i < person.count; i++) {
-        if (is_begin(source, person, i) && person.at[i].move.to == class_id) {
-            ok = pages_of_pupil(source, pupil,
-                day_span_common(days, days_from(source, person, &person.at[i])), &own);
+    FOR_EACH_FACT_IN (fact, &source->facts, person, ANY_KIND) {
+        if (ok && is_begin(source, person, fact) && fact->move.to == class_id) {
+            ok = pages_of_pupil(
+                source, pupil, day_span_common(days, days_from(source, person, fact)), &own);
         }
     }
     for (size_t i = 0; ok && i < own.n_at; i++) {
@@ -466,12 +448,10 @@ bool pages_of_class(
     struct source *source, uint64_t class_id, struct day_span days, struct page_list *list)
 {
     struct pupil_ids ids;
-    const struct fact_list pages = facts_with_history(&source->facts, ROW_PAGES_OF, class_id, 0);
     bool ok = pages_pupils_of_row(
         source, facts_with_history(&source->facts, ROW_CLASS, class_id, 0), &ids);
-    for (size_t i = 0; ok && i < pages.count; i++) {
-        ok = pages.at[i].kind != KIND(PAGE_OPENED) || !source_holds(source, &pages.at[i]) ||
-            add_stay(source, &pages.at[i], days, list);
+    FOR_EACH_FACT (fact, &source->facts, ROW_PAGES_OF, class_id, KIND(PAGE_OPENED)) {
+        ok = ok && add_stay(source, fact, days, list);
     }
     for (size_t i = 0; ok && i < ids.count; i++) {
         ok = add_pages_of_member(source, ids.at[i], class_id, days, list);
@@ -484,10 +464,8 @@ bool pages_of_teacher(
 {
     const struct fact_list person = facts_with_history(&source->facts, ROW_PERSON, teacher, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
-        if (fact->kind != KIND(TEACHING_ASSIGNED) || !source_holds(source, fact) ||
-            has_page(list, fact->post.of)) {
+    FOR_EACH_FACT_IN (fact, &source->facts, person, KIND(TEACHING_ASSIGNED)) {
+        if (!ok || has_page(list, fact->post.of)) {
             continue;
         }
         struct day_span held = day_span_common(days,
@@ -504,14 +482,13 @@ bool pages_of_teacher(
 
 bool pages_add_kept(struct source *source, uint64_t teacher, uint32_t today, struct page_list *list)
 {
-    const struct fact_list person = facts_with_history(&source->facts, ROW_PERSON, teacher, 0);
     bool ok = true;
-    for (const struct fact *fact = person.at; ok && fact < person.at + person.count; fact++) {
-        const bool is_kept = fact->kind == KIND(TEACHING_ASSIGNED) &&
-            !has_page(list, fact->post.of) &&
+    FOR_EACH_FACT (fact, &source->facts, ROW_PERSON, teacher, KIND(TEACHING_ASSIGNED)) {
+        const bool is_kept = !has_page(list, fact->post.of) &&
             people_keeps_page(&source->facts, teacher, fact->post.of, today);
         const struct fact *opened = is_kept ? pages_find(source, fact->post.of) : NULL;
-        ok = opened == NULL || add_stay(source, opened, (struct day_span){today, today}, list);
+        ok = ok &&
+            (opened == NULL || add_stay(source, opened, (struct day_span){today, today}, list));
     }
     return ok;
 }
@@ -522,9 +499,8 @@ uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day)
 {
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     const struct fact *last = NULL;
-    for (size_t i = 0; i < person.count; i++) {
-        const struct fact *fact = &person.at[i];
-        if (is_class_move(fact) && is_begin(source, person, i) && fact->day <= day &&
+    FOR_EACH_FACT_IN (fact, &source->facts, person, ANY_KIND) {
+        if (is_class_move(fact) && is_begin(source, person, fact) && fact->day <= day &&
             (last == NULL || fact->day >= last->day)) {
             last = fact;
         }
@@ -575,10 +551,8 @@ static bool add_posts(struct source *source, struct fact_list row, uint16_t assi
     struct day_span days, struct page_teachers *list)
 {
     bool ok = true;
-    for (size_t i = 0; ok && i < row.count; i++) {
-        const struct fact *fact = &row.at[i];
-        if (fact->kind == assigned && source_holds(source, fact) &&
-            fact->post.from_day <= days.to &&
+    FOR_EACH_FACT_IN (fact, &source->facts, row, assigned) {
+        if (ok && fact->post.from_day <= days.to &&
             last_day(people_post_end(&source->facts, row, fact)) >= days.from &&
             dismissals_allow(&source->facts, fact, fact->post.from_day)) {
             ok = add_teacher(source, fact->post.person, list);

@@ -42,11 +42,9 @@ void plan_open(struct plan *plan, struct source *source, const struct fact *open
     days_of_year(&source->facts, opened->page.year, &first, &last);
     days_open(&days, &source->facts, opened->page.page, first, last);
     while (days_next(&days, &day, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            if (list.at[i].kind == KIND(LESSON_HELD) && source_holds(source, &list.at[i])) {
-                count_lesson(plan, list.at[i].lesson.plan_number);
-                plan->day = day;
-            }
+        FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(LESSON_HELD)) {
+            count_lesson(plan, fact->lesson.plan_number);
+            plan->day = day;
         }
     }
     days_close(&days);

@@ -103,13 +103,13 @@ bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *k
     bool with_parts, struct quote_list *list)
 {
     bool ok = true;
-    for (size_t i = 0; ok && i < from.count; i++) {
-        const struct fact *fact = &from.at[i];
+    FOR_EACH_FACT_IN (fact, &source->facts, from, ANY_KIND) {
         /* A merge may show one enrolment on two days. */
-        bool is_repeated = i > 0 && fact->index == from.at[i - 1].index &&
-            fact->event == from.at[i - 1].event &&
-            (fact->kind != from.at[i - 1].kind || fact->day == from.at[i - 1].day);
-        if (is_one_of(fact, kinds, count) && !is_repeated && source_holds(source, fact)) {
+        const struct fact *before = fact > from.at ? fact - 1 : NULL;
+        bool is_repeated = before != NULL && fact->index == before->index &&
+            fact->event == before->event &&
+            (fact->kind != before->kind || fact->day == before->day);
+        if (ok && is_one_of(fact, kinds, count) && !is_repeated) {
             Zhurnal__V1__Fact *quote = quote_fact(source, fact, with_parts);
             ok = SOURCE_ADD(source, list, at, quote);
         }

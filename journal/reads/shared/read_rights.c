@@ -116,12 +116,9 @@ static void grant_substitution(struct read_rights *access, const struct fact *fa
         grant_page(access, ROLE(SUBSTITUTE), page, from_day, to_day);
         return;
     }
-    const struct fact_list list =
-        facts_with_history(access->facts, ROW_PERSON, fact->substitution.absent, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *post = &list.at[i];
-        if (post->kind == KIND(TEACHING_ASSIGNED) && post->gone_index == 0 &&
-            people_teaching(access->facts, post->post.person, post->post.of, from_day) != NULL) {
+    FOR_EACH_FACT (
+        post, access->facts, ROW_PERSON, fact->substitution.absent, KIND(TEACHING_ASSIGNED)) {
+        if (people_teaching(access->facts, post->post.person, post->post.of, from_day) != NULL) {
             grant_page(access, ROLE(SUBSTITUTE), post->post.of, from_day, to_day);
         }
     }
@@ -278,14 +275,12 @@ static bool is_page_of_class(
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         return is_in_class_for(access, opened, opened->page.owner, class_id);
     }
-    const struct fact_list list =
-        facts_with_history(access->facts, ROW_GROUP, opened->page.owner, 0);
-    bool found = false;
-    for (size_t i = 0; i < list.count && !found; i++) {
-        found = list.at[i].kind == KIND(GROUP_JOINED) && list.at[i].gone_index == 0 &&
-            is_in_class_for(access, opened, list.at[i].move.pupil, class_id);
+    FOR_EACH_FACT (joined, access->facts, ROW_GROUP, opened->page.owner, KIND(GROUP_JOINED)) {
+        if (is_in_class_for(access, opened, joined->move.pupil, class_id)) {
+            return true;
+        }
     }
-    return found;
+    return false;
 }
 
 bool read_rights_to_page(const struct read_rights *access, const struct fact *opened)
@@ -335,23 +330,19 @@ static bool is_own_person(
         return is_in_class(access, person, grant->class_id) ||
             is_guardian_in_class(access, person, grant->class_id);
     }
-    const struct fact *opened = people_in_force(
-        facts_with_history(access->facts, ROW_PAGE, grant->page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened =
+        facts_newest(access->facts, ROW_PAGE, grant->page, KIND(PAGE_OPENED));
     return opened != NULL && people_on_page(access->facts, opened, person, access->today) != NULL;
 }
 
 /* Who has, or had, a post or an office in the school. */
 static bool is_staff(const struct read_rights *access, uint64_t person)
 {
-    const struct fact_list list = facts_with_history(access->facts, ROW_PERSON, person, 0);
-    bool found = false;
-    for (size_t i = 0; i < list.count && !found; i++) {
-        const struct fact *fact = &list.at[i];
-        found = fact->gone_index == 0 &&
-            (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED) ||
-                fact->kind == KIND(ROLE_GRANTED) || fact->kind == KIND(ACTING_HEAD_APPOINTED));
+    FOR_EACH_FACT (post, access->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),
+        KIND(CLASS_TEACHER_ASSIGNED), KIND(ROLE_GRANTED), KIND(ACTING_HEAD_APPOINTED)) {
+        return true;
     }
-    return found;
+    return false;
 }
 
 bool read_rights_to_person(

@@ -199,12 +199,9 @@ static struct day_span days_of_year(const struct fact *year)
 
 int reading_find_year(struct reading *reading, uint64_t id, const struct fact **year)
 {
-    const struct fact_list list = facts_with_history(&reading->source.facts, ROW_YEARS, 0, 0);
     *year = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind != KIND(SCHOOL_YEAR_OPENED) || !source_holds(&reading->source, fact) ||
-            (id != 0 && fact->year.year != id)) {
+    FOR_EACH_FACT (fact, &reading->source.facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
+        if (id != 0 && fact->year.year != id) {
             continue;
         }
         if (*year == NULL || reading_is_nearer(reading, days_of_year(fact), days_of_year(*year))) {

@@ -20,12 +20,9 @@ static bool is_for_grade(const struct fact *period, uint8_t grade)
 bool results_periods(struct source *source, struct day_span days, uint64_t year, uint8_t grade,
     struct period_list *periods)
 {
-    const struct fact_list years = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < years.count; i++) {
-        const struct fact *fact = &years.at[i];
-        if (fact->kind == KIND(PERIOD_DEFINED) && source_holds(source, fact) &&
-            (year == 0 || fact->period.year == year) && fact->period.first_day <= days.to &&
+    FOR_EACH_FACT (fact, &source->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (ok && (year == 0 || fact->period.year == year) && fact->period.first_day <= days.to &&
             fact->period.last_day >= days.from && is_for_grade(fact, grade)) {
             ok = SOURCE_ADD(source, periods, at, fact);
         }
@@ -130,11 +127,8 @@ static const struct tally_list *find_tallies(
 
 const struct fact *results_find_period(struct source *source, uint64_t id)
 {
-    const struct fact_list years = facts_with_history(&source->facts, ROW_YEARS, 0, 0);
-    for (size_t i = 0; i < years.count; i++) {
-        const struct fact *fact = &years.at[i];
-        if (fact->kind == KIND(PERIOD_DEFINED) && fact->period.period == id &&
-            source_holds(source, fact)) {
+    FOR_EACH_FACT (fact, &source->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
+        if (fact->period.period == id) {
             return fact;
         }
     }
@@ -218,13 +212,9 @@ static struct fact_list finals_of(struct source *source, uint64_t pupil, uint64_
 static bool sum_finals(struct source *source, const struct fact *period, struct tally *sum,
     struct tally *parts, Zhurnal__V1__SubjectResult *result)
 {
-    const struct fact_list list = finals_of(source, result->pupil, result->subject);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (!source_holds(source, fact)) {
-            continue;
-        }
+    FOR_EACH_FACT_IN (
+        fact, &source->facts, finals_of(source, result->pupil, result->subject), ANY_KIND) {
         if (fact->final.of_lessons) {
             if (has_marks(period) && is_within(source, fact->final.period, period)) {
                 tally_mark(sum, fact->final.mark_kind, fact->final.number, 1);
@@ -232,7 +222,7 @@ static bool sum_finals(struct source *source, const struct fact *period, struct 
             continue;
         }
         if (fact->final.period == period->period.period && fact->final.mark_kind != 0) {
-            ok = put_final(source, fact, result);
+            ok = ok && put_final(source, fact, result);
         } else if (is_part_of_year(source, fact->final.period, period)) {
             tally_mark(parts, fact->final.mark_kind, fact->final.number, 1);
         }
@@ -353,9 +343,8 @@ static bool make_results(struct source *part, uint64_t pupil, const struct perio
     const struct fact_list years = facts_with_history(&part->facts, ROW_YEARS, 0, 0);
     bool ok = true;
     for (size_t i = 0; ok && i < wanted->n_at; i++) {
-        for (size_t k = 0; ok && k < years.count; k++) {
-            const struct fact *fact = &years.at[k];
-            if (fact->index == wanted->at[i]->index && fact->event == wanted->at[i]->event) {
+        FOR_EACH_FACT_IN (fact, &part->facts, years, KIND(PERIOD_DEFINED)) {
+            if (ok && fact->index == wanted->at[i]->index && fact->event == wanted->at[i]->event) {
                 ok = SOURCE_ADD(part, &periods, at, fact);
             }
         }
@@ -449,7 +438,7 @@ static bool bring_mark(void *arg, const struct fact *fact)
 {
     const struct bringing *b = arg;
     if (fact->kind != KIND(MARK_SET) || fact->mark.pupil != b->pupil ||
-        !source_holds(b->source, fact)) {
+        !facts_in_force(&b->source->facts, fact)) {
         return true;
     }
     const struct fact *period = period_of(b->periods, fact->day);
@@ -488,13 +477,13 @@ bool results_brought(struct source *source, uint64_t pupil, const struct fact *o
                 &source->facts, other->page.page, days.from, days.to, bring_mark, &bringing);
         }
     }
-    for (size_t i = 0; ok && i < finals.count; i++) {
-        const struct fact *fact = &finals.at[i];
+    FOR_EACH_FACT_IN (fact, &source->facts, finals, ANY_KIND) {
         Zhurnal__V1__BroughtMark brought = ZHURNAL__V1__BROUGHT_MARK__INIT;
         brought.period = fact->final.period;
-        ok = !fact->final.of_lessons || !source_holds(source, fact) ||
-            !is_asked(periods, fact->final.period) ||
-            add_brought(source, &brought, fact, fact->final.mark_kind, fact->final.number, list);
+        if (ok && fact->final.of_lessons && is_asked(periods, fact->final.period)) {
+            ok = add_brought(
+                source, &brought, fact, fact->final.mark_kind, fact->final.number, list);
+        }
     }
     return ok;
 }

@@ -120,8 +120,8 @@ bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_
         return true;
     }
     bool ok = add_planned(schedule, day, lessons);
-    for (size_t i = 0; ok && i < list.count; i++) {
-        ok = !source_holds(source, &list.at[i]) || apply_change(source, lessons, day, &list.at[i]);
+    FOR_EACH_FACT_IN (fact, &source->facts, list, ANY_KIND) {
+        ok = ok && apply_change(source, lessons, day, fact);
     }
     if (ok && lessons->n_at > 1) {
         qsort(lessons->at, lessons->n_at, sizeof *lessons->at, by_slot);
@@ -188,11 +188,9 @@ bool schedule_find_room(
 
 /* ---- who holds a lesson ---- */
 
-static bool is_at_bell(
-    const struct schedule *s, const struct fact *fact, const struct schedule_lesson *lesson)
+static bool is_at_bell(const struct fact *fact, const struct schedule_lesson *lesson)
 {
-    return fact->kind == KIND(SUBSTITUTION_SET) && source_holds(s->source, fact) &&
-        fact->substitution.from_day <= lesson->day &&
+    return fact->substitution.from_day <= lesson->day &&
         (fact->substitution.to_day == 0 || fact->substitution.to_day >= lesson->day) &&
         (fact->slot == 0 || fact->slot == lesson->slot);
 }
@@ -201,7 +199,7 @@ static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
     const struct schedule_lesson *lesson, const struct schedule_holder *absent)
 {
     uint64_t page = fact->substitution.page;
-    return is_at_bell(s, fact, lesson) && fact->substitution.absent == absent->person &&
+    return is_at_bell(fact, lesson) && fact->substitution.absent == absent->person &&
         (page == s->opened->page.page || (page == 0 && absent->substitution == NULL)) &&
         dismissals_allow(&s->source->facts, fact, lesson->day);
 }
@@ -211,12 +209,9 @@ static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
 static const struct fact *find_substitution(const struct schedule *s,
     const struct schedule_lesson *lesson, const struct schedule_holder *absent)
 {
-    const struct fact_list list =
-        facts_with_history(&s->source->facts, ROW_PERSON, absent->person, 0);
     const struct fact *called = absent->substitution;
     const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT (fact, &s->source->facts, ROW_PERSON, absent->person, KIND(SUBSTITUTION_SET)) {
         if (called != NULL && fact->index == called->index && fact->event == called->event) {
             found = NULL;
         } else if (is_for_lesson(s, fact, lesson, absent)) {
@@ -251,9 +246,9 @@ bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *les
 uint64_t schedule_recorder(struct source *source, uint64_t lesson)
 {
     const struct fact_list list = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(LESSON_HELD)) {
-            return list.at[i].author;
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+        if (fact->kind == KIND(LESSON_HELD)) {
+            return fact->author;
         }
     }
     return 0;
@@ -310,12 +305,10 @@ bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesso
         source_level(source) < LEVEL_OF_SIGNATURES) {
         return true;
     }
-    const struct fact_list list =
-        facts_with_history(&source->facts, ROW_PERSON, schedule_recorder(source, lesson->held), 0);
+    const uint64_t recorder = schedule_recorder(source, lesson->held);
     bool ok = true;
-    for (size_t i = 0; ok && lesson->held != 0 && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (is_at_bell(schedule, fact, lesson) &&
+    FOR_EACH_FACT (fact, &source->facts, ROW_PERSON, recorder, KIND(SUBSTITUTION_SET)) {
+        if (ok && lesson->held != 0 && is_at_bell(fact, lesson) &&
             fact->substitution.held_page == schedule->opened->page.page) {
             ok = drop_by_substitution(schedule, lesson, fact);
         }

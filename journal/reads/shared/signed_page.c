@@ -47,14 +47,12 @@ static bool add_line(struct version *v, struct line line)
 /* A fact never changes, but a merge can give it to another pupil. */
 static bool add_lesson(struct version *v, uint64_t lesson)
 {
-    const struct fact_list list = facts_with_history(&v->source.facts, ROW_LESSON, lesson, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        struct fact fact = list.at[i];
+    FOR_EACH_FACT (recorded, &v->source.facts, ROW_LESSON, lesson, ANY_KIND) {
+        struct fact fact = *recorded;
         uint64_t *persons[EVENT_PERSONS_MAX];
         const uint64_t pupil = event_table_persons(&fact, persons) > 0 ? *persons[0] : 0;
-        ok = !source_holds(&v->source, &fact) ||
-            add_line(v, (struct line){LINE_RECORDED, pupil, {fact.index, fact.event}});
+        ok = ok && add_line(v, (struct line){LINE_RECORDED, pupil, {fact.index, fact.event}});
     }
     return ok;
 }
@@ -68,9 +66,8 @@ static bool add_lessons(struct version *v)
     days_open(&days, &v->source.facts, v->opened->page.page, v->period->period.first_day,
         v->period->period.last_day);
     while (ok && days_next(&days, &day, &list)) {
-        for (size_t i = 0; ok && i < list.count; i++) {
-            ok = list.at[i].kind != KIND(LESSON_HELD) || !source_holds(&v->source, &list.at[i]) ||
-                add_lesson(v, list.at[i].lesson.lesson);
+        FOR_EACH_FACT_IN (fact, &v->source.facts, list, KIND(LESSON_HELD)) {
+            ok = ok && add_lesson(v, fact->lesson.lesson);
         }
     }
     days_close(&days);
@@ -218,17 +215,15 @@ bool signed_page_differs(const struct source *source, const struct fact *opened,
 static bool has_period_mark(
     struct source *source, const struct fact *opened, const struct fact *period)
 {
-    const struct fact_list list =
-        facts_with_history(&source->facts, ROW_FINALS, opened->page.owner, opened->page.subject);
-    bool has = false;
-    for (size_t i = 0; !has && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        const bool is_of_page = fact->kind == KIND(MARKS_BROUGHT) ||
-            (fact->kind == KIND(FINAL_MARK_SET) && fact->final.page == opened->page.page);
-        has =
-            is_of_page && source_holds(source, fact) && fact->final.period == period->period.period;
+    FOR_EACH_FACT_OF_PAIR (fact, &source->facts, ROW_FINALS, opened->page.owner,
+        opened->page.subject, KIND(MARKS_BROUGHT), KIND(FINAL_MARK_SET)) {
+        const bool is_of_page =
+            fact->kind == KIND(MARKS_BROUGHT) || fact->final.page == opened->page.page;
+        if (is_of_page && fact->final.period == period->period.period) {
+            return true;
+        }
     }
-    return has;
+    return false;
 }
 
 bool signed_page_is_in_period(

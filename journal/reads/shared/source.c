@@ -61,10 +61,8 @@ bool source_holds(const struct source *source, const struct fact *fact)
 
 const struct fact *source_find(const struct source *source, struct fact_list list, uint16_t kind)
 {
-    for (size_t i = list.count; i > 0; i--) {
-        if (list.at[i - 1].kind == kind && source_holds(source, &list.at[i - 1])) {
-            return &list.at[i - 1];
-        }
+    FOR_EACH_FACT_BACKWARDS_IN (fact, &source->facts, list, kind) {
+        return fact;
     }
     return NULL;
 }
@@ -73,10 +71,8 @@ const struct fact *source_latest(
     const struct source *source, struct fact_list list, uint16_t kind, uint32_t day)
 {
     const struct fact *found = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == kind && fact->day <= day && source_holds(source, fact) &&
-            (found == NULL || fact->day >= found->day)) {
+    FOR_EACH_FACT_IN (fact, &source->facts, list, kind) {
+        if (fact->day <= day && (found == NULL || fact->day >= found->day)) {
             found = fact;
         }
     }
@@ -499,8 +495,7 @@ char *source_open_part(struct source *source, const struct fact *fact, uint32_t 
 static uint64_t number_of_hidden(struct source *source, uint64_t person)
 {
     const struct fact_list list = blocks_of_person(&source->facts, person);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if ((fact->block.categories >> ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_NAME & 1) != 0) {
             return fact->block.number;
         }
@@ -511,19 +506,14 @@ static uint64_t number_of_hidden(struct source *source, uint64_t person)
 /* Of each part, the newest that was said: PersonUpdated leaves out what stays. */
 void source_name_of(struct source *source, uint64_t person, struct source_name *name)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, person, 0);
     struct bytes *const parts[] = {
         &name->surname, &name->given_name, &name->patronymic, &name->birth_date};
     for (size_t k = 0; k < sizeof parts / sizeof *parts; k++) {
         *parts[k] = bytes_of("", 0);
     }
     name->state = STATE(UNSPECIFIED);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool is_name = fact->kind == KIND(PERSON_REGISTERED) || fact->kind == KIND(PERSON_UPDATED);
-        if (!is_name || !source_holds(source, fact)) {
-            continue;
-        }
+    FOR_EACH_FACT (
+        fact, &source->facts, ROW_PERSON, person, KIND(PERSON_REGISTERED), KIND(PERSON_UPDATED)) {
         const uint32_t numbers[] = {fact->person.surname, fact->person.given_name,
             fact->person.patronymic, fact->person.birth_date};
         for (size_t k = 0; k < sizeof parts / sizeof *parts; k++) {
@@ -582,8 +572,8 @@ char *source_person_name(struct source *source, uint64_t person)
 static char *make_class(struct source *source, uint64_t class_id)
 {
     enum { GRADE_SIZE = 11 };
-    const struct fact *formed = source_find(
-        source, facts_with_history(&source->facts, ROW_CLASS, class_id, 0), KIND(CLASS_FORMED));
+    const struct fact *formed =
+        facts_newest(&source->facts, ROW_CLASS, class_id, KIND(CLASS_FORMED));
     const Zhurnal__V1__Event *event = formed != NULL ? source_event(source, formed) : NULL;
     bool is_readable = event != NULL && event->kind_case == KIND(CLASS_FORMED);
     const char *letter = is_readable ? event->class_formed->letter : "";
@@ -631,8 +621,7 @@ uint8_t source_class_grade(struct source *source, uint64_t class_id)
 
 char *source_group_name(struct source *source, uint64_t group)
 {
-    const struct fact *formed = source_find(
-        source, facts_with_history(&source->facts, ROW_GROUP, group, 0), KIND(GROUP_FORMED));
+    const struct fact *formed = facts_newest(&source->facts, ROW_GROUP, group, KIND(GROUP_FORMED));
     const Zhurnal__V1__Event *event = formed != NULL ? source_event(source, formed) : NULL;
     return event != NULL && event->kind_case == KIND(GROUP_FORMED) ? event->group_formed->name
                                                                    : source_copy(source, "");
@@ -640,8 +629,8 @@ char *source_group_name(struct source *source, uint64_t group)
 
 char *source_subject_name(struct source *source, uint64_t subject)
 {
-    const struct fact *defined = source_find(
-        source, facts_with_history(&source->facts, ROW_SUBJECT, subject, 0), KIND(SUBJECT_DEFINED));
+    const struct fact *defined =
+        facts_newest(&source->facts, ROW_SUBJECT, subject, KIND(SUBJECT_DEFINED));
     const Zhurnal__V1__Event *event = defined != NULL ? source_event(source, defined) : NULL;
     return event != NULL && event->kind_case == KIND(SUBJECT_DEFINED) ? event->subject_defined->name
                                                                       : source_copy(source, "");

@@ -50,7 +50,7 @@ bool spans_add_stay(
     const bool is_plan = fact->kind == KIND(INDIVIDUAL_PLAN_SET);
     const bool is_group = fact->kind == KIND(GROUP_JOINED);
     const bool is_class = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED);
-    if (!(is_plan || is_group || is_class) || !source_holds(source, fact)) {
+    if (!(is_plan || is_group || is_class) || !facts_in_force(&source->facts, fact)) {
         return true;
     }
     Zhurnal__V1__Span *span =
@@ -86,11 +86,11 @@ static bool end_post(
 {
     struct facts *facts = &source->facts;
     bool ok = true;
-    for (const struct fact *fact = begin; ok && fact < row.at + row.count; fact++) {
-        const bool ends = is_role(begin) ? source_holds(source, fact) && people_revokes(fact, begin)
-                                         : people_ends_post(facts, fact, begin);
+    FOR_EACH_FACT_IN (fact, facts, facts_from(row, begin), ANY_KIND) {
+        const bool ends =
+            is_role(begin) ? people_revokes(fact, begin) : people_ends_post(facts, fact, begin);
         const uint32_t last_day = is_role(begin) ? fact->role.to_day : fact->post.to_day;
-        if (ends && (span->to_day == 0 || last_day <= span->to_day)) {
+        if (ok && ends && (span->to_day == 0 || last_day <= span->to_day)) {
             ok = add_end(source, span, fact, last_day);
         }
     }
@@ -108,7 +108,7 @@ bool spans_add_post(
 {
     const bool is_page = fact->kind == KIND(TEACHING_ASSIGNED);
     const bool is_class = fact->kind == KIND(CLASS_TEACHER_ASSIGNED);
-    if (!(is_page || is_class || is_role(fact)) || !source_holds(source, fact)) {
+    if (!(is_page || is_class || is_role(fact)) || !facts_in_force(&source->facts, fact)) {
         return true;
     }
     Zhurnal__V1__Span *span = add_span(source, fact, dismissals_holder(fact), list);

@@ -8,10 +8,8 @@
 uint32_t work_checking_stated_day(
     const struct source *source, struct fact_list facts, uint64_t work)
 {
-    for (size_t i = 0; i < facts.count; i++) {
-        const struct fact *fact = &facts.at[i];
-        if (fact->kind == KIND(WRITTEN_WORK_CHECKED) && fact->work.work == work &&
-            source_holds(source, fact)) {
+    FOR_EACH_FACT_IN (fact, &source->facts, facts, KIND(WRITTEN_WORK_CHECKED)) {
+        if (fact->work.work == work) {
             return fact->work.finished_day;
         }
     }
@@ -20,11 +18,9 @@ uint32_t work_checking_stated_day(
 
 static bool was_absent(const struct source *source, struct fact_list facts, uint64_t pupil)
 {
-    for (size_t i = 0; i < facts.count; i++) {
-        const struct fact *fact = &facts.at[i];
-        if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == pupil &&
-            fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT &&
-            source_holds(source, fact)) {
+    FOR_EACH_FACT_IN (fact, &source->facts, facts, KIND(ATTENDANCE_TAKEN)) {
+        if (fact->attendance.pupil == pupil &&
+            fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT) {
             return true;
         }
     }
@@ -38,11 +34,10 @@ static const struct fact *find_first_mark(
 {
     const struct fact *first = NULL;
     bool has_mark = false;
-    for (size_t i = 0; i < facts.count; i++) {
-        const struct fact *fact = &facts.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, facts) {
         if (fact->kind == KIND(MARK_SET) && fact->mark.pupil == pupil && fact->mark.work == work) {
             first = first == NULL || fact->index < first->index ? fact : first;
-            has_mark = has_mark || source_holds(source, fact);
+            has_mark = has_mark || facts_in_force(&source->facts, fact);
         }
     }
     return has_mark ? first : NULL;
@@ -52,14 +47,14 @@ bool work_checking_find(
     struct source *source, uint64_t lesson, uint64_t work, struct work_checking *checking)
 {
     const struct fact_list facts = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
-    const struct fact *held = source_find(source, facts, KIND(LESSON_HELD));
+    const struct fact *held = facts_newest_in(&source->facts, facts, KIND(LESSON_HELD));
     *checking =
         (struct work_checking){.finished_day = work_checking_stated_day(source, facts, work)};
     if (checking->finished_day != 0 || held == NULL) {
         return true;
     }
-    const struct fact *page = source_find(source,
-        facts_with_history(&source->facts, ROW_PAGE, held->lesson.page, 0), KIND(PAGE_OPENED));
+    const struct fact *page =
+        facts_newest(&source->facts, ROW_PAGE, held->lesson.page, KIND(PAGE_OPENED));
     struct pupil_ids pupils = {0};
     int64_t last_ms = 0;
     if (page != NULL && !pages_pupils_ever(source, page, &pupils)) {
