@@ -154,8 +154,7 @@ const struct fact *concern_absence(
     const struct whom *whom, struct fact_list lesson, uint64_t index, uint32_t event)
 {
     const struct fact *found = NULL;
-    for (size_t i = 0; i < lesson.count; i++) {
-        const struct fact *fact = &lesson.at[i];
+    FOR_EACH_FACT_WITH_HISTORY (fact, lesson) {
         /* If it names two ids of a merged pupil, he who came late was not absent. */
         if (fact->index == index && fact->event == event && is_his_absence(whom, fact) &&
             (found == NULL || fact->attendance.code > found->attendance.code)) {

@@ -220,10 +220,8 @@ static bool is_granted(struct reading *reading, uint64_t person)
     const struct merges_ids ids = merges_ids_of(now, person);
     const struct fact *last = NULL;
     for (size_t k = 0; k < ids.count; k++) {
-        const struct fact_list list = facts_with_history(now, ROW_REQUESTS, ids.at[k], 0);
-        for (size_t i = 0; i < list.count; i++) {
-            const struct fact *asked = &list.at[i];
-            bool is_his = asked->kind == KIND(DATA_REQUESTED) &&
+        FOR_EACH_FACT (asked, now, ROW_REQUESTS, ids.at[k], KIND(DATA_REQUESTED)) {
+            bool is_his =
                 asked->request.request_kind == ZHURNAL__V1__REQUEST_KIND__REQUEST_KIND_SEE &&
                 merges_kept(now, asked->request.requester) == reading->access.person;
             const struct fact *answer = is_his ? requests_answer(now, asked) : NULL;

@@ -336,7 +336,7 @@ static const struct fact *add_roll_call(struct making *m)
     }
     /* Corrections for other pupils have no items, so this one holds as long as they do. */
     const struct fact *last = absence != NULL ? absence : said->fact;
-    while (!source_holds(m->brief, last)) {
+    while (!fact_stood_at(last, m->brief->facts.as_of)) {
         const struct fact *roll = facts_find_in(said->row, last->gone_index, last->gone_event);
         const struct fact *next =
             concern_absence(m->whom, said->row, last->gone_index, last->gone_event);
@@ -360,7 +360,7 @@ static void add_number_of_entry(struct making *m, const char *label, uint64_t in
 static void put_state(struct making *m, const struct fact *fact)
 {
     struct fact gone;
-    if (fact == NULL || source_holds(m->brief, fact) ||
+    if (fact == NULL || fact_stood_at(fact, m->brief->facts.as_of) ||
         !source_find_event(m->brief, fact->gone_index, fact->gone_event, &gone)) {
         return;
     }

@@ -74,10 +74,8 @@ static bool add_on_page(struct filling *f, uint64_t pupil)
 static bool add_teaching(struct filling *f, uint64_t page)
 {
     const struct fact_list list = facts_with_history(&f->one.facts, ROW_PAGE, page, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(TEACHING_ASSIGNED) && source_holds(&f->one, fact) &&
-            dismissals_allow(&f->one.facts, fact, fact->post.from_day)) {
+    FOR_EACH_FACT_IN (fact, &f->one.facts, list, KIND(TEACHING_ASSIGNED)) {
+        if (dismissals_allow(&f->one.facts, fact, fact->post.from_day)) {
             uint32_t end = people_post_end(&f->one.facts, list, fact);
             INSERT(f, (uint64_t)fill_row_id(fact->index, fact->event), end != 0 ? end : NO_END);
         }
@@ -89,13 +87,10 @@ static bool add_teaching(struct filling *f, uint64_t page)
 static bool add_lesson(struct filling *f, struct schedule *schedule, struct schedule_lesson *lesson)
 {
     uint64_t page = schedule->opened->page.page;
-    const struct fact_list list = facts_with_history(&f->one.facts, ROW_PAGE, page, 0);
     bool has_teacher = false;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *post = &list.at[i];
+    FOR_EACH_FACT (post, &f->one.facts, ROW_PAGE, page, KIND(TEACHING_ASSIGNED)) {
         struct schedule_holder holder;
-        if (post->kind != KIND(TEACHING_ASSIGNED) ||
-            people_teaching(&f->one.facts, post->post.person, page, lesson->day) != post) {
+        if (people_teaching(&f->one.facts, post->post.person, page, lesson->day) != post) {
             continue;
         }
         if (!schedule_find_holder(schedule, lesson, post->post.person, &holder)) {
@@ -133,7 +128,7 @@ static struct day_span days_of_timetable(struct source *source, const struct fac
         facts_with_history(&source->facts, ROW_PAGE, opened->page.page, 0);
     if (year == NULL || !civil_day_exists(year->year.first_day) ||
         !civil_day_exists(year->year.last_day) ||
-        source_find(source, list, KIND(TIMETABLE_SET)) == NULL) {
+        facts_newest_in(&source->facts, list, KIND(TIMETABLE_SET)) == NULL) {
         return (struct day_span){.from = 1, .to = 0};
     }
     return (struct day_span){year->year.first_day, year->year.last_day};

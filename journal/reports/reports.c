@@ -87,8 +87,7 @@ static int read_arguments(
 
 bool reports_has_school(struct facts *facts)
 {
-    return people_in_force(facts_with_history(facts, ROW_SCHOOL, 0, 0), KIND(SCHOOL_REGISTERED)) !=
-        NULL;
+    return facts_newest(facts, ROW_SCHOOL, 0, KIND(SCHOOL_REGISTERED)) != NULL;
 }
 
 int reports_check_school(struct reading *reading)
@@ -111,8 +110,7 @@ static int check_ids(struct reading *reading, const struct query *query)
         uint64_t id = (uint64_t)query->arguments[i];
         int kind = (int)query->report->parameters[i].kind;
         bool is_known = kind == ZHURNAL__V1__PARAMETER_KIND__PARAMETER_KIND_CLASS
-            ? people_in_force(facts_with_history(facts, ROW_CLASS, id, 0), KIND(CLASS_FORMED)) !=
-                NULL
+            ? facts_newest(facts, ROW_CLASS, id, KIND(CLASS_FORMED)) != NULL
             : kind != ZHURNAL__V1__PARAMETER_KIND__PARAMETER_KIND_PERIOD ||
                 locks_find_period(facts, id) != NULL;
         if (!is_known) {
