@@ -3,21 +3,19 @@ import {addDays, today} from '../lib/dates.js';
 import {staff, worksOn} from '../lib/staff.js';
 import {fullName, h, initials, join} from '../lib/ui.js';
 
-/** @typedef {import('../lib/staff.js').Json} Json */
-
 // With one sign-in a day, this many last for a month.
 const FEW_CODES = 30;
 const SOON_DAYS = 14;
 export const SCREEN = '#/codes/cards';
 
-/** Also those who will soon be back. @returns {Promise<Json[]>} */
+/** Also those who will soon be back. */
 export const holders = async () => (await staff()).filter(p => worksOn(p, today()) || worksOn(p, addDays(today(), SOON_DAYS)));
-/** A card also ends with the acting head who gave it. @param {Json} p */
+/** A card also ends with the acting head who gave it. @param {Api.Person} p */
 export const runsOut = ({card, dismissal}) =>
 	Boolean(card) && ((card.codesLeft || 0) <= FEW_CODES || (!dismissal && card.lastDay <= addDays(today(), SOON_DAYS)));
-/** A role can be given to a bare number. @param {Json} p */
+/** A role can be given to a bare number. @param {{person: string}} p */
 export const holderName = p => fullName(p) || `№${p.person}`;
-/** @param {Json[]} some */
+/** @param {Api.Person[]} some */
 export function shortList(some) {
 	const names = some.slice(0, 5).map(p => initials(holderName(p)));
 	return join([...names, some.length > names.length && `и ещё ${some.length - names.length}`]);

@@ -9,7 +9,7 @@ import {codeField} from './code_field.js';
 import {holderName, holders, runsOut, shortList} from './holders.js';
 import {cardSheet} from './sheet.js';
 
-/** @typedef {import('../lib/staff.js').Json} Json */
+/** @typedef {Parameters<typeof cardSheet>[1] & {person: string}} Card as /api/cards gives it */
 
 const AT_ONCE = 200;
 const WHAT =
@@ -45,7 +45,7 @@ function codeForm({go, needsCode, kids = [], check = () => {}, act}) {
 	return h('form.with-code', {onsubmit: attempt(press)}, kids, box, alert(), h('button.go', go));
 }
 
-/** @param {Json[]} all @param {() => Promise<void>} then */
+/** @param {Api.Person[]} all @param {() => Promise<void>} then */
 function switchForm(all, then) {
 	const {on, sinceDay, changesDay} = school.protection,
 		lacking = all.filter(p => p.hadPost && !p.card),
@@ -74,7 +74,7 @@ function switchForm(all, then) {
 	return [h('h2', 'Защита выключена'), codeForm({go: 'Включить защиту', needsCode: true, kids, check, act: turn({on: true})})];
 }
 
-/** @param {Json} p @param {boolean} isChosen */
+/** @param {Api.Person} p @param {boolean} isChosen */
 function holderRow(p, isChosen) {
 	const {card} = p,
 		about = card
@@ -83,14 +83,14 @@ function holderRow(p, isChosen) {
 	return h('li', h('label', h('input', {type: 'checkbox', value: p.person, checked: isChosen}), ' ', holderName(p), h('span.dim', ' ', join(about))));
 }
 
-/** @param {Json[]} all @param {string | undefined} person @param {(cards: Json[]) => void} show */
+/** @param {Api.Person[]} all @param {string | undefined} person @param {(cards: Card[]) => void} show */
 function printForm(all, person, show) {
 	const list = h('div'),
 		note = h('output'),
 		boxes = () => /** @type {HTMLInputElement[]} */ ([...list.querySelectorAll('input')]),
 		chosen = () => all.filter(p => boxes().some(box => box.checked && box.value === p.person));
-	/** @param {string} title @param {Json[]} some */
-	const group = (title, some) => some.length > 0 && [h('h3', title, ' ', h('span.dim', some.length)), h('ul.many', some, (/** @type {Json} */ p) => holderRow(p, p.person === person))];
+	/** @param {string} title @param {Api.Person[]} some */
+	const group = (title, some) => some.length > 0 && [h('h3', title, ' ', h('span.dim', some.length)), h('ul.many', some, (/** @type {Api.Person} */ p) => holderRow(p, p.person === person))];
 	function tell() {
 		const replaced = chosen().filter(p => p.card);
 		fill(note, `Листов: ${chosen().length}. `, replaced.length > 0 && h('span.warn', `Прежние карточки сразу перестанут действовать: ${shortList(replaced)}`));
@@ -136,10 +136,10 @@ export default async function cardsScreen(root, person) {
 	/** @param {string} [chosen] */
 	async function draw(chosen) {
 		const [all] = await Promise.all([holders(), refresh()]);
-		/** @param {Json[]} cards */
+		/** @param {Card[]} cards */
 		function show(cards) {
-			const nameOf = (/** @type {Json} */ card) => holderName(all.find(p => p.person === card.person) || card);
-			fill(sheets, cards, (/** @type {any} */ card) => cardSheet(nameOf(card), card));
+			const nameOf = (/** @type {Card} */ card) => holderName(all.find(p => p.person === card.person) || card);
+			fill(sheets, cards, (/** @type {Card} */ card) => cardSheet(nameOf(card), card));
 			fill(
 				body,
 				h('p.due', `Листов: ${cards.length}. Проверьте, что напечатались все: когда вы уйдёте с этой страницы, их больше никто не увидит.`),

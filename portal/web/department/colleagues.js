@@ -8,15 +8,13 @@ import {newNumber} from '../lib/store.js';
 import {column, fill, fullName, go, h, join, small, words} from '../lib/ui.js';
 import {dismissalText, staffActs} from '../staff/dismissal.js';
 
-/** @typedef {import('../lib/staff.js').Json} Json */
-
 /** @param {string} person */
 const admission = person => ({roleGranted: {person, role: 'ROLE_SECRETARY', fromDay: today()}});
 
 /** @param {string} name */
 const lettersOf = name => name.toLowerCase().replaceAll('ё', 'е').replace(/\s/g, '');
 
-/** @param {Json} p @param {() => unknown} then */
+/** @param {Api.Person} p @param {() => unknown} then */
 function colleagueRow(p, then) {
 	const place = h('div.asked'),
 		roles = officeRoles(p),
@@ -37,7 +35,7 @@ function colleagueRow(p, then) {
 export default async function colleagues(root) {
 	const list = h('ul.talks'),
 		name = words(200, {'aria-label': 'Новый сотрудник', placeholder: 'Фамилия Имя Отчество'});
-	/** @type {Json[]} */
+	/** @type {Api.Person[]} */
 	let people = [];
 	async function draw() {
 		people = (await staff()).filter(p => !p.nameState);

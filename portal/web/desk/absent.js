@@ -26,10 +26,10 @@ async function presentClassTeachers(away) {
 	return all.filter(p => !absenceOn(absences, p.person, today()));
 }
 
-/** @type {(name: string, teachers: any[]) => unknown} */
+/** @type {(name: string, teachers: Api.Person[]) => unknown} */
 function askButton(name, teachers) {
 	const classId = classNamed(name)?.classId,
-		/** @type {(grant: any) => any} */
+		/** @type {(grant: Api.Grant) => boolean} */
 		isPost = grant => grant.role === 'ROLE_CLASS_TEACHER' && grant.classId === classId && holds(grant),
 		teacher = teachers.find(person => person.grants?.some(isPost));
 	if (!teacher) return '';
@@ -56,7 +56,7 @@ const unexplained = pupil => {
 	);
 };
 
-/** @type {(row: Row, chart: Element, absent: Row[], teachers: any[]) => HTMLElement} */
+/** @type {(row: Row, chart: Element, absent: Row[], teachers: Api.Person[]) => HTMLElement} */
 function classRow(row, chart, absent, teachers) {
 	const isUnknown = row.Нет === null,
 		called = row['С перекличкой'],
@@ -125,7 +125,7 @@ function foldedRow(classes) {
 	);
 }
 
-/** @type {(rows: Row[], day: number, absent: Row[], teachers: any[]) => unknown[]} */
+/** @type {(rows: Row[], day: number, absent: Row[], teachers: Api.Person[]) => unknown[]} */
 function table(rows, day, absent, teachers) {
 	const ofDay = rows.filter(row => row.День === dayInput(day)),
 		classes = ofDay.filter(row => row.Класс !== TOTAL),
@@ -179,7 +179,7 @@ function table(rows, day, absent, teachers) {
 
 /** Until the first lesson is over, no roll call is late. */
 function isEarly() {
-	const ends = school.of('bellScheduleSet').flatMap(set => (set.bells || []).map((/** @type {any} */ bell) => bell.toMinute));
+	const ends = school.of('bellScheduleSet').flatMap(set => (set.bells || []).map(bell => bell.toMinute));
 	return ends.length > 0 && now() < moment(today(), Math.min(...ends));
 }
 

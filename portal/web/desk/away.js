@@ -9,7 +9,7 @@ import {linkTo} from './for_you.js';
 import {caption, grouped, section} from './parts.js';
 
 /**
- * @typedef {Record<string, any>} Lesson
+ * @typedef {Api.PlannedLesson} Lesson
  * @typedef {Awaited<ReturnType<typeof readAway>>} Away
  */
 
@@ -18,7 +18,7 @@ const lastDay = () => addDays(today(), LONG_DAYS - 1);
 const hasAbsences = () => me.level >= LEVEL_OF_PRESENCE;
 
 export async function readAway() {
-	/** @type {[{lessons?: Lesson[], absences?: any[]}, {lessons?: Lesson[]}, any[]]} */
+	/** @type {[Partial<Api.GetTimetableResponse>, Partial<Api.GetTimetableResponse>, [string, string][]]} */
 	const [{lessons = [], absences = []}, {lessons: ofToday = []}, staff] = await Promise.all([
 			hasAbsences() ? call('GetTimetable', {away: true, fromDay: today(), toDay: lastDay()}) : {},
 			// A lesson can have a substitute although nobody is recorded as away.

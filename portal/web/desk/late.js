@@ -84,7 +84,7 @@ async function countsOf(period) {
 	);
 }
 
-/** @param {any} period */
+/** @param {import('../lib/me.js').Period} period */
 function closing(period) {
 	const title = `${periodText(period)}: конец ${dayText(period.lastDay)}`;
 	return lateSection(title, async () => {
@@ -101,7 +101,7 @@ function closing(period) {
 export const closingSections = () =>
 	school.periods
 		.filter(
-			(/** @type {any} */ p) =>
+			p =>
 				!isEnd(p) && p.firstDay <= today() && today() <= p.lastDay && p.lastDay <= addDays(today(), CLOSING_DAYS)
 		)
 		.map(closing);

@@ -17,7 +17,7 @@ export const classNamed = name => allClasses().find(c => c.name === name);
 // For so many days after a period the district still asks for its report, and the next period has few marks.
 const REPORTING_DAYS = 21;
 
-/** @param {any[]} periods those that have begun. Of periods that end together, that of the youngest pupils comes first. */
+/** @param {import('../lib/me.js').Period[]} periods those that have begun. Of periods that end together, that of the youngest pupils comes first. */
 export function usualPeriod(periods) {
 	const parts = periods.filter(p => !isEnd(p)).sort((a, b) => a.lastDay - b.lastDay || b.firstDay - a.firstDay),
 		recent = parts.find(p => p.lastDay >= addDays(today(), -REPORTING_DAYS));

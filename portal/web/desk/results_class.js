@@ -14,11 +14,11 @@ function arrow({Отметка: now, 'Отметка: было': was}) {
 	return typeof now === 'number' && typeof was === 'number' && now !== was && h('i.shift', now > was ? '▲' : '▼');
 }
 
-/** @type {(cell: Row, pages: any[], day: number) => unknown[]} */
+/** @type {(cell: Row, pages: Api.PageSummary[], day: number) => unknown[]} */
 function details(cell, pages, day) {
 	const teachers = cell.Учитель?.split(', ') || [],
 		ofSubject = pages.filter(page => page.subjectName === cell.Предмет),
-		own = ofSubject.filter(page => page.teachers?.some((/** @type {any} */ t) => teachers.includes(t.name))),
+		own = ofSubject.filter(page => page.teachers?.some(t => teachers.includes(t.name))),
 		shown = own.length ? own : ofSubject;
 	return [
 		h('h2', `${twoNames(cell.Ученик)}, ${cell.Предмет}`),
@@ -99,7 +99,7 @@ const figures = row =>
 		h('p.dim', completeness(row))
 	);
 
-/** @type {(root: HTMLElement, period: any, classId: string, day: number) => Promise<void>} */
+/** @type {(root: HTMLElement, period: import('../lib/me.js').Period, classId: string, day: number) => Promise<void>} */
 export default async function resultsOfClass(root, period, classId, day) {
 	const {name} = classOf(classId),
 		args = {period: period.period},

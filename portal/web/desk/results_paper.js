@@ -71,7 +71,7 @@ export default ({period, view, rows, total, named}) =>
 		h('h1', `Отчёт об успеваемости ${view.title.toLowerCase()}`, isPreliminary(total) && ' (предварительно)'),
 		h(
 			'p',
-			`${periodText(period)}, ${/** @type {any} */ (school.year)?.label} учебный год. По журналу на ${dayInput(today())}. ${completeness(total)}`
+			`${periodText(period)}, ${school.year?.label} учебный год. По журналу на ${dayInput(today())}. ${completeness(total)}`
 		),
 		table(rows, view),
 		view === VIEWS.classes && pupils(named),

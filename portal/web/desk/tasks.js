@@ -10,10 +10,7 @@ import {linkTo} from './for_you.js';
 import {grouped, rowsOf, twoNames} from './parts.js';
 import {lackOf} from '../lib/lack.js';
 
-/**
- * @typedef {Promise<(import('./for_you.js').Task | false)[]>} Tasks
- * @typedef {Record<string, any>} Json
- */
+/** @typedef {Promise<(import('./for_you.js').Task | false)[]>} Tasks */
 
 // «Пропуски» shows the reports of as many days, and those concerned see the rows of the register for as many.
 const [REPORT_DAYS, ACCESS_DAYS] = [28, 30];
@@ -41,7 +38,7 @@ export async function dataRequests() {
 	return requests.length + erasures.length ? [(await import('../requests/reminder.js')).default(requests, erasures)] : [];
 }
 
-/** @param {string} title @param {Json[]} pages each PageControl @param {(remark: Json) => boolean} is @param {string} [year] if another */
+/** @param {string} title @param {Api.PageControl[]} pages @param {(remark: Api.OpenRemark) => unknown} is @param {string} [year] if another */
 function remarkTask(title, pages, is, year) {
 	const found = pages.filter(p => p.remarks?.some(is)).map(p => p.page),
 		names = [...found.slice(0, PAGES_NAMED).map(pageName), found.length > PAGES_NAMED && `и ещё ${found.length - PAGES_NAMED}`],
@@ -53,19 +50,18 @@ function remarkTask(title, pages, is, year) {
 		}
 	);
 }
-/** @param {Promise<Json[]>} pages of this year @returns {Tasks} */
+/** @param {Promise<Api.PageControl[]>} pages of this year @returns {Tasks} */
 export const remarks = async pages => [
 	remarkTask('Учитель ответил на замечание', await pages, r => r.answers),
 	remarkTask('Нет ответа на замечание', await pages, r => !r.answers && r.dueDay < today())
 ];
-/** An order may change what was signed. The comparison is costly, so a busy portal may refuse it. @param {Promise<Json[]>} pages @returns {Tasks} */
+/** An order may change what was signed. The comparison is costly, so a busy portal may refuse it. @param {Promise<Api.PageControl[]>} pages @returns {Tasks} */
 export async function changedPages(pages) {
 	if (!(await pages).some(p => p.locks)) return [];
-	/** @type {{pages?: Json[]}} */
 	const {pages: compared = []} = await call('GetControl', {withChanges: true}, undefined, BACKGROUND);
 	return school.periods.map(({period, name}) => {
 		const count = compared.filter(p =>
-			p.locks?.some((/** @type {Json} */ l) => l.period === period && l.changed && !l.openToDay)
+			p.locks?.some(l => l.period === period && l.changed && !l.openToDay)
 		).length;
 		return (
 			count > 0 && {
@@ -75,7 +71,7 @@ export async function changedPages(pages) {
 		);
 	});
 }
-/** No table of this screen has a class without lessons. @param {Promise<Json[]>} reading @returns {Tasks} */
+/** No table of this screen has a class without lessons. @param {Promise<Api.PageControl[]>} reading @returns {Tasks} */
 export async function classesWithoutPages(reading) {
 	const pages = await reading,
 		lack = lackOf(
@@ -84,7 +80,7 @@ export async function classesWithoutPages(reading) {
 		);
 	return [pages.length > 0 && today() <= school.year.lastDay && !!lack && {text: lack, link: linkTo('#/teaching', 'Нагрузка')}];
 }
-/** Remarks of June wait until their year is closed. @param {Promise<Json[]>} pages of this year @returns {Tasks} */
+/** Remarks of June wait until their year is closed. @param {Promise<Api.PageControl[]>} pages of this year @returns {Tasks} */
 export async function earlierRemarks(pages) {
 	const last = school.years[school.years.indexOf(school.year) - 1];
 	if (!last || isClosed(last)) return [];
@@ -97,7 +93,6 @@ export async function earlierRemarks(pages) {
 
 /** Absences of which families have told, and which no class teacher has answered for a school day. @returns {Tasks} */
 export async function unansweredFamilies() {
-	/** @type {{reports?: Json[]}} */
 	const {reports = []} = me.level >= LEVEL_OF_SECOND_YEAR ? await call('ListAbsences', {fromDay: addDays(today(), -REPORT_DAYS)}) : {};
 	return grouped(
 		reports.filter(r => r.overdue),

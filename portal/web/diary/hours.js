@@ -3,27 +3,15 @@ import {moment, now, today} from '../lib/dates.js';
 import {subjectOf} from '../lib/me.js';
 
 /**
- * @typedef {{entryId: string, event?: number}} Ref
- * @typedef {{text?: string, dueDay?: number, ref: Ref, recordedAtMs: string, attachments?: {name?: string}[],
- *   isAnnouncement?: boolean, pupils?: string[]}} Homework
- * @typedef {{mark?: {markKind?: string, number?: number}, weight?: number, work?: string, slot?: number, ref?: Ref, corrections?: number,
- *   recordedAtMs?: string}} Mark
- * @typedef {{work: string, workKind?: string, title?: string}} Work
- * @typedef {{page: string, subject: string, subjectName: string, day: number, slot?: number, workKind?: string, title?: string,
- *   recordedAtMs: string}} PlannedWork
- * @typedef {{day: number, topic?: string, marks?: Mark[], works?: Work[], comments?: {text?: string, recordedAtMs: string}[],
- *   attendance?: {code: string, lateMinutes?: number}[], homework?: Homework[]}} Lesson
- * @typedef {{day: number, slot?: number, fromMinute?: number, toMinute?: number, room?: string, page: string, subject: string,
- *   subjectName: string, line?: number, dueLine?: number, homeworkAwaited?: boolean, cancelled?: boolean, movedToDay?: number,
- *   movedToSlot?: number, movedFromDay?: number, movedFromSlot?: number, substituteName?: string, replacedSubjectName?: string,
- *   absenceAtMs?: string, teacherName?: string, carried?: Homework[], remote?: {reason?: string}}} Planned
- * @typedef {{day: number, wholeDay?: boolean, absenceReason?: string, reported?: boolean}} MissedDay
- * @typedef {{subjectName: string, lesson?: Lesson, due?: Homework[]}} Line
+ * @typedef {Api.PageHomework} Homework
+ * @typedef {Api.PageMark} Mark
+ * @typedef {Omit<Api.PlannedWork, 'slot'> & {slot?: number}} PlannedWork
+ * @typedef {Api.PageLesson} Lesson
+ * @typedef {Pick<Api.DiaryHour, 'day' | 'page' | 'subject' | 'subjectName'> & Partial<Api.DiaryHour>} Planned
+ * @typedef {Api.MissedDay} MissedDay
+ * @typedef {Api.DiaryLesson} Line
  * @typedef {Planned & {lesson?: Lesson, missedDay?: MissedDay, due: Homework[], tests: PlannedWork[]}} Hour
- * @typedef {{subject: string, period: string, mean?: number, debts?: number, absences?: number, finalMark?: Mark['mark'], day?: number}} Result
- * @typedef {{index: string, className?: string, lessons?: Line[], missedDays?: MissedDay[], plannedWorks?: PlannedWork[],
- *   hours?: Planned[], results?: Result[], nextSchoolDay?: number, acknowledgedWeeks?: number[], acknowledgedAtMs?: string[],
- *   wasConditional?: boolean, nextDay?: number, storedAtMs?: number}} Diary
+ * @typedef {Omit<Api.Answer<'GetDiary'>, 'hours'> & {hours?: Planned[]}} Diary
  * @typedef {Omit<Diary, 'hours'> & {hours: Hour[], monday: number}} Week
  * @typedef {Api.Read} Read
  */

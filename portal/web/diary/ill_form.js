@@ -77,8 +77,7 @@ function showForm(root, id, {title, who, offered, firstDay, old, shortcuts, back
 				replaces: old?.ref,
 				absenceReported: {pupil: child.id, fromDay, toDay, absenceReason: reason.value, textPart: store.about(child.id, text.value)}
 			})),
-			/** @type {any} */
-			entry = store.append({role: 'ROLE_GUARDIAN', what: 'Сообщение о пропуске', events});
+				entry = store.append({role: 'ROLE_GUARDIAN', what: 'Сообщение о пропуске', events});
 		// Without a network it waits, and «Главная» says so.
 		await store.sent();
 		if (!root.isConnected) return;
@@ -95,7 +94,7 @@ function showForm(root, id, {title, who, offered, firstDay, old, shortcuts, back
 		h(
 			'form.ill',
 			{onsubmit: attempt(send)},
-			h('fieldset.choice', h('legend', who), offered, (/** @type {any} */ child, /** @type {number} */ i) =>
+			h('fieldset.choice', h('legend', who), offered, (/** @type {Child} */ child, /** @type {number} */ i) =>
 				h('label.press', ticks[i], shortName(child))
 			),
 			field('С какого дня', from.el),

@@ -18,7 +18,7 @@ export const ILLNESS = 'ABSENCE_REASON_ILLNESS';
 const KEPT_DAYS = 3;
 
 /** @param {string} pupil @param {import('../lib/ahead.js').Read} read @returns {Promise<Report[]>} */
-export async function readReports(pupil, read = /** @type {any} */ (call), day = today()) {
+export async function readReports(pupil, read = /** @type {Api.Read} */ (call), day = today()) {
 	const {reports = []} = me.level >= LEVEL_OF_SECOND_YEAR ? await read('ListAbsences', {pupil, fromDay: reportsFrom(day)}) : {};
 	return reports.filter((/** @type {Report} */ report) => report.toDay >= addDays(day, -KEPT_DAYS));
 }
@@ -67,14 +67,15 @@ export function illnessPart(child, reports, changed) {
 			)
 		);
 	const unsent = entries()
-		.filter((/** @type {any} */ entry) => entry.state === 'waiting')
-		.flatMap((/** @type {any} */ entry) => entry.events)
-		.filter((/** @type {any} */ event) => event.absenceReported?.pupil === child.id && event.absenceReported.toDay);
+		.filter(entry => entry.state === 'waiting')
+		.flatMap(entry => entry.events)
+		.flatMap(event => event.absenceReported || [])
+		.filter(report => report.pupil === child.id && report.toDay);
 	const cards = [
-		unsent.map((/** @type {any} */ {absenceReported}) =>
+		unsent.map(report =>
 			h(
 				'section.reported.due',
-				title(absenceReported),
+				title(report),
 				h('p', h('b', 'Нет сети: школа ещё не знает.'), ' Отправим, когда появится сеть. Если срочно, позвоните в школу.')
 			)
 		),

@@ -4,8 +4,7 @@ import {otherSchools} from '../lib/place.js';
 import {fill, h, join} from '../lib/ui.js';
 
 /**
- * @typedef {{id: string, name: string, given: string, className: string, teacher?: string,
- *   brought: {subject: string, period: string, marks?: {markKind?: string, number?: number}[]}[]}} Child
+ * @typedef {import('../lib/family.js').Child} Child
  */
 
 /** @param {Child} child */

@@ -10,22 +10,21 @@ import {subjectById} from './hours.js';
 /**
  * @typedef {import('./hours.js').Diary} Diary
  * @typedef {Pick<import('./kids.js').Child, 'id' | 'className' | 'brought'>} Pupil
- * @typedef {import('./hours.js').Mark & {day: number, what: string, comment?: string}} Given day is 0 for another school's mark
- * @typedef {{period: string, name: string, periodKind: string, firstDay: number, lastDay: number}} Period
+ * @typedef {Partial<Api.PageMark> & {day: number, what: string, comment?: string}} Given day is 0 for another school's mark
+ * @typedef {import('../lib/me.js').Period} Period
  * @typedef {{name: string, id: string, marks: Given[], tests: {text?: string, dueDay?: number}[],
- *   results: import('./hours.js').Result[]}} Subject
+ *   results: Api.SubjectResult[]}} Subject
  */
 
 /**
  * The period that an address names, and the request for its diary.
  * @param {Pupil} child
- * @param {string} [day] a day, or the word for the whole year
+ * @param {string | number} [day] a day, or the word for the whole year
  */
 export function periodRequest(child, day) {
 	const grade = parseInt(child.className, 10) || 0;
-	const period = /** @type {Period | null} */ (periodFor(grade, day));
+	const period = periodFor(grade, day);
 	const isYear = !!period && isEnd(period);
-	/** @type {Period[]} */
 	const finals = isYear ? endsOf(grade) : period ? [period] : [];
 	// A child who had no class in the chosen year has no periods there either.
 	const {firstDay = 0, lastDay = 0} = period || (school.years.length > 1 && school.year) || {};
@@ -56,7 +55,7 @@ export async function readPeriod(child, day) {
 	const subjects = new Map();
 	/** @param {string} name */
 	function subject(name) {
-		const id = /** @type {{name: string, subject: string}[]} */ (school.subjects).find(s => s.name === name)?.subject || '',
+		const id = school.subjects.find(s => s.name === name)?.subject || '',
 			one = subjects.get(name) || {name, id, marks: [], tests: [], results: []};
 		subjects.set(name, one);
 		return one;

@@ -16,7 +16,7 @@ export const PUSH = 'NOTICE_CHANNEL_PUSH';
 const FAMILY = ['ROLE_GUARDIAN', 'ROLE_PUPIL'],
 	STAFF = ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE', 'ROLE_CLASS_TEACHER', 'ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY'];
 /** @param {string[]} roles */
-const heldOf = roles => roles.find(role => /** @type {string[]} */ (me.roles).includes(role));
+const heldOf = roles => roles.find(role => me.roles.includes(role));
 /** The roles in which this person may subscribe. */
 export const familyRole = () => heldOf(FAMILY),
 	staffRole = () => (me.level >= LEVEL_OF_SIGNATURES ? heldOf(STAFF) : undefined);

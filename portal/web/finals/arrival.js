@@ -9,10 +9,12 @@ import {grouped} from '../desk/parts.js';
 import {WHOLE_YEAR, readMarks} from './marks_file.js';
 import {UPGRADE} from './terms.js';
 
+/** @typedef {import('../lib/me.js').Period} Period */
+/** @typedef {import('../people/names.js').Fact} Fact */
 /** @typedef {import('./marks_file.js').Row} Row */
 /**
  * Where the pupil is now. facts: his events. leftDay: when he left this school in the same year, or 0.
- * @typedef {{grade: number, year: any, periods: any[], facts: any[], leftDay: number}} Place
+ * @typedef {{grade: number, year: Api.SchoolYearOpened, periods: Period[], facts: Fact[], leftDay: number}} Place
  */
 /** @typedef {{kind: string, fields: any, text: string}} Planned */
 
@@ -23,7 +25,7 @@ const SKIP = 'skip',
 	PARTS_MAX = 4;
 const plain = (text = '') => text.toLowerCase().replaceAll('ё', 'е').replace(/\s+/g, ' ');
 
-/** In summer the class may be one of the next year. @type {(facts: any[], classId?: string) => Promise<Place>} */
+/** In summer the class may be one of the next year. @type {(facts: Fact[], classId?: string) => Promise<Place>} */
 async function placeOf(facts, classId) {
 	const byDay = [...facts].sort((a, b) => b.day - a.day);
 	for (const year of [...school.years].reverse()) {
@@ -35,7 +37,7 @@ async function placeOf(facts, classId) {
 	throw Error('Сначала зачислите ученика в класс.');
 }
 
-/** Marks of lessons go by their days where the schools have different periods. @type {(place: Place, row: Row) => any} */
+/** Marks of lessons go by their days where the schools have different periods. @type {(place: Place, row: Row) => Period | undefined} */
 function periodFor({periods}, row) {
 	const parts = periods.filter(p => !isEnd(p));
 	if (row.isFinal) return periods.find(p => p.name === row.period);
@@ -47,7 +49,7 @@ function planThisYear(place, subject, rows, notes) {
 	return grouped(rows, row => periodFor(place, row)).flatMap(all => {
 		const period = periodFor(place, all[0]),
 			// A pupil who returns brings this school's own marks back.
-			own = all.filter(row => !place.leftDay || (row.isFinal ? period?.lastDay : row.day) > place.leftDay),
+			own = all.filter(row => !place.leftDay || (row.isFinal ? period?.lastDay || 0 : row.day) > place.leftDay),
 			marks = own.filter(row => !row.isFinal).map(row => row.mark),
 			[final, second] = own.filter(row => row.isFinal).map(row => row.mark);
 		if (!period) all.forEach(row => notes.add(`У класса нет периода «${row.period}»: отметки за него останутся в справке.`));
@@ -80,7 +82,7 @@ function planEarlier(place, subject, rows, notes) {
 			parts = end > PARTS_MAX ? [] : own.slice(0, end).map(row => markOf(row.mark || NOT_ASSESSED));
 		if (!own.some(row => row.mark)) return [];
 		if (grade >= place.grade || !own[end]?.mark) notes.add(`Отметки за незаконченный ${grade} класс останутся в справке.`);
-		else if (Number(/** @type {any} */ (me).level) < LEVEL_OF_SECOND_YEAR) notes.add(`Отметки прошлых лет пока не записываются. ${UPGRADE}`);
+		else if (Number(me.level) < LEVEL_OF_SECOND_YEAR) notes.add(`Отметки прошлых лет пока не записываются. ${UPGRADE}`);
 		else if (place.facts.some(f => f.earlierMarksCopied?.subject === subject && f.earlierMarksCopied.grade === grade))
 			notes.add(AGAIN);
 		else {
@@ -116,7 +118,7 @@ function plan(place, subject, rows, notes) {
 	];
 }
 
-/** Draws the questions and the preview, and returns what gives the events. @type {(box: HTMLElement, person: any, place: Place, rows: Row[]) => () => object[]} */
+/** Draws the questions and the preview, and returns what gives the events. @type {(box: HTMLElement, person: Api.Person, place: Place, rows: Row[]) => () => object[]} */
 function preview(box, person, place, rows) {
 	const subjects = school.subjects.filter(s => s.marked),
 		options = [[SKIP, 'Не переносить'], ...subjects.map(s => [s.subject, s.name])],
@@ -179,7 +181,7 @@ function preview(box, person, place, rows) {
 	return events;
 }
 
-/** What form() needs. @type {(person: any, facts: any[], lastClass: string) => object} */
+/** What form() needs. @type {(person: Api.Person, facts: Fact[], lastClass: string) => object} */
 export default function arrival(person, facts, lastClass) {
 	/** @type {() => object[]} */
 	let events = () => [];

@@ -15,16 +15,16 @@ const USUAL = [
 	{name: 'Русский язык', courses: /^русский язык$/i, examForAll: true}
 ];
 
-/** @type {(subjects: any[], taught: any[]) => Course[]} */
+/** @type {(subjects: Api.SubjectDefined[], taught: Api.SubjectDefined[]) => Course[]} */
 const usualCourses = (subjects, taught) =>
 	USUAL.flatMap(({name, courses, examForAll}) => {
 		const carrier = (taught.find(s => s.name === name) || taught.find(s => courses.test(s.name)))?.subject;
 		return subjects
 			.filter(s => carrier && courses.test(s.name))
-			.map(({subject}) => ({subject, carrier, ...(subject === carrier && {name, examForAll})}));
+			.map(({subject}) => /** @type {Course} */ ({subject, carrier, ...(subject === carrier && {name, examForAll})}));
 	});
 
-/** @type {(subject: any, taught: any[], hasExams: boolean, course?: Course) => {el: HTMLElement, read: () => Course}} */
+/** @type {(subject: Api.SubjectDefined, taught: Api.SubjectDefined[], hasExams: boolean, course?: Course) => {el: HTMLElement, read: () => Course}} */
 function row({subject, name}, taught, hasExams, course) {
 	const others = taught.filter(s => s.subject !== subject).map(s => [s.subject, `общая, на странице «${s.name}»`]),
 		whole = words(60, {'aria-label': `${name}: название предмета`, value: course?.name || name, required: false}),

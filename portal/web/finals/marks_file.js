@@ -21,7 +21,6 @@ export const WHOLE_YEAR = periodName({periodKind: YEAR});
 
 /** @type {(pupil: string, year?: string) => Promise<void>} Without a year it is the pupil's last one. */
 export async function saveMarks(pupil, year) {
-	/** @type {{name: string, grade: number, year: string, leftDay?: number, periods?: any[], subjects?: {name: string, results?: any[], marks?: any[]}[], earlier?: any[]}} */
 	const card = await call('GetReportCard', {pupil, year, forNextSchool: true}),
 		schoolName = nameUntil(card.leftDay || school.years.find(y => y.year === card.year)?.lastDay),
 		rows = [];

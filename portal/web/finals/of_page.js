@@ -91,7 +91,7 @@ const isTooLate = (answer, mark) =>
 /** Why this person records nothing here; '' if she does. @param {Answer} answer */
 function whyNot(answer) {
 	const {firstDay} = /** @type {Api.PeriodDefined} */ (school.periods.find(p => p.period === answer.period));
-	const isOwn = grantsOf('ROLE_SUBJECT_TEACHER').some((/** @type {any} */ g) => g.page === answer.pages[0].page);
+	const isOwn = grantsOf('ROLE_SUBJECT_TEACHER').some(g => g.page === answer.pages[0].page);
 	if (!isOwn) return 'Итоговые ставит учитель этой страницы.';
 	if (me.role !== 'ROLE_SUBJECT_TEACHER') return 'Чтобы записать их, выберите роль «учитель» в меню под своим именем.';
 	return today() < firstDay ? `Итоговые ставят с ${dayText(firstDay)}.` : '';

@@ -7,7 +7,7 @@ import {PERIOD_KIND, PERIOD_NUMBER} from '../lib/words.js';
 /** @typedef {import('../lib/marks.js').Mark} Mark */
 /** @typedef {Api.OverallTerm} Term */
 /** @typedef {Api.OverallMark & {terms: Term[]}} Overall */
-/** @typedef {{subject: string, carrier: string, name?: string, examForAll?: boolean}} Course */
+/** @typedef {Pick<Api.Course, 'subject' | 'carrier'> & Partial<Api.Course>} Course */
 /** @typedef {Required<Omit<Api.GetOverallMarksResponse, 'marks'>> & {marks: Overall[]}} Answer */
 
 export const EXAM = 'PERIOD_KIND_EXAM',

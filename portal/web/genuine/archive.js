@@ -14,7 +14,7 @@ const ASK_MS = 1000;
 
 /** Enters an archive into «Реестр документов». @param {string} year @param {string} sums in hexadecimal digits */
 async function register(year, sums) {
-	if (/** @type {any} */ (me).level < LEVEL_OF_SECOND_YEAR) throw Error('Попросите администратора завершить обновление журнала.');
+	if (me.level < LEVEL_OF_SECOND_YEAR) throw Error('Попросите администратора завершить обновление журнала.');
 	const {firstDay, lastDay} = /** @type {Api.SchoolYearOpened} */ (school.years.find(y => y.year === year)),
 		sha256 = btoa(sums.replace(/../g, byte => String.fromCharCode(parseInt(byte, 16))));
 	await record('Архив года', {

@@ -8,7 +8,6 @@ import {isClosed} from '../lib/years.js';
 
 /**
  * @typedef {import('../lib/me.js').Period} Period
- * @typedef {Record<string, any>} Json
  * @typedef {keyof typeof STATES} State
  * @typedef {ReturnType<typeof pageOf>} Page
  */
@@ -24,10 +23,10 @@ export const STATES = {
 };
 const NOT_FOUND = 5;
 
-/** @param {Json} period */
+/** @param {Period} period */
 export const isYear = period => period.periodKind === 'PERIOD_KIND_YEAR';
 
-/** A quarter of the younger classes stands beside the half-year of the older ones. @returns {Json[][]} */
+/** A quarter of the younger classes stands beside the half-year of the older ones. @returns {Period[][]} */
 export function periodChoices() {
 	const begun = school.periods.filter(p => p.firstDay <= today()),
 		all = begun.length ? begun : school.periods,
@@ -51,7 +50,7 @@ export function periodChoices() {
 /** A report's numbers are signed, and an id is not. @param {string} [number] */
 const idOf = number => (number ? String(BigInt.asUintN(64, BigInt(number))) : '');
 
-/** @param {Json} row by the names of the report's columns @param {Json} period @param {string} index what has been seen */
+/** @param {Record<string, any>} row by the names of the report's columns @param {Period} period @param {string} index what has been seen */
 function pageOf(row, period, index) {
 	// Until a period ends, nobody owes a final mark. Exams are only for some.
 	const areMarksDue = isYear(period) || (period.lastDay <= today() && period.periodKind !== 'PERIOD_KIND_EXAM'),
@@ -86,7 +85,7 @@ function pageOf(row, period, index) {
 	};
 }
 
-/** One read for each period, however many classes there are. @param {Json[]} periods @returns {Promise<Page[]>} */
+/** One read for each period, however many classes there are. @param {Period[]} periods @returns {Promise<Page[]>} */
 export async function readPages(periods) {
 	const ofPeriods = periods.map(async (period, i) => {
 		const {
@@ -96,11 +95,11 @@ export async function readPages(periods) {
 		} = await reportAnswer(me.role, 'journals', {period: period.period}).catch(error => {
 			throw error.code === NOT_FOUND ? Error(NO_SPANS) : error;
 		});
-		/** @param {Json} row */
-		const named = ({values}) =>
-			Object.fromEntries(values.map((/** @type {Json} */ v, /** @type {number} */ k) => [columnNames[k], v.text ?? v.number]));
+		/** @param {Api.Row} row */
+		const named = ({values = []}) =>
+			Object.fromEntries(values.map((v, k) => [columnNames[k], v.text ?? v.number]));
 		/** @type {Page[]} */
-		const pages = rows.map((/** @type {Json} */ row) => pageOf(named(row), period, index));
+		const pages = rows.map(row => pageOf(named(row), period, index));
 		// A page without pupils has no grade, so each period would list it.
 		return pages.filter(p => !i || p.classIds.length);
 	});
@@ -113,5 +112,5 @@ export const worstOf = pages =>
 /** @param {Page} p */
 export const pageAddress = ({page, period}) =>
 	`#/page/${page}/${isEnd(period) ? 'year' : Math.max(period.firstDay, Math.min(period.lastDay, today()))}`;
-/** Whether this person signs the period, and reopens its pages while the year is open. @param {Json} period */
+/** Whether this person signs the period, and reopens its pages while the year is open. @param {Period} period */
 export const maySign = period => !isYear(period) || me.role === 'ROLE_HEAD';

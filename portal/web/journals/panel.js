@@ -11,8 +11,7 @@ import {reopenForm, signForm} from './signing.js';
 
 /**
  * @typedef {import('./pages.js').Page} Page
- * @typedef {import('./pages.js').Json} Json
- * @typedef {{reread: () => Promise<unknown>, choose: (p: Page) => void, gapsOf: (period: Json) => Promise<Json[]>}} Screen
+ * @typedef {{reread: () => Promise<unknown>, choose: (p: Page) => void, gapsOf: (period: Page['period']) => Promise<import('../desk/parts.js').Row[]>}} Screen
  */
 
 const LINES_MAX = 8;
@@ -41,7 +40,6 @@ export const pageCard = (p, ...kids) =>
 /** The report only counts them. The page also shows pupils who need no mark, and then it names nobody. @param {Page} p */
 async function unmarkedLines({page, period, unmarked}) {
 	const day = Math.min(period.lastDay, today());
-	/** @type {{pupils?: Json[], results?: Json[]}} */
 	const {pupils = [], results = []} = await call('GetPage', {page, fromDay: day, toDay: day}),
 		marked = results.filter(r => r.period === period.period && r.finalMark).map(r => r.pupil),
 		without = pupils.filter(pupil => holds(pupil, day) && !marked.includes(pupil.person));
@@ -71,7 +69,7 @@ async function lacksOf(p, {gapsOf}) {
 	};
 }
 
-/** @param {Page} p @param {Json} lock */
+/** @param {Page} p @param {Api.PeriodLock} lock */
 const signatureLines = (p, lock) => [
 	h(
 		'p',
@@ -86,7 +84,7 @@ export async function pagePanel(p, screen) {
 	const {reread} = screen,
 		[{pages = []}, lacks] = await Promise.all([call('GetControl', {page: p.page, withChanges: true}), lacksOf(p, screen)]),
 		[control] = pages,
-		lock = control.locks?.find((/** @type {Json} */ l) => l.period === p.period.period),
+		lock = control.locks?.find(l => l.period === p.period.period),
 		acts = h('div.page-acts');
 	function offer() {
 		const sign = lock ? 'Подписать заново' : p.state === 'ready' ? 'Подписать страницу' : 'Подписать как есть',

@@ -7,10 +7,7 @@ import {csv} from '../lib/table.js';
 import {button, h, heads, initials, inSentence, lessonsText, many} from '../lib/ui.js';
 import {pageCard} from './panel.js';
 
-/**
- * @typedef {import('./pages.js').Page} Page
- * @typedef {import('./pages.js').Json} Json
- */
+/** @typedef {import('./pages.js').Page} Page */
 
 const HOURS = /** @type {const} */ ([
 	['planned', 'По плану'],
@@ -50,7 +47,7 @@ export function programmeLegend(pages) {
 	];
 }
 
-/** Why a planned lesson was not held. @param {Json} l a PlannedLesson */
+/** Why a planned lesson was not held. @param {Api.PlannedLesson} l */
 function causeOf(l) {
 	if (l.heldPage) return h('span.dim', `замена: ${inSentence(l.heldPage.subjectName)}`);
 	if (l.cancelled) return !l.movedToDay && h('span.dim', 'отменён');
@@ -65,7 +62,6 @@ async function missedLines({page, pupil, classIds, period, hours}) {
 		fromDay: period.firstDay,
 		toDay: Math.min(period.lastDay, today())
 	};
-	/** @type {{lessons?: Json[]}} */
 	const {lessons = []} = await call('GetTimetable', request);
 	return lessons.filter(l => l.page.page === page && causeOf(l)).map(l => h('li.pair', h('span', dayText(l.day)), causeOf(l)));
 }

@@ -6,12 +6,10 @@ import {about, newNumber} from '../lib/store.js';
 import {dayField, h, pageName, small, words} from '../lib/ui.js';
 import {workingDay} from '../timetable/days.js';
 
-/** @typedef {Record<string, any>} Json */
-
 const ANSWER_DAYS = 4;
 
 /**
- * @param {Json} page a PageSummary
+ * @param {Api.PageSummary} page
  * @param {string} text what is proposed
  * @param {() => unknown} then
  * @param {string} [returned] A remark that is returned is closed, and the new one says what is still missing.
@@ -33,9 +31,9 @@ export function remarkForm(page, text, then, returned) {
 	return line(fields, 'Отправить', build, then);
 }
 
-/** @param {Json} control a PageControl @param {() => unknown} then */
+/** @param {Api.PageControl} control @param {() => unknown} then */
 export function remarksOf({page, remarks = []}, then) {
-	/** @param {Json} remark */
+	/** @param {Api.OpenRemark} remark */
 	function item({remark, text, answers, dueDay}) {
 		const actions = h(
 			'div.choice',
@@ -46,7 +44,7 @@ export function remarksOf({page, remarks = []}, then) {
 			'li',
 			h('p', text),
 			answers
-				? answers.map((/** @type {Json} */ a) => h('p.answer', a.text, h('span.dim', ` ${when(+a.recordedAtMs)}`)))
+				? answers.map(a => h('p.answer', a.text, h('span.dim', ` ${when(+a.recordedAtMs)}`)))
 				: h(dueDay < today() ? 'p.warn' : 'small', `Ответа ждём до ${dayText(dueDay)}`),
 			actions
 		);

@@ -8,10 +8,7 @@ import {button, fill, h, many, pageName, select, words} from '../lib/ui.js';
 import {isClosed} from '../lib/years.js';
 import {maySign} from './pages.js';
 
-/**
- * @typedef {import('./pages.js').Page} Page
- * @typedef {import('./pages.js').Json} Json
- */
+/** @typedef {import('./pages.js').Page} Page */
 
 // The journal opens a page for no longer.
 const OPEN_DAYS_MAX = 3;
@@ -75,7 +72,7 @@ async function overallWarning() {
 	);
 }
 
-/** The last step of a year. @param {Json} period the year's @param {Page[]} pages all of it @param {() => unknown} reread */
+/** The last step of a year. @param {Page['period']} period the year's @param {Page[]} pages all of it @param {() => unknown} reread */
 export async function closingCard(period, pages, reread) {
 	const box = h('div'),
 		isHead = me.role === 'ROLE_HEAD',

@@ -4,15 +4,13 @@ import {when} from './dates.js';
 import {me} from './me.js';
 import {h} from './ui.js';
 
-/** @typedef {{act: string, recordedAtMs: string, person: string, personName?: string, otherName?: string, authorName?: string}} Note */
-
-/** @type {(note: Note, own: string, other: string) => string} */
+/** @type {(note: Api.AccessNote, own: string, other: string) => string} */
 const whose = (note, own, other) => (note.person === me.person ? own : `${note.personName}: ${other}`);
-/** @param {Note} note */
+/** @param {Api.AccessNote} note */
 const linked = note => `${note.personName}: родителем записан(а) ${note.otherName}`;
-/** @param {Note} note */
+/** @param {Api.AccessNote} note */
 const merged = note => `Личная карточка «${note.otherName}» объединена с карточкой «${note.personName}»`;
-/** @type {Record<string, (note: Note) => string>} */
+/** @type {Record<string, (note: Api.AccessNote) => string>} */
 const SENTENCES = {
 	PASSWORD_REPLACED: note => whose(note, 'Ваш пароль заменён кодом входа', 'пароль заменён кодом входа'),
 	PARENT_ADDED: linked,
@@ -25,7 +23,7 @@ const SENTENCES = {
 	ENTRIES_DISOWNED: note => whose(note, 'От вашего имени сказано «Это не я»', 'сказано «Это не я»')
 };
 
-/** @param {Note} note */
+/** @param {Api.AccessNote} note */
 function line(note) {
 	const act = note.act.replace('UNUSUAL_ACT_', ''),
 		// The administrator's code is recorded in its holder's name.
@@ -36,7 +34,7 @@ function line(note) {
 const box = h('aside.access-notes', {'aria-label': 'Изменения доступа'});
 addEventListener('hashchange', () => box.remove());
 
-/** Draws the notes until the next screen opens. @param {HTMLElement} main @param {Note[]} notes the newest first */
+/** Draws the notes until the next screen opens. @param {HTMLElement} main @param {Api.AccessNote[]} notes the newest first */
 export default function drawNotes(main, [newest, ...older]) {
 	box.replaceChildren(
 		h('ul', line(newest)),

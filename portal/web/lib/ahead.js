@@ -16,9 +16,8 @@ import * as vault from './vault.js';
 /** @import {Period} from './me.js' */
 /** @typedef {Pick<Api.PageSummary, 'page' | 'grade' | 'className' | 'teachers'> & {classId?: string}} PageAbout GetPage names no class. */
 /** @typedef {Api.Read} Read */
-/** @typedef {{kind: number, index: string, page?: string, pupil?: string, day?: number}} Change */
-/** @typedef {{index: string, after: string, ms: number, changes: Change[], grants: Message[]}} News all changes after an index */
-/** @typedef {{days: number[], periodsOf: (grade: number) => Message[]}} Kept the days on which a copy may be opened, and their periods */
+/** @typedef {{index: string, after: string, ms: number, changes: Api.Change[], grants: Api.Grant[]}} News all changes after an index */
+/** @typedef {{days: number[], periodsOf: (grade: number) => Period[]}} Kept the days on which a copy may be opened, and their periods */
 
 const AGAIN_MS = 15 * 60000,
 	// After a refusal by a busy portal a device rests for up to so long, so that not all come back at once.
@@ -32,9 +31,9 @@ const PROGRESS = 'ahead';
 
 // ---- which copies a change makes stale ----
 
-const isTaught = (/** @type {Message} */ grant) => ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'].includes(grant.role);
+const isTaught = (/** @type {Api.Grant} */ grant) => ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'].includes(grant.role);
 
-/** @param {Change} change @param {{method: string, request: Message, copy: Message}} stored @param {Message[]} grants */
+/** @param {Api.Change} change @param {{method: string, request: Message, copy: Message}} stored @param {Api.Grant[]} grants */
 function concerns({kind, page, pupil, day = 0}, {method, request, copy}, grants) {
 	const whose = request.pupil || request.person,
 		row = EVENTS[kind];
@@ -102,7 +101,7 @@ async function readNews([after = '0', ...later]) {
 
 // ---- what is fetched ----
 
-/** The period before today's, and all up to the last day that is kept. @param {number} grade @returns {Message[]} */
+/** The period before today's, and all up to the last day that is kept. @param {number} grade @returns {Period[]} */
 function periodsKept(grade) {
 	const all = periodsOf(grade),
 		[first, last] = [0, DAYS_KEPT].map(n => all.indexOf(/** @type {Period} */ (periodFor(grade, addDays(today(), n)))));
@@ -111,7 +110,7 @@ function periodsKept(grade) {
 // Timetables are asked for in whole weeks, so that the request of the last run still serves.
 const lastSunday = () => addDays(monday(today()), DAYS_KEPT + 6);
 
-/** @param {Read} read @param {Message} request @param {number} fromDay @param {number} toDay */
+/** @param {Read} read @param {Api.Request<'GetTimetable'>} request @param {number} fromDay @param {number} toDay */
 async function timetable(read, request, fromDay, toDay) {
 	const lessons = [];
 	for (let day = fromDay; day <= toDay; day = addDays(day, DAYS_AT_ONCE)) {
@@ -135,7 +134,7 @@ async function page(read, about) {
 		if (me.level >= LEVEL_OF_SIGNATURES && lastDay > today()) await read('ListOtherWorks', {page: id, fromDay: firstDay, toDay: lastDay});
 	await read('GetControl', {page: id});
 }
-/** @param {Read} read @param {Message[]} grants of her pages, which she has from two weeks before the first lesson there */
+/** @param {Read} read @param {Api.Grant[]} grants of her pages, which she has from two weeks before the first lesson there */
 async function teacher(read, grants) {
 	const {pages = []} = await read('ListPages'),
 		/** @type {(PageAbout | void)[]} */
@@ -144,7 +143,7 @@ async function teacher(read, grants) {
 	for (const role of new Set(grants.map(g => g.role))) await read('GetControl', {}, role).catch(passRefusal);
 	// A page on which she substitutes is not in her list. It learns its name by a read of her first day there.
 	for (const {page: id, fromDay} of grants.filter((g, i) => grants.findIndex(x => x.page === g.page) === i))
-		if (!pages.some((/** @type {Message} */ p) => p.page === id))
+		if (!pages.some(p => p.page === id))
 			others.push(await read('GetPage', {page: id, fromDay, toDay: fromDay}).catch(passRefusal));
 	const all = [...pages, ...others.filter(about => !!about)],
 		// The page of a period that is over shows its last days.

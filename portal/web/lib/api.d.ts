@@ -8,7 +8,7 @@ declare global {
 		type Sent<T> = T extends (infer Item)[]
 			? readonly Sent<Item>[]
 			: T extends object
-				? {[Field in keyof T]?: (Field extends `${string}Part` ? object | number : Sent<T[Field]>) | null}
+				? {[Field in keyof T]?: (Field extends `${string}Part` ? object | number : Sent<NonNullable<T[Field]>>) | null}
 				: T extends boolean
 					? boolean
 					: string | number;

@@ -9,7 +9,7 @@ import {classOf, isHeadOrDeputy, me, periodAt} from './me.js';
  * @param {string} [chosen] a period
  */
 export function classTabs(place, classId, chosen) {
-	const period = chosen || /** @type {any} */ (periodAt(classOf(classId).grade, today()))?.period;
+	const period = chosen || periodAt(classOf(classId).grade, today())?.period;
 	if (!period || !isHeadOrDeputy(me.role)) return false;
 	return tabs('Класс', [
 		['Итоговые', place === 'results', () => go('results', period, 'class', classId)],

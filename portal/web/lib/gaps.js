@@ -5,7 +5,10 @@ import {isPast, lessonLimit} from './limits.js';
 import {gradeOf, me, subjectOf} from './me.js';
 import {join, many} from './ui.js';
 
-/** @typedef {Record<string, any>} Json What a call answers, or an entry of store.js. */
+/**
+ * @import {Entry} from './store.js'
+ * @typedef {Api.PlannedLesson & {gaps: Api.LessonGap[], entries: Entry[], marks: number}} Lesson marks: how many are on their way
+ */
 
 const DAY = 1440;
 /** @type {Record<string, string[]>} The word for each gap, and the same after «нет». */
@@ -20,26 +23,27 @@ const listed = words => join([words.slice(0, -1).join(', '), words.at(-1)], ' и
 /**
  * Gives each lesson the entries that concern it, and takes away the gaps that they close. A lesson that was begun beside the
  * timetable is added.
- * @param {Json[]} lessons of GetTimetable; they are not changed
- * @param {Json[]} entries that the answer does not show yet, the oldest first
- * @param {Json[]} pages
- * @returns {Json[]}
+ * @param {Api.PlannedLesson[]} lessons of GetTimetable; they are not changed
+ * @param {Entry[]} entries that the answer does not show yet, the oldest first
+ * @param {Api.PageSummary[]} pages
+ * @returns {Lesson[]}
  */
 export function withEntries(lessons, entries, pages) {
-	/** @type {Json[]} */
-	const all = lessons.map(l => ({...l, gaps: (l.gaps || []).map((/** @type {Json} */ g) => ({...g})), entries: [], marks: 0}));
-	/** @type {Map<string, Json>} */
-	const ofWork = new Map(all.flatMap(l => l.gaps.map((/** @type {Json} */ g) => [g.work, l])));
-	/** @type {(entry: Json, event: Json) => Json | undefined} */
+	/** @type {Lesson[]} */
+	const all = lessons.map(l => ({...l, gaps: (l.gaps || []).map(g => ({...g})), entries: [], marks: 0}));
+	const ofWork = new Map(all.flatMap(l => l.gaps.map(g => [g.work, l])));
+	/** @type {(entry: Entry, event: Api.Event) => Lesson | undefined} */
 	function lessonOf(entry, {day, lessonHeld: held, ...event}) {
 		const ofMarks = event.markSet || event.workSet || event.writtenWorkChecked,
+			/** @type {{lesson?: string, work?: string} | undefined} */
 			fact = event.attendanceTaken || event.homeworkSet || event.commentAdded || ofMarks;
-		if (!held) return fact && (fact.lesson ? all.find(l => l.lesson === fact.lesson) : ofWork.get(fact.work));
+		if (!held) return fact && (fact.lesson ? all.find(l => l.lesson === fact.lesson) : ofWork.get(fact.work || ''));
 		const page = pages.find(p => p.page === entry.page);
 		let lesson = all.find(l => l.page.page === entry.page && l.day === day && l.slot === held.slot);
 		if (!lesson && page) {
-			const gaps = Object.keys(WORDS).map(gapKind => ({gapKind, dueAtMs: entry.due}));
-			all.push((lesson = {day, slot: held.slot, page, gaps, entries: [], marks: 0}));
+			const begun = /** @type {Api.PlannedLesson} */ ({day, slot: held.slot, page}),
+				gaps = Object.keys(WORDS).map(gapKind => /** @type {Api.LessonGap} */ ({gapKind, dueAtMs: String(entry.due)}));
+			all.push((lesson = {...begun, gaps, entries: [], marks: 0}));
 		}
 		return lesson;
 	}
@@ -62,30 +66,28 @@ export function withEntries(lessons, entries, pages) {
 				if (gap.work && gap.work === markSet?.work && markSet.slot === 1 && !event.replaces) gap.pupils--;
 				if (gap.work && gap.work === event.writtenWorkChecked?.work) gap.pupils = 0;
 			}
-			l.gaps = l.gaps.filter((/** @type {Json} */ g) => !closed.includes(g.gapKind) && g.pupils !== 0);
+			l.gaps = l.gaps.filter(g => !closed.includes(g.gapKind) && g.pupils !== 0);
 		}
 	return all.sort((a, b) => a.day - b.day || a.slot - b.slot);
 }
 
-/** Whether this teacher is the one who holds the lesson. @param {Json} l */
+/** Whether this teacher is the one who holds the lesson. @param {Api.PlannedLesson} l */
 export const isMine = l => !l.cancelled && !+l.absent && (!+l.substitute || l.substitute === me.person);
-/** Without bells a lesson of today is over once it is recorded. @param {Json} l */
+/** Without bells a lesson of today is over once it is recorded. @param {Api.PlannedLesson} l */
 export const isOver = l =>
 	l.day < today() || (l.day === today() && (l.toMinute ? now() >= moment(l.day, l.toMinute) : +l.lesson > 0));
 
 /**
  * What is still to record for a lesson, as lines of the list.
- * @param {Json} l
+ * @param {Lesson} l
  * @returns {{what: string, lack: string, due: number}[]} lack says it in the cell of the week
  */
 export function dutiesOf(l) {
 	if (!isMine(l)) return [];
-	/** @type {Json[]} */
 	const gaps = l.gaps,
-		/** @type {Json} */
 		subject = subjectOf(l.page.subject),
 		// Grade 1 has no homework. A lesson with a topic and without homework is no fault, so it is named only until its limit.
-		isAsked = (/** @type {Json} */ g) =>
+		isAsked = (/** @type {Api.LessonGap} */ g) =>
 			g.gapKind !== 'GAP_KIND_HOMEWORK' ||
 			(subject.homework && gradeOf(l.page) !== 1 && (!l.topic || !isPast(lessonLimit(l.day)))),
 		own = gaps.filter(g => WORDS[g.gapKind] && isAsked(g)),

@@ -3,7 +3,7 @@ import {join} from './ui.js';
 
 const NAMED_MAX = 12;
 
-/** What some classes lack, or nothing. @param {string} what @param {Record<string, any>[]} classes */
+/** What some classes lack, or nothing. @param {string} what @param {{name: string}[]} classes */
 export function lackOf(what, classes) {
 	const others = classes.length > NAMED_MAX ? ` и ещё ${classes.length - NAMED_MAX}` : '';
 	return classes.length > 0 && `${what}: ${join(classes.slice(0, NAMED_MAX).map(c => c.name))}${others}`;

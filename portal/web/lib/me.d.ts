@@ -41,6 +41,7 @@ export const school: School;
 export function readYear(year: string): Promise<School>;
 export function presentYear(years?: Year[]): Year;
 
+export function teachers(): Promise<[id: string, name: string][]>;
 export function grantsOf(...roles: string[]): Api.Grant[];
 export function ownPages(): Promise<Api.PageSummary[]>;
 // For an unknown id these two give an object without the event's fields.

@@ -10,9 +10,7 @@ import {button, dayField, h, join, select} from './ui.js';
 import {ABSENCE_REASON} from './words.js';
 
 /**
- * @typedef {{pupil: string, fromDay: number, toDay: number, ref: object, day: number, recordedAtMs: string, author: string,
- *   pupilName: string, authorName: string, absenceReason?: string, text?: string, textState?: string,
- *   answer?: {fromDay: number, toDay?: number, absenceReason: string, recordedAtMs: string, authorName?: string}}} Report
+ * @typedef {Api.AbsenceReport} Report
  * @typedef {{lesson: string, day: number, slot: number, subjectName: string, isAbsent: boolean, isPresent: boolean}} RollCall
  *   a lesson of one pupil. Before the roll call he is neither absent nor present.
  */
@@ -38,7 +36,7 @@ const atLessons = calls => `на ${join(calls.map(c => `${c.slot}-м`))} ${calls
 
 /**
  * @param {Report} report one that waits. Only the class teacher gets its reason, and only she answers.
- * @param {{calls: RollCall[], excused: any[]}} known of the pupil: his lessons in their order, and the reasons that are recorded
+ * @param {{calls: RollCall[], excused: import('./me.js').Recorded<'absenceExcused'>[]}} known of the pupil: his lessons in their order, and the reasons that are recorded
  * @param {() => unknown} then
  */
 export function reportCard(report, {calls, excused}, then) {

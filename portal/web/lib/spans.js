@@ -1,23 +1,12 @@
 // Who is where, as the journal says it: the stays of pupils and the posts of the staff. No screen computes them from events.
 import {LEVEL_OF_SIGNATURES} from './levels.js';
 
-/**
- * @typedef {object} Span as GetRoster and GetPerson give it. A day that is left out is open.
- * @property {string} person
- * @property {string} [classId]
- * @property {string} [group]
- * @property {string} [subject] of an individual plan
- * @property {string} [page]
- * @property {number} [fromDay]
- * @property {number} [toDay]
- * @property {object} begunBy
- * @property {object[]} [endedBy]
- */
+/** @typedef {Api.Span} Span A day that is left out is open. */
 
 export const NO_SPANS = 'Это откроется, когда администратор закончит обновление журнала.';
 /** A node of an earlier release gives none, and a screen would show an empty school. @param {{knownLevel?: number}} answer */
 export const hasSpans = ({knownLevel = 0}) => knownLevel >= LEVEL_OF_SIGNATURES;
-/** @param {any} ref of an event */
+/** @param {Api.EventRef} ref of an event */
 export const refKey = ref => `${ref.entryId}/${ref.event || 0}`;
 /** False if it was ended before it began. @param {Span} span */
 export const hasDays = ({fromDay = 0, toDay}) => !toDay || fromDay <= toDay;

@@ -4,38 +4,37 @@ import {addDays} from './dates.js';
 import {school, yearDay} from './me.js';
 import {fullName} from './ui.js';
 
-/** @typedef {Record<string, any>} Json */
-/** @typedef {{person: string, fromDay: number, toDay: number, day: number, ref: object}} Absence a StaffAway */
+/** @typedef {import('./me.js').Recorded<'staffAway'>} Absence */
 
 // From so many days on a substitute will probably have to give final marks, so she needs the pages themselves.
 export const LONG_DAYS = 14;
 // A leave to care for a child touches up to four school years.
 const YEARS_OF_LEAVE = 4;
 
-/** All who have or had a post, and new persons. @param {number} [day] of their roles @returns {Promise<Json[]>} */
+/** All who have or had a post, and new persons. @param {number} [day] of their roles */
 export const staff = day => persons({staff: true, day});
-/** The person's dismissal, unless she was hired again. @param {Json} p @returns {Json | undefined} */
-export const dismissalOf = p => (p.dismissal?.event.staffDismissed.backDay ? undefined : p.dismissal?.event.staffDismissed);
-/** @param {Json} p @param {number} day */
+/** The person's dismissal, unless she was hired again. @param {Api.Person} p */
+export const dismissalOf = p => (p.dismissal?.event.staffDismissed?.backDay ? undefined : p.dismissal?.event.staffDismissed);
+/** @param {Api.Person} p @param {number} day */
 export function worksOn(p, day) {
 	const {lastDay = Infinity, backDay = Infinity} = p.dismissal?.event.staffDismissed || {};
 	return !p.nameState && (day <= lastDay || backDay <= day);
 }
-/** @param {Json} p @returns {string[]} */
+/** @param {Api.Person} p @returns {string[]} */
 export const officeRoles = p =>
-	(p.grants || []).map((/** @type {Json} */ g) => g.role).filter((/** @type {string} */ r) => /HEAD|DEPUTY|SECRETARY|_TECH$/.test(r));
+	(p.grants || []).map(g => g.role).filter((/** @type {string} */ r) => /HEAD|DEPUTY|SECRETARY|_TECH$/.test(r));
 /** Who can be given lessons on a day. @param {number} day @returns {Promise<[id: string, name: string][]>} */
 export const employed = async day => (await staff()).filter(p => worksOn(p, day)).map(p => [p.person, fullName(p)]);
-/** @param {string} teacher @param {number} day @returns {Promise<Json[]>} */
+/** @param {string} teacher @param {number} day */
 export const pagesOf = async (teacher, day) => (await call('ListPages', {teacher, day})).pages || [];
 
 /** @param {{fromDay: number, toDay: number}} absence */
 export const isLongAbsence = ({fromDay, toDay}) => toDay >= addDays(fromDay, LONG_DAYS);
 /** @param {Absence[]} away @param {string} person @param {number} day */
 export const absenceOn = (away, person, day) => away.find(a => a.person === person && a.fromDay <= day && day <= a.toDay);
-/** @param {Json[]} facts each StaffAway @returns {Absence[]} */
+/** @param {Api.Fact[]} facts each StaffAway @returns {Absence[]} */
 export const absencesOf = facts =>
-	facts.map(({ref, event}) => ({...event.staffAway, day: event.day, ref})).sort((a, b) => a.fromDay - b.fromDay);
+	facts.map(({ref, event}) => /** @type {Absence} */ ({...event.staffAway, day: event.day, ref})).sort((a, b) => a.fromDay - b.fromDay);
 /** Those that have not ended before the day, of all who have a page on it. @param {number} day @returns {Promise<Absence[]>} */
 async function absencesFrom(day) {
 	const {absences = []} = await call('GetTimetable', {away: true, fromDay: day, toDay: day});

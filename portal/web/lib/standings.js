@@ -2,10 +2,10 @@
 import {BACKGROUND, runReport} from './api.js';
 import * as device from './device.js';
 
-/** @typedef {Record<string, any>} Json An answer, a part of it, or a row of the report. */
+/** @typedef {Record<string, any>} Row A row of the report. */
 /** @typedef {Record<string, {standing: ?string, looks: Record<string, string>}>} Standings By pupil; looks are by subject. */
 
-/** The style of a mark that is the cause of its pupil's standing. @param {Json} cell */
+/** The style of a mark that is the cause of its pupil's standing. @param {Row} cell */
 export function lookOf({Отметка: mark, Итог: standing}) {
 	if (standing === 'одна тройка') return mark === 3 ? 'one' : '';
 	return mark === 2 || ['н/а', 'незач'].includes(mark) ? 'fail' : '';
@@ -14,12 +14,12 @@ export function lookOf({Отметка: mark, Итог: standing}) {
 /**
  * The report has no ids. It lists those who are in the class on the period's last day, and numbers pupils of the same name in
  * the order of their ids, which have a sign in SQLite.
- * @param {Json[]} rows
- * @param {Json} answer of GetClass
+ * @param {Row[]} rows
+ * @param {Api.GetClassResponse} answer
  * @returns {Standings}
  */
 export function standingsByIds(rows, {pupils = [], pages = []}) {
-	const idOf = (/** @type {Json} */ pupil) => BigInt.asIntN(64, BigInt(pupil.person)),
+	const idOf = (/** @type {Api.PagePupil} */ pupil) => BigInt.asIntN(64, BigInt(pupil.person)),
 		listed = [...pupils].filter(pupil => !pupil.toDay).sort((a, b) => Number(idOf(a) - idOf(b))),
 		/** @type {Standings} */
 		standings = {};
@@ -40,7 +40,7 @@ export function standingsByIds(rows, {pupils = [], pages = []}) {
 /**
  * An own device stores them beside the class, because no report runs without a network.
  * @param {string} classId
- * @param {Json} answer of GetClass, for one period
+ * @param {Api.Answer<'GetClass'>} answer for one period
  * @param {boolean} isAhead it is for a later time without a network: a copy that fits will do, and is stored anew
  * @returns {Promise<Standings>}
  */

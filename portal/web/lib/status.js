@@ -7,7 +7,7 @@ import * as drafts from './drafts.js';
 import * as store from './store.js';
 import {me} from './me.js';
 
-/** @typedef {{what: string, due: number, at?: number, href?: string, why?: string, isAtRisk?: string, events: any[], personal: any[], files?: unknown[]}} Entry */
+/** @typedef {import('./store.js').Entry} Entry */
 
 const CAUSES = /** @type {Record<string, string>} */ ({offline: 'Нет сети', silent: 'Журнал не отвечает'});
 const entries = (/** @type {number} */ n) => many(n, 'запись', 'записи', 'записей');

@@ -11,11 +11,7 @@ import {findAnswer} from './device.js';
 import {entries} from './store.js';
 import {h} from './ui.js';
 
-/**
- * @typedef {{entryId: string, event?: number}} Ref
- * @typedef {{ref: Ref, author: string, authorName?: string, text?: string, recordedAtMs: string, readAtMs?: string,
- *   remindedAtMs?: string, withdrawnAtMs?: string, looksOn?: boolean, forClassTeacher?: boolean, pupils?: string[]}} Message
- */
+/** @typedef {Api.Message} Message */
 
 const AGAIN_MS = 60000,
 	MOST = 99,
@@ -27,7 +23,7 @@ let whose = '',
 	askedMs = 0,
 	turn = 0;
 
-/** @param {Ref} ref @returns {string} how an address names this message */
+/** @param {Api.EventRef} ref @returns {string} how an address names this message */
 export const idOf = ref => `${ref.entryId.replaceAll('/', '_').replaceAll('+', '-').replaceAll('=', '')}.${ref.event || 0}`;
 /** @param {Record<string, any>} message @param {'open' | 'answer'} [verb] */
 export const addressOf = ({ref}, verb = 'open') => `#/messages/${verb}/${idOf(ref)}`;
@@ -42,7 +38,7 @@ export const remindedMs = m => (m.withdrawnAtMs ? 0 : Number(m.remindedAtMs || 0
  * @returns {Message[]}
  */
 export function unread(others = []) {
-	/** @type {{state: string, events: {messageRead?: {ref: Ref}}[]}[]} */
+	/** @type {{state: string, events: {messageRead?: {ref: Api.EventRef}}[]}[]} */
 	const sent = entries();
 	const events = sent.filter(entry => entry.state !== 'refused').flatMap(entry => entry.events),
 		read = new Set(events.map(({messageRead}) => messageRead && idOf(messageRead.ref))),
@@ -71,10 +67,9 @@ export const reportsFrom = (day = today()) => Math.floor(addDays(day, -28) / 100
 
 /** @param {object} [more] */
 async function countReported(more) {
-	/** @type {any} */
-	const own = me.level >= LEVEL_OF_SECOND_YEAR && grantsOf('ROLE_CLASS_TEACHER').find((/** @type {any} */ grant) => holds(grant)),
+	const own = me.level >= LEVEL_OF_SECOND_YEAR && grantsOf('ROLE_CLASS_TEACHER').find(grant => holds(grant)),
 		{reports = []} = own ? await fresh('ListAbsences', {classId: own.classId, fromDay: reportsFrom()}, undefined, undefined, more) : {};
-	return reports.filter((/** @type {{answer?: object}} */ report) => !report.answer).length;
+	return reports.filter(report => !report.answer).length;
 }
 
 /**

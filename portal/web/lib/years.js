@@ -3,7 +3,7 @@ import {addDays, dayText, today} from './dates.js';
 import {chooseYear, inYear, presentYear, readYear, refresh, school, yearDay} from './me.js';
 import {addressYear, h} from './ui.js';
 
-/** @typedef {{year: string, label: string, firstDay: number, lastDay: number}} Year */
+/** @typedef {Api.SchoolYearOpened} Year */
 
 // These are about today in every year.
 const OF_TODAY = 'control home messages printouts notices calendar privacy requests genuine check account files export'.split(' ');

@@ -6,17 +6,15 @@ import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me} from '../lib/me.js';
 import {h, join} from '../lib/ui.js';
 
-/** @typedef {import('./model.js').Json} Json */
-
 // Other teachers' roll calls are no change of this page, so nothing tells of them.
 const AGAIN_MS = 60000;
 
-/** @param {import('./model.js').Page} page @param {Json} grid */
+/** @param {import('./model.js').Page} page @param {import('./model.js').Grid} grid */
 export function makeHints(page, grid) {
-	/** @type {{reports?: Json[], rollCalls?: Json[]}} */
+	/** @type {Partial<Api.ListAbsencesResponse>} */
 	let known = {};
 	let askedMs = 0;
-	/** @type {(pupil: string, lesson: Json) => string} */
+	/** @type {(pupil: string, lesson: import('../lib/book.js').Lesson) => string} */
 	function hintOf(pupil, {day, slot}) {
 		const [before] = (known.rollCalls || [])
 			.filter(call => call.pupil === pupil && call.day === day && call.slot < slot)
@@ -34,7 +32,7 @@ export function makeHints(page, grid) {
 	function draw() {
 		const {pupils, cols} = grid.book(),
 			lesson = cols[grid.at.j]?.lesson,
-			isWanted = !!page.may && lesson?.day >= today() && !lesson.attendanceTaken;
+			isWanted = !!page.may && lesson && lesson.day >= today() && !lesson.attendanceTaken;
 		if (isWanted && me.level >= LEVEL_OF_SECOND_YEAR && !link.state && Date.now() - askedMs > AGAIN_MS) ask();
 		for (const [i, name] of [...grid.el.querySelectorAll('tbody .who')].entries()) {
 			const text = isWanted ? hintOf(pupils[i].id, lesson) : '',

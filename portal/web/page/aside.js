@@ -6,8 +6,6 @@ import {makeLessons} from './lesson.js';
 import {makeLessonBox} from './lessonbox.js';
 import {openPage} from './model.js';
 
-/** @typedef {import('./model.js').Json} Json */
-
 /** @param {() => void} leave takes the focus back to the week */
 export function makeAside(leave) {
 	const el = h('aside.lessonbox', {'aria-label': 'Выбранный урок'});
@@ -17,7 +15,7 @@ export function makeAside(leave) {
 		turn++;
 		unfollow();
 	};
-	/** @param {Json} planned a lesson of the timetable */
+	/** @param {Api.PlannedLesson} planned a lesson of the timetable */
 	async function show(planned) {
 		stop();
 		const mine = turn,
@@ -39,7 +37,7 @@ export function makeAside(leave) {
 		page.add(day, slot);
 		const lessons = makeLessons(page);
 		let book = page.book();
-		const column = () => book.cols.findIndex((/** @type {Json} */ c) => c.lesson?.day === day && c.lesson.slot === slot);
+		const column = () => book.cols.findIndex(c => c.lesson?.day === day && c.lesson.slot === slot);
 		if (column() < 0) {
 			fill(el, head(), h('p.dim', 'Этот день не входит ни в один учебный период.'));
 			return;
@@ -50,7 +48,7 @@ export function makeAside(leave) {
 		};
 		const box = makeLessonBox(page, lessons, {
 			book: () => book,
-			lesson: () => book.cols[column()].lesson,
+			lesson: () => /** @type {import('../lib/book.js').Lesson} */ (book.cols[column()].lesson),
 			shut: () => shut(book, page.may, column()),
 			head,
 			ask: (question, answers) => dialog(question, [], /** @type {any} */ (answers)),

@@ -2,7 +2,7 @@
 import {remember, showFile} from '../lib/attachments.js';
 import {fill, h} from '../lib/ui.js';
 
-/** @typedef {import('./model.js').Json} Json */
+/** @typedef {import('../lib/attachments.js').Attachment} Attachment */
 
 // Most lessons have no file, so this is no part of the teacher's first page.
 const files = () =>
@@ -26,11 +26,11 @@ export function makeAttach(form, role, changed) {
 		input = h('input', {type: 'file', multiple: true, hidden: true, onchange: () => add([...input.files])}),
 		button = h('button.attach', {onclick: () => input.click()}, 'Фото или файл', count);
 	// Of each file its line, and under it how its upload goes.
-	/** @type {Map<Json, {line: HTMLElement, note: HTMLElement, isRefused?: boolean}>} */
+	/** @type {Map<Attachment, {line: HTMLElement, note: HTMLElement, isRefused?: boolean}>} */
 	const lines = new Map();
 	let preparing = 0;
 
-	/** @param {Json} file */
+	/** @param {Attachment} file */
 	function lineOf(file) {
 		const remove = () => {
 			form.files = form.files.filter(x => x !== file);
@@ -50,7 +50,7 @@ export function makeAttach(form, role, changed) {
 		list.hidden = !now.length;
 		fill(count, form.files.length > 0 && `: ${form.files.length}`);
 	}
-	/** @param {Json} file */
+	/** @param {Attachment} file */
 	async function send(file) {
 		const made = lineOf(file),
 			/** @type {(look: string, ...kids: unknown[]) => void} */
@@ -63,7 +63,7 @@ export function makeAttach(form, role, changed) {
 			await (await files()).upload(/** @type {any} */ (file), role);
 			say('');
 		} catch (failure) {
-			const {offline, code, message} = /** @type {Json} */ (failure),
+			const {offline, code, message} = /** @type {any} */ (failure),
 				again = h('button.small', {onclick: () => send(file)}, 'Повторить');
 			made.isRefused = !offline && !LATER.includes(code);
 			if (made.isRefused) say('bad', `Не загружен. ${message} `, again);

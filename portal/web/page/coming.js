@@ -5,20 +5,19 @@ import {isPast, lessonLimit} from '../lib/limits.js';
 import {h} from '../lib/ui.js';
 import {instead} from './lesson.js';
 
-/** @typedef {import('./model.js').Json} Json */
+/** @import {Book, Homework, Lesson} from '../lib/book.js' */
 
 /**
  * @param {import('./model.js').Page} page
  * @param {import('./lesson.js').Lessons} lessons
- * @param {() => Json} book
- * @param {Json} coming
+ * @param {() => Book} book
+ * @param {Lesson} coming
  */
 export function homeworkFor(page, lessons, book, coming) {
-	/** @param {Json} x */
+	/** @param {Homework} x */
 	const isDue = x => x.dueDay === coming.day && x.text && !x.pupils?.length && !x.isAnnouncement;
 	function find() {
-		/** @type {Json[]} */
-		const held = book().lessons.filter((/** @type {Json} */ l) => l.isHeld && l.day <= today()).reverse(),
+		const held = book().lessons.filter(l => l.isHeld && l.day <= today()).reverse(),
 			at = held.find(l => l.homework?.some(isDue)) || held[0];
 		return {at, old: at?.homework?.find(isDue)};
 	}

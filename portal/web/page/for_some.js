@@ -8,17 +8,15 @@ import {button, dialog, field, fill, h, select} from '../lib/ui.js';
 import {MOST} from './form.js';
 import {instead} from './lesson.js';
 
-/** @typedef {import('./model.js').Json} Json */
-
 /**
  * @param {import('./model.js').Page} page
  * @param {import('./lesson.js').Lessons} lessons
  * @param {import('./lessonbox.js').Host} host
- * @param {Json} [old] the homework to correct
+ * @param {import('../lib/book.js').Homework} [old] the homework to correct
  */
 export default function askForSome(page, lessons, host, old) {
 	const lesson = host.lesson(),
-		/** @type {Json[]} */ all = host.book().pupils,
+		all = host.book().pupils,
 		key = `some/${page.id}/${lesson.place}/${old ? `${old.ref.entryId}/${old.ref.event}` : ''}`,
 		first = drafts.get(key)?.value || old || {},
 		day = first.dueDay || +lessons.formOf(lesson).dueDay,
@@ -36,7 +34,7 @@ export default function askForSome(page, lessons, host, old) {
 		if (drafts.get(key)) drafts.remove(key);
 		el.close();
 	}
-	/** @param {Json} [set] nothing removes the homework */
+	/** @param {Api.Sent<Api.HomeworkSet>} [set] nothing removes the homework */
 	function record(set) {
 		// The lesson may have been recorded since the dialog opened.
 		const now = host.lesson(),
@@ -51,7 +49,7 @@ export default function askForSome(page, lessons, host, old) {
 		// Without pupils the journal would give it to the whole class.
 		if (!set.pupils.length) fill(error, 'Отметьте, кому это задано.');
 		else if (!set.text) fill(error, 'Напишите задание.');
-		else if (Object.entries(set).every(([name, value]) => String(value) === String(old?.[name]))) close();
+		else if (Object.entries(set).every(([name, value]) => String(value) === String(old?.[/** @type {keyof typeof set} */ (name)]))) close();
 		else record(set);
 	}
 	const form = h(

@@ -7,15 +7,13 @@ import {makeAttach} from './attach.js';
 import {isTouched} from './lesson.js';
 import {parallelsOf, promiseOf} from './parallel.js';
 
-/** @typedef {import('./model.js').Json} Json */
-
 export const MOST = {topic: 500, homework: 2000};
 
 /**
  * The elements stay while the form is open, so that nothing moves under a finger. draw() brings them up to date.
  * @param {import('./model.js').Page} page
  * @param {import('./lesson.js').Lessons} lessons
- * @param {Json} lesson
+ * @param {import('../lib/book.js').Lesson} lesson
  * @param {{roll: Node, some: Node, more: unknown, save: () => void, leave: () => void, erase: () => void}} host
  */
 export function makeForm(page, lessons, lesson, host) {
@@ -25,12 +23,12 @@ export function makeForm(page, lessons, lesson, host) {
 		lessons.keep(lesson);
 		draw();
 	};
-	/** @type {(key: 'topic' | 'homework' | 'dueDay') => (e: Json) => void} */
+	/** @type {(key: 'topic' | 'homework' | 'dueDay') => (e: any) => void} */
 	const keep = key => e => {
 		form[key] = e.target.value;
 		changed();
 	};
-	const attach = makeAttach(form, page.may?.role, changed),
+	const attach = makeAttach(form, page.may?.role || '', changed),
 		// A picture from the clipboard, or a file that is dropped. Text from Word comes with a picture of itself.
 		/** @type {(e: Event, data: DataTransfer | null) => void} */
 		take = (e, data) => {
@@ -61,9 +59,9 @@ export function makeForm(page, lessons, lesson, host) {
 		),
 		promises = parallels.map(() => h('small.fold')),
 		erase = h('button.quiet.small', {onclick: host.erase}, 'Стереть черновик');
-	/** @type {(l: Json, i: number) => Node} */
+	/** @type {(l: import('./parallel.js').Parallel, i: number) => Node} */
 	const same = (l, i) => {
-		const onchange = (/** @type {Json} */ e) => {
+		const onchange = (/** @type {any} */ e) => {
 			form.same = [...form.same.filter(id => id !== l.page.page), ...(e.target.checked ? [l.page.page] : [])];
 			changed();
 		};

@@ -9,11 +9,13 @@ import * as store from '../lib/store.js';
 import {join} from '../lib/ui.js';
 import {CORRECTION_REASON} from '../lib/words.js';
 
-/** @typedef {import('./model.js').Json} Json */
-/** @typedef {{topic: string, homework: string, dueDay: string, files: Json[]}} Fields */
+/** @import {Attachment} from '../lib/attachments.js' */
+/** @import {Lesson} from '../lib/book.js' */
+/** @import {Entry} from '../lib/store.js' */
+/** @typedef {{topic: string, homework: string, dueDay: string, files: Attachment[]}} Fields */
 /**
  * What is being written about a lesson. was: what the journal has. same: the pages that get this homework too.
- * @typedef {Fields & {was: Fields, same: string[], refused?: Json}} Form
+ * @typedef {Fields & {was: Fields, same: string[], refused?: Entry}} Form
  */
 /** @typedef {ReturnType<typeof makeLessons>} Lessons */
 
@@ -30,9 +32,9 @@ const REASON = {
 /**
  * Says fact in place of the event ref, if there is one; without a fact, takes that event away. There is always a reason:
  * the journal wants one on a later day, on which an entry may arrive, and for what somebody else wrote.
- * @param {Json | undefined} ref
- * @param {Json | '' | undefined} fact
- * @returns {Json}
+ * @param {Api.EventRef | undefined} ref
+ * @param {Api.NewEvent | '' | undefined} fact
+ * @returns {Api.NewEvent}
  */
 export function instead(ref, fact, why = SLIP, subject = me.person) {
 	const reason = REASON[why] || 'CORRECTION_REASON_OTHER',
@@ -44,7 +46,7 @@ export function instead(ref, fact, why = SLIP, subject = me.person) {
 
 /** @type {(keyof Fields)[]} */
 const FIELDS = ['topic', 'homework', 'dueDay', 'files'];
-/** As an event names them. @param {Json[]} files */
+/** As an event names them. @param {Attachment[]} files */
 const attachments = files => files.map(({name, sha256, size}) => ({name, sha256, size: String(size ?? 0)}));
 /** @type {(a: Fields, b: Fields, key: keyof Fields) => boolean} */
 export const isEqual = (a, b, key) =>
@@ -53,18 +55,18 @@ export const isEqual = (a, b, key) =>
 const touched = form => FIELDS.filter(key => !isEqual(form, form.was, key));
 /** @param {Form} form */
 export const isTouched = form => touched(form).length > 0;
-/** Files as an event names them, with their bytes where this browser has kept them. @type {(named: Json[], kept?: Json[]) => Json[]} */
+/** Files as an event names them, with their bytes where this browser has kept them. @type {(named: Attachment[], kept?: Attachment[]) => Attachment[]} */
 export const withBytes = (named, kept) => named.map(file => kept?.find(k => k.sha256 === file.sha256) || file);
 /** Papers and older programs show only the text of a homework, so files alone get one. @param {Fields} fields */
 export const textOf = ({homework, files}) =>
-	homework.trim() || (!files.length ? '' : files.every(f => /\.jpg$/.test(f.name)) ? 'Задание на фото' : 'Задание в файле');
+	homework.trim() || (!files.length ? '' : files.every(f => /\.jpg$/.test(f.name || '')) ? 'Задание на фото' : 'Задание в файле');
 
-/** @type {(page: string, lesson: Json) => string} */
+/** @type {(page: string, lesson: {day: number, slot: number}) => string} */
 export const draftKey = (page, lesson) => `lesson/${page}/${lesson.day}/${lesson.slot}`;
 /**
  * Stores the draft of a lesson, or removes it if it says nothing.
  * @param {{id: string, name: string}} page
- * @param {Json} lesson
+ * @param {{day: number, slot: number}} lesson
  * @param {Partial<Fields>} fields only those that differ from the journal
  * @param {[string, string][]} roll pupils with «Н» or «ОП»
  * @param {string[]} same
@@ -96,22 +98,22 @@ export function makeLessons(page) {
 	for (const {key, value} of drafts.all(`lesson/${page.id}/`))
 		if (value.roll.length) page.pencil.set(key.split('/').slice(2).join('/'), new Map(value.roll));
 
-	/** What was refused of a lesson stands again where it was written. @type {(form: Form, lesson: Json) => void} */
+	/** What was refused of a lesson stands again where it was written. @type {(form: Form, lesson: Lesson) => void} */
 	function restore(form, {refused, attendanceTaken: isTaken, place}) {
-		for (const {lessonHeld, homeworkSet: set, attendanceTaken} of refused.events) {
+		for (const {lessonHeld, homeworkSet: set, attendanceTaken} of refused?.events || []) {
 			if (lessonHeld?.topic) form.topic = lessonHeld.topic;
 			if (set && !set.pupils)
 				Object.assign(form, {
 					homework: set.text,
 					dueDay: String(set.dueDay),
-					files: withBytes(set.attachments || [], refused.files)
+					files: withBytes(set.attachments || [], refused?.files)
 				});
 			if (attendanceTaken && !isTaken)
-				page.pencil.set(place, new Map(attendanceTaken.exceptions.map((/** @type {Json} */ a) => [a.pupil, ATT[a.code]])));
+				page.pencil.set(place, new Map(attendanceTaken.exceptions?.map(a => [a.pupil, ATT[a.code]])));
 		}
 		page.dropAway();
 	}
-	/** @type {(lesson: Json, now: Fields) => Form} */
+	/** @type {(lesson: Lesson, now: Fields) => Form} */
 	function newForm(lesson, now) {
 		const draft = drafts.get(draftKey(page.id, lesson)),
 			{fields = {}, same = []} = draft?.value || {};
@@ -119,7 +121,7 @@ export function makeLessons(page) {
 		// A draft that was written after a refusal is newer than what was refused.
 		return {...now, ...fields, files, was: now, same, refused: draft && lesson.refused};
 	}
-	/** The fields of a lesson. What nobody has touched follows the journal. @param {Json} lesson */
+	/** The fields of a lesson. What nobody has touched follows the journal. @param {Lesson} lesson */
 	function formOf(lesson) {
 		const {
 				text = '',
@@ -142,13 +144,13 @@ export function makeLessons(page) {
 		forms.set(lesson.place, form);
 		return form;
 	}
-	/** Call it whenever the teacher has changed the form or the roll call. @param {Json} lesson */
+	/** Call it whenever the teacher has changed the form or the roll call. @param {Lesson} lesson */
 	function keep(lesson) {
 		const form = forms.get(lesson.place) || formOf(lesson),
 			fields = Object.fromEntries(touched(form).map(key => [key, form[key]]));
 		keepDraft(page, lesson, fields, [...(page.pencil.get(lesson.place) || [])], form.same);
 	}
-	/** @param {Json} lesson */
+	/** @param {Lesson} lesson */
 	function forget(lesson) {
 		page.editing = '';
 		forms.delete(lesson.place);
@@ -156,7 +158,7 @@ export function makeLessons(page) {
 		keepDraft(page, lesson, {});
 	}
 
-	/** @param {Json} lesson */
+	/** @param {Lesson} lesson */
 	const held = lesson => ({
 		lessonHeld: {
 			lesson: lesson.lesson,
@@ -168,11 +170,10 @@ export function makeLessons(page) {
 	});
 	/**
 	 * A lesson begins to exist with the first thing that is written in it, and so does the column of a work that was announced.
-	 * @type {(lesson: Json, events: Json[], what: string, due: number, files?: Json[]) => void}
+	 * @type {(lesson: Lesson, events: Api.NewEvent[], what: string, due: number, files?: Attachment[]) => void}
 	 */
 	function record(lesson, events, what, due, files) {
-		/** @type {Json[]} */
-		const unset = (lesson.unset || []).filter((/** @type {Json} */ w) => !events.some(e => e.workSet?.workKind === w.workKind));
+		const unset = (lesson.unset || []).filter(w => !events.some(e => e.workSet?.workKind === w.workKind));
 		store.append({
 			role: page.may?.role,
 			events: [...(lesson.isHeld ? [] : [held(lesson)]), ...unset.map(workSet => ({workSet})), ...events].map(e => ({day: lesson.day, ...e})),
@@ -180,9 +181,9 @@ export function makeLessons(page) {
 			due,
 			page: page.id,
 			slot: lesson.slot,
-			works: (lesson.works || []).map((/** @type {Json} */ w) => w.work),
+			works: (lesson.works || []).map(w => w.work),
 			pupil: page.here.pupil,
-			files: /** @type {any} */ (files)
+			files: files
 		});
 		// Its topic has gone with it, and is no draft any more.
 		const form = !lesson.isHeld && forms.get(lesson.place);
@@ -192,18 +193,18 @@ export function makeLessons(page) {
 	}
 	/**
 	 * The roll call is one fact: a correction says it anew, and whole.
-	 * @param {Json} lesson
+	 * @param {Lesson} lesson
 	 * @param {Iterable<[string, string]>} said pupils with «Н», «ОП» or nothing
 	 * @param {string} [why]
 	 */
 	function rollEvent(lesson, said = page.pencil.get(lesson.place) || [], why = undefined) {
-		const exceptions = new Map((lesson.attendance || []).map((/** @type {Json} */ a) => [a.pupil, a]));
+		const exceptions = new Map((lesson.attendance || []).map(a => [a.pupil, a]));
 		for (const [pupil, code] of said)
-			if (code) exceptions.set(pupil, {pupil, code: CODE[code]});
+			if (code) exceptions.set(pupil, /** @type {Api.AttendanceException} */ ({pupil, code: CODE[code]}));
 			else exceptions.delete(pupil);
 		return instead(lesson.attendanceRef, {attendanceTaken: {lesson: lesson.lesson, exceptions: [...exceptions.values()]}}, why);
 	}
-	/** @param {Json} lesson */
+	/** @param {Lesson} lesson */
 	function takeRoll(lesson) {
 		record(lesson, [rollEvent(lesson)], 'перекличка', markLimit(lesson.day));
 		page.pencil.delete(lesson.place);
@@ -211,7 +212,7 @@ export function makeLessons(page) {
 	}
 	/**
 	 * One press, one entry: topic, homework and roll call stand or fall together.
-	 * @param {Json} lesson
+	 * @param {Lesson} lesson
 	 * @param {boolean} areAllThere the teacher has said so
 	 */
 	function save(lesson, areAllThere) {
@@ -227,9 +228,9 @@ export function makeLessons(page) {
 			events.push(
 				instead(lesson.given?.ref, text && {homeworkSet: {lesson: lesson.lesson, text, dueDay: +form.dueDay, ...named}})
 			);
-		const isOfLesson = (/** @type {Json} */ e) => e.lessonHeld || (e.homeworkSet && !isForSome(e)) || e.attendanceTaken || (e.workSet && lesson.unset);
+		const isOfLesson = (/** @type {Api.NewEvent} */ e) => e.lessonHeld || (e.homeworkSet && !isForSome(e)) || e.attendanceTaken || (e.workSet && lesson.unset);
 		// A file of a parallel class has no bytes here. This homework has it only if this teacher uploads it too.
-		const mustGoUp = (/** @type {Json} */ file) => file.blob || !was.files.some(old => old.sha256 === file.sha256);
+		const mustGoUp = (/** @type {Attachment} */ file) => file.blob || !was.files.some(old => old.sha256 === file.sha256);
 		if (lesson.refused && lesson.refused.events.every(isOfLesson)) store.dismiss(lesson.refused);
 		if (events.length || !lesson.isHeld)
 			record(

@@ -15,48 +15,49 @@ import {isTouched, textOf} from './lesson.js';
 import {copyHomework} from './parallel.js';
 import {makeDue, stampOf, task} from './tasks.js';
 
-/** @typedef {import('./model.js').Json} Json */
+/** @import {Book, Homework, Lesson, Work} from '../lib/book.js' */
+/** @import {Entry} from '../lib/store.js' */
 /**
  * What the screen around the box does.
  * @typedef {object} Host
- * @property {() => Json} book
- * @property {() => Json} lesson
+ * @property {() => Book} book
+ * @property {() => Lesson} lesson
  * @property {() => unknown} shut why nothing can be written in the lesson
- * @property {(lesson: Json) => unknown} head
+ * @property {(lesson: Lesson) => unknown} head
  * @property {(question: string, answers: [string, () => void][]) => void} ask
  * @property {() => void} changed draws everything anew
  * @property {() => void} leave takes the focus out of the box
  * @property {() => void} [saved]
- * @property {(lesson: Json) => unknown} [toPupils] leads to where the absent are marked
- * @property {(lesson: Json, isOpen: boolean) => unknown} [more] stands at the end
+ * @property {(lesson: Lesson) => unknown} [toPupils] leads to where the absent are marked
+ * @property {(lesson: Lesson, isOpen: boolean) => unknown} [more] stands at the end
  */
 
 /** @type {Record<string, string>} */
 const SENT = {saving: 'записывается…', waiting: 'ждёт сети'};
-/** How far the entry is that has brought a fact; nothing once it is recorded. @param {Json} [by] */
+/** How far the entry is that has brought a fact; nothing once it is recorded. @param {Entry} [by] */
 export const sent = by => by && SENT[by.state];
 /** @type {(title: string, text: unknown) => unknown[]} */
 export const said = (title, text) => [h('dt', title), [text].flat().map(x => h('dd', x))];
 
 /**
- * @param {Json} book
+ * @param {Book} book
  * @param {[string, string][]} codes pupils with «Н» or «ОП»
  */
 function rollText(book, codes) {
 	/** @type {(title: string, code: string) => string} */
 	const names = (title, code) => {
-		const found = book.pupils.filter((/** @type {Json} */ p) => codes.some(([id, c]) => id === p.id && c === code));
-		return found.length ? `${title}: ${found.map((/** @type {Json} */ p) => surname(book, p)).join(', ')}` : '';
+		const found = book.pupils.filter(p => codes.some(([id, c]) => id === p.id && c === code));
+		return found.length ? `${title}: ${found.map(p => surname(book, p)).join(', ')}` : '';
 	};
 	return join([names('Нет', ABSENT), names('Опоздали', LATE)], '. ');
 }
-/** @type {(exceptions?: Json[]) => [string, string][]} */
+/** @type {(exceptions?: Api.AttendanceException[]) => [string, string][]} */
 const codesOf = (exceptions = []) => exceptions.map(a => [a.pupil, ATT[a.code]]);
 
 /**
  * How the roll call of a lesson stands.
  * @param {import('./model.js').Page} page
- * @param {Json} lesson
+ * @param {Lesson} lesson
  */
 export function rollOf(page, lesson) {
 	const pencil = [...(page.pencil.get(lesson.place) || [])],
@@ -102,7 +103,7 @@ export function makeLessonBox(page, lessons, host) {
 		const l = host.lesson();
 		if (open && !open.isReady()) return;
 		if (!l.attendanceTaken && !page.pencil.get(l.place)?.size && areAllThere === undefined) {
-			const n = host.book().pupils.filter((/** @type {Json} */ p) => onPage(p, l.day)).length;
+			const n = host.book().pupils.filter(p => onPage(p, l.day)).length;
 			host.ask(n > 1 ? `На уроке были все ${n}?` : 'Ученик был на уроке?', [
 				[n > 1 ? 'Да, все' : 'Да', () => save(true)],
 				['Отмечу позже', () => save(false)]
@@ -122,43 +123,44 @@ export function makeLessonBox(page, lessons, host) {
 		draw();
 	}
 
-	/** What was written stands in the fields again, or here: so it can be read, and copied. @type {(l: Json) => Node} */
+	/** What was written stands in the fields again, or here: so it can be read, and copied. @type {(l: Lesson) => Node} */
 	function refusal(l) {
-		const taken = l.refused.events.map((/** @type {Json} */ e) => e.attendanceTaken).find(Boolean),
+		const refused = /** @type {Entry} */ (l.refused),
+			taken = refused.events.map(e => e.attendanceTaken).find(Boolean),
 			who = taken && (rollText(host.book(), codesOf(taken.exceptions)) || 'Все на месте'),
 			drop = () => {
 				lessons.forget(l);
-				store.dismiss(l.refused);
+				store.dismiss(refused);
 			};
-		const isInFields = open && !l.refused.events.some(isForSome),
-			written = newLines([who, ...(isInFields ? [] : store.textsIn(l.refused))]);
-		return h('p.bad', h('b', 'Не записано. '), l.refused.why, written, ' ', small('Понятно, убрать', drop));
+		const isInFields = open && !refused.events.some(isForSome),
+			written = newLines([who, ...(isInFields ? [] : store.textsIn(refused))]);
+		return h('p.bad', h('b', 'Не записано. '), refused.why, written, ' ', small('Понятно, убрать', drop));
 	}
-	/** @param {Json} l */
+	/** @param {Lesson} l */
 	function lateness(l) {
 		const lack = !l.isHeld ? 'Урок не записан.' : !l.topic ? 'Тема не записана.' : !l.attendanceTaken && 'Переклички не было.',
 			limit = lessonLimit(l.day);
 		return l.day < today() && join([lack, isPast(limit) ? 'Срок прошёл.' : `Срок – ${until(limit)}.`], ' ');
 	}
-	/** Homework for some pupils. @param {Json} l @param {boolean} may */
+	/** Homework for some pupils. @param {Lesson} l @param {boolean} may */
 	function drawSome(l, may) {
-		const given = (l.homework || []).filter((/** @type {Json} */ x) => x.text && x.pupils?.length),
+		const given = (l.homework || []).filter((/** @type {Homework} */ x) => x.text && x.pupils?.length),
 			// Below level 11 the queue makes no personal text of it.
 			mayGive = may && me.level >= LEVEL_OF_SECOND_YEAR && !page.here.pupil,
 			now = stampOf(given, mayGive);
 		if (now === drawnSome) return;
 		drawnSome = now;
-		/** @type {(text: string, old?: Json) => unknown} */
+		/** @type {(text: string, old?: Homework) => unknown} */
 		const opener = (text, old) => mayGive && button(text, () => askForSome(page, lessons, host, old), 'button.quiet.small');
-		/** @param {Json} x */
+		/** @param {Homework} x */
 		const line = x => h(sent(x.by) ? 'div.pencil' : 'div', task(page, host.book(), x), h('p', sent(x.by), ' ', !x.textState && opener('Исправить или убрать', x)));
 		fill(some, given.map(line), h('p', opener('Задать отдельным ученикам')));
 	}
-	/** @type {(l: Json, may: boolean) => Node} */
+	/** @type {(l: Lesson, may: boolean) => Node} */
 	function facts(l, may) {
 		const form = lessons.formOf(l),
-			homework = (l.homework || []).filter((/** @type {Json} */ x) => x.text && !x.pupils?.length),
-			works = (l.works || []).filter((/** @type {Json} */ w) => !w.isVoided),
+			homework = (l.homework || []).filter((/** @type {Homework} */ x) => x.text && !x.pupils?.length),
+			works = (l.works || []).filter((/** @type {Work} */ w) => !w.isVoided),
 			draft = !may &&
 				!l.refused &&
 				(isTouched(form) || !!page.pencil.get(l.place)?.size) && [
@@ -167,7 +169,7 @@ export function makeLessonBox(page, lessons, host) {
 				];
 		if (l.day > today())
 			return h('dl', l.planTopic && said('Тема по плану', l.planTopic), draft, host.more?.(l, false));
-		/** @param {Json} w */
+		/** @param {Work} w */
 		const work = w =>
 			h(
 				'span',
@@ -183,16 +185,16 @@ export function makeLessonBox(page, lessons, host) {
 			sent(l.by) && h('dd', `Урок ${sent(l.by)}`),
 			said('Тема', l.topic || 'Не записана'),
 			works.length > 0 && said(works.length > 1 ? 'Работы' : 'Работа', works.map(work)),
-			said('Задано', homework.length ? homework.map((/** @type {Json} */ x) => task(page, host.book(), x)) : 'Не записано'),
+			said('Задано', homework.length ? homework.map((/** @type {Homework} */ x) => task(page, host.book(), x)) : 'Не записано'),
 			h('dd', some),
 			said('Перекличка', l.attendanceTaken ? rollText(host.book(), codesOf(l.attendance)) || 'Все на месте' : 'Не записана'),
-			(l.notes || []).map((/** @type {Json} */ n) => said('Заметка', n.text)),
+			(l.notes || []).map(n => said('Заметка', n.text)),
 			draft,
 			may && h('dd.do', small(homework.length ? 'Исправить тему или задание' : 'Записать задание', change)),
 			host.more?.(l, false)
 		);
 	}
-	/** @param {Json} l */
+	/** @param {Lesson} l */
 	function drawRoll(l) {
 		const {isTaken, codes, state, press} = rollOf(page, l),
 			names = rollText(host.book(), codes),

@@ -10,7 +10,8 @@ import {overlay} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
 import {isClosed} from '../lib/years.js';
 
-/** @typedef {Record<string, any>} Json What a call answers, or what lib/book.js makes of it. */
+/** @import {Period} from '../lib/me.js' */
+/** @typedef {{book: Page['book'], [part: string]: any}} Grid The table of grid.js. */
 /** @typedef {Awaited<ReturnType<typeof openPage>>} Page */
 
 export const CLOSED = ['Год закрыт.', 'Открыть страницу может директор, а для пересдачи – завуч.'];
@@ -24,24 +25,24 @@ function idOf(key) {
 	return ids.get(key);
 }
 
-/** The grants by which this person writes on the page. @param {string} id @returns {Json[]} */
+/** The grants by which this person writes on the page. @param {string} id */
 function grantsFor(id) {
 	const [taught, given] = ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'].map(role =>
-		grantsOf(role).filter((/** @type {Json} */ g) => g.page === id)
+		grantsOf(role).filter(g => g.page === id)
 	);
 	return given.length && !taught.some(g => holds(g)) ? given : taught;
 }
 
 /**
  * Lessons of the timetable. The journal tells of 62 days at once.
- * @param {Json} here
- * @param {Json | null} period
+ * @param {Api.PageSummary} here
+ * @param {Period | null} period
  * @param {boolean} isSubstitute
- * @returns {Promise<Json[][]>} those of this teacher on all pages, those of the page's own teacher, and the class's of today
+ * @returns {Promise<Api.PlannedLesson[][]>} those of this teacher on all pages, those of the page's own teacher, and the class's of today
  */
 async function readPlan(here, period, isSubstitute) {
 	// She plans works for the next period before the holidays, so its table has at least its first week.
-	const firstWeekEnd = period?.number > 1 ? addDays(period?.firstDay, 6) : 0,
+	const firstWeekEnd = period && period.number > 1 ? addDays(period.firstDay, 6) : 0,
 		toDay = period && period.lastDay < today() ? period.lastDay : Math.max(addDays(today(), 21), firstWeekEnd),
 		read = (/** @type {string=} */ teacher) => timetable({teacher, fromDay: addDays(toDay, -61), toDay}),
 		[own, theirs, ofClass] = await Promise.all([
@@ -54,11 +55,11 @@ async function readPlan(here, period, isSubstitute) {
 }
 
 /**
- * @param {Json} here the page's summary
+ * @param {Api.PageSummary} here the page's summary
  * @param {number | string} [day] of the period to open, or the word for the year
  */
 export async function openPage(here, day) {
-	const id = /** @type {string} */ (here.page),
+	const id = here.page,
 		grants = grantsFor(id),
 		may = grants.length ? {role: grants[0].role, grants} : null,
 		grade = gradeOf(here),
@@ -68,12 +69,11 @@ export async function openPage(here, day) {
 		// After its plan has ended, a pupil's own page opens where the teacher's work ended.
 		lastTaught = Math.max(0, ...grants.map(g => g.toDay || Infinity)),
 		shown = day || (+here.pupil && lastTaught < today() && lastTaught) || undefined,
-		/** @type {any} */ period = periodFor(grade, isMarked ? shown : Number(shown)),
+		period = periodFor(grade, isMarked ? shown : Number(shown)),
 		isYear = !!period && isEnd(period),
-		isHere = (/** @type {Json} */ l) => l.page?.page === id,
-		entries = () => store.entries().filter((/** @type {Json} */ e) => e.page === id);
-	/** @type {Json} */
-	let answer = {};
+		isHere = (/** @type {Api.PlannedLesson} */ l) => l.page?.page === id,
+		entries = () => store.entries().filter(e => e.page === id);
+	let answer = /** @type {Api.GetPageResponse} */ ({});
 	async function load() {
 		const fromDay = period ? period.firstDay : school.year?.firstDay || 0,
 			toDay = period && !isYear ? period.lastDay : 0,
@@ -88,7 +88,7 @@ export async function openPage(here, day) {
 		may && call('GetControl', {page: id})
 	]);
 	// Lessons that nobody has recorded yet are columns too.
-	/** @type {Json[]} */
+	/** @type {{day: number, slot: number, lesson?: string}[]} */
 	const planned = own.filter(isHere).map(l => ({...l, lesson: +l.lesson ? l.lesson : idOf(`${id}/${l.day}/${l.slot}`)}));
 	/** A lesson beside the timetable. @type {(day: number, slot: number) => void} */
 	const add = (at, slot) => {
@@ -97,9 +97,9 @@ export async function openPage(here, day) {
 	for (const {key} of may ? drafts.all(`lesson/${id}/`) : []) add(+key.split('/')[2], +key.split('/')[3]);
 
 	// A period that is signed off is read, until somebody opens it again.
-	/** @type {(of: Json | null) => Json | undefined} */
-	const lockOf = of => control?.pages?.[0].locks?.find((/** @type {Json} */ l) => l.period === of?.period);
-	/** Why the period is only read. The end of the year locks also one that nobody has signed. @param {any} of */
+	/** @type {(of: Period | null) => Api.PeriodLock | undefined} */
+	const lockOf = of => control?.pages?.[0].locks?.find(l => l.period === of?.period);
+	/** Why the period is only read. The end of the year locks also one that nobody has signed. @param {Period | null} of */
 	function locked(of) {
 		const lock = lockOf(of);
 		if (lock?.openToDay) return false;
@@ -118,10 +118,8 @@ export async function openPage(here, day) {
 			for (const pupil of roll.keys()) if (isShown(on) && !isOnPage(answer, pupil, on)) roll.delete(pupil);
 		}
 	}
-	/** @returns {Json} */
 	function book() {
 		dropAway();
-		/** @type {any} */
 		const how = {
 			planned: planned.filter(l => isShown(l.day)),
 			period,
@@ -172,14 +170,14 @@ export async function openPage(here, day) {
 		}
 		const unwatch = store.watch(() => {
 			const mine = entries(),
-				states = mine.map((/** @type {Json} */ e) => e.id + e.state).join(),
-				refused = mine.filter((/** @type {Json} */ e) => e.state === 'refused').length;
+				states = mine.map(e => e.id + e.state).join(),
+				refused = mine.filter(e => e.state === 'refused').length;
 			// The store also speaks of each letter of a draft.
 			if (isStopped || states === seen) return;
 			seen = states;
 			changed();
 			// A refusal often means that somebody was faster.
-			if (mine.some((/** @type {Json} */ e) => e.state === 'recorded') || refused > refusals) again();
+			if (mine.some(e => e.state === 'recorded') || refused > refusals) again();
 			refusals = refused;
 		});
 		const hear = (/** @type {number} */ index) => {
@@ -198,7 +196,7 @@ export async function openPage(here, day) {
 		id,
 		here,
 		title,
-		/** @type {string} */ name: answer.className,
+		name: answer.className,
 		may,
 		grade,
 		period,
@@ -214,7 +212,7 @@ export async function openPage(here, day) {
 		lock: () => lockOf(period),
 		// Who only reads the page has not asked for its locks.
 		mayBeSigned: !control || !!control.pages?.[0].locks || (!!period && isClosed(period)),
-		/** @param {Json} lesson @returns {number[]} */
+		/** @param {{day: number}} lesson @returns {number[]} */
 		nextDays: lesson => [...new Set(theirs.filter(l => isHere(l) && l.day > lesson.day).map(l => l.day))].slice(0, 5),
 		/** The lesson that the class or the teacher has elsewhere at this bell. @param {number} on @param {number} slot */
 		busyAt: (on, slot) => [...ofClass, ...own].find(l => l.day === on && l.slot === slot && !isHere(l)),

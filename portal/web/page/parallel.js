@@ -8,13 +8,14 @@ import {dialog, h, join} from '../lib/ui.js';
 import {draftKey, isEqual, keepDraft, makeLessons, textOf} from './lesson.js';
 import {openPage} from './model.js';
 
-/** @typedef {import('./model.js').Json} Json */
+/** @import {Lesson} from '../lib/book.js' */
+/** @typedef {Api.PlannedLesson & {dueDay?: number}} Parallel dueDay: the day of the next lesson on its page */
 
 /**
  * Of each other page of this teacher in the same subject and grade, the first lesson from this lesson's day on.
  * @param {import('./model.js').Page} page
- * @param {Json} lesson
- * @returns {Json[]} lessons of the timetable, with dueDay: the day of the next one
+ * @param {Lesson} lesson
+ * @returns {Parallel[]}
  */
 export function parallelsOf(page, lesson) {
 	// No erasure would reach a pupil's texts on another page.
@@ -27,12 +28,12 @@ export function parallelsOf(page, lesson) {
 			l.day >= lesson.day &&
 			(!+l.substitute || l.substitute === me.person)
 	);
-	/** @type {(l: Json) => Json[]} */
+	/** @type {(l: Api.PlannedLesson) => Api.PlannedLesson[]} */
 	const ofPage = l => others.filter(x => x.page.page === l.page.page);
 	return others.filter(l => ofPage(l)[0] === l).map(l => ({...l, dueDay: ofPage(l).find(x => x.day > l.day)?.day}));
 }
 
-/** What a tick at this lesson will do. @param {Json} l @param {boolean} hasFiles */
+/** What a tick at this lesson will do. @param {Parallel} l @param {boolean} hasFiles */
 export function promiseOf(l, hasFiles) {
 	const at = `${l.day === today() ? 'сегодня' : shortDay(l.day)}${l.fromMinute ? ` в ${clock(l.fromMinute)}` : `, ${l.slot}-й урок`}`;
 	return `${hasFiles ? 'Задание и файлы станут' : 'Задание станет'} черновиком урока: ${join([at, l.dueDay && `к ${shortDay(l.dueDay)}`])}.`;
@@ -47,20 +48,20 @@ const agrees = (title, kids, yes, no) =>
 	});
 
 /**
- * @param {Json} target one of parallelsOf()
+ * @param {Parallel} target one of parallelsOf()
  * @param {import('./lesson.js').Fields} given
  */
 async function copyTo(target, given) {
 	const {page: id, className: name} = target.page,
 		fields = {homework: textOf(given), files: given.files};
 	// A lesson in which nothing is written needs no question, and so no network.
-	if (!+target.lesson && !drafts.get(draftKey(id, target)) && !store.entries().some((/** @type {Json} */ e) => e.page === id)) {
+	if (!+target.lesson && !drafts.get(draftKey(id, target)) && !store.entries().some(e => e.page === id)) {
 		keepDraft({id, name}, target, fields);
 		return;
 	}
 	const page = await openPage(target.page, target.day),
 		lessons = makeLessons(page),
-		lesson = page.book().lessons.find((/** @type {Json} */ l) => l.day === target.day && l.slot === target.slot),
+		lesson = /** @type {Lesson} */ (page.book().lessons.find(l => l.day === target.day && l.slot === target.slot)),
 		form = lessons.formOf(lesson),
 		old = textOf(form);
 	if (old === fields.homework && isEqual(form, given, 'files')) return;
@@ -71,7 +72,7 @@ async function copyTo(target, given) {
 }
 
 /**
- * @param {Json[]} targets
+ * @param {Parallel[]} targets
  * @param {import('./lesson.js').Fields} given
  */
 export async function copyHomework(targets, given) {

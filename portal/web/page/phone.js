@@ -11,7 +11,7 @@ import {draftKey} from './lesson.js';
 import {rollOf, sent} from './lessonbox.js';
 import {makeDue} from './tasks.js';
 
-/** @typedef {import('./model.js').Json} Json */
+/** @import {Lesson} from '../lib/book.js' */
 /** @typedef {'pupils' | 'form' | 'period'} View */
 
 export const NARROW = matchMedia('(max-width: 640px)');
@@ -22,9 +22,9 @@ const CAPTIONS = {[ABSENT]: 'нет на уроке', [LATE]: 'опоздани�
 
 /**
  * @param {import('./model.js').Page} page
- * @param {Json} grid
- * @param {Json} write
- * @param {Json} panel
+ * @param {import('./model.js').Grid} grid
+ * @param {Record<string, any>} write
+ * @param {Record<string, any>} panel
  */
 export function makePhone(page, grid, write, panel) {
 	const {body} = document,
@@ -34,8 +34,8 @@ export function makePhone(page, grid, write, panel) {
 	/** @type {View} */
 	let view = 'period',
 		drawn = '';
-	const lesson = () => grid.book().cols[grid.at.j].lesson;
-	/** @type {(text: string, onclick: () => void, more?: Json) => Node} */
+	const lesson = () => /** @type {Lesson} */ (grid.book().cols[grid.at.j].lesson);
+	/** @type {(text: string, onclick: () => void, more?: object) => Node} */
 	const key = (text, onclick, more) =>
 		h('button', {onclick, onmousedown: (/** @type {Event} */ e) => e.preventDefault(), ...more}, text);
 	const marks = [...numbersOf(page.scale).reverse(), ...(page.scale.hasPass ? [PASSED, FAILED] : [])],
@@ -56,7 +56,7 @@ export function makePhone(page, grid, write, panel) {
 		grid.narrow(NARROW.matches && view !== 'period');
 		draw();
 	}
-	/** A phone reloads a tab that was in the background, and the same lesson has to open then. @param {Json} l */
+	/** A phone reloads a tab that was in the background, and the same lesson has to open then. @param {Lesson} l */
 	function nameInAddress(l) {
 		history.replaceState(null, '', keepYear(`#/page/${page.id}/${l.day}/${l.slot}`));
 		dock.closest('main')?.setAttribute('data-ready', location.hash);
@@ -73,14 +73,14 @@ export function makePhone(page, grid, write, panel) {
 	}
 	const back = () => view === 'form' && history.state !== 'form' && show('pupils');
 
-	/** How far a lesson is that lacks nothing more; '' if it does. @param {Json} l */
+	/** How far a lesson is that lacks nothing more; '' if it does. @param {Lesson} l */
 	function stateOf(l) {
 		const hasHomework = l.given || !subjectOf(page.here.subject).homework || page.grade === 1;
 		if (!l.isHeld || !l.topic || !hasHomework || l.refused || drafts.get(draftKey(page.id, l))) return '';
 		const unsent = sent(l.by) || sent(l.given?.by) || sent(l.rollBy);
 		return unsent ? `Урок ${unsent}` : '✓ Урок записан';
 	}
-	/** @param {Json} l */
+	/** @param {Lesson} l */
 	function onward(l) {
 		const [next] = page.timetable
 			.filter(x => x.day === l.day && x.slot > l.slot && isMine(x))
@@ -96,13 +96,13 @@ export function makePhone(page, grid, write, panel) {
 			done = l && roll?.isTaken && stateOf(l),
 			now = JSON.stringify([view, l?.place, may, roll, done]);
 		if (l && NARROW.matches && view === 'pupils') due.draw(grid.book(), l);
-		pad.hidden = !page.may || (view === 'pupils' && l?.day > today());
+		pad.hidden = !page.may || (view === 'pupils' && !!l && l.day > today());
 		if (now === drawn) return;
 		drawn = now;
 		dock.hidden = !l;
 		if (!l || !roll) return;
 		const when = `${WD[weekday(l.day)]} ${l.day % 100}${l.slot ? `, ${l.slot}-й урок` : ''}`,
-			isRemote = grid.book().remoteDays.some((/** @type {Json} */ remote) => remote.day === l.day),
+			isRemote = grid.book().remoteDays.some(remote => remote.day === l.day),
 			absent = roll.codes.filter((/** @type {string[]} */ [, code]) => code === ABSENT).length,
 			toForm = (/** @type {string} */ look) => button('Тема и задание', () => turn('form'), look);
 		fill(

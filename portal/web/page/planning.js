@@ -11,7 +11,8 @@ import {chooser, fill, h, inSentence, join, small} from '../lib/ui.js';
 import {instead} from './lesson.js';
 import {said, sent} from './lessonbox.js';
 
-/** @typedef {import('./model.js').Json} Json */
+/** @import {Announced, Book, Lesson} from '../lib/book.js' */
+/** @import {Period} from '../lib/me.js' */
 /** @typedef {import('./model.js').Page} Page */
 /** @typedef {{workKind: string, weight: number, title: string, dueDay: number}} Plan */
 
@@ -21,14 +22,14 @@ const TEST = 'WORK_KIND_TEST',
 	DAYS_BEFORE_END = 14;
 // Below this level the journal takes an announcement only as homework, whose text is the work's name.
 const hasEvent = () => me.level >= LEVEL_OF_SIGNATURES;
-/** Lighter works are shown, and warn of nothing. @param {Json} work */
+/** Lighter works are shown, and warn of nothing. @param {Api.PlannedWork} work */
 const isTest = work => workOf(work.workKind)[1] >= workOf(TEST)[1];
-/** @param {Json} work */
+/** @param {Api.PlannedWork} work */
 const keyOf = work => `${work.day}/${work.workKind}`;
 /** @type {(page: Page, day: number) => boolean} */
 const mayPlan = (page, day) => !!page.may?.grants.some(g => (g.role === 'ROLE_SUBJECT_TEACHER' && holds(g)) || (day >= today() && holds(g, day)));
-/** @param {Json} book @returns {Json | undefined} */
-const lastHeld = book => book.lessons.findLast((/** @type {Json} */ l) => l.isHeld && !isPast(lessonLimit(l.day)));
+/** @param {Book} book */
+const lastHeld = book => book.lessons.findLast(l => l.isHeld && !isPast(lessonLimit(l.day)));
 
 /** A new kind brings its usual weight. @param {string} workKind @param {number} [chosen] */
 export function kindAndWeight(workKind, chosen) {
@@ -41,7 +42,7 @@ export function kindAndWeight(workKind, chosen) {
 
 /**
  * Records the plan in place of the old work; without a plan, cancels that.
- * @type {(page: Page, lessons: import('./lesson.js').Lessons, old?: Json, plan?: Plan) => void}
+ * @type {(page: Page, lessons: import('./lesson.js').Lessons, old?: Announced, plan?: Plan) => void}
  */
 function record(page, lessons, old, plan) {
 	const at = lastHeld(page.book()),
@@ -49,7 +50,7 @@ function record(page, lessons, old, plan) {
 		isCorrection = old && plan && !old.isFromHomework,
 		entry = {role: page.may?.role, page: page.id, pupil: page.here.pupil, plans: (plan || old)?.workKind},
 		events = old ? [{day: old.announcedDay, ...instead(old.ref, isCorrection ? {workPlanned: {page: page.id, ...plan}} : '')}] : [];
-	/** @type {Json} */
+	/** @type {Api.NewEvent} */
 	const anew = hasEvent()
 		? {workPlanned: {page: page.id, ...plan}}
 		: {day: at?.day, homeworkSet: {lesson: at?.lesson, text: name, dueDay: plan?.dueDay}};
@@ -72,16 +73,16 @@ function record(page, lessons, old, plan) {
 	});
 }
 
-/** @type {(page: Page, period: Json) => boolean} */
+/** @type {(page: Page, period: Period) => boolean} */
 const isOther = (page, {period}) => period !== page.period?.period;
-/** The periods in which she can choose a day. @param {Page} page @returns {Json[]} */
+/** The periods in which she can choose a day. @param {Page} page */
 function periodsToPlan(page) {
-	const all = page.period && hasEvent() ? periodsOf(page.grade) : [page.period || school.year],
+	const all = page.period && hasEvent() ? periodsOf(page.grade) : [/** @type {Period} */ (page.period || school.year)],
 		coming = all.filter(period => period?.lastDay > today());
 	return coming.filter((period, i) => !i || !isOther(page, period) || coming[i - 1].lastDay <= addDays(today(), DAYS_BEFORE_END));
 }
 
-/** The lessons to come in a period, and its works if they can be read. @param {Page} page @param {Json} period */
+/** The lessons to come in a period, and its works if they can be read. @param {Page} page @param {Period} period */
 async function readDays(page, period) {
 	const {firstDay, lastDay} = period,
 		request = {page: page.id, fromDay: firstDay, toDay: lastDay},
@@ -98,14 +99,14 @@ async function readDays(page, period) {
 	return {
 		// A page without a timetable may have a lesson on any working day.
 		days: all.filter(day => mayPlan(page, day) && (lessons.length ? lessons.some(l => l.day === day) : weekday(day))),
-		/** @type {Json[]} */ own: (await unseen)?.plannedWorks || [],
-		/** @type {Json[] | null} */ others: answer ? answer.works || [] : null
+		own: (await unseen)?.plannedWorks || [],
+		others: answer ? answer.works || [] : null
 	};
 }
 
 /**
  * @param {Page} page
- * @param {Json | undefined} old the work that is changed
+ * @param {Announced | undefined} old the work that is changed
  * @param {Plan} plan follows the fields
  * @param {{typed: () => void, done: (plan?: Plan) => void, close: (() => void) | false}} host
  */
@@ -114,7 +115,7 @@ function makeForm(page, old, plan, host) {
 		title = h('input.wide', {maxlength: 200, value: plan.title}),
 		[warning, note, rows, go] = [h('p.warn.do', {role: 'status'}), h('p.dim'), h('tbody'), h('button.go')],
 		periods = periodsToPlan(page),
-		/** @type {Json[]} */ own = page.book().announced;
+		/** @type {Api.PlannedWork[]} */ own = page.book().announced;
 	/** @type {Awaited<ReturnType<typeof readDays>>[]} */
 	let parts = [];
 	/** @param {number} day */
@@ -124,7 +125,7 @@ function makeForm(page, old, plan, host) {
 			isMove = !!old && day !== old.day,
 			isTaken = day !== old?.day && own.some(w => w.day === day && w.workKind === plan.workKind),
 			// While a free day is chosen, the clash of its present day says why she moves it.
-			crowded = [day, old?.day].find(d => on(d).some(isTest)),
+			crowded = [day, old?.day || 0].find(d => on(d).some(isTest)) || 0,
 			clashes = [...new Set(on(crowded).filter(isTest).map(w => inSentence(w.subjectName)))],
 			to = day ? `на ${WD[weekday(day)]} ${dayText(day)}` : '';
 		if (isTaken) fill(warning, 'Такую работу вы на этот день уже объявили.');
@@ -183,7 +184,7 @@ function makeForm(page, old, plan, host) {
 	);
 }
 
-/** @param {Json} work @param {string} name */
+/** @param {Announced} work @param {string} name */
 const summary = (work, name) =>
 	h(
 		sent(work.by) ? 'dl.pencil' : 'dl',
@@ -191,10 +192,10 @@ const summary = (work, name) =>
 		work.isLost && h('dd', `${dayText(work.day)} урока нет.`)
 	);
 
-/** @param {Page} page @param {import('./lesson.js').Lessons} lessons @param {Json} grid */
+/** @param {Page} page @param {import('./lesson.js').Lessons} lessons @param {import('./model.js').Grid} grid */
 export function makePlanning(page, lessons, grid) {
 	const el = h('div.planning'),
-		lesson = () => grid.book().cols[grid.at.j].lesson,
+		lesson = () => /** @type {Lesson} */ (grid.book().cols[grid.at.j].lesson),
 		draftKey = () => `plan/${page.id}/${lesson().place}`;
 	// At which lesson she has opened a form, and for which work. A new one has the key ''.
 	/** @type {{place: string, key: string} | null} */
@@ -215,15 +216,15 @@ export function makePlanning(page, lessons, grid) {
 		draw();
 		grid.focus();
 	}
-	/** @type {(old?: Json, plan?: Plan) => void} */
+	/** @type {(old?: Announced, plan?: Plan) => void} */
 	function done(old, plan) {
 		close();
 		record(page, lessons, old, plan);
-		const j = grid.book().cols.findIndex((/** @type {Json} */ c) => c.lesson?.day === plan?.dueDay);
+		const j = grid.book().cols.findIndex(c => c.lesson?.day === plan?.dueDay);
 		if (plan && j >= 0 && !(lesson()?.day <= today())) grid.go(grid.at.i, j);
 		else if (plan) el.append(link(plan.dueDay, `${nameOf(plan)}, ${dayText(plan.dueDay)}`));
 	}
-	/** @type {(old: Json | undefined, mayClose: boolean) => Node} */
+	/** @type {(old: Announced | undefined, mayClose: boolean) => Node} */
 	function form(old, mayClose) {
 		const key = old ? keyOf(old) : '',
 			draft = drafts.get(draftKey())?.value,
@@ -236,16 +237,16 @@ export function makePlanning(page, lessons, grid) {
 	const isOpen = () => !grid.book().locked(page.period) && (hasEvent() || !!lastHeld(grid.book()));
 	function draw() {
 		const l = lesson(),
-			may = (/** @type {Json} */ w) => isOpen() && mayPlan(page, w.day),
+			may = (/** @type {Announced} */ w) => isOpen() && mayPlan(page, w.day),
 			// A work without a lesson is named at each lesson, until she has moved or cancelled it.
-			/** @type {Json[]} */ works = grid.book().announced.filter((/** @type {Json} */ w) => may(w) && !w.hasMarks && (w.day === l.day || w.isLost)),
+			works = grid.book().announced.filter((/** @type {Announced} */ w) => may(w) && !w.hasMarks && (w.day === l.day || w.isLost)),
 			first = l.day > today() && works.find(w => w.day === l.day),
 			key = asked && asked.place === l.place ? asked.key : drafts.get(draftKey())?.value.key,
 			shown = key === '' ? undefined : works.find(w => keyOf(w) === key) || first,
 			now = JSON.stringify([l.place, key === '', works.map(w => [w.ref, w.day, sent(w.by), w.isLost, w.column?.work.ref, w === shown])]);
 		if (now === drawn) return;
 		drawn = now;
-		const line = (/** @type {Json} */ w) => h('div', w.day === l.day && works.length === 1 ? '' : summary(w, nameOf(w)), h('p', small('Перенести или отменить работу', () => open(keyOf(w)))));
+		const line = (/** @type {Announced} */ w) => h('div', w.day === l.day && works.length === 1 ? '' : summary(w, nameOf(w)), h('p', small('Перенести или отменить работу', () => open(keyOf(w)))));
 		fill(el, (key === '' || shown) && form(shown || undefined, key === '' || shown !== first), works.filter(w => w !== shown), line);
 	}
 	function offer() {

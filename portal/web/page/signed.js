@@ -10,13 +10,14 @@ import {said} from './lessonbox.js';
 import {CHANGED} from './signature.js';
 import {task} from './tasks.js';
 
-/** @typedef {Record<string, any>} Json */
+/** @import {Period} from '../lib/me.js' */
+/** @typedef {Partial<Api.GetPageResponse>} Version It is empty if the page was opened after the signature. */
 
-/** What the page says of a pupil in the period, by topic. @type {(page: Json, person: string, period: Json) => Record<string, string>} */
+/** What the page says of a pupil in the period, by topic. @type {(page: Version, person: string, period: Period) => Record<string, string>} */
 function pupilIn(page, person, {period, firstDay, lastDay}) {
-	const pupil = page.pupils?.find((/** @type {Json} */ p) => p.person === person),
-		result = page.results?.find((/** @type {Json} */ r) => r.pupil === person && r.period === period) || {},
-		/** @type {(spans?: Json[]) => string[]} */
+	const pupil = page.pupils?.find(p => p.person === person),
+		result = page.results?.find(r => r.pupil === person && r.period === period),
+		/** @type {(spans?: Api.Span[]) => string[]} */
 		daysOf = (spans = []) =>
 			spans
 				.map(s => [Math.max(s.fromDay || 0, firstDay), Math.min(s.toDay || lastDay, lastDay)])
@@ -25,14 +26,14 @@ function pupilIn(page, person, {period, firstDay, lastDay}) {
 	return {
 		'На странице': join(daysOf(pupil?.stays)) || 'нет',
 		'На дому': join(daysOf(pupil?.plans)) || 'нет',
-		Отметок: String(result.marks || 0),
-		Средняя: hundredths(result.mean),
-		Пропусков: String(result.absences || 0),
-		Итог: markText(result.finalMark) || '–'
+		Отметок: String(result?.marks || 0),
+		Средняя: hundredths(result?.mean),
+		Пропусков: String(result?.absences || 0),
+		Итог: markText(result?.finalMark) || '–'
 	};
 }
 
-/** @type {(signed: Json, now: Json, period: Json) => unknown[]} */
+/** @type {(signed: Version, now: Version, period: Period) => unknown[]} */
 function changedPupils(signed, now, period) {
 	const names = new Map([...(signed.pupils || []), ...(now.pupils || [])].map(p => [p.person, p.name]));
 	return [...names].flatMap(([person, name]) => {
@@ -44,25 +45,25 @@ function changedPupils(signed, now, period) {
 	});
 }
 
-/** Each record of a lesson has a reference, and a correction gives it a new one. @type {(signed: Json, now: Json) => unknown[]} */
+/** Each record of a lesson has a reference, and a correction gives it a new one. @type {(signed: Version, now: Version) => unknown[]} */
 function changedLessons(signed, now) {
-	const refs = (/** @type {Json} */ l) => JSON.stringify(l).match(/"entryId":"[^"]*"(,"event":\d+)?/g)?.sort().join(),
+	const refs = (/** @type {Api.PageLesson} */ l) => JSON.stringify(l).match(/"entryId":"[^"]*"(,"event":\d+)?/g)?.sort().join(),
 		all = [...(signed.lessons || []), ...(now.lessons || [])].map(l => ({day: l.day, refs: refs(l)})),
 		days = new Set(all.filter(l => !all.some(other => other !== l && other.refs === l.refs)).map(l => l.day));
 	return days.size ? said('Записи уроков', join([...days].sort().map(dayText))) : [];
 }
 
-/** By itself the register would open with the days of one quarter, and miss the change. @param {Json} lock */
+/** By itself the register would open with the days of one quarter, and miss the change. @param {Api.PeriodLock} lock */
 function whoChanged(lock) {
 	if (!isHeadOrDeputy(me.role)) return h('p.dim', 'Кто и когда изменил страницу, может узнать завуч.');
 	const href = `#/report/corrections/${dayOf(+lock.recordedAtMs)}/${today()}`;
 	return h('p', 'Кто и когда изменил: ', h('a', {href}, 'Реестр исправлений'));
 }
 
-/** @type {(root: HTMLElement, here: Json, id: string) => Promise<void>} */
+/** @type {(root: HTMLElement, here: Api.PageSummary, id: string) => Promise<void>} */
 export default async function signedPage(root, here, id) {
 	const {page} = here,
-		period = /** @type {Json} */ (school.periods.find(p => p.period === id)),
+		period = /** @type {Period} */ (school.periods.find(p => p.period === id)),
 		lock = period && (await call('GetControl', {page, period: id, withChanges: true})).pages?.[0].locks?.[0],
 		isYear = !!period && isEnd(period),
 		back = h('a', {href: `#/page/${page}/${isYear ? WHOLE : period?.lastDay || ''}`}, 'Страница сегодня');
@@ -73,14 +74,14 @@ export default async function signedPage(root, here, id) {
 		[signed, now] = await Promise.all([read(lock.index).catch(error => (error.code === 5 ? {} : Promise.reject(error))), read(undefined)]),
 		title = `${now.className}, ${now.subjectName}`,
 		ends = period.periodKind === 'PERIOD_KIND_YEAR' ? [period] : endsOf(grade),
-		/** @type {any} */ how = {period, periods: isYear ? [...periodsOf(grade), ...ends] : [period]},
+		how = {period, periods: isYear ? [...periodsOf(grade), ...ends] : [period]},
 		book = {...makeBook({lessons: [], results: [], ...signed}, how), title},
 		lesson = h('section.lessonbox'),
 		changes = [...changedPupils(signed, now, period), ...changedLessons(signed, now)];
 	if (!root.isConnected) return undefined;
 	function moved() {
 		const l = book.cols[grid.at.j].lesson,
-			homework = l?.homework?.map((/** @type {Json} */ x) => task({may: null}, book, x));
+			homework = l?.homework?.map(x => task({may: null}, book, x));
 		fill(lesson, l && [h('h2', dayText(l.day)), h('dl', said('Тема', l.topic || '–'), homework && said('Задано', homework))]);
 	}
 	/** @type {Record<string, number[]>} */

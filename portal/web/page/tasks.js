@@ -6,7 +6,7 @@ import {richText} from '../lib/text.js';
 import {fill, h} from '../lib/ui.js';
 import {withBytes} from './lesson.js';
 
-/** @typedef {import('./model.js').Json} Json */
+/** @import {Book, Homework, Lesson} from '../lib/book.js' */
 /** @typedef {import('./model.js').Page} Page */
 
 /** What a drawing of these facts depends on. An entry stands for its state, and marks are left out. @param {unknown[]} facts */
@@ -15,11 +15,11 @@ export const stampOf = (...facts) =>
 		/^(by|rollBy|refused)$/.test(key) ? value?.state : key === 'marks' && Array.isArray(value) ? undefined : value
 	);
 
-/** The task names its day unless that is `day`. @type {(page: Pick<Page, 'may'>, book: Json, homework: Json, day?: number) => Node} */
+/** The task names its day unless that is `day`. @type {(page: Pick<Page, 'may'>, book: Book, homework: Homework, day?: number) => Node} */
 export function task(page, book, {pupils = [], text, dueDay, attachments, by}, day) {
 	/** @param {string} id */
 	const named = id => {
-		const pupil = book.pupils.find((/** @type {Json} */ p) => p.id === id);
+		const pupil = book.pupils.find(p => p.id === id);
 		return pupil ? surname(book, pupil) : 'выбывший ученик';
 	};
 	return h(
@@ -31,9 +31,8 @@ export function task(page, book, {pupils = [], text, dueDay, attachments, by}, d
 	);
 }
 
-/** Homework for a day without a lesson, such as a cancelled one, is checked at the next lesson. @type {(page: Page, book: Json, lesson: Json) => Json[]} */
+/** Homework for a day without a lesson, such as a cancelled one, is checked at the next lesson. @type {(page: Page, book: Book, lesson: Lesson) => Homework[]} */
 function dueAt(page, book, {day}) {
-	/** @type {Json[]} */
 	const lessons = book.lessons,
 		after = lessons.filter(l => l.day < day && (l.isHeld || l.slot)).at(-1)?.day || 0;
 	return [...(page.answer().earlierHomework || []), ...lessons.flatMap(l => l.homework || [])].filter(
@@ -45,7 +44,7 @@ function dueAt(page, book, {day}) {
 export function makeDue(page) {
 	const el = h('dl.set-for.fold', {tabindex: 0, hidden: true});
 	let drawn = '';
-	/** @param {Json} book @param {Json} lesson */
+	/** @param {Book} book @param {Lesson} lesson */
 	function draw(book, lesson) {
 		const due = dueAt(page, book, lesson),
 			works = (lesson.announced || []).map(nameOf),

@@ -8,10 +8,7 @@ import {excuseEvent, mayExcuse} from '../lib/reported.js';
 import {button, choice, daySpan, fill, h, join, lessonsText, many} from '../lib/ui.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
-/**
- * @typedef {import('./names.js').Json} Json
- * @typedef {{fromDay: number, toDay: number, days: number, lessons: number, reason: string, isReported: boolean}} Absence
- */
+/** @typedef {{fromDay: number, toDay: number, days: number, lessons: number, reason: string, isReported: boolean}} Absence */
 
 /** @type {Record<string, {name: string}>} */
 const REASONS = ABSENCE_REASON;
@@ -36,13 +33,13 @@ export function excuseForm(pupil) {
 	};
 }
 
-/** School days in a row with one reason are one absence. @param {Json} diary @returns {Absence[]} */
+/** School days in a row with one reason are one absence. @param {Api.GetDiaryResponse} diary @returns {Absence[]} */
 function absencesIn({lessons = [], missedDays = []}) {
 	/** @type {Absence[]} */
 	const all = [];
 	let last;
-	for (const day of new Set(/** @type {Json[]} */ (lessons).flatMap(line => line.lesson?.day || []))) {
-		const missed = missedDays.find((/** @type {Json} */ one) => one.day === day),
+	for (const day of new Set(lessons.flatMap(line => line.lesson?.day || []))) {
+		const missed = missedDays.find(one => one.day === day),
 			{absenceReason: reason = '', reported: isReported = false} = missed || {};
 		if (!missed) last = undefined;
 		else if (last && last.reason === reason)
@@ -73,7 +70,7 @@ function line(pupil, {fromDay, toDay, days, lessons, reason, isReported}, isAske
 	return li;
 }
 
-/** @param {string} pupil @param {Json} diary of a period @param {() => unknown} then */
+/** @param {string} pupil @param {Api.GetDiaryResponse} diary of a period @param {() => unknown} then */
 export function absencesSection(pupil, diary, then) {
 	const all = absencesIn(diary),
 		missed = all.reduce((sum, one) => sum + one.lessons, 0),
@@ -87,7 +84,7 @@ export function absencesSection(pupil, diary, then) {
 	);
 }
 
-/** @param {Json[]} facts of the pupil */
+/** @param {import('./names.js').Fact[]} facts of the pupil */
 export function reasonsSection(facts) {
 	const lines = facts
 		.flatMap(f => f.absenceExcused || [])

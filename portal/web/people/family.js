@@ -11,7 +11,7 @@ import {button, fill, fullName, h, small, words} from '../lib/ui.js';
 import {className, classOf, personLink, told} from './names.js';
 
 /**
- * @typedef {import('./names.js').Json} Json
+ * @typedef {Api.GuardianLinked & {other: Api.PupilGuardian & Partial<Api.Person>}} Kin
  * @typedef {import('../screens/person.js').Shown} Shown
  */
 
@@ -23,8 +23,8 @@ export const phoneLink = phone => h('a.tel', {href: `tel:${fullNumber(phone)}`},
 
 /**
  * The links that hold, each with the other person. A link that begins later counts, so that the office can take it back.
- * @param {Json} p as GetPerson gives him with his family @param {Json[]} facts
- * @returns {Promise<Json[]>}
+ * @param {Api.Person} p as GetPerson gives him with his family @param {import('./names.js').Fact[]} facts
+ * @returns {Promise<Kin[]>}
  */
 export async function readKin({person, guardians = []}, facts) {
 	const links = new Map();
@@ -34,7 +34,7 @@ export async function readKin({person, guardians = []}, facts) {
 	}
 	/** Today's guardians have come with the pupil. Children and later guardians have not. @param {string} id */
 	async function read(id) {
-		const known = guardians.find((/** @type {Json} */ g) => g.person === id);
+		const known = guardians.find(g => g.person === id);
 		if (known) return known;
 		// A class teacher may know a parent, but not his children in other classes.
 		const answer = await call('GetPerson', {person: id}).catch(error => (error.code === REFUSED ? null : Promise.reject(error)));
@@ -79,7 +79,7 @@ function addParent({p, reread}) {
 	);
 }
 
-/** @param {Json} link @param {Shown} shown @param {boolean} isChanged the office is changing the family */
+/** @param {Kin} link @param {Shown} shown @param {boolean} isChanged the office is changing the family */
 function kinLine({guardian, pupil, restricted, other}, {p, ask, isOffice}, isChanged) {
 	const isParent = pupil === p.person,
 		{name} = other,

@@ -10,7 +10,6 @@ import {me, periodsOf, periodTabs} from '../lib/me.js';
 import {byText, h, heads, hundredths, initials, join, region} from '../lib/ui.js';
 
 /**
- * @typedef {import('./names.js').Json} Json
  * @typedef {import('../diary/period.js').Given} Given
  * @typedef {import('../diary/period.js').Subject} Subject
  * @typedef {Awaited<ReturnType<typeof readMarks>>} Marks
@@ -32,7 +31,7 @@ export async function readMarks(pupil, day) {
 		if (!found.subjects.some(s => s.id === id)) found.subjects.push({id, name, marks: [], tests: [], results: []});
 	found.subjects.sort(byText((/** @type {Subject} */ s) => s.name));
 	for (const result of before.results || []) found.subjects.find(s => s.id === result.subject)?.results.push(result);
-	return {...found, pupil: pupil.id, earlier, pages: /** @type {Json[]} */ (pages)};
+	return {...found, pupil: pupil.id, earlier, pages: pages};
 }
 
 /** @param {Given} given */
@@ -49,7 +48,7 @@ const markLine = ({day, mark, weight = 1, what, comment}) =>
 		h('span', join([what, weight > 1 && `вес ${weight}`]), comment && h('span.dim', ` «${comment}»`))
 	);
 
-/** @param {Subject} subject @param {Json[]} pages of that subject @param {Marks} marks */
+/** @param {Subject} subject @param {Api.PageSummary[]} pages of that subject @param {Marks} marks */
 function unfolded({marks: given}, pages, {period, isYear}) {
 	const teacher = pages.flatMap(page => page.teachers || []).find(t => t.person !== me.person),
 		day = isYear ? 'year' : Math.min(period?.lastDay || today(), today());

@@ -4,13 +4,13 @@ import {dayText, today} from '../lib/dates.js';
 import {classesAhead, classOf as schoolClass, readYear, ROLE, school, shownDay} from '../lib/me.js';
 import {fill, fullName, h, join} from '../lib/ui.js';
 
-/** @typedef {Record<string, any>} Json */
+/** @typedef {Api.Fact & Api.Event} Fact with the fields of its event beside its own */
 
 export const ENROLLED = 'В журналах класса это видно сразу. В учебные группы записывает завуч.';
 
-/** The classes of the next year. @type {Json[]} */
+/** The classes of the next year. @type {Awaited<ReturnType<typeof classesAhead>>} */
 let ahead = [];
-/** The names of the classes of other years, as far as a screen has needed them. @type {Map<string, string>} */
+/** The names of the classes of other years, as far as a screen has needed them. @type {Map<string | undefined, string>} */
 const ofOtherYears = new Map();
 
 export async function readClassesAhead() {
@@ -22,11 +22,11 @@ export async function readClasses(ids) {
 		if (ids.some(id => id && !schoolClass(id).name && !ofOtherYears.has(id)))
 			for (const c of (await readYear(year)).classes) ofOtherYears.set(c.classId, `${c.name}, ${label}`);
 }
-/** @param {string} id */
+/** @param {string | undefined} id */
 const aheadOf = id => ahead.find(c => c.classId === id);
-/** @param {string} id @returns {string} */
+/** @param {string | undefined} id @returns {string} */
 export const className = id => schoolClass(id).name || aheadOf(id)?.name || ofOtherYears.get(id) || 'класс другого года';
-/** The classes that take pupils. A year that is over takes nobody any more. @returns {Json[]} */
+/** The classes that take pupils. A year that is over takes nobody any more. */
 export const takePupils = () => [
 	...(ahead.length && school.year.lastDay < today() ? [] : school.classes.filter(c => !aheadOf(c.classId))),
 	...ahead
@@ -47,24 +47,24 @@ export function followClass(classField, from, first = from.day) {
 	follow();
 }
 
-/** @param {Json} p @returns {string} */
-export const classOf = p => p.grants?.find((/** @type {Json} */ g) => g.role === 'ROLE_PUPIL')?.classId || '';
-/** @param {Json} p */
+/** @param {{grants?: Api.Grant[]}} p @returns {string} */
+export const classOf = p => p.grants?.find(g => g.role === 'ROLE_PUPIL')?.classId || '';
+/** @param {Api.Person} p */
 export function what(p) {
-	const roles = (p.grants || []).map((/** @type {Json} */ g) => /** @type {Json} */ (ROLE)[g.role]);
+	const roles = (p.grants || []).map(g => ROLE[g.role]);
 	return classOf(p) ? `ученик, ${className(classOf(p))}` : join([...new Set(roles)]) || 'без роли';
 }
-/** @param {Json} p */
+/** @param {{birthDate?: string}} p */
 export const birthText = p => (p.birthDate || '').split('-').reverse().join('.');
-/** Two may have one name, and then the children say who it is. @param {Json} p */
+/** Two may have one name, and then the children say who it is. @param {Api.Person} p */
 export async function told(p) {
-	const grants = (p.grants || []).filter((/** @type {Json} */ g) => +g.pupil),
-		children = await Promise.all(grants.map((/** @type {Json} */ g) => call('GetPerson', {person: g.pupil})));
+	const grants = (p.grants || []).filter(g => +g.pupil),
+		children = await Promise.all(grants.map(g => call('GetPerson', {person: g.pupil})));
 	return `${fullName(p)} (${children.map(k => `${fullName(k.person)}, ${className(classOf(k.person))}`).join('; ') || what(p)})`;
 }
-/** @param {Json} p as ListPersons gives him with his family */
+/** @param {Api.Person} p as ListPersons gives him with his family */
 export const comesLater = p => p.stay?.fromDay > shownDay();
-/** The class of a pupil who is in none today: «9А, по 16 октября». @param {Json} p */
+/** The class of a pupil who is in none today: «9А, по 16 октября». @param {Api.Person} p */
 export const stayText = p =>
 	`${className(p.stay.classId)}, ${comesLater(p) ? `с ${dayText(p.stay.fromDay)}` : `по ${dayText(p.stay.toDay)}`}`;
 /** @param {string} person @param {unknown} text */

@@ -11,11 +11,13 @@ import {emptyPagesForm} from '../screens/deeds.js';
 import {className, classOf} from './names.js';
 
 /**
- * @typedef {import('./names.js').Json} Json
+ * @typedef {import('./names.js').Fact} Fact
+ * @typedef {{fact: Fact, until: number, isForestalled: boolean}} Listed
+ * @typedef {Api.PupilEnrolled & Api.PupilMoved & Api.IndividualPlanSet & Api.MarksBrought & Api.RoleGranted} Order Each kind has some of these fields.
  * @typedef {import('../screens/person.js').Shown} Shown
  */
 
-/** @type {Record<string, (order: Json) => string>} */
+/** @type {Record<string, (order: Order) => string>} */
 const NAMES = {
 	pupilEnrolled: o => `Зачисление в ${className(o.classId)}`,
 	pupilMoved: o => `Перевод ${className(o.fromClass)} → ${className(o.toClass)}`,
@@ -24,18 +26,20 @@ const NAMES = {
 	exemptionSet: () => 'Освобождение',
 	marksBrought: o => join(['Из другой школы', school.periods.find(p => p.period === o.period)?.name]),
 	earlierMarksCopied: () => 'Отметки прошлых лет',
-	roleGranted: o => /** @type {Json} */ (ROLE)[o.role],
+	roleGranted: o => ROLE[o.role],
 	actingHeadAppointed: () => 'и. о. директора'
 };
 
-/** @param {Json} fact */
+/** @param {{event: Api.Event}} fact */
 const kindOf = fact => String(Object.keys(fact.event).at(-1));
+/** @param {{event: Api.Event}} fact */
+const orderOf = fact => /** @type {Order} */ (Object.values(fact.event).at(-1));
 /** @param {string} kind */
 const isOfSubject = kind => kind === 'individualPlanSet' || kind === 'exemptionSet';
-/** The class that a pupil leaves by this fact. @param {Json} fact */
+/** The class that a pupil leaves by this fact. @param {Fact} fact */
 const classLeft = ({pupilMoved, pupilLeft}) => pupilMoved?.fromClass || pupilLeft?.classId;
 
-/** Orders are the whole office's. The founder alone dismisses a head. @param {string} kind @param {Json} order */
+/** Orders are the whole office's. The founder alone dismisses a head. @param {string} kind @param {Order} order */
 function mayEnd(kind, {role}) {
 	if (role === 'ROLE_HEAD' || me.role === 'ROLE_CLASS_TEACHER') return false;
 	if (kind === 'roleGranted' || kind === 'actingHeadAppointed') return me.role === 'ROLE_HEAD';
@@ -43,53 +47,53 @@ function mayEnd(kind, {role}) {
 	return kind !== 'marksBrought' || me.level >= LEVEL_OF_SIGNATURES || me.role === 'ROLE_SECRETARY';
 }
 
-/** The event after which a fact holds until this day. What would have no day at all is taken back. @param {Json} fact */
-function ending({ref, event, parts, partStates}, lastDay = 0) {
+/** The event after which a fact holds until this day. What would have no day at all is taken back. @param {Fact} fact */
+function ending({ref, event, parts = [], partStates}, lastDay = 0) {
 	const kind = kindOf({event}),
-		{fromDay = 0, documentPart, ...of} = event[kind];
+		{fromDay = 0, documentPart, ...of} = orderOf({event});
 	if (!lastDay || lastDay < fromDay) return {day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}};
 	if (kind === 'roleGranted') return {roleRevoked: {person: of.person, role: of.role, lastDay}};
 	const paper = documentPart && !partStates ? about(of.pupil, parts[documentPart - 1]) : undefined;
 	return {day: event.day, replaces: ref, [kind]: {...of, fromDay, toDay: lastDay, documentPart: paper}};
 }
 
-/** One entry may say the same of many subjects, and ends as a whole. @param {Shown} shown @returns {Json[][]} */
+/** One entry may say the same of many subjects, and ends as a whole. @param {Shown} shown @returns {Listed[][]} */
 function ordersOf({facts, stays, posts}) {
-	/** @type {Record<string, Json[]>} */
+	/** @type {Record<string, Listed[]>} */
 	const orders = {};
 	const spans = new Map([...stays, ...posts].map(s => [refKey(s.begunBy), s]));
 	for (const f of facts) {
 		const kind = kindOf(f),
-			span = spans.get(refKey(f.ref)) || f[kind],
+			span = spans.get(refKey(f.ref)) || orderOf(f),
 			// An order about a class stays on the page after the stay has ended.
 			until = (kind !== 'pupilEnrolled' && kind !== 'pupilMoved' && span.toDay) || Infinity,
 			// A plan or an exemption that is over still shapes the pages of its year, and may have been a mistake.
 			isShown = until >= today() || (isOfSubject(kind) && until >= school.year?.firstDay);
-		if (kind in NAMES && until >= (f[kind].fromDay || 0) && isShown)
-			(orders[kind + f.ref.entryId + (f[kind].period || '')] ||= []).push({
+		if (kind in NAMES && until >= (orderOf(f).fromDay || 0) && isShown)
+			(orders[kind + f.ref.entryId + (orderOf(f).period || '')] ||= []).push({
 				fact: f,
 				until,
-				isForestalled: kind === 'pupilMoved' && !hasDays(span)
+				isForestalled: kind === 'pupilMoved' && !hasDays(/** @type {Api.Span} */ (span))
 			});
 	}
 	return Object.values(orders);
 }
 
-/** The journal keeps an order while a later one rests on it, but its refusal does not say which. @type {(f: Json, facts: Json[]) => Json | undefined} */
+/** The journal keeps an order while a later one rests on it, but its refusal does not say which. @type {(f: Fact, facts: Fact[]) => Fact | undefined} */
 function restingOn(f, facts) {
 	if (f.pupilLeft) return facts.find(x => x.pupilEnrolled && x.day > f.day);
 	const entered = f.pupilMoved?.toClass || f.pupilEnrolled?.classId;
 	return facts.slice(facts.indexOf(f) + 1).find(x => entered && classLeft(x) === entered);
 }
 
-/** @param {Json[]} list @param {Shown} shown */
+/** @param {Listed[]} list @param {Shown} shown */
 function line(list, {p, facts, ask, put, back, reread}) {
 	const [{fact: f, until, isForestalled}] = list,
 		kind = kindOf(f),
-		of = f[kind],
-		subjects = list.map(({fact}) => (kind === 'marksBrought' ? told(fact[kind]) : subjectOf(fact[kind].subject).name)),
+		of = orderOf(f),
+		subjects = list.map(({fact}) => (kind === 'marksBrought' ? told(/** @type {any} */ (orderOf(fact))) : subjectOf(orderOf(fact).subject).name)),
 		name = join([NAMES[kind](of), join([...new Set(subjects)])], ': '),
-		lasts = ('fromDay' in of || of.role) && until >= today(),
+		lasts = (of.role || 'fromDay' in of) && until >= today(),
 		build = (/** @type {number} */ day) => [name, ...list.map(({fact}) => ending(fact, day))];
 	async function removed() {
 		const pages = kind === 'individualPlanSet' && (await emptyPagesForm(p.person));
@@ -98,7 +102,7 @@ function line(list, {p, facts, ask, put, back, reread}) {
 	}
 	function remove() {
 		const next = restingOn(f, facts);
-		if (next) put(h('p', `Сначала удалите запись «${NAMES[kindOf(next)](next[kindOf(next)])}».`), button('Понятно', back));
+		if (next) put(h('p', `Сначала удалите запись «${NAMES[kindOf(next)](orderOf(next))}».`), button('Понятно', back));
 		else ask('Удалить', {title: `Удалить запись «${name}»?`, build, then: removed, no: 'Не удалять'});
 	}
 	const end = () => ask('Завершить', {kids: h('p', name), fields: {'Последний день': dayField(today())}, build});

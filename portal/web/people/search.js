@@ -4,8 +4,6 @@ import {ofDay} from '../lib/me.js';
 import {fill, fullName, h, join} from '../lib/ui.js';
 import {className, classOf, readClasses, stayText, what} from './names.js';
 
-/** @typedef {import('./names.js').Json} Json */
-
 const FOUND_MAX = 100,
 	SHOWN_MAX = 7,
 	// The journal records each search, so one waits for a pause in the typing.
@@ -16,16 +14,16 @@ let input;
 let timer = 0,
 	shownFor = '';
 
-/** @param {Json} p */
+/** @param {Api.Person} p */
 const isPupil = p => !!(p.stay || classOf(p));
-/** @param {Json} p */
-const isStaff = p => p.hadPost || p.grants?.some((/** @type {Json} */ g) => !/PUPIL|GUARDIAN/.test(g.role));
-/** @param {Json} p */
+/** @param {Api.Person} p */
+const isStaff = p => p.hadPost || p.grants?.some(g => !/PUPIL|GUARDIAN/.test(g.role));
+/** @param {Api.Person} p */
 const placeOf = p => (classOf(p) ? className(classOf(p)) : stayText(p));
 
-/** @param {Json} p */
+/** @param {Api.Person} p */
 function row(p) {
-	const more = isPupil(p) ? join((p.guardians || []).map((/** @type {Json} */ g) => g.name)) : what(p);
+	const more = isPupil(p) ? join((p.guardians || []).map(g => g.name)) : what(p);
 	return h(
 		'a',
 		{href: `#/person/${p.person}`},
@@ -34,7 +32,7 @@ function row(p) {
 		h('small', more)
 	);
 }
-/** @param {string} title @param {Json[]} some */
+/** @param {string} title @param {Api.Person[]} some */
 const group = (title, some) =>
 	some.length > 0 && [
 		h('h2', title),
@@ -44,11 +42,10 @@ const group = (title, some) =>
 
 /** @param {string} surname */
 async function find(surname) {
-	/** @type {{body: {persons?: Json[]}}} */
 	const {body} = await answerOf('ListPersons', {surname, withFamily: true, limit: FOUND_MAX, ...ofDay()}),
 		all = body.persons || [],
 		// Who is called so himself comes before a child who is found by a parent, and both before those who have left.
-		rank = (/** @type {Json} */ p) => 2 * +!classOf(p) + +!fullName(p).toLowerCase().startsWith(surname.toLowerCase()),
+		rank = (/** @type {Api.Person} */ p) => 2 * +!classOf(p) + +!fullName(p).toLowerCase().startsWith(surname.toLowerCase()),
 		pupils = all.filter(isPupil).sort((a, b) => rank(a) - rank(b)),
 		adults = all.filter(p => !isPupil(p));
 	await readClasses(pupils.map(p => classOf(p) || p.stay.classId));

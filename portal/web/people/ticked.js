@@ -13,16 +13,15 @@ import {LETTERS} from '../year/classes.js';
 import {className, followClass, takePupils} from './names.js';
 
 /**
- * @typedef {import('./names.js').Json} Json
  * @typedef {import('../teaching/facts.js').Year} Year
- * @typedef {{klass: Json, ticked: () => Json[], then: (note: unknown) => unknown}} Ticks
+ * @typedef {{klass: Api.ClassFormed & {name: string}, ticked: () => Api.Person[], then: (note: unknown) => unknown}} Ticks
  * @typedef {{el: HTMLElement, update: () => void}} Part update() follows the ticks, and keeps what is typed
  */
 
 const [NEW, OTHER] = ['new', 'other'];
 /** @param {number} n */
 const whom = n => many(n, 'ученика', 'учеников', 'учеников');
-/** @param {Json} p */
+/** @param {Api.Person} p */
 const shortName = p => `${p.surname} ${p.givenName || ''}`;
 const formsClasses = () => me.role !== 'ROLE_SECRETARY';
 
@@ -38,7 +37,7 @@ async function checkInClass({klass, ticked}, day) {
 
 /**
  * For each division of the new class, the group of each pupil. The smallest group is proposed.
- * @param {Year} year @param {string} classId @param {Json[]} pupils @param {Map<string, string>} chosen by the person's own hand
+ * @param {Year} year @param {string} classId @param {Api.Person[]} pupils @param {Map<string, string>} chosen by the person's own hand
  */
 function groupFields(year, classId, pupils, chosen) {
 	const members = (/** @type {string} */ group) => year.spans(group).filter(s => s.to >= year.day);
@@ -86,7 +85,7 @@ function moveForm(ticks, year) {
 		),
 		picked = () => radios.find(radio => radio.checked).value,
 		target = () => ({[NEW]: newId, [OTHER]: far.value})[picked()] ?? picked(),
-		targetName = () => (picked() === NEW ? klass.grade + letter : target() && className(target()));
+		targetName = () => (picked() === NEW ? `${klass.grade}${letter}` : target() && className(target()));
 	/** @param {number} day @param {string} orderNumber */
 	async function build(day, orderNumber) {
 		await checkInClass(ticks, day);

@@ -7,7 +7,7 @@ import {eventsOf} from './join.js';
 import {byLesson, conflicts} from './refusals.js';
 import {choose, recheck} from './resend.js';
 
-/** @typedef {import('./facts.js').Json} Json */
+/** @import {Entry} from '../lib/store.js' */
 /** @typedef {{side: 'theirs' | 'mine' | 'both', text?: string}} Answer */
 
 /** What she has ticked, by the entry's id. The list is drawn anew whenever something is sent. @type {Map<string, Answer>} */
@@ -29,7 +29,7 @@ function stressed(text, other) {
 	const words = new Set(other.split(/[\s,.;]+/));
 	return text.split(/([\s,.;]+)/).map((word, i) => (i % 2 || words.has(word) ? word : h('b', word)));
 }
-/** What the button will do to it. @param {Json} entry */
+/** What the button will do to it. @param {Entry} entry */
 function deed(entry) {
 	const {kind, myText, theirText} = entry.conflict,
 		side = answers.get(entry.id)?.side;
@@ -38,7 +38,7 @@ function deed(entry) {
 	return !myText ? `убрать ${theirText}` : theirText ? `исправить ${theirText} на ${myText}` : `поставить ${myText}`;
 }
 
-/** @param {Json} entry @param {() => void} changed */
+/** @param {Entry} entry @param {() => void} changed */
 function question(entry, changed) {
 	const {kind, title, theirs, myText, theirText, author} = entry.conflict,
 		mine = eventsOf(entry)[0].homeworkSet,
@@ -76,7 +76,7 @@ function question(entry, changed) {
 	);
 }
 
-/** @param {Json[]} group the conflicts of one lesson */
+/** @param {Entry[]} group the conflicts of one lesson */
 function lessonForm(group) {
 	const [{conflict, events, slot}] = group,
 		chosen = () => group.filter(entry => answers.has(entry.id)),

@@ -1,29 +1,30 @@
 // The journal's sentence for a refusal knows no names. This adds what a person needs in order to go on.
 import * as api from '../lib/api.js';
 
-/** @typedef {Record<string, any>} Json */
+/** @import {Entry} from '../lib/store.js' */
 
-/** The page of that day does not list the pupil, but the whole page does. @type {(entry: Json, pupil?: string) => Promise<string | undefined>} */
+/** The page of that day does not list the pupil, but the whole page does. @type {(entry: Entry, pupil?: string) => Promise<string | undefined>} */
 async function nameOfPupil({page}, pupil) {
 	const answer = await api.fresh('GetPage', {page}).catch(() => undefined);
-	return answer?.pupils?.find((/** @type {Json} */ p) => p.person === pupil)?.name;
+	return answer?.pupils?.find(p => p.person === pupil)?.name;
 }
 
 /** A mark of a period is locked by any page of its pupil. @type {(pupil: string, page?: string) => Promise<string>} */
 async function nameOfPage(pupil, page) {
 	const answer = await api.fresh('ListPages', {pupil}).catch(() => undefined),
-		found = answer?.pages?.find((/** @type {Json} */ p) => p.page === page);
+		found = answer?.pages?.find(p => p.page === page);
 	return found ? `страница «${found.className}, ${found.subjectName}»` : 'другая страница ученика по этому предмету';
 }
 
 /**
  * Changes the message of the refusal.
- * @param {Json} entry
+ * @param {Entry} entry
  * @param {{rule: string, message: string, about?: string}} refusal
  */
 export async function explainRefusal(entry, refusal) {
 	const {rule, about} = refusal,
-		/** @type {Json[]} */ events = entry.events,
+		events = entry.events,
+		/** @type {{pupil: string, page?: string} | undefined} */
 		result = events.map(e => e.finalMarkSet || e.marksBrought).find(Boolean);
 	if (rule === 'RULE_PUPIL_NOT_ON_PAGE' && entry.page) {
 		const name = await nameOfPupil(entry, about);

@@ -5,27 +5,28 @@ import {ATT, markWord} from '../lib/marks.js';
 import {announces, isSame} from '../lib/overlay.js';
 import {join} from '../lib/ui.js';
 
-/** @typedef {Record<string, any>} Json What a call answers, or an entry of the queue. */
+/** @import {Entry} from '../lib/store.js' */
+/** @typedef {Record<string, any>} Json An event or a fact of any kind, which the code picks by the kind's name. */
 /**
  * @typedef {object} Kind
- * @property {(lesson: Json, page: Json) => Json[] | undefined} standing the facts in force, with the fields of the event
- * @property {(mine: Json, theirs: Json, entry: Json, event: Json, latest?: Json) => unknown} isRival whether only one of both
+ * @property {(lesson: Partial<Api.PageLesson>, page: Partial<Api.GetPageResponse>) => Json[] | undefined} standing the facts in force, with the fields of the event
+ * @property {(mine: Json, theirs: Json, entry: Entry, event: Json, latest?: Api.EventRef) => unknown} isRival whether only one of both
  *   may stand. latest: the ref of the last version of what the event corrects, if its history was read
- * @property {(fact: Json, page: Json, other?: Json) => string} text for people, who see it beside the other
+ * @property {(fact: Json, page: Partial<Api.GetPageResponse>, other?: Json) => string} text for people, who see it beside the other
  * @property {(fact: Json) => unknown} [value] what is compared, where the text is not enough
- * @property {(fact: Json, page: Json, lesson: Json) => string} title
+ * @property {(fact: Json, page: Partial<Api.GetPageResponse>, lesson: Partial<Api.PageLesson>) => string} title
  */
 
-/** @type {(page: Json, pupil: string) => string} */
+/** @type {(page: Partial<Api.GetPageResponse>, pupil: string) => string} */
 const pupilName = (page, pupil) =>
-	(page.pupils?.find((/** @type {Json} */ p) => p.person === pupil)?.name || 'Без имени').split(' ').slice(0, 2).join(' ');
+	(page.pupils?.find(p => p.person === pupil)?.name || 'Без имени').split(' ').slice(0, 2).join(' ');
 /** @param {string} text */
 export const capital = text => text.replace(/./, c => c.toUpperCase());
 /** @param {Json} roll */
 const codesOf = ({exceptions = []}) => exceptions.map((/** @type {Json} */ a) => `${a.pupil} ${a.code}`).sort();
 /** @param {Json} fact */
 const commentOf = fact => fact.textPart?.text ?? fact.text ?? '';
-/** @param {Json} homework @returns {Json[]} */
+/** @param {Json} homework @returns {Api.Attachment[]} */
 export const filesOf = homework => homework.attachments || [];
 /** What the form writes for a homework that has only files. @param {Json} homework */
 export const wordsOf = ({text = ''}) => (/^Задание (на фото|в файле)$/.test(text) ? '' : text);
@@ -84,14 +85,14 @@ export const KINDS = {
 	},
 	workPlanned: {
 		standing: (lesson, page) =>
-			page.plannedWorks?.flatMap((/** @type {Json} */ w) => (w.isFromHomework ? [] : {...w, dueDay: w.day, day: w.announcedDay})),
+			page.plannedWorks?.flatMap(w => (w.isFromHomework ? [] : {...w, dueDay: w.day, day: w.announcedDay})),
 		isRival: (mine, theirs, entry, event, latest) =>
 			event.replaces ? isSame(theirs.ref, latest) : mine.dueDay === theirs.dueDay && mine.workKind === theirs.workKind,
 		text: fact => join([dayText(fact.dueDay), fact.title, fact.weight && `вес ${fact.weight}`]),
 		title: ({workKind}) => nameOf({workKind})
 	},
 	writtenWorkChecked: {
-		standing: lesson => lesson.works?.filter((/** @type {Json} */ w) => w.checkedDay).map((/** @type {Json} */ w) => ({work: w.work})),
+		standing: lesson => lesson.works?.filter(w => w.checkedDay).map(w => ({work: w.work})),
 		isRival: (mine, theirs) => mine.work === theirs.work,
 		text: () => 'проверена',
 		title: () => 'Проверка работ'
@@ -102,7 +103,7 @@ export const KINDS = {
 			mine.pupil === theirs.pupil && (mine.work || '0') === (theirs.work || '0') && (mine.slot || 1) === (theirs.slot || 1),
 		text: fact => markWord(fact.mark),
 		title(fact, page, lesson) {
-			const work = lesson.works?.find((/** @type {Json} */ w) => w.work === fact.work);
+			const work = lesson.works?.find(w => w.work === fact.work);
 			return join([pupilName(page, fact.pupil), work ? nameOf(work).toLowerCase() : 'ответ на уроке', fact.slot > 1 && 'вторая отметка']);
 		}
 	},
@@ -114,7 +115,7 @@ export const KINDS = {
 		title: (fact, page) => `${pupilName(page, fact.pupil)}, комментарий`
 	},
 	finalMarkSet: {
-		standing: (lesson, page) => page.results?.filter((/** @type {Json} */ r) => r.finalMark).map((/** @type {Json} */ r) => ({...r, mark: r.finalMark})),
+		standing: (lesson, page) => page.results?.filter(r => r.finalMark).map(r => ({...r, mark: r.finalMark})),
 		isRival: (mine, theirs) => mine.pupil === theirs.pupil && mine.period === theirs.period,
 		text: fact => markWord(fact.mark),
 		title: (fact, page) => `${pupilName(page, fact.pupil)}, отметка за период`
@@ -122,20 +123,22 @@ export const KINDS = {
 };
 /** @param {Json} event @returns {string} '' for a void, and for what is no fact of a page */
 export const kindOf = event => Object.keys(event).find(key => KINDS[key]) || '';
-/** @type {(kind: string, a: Json, b: Json, page: Json) => boolean} */
+/** @param {Json} event @returns {Json | undefined} */
+export const factOf = event => event[kindOf(event)];
+/** @type {(kind: string, a: Json, b: Json, page: Partial<Api.GetPageResponse>) => boolean} */
 export function isEqual(kind, a, b, page) {
 	const {text, value = (/** @type {Json} */ fact) => text(fact, page)} = KINDS[kind];
 	return JSON.stringify(value(a)) === JSON.stringify(value(b));
 }
 
-/** The id of the lesson that an entry writes in, as far as the queue tells. @type {(entry: Json, queue: Json[]) => string | undefined} */
+/** The id of the lesson that an entry writes in, as far as the queue tells. @type {(entry: Entry, queue: Entry[]) => string | undefined} */
 export function lessonIdOf(entry, queue) {
 	/** @type {Json} */
-	const {lesson, work} = entry.events.map((/** @type {Json} */ e) => e[kindOf(e)]).find(Boolean) || {};
-	return lesson || (work && queue.flatMap(e => e.events).find(e => e.workSet?.work === work)?.workSet.lesson);
+	const {lesson, work} = entry.events.map(factOf).find(Boolean) || {};
+	return lesson || (work && queue.flatMap(e => e.events).find(e => e.workSet?.work === work)?.workSet?.lesson);
 }
-/** The bell of that lesson. Older releases did not note it. @type {(entry: Json, queue: Json[]) => number | undefined} */
+/** The bell of that lesson. Older releases did not note it. @type {(entry: Entry, queue: Entry[]) => number | undefined} */
 export function slotOf(entry, queue) {
 	const id = entry.slot ? undefined : lessonIdOf(entry, queue);
-	return entry.slot || (id && [entry, ...queue].flatMap(e => e.events).find(e => e.lessonHeld?.lesson === id)?.lessonHeld.slot);
+	return id ? [entry, ...queue].flatMap(e => e.events).find(e => e.lessonHeld?.lesson === id)?.lessonHeld?.slot : entry.slot || undefined;
 }

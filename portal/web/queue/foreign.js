@@ -7,15 +7,13 @@ import * as store from '../lib/store.js';
 import {button, fill, fullName, h, join, newLines, small} from '../lib/ui.js';
 import {contents} from './refused.js';
 
-/** @typedef {import('./facts.js').Json} Json */
-
-/** @param {Json[]} events @returns {[pupil: string, value: string][]} */
+/** @param {Api.Event[]} events @returns {string[][]} each a pupil and a value */
 const valuesIn = events =>
 	events.flatMap(({markSet, finalMarkSet, attendanceTaken}) => {
 		const set = markSet || finalMarkSet;
 		return set
 			? [[set.pupil, join([finalMarkSet && 'итоговая', markWord(set.mark)], ' ')]]
-			: (attendanceTaken?.exceptions || []).map((/** @type {Json} */ x) => [x.pupil, ATT[x.code]]);
+			: (attendanceTaken?.exceptions || []).map(x => [x.pupil, ATT[x.code]]);
 	});
 /** @type {Map<string, Promise<string>>} */
 const names = new Map();
@@ -26,7 +24,7 @@ function nameOf(person) {
 	names.get(person)?.then(name => fill(el, name), () => names.delete(person));
 	return el;
 }
-/** The title is only a label, which he could write too. The rest is read from the request that would be sent. @param {Json} entry */
+/** The title is only a label, which he could write too. The rest is read from the request that would be sent. @param {import('../lib/store.js').Entry} entry */
 function item(entry) {
 	const {draft, personal = []} = JSON.parse(entry.text),
 		{events} = draft;

@@ -1,40 +1,41 @@
 // Compares an entry with what the journal has now, event by event. It changes nothing.
 import {isSame} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
-import {KINDS, filesOf, isEqual, kindOf, lessonIdOf, slotOf, wordsOf} from './facts.js';
+import {KINDS, factOf, filesOf, isEqual, kindOf, lessonIdOf, slotOf, wordsOf} from './facts.js';
 
+/** @import {Entry} from '../lib/store.js' */
 /** @typedef {import('./facts.js').Json} Json */
 /**
  * What becomes of an event.
  * new: it is sent. equal: the journal says it already. merged: it is sent as a correction that keeps both sides.
  * conflict: she must choose. moot: it says nothing that the journal lacks. apart: it is sent, but may be refused.
- * @typedef {{outcome: 'new' | 'equal' | 'merged' | 'conflict' | 'moot' | 'apart', event: Json, kind: string, theirs?: Json, undoes?: Json}} Step
+ * @typedef {{outcome: 'new' | 'equal' | 'merged' | 'conflict' | 'moot' | 'apart', event: Json, kind: string, theirs?: Json, undoes?: Entry}} Step
  */
 /**
  * @typedef {object} Scene
- * @property {Json} entry
- * @property {Json} page of GetPage
- * @property {Json} lesson there, or an empty object
- * @property {Json[]} queue
- * @property {Map<string, Json[]>} histories the versions of events that the entry names, by refKey()
+ * @property {Entry} entry
+ * @property {Partial<Api.GetPageResponse>} page of GetPage
+ * @property {Partial<Api.PageLesson>} lesson there, or an empty object
+ * @property {Entry[]} queue
+ * @property {Map<string, Api.Version[]>} histories the versions of events that the entry names, by refKey()
  */
 
-/** @param {Json} ref */
+/** @param {Api.EventRef} ref */
 export const refKey = ref => `${ref.entryId}/${ref.event || 0}`;
-/** The event that this one corrects or takes away. @param {Json} event @returns {Json | undefined} */
+/** The event that this one corrects or takes away. @param {Json} event @returns {Api.EventRef | undefined} */
 export const targetOf = event => event.replaces || event.entryVoided?.ref;
-/** The events with their personal texts in them, as makeEntry() takes them. @param {Json} entry @returns {Json[]} */
+/** The events with their personal texts in them, as makeEntry() takes them. @param {Entry} entry @returns {Json[]} */
 export const eventsOf = ({events, personal}) =>
 	JSON.parse(JSON.stringify(events), (key, value) => {
 		const part = key.endsWith('Part') && personal[value - 1];
 		return part ? store.about(part.subject, part.text, part.basis) || store.nothingAbout(part.subject) : value;
 	});
-/** The journal wants a reason for a correction, and takes none without one. @type {(event: Json, ref?: Json) => Json} */
+/** The journal wants a reason for a correction, and takes none without one. @type {(event: Json, ref?: Api.EventRef) => Json} */
 export const replacing = (event, ref) =>
 	ref
 		? {...event, replaces: ref, correctionReason: event.correctionReason || 'CORRECTION_REASON_SLIP'}
 		: {...event, replaces: undefined, correctionReason: undefined, correctionReasonPart: undefined};
-/** @type {(a: Json, b: Json) => Json[]} */
+/** @type {(a: Json, b: Json) => Api.Attachment[]} */
 export const filesOfBoth = (a, b) => [...filesOf(a), ...filesOf(b).filter(file => !filesOf(a).some(x => x.sha256 === file.sha256))];
 
 /** A roll call is one fact, but two corrections of it may be about different pupils. @type {(mine: Json, theirs: Json, base: Json) => Json | undefined} */
@@ -55,8 +56,8 @@ function merge({entry, page, histories}, event, theirs) {
 	if (held) {
 		// The first mark of a lesson takes along the topic that the plan offers.
 		const isOffered =
-			page.plan?.some((/** @type {Json} */ t) => t.number === held.planNumber && t.topic === held.topic) &&
-			entry.events.some((/** @type {Json} */ e) => e.markSet || e.workSet || e.commentAdded);
+			page.plan?.some(t => t.number === held.planNumber && t.topic === held.topic) &&
+			entry.events.some(e => e.markSet || e.workSet || e.commentAdded);
 		if (!theirs.topic) return held;
 		return !replaces && (!held.topic || isOffered) ? {...held, topic: theirs.topic} : undefined;
 	}
@@ -67,7 +68,7 @@ function merge({entry, page, histories}, event, theirs) {
 	return base && mergeRolls(roll, theirs, base);
 }
 
-/** @type {(scene: Scene, ref: Json) => {kind: string, theirs: Json} | undefined} */
+/** @type {(scene: Scene, ref: Api.EventRef) => {kind: string, theirs: Json} | undefined} */
 function standingAt({lesson, page}, ref) {
 	for (const [kind, {standing}] of Object.entries(KINDS))
 		for (const each of [lesson, ...(page.lessons || [])]) {
@@ -76,9 +77,9 @@ function standingAt({lesson, page}, ref) {
 		}
 	return undefined;
 }
-/** A voided work takes its marks along. So it stays while it has one that the entry does not name. @type {(scene: Scene, work: Json) => boolean} */
+/** A voided work takes its marks along. So it stays while it has one that the entry does not name. @type {(scene: Scene, work: Json) => boolean | undefined} */
 const hasOtherMarks = ({entry, lesson}, {work}) =>
-	lesson.marks?.some((/** @type {Json} */ m) => m.work === work && !entry.events.some((/** @type {Json} */ e) => isSame(targetOf(e), m.ref)));
+	lesson.marks?.some(m => m.work === work && !entry.events.some(e => isSame(targetOf(e), m.ref)));
 /** @type {(scene: Scene, event: Json) => Step | undefined} */
 function judgeVoid(scene, event) {
 	const {ref} = event.entryVoided,
@@ -125,30 +126,30 @@ function judge(scene, event) {
 	return step && {...step, undoes: before};
 }
 
-/** The lesson of the page's day in which this entry writes. @type {(entry: Json, page: Json, queue: Json[]) => Json | undefined} */
+/** The lesson of the page's day in which this entry writes. @type {(entry: Entry, page: Scene['page'], queue: Entry[]) => Api.PageLesson | undefined} */
 function findLesson(entry, page, queue) {
-	/** @type {Json[]} */
 	const lessons = page.lessons || [],
 		[id, slot] = [lessonIdOf(entry, queue), slotOf(entry, queue)],
-		isNamed = (/** @type {Json} */ w) => entry.events.some((/** @type {Json} */ e) => e[kindOf(e)]?.work === w.work);
+		isNamed = (/** @type {Api.PageWork} */ w) => entry.events.some(e => factOf(e)?.work === w.work);
 	return lessons.find(l => l.lesson === id || l.works?.some(isNamed)) || lessons.find(l => l.slot === slot);
 }
 /**
- * @param {Json} entry
- * @param {Json} page GetPage of its day
+ * @param {Entry} entry
+ * @param {Partial<Api.GetPageResponse>} page GetPage of its day
  * @param {Scene['histories']} histories
- * @returns {{steps: Step[], lesson: Json, ids: Map<string, string>} | undefined} ids: what the journal calls the entry's lesson
+ * @returns {{steps: Step[], lesson: Scene['lesson'], ids: Map<string, string>} | undefined} ids: what the journal calls the entry's lesson
  *   and works. Nothing, if the entry builds on something that is not recorded.
  */
 export function compare(entry, page, histories = new Map()) {
 	const queue = store.entries(),
+		/** @type {Scene['lesson']} */
 		lesson = findLesson(entry, page, queue) || {},
 		scene = {entry, page, lesson, queue, histories},
 		/** @type {Map<string, string>} */ ids = new Map(),
-		known = new Set([lesson.lesson, ...(lesson.works || []).map((/** @type {Json} */ w) => w.work)]),
+		known = new Set([lesson.lesson, ...(lesson.works || []).map(w => w.work)]),
 		steps = [];
 	for (const event of eventsOf(entry)) {
-		const fact = event[kindOf(event)] || {};
+		const fact = factOf(event) || {};
 		if (fact.lesson && lesson.lesson && fact.lesson !== lesson.lesson) ids.set(fact.lesson, lesson.lesson);
 		for (const key of ['lesson', 'work']) if (ids.has(fact[key])) fact[key] = ids.get(fact[key]);
 		if (event.lessonHeld && !event.replaces) known.add(fact.lesson);

@@ -5,22 +5,20 @@ import * as store from '../lib/store.js';
 import {lessonIdOf, slotOf} from './facts.js';
 import {nextId, resend} from './resend.js';
 
-/** @typedef {import('./facts.js').Json} Json */
+/** @import {Entry} from '../lib/store.js' */
 
 const LIMITS = ['RULE_RIGHT_ENDED', 'RULE_TOO_LATE'];
 const AGAIN_MS = 60000;
 
-/** @param {Json} entry */
-export const isOverdue = entry => LIMITS.includes(entry.rule);
-/** @returns {Json[]} */
+/** @param {Entry} entry */
+export const isOverdue = entry => LIMITS.includes(entry.rule || '');
 export const conflicts = () => store.having('refused').filter(e => e.conflict);
-/** @returns {Json[]} */
 export const refused = () => store.having('refused').filter(e => !e.conflict);
 
-/** An entry outside a lesson stands alone. @param {Json[]} entries @returns {Json[][]} */
+/** An entry outside a lesson stands alone. @param {Entry[]} entries @returns {Entry[][]} */
 export function byLesson(entries) {
 	const queue = store.entries(),
-		/** @type {Map<unknown, Json[]>} */ groups = new Map();
+		/** @type {Map<unknown, Entry[]>} */ groups = new Map();
 	for (const entry of entries) {
 		const lesson = slotOf(entry, queue) || lessonIdOf(entry, queue),
 			key = entry.page && lesson ? `${entry.page}/${entry.events[0].day}/${lesson}` : entry;
@@ -29,7 +27,7 @@ export function byLesson(entries) {
 	return [...groups.values()];
 }
 
-/** A teacher reads no extensions. But the journal says how it would judge an entry now, and records nothing then. @param {Json} entry */
+/** A teacher reads no extensions. But the journal says how it would judge an entry now, and records nothing then. @param {Entry} entry */
 async function isInTime(entry) {
 	const request = JSON.parse(entry.text);
 	request.draft.entryId = nextId(entry.id);

@@ -10,7 +10,7 @@ import {capital} from './facts.js';
 import {byLesson, conflicts, isOverdue, refused} from './refusals.js';
 import {resend} from './resend.js';
 
-/** @typedef {import('./facts.js').Json} Json */
+/** @import {Entry} from '../lib/store.js' */
 
 // The roles in which somebody writes to a deputy.
 const WRITERS = ['ROLE_SUBJECT_TEACHER', 'ROLE_CLASS_TEACHER'];
@@ -18,12 +18,12 @@ const PERMISSION_DENIED = 7;
 
 document.head.append(h('link', {rel: 'stylesheet', href: new URL('../styles/queue.css', import.meta.url)}));
 
-/** @param {Json} entry */
-export const isMark = entry => entry.events.some((/** @type {Json} */ e) => e.markSet || e.finalMarkSet);
-/** Whether these entries stand or fall together. @param {Json[]} group */
+/** @param {Entry} entry */
+export const isMark = entry => entry.events.some(e => e.markSet || e.finalMarkSet);
+/** Whether these entries stand or fall together. @param {Entry[]} group */
 const isLesson = group =>
 	group.some(
-		entry => entry.page && entry.events.some((/** @type {Json} */ e) => (e.lessonHeld && !e.replaces) || (isOverdue(entry) && !e.finalMarkSet && !entry.plans))
+		entry => entry.page && entry.events.some(e => (e.lessonHeld && !e.replaces) || (isOverdue(entry) && !e.finalMarkSet && !entry.plans))
 	);
 function sorted() {
 	const groups = byLesson(refused());
@@ -46,11 +46,11 @@ export function summary() {
 	return join([n && text, open && `${differ}. Выберите ${open > 1 ? 'верные' : 'верную'}`], '. ');
 }
 
-/** «Тема, перекличка и 3 отметки» @param {Json[]} group */
+/** «Тема, перекличка и 3 отметки» @param {Pick<Entry, 'events'>[]} group */
 export function contents(group) {
 	const events = group.flatMap(entry => entry.events),
 		cells = new Set(events.flatMap(({markSet: m}) => (m ? join([m.pupil, m.work, m.slot]) : []))),
-		has = (/** @type {string} */ kind) => events.some(e => e[kind]),
+		has = (/** @type {keyof Api.Event} */ kind) => events.some(e => e[kind]),
 		words = [
 			events.some(e => e.lessonHeld?.topic) && 'тема',
 			has('attendanceTaken') && 'перекличка',
@@ -62,7 +62,7 @@ export function contents(group) {
 		].filter(Boolean);
 	return capital(join([words.slice(0, -1).join(', '), words.at(-1)], ' и '));
 }
-/** It is gone for good, so this asks once more. @param {Json[]} group */
+/** It is gone for good, so this asks once more. @param {Entry[]} group */
 function dropButton(group) {
 	const sure = button('Да, убрать урок', () => group.forEach(store.dismiss)),
 		ask = button('Убрать', () => {
@@ -71,19 +71,19 @@ function dropButton(group) {
 		});
 	return ask;
 }
-/** Who extends a limit: the deputies, or the head of a school that has none. @returns {Promise<Json[]>} */
+/** Who extends a limit: the deputies, or the head of a school that has none. @returns {Promise<(Api.Person & {isHead?: boolean})[]>} */
 async function extenders() {
 	const deputies = await persons({role: 'ROLE_DEPUTY'});
 	return deputies.length ? deputies : (await persons({role: 'ROLE_HEAD'})).map(p => ({...p, isHead: true}));
 }
-/** Says whom to ask, and asks. @param {Json[]} group @param {string} title */
+/** Says whom to ask, and asks. @param {Entry[]} group @param {string} title */
 function extension(group, title) {
 	const isSubstitute = group[0].role === 'ROLE_SUBSTITUTE',
-		role = WRITERS.find(r => /** @type {string[]} */ (me.roles).includes(r)),
+		role = WRITERS.find(r => me.roles.includes(r)),
 		who = h('span', 'завуч'),
 		act = h('p.acts'),
 		done = () => fill(act, h('span.dim', 'Вы попросили продлить срок.'));
-	/** @param {Json[]} staff */
+	/** @param {Api.Person[]} staff */
 	function ask(staff) {
 		const text = `Прошу продлить срок записи: ${title}. Урок набран, но журнал не принял его из-за срока.`,
 			messageSent = {staff: staff.map(p => p.person), textPart: store.about(me.person, text)};
@@ -109,13 +109,13 @@ function extension(group, title) {
 /** @type {(href: string | undefined, text: string) => unknown} */
 const linkTo = (href, text) => href && me.roles.length > 0 && !isOpen(href) && h('a', {href}, text);
 
-/** @type {(group: Json[]) => Node} */
+/** @type {(group: Entry[]) => Node} */
 function lessonItem(group) {
 	const [first] = group,
 		title = `${first.what.split(':')[0]}, ${first.role === 'ROLE_SUBSTITUTE' ? 'замена ' : ''}${dayText(first.events[0].day)}`,
 		// The others say only that the lesson is missing.
 		why = [h('p', first.why), h('p', 'Всё набранное цело на этом устройстве. Если причина непонятна, спросите завуча.')],
-		typed = group.flatMap(entry => [isMark(entry) && entry.what.replace(/^[^:]*: /, ''), ...store.textsIn(/** @type {any} */ (entry))]);
+		typed = group.flatMap(entry => [isMark(entry) && entry.what.replace(/^[^:]*: /, ''), ...store.textsIn(entry)]);
 	return h(
 		'li.lesson',
 		h('b.bad', title),
@@ -125,11 +125,11 @@ function lessonItem(group) {
 		h('p.acts', button('Отправить снова', () => resend(group)), dropButton(group))
 	);
 }
-/** @type {(entry: Json) => Node} */
+/** @type {(entry: Entry) => Node} */
 const entryItem = entry =>
 	h(
 		'li',
-		h('span', h('b', entry.what), newLines([entry.why, ...store.textsIn(/** @type {any} */ (entry))])),
+		h('span', h('b', entry.what), newLines([entry.why, ...store.textsIn(entry)])),
 		h('span.do', linkTo(entry.href, 'Открыть'), small('Убрать', () => store.dismiss(entry)))
 	);
 

@@ -8,6 +8,7 @@ import * as store from '../lib/store.js';
 import {KINDS, filesOf, pupilsOf, slotOf} from './facts.js';
 import {compare, eventsOf, filesOfBoth, refKey, replacing, targetOf} from './join.js';
 
+/** @import {Entry} from '../lib/store.js' */
 /** @typedef {import('./facts.js').Json} Json */
 /** @typedef {NonNullable<ReturnType<typeof compare>>} Plan */
 
@@ -19,7 +20,7 @@ const FOLLOWS = ['RULE_LESSON_UNKNOWN', 'RULE_WORK_UNKNOWN', 'RULE_EVENT_UNKNOWN
 const READS_MAX = 3;
 // Each refusal stays in the log. So an entry is not renewed for ever if page and rules disagree.
 const JOINS_MAX = 20;
-/** @type {WeakMap<Json, number>} */
+/** @type {WeakMap<Entry, number>} */
 const reads = new WeakMap();
 
 /**
@@ -35,10 +36,10 @@ export function nextId(id, part = 0) {
 }
 /**
  * An entry that takes the place of old in the queue.
- * @param {Json} old
+ * @param {Entry} old
  * @param {Json[]} events as eventsOf() gives them
  * @param {number} part
- * @returns {Json}
+ * @returns {Entry}
  */
 function successor(old, events, part = 0) {
 	const {role, pupil, page, works, plans, due, href, at, n} = old,
@@ -50,10 +51,10 @@ function successor(old, events, part = 0) {
 	return store.makeEntry({...same, id: nextId(old.id, part), events, files, state: 'saving', joins: (old.joins || 0) + 1, conflict: null});
 }
 
-/** What the question about a conflict shows. It needs no network. @type {(step: Plan['steps'][0], lesson: Json, page: Json) => Json} */
+/** What the question about a conflict shows. It needs no network. @type {(step: Plan['steps'][0], lesson: Plan['lesson'], page: Partial<Api.GetPageResponse>) => Json} */
 function describe({event, kind, theirs}, lesson, page) {
 	const {text, title} = KINDS[kind],
-		teacher = page.teachers?.find((/** @type {Json} */ t) => t.person === theirs?.author);
+		teacher = page.teachers?.find(t => t.person === theirs?.author);
 	return {
 		kind,
 		theirs,
@@ -66,10 +67,10 @@ function describe({event, kind, theirs}, lesson, page) {
 }
 /**
  * Lets the other entries name things as the journal does. Their requests stay as they are, until each has its own verdict.
- * @param {Json} old
+ * @param {Entry} old
  * @param {Map<string, string>} ids
- * @param {Map<string, Json>} refs
- * @returns {Json[]} those that have changed
+ * @param {Map<string, Api.EventRef>} refs
+ * @returns {Entry[]} those that have changed
  */
 function renameInOthers(old, ids, refs) {
 	const queue = store.entries(),
@@ -87,9 +88,9 @@ function renameInOthers(old, ids, refs) {
 	}
 	return changed;
 }
-/** Puts into the queue what the plan makes of the entry. @type {(entry: Json, plan: Plan, page: Json) => Promise<unknown>} */
+/** Puts into the queue what the plan makes of the entry. @type {(entry: Entry, plan: Plan, page: Partial<Api.GetPageResponse>) => Promise<unknown>} */
 function carryOut(entry, {steps, lesson, ids}, page) {
-	/** @type {Map<string, Json>} */
+	/** @type {Map<string, Api.EventRef>} */
 	const refs = new Map(),
 		// A substitute may not correct another teacher. Such a refusal must not take her other facts along.
 		parts = [/new/, /merged|apart/].map(outcomes => steps.filter(step => outcomes.test(step.outcome))),
@@ -114,15 +115,14 @@ function carryOut(entry, {steps, lesson, ids}, page) {
 }
 /** @param {Plan} plan */
 const changesNothing = ({steps, ids}) => !ids.size && steps.every(step => step.outcome === 'new' && !step.undoes);
-/** @param {Json} entry @returns {Plan} */
+/** @param {Entry} entry @returns {Plan} */
 const unchanged = entry => ({steps: eventsOf(entry).map(event => ({outcome: 'new', event, kind: ''})), lesson: {}, ids: new Map()});
 
-/** @param {Json} entry @returns {Promise<{page: Json, histories: Map<string, Json[]>} | undefined>} nothing, if she may not read it */
+/** @param {Entry} entry @returns {Promise<{page: Api.GetPageResponse, histories: Map<string, Api.Version[]>} | undefined>} nothing, if she may not read it */
 async function readFor(entry) {
-	const page = entry.page && (await store.readDay(/** @type {any} */ (entry))),
+	const page = entry.page && (await store.readDay(entry)),
 		histories = new Map(),
-		/** @type {Json[]} */
-		events = entry.events.filter((/** @type {Json} */ e) => e.entryVoided || ((e.attendanceTaken || e.workPlanned) && e.replaces));
+		events = entry.events.filter(e => e.entryVoided || ((e.attendanceTaken || e.workPlanned) && e.replaces));
 	if (!page) return undefined;
 	for (const named of events.flatMap(e => targetOf(e) || [])) {
 		const open = store.entries().find(e => e.id === named.entryId && e.conflict),
@@ -133,10 +133,10 @@ async function readFor(entry) {
 }
 /** @param {Json} event */
 const namesPupils = event => event.markSet || event.commentAdded || event.attendanceTaken || isForSome(event);
-/** The first entry of this one's lesson that is refused. @param {Json} entry */
+/** The first entry of this one's lesson that is refused. @param {Entry} entry */
 function causeOf(entry) {
 	const queue = store.entries(),
-		placeOf = (/** @type {Json} */ e) => `${e.page}/${e.events[0].day}/${slotOf(e, queue)}`;
+		placeOf = (/** @type {Entry} */ e) => `${e.page}/${e.events[0].day}/${slotOf(e, queue)}`;
 	return queue.find(e => e.state === 'refused' && !e.conflict && placeOf(e) === placeOf(entry));
 }
 const later = () => new api.Failure({rule: undefined}, true);
@@ -144,7 +144,7 @@ const later = () => new api.Failure({rule: undefined}, true);
 /**
  * Takes the journal's verdict on an entry, and puts in its place what can still be recorded of it. If that is nothing, the
  * entry stays. It fails if the entry must wait.
- * @param {Json} entry
+ * @param {Entry} entry
  * @param {{rule: string, message: string}} refusal gets the words of the refusal that it follows from
  */
 export async function rejoin(entry, refusal) {
@@ -172,9 +172,9 @@ export async function rejoin(entry, refusal) {
 /**
  * The journal takes the same homework, work or comment twice. If the page has one, the entry must be joined. But an earlier
  * attempt may still be on its way. So this uses up the id by a request that is refused, because its lesson stands already.
- * @param {Json} entry
- * @param {Json} page GetPage of its day
- * @returns {Promise<Json>} the journal's answer
+ * @param {Entry} entry
+ * @param {Api.GetPageResponse} page GetPage of its day
+ * @returns {Promise<Api.AppendResponse>} the journal's answer
  */
 export async function sendUnlessDouble(entry, page) {
 	const send = (/** @type {string | object} */ request) => api.send('JournalService/Append', request),
@@ -189,13 +189,13 @@ export async function sendUnlessDouble(entry, page) {
 	});
 }
 
-/** Sends refused entries again. Each first gets its old verdict once more. @param {Json[]} entries */
+/** Sends refused entries again. Each first gets its old verdict once more. @param {Entry[]} entries */
 export function resend(entries) {
 	for (const entry of entries) Object.assign(entry, {state: 'saving', isAgain: true});
 	return store.replace(entries, entries);
 }
 
-/** Asks anew if the journal's side of a conflict has changed. @param {Json} entry @returns {Promise<boolean>} whether it still stands */
+/** Asks anew if the journal's side of a conflict has changed. @param {Entry} entry @returns {Promise<boolean>} whether it still stands */
 export async function recheck(entry) {
 	const read = await readFor(entry).catch(() => undefined),
 		plan = read && compare(entry, read.page, read.histories);
@@ -209,7 +209,7 @@ export async function recheck(entry) {
 }
 /**
  * Sends her side of a conflict, as a correction of the value that she has seen. If that has changed since, it is refused.
- * @param {Json} entry
+ * @param {Entry} entry
  * @param {string} [text] of a homework that joins both sides
  */
 export async function choose(entry, text) {

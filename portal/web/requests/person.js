@@ -77,7 +77,7 @@ export async function personCards(id) {
 		{person} = answer.person,
 		name = fullName(answer.person),
 		guardians = await askersOf(answer),
-		isPupil = !!answer.facts?.some((/** @type {{event: object}} */ {event}) => 'pupilEnrolled' in event),
+		isPupil = !!answer.facts?.some(({event}) => 'pupilEnrolled' in event),
 		reader = select([['', 'Самого человека'], ...guardians], {}, guardians[0]?.[0]),
 		paper = (/** @type {() => void} */ back) => paperForm(person, [...guardians, [person, `${name}, о себе`]], back),
 		hide = (/** @type {() => void} */ back) => hideForm([{person, name}], {then: () => go('requests'), back});

@@ -3,8 +3,7 @@ import {ROLE} from '../lib/me.js';
 import {CALLS} from '../lib/rows.js';
 
 /**
- * @typedef {{timeMs: string, certificate: string, call: string, status: string, reader?: string, readerName?: string,
- *   role?: string, readerRole?: string, objectKind?: string, days?: number[]}} Read
+ * @typedef {Api.RecordedRead} Read
  * @typedef {{who: string, note: string, what: string[], isRefused: boolean, lastMs: number, days: Set<number>,
  *   rank: number}} Row
  */

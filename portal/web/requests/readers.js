@@ -5,10 +5,7 @@ import {school} from '../lib/me.js';
 import {button, fill, h, heads, many, select, small} from '../lib/ui.js';
 import {isTeacher, rowsOf} from './reader_rows.js';
 
-/**
- * @typedef {import('./reader_rows.js').Row} Row
- * @typedef {{failure?: string, lost?: string, damagedDays?: number, firstDay?: number}} Member
- */
+/** @typedef {import('./reader_rows.js').Row} Row */
 
 // So many teachers are shown as one row, until the head asks for their names.
 const FOLDED = 3;
@@ -73,7 +70,7 @@ function table(rows) {
 	return h('table', heads('Кто', 'Что', h('th.last', 'Последний раз'), h('th.days', 'Дней')), h('tbody', lines));
 }
 
-/** @param {Member[]} members */
+/** @param {Api.ReadsOfMember[]} members */
 function missing(members) {
 	const silent = members.filter(member => member.failure && !member.damagedDays).length,
 		reasons = [
@@ -90,7 +87,7 @@ function removed(count) {
 	return count > 0 && h('p.dim', `${servers} с журналом. Чтения оттуда видны, только если администратор их сохранил.`);
 }
 
-/** @param {Member[]} members @param {number} from */
+/** @param {Api.ReadsOfMember[]} members @param {number} from */
 function beginning(members, from) {
 	const first = Math.min(...members.map(member => member.firstDay || Infinity));
 	return first > from && first < Infinity && h('p.dim', `Чтения записаны с ${withYear(first)} года.`);

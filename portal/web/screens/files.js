@@ -6,8 +6,6 @@ import {me} from '../lib/me.js';
 import {record} from '../lib/store.js';
 import {button, column, dialog, fill, h, initials, join, many} from '../lib/ui.js';
 
-/** @typedef {Record<string, any>} Json */
-
 const PORTION = 50,
 	NEARLY_FULL = 0.9;
 
@@ -16,7 +14,7 @@ export default async function files(root) {
 	const use = h('div.quota'),
 		said = h('p', {role: 'status'}),
 		list = h('div');
-	/** @type {Json[]} */
+	/** @type {Api.ListedFile[]} */
 	let shown = [];
 
 	/** @param {number} skip */
@@ -51,7 +49,7 @@ export default async function files(root) {
 	}
 	/** @param {() => Promise<unknown>} act */
 	const attempt = act => act().catch(error => fill(said, h('span.bad', error.message)));
-	/** @param {Json} file */
+	/** @param {Api.ListedFile} file */
 	function ask(file) {
 		const name = safeName(file.name),
 			remove = async () => {
@@ -63,7 +61,7 @@ export default async function files(root) {
 		const answers = [['Оставить'], ['Удалить', () => attempt(remove)]];
 		dialog(`Удалить «${name}»?`, h('p', 'Семьи и учителя больше не смогут его открыть. Текст задания останется.'), answers);
 	}
-	/** @param {Json} file */
+	/** @param {Api.ListedFile} file */
 	const line = file =>
 		h(
 			'li',

@@ -62,7 +62,7 @@ function evidence(report) {
 
 /** @param {HTMLElement} root */
 export default async function genuine(root) {
-	const isHead = /** @type {string[]} */ (me.roles).includes('ROLE_HEAD'),
+	const isHead = me.roles.includes('ROLE_HEAD'),
 		leaving = new AbortController(),
 		[stamp, top, beside, below] = [h('p.stamp'), h('div.stack'), h('div'), h('div.stack')];
 	// Of several portals: an outcome goes only to those whose alarms the head has seen.

@@ -11,10 +11,7 @@ import {dayText, today} from '../lib/dates.js';
 import {periodText, school} from '../lib/me.js';
 import {byText, chooser, empty, fill, go, h, initials, join, keepYear, redirect, tabs} from '../lib/ui.js';
 
-/**
- * @typedef {import('../journals/pages.js').Page} Page
- * @typedef {import('../journals/pages.js').Json} Json
- */
+/** @typedef {import('../journals/pages.js').Page} Page */
 
 /** @type {import('../journals/table.js').View} */
 const SIGNING = {
@@ -34,7 +31,7 @@ const signingLegend = pages =>
 			return count > 0 && h('li', h(`i.is-${state}`, sign), `${text}: `, h('b', count));
 		});
 
-/** Exams may be on several days, and then the name alone would not tell them apart. @param {Json[]} periods */
+/** Exams may be on several days, and then the name alone would not tell them apart. @param {Page['period'][]} periods */
 function choiceName(periods) {
 	const [first] = periods;
 	if (first.periodKind === 'PERIOD_KIND_EXAM') return `${first.name} с ${dayText(first.firstDay)}`;

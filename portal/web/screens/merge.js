@@ -10,21 +10,6 @@ import {birthDay} from './repair.js';
 
 /** @typedef {import('./repair.js').Person} Person */
 /** @typedef {import('./repair.js').Card} Card */
-/** @typedef {{readerName: string, pupil: string, pupilName: string}} Access */
-/** @typedef {{page: {page: string, className: string, subjectName: string}, period: string}} Locked */
-/**
- * @typedef {object} Preview The answer of PreviewMerge.
- * @property {Access[]} [gains]
- * @property {Access[]} [losses]
- * @property {boolean} [passwordEnds]
- * @property {number} [marks]
- * @property {number} [finalMarks]
- * @property {number} [absences]
- * @property {number} [sharedCells]
- * @property {Locked[]} [locked]
- * @property {{subjectName: string, period: string}[]} [twoFinalMarks]
- * @property {string} [classId]
- */
 
 const FOUND_MAX = 8,
 	LOCKED_SHOWN = 5;
@@ -59,7 +44,7 @@ const listed = (title, lines) =>
 
 /**
  * A deputy opens signed pages in the same entry, until the end of today.
- * @param {Locked[]} locked
+ * @param {Api.PagePeriod[]} locked
  * @param {string} why
  */
 function unlocking(locked, why) {
@@ -81,7 +66,7 @@ function unlocking(locked, why) {
 	};
 }
 
-/** @param {Preview} seen */
+/** @param {Api.PreviewMergeResponse} seen */
 function changes({marks = 0, finalMarks = 0, absences = 0, sharedCells, passwordEnds, classId = ''}) {
 	const brought = join([
 			marks && many(marks, 'отметка', 'отметки', 'отметок'),
@@ -104,7 +89,7 @@ function changes({marks = 0, finalMarks = 0, absences = 0, sharedCells, password
  */
 async function preview(kept, dropped, card) {
 	const ids = {person: kept.person, dropped: dropped.person};
-	/** @type {Preview} */
+	/** @type {Api.PreviewMergeResponse} */
 	const seen = await call('PreviewMerge', ids);
 	const {gains = [], losses = [], twoFinalMarks = [], locked = []} = seen,
 		locks = unlocking(locked, 'Объединение двух карточек одного ученика');
@@ -112,7 +97,7 @@ async function preview(kept, dropped, card) {
 	const who = p => [h('b', fullName(p)), h('span.dim', join([what(p), born(p)]))];
 	/** @type {Record<string, string>} */
 	const cards = {[kept.person]: 'отметки первой карточки', [dropped.person]: 'отметки второй карточки'};
-	/** @param {Access} a */
+	/** @param {Api.DiaryAccess} a */
 	const access = a => [h('b', a.readerName), ` – ${cards[a.pupil] || `дневник: ${a.pupilName}`}`];
 	const swap = h('button.small', {type: 'button', onclick: () => preview(dropped, kept, card)}, 'Поменять местами');
 	const kids = h(
@@ -216,7 +201,7 @@ export function merge(p, card) {
  * @param {Card} card
  */
 export async function unmerge(p, dropped, card) {
-	/** @type {Preview} */
+	/** @type {Api.PreviewMergeResponse} */
 	const {locked = []} = await call('PreviewMerge', {person: p.person, dropped: dropped.person});
 	const locks = unlocking(locked, 'Отмена объединения карточек'),
 		{ref, event} = dropped.merge,

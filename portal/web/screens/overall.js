@@ -16,7 +16,7 @@ const read = async request =>
 const isOffice = () => isHeadOrDeputy(me.role);
 const ownClasses = () =>
 	school.classes.filter(
-		c => overallOf(c.grade) && (isOffice() || grantsOf(me.role).some((/** @type {any} */ g) => g.classId === c.classId))
+		c => overallOf(c.grade) && (isOffice() || grantsOf(me.role).some(g => g.classId === c.classId))
 	);
 const nothing = () =>
 	empty(

@@ -9,7 +9,7 @@ import {pupilPapers} from '../people/papers.js';
 /** @type {(root: HTMLElement, id?: string) => Promise<void>} */
 export default async function papers(root, id) {
 	const isOffice = me.role !== 'ROLE_CLASS_TEACHER',
-		own = school.classes.filter(c => isOffice || grantsOf(me.role).some((/** @type {any} */ g) => g.classId === c.classId)),
+		own = school.classes.filter(c => isOffice || grantsOf(me.role).some(g => g.classId === c.classId)),
 		{classId, grade} = own.find(c => c.classId === id) || own[0] || {},
 		whole = wholeYearOf(grade),
 		{period} = whole || periodAt(grade, yearDay()) || {};

@@ -22,8 +22,6 @@ import {
 	what
 } from '../people/names.js';
 
-/** @typedef {import('../people/names.js').Json} Json */
-
 const withoutClass = () => persons({notEnrolled: true, withFamily: true, ...ofDay()});
 /** A new person is listed with the staff until he gets a role or a class. @param {boolean} hadPost */
 const staff = async hadPost => (await persons({staff: true, ...ofDay()})).filter(p => !!p.hadPost === hadPost);
@@ -40,7 +38,7 @@ async function unplaced() {
 		...newcomers
 	];
 }
-/** The lists beside the classes: title, and who is in it. @type {Record<string, [string, () => Promise<Json[]>]>} */
+/** The lists beside the classes: title, and who is in it. @type {Record<string, [string, () => Promise<Api.Person[]>]>} */
 const LISTS = {
 	staff: ['Сотрудники', () => staff(true)],
 	unplaced: ['Без класса', unplaced],
@@ -70,7 +68,7 @@ async function plainList(key) {
 	const [title, read] = LISTS[key],
 		all = await read();
 	await readClasses(all.map(p => p.stay?.classId || classOf(p)));
-	/** @param {Json} p */
+	/** @param {Api.Person} p */
 	const row = p => h('tr', h('th', {scope: 'row'}, personLink(p.person, fullName(p))), h('td', p.stay ? stayText(p) : what(p)));
 	return [
 		caption(title, all.length || 'никого нет'),
@@ -78,14 +76,14 @@ async function plainList(key) {
 	];
 }
 
-/** The parent to ring: one with a telephone, and none whose diary is closed if there is another. @param {Json} pupil @returns {Json | undefined} */
+/** The parent to ring: one with a telephone, and none whose diary is closed if there is another. @param {Api.Person} pupil */
 const firstParent = ({guardians = []}) =>
 	[...guardians].sort((a, b) => +!!a.restricted - +!!b.restricted || +!a.phone - +!b.phone)[0];
 
-/** @param {Json} p @param {number} i @param {HTMLElement} tick @param {(guardian: string) => void} askPhone */
+/** @param {Api.Person} p @param {number} i @param {HTMLElement} tick @param {(guardian: string) => void} askPhone */
 function pupilRow(p, i, tick, askPhone) {
 	const parent = firstParent(p),
-		others = p.guardians?.length > 1 && h('span.dim', ` +${p.guardians.length - 1}`),
+		others = p.guardians && p.guardians.length > 1 && h('span.dim', ` +${p.guardians.length - 1}`),
 		write = parent && me.level >= LEVEL_OF_SIGNATURES && button('Вписать', () => askPhone(parent.person), 'button.link');
 	return h(
 		'tr',
@@ -99,14 +97,14 @@ function pupilRow(p, i, tick, askPhone) {
 }
 
 /**
- * @param {Json} klass
+ * @param {Api.ClassFormed & {name: string}} klass
  * @param {{put: (...kids: unknown[]) => void, reread: (note?: unknown) => Promise<void>}} side the panel, and what follows an entry
  */
 async function classList(klass, {put, reread}) {
 	const {classId, name} = klass,
 		all = await persons({classId, withFamily: true, ...ofDay()}),
 		pupils = all.filter(p => classOf(p) === classId),
-		leader = all.find(p => p.grants?.some((/** @type {Json} */ g) => g.role === 'ROLE_CLASS_TEACHER' && g.classId === classId)),
+		leader = all.find(p => p.grants?.some(g => g.role === 'ROLE_CLASS_TEACHER' && g.classId === classId)),
 		ticks = pupils.map(p => h('input', {type: 'checkbox', 'aria-label': fullName(p), onchange: showTicked})),
 		ticked = () => pupils.filter((p, i) => ticks[i].checked),
 		everyone = h('input', {type: 'checkbox', 'aria-label': 'Весь класс', onchange: () => tickAll(everyone.checked)});

@@ -19,7 +19,6 @@ import {dismissalText} from '../staff/dismissal.js';
 import {birthDay} from './repair.js';
 
 /**
- * @typedef {import('../people/names.js').Json} Json
  * @typedef {Awaited<ReturnType<typeof read>>} Read
  * @typedef {Read & import('./repair.js').Card & {ask: (go: string, form: object) => void, reread: () => Promise<void>}} Shown
  */
@@ -29,19 +28,16 @@ async function read(person, day) {
 	const isOffice = me.role !== 'ROLE_CLASS_TEACHER',
 		[answer] = await Promise.all([call('GetPerson', {person, withFamily: true}), readClassesAhead()]);
 	if (!hasSpans(answer)) throw Error(NO_SPANS);
-	/** @type {{person: any, stays?: any[], posts?: any[]}} */
 	const {person: p, stays = [], posts = []} = answer;
-	/** @type {Json[]} */
-	const facts = (answer.facts || []).map((/** @type {Json} */ f) => ({...f, ...f.event})),
+	const facts = (answer.facts || []).map(f => ({...f, ...f.event})),
 		ofYear = stays.filter(s => hasDays(s) && schoolClass(s.classId).name),
-		/** @type {string | undefined} */
 		classId = (ofYear.find(s => holds(s, shownDay())) || ofYear.at(-1))?.classId,
 		pupil = {id: p.person, className: schoolClass(classId).name, brought: facts.flatMap(f => f.marksBrought || [])},
-		leaderId = facts.find(f => f.classTeacherAssigned?.classId === classId && classId)?.classTeacherAssigned.teacher,
+		leaderId = facts.find(f => f.classTeacherAssigned?.classId === classId && classId)?.classTeacherAssigned?.teacher,
 		[kin, marks, leader] = await Promise.all([
 			readKin(p, facts),
 			classId && me.role !== 'ROLE_SECRETARY' ? readMarks(pupil, day) : undefined,
-			leaderId && leaderId !== me.person && call('GetPerson', {person: leaderId})
+			leaderId && leaderId !== me.person ? call('GetPerson', {person: leaderId}) : undefined
 		]);
 	await readClasses([...stays.map(s => s.classId), ...kin.map(link => classOf(link.other))]);
 	const isChild = stays.some(s => s.classId) || kin.some(link => link.pupil === p.person);
@@ -72,7 +68,7 @@ function heading({p, classId, leader, isOffice}) {
 /** @param {Shown} shown */
 function mergedSection(shown) {
 	const {p} = shown;
-	/** @param {any} other */
+	/** @param {Api.MergedPerson} other */
 	const line = other =>
 		h(
 			'li.pair',

@@ -154,7 +154,7 @@ async function week(root, kind, asked, day) {
 				turn(id, intoYear(monday(to)))
 			)
 		],
-		klass = id && view(id, editor.timetable()).klass;
+		klass = id ? view(id, editor.timetable()).klass : undefined;
 	desk(
 		root,
 		titleOf(editor, {kind, day, classId: klass?.classId}, choosers),

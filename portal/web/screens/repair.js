@@ -8,16 +8,7 @@ import {refresh, school} from '../lib/me.js';
 import {readPhone} from '../lib/phone.js';
 
 /**
- * @typedef {object} Person As GetPerson gives it.
- * @property {string} person
- * @property {string} [surname]
- * @property {string} [nameState] The surname is a placeholder.
- * @property {string} [givenName]
- * @property {string} [patronymic]
- * @property {string} [birthDate]
- * @property {string} [phone]
- * @property {{role: string, classId?: string}[]} [grants]
- * @property {(Person & {merge: {ref: object, event: {day: number}}})[]} [merged]
+ * @typedef {Api.Person} Person
  */
 /**
  * @typedef {object} Card What a repair needs of the card on which it stands.

@@ -41,8 +41,7 @@ const formulas = isOfClasses =>
 
 /** @type {(root: HTMLElement, asked?: string, by?: string, classId?: string) => Promise<void>} */
 export default async function results(root, asked, by = 'classes', classId = '') {
-	/** @type {any[]} */
-	const periods = school.periods.filter((/** @type {any} */ p) => p.firstDay <= today());
+	const periods = school.periods.filter(p => p.firstDay <= today());
 	const reports = button('Отчёты', () => go('report'));
 	if (!periods.length) return root.append(empty('Итогов ещё нет', 'Учебные периоды не заданы или не начались.', reports));
 	const period = periods.find(p => p.period === asked) || usualPeriod(periods),

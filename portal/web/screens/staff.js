@@ -7,21 +7,19 @@ import {daysText, dismissalText, staffActs} from '../staff/dismissal.js';
 import {holdsOn, readPosts, surplus, vacancies, withoutPages} from '../staff/posts.js';
 import {surplusList, vacancyLists} from '../staff/vacancies.js';
 
-/** @typedef {import('../lib/staff.js').Json} Json */
-
 /** @param {string} title @param {number} count @param {unknown} list @param {string} [hint] */
 const section = (title, count, list, hint) =>
 	count > 0 && h('section', h('h2', title, ' ', h('span.dim', count)), hint && h('p.dim', hint), list);
 
-/** @param {Json} p @param {import('../staff/posts.js').Posts | undefined} read @param {import('../lib/staff.js').Absence[]} away */
+/** @param {Api.Person} p @param {import('../staff/posts.js').Posts | undefined} read @param {import('../lib/staff.js').Absence[]} away */
 function workOf(p, read, away) {
 	const held = read?.posts.filter(post => post.spans.some(s => s.person === p.person && holdsOn(read.year, s, read.year.day))),
-		work = [...officeRoles(p).map(role => /** @type {Json} */ (ROLE)[role]), ...new Set(held?.map(post => post.work))],
+		work = [...officeRoles(p).map(role => ROLE[role]), ...new Set(held?.map(post => post.work))],
 		leaves = away.filter(a => a.person === p.person && a.toDay >= today() && isLongAbsence(a));
 	return join([join(work), ...leaves.map(a => `Нет ${daysText(a)}`)], '. ');
 }
 
-/** @param {Json} p @param {string} work @param {() => unknown} then */
+/** @param {Api.Person} p @param {string} work @param {() => unknown} then */
 function personRow(p, work, then) {
 	const place = h('div.asked'),
 		acts = staffActs(p, {then, back: () => fill(place)}).map(([name, make]) =>
@@ -52,7 +50,7 @@ export default async function staffScreen(root) {
 			[all, away, ...read] = await Promise.all([staff(shownDay()), allAbsences(), ...years.map(y => readPosts(y.year))]),
 			idle = year ? withoutPages(read[0], all, away) : [],
 			named = all.filter(p => !p.nameState);
-		/** @param {string} title @param {Json[]} some @param {string} [hint] */
+		/** @param {string} title @param {Api.Person[]} some @param {string} [hint] */
 		const people = (title, some, hint) =>
 			section(title, some.length, h('ul.talks', some.map(p => personRow(p, workOf(p, read[0], away), draw))), hint);
 		fill(
@@ -60,7 +58,7 @@ export default async function staffScreen(root) {
 			read.map((posts, i) => postSections(years[i].label, {posts, staff: all, away, then: draw})),
 			people(`Без уроков в ${year?.label}`, idle, 'Пока учитель не уволен, ему открыты его прежние страницы.'),
 			people('Работают', named.filter(p => !dismissalOf(p) && !idle.includes(p))),
-			people('Уволены', named.filter(dismissalOf).sort((a, b) => dismissalOf(b)?.lastDay - dismissalOf(a)?.lastDay))
+			people('Уволены', named.filter(dismissalOf).sort((a, b) => Number(dismissalOf(b)?.lastDay) - Number(dismissalOf(a)?.lastDay)))
 		);
 	}
 	await draw();

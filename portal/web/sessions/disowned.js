@@ -5,19 +5,17 @@ import {button, column, h, initials} from '../lib/ui.js';
 import {deviceOf, noteSeen} from './notice.js';
 import {sessionRow, spanOf} from './rows.js';
 
-/** @typedef {import('./notice.js').Json} Json */
-
 /** @param {HTMLElement} root @param {string} person */
 export default async function disowned(root, person) {
 	const answer = await fresh('ListSessions', {person}),
-		/** @type {Json[]} */ sessions = answer.sessions || [],
-		/** @type {Json[]} */ said = (answer.disownings || []).filter((/** @type {Json} */ d) => d.person === person);
+		sessions = answer.sessions || [],
+		said = (answer.disownings || []).filter(d => d.person === person);
 	/** @param {string} [id] */
 	function named(id) {
 		const s = id && sessions.find(x => x.session === id);
 		return s ? `${deviceOf(s)} (вход ${spanOf(s)})` : 'вход без сведений об устройстве';
 	}
-	/** @param {Json} d */
+	/** @param {Api.Disowning} d */
 	const report = d =>
 		h(
 			'li',
@@ -31,9 +29,9 @@ export default async function disowned(root, person) {
 					: h('p.warn', 'Пароль ещё прежний. Если его не сменят сегодня, нужен новый код входа.')
 			)
 		);
-	/** @param {string} title @param {Json[]} list */
+	/** @param {string} title @param {Api.SessionSummary[]} list */
 	const part = (title, list) =>
-		list.length > 0 && [h('h2', title), h('ul.talks.sessions', list, (/** @type {Json} */ s) => sessionRow(s, {person, isOpen: s.disowned}))];
+		list.length > 0 && [h('h2', title), h('ul.talks.sessions', list, (/** @type {Api.SessionSummary} */ s) => sessionRow(s, {person, isOpen: s.disowned}))];
 	document.title = 'Чужой вход';
 	column(
 		root,

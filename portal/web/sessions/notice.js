@@ -7,7 +7,7 @@ import {storeName} from '../lib/place.js';
 import {button, fill, h, initials} from '../lib/ui.js';
 import {isRecognised, recognise, updateRecognised} from './recognised.js';
 
-/** @typedef {Record<string, any>} Json */
+/** @typedef {Api.SessionSummary} Session */
 
 // So many questions stand at once. The next one comes with an answer.
 const QUESTIONS = 3;
@@ -16,35 +16,35 @@ const QUESTIONS = 3;
 const seenName = about => storeName(`seen-${me.person}-${about}`);
 /** @param {string} about */
 const seenMs = about => +localStorage[seenName(about)] || 0;
-/** @param {Json} s */
-const newsMs = s => +(s.unfinished ? s.beganAtMs : s.lastAtMs) || 0;
-/** @param {Json} s */
+/** @param {Partial<Session>} s */
+const newsMs = s => Number(s.unfinished ? s.beganAtMs : s.lastAtMs) || 0;
+/** @param {Session} s */
 export const isUnseen = s => s.session !== me.session && newsMs(s) > seenMs(me.person);
-/** It has recorded on a device of which she has said nothing yet. Looking at it is no answer. @param {Json} s */
+/** It has recorded on a device of which she has said nothing yet. Looking at it is no answer. @param {Session} s */
 export const isInQuestion = s => s.browser && s.entries > 0 && !s.disowned && !isRecognised(s);
-/** This browser's user has had these sessions before her eyes. @param {string} about @param {Json[]} sessions */
+/** This browser's user has had these sessions before her eyes. @param {string} about @param {Partial<Session>[]} sessions */
 export function noteSeen(about, sessions) {
 	localStorage[seenName(about)] = Math.max(0, ...sessions.map(newsMs));
 }
-/** @param {Json} s */
+/** @param {Session} s */
 export const deviceOf = s => (s.session ? s.device || 'Неизвестное устройство' : `Другая программа «${s.frontEnd}»`);
-/** @param {Json[]} disownings */
+/** @param {Api.Disowning[]} disownings */
 export const needsPassword = disownings => disownings.some(d => d.person === me.person && !d.credentialAtMs);
 
 /** @param {boolean} isNew @param {string} text @param {string} path */
 const line = (isNew, text, path = 'sessions') =>
 	h(isNew ? 'p.behind' : 'p.dim', text, ' ', h('a', {href: `#/account/${path}`}, 'Посмотреть'));
 
-/** The first session of each kind. @type {(sessions: Json[], kindOf: (s: Json) => string) => Json[]} */
+/** The first session of each kind. @type {(sessions: Session[], kindOf: (s: Session) => string) => Session[]} */
 const oneOfEach = (sessions, kindOf) => sessions.filter((s, i) => sessions.findIndex(x => kindOf(x) === kindOf(s)) === i);
-/** Names each device: the newest may be her own, and must not cover an older one. @param {string} what @param {Json[]} sessions */
+/** Names each device: the newest may be her own, and must not cover an older one. @param {string} what @param {Session[]} sessions */
 function devicesLine(what, sessions, isNew = true) {
 	const named = oneOfEach(sessions, s => s.browser || deviceOf(s)).map(s => `${deviceOf(s)} (${when(newsMs(s))})`);
 	return named.length > 0 && line(isNew, `${what}: ${named.join('; ')}.`);
 }
 const RECORDED = 'От вашего имени записывали с другого устройства';
 
-/** @param {Json} s @param {Json[]} sessions @param {() => void} redraw */
+/** @param {Session} s @param {Session[]} sessions @param {() => void} redraw */
 function question(s, sessions, redraw) {
 	const el = devicesLine(RECORDED, [s]),
 		hasNamesake = sessions.some(x => x.device === s.device && isRecognised(x)),
@@ -59,10 +59,10 @@ function question(s, sessions, redraw) {
 	el.append(h('span.choice', button('Это я', agree), button('Это не я', disown)));
 	return el;
 }
-/** @param {Json[]} sessions @param {() => void} redraw */
+/** @param {Session[]} sessions @param {() => void} redraw */
 function ownLines(sessions, redraw) {
 	const browser = sessions.find(s => s.session === me.session)?.browser,
-		isHere = (/** @type {Json} */ s) => browser && s.browser === browser,
+		isHere = (/** @type {Session} */ s) => browser && s.browser === browser,
 		// Before her first session, her own entries named none either: the portal or the cluster was older. Nor does the entry of
 		// her first code, which the administrator's command records in her name.
 		firstMs = Math.min(...sessions.filter(s => s.session).map(s => +(s.beganAtMs || s.firstAtMs) || Infinity)),
@@ -82,7 +82,7 @@ function ownLines(sessions, redraw) {
 	// At a shared computer a stranger has the same browser, and can press «Это я» too. Only she knows where she was, and when.
 	return !isOwn() && devicesLine('До этого входа от вашего имени записывали', others.filter(s => s.entries), false);
 }
-/** One for each colleague. It stays for as long as the journal lists it. @param {Json[]} disownings */
+/** One for each colleague. It stays for as long as the journal lists it. @param {Api.Disowning[]} disownings */
 const headLines = disownings =>
 	disownings
 		.filter((d, i) => d.person !== me.person && disownings.findIndex(x => x.person === d.person) === i)

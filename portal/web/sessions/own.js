@@ -11,25 +11,31 @@ import {deviceOf, isInQuestion, isUnseen, needsPassword, noteSeen} from './notic
 import {isRecognised, recognise, updateRecognised} from './recognised.js';
 import {eventWords, eventsOf, sessionRow, spanOf, startOf} from './rows.js';
 
-/** @typedef {import('./notice.js').Json} Json */
+/**
+ * @typedef {{id: string, beganMs: number, seenMs: number, device?: string, address?: string, stays?: boolean,
+ *   isKnownDevice?: boolean}} Open a session as /api/sessions lists it
+ * @typedef {Api.SessionSummary & {open?: Open}} Session
+ */
 
 // So many sessions that she has not seen show their events at once. A long one would push the others off the screen.
 const UNFOLDED = 3;
 const UNFOLDED_ENTRIES = 30;
 
 /** The role in which she says «Это не я». Nothing: the journal keeps no sessions of this person. */
-export const staffRole = () => me.level >= LEVEL_OF_SECOND_YEAR && /** @type {string[]} */ (me.roles).find(role => !/GUARDIAN|PUPIL/.test(role));
+export const staffRole = () => me.level >= LEVEL_OF_SECOND_YEAR && me.roles.find(role => !/GUARDIAN|PUPIL/.test(role));
 
-/** Each portal lists the sessions that it has seen. The one that has seen a session last describes it. @param {Json[]} lists @returns {Json[]} */
+/** Each portal lists the sessions that it has seen. The one that has seen a session last describes it. @param {{sessions?: Open[]}[]} lists */
 function merged(lists) {
 	const all = lists.flatMap(({sessions = []}) => sessions),
 		newest = (/** @type {string} */ id) => all.filter(s => s.id === id).reduce((a, b) => (b.seenMs > a.seenMs ? b : a));
 	return [...new Set(all.map(s => s.id))].map(newest);
 }
-/** @param {Json[]} open as the portals list them @param {Json[]} recorded as the journal does @returns {Json[]} */
+/** @param {Open[]} open as the portals list them @param {Session[]} recorded as the journal does @returns {Session[]} */
 function joined(open, recorded) {
-	const known = (/** @type {Json} */ o) => recorded.find(s => s.session === o.id),
-		live = open.map(o => ({session: o.id, beganAtMs: o.beganMs, ...known(o), device: known(o)?.device || o.device, open: !known(o)?.endedAtMs && o}));
+	const known = (/** @type {Open} */ o) => recorded.find(s => s.session === o.id),
+		live = open.map(
+			o => /** @type {Session} */ ({session: o.id, beganAtMs: o.beganMs, ...known(o), device: known(o)?.device || o.device, open: known(o)?.endedAtMs ? undefined : o})
+		);
 	return [...live, ...recorded.filter(s => !open.some(o => o.id === s.session))].sort(
 		(a, b) => +(b.session === me.session) - +(a.session === me.session) || startOf(b) - startOf(a)
 	);
@@ -37,19 +43,19 @@ function joined(open, recorded) {
 /** Each portal that knows the session is told, or it would learn of the end only within a minute. @param {string} id */
 async function closeEverywhere(id) {
 	const {answers} = await askEach('GET', 'sessions'),
-		knowing = answers.filter(({body}) => body.sessions.some((/** @type {Json} */ s) => s.id === id)).map(({at}) => at),
+		knowing = answers.filter(({body}) => body.sessions.some((/** @type {Open} */ s) => s.id === id)).map(({at}) => at),
 		closed = await askEach('DELETE', `sessions/${id}`, undefined, knowing);
 	if (!closed.answers.length) await session.close(id);
 }
 
-/** A session that she has left open has her own entries first. @param {Json} s */
+/** A session that she has left open has her own entries first. @param {Session} s */
 async function firstForeign(s) {
 	const events = s.entries > 1 ? await eventsOf(s, me.person).catch(() => []) : [],
-		text = (/** @type {Json} */ e) => join([when(+e.recordedAtMs), h('p', eventWords(e).changes).textContent || eventWords(e).title], ' – '),
+		text = (/** @type {Api.SessionEvent} */ e) => join([when(+e.recordedAtMs), h('p', eventWords(e).changes).textContent || eventWords(e).title], ' – '),
 		later = events.filter((e, i) => i > 0 && e.index !== events[i - 1].index);
 	return later.length > 0 && select([['', 'Все записи этого входа'], ...later.map(e => [e.index, `Начиная с этой: ${text(e)}`])]);
 }
-/** @param {Json} s @param {() => unknown} then */
+/** @param {Session} s @param {() => unknown} then */
 export async function askToDisown(s, then) {
 	const from = await firstForeign(s);
 	async function disown() {
@@ -87,12 +93,12 @@ export default function ownSessions(askForPassword) {
 	const el = h('div');
 	async function draw(isJustSaid = false) {
 		const [own, {answers, silent}, journal] = await Promise.all([session.list(), askEach('GET', 'sessions'), staffRole() ? fresh('ListSessions') : {}]),
-			{sessions = [], disownings = []} = /** @type {Json} */ (journal);
+			{sessions = [], disownings = []} = /** @type {Partial<Api.ListSessionsResponse>} */ (journal);
 		if (staffRole()) updateRecognised(sessions, disownings);
 		const all = joined(merged([own, ...answers.map(answer => answer.body)]), sessions),
 			unfolded = all.filter(s => (isUnseen(s) || isInQuestion(s)) && s.entries <= UNFOLDED_ENTRIES).slice(0, UNFOLDED),
-			browser = sessions.find((/** @type {Json} */ s) => s.session === me.session)?.browser;
-		/** @param {Json} s */
+			browser = sessions.find((/** @type {Session} */ s) => s.session === me.session)?.browser;
+		/** @param {Session} s */
 		function row(s) {
 			const isThis = s.session === me.session;
 			async function afterDisowning() {

@@ -4,23 +4,21 @@ import {now} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import {storeName} from '../lib/place.js';
 
-/** @typedef {import('./notice.js').Json} Json */
-
 const name = () => storeName(`recognised-${me.person}`);
 /** When she recognised each one, by its number. @returns {Record<string, number>} */
 const read = () => JSON.parse(localStorage[name()] || '{}');
 
-/** @param {Json} s a session */
+/** @param {Api.SessionSummary} s a session */
 export const isRecognised = s => !s.disowned && s.browser in read();
-/** @param {Json} s */
+/** @param {Api.SessionSummary} s */
 export function recognise(s) {
 	localStorage[name()] = JSON.stringify({...read(), [s.browser]: now()});
 }
 /**
  * A later «Это не я» takes the recognition back, wherever it was said. This browser recognises itself, so that it still knows
  * its former number after a colleague has signed in here.
- * @param {Json[]} sessions
- * @param {Json[]} disownings
+ * @param {Api.SessionSummary[]} sessions
+ * @param {Api.Disowning[]} disownings
  */
 export function updateRecognised(sessions, disownings) {
 	const known = read();

@@ -6,30 +6,28 @@ import {me} from '../lib/me.js';
 import {fill, h, join, many, small} from '../lib/ui.js';
 import {deviceOf} from './notice.js';
 
-/** @typedef {import('./notice.js').Json} Json */
-
 // ---- events ----
 
 /** «Белкин Егор» @param {string} name The journal leaves out an empty one. */
 const short = (name = 'Без имени') => (name.includes(',') ? name : name.split(' ').slice(0, 2).join(' '));
-/** @param {Json} p @returns {unknown[] | undefined} nothing if the event has left it as it was */
+/** @param {Api.PersonChange} p @returns {unknown[] | undefined} nothing if the event has left it as it was */
 function changeOf(p) {
 	const [was, is] = p.mark || p.formerMark ? [p.formerMark, p.mark].map(markWord) : [p.formerCode, p.code].map(c => ATT[c] && `«${ATT[c]}»`);
 	if (was === is && p.code) return undefined;
 	if (was && is) return [short(p.name), ': ', h('b', was), ' исправлено на ', h('b', is)];
 	return [short(p.name), was && ': убрано ', is && ': ', (was || is) && h('b', was || is)];
 }
-/** @param {Json} event */
+/** @param {Api.SessionEvent} event */
 export function eventWords(event) {
 	const changes = (event.persons || []).map(changeOf).filter(Boolean),
 		title = join([event.title, event.voids ? 'отмена' : event.corrects && 'исправление']);
-	return {title, changes: changes.flatMap((/** @type {unknown[]} */ change, /** @type {number} */ i) => [i > 0 && '; ', change])};
+	return {title, changes: changes.flatMap((change, i) => [i > 0 && '; ', change])};
 }
-/** @param {Json} event */
+/** @param {Api.SessionEvent} event */
 function eventLine(event) {
 	const {title, changes} = eventWords(event),
 		place = `${event.className}, ${event.subjectName}, ${dayText(event.day)}`,
-		mayOpen = /** @type {string[]} */ (me.roles).some(role => /HEAD|DEPUTY|TEACHER|SUBSTITUTE/.test(role));
+		mayOpen = me.roles.some(role => /HEAD|DEPUTY|TEACHER|SUBSTITUTE/.test(role));
 	return h(
 		'li',
 		h('p', changes.length ? changes : title, event.disowned && h('span.warn', ' – не признано')),
@@ -40,7 +38,7 @@ function eventLine(event) {
 		)
 	);
 }
-/** @param {Json} s @param {string} person @returns {Promise<Json[]>} */
+/** @param {Api.SessionSummary} s @param {string} person @returns {Promise<Api.SessionEvent[]>} */
 export async function eventsOf(s, person) {
 	const all = [];
 	for (let fromIndex = s.firstIndex; fromIndex;) {
@@ -53,15 +51,15 @@ export async function eventsOf(s, person) {
 
 // ---- sessions ----
 
-/** @param {Json} s */
+/** @param {Api.SessionSummary} s */
 export const startOf = s => Math.min(...[s.beganAtMs, s.firstAtMs].filter(Boolean).map(Number));
-/** «вчера, 22:41–22:46» @param {Json} s */
+/** «вчера, 22:41–22:46» @param {Api.SessionSummary} s */
 export function spanOf(s) {
 	const [from, to] = [startOf(s), Math.max(startOf(s), +s.lastAtMs || 0)],
 		[first, last] = [when(from), when(to)];
 	return first === last ? first : dayOf(from) === dayOf(to) ? `${first}–${last.split(', ')[1]}` : `${first} – ${last}`;
 }
-/** The journal counts entries, and one entry may be many rows. @param {Json} s */
+/** The journal counts entries, and one entry may be many rows. @param {Api.SessionSummary} s */
 function workOf(s) {
 	if (s.unfinished) return h('span.warn', 'Пароль подошёл, но код с карточки не введён');
 	return s.entries ? `Записывали ${many(s.entries, 'раз', 'раза', 'раз')}` : 'Только просмотр';
@@ -69,7 +67,7 @@ function workOf(s) {
 const NO_DEVICE = 'Устройство не указано: так записывают прежние версии журнала и программы, которые подключила школа';
 
 /**
- * @param {Json} s a SessionSummary
+ * @param {Api.SessionSummary} s
  * @param {{person: string, notes?: unknown[], acts?: unknown[], isOpen?: boolean, hasWork?: boolean}} more isOpen: its events are shown at once
  */
 export function sessionRow(s, {person, notes = [], acts = [], isOpen = false, hasWork = true}) {

@@ -6,10 +6,9 @@ import {me, refresh, school} from '../lib/me.js';
 import {form, press} from '../lib/form.js';
 
 /**
- * @typedef {{slot: number, fromMinute: number, toMinute: number}} Bell
- * @typedef {{day: number, weekdays: number[], bells: Bell[], classIds?: string[], shift?: number}} BellSet
- * @typedef {{classId: string, name: string, shift?: number, year: string, grade: number, letter?: string, day: number,
- *   ref: object}} Class
+ * @typedef {Api.Bell} Bell
+ * @typedef {import('../lib/me.js').Recorded<'bellScheduleSet'> & {weekdays: number[], bells: Bell[]}} BellSet
+ * @typedef {import('../lib/me.js').Class} Class
  */
 
 const SHIFTS = ['', 'первая смена', 'вторая смена'];
@@ -26,7 +25,7 @@ function minute(text) {
 }
 /** @returns {BellSet[]} */
 const allSets = () =>
-	/** @type {any} */ (school).of('bellScheduleSet').sort((/** @type {BellSet} */ a, /** @type {BellSet} */ b) => a.day - b.day);
+	/** @type {BellSet[]} */ (school.of('bellScheduleSet')).sort((a, b) => a.day - b.day);
 
 /**
  * The bells that hold for a class: its own, or else those of its shift, or else the school's.
@@ -62,7 +61,7 @@ export function hasBells(klass, day) {
 export function bells(klass, days, may, changed = () => {}) {
 	const box = h('div'),
 		// Shifts have bells of their own from level 10 on.
-		hasShifts = /** @type {any} */ (me).level >= LEVEL_OF_PROMISES;
+		hasShifts = me.level >= LEVEL_OF_PROMISES;
 	/** @param {number[]} list */
 	const names = list => list.map(d => WD[weekday(d)]).join(', ');
 	const then = async () => {

@@ -68,7 +68,7 @@ function classesForm({before, there, draw}, behind) {
 			...added().map(c => ({day: Math.min(firstDay, today()), classFormed: {classId: newNumber(), year, ...c}}))
 		];
 	}
-	/** @param {Record<string, any>} c */
+	/** @param {import('../lib/me.js').Class} c */
 	const remove = c => ['Класс', {day: c.day, entryVoided: {ref: c.ref, reason: 'CORRECTION_REASON_SLIP'}}];
 	say();
 	return [

@@ -7,7 +7,7 @@ import {dayField, fill, go, h, join, select, words} from '../lib/ui.js';
 import {publicHolidays} from './holidays.js';
 import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './special_days.js';
 
-/** @typedef {Record<string, any>} Period One of school.periods. */
+/** @typedef {import('../lib/me.js').Period} Period */
 
 // The usual first and last days of the periods, as month * 100 + day, with 10000 more in the next calendar year.
 /** @type {Record<string, number[][]>} */
@@ -29,7 +29,7 @@ const WINTER = [1231, 10110];
 // Who ends a school gets an overall mark.
 const LAST_GRADES = [9, 11];
 
-/** @type {(year: string, kind: string, number: number, days: number[], grades?: number[]) => object} */
+/** @type {(year: string, kind: string, number: number, days: number[], grades?: number[]) => Api.NewEvent} */
 const newPeriod = (year, kind, number, [firstDay, lastDay], [firstGrade, lastGrade] = [0, 0]) => ({
 	periodDefined: {period: newNumber(), year, periodKind: `PERIOD_KIND_${kind}`, number, firstDay, lastDay, firstGrade, lastGrade}
 });
@@ -110,7 +110,7 @@ function yearForm({draw, toChecklist}) {
 	});
 }
 
-/** Says a year or a period anew. @type {(kind: string, fact: Period) => object} */
+/** Says a year or a period anew. @type {(kind: string, fact: Period | import('../lib/me.js').Year) => Api.NewEvent} */
 function correction(kind, {day, ref, ...fields}) {
 	const said = {...fields, name: undefined, short: undefined};
 	return {day, replaces: ref, correctionReason: 'CORRECTION_REASON_SLIP', [kind]: said};
@@ -170,7 +170,7 @@ function datesForm(draw) {
 	const holidays = h('input', {type: 'checkbox', checked: true}),
 		typed = new Set();
 	// A half-year or year that began or ended with a quarter follows it, unless somebody has typed its own day.
-	/** @type {(p: Period, end: string, label: string) => ReturnType<typeof dayField>} */
+	/** @type {(p: Period, end: 'firstDay' | 'lastDay', label: string) => ReturnType<typeof dayField>} */
 	function endField(p, end, label) {
 		const own = dayField(p[end], () => {
 			const followers = rows.filter(row => row.p[end] === p[end]).map(row => row[end]);
@@ -180,7 +180,6 @@ function datesForm(draw) {
 		own.el.firstChild.setAttribute('aria-label', `${periodText(p)}: ${label}`);
 		return own;
 	}
-	/** @type {Record<string, any>[]} */
 	const rows = school.periods.map(p => ({p, firstDay: endField(p, 'firstDay', 'с'), lastDay: endField(p, 'lastDay', 'по')})),
 		rank = (/** @type {Period} */ p) => +isEnd(p) * 100 + (p.firstGrade || 0);
 	function build() {

@@ -10,7 +10,7 @@ import {refKey} from '../lib/spans.js';
 
 /**
  * @typedef {{classIds?: string[], grades?: number[]}} Whose none: the whole school
- * @typedef {Whose & {day: number, ref: object, noLessons?: boolean, asWeekday?: number, remote?: boolean, reason?: string}} Day
+ * @typedef {import('../lib/me.js').Recorded<'calendarDaySet'>} Day
  * @typedef {'remote' | 'off' | 'moved' | 'usual'} Kind
  * @typedef {object} Wish what the form says
  * @property {Kind} kind
@@ -39,7 +39,7 @@ export function weekdaysIn(from, to, weekDays) {
 }
 /** @param {number} day */
 export const noLessons = day => ({day, calendarDaySet: {noLessons: true}});
-/** @param {Day} set */
+/** @param {Pick<Day, 'day' | 'ref'>} set */
 export const voidDay = ({day, ref}) => ({day, entryVoided: {ref, reason: 'CORRECTION_REASON_OTHER'}});
 /** Those of the chosen year, by day. @returns {Day[]} */
 export const calendarDays = () =>
@@ -74,7 +74,7 @@ export const whoseText = ({grades = [], classIds = []}, ending = '') =>
 		...GRADES.map(grade => grades.includes(grade) && grade + ending),
 		...school.classes.map(c => classIds.includes(c.classId) && c.name)
 	]);
-/** @param {Whose} whose @returns {any[]} */
+/** @param {Whose} whose */
 const classesOf = ({grades = [], classIds = []}) =>
 	school.classes.filter(c => !(grades.length + classIds.length) || grades.includes(c.grade) || classIds.includes(c.classId));
 

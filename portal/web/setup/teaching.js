@@ -18,7 +18,7 @@ function defining(line) {
 	const {name, scale} = readSubject(line.replace(UNMARKED, '')),
 		marked = !UNMARKED.test(line),
 		said = {name, scale, marked, homework: marked && !NO_HOMEWORK.test(name)},
-		held = /** @type {any[]} */ (school.subjects).find(s => s.name === name && (!marked || !s.marked || s.scale === scale));
+		held = school.subjects.find(s => s.name === name && (!marked || !s.marked || s.scale === scale));
 	if (!held) return {subjectDefined: {subject: newNumber(), ...said}};
 	if (!!held.marked === marked) return [];
 	return {day: held.day, replaces: held.ref, subjectDefined: {...said, subject: held.subject, scale: held.scale || scale}};

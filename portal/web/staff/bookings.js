@@ -4,15 +4,12 @@ import {addDays, monday, WEEKDAY, weekday} from '../lib/dates.js';
 import {distinct} from '../teaching/facts.js';
 import {overlap} from './substitute.js';
 
-/**
- * @typedef {import('../lib/staff.js').Json} Json
- * @typedef {import('./posts.js').Vacancy} Vacancy
- */
+/** @typedef {import('./posts.js').Vacancy} Vacancy */
 
 // Holidays may take two weeks, and a timetable may have two different ones.
 const WEEKS_COMPARED = 4;
 
-/** The school's lessons in the first weeks from each of the days. @param {number[]} days @returns {Promise<Json[]>} */
+/** The school's lessons in the first weeks from each of the days. @param {number[]} days @returns {Promise<Api.PlannedLesson[]>} */
 async function lessonsFrom(days) {
 	const mondays = days.flatMap(day => Array.from({length: WEEKS_COMPARED}, (x, week) => addDays(monday(day), 7 * week))),
 		weeks = distinct(mondays).map(fromDay => timetable({wholeSchool: true, fromDay, toDay: addDays(fromDay, 6)}));
@@ -28,11 +25,11 @@ async function lessonsFrom(days) {
 export async function doubleBookings({year, posts}, teacher, vacancies) {
 	const given = vacancies.filter(v => v.post.of.page),
 		isWithin = (/** @type {Vacancy} */ v, /** @type {number} */ day) => v.fromDay <= day && day <= (v.toDay || year.lastDay),
-		isGiven = (/** @type {Json} */ l) => given.some(v => v.post.of.page === l.page.page && isWithin(v, l.day)),
+		isGiven = (/** @type {Api.PlannedLesson} */ l) => given.some(v => v.post.of.page === l.page.page && isWithin(v, l.day)),
 		// A page that she gets later brings other lessons.
 		ownDays = posts.flatMap(post => post.spans.filter(s => s.person === teacher).map(s => s.from)),
 		lessons = await lessonsFrom([...given.map(v => v.fromDay), ...ownDays.filter(day => given.some(v => isWithin(v, day)))]),
-		hers = lessons.filter(l => isGiven(l) || l.holders?.some((/** @type {Json} */ t) => t.person === teacher));
+		hers = lessons.filter(l => isGiven(l) || l.holders?.some(t => t.person === teacher));
 	hers.sort((a, b) => weekday(a.day) - weekday(b.day) || a.slot - b.slot);
 	const lines = hers.filter(isGiven).flatMap(lesson => {
 		const names = hers.filter(l => overlap(l, lesson)).map(l => `${l.page.className}, ${l.page.subjectName}`);

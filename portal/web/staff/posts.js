@@ -6,7 +6,6 @@ import {absenceOn, dismissalOf, isLongAbsence, officeRoles} from '../lib/staff.j
 import {distinct, OPEN, pageKey, readTeaching, replacedBy} from '../teaching/facts.js';
 
 /**
- * @typedef {import('../lib/staff.js').Json} Json
  * @typedef {import('../lib/staff.js').Absence} Absence
  * @typedef {import('../teaching/facts.js').Span} Span
  * @typedef {import('../teaching/facts.js').Year} Year
@@ -27,7 +26,6 @@ import {distinct, OPEN, pageKey, readTeaching, replacedBy} from '../teaching/fac
 export async function readPosts(id) {
 	const of = await readYear(id),
 		year = await readTeaching(of),
-		/** @type {{pages?: Json[]}} */
 		{pages = []} = await call('GetTimetable', {wholeSchool: true, fromDay: year.day, toDay: year.day}),
 		open = year.classes.filter(c => !of.of('classClosed').some(closed => closed.classId === c.classId && closed.day < year.day)),
 		over = new Set(year.pages.filter(p => p.isOver).map(p => p.page));
@@ -95,7 +93,7 @@ export const surplus = ({year, posts}, away) =>
 		})
 	);
 
-/** Teachers who are neither dismissed nor away for long, and have no post in the rest of the year. @param {Posts} posts @param {Json[]} staff @param {Absence[]} away */
+/** Teachers who are neither dismissed nor away for long, and have no post in the rest of the year. @param {Posts} posts @param {Api.Person[]} staff @param {Absence[]} away */
 export function withoutPages({year, posts}, staff, away) {
 	const lasting = posts.flatMap(post => post.spans).filter(s => s.to >= Math.max(year.day, s.from)),
 		busy = new Set(lasting.map(s => s.person)),

@@ -5,8 +5,6 @@ import {named} from '../lib/form.js';
 import {newNumber} from '../lib/store.js';
 import {choice, fullName, h, join, words} from '../lib/ui.js';
 
-/** @typedef {import('../lib/staff.js').Json} Json */
-
 const NEW = 'new';
 // GetTimetable answers for so many days at once.
 const DAYS_MAX = 62;
@@ -24,14 +22,14 @@ export function warnOnce() {
 
 /** The lessons of a teacher, also those that she has given away. @param {string} teacher @param {number} first @param {number} last */
 export async function lessonsOf(teacher, first, last) {
-	/** @type {Json[]} */
+	/** @type {Api.PlannedLesson[]} */
 	const all = [];
 	for (let fromDay = first; fromDay <= last; fromDay = addDays(fromDay, DAYS_MAX))
 		all.push(...(await timetable({teacher, fromDay, toDay: Math.min(last, addDays(fromDay, DAYS_MAX - 1))})));
 	return all;
 }
 
-/** Two shifts have other times at the same bell. @param {Json} a @param {Json} b */
+/** Two shifts have other times at the same bell. @param {Api.PlannedLesson} a @param {Api.PlannedLesson} b */
 export const overlap = (a, b) =>
 	a.day === b.day && (a.toMinute && b.toMinute ? a.fromMinute < b.toMinute && b.fromMinute < a.toMinute : a.slot === b.slot);
 
@@ -39,7 +37,7 @@ export const overlap = (a, b) =>
  * Those of the lessons for which the teacher is free. If there are none it warns, and then gives all: one teacher may take
  * two groups or two grades together.
  * @param {string} teacher
- * @param {Json[]} lessons by their days
+ * @param {Api.PlannedLesson[]} lessons by their days
  * @param {ReturnType<typeof warnOnce>} warn
  */
 export async function freeFor(teacher, lessons, warn) {
@@ -52,9 +50,9 @@ export async function freeFor(teacher, lessons, warn) {
 	return lessons;
 }
 
-/** Two may have one name: a child says who it is. @param {Json} p */
+/** Two may have one name: a child says who it is. @param {Api.Person} p */
 async function withChild(p) {
-	const person = p.grants?.find((/** @type {Json} */ g) => +g.pupil)?.pupil;
+	const person = p.grants?.find(g => +g.pupil)?.pupil;
 	return join([fullName(p), person && `ребёнок: ${fullName((await call('GetPerson', {person})).person)}`]);
 }
 
@@ -74,12 +72,12 @@ export function substituteField(staff, free = [], chosen = '') {
 		warn = warnOnce();
 	who.setAttribute('aria-label', 'Кто ведёт урок');
 	who.addEventListener('change', () => (who.value === NEW ? el.append(name) : name.remove()));
-	/** @returns {Promise<[id: string, ...registration: Json[]]>} */
+	/** @returns {Promise<[id: string, ...registration: Api.NewEvent[]]>} */
 	async function read() {
 		if (who.value !== NEW) return [who.value];
 		const text = name.value.trim().replace(/\s+/g, ' '),
 			personRegistered = named(person, text),
-			same = (await persons({surname: text})).filter(p => !p.grants?.some((/** @type {Json} */ g) => g.role === 'ROLE_PUPIL') && fullName(p).length === text.length);
+			same = (await persons({surname: text})).filter(p => !p.grants?.some(g => g.role === 'ROLE_PUPIL') && fullName(p).length === text.length);
 		// A parent keeps one card and one password.
 		for (const p of same) if (![...who.options].some(o => o.value === p.person)) who.append(h('option', {value: p.person}, await withChild(p)));
 		if (same.length) warn(`${text} уже есть в школе: выберите в списке. Если это другой человек, нажмите ещё раз.`);

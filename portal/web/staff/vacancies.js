@@ -13,7 +13,7 @@ import {substituteField, warnOnce} from './substitute.js';
  * @typedef {import('./posts.js').Surplus} Surplus
  * @typedef {object} Office
  * @property {import('./posts.js').Posts} posts
- * @property {import('../lib/staff.js').Json[]} staff
+ * @property {Api.Person[]} staff
  * @property {import('../lib/staff.js').Absence[]} away
  * @property {() => unknown} then follows each entry
  */

@@ -19,7 +19,7 @@ import {usualHours} from './usual.js';
  * @property {(person: string) => boolean} isAway for long
  * @property {(person: string) => string} nameOf
  * @property {(person: string, name: string, isNew: boolean) => void} addPerson
- * @property {(person: object) => Promise<string>} told a name, with what tells it from namesakes
+ * @property {(person: Api.Person) => Promise<string>} told a name, with what tells it from namesakes
  * @property {(lines: Line[]) => void} change
  * @property {(person: string) => void} light
  */
@@ -56,7 +56,7 @@ function nameField({staff, addPerson, told}) {
 		if (!name) throw Error('Впишите фамилию и имя учителя.');
 		if (known.length === 1) return known[0][0];
 		const found = (await persons({surname: name})).filter(
-			p => !p.grants?.some((/** @type {any} */ g) => g.role === 'ROLE_PUPIL')
+			p => !p.grants?.some(g => g.role === 'ROLE_PUPIL')
 		);
 		// A new teacher may have the name of a parent.
 		if (found.length && !answer) {

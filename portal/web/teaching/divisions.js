@@ -9,10 +9,10 @@ import {me, subjectOf} from '../lib/me.js';
  * @typedef {{division: string, name: string, isOptional: boolean, classIds: string[], groups: Group[]}} Part
  */
 
-export const hasDivisions = () => /** @type {any} */ (me).level >= LEVEL_OF_SECOND_YEAR;
+export const hasDivisions = () => me.level >= LEVEL_OF_SECOND_YEAR;
 export const NEEDS_UPGRADE = 'Это станет возможно, когда администратор закончит обновление журнала.';
 /** @type {(subject: string) => {name: string, marked?: boolean}} */
-export const subjectBy = /** @type {any} */ (subjectOf);
+export const subjectBy = subjectOf;
 /** @param {string[]} a @param {string[]} b */
 export const overlap = (a, b) => a.some(id => b.includes(id));
 /** @param {Year} year @param {string[]} ids in any order, and maybe of classes that were removed */
@@ -93,5 +93,5 @@ export function forming(year, group) {
 export const settling = (year, division, except) =>
 	year.groups
 		.filter(g => hasDivisions() && g.division === division && g.group !== except && g.classIds.length)
-		.filter(g => !year.formed.get(g.group)?.event.groupFormed.division)
+		.filter(g => !year.formed.get(g.group)?.event.groupFormed?.division)
 		.map(g => forming(year, g));

@@ -6,20 +6,14 @@ import {hasSpans, NO_SPANS, refKey} from '../lib/spans.js';
 import {completeGroups} from './divisions.js';
 
 /**
- * @typedef {{ref: object, event: any, index: number, follows: boolean}} Fact
+ * @typedef {{ref: Api.EventRef, event: Api.Event, index: number, follows: boolean}} Fact
  * @typedef {{classId: string, name: string, grade: number, letter?: string}} Class
  * @typedef {{person: string, from: number, to: number, begun: Fact, ends: Fact[]}} Span a post, or a stay in a group
  * @typedef {import('../lib/spans.js').Span} Told
  * @typedef {{classId: string, since: number, ownSubjects: string[]}} Pupil
  *
- * @typedef {object} Group as GroupFormed has it
- * @property {string} group
- * @property {string} name
- * @property {string} division
- * @property {string} divisionName
- * @property {string[]} classIds
- * @property {boolean} [isOptional]
- * @property {boolean} [isWithoutLessons]
+ * @typedef {Pick<Api.GroupFormed, 'group' | 'name' | 'division' | 'divisionName' | 'isOptional' | 'isWithoutLessons'> &
+ *   {classIds: string[]}} Group
  *
  * @typedef {object} Page
  * @property {string} page
@@ -60,7 +54,7 @@ export function groupBy(list, keyOf) {
 	}
 	return map;
 }
-/** @param {{ref: object, event: any}} fact @returns {object} */
+/** @param {{ref: Api.EventRef, event: Api.Event}} fact @returns {Api.NewEvent} */
 export const voiding = ({ref, event}) => ({day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}});
 /** @param {Span} span */
 export const voidingSpan = span => [...span.ends, span.begun].map(voiding);
@@ -72,7 +66,7 @@ const said = fact => Object.values(fact.event).at(-1);
 /** The journal's spans, with the facts by which a screen takes them back. @param {Told[]} told @param {Fact[]} facts */
 function withFacts(told, facts) {
 	const byRef = groupBy(facts, f => refKey(f.ref)),
-		factsOf = (/** @type {object} */ ref) => byRef.get(refKey(ref)) || [],
+		factsOf = (/** @type {Api.EventRef} */ ref) => byRef.get(refKey(ref)) || [],
 		// A leaving or a dismissal is not theirs to take back. A move has one fact for each group that it ends.
 		endsOf = (/** @type {Told} */ {endedBy = [], group}) =>
 			endedBy.flatMap(factsOf).filter(({event}) => (group ? event.groupLeft?.group === group : !event.staffDismissed)),
@@ -119,28 +113,30 @@ function readPage(opened, all, taught, planned) {
 	};
 }
 
-/** @param {any} of `school`, or what readYear() gives @returns {Promise<Year>} */
+/** @param {import('../lib/me.js').School} of `school`, or what readYear() gives @returns {Promise<Year>} */
 export async function readTeaching(of = school) {
 	const {year: onlyYear, firstDay, lastDay} = of.year,
 		{classes} = of,
-		answers = /** @type {any[]} */ ([]);
+		answers = /** @type {Api.GetRosterResponse[]} */ ([]);
 	do answers.push(await call('GetRoster', {onlyYear, token: answers.at(-1)?.nextToken}));
-	while (answers.at(-1).nextToken);
+	while (answers.at(-1)?.nextToken);
 	if (!answers.every(hasSpans)) throw Error(NO_SPANS);
-	const all = (/** @type {string} */ key) => answers.flatMap(answer => answer[key] || []),
+	const stays = answers.flatMap(answer => answer.stays || []),
 		/** @type {Fact[]} */
-		facts = all('facts')
+		facts = answers
+			.flatMap(answer => answer.facts || [])
 			.map(f => ({...f.fact, index: +f.index, follows: !!f.follows}))
 			.sort((a, b) => a.index - b.index),
-		spans = withFacts([...all('posts'), ...all('stays').filter(s => s.group)], facts),
+		spans = withFacts([...answers.flatMap(answer => answer.posts || []), ...stays.filter(s => s.group)], facts),
 		byPage = groupBy(facts, f => said(f).page),
-		[taught, planned] = ['taughtPages', 'plannedPages'].map(key => new Set(all(key))),
+		taught = new Set(answers.flatMap(answer => answer.taughtPages || [])),
+		planned = new Set(answers.flatMap(answer => answer.plannedPages || [])),
 		formed = facts.filter(f => f.event.groupFormed?.year === onlyYear),
 		pages = facts
 			.filter(f => f.event.pageOpened?.year === onlyYear)
 			.map(f => readPage(f, byPage.get(said(f).page) || [], taught, planned)),
 		isOwn = (/** @type {Page} */ page) => !!said(page.facts[0]).pupil,
-		plans = all('stays').filter(s => s.subject && (s.fromDay || 0) <= lastDay && (s.toDay || OPEN) >= firstDay);
+		plans = stays.filter(s => s.subject && (s.fromDay || 0) <= lastDay && (s.toDay || OPEN) >= firstDay);
 	/** @type {Year} */
 	const year = {
 		year: onlyYear,
@@ -155,7 +151,7 @@ export async function readTeaching(of = school) {
 		pupils: new Map(),
 		spans: id => spans.get(id) || []
 	};
-	for (const [person, own] of groupBy(all('stays'), s => s.person)) {
+	for (const [person, own] of groupBy(stays, s => s.person)) {
 		const pupil = pupilOf(own, year);
 		if (pupil) year.pupils.set(person, pupil);
 	}
@@ -175,8 +171,8 @@ export function replacedBy(year, post, all) {
 
 /** The year before the chosen one, if the school has one. Its stand-ins are left out, because no class goes on with them. */
 export async function readYearBefore() {
-	const {years, year} = /** @type {any} */ (school),
-		last = years.findLast((/** @type {Year} */ y) => y.firstDay < year.firstDay);
+	const {years, year} = school,
+		last = years.findLast(y => y.firstDay < year.firstDay);
 	if (!last) return undefined;
 	const before = await readTeaching(await readYear(last.year)),
 		spans = (/** @type {string} */ id) => before.spans(id).filter((s, i, all) => !replacedBy(before, s, all).length);

@@ -9,12 +9,12 @@ const EVENTS_IN_ENTRY = 150;
 
 /**
  * @param {string} what for the status line
- * @param {object[][]} units the events of one unit stay in one entry
- * @returns {Promise<object[][]>} the units that take all back. There are none if something was voided or corrected.
+ * @param {Api.NewEvent[][]} units the events of one unit stay in one entry
+ * @returns {Promise<Api.NewEvent[][]>} the units that take all back. There are none if something was voided or corrected.
  */
 export async function recordAll(what, units) {
-	const entries = /** @type {object[][]} */ ([]),
-		facts = /** @type {{ref: object, event: any}[]} */ ([]);
+	const entries = /** @type {Api.NewEvent[][]} */ ([]),
+		facts = /** @type {{ref: Api.EventRef, event: Api.Event}[]} */ ([]);
 	for (const unit of units.filter(events => events.length)) {
 		const last = entries.at(-1);
 		if (last && last.length + unit.length <= EVENTS_IN_ENTRY) last.push(...unit);

@@ -9,7 +9,7 @@ import {missingIn} from './members.js';
 /** @typedef {{isDone: boolean, text: string, lack: string}} State */
 
 /**
- * @param {any} of `school`, or what readYear() gives
+ * @param {import('../lib/me.js').School} of `school`, or what readYear() gives
  * @returns {Promise<{load: State, groups: State, plans: State, taught: import('./lines.js').Line[]}>} taught: a line for each page
  */
 export async function teachingState(of) {

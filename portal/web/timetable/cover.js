@@ -94,7 +94,7 @@ function outcomeCells(timetable, l, acts) {
  * @param {boolean} mayChange The secretary records who is away, and sends nobody.
  */
 export function makeCover({day, nextDay}, acts, mayChange) {
-	/** By the lesson's key: whose absence it is. @type {Map<string, string>} */
+	/** By the lesson's key: whose absence it is. @type {Map<string, string | undefined>} */
 	const rows = new Map();
 	let isUnfolded = false;
 

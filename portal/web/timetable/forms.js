@@ -31,7 +31,7 @@ const classOfPage = page => classOf(page.classIds?.[0]);
 /** Shifts have other times at one bell. @param {Page} page @param {number} day @param {number} slot @returns {Lesson} */
 function lessonAt(page, day, slot) {
 	const bell = bellsOf(classOfPage(page), day, day)?.bells.find(b => b.slot === slot);
-	return {page, day, slot, fromMinute: bell?.fromMinute, toMinute: bell?.toMinute};
+	return /** @type {Lesson} */ ({page, day, slot, fromMinute: bell?.fromMinute, toMinute: bell?.toMinute});
 }
 
 /**
@@ -117,7 +117,7 @@ export function moveForm(box, l, then) {
 			found = [
 				...clashes(timetable, to, others, holdersOf),
 				...away.map(person => `В этот день учителя нет: ${shortName(timetable, person)}`),
-				!others.some(x => isOfClass(x.page, l.page.classIds?.[0])) && 'Других уроков в этот день у класса нет'
+				!others.some(x => isOfClass(x.page, l.page.classIds?.[0] || '')) && 'Других уроков в этот день у класса нет'
 			].filter(Boolean);
 		if (found.length) warn(`${found.join('. ')}. ${AGAIN}`.replaceAll('..', '.'), keyOf(to));
 		return ['Перенос', ...move(l, to).events];
@@ -141,19 +141,19 @@ function ordinaryDay(from, number) {
  * @param {ReturnType<typeof warnOnce>} warn
  */
 async function weeklyEntry({page, day, removed, added}, warn) {
-	const events = await changeHour({classId: page.classIds[0], page: page.page, day}, {removed, added});
+	const events = await changeHour({classId: page.classIds?.[0] || '', page: page.page, day}, {removed, added});
 	if (added) {
 		const usual = ordinaryDay(day, added.weekday),
 			timetable = await readTimetable(usual, usual),
 			ownPage = timetable.pages.find(p => p.page === page.page) || page,
 			others = timetable.lessons.filter(x => !x.movedFromSlot && x.page.page !== page.page),
-			found = clashes(timetable, {...lessonAt(ownPage, usual, added.slot), room: added.room}, others, x => teachersOf(x.page));
+			found = clashes(timetable, /** @type {Lesson} */ ({...lessonAt(ownPage, usual, added.slot), room: added.room}), others, x => teachersOf(x.page));
 		if (found.length) warn(`${found.join('. ')}. ${AGAIN}`, page.page);
 	}
 	return ['Расписание', ...events];
 }
 
-/** @param {Lesson} l */
+/** @param {Pick<Lesson, 'page' | 'day' | 'slot'>} l */
 const hourOf = l => ({weekday: weekdayOfLessons(l.day, classOfPage(l.page)), slot: l.slot});
 /** @param {number} day */
 const changedFrom = day => `Расписание изменено с ${dayText(day)}, на каждую неделю.`;

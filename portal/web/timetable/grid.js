@@ -119,9 +119,9 @@ function table(timetable, columns, {isWeek, open}) {
 	);
 }
 
-/** The senior classes first, and each shift apart, because it has other times. @returns {any[][]} */
+/** The senior classes first, and each shift apart, because it has other times. */
 function bands() {
-	const rank = (/** @type {any} */ c) => 2 * (c.shift || 1) + (c.grade < FIRST_SENIOR_GRADE ? 1 : 0);
+	const rank = (/** @type {import('../lib/me.js').Class} */ c) => 2 * (c.shift || 1) + (c.grade < FIRST_SENIOR_GRADE ? 1 : 0);
 	return [...new Set(school.classes.map(rank))].sort().flatMap(one => {
 		const classes = school.classes.filter(c => rank(c) === one),
 			size = Math.ceil(classes.length / Math.ceil(classes.length / CLASSES_ACROSS));
@@ -138,7 +138,7 @@ export const schoolGrid = (timetable, day, open) =>
 				title: c.name,
 				isFirstOfGrade: c.grade !== classes[i - 1]?.grade
 			})),
-			band = region(`Уроки: ${classes[0].name} – ${classes.at(-1).name}`, table(timetable, columns, {isWeek: false, open}));
+			band = region(`Уроки: ${classes[0].name} – ${classes.at(-1)?.name}`, table(timetable, columns, {isWeek: false, open}));
 		band.classList.add('classes-band');
 		band.style.setProperty('--classes', classes.length);
 		return band;

@@ -7,8 +7,8 @@ import {absenceOn, absencesOf} from '../lib/staff.js';
 import {initials} from '../lib/ui.js';
 import {overlap} from '../staff/substitute.js';
 
-/** @typedef {Record<string, any>} Lesson a PlannedLesson. With isDraft, a change of it is not recorded yet */
-/** @typedef {Record<string, any>} Page a PageSummary */
+/** @typedef {Api.PlannedLesson & {isDraft?: boolean}} Lesson With isDraft, a change of it is not recorded yet */
+/** @typedef {Api.PageSummary} Page */
 /** @typedef {import('../lib/staff.js').Absence} Absence */
 /** @typedef {{lessons: Lesson[], pages: Page[], absences: Absence[], names: Map<string, string>}} Timetable */
 
@@ -26,7 +26,6 @@ async function checkRelease() {
  * @returns {Promise<Timetable>}
  */
 export async function readTimetable(fromDay, toDay, freeForPage) {
-	/** @type {{lessons?: Lesson[], pages?: Page[], absences?: any[]}} */
 	const {
 		lessons = [],
 		pages = [],
@@ -37,7 +36,7 @@ export async function readTimetable(fromDay, toDay, freeForPage) {
 	const away = absencesOf(absences);
 	// Of two teachers of a page, the one who is away holds nothing.
 	for (const l of lessons) {
-		const present = l.holders?.filter((/** @type {{person: string}} */ t) => !absenceOn(away, t.person, l.day));
+		const present = l.holders?.filter(t => !absenceOn(away, t.person, l.day));
 		if (present?.length) l.holders = present;
 	}
 	return {lessons, pages, absences: away, names: new Map(people.map(p => [p.person, p.name || '']))};
@@ -71,7 +70,7 @@ export const isOwnPage = page => +page.pupil > 0;
 /** @type {(page: Page, classId: string) => boolean} */
 export const isOfClass = (page, classId) => !!page.classIds?.includes(classId);
 /** Two pages of one class, one group or one pupil. @type {(a: Page, b: Page) => boolean} */
-export const haveSamePupils = (a, b) => ['classId', 'group', 'pupil'].some(owner => +a[owner] && a[owner] === b[owner]);
+export const haveSamePupils = (a, b) => /** @type {const} */ (['classId', 'group', 'pupil']).some(owner => +a[owner] && a[owner] === b[owner]);
 /** @type {(a: Page, b: Page) => boolean} */
 export const areSisterGroups = (a, b) =>
 	+a.group > 0 && +b.group > 0 && a.subject === b.subject && !!a.classIds?.some((/** @type {string} */ id) => isOfClass(b, id));

@@ -91,7 +91,7 @@ async function lessonMenu(box, shown, isOffered, acts) {
 		l = timetable.lessons.find(x => keyOf(x) === keyOf(shown));
 	if (!l) throw Error('Этого урока здесь уже нет. Обновите страницу.');
 	const cell = {day: l.day, slot: l.slot, pages: timetable.pages.filter(isOffered)},
-		isWeekly = !l.movedFromSlot && l.page.classIds?.length > 0;
+		isWeekly = !l.movedFromSlot && !!l.page.classIds?.length;
 	return [
 		h('h3', 'Только в этот день'),
 		+l.lesson > 0 && h('p.dim', 'Урок уже записан в журнал.'),

@@ -27,7 +27,7 @@ export const shortSubject = name =>
 	SHORT_SUBJECTS.find(([long]) => long.test(name))?.[1] || name.replace(/^(\S+ий) язык$/, '$1');
 /** The subject that is held, which a substitute may have brought. @param {Lesson} l @returns {string} */
 export const subjectOf = l => (l.heldPage || l.page).subjectName;
-/** @param {Lesson} l */
+/** @param {Pick<Lesson, 'page'>} l */
 export const lessonName = l => pageName(l.page);
 /** @param {Timetable} timetable @param {Lesson} l */
 export const holderNames = (timetable, l) => join(holdersOf(l).map(person => shortName(timetable, person)));

@@ -22,7 +22,6 @@ export function makePencil({draw, load, complain}) {
 
 	/** @param {Change} change */
 	async function send({events}) {
-		/** @type {any} */
 		const entry = append({role: me.role, what: 'Изменение расписания', events});
 		await entry.done;
 		if (entry.state === 'recorded')

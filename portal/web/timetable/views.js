@@ -8,9 +8,9 @@ import {holdersOf, isOfClass, roomOf, shortName, teachersOf} from './lessons.js'
 /**
  * @typedef {object} View It has one of klass, teacher and room.
  * @property {string} name
- * @property {(l: Lesson) => boolean} shows
+ * @property {(l: Lesson) => boolean | undefined} shows
  * @property {(page: import('./lessons.js').Page) => boolean} offers for a new lesson
- * @property {any} [klass]
+ * @property {import('../lib/me.js').Class} [klass]
  * @property {string} [teacher]
  * @property {string} [room]
  */

@@ -64,7 +64,7 @@ function lessonCells(timetable, l) {
 	];
 }
 
-/** @param {Timetable} timetable @param {any} klass @param {number} day */
+/** @param {Timetable} timetable @param {import('../lib/me.js').Class} klass @param {number} day */
 function classRows(timetable, klass, day) {
 	const {noLessons, asWeekday} = calendarDay(day, klass) || {},
 		lessons = noLessons ? [] : timetable.lessons.filter(l => isOfClass(l.page, klass.classId)),

@@ -20,7 +20,7 @@ import {
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Page} Page */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
-/** @typedef {{events: object[], drafts: Lesson[]}} Change the events of one entry, and the lessons as they will be after it */
+/** @typedef {{events: Api.NewEvent[], drafts: Lesson[]}} Change the events of one entry, and the lessons as they will be after it */
 /** @typedef {Change & {text: string, hint: string}} Way */
 /** @typedef {{person: string, name: string, isOfSubject: boolean, isAtSchool: boolean, state: string, ownPages: Page[]}} FreeTeacher */
 
@@ -37,11 +37,11 @@ export function substitution(l, substitute, heldPage) {
 		holders = [{person: substitute}];
 	return {
 		events: [{day, substitutionSet: set}],
-		drafts: [{...l, absent: 0, substitute, holders, heldPage, replacedTeacher: {person: absent}, isDraft: true}]
+		drafts: [/** @type {Lesson} */ ({...l, absent: '', substitute, holders, heldPage, replacedTeacher: {person: absent}, isDraft: true})]
 	};
 }
 /** @param {Lesson} l @returns {Lesson} */
-const withoutLesson = l => ({...l, absent: 0, cancelled: true, holders: [], isDraft: true});
+const withoutLesson = l => ({...l, absent: '', cancelled: true, holders: [], isDraft: true});
 /** @param {Lesson} l @returns {Change} */
 const cancellation = l => ({
 	events: [{day: l.day, lessonCancelled: {page: l.page.page, slot: l.slot}}],

@@ -112,7 +112,6 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 	const whole = periods.filter(p => p.periodKind === 'PERIOD_KIND_YEAR').map(p => p.period),
 		// The comparison can take as long as a report. That is no reason to show an older copy.
 		asked = await Promise.all(whole.map(period => fresh('GetControl', {year: year.year, period, withChanges: true}))),
-		/** @type {import('../page/signature.js').Lock[]} */
 		locks = asked.flatMap(answer => answer.pages || []).flatMap(page => page.locks || []),
 		{pages = []} = asked[0] || (await call('GetControl', {year: year.year})),
 		signoff = inYear(year.year, `#/journals/${whole[0] || ''}`),

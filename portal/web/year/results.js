@@ -38,7 +38,7 @@ const NAMED_MAX = 3;
 // The regulation's day for the new year, as month * 100 + day. The other days of the summer are advice.
 export const READY_BY = 905;
 
-export const keepsDecisions = () => /** @type {any} */ (me).level >= LEVEL_OF_SECOND_YEAR;
+export const keepsDecisions = () => me.level >= LEVEL_OF_SECOND_YEAR;
 
 /** @param {string} year @param {boolean} [debtsOnly] @param {string} [pupil] @returns {Promise<Results>} */
 export async function readResults(year, debtsOnly = false, pupil = undefined) {
