@@ -113,7 +113,8 @@ static void the_examples_of_today_and_of_each_release_are_read(void **state)
     (void)state;
     static const char *const paths[] = {"tests/releases/format-1/zhurnald.conf",
         "tests/releases/format-2/zhurnald.conf", "tests/releases/format-3/zhurnald.conf",
-        "tests/releases/format-4/zhurnald.conf", "deploy/zhurnald.conf"};
+        "tests/releases/format-4/zhurnald.conf", "tests/releases/format-5/zhurnald.conf",
+        "deploy/zhurnald.conf"};
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         read_file(config_fixture_name(&f, paths[i]));
         assert_string_equal(config_fixture_said(&f), "");

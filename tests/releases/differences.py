@@ -15,7 +15,7 @@ ALWAYS = [
     # A stream says how many milliseconds old its data are.
     Difference([], VALUE, r"(Replay|RunReport [^.]*)\.messages\.ageMs"),
     # A newer node knows a higher level.
-    Difference([], VALUE, r"GetRoster\.messages\.knownLevel"),
+    Difference([], VALUE, r"Get(Roster|Person)\.messages\.knownLevel"),
     # An act says when it was printed.
     Difference([], TIME, r"GetAct\.messages\.sheets\.rows\.label"),
     # These answers say what the node's clock shows, and when the node has counted.
@@ -35,7 +35,7 @@ RESTORED = [Difference([], VALUE, r"zhurnalctl replay\.lines|Replay\.messages\.e
 # After a restore each card skips 20 numbers, which the lost entries may have drawn.
 RESTORED_READS = [Difference([], VALUE, r".*\.card\.codesLeft")]
 
-RAISED = [Difference([], VALUE, r"Get\w+\.messages\.level")]
+RAISED = [Difference([], VALUE, r"(Get\w+\.messages|zhurnalctl page\.lines)\.level")]
 
 # The same request is recorded at the newest level, and at another place and time.
 RECORDED_ANEW = RAISED + [
@@ -51,13 +51,14 @@ NEW_CLUSTER = RECORDED_ANEW + [
     # From level 2 on a page counts its lessons. The front end had numbered them from a September that it did not send.
     Difference([1], VALUE, PAGE + r"\.lessons\.number"),
     # From level 7 on a correction stands in the place of the mark that it corrects.
-    Difference([2, 3, 4], ORDER, PAGE + r"\.lessons\.marks"),
+    Difference([2, 3, 4, 5], ORDER, PAGE + r"\.lessons\.marks"),
     # These are the times and indexes of entries too.
-    Difference([4], VALUE, r".*\.(card\.issuedAtMs|readAtMs|acknowledgedAtMs)"),
-    Difference([4], TIME, r"RunReport documents\.messages\.rows\.values\.text"),
-    Difference([4], VALUE, r"RunReport documents\.messages\.rows\.values\.number"),
+    Difference([4, 5], VALUE, r".*\.(card\.issuedAtMs|readAtMs|acknowledgedAtMs)"),
+    Difference([5], VALUE, r"ListMessages\.messages\.messages\.(withdrawnAtMs|withdrawUntilMs|remindedAtMs)"),
+    Difference([4, 5], TIME, r"RunReport documents\.messages\.rows\.values\.text"),
+    Difference([4, 5], VALUE, r"RunReport documents\.messages\.rows\.values\.number"),
     # The report has a row for the code that the portal has given.
-    Difference([4], VALUE, r"RunReport access\.messages\.rows"),
+    Difference([4, 5], VALUE, r"RunReport access\.messages\.rows"),
 ]
 
 

@@ -16,6 +16,7 @@ import sys
 import tempfile
 
 from record_level_11 import Level11
+from record_level_12 import Level12
 from release import APPEND, HERE, Contract, Node, Programs, delimited, entry_id, found, portal_configuration
 from release import start_portal, wait_for
 
@@ -213,9 +214,10 @@ def record(source, folder, files):
         node.stop()
     with node:  # What is written from here on stands in the write-ahead file alone, if the release has one.
         write_days(recorder, days[:cut])
-        level_11 = Level11(recorder, school, TODAY) if newest_level(node) >= 11 else None
-        if level_11:
-            level_11.write()
+        story = Level12 if newest_level(node) >= 12 else Level11
+        rarer = story(recorder, school, TODAY) if newest_level(node) >= 11 else None
+        if rarer:
+            rarer.write()
         if (tls / "orders").exists():  # Otherwise the node would record the certificates later, in the middle of a test.
             assert node.command("--as", "operator", "cert", "list")["exit"] == 0
             wait_for(lambda: "order_recorded" in str(node.command("--as", "auditor", "replay")), "the log has no orders")
@@ -229,8 +231,8 @@ def record(source, folder, files):
         read_pages(recorder, school)
         read_school(recorder, school)
         read_reports(recorder, school)
-        if level_11:
-            level_11.read()
+        if rarer:
+            rarer.read()
         recorder.command("--as", "auditor", "page", "--school", school, "--page", page, "-o", "json")
         recorder.part = "log"
         recorder.ask("auditor", "LogService/Replay", limit=recorded["index"],

@@ -20,7 +20,7 @@ from record import MOMENT, PASSWORD, TODAY, Recorder, copy, issue, read_pages
 from record_level_11 import SYSTEM, about
 from release import APPEND, HERE, Contract, Node, Programs, delimited, entry_id, found, wait_for
 from week import DAY_S, PREFIX, await_backup, await_complete_act, backups_directory, list_backups, open_browser
-from week import mail_lines, pull_copy, run_witness, running_portal, week_configuration
+from week import BOUND_LOGINS, mail_lines, pull_copy, run_audit, run_witness, running_portal, week_configuration
 from byte_search import all_found, search
 from post_office import MailServer
 from zhurnal.v1 import entry_pb2
@@ -28,6 +28,7 @@ from zhurnal.v1 import entry_pb2
 SCHOOL = ["--seed", 7, "--date", TODAY - 7, "--grades", "7-7", "--parallels", 1, "--fill", 4]
 ERASED_TEXT, KEPT_TEXT = "Забыл дома тетрадь и циркуль", "Помог соседу решить задачу"
 SALT_SIZE = 16
+BOUND_NAME = "secretary@id.example"
 EMAIL, ADDRESS = "NOTICE_CHANNEL_EMAIL", "parent@example.org"
 
 
@@ -43,7 +44,8 @@ class Week:
         self.head = {"person": self.people["head"], "role": "ROLE_HEAD"}
         self.guardian = {"person": self.people["guardian"], "role": "ROLE_GUARDIAN"}
         self.mail = MailServer()
-        self.recorded = {"moment": int(MOMENT.timestamp()), "school": self.school, "head": self.head, "files": {}}
+        self.recorded = {"moment": int(MOMENT.timestamp()), "school": self.school, "head": self.head, "files": {},
+                         "guardian": self.guardian["person"]}
 
     def begin_day(self, days_left, hours_earlier=0):
         """Each day begins ten minutes later than the one before, so that the daily backup is due at the start."""
@@ -75,11 +77,14 @@ class Week:
     def sign_orders(self):
         """Certificates are orders too. All are signed on the first day, so that the log has them by the last."""
         self.ctl("operator", "cert", "issue", "--witness", "region", "--out", self.files / "witness")
+        self.ctl("operator", "cert", "issue", "--auditor", "region", "--out", self.files / "auditor")
         self.ctl("operator", "backup", "key", self.tls / "backup.key")
         self.ctl("operator", "backup", "recipient", self.tls / "backup.key")
         self.ctl("operator", "cert", "issue", "--auditor", "former", "--name", "revoked")
         self.ctl("revoked", "replay", "--ids")
         self.ctl("operator", "cert", "revoke", "auditor", "former", "--why", "the key was lost")
+        self.ctl("operator", "cert", "issue", "--frontend", "vendor", "--school", self.school, "--role", "guardian",
+                 "--call", "GetAccess", "--out", self.files / "vendor")
         self.ctl("operator", "copy", "add", "town", "--out", self.files / "copy")
 
     def set_settings(self):
@@ -175,6 +180,38 @@ class Week:
             self.await_event("session_ended")
             self.subscribe(open_browser(port, self.recorded["sessions"][0]["cookie"]))
 
+    def bind_name(self):
+        """The secretary signs in at another provider."""
+        with running_portal(self.node, self.folder, self.school, self.files / "portal", self.mail, BOUND_LOGINS):
+            self.node.programs.run("zhurnal-portal", "bind", "--config", self.files.with_name("portal.conf"),
+                                   self.people["secretary"], BOUND_NAME)
+        self.recorded["bound"] = {"name": BOUND_NAME, "person": self.people["secretary"]}
+
+    def reply_while_restricted(self):
+        """Level 12 accepts this reply, so its verdict must stay. A new cluster refuses it."""
+        link = self.recorder.events["guardianLinked"][-1]
+        guardian = {**self.guardian, "person": link["guardian"]}
+        letter, _ = self.append_event(self.head, {"messageSent": {"guardians": [guardian["person"]], "textPart": 1}},
+                                      about(guardian["person"], "Принесите заявление"))
+        self.append_event(self.head, {"guardianLinked": {
+            **{key: link[key] for key in ("guardian", "pupil", "guardianKind")}, "restricted": True}})
+        self.append_event(guardian, {"messageSent": {"replyTo": letter, "textPart": 1}},
+                          about(guardian["person"], "Принесу завтра"))
+
+    def plan_work(self):
+        page = next(each["page"] for each in self.recorder.events["pageOpened"] if "classId" in each)
+        teacher = next(each["teacher"] for each in self.recorder.events["teachingAssigned"] if each["page"] == page)
+        work = {"page": page, "dueDay": TODAY, "workKind": "WORK_KIND_TEST", "title": "Дроби"}
+        self.append_event({"person": teacher, "role": "ROLE_SUBJECT_TEACHER"}, {"workPlanned": work})
+
+    def print_diary(self):
+        """It has the planned work."""
+        asked = ["print", "diary", self.people["pupil"], "--school", self.school, "--day", TODAY,
+                 "--as-of", self.node.group()["appliedIndex"]]
+        self.ctl("auditor", *asked, "-o", self.files / "diary.txt")
+        assert "По плану" in (self.files / "diary.txt").read_text(encoding="utf-8")
+        self.recorded["printed"] = asked
+
     def await_event(self, kind):
         wait_for(lambda: kind in str(self.ctl("auditor", "replay")), f"the log has no {kind}")
 
@@ -250,6 +287,8 @@ class Week:
         self.recorded["fingerprint"] = re.search(r"Fingerprint\W+([0-9a-f]{64})", "\n".join(said))[1]
         report = self.ctl("auditor", "verify", "--by", "ministry")
         (self.files / "report.txt").write_text("\n".join(report) + "\n", encoding="utf-8")
+        done = run_audit(self.node, self.files / "auditor")
+        assert done.returncode == 0, done
 
     def read_school(self):
         def ask(method, **request):
@@ -294,18 +333,22 @@ class Week:
             self.sign_orders()
             self.set_settings()
             self.give_homework("задачи.pdf")
+            self.plan_work()
             self.block_texts()
         with self.running_node(days_left=3):
             self.erase_texts()
         with self.running_node(days_left=2):
             self.complete_act()
             self.open_accounts()
+            self.bind_name()
+            self.reply_while_restricted()
         with self.running_node(days_left=1):
             index = self.give_homework("карта.png")
             self.send_notices()
             self.rest_address()
             self.add_witness()
             self.save_proofs(index)
+            self.print_diary()
         self.begin_day(days_left=0, hours_earlier=6)  # No backup is due yet, so the last one has all entries.
         with self.node:
             with self.portal() as port:

@@ -1,6 +1,6 @@
 """Today's programs go on with what a week under a release has left: files, backups, orders, sessions, an erasure, a
-witness, a receipt and an archive; since format 4 also settings, cards, notices and a copy. record_week.py has
-made them."""
+witness, a receipt and an archive; since format 4 also settings, cards, notices and a copy; since format 5 also a
+limited certificate, a bound name, an audit and a printed diary. record_week.py has made them."""
 import json
 import pathlib
 import re
@@ -12,12 +12,13 @@ from differences import RESTORED
 from release import Node, Programs, clocks, folders, number_of
 from test_releases import LATER_S, Count, Release, differences
 from week import DAY_S, PREFIX, await_backup, await_complete_act, backups_directory, list_backups, open_browser
-from week import pull_copy, run_witness, running_portal, week_configuration
+from week import BOUND_LOGINS, pull_copy, run_audit, run_witness, running_portal, week_configuration
 from byte_search import all_found, search
 from post_office import MailServer
 
 FIRST_FORMAT = 3  # Older releases had none of these things.
 FORMAT_OF_CARDS = 4  # It has also brought settings, digests, and the copy in another building.
+FORMAT_OF_LIMITS = 5  # It has also brought bound names, `audit`, and planned works.
 
 
 class Week(Release):
@@ -160,6 +161,39 @@ class Week(Release):
                     reports[0]["key"] == reports[1]["key"] and now["word"] == "same" and
                     now["held"] - then["held"] == now["added"] > 0, *reports)
 
+    def limits_stay(self, node):
+        def call(method):
+            request = json.dumps({"school": self.school, "actor": {"person": self.recorded["guardian"]}})
+            return self.ctl("--endpoint", f"127.0.0.1:{node.port}", "--tls", self.here / "vendor", "--as", "frontend",
+                            "call", method, request)
+        allowed, other = call("GetAccess"), call("ListMessages")
+        self.expect("the limited certificate makes its call, and no other",
+                    allowed.returncode == 0 and b"does not allow ListMessages" in other.stderr, allowed, other)
+
+    def bound_name_signs_in(self, node):
+        mail, bound = MailServer(), self.recorded["bound"]
+        with running_portal(node, self.folder, self.school, self.here / "portal", mail, BOUND_LOGINS) as port:
+            answer = open_browser(port).ask("GET", "/api/session", headers={"X-Remote-User": bound["name"]})
+        mail.close()
+        self.expect("the name that was bound opens the same account",
+                    answer[0] == 200 and answer[1]["person"] == bound["person"], answer)
+
+    def audit_goes_on(self, node):
+        past = self.here / "auditor/audit/past"
+        self.expect_done("the journal verifies against the hashes of the last audit",
+                         self.ctl_at(node, "auditor", "verify", "--by", "test", "--against", past))
+        leaves = past / self.school / "leaves"
+        before = leaves.read_bytes()
+        self.expect_done("the next audit finds no difference", run_audit(node, self.here / "auditor"))
+        self.expect("  and adds the later entries to those hashes",
+                    leaves.read_bytes().startswith(before) and leaves.read_bytes() != before)
+
+    def diary_is_printed_alike(self, node):
+        result = self.ctl_at(node, "auditor", *self.recorded["printed"], "-o", self.here / "again.txt")
+        texts = [(self.here / name).read_text(encoding="utf-8") for name in ("diary.txt", "again.txt")]
+        self.expect("the diary with a planned work is printed with the same text",
+                    result.returncode == 0 and texts[0] == texts[1], result, *texts)
+
     def node_goes_on(self, node, chain):
         with node:
             self.holds_the_journal("stopped", node)
@@ -171,6 +205,11 @@ class Week(Release):
             self.witness_goes_on(node)
             if self.has_cards:
                 self.copy_goes_on(node)
+            if number_of(self.folder) >= FORMAT_OF_LIMITS:
+                self.limits_stay(node)
+                self.bound_name_signs_in(node)
+                self.audit_goes_on(node)
+                self.diary_is_printed_alike(node)
             node.stop()
 
     def chain_goes_on(self, node, chain):

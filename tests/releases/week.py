@@ -11,6 +11,7 @@ from test_portal import Browser  # noqa: E402
 
 PREFIX = "week-"  # Of its two files in the folder of a format.
 DAY_S = 24 * 3600
+BOUND_LOGINS = "login_header = X-Remote-User\nbound_logins = yes\nsign_out = /openid?logout=\n"
 
 
 def week_configuration(folder):
@@ -43,6 +44,10 @@ def run_witness(node, directory):
     return node.programs.run("zhurnalctl", "witness", directory, "-o", "json", check=False)
 
 
+def run_audit(node, directory):
+    return node.programs.run("zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "audit", directory, check=False)
+
+
 def pull_copy(node, directory):
     """With --endpoint the copy does not follow the members' addresses, at which nobody listens."""
     return node.programs.run("zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "copy", "pull", directory,
@@ -54,12 +59,14 @@ def mail_lines(mail):
 
 
 @contextlib.contextmanager
-def running_portal(node, folder, school, state, mail):
-    """Yields its port. state: the directory that its systemd unit would give it. mail: a server of post_office.py."""
+def running_portal(node, folder, school, state, mail, proxy=""):
+    """Yields its port. state: the directory that its systemd unit would give it. mail: a server of post_office.py.
+    proxy: more lines for that section."""
     config = node.data.with_name("portal.conf")
     shipped = (folder / "zhurnal-portal.conf").read_text(encoding="utf-8")
     shipped = shipped.replace("[portal]\n", "[portal]\naddress = https://journal.example\n")
     shipped = shipped.replace("[notices]\n", f"[notices]\nspool = {state}\n{mail_lines(mail)}")
+    shipped = shipped.replace("[proxy]\n", f"[proxy]\n{proxy}")
     port = portal_configuration(shipped, config, [node.port], node.tls, school)
     programs = copy.deepcopy(node.programs)
     programs.environment["STATE_DIRECTORY"] = str(state)
