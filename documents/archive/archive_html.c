@@ -16,7 +16,7 @@ static const char *const RELEASED_LOOKS[] = {
     "7f578bb6b473870e231c152b77f7b194daa1c19fc30399e8335937323d6e5557",
     "cc36b802de8b5f9f6e86c75751ffcdc333d5c73beeaf96be9340d9a80b6ce54e",
     "ad23a9af2cd1707c2c63019ed3d08c7c34dd1fdbdf92da730003acfaa4b4a844",
-    /* 0.3.0: the papers with a QR code of whole pixels. */
+    /* 0.3.0 and 0.4.0: the papers with a QR code of whole pixels. */
     "c83693bd43b0578b06bebf614cfb9ddff89d47a661e1d689dc3729f10df1fb04",
 };
 
