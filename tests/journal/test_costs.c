@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LEVEL_RELEASED = 10, TYPES_MAX = 512, ADVICE_SIZE = 4096 };
+enum { LEVEL_RELEASED = LEVEL_OF_SIGNATURES, TYPES_MAX = 512, ADVICE_SIZE = 4096 };
 
 /* ---- the list ---- */
 
@@ -167,7 +167,7 @@ static void rows_of_released_levels_never_change(void **state)
     }
     sha256_final(&sha, hash);
     if (strcmp(hex_encode(hash, sizeof hash, text),
-            "5d68515efeda5c1da727565bbbbb943893f093b23befdedf9d53086afa58e94e") != 0) {
+            "f98c5f8699e1f25efc6ff6d8c38202698712429303a25c0f79bf38cee433100d") != 0) {
         fail_msg("old logs would get other verdicts: take back the change to messages.def, "
                  "and add a row of level %d (the hash is %s)",
             JOURNAL_LEVEL_MAX, text);

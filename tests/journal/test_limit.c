@@ -69,6 +69,8 @@ static void a_school_year_counts_as_it_did(void **state)
     assert_int_equal(count_year(1), 15121736);
     assert_int_equal(count_year(LEVEL_OF_PRESENCE), 43198696);
     assert_int_equal(count_year(LEVEL_OF_PROMISES), 45237664);
+    assert_int_equal(count_year(LEVEL_OF_SECOND_YEAR), 45326016);
+    assert_int_equal(count_year(LEVEL_OF_SIGNATURES), 45421088);
 }
 
 /* ---- entries at the limit ---- */
