@@ -45,11 +45,11 @@ async function leftBehind(isOwn) {
 	return {world, tab: next, pupils: () => journal.page().lessons[0].marks.map(m => m.pupil)};
 }
 
-/** A tab without a network, over the rows that the scripts of release 0.3.0 have stored. */
-async function leftByRelease(name) {
+/** A tab without a network, over the rows that the scripts of a release have stored. */
+async function leftByRelease(name, commit = 'd136e7ea') {
 	const {world, tab, ...rest} = await offline();
 	world.close(tab);
-	for (const row of require('./queue_release_d136e7ea.json')[name])
+	for (const row of require(`./queue_release_${commit}.json`)[name])
 		world.rows.set(row.id, {...row, data: new TextEncoder().encode(JSON.stringify(row.data))});
 	return {...rest, tab: await world.open()};
 }
@@ -203,6 +203,13 @@ const cases = {
 		const {numbers, attendance, topic, comments} = await arrive();
 		assert.deepEqual([numbers, attendance.length, topic, comments[0].text], [['a:4', 'b:5'], 1, 'Дроби', 'Молодец']);
 		assert.equal(tab.says(), 'Всё записано');
+	},
+	async 'what release df373487 has left waiting arrives, and a needless withdrawal goes without a word'() {
+		const {tab, journal, arrive} = await leftByRelease('waiting', 'df373487');
+		journal.record(held('2', 'Дроби'));
+		const {homework: given} = await arrive();
+		assert.deepEqual(given.map(x => [x.text, x.pupils]), [['Карточка 3', ['a']]]);
+		assert.deepEqual([journal.standing('workPlanned').map(f => f.fact.title), tab.says()], [['Проценты'], 'Всё записано']);
 	},
 	async 'a conflict that release d136e7ea has left is still asked about, and is not sent'() {
 		const {tab, journal, arrive} = await leftByRelease('conflict');

@@ -7,7 +7,7 @@ const DAY = 20261217,
 	PAGE = '3';
 const copy = value => JSON.parse(JSON.stringify(value));
 const keyOf = ref => `${ref.entryId}/${ref.event}`;
-const kindOf = event => Object.keys(event).find(key => /Set$|Held$|Taken$|Added$|Voided$/.test(key));
+const kindOf = event => Object.keys(event).find(key => /Set$|Held$|Taken$|Added$|Voided$|Planned$|Withdrawn$/.test(key));
 
 /** The rules of one page's day, as far as the queue meets them. */
 class Journal {
