@@ -10,7 +10,7 @@ import sys
 import tempfile
 
 from release import HERE, WAIT_S, Programs, await_port, delimited, folders, free_port, portal_configuration
-from release import number_of, start_portal, wait_for
+from release import entry_id, number_of, start_portal, wait_for
 
 sys.path.insert(0, str(HERE.parent / "portal"))
 from test_portal import PASSWORD, Browser, Count  # noqa: E402
@@ -21,7 +21,8 @@ SCHOOL = ["--seed", 7, "--grades", "5-11", "--parallels", 1, "--fill", 6]
 IDS = ("a1", "a2", "a3")
 BATCH = 20  # So many entries are sent during each step, and as many after it.
 SAME_FORMAT = 3  # Releases from this one on read all that today's nodes store, until the level is raised.
-SAME_LEVEL = 5  # Releases from this one on know today's newest level.
+SAME_LEVEL = 6  # Releases from this one on know today's newest level.
+KNOWS_LIMITS = 5  # Nodes of this release and of later ones take a limited certificate.
 
 
 def framed(message):
@@ -185,8 +186,9 @@ class Upgrade:
         for node, port in self.ports.items():
             result = self.new.run("zhurnalctl", "--endpoint", f"127.0.0.1:{port}", "--tls", vendor, "--as", "frontend",
                                   "call", "Status", "{}", check=False)
-            self.expect(f"{node} takes a limited key only if it is upgraded",
-                        (result.returncode == 0) == (node in self.upgraded), result)
+            self.expect(f"{node} takes a limited key only if its version knows limits",
+                        (result.returncode == 0) == (node in self.upgraded or number_of(self.folder) >= KNOWS_LIMITS),
+                        result)
         for programs in (self.new, self.old) if self.is_same_format else ():
             result = self.ctl(programs, "cert", "list")
             self.expect("  and old and new exchange their orders",
@@ -212,6 +214,31 @@ class Upgrade:
         while self.sent + 2 * BATCH <= len(self.entries):
             self.send()
         self.old_programs_work("the level is raised")
+
+    def an_old_diary_shows_a_planned_work(self):
+        def call(method, **request):
+            result = self.ctl(self.new, "--as", "frontend", "call", method, json.dumps(request), "-o", "json")
+            assert result.returncode == 0, result
+            return json.loads(result.stdout)
+
+        def compositions_in_diary():
+            self.settle()
+            printed = self.here / "diary.html"
+            printed.unlink(missing_ok=True)
+            result = self.ctl(self.old, "--as", "auditor", "print", "diary", page["pupils"][0]["person"],
+                              "--school", self.school_id, "--day", due_day, "-o", printed)
+            assert result.returncode == 0, result
+            return printed.read_text(encoding="utf-8").lower().count("сочинение")
+        today, due_day = 20231222, 20231225
+        head = {"person": dict(map(str.split, self.school_day("people").decode().splitlines()))["head"]}
+        page = call("GetPage", school=self.school_id, actor=head, page=self.page, fromDay=today, toDay=today)
+        teacher = {"person": page["teachers"][0]["person"], "role": "ROLE_SUBJECT_TEACHER"}
+        work = {"page": self.page, "dueDay": due_day, "workKind": "WORK_KIND_COMPOSITION"}
+        before = compositions_in_diary()
+        call("Append", draft={"entryId": entry_id(1), "school": self.school_id, "actor": teacher,
+                              "events": [{"day": today, "workPlanned": work}]})
+        after = compositions_in_diary()
+        self.expect("the old zhurnalctl prints a planned work in the diary, once", after == before + 1, before, after)
 
     def nothing_is_lost(self):
         self.writer.stdin.close()
@@ -255,6 +282,8 @@ class Upgrade:
             self.no_way_back("a1")
         self.raise_level()
         self.nothing_is_lost()
+        if number_of(self.folder) > 1:  # The first release has no diary.
+            self.an_old_diary_shows_a_planned_work()
 
 
 def main():
