@@ -1,6 +1,6 @@
 /* RULE_TOO_MUCH: every version counts an entry alike, to the byte. The numbers here were measured
- * with the release that has levels 1 to 9. They change with the entries that the tests write, and
- * with nothing else. */
+ * with a release that has their level. They change with the entries that the tests write, and with
+ * nothing else. */
 #include "journal/levels.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
