@@ -3,7 +3,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
-#include "journal/facts/people.h"
+#include "journal/facts/guardians.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/lessons.h"
@@ -11,8 +11,7 @@
 static bool check_guardian(struct judgement *j, uint64_t pupil)
 {
     const uint64_t actor = j->entry->draft->actor->person;
-    const struct fact *link = people_guardian(j->facts, actor, pupil, j->today);
-    if (link == NULL || link->guardian.restricted) {
+    if (!guardians_is(j->facts, actor, pupil, j->today)) {
         return judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
     }
     /* Another guardian may not read its text, so he reports for himself. */

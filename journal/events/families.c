@@ -1,7 +1,7 @@
 /* What passes between school and home: excused absences, and the signature in the diary. */
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
-#include "journal/facts/people.h"
+#include "journal/facts/guardians.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/rights.h"
@@ -76,10 +76,8 @@ const struct event_row event_absence_excused = {
 static bool rule_diary_acknowledged(struct judgement *j)
 {
     uint64_t pupil = j->event->diary_acknowledged->pupil;
-    const struct fact *link =
-        people_guardian(j->facts, j->entry->draft->actor->person, pupil, j->today);
     return known_day(j) &&
-        ((link != NULL && !link->guardian.restricted) ||
+        (guardians_is(j->facts, j->entry->draft->actor->person, pupil, j->today) ||
             judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil));
 }
 

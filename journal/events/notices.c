@@ -4,6 +4,7 @@
 #include "base/sha256.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/people.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
@@ -208,10 +209,9 @@ const struct event_row event_push_ended = {
 static bool rule_calendar_address_set(struct judgement *j)
 {
     uint64_t pupil = j->event->calendar_address_set->pupil;
-    const struct fact *link = people_guardian(j->facts, actor(j), pupil, j->today);
-    bool is_own = j->entry->draft->actor->role == ZHURNAL__V1__ROLE__ROLE_PUPIL
-        ? pupil == actor(j)
-        : link != NULL && !link->guardian.restricted;
+    const bool is_guardian = guardians_is(j->facts, actor(j), pupil, j->today);
+    bool is_own = j->entry->draft->actor->role == ZHURNAL__V1__ROLE__ROLE_PUPIL ? pupil == actor(j)
+                                                                                : is_guardian;
     return is_own || judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 
@@ -452,8 +452,7 @@ static bool check_asker(struct judgement *j, uint64_t pupil)
     if ((int)j->entry->draft->actor->role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
         return known_pupil(j, pupil) != NULL;
     }
-    const struct fact *link = people_guardian(j->facts, actor(j), pupil, j->today);
-    return (link != NULL && !link->guardian.restricted) ||
+    return guardians_is(j->facts, actor(j), pupil, j->today) ||
         judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 

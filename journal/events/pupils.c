@@ -2,6 +2,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/department.h"
 #include "journal/facts/derive.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/rules/judge.h"
@@ -477,10 +478,12 @@ const struct event_row event_guardian_linked = {
 static bool rule_guardian_unlinked(struct judgement *j)
 {
     const Zhurnal__V1__GuardianUnlinked *unlinked = j->event->guardian_unlinked;
-    return known_day(j) && known_person(j, unlinked->pupil) != NULL &&
-        known_to_end(j,
-            people_guardian(j->facts, unlinked->guardian, unlinked->pupil, j->event->day),
-            unlinked->guardian);
+    if (!known_day(j) || known_person(j, unlinked->pupil) == NULL) {
+        return false;
+    }
+    const struct guardian_link link =
+        guardians_link(j->facts, unlinked->guardian, unlinked->pupil, j->event->day);
+    return known_to_end(j, guardians_is_listed(link) ? link.fact : NULL, unlinked->guardian);
 }
 
 static void derive_guardian_unlinked(struct derivation *d)

@@ -5,8 +5,8 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
-#include "journal/facts/people.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
@@ -29,18 +29,10 @@ static struct event_scope scope_of_request(const struct fact *fact)
 
 /* ---- the request ---- */
 
-static bool is_guardian(struct judgement *j, uint64_t person, uint64_t pupil)
-{
-    const struct fact *link = people_guardian(j->facts, person, pupil, j->today);
-    return link != NULL && !link->guardian.restricted;
-}
-
 static bool has_child(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
-            is_guardian(j, person, list.at[i].guardian.pupil)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(j->facts, ROW_PERSON, person, 0)) {
+        if (guardians_link_by_fact(j->facts, fact, person, j->today).state == LINK_OPEN) {
             return true;
         }
     }
@@ -51,7 +43,8 @@ static bool has_child(struct judgement *j, uint64_t person)
 static bool check_guardian(struct judgement *j, const Zhurnal__V1__DataRequested *asked)
 {
     uint64_t actor = j->entry->draft->actor->person;
-    bool may = asked->person == actor ? has_child(j, actor) : is_guardian(j, actor, asked->person);
+    bool may = asked->person == actor ? has_child(j, actor)
+                                      : guardians_is(j->facts, actor, asked->person, j->today);
     return (may && (asked->requester == 0 || asked->requester == actor)) ||
         judge_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
 }
@@ -69,7 +62,7 @@ static bool check_paper(struct judgement *j, const Zhurnal__V1__DataRequested *a
         return judge_refuse(j, RULE_IN_FUTURE);
     }
     return asked->requester == 0 || asked->requester == asked->person ||
-        is_guardian(j, asked->requester, asked->person) ||
+        guardians_is(j->facts, asked->requester, asked->person, j->today) ||
         judge_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
 }
 

@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 
@@ -53,8 +54,8 @@ const struct fact *notices_calendar(
     if (person == pupil) {
         return people_enrolment(facts, pupil, today) != NULL ? set : NULL;
     }
-    const struct fact *link = people_guardian(facts, person, pupil, today);
-    return link != NULL && !link->guardian.restricted && link->index < set->index ? set : NULL;
+    const struct guardian_link link = guardians_link(facts, person, pupil, today);
+    return link.state == LINK_OPEN && link.fact->index < set->index ? set : NULL;
 }
 
 uint64_t notices_through(struct facts *facts)
@@ -85,17 +86,10 @@ bool notices_printout_has_ended(struct facts *facts, const struct fact *asked, u
 {
     const uint64_t author = merges_kept(facts, asked->author);
     const uint64_t pupil = merges_kept(facts, asked->printout.pupil);
-    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
-    bool is_of_guardian = false;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        is_of_guardian = is_of_guardian ||
-            (fact->kind == KIND(GUARDIAN_LINKED) && fact->guardian.guardian == author &&
-                fact_stood_at(fact, asked->index));
-    }
-    const struct fact *link = people_guardian(facts, author, pupil, today);
-    return is_of_guardian &&
-        (link == NULL || link->guardian.restricted || link->index > asked->index);
+    const struct guardian_link then =
+        guardians_link_as_of(facts, author, pupil, UINT32_MAX, asked->index);
+    const struct guardian_link link = guardians_link(facts, author, pupil, today);
+    return then.fact != NULL && (link.state != LINK_OPEN || link.fact->index > asked->index);
 }
 
 uint32_t notices_printed_to(struct facts *facts, uint64_t pupil)

@@ -2,7 +2,7 @@
 
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
-#include "journal/facts/people.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/requests.h"
 #include "journal/person/concern.h"
 #include "journal/person/heading.h"
@@ -205,13 +205,6 @@ static bool read_entries(struct export *e, uint64_t after)
 
 /* ---- who may have it ---- */
 
-static bool is_unrestricted_guardian(
-    const struct read_rights *access, uint64_t guardian, uint64_t pupil)
-{
-    const struct fact *link = people_guardian(access->facts, guardian, pupil, access->today);
-    return link != NULL && !link->guardian.restricted;
-}
-
 /* Whether the head has granted the last request to see this person's data that the actor has made,
  * and that has an answer. */
 static bool is_granted(struct reading *reading, uint64_t person)
@@ -267,7 +260,7 @@ static int check_rights(
     if (*guardian == person) { /* He has asked about himself. */
         *guardian = 0;
     }
-    return *guardian == 0 || is_unrestricted_guardian(access, *guardian, person)
+    return *guardian == 0 || guardians_is(access->facts, *guardian, person, access->today)
         ? STATUS_OK
         : error_set(reading->err, STATUS_PRECONDITION,
               "person %" PRIu64 " is not a guardian of this pupil today, or he is restricted: he "

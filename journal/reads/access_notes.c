@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/unusual_acts.h"
 
@@ -32,13 +33,10 @@ static void keep_act(void *arg, const struct unusual_act *act)
 /* A merge of another parent opens the diary to somebody else. His codes are his own affair. */
 static void find_of_child(const struct unusual_search *search, uint64_t pupil)
 {
-    const struct fact_list list = facts_with_history(&search->source->facts, ROW_PERSON, pupil, 0);
     unusual_acts_find(search, pupil);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        if (link->kind == KIND(GUARDIAN_LINKED) && link->guardian.pupil == pupil &&
-            facts_in_force(&search->source->facts, link)) {
-            unusual_acts_find_merges(search, link->guardian.guardian);
+    FOR_EACH_GUARDIAN_EVER (link, &search->source->facts, pupil, READING_LAST_DAY) {
+        if (link.state != LINK_VOIDED) {
+            unusual_acts_find_merges(search, link.guardian);
         }
     }
 }

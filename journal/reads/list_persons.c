@@ -1,6 +1,7 @@
 /* ListPersons and GetPerson: who is who in the school. */
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/access_notes.h"
@@ -126,29 +127,20 @@ static bool read_own_facts(struct reading *reading, Zhurnal__V1__Person *person)
 
 /* ---- a pupil's family ---- */
 
-/* Whether this fact of the pupil's row links him on that day to a guardian whom the actor may know.
- */
-static bool is_shown_link(
-    struct reading *reading, uint64_t pupil, const struct fact *fact, uint32_t day)
+static bool is_shown_link(struct reading *reading, struct guardian_link link)
 {
-    if (fact->kind != KIND(GUARDIAN_LINKED) || fact->guardian.pupil != pupil) {
-        return false;
-    }
-    const uint64_t guardian = fact->guardian.guardian;
-    const struct fact *link = people_guardian(&reading->source.facts, guardian, pupil, day);
-    return link != NULL && link->index == fact->index && link->event == fact->event &&
-        reading_may_read_private(reading, pupil) &&
-        reading_may_read_person(reading, READ_RIGHTS_ROSTER, guardian);
+    return guardians_is_listed(link) && reading_may_read_private(reading, link.pupil) &&
+        reading_may_read_person(reading, READ_RIGHTS_ROSTER, link.guardian);
 }
 
 static bool add_guardian(
-    struct reading *reading, const struct fact *link, Zhurnal__V1__Person *pupil)
+    struct reading *reading, struct guardian_link link, Zhurnal__V1__Person *pupil)
 {
     struct source *source = &reading->source;
     Zhurnal__V1__PupilGuardian *guardian =
         source_new(source, &zhurnal__v1__pupil_guardian__descriptor);
     Zhurnal__V1__Person own = ZHURNAL__V1__PERSON__INIT;
-    own.person = link->guardian.guardian;
+    own.person = link.guardian;
     if (!SOURCE_ADD(source, pupil, guardians, guardian) || !read_contacts(reading, &own)) {
         return false;
     }
@@ -156,7 +148,7 @@ static bool add_guardian(
     guardian->name = source_stated_name(source, own.person, &guardian->name_state);
     guardian->phone = own.phone;
     guardian->has_password = own.has_password;
-    guardian->restricted = link->guardian.restricted;
+    guardian->restricted = link.state == LINK_RESTRICTED;
     return guardian->name != NULL;
 }
 
@@ -185,13 +177,10 @@ static bool read_stay(struct source *source, Zhurnal__V1__Person *pupil, uint32_
 
 static bool read_family(struct reading *reading, Zhurnal__V1__Person *pupil, uint32_t day)
 {
-    const struct fact_list row =
-        facts_with_history(&reading->source.facts, ROW_PERSON, pupil->person, 0);
     bool ok = !reading_may_read_private(reading, pupil->person) ||
         read_stay(&reading->source, pupil, day);
-    for (size_t i = 0; ok && i < row.count; i++) {
-        ok = !is_shown_link(reading, pupil->person, &row.at[i], day) ||
-            add_guardian(reading, &row.at[i], pupil);
+    FOR_EACH_GUARDIAN_EVER (link, &reading->source.facts, pupil->person, day) {
+        ok = ok && (!is_shown_link(reading, link) || add_guardian(reading, link, pupil));
     }
     return ok;
 }
@@ -360,16 +349,14 @@ static bool is_called(const Zhurnal__V1__Person *person, const char *asked)
 
 static bool has_guardian_so_called(struct listing *l, uint64_t pupil)
 {
-    const struct fact_list row = facts_with_history(&l->source->facts, ROW_PERSON, pupil, 0);
-    bool found = false;
-    for (size_t i = 0; i < row.count && !found; i++) {
-        if (is_shown_link(l->reading, pupil, &row.at[i], l->day)) {
-            const Zhurnal__V1__Person *guardian =
-                read_names(l->source, row.at[i].guardian.guardian);
-            found = guardian != NULL && is_called(guardian, l->asked->surname);
+    FOR_EACH_GUARDIAN_EVER (link, &l->source->facts, pupil, l->day) {
+        const Zhurnal__V1__Person *guardian =
+            is_shown_link(l->reading, link) ? read_names(l->source, link.guardian) : NULL;
+        if (guardian != NULL && is_called(guardian, l->asked->surname)) {
+            return true;
         }
     }
-    return found;
+    return false;
 }
 
 /* Without a surname only those who have a role on the day: it finds those who left, too. */
@@ -438,14 +425,9 @@ static bool add_school(struct listing *l)
 
 static bool add_pupil(struct listing *l, uint64_t pupil)
 {
-    const struct fact_list list = facts_with_history(&l->source->facts, ROW_PERSON, pupil, 0);
     bool ok = add_person(l, pupil);
-    for (size_t i = 0; ok && i < list.count; i++) {
-        uint64_t guardian = list.at[i].guardian.guardian;
-        if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
-            people_guardian(&l->source->facts, guardian, pupil, l->day) != NULL) {
-            ok = add_person(l, guardian);
-        }
+    FOR_EACH_GUARDIAN_EVER (link, &l->source->facts, pupil, l->day) {
+        ok = ok && (!guardians_is_listed(link) || add_person(l, link.guardian));
     }
     return ok;
 }

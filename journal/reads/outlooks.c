@@ -3,6 +3,7 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
 #include "journal/reads/diary_hours.h"
@@ -235,12 +236,9 @@ static bool add_child(struct response *r, const struct fact *subscription, uint6
 static bool add_children(struct response *r, const struct fact *subscription)
 {
     const uint64_t person = subscription->subscription.person;
-    const struct fact_list list = facts_with_history(&r->source->facts, ROW_PERSON, person, 0);
     bool ok = add_child(r, subscription, person);
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        ok = !subscribers_link_holds(&r->source->facts, link, r->today) ||
-            link->guardian.guardian != person || add_child(r, subscription, link->guardian.pupil);
+    FOR_EACH_CHILD (link, &r->source->facts, person, r->today) {
+        ok = ok && add_child(r, subscription, link.pupil);
     }
     return ok;
 }

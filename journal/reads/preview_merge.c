@@ -4,6 +4,7 @@
  * facts/merges.h will do, and has no copy of its rules. */
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
@@ -37,12 +38,6 @@ static bool add_merge(struct preview *p)
 }
 
 /* ---- who reads which diary ---- */
-
-static bool may_read(struct facts *facts, uint64_t reader, uint64_t pupil, uint32_t today)
-{
-    const struct fact *link = people_guardian(facts, reader, pupil, today);
-    return link != NULL && !link->guardian.restricted;
-}
 
 static bool is_pupil(struct preview *p, uint64_t id)
 {
@@ -78,8 +73,8 @@ static Zhurnal__V1__DiaryAccess *access_of(struct source *source, uint64_t reade
 static bool compare_access(struct preview *p, uint64_t reader, uint64_t pupil)
 {
     Zhurnal__V1__PreviewMergeResponse *reply = p->reply;
-    bool before = may_read(&p->source->facts, reader, pupil, p->today);
-    bool after = may_read(
+    bool before = guardians_is(&p->source->facts, reader, pupil, p->today);
+    bool after = guardians_is(
         &p->after, merges_kept(&p->after, reader), merges_kept(&p->after, pupil), p->today);
     if (before == after || !is_pupil(p, pupil) || (after && reader == p->dropped) ||
         is_listed(reply->gains, reply->n_gains, reader, pupil) ||
@@ -94,16 +89,14 @@ static bool compare_access(struct preview *p, uint64_t reader, uint64_t pupil)
 /* The merged person may be the pupil of a link, or its guardian. */
 static bool read_access(struct preview *p)
 {
-    const struct fact_list list = facts_with_history(&p->after, ROW_PERSON, p->person, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        uint64_t guardian = link->guardian.guardian;
-        uint64_t pupil = link->guardian.pupil;
-        ok = link->kind != KIND(GUARDIAN_LINKED) ||
-            (compare_access(p, guardian, pupil) &&
-                (pupil == p->person ? compare_access(p, guardian, p->dropped)
-                                    : compare_access(p, p->dropped, pupil)));
+    FOR_EACH_GUARDIAN_EVER (link, &p->after, p->person, p->today) {
+        ok = ok && compare_access(p, link.guardian, link.pupil) &&
+            compare_access(p, link.guardian, p->dropped);
+    }
+    FOR_EACH_CHILD_EVER (link, &p->after, p->person, p->today) {
+        ok = ok && compare_access(p, link.guardian, link.pupil) &&
+            compare_access(p, p->dropped, link.pupil);
     }
     /* A pupil who signs in reads the own diary. */
     if (ok && accounts_of_person(&p->source->facts, p->person) != NULL && is_pupil(p, p->dropped) &&

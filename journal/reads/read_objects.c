@@ -2,6 +2,7 @@
 
 #include "base/integer.h"
 #include "journal/entry/kind.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/homework.h"
 #include "journal/facts/merges.h"
 #include "journal/files/file_rows.h"
@@ -132,7 +133,7 @@ typedef void (*answer_cb)(
 
 struct asker {
     uint64_t person; /* 0: there is no actor. */
-    struct fact_list facts;
+    struct facts *facts;
 };
 
 /* `message` is a request or a listener. */
@@ -140,14 +141,16 @@ static struct asker asker_of(struct source *source, const ProtobufCMessage *mess
 {
     const Zhurnal__V1__Actor *actor = values_message(message, "actor");
     const uint64_t person = merges_kept(&source->facts, actor != NULL ? actor->person : 0);
-    return (struct asker){person, facts_with_history(&source->facts, ROW_PERSON, person, 0)};
+    return (struct asker){person, &source->facts};
 }
 
 static bool is_of_family(struct asker asker, uint64_t pupil)
 {
-    for (size_t i = 0; i < asker.facts.count; i++) {
-        const struct fact *fact = &asker.facts.at[i];
-        if (fact->kind == KIND(GUARDIAN_LINKED) && fact->guardian.pupil == pupil) {
+    if (asker.person == 0) {
+        return pupil == 0;
+    }
+    FOR_EACH_CHILD_EVER (link, asker.facts, asker.person, 0) {
+        if (link.pupil == pupil) {
             return true;
         }
     }
@@ -252,8 +255,9 @@ static void of_export(
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         is_staff |= event_table_tie(fact) == PERSONS_POST || event_table_tie(fact) == PERSONS_ROLE;
-        add_id(objects, READ_OBJECT_PERSON,
-            fact->kind == KIND(GUARDIAN_LINKED) ? fact->guardian.pupil : 0);
+    }
+    FOR_EACH_CHILD_EVER (link, &source->facts, person, 0) {
+        add_id(objects, READ_OBJECT_PERSON, link.pupil);
     }
     if (is_staff) {
         add_own_pages(source, objects);

@@ -6,8 +6,8 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/clock_resets.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/notices.h"
-#include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/rules/closing.h"
@@ -102,25 +102,11 @@ bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb
     return ok && (!reading->with_push || each_push(&reading->source, person, each, arg));
 }
 
-bool subscribers_link_holds(struct facts *facts, const struct fact *fact, uint32_t today)
-{
-    const struct fact *link = fact->kind == KIND(GUARDIAN_LINKED)
-        ? people_guardian(facts, fact->guardian.guardian, fact->guardian.pupil, today)
-        : NULL;
-    return link != NULL && link->index == fact->index && link->event == fact->event &&
-        !link->guardian.restricted;
-}
-
 bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg)
 {
-    struct facts *facts = &reading->source.facts;
     bool ok = subscribers_person(reading, pupil, each, arg);
-    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        ok = !subscribers_link_holds(facts, link, reading->access.today) ||
-            link->guardian.pupil != pupil ||
-            subscribers_person(reading, link->guardian.guardian, each, arg);
+    FOR_EACH_GUARDIAN (link, reading->access.facts, pupil, reading->access.today) {
+        ok = ok && subscribers_person(reading, link.guardian, each, arg);
     }
     return ok;
 }

@@ -10,9 +10,6 @@ Zhurnal__V1__Notice *subscribers_notice(
 /* As much of a homework's text as a subscriber is sent. NULL: no memory. */
 char *subscribers_shorten(struct source *source, const char *text);
 
-/* Whether the fact is the newest GuardianLinked of its two persons, and lets the guardian read. */
-bool subscribers_link_holds(struct facts *facts, const struct fact *fact, uint32_t today);
-
 /* A subscription that is in force. False ends the search. */
 typedef bool (*subscribers_cb)(void *arg, const struct fact *subscription);
 

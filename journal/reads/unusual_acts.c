@@ -2,8 +2,8 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/cards.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
-#include "journal/facts/people.h"
 #include "journal/facts/protection.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/records.h"
@@ -134,9 +134,8 @@ static void check_opening(
     const uint64_t pupil = merges_kept(&then.facts, link->guardian.pupil);
     const uint64_t guardian = merges_kept(&then.facts, link->guardian.guardian);
     const uint32_t today = deadlines_day_at(&s->source->facts, at->recorded_at_ms);
-    const struct fact *held =
-        people_guardian(&then.facts, guardian, pupil, link->day > today ? link->day : today);
-    if (guardian == pupil || (held != NULL && !held->guardian.restricted)) {
+    if (guardian == pupil ||
+        guardians_is(&then.facts, guardian, pupil, link->day > today ? link->day : today)) {
         return;
     }
     if (at->author == guardian) {
@@ -149,7 +148,7 @@ static void check_opening(
 static void check_link(const struct unusual_search *s, const struct fact *link)
 {
     struct fact at;
-    if (link->kind == KIND(GUARDIAN_LINKED) && !link->guardian.restricted && is_asked(s, link)) {
+    if (guardians_state_of(link) == LINK_OPEN && is_asked(s, link)) {
         check_opening(s, link, link);
     }
     if (!find_void(s, link, &at)) {

@@ -1,6 +1,7 @@
 #include "journal/rules/presence.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/people.h"
 
 static uint32_t later_of(uint32_t a, uint32_t b)
@@ -72,8 +73,8 @@ static bool keeps_here(
             (fact->substitution.to_day == 0 || fact->substitution.to_day >= today) &&
             dismissals_allow(facts, fact, later_of(today, fact->substitution.from_day));
     case KIND(GUARDIAN_LINKED):
-        return people_guardian(facts, person, fact->guardian.pupil, later_of(today, fact->day)) !=
-            NULL &&
+        return guardians_is_listed(
+                   guardians_link_by_fact(facts, fact, person, later_of(today, fact->day))) &&
             has_class(facts, fact->guardian.pupil, today);
     default:
         return false;

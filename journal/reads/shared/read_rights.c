@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/messages.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
@@ -126,13 +127,13 @@ static void grant_substitution(struct read_rights *access, const struct fact *fa
 
 static void grant_child(struct read_rights *access, const struct fact *fact)
 {
-    const struct fact *link =
-        people_guardian(access->facts, access->person, fact->guardian.pupil, access->today);
-    bool is_this = link != NULL && link->index == fact->index && link->event == fact->event;
-    if (is_this && !link->guardian.restricted) {
-        Zhurnal__V1__Grant *grant = add_grant(access, ROLE(GUARDIAN), link->day, 0);
+    const struct guardian_link link =
+        guardians_link_by_fact(access->facts, fact, access->person, access->today);
+    if (link.state == LINK_OPEN && link.fact->index == fact->index &&
+        link.fact->event == fact->event) {
+        Zhurnal__V1__Grant *grant = add_grant(access, ROLE(GUARDIAN), fact->day, 0);
         if (grant != NULL) {
-            grant->pupil = link->guardian.pupil;
+            grant->pupil = link.pupil;
         }
     }
 }
@@ -171,8 +172,7 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
         } else if (fact->kind == KIND(SUBSTITUTION_SET) &&
             fact->substitution.substitute == access->person) {
             grant_substitution(access, fact);
-        } else if (fact->kind == KIND(GUARDIAN_LINKED) &&
-            fact->guardian.guardian == access->person) {
+        } else if (fact->kind == KIND(GUARDIAN_LINKED)) {
             grant_child(access, fact);
         }
     }
@@ -305,18 +305,17 @@ bool read_rights_to_class(const struct read_rights *access, uint64_t class_id)
     return may;
 }
 
+/* A link that begins on a later day counts already. */
 static bool is_guardian_in_class(
     const struct read_rights *access, uint64_t person, uint64_t class_id)
 {
-    const struct fact_list list = facts_with_history(access->facts, ROW_PERSON, person, 0);
-    bool found = false;
-    for (size_t i = 0; i < list.count && !found; i++) {
-        const struct fact *fact = &list.at[i];
-        found = fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
-            fact->guardian.guardian == person &&
-            is_in_class(access, fact->guardian.pupil, class_id);
+    FOR_EACH_CHILD_EVER (link, access->facts, person, access->today) {
+        if (link.state != LINK_ENDED && link.state != LINK_VOIDED &&
+            is_in_class(access, link.pupil, class_id)) {
+            return true;
+        }
     }
-    return found;
+    return false;
 }
 
 /* Whether the person is one whom the grant is about: the pupil, or one of the class or the page. */
@@ -345,13 +344,10 @@ static bool is_staff(const struct read_rights *access, uint64_t person)
     return false;
 }
 
-bool read_rights_to_person(
+static bool has_grant_to(
     const struct read_rights *access, enum read_rights_thing thing, uint64_t person)
 {
-    bool may = read_rights_to_all(access, thing) ||
-        (thing == READ_RIGHTS_ROSTER &&
-            ((person == access->person && person != 0) ||
-                (read_rights_to_all(access, READ_RIGHTS_STAFF) && is_staff(access, person))));
+    bool may = read_rights_to_all(access, thing);
     for (size_t i = 0; i < access->count && !may; i++) {
         const Zhurnal__V1__Grant *grant = access->grants[i];
         enum read_rights_scope scope = scope_of(access, grant, thing);
@@ -362,6 +358,20 @@ bool read_rights_to_person(
     return may;
 }
 
+bool read_rights_to_person(
+    const struct read_rights *access, enum read_rights_thing thing, uint64_t person)
+{
+    return has_grant_to(access, thing, person) ||
+        (thing == READ_RIGHTS_ROSTER &&
+            ((person == access->person && person != 0) ||
+                (read_rights_to_all(access, READ_RIGHTS_STAFF) && is_staff(access, person))));
+}
+
+bool read_rights_to_pupil(const struct read_rights *access, uint64_t pupil)
+{
+    return has_grant_to(access, READ_RIGHTS_ROSTER, pupil);
+}
+
 bool read_rights_to_private(const struct read_rights *access, uint64_t person)
 {
     return read_rights_to_all(access, READ_RIGHTS_ROSTER) || person == access->person ||
@@ -370,17 +380,17 @@ bool read_rights_to_private(const struct read_rights *access, uint64_t person)
 
 bool read_rights_to_phone(const struct read_rights *access, uint64_t person)
 {
-    const struct fact_list list = facts_with_history(access->facts, ROW_PERSON, person, 0);
-    bool may = read_rights_to_all(access, READ_RIGHTS_ROSTER) || person == access->person;
-    for (size_t i = 0; i < list.count && !may; i++) {
-        const uint64_t pupil = list.at[i].guardian.pupil;
-        if (list.at[i].kind == KIND(GUARDIAN_LINKED) &&
-            people_guardian(access->facts, person, pupil, access->today) != NULL) {
-            const struct fact *enrolled = people_enrolment(access->facts, pupil, access->today);
-            may = enrolled != NULL && read_rights_as_class_teacher(access, enrolled->move.to);
+    if (read_rights_to_all(access, READ_RIGHTS_ROSTER) || person == access->person) {
+        return true;
+    }
+    FOR_EACH_CHILD_EVER (link, access->facts, person, access->today) {
+        const struct fact *enrolled = people_enrolment(access->facts, link.pupil, access->today);
+        if (guardians_is_listed(link) && enrolled != NULL &&
+            read_rights_as_class_teacher(access, enrolled->move.to)) {
+            return true;
         }
     }
-    return may;
+    return false;
 }
 
 bool read_rights_as_family(const struct read_rights *access, uint64_t pupil)

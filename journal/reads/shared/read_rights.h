@@ -68,6 +68,8 @@ bool read_rights_to_class(const struct read_rights *access, uint64_t class_id);
  */
 bool read_rights_to_person(
     const struct read_rights *access, enum read_rights_thing thing, uint64_t person);
+/* The same for READ_RIGHTS_ROSTER, but not because the person is the actor or is of the staff. */
+bool read_rights_to_pupil(const struct read_rights *access, uint64_t pupil);
 /* Birth dates, excuses and documents of a person are for the office, the class teacher and the
  * family. */
 bool read_rights_to_private(const struct read_rights *access, uint64_t person);
