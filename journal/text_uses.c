@@ -218,6 +218,9 @@ static void find_persons(struct search *s)
 /* For text_use.since_level_12 of the parts that this message of the event names. */
 static uint64_t find_other_person(const struct search *s, const ProtobufCMessage *holder)
 {
+    if (s->texts == TEXTS_OF_RECIPIENTS) {
+        return s->of->event->message_sent->about;
+    }
     const struct fact *changed = find_changed(s->of);
     if (changed != NULL) {
         const struct event_scope scope = event_table_find(changed->kind)->scope(changed);

@@ -63,7 +63,7 @@ static bool is_optional(
 bool form_names_a_person(const ProtobufCFieldDescriptor *field)
 {
     static const char *const names[] = {"person", "pupil", "pupils", "guardian", "guardians",
-        "teacher", "absent", "substitute", "staff", "dropped", "requester"};
+        "teacher", "absent", "substitute", "staff", "dropped", "requester", "about"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         if (names[i][0] == field->name[0] && strcmp(names[i], field->name) == 0) {
             return true;

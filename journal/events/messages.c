@@ -2,6 +2,7 @@
 #include "journal/facts/messages.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/conversations.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -33,10 +34,8 @@ static uint64_t class_of(struct judgement *j, uint64_t pupil)
 
 static bool teaches_class(struct judgement *j, uint64_t class_id)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PAGES_OF, class_id, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].kind == KIND(PAGE_OPENED) && list.at[i].gone_index == 0 &&
-            people_teaching(j->facts, actor(j), list.at[i].page.page, j->today) != NULL) {
+    FOR_EACH_FACT (opened, j->facts, ROW_PAGES_OF, class_id, KIND(PAGE_OPENED)) {
+        if (people_teaching(j->facts, actor(j), opened->page.page, j->today) != NULL) {
             return true;
         }
     }
@@ -66,15 +65,13 @@ static bool may_write_about(struct judgement *j, uint64_t pupil)
             people_teaches_pupil(j->facts, actor(j), pupil, j->today));
 }
 
+/* A restricted guardian passes here. From level 13 on check_conversations() refuses him. */
 static bool may_write_to_guardian(struct judgement *j, uint64_t guardian)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, guardian, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
-            fact->guardian.guardian == guardian &&
-            people_guardian(j->facts, guardian, fact->guardian.pupil, j->today) != NULL &&
-            may_write_about(j, fact->guardian.pupil)) {
+    FOR_EACH_FACT (fact, j->facts, ROW_PERSON, guardian, KIND(GUARDIAN_LINKED)) {
+        const struct guardian_link link =
+            guardians_link_by_fact(j->facts, fact, guardian, j->today);
+        if (guardians_is_listed(link) && may_write_about(j, link.pupil)) {
             return true;
         }
     }
@@ -83,27 +80,21 @@ static bool may_write_to_guardian(struct judgement *j, uint64_t guardian)
 
 static bool is_staff(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool is_post = fact->kind == KIND(TEACHING_ASSIGNED) ||
-            fact->kind == KIND(CLASS_TEACHER_ASSIGNED) || fact->kind == KIND(ROLE_GRANTED) ||
-            fact->kind == KIND(ACTING_HEAD_APPOINTED) ||
-            (fact->kind == KIND(SUBSTITUTION_SET) && fact->substitution.substitute == person);
-        if (is_post && fact->gone_index == 0) {
+    FOR_EACH_FACT (post, j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),
+        KIND(CLASS_TEACHER_ASSIGNED), KIND(ROLE_GRANTED), KIND(ACTING_HEAD_APPOINTED),
+        KIND(SUBSTITUTION_SET)) {
+        if (post->kind != KIND(SUBSTITUTION_SET) || post->substitution.substitute == person) {
             return true;
         }
     }
     return false;
 }
 
-/* The pupil whose guardian the fact makes the actor. 0: none, or the guardian is restricted. */
+/* The pupil whose guardian the fact makes the actor. 0: none. */
 static uint64_t own_child(struct judgement *j, const struct fact *fact)
 {
-    uint64_t pupil = fact->kind == KIND(GUARDIAN_LINKED) ? fact->guardian.pupil : 0;
-    const struct fact *link =
-        pupil != 0 ? people_guardian(j->facts, actor(j), pupil, j->today) : NULL;
-    return link != NULL && !link->guardian.restricted ? pupil : 0;
+    const struct guardian_link link = guardians_link_by_fact(j->facts, fact, actor(j), j->today);
+    return link.state == LINK_OPEN ? link.pupil : 0;
 }
 
 /* Whether the person is the pupil's class teacher, or teaches him. */
@@ -116,12 +107,12 @@ static bool is_teacher_of(struct judgement *j, uint64_t person, uint64_t pupil)
                 people_teaches_pupil(j->facts, person, pupil, j->today)));
 }
 
-static bool has_own_child(struct judgement *j, uint64_t person)
+static bool teaches_own_child(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, actor(j), 0);
-    for (size_t i = 0; i < list.count; i++) {
-        uint64_t pupil = own_child(j, &list.at[i]);
-        if (pupil != 0 && is_teacher_of(j, person, pupil)) {
+    const uint64_t about = j->event->message_sent->about;
+    FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(j->facts, ROW_PERSON, actor(j), 0)) {
+        uint64_t pupil = own_child(j, fact);
+        if (pupil != 0 && (about == 0 || about == pupil) && is_teacher_of(j, person, pupil)) {
             return true;
         }
     }
@@ -132,7 +123,7 @@ static bool may_write_to_staff(struct judgement *j, uint64_t person)
 {
     switch ((int)j->entry->draft->actor->role) {
     case ROLE(GUARDIAN):
-        return has_own_child(j, person);
+        return teaches_own_child(j, person);
     case ROLE(PUPIL):
         return is_teacher_of(j, person, actor(j));
     default:
@@ -159,18 +150,17 @@ static bool stands_with(struct judgement *j, uint64_t of)
         !(sent->message.is_of_work && has_left_work(j));
 }
 
-/* By himself, through his class, or through a child. A pupil need not be a reader: he answers for
- * his family. Below level 12 that is all that he can write, and front ends rely on it. */
-static bool has_received(struct judgement *j)
+/* A pupil need not be a reader: he answers for his family. Below level 12 that is all that he can
+ * write, and front ends rely on it. */
+static bool has_received_himself(struct judgement *j, uint32_t day)
 {
-    uint64_t person = actor(j);
-    uint32_t day = j->level >= LEVEL_OF_PLACES ? j->named->day : j->today;
-    if (stands_with(j, person) || stands_with(j, class_on(j, person, day))) {
-        return true;
-    }
-    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        uint64_t pupil = own_child(j, &list.at[i]);
+    return stands_with(j, actor(j)) || stands_with(j, class_on(j, actor(j), day));
+}
+
+static bool has_received_for_child(struct judgement *j, uint32_t day)
+{
+    FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(j->facts, ROW_PERSON, actor(j), 0)) {
+        uint64_t pupil = own_child(j, fact);
         if (pupil != 0 && (stands_with(j, pupil) || stands_with(j, class_on(j, pupil, day)))) {
             return true;
         }
@@ -178,17 +168,119 @@ static bool has_received(struct judgement *j)
     return false;
 }
 
-/* Neither test covers the other. Only has_received() lets a pupil answer for his family, and only
- * messages_ways() knows the class teacher's copy of an announcement. */
+/* Neither test covers the other. Only has_received_himself() lets a pupil answer for his family,
+ * and only messages_ways() knows the class teacher's copy of an announcement. */
 static bool check_received(struct judgement *j)
 {
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
         return judge_refuse(j, RULE_EVENT_UNKNOWN);
     }
-    const struct message_reader reader = {.facts = j->facts, .person = actor(j), .today = j->today};
-    return has_received(j) ||
-        (j->level >= LEVEL_OF_SIGNATURES && messages_ways(&reader, j->named) != 0) ||
-        judge_refuse(j, RULE_NO_RECIPIENT);
+    const struct message_reader reader = {.facts = j->facts,
+        .person = actor(j),
+        .today = j->today,
+        .is_of_level_12 = j->level < LEVEL_OF_FAMILIES};
+    const uint32_t day = j->level >= LEVEL_OF_PLACES ? j->named->day : j->today;
+    if (j->level >= LEVEL_OF_FAMILIES && messages_is_closed(&reader, j->named)) {
+        return judge_refuse(j, RULE_CONVERSATION_CLOSED);
+    }
+    if (has_received_himself(j, day) || has_received_for_child(j, day) ||
+        (j->level >= LEVEL_OF_SIGNATURES && messages_ways(&reader, j->named) != 0)) {
+        return true;
+    }
+    const uint64_t child =
+        j->level >= LEVEL_OF_FAMILIES ? merges_kept(j->facts, j->named->message.about) : 0;
+    return judge_refuse(j,
+        child != 0 && guardians_is_closed(guardians_link(j->facts, actor(j), child, j->today))
+            ? RULE_CONVERSATION_CLOSED
+            : RULE_NO_RECIPIENT);
+}
+
+/* ---- conversations between a guardian and the school ---- */
+
+/* The child that follows from the other fields. 0: none does. */
+static uint64_t implied_child(const struct derivation *d)
+{
+    const Zhurnal__V1__MessageSent *e = d->event->message_sent;
+    const struct fact *answered = d->target.fact;
+    if (d->target.role == ROLE(PUPIL)) {
+        return d->fact.author;
+    }
+    if (answered != NULL) {
+        return answered->kind == KIND(MESSAGE_SENT) ? answered->message.about : 0;
+    }
+    return e->n_pupils == 1 && e->class_id == 0 && e->n_guardians + e->n_staff == 0 ? e->pupils[0]
+                                                                                    : 0;
+}
+
+struct conversation_check {
+    struct judgement *j;
+    bool has_guardian, has_others, is_closed, is_of_stranger;
+};
+
+/* A derive_cb. */
+static void note_addressee(void *arg, const struct fact *fact)
+{
+    struct conversation_check *check = arg;
+    struct judgement *j = check->j;
+    struct conversation c;
+    if (fact->message.of == 0) {
+        return; /* Such a fact is stored in no row. */
+    }
+    if (!conversations_of(j->facts, fact, &c)) {
+        check->has_others |= fact->message.of != fact->author;
+        return;
+    }
+    check->has_guardian = true;
+    check->is_of_stranger |=
+        c.about != 0 && guardians_link(j->facts, c.guardian, c.about, j->today).state == LINK_NONE;
+    check->is_closed |= conversations_is_closed(j->facts, &c, j->today) &&
+        !conversations_is_about_request(j->facts, &c);
+}
+
+static void derive_message_sent(struct derivation *d);
+
+/* Looks at the facts that the message would leave, so that the rule and the reads cannot differ. */
+static bool check_conversations(struct judgement *j)
+{
+    const uint64_t about = j->event->message_sent->about;
+    const struct fact *named = j->named;
+    struct conversation_check check = {.j = j};
+    struct derivation d = {.facts = j->facts,
+        .event = j->event,
+        .target = {.role = (uint32_t)j->entry->draft->actor->role},
+        .fact = {.index = j->index,
+            .event = (uint16_t)j->number,
+            .author = actor(j),
+            .day = j->event->day,
+            .recorded_at_ms = j->entry->recorded_at_ms},
+        .add = note_addressee,
+        .arg = &check};
+    if (named != NULL) {
+        d.target.index = named->index;
+        d.target.event = named->event;
+        d.target.author = named->author;
+        d.target.fact = named;
+    }
+    const uint64_t implied = merges_kept(j->facts, implied_child(&d));
+    derive_message_sent(&d);
+    if (check.is_closed) {
+        return judge_refuse(j, RULE_CONVERSATION_CLOSED);
+    }
+    const bool fits = implied != 0 ? about == implied : check.has_guardian && !check.has_others;
+    return about == 0 || (fits && !check.is_of_stranger) ||
+        judge_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
+}
+
+/* Naming another child must not open the conversation of the message that is answered. */
+static bool check_answered_is_open(struct judgement *j)
+{
+    const bool is_of_guardian = j->named->message.author_role == ROLE(GUARDIAN);
+    const struct conversation c = {.guardian = j->named->author,
+        .teacher = actor(j),
+        .about = merges_kept(j->facts, j->named->message.about),
+        .sent = j->named};
+    return !is_of_guardian || !conversations_is_closed(j->facts, &c, j->today) ||
+        judge_refuse(j, RULE_CONVERSATION_CLOSED);
 }
 
 /* ---- messages ---- */
@@ -235,13 +327,19 @@ static bool rule_message_sent(struct judgement *j)
         sent->n_pupils == 0) {
         return judge_refuse(j, RULE_NO_RECIPIENT);
     }
+    const bool has_conversations = j->level >= LEVEL_OF_FAMILIES;
     if (sent->reply_to != NULL) {
-        return named == 0 ? check_answer(j) : judge_refuse(j, RULE_NO_RECIPIENT);
+        return (named == 0 ? check_answer(j) : judge_refuse(j, RULE_NO_RECIPIENT)) &&
+            (!has_conversations || (check_answered_is_open(j) && check_conversations(j)));
     }
     if (only_answers || named == 0 || named > RECIPIENTS_MAX) {
         return judge_refuse(j, RULE_NO_RECIPIENT);
     }
-    return check_recipients(j, sent);
+    if (sent->about != 0 && messages_is_of_staff((uint32_t)role) &&
+        !may_write_about(j, sent->about)) {
+        return judge_refuse(j, RULE_NO_RECIPIENT);
+    }
+    return (!has_conversations || check_conversations(j)) && check_recipients(j, sent);
 }
 
 static const Zhurnal__V1__EventRef *answered_message(const Zhurnal__V1__Event *event)
@@ -308,6 +406,7 @@ static void derive_message_sent(struct derivation *d)
         : ROLE(GUARDIAN);
     d->fact.message.message = d->target.index;
     d->fact.message.message_event = (uint16_t)d->target.event;
+    d->fact.message.about = e->about != 0 ? e->about : implied_child(d);
     d->fact.message.author_role = derive_byte(d->target.role);
     d->fact.message.is_for_families = e->class_id != 0 || e->n_pupils > 0;
     add_persons(d, &d->fact.author, 1, d->fact.message.author_role);

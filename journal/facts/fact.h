@@ -309,7 +309,11 @@ struct fact {
             bool is_for_families;      /* The message names a class or pupils. */
             /* Of a reading, a withdrawal or a reminder: when and by whom its message was sent. */
             uint32_t message_day;
-            uint64_t message_author;
+            union {
+                uint64_t message_author;
+                /* Of a MessageSent: its child, as recorded (conversations.h). 0: none. */
+                uint64_t about;
+            };
         } message;
         struct {
             uint64_t node;

@@ -1,6 +1,7 @@
 #include "journal/facts/messages.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/conversations.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 
@@ -31,24 +32,6 @@ static bool reads_as(const struct message_reader *reader, uint32_t role)
     return (reader->role == 0 || reader->role == role) && (reader->barred_roles >> role & 1) == 0;
 }
 
-/* Whether the fact is the GuardianLinked that holds today, and is not restricted. */
-static bool is_open_link(struct facts *facts, const struct fact *fact, uint32_t today)
-{
-    const struct fact *link = fact->kind == KIND(GUARDIAN_LINKED)
-        ? people_guardian(facts, fact->guardian.guardian, fact->guardian.pupil, today)
-        : NULL;
-    return link != NULL && link->index == fact->index && link->event == fact->event &&
-        !link->guardian.restricted;
-}
-
-uint64_t messages_child(const struct message_reader *reader, const struct fact *fact)
-{
-    return reads_as(reader, ROLE(GUARDIAN)) && is_open_link(reader->facts, fact, reader->today) &&
-            fact->guardian.guardian == reader->person
-        ? fact->guardian.pupil
-        : 0;
-}
-
 static bool reads_work(const struct message_reader *reader)
 {
     return messages_reads_as_staff(reader->role, reader->barred_roles) &&
@@ -75,59 +58,100 @@ static bool is_addressee(const struct message_reader *reader, const struct fact 
     return fact->message.of == reader->person && (!fact->message.is_of_work || reads_work(reader));
 }
 
+/* The ways in which a reader gets a message, and those that a closed link takes from him. */
+struct ways {
+    unsigned open, closed;
+};
+
 /* A pupil of full age may be his own guardian. That makes him no second reader beside himself. */
-static unsigned ways_as_guardian(const struct message_reader *reader, const struct fact *fact)
+static void add_ways_as_guardian(
+    const struct message_reader *reader, const struct fact *fact, struct ways *ways)
 {
-    const struct fact_list list = facts_with_history(reader->facts, ROW_PERSON, reader->person, 0);
     const bool is_for_pupil = (fact->message.audience & AUDIENCE_PERSON) != 0;
-    unsigned ways = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        uint64_t child = messages_child(reader, &list.at[i]);
-        if (child != 0 && has_pupil(reader->facts, fact, child)) {
-            ways |= is_for_pupil && child != reader->person ? WAY_WITH_CHILD : WAY_AS_GUARDIAN;
+    FOR_EACH_CHILD (link, reader->facts, reader->person, reader->today) {
+        if (has_pupil(reader->facts, fact, link.pupil)) {
+            const bool was_closed = !reader->is_of_level_12 &&
+                guardians_is_closed(
+                    conversations_link_then(reader->facts, fact, link.guardian, link.pupil));
+            *(was_closed ? &ways->closed : &ways->open) |=
+                is_for_pupil && link.pupil != reader->person ? WAY_WITH_CHILD : WAY_AS_GUARDIAN;
         }
     }
-    return ways;
+}
+
+bool messages_was_written_closed(struct facts *facts, const struct fact *fact)
+{
+    struct conversation c;
+    return conversations_of(facts, fact, &c) && conversations_was_closed(facts, &c) &&
+        !conversations_is_about_request(facts, &c);
+}
+
+/* The teacher keeps what the guardian has written while the conversation was open. */
+static bool is_closed_to_addressee(const struct message_reader *reader, const struct fact *fact)
+{
+    struct conversation c;
+    if (reader->is_of_level_12 || !conversations_of(reader->facts, fact, &c)) {
+        return false;
+    }
+    return messages_was_written_closed(reader->facts, fact) ||
+        (c.guardian == reader->person &&
+            conversations_is_closed(reader->facts, &c, reader->today) &&
+            !conversations_is_about_request(reader->facts, &c));
+}
+
+static void add_ways(
+    const struct message_reader *reader, const struct fact *fact, struct ways *ways)
+{
+    const unsigned audience = fact->message.audience;
+    if ((audience & AUDIENCE_GUARDIANS) != 0 && reads_as(reader, ROLE(GUARDIAN))) {
+        add_ways_as_guardian(reader, fact, ways);
+    }
+    if ((audience & AUDIENCE_PERSON) != 0 && is_addressee(reader, fact)) {
+        *(is_closed_to_addressee(reader, fact) ? &ways->closed : &ways->open) |= WAY_IN_PERSON;
+    }
+    if ((audience & AUDIENCE_CLASS_TEACHER) != 0 && leads_class(reader, fact->message.of)) {
+        ways->open |= WAY_AS_CLASS_TEACHER;
+    }
 }
 
 unsigned messages_ways_by_fact(const struct message_reader *reader, const struct fact *fact)
 {
-    const unsigned audience = fact->message.audience;
-    unsigned ways = (audience & AUDIENCE_GUARDIANS) != 0 ? ways_as_guardian(reader, fact) : 0;
-    if ((audience & AUDIENCE_PERSON) != 0 && is_addressee(reader, fact)) {
-        ways |= WAY_IN_PERSON;
-    }
-    if ((audience & AUDIENCE_CLASS_TEACHER) != 0 && leads_class(reader, fact->message.of)) {
-        ways |= WAY_AS_CLASS_TEACHER;
-    }
-    return ways;
+    struct ways ways = {0};
+    add_ways(reader, fact, &ways);
+    return ways.open;
+}
+
+bool messages_is_closed_by_fact(const struct message_reader *reader, const struct fact *fact)
+{
+    struct ways ways = {0};
+    add_ways(reader, fact, &ways);
+    return ways.open == 0 && ways.closed != 0;
 }
 
 /* The person's own row, and those of the classes in which he has been a pupil. */
 static bool each_row_of(struct facts *facts, uint64_t person, messages_row_cb each, void *arg)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_PUPIL, person, 0);
     bool ok = each(arg, person);
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool is_begin = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED);
-        ok = !is_begin || fact->gone_index != 0 || each(arg, fact->move.to);
+    FOR_EACH_FACT (move, facts, ROW_PUPIL, person, KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED)) {
+        ok = ok && each(arg, move->move.to);
     }
     return ok;
 }
 
 bool messages_each_row(const struct message_reader *reader, messages_row_cb each, void *arg)
 {
-    const struct fact_list list = facts_with_history(reader->facts, ROW_PERSON, reader->person, 0);
-    bool ok = each_row_of(reader->facts, reader->person, each, arg);
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        uint64_t child = messages_child(reader, fact);
-        if (child != 0) {
-            ok = each_row_of(reader->facts, child, each, arg);
-        } else if (fact->kind == KIND(CLASS_TEACHER_ASSIGNED) &&
-            leads_class(reader, fact->post.of)) {
-            ok = each(arg, fact->post.of);
+    struct facts *facts = reader->facts;
+    bool ok = each_row_of(facts, reader->person, each, arg);
+    if (reads_as(reader, ROLE(GUARDIAN))) {
+        FOR_EACH_CHILD (link, facts, reader->person, reader->today) {
+            ok = ok && each_row_of(facts, link.pupil, each, arg);
+        }
+    }
+    /* leads_class() asks whether the post is in force. Level 12 has counted the rows that it reads
+     * for a voided one too. */
+    FOR_EACH_FACT_WITH_HISTORY (post, facts_with_history(facts, ROW_PERSON, reader->person, 0)) {
+        if (post->kind == KIND(CLASS_TEACHER_ASSIGNED) && leads_class(reader, post->post.of)) {
+            ok = ok && each(arg, post->post.of);
         }
     }
     return ok;
@@ -136,27 +160,39 @@ bool messages_each_row(const struct message_reader *reader, messages_row_cb each
 struct search {
     const struct message_reader *reader;
     const struct fact *sent;
-    unsigned ways;
+    struct ways ways;
 };
 
-/* A messages_row_cb. */
+/* A messages_row_cb. Whether the message is in force is the caller's question. */
 static bool search_row(void *arg, uint64_t of)
 {
     struct search *s = arg;
-    const struct fact_list list =
-        facts_with_history(s->reader->facts, ROW_MESSAGES, of, fact_month(s->sent->day));
-    for (size_t i = 0; i < list.count; i++) {
-        if (list.at[i].index == s->sent->index && list.at[i].event == s->sent->event) {
-            s->ways |= messages_ways_by_fact(s->reader, &list.at[i]);
+    struct facts *facts = s->reader->facts;
+    const uint32_t month = fact_month(s->sent->day);
+    FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(facts, ROW_MESSAGES, of, month)) {
+        if (fact->index == s->sent->index && fact->event == s->sent->event) {
+            add_ways(s->reader, fact, &s->ways);
         }
     }
     return true;
 }
 
-unsigned messages_ways(const struct message_reader *reader, const struct fact *sent)
+static struct ways find_ways(const struct message_reader *reader, const struct fact *sent)
 {
     struct search search = {.reader = reader, .sent = sent};
-    return messages_each_row(reader, search_row, &search) ? search.ways : 0;
+    (void)messages_each_row(reader, search_row, &search); /* search_row() never ends it. */
+    return search.ways;
+}
+
+unsigned messages_ways(const struct message_reader *reader, const struct fact *sent)
+{
+    return find_ways(reader, sent).open;
+}
+
+bool messages_is_closed(const struct message_reader *reader, const struct fact *sent)
+{
+    const struct ways ways = find_ways(reader, sent);
+    return ways.open == 0 && ways.closed != 0;
 }
 
 /* ---- what has become of a message ---- */
@@ -196,11 +232,19 @@ const struct fact *messages_of_act(struct facts *facts, const struct fact *act)
 }
 
 /* No member of the staff can write to a child and then hide it from the parents. */
-bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent)
+const char *messages_withheld(const struct message_reader *reader, const struct fact *sent)
 {
-    return !reader->reads_all && messages_withdrawal(reader->facts, sent) != NULL &&
-        !(messages_is_of_staff(sent->message.author_role) &&
-            (messages_ways(reader, sent) & WAY_WITH_CHILD) != 0);
+    if (reader->reads_all) {
+        return NULL;
+    }
+    const struct ways ways = find_ways(reader, sent);
+    if (ways.open == 0 && ways.closed != 0) {
+        return MESSAGES_CLOSED_TEXT;
+    }
+    const bool keeps_text =
+        messages_is_of_staff(sent->message.author_role) && (ways.open & WAY_WITH_CHILD) != 0;
+    return !keeps_text && messages_withdrawal(reader->facts, sent) != NULL ? MESSAGES_WITHDRAWN_TEXT
+                                                                           : NULL;
 }
 
 /* A facts_walk would copy the person's rows anew for each message of a list. */
@@ -215,31 +259,25 @@ bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t 
     return is_read;
 }
 
-static bool has_chosen_password(struct facts *facts, uint64_t person)
+bool messages_has_signed_in(struct facts *facts, uint64_t person)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
-    bool has = false;
-    for (size_t i = 0; i < list.count && !has; i++) {
-        has = !list.at[i].credential.one_time;
+    FOR_EACH_FACT_WITH_HISTORY (set, facts_with_history(facts, ROW_ACCOUNT, person, 0)) {
+        if (!set->credential.one_time) {
+            return true;
+        }
     }
-    return has;
+    return false;
 }
 
 enum message_receipt messages_receipt(
     struct facts *facts, const struct fact *sent, uint64_t pupil, uint32_t today)
 {
-    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
     bool has_signed_in = false;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        if (!is_open_link(facts, link, today) || link->guardian.pupil != pupil) {
-            continue;
-        }
-        uint64_t guardian = link->guardian.guardian;
-        if (guardian == sent->author || messages_is_read_by(facts, sent, guardian)) {
+    FOR_EACH_GUARDIAN (link, facts, pupil, today) {
+        if (link.guardian == sent->author || messages_is_read_by(facts, sent, link.guardian)) {
             return RECEIPT_READ;
         }
-        has_signed_in = has_signed_in || has_chosen_password(facts, guardian);
+        has_signed_in = has_signed_in || messages_has_signed_in(facts, link.guardian);
     }
     return has_signed_in ? RECEIPT_UNREAD : RECEIPT_NEVER_SIGNED_IN;
 }

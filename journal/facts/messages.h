@@ -2,7 +2,9 @@
  *
  * A MessageSent has a fact for its author and one for each addressee. Each stands in the row of a
  * person or a class, and its audience says who reads it there. The pupils of a class are those of
- * the message's day. Guardians, class teachers and members of the staff are those of today.
+ * the message's day. Guardians, class teachers and members of the staff are those of today. A
+ * closed conversation (conversations.h) gives the guardian only his own texts. What was written
+ * while a link was closed stays closed for good.
  *
  * `sent` is any fact of the message. Give the facts of now, also for a reader of the past.
  * Threads: those of the facts' transaction. */
@@ -35,16 +37,24 @@ struct message_reader {
     uint32_t role;         /* The zhurnal.v1.Role in which he reads; 0: in any. */
     uint32_t barred_roles; /* As 1 << role: he does not read in these, whatever `role` says. */
     uint32_t today;
-    bool reads_all; /* An auditor asks: neither a dismissal nor a withdrawal hides a text. */
+    bool reads_all;      /* An auditor asks: neither a dismissal nor a withdrawal hides a text. */
+    bool is_of_level_12; /* For the rules of that level, where no conversation is closed. */
 };
 
-/* The ways in which the reader gets the message. 0: he must not know of it. */
+/* The ways in which the reader gets the message. 0: he must not read it. */
 unsigned messages_ways(const struct message_reader *reader, const struct fact *sent);
 /* The same through this one fact of it. */
 unsigned messages_ways_by_fact(const struct message_reader *reader, const struct fact *fact);
-/* Whether a withdrawal has taken the text from this reader. He then gets MESSAGES_WITHHELD. */
-bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent);
-#define MESSAGES_WITHHELD "Сообщение отозвано"
+/* Whether he would get it by this fact, if no link were closed, and now does not. */
+bool messages_is_closed_by_fact(const struct message_reader *reader, const struct fact *fact);
+/* The same through all its facts. */
+bool messages_is_closed(const struct message_reader *reader, const struct fact *sent);
+/* Whether the addressee of this fact never got the text, because the conversation was closed. */
+bool messages_was_written_closed(struct facts *facts, const struct fact *fact);
+/* What this reader gets in place of a text that is withdrawn or closed. NULL: he gets the text. */
+const char *messages_withheld(const struct message_reader *reader, const struct fact *sent);
+#define MESSAGES_WITHDRAWN_TEXT "Сообщение отозвано"
+#define MESSAGES_CLOSED_TEXT    "Текст скрыт"
 
 /* Calls each() for every person and class in whose rows the reader may find messages, maybe twice.
  * False: each() has returned false. */
@@ -64,8 +74,9 @@ enum message_receipt { RECEIPT_NEVER_SIGNED_IN, RECEIPT_UNREAD, RECEIPT_READ };
 enum message_receipt messages_receipt(
     struct facts *facts, const struct fact *sent, uint64_t pupil, uint32_t today);
 
-/* For a fact of the reader's ROW_PERSON: the child whose messages it lets him read. 0: none. */
-uint64_t messages_child(const struct message_reader *reader, const struct fact *fact);
+/* Whether the person has ever chosen a password. */
+bool messages_has_signed_in(struct facts *facts, uint64_t person);
+
 /* The pupil's class on the day of the message. 0: he had none. */
 uint64_t messages_class_of(struct facts *facts, const struct fact *sent, uint64_t pupil);
 /* Whether what one writes or gets in this role is a letter of work. */

@@ -469,22 +469,6 @@ const struct fact *people_on_page(
         : NULL;
 }
 
-const struct fact *people_guardian(
-    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
-{
-    const struct fact_list list = facts_with_history(facts, ROW_PERSON, pupil, 0);
-    const struct fact *last = NULL;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        bool is_link = fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED);
-        if (is_link && holds(facts, fact) && fact->guardian.pupil == pupil &&
-            fact->guardian.guardian == person && fact->day <= day && is_later(fact, last)) {
-            last = fact;
-        }
-    }
-    return last != NULL && last->kind == KIND(GUARDIAN_LINKED) ? last : NULL;
-}
-
 bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
 {
     FOR_EACH_FACT (fact, facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) {

@@ -93,11 +93,6 @@ const struct fact *people_on_page(
 /* Whether the person holds a page on which the pupil is on that day. */
 bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day);
 
-/* The link that makes the person the pupil's guardian on that day; NULL: there is none. It may be
- * restricted. */
-const struct fact *people_guardian(
-    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day);
-
 /* ---- dismissals.c ---- */
 
 /* What a StaffDismissed does to the posts of a person. A post is here any fact that makes somebody

@@ -1,7 +1,7 @@
 #include "journal/person/concern.h"
 
 #include "journal/entry/kind.h"
-#include "journal/facts/people.h"
+#include "journal/facts/conversations.h"
 #include "journal/person/wording.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
@@ -206,6 +206,7 @@ static bool any_is(const struct whom *whom, bool (*is)(const struct whom *, uint
 /* A message with all those that it answers. */
 struct thread {
     struct said first;
+    uint64_t about; /* The child that one of them names. */
     bool is_foreign;
     bool has_guardian; /* Who gets the export has written in it as a guardian, or was named. */
     /* The person has written the last message or received it: in any role, and as family. */
@@ -233,6 +234,7 @@ static struct thread read_thread(const struct question *q, const struct said *sa
         if (count < 2) {
             note_party(whom, last, &thread);
         }
+        thread.about = thread.about != 0 ? thread.about : last->event->message_sent->about;
         thread.is_foreign = is_by_other_family(whom, last) || count == THREAD_MAX;
         thread.has_guardian |= last->role == ROLE(GUARDIAN) && whom_is_guardian(whom, last->author);
         if (last->event->message_sent->reply_to == NULL ||
@@ -251,14 +253,10 @@ static struct thread read_thread(const struct question *q, const struct said *sa
 
 static bool is_his_teacher(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
 {
-    const struct fact *enrolled = people_enrolment(facts, pupil, day);
-    return enrolled != NULL &&
-        (people_class_teacher(facts, person, enrolled->move.to, day) != NULL ||
-            people_teaches_pupil(facts, person, pupil, day));
+    return conversations_tie(facts, person, pupil, day) <= TIE_PAGE;
 }
 
-/* A letter between a guardian and the school does not say which child it is about. It counts as
- * this pupil's only if it cannot be about a sibling. */
+/* A letter that names no child counts as this pupil's only if it cannot be about a sibling. */
 static bool is_not_about_sibling(const struct question *q, const struct said *first)
 {
     const Zhurnal__V1__MessageSent *sent = first->event->message_sent;
@@ -301,6 +299,9 @@ static enum concern concern_of_message(const struct question *q, const struct sa
     if (thread.is_his_as_family ||
         (thread.is_his && first->n_pupils == 0 && first->n_guardians == 0)) {
         return CONCERN_HIS;
+    }
+    if (thread.about != 0) {
+        return whom_is_person(q->whom, thread.about) ? CONCERN_HIS : CONCERN_NONE;
     }
     if (is_for_pupils && !reaches_pupil(q, thread.first.event)) {
         return CONCERN_NONE;

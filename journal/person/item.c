@@ -195,9 +195,11 @@ static const char *part_text(struct making *m, const struct wording_field *row, 
         event->subscription_set->channel != ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS) {
         return ""; /* The address of an app or of a push is a token. */
     }
-    if (event->kind_case == KIND(MESSAGE_SENT) && m->said->fact != NULL &&
-        messages_is_withheld(&m->whom->reader, m->said->fact)) {
-        return MESSAGES_WITHHELD;
+    const char *withheld = event->kind_case == KIND(MESSAGE_SENT) && m->said->fact != NULL
+        ? whom_withheld(m->whom, m->said->fact)
+        : NULL;
+    if (withheld != NULL) {
+        return withheld;
     }
     return concern_has_text(m->brief, m->whom, m->said, part, row->form == WORDING_REASON_PART)
         ? source_part(m->brief, &m->at, part)

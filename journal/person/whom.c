@@ -1,7 +1,7 @@
 #include "journal/person/whom.h"
 
 #include "journal/entry/kind.h"
-#include "journal/facts/people.h"
+#include "journal/facts/guardians.h"
 
 static bool has(const uint64_t *ids, size_t count, uint64_t id)
 {
@@ -33,6 +33,16 @@ bool whom_lists(const struct whom_ids *ids, uint64_t id)
     return has(ids->at, ids->count, id);
 }
 
+/* The head prints the export for a guardian, so it must not have what is closed to him. */
+const char *whom_withheld(const struct whom *whom, const struct fact *sent)
+{
+    const struct message_reader receiver = {.facts = whom->reader.facts,
+        .person = whom->guardian.count > 0 ? whom->guardian.at[0] : whom->person.at[0],
+        .today = whom->reader.today};
+    return messages_is_closed(&receiver, sent) ? MESSAGES_CLOSED_TEXT
+                                               : messages_withheld(&whom->reader, sent);
+}
+
 static bool add(struct source *source, struct whom_ids *ids, uint64_t id)
 {
     if (whom_lists(ids, id)) {
@@ -61,44 +71,30 @@ static bool add_person(struct source *source, struct whom_ids *ids, uint64_t per
 /* Links that have ended or were voided count too, because leaving a name out harms nobody. */
 static bool add_guardians_of(struct whom *whom, struct source *source, uint64_t pupil)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, pupil, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        ok = link->kind != KIND(GUARDIAN_LINKED) || link->guardian.pupil != pupil ||
-            whom_is_either(whom, link->guardian.guardian) ||
-            add_person(source, &whom->other_guardians, link->guardian.guardian);
+    FOR_EACH_GUARDIAN_EVER (link, &source->facts, pupil, 0) {
+        ok = ok &&
+            (whom_is_either(whom, link.guardian) ||
+                add_person(source, &whom->other_guardians, link.guardian));
     }
     return ok;
 }
 
 static bool add_children(struct whom *whom, struct source *source, uint32_t today)
 {
-    uint64_t person = whom->person.at[0];
-    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, person, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        if (list.at[i].kind != KIND(GUARDIAN_LINKED) || list.at[i].guardian.guardian != person) {
-            continue;
-        }
-        uint64_t pupil = list.at[i].guardian.pupil;
-        const struct fact *link = people_guardian(&source->facts, person, pupil, today);
-        ok = add_guardians_of(whom, source, pupil) &&
-            (link == NULL || link->guardian.restricted ||
-                add_person(source, &whom->children, pupil));
+    FOR_EACH_CHILD_EVER (link, &source->facts, whom->person.at[0], today) {
+        ok = ok && add_guardians_of(whom, source, link.pupil) &&
+            (link.state != LINK_OPEN || add_person(source, &whom->children, link.pupil));
     }
     return ok;
 }
 
 static bool add_siblings(struct whom *whom, struct source *source, uint64_t guardian)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, guardian, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        ok = link->kind != KIND(GUARDIAN_LINKED) || link->guardian.guardian != guardian ||
-            whom_is_person(whom, link->guardian.pupil) ||
-            add(source, &whom->siblings, link->guardian.pupil);
+    FOR_EACH_CHILD_EVER (link, &source->facts, guardian, 0) {
+        ok = ok && (whom_is_person(whom, link.pupil) || add(source, &whom->siblings, link.pupil));
     }
     return ok;
 }

@@ -35,5 +35,7 @@ bool whom_is_guardian(const struct whom *whom, uint64_t id);
 /* Whether it is one of these two. */
 bool whom_is_either(const struct whom *whom, uint64_t id);
 bool whom_lists(const struct whom_ids *ids, uint64_t id);
+/* What the export has in place of the text of this message. NULL: it has the text. */
+const char *whom_withheld(const struct whom *whom, const struct fact *sent);
 
 #endif

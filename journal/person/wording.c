@@ -84,6 +84,7 @@ static const struct wording_field FIELDS[] = {
     FIELD("pupil", PERSON, "Ученик"),
     FIELD("pupils", PERSON, "Ученик"),
     FIELD("guardians", PERSON, "Кому"),
+    FIELD("about", PERSON, "О ком"),
     FIELD("guardian", GUARDIAN, "Представитель"),
     FIELD("requester", GUARDIAN, "Заявитель"),
     FIELD("staff", STAFF, "Кому"),

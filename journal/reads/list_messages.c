@@ -1,8 +1,10 @@
 /* ListMessages: what the actor has sent and received. */
 #include "journal/entry/kind.h"
+#include "journal/facts/conversations.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/message_persons.h"
+#include "journal/reads/message_readers.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/judge.h"
@@ -24,6 +26,14 @@ struct message_list {
     size_t n_reads;
 };
 
+/* A closed conversation keeps its lines, without the texts. */
+static bool is_listed(const struct message_list *list, const struct fact *fact)
+{
+    return messages_ways_by_fact(&list->actor, fact) != 0 ||
+        (fact->message.audience == AUDIENCE_PERSON &&
+            messages_is_closed_by_fact(&list->actor, fact));
+}
+
 /* A messages_row_cb. */
 static bool add_row(void *arg, uint64_t of)
 {
@@ -34,16 +44,12 @@ static bool add_row(void *arg, uint64_t of)
     bool ok = true;
     facts_walk_open(&walk, &list->source->facts, ROW_MESSAGES, of, 0);
     while (ok && facts_walk_next(&walk, &row, &facts)) {
-        for (size_t i = 0; ok && i < facts.count; i++) {
-            const struct fact *fact = &facts.at[i];
-            if (!source_holds(list->source, fact)) {
-                continue;
-            }
-            if (fact->kind == KIND(MESSAGE_SENT) &&
-                messages_ways_by_fact(&list->actor, fact) != 0) {
-                ok = SOURCE_ADD(list->source, list, at, fact);
+        FOR_EACH_FACT_IN (
+            fact, &list->source->facts, facts, KIND(MESSAGE_SENT), KIND(MESSAGE_READ)) {
+            if (fact->kind == KIND(MESSAGE_SENT) && is_listed(list, fact)) {
+                ok = ok && SOURCE_ADD(list->source, list, at, fact);
             } else if (fact->kind == KIND(MESSAGE_READ) && of == list->actor.person) {
-                ok = SOURCE_ADD(list->source, list, reads, fact);
+                ok = ok && SOURCE_ADD(list->source, list, reads, fact);
             }
         }
     }
@@ -104,9 +110,12 @@ static void put_state(
     if (reminder != NULL && (is_own || (is_guardian && message->read_at_ms == 0))) {
         message->reminded_at_ms = reminder->recorded_at_ms;
     }
-    message->looks_on =
-        (ways & (WAY_IN_PERSON | WAY_AS_GUARDIAN)) == 0 && !(is_guardian && message->announcement);
-    message->may_answer = !is_own && may_write(access) &&
+    message->looks_on = ways != 0 && (ways & (WAY_IN_PERSON | WAY_AS_GUARDIAN)) == 0 &&
+        !(is_guardian && message->announcement);
+    struct conversation c;
+    const bool is_closed = conversations_of(access->facts, fact, &c) &&
+        conversations_is_closed(access->facts, &c, access->today);
+    message->may_answer = !is_own && ways != 0 && !is_closed && may_write(access) &&
         (messages_is_of_staff(fact->message.author_role)
                 ? people_is_at_work(access->facts, fact->author, access->today)
                 : !message->looks_on);
@@ -129,14 +138,15 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
     message->recorded_at_ms = fact->recorded_at_ms;
     message->author = fact->author;
     message->author_role = (Zhurnal__V1__Role)fact->message.author_role;
-    message->text_withheld = messages_is_withheld(&list->actor, fact);
-    message->text = message->text_withheld
-        ? source_copy(source, MESSAGES_WITHHELD)
+    const char *withheld = ways != 0 ? messages_withheld(&list->actor, fact) : MESSAGES_CLOSED_TEXT;
+    message->text_withheld = withheld != NULL;
+    message->text = withheld != NULL
+        ? source_copy(source, withheld)
         : source_stated_part(source, fact, sent->text_part, &message->text_state);
     message->reply_to = sent->reply_to;
     message->class_id = sent->class_id;
-    message->announcement =
-        sent->class_id != 0 || sent->n_pupils + sent->n_guardians + sent->n_staff > 1;
+    const size_t families = sent->about != 0 ? sent->n_guardians > 0 : sent->n_guardians;
+    message->announcement = sent->class_id != 0 || sent->n_pupils + families + sent->n_staff > 1;
     message->for_pupils = sent->for_pupils;
     message->for_class_teacher = sent->for_class_teacher;
     message->read_at_ms = read_at_ms(list, fact);
@@ -144,7 +154,9 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
     put_state(reading, fact, ways, message);
     return message->ref != NULL && message->text != NULL && message->author_name != NULL &&
             message_persons_put_pupils(reading, fact, sent, message) &&
-            (!with_persons || message_persons_put(reading, fact, ways, message)) &&
+            (!with_persons ||
+                (message_readers_put(reading, fact, message) &&
+                    message_persons_put(reading, fact, ways, message))) &&
             (fact->author != reading->access.person || put_staff_names(source, sent, message))
         ? message
         : NULL;
@@ -178,7 +190,8 @@ static size_t find_start(const struct message_list *list, const char *token)
 static bool is_unread(const struct message_list *list, const struct fact *fact)
 {
     return fact->author != list->actor.person && read_at_ms(list, fact) == 0 &&
-        !messages_is_withheld(&list->actor, fact);
+        messages_ways_by_fact(&list->actor, fact) != 0 &&
+        messages_withheld(&list->actor, fact) == NULL;
 }
 
 /* Leaves one fact of each message. */

@@ -1,6 +1,8 @@
 #include "journal/reads/message_persons.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/conversations.h"
+#include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/recorded.h"
@@ -26,46 +28,28 @@ static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
     return false;
 }
 
-struct letter {
-    uint64_t guardian, teacher;
-    uint32_t day;
-};
-
-/* What a member of the staff has to do with a pupil; the closest first. */
-enum tie { TIE_CLASS, TIE_PAGE, TIE_SCHOOL, TIE_NONE };
-
-static enum tie tie_of(struct facts *facts, const struct letter *letter, uint64_t pupil)
-{
-    const struct fact *enrolled = people_enrolment(facts, pupil, letter->day);
-    if (enrolled == NULL) {
-        return TIE_NONE;
-    }
-    if (people_class_teacher(facts, letter->teacher, enrolled->move.to, letter->day) != NULL) {
-        return TIE_CLASS;
-    }
-    return people_teaches_pupil(facts, letter->teacher, pupil, letter->day) ? TIE_PAGE : TIE_SCHOOL;
-}
-
-/* A guardian's letter names no child. It is about those who are closest to the teacher. */
+/* The children whom a conversation is about, as far as the actor may know them. Where it names
+ * none, they are those who are closest to the teacher. A closed one is about the closed links. */
 static size_t find_children(
-    struct reading *reading, const struct letter *letter, enum tie loosest, uint64_t *pupils)
+    struct reading *reading, const struct conversation *c, enum pupil_tie loosest, uint64_t *pupils)
 {
-    struct facts *now = reading->access.facts;
-    const struct fact_list list = facts_with_history(now, ROW_PERSON, letter->guardian, 0);
+    const struct read_rights *access = &reading->access;
+    if (c->about != 0) {
+        pupils[0] = c->about;
+        return read_rights_to_person(access, READ_RIGHTS_ROSTER, c->about);
+    }
+    const bool is_closed = conversations_is_closed(access->facts, c, access->today);
     size_t count = 0;
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *link = &list.at[i];
-        if (link->kind != KIND(GUARDIAN_LINKED) || link->gone_index != 0 ||
-            link->guardian.guardian != letter->guardian) {
+    FOR_EACH_CHILD_EVER (link, access->facts, c->guardian, access->today) {
+        if (is_closed ? !guardians_is_closed(link) : link.state != LINK_OPEN) {
             continue;
         }
-        const uint64_t pupil = link->guardian.pupil;
-        const enum tie tie = tie_of(now, letter, pupil);
-        if (tie <= loosest && !has_id(pupils, count, pupil) &&
-            read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, pupil)) {
+        const enum pupil_tie tie =
+            conversations_tie(access->facts, c->teacher, link.pupil, c->sent->day);
+        if (tie <= loosest && read_rights_to_person(access, READ_RIGHTS_ROSTER, link.pupil)) {
             count = tie < loosest ? 0 : count;
             loosest = tie;
-            pupils[count++] = pupil;
+            pupils[count++] = link.pupil;
         }
     }
     return count;
@@ -98,9 +82,12 @@ bool message_persons_put_pupils(struct reading *reading, const struct fact *fact
     }
     if (fact->message.author_role == ROLE(PUPIL)) {
         message->pupils[count++] = fact->author;
-    } else if (sent->n_staff == 1) {
-        const struct letter letter = {fact->author, sent->staff[0], fact->day};
-        count += find_children(reading, &letter, TIE_PAGE, message->pupils + count);
+    } else if (sent->n_staff == 1 || (sent->about != 0 && count == 0)) {
+        const struct conversation c = {.guardian = fact->author,
+            .teacher = sent->n_staff == 1 ? sent->staff[0] : 0,
+            .about = sent->about,
+            .sent = fact};
+        count += find_children(reading, &c, TIE_PAGE, message->pupils + count);
     }
     message->n_pupils = count;
     return true;
@@ -232,11 +219,14 @@ static bool put_about(struct making *m, unsigned ways)
     } else if (m->pupil != 0) {
         ids = (struct pupil_ids){&m->pupil, 1};
     } else if (ways != WAY_AS_CLASS_TEACHER) {
-        const struct letter letter = {m->guardian, m->teacher, m->sent->day};
+        const struct conversation c = {.guardian = m->guardian,
+            .teacher = m->teacher,
+            .about = m->guardian != 0 ? merges_kept(&m->source->facts, m->sent->message.about) : 0,
+            .sent = m->sent};
         size_t links = facts_with_history(&m->source->facts, ROW_PERSON, m->guardian, 0).count;
         ids.at = arena_alloc(m->source->arena, (links + 1) * sizeof *ids.at);
         ok = ids.at != NULL;
-        ids.count = ok ? find_children(m->reading, &letter, TIE_SCHOOL, ids.at) : 0;
+        ids.count = ok ? find_children(m->reading, &c, TIE_SCHOOL, ids.at) : 0;
     }
     for (size_t i = 0; ok && i < ids.count; i++) {
         ok = add_about(m, ids.at[i]);

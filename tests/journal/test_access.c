@@ -24,6 +24,7 @@ union request {
     Zhurnal__V1__ListMessagesRequest messages;
     Zhurnal__V1__ListPagesRequest pages;
     Zhurnal__V1__ListPersonsRequest persons;
+    Zhurnal__V1__ListReadersRequest readers;
     Zhurnal__V1__PreviewMergeRequest merge;
 };
 
@@ -83,6 +84,11 @@ static void ask_merge(union request *r, uint64_t id)
     r->merge.dropped = id;
 }
 
+static void ask_readers(union request *r, uint64_t id)
+{
+    r->readers.pupil = id;
+}
+
 static void ask_nothing(union request *r, uint64_t id)
 {
     (void)r;
@@ -121,6 +127,7 @@ static const struct question {
     QUESTION(list_messages, reads_list_messages, ask_nothing, 0),
     QUESTION(get_roster, reads_get_roster, ask_nothing, 0),
     QUESTION(preview_merge, reads_preview_merge, ask_merge, BORIS),
+    QUESTION(list_readers, reads_list_readers, ask_readers, ANNA),
 };
 enum { QUESTIONS = sizeof questions / sizeof *questions };
 
@@ -133,28 +140,28 @@ static const struct row {
      * access, school, persons; persons Anna, Boris, their teacher; pages own, other; diaries Anna,
      * Boris; classes own, other; pages of the class; timetables Anna, Boris; the history of Anna's
      * mark, the control of its page, the own messages: everybody has those; the whole roster, a
-     * merge. */
+     * merge; the readers of a letter about Anna. */
     const char *may;
 } table[] = {
-    {HEAD, ROLE(HEAD), "+++ +++ ++ ++ ++ + ++ +++ ++"},
-    {DEPUTY, ROLE(DEPUTY), "+++ +++ ++ ++ ++ + ++ +++ ++"},
-    {SECRETARY, ROLE(SECRETARY), "+++ +++ -- -- -- + ++ --+ ++"},
-    {TEACHER, ROLE(SUBJECT_TEACHER), "+++ +++ +- -- -- - ++ +++ --"},
-    {OTHER_TEACHER, ROLE(SUBJECT_TEACHER), "+++ +++ -+ -- -- - ++ --+ --"},
-    {OTHER_TEACHER, ROLE(SUBSTITUTE), "+++ +++ +- -- -- - ++ +++ --"},
-    {CLASS_TEACHER, ROLE(CLASS_TEACHER), "+++ +++ ++ ++ +- + ++ +-+ --"},
-    {ANNA, ROLE(PUPIL), "+++ +-- -- +- -- - +- +-+ --"},
-    {BORIS, ROLE(PUPIL), "+++ -+- -- -+ -- - -+ --+ --"},
-    {GUARDIAN, ROLE(GUARDIAN), "+++ +-- -- +- -- - +- +-+ --"},
-    {BANNED_GUARDIAN, ROLE(GUARDIAN), "+-- --- -- -- -- - -- --+ --"},
-    {TECHNICIAN, ROLE(TECH), "+-- --- -- -- -- - -- --+ --"},
-    {STRANGER, ROLE(UNSPECIFIED), "+-- --- -- -- -- - -- --+ --"},
+    {HEAD, ROLE(HEAD), "+++ +++ ++ ++ ++ + ++ +++ ++ +"},
+    {DEPUTY, ROLE(DEPUTY), "+++ +++ ++ ++ ++ + ++ +++ ++ +"},
+    {SECRETARY, ROLE(SECRETARY), "+++ +++ -- -- -- + ++ --+ ++ -"},
+    {TEACHER, ROLE(SUBJECT_TEACHER), "+++ +++ +- -- -- - ++ +++ -- +"},
+    {OTHER_TEACHER, ROLE(SUBJECT_TEACHER), "+++ +++ -+ -- -- - ++ --+ -- +"},
+    {OTHER_TEACHER, ROLE(SUBSTITUTE), "+++ +++ +- -- -- - ++ +++ -- -"},
+    {CLASS_TEACHER, ROLE(CLASS_TEACHER), "+++ +++ ++ ++ +- + ++ +-+ -- +"},
+    {ANNA, ROLE(PUPIL), "+++ +-- -- +- -- - +- +-+ -- +"},
+    {BORIS, ROLE(PUPIL), "+++ -+- -- -+ -- - -+ --+ -- -"},
+    {GUARDIAN, ROLE(GUARDIAN), "+++ +-- -- +- -- - +- +-+ -- -"},
+    {BANNED_GUARDIAN, ROLE(GUARDIAN), "+-- --- -- -- -- - -- --+ -- -"},
+    {TECHNICIAN, ROLE(TECH), "+-- --- -- -- -- - -- --+ -- -"},
+    {STRANGER, ROLE(UNSPECIFIED), "+-- --- -- -- -- - -- --+ -- -"},
     /* A role that the journal does not hold for the person opens nothing. */
-    {GUARDIAN, ROLE(HEAD), "+-- --- -- -- -- - -- --+ --"},
-    {TEACHER, ROLE(CLASS_TEACHER), "+-- --+ -- -- -- - -- --+ --"}, /* Himself. */
+    {GUARDIAN, ROLE(HEAD), "+-- --- -- -- -- - -- --+ -- -"},
+    {TEACHER, ROLE(CLASS_TEACHER), "+-- --+ -- -- -- - -- --+ -- -"}, /* Himself. */
     /* Without a role, all that the person has count. */
-    {CLASS_TEACHER, ROLE(UNSPECIFIED), "+++ +++ ++ ++ +- + ++ +-+ --"},
-    {GUARDIAN, ROLE(UNSPECIFIED), "+++ +-- -- +- -- - +- +-+ --"},
+    {CLASS_TEACHER, ROLE(UNSPECIFIED), "+++ +++ ++ ++ +- + ++ +-+ -- +"},
+    {GUARDIAN, ROLE(UNSPECIFIED), "+++ +-- -- +- -- - +- +-+ -- -"},
 };
 
 static void add_people(struct rules_fixture *f)

@@ -1,7 +1,7 @@
 /* Each text is read by exactly those whom its form named. Random schools write, answer and
  * withdraw, while cards are merged, guardians restricted, pupils moved and teachers dismissed. They
- * begin at level 11, with its forms. A model that shares no code with the journal says who reads
- * what.
+ * begin at level 11, with its forms, and rise through the levels. A model that shares no code with
+ * the journal says who reads what.
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
 #include "base/civil_day.h"
@@ -23,7 +23,7 @@
 #define PICK(s, list) ((list)[random_below(&(s)->random, COUNT(list))])
 
 enum { FATHER = 32, FATHER_AGAIN = 33, AUNT = 34, VERA_AGAIN = 44, IDS = 45 };
-enum { STEPS = 90, OLD_STEPS = 15, SCHOOLS = 3, TEXT_SIZE = 32 };
+enum { STEPS = 90, OLD_STEPS = 15, LEVEL_12_STEPS = 40, SCHOOLS = 9, TEXT_SIZE = 32 };
 
 static const int staff[] = {HEAD, TEACHER, OTHER_TEACHER, CLASS_TEACHER};
 static const int pupils[] = {ANNA, BORIS, VERA, VERA_AGAIN};
@@ -47,7 +47,12 @@ struct letter {
     struct party from, to;
     int class_id, pupils[2];
     bool for_pupils, for_class_teacher, is_withdrawn;
-    int classes[IDS]; /* Of each pupil, when it was sent. */
+    int about; /* The child that it names, or that follows from it. */
+    bool names_child;
+    /* When it was sent. */
+    uint32_t day;
+    int classes[IDS];
+    bool was_banned[COUNT(links)];
     struct rules_event ref;
     uint64_t index;
     int64_t sent_ms;
@@ -89,7 +94,33 @@ static bool pupil_reads(const struct school *s, const struct letter *l, int pupi
     return is_party(s, l, pupil, AS_PUPIL) || (l->for_pupils && is_for_family(s, l, pupil));
 }
 
-enum sight { SEES_NOTHING, SEES_WITHDRAWN, SEES_TEXT };
+static bool teaches(const struct school *s, int person, int class_id, uint32_t day)
+{
+    return class_id == CLASS && person != HEAD && person < GUARDIAN &&
+        !(s->is_dismissed[person] && day > s->order_days[person]);
+}
+
+/* Whether the letter's conversation is closed today, or was closed when the letter was sent. */
+static bool is_closed(const struct school *s, const struct letter *l, bool today)
+{
+    const bool is_to_guardian = l->to.side == AS_GUARDIAN;
+    const int guardian = kept(s, is_to_guardian ? l->to.person : l->from.person);
+    const int teacher = kept(s, is_to_guardian ? l->from.person : l->to.person);
+    bool has[2][2] = {0}; /* By whether she teaches the child, and whether he is banned. */
+    for (size_t i = 0; i < COUNT(links) && (is_to_guardian || l->from.side == AS_GUARDIAN); i++) {
+        const int child = kept(s, links[i].pupil);
+        if (kept(s, links[i].guardian) == guardian &&
+            (l->about == 0 || kept(s, l->about) == child)) {
+            const bool is_taught = teaches(s, teacher, l->classes[child], l->day) ||
+                (today && teaches(s, teacher, s->classes[child], s->day));
+            has[is_taught][today ? s->is_banned[i] : l->was_banned[i]] = true;
+        }
+    }
+    return has[true][true] || (has[false][true] && !has[true][false]);
+}
+
+/* A list has a line without the text for the two in the middle. */
+enum sight { SEES_NOTHING, SEES_CLOSED, SEES_WITHDRAWN, SEES_TEXT };
 
 static enum sight sight_of(const struct school *s, const struct letter *l, int person, bool at_home)
 {
@@ -100,9 +131,13 @@ static enum sight sight_of(const struct school *s, const struct letter *l, int p
         reads |= is_party(s, l, person, AT_WORK) ||
             (person == CLASS_TEACHER && l->for_class_teacher && is_for_class);
     }
+    const bool is_addressee = kept(s, l->to.person) == person && kept(s, l->from.person) != person;
+    const bool is_withheld = reads && is_addressee &&
+        (is_closed(s, l, false) || (l->to.side == AS_GUARDIAN && is_closed(s, l, true)));
+    reads = reads && !is_withheld;
     for (size_t i = 0; i < COUNT(links); i++) {
         const int child = kept(s, links[i].pupil);
-        if (kept(s, links[i].guardian) != person || s->is_banned[i]) {
+        if (kept(s, links[i].guardian) != person || s->is_banned[i] || l->was_banned[i]) {
             continue;
         }
         if (pupil_reads(s, l, child) && l->from.side == AT_WORK) {
@@ -110,7 +145,10 @@ static enum sight sight_of(const struct school *s, const struct letter *l, int p
         }
         reads |= pupil_reads(s, l, child) || is_for_family(s, l, child);
     }
-    return !reads ? SEES_NOTHING : l->is_withdrawn ? SEES_WITHDRAWN : SEES_TEXT;
+    if (!reads) {
+        return is_withheld && l->to.side != AS_PUPIL ? SEES_CLOSED : SEES_NOTHING;
+    }
+    return l->is_withdrawn ? SEES_WITHDRAWN : SEES_TEXT;
 }
 
 static void expect(const struct school *s, bool holds, const char *what, int person, size_t letter)
@@ -152,7 +190,9 @@ static void check_list(struct school *s, int person, bool at_home)
         enum sight sight = SEES_NOTHING;
         if (left > 0 && list->messages[left - 1]->recorded_at_ms == l->sent_ms) {
             const Zhurnal__V1__Message *message = list->messages[--left];
-            sight = has_text(&message->base, i) ? SEES_TEXT : SEES_WITHDRAWN;
+            sight = has_text(&message->base, i)                    ? SEES_TEXT
+                : strcmp(message->text, MESSAGES_CLOSED_TEXT) == 0 ? SEES_CLOSED
+                                                                   : SEES_WITHDRAWN;
             expect(s, (message->withdrawn_at_ms != 0) == l->is_withdrawn, "withdrawn", person, i);
         }
         expect(s, sight == sight_of(s, l, person, at_home), "ListMessages", person, i);
@@ -204,7 +244,7 @@ static void check_news(struct school *s, size_t letter)
     news.index = l->index;
     for (size_t i = 0; i < COUNT(everybody); i++) {
         const int person = kept(s, everybody[i]);
-        const bool reads = sight_of(s, l, person, false) != SEES_NOTHING;
+        const bool reads = sight_of(s, l, person, false) > SEES_CLOSED;
         Zhurnal__V1__WatchChangesRequest request = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
         const Zhurnal__V1__WatchChangesResponse *heard = views_read_as(
             s->f, (uint64_t)person, 0, VIEWS_CALL(watch_changes, read_news), &request);
@@ -320,10 +360,17 @@ static bool send_letter(struct school *s, struct letter l, const struct letter *
     } else if (to != 0) {
         *(l.to.side == AT_WORK ? &sent->n_staff : &sent->n_guardians) = 1;
     }
+    sent->about = l.names_child ? (uint64_t)l.about : 0;
+    l.day = s->day;
+    memcpy(l.classes, s->classes, sizeof l.classes);
+    memcpy(l.was_banned, s->is_banned, sizeof l.was_banned);
     if (rules_end(s->f) != 0) {
         return false;
     }
-    memcpy(l.classes, s->classes, sizeof l.classes);
+    expect(s,
+        s->f->ledger.level < LEVEL_OF_FAMILIES || to == (uint64_t)l.from.person ||
+            !is_closed(s, &l, true),
+        "accepted", l.from.person, s->count);
     l.ref = rules_event(s->f, 1);
     l.index = s->f->ledger.last;
     l.sent_ms = s->f->ledger.clock_ms;
@@ -342,6 +389,7 @@ static void write_to_families(struct school *s)
     } else {
         l.pupils[0] = pick_party(s, AS_PUPIL).person;
         l.pupils[1] = once_in(s, 2) ? pick_party(s, AS_PUPIL).person : 0;
+        l.about = l.pupils[1] == 0 ? l.pupils[0] : 0;
     }
     (void)send_letter(s, l, NULL);
 }
@@ -350,6 +398,11 @@ static void write_to_one(struct school *s)
 {
     struct letter l = {.from = pick_party(s, (enum side)random_below(&s->random, 3))};
     l.to = pick_party(s, l.from.side == AT_WORK && once_in(s, 2) ? AS_GUARDIAN : AT_WORK);
+    l.names_child = s->f->ledger.level >= LEVEL_OF_FAMILIES && once_in(s, 2) &&
+        (l.from.side == AS_GUARDIAN || l.to.side == AS_GUARDIAN);
+    l.about = l.names_child       ? pick_party(s, AS_PUPIL).person
+        : l.from.side == AS_PUPIL ? l.from.person
+                                  : 0;
     (void)send_letter(s, l, NULL);
 }
 
@@ -368,7 +421,8 @@ static void answer(struct school *s)
         const enum side side = answered->from.side != AT_WORK ? AT_WORK
             : once_in(s, 2)                                   ? AS_PUPIL
                                                               : AS_GUARDIAN;
-        const struct letter l = {.from = pick_party(s, side), .to = answered->from};
+        struct letter l = {.from = pick_party(s, side), .to = answered->from};
+        l.about = side == AS_PUPIL ? l.from.person : answered->about;
         if (l.from.person != l.to.person && send_letter(s, l, answered)) {
             expect(s,
                 is_for_family(s, answered, l.from.person) ||
@@ -488,8 +542,10 @@ static void each_text_is_read_by_those_whom_its_form_named(void **state)
         open_school(&s, from_environment("ZHURNAL_SEED", 1) + i);
         for (int step = 1; step < STEPS; step++) {
             if (step == OLD_STEPS) {
-                rules_raise_level(s.f, JOURNAL_LEVEL_MAX);
+                rules_raise_level(s.f, LEVEL_OF_SIGNATURES);
                 s.is_old = false;
+            } else if (step == LEVEL_12_STEPS) {
+                rules_raise_level(s.f, JOURNAL_LEVEL_MAX);
             }
             PICK(&s, steps)(&s);
         }

@@ -113,6 +113,7 @@ static const struct {
     {JOURNAL("ListAbsences", list_absences), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListSessions", list_sessions), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListMessages", list_messages), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
+    {JOURNAL("ListReaders", list_readers), {OUT, OUT, OUT, BAD, NO, NO, BAD, NO, NO, NO, NO}},
     {JOURNAL("ListPrintouts", list_printouts), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListWitnesses", list_witnesses), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
     {JOURNAL("ListRequests", list_requests), {OUT, OUT, OUT, OK, NO, NO, OK, NO, NO, NO, NO}},
@@ -533,7 +534,8 @@ static const char ALWAYS_OPEN[] = "/Status/Check/Watch/";
 static const char OPEN_TO_LIMITED[] =
     "/Append/GetAccess/GetSchool/ListPersons/GetPerson/GetRoster/PreviewMerge/ListPages/GetPage"
     "/GetDiary/GetClass/GetOverallMarks/ListOtherWorks/GetReportCard/GetTimetable/GetHistory"
-    "/ListMessages/ListAbsences/GetControl/GetYearResults/ListPrintouts/ListWitnesses/ListRequests"
+    "/ListMessages/ListReaders/ListAbsences/GetControl/GetYearResults/ListPrintouts/ListWitnesses/"
+    "ListRequests"
     "/ListErasures/WatchChanges/GetProof/WatchSchool/ListChanges/ListReports/RunReport/PutFile"
     "/GetFile/ListFiles/ListSchools/";
 

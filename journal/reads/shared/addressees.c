@@ -1,6 +1,7 @@
 #include "journal/reads/shared/addressees.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/conversations.h"
 #include "journal/reads/shared/recorded.h"
 
 struct message_reader addressees_actor(const struct reading *reading)
@@ -56,20 +57,20 @@ static bool try_person(struct search *s, const struct fact *fact, uint64_t perso
 
 static bool try_guardians(struct search *s, const struct fact *fact, uint64_t pupil)
 {
-    const struct fact_list list = facts_with_history(s->reader.facts, ROW_PERSON, pupil, 0);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        s->reader.person = list.at[i].guardian.guardian;
-        ok = messages_child(&s->reader, &list.at[i]) != pupil || s->reader.person == fact->author ||
-            s->each(s->arg, s->reader.person, pupil, false);
+    FOR_EACH_GUARDIAN (link, s->reader.facts, pupil, s->reader.today) {
+        if (link.guardian != fact->author &&
+            !guardians_is_closed(
+                conversations_link_then(s->reader.facts, fact, link.guardian, pupil))) {
+            ok = ok && s->each(s->arg, link.guardian, pupil, false);
+        }
     }
     return ok;
 }
 
 static bool try_all(struct search *s, const struct fact *fact)
 {
-    const struct fact_list posts =
-        facts_with_history(s->reader.facts, ROW_CLASS, fact->message.of, 0);
+    facts_with_history(s->reader.facts, ROW_CLASS, fact->message.of, 0);
     struct pupil_ids pupils;
     bool ok = addressees_pupils(s->source, fact, &pupils) &&
         (pupils.count > 0 || try_person(s, fact, fact->message.of, WAY_IN_PERSON));
@@ -77,9 +78,9 @@ static bool try_all(struct search *s, const struct fact *fact)
         ok = try_guardians(s, fact, pupils.at[i]) &&
             try_person(s, fact, pupils.at[i], WAY_IN_PERSON);
     }
-    for (size_t i = 0; ok && i < posts.count; i++) {
-        ok = posts.at[i].kind != KIND(CLASS_TEACHER_ASSIGNED) ||
-            try_person(s, fact, posts.at[i].post.person, WAY_AS_CLASS_TEACHER);
+    FOR_EACH_FACT (
+        post, s->reader.facts, ROW_CLASS, fact->message.of, KIND(CLASS_TEACHER_ASSIGNED)) {
+        ok = ok && try_person(s, fact, post->post.person, WAY_AS_CLASS_TEACHER);
     }
     return ok;
 }

@@ -1,0 +1,120 @@
+#include "journal/facts/conversations.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/people.h"
+#include "journal/rules/deadlines.h"
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+bool conversations_of(struct facts *facts, const struct fact *fact, struct conversation *found)
+{
+    const bool is_to_guardian = fact->message.role == ROLE(GUARDIAN);
+    if (fact->message.of == fact->author ||
+        (!is_to_guardian && fact->message.author_role != ROLE(GUARDIAN))) {
+        return false;
+    }
+    *found = (struct conversation){.guardian = is_to_guardian ? fact->message.of : fact->author,
+        .teacher = is_to_guardian ? fact->author : fact->message.of,
+        .about = merges_kept(facts, fact->message.about),
+        .sent = fact};
+    return true;
+}
+
+/* The author chooses Event.day, so only the time of recording can be trusted. */
+static uint32_t day_of(struct facts *facts, const struct fact *sent)
+{
+    return deadlines_day_at(facts, sent->recorded_at_ms);
+}
+
+struct guardian_link conversations_link_then(
+    struct facts *facts, const struct fact *sent, uint64_t person, uint64_t pupil)
+{
+    return guardians_link_as_of(facts, person, pupil, day_of(facts, sent), sent->index);
+}
+
+enum pupil_tie conversations_tie(
+    struct facts *facts, uint64_t teacher, uint64_t pupil, uint32_t day)
+{
+    const struct fact *enrolled = people_enrolment(facts, pupil, day);
+    if (enrolled == NULL) {
+        return TIE_NONE;
+    }
+    if (people_class_teacher(facts, teacher, enrolled->move.to, day) != NULL) {
+        return TIE_CLASS;
+    }
+    return people_teaches_pupil(facts, teacher, pupil, day) ? TIE_PAGE : TIE_SCHOOL;
+}
+
+/* ---- a message that names no child ---- */
+
+/* A link that was voided before the message was a mistake. It counts only if he has no other. */
+enum { TIE_OF_MISTAKE = TIE_NONE + 1, TIE_OF_NO_CHILD };
+
+/* A class teacher is no closer than a subject teacher here: both know when the child leaves. */
+static unsigned closeness(
+    struct facts *facts, const struct conversation *c, uint64_t pupil, uint32_t day)
+{
+    if (conversations_link_then(facts, c->sent, c->guardian, pupil).state == LINK_VOIDED &&
+        guardians_link(facts, c->guardian, pupil, day).state == LINK_VOIDED) {
+        return TIE_OF_MISTAKE;
+    }
+    const unsigned then = conversations_tie(facts, c->teacher, pupil, day_of(facts, c->sent));
+    const unsigned now = conversations_tie(facts, c->teacher, pupil, day);
+    const unsigned tie = then < now ? then : now;
+    return tie == TIE_CLASS ? TIE_PAGE : tie;
+}
+
+/* index 0: as the links are known now. */
+static unsigned closest_child(
+    struct facts *facts, const struct conversation *c, uint32_t day, uint64_t index, bool is_closed)
+{
+    unsigned closest = TIE_OF_NO_CHILD;
+    FOR_EACH_CHILD_EVER (ever, facts, c->guardian, day) {
+        const struct guardian_link link =
+            index == 0 ? ever : guardians_link_as_of(facts, c->guardian, ever.pupil, day, index);
+        if (is_closed ? guardians_is_closed(link) : link.state == LINK_OPEN) {
+            const unsigned tie = closeness(facts, c, link.pupil, day);
+            closest = tie < closest ? tie : closest;
+        }
+    }
+    return closest;
+}
+
+static bool is_closed_at(
+    struct facts *facts, const struct conversation *c, uint32_t day, uint64_t index)
+{
+    if (c->about != 0) {
+        return guardians_is_closed(guardians_link_as_of(facts, c->guardian, c->about, day, index));
+    }
+    const unsigned closed = closest_child(facts, c, day, index, true);
+    return closed != TIE_OF_NO_CHILD && closed <= closest_child(facts, c, day, index, false);
+}
+
+bool conversations_is_closed(struct facts *facts, const struct conversation *c, uint32_t today)
+{
+    return is_closed_at(facts, c, today, 0);
+}
+
+bool conversations_was_closed(struct facts *facts, const struct conversation *c)
+{
+    return is_closed_at(facts, c, day_of(facts, c->sent), c->sent->index);
+}
+
+bool conversations_is_about_request(struct facts *facts, const struct conversation *c)
+{
+    if (c->about != 0 || c->sent->message.author_role != ROLE(HEAD) ||
+        c->sent->message.message != 0) {
+        return false;
+    }
+    const struct merges_ids ids = merges_ids_of(facts, c->guardian);
+    for (size_t i = 0; i < ids.count; i++) {
+        FOR_EACH_FACT (asked, facts, ROW_REQUESTS, ids.at[i], KIND(DATA_REQUESTED)) {
+            if (asked->index <= c->sent->index) {
+                return true;
+            }
+        }
+    }
+    return false;
+}

@@ -1,0 +1,37 @@
+/* A conversation is between one guardian and the school, about one child. It is closed while his
+ * link to that child is closed (guardians.h). The rules, the reads and the notifications ask here.
+ *
+ * A message may name no child: it is older than level 13, or an older front end has written it.
+ * Then it may be about each of his children who are closest to the teacher, and one closed link
+ * among those closes it. Give the facts of now. Threads: those of the facts' transaction. */
+#ifndef JOURNAL_FACTS_CONVERSATIONS_H
+#define JOURNAL_FACTS_CONVERSATIONS_H
+
+#include "journal/facts/guardians.h"
+
+/* One message of a conversation. */
+struct conversation {
+    uint64_t guardian, teacher;
+    uint64_t about;          /* The child. 0: the message names none. */
+    const struct fact *sent; /* Any fact of the message. Borrowed. */
+};
+
+/* For the fact of an addressee. False: neither he nor the author has a guardian's part in it. */
+bool conversations_of(struct facts *facts, const struct fact *fact, struct conversation *found);
+
+bool conversations_is_closed(struct facts *facts, const struct conversation *c, uint32_t today);
+/* Whether it was closed when the message was recorded. */
+bool conversations_was_closed(struct facts *facts, const struct conversation *c);
+/* Whether the head writes to a guardian who has asked about his own data, and names no child. */
+bool conversations_is_about_request(struct facts *facts, const struct conversation *c);
+
+/* The link as it was when the message was recorded. */
+struct guardian_link conversations_link_then(
+    struct facts *facts, const struct fact *sent, uint64_t person, uint64_t pupil);
+
+/* What a member of the staff has to do with a pupil on a day; the closest first. */
+enum pupil_tie { TIE_CLASS, TIE_PAGE, TIE_SCHOOL, TIE_NONE };
+enum pupil_tie conversations_tie(
+    struct facts *facts, uint64_t teacher, uint64_t pupil, uint32_t day);
+
+#endif

@@ -1,0 +1,91 @@
+/* ListReaders: who would read a letter about one pupil today. */
+#include "journal/facts/guardians.h"
+#include "journal/facts/merges.h"
+#include "journal/facts/messages.h"
+#include "journal/reads/calls.h"
+#include "journal/reads/message_readers.h"
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+/* Whether the actor knows the pupil in a role that writes to families. */
+static bool may_write_about(const struct read_rights *access, uint64_t pupil)
+{
+    static const uint32_t writers[] = {
+        ROLE(HEAD), ROLE(DEPUTY), ROLE(CLASS_TEACHER), ROLE(SUBJECT_TEACHER)};
+    struct read_rights in_role = *access;
+    for (size_t i = 0; i < sizeof writers / sizeof *writers; i++) {
+        in_role.role = writers[i];
+        if ((access->role == 0 || access->role == writers[i]) &&
+            read_rights_to_pupil(&in_role, pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static Zhurnal__V1__Reader *new_reader(struct reading *reading, uint64_t person, uint32_t role)
+{
+    Zhurnal__V1__Reader *reader = source_new(&reading->source, &zhurnal__v1__reader__descriptor);
+    if (reader == NULL) {
+        return NULL;
+    }
+    reader->person = person;
+    reader->role = (Zhurnal__V1__Role)role;
+    reader->name = source_person_name(&reading->source, person);
+    return reader->name != NULL ? reader : NULL;
+}
+
+static bool add_guardian(struct reading *reading, struct guardian_link link, bool is_staff,
+    Zhurnal__V1__ListReadersResponse *out)
+{
+    struct source *source = &reading->source;
+    Zhurnal__V1__Reader *reader = new_reader(reading, link.guardian, ROLE(GUARDIAN));
+    if (reader == NULL) {
+        return false;
+    }
+    reader->guardian_kind = (Zhurnal__V1__GuardianKind)guardians_kind(link);
+    if (link.state != LINK_OPEN) {
+        Zhurnal__V1__ClosedLink *closed = message_readers_closed_link(reading, link);
+        return SOURCE_ADD(source, reader, closed_links, closed) &&
+            SOURCE_ADD(source, out, restricted, reader);
+    }
+    reader->never_signed_in = is_staff && !messages_has_signed_in(&source->facts, link.guardian);
+    return SOURCE_ADD(source, out, readers, reader) &&
+        (!is_staff ||
+            message_readers_closed_links(
+                reading, link.guardian, false, &reader->closed_links, &reader->n_closed_links));
+}
+
+int reads_list_readers(struct reading *reading, const void *request, void *reply)
+{
+    const Zhurnal__V1__ListReadersRequest *asked = request;
+    Zhurnal__V1__ListReadersResponse *out = reply;
+    const struct read_rights *access = &reading->access;
+    const uint64_t pupil = merges_kept(access->facts, asked->pupil);
+    if (pupil == 0) {
+        return error_set(reading->err, STATUS_INVALID, "name the pupil whom the letter is about");
+    }
+    const bool is_staff = may_write_about(access, pupil);
+    if (!is_staff && !(pupil == access->person && read_rights_as_family(access, pupil))) {
+        return reading_refuse(reading);
+    }
+    if (facts_with_history(access->facts, ROW_PUPIL, pupil, 0).count == 0) {
+        return error_set(reading->err, STATUS_NOT_FOUND,
+            "the school has no such pupil: ListPersons has the ids");
+    }
+    bool ok = true;
+    FOR_EACH_GUARDIAN_EVER (link, access->facts, pupil, access->today) {
+        if (link.state == LINK_OPEN || (is_staff && link.state == LINK_RESTRICTED)) {
+            ok = ok && add_guardian(reading, link, is_staff, out);
+        }
+    }
+    if (ok && !guardians_is(access->facts, pupil, pupil, access->today)) {
+        Zhurnal__V1__Reader *reader = new_reader(reading, pupil, ROLE(PUPIL));
+        ok = SOURCE_ADD(&reading->source, out, readers, reader);
+        if (ok) {
+            reader->never_signed_in = is_staff && !messages_has_signed_in(access->facts, pupil);
+        }
+    }
+    return ok ? STATUS_OK : reading_no_memory(reading);
+}

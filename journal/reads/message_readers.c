@@ -1,0 +1,161 @@
+#include "journal/reads/message_readers.h"
+
+#include "journal/entry/kind.h"
+#include "journal/facts/conversations.h"
+#include "journal/facts/people.h"
+#include "journal/reads/shared/addressees.h"
+#include "journal/reads/shared/recorded.h"
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+/* ---- closed links ---- */
+
+Zhurnal__V1__ClosedLink *message_readers_closed_link(
+    struct reading *reading, struct guardian_link link)
+{
+    Zhurnal__V1__ClosedLink *closed =
+        source_new(&reading->source, &zhurnal__v1__closed_link__descriptor);
+    if (closed == NULL) {
+        return NULL;
+    }
+    closed->restricted = link.state == LINK_RESTRICTED;
+    if (read_rights_to_pupil(&reading->access, link.pupil)) {
+        closed->pupil = link.pupil;
+        closed->pupil_name = source_person_name(&reading->source, link.pupil);
+        closed->since_day = link.fact != NULL ? link.fact->day : 0;
+    }
+    return closed->pupil_name != NULL ? closed : NULL;
+}
+
+bool message_readers_closed_links(struct reading *reading, uint64_t guardian, bool with_voided,
+    Zhurnal__V1__ClosedLink ***links, size_t *count)
+{
+    struct {
+        Zhurnal__V1__ClosedLink **at;
+        size_t n_at;
+    } list = {0};
+    bool ok = true;
+    FOR_EACH_CHILD_EVER (link, reading->access.facts, guardian, reading->access.today) {
+        const bool has_ended =
+            link.state == LINK_ENDED || (with_voided && link.state == LINK_VOIDED);
+        if (link.state == LINK_RESTRICTED ||
+            (has_ended && read_rights_to_pupil(&reading->access, link.pupil))) {
+            Zhurnal__V1__ClosedLink *closed = message_readers_closed_link(reading, link);
+            ok = ok && SOURCE_ADD(&reading->source, &list, at, closed);
+        }
+    }
+    *links = list.at;
+    *count = list.n_at;
+    return ok;
+}
+
+/* ---- readers ---- */
+
+struct search {
+    struct reading *reading;
+    Zhurnal__V1__Message *message;
+    /* The conversations in which the actor has a part by this message, and the last of them. */
+    size_t count;
+    uint64_t guardian;
+    bool is_closed;
+};
+
+static bool add_reader(struct search *s, uint64_t person, uint32_t role)
+{
+    struct source *source = &s->reading->source;
+    Zhurnal__V1__Message *message = s->message;
+    for (size_t i = 0; i < message->n_readers; i++) {
+        if (message->readers[i]->person == person) {
+            return true;
+        }
+    }
+    if (person == message->author) {
+        return true;
+    }
+    Zhurnal__V1__Correspondent *reader =
+        source_new(source, &zhurnal__v1__correspondent__descriptor);
+    if (!SOURCE_ADD(source, message, readers, reader)) {
+        return false;
+    }
+    reader->person = person;
+    reader->role = (Zhurnal__V1__Role)role;
+    reader->name = source_person_name(source, person);
+    return reader->name != NULL;
+}
+
+/* A guardian who was restricted later stays in the list. He did get the text, and a list that
+ * changed would tell the family of his restriction. */
+static bool add_guardians(struct search *s, const struct fact *fact)
+{
+    struct facts *now = s->reading->access.facts;
+    bool ok = true;
+    FOR_EACH_GUARDIAN_EVER (link, now, fact->message.of, s->reading->access.today) {
+        const enum link_state then =
+            conversations_link_then(now, fact, link.guardian, link.pupil).state;
+        if (then == LINK_OPEN || (then == LINK_NONE && link.state == LINK_OPEN)) {
+            ok = ok && add_reader(s, link.guardian, ROLE(GUARDIAN));
+        }
+    }
+    return ok;
+}
+
+static bool add_class_teachers(struct search *s, uint64_t class_id)
+{
+    const struct read_rights *access = &s->reading->access;
+    bool ok = true;
+    FOR_EACH_FACT (post, access->facts, ROW_CLASS, class_id, KIND(CLASS_TEACHER_ASSIGNED)) {
+        const uint64_t person = post->post.person;
+        if (people_class_teacher(access->facts, person, class_id, access->today) != NULL) {
+            ok = ok && add_reader(s, person, ROLE(CLASS_TEACHER));
+        }
+    }
+    return ok;
+}
+
+static void note_conversation(struct search *s, const struct fact *fact)
+{
+    const struct read_rights *access = &s->reading->access;
+    struct conversation c;
+    if (conversations_of(access->facts, fact, &c) &&
+        (c.guardian == access->person || c.teacher == access->person)) {
+        s->count++;
+        s->guardian = c.guardian;
+        s->is_closed = conversations_is_closed(access->facts, &c, access->today);
+    }
+}
+
+/* A recorded_cb. */
+static bool add_by_fact(void *arg, uint32_t k, const struct fact *fact)
+{
+    struct search *s = arg;
+    const unsigned audience = fact->message.audience;
+    (void)k;
+    note_conversation(s, fact);
+    if ((audience & AUDIENCE_OF_CLASS) != 0) {
+        return add_class_teachers(s, fact->message.of);
+    }
+    return ((audience & AUDIENCE_GUARDIANS) == 0 || add_guardians(s, fact)) &&
+        ((audience & AUDIENCE_PERSON) == 0 ||
+            messages_was_written_closed(s->reading->access.facts, fact) ||
+            add_reader(s, fact->message.of, fact->message.role));
+}
+
+bool message_readers_put(
+    struct reading *reading, const struct fact *fact, Zhurnal__V1__Message *message)
+{
+    struct search s = {.reading = reading, .message = message};
+    const struct message_reader actor = addressees_actor(reading);
+    if (message->announcement || messages_ways_by_fact(&actor, fact) == 0) {
+        note_conversation(&s, fact);
+    } else if (!recorded_each_of_event(&reading->source, fact, add_by_fact, &s)) {
+        return false;
+    }
+    if (s.count != 1) {
+        return true;
+    }
+    message->closed = s.is_closed;
+    return s.guardian == actor.person || !read_rights_to_work_letters(&reading->access) ||
+        message_readers_closed_links(
+            reading, s.guardian, s.is_closed, &message->closed_links, &message->n_closed_links);
+}

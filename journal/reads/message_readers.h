@@ -1,0 +1,22 @@
+/* For ListMessages and ListReaders: who has got a message, and which links of a guardian are
+ * closed. False and NULL mean that there is no memory. Threads: the source's. */
+#ifndef JOURNAL_READS_MESSAGE_READERS_H
+#define JOURNAL_READS_MESSAGE_READERS_H
+
+#include "journal/facts/guardians.h"
+#include "journal/reads/shared/reading.h"
+
+/* Fills `readers`, `closed` and `closed_links`, after `announcement` and `looks_on`. The actor
+ * knows of the message by this fact. */
+bool message_readers_put(
+    struct reading *reading, const struct fact *fact, Zhurnal__V1__Message *message);
+
+/* A link that is closed, as far as the actor may know it. */
+Zhurnal__V1__ClosedLink *message_readers_closed_link(
+    struct reading *reading, struct guardian_link link);
+/* All such links of a guardian, for a member of the staff. A voided link was a mistake, so it is
+ * given only where it may explain why a conversation is closed. */
+bool message_readers_closed_links(struct reading *reading, uint64_t guardian, bool with_voided,
+    Zhurnal__V1__ClosedLink ***links, size_t *count);
+
+#endif
