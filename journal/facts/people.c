@@ -21,11 +21,6 @@ static bool covers(uint32_t from_day, uint32_t to_day, uint32_t day)
     return from_day <= day && (to_day == 0 || day <= to_day);
 }
 
-static bool holds(const struct facts *facts, const struct fact *fact)
-{
-    return fact_stood_at(fact, facts->as_of);
-}
-
 /* ---- posts ---- */
 
 /* An end that was recorded before feature level 8 has no first day: it ended all posts that had
