@@ -136,6 +136,23 @@ static void each_of_two_teachers_has_his_substitute(void **state)
     assert_string_equal(read_school(f, DEPUTY)->lessons[0]->holders[0]->name, "Магомадов");
 }
 
+static void a_lesson_that_is_recorded_anew_belongs_to_its_new_author(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, MONDAY,
+        "{'substitution_set': {'absent': 21, 'substitute': 22, 'from_day': 20261123}}");
+    const struct rules_event slip = STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON, PAGE, 1);
+    assert_int_equal(story_void(f, TEACHER, MONDAY, slip), 0);
+    Zhurnal__V1__LessonHeld *held =
+        DRAFT_ADD(rules_begin(f, OTHER_TEACHER, ZHURNAL__V1__ROLE__ROLE_SUBSTITUTE, MONDAY),
+            lesson_held, LESSON_HELD);
+    held->lesson = LESSON;
+    held->page = PAGE;
+    held->slot = 1;
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(read_school(f, DEPUTY)->lessons[0]->holders[0]->person, OTHER_TEACHER);
+}
+
 static void a_work_is_shown_at_its_lesson_to_the_readers_of_the_page(void **state)
 {
     struct rules_fixture *f = *state;
@@ -347,6 +364,7 @@ int main(void)
         TEST(only_the_office_learns_who_is_away_or_free),
         TEST(a_group_names_the_classes_of_its_pupils),
         TEST(each_of_two_teachers_has_his_substitute),
+        TEST(a_lesson_that_is_recorded_anew_belongs_to_its_new_author),
         TEST(a_work_is_shown_at_its_lesson_to_the_readers_of_the_page),
         TEST(a_move_is_not_corrected_after_the_next_one),
         TEST(another_subject_is_a_substitution),

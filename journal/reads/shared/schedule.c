@@ -243,15 +243,20 @@ bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *les
     return true;
 }
 
+/* A lesson that was voided may be recorded anew, with the same id. */
 uint64_t schedule_recorder(struct source *source, uint64_t lesson)
 {
-    const struct fact_list list = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
-    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
+    const struct fact *before = NULL;
+    uint64_t recorder = 0;
+    FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(&source->facts, ROW_LESSON, lesson, 0)) {
         if (fact->kind == KIND(LESSON_HELD)) {
-            return fact->author;
+            const bool is_correction = before != NULL && before->gone_index == fact->index &&
+                before->gone_event == fact->event;
+            recorder = is_correction ? recorder : fact->author;
+            before = fact;
         }
     }
-    return 0;
+    return recorder;
 }
 
 static bool are_of_two_classes(const struct fact *a, const struct fact *b)
