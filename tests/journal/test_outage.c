@@ -1,5 +1,6 @@
 /* After an outage: the report that finds its days, and pages after the extension. */
 #include "tests/lib/report_fixture.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -91,6 +92,32 @@ static void a_page_and_the_report_count_the_same_as_extended(void **state)
     assert_int_equal(extended_on_page(f, 0), 1);
 }
 
+/* Only the mark for an answer is due on the lesson's own day, which the extension covers. */
+static void a_mark_is_extended_by_the_kind_that_its_work_had_then(void **state)
+{
+    enum { WORK = 1100 };
+    struct rules_fixture *f = *state;
+    const struct report_call call = {
+        .name = "timeliness", .arguments = {{"from", MONDAY}, {"to", MONDAY}}};
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    const struct rules_event test = STORY(f, TEACHER, MONDAY,
+        "{'work_set': {'work': %d, 'lesson': %d, 'work_kind': 'WORK_KIND_TEST'}}", WORK, LESSON);
+    STORY(f, TEACHER, MONDAY,
+        "{'work_set': {'work': %d, 'lesson': %d, 'work_kind': 'WORK_KIND_ANSWER'}, 'replaces': %s}",
+        WORK, LESSON, story_ref(test));
+    rules_wait_until(f, TUESDAY, AT(9, 0));
+    STORY(f, TEACHER, MONDAY,
+        "{'mark_set': {'pupil': %d, 'work': %d, 'mark': {'mark_kind': 1, 'number': 5}}}", ANNA,
+        WORK);
+    begin_extension(f, MONDAY, WEDNESDAY);
+    assert_int_equal(rules_end(f), 0);
+    const Zhurnal__V1__PageMark *mark = read_page(f, 0)->lessons[0]->marks[0];
+    assert_int_equal(mark->timeliness, ZHURNAL__V1__TIMELINESS__TIMELINESS_GRACE);
+    assert_true(mark->extended_later);
+    assert_string_equal(strchr(report_run(f, &call), '\n') + 1,
+        "Магомадов | 3 | 2 | 0 | 1 | 0 | 0 | 0,00 | 0 | 0\n");
+}
+
 /* Nothing is recorded on the two Mondays after the first lesson. One lesson arrives afterwards. */
 static void days_without_a_recorded_lesson_are_listed_with_their_extension(void **state)
 {
@@ -114,6 +141,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_page_and_the_report_count_the_same_as_extended),
+        TEST(a_mark_is_extended_by_the_kind_that_its_work_had_then),
         TEST(days_without_a_recorded_lesson_are_listed_with_their_extension),
     };
     return cmocka_run_group_tests_name("journal/outage", tests, NULL, NULL);

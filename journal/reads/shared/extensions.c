@@ -25,11 +25,13 @@ bool extensions_cover(struct source *source, const struct extensions_event *even
     return false;
 }
 
+/* The mark's time limit came from the version of the work that stood at its entry. */
 static bool is_of_written_work(struct fact_list row, const struct fact *mark)
 {
-    for (size_t i = 0; mark->kind == KIND(MARK_SET) && i < row.count; i++) {
-        if (row.at[i].kind == KIND(WORK_SET) && row.at[i].work.work == mark->mark.work) {
-            return row.at[i].work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER;
+    FOR_EACH_FACT_WITH_HISTORY (work, row) {
+        if (mark->kind == KIND(MARK_SET) && work->kind == KIND(WORK_SET) &&
+            work->work.work == mark->mark.work && fact_stood_at(work, mark->index)) {
+            return work->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER;
         }
     }
     return false;

@@ -27,7 +27,8 @@ late AS MATERIALIZED (          -- first, or the subqueries below would run for 
 extended AS MATERIALIZED (
     SELECT actor, sum(timeliness = 'GRACE') AS grace, sum(timeliness = 'LATE') AS late FROM late e
     WHERE is_extended(kind, kind = 'mark_set' AND ifnull((SELECT w.work_kind FROM mark_set_all m
-                          JOIN work_set_all w USING (work) WHERE m.id = e.id), 'ANSWER') != 'ANSWER',
+                          JOIN work_set_all w USING (work) WHERE m.id = e.id AND w.id < m.id
+                          ORDER BY w.id DESC LIMIT 1), 'ANSWER') != 'ANSWER',
                       timeliness = 'LATE',
                       iif((SELECT max(page) FROM deadline_extended) > 0, (SELECT page FROM place WHERE id = e.id), 0),
                       actor, day, recorded, due)
