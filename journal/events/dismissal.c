@@ -44,14 +44,16 @@ static bool check_order(struct judgement *j, const Zhurnal__V1__StaffDismissed *
     return true;
 }
 
+/* Below level 13 a post that was voided counts too. */
 static bool check_staff(struct judgement *j, uint64_t person)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
-    const struct fact *post = NULL;
-    for (size_t i = 0; i < list.count && post == NULL; i++) {
-        post = dismissals_holder(&list.at[i]) == person ? &list.at[i] : NULL;
+    FOR_EACH_FACT_WITH_HISTORY (post, facts_with_history(j->facts, ROW_PERSON, person, 0)) {
+        if (dismissals_holder(post) == person &&
+            (j->level < LEVEL_OF_FAMILIES || facts_in_force(j->facts, post))) {
+            return true;
+        }
     }
-    return known_to_end(j, post, person);
+    return known_to_end(j, NULL, person);
 }
 
 static bool rule_staff_dismissed(struct judgement *j)

@@ -370,6 +370,20 @@ static void whoever_has_the_page_of_an_absent_teacher_for_a_time_substitutes(voi
     assert_string_equal(rows_of(f, "workload"), "Исаева | 0 | 1 | 0\n");
 }
 
+static void from_level_13_a_voided_post_makes_nobody_staff(void **state)
+{
+    struct rules_fixture *f = *state;
+    static const uint64_t persons[] = {GUARDIAN, ANNA};
+    for (uint32_t i = 0; i < 2; i++) {
+        rules_raise_level(f, LEVEL_OF_SIGNATURES + i);
+        assert_int_equal(assign(f, persons[i], PAGE, MONDAY), 0);
+        const struct rules_event slip = rules_event(f, 1);
+        assert_int_equal(take_back(f, DEPUTY, &slip), 0);
+        assert_int_equal(
+            try_dismiss(f, HEAD, persons[i], MONDAY), i == 0 ? 0 : RULE_NOTHING_TO_END);
+    }
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -385,6 +399,8 @@ int main(void)
         TEST(only_the_office_lists_the_staff),
         cmocka_unit_test_setup_teardown(
             level_10_knows_no_dismissal, rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(from_level_13_a_voided_post_makes_nobody_staff,
+            rules_set_up_at_level_4, rules_tear_down),
         TEST(two_lessons_at_one_bell_are_one_hour),
         TEST(the_same_bell_of_two_shifts_is_two_hours),
         TEST(whoever_has_the_page_of_an_absent_teacher_for_a_time_substitutes),
