@@ -68,7 +68,8 @@ bool fact_clashes(const struct fact *a, const struct fact *b)
 bool fact_counts_as_of(const struct fact *fact, uint64_t index)
 {
     const bool is_always_of_now = fact->kind == KIND(TEXTS_BLOCKED) ||
-        fact->kind == KIND(TEXTS_ERASED) || fact->kind == KIND(SUBSCRIPTION_SET);
+        fact->kind == KIND(TEXTS_ERASED) || fact->kind == KIND(SUBSCRIPTION_SET) ||
+        fact->kind == KIND(SUBSCRIPTION_ENDED) || fact->kind == KIND(PUSH_ENDED);
     return fact_stood_at(fact, is_always_of_now ? 0 : index);
 }
 

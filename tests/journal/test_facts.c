@@ -459,6 +459,40 @@ static void a_kept_row_follows_each_change(void **state)
     }
 }
 
+/* The indexes of what the loop gives, as digits. It gives the same backwards. */
+static uint64_t given(struct fact_list list, uint64_t as_of, uint16_t kind, uint16_t other)
+{
+    const struct facts facts = {.as_of = as_of};
+    uint64_t digits = 0, backwards = 0, place = 1;
+    FOR_EACH_FACT_IN (fact, &facts, list, kind, other) {
+        digits = digits * 10 + fact->index;
+    }
+    FOR_EACH_FACT_BACKWARDS_IN (fact, &facts, list, kind, other) {
+        backwards += fact->index * place;
+        place *= 10;
+    }
+    assert_int_equal(backwards, digits);
+    return digits;
+}
+
+static void a_loop_gives_the_facts_in_force_and_the_blocks_of_now(void **state)
+{
+    static const struct fact row[] = {{.index = 1, .kind = KIND(MARK_SET), .gone_index = 3},
+        {.index = 2, .kind = KIND(NOTE_ADDED)}, {.index = 3, .kind = KIND(MARK_SET)},
+        {.index = 4, .kind = KIND(TEXTS_BLOCKED), .gone_index = 8},
+        {.index = 5, .kind = KIND(TEXTS_BLOCKED)}, {.index = 6, .kind = KIND(SUBSCRIPTION_SET)},
+        {.index = 7, .kind = KIND(SUBSCRIPTION_ENDED)}};
+    const struct fact_list list = {row, sizeof row / sizeof *row};
+    (void)state;
+    assert_int_equal(given(list, 0, KIND(MARK_SET), KIND(WORK_SET)), 3);
+    assert_int_equal(given(list, 0, KIND(MARK_SET), KIND(NOTE_ADDED)), 23);
+    assert_int_equal(given(list, 2, KIND(MARK_SET), KIND(NOTE_ADDED)), 12);
+    assert_int_equal(given(list, 0, ANY_KIND, ANY_KIND), 23567);
+    assert_int_equal(given(list, 1, ANY_KIND, ANY_KIND), 1567);
+    assert_int_equal(given(list, 4, ANY_KIND, ANY_KIND), 23567);
+    assert_int_equal(given((struct fact_list){0}, 0, ANY_KIND, ANY_KIND), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -474,6 +508,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_kept_part_hears_of_each_mark),
         TEST_WITH_FIXTURE(an_entry_without_memory_to_be_written_leaves_nothing),
         TEST_WITH_FIXTURE(a_kept_row_follows_each_change),
+        cmocka_unit_test(a_loop_gives_the_facts_in_force_and_the_blocks_of_now),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
