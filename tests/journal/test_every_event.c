@@ -9,6 +9,7 @@
 #include "proto/codec/values.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/planted.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -41,6 +42,19 @@ static size_t number_of(const struct read_call *call)
     return i;
 }
 
+/* Each of the names stands between spaces. */
+static bool is_among(const char *name, const char *names)
+{
+    char spaced[128];
+    (void)snprintf(spaced, sizeof spaced, " %s ", name);
+    return strstr(names, spaced) != NULL;
+}
+
+static bool is_history(const struct read_call *call)
+{
+    return call->reading == reads_get_history;
+}
+
 static struct bytes encoded(const struct answered *answered)
 {
     struct bytes bytes;
@@ -54,12 +68,17 @@ static bool shows(const struct answered *answered, const char *text)
     return bytes.size > 0 && memmem(bytes.data, bytes.size, text, strlen(text)) != NULL;
 }
 
+static bool has_reports(void)
+{
+    return from_environment("ZHURNAL_WALK_REPORTS", 1) != 0;
+}
+
 static void ask(struct planted *p, uint64_t actor, bool (*is_asked)(const struct read_call *),
     void (*check)(void *arg, const struct answered *answered))
 {
     struct every_request every = planted_requests(p, actor);
     every.is_asked = is_asked;
-    every.with_reports = p->personal_texts > 0 && from_environment("ZHURNAL_WALK_REPORTS", 1) != 0;
+    every.with_reports = p->personal_texts > 0 && has_reports();
     every.check = check;
     every_request_ask(&every);
 }
@@ -178,12 +197,104 @@ static void try_erasure(struct planted *p)
         check_log(p, p->entries[i]);
     }
     ask(p, 0, NULL, check_erased);
+    /* Blocks are those of now, also for a reader of the past. */
+    struct every_request past = planted_requests(p, 0);
+    past.check = check_erased;
+    for (size_t i = 0; i < p->count; i++) {
+        past.as_of = p->entries[i];
+        every_request_ask(&past);
+    }
 }
 
 static void a_planted_text_is_in_her_export_and_gone_after_erasure(void **state)
 {
     (void)state;
     walk(try_erasure, 100);
+}
+
+/* ---- voids and corrections ---- */
+
+/* The text of each step. */
+static const char *const versions[PLANTED_STEPS] = {"Первое", "Второе", "Третье"};
+
+static bool shows_no_history(const struct read_call *call)
+{
+    static const char with_history[] = " "
+#define HISTORY(service, Method) #Method " "
+#include "journal/reads/calls.def"
+        ;
+    return !is_among(call->name, with_history);
+}
+
+static void check_old_texts(void *arg, const struct answered *answered)
+{
+    const struct planted *p = arg;
+    const char *name = answered->call->name;
+    if (answered->call->request == &zhurnal__v1__run_report_request__descriptor) {
+        name = ((const Zhurnal__V1__RunReportRequest *)(const void *)answered->request)->name;
+    }
+    /* These reports are registers, from which nothing may vanish. */
+    if (is_among(name, " corrections access documents ")) {
+        return;
+    }
+    for (size_t step = 0; versions[step] != p->text; step++) {
+        if (shows(answered, versions[step])) {
+            planted_fault(p, "%s shows a text that was %s: read only the facts in force", name,
+                p->text == versions[PLANTED_VOID] ? "voided" : "corrected");
+        }
+    }
+}
+
+static bool has_first_text;
+
+static void find_first_text(void *p, const struct answered *answered)
+{
+    (void)p;
+    has_first_text |= shows(answered, versions[PLANTED_RECORD]);
+}
+
+static void count_first_text(void *p, const struct answered *answered)
+{
+    (void)p;
+    met += shows(answered, versions[PLANTED_RECORD]);
+}
+
+static void try_old_texts(struct planted *p)
+{
+    const uint64_t readers[] = {0, HEAD, TEACHER, GUARDIAN};
+    p->text = versions[PLANTED_RECORD];
+    has_first_text = false;
+    if (planted_take_step(p, PLANTED_RECORD)) {
+        ask(p, 0, is_history, find_first_text);
+    }
+    if (!has_first_text) { /* The event has no text. */
+        return;
+    }
+    const uint64_t recorded = p->entries[p->count - 1];
+    for (unsigned step = PLANTED_CORRECT; step < PLANTED_STEPS; step++) {
+        p->text = versions[step];
+        if (!planted_take_step(p, step)) {
+            continue;
+        }
+        for (size_t i = 0; i < sizeof readers / sizeof *readers; i++) {
+            struct every_request every = planted_requests(p, readers[i]);
+            every.is_asked = shows_no_history;
+            every.with_reports = readers[i] == 0 && has_reports();
+            every.check = check_old_texts;
+            every_request_ask(&every);
+        }
+        struct every_request past = planted_requests(p, 0);
+        past.as_of = recorded;
+        past.is_asked = shows_no_history;
+        past.check = count_first_text;
+        every_request_ask(&past);
+    }
+}
+
+static void an_old_text_is_only_in_the_past_and_in_history(void **state)
+{
+    (void)state;
+    walk(try_old_texts, 100);
 }
 
 /* ---- strangers ---- */
@@ -236,11 +347,6 @@ static void count_shown(void *p, const struct answered *answered)
     met += shows(answered, PLANTED_PERSONAL);
 }
 
-static bool is_history(const struct read_call *call)
-{
-    return call->reading == reads_get_history;
-}
-
 static void try_strangers(struct planted *p)
 {
     for (unsigned step = 0; step < PLANTED_STEPS; step++) {
@@ -265,6 +371,44 @@ static void a_stranger_sees_it_in_no_answer_and_no_version(void **state)
     walk(try_strangers, 100);
 }
 
+/* ---- rights in the past ---- */
+
+static void count_answer(void *count, const struct answered *answered)
+{
+    (void)answered;
+    (*(unsigned *)count)++;
+}
+
+static unsigned count_answers(struct rules_fixture *f, uint64_t actor, uint64_t as_of)
+{
+    unsigned count = 0;
+    every_request_ask(&(struct every_request){.f = f,
+        .actor = actor,
+        .as_of = as_of,
+        .persons = {ANNA},
+        .pages = {PAGE},
+        .classes = {CLASS},
+        .check = count_answer,
+        .arg = &count});
+    return count;
+}
+
+static void a_reader_of_the_past_has_the_rights_of_today(void **state)
+{
+    struct rules_fixture *f = *state;
+    const uint64_t before = f->ledger.last;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    STORY(f, HEAD, MONDAY, "{'person_registered': {'person': %d}}", TWIN);
+    const unsigned of_stranger = count_answers(f, TWIN, before);
+    const struct rules_event granted = STORY(f, HEAD, MONDAY,
+        "{'role_granted': {'person': %d, 'role': 'ROLE_DEPUTY', 'from_day': %d}}", TWIN, MONDAY);
+    const uint64_t meanwhile = f->ledger.last;
+    assert_int_equal(count_answers(f, TWIN, before), count_answers(f, DEPUTY, before));
+    assert_true(count_answers(f, TWIN, meanwhile) > of_stranger);
+    assert_int_equal(story_void(f, HEAD, MONDAY, granted), 0);
+    assert_int_equal(count_answers(f, TWIN, meanwhile), of_stranger);
+}
+
 /* ---- limited certificates ---- */
 
 static bool is_open_to_limited(const struct read_call *call)
@@ -273,9 +417,7 @@ static bool is_open_to_limited(const struct read_call *call)
 #define LIMITED(service, Method) #Method " "
 #include "journal/reads/calls.def"
         ;
-    char name[sizeof open];
-    (void)snprintf(name, sizeof name, " %s ", call->name);
-    return strstr(open, name) != NULL;
+    return is_among(call->name, open);
 }
 
 static void ask_limited(struct planted *p, uint64_t actor, Zhurnal__V1__Role role,
@@ -627,7 +769,10 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_planted_text_is_in_her_export_and_gone_after_erasure),
+        cmocka_unit_test(an_old_text_is_only_in_the_past_and_in_history),
         cmocka_unit_test(a_stranger_sees_it_in_no_answer_and_no_version),
+        cmocka_unit_test_setup_teardown(
+            a_reader_of_the_past_has_the_rights_of_today, rules_set_up, rules_tear_down),
         cmocka_unit_test(a_limited_certificate_reads_only_in_its_roles),
         cmocka_unit_test(no_dropped_id_remains_after_a_merge),
         cmocka_unit_test(each_pupil_in_an_answer_is_in_the_record_of_reads),

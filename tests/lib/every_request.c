@@ -72,6 +72,8 @@ static ProtobufCMessage *make(const struct every_request *every, struct school_d
         } else if (is_named(field, "login_hmac")) { /* That of the head in event_examples.h. */
             static uint8_t login[] = "\0oginloginloginloginloginloginlo";
             *(ProtobufCBinaryData *)place = (ProtobufCBinaryData){sizeof login - 1, login};
+        } else if (is_named(field, "as_of_index")) {
+            *(uint64_t *)place = every->as_of;
         } else if (field->type == PROTOBUF_C_TYPE_BOOL) {
             *(protobuf_c_boolean *)place = with_flags;
         } else if (usual_value(field) != 0 && field->type == PROTOBUF_C_TYPE_UINT32) {
@@ -216,7 +218,9 @@ static void ask_if_wanted(
 {
     struct report report;
     answered.call = call;
-    if (every->is_asked != NULL && !every->is_asked(call)) {
+    const bool has_past =
+        protobuf_c_message_descriptor_get_field_by_name(call->request, "as_of_index") != NULL;
+    if ((every->is_asked != NULL && !every->is_asked(call)) || (every->as_of != 0 && !has_past)) {
         return;
     }
     if (call != &run_report) {

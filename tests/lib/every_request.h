@@ -22,6 +22,7 @@ struct every_request {
     struct rules_fixture *f;
     uint64_t actor;        /* 0: an auditor asks. */
     uint32_t caller_roles; /* As in struct journal_reader. */
+    uint64_t as_of; /* Not 0: only calls with `as_of_index` are asked, and about this index. */
     /* What is asked about. Each list ends at its first 0. An id of another kind gets the persons.
      */
     uint64_t persons[EVERY_IDS_MAX], pages[EVERY_IDS_MAX], classes[EVERY_IDS_MAX];

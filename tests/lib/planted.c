@@ -225,6 +225,11 @@ static void plant(
     struct visit *v = arg;
     char name[FAULT_SIZE];
     const bool is_of_event = message->descriptor == &zhurnal__v1__event__descriptor;
+    if (field->type == PROTOBUF_C_TYPE_STRING && v->p->text != NULL && v->plants_all &&
+        **(char **)place != '\0') {
+        (void)snprintf(name, sizeof name, "%s %s", *(char **)place, v->p->text);
+        *(char **)place = draft_text(v->draft, name);
+    }
     if (!form_names_a_part(field) ||
         !(is_of_event ? ((Zhurnal__V1__Event *)message)->replaces != NULL
                       : v->plants_all || *(uint32_t *)place != 0)) {
@@ -235,7 +240,8 @@ static void plant(
         v->is_personal && !(is_of_event && v->p->variant == PLANTED_AMONG_PAGES);
     v->personal_texts += is_personal;
     *(uint32_t *)place = draft_part(v->draft, v->subject, ZHURNAL__V1__BASIS__BASIS_SERVICE,
-        is_personal                                 ? PLANTED_PERSONAL
+        v->p->text != NULL                          ? v->p->text
+            : is_personal                           ? PLANTED_PERSONAL
             : strstr(field->name, "reason") != NULL ? PLANTED_REASON
                                                     : PLANTED_OTHER);
     (void)snprintf(name, sizeof name, "%.*s", (int)(strlen(field->name) - 5), field->name);

@@ -35,6 +35,8 @@ struct planted {
     uint64_t pupil; /* ANNA or BORIS. */
     enum planted_variant variant;
     bool is_on_own_page;
+    /* Not NULL: the next step gives this text to all its parts, and adds it to its open texts. */
+    const char *text;
     /* Private, up to `count`. */
     const Zhurnal__V1__Event *example;
     size_t column;
