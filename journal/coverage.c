@@ -4,6 +4,7 @@
 #include "journal/entry/lesson_texts.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/clock_resets.h"
+#include "journal/levels.h"
 #include "journal/text_uses.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
@@ -180,6 +181,7 @@ static void each_use(struct text_event *of, struct bytes encoded, text_use_cb ea
     struct arena_start start;
     arena_init_in(&arena, ENTRY_ARENA_LIMIT, &start);
     of->event = (const void *)guard_decode(&zhurnal__v1__event__descriptor, encoded, &arena, NULL);
+    levels_clear_newer_fields(of->event, entry_stamped_level(of->payload));
     if (of->event != NULL) {
         text_uses_each(of, each, arg);
     } else if (arena.status == STATUS_NO_MEMORY) {
@@ -520,6 +522,7 @@ void coverage_each_draft(struct txn *txn, const struct coverage_trial *trial,
         }
         of.event =
             (const void *)guard_decode(&zhurnal__v1__event__descriptor, field.bytes, arena, NULL);
+        levels_clear_newer_fields(of.event, entry_stamped_level(record->payload));
         const uint32_t texts = of.event != NULL ? lesson_texts_count(of.event).in_draft : 0;
         const struct one_text t = texts > 0 ? ask_draft(&of, trial) : (struct one_text){0};
         if (t.is_named) {

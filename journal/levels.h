@@ -21,4 +21,9 @@ int levels_init(
     struct levels *levels, const ProtobufCMessageDescriptor *draft, struct frozen_list list);
 void levels_deinit(struct levels *levels);
 
+/* Empties each field of a decoded message that is newer than the level of its entry, at any depth.
+ * The validator has not seen such a field, and older nodes cannot, so it must count nowhere. Fields
+ * up to level 12 stay, because releases have shown them. The caller must own the message. */
+void levels_clear_newer_fields(const void *message, uint32_t level);
+
 #endif

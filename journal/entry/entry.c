@@ -1,5 +1,6 @@
 #include "journal/entry/entry.h"
 
+#include "journal/levels.h"
 #include "proto/codec/frozen.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
@@ -193,6 +194,13 @@ static bool split(struct entry *entry, struct bytes *principal)
     return ok && !reader.malformed && entry->slice.data != NULL && principal->data != NULL;
 }
 
+static void clear_newer_fields(const struct entry *entry)
+{
+    const uint32_t level = entry_stamped_level(entry->payload);
+    levels_clear_newer_fields(entry->draft, level);
+    levels_clear_newer_fields(entry->principal, level);
+}
+
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry)
 {
     *entry = (struct entry){.payload = payload};
@@ -206,6 +214,7 @@ int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry)
         entry->principal =
             (const void *)guard_decode(&zhurnal__v1__principal__descriptor, principal, arena, NULL);
     }
+    clear_newer_fields(entry);
     return status_of(entry->principal, arena);
 }
 
@@ -222,6 +231,10 @@ int entry_decode_as(
     if (entry->draft != NULL) {
         entry->principal =
             (const void *)frozen_decode(types->principal, principal, arena, &is_plain);
+    }
+    /* An entry may be on its way while the level is raised. */
+    if (types->level >= LEVEL_OF_FAMILIES) {
+        clear_newer_fields(entry);
     }
     return status_of(entry->principal, arena);
 }

@@ -50,15 +50,16 @@ struct entry {
     bool is_plain; /* The draft is known to have the plain form of proto/codec/decode.h. */
 };
 
-/* Decodes what the rules read. Does not decode sealed parts, and does not check the limits of
- * submission_check_draft(). STATUS_OK, STATUS_MALFORMED, STATUS_TOO_LARGE when the arena reaches
- * its limit, or STATUS_NO_MEMORY. */
+/* Decodes what the rules read, without the fields that are newer than the entry. Does not decode
+ * sealed parts, and does not check the limits of submission_check_draft(). STATUS_OK,
+ * STATUS_MALFORMED, STATUS_TOO_LARGE when the arena reaches its limit, or STATUS_NO_MEMORY. */
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry);
 
 /* The same for the judge: as one feature level knows the messages, and by their frozen sizes
  * (levels.h). */
 struct entry_types {
     const struct frozen_type *draft, *principal;
+    uint32_t level;
 };
 int entry_decode_as(const struct entry_types *types, struct bytes payload, struct arena *arena,
     struct entry *entry);

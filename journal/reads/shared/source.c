@@ -8,6 +8,7 @@
 #include "journal/facts/entries.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/restate.h"
+#include "journal/levels.h"
 #include "journal/reads/shared/long_texts.h"
 #include "journal/verdicts.h"
 #include "proto/codec/guard.h"
@@ -128,6 +129,7 @@ static bool read_entry(struct source *source, struct source_entry *entry)
         return false;
     }
     entry->payload = record_is_entry(record.kind) ? record.payload : bytes_of("", 0);
+    entry->level = entry_stamped_level(entry->payload);
     if (!wire_first(entry->payload, ENTRY_DRAFT, &draft) ||
         !wire_first(draft, DRAFT_ENTRY_ID, &entry->entry_id)) {
         entry->entry_id = bytes_of("", 0);
@@ -196,6 +198,7 @@ static const Zhurnal__V1__Event *event_at(struct source *source, uint64_t index,
     const ProtobufCMessage *event = most != 0
         ? long_texts_decode(type, field.bytes, most, source->arena)
         : guard_decode(type, field.bytes, source->arena, NULL);
+    levels_clear_newer_fields(event, source->entry->level);
     return event != NULL ? (const Zhurnal__V1__Event *)event : &empty;
 }
 

@@ -43,6 +43,7 @@ struct source_entry {
     struct bytes payload; /* NULL: nobody has asked for more than the id. */
     struct bytes *parts;  /* NULL: nobody has asked for one. */
     size_t part_count;
+    uint32_t level;            /* It is set with the payload. */
     struct source_entry *next; /* In its bucket. */
 };
 
