@@ -91,7 +91,7 @@ TIER_system := $(call listed_in,system) $(filter-out %.c,$(UNLISTED))
 TIER_long   := $(call listed_in,long)
 
 # The groups of deploy/deps that some tests need beside the group test. The quick tier needs none.
-WITH_NPM   := tests/browser/% tests/interop/%
+WITH_NPM   := tests/browser/% tests/interop/% tests/runner/test_untyped_reads.py
 WITH_NODE  := $(WITH_NPM) $(addprefix tests/portal/,test_browser_% test_queue.sh test_trend.py test_words.sh)
 later_scripts = $(filter-out %.c $(TIER_quick),$(1))
 groups_for  = $(if $(filter $(WITH_NODE),$(call later_scripts,$(1))),node) \

@@ -118,7 +118,7 @@ function plan(place, subject, rows, notes) {
 	];
 }
 
-/** Draws the questions and the preview, and returns what gives the events. @type {(box: HTMLElement, person: Api.Person, place: Place, rows: Row[]) => () => object[]} */
+/** Draws the questions and the preview, and returns what gives the events. @type {(box: HTMLElement, person: Api.Person, place: Place, rows: Row[]) => () => Api.NewEvent[]} */
 function preview(box, person, place, rows) {
 	const subjects = school.subjects.filter(s => s.marked),
 		options = [[SKIP, 'Не переносить'], ...subjects.map(s => [s.subject, s.name])],
@@ -183,7 +183,7 @@ function preview(box, person, place, rows) {
 
 /** What form() needs. @type {(person: Api.Person, facts: Fact[], lastClass: string) => object} */
 export default function arrival(person, facts, lastClass) {
-	/** @type {() => object[]} */
+	/** @type {() => Api.NewEvent[]} */
 	let events = () => [];
 	const box = h('div.field'),
 		input = h('input', {type: 'file', accept: '.csv', required: true, onchange: open});

@@ -24,7 +24,7 @@ function ask(answer, pupil, parts, then) {
 	box.showModal();
 }
 
-/** @type {(answer: Answer, old: Overall, text: string, why?: string) => object} */
+/** @type {(answer: Answer, old: Overall, text: string, why?: string) => Api.NewEvent} */
 export function finalEvent(answer, old, text, why = '') {
 	const {pupil, page, mean, ref} = old,
 		{period, lastDay} = /** @type {Api.PeriodDefined} */ (school.periods.find(p => p.period === answer.period));

@@ -23,7 +23,7 @@ export const mayExcuse = () => me.level >= LEVEL_OF_SIGNATURES || !isHeadOrDeput
 
 /**
  * @param {{pupil: string, fromDay: number, toDay?: number, absenceReason?: string, document?: string}} said
- * @param {{ref?: object, day?: number}} [old] the reason that it corrects
+ * @param {{ref?: Api.EventRef, day?: number}} [old] the reason that it corrects
  */
 export const excuseEvent = ({document = '', ...said}, old) => ({
 	day: old?.day || said.fromDay,

@@ -48,7 +48,7 @@ export async function readKin({person, guardians = []}, facts) {
 function addParent({p, reread}) {
 	const input = words(200, {'aria-label': 'Добавить родителя', placeholder: 'Фамилия Имя Отчество родителя'}),
 		known = h('ul.twins');
-	/** @param {string} guardian @param {object[]} made */
+	/** @param {string} guardian @param {Api.NewEvent[]} made */
 	const link = (guardian, ...made) => [
 		'Родитель',
 		...made,

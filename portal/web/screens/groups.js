@@ -95,7 +95,7 @@ export default async function groups(root, id = '') {
 	let year = first,
 		parts = /** @type {Part[]} */ ([]),
 		shown = id,
-		back = /** @type {object[][]} */ ([]);
+		back = /** @type {Api.NewEvent[][]} */ ([]);
 	const nameOf = (/** @type {string} */ person) => names.get(person) || '';
 	const keyOf = (/** @type {Part} */ part, /** @type {Member} */ m) => `${taughtGroups(part)[0]?.group}/${m.person}`;
 	const choiceOf = (/** @type {Part} */ part, /** @type {Member} */ m) => draft[keyOf(part, m)] || recordedChoice(part, m);
@@ -129,7 +129,7 @@ export default async function groups(root, id = '') {
 		keepDraft();
 		await Promise.all(unnamed.map(async person => names.set(person, fullName((await call('GetPerson', {person})).person))));
 	}
-	/** The events are made from what the journal has now, so a second press sends only the rest. @param {() => object[][]} make */
+	/** The events are made from what the journal has now, so a second press sends only the rest. @param {() => Api.NewEvent[][]} make */
 	async function save(make) {
 		await take(await readTeaching());
 		back = await recordAll('Учебные группы', make());
@@ -195,7 +195,7 @@ export default async function groups(root, id = '') {
 
 	/** @param {string} heading @param {(screen: import('../teaching/group_forms.js').Screen) => Node} form */
 	function drawPanel(heading = 'Новое деление', form = newDivision) {
-		const write = (/** @type {object[]} */ events, group = shown) => {
+		const write = (/** @type {Api.NewEvent[]} */ events, group = shown) => {
 			shown = group;
 			return save(() => [events]);
 		};
@@ -418,7 +418,7 @@ export default async function groups(root, id = '') {
 				? undefined
 				: parts.find(p => p.groups.some(g => g.group === shown)) || near.find(p => missingIn(year, p).length) || near[0],
 			carried = () => (before && !isClub ? parts.flatMap(p => carrying(year, p, before)) : []),
-			count = distinct(carried().map((/** @type {any[]} */ [event]) => event.groupJoined.pupil)).length;
+			count = distinct(carried().map(([event]) => event.groupJoined?.pupil)).length;
 		fill(title, h('a', {href: isTurning() ? '#/year' : '#/start'}, '‹ Все шаги'), !part && h('h1', isClub ? 'Новый кружок' : 'Учебные группы'));
 		fill(
 			offer,

@@ -152,7 +152,6 @@ const LATIN = 'ABCEHKMOPTXY',
  * @returns {HTMLElement} The form for another letter of a class.
  */
 export function renameClass(classId, then) {
-	/** @type {{classId: string, name: string, grade: number, letter?: string, day: number, ref: object}[]} */
 	const all = school.classes;
 	const {name, day, ref, ...formed} = all.filter(c => c.classId === classId)[0];
 	/** @param {string} text */

@@ -191,7 +191,7 @@ function setting(wish, within) {
 	return [...calendarDays().filter(goes).map(voidDay), ...added];
 }
 
-/** @param {Wish} wish @returns {object[]} the events that make it so */
+/** @param {Wish} wish @returns {Api.NewEvent[]} the events that make it so */
 export function eventsFor(wish) {
 	checkDays(wish);
 	const within = calendarDays().filter(({day}) => wish.fromDay <= day && day <= wish.toDay);

@@ -79,7 +79,7 @@ export function withName(year, group, label) {
 	return {...group, name: join([classes, group.divisionName !== label && group.divisionName, label])};
 }
 
-/** The event that forms a group, or corrects it. @param {Year} year @param {Group} group @returns {object} */
+/** The event that forms a group, or corrects it. @param {Year} year @param {Group} group @returns {Api.NewEvent} */
 export function forming(year, group) {
 	const held = year.formed.get(group.group),
 		groupFormed = {...(hasDivisions() ? group : {group: group.group, name: group.name}), year: year.year};

@@ -8,7 +8,7 @@ import {onPageOf, record} from '../lib/store.js';
 
 /**
  * @typedef {Pick<Api.PageSummary, 'page'>} Summary
- * @typedef {{page: Api.PageSummary, topics: object[]}} Plan
+ * @typedef {{page: Api.PageSummary, topics: Api.Sent<Api.PlanTopic>[]}} Plan
  * @typedef {Api.GetPageResponse} Answer
  */
 
@@ -25,7 +25,7 @@ const read = ({page}) => call('GetPage', {page, fromDay: today(), toDay: today()
 /**
  * @param {Answer} answer about a page without a plan
  * @param {Api.PageSummary[]} pages all of the teacher in that year
- * @param {(topics: object[]) => Node} show
+ * @param {(topics: Api.Sent<Api.PlanTopic>[]) => Node} show
  * @param {() => unknown} then
  */
 export async function formerPlanForm(answer, pages, show, then) {

@@ -25,7 +25,7 @@ import {actForm} from './recording.js';
  * @typedef {import('./facts.js').Year} Year
  * @typedef {import('./facts.js').Group} Group
  * @typedef {import('./divisions.js').Part} Part
- * @typedef {{year: Year, staff: string[][], save: (events: object[], shown?: string) => Promise<void>, back: () => void,
+ * @typedef {{year: Year, staff: string[][], save: (events: Api.NewEvent[], shown?: string) => Promise<void>, back: () => void,
  *   isClub?: boolean}} Screen
  */
 

@@ -71,7 +71,7 @@ export const isChanged = (year, line) =>
 
 /** @param {Of} of */
 const kindOf = of => (of.page ? 'teaching' : 'classTeacher');
-/** @param {Of} of @param {string} teacher @param {number} fromDay @param {number} [toDay] @returns {object} */
+/** @param {Of} of @param {string} teacher @param {number} fromDay @param {number} [toDay] @returns {Api.NewEvent} */
 export const beginning = (of, teacher, fromDay, toDay) => ({[`${kindOf(of)}Assigned`]: {teacher, ...of, fromDay, toDay}});
 /** The events that take a post away from a day on. @param {Year} year @param {Of} of @param {Span} span @param {number} day */
 export const ending = (year, of, span, day) =>
@@ -79,7 +79,7 @@ export const ending = (year, of, span, day) =>
 		? voidingSpan(span)
 		: [{[`${kindOf(of)}Ended`]: {teacher: span.person, ...of, lastDay: addDays(day, -1)}}];
 
-/** @param {Year} year @param {Line} line @param {string} id of its page or class @param {number} day @returns {object[]} */
+/** @param {Year} year @param {Line} line @param {string} id of its page or class @param {number} day @returns {Api.NewEvent[]} */
 function staffing(year, line, id, day) {
 	const of = line.subject === LEADER ? {classId: id} : {page: id},
 		held = teachersOf(year, postOf(line)),
@@ -96,7 +96,7 @@ function staffing(year, line, id, day) {
 	];
 }
 
-/** The events of one line, without those of its group. @param {Year} year @param {Line} line @param {number} day @returns {object[]} */
+/** The events of one line, without those of its group. @param {Year} year @param {Line} line @param {number} day @returns {Api.NewEvent[]} */
 export function lineEvents(year, line, day) {
 	const {page, group, subject} = line,
 		id = page?.page || postOf(line) || newNumber(),
@@ -123,7 +123,7 @@ export const isLater = (year, line) =>
 
 /**
  * The events of each class. A class with a page gets no proposal any more, so its events must stay in one entry.
- * @param {Year} year @param {Line[]} lines @param {number} day of later changes @returns {object[][]}
+ * @param {Year} year @param {Line[]} lines @param {number} day of later changes @returns {Api.NewEvent[][]}
  */
 export function loadEvents(year, lines, day) {
 	const changed = lines.filter(l => isChanged(year, l)),
