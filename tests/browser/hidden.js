@@ -141,6 +141,25 @@ const stored = p =>
 			}
 		],
 		[
+			"so do those of a substitute, whose list lacks the pupil's page",
+			async () => {
+				const day = 20261116,
+					substitutionSet = {absent: '202', substitute: '201', fromDay: day, toDay: day, page: '514'};
+				head = await school.visit('head');
+				await record(head, 'ROLE_HEAD', {day, timetableSet: {page: '514', hours: [{weekday: 1, slot: 3}]}});
+				await record(head, 'ROLE_HEAD', {day, substitutionSet});
+				const substitute = await school.visit('teacher');
+				await school.go(substitute, `page/514/${day}/3`);
+				await substitute.fill('.topic', 'Замена дома');
+				await substitute.click('text=Записать урок');
+				const [answer] = await Promise.all([substitute.waitForResponse('**/Append'), substitute.click('text=Отмечу позже')]),
+					{draft, personal = []} = answer.request().postDataJSON();
+				assert.equal(answer.status(), 200);
+				assert.doesNotMatch(JSON.stringify(draft), /дома/);
+				assert.deepEqual(personal.map(p => `${p.subject} ${p.text}`), ['104 Замена дома']);
+			}
+		],
+		[
 			'a secretary learns who gives a code to a future deputy, and the other teachers get theirs',
 			async () => {
 				const secretary = await school.visit('secretary');

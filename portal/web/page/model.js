@@ -194,7 +194,8 @@ export async function openPage(here, day) {
 
 	return {
 		id,
-		here,
+		// A substitute comes here with an answer of GetPage in place of the summary, and that does not name the page's pupil.
+		here: control?.pages?.[0].page || here,
 		title,
 		name: answer.className,
 		may,
