@@ -239,7 +239,7 @@ export function makePlanning(page, lessons, grid) {
 		const l = lesson(),
 			may = (/** @type {Announced} */ w) => isOpen() && mayPlan(page, w.day),
 			// A work without a lesson is named at each lesson, until she has moved or cancelled it.
-			works = grid.book().announced.filter((/** @type {Announced} */ w) => may(w) && !w.hasMarks && (w.day === l.day || w.isLost)),
+			works = grid.book().announced.filter(w => may(w) && !w.hasMarks && (w.day === l.day || w.isLost)),
 			first = l.day > today() && works.find(w => w.day === l.day),
 			key = asked && asked.place === l.place ? asked.key : drafts.get(draftKey())?.value.key,
 			shown = key === '' ? undefined : works.find(w => keyOf(w) === key) || first,

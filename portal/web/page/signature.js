@@ -3,6 +3,8 @@ import {call} from '../lib/api.js';
 import {isEnd, school} from '../lib/me.js';
 import {fill, h} from '../lib/ui.js';
 
+/** @import {Period} from '../lib/me.js' */
+
 export const CHANGED = 'Изменена после подписи';
 
 /** @type {(page: string, period: string, text?: string) => HTMLElement} */
@@ -11,11 +13,11 @@ export const signedLink = (page, period, text = 'Подписанная верс
 /**
  * The view of a year has the final marks of all periods. A quarter that nobody has signed goes by the signature of its year.
  * @param {Api.PeriodLock[]} locks
- * @param {import('../lib/me.js').Period} shown the period on the screen
+ * @param {Period} shown the period on the screen
  */
 function changedPeriods(locks, shown) {
 	const isSigned = locks.some(lock => lock.period === shown.period),
-		isShown = (/** @type {import('../lib/me.js').Period} */ p) => isEnd(shown) || (isSigned ? p.period === shown.period : p.periodKind === 'PERIOD_KIND_YEAR');
+		isShown = (/** @type {Period} */ p) => isEnd(shown) || (isSigned ? p.period === shown.period : p.periodKind === 'PERIOD_KIND_YEAR');
 	return school.periods.filter(p => isShown(p) && locks.some(lock => lock.period === p.period && lock.changed));
 }
 
@@ -36,7 +38,7 @@ export function makeSignature(page, note) {
 		const control = await call('GetControl', {page: id, withChanges: true}).catch(() => null);
 		if (!control) return;
 		const changed = changedPeriods(control.pages?.[0].locks || [], period),
-			link = (/** @type {import('../lib/me.js').Period} */ p) => signedLink(id, p.period, p.period === period.period ? undefined : `Подписанная версия: ${p.name}`);
+			link = (/** @type {Period} */ p) => signedLink(id, p.period, p.period === period.period ? undefined : `Подписанная версия: ${p.name}`);
 		fill(said, changed.length > 0 && [h('b', `${CHANGED}.`), changed.map(p => [' ', link(p), ' '])]);
 		el.classList.toggle('is-changed', changed.length > 0);
 		el.hidden = !note && !changed.length;

@@ -97,7 +97,7 @@ export default function ownSessions(askForPassword) {
 		if (staffRole()) updateRecognised(sessions, disownings);
 		const all = joined(merged([own, ...answers.map(answer => answer.body)]), sessions),
 			unfolded = all.filter(s => (isUnseen(s) || isInQuestion(s)) && s.entries <= UNFOLDED_ENTRIES).slice(0, UNFOLDED),
-			browser = sessions.find((/** @type {Session} */ s) => s.session === me.session)?.browser;
+			browser = sessions.find(s => s.session === me.session)?.browser;
 		/** @param {Session} s */
 		function row(s) {
 			const isThis = s.session === me.session;
