@@ -1,13 +1,15 @@
 // Checks scripts and style sheets against the oldest browsers that the manual names, by MDN's compatibility tables.
 //
-//   node .ci/browsers.cjs FILE...     (make lint-scripts)
+//   node .ci/browsers.cjs API FILE...     (make lint-scripts)
 //
+// API is the file that api-types.cjs has written. With it, a field of an answer is not taken for a feature of browsers.
 // Prints each feature that one of these browsers lacks, and exits with 1 if there is any.
 const fs = require('node:fs');
 const path = require('node:path');
 const tables = require('@mdn/browser-compat-data');
 const postcss = require('postcss');
 const ts = require('typescript');
+const {paths} = require('./tsconfig.json').compilerOptions;
 
 const OLDEST = {chrome: '98', firefox: '99', safari_ios: '15.4'};
 
@@ -68,8 +70,9 @@ function guessesFor(node) {
 	if (ts.isCallExpression(node.parent) && node.parent.expression === node) return CALLED;
 	return ['role', 'ready'].includes(node.name.text) ? [] : READ; // Our own objects have these too.
 }
-function checkScripts(files) {
-	const program = ts.createProgram(files, {allowJs: true, target: ts.ScriptTarget.ESNext, types: []}),
+function checkScripts(api, files) {
+	const options = {allowJs: true, target: ts.ScriptTarget.ESNext, types: [], baseUrl: __dirname, paths},
+		program = ts.createProgram([api, ...files], options),
 		checker = program.getTypeChecker(),
 		isOfBrowser = node =>
 			checker.getSymbolAtLocation(node)?.declarations?.some(d => program.isSourceFileDefaultLibrary(d.getSourceFile()));
@@ -125,7 +128,7 @@ function checkStyles(file) {
 	});
 }
 
-const files = process.argv.slice(2);
-checkScripts(files.filter(file => file.endsWith('.js')));
+const [api, ...files] = process.argv.slice(2);
+checkScripts(api, files.filter(file => file.endsWith('.js')));
 files.filter(file => file.endsWith('.css')).forEach(checkStyles);
 process.exitCode = faults ? 1 : 0;
