@@ -127,11 +127,8 @@ const struct event_row event_person_removed = {
 
 static bool are_linked(struct judgement *j, uint64_t person, uint64_t other)
 {
-    const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(GUARDIAN_LINKED) && fact->gone_index == 0 &&
-            (fact->guardian.guardian == other || fact->guardian.pupil == other)) {
+    FOR_EACH_FACT (fact, j->facts, ROW_PERSON, person, KIND(GUARDIAN_LINKED)) {
+        if (fact->guardian.guardian == other || fact->guardian.pupil == other) {
             return true;
         }
     }

@@ -5,16 +5,6 @@
 #include "journal/facts/days.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-const struct fact *people_in_force(struct fact_list list, uint16_t kind)
-{
-    for (size_t i = list.count; i > 0; i--) {
-        if (list.at[i - 1].kind == kind && list.at[i - 1].gone_index == 0) {
-            return &list.at[i - 1];
-        }
-    }
-    return NULL;
-}
-
 /* Both inclusive; 0 is open. */
 static bool covers(uint32_t from_day, uint32_t to_day, uint32_t day)
 {

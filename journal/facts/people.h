@@ -9,9 +9,6 @@
 
 #include "journal/facts/facts.h"
 
-/* The newest fact of this kind in force; NULL: there is none. Borrowed like the list. */
-const struct fact *people_in_force(struct fact_list list, uint16_t kind);
-
 /* The assignment by which the person holds the page on that day; NULL: he does not. */
 const struct fact *people_teaching(
     struct facts *facts, uint64_t person, uint64_t page, uint32_t day);

@@ -135,14 +135,13 @@ static const struct schedule_lesson *last_of(const struct schedule_day *lessons)
 static bool carry_homework(
     struct hours *h, const struct fact *opened, uint32_t day, struct left *left)
 {
-    const struct fact_list list = days_on(&h->source->facts, opened->page.page, day);
     bool ok = true;
-    for (size_t i = 0; ok && i < list.count; i++) {
-        if (list.at[i].kind != KIND(HOMEWORK_SET) || !source_holds(h->source, &list.at[i]) ||
-            people_on_page(&h->source->facts, opened, h->pupil, day) == NULL) {
+    FOR_EACH_FACT_IN (fact, &h->source->facts, days_on(&h->source->facts, opened->page.page, day),
+        KIND(HOMEWORK_SET)) {
+        if (!ok || people_on_page(&h->source->facts, opened, h->pupil, day) == NULL) {
             continue;
         }
-        Zhurnal__V1__PageHomework *homework = reading_homework(h->source, &list.at[i]);
+        Zhurnal__V1__PageHomework *homework = reading_homework(h->source, fact);
         ok = homework != NULL &&
             (!reading_homework_narrow(homework, h->pupil) ||
                 SOURCE_ADD(h->source, left, carried, homework));
@@ -251,11 +250,8 @@ static int by_time(const void *left, const void *right)
 
 static int64_t roll_call_at_ms(struct hours *h, uint64_t lesson)
 {
-    const struct fact_list list = facts_with_history(&h->source->facts, ROW_LESSON, lesson, 0);
-    for (size_t i = list.count; i > 0; i--) {
-        const struct fact *fact = &list.at[i - 1];
-        if (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == h->pupil &&
-            source_holds(h->source, fact)) {
+    FOR_EACH_FACT_BACKWARDS (fact, &h->source->facts, ROW_LESSON, lesson, KIND(ATTENDANCE_TAKEN)) {
+        if (fact->attendance.pupil == h->pupil) {
             return fact->recorded_at_ms;
         }
     }
@@ -287,7 +283,8 @@ static bool join_lesson(struct hours *h, const struct diary_line *line, uint32_t
 static bool has_homework(struct hours *h, const struct diary_line *line)
 {
     return line->has_due &&
-        source_find(h->source, days_on(&h->source->facts, line->stay->opened->page.page, line->day),
+        facts_newest_in(&h->source->facts,
+            days_on(&h->source->facts, line->stay->opened->page.page, line->day),
             KIND(HOMEWORK_SET)) != NULL;
 }
 

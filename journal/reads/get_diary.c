@@ -190,14 +190,12 @@ static int check_days_of_hours(struct reading *reading, struct day_span days)
 
 static bool was_conditional(struct diary *d)
 {
-    const struct fact_list list = facts_with_history(&d->source->facts, ROW_PERSON, d->pupil, 0);
-    bool was = false;
-    for (size_t i = 0; i < list.count && !was; i++) {
-        const struct fact *fact = &list.at[i];
-        was = fact->kind == KIND(YEAR_DECIDED) &&
-            fact->decided.decision == YEAR_DECISION(CONDITIONAL) && source_holds(d->source, fact);
+    FOR_EACH_FACT (fact, &d->source->facts, ROW_PERSON, d->pupil, KIND(YEAR_DECIDED)) {
+        if (fact->decided.decision == YEAR_DECISION(CONDITIONAL)) {
+            return true;
+        }
     }
-    return was;
+    return false;
 }
 
 static int read_hours(struct diary *d)
@@ -242,10 +240,8 @@ static bool add_weeks(struct diary *d, struct fact_list list)
         memcpy(weeks, reply->acknowledged_weeks, count * sizeof *weeks);
         memcpy(times, reply->acknowledged_at_ms, count * sizeof *times);
     }
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(DIARY_ACKNOWLEDGED) && source_holds(d->source, fact) &&
-            monday_of(fact->day) <= d->days.to && sunday_of(fact->day) >= d->days.from) {
+    FOR_EACH_FACT_IN (fact, &d->source->facts, list, KIND(DIARY_ACKNOWLEDGED)) {
+        if (monday_of(fact->day) <= d->days.to && sunday_of(fact->day) >= d->days.from) {
             times[count] = fact->recorded_at_ms;
             weeks[count++] = monday_of(fact->day);
         }
@@ -310,7 +306,8 @@ static bool find_pages(struct diary *d, const struct period_list *periods, struc
     return ok;
 }
 
-/* Parents often have the names of their children: an empty diary would not say what is wrong. */
+/* Parents often have the names of their children: an empty diary would not say what is wrong. A
+ * pupil keeps the marks of an enrolment that was voided. */
 static int check_pupil(struct reading *reading, uint64_t pupil)
 {
     const struct fact_list list = facts_with_history(&reading->source.facts, ROW_PUPIL, pupil, 0);

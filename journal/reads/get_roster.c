@@ -256,6 +256,7 @@ static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
         add_id(a->source, &a->out->taught_pages, &a->out->n_taught_pages, opened->page.page);
 }
 
+/* The roster also has what is in force no more, with `gone_by`. */
 static bool add_row(
     struct roster_answer *a, const struct part *part, uint64_t id, struct fact_list list)
 {

@@ -142,8 +142,7 @@ static int64_t entry_time_ms(const struct response *r)
 static void put_work_of_mark(struct response *r, const struct fact *mark)
 {
     const struct fact *work = mark->mark.work != 0
-        ? source_find(r->source,
-              facts_with_history(&r->source->facts, ROW_WORK, mark->mark.work, 0), KIND(WORK_SET))
+        ? facts_newest(&r->source->facts, ROW_WORK, mark->mark.work, KIND(WORK_SET))
         : NULL;
     if (work != NULL) {
         r->draft.work = mark->mark.work;

@@ -243,7 +243,7 @@ static void add_own_pages(struct source *source, struct read_objects *objects)
 }
 
 /* The answer is only words. It names a guardian's children, and quotes what a member of the staff
- * has written about a pupil's own page. */
+ * has written about a pupil's own page. It does so also if his post was voided since. */
 static void of_export(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {

@@ -159,6 +159,7 @@ static bool is_no_mark(void *arg, const struct fact *fact)
     return !is_mark || !fact_stood_at(fact, s->index);
 }
 
+/* is_no_mark() asks what stood at the search's index. */
 static bool has_mark_in(struct fact_list list, struct marks_search *search)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
@@ -253,6 +254,7 @@ static bool has_author(struct fact_list list, uint64_t person)
     return false;
 }
 
+/* A pupil keeps the marks of an enrolment that was voided. */
 static bool has_given_final_mark(struct facts *facts, uint64_t person, const struct fact *opened)
 {
     uint64_t subject = opened->page.subject;

@@ -14,10 +14,8 @@
  */
 static bool had_post(struct judgement *j, struct fact_list list, uint16_t kind, uint64_t person)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == kind && fact->gone_index == 0 &&
-            (kind != KIND(SUBSTITUTION_SET) || fact->substitution.substitute == person) &&
+    FOR_EACH_FACT_IN (fact, j->facts, list, kind) {
+        if ((kind != KIND(SUBSTITUTION_SET) || fact->substitution.substitute == person) &&
             (kind != KIND(GUARDIAN_LINKED) || fact->guardian.guardian == person) &&
             dismissals_allow(j->facts, fact, j->today)) {
             return true;

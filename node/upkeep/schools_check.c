@@ -52,8 +52,7 @@ static bool add_school(struct schools_check *check, struct source *source, size_
 {
     struct checked_schools *next = &check->both[!check->shown];
     Zhurnal__V1__SchoolsStatus *all = &next->status;
-    if (source_find(source, facts_with_history(&source->facts, ROW_SCHOOL, 0, 0),
-            KIND(SCHOOL_REGISTERED)) == NULL) {
+    if (facts_newest(&source->facts, ROW_SCHOOL, 0, KIND(SCHOOL_REGISTERED)) == NULL) {
         return true;
     }
     struct checked_school *school = arena_alloc(&next->arena, sizeof *school);

@@ -165,8 +165,7 @@ static void print_facts(struct facts *facts, uint64_t pupil)
 static void compare_days(
     struct facts *facts, sqlite3_stmt *statement, uint64_t page, uint64_t pupil)
 {
-    const struct fact *opened =
-        people_in_force(facts_with_history(facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened = facts_newest(facts, ROW_PAGE, page, KIND(PAGE_OPENED));
     for (uint32_t day = MONTH + 1; day <= MONTH + DAYS; day++) {
         bool is_there = people_on_page(facts, opened, pupil, day) != NULL;
         int64_t rows = ask(statement, page, pupil, day);

@@ -120,8 +120,7 @@ static bool is_on_page(struct rules_fixture *f, uint64_t page, uint64_t pupil, u
     struct facts facts;
     txn_begin_read(&txn, &f->journal.views.env);
     facts_init(&facts, &txn, f->journal.facts, &f->arena, LEDGER_SCHOOL);
-    const struct fact *opened =
-        people_in_force(facts_with_history(&facts, ROW_PAGE, page, 0), KIND(PAGE_OPENED));
+    const struct fact *opened = facts_newest(&facts, ROW_PAGE, page, KIND(PAGE_OPENED));
     assert_non_null(opened);
     bool is_there = people_on_page(&facts, opened, pupil, day) != NULL;
     txn_abort(&txn);

@@ -75,10 +75,8 @@ static bool is_for_all(struct source *source, const struct fact *homework)
 
 bool planned_works_has_task(struct source *source, struct fact_list list)
 {
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->kind == KIND(HOMEWORK_SET) && source_holds(source, fact) &&
-            is_for_all(source, fact) &&
+    FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(HOMEWORK_SET)) {
+        if (is_for_all(source, fact) &&
             planned_works_announced_by(source, fact) == WORK(UNSPECIFIED)) {
             return true;
         }
@@ -176,10 +174,9 @@ static struct day_span with_origins(struct source *source, uint64_t page, struct
     uint32_t day;
     days_open(&days, &source->facts, page, span.from, span.to);
     while (days_next(&days, &day, &list)) {
-        for (size_t i = 0; i < list.count; i++) {
-            const uint32_t origin = list.at[i].kind == KIND(LESSON_MOVED) ? list.at[i].day : day;
-            span.from = origin < span.from ? origin : span.from;
-            span.to = origin > span.to ? origin : span.to;
+        FOR_EACH_FACT_IN (move, &source->facts, list, KIND(LESSON_MOVED)) {
+            span.from = move->day < span.from ? move->day : span.from;
+            span.to = move->day > span.to ? move->day : span.to;
         }
     }
     days_close(&days);
@@ -195,12 +192,9 @@ static bool add_announced(struct search *s, struct day_span due)
     bool ok = true;
     days_open(&days, &source->facts, s->schedule.opened->page.page, due.from, due.to);
     while (ok && days_next(&days, &day, &list)) {
-        for (size_t i = 0; ok && i < list.count; i++) {
-            const struct fact *fact = &list.at[i];
-            if (fact->kind == KIND(HOMEWORK_SET) && source_holds(source, fact)) {
-                const Zhurnal__V1__WorkKind kind = planned_works_announced_by(source, fact);
-                ok = kind == WORK(UNSPECIFIED) || add_work(s, fact, day, kind);
-            }
+        FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(HOMEWORK_SET)) {
+            const Zhurnal__V1__WorkKind kind = planned_works_announced_by(source, fact);
+            ok = ok && (kind == WORK(UNSPECIFIED) || add_work(s, fact, day, kind));
         }
     }
     days_close(&days);
@@ -226,11 +220,11 @@ bool planned_works_add(struct source *source, const struct fact *opened, struct 
     } while (due.from != before.from || due.to != before.to);
 
     bool ok = works->skips_homework || add_announced(&s, due);
-    for (size_t i = 0; ok && i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
+    FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(WORK_PLANNED)) {
         const uint32_t day = fact->planned.due_day;
-        ok = !source_holds(source, fact) || day < due.from || day > due.to ||
-            add_work(&s, fact, day, (Zhurnal__V1__WorkKind)fact->planned.work_kind);
+        if (ok && due.from <= day && day <= due.to) {
+            ok = add_work(&s, fact, day, (Zhurnal__V1__WorkKind)fact->planned.work_kind);
+        }
     }
     return ok;
 }

@@ -91,9 +91,8 @@ static void grant_page(
     }
 }
 
-static void grant_post(struct read_rights *access, struct fact_list list, size_t i)
+static void grant_post(struct read_rights *access, struct fact_list list, const struct fact *fact)
 {
-    const struct fact *fact = &list.at[i];
     uint32_t to_day = people_post_end(access->facts, list, fact);
     if (fact->kind == KIND(TEACHING_ASSIGNED)) {
         grant_page(access, ROLE(SUBJECT_TEACHER), fact->post.of, fact->post.from_day, to_day);
@@ -162,13 +161,12 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
     }
     grant_roles(access);
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, access->person, 0);
-    for (size_t i = 0; i < list.count; i++) {
-        const struct fact *fact = &list.at[i];
-        if (fact->gone_index != 0 || !dismissals_allow(facts, fact, access->today)) {
+    FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
+        if (!dismissals_allow(facts, fact, access->today)) {
             continue;
         }
         if (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED)) {
-            grant_post(access, list, i);
+            grant_post(access, list, fact);
         } else if (fact->kind == KIND(SUBSTITUTION_SET) &&
             fact->substitution.substitute == access->person) {
             grant_substitution(access, fact);

@@ -55,19 +55,6 @@ uint64_t source_index(const struct source *source)
         : journal_progress(source->reader->views, source->reader->journal).index;
 }
 
-bool source_holds(const struct source *source, const struct fact *fact)
-{
-    return fact_stood_at(fact, source->facts.as_of);
-}
-
-const struct fact *source_find(const struct source *source, struct fact_list list, uint16_t kind)
-{
-    FOR_EACH_FACT_BACKWARDS_IN (fact, &source->facts, list, kind) {
-        return fact;
-    }
-    return NULL;
-}
-
 const struct fact *source_latest(
     const struct source *source, struct fact_list list, uint16_t kind, uint32_t day)
 {

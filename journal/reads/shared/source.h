@@ -94,13 +94,8 @@ uint32_t source_level(struct source *source);
 int64_t source_index_ms(struct source *source);
 uint32_t source_index_level(struct source *source);
 
-/* Whether the fact belongs into the answer. */
-bool source_holds(const struct source *source, const struct fact *fact);
-/* The newest fact of this kind that does; NULL: there is none. */
-const struct fact *source_find(const struct source *source, struct fact_list list, uint16_t kind);
-
-/* The one that holds on that day, for what is changed by saying it again: of the latest day that is
- * not after it; of equal ones, the later entry. */
+/* The fact in force that holds on that day, for what is changed by saying it again: of the latest
+ * day that is not after it; of equal ones, the later entry. */
 const struct fact *source_latest(
     const struct source *source, struct fact_list list, uint16_t kind, uint32_t day);
 
