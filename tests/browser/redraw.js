@@ -112,7 +112,7 @@ const tests = Object.keys(PRESSES).flatMap(how => [
 ]);
 tests.push(
 	[
-		'a press gives no click if it ends elsewhere, or if the control is disabled meanwhile',
+		'a press gives no click if it ends elsewhere, or if the button is disabled or says something else by then',
 		async () => {
 			await show(disabled => h('button', {disabled, onclick: hear('click')}, 'Записать'));
 			const release = await PRESSES.mouse('button');
@@ -120,6 +120,9 @@ tests.push(
 			await p.mouse.move(500, 500);
 			await release();
 			await pressDuring('mouse', 'button', true);
+			assert.deepEqual(await told(), []);
+			await show(name => h('button', {'data-key': 'substitute', onclick: hear(name)}, name), 'Исаева');
+			await pressDuring('mouse', 'button', 'Лапина');
 			assert.deepEqual(await told(), []);
 		}
 	],
@@ -160,16 +163,6 @@ tests.push(
 				await redraw('new');
 				assert.equal(await focused(), 'new', String(make));
 			}
-		}
-	],
-	[
-		'a menu closes after a choice',
-		async () => {
-			await show(() => h('details', h('summary', 'Меню'), h('a', {href: '#a'}, 'Урок')));
-			await p.click('summary');
-			await p.click('a');
-			await redraw();
-			assert.equal(await p.locator('details[open]').count(), 0);
 		}
 	],
 	[

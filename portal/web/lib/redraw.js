@@ -101,9 +101,6 @@ function handOverText(old, field) {
 
 /** What had the focus until h() took it out of the page, to build it into a new drawing. @type {?Element} */
 let takenOut = null;
-/** The link or button that was clicked last. If it stands in a menu, that menu has done its job and may close. @type {?Element} */
-let chosen = null;
-listen(['click'], e => (chosen = e.target.closest('a, button')));
 
 /** Must be called before a node of the page is put into another element. @param {Node} node */
 export function noteMove(node) {
@@ -123,7 +120,7 @@ function unfold(old, el) {
 
 /** @type {(old: Element, el: HTMLElement) => void} */
 function handOverFocus(old, el) {
-	if (old !== chosen) unfold(old, el);
+	unfold(old, el);
 	el.focus({preventScroll: true});
 	if (!isField(old) || !isField(el) || old.value !== el.value || old.selectionStart === null) return;
 	el.setSelectionRange(old.selectionStart, old.selectionEnd, old.selectionDirection || undefined);

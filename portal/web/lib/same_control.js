@@ -14,7 +14,8 @@ const rowOf = el => el.parentElement?.closest('li, tr, article');
 /** @param {Element} el */
 function nameOf(el) {
 	const own = el.getAttribute('data-key') || el.id || el.getAttribute('href');
-	if (own) return own;
+	// A button with a new text may do something else, such as naming another substitute.
+	if (own) return el.matches('button') ? `${own} ${el.textContent}` : own;
 	const [label, row] = [el.closest('label'), rowOf(el)],
 		text = label ? firstWords(label) : !el.matches('textarea, select') && el.textContent,
 		marks = ['type', 'name', 'placeholder'].map(name => el.getAttribute(name));
@@ -62,6 +63,6 @@ export function findAgain(box, old) {
 		return old.matches('button, summary') && isRestSame && !rowOf(old) && now[i];
 	}
 	// The focus does nothing by itself, so it may also go to a neighbour.
-	const forFocus = () => firstWith('data-key') || same() || firstWith('data-row') || renamed() || (box.tabIndex >= 0 && box);
+	const forFocus = () => firstWith('id') || firstWith('data-key') || same() || firstWith('data-row') || renamed() || (box.tabIndex >= 0 && box);
 	return {same, forFocus};
 }
