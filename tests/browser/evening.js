@@ -25,6 +25,13 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 		assert.equal(status, 200, body.message);
 	}
 	const about = (subject, text) => [{subject, text, basis: 'BASIS_LAW'}];
+	const write = text => record(isaeva, 'SUBJECT_TEACHER', {messageSent: {pupils: [UMAR], textPart: 1}}, about(UMAR, text));
+	/** Waits until the news have made the screen replace this control. */
+	async function redrawn(control, news) {
+		const old = await control.elementHandle();
+		await news();
+		await control.page().waitForFunction(el => !el.isConnected, old);
+	}
 	// A visit lasts as long as the window's own store.
 	async function anew(place) {
 		await mother.evaluate(hash => {
@@ -244,6 +251,47 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 					await openRow(p, 'ключ');
 				}
 				await secretary.context().close();
+			}
+		],
+		[
+			'the first screen keeps the focus and a press, while a new message moves everything down',
+			async () => {
+				await anew(`home/${UMAR}`);
+				await settled(mother);
+				const tick = mother.locator('[aria-label="Сделано: Английский язык"]');
+				for (const press of [mother.mouse, {down: () => mother.keyboard.down(' '), up: () => mother.keyboard.up(' ')}]) {
+					const before = await tick.isChecked();
+					await tick.hover();
+					await press.down();
+					await redrawn(tick, () => write('Зайдите в школу.'));
+					assert.ok(await tick.evaluate(el => el === document.activeElement));
+					await press.up();
+					assert.equal(await tick.isChecked(), !before);
+				}
+			}
+		],
+		[
+			'«Сообщения» keep a typed answer with its caret, and a press on a conversation, while messages arrive',
+			async () => {
+				const wide = await visit('mother');
+				await go(wide, 'messages');
+				await write('Принесите справку.');
+				await openRow(wide, 'Принесите справку');
+				const row = wide.locator('.inbox a').first();
+				await wide.locator('main textarea').pressSequentially('Принесу завтра');
+				await wide.keyboard.press('Control+ArrowLeft');
+				await redrawn(row, () => write('И полис.'));
+				await wide.keyboard.type('всё ');
+				assert.equal(await wide.inputValue('main textarea'), 'Принесу всё завтра');
+				await wide.fill('main textarea', '');
+
+				await go(wide, 'messages');
+				await settled(wide);
+				await row.hover();
+				await wide.mouse.down();
+				await redrawn(row, () => write('И сменную обувь.'));
+				await wide.mouse.up();
+				await wide.waitForSelector('.talk >> text=И сменную обувь.');
 			}
 		],
 		[

@@ -1,7 +1,7 @@
 // node loading.js OUTPUT: lists as a school has them come into the journal through «Загрузить список».
 const assert = require('node:assert/strict');
 const {dirname} = require('node:path');
-const {open, flaws, run, needs, settled} = require('./lib.js');
+const {open, flaws, run, needs, settled, hold} = require('./lib.js');
 const {setDays, SETTING} = require('./office_lib.js');
 
 const plain = text => text.replaceAll('\u2060', '').replace(/\s+/g, ' ');
@@ -140,6 +140,31 @@ const PASTED = {
 				assert.deepEqual(await newSince(before), [...expected].sort());
 			}
 		]),
+		[
+			'what is typed while the comparison is awaited stays with its caret, and counts when the field is left',
+			async () => {
+				await paste(secretary, `load/pupils/${idOf('5А')}`, ['Яшин Фома Ильич|01.02.2015']);
+				await compare(secretary);
+				const requests = await hold(secretary, '**/api/lists/*'),
+					order = secretary.getByLabel('Приказ');
+				await secretary.getByLabel('С какого дня').fill('17.11.2026');
+				await order.click();
+				const awaited = await requests.next(),
+					old = await order.elementHandle();
+				await secretary.keyboard.type('47');
+				await secretary.keyboard.press('ArrowLeft');
+				await awaited.continue();
+				await secretary.waitForFunction(el => !el.isConnected, old);
+				await secretary.keyboard.type('1');
+				assert.equal(await order.inputValue(), '417');
+				await secretary.keyboard.press('Tab');
+				const next = await requests.next();
+				assert.match(next.request().postData(), /"order":"417"/);
+				await next.continue();
+				await requests.end();
+				await idle(secretary);
+			}
+		],
 		[
 			'the search finds a name however its palochka is typed',
 			async () => {

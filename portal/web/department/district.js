@@ -80,9 +80,6 @@ export default async function district(root, sectionName = 'today', namedDay = '
 		const {sections, rows = []} = totals,
 			section = sections.find(s => s.name === sectionName) || sections[0],
 			isToday = section.name === 'today',
-			// Rows come while somebody reads, so the focus and the scrolling stay where they are.
-			buttons = () => [...root.querySelectorAll('button')],
-			focused = buttons().findIndex(b => b === document.activeElement),
 			left = box.querySelector('.scroll')?.scrollLeft;
 		fill(heading, nameUntil(totals.day), ' ', about);
 		fill(about, `${many(rows.length, 'школа', 'школы', 'школ')}, ${dayText(totals.day)} ${Math.floor(totals.day / 10000)}`);
@@ -102,8 +99,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 		if (scroll && (left === undefined || left === firstScroll)) {
 			scroll.scrollLeft = firstScrollOf(scroll);
 			firstScroll = scroll.scrollLeft;
-		} else if (scroll) scroll.scrollLeft = left || 0;
-		buttons()[focused]?.focus({preventScroll: true});
+		}
 	}
 	/** @param {string} [askedAtMs] of the first answer, while schools are still counted */
 	async function load(askedAtMs, headers = {}) {

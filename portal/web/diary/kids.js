@@ -1,7 +1,7 @@
 // What stands over each of the family's screens: the children by name, and a note at the right.
 import {dot} from '../lib/family.js';
 import {otherSchools} from '../lib/place.js';
-import {fill, h, join} from '../lib/ui.js';
+import {h, join} from '../lib/ui.js';
 
 /**
  * @typedef {import('../lib/family.js').Child} Child
@@ -29,11 +29,4 @@ export function kids(all, chosen, hrefOf, {note, withNews = [], hrefOfAll} = {})
 		h('nav.kids', {'aria-label': 'Дети'}, names, otherSchools().map(({href, name}) => h('a.school', {href}, name))),
 		note && h('span.aside', note)
 	);
-}
-
-/** Draws a screen anew, and leaves the keyboard's focus where it was. @param {HTMLElement} box @param {unknown[]} content */
-export function redraw(box, ...content) {
-	const id = box.contains(document.activeElement) && document.activeElement?.id;
-	fill(box, content);
-	if (id) document.getElementById(id)?.focus({preventScroll: true});
 }

@@ -2,7 +2,7 @@
 // would do so first.
 import {when} from './dates.js';
 import {me} from './me.js';
-import {h} from './ui.js';
+import {fill, h} from './ui.js';
 
 /** @type {(note: Api.AccessNote, own: string, other: string) => string} */
 const whose = (note, own, other) => (note.person === me.person ? own : `${note.personName}: ${other}`);
@@ -36,7 +36,8 @@ addEventListener('hashchange', () => box.remove());
 
 /** Draws the notes until the next screen opens. @param {HTMLElement} main @param {Api.AccessNote[]} notes the newest first */
 export default function drawNotes(main, [newest, ...older]) {
-	box.replaceChildren(
+	fill(
+		box,
 		h('ul', line(newest)),
 		older.length ? h('details', h('summary', `Ещё ${older.length} за 30 дней`), h('ul', older.map(line))) : '',
 		h('small', 'Если вы об этом не знали, скажите директору.')

@@ -1,6 +1,6 @@
 // The line that a head sees while `zhurnalctl check` would not say OK. Nobody else may look at the cluster for months.
 // On «Школа сегодня» it is one of the tasks instead.
-import {h} from './ui.js';
+import {fill, h} from './ui.js';
 import {aboutSchool} from './api.js';
 import {isHeadOrDeputy, me} from './me.js';
 
@@ -21,7 +21,8 @@ const isHead = () => me.roles.some(isHeadOrDeputy);
 function showTakeover(change) {
 	if (!change || !isHead()) return takeover.remove();
 	line.after(takeover);
-	takeover.replaceChildren(
+	fill(
+		takeover,
 		`${new Date(change.atMs).toLocaleDateString('ru')} администратор заменил ключи журнала: `,
 		`прежние ${change.stolen ? 'украдены' : 'потеряны'}. ${change.newCodes ? 'Всем нужны новые коды. ' : ''}`,
 		h('a', {href: 'help/head.html#если-заменены-ключи-журнала', target: '_blank'}, 'Подробнее')

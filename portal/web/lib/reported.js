@@ -6,7 +6,7 @@ import {LEVEL_OF_SIGNATURES} from './levels.js';
 import {isHeadOrDeputy, me} from './me.js';
 import {about} from './store.js';
 import {richText} from './text.js';
-import {button, dayField, h, join, select} from './ui.js';
+import {button, dayField, fill, h, join, select} from './ui.js';
 import {ABSENCE_REASON} from './words.js';
 
 /**
@@ -61,10 +61,10 @@ export function reportCard(report, {calls, excused}, then) {
 	const change = () => {
 		const options = Object.entries(REASONS).map(([code, word]) => [code, word.name]),
 			fields = {С: dayField(fromDay), по: dayField(toDay), Причина: select(options, {}, reason)};
-		more.replaceChildren(line(fields, 'Записать', excuse, then));
+		fill(more, line(fields, 'Записать', excuse, then));
 	};
 	const reply = () => {
-		more.replaceChildren(letter('Ответить', {guardians: [report.author]}, report.authorName, 'Здравствуйте! '));
+		fill(more, letter('Ответить', {guardians: [report.author]}, report.authorName, 'Здравствуйте! '));
 		more.querySelector('textarea').focus();
 	};
 	return h(

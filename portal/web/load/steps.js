@@ -14,19 +14,6 @@ const STEPS = ['Файл', 'Таблицы', 'Проверка', 'Готово']
 export const SHEET_STEPS = ['Файл', 'Лист', 'Проверка', 'Готово'];
 
 /**
- * An answer may arrive while somebody types. What is typed stays, and counts when the field is left.
- * @param {?Element} was
- * @param {?HTMLElement} is
- */
-function refocus(was, is) {
-	is?.focus({preventScroll: true});
-	if (was instanceof HTMLInputElement && is instanceof HTMLInputElement && was.type === 'text' && was.value !== is.value) {
-		is.value = was.value;
-		is.addEventListener('blur', () => is.dispatchEvent(new Event('change')), {once: true});
-	}
-}
-
-/**
  * @param {HTMLElement} root
  * @param {string} title
  * @param {string[]} [steps] One without a name is left out.
@@ -43,15 +30,12 @@ export function makeFrame(root, title, steps = STEPS) {
 	root.append(h(steps === SHEET_STEPS ? 'div.column.load.with-sheet' : 'div.column.load', h('div.title', heading, way), alert, body, busy));
 	return {
 		/**
-		 * Within one step the focus stays on the control with the same data-key.
 		 * @param {number} step
 		 * @param {string} subtitle
 		 * @param {unknown} kids
 		 * @param {((() => void) | false)[]} [back] How to go back to each earlier step.
 		 */
 		show(step, subtitle, kids, back = []) {
-			const focused = document.activeElement,
-				key = focused?.getAttribute('data-key');
 			fill(about, subtitle);
 			fill(
 				way,
@@ -60,8 +44,7 @@ export function makeFrame(root, title, steps = STEPS) {
 					name && h('li', {'aria-current': i === step && 'step'}, back[i] ? button(name, back[i], 'button.link') : name)
 			);
 			fill(body, kids);
-			if (step === shown && key) refocus(focused, body.querySelector(`[data-key="${CSS.escape(key)}"]`));
-			else if (step !== shown && shown >= 0) {
+			if (step !== shown && shown >= 0) {
 				heading.focus();
 				scrollTo(0, 0);
 			}

@@ -46,7 +46,7 @@ export function makeAttach(form, role, changed) {
 	}
 	function draw() {
 		const now = form.files.map(lineOf).flatMap(({line, note}) => [line, note]);
-		if (now.length !== list.children.length || now.some((el, i) => el !== list.children[i])) list.replaceChildren(...now);
+		fill(list, now);
 		list.hidden = !now.length;
 		fill(count, form.files.length > 0 && `: ${form.files.length}`);
 	}

@@ -203,6 +203,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 	// Draws what has changed; the table itself only if its pupils or columns have.
 	function show(book) {
 		const was = place(),
+			// eslint-disable-next-line no-restricted-syntax -- The focus belongs to the cursor, whose column may be gone.
 			had = wrap.contains(document.activeElement);
 		b = book;
 		const [i, j] = find(was);

@@ -85,8 +85,7 @@ export function makeLessonBox(page, lessons, host) {
 	let open = null,
 		drawnFacts = '',
 		drawnTop = '',
-		drawnSome = '',
-		drawnRoll = '';
+		drawnSome = '';
 
 	function takeRoll() {
 		lessons.takeRoll(host.lesson());
@@ -197,10 +196,7 @@ export function makeLessonBox(page, lessons, host) {
 	/** @param {Lesson} l */
 	function drawRoll(l) {
 		const {isTaken, codes, state, press} = rollOf(page, l),
-			names = rollText(host.book(), codes),
-			now = JSON.stringify([l.place, state, press, names]);
-		if (now === drawnRoll) return;
-		drawnRoll = now;
+			names = rollText(host.book(), codes);
 		fill(
 			roll,
 			h(
@@ -212,15 +208,15 @@ export function makeLessonBox(page, lessons, host) {
 			host.toPupils?.(l)
 		);
 	}
-	// Only what has changed is drawn, so that no press is lost and no picture flickers.
+	// Only what has changed is drawn, so that no picture flickers and a text can be selected.
 	function draw() {
 		const l = host.lesson(),
 			form = lessons.formOf(l),
 			may = !host.shut(),
 			isDone = l.isHeld && l.topic && l.attendanceTaken && !page.pencil.get(l.place)?.size && !isTouched(form);
 		// A form in which somebody is typing stays, also if another window completes the lesson.
-		const isInUse = open?.form === form && document.activeElement?.matches('.lessonbox :is(textarea, select)');
-		if (may && (!isDone || page.editing === l.place || isInUse)) {
+		const isInUse = () => open?.form === form && document.activeElement?.matches('.lessonbox :is(textarea, select)');
+		if (may && (!isDone || page.editing === l.place || isInUse())) {
 			if (open?.form !== form) {
 				open = makeForm(page, lessons, l, {roll, some, more: host.more?.(l, true), save: () => save(), leave: host.leave, erase});
 				fill(body, open.el);

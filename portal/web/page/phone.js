@@ -32,8 +32,7 @@ export function makePhone(page, grid, write, panel) {
 		due = makeDue(page),
 		dock = h('div.dock');
 	/** @type {View} */
-	let view = 'period',
-		drawn = '';
+	let view = 'period';
 	const lesson = () => /** @type {Lesson} */ (grid.book().cols[grid.at.j].lesson);
 	/** @type {(text: string, onclick: () => void, more?: object) => Node} */
 	const key = (text, onclick, more) =>
@@ -93,12 +92,9 @@ export function makePhone(page, grid, write, panel) {
 		const l = isFinal(grid.book(), grid.at.j) ? null : lesson(),
 			may = !grid.shut(),
 			roll = l && rollOf(page, l),
-			done = l && roll?.isTaken && stateOf(l),
-			now = JSON.stringify([view, l?.place, may, roll, done]);
+			done = l && roll?.isTaken && stateOf(l);
 		if (l && NARROW.matches && view === 'pupils') due.draw(grid.book(), l);
 		pad.hidden = !page.may || (view === 'pupils' && !!l && l.day > today());
-		if (now === drawn) return;
-		drawn = now;
 		dock.hidden = !l;
 		if (!l || !roll) return;
 		const when = `${WD[weekday(l.day)]} ${l.day % 100}${l.slot ? `, ${l.slot}-й урок` : ''}`,

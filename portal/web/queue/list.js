@@ -84,7 +84,7 @@ export function explain(readAnew) {
 		el = dialog(title(), box, [[conflicts().length ? 'Решу позже' : 'Закрыть']]);
 	let drawn = '';
 	function draw() {
-		// Each attempt to send tells of a change, and a new drawing would take the focus.
+		// Each attempt to send tells of a change, and a new drawing would forget what she has chosen in a conflict.
 		const state = JSON.stringify([sentence(), count(), store.arrived.length, store.having('refused').map(e => e.id)]);
 		if (state === drawn) return;
 		drawn = state;

@@ -11,7 +11,7 @@ import {allDays} from '../diary/all.js';
 import {laterPart, ownDays} from '../diary/days.js';
 import {hoursOn, lastBell} from '../diary/hours.js';
 import {illnessPart, readReports} from '../diary/illness.js';
-import {kids, redraw} from '../diary/kids.js';
+import {kids} from '../diary/kids.js';
 import {byImportance, diaryNews, messageNews, newsLine} from '../diary/news.js';
 import {periodRequest} from '../diary/period.js';
 import {inTurn, orElse} from '../diary/renew.js';
@@ -169,7 +169,7 @@ export default async function home(root, id, part, which) {
 		return kids(all, isAll ? null : shown[0].child, c => `#/home/${c.id}`, {note, withNews, hrefOfAll: '#/home'});
 	}
 	function draw() {
-		redraw(
+		fill(
 			box,
 			header(),
 			me.lacksRoles && h('p.calm', 'Этот вход открывает только дневник. ', h('a', {href: '#/signin'}, 'Войти для работы')),
@@ -188,7 +188,7 @@ export default async function home(root, id, part, which) {
 				seen = lastSeen(other);
 			if (diaryNews(other, theirs, (_, ms = 0) => +ms > seen && +ms <= now() + 1000).length) withNews.push(other);
 		}
-		box.querySelector('.dhead')?.replaceWith(header());
+		fill(box, header(), [...box.children].slice(1));
 	});
 	const weekLoaders = shown.map(one =>
 		inTurn(async more => {

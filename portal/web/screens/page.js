@@ -132,6 +132,7 @@ export default async function page(root, id, day, slot) {
 	const unfollow = me.follow(() => changed(true), true);
 	// What is typed after a press of a button, or of nothing, still lands in the cell that is marked.
 	const stray = e => {
+		// eslint-disable-next-line no-restricted-syntax -- Nothing is redrawn here.
 		const at = document.activeElement;
 		if (at === document.body || (/^\S$/.test(e.key) && at.matches('a, button, summary') && !at.closest('dialog, .pop'))) {
 			grid.focus();

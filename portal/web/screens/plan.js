@@ -14,7 +14,6 @@ import {finishOnLeaving, openEditor} from '../timetable/editor.js';
 import {schoolGrid, weekGrid} from '../timetable/grid.js';
 import {holdersOf, isChanged, needsTeacher, readTimetable, withChanges} from '../timetable/lessons.js';
 import {openCell} from '../timetable/menu.js';
-import {redraw} from '../timetable/redraw.js';
 import {KINDS} from '../timetable/views.js';
 import {wallSheet} from '../timetable/wall.js';
 
@@ -97,7 +96,7 @@ async function schoolDay(root, day) {
 			hint = mayChange() ? ' Составить расписание можно во вкладке «Класс».' : '',
 			off = calendarDay(day),
 			hasLessons = timetable.lessons.some(l => l.day === day);
-		redraw(grid, [
+		fill(grid, [
 			!hasLessons && h('p.lead', 'В этот день уроков нет.', off?.noLessons ? ` ${off.reason || ''}` : hint),
 			schoolGrid(timetable, day, cellOpener(editor))
 		]);
@@ -105,7 +104,7 @@ async function schoolDay(root, day) {
 	function draw() {
 		const timetable = editor.timetable(),
 			ofDay = timetable.lessons.filter(l => l.day === day);
-		redraw(cover, drawCover(timetable));
+		fill(cover, drawCover(timetable));
 		drawGrid();
 		wall.classList.toggle('go', ofDay.some(isChanged) && !ofDay.some(needsTeacher));
 	}
@@ -140,7 +139,7 @@ async function week(root, kind, asked, day) {
 			hint = mayChange() && h('span.hint', 'Нажмите на урок или на пустую клетку, чтобы изменить.');
 		if (!id) fill(grid, h('p.lead', kind === 'room' ? 'На этой неделе ни у одного урока нет кабинета.' : 'Учителей пока нет.'));
 		else
-			redraw(grid, [
+			fill(grid, [
 				h('p.lead', kind === 'teacher' && loadOf(timetable, id), hint),
 				weekGrid(timetable, shownDays(), view(id, timetable), cellOpener(editor))
 			]);

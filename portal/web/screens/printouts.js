@@ -50,7 +50,7 @@ export default async function printouts(root, day) {
 			const classId = klass.value,
 				found = await persons({classId, role: 'ROLE_PUPIL'});
 			if (classId !== klass.value) return;
-			pupil.replaceChildren(...choice(found.map(p => [p.person, fullName(p)])).children);
+			fill(pupil, ...choice(found.map(p => [p.person, fullName(p)])).children);
 		};
 		const fields = {Класс: klass, Ученик: pupil, 'Как часто': select(PAPER.slice(1))};
 		const build = (of, who, how) => ['Дневник на бумаге', {printoutRequested: {pupil: who, weekly: how === 'weekly'}}];

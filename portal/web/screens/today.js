@@ -192,8 +192,7 @@ export default async function teacher(root, asked) {
 			]);
 		if (next === drawn) return;
 		drawn = next;
-		const focus = plan.contains(document.activeElement) && document.activeElement.dataset.key,
-			ofToday = all.filter(l => l.day === today()),
+		const ofToday = all.filter(l => l.day === today()),
 			days = [0, 1, 2, 3, 4, 5, 6]
 				.map(n => addDays(first, n))
 				.filter((d, n) => n < (school.year?.weekDays || 6) || shown.some(l => l.day === d)),
@@ -235,7 +234,6 @@ export default async function teacher(root, asked) {
 				h('p.all', substitutions, l => link(l.page, l, `${shortDay(l.day)}, ${l.slot}-й урок`))
 			]
 		);
-		if (focus) cellOf(focus)?.focus({preventScroll: true});
 	}
 
 	const stop = new AbortController(),

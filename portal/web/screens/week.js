@@ -1,12 +1,12 @@
 // The diary of a week: homework stands at the lesson it is due for, the mark at the right edge.
-import {go, h, join, weeks} from '../lib/ui.js';
+import {fill, go, h, join, weeks} from '../lib/ui.js';
 import {addDays, dayText, monday, spanText, today, WD, weekday, WEEKDAY, when} from '../lib/dates.js';
 import {BACKGROUND, watch} from '../lib/api.js';
 import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
 import {daysAhead, hoursOn, spanOf} from '../diary/hours.js';
-import {kids, redraw} from '../diary/kids.js';
+import {kids} from '../diary/kids.js';
 import {lessonList, startText} from '../diary/lesson.js';
 import {inTurn} from '../diary/renew.js';
 import {newestMs, newestMsOfWeek, readerWith, readWeek} from '../diary/weeks.js';
@@ -76,7 +76,7 @@ export default async function week(root, id, day, part) {
 			[back, , next] = weeks(first, days.at(-1), d => go('week', pupil, d)),
 			list = days.map(dayPart),
 			begins = !diary.hours.length && diary.nextSchoolDay;
-		redraw(
+		fill(
 			box,
 			h(
 				'div.stays',

@@ -51,7 +51,7 @@ function row(thread, isOpen) {
 		before = unread.some(remindedMs) ? 'Напоминание' : author;
 	return h(
 		unread.length ? 'a.new' : 'a',
-		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'aria-current': isOpen && 'true'},
+		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'data-key': thread.key, 'aria-current': isOpen && 'true'},
 		h('span', h('b', short), ' ', h('span.dim', more)),
 		h('time', shortTime(+last.recordedAtMs)),
 		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, previewOf(last)], ': ')),

@@ -29,13 +29,7 @@ export async function openMeeting(root, stage, draw) {
 	const {year} = school.year;
 	/** @type {Meeting} */
 	let meeting;
-	function redraw() {
-		const key = document.activeElement?.getAttribute('data-key'),
-			scrolled = [...root.querySelectorAll('.scroll')].map(el => el.scrollLeft);
-		fill(root, h('div.desk.meeting', draw(meeting)));
-		root.querySelectorAll('.scroll').forEach((el, i) => el.scrollTo(scrolled[i] || 0, 0));
-		/** @type {?HTMLElement} */ (root.querySelector(`[data-key="${key}"]`))?.focus({preventScroll: true});
-	}
+	const redraw = () => fill(root, h('div.desk.meeting', draw(meeting)));
 	async function reload() {
 		meeting = {...(await readChoices(stage)), redraw, reload, load};
 		redraw();
