@@ -10,7 +10,7 @@ for part in "${@:2}"; do cp -R "$part/." "$directory"; done
 # Declarations of types are only for the lint.
 find "$directory" -name '*.d.ts' -delete
 # Comments are a fifth of what a first page would load. Their lines stay, empty, so that an error names the source's line.
-find "$directory" -name '*.js' -exec sed -Ei 's,^\s*(//.*|/\*\*([^*]|\*[^/])*\*/)$,,' {} +
+find "$directory" -name '*.js' -exec sed -Ei 's,^\s*(//.*|/\*\*([^*]|\*[^/])*\*/)$,,; \,^\s*/\*\*$,,\,\*/$,s,.*,,' {} +
 version=$(find "$directory" -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
 version=${version:0:16}
 {
