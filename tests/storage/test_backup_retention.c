@@ -17,7 +17,8 @@ static int64_t day(size_t number)
 
 /* A letter is a day: F has a full backup, and i an increment. S has a full one after a scrub, and M
  * one after a mend, which has no scrubbed index. D has a full one whose damage shows when it is
- * read, and O one of another history. A dot has nothing. */
+ * read, O one of another history, and K one with the key of a former authority. A dot has
+ * nothing. */
 static struct backup_retention given(const char *days, uint64_t keep, size_t today)
 {
     uint64_t scrubbed = 0;
@@ -30,6 +31,7 @@ static struct backup_retention given(const char *days, uint64_t keep, size_t tod
                 .scrubbed = scrubbed,
                 .is_ours = true,
                 .history = days[i] == 'O' ? HISTORY_OTHER : HISTORY_CONTINUED,
+                .has_former_key = days[i] == 'K',
                 .agreed_ms = day(i)};
         }
     }
@@ -168,6 +170,15 @@ static void a_chain_of_another_history_neither_goes_nor_counts(void **state)
     expect("OFSiiiiiii", 2, "O.Siiiiiii");
 }
 
+static void a_chain_of_a_former_key_neither_goes_nor_counts(void **state)
+{
+    (void)state;
+    expect("KiFFF", 2, "Ki.FF");
+    expect("FKF", 2, "FKF");
+    expect("KFSiiiiiii", 2, "K.Siiiiiii");
+    expect("FFK", 1, "FFK");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -181,6 +192,7 @@ int main(void)
         cmocka_unit_test(a_chain_from_after_a_mend_waits_for_the_next_scrub),
         cmocka_unit_test(without_chains_a_scrub_shortens_nothing),
         cmocka_unit_test(a_chain_of_another_history_neither_goes_nor_counts),
+        cmocka_unit_test(a_chain_of_a_former_key_neither_goes_nor_counts),
     };
     return cmocka_run_group_tests_name("storage/chain/backup_retention", tests, NULL, NULL);
 }
