@@ -141,14 +141,17 @@ static void accept_from(Zhurnal__V1__Event *event, size_t column)
 /* R29, R31, R42 */
 static void every_role_records_what_it_may_and_nothing_else(void **state)
 {
-    (void)state;
-    for (size_t i = 0; i < example_count; i++) {
-        const struct line *line = find_line((uint32_t)examples[i]->kind_case);
-        refuse_others(examples[i], line);
-        for (size_t c = 0; c < EXAMPLE_AUTHORS; c++) {
-            if (line->may[c]) {
-                accept_from(examples[i], c);
-            }
+    const struct event_row *row = *(const struct event_row *const *)*state;
+    const struct line *line = find_line(row->kind);
+    size_t i = 0;
+    while (i < example_count && examples[i]->kind_case != row->kind) {
+        i++;
+    }
+    assert_true(i < example_count);
+    refuse_others(examples[i], line);
+    for (size_t c = 0; c < EXAMPLE_AUTHORS; c++) {
+        if (line->may[c]) {
+            accept_from(examples[i], c);
         }
     }
 }
@@ -172,11 +175,18 @@ static void the_matrix_has_every_event_once(void **state)
     assert_int_equal(example_count, events_count);
 }
 
+/* Each kind of event has a case of its own, so that CASE=MarkSet runs it alone. */
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_matrix_has_every_event_once),
-        cmocka_unit_test(every_role_records_what_it_may_and_nothing_else),
-    };
-    return cmocka_run_group_tests_name("journal/rights", tests, read_table, examples_forget);
+    static char names[EXAMPLES_MAX][LINE_SIZE];
+    struct CMUnitTest tests[EXAMPLES_MAX + 1] = {cmocka_unit_test(the_matrix_has_every_event_once)};
+    for (size_t k = 0; k < events_count && k < EXAMPLES_MAX; k++) {
+        (void)snprintf(names[k], LINE_SIZE, "%s_is_recorded_by_those_who_may_and_nobody_else",
+            event_table_name(events_table[k]->kind));
+        tests[k + 1] = (struct CMUnitTest){.name = names[k],
+            .test_func = every_role_records_what_it_may_and_nothing_else,
+            .initial_state = (void *)&events_table[k]};
+    }
+    return _cmocka_run_group_tests(
+        "journal/rights", tests, events_count + 1, read_table, examples_forget);
 }
