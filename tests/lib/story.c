@@ -37,17 +37,13 @@ static Zhurnal__V1__Role role_of(uint64_t person)
     }
 }
 
-enum rule story_try(struct rules_fixture *f, uint64_t person, uint32_t day, const char *format, ...)
+enum rule story_end_as(struct rules_fixture *f, const Zhurnal__V1__Principal *principal,
+    uint32_t day, const char *events)
 {
-    char events[TEXT_SIZE];
     char json[2 * TEXT_SIZE];
     struct arena arena;
     struct error err;
     ProtobufCMessage *message;
-    va_list arguments;
-    va_start(arguments, format);
-    assert_true(vsnprintf(events, sizeof events, format, arguments) < TEXT_SIZE);
-    va_end(arguments);
     snprintf(json, sizeof json, "{'events': [%s]}", events);
     for (char *quote = json; (quote = strchr(quote, '\'')) != NULL;) {
         *quote = '"';
@@ -58,16 +54,27 @@ enum rule story_try(struct rules_fixture *f, uint64_t person, uint32_t day, cons
         fail_msg("%s: %s", events, err.text);
     }
     const Zhurnal__V1__Draft *said = (const Zhurnal__V1__Draft *)message;
-    struct school_draft *draft = rules_begin(f, person, role_of(person), day);
+    struct school_draft *draft = f->ledger.draft;
     (void)draft_part(draft, ANNA, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Текст");
     (void)draft_part(draft, ANNA, ZHURNAL__V1__BASIS__BASIS_SERVICE, "");
     for (size_t i = 0; i < said->n_events; i++) {
         said->events[i]->day = said->events[i]->day != 0 ? said->events[i]->day : day;
         draft->events[draft->draft.n_events++] = said->events[i];
     }
-    enum rule rule = rules_end(f);
+    enum rule rule = rules_end_as(f, principal);
     arena_reset(&arena);
     return rule;
+}
+
+enum rule story_try(struct rules_fixture *f, uint64_t person, uint32_t day, const char *format, ...)
+{
+    char events[TEXT_SIZE];
+    va_list arguments;
+    va_start(arguments, format);
+    assert_true(vsnprintf(events, sizeof events, format, arguments) < TEXT_SIZE);
+    va_end(arguments);
+    (void)rules_begin(f, person, role_of(person), day);
+    return story_end_as(f, &ledger_front_end, day, events);
 }
 
 struct rules_event story_accepted(struct rules_fixture *f, enum rule rule, int line)

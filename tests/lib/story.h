@@ -11,7 +11,11 @@
 __attribute__((format(printf, 4, 5))) enum rule story_try(
     struct rules_fixture *f, uint64_t person, uint32_t day, const char *format, ...);
 
-/* The same for an entry that must be accepted. Its value is the first event. */
+/* Puts the events into the draft that was begun last, and records it with this certificate. */
+enum rule story_end_as(struct rules_fixture *f, const Zhurnal__V1__Principal *principal,
+    uint32_t day, const char *events);
+
+/* story_try() for an entry that must be accepted. Its value is the first event. */
 #define STORY(f, ...) story_accepted((f), story_try((f), __VA_ARGS__), __LINE__)
 struct rules_event story_accepted(struct rules_fixture *f, enum rule rule, int line);
 
