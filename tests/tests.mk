@@ -247,6 +247,26 @@ campaign-edits: $(B)/tests/cli/test_edits
 sim-plants: deps-test
 	$(Q)tests/plants/run.py
 
+# Removes the conditions of rights and locks from journal/events/, one at a time. OPTIONS=--help lists the options.
+# The tests are those that name the reason of a refusal. Random tests, and those that compare recorded sizes or texts, are
+# left out: they would notice a change, but not say which promise is broken. So are the slow walks through reads.
+NOT_OF_RULES := %_random.c $(patsubst %,tests/journal/test_%.c,limit docs every_event totals erased_log corrected)
+RULE_SOURCES := $(filter-out $(NOT_OF_RULES),$(shell grep -l RULE_ $(wildcard tests/journal/test_*.c) /dev/null))
+SWITCHED     := $(patsubst journal/events/%.c,$(B)/plants/%.o,$(wildcard journal/events/*.c))
+RULE_TESTS   := $(RULE_SOURCES:tests/journal/%.c=$(B)/plants/%)
+$(SWITCHED): $(B)/plants/%.o: $(B)/journal/events/%.o tests/plants/conditions.py tests/plants/switch.h
+	@mkdir -p $(@D)
+	$(Q)tests/plants/conditions.py journal/events/$*.c >$(@:.o=.c)
+	$(Q)$(CC) $(ALL_CFLAGS) -w -c -o $@ $(@:.o=.c)
+# These objects stand before the archive, so the linker takes no rule from there.
+$(RULE_TESTS): $(B)/plants/%: $(B)/tests/journal/%.o $(SWITCHED) $(B)/tests/plants/switch.o $(CHOOSER) $(B)/libtests.a \
+    $(call archives,$(USES_journal))
+	$(Q)$(CC) $(ALL_LDFLAGS) $(TEST_LINKER) -Wl,--wrap=_cmocka_run_group_tests -o $@ $^ $(LIBS) $(TEST_LIBS)
+$(B)/tests/plants/switch.o: | deps-test
+.PHONY: rule-plants
+rule-plants: $(RULE_TESTS)
+	$(Q)python3 -B tests/plants/remove_conditions.py $(OPTIONS) $^
+
 ifeq ($(VARIANT),tsan)
 $(PROGRAMS) $(TESTS) $(TOOLS) $(BENCH): $(B)/tests/process/tsan_maps.o $(B)/tests/process/tsan_close.o
 # These are not instrumented, for speed. The sanitizer sees the bytes of a checksum when they are copied or written, and
