@@ -250,7 +250,7 @@ sim-plants: deps-test
 # Removes the conditions of rights and locks from journal/events/, one at a time. OPTIONS=--help lists the options.
 # The tests are those that name the reason of a refusal. Random tests, and those that compare recorded sizes or texts, are
 # left out: they would notice a change, but not say which promise is broken. So are the slow walks through reads.
-NOT_OF_RULES := %_random.c $(patsubst %,tests/journal/test_%.c,limit docs every_event totals erased_log corrected)
+NOT_OF_RULES := %_random.c $(patsubst %,tests/journal/test_%.c,limit docs every_event ended_rights totals erased_log corrected)
 RULE_SOURCES := $(filter-out $(NOT_OF_RULES),$(shell grep -l RULE_ $(wildcard tests/journal/test_*.c) /dev/null))
 SWITCHED     := $(patsubst journal/events/%.c,$(B)/plants/%.o,$(wildcard journal/events/*.c))
 RULE_TESTS   := $(RULE_SOURCES:tests/journal/%.c=$(B)/plants/%)

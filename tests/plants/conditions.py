@@ -24,9 +24,10 @@ NOT_OF_RULES = re.compile(r"struct (derivation|fact_rows|event_scope)\b")
 OF_RIGHTS = re.compile(
     r"RULE_(NOT_OWN|ROLE_|MAY_NOT|FOUNDER|NOT_THE_HEAD|NOT_AUTHOR|NOT_VOIDED|NO_RECIPIENT|RIGHT_|TAKEN_OVER|PAGE_LOCKED"
     r"|PAGE_CHANGED|SIGNED|NOT_SIGNED|UNLOCK|BLOCK_|KEPT_HERE|PERSON_DISMISSED|NO_CARD|CARD_|HEAD_|TOO_LATE"
-    r"|HAS_POSTS|ERASED)"
-    r"|\b(rights|locks|protection|corrections|dismissals|blocks|guardians|imports)_\w+\(|LOCK_|ROLE|_may_|\bmay_"
-    r"|\b(actor|author|principal)\b|known_as_employed|lessons_(open|judge_time)|people_(rank|role)|guardian\(")
+    r"|HAS_POSTS|ERASED|CONVERSATION|ABOUT_ANOTHER)"
+    r"|\b(rights|locks|protection|corrections|dismissals|blocks|guardians|conversations|imports)_\w+\("
+    r"|LOCK_|ROLE|_may_|\bmay_|\b(actor|author|principal)\b"
+    r"|known_as_employed|lessons_(open|judge_time)|people_(rank|role)")
 
 
 @dataclasses.dataclass
