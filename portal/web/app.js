@@ -369,7 +369,9 @@ function broken(error) {
 			: isSilent
 				? ['Журнал не отвечает', 'Записанное цело. Попробуйте ещё раз чуть позже.']
 				: ['Нужна сеть', 'Нет связи со школой, а копии этой страницы здесь нет. Записанное цело.'],
-		hint = isOffline && !isSilent && me.person && !device.isOwn() && 'На своём устройстве журнал работает и без сети. Это включают в меню «Вход и пароль».';
+		hint = store.status.isStoreSilent
+			? isOffline && 'Хранилище браузера не отвечает, поэтому сохранённые страницы не открываются.'
+			: isOffline && !isSilent && me.person && !device.isOwn() && 'На своём устройстве журнал работает и без сети. Это включают в меню «Вход и пароль».';
 	// The portal may have another release, and then this window gets no more files.
 	if (error.isFile || /module/i.test(error.message)) release.askIfOld().then(isOld => isOld && mayClose() && location.reload());
 	if (!isOffline && error.name !== 'Error') console.error(error);

@@ -31,7 +31,7 @@ async function meetsForeignPage() {
 
 /** What it means for an own device that its session has ended. */
 function endedText() {
-	if (!link.isRefused || !me.person || location.hash === '#/signin') return '';
+	if (!link.isRefused || !me.person || vault.isSilent() || location.hash === '#/signin') return '';
 	if (device.isOwn()) return link.asOf ? 'Вход закончился, и вы работаете с сохранёнными страницами. Записи уйдут в журнал, когда вы войдёте.' : '';
 	return device.isMarked({person: me.person, stays: false}) ? 'Вход закрыт, и сохранённые страницы стёрты. Ваши записи целы. Войдите, пока есть сеть.' : '';
 }

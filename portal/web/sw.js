@@ -10,6 +10,31 @@ const worker = /** @type {any} */ (self);
 const SCOPE = new URL('./', location.href).href;
 const CACHE = `${SCOPE} ${FOLDER}`;
 
+// The deadline of lib/vault.js. A worker of the oldest browsers cannot import it.
+const STORE_MS = 5000;
+/** Gives null if the browser's store has not answered in time. @template T @param {Promise<T>} asking */
+const inTime = asking =>
+	/** @type {Promise<T | null>} */ (
+		new Promise((resolve, reject) => {
+			const timer = setTimeout(resolve, STORE_MS, null);
+			asking.then(resolve, reject).then(() => clearTimeout(timer));
+		})
+	);
+// A page needs many files one after the other, and must not wait for each.
+let isSilent = false;
+/**
+ * Without an answer of the store the network is asked. If that fails too, a store that is only slow gets more time.
+ * @param {Promise<Response | undefined>} matching
+ * @param {() => Promise<Response>} askNetwork
+ */
+async function storedOr(matching, askNetwork) {
+	const finding = matching.catch(() => undefined).finally(() => (isSilent = false)),
+		stored = isSilent ? null : await inTime(finding);
+	if (stored) return stored;
+	isSilent ||= stored === null;
+	return askNetwork().catch(async () => (await inTime(finding)) || Response.error());
+}
+
 /** The portal answers any version with the files that it has, but calls them immutable only for its own. @param {Response} answer */
 const isOfItsVersion = answer => answer.ok && /immutable/.test(answer.headers.get('Cache-Control') || '');
 
@@ -37,13 +62,17 @@ async function install() {
 }
 
 /** A window of the release before may still be open and load a screen. So the newest other cache that is whole stays too. */
-async function activate() {
+async function deleteOldCaches() {
 	const others = (await caches.keys()).filter(name => name.startsWith(`${SCOPE} `) && name !== CACHE);
 	let isOneKept = false;
 	for (const cacheName of others.reverse()) {
 		if (!isOneKept && (await caches.match(SCOPE, {cacheName}))) isOneKept = true;
 		else await caches.delete(cacheName);
 	}
+}
+/** No request is answered before this ends. */
+async function activate() {
+	await inTime(deleteOldCaches());
 	await worker.clients.claim();
 }
 
@@ -57,19 +86,20 @@ async function keepPage(answer) {
  * one comes with its own worker.
  * @param {any} event
  */
-async function start(event) {
-	const stored = await caches.match(SCOPE, {cacheName: CACHE});
-	if (!stored) return fetch(event.request);
-	event.waitUntil(fetch(SCOPE, {cache: 'no-cache'}).then(keepPage).catch(() => {}));
-	return stored;
+function start(event) {
+	const matching = caches.match(SCOPE, {cacheName: CACHE}),
+		renew = () => fetch(SCOPE, {cache: 'no-cache'}).then(keepPage);
+	event.waitUntil(inTime(matching).then(stored => stored && renew()).catch(() => {}));
+	return storedOr(matching, () => fetch(event.request));
 }
 
 /** A window gets a file of its own release, or none. @param {Request} request */
-async function file(request) {
-	const stored = await caches.match(request.url);
-	if (stored) return stored;
-	const answer = await fetch(request);
-	return answer.ok && !isOfItsVersion(answer) ? Response.error() : answer;
+function file(request) {
+	return storedOr(caches.match(request.url), async () => {
+		const answer = await fetch(request);
+		if (answer.ok && !isOfItsVersion(answer)) throw Error('The portal has another release.');
+		return answer;
+	});
 }
 
 worker.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(install()));

@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {Life} = require('./queue_lives.js');
 const {World, DAY, PAGE} = require('./queue_world.js');
+const silentCases = require('./queue_silence.js');
 
 const [web, first = 1, last = 30] = process.argv.slice(2);
 const held = (lesson, topic = '', more = {}) => ({lessonHeld: {lesson, page: PAGE, slot: 3, topic, ...more}});
@@ -226,16 +227,17 @@ const PLANTS = [
 ];
 // Lives that have shown a bug.
 const FOUND = [95];
-async function live(change) {
+async function live(change, hasSilence) {
 	const seeds = Array.from({length: last - first + 1}, (_, i) => +first + i);
 	for (const seed of process.argv[3] ? seeds : [...seeds, ...FOUND])
-		await new Life(web, seed, change).live().catch(error => {
+		await new Life(web, seed, change, hasSilence).live().catch(error => {
 			throw Object.assign(error, {message: `seed ${seed}: ${error.message}`});
 		});
 }
 const all = {
-	...(process.argv[3] ? {} : cases),
-	'in seeded lives «Всё записано» stands over nothing that is missing, and nothing is recorded twice': live
+	...(process.argv[3] ? {} : {...cases, ...silentCases(web)}),
+	'in seeded lives «Всё записано» stands over nothing that is missing, and nothing is recorded twice': live,
+	'the same holds while the store stays silent at times, and does late what it was asked': () => live(undefined, true)
 };
 for (const [name, file, line, bug] of process.argv[3] ? [] : PLANTS)
 	all[`the lives find a planted bug: ${name}`] = () =>

@@ -16,7 +16,9 @@ class Life {
 	saidAgain = new Set();
 	closedMs = 0;
 
-	constructor(web, seed, change) {
+	/** With hasSilence the store stays silent at times. */
+	constructor(web, seed, change, hasSilence = false) {
+		this.hasSilence = hasSilence;
 		this.world = new World(web, seed, change);
 		this.copy = this.world.journal.page();
 		// With all faults at once, «Всё записано» would hardly ever stand.
@@ -27,7 +29,7 @@ class Life {
 	pickTab = () => this.pick(this.world.tabs.filter(tab => tab.isReady));
 	number = () => ++this.world.counter;
 	// A tab that was closed may not have told the others. They find its entries within a quarter of a minute.
-	isQuiet = () => !this.world.local.length && this.world.ms - this.closedMs > 15000;
+	isQuiet = () => !this.world.local.length && !this.world.unanswered && this.world.ms - this.closedMs > 15000;
 
 	/** The events of one key press, for whoever sees these lessons. */
 	press(lessons, mayGiveHomework, value) {
@@ -75,7 +77,7 @@ class Life {
 		const isKept = this.world.random(2);
 		for (const value of valuesOf(entry.events))
 			if (!isKept) this.givenUp.add(value);
-			else if (this.has.fullStore) this.saidAgain.add(value);
+			else if (this.has.fullStore || this.hasSilence) this.saidAgain.add(value);
 		if (isKept) tab.resend.choose(entry);
 		else tab.store.dismiss(entry);
 	}
@@ -94,6 +96,7 @@ class Life {
 		const {world} = this,
 			tab = this.pickTab(),
 			n = world.random(100);
+		if (this.hasSilence && !world.random(world.unanswered ? 30 : 20)) return world.unanswered ? world.wake() : world.silence();
 		if (world.local.length && world.random(4)) return world.stepLocal();
 		if (world.requests.length && world.random(3)) {
 			const fate = this.pick(['answered', 'answered', 'answered', 'answered', 'lost', 'unanswered', this.has.lateRequests ? 'late' : 'lost']);
@@ -133,6 +136,7 @@ class Life {
 		}
 		// When the faults have ended and she has answered all questions, everything arrives.
 		Object.assign(world, {isFull: false}).journal.isTooLate = false;
+		world.wake();
 		await world.turn('');
 		await world.open();
 		await world.run(2);

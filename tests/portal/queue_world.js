@@ -4,7 +4,8 @@ const path = require('node:path');
 const vm = require('node:vm');
 
 const DAY = 20261217,
-	PAGE = '3';
+	PAGE = '3',
+	STORE_MS = 5000;
 const copy = value => JSON.parse(JSON.stringify(value));
 const keyOf = ref => `${ref.entryId}/${ref.event}`;
 const kindOf = event => Object.keys(event).find(key => /Set$|Held$|Taken$|Added$|Voided$|Planned$|Withdrawn$/.test(key));
@@ -106,7 +107,7 @@ const STUBS = {
 		}
 		export const send = (path, request) => fresh('Append', request);`,
 	'lib/me.js': `export const me = {person: '1', session: host.session, short: 'У.', level: 11, role: 'ROLE_SUBJECT_TEACHER', roles: []}, school = {}, holds = () => true;`,
-	'lib/device.js': `export const isOwn = () => host.isOwn, keep = async () => {}, find = async () => [];`,
+	'lib/device.js': `export const isOwn = () => host.isOwn, onOwn = () => {}, keep = async () => {}, find = async () => [];`,
 	'lib/files.js': `export const upload = async () => {};`,
 	'lib/drafts.js': `export const watch = () => {}, turnTo = async () => {}, all = () => [], hasFailed = () => false;`
 };
@@ -124,10 +125,11 @@ class Tab {
 	timers = new Map();
 	listeners = [];
 	modules = new Map();
+	channels = new Map();
 
 	constructor(world) {
 		const later = isRepeated => (act, ms) => {
-			this.timers.set(++world.counter, {act, at: world.ms + ms, every: isRepeated && ms});
+			this.timers.set(++world.counter, {act, ms, at: world.ms + ms, every: isRepeated && ms});
 			return world.counter;
 		};
 		const tab = this;
@@ -141,17 +143,21 @@ class Tab {
 			setTimeout: later(false),
 			setInterval: later(true),
 			clearTimeout: id => this.timers.delete(id),
-			indexedDB: {open: () => world.request(this, {transaction: (name, mode) => world.transaction(this, mode)})},
+			indexedDB: {open: () => world.request(this, {transaction: (name, mode) => world.transaction(this, name, mode)})},
+			IDBKeyRange: {lowerBound: (low, isOpen) => id => id > low || (id === low && !isOpen), bound: (low, high) => id => id >= low && id <= high},
+			localStorage: world.localStorage,
+			navigator: {},
 			crypto: {
 				getRandomValues: list => list.map(() => world.random(2 ** 32)),
-				subtle: {importKey: async () => ({}), encrypt: async (how, key, data) => data, decrypt: async (how, key, data) => data}
+				subtle: {importKey: async () => ({}), digest: async (how, data) => data, encrypt: async (how, key, data) => data, decrypt: async (how, key, data) => data}
 			},
 			BroadcastChannel: class {
-				constructor() {
-					tab.channel = this;
+				constructor(name) {
+					this.name = name;
+					tab.channels.set(name, this);
 				}
 				postMessage(data) {
-					for (const other of world.tabs) if (other !== tab) world.local.push({tab: other, act: () => other.channel.onmessage({data})});
+					for (const other of world.tabs) if (other !== tab) world.local.push({tab: other, act: () => other.channels.get(this.name).onmessage({data})});
 				}
 			},
 			host: {
@@ -169,7 +175,7 @@ class Tab {
 		if (!this.modules.has(name))
 			this.modules.set(
 				name,
-				new vm.SourceTextModule(STUBS[name] || this.world.source(name), {
+				new vm.SourceTextModule(this.world.stubs[name] || this.world.source(name), {
 					context: this.context,
 					identifier: name,
 					initializeImportMeta: meta => (meta.url = `file:///${name}`),
@@ -188,7 +194,7 @@ class Tab {
 		return this.loading;
 	}
 	async start() {
-		for (const name of ['lib/store', 'lib/vault', 'lib/overlay', 'lib/status', 'queue/list', 'queue/resend'])
+		for (const name of ['lib/store', 'lib/vault', 'lib/device', 'lib/drafts', 'lib/overlay', 'lib/status', 'queue/list', 'queue/resend'])
 			this[path.basename(name)] = (await this.load(`${name}.js`)).namespace;
 		this.store.rest.load = async () => this.list;
 		this.status.makeStatus(null, {});
@@ -210,7 +216,16 @@ class Tab {
 class World {
 	journal = new Journal();
 	tabs = [];
-	rows = new Map();
+	// The tables of the store; rows are those of the entries.
+	tables = {entries: new Map(), drafts: new Map(), pages: new Map()};
+	localStorage = Object.create({
+		removeItem(name) {
+			delete this[name];
+		}
+	});
+	stubs = {...STUBS};
+	// What a silent store has been asked, in this order.
+	unanswered = null;
 	// What the browser will do soon, in this order; and the calls that are on their way.
 	local = [];
 	requests = [];
@@ -231,33 +246,50 @@ class World {
 		};
 		this.source = name => change(name, readFileSync(path.join(web, name), 'utf8'));
 	}
+	get rows() {
+		return this.tables.entries;
+	}
+	/** The store answers nothing more, also not what it was asked already. */
+	silence() {
+		this.unanswered = [...(this.unanswered || []), ...this.local.filter(step => step.isOfStore)];
+		this.local = this.local.filter(step => !step.isOfStore);
+	}
+	/** The store does what it was asked, however late. */
+	wake() {
+		this.local.unshift(...(this.unanswered || []));
+		this.unanswered = null;
+	}
+	askStore = step => (this.unanswered || this.local).push({...step, isOfStore: true});
 	request(tab, result) {
 		const request = {result};
-		this.local.push({tab, act: () => request.onsuccess()});
+		this.askStore({tab, act: () => request.onsuccess()});
 		return request;
 	}
-	transaction(tab, mode) {
+	transaction(tab, table, mode) {
 		const steps = [],
 			transaction = {},
-			read = get => () => {
+			read = get => key => {
 				const request = {};
-				steps.push(() => Object.assign(request, {result: get()}).onsuccess({target: request}));
+				steps.push(() => Object.assign(request, {result: get(key)}).onsuccess({target: request}));
 				return request;
 			};
 		let rows, isRefused;
+		// A key, a range of keys, or nothing for all.
+		const idsOf = key => [...rows.keys()].sort().filter(id => !key || id === key || key.call?.(null, id));
 		transaction.objectStore = () => ({
-			getAll: read(() => [...rows.keys()].sort().map(id => rows.get(id))),
+			get: read(id => rows.get(id)),
+			getAll: read(key => idsOf(key).map(id => rows.get(id))),
 			getAllKeys: read(() => [...rows.keys()]),
 			put: row => steps.push(() => (this.isFull ? (isRefused = true) : rows.set(row.id, row))),
-			delete: id => steps.push(() => rows.delete(id))
+			delete: key => steps.push(() => idsOf(key).forEach(id => rows.delete(id)))
 		});
 		const act = () => {
-			rows = new Map(this.rows);
+			rows = new Map(this.tables[table]);
 			for (const step of steps) step();
-			if (!isRefused) this.rows = rows;
+			if (!isRefused) this.tables[table] = rows;
 			if (mode) transaction[isRefused ? 'onabort' : 'oncomplete']();
 		};
-		this.local.push({tab, act});
+		this.askStore({tab, act});
 		return transaction;
 	}
 	async open() {
@@ -294,7 +326,8 @@ class World {
 		this.ms += ms;
 		for (const tab of this.tabs)
 			for (const [id, timer] of [...tab.timers]) {
-				if (timer.at > this.ms || !tab.timers.has(id)) continue;
+				// A store that is not silent answers before its deadline.
+				if (timer.at > this.ms || !tab.timers.has(id) || (timer.ms === STORE_MS && !this.unanswered)) continue;
 				if (timer.every) timer.at = this.ms + timer.every;
 				else tab.timers.delete(id);
 				timer.act();
@@ -312,4 +345,4 @@ class World {
 	}
 }
 
-module.exports = {World, DAY, PAGE, settle};
+module.exports = {World, DAY, PAGE, STORE_MS, settle};

@@ -6,6 +6,7 @@ import {about, append} from '../lib/store.js';
 import {me} from '../lib/me.js';
 import {alert, attempt} from '../lib/form.js';
 import {storeName} from '../lib/place.js';
+import {inTime} from '../lib/vault.js';
 
 /** @typedef {{address: string, code: string, device: number}} Device */
 /** @typedef {{topics: string[], digestTopics: string[], digestHour: number}} Wishes */
@@ -24,10 +25,10 @@ export const familyRole = () => heldOf(FAMILY),
 const MARK = storeName('push');
 
 const manager = async () => {
-	const registration = await navigator.serviceWorker?.getRegistration();
+	const registration = navigator.serviceWorker && (await inTime(navigator.serviceWorker.getRegistration()));
 	return registration?.active ? registration.pushManager : undefined;
 };
-const ofBrowser = async () => (await manager())?.getSubscription();
+const ofBrowser = () => inTime(manager().then(pushManager => pushManager?.getSubscription()));
 /** @param {PushSubscription} subscription */
 function addressOf(subscription) {
 	const {endpoint, keys} = subscription.toJSON();

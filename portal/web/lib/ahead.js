@@ -187,7 +187,7 @@ export const fetched = {person: ''};
 let isRunning = false,
 	emptyings = 0,
 	restsUntil = 0;
-const mayRun = () => device.isOwn() && me.person !== '' && !link.state;
+const mayRun = () => device.isOwn() && me.person !== '' && !link.state && !vault.isSilent();
 /** @param {{code?: number}} error @returns {false} */
 function restIfBusy({code}) {
 	if (code === 8) restsUntil = performance.now() + REST_MS * (0.2 + 0.8 * Math.random());

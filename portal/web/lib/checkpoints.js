@@ -5,6 +5,7 @@ import {BACKGROUND, reach} from './api.js';
 import {now} from './dates.js';
 import isConsistent from './merkle.js';
 import {storeName} from './place.js';
+import {STORE_MS} from './vault.js';
 
 /**
  * @typedef {{note: string, at: number, recoveries: {epoch: string, kept?: string}[]}} Kept
@@ -130,7 +131,10 @@ async function look(isAccepted) {
 // Two tabs share the memory. Without a network, or without room to store, the check waits for its next time.
 /** @param {boolean} isAccepted */
 async function inTurn(isAccepted) {
-	await navigator.locks?.request(NAME, () => look(isAccepted)).catch(() => {});
+	const attempt = () => look(isAccepted).catch(() => {}),
+		signal = AbortSignal.timeout(STORE_MS);
+	// A page that the browser has frozen keeps its lock, so after the deadline the check goes on without it.
+	await navigator.locks?.request(NAME, {signal}, attempt).catch(attempt);
 }
 
 /** Compares what is kept with the journal. @returns {Promise<void>} */

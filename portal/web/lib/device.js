@@ -13,11 +13,16 @@ const LOGINS = [storeName('own-login'), storeName('known-login')];
 export const ownLogin = () => localStorage[LOGINS[0]] || localStorage[LOGINS[1]] || '';
 // The id of the first row, which has the key.
 const OWNER = '!owner';
+// A deletion that the store has not confirmed: 'copies', or 'all' with the key. It outlives the window.
+const TO_DELETE = storeName('to-delete');
 
 /** @typedef {{id?: string, person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number, login?: string, isKnownDevice?: boolean}} Session */
 /** The session whose pages are stored. @type {?Session} */
 let owner = null;
 export const isOwn = () => owner !== null;
+let isWaiting = false;
+/** Whether this device is its person's own, but begin() has to be called again when the store answers. */
+export const waitsForStore = () => isWaiting;
 
 /** @param {{person: string, stays: boolean}} session */
 export const isMarked = ({person, stays}) => localStorage[MARK] === person || (stays && localStorage[MARK] !== `-${person}`);
@@ -28,8 +33,17 @@ export function mark(person, isHers) {
 }
 export const unmark = () => [MARK, LOGINS[0]].forEach(name => localStorage.removeItem(name));
 
+async function finishDeletion() {
+	const what = localStorage[TO_DELETE];
+	if (!what) return;
+	await vault.ask('pages', 'delete', IDBKeyRange.lowerBound(OWNER, what !== 'all'));
+	if (localStorage[TO_DELETE] === what) localStorage.removeItem(TO_DELETE);
+}
+/** Nothing is read that should be gone. @param {string} act @param {unknown} [value] */
+const askPages = (act, value) => finishDeletion().then(() => vault.ask('pages', act, value));
 /** A browser that keeps nothing has no copies, and that is no error. @param {string} act @param {unknown} [value] */
-const pages = (act, value) => vault.ask('pages', act, value).catch(() => undefined);
+const pages = (act, value) => askPages(act, value).catch(() => undefined);
+vault.watch(() => finishDeletion().catch(() => {}));
 export const ownerRow = () => pages('get', OWNER);
 /** @typedef {{at: number, skew?: number}} Contact */
 const contact = () => ({at: Date.now(), skew: now() - Date.now()});
@@ -46,7 +60,8 @@ const emptied = new Set();
 export const onEmpty = f => emptied.add(f);
 function clear(keepsKey = true) {
 	emptied.forEach(f => f());
-	return pages('delete', IDBKeyRange.lowerBound(OWNER, keepsKey));
+	localStorage[TO_DELETE] = keepsKey ? (localStorage[TO_DELETE] ?? 'copies') : 'all';
+	return finishDeletion().catch(() => {});
 }
 /** @type {Set<() => void>} */
 const owned = new Set();
@@ -55,6 +70,7 @@ export const onOwn = f => owned.add(f);
 /** Deletes the key and all stored pages. Drafts and waiting entries are in other tables. */
 export async function forget() {
 	owner = null;
+	isWaiting = false;
 	await vault.inTurn(() => clear(false));
 }
 /** @param {string} person @param {object} change */
@@ -84,15 +100,20 @@ const isStillOwner = async whose => whose !== null && (await ownerRow())?.person
  * @param {Session} session
  */
 export async function begin({id, person, stays, epoch, token, login, isKnownDevice}) {
-	const row = await ownerRow(),
+	const row = await askPages('get', OWNER).catch(() => null),
 		key = vault.keyInUse(),
-		isKept = isMarked({person, stays}) && key !== null;
+		isKept = isMarked({person, stays}) && key !== null,
+		// A silent store has not said whose copies it has, and whether they may stay.
+		isUnknown = row === null && vault.isSilent();
 	const holds = row && isKept && row.person === person && row.epoch === epoch && isFresh(row, now());
-	if (row && !holds) await forget();
-	owner = isKept ? {person, stays, epoch, blockedIndex: holds ? row.blockedIndex : 0} : null;
+	if (isUnknown ? !isKept : row && !holds) await forget();
+	isWaiting = isKept && isUnknown;
+	owner = isKept && !isUnknown ? {person, stays, epoch, blockedIndex: holds ? row.blockedIndex : 0} : null;
 	if (!owner) return;
 	for (const name of LOGINS.slice(0, isKnownDevice ? 2 : 1)) localStorage[name] = login;
-	await pages('put', {...(holds && row), id: OWNER, ...owner, sessionId: id, key, token, ...contact()});
+	await askPages('put', {...(holds && row), id: OWNER, ...owner, sessionId: id, key, token, ...contact()}).catch(() => {
+		isWaiting = owner !== null && vault.isSilent();
+	});
 	owned.forEach(f => f());
 	// Otherwise a browser that is short of room may delete what waits. Firefox asks the person first.
 	navigator.storage?.persist?.().catch(() => {});
@@ -113,6 +134,7 @@ export async function lastSession() {
 export function resume(session) {
 	const {person, stays, epoch, blockedIndex} = session;
 	owner = {person, stays, epoch, blockedIndex};
+	isWaiting = false;
 	setServerTime(Date.now() + (skewOf(session) || 0));
 }
 

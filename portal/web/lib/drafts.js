@@ -23,6 +23,10 @@ const unstored = new Map();
 const storedFiles = /** @type {Map<string, Blob[]>} */ (new Map());
 /** The drafts of earlier authors in this window, for a browser that keeps nothing. @type {Map<string, [string, Draft][]>} */
 const left = new Map();
+/** The writes and deletions that have failed, by author and key. @type {Map<string, () => void>} */
+const retries = new Map();
+/** Whether the store has given the author's drafts. */
+let isRead = false;
 /** @type {Set<() => void>} */
 const watchers = new Set();
 const tell = () => watchers.forEach(f => f());
@@ -33,12 +37,24 @@ tabs.onmessage = async (/** @type {MessageEvent<string>} */ {data: person}) => {
 	if (person !== author) return;
 	const before = writes,
 		stored = await read();
-	if (person !== author || before !== writes || unstored.size) return;
+	if (!stored || person !== author || before !== writes || unstored.size) return;
 	drafts = stored;
 	noteFiles();
 	tell();
 };
 let writes = 0;
+// When a silent store answers, it gives the drafts that it has kept back, and gets what was typed or sent meanwhile.
+vault.watch(async () => {
+	const person = author,
+		stored = !isRead && (await read());
+	if (stored && person === author && !isRead) {
+		isRead = true;
+		drafts = new Map([...stored, ...drafts]);
+		noteFiles();
+		tell();
+	}
+	retries.forEach(retry => retry());
+});
 
 /** @param {() => void} f is called after each change */
 export const watch = f => watchers.add(f);
@@ -72,7 +88,7 @@ const newest = new Map();
 
 /** @param {string} key @param {Draft | undefined} draft */
 function save(key, draft) {
-	const [person, by, number] = [author, vault.keyInUse(), ++writes],
+	const [person, by, number, wasRead] = [author, vault.keyInUse(), ++writes, isRead],
 		name = `${person}/${key}`,
 		isNewest = () => newest.get(name) === number;
 	/** @param {string} part @param {unknown} value */
@@ -85,7 +101,7 @@ function save(key, draft) {
 		if (!isNewest()) return;
 		const blobs = (draft?.files || []).map(file => file.blob),
 			stored = storedFiles.get(name) || [];
-		if (!draft || blobs.length !== stored.length || blobs.some((blob, i) => blob !== stored[i]))
+		if (!draft || retries.has(name) || blobs.length !== stored.length || blobs.some((blob, i) => blob !== stored[i]))
 			await put('files', blobs.length && {key, files: draft?.files});
 		storedFiles.set(name, blobs);
 		await put('text', draft && {key, draft: {...draft, files: undefined}});
@@ -93,25 +109,33 @@ function save(key, draft) {
 	}
 	/** @param {boolean} isStored */
 	function end(isStored) {
-		if (!isNewest() || person !== author) return;
+		if (!isNewest()) return;
+		// A stored draft that this window has never shown is not the one that was sent or erased here.
+		if (isStored || (!draft && !wasRead)) retries.delete(name);
+		else retries.set(name, attempt);
+		if (person !== author) return;
 		const was = unstored.get(key);
 		if (isStored || !draft) unstored.delete(key);
 		else unstored.set(key, 'failed');
 		if (!isStored || was === 'failed') tell();
 	}
+	function attempt() {
+		vault.inTurn(write).then(
+			() => end(true),
+			() => end(false)
+		);
+	}
 	newest.set(name, number);
 	if (!unstored.has(key)) unstored.set(key, 'writing');
-	vault.inTurn(write).then(
-		() => end(true),
-		() => end(false)
-	);
+	attempt();
 	tell();
 }
 
-/** @returns {Promise<Map<string, Draft>>} */
+/** @returns {Promise<Map<string, Draft> | undefined>} nothing, if the store has failed */
 async function read() {
-	const rows = await vault.mine('drafts'),
-		filesOf = (/** @type {string} */ key) => rows.find(row => row.key === key && row.files)?.files || [];
+	const rows = await vault.mine('drafts').catch(() => undefined);
+	if (!rows) return undefined;
+	const filesOf = (/** @type {string} */ key) => rows.find(row => row.key === key && row.files)?.files || [];
 	return new Map(rows.filter(row => row.draft).map(({key, draft}) => [key, {...draft, files: filesOf(key)}]));
 }
 function noteFiles() {
@@ -129,9 +153,11 @@ export async function turnTo(person) {
 	author = person;
 	drafts = new Map();
 	unstored.clear();
+	isRead = false;
 	const stored = await read();
 	if (person !== author) return;
-	drafts = stored;
+	isRead = stored !== undefined;
+	drafts = stored ?? new Map();
 	noteFiles();
 	for (const [key, draft] of left.get(person) || []) set(key, draft);
 	left.delete(person);

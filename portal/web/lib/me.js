@@ -61,10 +61,16 @@ export async function begin(session) {
 	await vault.unlock(person, key);
 	if (isResumed) device.resume(session);
 	else await device.begin(session);
-	await Promise.all([takeStart(session).then(known => refresh(person, known)), store.signedIn(person), !isResumed && api.session.last(session.id, device.isOwn())]);
+	await Promise.all([takeStart(session).then(known => refresh(person, known)), store.signedIn(person), !isResumed && api.session.last(session.id, device.isOwn() || device.waitsForStore())]);
 	me.person = person;
 	noteSchool(school.name);
 }
+// Another tab may have signed out while the store was silent, so the school is asked first.
+function takeUpStore() {
+	if (device.waitsForStore() && !vault.isSilent() && !api.link.state) api.session.confirm().then(device.begin).catch(() => {});
+}
+vault.watch(takeUpStore);
+api.onLink(takeUpStore);
 // Says whether this device is the person's own. It needs the network.
 export async function markDevice(isOwn) {
 	const session = await api.session.confirm().catch(error => {

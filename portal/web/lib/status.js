@@ -17,6 +17,8 @@ const isFamily = () => /GUARDIAN|PUPIL/.test(me.role);
 /** @returns {Entry[]} */
 export const unsent = () => [...store.having('waiting'), ...store.having('saving')].filter(store.isListed);
 export const count = () => store.having('refused').length + unsent().length + drafts.all().length;
+/** Whether the list behind the line has anything. */
+export const hasMoreToSay = () => count() > 0 || link.asOf > 0 || store.status.isStoreSilent;
 /** The first time limit. @param {Entry[]} list */
 export const limit = list => Math.min(...list.map(e => e.due || Infinity));
 /** Whether this address belongs to the open screen. @param {string} href */
@@ -61,16 +63,18 @@ export function sentence() {
 		age = link.asOf > 0 && (!waiting.length || isFamily()) && `${cause ? 'д' : 'Д'}анные на ${time(link.asOf)}`,
 		inPencil = draftsText(refused.length + waiting.length > 0);
 	const isDone = !refused.length && !waiting.length && !saving.length && !inPencil && !isOut;
+	const {isStoreSilent} = store.status;
 	const parts = [
+		isStoreSilent && 'Хранилище браузера не отвечает',
 		refused.length && (behind?.summary() || `Не записано: ${refused.length}`),
 		join([cause, age]),
 		waiting.length && waitingText(waiting),
 		saving.length && 'Записывается…',
 		inPencil,
-		isDone && !(isFamily() && (cause || age)) && 'Всё записано'
+		isDone && !(isFamily() && (cause || age)) && (isStoreSilent ? 'Новое записано' : 'Всё записано')
 	];
 	const isBad = refused.some(e => !e.conflict) || drafts.hasFailed() || waiting.some(e => e.isAtRisk === 'failed'),
-		isWarning = isOut || refused.length || waiting.length || drafts.all().some(d => !isOpen(d.href)) || (isFamily() && (cause || age));
+		isWarning = isOut || isStoreSilent || refused.length || waiting.length || drafts.all().some(d => !isOpen(d.href)) || (isFamily() && (cause || age));
 	return [isBad ? 'bad' : isWarning ? 'warn' : '', join(parts, '. ').replace('…. ', '… ')];
 }
 
@@ -83,14 +87,14 @@ export function sentence() {
 export function makeStatus(bar, {signIn, readAnew}) {
 	const press = async () => {
 		if (store.status.signedOut) signIn();
-		else if (count() || link.asOf) (await load())?.explain(readAnew);
+		else if (hasMoreToSay()) (await load())?.explain(readAnew);
 	};
 	const state = button('', press, 'button.state'),
 		el = h('output.status', state),
 		narrow = matchMedia('(max-width: 900px)');
 	function tell() {
 		const [look, text] = sentence();
-		state.className = join(['state', look, (count() || link.asOf || store.status.signedOut) && 'opens'], ' ');
+		state.className = join(['state', look, (hasMoreToSay() || store.status.signedOut) && 'opens'], ' ');
 		el.dataset.look = state.className;
 		// A screen reader says each change.
 		if (state.dataset.now !== text) fill(state, (state.dataset.now = text));

@@ -12,13 +12,15 @@ const list = [],
 	gone = new Set(),
 	// Rows that a full store has kept in place of newer entries.
 	outdated = [],
+	// The ids of recorded entries whose rows the store has not deleted.
+	undeleted = new Set(),
 	watchers = new Set(),
 	tabs = new BroadcastChannel(storeName('entries'));
 let sending = false,
 	wait = 0,
 	timer = 0;
-// cause: why entries wait, as api.causeOf() says it.
-export const status = {signedOut: false, cause: ''};
+// cause: why entries wait, as api.causeOf() says it. isStoreSilent: more may wait in the store than this window knows.
+export const status = {signedOut: false, cause: '', isStoreSilent: false};
 /** The frame says how to load the rest of the queue, which joins entries and lists them. @type {any} */
 export const rest = {};
 // What had to wait in this window, and is recorded.
@@ -161,7 +163,8 @@ export function replace(olds, news) {
 		})
 		.catch(() => {
 			for (const e of news) e.isAtRisk = 'failed';
-			outdated.push(...dropped);
+			// The store may still carry this change out. Its rows are then gone, which must not look like another tab's change.
+			outdated.push(...ids.map(id => ({id})));
 		})
 		.then(tell);
 	for (const e of news) e.kept = kept;
@@ -183,8 +186,15 @@ function take(stored, isNews) {
 }
 async function look(isNews) {
 	const key = vault.keyInUse(),
-		rows = await vault.inTurn(() => vault.ask('entries', 'getAll')),
-		newer = rows.filter(row => row.person === owner && !(find(row.id)?.rev >= (row.rev || 0))),
+		rows = await vault.inTurn(() => vault.ask('entries', 'getAll')).catch(error => {
+			// A store that is always too slow must not keep its entries for ever.
+			error.late?.then(late => takeRows(late, key), () => {});
+			throw error;
+		});
+	await takeRows(rows, key, isNews);
+}
+async function takeRows(rows, key, isNews) {
+	const newer = rows.filter(row => row.person === owner && !(find(row.id)?.rev >= (row.rev || 0))),
 		stored = await Promise.all(newer.map(row => vault.unseal(row, key).catch(() => null)));
 	if (key !== vault.keyInUse() || !stored.some(Boolean)) return;
 	for (const entry of stored) if (entry) take({...entry, isStored: true, isAtRisk: ''}, isNews);
@@ -196,21 +206,31 @@ async function look(isNews) {
 tabs.onmessage = async ({data: {person, ids, index}}) => {
 	if (person !== owner) return;
 	if (index) return arrive(ids[0], index);
-	await look(true).then(
-		() => ids.forEach(id => gone.add(id) && drop(find(id))),
-		() => {}
-	);
+	await look(true).catch(() => {});
+	ids.forEach(id => gone.add(id) && drop(find(id)));
 	tell();
 };
-// A tab may close before it has told the others, and a full store may have room again.
-function tidy() {
+const deleteRow = id => vault.remove(id).then(() => undeleted.delete(id), () => undeleted.add(id));
+// A tab may close before it has told the others, a full store may have room again, and a silent one may answer.
+async function tidy() {
+	undeleted.forEach(deleteRow);
 	const failed = list.filter(e => e.isAtRisk === 'failed' && e.state !== 'recorded');
 	failed.forEach(keep);
 	if (!failed.length) outdated.splice(0).forEach(dismiss);
-	look().catch(() => {});
+	await look().catch(() => {});
+	if (status.isStoreSilent && !vault.isSilent()) {
+		status.isStoreSilent = false;
+		tell();
+	}
 }
 setInterval(tidy, 15000);
-addEventListener('visibilitychange', tidy);
+// A page that is being left starts no transaction: WebKit would freeze it with its lock.
+addEventListener('visibilitychange', () => document.hidden || tidy());
+vault.watch(() => {
+	status.isStoreSilent = true;
+	tell();
+	tidy();
+});
 
 // All events of a lesson have its day. A final mark is judged by the marks of all days, and a void may name one.
 const mayBuildOn = (entry, first) =>
@@ -316,7 +336,7 @@ async function sendOne(entry) {
 	status.cause = '';
 	if (index) {
 		if (entry.page) await device.keep(RECORDED + id, {...plain(entry), files: [], state: 'recorded', index});
-		await vault.remove(id).catch(() => {});
+		await deleteRow(id);
 		tabs.postMessage({person, ids: [id], index});
 		arrive(id, index);
 	} else if (entry.needlessIf?.includes(rule)) {
@@ -328,6 +348,7 @@ async function sendOne(entry) {
 	return true;
 }
 addEventListener('online', send);
+device.onOwn(send);
 api.onLink(isBack => {
 	status.signedOut ||= api.link.isRefused;
 	if (api.link.state) for (const e of having('saving')) e.state = 'waiting';
@@ -385,7 +406,7 @@ export async function signedIn(person) {
 	left.delete(person);
 	owner = person;
 	status.signedOut = false;
-	const [kept, recorded] = await Promise.all([vault.mine('entries'), device.find(RECORDED), drafts.turnTo(person)]);
+	const [kept, recorded] = await Promise.all([vault.mine('entries').catch(() => []), device.find(RECORDED), drafts.turnTo(person)]);
 	for (const {value} of recorded.sort((a, b) => a.value.index - b.value.index))
 		if (!kept.some(k => k.id === value.id) && gone.add(value.id)) add({...value, n: 0});
 	for (const e of kept) take({...e, isStored: true});

@@ -6,6 +6,42 @@ import {schoolInPath, storeName} from './place.js';
 let key = null,
 	me = '';
 
+// The store may stay silent: WebKit freezes a page that was left together with its lock, and other pages wait behind it.
+export const STORE_MS = 5000;
+/**
+ * Fails if the browser has not answered in time. What was asked may still be done later: the error has it as `late`.
+ * @template T
+ * @param {Promise<T>} asking
+ * @returns {Promise<T>}
+ */
+export function inTime(asking, onLate = () => {}) {
+	return new Promise((resolve, reject) => {
+		const timer = setTimeout(() => {
+			onLate();
+			reject(Object.assign(silence(), {late: asking}));
+		}, STORE_MS);
+		asking.then(resolve, reject).then(() => clearTimeout(timer));
+	});
+}
+const silence = () => Error('Хранилище браузера не отвечает. Закройте браузер и откройте его снова.');
+// The requests that are past their deadline, each with the name of its database.
+const overdue = new Map(),
+	watchers = new Set();
+export const isSilent = () => overdue.size > 0;
+/** @param {() => unknown} f is called when a database falls silent, and when it has answered after all */
+export const watch = f => watchers.add(f);
+// A silent database gets no new request. So nobody waits twice, and a late write cannot undo a newer one of this window.
+function askUnlessSilent(name, request) {
+	if ([...overdue.values()].includes(name)) return Promise.reject(silence());
+	const asking = request(),
+		tell = () => watchers.forEach(f => f());
+	asking.catch(() => {}).then(() => overdue.delete(asking) && tell());
+	return inTime(asking, () => {
+		overdue.set(asking, name);
+		tell();
+	});
+}
+
 const done = request =>
 	new Promise((resolve, reject) => {
 		request.onsuccess = () => resolve(request.result);
@@ -32,7 +68,7 @@ function run(db, table, act, value) {
 	});
 }
 /**
- * Calls a method of a table, such as 'put'. What it writes is on the disk when it answers.
+ * Calls a method of a table, such as 'put'. What it writes is on the disk when it answers. After a failure it may be there or not.
  * @param {'entries' | 'drafts' | 'pages'} table
  * @param {string | Function} act a function gets the table, for one transaction
  * @param {unknown} [value]
@@ -40,12 +76,14 @@ function run(db, table, act, value) {
  */
 export function ask(table, act, value, name = storeName(databaseOf(table))) {
 	const connect = () => (connections[name] ||= open(name, table)),
-		attempt = async () => run(await connect(), table, act, value),
-		first = connect();
-	// An iPhone closes the connection of an app in the background.
-	return attempt().catch(() => {
-		if (connections[name] === first) delete connections[name];
-		return attempt();
+		attempt = async () => run(await connect(), table, act, value);
+	return askUnlessSilent(name, () => {
+		const first = connect();
+		// An iPhone closes the connection of an app in the background.
+		return attempt().catch(() => {
+			if (connections[name] === first) delete connections[name];
+			return attempt();
+		});
 	});
 }
 // Writes keep their order. So a draft is deleted only after the entry that it has become is stored.
@@ -121,7 +159,7 @@ export const remove = id => inTurn(() => ask('entries', 'delete', id));
 // key is one of this school and this person.
 async function takeOver(table) {
 	const before = databaseOf(table),
-		known = await indexedDB.databases?.();
+		known = await askUnlessSilent(before, async () => indexedDB.databases?.());
 	if (known?.every(db => db.name !== before)) return;
 	for (const row of await ask(table, 'getAll', undefined, before)) {
 		if (row.person !== me || !(await decrypt(row).catch(() => null))) continue;
@@ -131,7 +169,7 @@ async function takeOver(table) {
 }
 
 /**
- * What a table has of whoever is signed in.
+ * What a table has of whoever is signed in. It fails if the store does.
  * @param {'entries' | 'drafts'} table
  * @returns {Promise<any[]>}
  */
@@ -140,7 +178,7 @@ export async function mine(table) {
 	if (!by) return [];
 	await last;
 	if (schoolInPath) await takeOver(table).catch(() => {});
-	const rows = (await ask(table, 'getAll').catch(() => [])).filter(row => row.person === person);
+	const rows = (await ask(table, 'getAll')).filter(row => row.person === person);
 	// What was written under a key that the school has changed since stays, and is counted.
 	return (await Promise.all(rows.map(row => unseal(row, by).catch(() => null)))).filter(Boolean);
 }

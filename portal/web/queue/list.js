@@ -3,7 +3,7 @@ import {link} from '../lib/api.js';
 import {now, until} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {safariAdvice} from '../lib/safari.js';
-import {count, isOpen, limit, sentence, time, unsent} from '../lib/status.js';
+import {count, hasMoreToSay, isOpen, limit, sentence, time, unsent} from '../lib/status.js';
 import * as store from '../lib/store.js';
 import {dialog, fill, h, join, many, small} from '../lib/ui.js';
 import {foreignSection} from './foreign.js';
@@ -74,13 +74,21 @@ function whereItIs() {
 	const text = 'Черновики и ждущие записи есть только в этом браузере. Его можно закрыть. Не стирайте его данные.';
 	return drafts.all().length + unsent().length > 0 && [h('p.dim', text), safariAdvice()];
 }
+const silentStore = () =>
+	store.status.isStoreSilent &&
+	h(
+		'p',
+		h('b.warn', 'Хранилище браузера не отвечает.'),
+		' При сети новые записи уходят в журнал как обычно. Сохранённое раньше цело и вернётся, когда хранилище ответит.',
+		' Если это надолго, отправьте набранное, закройте браузер и откройте его снова.'
+	);
 /** All that is not recorded, for a dialog. */
-export const details = () => h('div.unrecorded', foreignSection(), sections(), waits(), begun(), whereItIs());
+export const details = () => h('div.unrecorded', silentStore(), foreignSection(), sections(), waits(), begun(), whereItIs());
 
 /** @param {() => void} readAnew */
 export function explain(readAnew) {
 	const box = h('div'),
-		title = () => (count() ? 'Что не записано' : link.asOf && !store.arrived.length ? 'Сохранённая копия' : 'Всё записано'),
+		title = () => (count() || store.status.isStoreSilent ? 'Что не записано' : link.asOf && !store.arrived.length ? 'Сохранённая копия' : 'Всё записано'),
 		el = dialog(title(), box, [[conflicts().length ? 'Решу позже' : 'Закрыть']]);
 	let drawn = '';
 	function draw() {
@@ -88,7 +96,7 @@ export function explain(readAnew) {
 		const state = JSON.stringify([sentence(), count(), store.arrived.length, store.having('refused').map(e => e.id)]);
 		if (state === drawn) return;
 		drawn = state;
-		if (!count() && !link.asOf && !store.arrived.length) el.close();
+		if (!hasMoreToSay() && !store.arrived.length) el.close();
 		el.setAttribute('aria-label', title());
 		fill(el.querySelector('h2'), title());
 		if (!conflicts().length) fill(el.querySelector('.choice .go'), 'Закрыть');
