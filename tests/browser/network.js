@@ -2,7 +2,9 @@
 // outlives it; and how to wait for what that browser stores.
 const assert = require('node:assert/strict');
 const {once} = require('node:events');
+const {readdirSync, readFileSync} = require('node:fs');
 const {createServer, request: ask} = require('node:http');
+const {join} = require('node:path');
 const {chromium} = require('playwright-core');
 const {PROGRAM, QUIET, observe} = require('./windows.js');
 
@@ -83,6 +85,13 @@ async function startBrowser(profile, errors, options = {}) {
 	await observe(context, errors);
 	return context.pages()[0] || context.newPage();
 }
+/** Which of these texts stand in a file of the profile. @param {string} profile @param {string[]} texts */
+function foundIn(profile, texts) {
+	const files = readdirSync(profile, {recursive: true, withFileTypes: true})
+		.filter(entry => entry.isFile())
+		.map(entry => readFileSync(join(entry.parentPath, entry.name)));
+	return texts.filter(text => files.some(file => file.includes(text) || file.includes(Buffer.from(text, 'utf16le'))));
+}
 
 /** waitForFunction() does not wait for a promise. @param {Page} p @param {Function} check @param {unknown} [value] */
 async function until(p, check, value) {
@@ -115,4 +124,4 @@ async function isPrepared(p) {
 const says = (p, sentence) =>
 	p.waitForFunction(x => x.test(document.querySelector('.state')?.textContent.replace(/\s/g, ' ')), sentence);
 
-module.exports = {startNetwork, startBrowser, until, installHelpers, count, stored, hasWorker, isPrepared, says};
+module.exports = {startNetwork, startBrowser, foundIn, until, installHelpers, count, stored, hasWorker, isPrepared, says};

@@ -1,12 +1,12 @@
 // node offline.js OUTPUT: the portal as an app, with its service worker, behind a network that is cut. PICTURES=DIR saves screens.
 const assert = require('node:assert/strict');
 const {createHash} = require('node:crypto');
-const {mkdtempSync, readdirSync, readFileSync} = require('node:fs');
+const {mkdtempSync} = require('node:fs');
 const {tmpdir} = require('node:os');
 const {join} = require('node:path');
 const {checkScreen, open, run, settled, PHONE} = require('./lib.js');
 const {compose, openRow} = require('./talk_lib.js');
-const {count, hasWorker, installHelpers, isPrepared, says, startBrowser, startNetwork, stored, until} = require('./network.js');
+const {count, foundIn, hasWorker, installHelpers, isPrepared, says, startBrowser, startNetwork, stored, until} = require('./network.js');
 
 /** @typedef {import('playwright-core').Page} Page */
 const TODAY = 20261217;
@@ -52,13 +52,6 @@ async function look(p, name) {
 function reply(answer, status, body) {
 	answer.sendDate = false;
 	return answer.writeHead(status).end(JSON.stringify(body));
-}
-/** Which of these texts stand in a file of the profile. @param {string} profile @param {string[]} texts */
-function foundIn(profile, texts) {
-	const files = readdirSync(profile, {recursive: true, withFileTypes: true})
-		.filter(entry => entry.isFile())
-		.map(entry => readFileSync(join(entry.parentPath, entry.name)));
-	return texts.filter(text => files.some(file => file.includes(text) || file.includes(Buffer.from(text, 'utf16le'))));
 }
 
 (async () => {
