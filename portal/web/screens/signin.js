@@ -23,6 +23,8 @@ export default async function signin(root, done, viaProxy) {
 	const turn = () => {
 		const hidden = secret.type === 'password';
 		secret.type = hidden ? 'text' : 'password';
+		// A browser writes a shown password into its files, like any text.
+		secret.autocomplete = hidden ? 'off' : 'current-password';
 		eye.textContent = hidden ? 'Скрыть' : 'Показать';
 	};
 	const eye = button('Показать', turn, 'button.quiet');
