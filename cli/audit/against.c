@@ -12,11 +12,6 @@
 
 enum { VERDICT_ARENA = 1 << 20 };
 
-struct log_recovery {
-    uint64_t epoch, certain_index;
-    int64_t next_ms; /* When the first entry after it was recorded. INT64_MAX: there is none. */
-};
-
 static struct against_school *find_school(const struct against *against, uint64_t school)
 {
     for (size_t i = 0; i < against->school_count; i++) {
@@ -25,12 +20,6 @@ static struct against_school *find_school(const struct against *against, uint64_
         }
     }
     return NULL;
-}
-
-static struct log_recovery *recoveries_of(const struct against *against, size_t *count)
-{
-    *count = against->recoveries.size / sizeof(struct log_recovery);
-    return (void *)against->recoveries.bytes;
 }
 
 /* Call it before the school's first entry, so the recoveries up to now have kept none. */
@@ -47,11 +36,10 @@ static int follow_school(struct against *against, uint64_t id)
     against->schools = grown;
     struct against_school *school = &grown[against->school_count++];
     *school = (struct against_school){.school = id};
-    size_t count;
-    const struct log_recovery *earlier = recoveries_of(against, &count);
+    const struct proof_history earlier = evidence_history(&against->recoveries);
     int status = STATUS_OK;
-    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
-        const struct proof_recovery none_kept = {.epoch = earlier[i].epoch};
+    for (size_t i = 0; i < earlier.recovery_count && status == STATUS_OK; i++) {
+        const struct proof_recovery none_kept = {.epoch = earlier.recoveries[i].epoch};
         status = buffer_append(&school->recoveries, &none_kept, sizeof none_kept);
     }
     return status;
@@ -90,6 +78,7 @@ void against_close(struct against *against)
     free(against->results);
     free(against->schools);
     buffer_deinit(&against->recoveries);
+    buffer_deinit(&against->next_times);
     *against = (struct against){0};
 }
 
@@ -107,9 +96,8 @@ static uint64_t entries_up_to(const struct against_school *school, uint64_t inde
 
 static int take_membership(struct against *against, const struct record *record)
 {
-    const struct log_recovery recovery = {.epoch = new_epoch_number_in(record),
-        .certain_index = new_epoch_certain_in(record),
-        .next_ms = INT64_MAX};
+    const struct proof_recovery recovery = {
+        .epoch = new_epoch_number_in(record), .kept = new_epoch_certain_in(record)};
     const bool is_recovery = against->epoch != 0 && recovery.epoch != against->epoch;
     against->first_epoch = against->epoch == 0 ? recovery.epoch : against->first_epoch;
     against->epoch = recovery.epoch;
@@ -118,19 +106,21 @@ static int take_membership(struct against *against, const struct record *record)
     for (size_t i = 0; is_recovery && status == STATUS_OK && i < against->school_count; i++) {
         struct against_school *school = &against->schools[i];
         const struct proof_recovery kept = {
-            .epoch = recovery.epoch, .kept = entries_up_to(school, recovery.certain_index)};
+            .epoch = recovery.epoch, .kept = entries_up_to(school, recovery.kept)};
         status = buffer_append(&school->recoveries, &kept, sizeof kept);
     }
     return status;
 }
 
-static void note_time(struct against *against, const struct record *record)
+static int note_time(struct against *against, const struct record *record)
 {
-    size_t count;
-    struct log_recovery *recoveries = recoveries_of(against, &count);
-    for (; count > 0 && recoveries[count - 1].next_ms == INT64_MAX; count--) {
-        recoveries[count - 1].next_ms = entry_recorded_at(record->payload);
+    const size_t count = evidence_history(&against->recoveries).recovery_count;
+    int status = STATUS_OK;
+    while (status == STATUS_OK && against->next_times.size < count * sizeof(int64_t)) {
+        const int64_t ms = entry_recorded_at(record->payload);
+        status = buffer_append(&against->next_times, &ms, sizeof ms);
     }
+    return status;
 }
 
 static bool has_tree_of(const struct evidence_report *report, const struct against_school *school)
@@ -265,7 +255,9 @@ int against_take(
         return record->kind == RECORD_MEMBERSHIP ? take_membership(against, record) : STATUS_OK;
     }
     verdict_hash(verdict, of_verdict);
-    note_time(against, record);
+    if (note_time(against, record) != STATUS_OK) {
+        return STATUS_NO_MEMORY;
+    }
     /* An entry that does not decode is in no tree. */
     if (against->keeps_leaves && verdict->school_index != 0 &&
         follow_school(against, verdict->school) != STATUS_OK) {
@@ -296,11 +288,6 @@ int against_know_recoveries(
 
 /* ---- limits: how much no recovery since the evidence has touched ---- */
 
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* The epoch in which a report was made. 0: it is none of this log's. */
 static uint64_t epoch_of_report(const struct against *against, const struct evidence_report *report)
 {
@@ -312,24 +299,12 @@ static uint64_t epoch_of_report(const struct against *against, const struct evid
         return trees.at[0].epoch;
     }
     /* Without checkpoints, only the auditor's clock tells whether he saw this very recovery. */
-    size_t count;
-    const struct log_recovery *recoveries = recoveries_of(against, &count);
-    const struct log_recovery *last =
-        report->recoveries <= count ? &recoveries[report->recoveries - 1] : NULL;
-    return last != NULL && last->next_ms / MS_IN_S <= report->made_s ? last->epoch : 0;
-}
-
-/* If a restore has left out the report's epoch, it may have given up anything. */
-static uint64_t limit_of_report(const struct against *against, const struct evidence_report *report)
-{
-    const uint64_t epoch = epoch_of_report(against, report);
-    size_t count;
-    const struct log_recovery *recoveries = recoveries_of(against, &count);
-    uint64_t limit = COMPARISON_NO_LIMIT;
-    for (; count > 0 && recoveries[count - 1].epoch != epoch; count--) {
-        limit = least(limit, recoveries[count - 1].certain_index);
-    }
-    return count > 0 || epoch == against->first_epoch ? limit : 0;
+    const int64_t *next_ms = (const void *)against->next_times.bytes;
+    const uint64_t last = report->recoveries - 1;
+    return last < against->next_times.size / sizeof *next_ms &&
+            next_ms[last] / MS_IN_S <= report->made_s
+        ? evidence_history(&against->recoveries).recoveries[last].epoch
+        : 0;
 }
 
 static void judge(const struct against *against, struct against_result *result)
@@ -339,7 +314,9 @@ static void judge(const struct against *against, struct against_result *result)
     uint64_t covered = piece->report.records;
     if (piece->kind == EVIDENCE_REPORT) {
         result->size = against->records;
-        result->limit = limit_of_report(against, &piece->report);
+        const struct proof_history log = evidence_history(&against->recoveries);
+        result->limit = evidence_limit_since(
+            epoch_of_report(against, &piece->report), &log, against->first_epoch);
     } else if (school != NULL) {
         covered = piece->kind == EVIDENCE_RECEIPT ? piece->school_index : piece->checkpoint.size;
         result->size = school->tree.size;

@@ -52,7 +52,8 @@ struct against {
     uint64_t records;
     uint8_t digest[SHA256_SIZE];
     uint64_t first_epoch, epoch;
-    struct buffer recoveries; /* Of the whole log. */
+    struct buffer recoveries; /* Of the whole log: each struct proof_recovery counts records. */
+    struct buffer next_times; /* For each of them that an entry follows, its time as int64_t ms. */
 };
 
 /* `evidence` must outlive it. STATUS_OK or STATUS_NO_MEMORY; close it in both cases. */

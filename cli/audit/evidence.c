@@ -175,7 +175,21 @@ uint64_t evidence_first_epoch(const struct proof_history *shown, const struct ch
     return shown->recovery_count > 0 ? FOUNDING_EPOCH : present->epoch;
 }
 
-/* A checkpoint names its epoch. If the log has never been in that one, nothing is certain. */
+/* If the log has never been in that epoch, a restore may have given up anything. */
+uint64_t evidence_limit_since(
+    uint64_t epoch, const struct proof_history *shown, uint64_t first_epoch)
+{
+    uint64_t limit = COMPARISON_NO_LIMIT;
+    for (size_t i = shown->recovery_count; i > 0; i--) {
+        const struct proof_recovery *recovery = &shown->recoveries[i - 1];
+        if (recovery->epoch == epoch) {
+            return limit;
+        }
+        limit = recovery->kept < limit ? recovery->kept : limit;
+    }
+    return epoch == first_epoch ? limit : 0;
+}
+
 uint64_t evidence_limit(
     const struct evidence *piece, const struct proof_history *shown, uint64_t first_epoch)
 {
@@ -183,13 +197,5 @@ uint64_t evidence_limit(
         const struct proof_history held = evidence_history(&piece->recoveries);
         return comparison_limit(&held, shown);
     }
-    uint64_t limit = COMPARISON_NO_LIMIT;
-    for (size_t i = shown->recovery_count; i > 0; i--) {
-        const struct proof_recovery *recovery = &shown->recoveries[i - 1];
-        if (recovery->epoch == piece->checkpoint.epoch) {
-            return limit;
-        }
-        limit = recovery->kept < limit ? recovery->kept : limit;
-    }
-    return piece->checkpoint.epoch == first_epoch ? limit : 0;
+    return evidence_limit_since(piece->checkpoint.epoch, shown, first_epoch);
 }

@@ -100,5 +100,8 @@ uint64_t evidence_first_epoch(const struct proof_history *shown, const struct ch
  * COMPARISON_NO_LIMIT. The piece is no report. */
 uint64_t evidence_limit(
     const struct evidence *piece, const struct proof_history *shown, uint64_t first_epoch);
+/* The same for what was seen in this epoch. */
+uint64_t evidence_limit_since(
+    uint64_t epoch, const struct proof_history *shown, uint64_t first_epoch);
 
 #endif
