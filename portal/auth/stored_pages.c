@@ -12,6 +12,8 @@
 
 #include <jansson.h>
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,12 +24,19 @@ struct question {
     /* What the device has stored. It says so itself: it also deletes the pages itself. */
     uint64_t blocked_index;
     bool is_of_staff;
+    json_t *children; /* Their ids, as strings. NULL: the device names none. */
 };
+
+static void free_question(struct question *question)
+{
+    json_decref(question->children);
+    free(question);
+}
 
 static void answer(struct question *question, bool may_stay)
 {
     answer_json(question->request, json_pack("{s:b}", "mayStay", may_stay));
-    free(question);
+    free_question(question);
 }
 
 /* A journal that is silent has not said no, so the device keeps its pages and asks again. */
@@ -38,7 +47,7 @@ static void answer_failure(struct question *question, enum grpc_code code)
         return;
     }
     answer_error(question->request, &(struct answer_error){.code = code});
-    free(question);
+    free_question(question);
 }
 
 static bool has_role(const Zhurnal__V1__GetAccessResponse *access, bool must_be_of_staff)
@@ -50,6 +59,27 @@ static bool has_role(const Zhurnal__V1__GetAccessResponse *access, bool must_be_
     return has;
 }
 
+static bool has_child(const Zhurnal__V1__GetAccessResponse *access, const char *child)
+{
+    for (size_t i = 0; child != NULL && i < access->n_grants; i++) {
+        char id[sizeof "18446744073709551615"];
+        (void)snprintf(id, sizeof id, "%" PRIu64, access->grants[i]->pupil);
+        if (access->grants[i]->role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN && strcmp(id, child) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_children(const Zhurnal__V1__GetAccessResponse *access, const json_t *children)
+{
+    bool has = true;
+    for (size_t i = 0; has && i < json_array_size(children); i++) {
+        has = has_child(access, json_string_value(json_array_get(children, i)));
+    }
+    return has;
+}
+
 static void on_access(void *arg, const struct nodes_answer *result)
 {
     struct question *question = arg;
@@ -57,7 +87,8 @@ static void on_access(void *arg, const struct nodes_answer *result)
     if (access != NULL) {
         answer(question,
             access->blocked_index <= question->blocked_index &&
-                has_role(access, question->is_of_staff));
+                has_role(access, question->is_of_staff) &&
+                has_children(access, question->children));
     } else {
         answer_failure(question, result->code);
     }
@@ -102,6 +133,7 @@ static bool read_question(struct question *question)
         question->of.school == portal->config.school;
     question->blocked_index = index > 0 ? (uint64_t)index : 0;
     question->is_of_staff = json_is_true(json_object_get(body, "isOfStaff"));
+    question->children = json_incref(json_object_get(body, "children"));
     json_decref(body);
     return is_token;
 }

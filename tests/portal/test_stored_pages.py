@@ -5,7 +5,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import HEAD, PUPIL, SECRETARY, TEACHER, Count, append_surely, day_in, school_pb2  # noqa: E402
+from alone import HEAD, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, Count, append_surely, day_in, school_pb2  # noqa: E402
 from cluster import await_leader, ctl, found, wait_for  # noqa: E402
 from portals import DAY, GUARDIAN, PASSWORD, Browser, District, link_parent  # noqa: E402
 from restores import restore, save  # noqa: E402
@@ -65,6 +65,9 @@ def dismissal_and_block(school, own):
     link_parent(school, TEACHER)
     count.expect("also as a parent, unless they are only the diary",
                  [may_stay(own, teacher, isOfStaff=each) for each in (True, False)] == [False, True])
+    count.expect("a parent keeps the pages of his own children, and of no others",
+                 [may_stay(own, teacher, children=[str(PUPIL), *more]) for more in ([], [str(SECOND_PUPIL)], [None])] ==
+                 [True, False, False])
     record("texts_blocked", person=PUPIL, categories=[erasure_pb2.TEXT_CATEGORY_NOTE],
            reason=erasure_pb2.ERASURE_REASON_EXPIRED)
     index = int(parent.api("POST", "JournalService/GetAccess", {})[1]["blockedIndex"])

@@ -87,8 +87,8 @@ export async function askIfPagesStay(ask) {
 	const row = await ownerRow();
 	if (row?.person !== owner?.person) owner = null;
 	if (!row) return;
-	const {token, blockedIndex, isOfStaff} = row,
-		mayStay = token && (await ask({token, blockedIndex, isOfStaff})).mayStay && isFresh(row, now());
+	const {token, blockedIndex, isOfStaff, children} = row,
+		mayStay = token && (await ask({token, blockedIndex, isOfStaff, children})).mayStay && isFresh(row, now());
 	// Another tab may have signed in.
 	if ((await ownerRow())?.token === token) await (mayStay ? amend(row.person, contact()) : forget());
 }
@@ -178,16 +178,21 @@ const nameOfDays = (method, request) => `days ${nameOf(method, {...request, from
 
 /** @param {Message} [access] */
 const hasPost = access => (access?.grants || []).some((/** @type {Message} */ g) => !/GUARDIAN|PUPIL/.test(g.role));
-/** Copies go after a block of texts, a dismissal, or too long a time. @param {Message} access */
+/** @param {{grants?: Api.Grant[]}} [access] */
+const childrenIn = access => (access?.grants || []).filter(g => g.role === 'ROLE_GUARDIAN').map(g => g.pupil);
+/** Copies go after a block of texts, a dismissal, the end of a guardian's link, or too long a time. @param {Message} access */
 async function noteAccess(access) {
 	const whose = owner,
 		row = await ownerRow(),
 		isOfStaff = hasPost(access);
 	if (!whose || row?.person !== whose.person) return;
 	const blockedIndex = (whose.blockedIndex = Math.max(row.blockedIndex || 0, access.blockedIndex || 0)),
-		wasOfStaff = row.isOfStaff ?? hasPost(await findAnswer('GetAccess', {}));
-	if (blockedIndex > (row.blockedIndex || 0) || (wasOfStaff && !isOfStaff) || !isFresh(row, now())) await clear();
-	await amend(row.person, {blockedIndex, isOfStaff, ...contact()});
+		before = await findAnswer('GetAccess', {}),
+		wasOfStaff = row.isOfStaff ?? hasPost(before),
+		children = childrenIn(access),
+		hasLostChild = childrenIn(before).some(pupil => !children.includes(pupil));
+	if (blockedIndex > (row.blockedIndex || 0) || (wasOfStaff && !isOfStaff) || hasLostChild || !isFresh(row, now())) await clear();
+	await amend(row.person, {blockedIndex, isOfStaff, children, ...contact()});
 }
 
 /** @param {string} method @param {Message} request @param {Message} answer @param {number} [ms] */
