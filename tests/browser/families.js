@@ -155,7 +155,7 @@ const {compose, follow, openRow, rowOf, say, texts} = require('./talk_lib.js');
 						const all = (await ask(p, 'ListMessages', {})).body.messages.map(m => m.text);
 						assert.deepEqual(all.filter(x => x.startsWith('Ответ: ')), got, name);
 					}
-					assert.equal(label, `Кому: ${family.name}. Другие родители этого не увидят.`);
+					assert.equal(label, `Получит только ${family.name}`);
 				}
 				await write(teacher, '5А', 'Завтра экскурсия');
 				await answer(first.p, 'Ислам заболел');

@@ -352,7 +352,7 @@ async function readsHelp(p, heading) {
 				const second = await send();
 				await go(teacher, 'today');
 				await refuse(second);
-				await state(teacher, 'Не записано: 1');
+				await state(teacher, 'Не отправлено 1 письмо');
 				await teacher.click('.state');
 				assert.match(await teacher.textContent('.waits'), /Сейчас.нельзя.*Завтра.в.музей/);
 				await teacher.click('.waits >> text=Убрать');

@@ -120,11 +120,14 @@ async function download(where) {
 				await look(head, 'requests');
 				assert.match(await download(card), /Болеет астмой/);
 				await press(card, 'Выдать');
+				const letters = [];
+				head.on('request', r => r.url().endsWith('/Append') && letters.push(...r.postDataJSON().draft.events.flatMap(e => e.messageSent || [])));
 				await sends(head, () => press(card, 'Записать, что выдана'));
 				await card.waitFor({state: 'detached'});
 
 				await go(mother, 'messages');
 				await shows(mother, /Школа ответила на\sваш запрос/);
+				assert.deepEqual(letters.map(letter => letter.about), [UMAR]);
 				await go(mother, 'privacy');
 				const file = await download(cardOf(mother, 'Умар'));
 				assert.match(file, /Болеет астмой/);

@@ -62,7 +62,8 @@ async function storeAsRelease(rows) {
 	async function write(p, [who, circle, forPupils], text) {
 		await go(p, 'messages');
 		await compose(p, who, circle);
-		if (forPupils) await p.check('.talk [type=checkbox]');
+		await settled(p);
+		if (forPupils) await p.getByRole('checkbox', {name: 'ученик'}).check();
 		return say(p, text);
 	}
 	async function withdraw(p, text) {
@@ -74,7 +75,7 @@ async function storeAsRelease(rows) {
 	async function reconnect(p) {
 		await p.unrouteAll();
 		await p.evaluate(() => dispatchEvent(new Event('online')));
-		await p.locator('.state', {hasText: /Жд[ёу]т|Записывается|Не.записано/}).waitFor({state: 'detached'});
+		await p.locator('.state', {hasText: /Жд[ёу]т|Записывается|Не.записано|Не.отправлен/}).waitFor({state: 'detached'});
 	}
 	/** Records one entry without a form, and gives the reference of its first event. */
 	async function record(p, role, events, text) {
@@ -99,10 +100,10 @@ async function storeAsRelease(rows) {
 					[teacher, ['Всем', '5А'], 'Собрание в пятницу', /5А – всем родителям\./, 'teacher mother neighbour'],
 					[teacher, ['Всем', '5А', true], 'В четверг диктант', /5А – всем родителям и ученикам\./, 'teacher mother neighbour pupil'],
 					[english, ['Всем', '5Б'], 'Возьмите словари', /родителям\. Увидит и классный руководитель/, 'teacher english mother'],
-					[english, ['Дадаев Ислам', 'группа'], 'Он не учит слова', /Ислам.* – родителям\. Сам ученик.*не увидят/, 'english mother'],
-					[english, ['Дадаев Ислам', 'группа', true], 'Выучи слова', /Ислам.*Увидят ученик и его родители/, 'english mother pupil'],
+					[english, ['Дадаев Ислам', 'группа'], 'Он не учит слова', /^Получит только Дадаева Петимат Алиевна$/, 'english mother'],
+					[english, ['Дадаев Ислам', 'группа', true], 'Выучи слова', /^Получат Дадаева Петимат Алиевна, Дадаев Ислам/, 'english mother pupil'],
 					[pupil, ['Математика'], 'Как решать пятое?', /Кому: \S+ \S+ \S+\. Увидят учитель и ваши родители/, 'teacher mother pupil'],
-					[neighbour, ['Классный'], 'Мы переехали', /Кому: \S+ \S+ \S+\. Другие/, 'teacher neighbour']
+					[neighbour, ['Классный'], 'Мы переехали', /^Получит только \S+ \S+ \S+$/, 'teacher neighbour']
 				]) {
 					assert.match(await write(p, whom, text), named);
 					assert.equal(await readers(text), expected, text);
@@ -116,7 +117,8 @@ async function storeAsRelease(rows) {
 			async () => {
 				await go(english, 'messages');
 				await compose(english, 'Дадаева');
-				await english.check('.talk [type=checkbox]');
+				await settled(english);
+				await english.getByRole('checkbox', {name: 'ученик'}).check();
 				await english.locator('.talk select').last().selectOption('all');
 				assert.match((await texts(english, '.readers-line'))[0], /всем родителям\./);
 				await look(english, '1-new');
@@ -180,7 +182,7 @@ async function storeAsRelease(rows) {
 				await shows(mother, '.says', /Прочитано.*Справку/);
 				await teacher.keyboard.type(' Жду');
 				await settled(teacher);
-				assert.match((await texts(teacher, '.talk header'))[0], /Дадаев Ислам, 5А.*Математика, Ислам: .*Открыть журнал/);
+				assert.match((await texts(teacher, '.talk header'))[0], /Дадаев Ислам, 5А.*Математика: .*Открыть журнал/);
 				await look(teacher, '1-talk');
 				await openRow(teacher, 'Спасибо');
 				assert.equal(await teacher.inputValue('textarea'), '');
@@ -387,9 +389,9 @@ async function storeAsRelease(rows) {
 				for (const [p, key, chosen, to] of [
 					[english, 'Написать семьям/', ['5Б'], {classId: '52'}],
 					[teacher, 'Написать одной семье/', ['5А', '107'], {pupils: ['107']}],
-					[mother, 'Написать классному руководителю, Ислам/{"staff":["201"]}', [], {staff: ['201']}],
-					[mother, 'Написать учителю предмета, Ислам/', [`202/${subject}`], {staff: ['202']}],
-					[mother, `Ответить/${JSON.stringify({replyTo: ref})}`, [], {replyTo: ref}]
+					[mother, 'Написать классному руководителю, Ислам/{"staff":["201"]}', [], {staff: ['201'], about: '101'}],
+					[mother, 'Написать учителю предмета, Ислам/', [`202/${subject}`], {staff: ['202'], about: '101'}],
+					[mother, `Ответить/${JSON.stringify({replyTo: ref})}`, [], {replyTo: ref, about: '102'}]
 				]) {
 					const draft = {value: ['Давнее', ...chosen], what: 'сообщение', href: '#/messages', text: 'Давнее'};
 					await p.evaluate(async args => (await window.lib('drafts')).set(...args), [`message/${key}`, draft]);

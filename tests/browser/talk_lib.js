@@ -25,6 +25,7 @@ async function compose(p, who, circle) {
 /** Sends the open form, and waits for the text in its thread. Gives whom the form has named. */
 async function say(p, text) {
 	await p.fill('.talk textarea', text);
+	await settled(p);
 	const [readers] = await texts(p, '.readers-line');
 	await p.click('text="Отправить"');
 	await p.locator('main[data-ready*="/open/"] .says', {hasText: text}).last().waitFor();

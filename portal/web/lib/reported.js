@@ -64,7 +64,7 @@ export function reportCard(report, {calls, excused}, then) {
 		fill(more, line(fields, 'Записать', excuse, then));
 	};
 	const reply = () => {
-		fill(more, letter('Ответить', {guardians: [report.author]}, report.authorName, 'Здравствуйте! '));
+		fill(more, letter('Ответить', {guardians: [report.author], about: pupil}, report.authorName, 'Здравствуйте! '));
 		more.querySelector('textarea').focus();
 	};
 	return h(

@@ -339,7 +339,7 @@ async function sendOne(entry) {
 		await deleteRow(id);
 		tabs.postMessage({person, ids: [id], index});
 		arrive(id, index);
-	} else if (entry.needlessIf?.includes(rule)) {
+	} else if (entry.needlessIf?.includes(rule) || (entry.events[0]?.messageRead && rule === 'RULE_CONVERSATION_CLOSED')) {
 		await dismiss(entry);
 	} else {
 		await keep(Object.assign(entry, {state: 'refused', why: answer.message, code, rule, isAgain: false}));

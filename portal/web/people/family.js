@@ -116,7 +116,7 @@ export function familySection(shown) {
 				lines,
 				isChild && (isChanged ? addParent(shown) : !kin.length && h('li', 'Родители не записаны.'))
 			]),
-			writes && letter('Написать семье', {pupils: [p.person]}, `${fullName(p)} – родителям`)
+			writes && letter('Написать семье', {pupils: [p.person]}, fullName(p))
 		);
 	}
 	// Keeping the families is the secretary's daily work.

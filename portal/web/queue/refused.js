@@ -41,7 +41,9 @@ export function summary() {
 			? `${agreeing(n, 'Не записан', 'Не записаны', 'Не записано')} ${many(n, 'урок', 'урока', 'уроков')}`
 			: !lessons.length && others.every(isMark)
 				? `${agreeing(n, 'Не записана', 'Не записаны', 'Не записано')} ${many(n, 'отметка', 'отметки', 'отметок')}`
-				: `Не записано: ${n}`,
+				: !lessons.length && others.every(entry => entry.events[0].messageSent)
+					? `${agreeing(n, 'Не отправлено', 'Не отправлены', 'Не отправлено')} ${many(n, 'письмо', 'письма', 'писем')}`
+					: `Не записано: ${n}`,
 		differ = many(open, 'запись расходится', 'записи расходятся', 'записей расходятся');
 	return join([n && text, open && `${differ}. Выберите ${open > 1 ? 'верные' : 'верную'}`], '. ');
 }

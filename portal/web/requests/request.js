@@ -1,5 +1,6 @@
 // The card of an open request, and the head's answer to it.
 import {form} from '../lib/form.js';
+import {messageEvent} from '../lib/letter.js';
 import {about, record} from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {h, join} from '../lib/ui.js';
@@ -19,7 +20,7 @@ import {SERVERS_AHEAD, caseFacts, caseSteps, step} from './steps.js';
  */
 
 const ANSWER_LENGTH = 2000;
-// A message has a badge, and goes out as a notice. It names no child, because it is about the guardian.
+// A message has a badge, and goes out as a notice. Its text names no child, because it is erased with the guardian.
 const LETTER = 'Школа ответила на ваш запрос о данных. Ответ – в меню, в разделе «Данные ребёнка».';
 
 /** @param {Request} request */
@@ -53,8 +54,10 @@ const answerForm =
 		}
 		// The answer stands, whether or not the journal takes a message for this person.
 		async function then() {
-			const messageSent = {guardians: [request.requester], textPart: about(request.requester, LETTER)};
-			if (!isOnPaper(request)) await record('Сообщение', {messageSent}).catch(() => {});
+			// The journal takes no letter about a pupil who has left the school.
+			const {requester, person, className} = request,
+				to = {guardians: [requester], about: className && person !== requester ? person : undefined};
+			if (!isOnPaper(request)) await record('Сообщение', messageEvent(to, LETTER, requester)).catch(() => {});
 			await redraw();
 		}
 		const kids = h('p.dim', note, isOnPaper(request) && ' Запрос пришёл на бумаге, поэтому передайте ответ заявителю сами.');

@@ -176,7 +176,7 @@ function item(a, explained) {
 	}
 	function ask() {
 		const text = `Здравствуйте! ${name}: пропуск ${days}. Сообщите, пожалуйста, причину.`;
-		fill(asking, letter('Спросить семью', {pupils: [pupil]}, `${name} – родителям`, text));
+		fill(asking, letter('Спросить семью', {pupils: [pupil]}, name, text));
 		asking.classList.add('open');
 		asking.querySelector('textarea').focus();
 	}

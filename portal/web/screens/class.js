@@ -98,7 +98,7 @@ export default async function overview(root, id, when) {
 				h('dd', r.absences || 'нет'),
 				r.debts > 0 && [h('dt', 'Долгов'), h('dd', r.debts)]
 			),
-			!isOtherYear() && letter('Написать семье', {pupils: [o.person]}, `${o.name} – родителям`)
+			!isOtherYear() && letter('Написать семье', {pupils: [o.person]}, o.name)
 		]);
 	}
 	const look = (o, [subject]) => {

@@ -1,26 +1,28 @@
 // «Сообщения»: the list of conversations and announcements, and the one that is open. ../talk/README.md has its addresses.
 import {inTurn} from '../diary/renew.js';
 import {readerWith} from '../diary/weeks.js';
-import {BACKGROUND, setLink, watch} from '../lib/api.js';
+import {BACKGROUND, persons, setLink, watch} from '../lib/api.js';
 import {now} from '../lib/dates.js';
 import {children} from '../lib/family.js';
+import {readFamily} from '../lib/family_readers.js';
 import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {grantsOf, me} from '../lib/me.js';
 import {EVENTS} from '../lib/rows.js';
 import {refKey} from '../lib/spans.js';
 import * as store from '../lib/store.js';
-import {button, fill, go, h} from '../lib/ui.js';
+import {button, fill, fullName, go, h} from '../lib/ui.js';
 import {lookForUnread} from '../lib/unread.js';
 import {markRead} from '../talk/acts.js';
-import {audienceOf, writingRoles} from '../talk/audience.js';
-import {begunAt, begunIn} from '../talk/begun.js';
+import {audienceOf, familyOf, toPerson, writingRoles} from '../talk/audience.js';
+import {begunAt, begunFor, begunIn} from '../talk/begun.js';
 import {circles} from '../talk/circles.js';
+import {closedNotice} from '../talk/closed.js';
 import {readEarlier, readList} from '../talk/reading.js';
-import {findMessage, isFamily, knowsTalks, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
+import {CLOSED, findMessage, forChild, isFamily, knowsTalks, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
 import {announcement, conversation, draftKey, heading, inbox, marksOf} from '../talk/views.js';
 import {messageForm, newMessage} from '../talk/writing.js';
 
-/** @typedef {import('../talk/threads.js').Json} Json */
+/** @typedef {import('../talk/reading.js').List} List */
 /** @typedef {import('../talk/threads.js').Message} Message */
 /** @typedef {import('../talk/threads.js').Thread} Thread */
 /** @typedef {import('../lib/ahead.js').Read} Read */
@@ -38,38 +40,65 @@ export async function ahead(read) {
 const paneOf = (title, ...kids) => h('section.talk', h('header', h('h1.sr', 'Сообщения'), h('a', {href: '#/messages'}, '‹ Сообщения'), title), kids);
 
 /**
- * Its form is made once, so that a new message takes neither the text nor the cursor.
+ * The form under a conversation, or why it is closed. The form is made once, so that a new message takes neither the text nor the cursor.
+ * @param {HTMLElement} el the pane
+ * @param {import('../talk/begun.js').Begun} answers what its draft must remember of the address
+ * @param {() => void} redraw is called when the school has named the readers
+ * @returns {(key: string, thread?: Thread, answered?: Message) => void} draws it
+ */
+function formBelow(el, answers, redraw) {
+	const notice = el.appendChild(h('footer'));
+	/** @type {ReturnType<messageForm> | undefined} */
+	let form;
+	/** @type {import('../lib/family_readers.js').Family} */
+	let family;
+	let askedFor = '';
+	/** The readers may have changed since the last letter. @param {Thread} thread */
+	async function askForReaders(thread) {
+		const pupil = familyOf(thread),
+			wanted = `${pupil}/${thread.said.length}`;
+		if (!pupil || askedFor === wanted) return;
+		askedFor = wanted;
+		family = await readFamily(pupil);
+		redraw();
+	}
+	return (key, thread, answered) => {
+		const audience = thread && audienceOf(thread, family, answered),
+			begun = begunIn(key);
+		if (!form && (audience || begun)) el.append((form = messageForm(key, {text: begun?.text, ...answers})).el);
+		form?.address(audience, 'Здесь больше нельзя ответить. Скопируйте текст и нажмите «Написать».');
+		if (form) form.el.hidden = !!thread?.closed && !begun;
+		fill(notice, thread?.closed && closedNotice(thread, family));
+		if (thread) askForReaders(thread);
+	};
+}
+
+/**
  * @param {string} id of a message in the thread, or of the one to answer
- * @param {boolean} isAnswer
+ * @param {{isAnswer: boolean, child?: string}} how `child`: about whom a guardian of several answers an announcement
  * @param {string} [key] of the draft, if it is not the thread's
  * @returns {Pane}
  */
-function threadPane(id, isAnswer, key = '') {
+function threadPane(id, {isAnswer, child}, key = '') {
 	const [title, line, marks] = [h('h2'), h('span'), h('span')],
 		body = h('div', {tabindex: 0, role: 'region', 'aria-label': 'Текст сообщений'}),
 		el = paneOf([title, h('p.dim', line, marks)], body),
+		drawForm = formBelow(el, {answered: isAnswer ? id : '', child}, () => drawAgain()),
 		// A refused MessageRead must not be sent in a loop.
 		marked = new Set();
-	/** @type {ReturnType<messageForm> | undefined} */
-	let form;
 	/** @type {Thread | undefined} */
 	let thread;
-	/** @param {Message} [answered] */
-	function drawForm(answered) {
-		const audience = thread && audienceOf(thread, answered),
-			begun = begunIn(key);
-		if (!form && (audience || begun)) el.append((form = messageForm(key, {text: begun?.text, answered: isAnswer ? id : ''})).el);
-		form?.address(audience, 'Здесь больше нельзя ответить. Скопируйте текст и нажмите «Написать».');
-	}
+	let drawAgain = () => '';
 	/** @type {Pane['draw']} */
 	function draw(all, threads) {
 		const m = findMessage(all, id),
-			answered = isAnswer ? m : undefined,
+			answered = isAnswer && m ? forChild(m, child) : undefined,
 			before = thread,
 			wasAtEnd = body.scrollHeight - body.scrollTop - body.clientHeight < 2;
 		thread = answered ? talkWithAuthor(threads, answered) : threads.find(t => (m ? t.said.includes(m) : t.key === before?.key));
+		drawAgain = () => draw(all, threads);
 		key ||= thread ? draftKey(thread) : '';
-		drawForm(answered);
+		drawForm(key, thread, answered);
 		const [name, more] = thread ? heading(thread) : ['Сообщения здесь нет', 'Оно не было отправлено, слишком старое или написано не вам.'],
 			isTalk = el.classList.toggle('flow', thread?.kind !== 'announcement');
 		fill(title, name);
@@ -78,6 +107,7 @@ function threadPane(id, isAnswer, key = '') {
 		if (!thread) return key;
 		if (isTalk && wasAtEnd) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
 		const {about, other} = thread;
+		marks.hidden = !!thread.closed;
 		if (!before && isFamily(other.role)) Promise.all(about.map(p => marksOf(p, about.length > 1))).then(lines => fill(marks, lines), () => {});
 		const unread = unreadIn(thread.said).filter(part => !document.hidden && el.isConnected && !marked.has(refKey(part.ref)));
 		for (const part of unread) marked.add(refKey(part.ref));
@@ -87,24 +117,34 @@ function threadPane(id, isAnswer, key = '') {
 	return {el, draw};
 }
 
+/** @param {string} key of its draft */
+async function formToHead(key) {
+	const form = messageForm(key, begunIn(key) || {}),
+		[head] = await persons({role: 'ROLE_HEAD'}).catch(() => []),
+		role = writingRoles().find(one => !isFamily(one));
+	form.address(head && role ? toPerson(role, {person: head.person, name: fullName(head)}, []) : undefined, 'Список сотрудников не открылся: нужна сеть.');
+	return form.el;
+}
+
 /** @param {string[]} path @returns {Promise<Pane | undefined>} */
 async function paneAt(path) {
-	const [first, second = ''] = path;
+	const [first, second = '', third] = path;
 	if (!first) return undefined;
-	if (first === 'open' || first === 'answer') return threadPane(second, first === 'answer');
+	if (first === 'open' || first === 'answer') return threadPane(second, {isAnswer: first === 'answer', child: third});
 	const key = first === 'draft' ? decodeURIComponent(second) : `talk/${path.join('/')}`,
 		kept = begunIn(key);
-	if (kept?.answered) return threadPane(kept.answered, true, key);
+	if (kept?.answered) return threadPane(kept.answered, {isAnswer: true, child: kept.child}, key);
+	if (key === 'talk/head') return {el: paneOf(h('h2', 'Новое сообщение'), await formToHead(key)), draw: () => key};
 	const all = await circles(),
 		child = all.find(c => c.id === first)?.child,
-		begun = kept || (child ? await begunAt(child, path) : {});
+		begun = kept || (child && (await begunAt(child, path))) || (first === 'family' ? await begunFor(all, path) : {});
 	return {el: paneOf(h('h2', 'Новое сообщение'), await newMessage(all, key, begun)), draw: () => key};
 }
 
 /**
  * Each thread has an address of its own, so the screen opens anew with each. This lasts until she goes to another screen.
  * `top`: how far the list is scrolled. `steps`: how far back it goes, see readList().
- * @type {{top: number, steps: number, answer?: Json}}
+ * @type {{top: number, steps: number, answer?: List}}
  */
 let visit = {top: 0, steps: 0};
 addEventListener('hashchange', () => location.hash.startsWith('#/messages') || (visit = {top: 0, steps: 0}));
@@ -112,7 +152,7 @@ addEventListener('hashchange', () => location.hash.startsWith('#/messages') || (
 /**
  * A shared computer stores no copy. If the network goes, the threads of the open list still open.
  * @param {object} [more] headers
- * @param {Json} [current] an answer that still holds, and lacks only the next step
+ * @param {List} [current] an answer that still holds, and lacks only the next step
  */
 async function readMessages(more, current) {
 	const ours = visit,
@@ -123,7 +163,7 @@ async function readMessages(more, current) {
 		ours.answer = {storedAtMs: now(), ...answer};
 		return answer;
 	} catch (error) {
-		if (more || !ours.answer || !(/** @type {Json} */ (error).offline)) throw error;
+		if (more || !ours.answer || !(/** @type {{offline?: boolean}} */ (error).offline)) throw error;
 		setLink({asOf: ours.answer.storedAtMs});
 		return ours.answer;
 	}
@@ -173,7 +213,9 @@ export default async function messages(root, ...path) {
 		queue = JSON.stringify(store.entries().map(e => [e.id, e.state]));
 		if (queue === before) return;
 		draw();
-		if (before && store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead)) reload();
+		const isNew = store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead);
+		// Not every teacher is told that a link has closed.
+		if (before && (isNew || store.having('refused').some(e => e.rule === CLOSED))) reload();
 	}
 	/** @param {number} _ @param {{kind?: number}[]} [changes] */
 	function followJournal(_, changes) {

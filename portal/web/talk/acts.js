@@ -7,15 +7,14 @@ import {drawBadges} from '../lib/unread.js';
 import {writingRoles} from './audience.js';
 import {isFamily, isMine, knowsTalks, queued} from './threads.js';
 
-/** @typedef {import('./threads.js').Json} Json */
 /** @typedef {import('./threads.js').Message} Message */
 
 const READS_AT_ONCE = 100,
 	REMINDER_PAUSE_MS = 24 * 3600000;
-/** @param {string} kind @param {Json[]} parts */
+/** @param {string} kind @param {Api.Message[]} parts */
 const eventsOf = (kind, parts) => parts.map(({ref}) => ({[kind]: {ref}}));
 
-/** @param {Json[]} parts */
+/** @param {Api.Message[]} parts */
 export function markRead(parts) {
 	for (let i = 0; i < parts.length; i += READS_AT_ONCE) {
 		const events = eventsOf('messageRead', parts.slice(i, i + READS_AT_ONCE));
@@ -44,7 +43,7 @@ export function withdrawal(m) {
 	if (m.textWithheld) return false;
 	if (m.withdrawnAtMs || sent?.state === 'recorded') return h('b', 'Отозвано автором');
 	if (sent) return h('span.warn', 'Отзыв ждёт отправки');
-	if (!isMine(m) || !knowsTalks() || !role || !(m.entry ? m.entry.state !== 'refused' : now() < m.withdrawUntilMs)) return false;
+	if (!isMine(m) || !knowsTalks() || !role || !(m.entry ? m.entry.state !== 'refused' : now() < +m.withdrawUntilMs)) return false;
 	const lines = [
 			m.entry?.state === 'waiting'
 				? 'Оно больше не будет отправляться. Если оно успело дойти, журнал отзовёт его, когда вернётся сеть.'
@@ -62,7 +61,7 @@ export function reminder(m) {
 		role = writingRoles(m.authorRole).find(one => !isFamily(one));
 	if (!parts.length || !knowsTalks() || !role || queued('messageWithdrawn', m)) return false;
 	const sent = queued('reminderSent', parts[0]),
-		lastMs = Math.max(sent?.at || 0, ...parts.map(part => part.remindedAtMs || 0)),
+		lastMs = Math.max(sent?.at || 0, ...parts.map(part => +part.remindedAtMs || 0)),
 		remind = () => append({role, what: 'Напоминание', events: eventsOf('reminderSent', parts), needlessIf: ['RULE_REMINDED_ALREADY']});
 	if (sent && sent.state !== 'recorded') return h('p.choice.warn', 'Напоминание ждёт отправки.');
 	if (now() - lastMs < REMINDER_PAUSE_MS) return h('p.choice.dim', `Вы напомнили ${when(lastMs)}. Повторить можно через сутки.`);

@@ -15,8 +15,10 @@ import {idOf} from '../lib/unread.js';
  * @property {string} [who] ALL, a pupil, or a teacher as «person/subject». «/subject» is whoever teaches it,
  *   and «person/» is she with any subject.
  * @property {boolean} [forPupils]
+ * @property {string[]} [guardians] those who are ticked, unless all are
  * @property {boolean} [isOld] see toAll()
  * @property {string} [answered] the id of the message that it answers
+ * @property {string} [child] about whom it answers an announcement
  */
 
 export const ALL = 'all';
@@ -40,6 +42,14 @@ async function homeworkQuote(pupil, subject, day) {
 		letters = [...join(hours.flatMap(tasksOf).map(task => task.text), '; ')],
 		quote = letters.slice(0, QUOTED_LETTERS).join('') + (letters.length > QUOTED_LETTERS ? '…' : '');
 	return `Задание на ${dayText(day)}${quote && `: «${quote}»`}.\n`;
+}
+
+/** A letter to one guardian of a pupil. @param {import('./circles.js').Circle[]} circles @param {string[]} path @returns {Promise<Begun>} */
+export async function begunFor(circles, [, classId, pupil, guardian]) {
+	for (const {id, classes, members} of circles)
+		if (classes ? classes.includes(classId) : (await members().catch(() => [])).some(m => m.person === pupil && !m.id))
+			return {circle: id, who: pupil, guardians: [guardian]};
+	return {};
 }
 
 /** @param {import('./threads.js').Json} child @param {string[]} path see README.md @returns {Promise<Begun>} */

@@ -15,21 +15,20 @@ import {isFamily, knowsTalks} from './threads.js';
  * @property {string} role in which she writes there
  * @property {() => Promise<Json[]>} members its pupils, or the child's teachers: {person, name}, a teacher with {id, label}
  * @property {string[]} [classes] whom an announcement is for. That of a group names its members instead.
- * @property {Json} [child] as a MessagePupil
+ * @property {{pupil: string, name: string}} [child]
  */
 
-/** The present period of a page, as an own device stores it. @param {Json} about @returns {Promise<Json>} */
+/** The present period of a page, as an own device stores it. @param {Api.PageSummary} about */
 export function readPeriod(about) {
 	const period = periodAt(gradeOf(about), today());
 	return whole('GetPage', {page: about.page, fromDay: period?.firstDay || school.year?.firstDay, toDay: period?.lastDay || 0});
 }
-/** @returns {Promise<Json[]>} */
 export const taughtPages = async () => (grantsOf('ROLE_SUBJECT_TEACHER').length && (await call('ListPages')).pages) || [];
 
 /** @param {{pupils?: Json[]}} answer */
 const present = ({pupils = []}) => pupils.filter(p => (p.stays || [p]).some((/** @type {Json} */ stay) => holds(stay)));
 // An own device stores no list of today. Without a network the pupils come from the period that it stores.
-/** @param {Json} about */
+/** @param {Api.PageSummary} about */
 const ofPage = about =>
 	call('GetPage', {page: about.page, fromDay: today(), toDay: today()})
 		.catch(() => readPeriod(about))
@@ -41,9 +40,9 @@ const ofClass = classId =>
 		() => call('GetClass', {classId, period: periodAt(classOf(classId).grade, today())?.period}).then(present)
 	);
 
-/** Two groups may have one name, and a text for one must not go to the other. @param {Json} page @param {Json[]} pages */
+/** Two groups may have one name, and a text for one must not go to the other. @param {Api.PageSummary} page @param {Api.PageSummary[]} pages */
 function groupName(page, pages) {
-	const ownerOf = (/** @type {Json} */ p) => p.classId || p.group || p.pupil,
+	const ownerOf = (/** @type {Api.PageSummary} */ p) => p.classId || p.group || p.pupil,
 		owners = [...new Set(pages.filter(p => p.className === page.className).map(ownerOf))];
 	return owners.length > 1 ? `${page.className} (№ ${owners.indexOf(ownerOf(page)) + 1}, ${page.grade} класс, ${page.subjectName})` : page.className;
 }
@@ -61,8 +60,8 @@ async function families() {
 		if (classes.length) add('Все классы', me.role, async () => [], classes);
 		return [...all.values()];
 	}
-	for (const g of /** @type {Json[]} */ (grantsOf('ROLE_CLASS_TEACHER'))) if (holds(g)) addClass(g.classId, g.role);
-	const pages = (await taughtPages()).sort(byText((/** @type {Json} */ p) => p.className || ''));
+	for (const g of grantsOf('ROLE_CLASS_TEACHER')) if (holds(g)) addClass(g.classId, g.role);
+	const pages = (await taughtPages()).sort(byText((/** @type {Api.PageSummary} */ p) => p.className || ''));
 	for (const about of pages)
 		if (about.classId) addClass(about.classId, 'ROLE_SUBJECT_TEACHER', () => ofPage(about));
 		else add(groupName(about, pages), 'ROLE_SUBJECT_TEACHER', () => ofPage(about));

@@ -3,7 +3,11 @@ import {grantsOf} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {knowsTalks} from './threads.js';
 
-/** @typedef {import('./threads.js').Json} Json */
+/**
+ * An answer, with the unread messages that are older than it, and how many steps it goes back.
+ * @typedef {Listed & {olderUnread: Api.Message[], steps: number}} List
+ */
+/** @typedef {Api.Answer<'ListMessages'> & {messages: Api.Message[]}} Listed */
 /** @typedef {import('../lib/ahead.js').Read} Read */
 
 const FEW = 100,
@@ -11,36 +15,36 @@ const FEW = 100,
 
 /**
  * Below level 12 an older portal may answer, or may have stored the copy. It does not know withPersons.
- * @param {Read} read @param {Json} request
+ * @param {Read} read @param {Api.Request<'ListMessages'>} request
  */
 const listed = (read, request) =>
 	read('ListMessages', {...request, withPersons: true}).catch(error =>
 		knowsTalks() ? Promise.reject(error) : read('ListMessages', request)
 	);
 
-/** Long texts may need several answers. @param {Read} read @param {Json} request @returns {Promise<Json>} */
+/** Long texts may need several answers. @param {Read} read @param {Api.Request<'ListMessages'> & {limit: number}} request @returns {Promise<Listed>} */
 async function readToLimit(read, request) {
 	const answer = {messages: [], ...(await listed(read, request))},
 		limit = request.limit - answer.messages.length;
 	if (!answer.nextToken || limit <= 0) return answer;
 	return joined(answer, await readToLimit(read, {...request, limit, token: answer.nextToken}));
 }
-/** @type {(answer: Json, next: Json) => Json} */
+/** @type {<T extends Listed>(answer: T, next: Listed) => T} */
 const joined = (answer, {messages, nextToken}) => ({...answer, messages: [...answer.messages, ...messages], nextToken});
 
-/** @param {Json[]} messages @param {Json[]} others */
+/** @param {Api.Message[]} messages @param {Api.Message[]} others */
 function without(messages, others) {
 	const keys = new Set(others.map(m => refKey(m.ref)));
 	return messages.filter(m => !keys.has(refKey(m.ref)));
 }
 
-/** @param {Json} answer @param {Json[]} unread @returns {Json} */
+/** @param {Listed & {steps: number}} answer @param {Api.Message[]} unread @returns {List} */
 function withUnread(answer, unread) {
 	const olderUnread = without(unread, answer.messages);
 	return {...answer, messages: [...answer.messages, ...olderUnread], olderUnread};
 }
 
-/** Goes one step further back, and reads only that. @param {Read} read @param {Json} answer of readList() */
+/** Goes one step further back, and reads only that. @param {Read} read @param {List} answer of readList() */
 export async function readEarlier(read, answer) {
 	const {messages, olderUnread, steps, nextToken} = answer,
 		next = await readToLimit(read, {limit: MANY, token: nextToken});
@@ -51,8 +55,8 @@ export async function readEarlier(read, answer) {
  * The newest messages, and the older ones that are unread, because the badge counts those too.
  * @param {Read} read
  * @param {number} wantedSteps how many steps to go further back
- * @param {Json[]} shown `olderUnread` of the answer before. It goes back to those that are read or withdrawn by now.
- * @returns {Promise<Json>} an answer of ListMessages, with `olderUnread` and the number of `steps`
+ * @param {Api.Message[]} shown `olderUnread` of the answer before. It goes back to those that are read or withdrawn by now.
+ * @returns {Promise<List>}
  */
 export async function readList(read, wantedSteps = 0, shown = []) {
 	// The office's text for all classes is a message for each.

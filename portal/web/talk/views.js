@@ -6,28 +6,30 @@ import {hideLink} from '../lib/hide_link.js';
 import {markWord} from '../lib/marks.js';
 import {classOf, gradeOf, me, periodAt} from '../lib/me.js';
 import {time} from '../lib/status.js';
+import {dismiss} from '../lib/store.js';
 import {richText} from '../lib/text.js';
-import {byText, h, hundredths, initials, join} from '../lib/ui.js';
+import {button, byText, h, hundredths, initials, join} from '../lib/ui.js';
 import {addressOf, previewOf, remindedMs} from '../lib/unread.js';
 import {reminder, withdrawal} from './acts.js';
 import {mayAnswer} from './audience.js';
 import {readPeriod, taughtPages} from './circles.js';
-import {circleOf, isFamily, isMine, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
+import {circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
 
-/** @typedef {import('./threads.js').Json} Json */
 /** @typedef {import('./threads.js').Message} Message */
 /** @typedef {import('./threads.js').Thread} Thread */
 
 const UNREAD_ROWS = 6;
 const capital = (text = '') => text.charAt(0).toUpperCase() + text.slice(1);
-/** @param {Thread} thread */
-export const draftKey = thread => `talk/${thread.key}`;
+/** The key of a thread changes when it closes, and was another one in 0.4.0. Its draft is then found by its address. @param {Thread} thread */
+export const draftKey = ({key, said}) =>
+	drafts.all('talk/person/').find(draft => said.some(m => draft.href.split('?')[0] === addressOf(m)))?.key || `talk/${key}`;
 /** @param {Message} m @returns {number[]} how many have read it, and of how many */
-const receiptsOf = m => ['read', 'addressees'].map(field => m.parts.reduce((sum, part) => sum + (part.receipts?.[field] || 0), 0));
+const receiptsOf = m => /** @type {const} */ (['read', 'addressees']).map(field => m.parts.reduce((sum, part) => sum + (part.receipts?.[field] || 0), 0));
 
 /** How far an own message has come. @param {Message} m @param {(text: string) => string} [spell] */
 function progress(m, spell = text => text) {
 	const [read, all] = receiptsOf(m);
+	if (m.entry?.rule === CLOSED) return h('span.bad', spell('не отправлено: переписку закрыли'));
 	if (m.entry?.state === 'refused') return h('span.bad', spell('не отправлено'));
 	if (m.entry?.state === 'waiting') return h('span.warn', spell('ждёт отправки'));
 	if (!all || m.withdrawnAtMs) return false;
@@ -55,7 +57,7 @@ function row(thread, isOpen) {
 		h('span', h('b', short), ' ', h('span.dim', more)),
 		h('time', shortTime(+last.recordedAtMs)),
 		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, previewOf(last)], ': ')),
-		h('span.note', unread.length ? dot('новое') : progress(last))
+		h('span.note', unread.length ? dot('новое') : thread.closed ? 'закрыта' : progress(last))
 	);
 }
 /** @param {Thread[]} threads @param {string} [openKey] the key of the draft that belongs to what is open */
@@ -82,21 +84,21 @@ export function inbox(threads, openKey) {
 export function heading(thread) {
 	const {name, more} = titleOf(thread),
 		[m] = thread.said;
+	if (thread.closed) return [name, join([isFamily(thread.other.role) && more, 'Переписка закрыта'], '. ')];
 	if (thread.kind !== 'announcement') return [name, thread.other.role === 'ROLE_GUARDIAN' && thread.about.length ? `Родитель: ${more}` : capital(more)];
 	const isShared = isMine(m) && m.forClassTeacher && m.authorRole !== 'ROLE_CLASS_TEACHER',
 		line = [!isMine(m) && name, readersOf(m), isShared && 'видит и классный руководитель', when(+m.recordedAtMs)];
-	return [`Объявление для ${circleOf(m)}`, line.filter(Boolean).map(capital).join('. ')];
+	return [`Объявление для ${circleOf(m)}`, join(line.map(text => text && capital(text)), '. ')];
 }
-/** «Русский язык: 3 2 4, средняя 3,22», for each page on which she teaches this pupil. @param {Json} about @param {boolean} isNamed */
+/** «Русский язык: 3 2 4, средняя 3,22», for each page on which she teaches this pupil. @param {Api.MessagePupil} about @param {boolean} isNamed */
 export async function marksOf({pupil, name = '', classId, subjectNames = []}, isNamed) {
 	const {grade} = classOf(classId),
-		pages = (await taughtPages()).filter(p => subjectNames.includes(p.subjectName) && (p.classId ? p.classId === classId : gradeOf(p) === grade)),
-		/** @type {(list?: Json[]) => Json[]} */ his = (list = []) => list.filter(x => (x.pupil || x.person) === pupil);
+		pages = (await taughtPages()).filter(p => subjectNames.includes(p.subjectName) && (p.classId ? p.classId === classId : gradeOf(p) === grade));
 	return (await Promise.all(pages.map(readPeriod)))
-		.filter(page => his(page.pupils).length)
-		.map(({page, subjectName, lessons = [], results}, _, all) => {
-			const marks = his(lessons.flatMap((/** @type {Json} */ l) => l.marks || [])).map(m => markWord(m.mark)),
-				mean = his(results).find(r => r.period === periodAt(grade, today())?.period)?.mean,
+		.filter(page => page.pupils?.some(p => p.person === pupil))
+		.map(({page, subjectName, lessons = [], results = []}, _, all) => {
+			const marks = lessons.flatMap(l => l.marks || []).filter(m => m.pupil === pupil).map(m => markWord(m.mark)),
+				mean = results.find(r => r.pupil === pupil && r.period === periodAt(grade, today())?.period)?.mean,
 				title = join([subjectName, isNamed && name.split(' ')[1]]),
 				link = (words = '') => h('a', {href: `#/page/${page}`}, words),
 				text = join([marks.join(' ') || 'отметок нет', mean && `средняя ${hundredths(mean)}`]);
@@ -106,13 +108,27 @@ export async function marksOf({pupil, name = '', classId, subjectNames = []}, is
 		});
 }
 
+/** Who got it: «Кому: вы и Лаптев А. И.». Only a guardian may wonder whether a letter is for him alone. @param {Message} m */
+function readersNote(m) {
+	const {readers = []} = m,
+		own = readers.find(p => p.person === me.person),
+		others = readers.filter(p => p !== own),
+		nameOf = (/** @type {Api.Correspondent} */ p) => (p.role === 'ROLE_PUPIL' && p.name.split(' ')[1]) || initials(p.name || 'имя скрыто'),
+		names = [...(own ? ['вы'] : []), ...others.map(nameOf)];
+	if (m.textWithheld || m.withdrawnAtMs || !names.length) return false;
+	if (!others.length) return own?.role === 'ROLE_GUARDIAN' && h('b', 'Только вам');
+	return (names.length > 1 || !m.others.length) && h('b', `Кому: ${join(names, names.length === 2 ? ' и ' : ', ')}`);
+}
 /** @param {Message} m @param {unknown[]} notes */
 function says(m, ...notes) {
-	const all = [...notes, m.entry?.why, withdrawal(m)].filter(Boolean);
+	const isRefused = m.entry?.state === 'refused',
+		drop = isRefused && button('Убрать', () => dismiss(m.entry), 'button.quiet.small'),
+		why = m.entry?.rule !== CLOSED && m.entry?.why?.replace(/\.$/, ''),
+		all = [...notes, why, withdrawal(m), drop, readersNote(m)].filter(Boolean);
 	return h(
 		isMine(m) && !m.announcement ? 'p.says.mine' : unreadIn([m]).length ? 'p.says.new' : 'p.says',
 		h('small', all.map((note, i) => [i > 0 && '. ', note]), !m.entry && hideLink(/** @type {any} */ (m))),
-		m.textWithheld ? h('span.dim', m.text) : richText(m.text)
+		m.textWithheld ? h('span.dim', m.text) : isRefused ? h('s.bad', richText(m.text)) : richText(m.text)
 	);
 }
 /** @param {Message} m */
@@ -122,6 +138,13 @@ const quote = m =>
 const pressLink = (href, text) => h('p.choice', h('a.press', {href}, text));
 /** @param {Message} m @param {string} text */
 const answerLink = (m, text) => mayAnswer(m) && pressLink(addressOf(m, 'answer'), text);
+/** An answer is about one child, so a guardian of several chooses. @param {Message} m an announcement */
+function answerLinks(m) {
+	const children = knowsChildren() ? m.parts.flatMap(part => part.about || []) : [];
+	if (children.length < 2) return answerLink(m, 'Ответить');
+	const link = (/** @type {Api.MessagePupil} */ p) => h('a.press', {href: `${addressOf(m, 'answer')}/${p.pupil}`}, `Ответить: ${pupilsText([p])}`);
+	return h('p.choice', children.filter(p => mayAnswer(forChild(m, p.pupil))).map(link));
+}
 /** Leads from her child's conversation to her own, also before the teacher has answered. @param {Thread} thread */
 function ownTalkLink({said, other, about: [child]}) {
 	const last = said.findLast(m => m.author === other.person),
@@ -145,12 +168,12 @@ export function conversation(thread, answered) {
 
 /** @param {unknown[][]} rows */
 const table = rows => rows.length > 0 && h('table', h('tbody', rows.map(([name, text]) => h('tr', h('th', {scope: 'row'}, name), h('td', text)))));
-const byName = byText((/** @type {Json} */ p) => p.name || '');
-/** A row for each family of a whole class would push the answers off the screen. @param {Json} part */
+const byName = byText((/** @type {Api.MessagePupil} */ p) => p.name || '');
+/** A row for each family of a whole class would push the answers off the screen. @param {Api.Message} part */
 function unreadFamilies(part) {
 	const pupils = [...(part.receipts?.unread || [])].sort(byName),
-		nameOf = (/** @type {Json} */ p) => join([shortName(p.name), !part.classId && classOf(p.classId).name]),
-		stateOf = (/** @type {Json} */ p) => `родители ${p.neverSignedIn ? 'ещё не входили в журнал' : 'не прочитали'}`;
+		nameOf = (/** @type {Api.MessagePupil} */ p) => join([shortName(p.name), !part.classId && classOf(p.classId).name]),
+		stateOf = (/** @type {Api.MessagePupil} */ p) => `родители ${p.neverSignedIn ? 'ещё не входили в журнал' : 'не прочитали'}`;
 	if (pupils.length <= UNREAD_ROWS) return table(pupils.map(p => [nameOf(p), h('span.warn', stateOf(p))]));
 	return [...new Set(pupils.map(stateOf))].map(state =>
 		h('p', h('span.warn', `${capital(state)}: `), join(pupils.filter(p => stateOf(p) === state).map(nameOf), '; '))
@@ -159,8 +182,8 @@ function unreadFamilies(part) {
 /** @param {Message} m */
 function receipts(m) {
 	const [read, all] = receiptsOf(m),
-		total = (/** @type {Json} */ {classId, receipts: its = {}}) =>
-			h('h3', `${classOf(classId).name}: ${its.read || 0} из ${its.addressees || 0}`),
+		total = (/** @type {Api.Message} */ {classId, receipts: its}) =>
+			h('h3', `${classOf(classId).name}: ${its?.read || 0} из ${its?.addressees || 0}`),
 		count = readersOf(m) ? `родители ${ofPupils(read)}` : read;
 	if (!all || m.withdrawnAtMs) return false;
 	return [
@@ -171,7 +194,7 @@ function receipts(m) {
 }
 /** @param {Message} m @param {Thread[]} threads */
 export function announcement(m, threads) {
-	if (!isMine(m)) return [says(m), answerLink(m, 'Ответить')];
+	if (!isMine(m)) return [says(m), answerLinks(m)];
 	const answers = threads.flatMap(thread => {
 		const answer = thread.said.find(x => x.above === m),
 			more = thread.other.role === 'ROLE_PUPIL' ? 'ученик' : pupilsText(thread.about);

@@ -1,7 +1,8 @@
 // The form of a message: under a conversation, and behind «Написать», where its readers are chosen.
 import * as drafts from '../lib/drafts.js';
+import {readerBoxes, readFamily} from '../lib/family_readers.js';
 import {alert, attempt} from '../lib/form.js';
-import {messageEvent, messageField, readersLine} from '../lib/letter.js';
+import {messageEvent, messageField, NO_READER, readersLine} from '../lib/letter.js';
 import {isHeadOrDeputy, me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {button, choice, dialog, field, fill, h} from '../lib/ui.js';
@@ -13,6 +14,9 @@ import {isFamily, knowsTalks} from './threads.js';
 /** @typedef {import('./threads.js').Json} Json */
 /** @typedef {import('./audience.js').Audience} Audience */
 /** @typedef {import('./begun.js').Begun} Begun */
+/** @typedef {import('../lib/family_readers.js').Family} Family */
+
+const KEPT = 'Письма хранятся в журнале. Их могут прочесть директор и проверяющий.';
 
 /** Waits until the entry is recorded or refused, or has to wait for the network. @param {Json} entry */
 async function settled(entry) {
@@ -73,24 +77,26 @@ export function messageForm(key, begun, ...fields) {
 		el,
 		address(to, hint) {
 			audience = to;
-			fill(readers, to ? readersLine(to.name, to.note) : h('span.dim', hint));
+			fill(readers, to ? readersLine(to) : h('span.dim', hint));
 		}
 	};
 }
 
-/** @param {import('./circles.js').Circle} circle @param {Json[]} members @param {Begun} begun @returns {Audience | undefined} */
-function audienceIn(circle, members, {who, forPupils = false, isOld}) {
+/** A pupil's own page has one family. @param {import('./circles.js').Circle} circle @param {Json[]} members @param {string} [who] */
+const memberIn = ({classes}, members, who) =>
+	who === ALL && !classes && members.length === 1 ? members[0] : members.find(m => (m.id || m.person) === who);
+
+/** @param {import('./circles.js').Circle} circle @param {Json[]} members @param {Family} family @param {Begun} begun @returns {Audience | undefined} */
+function audienceIn(circle, members, family, begun) {
 	const {role, child, classes} = circle,
-		// A pupil's own page has one family.
-		member = who === ALL && !classes && members.length === 1 ? members[0] : members.find(m => (m.id || m.person) === who);
+		{who, forPupils = false, isOld} = begun,
+		member = memberIn(circle, members, who);
 	if (!member) {
 		const whom = classes?.map(classId => ({classId})) || (members.length && [{pupils: members.map(m => m.person)}]);
 		return who === ALL && !child && whom ? toAll(circle, whom, {forPupils, isOld}) : undefined;
 	}
-	const {person, name} = member,
-		pupil = {pupil: person, name, classId: classes?.[0]};
-	if (child) return toPerson(role, {person, name}, [child]);
-	return forPupils ? toPerson(role, {person, name, role: 'ROLE_PUPIL'}, [pupil]) : toFamily(role, pupil);
+	const {person, name} = member;
+	return child ? toPerson(role, {person, name}, [child], {family}) : toFamily(role, {pupil: person, name, classId: classes?.[0]}, family, begun);
 }
 
 /**
@@ -106,24 +112,47 @@ export async function newMessage(circles, key, begun) {
 		pupils = h('input', {type: 'checkbox'}),
 		pupilsText = h('span'),
 		pupilsBox = h('label.own', pupils, pupilsText),
+		whoText = h('span'),
+		boxes = h('div.boxes'),
 		whereBox = (circles.length > 1 || !circles[0]?.child || !where.value) && field(isFamily(me.role) ? 'Ребёнок' : 'Класс', where),
-		form = messageForm(key, begun, whereBox, field('Кому', who), pupilsBox),
+		form = messageForm(key, begun, whereBox, field(whoText, who), pupilsBox, boxes),
 		circle = () => circles.find(c => c.id === where.value);
 	/** @type {Json[] | undefined} */
 	let members = [];
+	/** @type {Family} */
+	let family;
 	function show() {
-		const chosen = circle();
+		const chosen = circle(),
+			hint = members ? 'Выберите, кому написать.' : 'Список учеников не открылся: нужна сеть.';
 		pupils.checked = !!begun.forPupils;
-		pupilsBox.hidden = !knowsTalks() || !who.value || !!chosen?.child;
+		pupilsBox.hidden = !knowsTalks() || !who.value || !!chosen?.child || !!family;
+		fill(whoText, family && !chosen?.child ? 'О ком' : 'Кому');
 		fill(pupilsText, who.value === ALL ? 'И ученикам' : 'Самому ученику');
-		form.address(chosen && audienceIn(chosen, members || [], begun), members ? 'Выберите, кому написать.' : 'Список учеников не открылся: нужна сеть.');
+		form.address(chosen && audienceIn(chosen, members || [], family, begun), members && begun.guardians ? NO_READER : hint);
+	}
+	/** The pupil whose family will read the letter. */
+	function concerned() {
+		const chosen = circle();
+		if (chosen?.child) return chosen.role === 'ROLE_PUPIL' ? me.person : undefined;
+		return chosen && memberIn(chosen, members || [], begun.who)?.person;
+	}
+	async function nameReaders() {
+		const pupil = concerned();
+		family = undefined;
+		fill(boxes);
+		show();
+		const found = pupil && (await readFamily(pupil));
+		if (!found || pupil !== concerned()) return;
+		family = found;
+		fill(boxes, !circle()?.child && readerBoxes(found, begun, show));
+		show();
 	}
 	async function offer() {
 		const chosen = circle(),
 			option = (value = '', text = '') => h('option', {value, selected: value === begun.who}, text);
 		members = [];
 		fill(who, option('', 'Выберите'), chosen?.classes && option(ALL, 'Всем: объявление'));
-		show();
+		nameReaders();
 		const found = chosen ? await chosen.members().catch(() => undefined) : [];
 		if (chosen !== circle()) return;
 		members = found;
@@ -131,13 +160,14 @@ export async function newMessage(circles, key, begun) {
 		if (begun.who?.endsWith('/')) begun.who = found?.find(m => m.id?.startsWith(begun.who))?.id;
 		if (found?.length && !chosen?.classes && !chosen?.child) who.append(option(ALL, 'Всем: объявление'));
 		who.append(...(found || []).map(m => option(m.id || m.person, m.label || m.name)));
-		show();
+		nameReaders();
 	}
 	/** @param {HTMLElement} el @param {() => Begun} changed @param {() => unknown} then */
 	const follow = (el, changed, then) => el.addEventListener('input', () => Object.assign(begun, changed()) && then());
-	follow(where, () => ({circle: where.value, who: ''}), offer);
-	follow(who, () => ({who: who.value, forPupils: false}), show);
-	follow(pupils, () => ({forPupils: pupils.checked}), show);
+	follow(where, () => ({circle: where.value, who: '', guardians: undefined}), offer);
+	follow(who, () => ({who: who.value, forPupils: false, guardians: undefined}), nameReaders);
+	follow(pupils, () => ({forPupils: pupils.checked, guardians: undefined}), show);
+	form.el.append(h('p.kept', KEPT));
 	const offered = offer();
 	if (begun.who) await offered;
 	return form.el;
