@@ -9,7 +9,7 @@ from test_import import enrol, two_years
 from test_portal import Portal
 
 
-def main(script="families.js", **people):
+def main(script="families.js", users=(), **people):
     if not has_browser():
         return SKIPPED
     set_clock(AUTUMN)
@@ -19,10 +19,13 @@ def main(script="families.js", **people):
         school["users"] += [
             {"sourcedId": "301", "role": "guardian", "familyName": "Воскресенская", "givenName": "Александра",
              "middleName": "Константиновна"},
-            {"sourcedId": "107", "role": "student", "familyName": "Воскресенский", "agentSourcedIds": ["301"]}]
+            {"sourcedId": "107", "role": "student", "familyName": "Воскресенский", "agentSourcedIds": ["301"]},
+            *users]
         enrol(school, "51", 107)
         bring_in(node, directory, school)
-        guardian = next(link["guardian"] for link in facts(node, "guardianLinked") if link["pupil"] == "101")
+        added = [user["sourcedId"] for user in users]
+        guardian = next(link["guardian"] for link in facts(node, "guardianLinked")
+                        if link["pupil"] == "101" and link["guardian"] not in added)
         with Portal(node, directory) as portal:
             return run(script, directory, portal, teacher=201, english=202, guardian=guardian, neighbour=301,
                        **office(node, "head", "secretary"), **people)

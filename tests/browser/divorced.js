@@ -1,0 +1,285 @@
+// node divorced.js OUTPUT: who reads a letter. The school is in test_divorced.py. PICTURES=FOLDER saves the screens.
+const assert = require('node:assert/strict');
+const {open, alter, flaws, run, needs, settled, PHONE} = require('./lib.js');
+const {installHelpers, stored, until} = require('./network.js');
+const {compose, follow, openRow, rowOf, say, texts} = require('./talk_lib.js');
+
+const TODAY = 20261116,
+	WIDE = {width: 1366, height: 768},
+	[SON, DAUGHTER, FATHER, GRANDMOTHER] = ['101', '102', '302', '303'],
+	[HIS_NAME, HER_NAME] = ['Дадаев Руслан Олегович', 'Дадаева Петимат Алиевна'];
+
+(async () => {
+	const school = await open(process.argv[2]),
+		{go, ask, sends} = school;
+	let teacher, head, mother, father, pupil;
+	async function own(who, options) {
+		const p = await school.windows.open(options);
+		p.on('response', r => r.ok() && r.url().endsWith('/Append') && r.json().then(body => school.knows(body.index), () => {}));
+		await p.addInitScript(installHelpers);
+		await p.goto(school.address);
+		await p.check('.own input');
+		await school.signIn(p, who);
+		await until(p, async () => (await window.lib('ahead')).fetched.person !== '');
+		return p;
+	}
+	async function setUp() {
+		[teacher, father] = [await own('teacher', {viewport: WIDE}), await own('father', PHONE)];
+		[head, mother, pupil] = [await school.visit('head'), await school.visit('guardian', PHONE), await school.visit('pupil', PHONE)];
+	}
+	/** To whom in the family the journal gives this text. */
+	async function readers(text) {
+		const found = [];
+		for (const [name, p] of Object.entries({mother, father, pupil}))
+			if ((await ask(p, 'ListMessages', {})).body.messages?.some(m => m.text === text)) found.push(name);
+		return found.join(' ');
+	}
+	/** The teacher's screens are checked on a phone too. */
+	async function look(p, name) {
+		for (const size of p === teacher ? [PHONE.viewport, WIDE] : [p.viewportSize()]) {
+			await p.setViewportSize(size);
+			assert.deepEqual(await flaws(p), [], name);
+			if (process.env.PICTURES) await p.screenshot({path: `${process.env.PICTURES}/${name}-${size.width}.png`});
+		}
+	}
+	async function read(p, text) {
+		await go(p, 'messages');
+		await openRow(p, text);
+	}
+	async function begin(p, who, circle) {
+		await go(p, 'messages');
+		await compose(p, who, circle);
+		await settled(p);
+	}
+	/** Gives the sentence of the form, and the event without its text. */
+	async function send(p, text) {
+		let sentence;
+		const [{messageSent}] = await sends(p, async () => (sentence = await say(p, text)));
+		delete messageSent.textPart;
+		return [sentence, messageSent];
+	}
+	async function record(p, role, event, personal) {
+		const {status, body} = await school.record(p, role, {day: TODAY, ...event}, personal);
+		assert.equal(status, 200, body.message);
+	}
+	const restrict = restricted =>
+		record(head, 'ROLE_HEAD', {guardianLinked: {guardian: FATHER, pupil: DAUGHTER, guardianKind: 'GUARDIAN_KIND_PARENT', restricted}});
+	const shows = (p, selector, hasText) => p.locator(selector, {hasText}).waitFor();
+	const line = async (p, selector) => (await texts(p, selector)).join(' | ');
+	const box = name => teacher.getByRole('checkbox', {name});
+	const cutOff = p => p.route('**/api/**', route => route.abort());
+	async function reconnect(p) {
+		await p.unrouteAll();
+		await p.evaluate(() => dispatchEvent(new Event('online')));
+		await p.locator('.state', {hasText: /Жд[ёу]т|Записывается|Нет.сети/}).waitFor({state: 'detached'});
+	}
+	const copiesOf = p => p.evaluate(async () => JSON.stringify(await (await window.lib('device')).find('ListMessages')));
+	/** Puts the device's own question to the portal, as when its session is refused, and lets the device keep its pages. */
+	async function mayKeepPages(p) {
+		const data = await p.evaluate(async () => {
+			let asked;
+			await (await window.lib('device')).askIfPagesStay(async question => (asked = question) && {mayStay: true});
+			return asked;
+		});
+		return (await (await p.request.post(`${school.address}api/session/pages`, {data})).json()).mayStay;
+	}
+
+	const tests = [
+		[
+			'the form names the readers, and each of them sees who else got the letter',
+			async () => {
+				await begin(teacher, 'Раяна', '5Б');
+				assert.match(await line(teacher, '.addressees li'), /Кольцова Нина Павловна \S+, входа в журнал ещё не было/);
+				const [sentence, toAll] = await send(teacher, 'Олимпиада в субботу');
+				assert.deepEqual(sentence.replace('Получат ', '').split(', ').sort(), [HIS_NAME, HER_NAME, 'Кольцова Нина Павловна']);
+				assert.deepEqual([toAll, await readers('Олимпиада в субботу')], [{pupils: [DAUGHTER]}, 'mother father']);
+
+				await begin(teacher, 'Раяна', '5Б');
+				await box(HIS_NAME).uncheck();
+				await box('ученик').check();
+				assert.ok(await box(HIS_NAME).isChecked(), 'what the pupil gets, all adults get');
+				await box(HIS_NAME).uncheck();
+				assert.equal(await box('ученик').isChecked(), false);
+				const [, toTwo] = await send(teacher, 'Кто её привезёт?');
+				assert.deepEqual([toTwo.guardians.length, toTwo.about, await readers('Кто её привезёт?')], [2, DAUGHTER, 'mother']);
+				assert.deepEqual((await send(teacher, 'Сбор в десять'))[1].guardians.sort(), toTwo.guardians.sort(), 'the next one goes to both');
+
+				await begin(teacher, 'Раяна', '5Б');
+				for (const name of [HIS_NAME, HER_NAME, 'Кольцова']) await box(name).uncheck();
+				await teacher.fill('textarea', 'Она волнуется');
+				await teacher.click('text="Отправить"');
+				await shows(teacher, '[role=alert]', 'Отметьте');
+				await box(HER_NAME).check();
+				await stored(teacher);
+				await school.reload(teacher);
+				await settled(teacher);
+				assert.equal((await send(teacher, 'Она волнуется'))[0], `Получит только ${HER_NAME}`, 'a draft keeps its boxes');
+				assert.equal(await readers('Она волнуется'), 'mother');
+
+				await read(mother, 'волнуется');
+				assert.match(await line(mother, '.says small'), /Кому: вы, \S+ .\. .\., \S+ .\. .\..*Кому: вы и Кольцова Н\. П\..*Только вам$/);
+				await send(mother, 'Я привезу');
+				await look(mother, 'parent');
+				await begin(pupil, 'Классный');
+				assert.match(await line(pupil, '.readers-line'), /Увидят учитель и ваши родители: .*Дадаев Р\. О\./);
+			}
+		],
+		[
+			'a father has one conversation about each child, and says about whom he answers an announcement',
+			async () => {
+				await begin(father, 'Магомадова', 'Раяна');
+				assert.deepEqual((await send(father, 'Когда пересдача?'))[1], {staff: ['201'], about: DAUGHTER});
+				await read(teacher, 'пересдача');
+				assert.equal((await send(teacher, 'В пятницу, после уроков'))[1].about, DAUGHTER);
+				await begin(father, 'Магомадова', 'Ислам');
+				await send(father, 'Нужна ли форма?');
+				assert.deepEqual(await texts(father, '.says .lines'), ['Нужна ли форма?']);
+
+				await begin(head, 'Всем', 'Все классы');
+				await say(head, 'Карантин');
+				await read(father, 'Карантин');
+				await follow(father, father.getByText('Ответить: Раяна'));
+				const [, answer] = await send(father, 'Надолго?');
+				const {messages} = (await ask(head, 'ListMessages', {})).body;
+				assert.deepEqual([answer.about, answer.replyTo], [DAUGHTER, messages.find(m => m.classId === '52').ref]);
+			}
+		],
+		[
+			'a restriction closes the conversation, also for a letter that waits, and for what his phone has stored',
+			async () => {
+				needs('a father has');
+				await read(father, 'В пятницу');
+				await send(father, 'Во сколько кончаются уроки?');
+				await read(teacher, 'Во сколько');
+				await send(teacher, 'Сейчас посмотрю');
+				await go(father, 'messages');
+				await father.evaluate(async () => (await window.lib('api')).fresh('ListMessages', {limit: 7}));
+				assert.match(await copiesOf(father), /В пятницу/);
+				assert.equal(await mayKeepPages(father), true);
+				for (const p of [teacher, father]) await cutOff(p);
+				await openRow(father, 'Сейчас посмотрю');
+				await say(teacher, 'Сегодня в 13:25');
+				await restrict(true);
+				assert.equal(await mayKeepPages(father), false, 'also if his session has run out');
+				for (const p of [teacher, father]) await reconnect(p);
+
+				await shows(teacher, '.talk footer', /Переписка закрыта с\s16\sноября/);
+				await shows(teacher, '.says', /Не\sотправлено: переписку закрыли.*13:25/);
+				await shows(teacher, '.talk footer a', 'Дадаева');
+				assert.equal(await teacher.isVisible('textarea'), false);
+				assert.deepEqual([await readers('Сегодня в 13:25'), await line(teacher, '.state')], ['', 'Не отправлено 1 письмо']);
+				await look(teacher, 'closed');
+				await teacher.click('.says >> text=Убрать');
+				await shows(teacher, '.inbox a', /Раяна.*закрыта/);
+
+				await school.reload(father);
+				assert.doesNotMatch(await copiesOf(father), /В пятницу|Олимпиада|посмотрю/);
+				assert.deepEqual(await texts(father, '.says > :last-child'), ['Когда пересдача?', 'Текст скрыт', 'Во сколько кончаются уроки?', 'Текст скрыт']);
+				assert.match(await line(father, '.talk footer'), /^Школа закрыла эту переписку.*Запрос о моих данных$/);
+				assert.equal(await father.locator('textarea, .state.bad').count(), 0, 'his refused receipt bothers nobody');
+				await look(father, 'barred');
+			},
+			'requests fail'
+		],
+		[
+			'the teacher is led to the others, and is warned when she writes to him about his son',
+			async () => {
+				needs('a restriction closes');
+				await read(teacher, 'закрыта');
+				await follow(teacher, teacher.getByText('Написать директору'));
+				assert.deepEqual((await send(teacher, 'Отец спрашивал про уроки'))[1], {staff: [await school.person(head)]});
+				await read(teacher, 'закрыта');
+				await follow(teacher, teacher.getByText('Написать: Дадаева'));
+				await shows(teacher, '.barred', /Руслан.*не\sполучит: дневник закрыт с\s16\sноября/);
+				await teacher.fill('textarea', 'Завтра на один урок меньше');
+				await look(teacher, 'letter');
+				assert.equal((await send(teacher, 'Завтра на один урок меньше'))[0], `Получит только ${HER_NAME}`);
+				await read(mother, 'урок меньше');
+				assert.doesNotMatch(await line(mother, 'main'), /закрыт/);
+
+				const warning = /^Дадаев Р\. О\.: закрыт дневник другого ребёнка \(Дадаева Раяна.*\) с 16 ноября/;
+				await read(teacher, 'Нужна ли форма');
+				await look(teacher, 'warned');
+				assert.match((await send(teacher, 'Да, спортивная'))[0], warning);
+				assert.equal(await readers('Да, спортивная'), 'father');
+				await begin(teacher, 'Ислам', '5А');
+				assert.match(await line(teacher, '.readers-line'), warning);
+
+				await go(teacher, `person/${DAUGHTER}`);
+				await teacher.click('text=Написать семье');
+				await box(HER_NAME).uncheck();
+				await teacher.fill('textarea', 'Зайдите в школу');
+				await look(teacher, 'small');
+				const [{messageSent}] = await sends(teacher, () => teacher.click('text="Отправить"'));
+				assert.deepEqual(messageSent, {guardians: [GRANDMOTHER], about: DAUGHTER, textPart: 1});
+			}
+		],
+		[
+			'without a network the form promises no names, and a draft for one parent gains no reader',
+			async () => {
+				needs('a restriction closes');
+				await begin(teacher, 'Ислам', '5А');
+				await box(HIS_NAME).uncheck();
+				await teacher.fill('textarea', 'Только маме');
+				await stored(teacher);
+				await cutOff(teacher);
+				await school.reload(teacher);
+				assert.match(await say(teacher, 'Только маме'), /только тем взрослым, кого вы отметили/);
+				await begin(teacher, 'Раяна', '5Б');
+				assert.match(await say(teacher, 'Экскурсия в среду'), /родителям\. Кроме тех, кому закрыт дневник/);
+				await reconnect(teacher);
+				assert.deepEqual([await readers('Только маме'), await readers('Экскурсия в среду')], ['mother', 'mother']);
+			},
+			'requests fail'
+		],
+		[
+			'when the restriction is lifted they talk again, and what was written meanwhile stays hidden',
+			async () => {
+				needs('without a network');
+				await restrict(false);
+				await school.reload(father);
+				await read(father, /Раяна.*(Текст скрыт|посмотрю)/);
+				assert.match(await line(father, '.says'), /В пятницу/);
+				assert.equal((await send(father, 'Спасибо'))[1].about, DAUGHTER);
+				assert.equal(await readers('Экскурсия в среду'), 'mother');
+				await read(teacher, 'Спасибо');
+				assert.equal((await send(teacher, 'Пожалуйста'))[0], `Получит только ${HIS_NAME}`);
+
+				// Below level 13 the journal took letters to a restricted guardian. He cannot answer those.
+				const hidden = m => (m.author === FATHER ? m : {...m, text: 'Текст скрыт', textWithheld: true, mayAnswer: false});
+				await alter(father, 'ListMessages', all => ({...all, messages: all.messages?.map(hidden)}));
+				await read(father, /Магомадова.*Раяна.*Текст скрыт/);
+				assert.deepEqual((await send(father, 'Что вы писали?'))[1], {staff: ['201'], about: DAUGHTER});
+				await father.unrouteAll({behavior: 'wait'});
+			}
+		],
+		[
+			'a draft of 0.4.0 stands in its conversation, and at level 12 no letter names a child',
+			async () => {
+				needs('a father has');
+				await read(teacher, /Ислам.*(форма|спортивная)/);
+				await teacher.evaluate(async () => {
+					const draft = {value: {text: 'Давнее', answered: ''}, what: 'сообщение', href: location.hash, text: 'Давнее'};
+					(await window.lib('drafts')).set('talk/person/302', draft);
+				});
+				await stored(teacher);
+				await go(teacher, 'messages');
+				const asked = [];
+				teacher.on('request', r => r.url().endsWith('/ListReaders') && asked.push(r));
+				await alter(teacher, 'GetAccess', access => ({...access, level: 12}));
+				await alter(teacher, 'ListMessages', all => ({...all, messages: all.messages?.map(m => ({...m, readers: undefined, closedLinks: undefined}))}));
+				await teacher.route(/session\?start$/, async route => route.fulfill({json: {...(await (await route.fetch()).json()), start: {}}}));
+				await school.reload(teacher);
+				assert.equal(await rowOf(teacher, /^Дадаев\sР/).count(), 1);
+				await openRow(teacher, /Дадаев\sР.*Черновик: Давнее/);
+				assert.deepEqual(Object.keys((await send(teacher, await teacher.inputValue('textarea')))[1]), ['replyTo']);
+				await begin(teacher, 'Ислам', '5А');
+				await box('Самому ученику').check();
+				assert.deepEqual([(await send(teacher, 'Выучи правило'))[1], asked], [{pupils: [SON], forPupils: true}, []]);
+			}
+		]
+	];
+	const good = await run(tests, school.windows, setUp);
+	await school.close();
+	process.exit(good ? 0 : 1);
+})();
