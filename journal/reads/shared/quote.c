@@ -105,10 +105,9 @@ bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *k
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &source->facts, from, ANY_KIND) {
         /* A merge may show one enrolment on two days. */
-        const struct fact *before = fact > from.at ? fact - 1 : NULL;
-        bool is_repeated = before != NULL && fact->index == before->index &&
-            fact->event == before->event &&
-            (fact->kind != before->kind || fact->day == before->day);
+        bool is_repeated = fact > from.at && fact->index == fact[-1].index &&
+            fact->event == fact[-1].event &&
+            (fact->kind != fact[-1].kind || fact->day == fact[-1].day);
         if (ok && is_one_of(fact, kinds, count) && !is_repeated) {
             Zhurnal__V1__Fact *quote = quote_fact(source, fact, with_parts);
             ok = SOURCE_ADD(source, list, at, quote);
