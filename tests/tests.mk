@@ -149,7 +149,7 @@ test-all: deps
 
 # The C test programs under AddressSanitizer and UndefinedBehaviorSanitizer, with fewer simulated lives.
 # LEFT_OUT counts here too. `make asan` runs all tests so, but those in a browser.
-test-programs: $(TESTS)
+test-programs: $(filter-out $(call runnable,$(LEFT_OUT)),$(TESTS))
 sanitize:
 	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 ZHURNAL_WALK_REPORTS=0 \
 	    $(MAKE) --no-print-directory VARIANT=asan V=$(V) sanitize-here

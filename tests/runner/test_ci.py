@@ -16,8 +16,7 @@ case $2 in VARIANT=*) sleep 0.2; echo "$*" >>built; exit 2 ;; esac
 [ "$1" != O=build/later ] || cat built
 if [ $goal = lint-c ]; then echo "$*"; else echo $goal >>goals; fi
 [ $goal != sanitize ] || echo "sanitizers: $*"
-[ $goal != test-on-13 ] || printf '%s 9.0 s %s s of CPU  1 passed\\n' a/test_short 0.4 a/test_slow 12.0 \\
-    a/test_script.py 12.0 node/test_simulation 12.0
+[ $goal != test-on-13 ] || echo 'a/test_other 99.0 s 99.0 s of CPU  1 passed'
 case $goal:$FAULT in
 test:test) printf 'FAILED a/test_b: the sum\\n1 passed, 2 failed\\n'; exit 2 ;;
 $FAULT:*) echo 'a.c:1: error: wrong'; exit 2 ;;
@@ -28,7 +27,7 @@ esac"""
 def run_ci(fault, choice="exit 1", command=(".ci/run",)):
     here = pathlib.Path(tempfile.mkdtemp())
     for name, text in (("bin/make", MAKE), ("bin/chrt", ""), ("deploy/deps", ""), (".ci/to-analyze", choice),
-                       (".ci/debian13", "make test-on-13")):
+                       (".ci/debian13", "make test-on-13"), (".ci/unsanitized", "a/test_slow\n\n# Why.\nb/test_long")):
         (here / name).parent.mkdir(exist_ok=True)
         (here / name).write_text(f"#!/bin/bash\n{text}\n")
         (here / name).chmod(0o755)
@@ -41,6 +40,7 @@ def run_ci(fault, choice="exit 1", command=(".ci/run",)):
 
 
 count = Count()
+LEFT_OUT = "LEFT_OUT=tests/a/test_slow.c tests/b/test_long.c"
 GOALS = ["lint-quick", "test-on-13", "test", "sanitize", "bench-programs", "test-packages"]
 for fault, code, steps, last in (
         ("none", 0, 6, ["12 passed, 0 failed"]),
@@ -49,19 +49,22 @@ for fault, code, steps, last in (
                               "0 passed, 1 failed"]),
         ("test", 1, 3, ["== FAILED: make TIERS=quick system LEFT_OUT=%.c test", "FAILED a/test_b: the sum",
                         "4 passed, 2 failed"]),
-        ("sanitize", 1, 4, ["== FAILED: make O=build/later sanitize", "a.c:1: error: wrong", "6 passed, 1 failed"])):
+        ("sanitize", 1, 4, [f"== FAILED: make O=build/later {LEFT_OUT} sanitize", "a.c:1: error: wrong",
+                            "6 passed, 1 failed"])):
     got, goals, lines = run_ci(fault)
     count.expect(f"the steps and the last lines with the fault {fault}",
                  (got, goals, lines[-len(last):]) == (code, GOALS[:steps], last), got, goals, lines)
 lines = run_ci("none")[2]
-BUILT = ["O=build/later VARIANT=asan test-programs", "O=build/later VARIANT=release all"]
+BUILT = [f"O=build/later VARIANT=asan {LEFT_OUT} test-programs", "O=build/later VARIANT=release all"]
 count.expect("two steps use what was built beside the tests, and wait for it",
              [line for line in lines if "VARIANT=" in line] == 2 * BUILT, lines)
-count.expect("the sanitizers get every program", "sanitizers: O=build/later sanitize" in lines, lines)
-lines = run_ci("none", command=("env", "SECONDS=3000", ".ci/run"))[2]
-count.expect("a late run repeats no slow program but the simulation, and says so at its end",
-             "sanitizers: O=build/later LEFT_OUT=tests/a/test_slow.c sanitize" in lines
-             and "make sanitize" in lines[-3], lines)
+for seconds in 0, 5000:
+    got, goals, lines = run_ci("none", command=("env", f"SECONDS={seconds}", ".ci/run"))
+    count.expect(f"after {seconds} s the run takes all steps, and the sanitizers leave out only the listed programs",
+                 goals == GOALS and f"sanitizers: O=build/later {LEFT_OUT} sanitize" in lines, lines)
+listed = [line for line in (ROOT / ".ci/unsanitized").read_text().splitlines() if line and not line.startswith("#")]
+gone = [name for name in listed if not (ROOT / f"tests/{name}.c").exists()]
+count.expect("each line of .ci/unsanitized names a C program", not gone, gone)
 got, goals, lines = run_ci("lint-c")
 count.expect("a fault of the analyzers fails the run",
              got == 1 and lines[-3:-1] == ["== FAILED: make lint-cppcheck lint-c", "a.c:1: error: wrong"], lines)
