@@ -241,6 +241,24 @@ static void an_inspection_has_a_thousand_pages_at_most(void **state)
     }
 }
 
+static void a_message_names_a_thousand_recipients_at_most(void **state)
+{
+    enum { NAMED = 1001 };
+    static uint64_t staff[NAMED];
+    struct rules_fixture *f = *state;
+    for (size_t i = 0; i < NAMED; i++) {
+        staff[i] = OTHER_TEACHER;
+    }
+    for (size_t count = NAMED - 1; count <= NAMED; count++) {
+        struct school_draft *draft = begin_as(f, "DEPUTY");
+        Zhurnal__V1__MessageSent *sent = DRAFT_ADD(draft, message_sent, MESSAGE_SENT);
+        sent->text_part = draft_part(draft, DEPUTY, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Текст");
+        sent->n_staff = count;
+        sent->staff = staff;
+        assert_int_equal(rules_end(f), count < NAMED ? 0 : RULE_NO_RECIPIENT);
+    }
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 
 int main(void)
@@ -251,6 +269,7 @@ int main(void)
         TEST(a_correction_keeps_what_it_speaks_of),
         TEST(what_is_voided_is_there_no_more),
         TEST(an_inspection_has_a_thousand_pages_at_most),
+        TEST(a_message_names_a_thousand_recipients_at_most),
     };
     return cmocka_run_group_tests_name("journal/rules/values", tests, NULL, NULL);
 }
