@@ -232,19 +232,11 @@ const struct fact *messages_of_act(struct facts *facts, const struct fact *act)
 }
 
 /* No member of the staff can write to a child and then hide it from the parents. */
-const char *messages_withheld(const struct message_reader *reader, const struct fact *sent)
+bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent)
 {
-    if (reader->reads_all) {
-        return NULL;
-    }
-    const struct ways ways = find_ways(reader, sent);
-    if (ways.open == 0 && ways.closed != 0) {
-        return MESSAGES_CLOSED_TEXT;
-    }
-    const bool keeps_text =
-        messages_is_of_staff(sent->message.author_role) && (ways.open & WAY_WITH_CHILD) != 0;
-    return !keeps_text && messages_withdrawal(reader->facts, sent) != NULL ? MESSAGES_WITHDRAWN_TEXT
-                                                                           : NULL;
+    return !reader->reads_all && messages_withdrawal(reader->facts, sent) != NULL &&
+        !(messages_is_of_staff(sent->message.author_role) &&
+            (messages_ways(reader, sent) & WAY_WITH_CHILD) != 0);
 }
 
 /* A facts_walk would copy the person's rows anew for each message of a list. */

@@ -51,8 +51,9 @@ bool messages_is_closed_by_fact(const struct message_reader *reader, const struc
 bool messages_is_closed(const struct message_reader *reader, const struct fact *sent);
 /* Whether the addressee of this fact never got the text, because the conversation was closed. */
 bool messages_was_written_closed(struct facts *facts, const struct fact *fact);
-/* What this reader gets in place of a text that is withdrawn or closed. NULL: he gets the text. */
-const char *messages_withheld(const struct message_reader *reader, const struct fact *sent);
+/* Whether a withdrawal has taken the text from this reader. */
+bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent);
+/* What he gets in place of a text that is withdrawn, or closed. */
 #define MESSAGES_WITHDRAWN_TEXT "Сообщение отозвано"
 #define MESSAGES_CLOSED_TEXT    "Текст скрыт"
 

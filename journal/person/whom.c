@@ -39,8 +39,10 @@ const char *whom_withheld(const struct whom *whom, const struct fact *sent)
     const struct message_reader receiver = {.facts = whom->reader.facts,
         .person = whom->guardian.count > 0 ? whom->guardian.at[0] : whom->person.at[0],
         .today = whom->reader.today};
-    return messages_is_closed(&receiver, sent) ? MESSAGES_CLOSED_TEXT
-                                               : messages_withheld(&whom->reader, sent);
+    if (messages_is_closed(&receiver, sent)) {
+        return MESSAGES_CLOSED_TEXT;
+    }
+    return messages_is_withheld(&whom->reader, sent) ? MESSAGES_WITHDRAWN_TEXT : NULL;
 }
 
 static bool add(struct source *source, struct whom_ids *ids, uint64_t id)

@@ -118,8 +118,8 @@ static bool add_version(struct response *r, const struct fact *fact)
         return false;
     }
     const struct message_reader actor = addressees_actor(r->reading);
-    version->fact = quote_fact(r->source, fact,
-        fact->kind != KIND(MESSAGE_SENT) || messages_withheld(&actor, fact) == NULL);
+    version->fact = quote_fact(
+        r->source, fact, fact->kind != KIND(MESSAGE_SENT) || !messages_is_withheld(&actor, fact));
     version->index = fact->index;
     version->recorded_at_ms = fact->recorded_at_ms;
     version->author = fact->author;

@@ -138,10 +138,9 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
     message->recorded_at_ms = fact->recorded_at_ms;
     message->author = fact->author;
     message->author_role = (Zhurnal__V1__Role)fact->message.author_role;
-    const char *withheld = ways != 0 ? messages_withheld(&list->actor, fact) : MESSAGES_CLOSED_TEXT;
-    message->text_withheld = withheld != NULL;
-    message->text = withheld != NULL
-        ? source_copy(source, withheld)
+    message->text_withheld = ways == 0 || messages_is_withheld(&list->actor, fact);
+    message->text = message->text_withheld
+        ? source_copy(source, ways == 0 ? MESSAGES_CLOSED_TEXT : MESSAGES_WITHDRAWN_TEXT)
         : source_stated_part(source, fact, sent->text_part, &message->text_state);
     message->reply_to = sent->reply_to;
     message->class_id = sent->class_id;
@@ -190,8 +189,7 @@ static size_t find_start(const struct message_list *list, const char *token)
 static bool is_unread(const struct message_list *list, const struct fact *fact)
 {
     return fact->author != list->actor.person && read_at_ms(list, fact) == 0 &&
-        messages_ways_by_fact(&list->actor, fact) != 0 &&
-        messages_withheld(&list->actor, fact) == NULL;
+        messages_ways_by_fact(&list->actor, fact) != 0 && !messages_is_withheld(&list->actor, fact);
 }
 
 /* Leaves one fact of each message. */

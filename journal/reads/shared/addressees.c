@@ -70,7 +70,6 @@ static bool try_guardians(struct search *s, const struct fact *fact, uint64_t pu
 
 static bool try_all(struct search *s, const struct fact *fact)
 {
-    facts_with_history(s->reader.facts, ROW_CLASS, fact->message.of, 0);
     struct pupil_ids pupils;
     bool ok = addressees_pupils(s->source, fact, &pupils) &&
         (pupils.count > 0 || try_person(s, fact, fact->message.of, WAY_IN_PERSON));
