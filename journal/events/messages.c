@@ -190,7 +190,7 @@ static bool check_received(struct judgement *j)
     const uint64_t child =
         j->level >= LEVEL_OF_FAMILIES ? merges_kept(j->facts, j->named->message.about) : 0;
     return judge_refuse(j,
-        child != 0 && guardians_is_closed(guardians_link(j->facts, actor(j), child, j->today))
+        child != 0 && guardians_is_closed(guardians_link(j->facts, actor(j), child, j->today).state)
             ? RULE_CONVERSATION_CLOSED
             : RULE_NO_RECIPIENT);
 }
@@ -271,16 +271,26 @@ static bool check_conversations(struct judgement *j)
         judge_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
 }
 
-/* Naming another child must not open the conversation of the message that is answered. */
-static bool check_answered_is_open(struct judgement *j)
+/* Naming another child must not open the conversation of the message that is answered, now or after
+ * a later restriction. */
+static bool check_answered(struct judgement *j)
 {
+    const uint64_t about = j->event->message_sent->about;
     const bool is_of_guardian = j->named->message.author_role == ROLE(GUARDIAN);
-    const struct conversation c = {.guardian = j->named->author,
-        .teacher = actor(j),
+    struct conversation c = {.guardian = is_of_guardian ? j->named->author : actor(j),
+        .teacher = is_of_guardian ? actor(j) : j->named->author,
         .about = merges_kept(j->facts, j->named->message.about),
         .sent = j->named};
-    return !is_of_guardian || !conversations_is_closed(j->facts, &c, j->today) ||
-        judge_refuse(j, RULE_CONVERSATION_CLOSED);
+    if (is_of_guardian && conversations_is_closed(j->facts, &c, j->today)) {
+        return judge_refuse(j, RULE_CONVERSATION_CLOSED);
+    }
+    if (about == 0 || c.about != 0 || about == actor(j) || stands_with(j, about) ||
+        stands_with(j, class_on(j, about, j->named->day))) {
+        return true;
+    }
+    c.about = about;
+    return conversations_fits_teacher(j->facts, &c, j->today) ||
+        judge_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
 }
 
 /* ---- messages ---- */
@@ -330,13 +340,14 @@ static bool rule_message_sent(struct judgement *j)
     const bool has_conversations = j->level >= LEVEL_OF_FAMILIES;
     if (sent->reply_to != NULL) {
         return (named == 0 ? check_answer(j) : judge_refuse(j, RULE_NO_RECIPIENT)) &&
-            (!has_conversations || (check_answered_is_open(j) && check_conversations(j)));
+            (!has_conversations || (check_answered(j) && check_conversations(j)));
     }
     if (only_answers || named == 0 || named > RECIPIENTS_MAX) {
         return judge_refuse(j, RULE_NO_RECIPIENT);
     }
-    if (sent->about != 0 && messages_is_of_staff((uint32_t)role) &&
-        !may_write_about(j, sent->about)) {
+    /* The reason of a later refusal would tell of a restriction, so these come first. */
+    if (messages_is_of_staff((uint32_t)role) ? sent->about != 0 && !may_write_about(j, sent->about)
+                                             : has_conversations && sent->n_guardians > 0) {
         return judge_refuse(j, RULE_NO_RECIPIENT);
     }
     return (!has_conversations || check_conversations(j)) && check_recipients(j, sent);

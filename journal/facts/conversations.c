@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/facts/requests.h"
 #include "journal/rules/deadlines.h"
 
 /* Roles by the generated names. */
@@ -28,10 +29,10 @@ static uint32_t day_of(struct facts *facts, const struct fact *sent)
     return deadlines_day_at(facts, sent->recorded_at_ms);
 }
 
-struct guardian_link conversations_link_then(
+enum link_state conversations_link_then(
     struct facts *facts, const struct fact *sent, uint64_t person, uint64_t pupil)
 {
-    return guardians_link_as_of(facts, person, pupil, day_of(facts, sent), sent->index);
+    return guardians_state_then(facts, person, pupil, day_of(facts, sent), sent->index);
 }
 
 enum pupil_tie conversations_tie(
@@ -49,15 +50,17 @@ enum pupil_tie conversations_tie(
 
 /* ---- a message that names no child ---- */
 
-/* A link that was voided before the message was a mistake. It counts only if he has no other. */
+/* A voided link was a mistake. Unless it stood when the message was written, it counts only if he
+ * has no other. */
 enum { TIE_OF_MISTAKE = TIE_NONE + 1, TIE_OF_NO_CHILD };
 
 /* A class teacher is no closer than a subject teacher here: both know when the child leaves. */
 static unsigned closeness(
     struct facts *facts, const struct conversation *c, uint64_t pupil, uint32_t day)
 {
-    if (conversations_link_then(facts, c->sent, c->guardian, pupil).state == LINK_VOIDED &&
-        guardians_link(facts, c->guardian, pupil, day).state == LINK_VOIDED) {
+    const enum link_state state = conversations_link_then(facts, c->sent, c->guardian, pupil);
+    if ((state == LINK_VOIDED || state == LINK_NONE) &&
+        guardians_link(facts, c->guardian, pupil, UINT32_MAX).state == LINK_VOIDED) {
         return TIE_OF_MISTAKE;
     }
     const unsigned then = conversations_tie(facts, c->teacher, pupil, day_of(facts, c->sent));
@@ -67,15 +70,21 @@ static unsigned closeness(
 }
 
 /* index 0: as the links are known now. */
+static enum link_state state_at(
+    struct facts *facts, const struct conversation *c, uint64_t pupil, uint32_t day, uint64_t index)
+{
+    return index == 0 ? guardians_link(facts, c->guardian, pupil, day).state
+                      : guardians_state_then(facts, c->guardian, pupil, day, index);
+}
+
 static unsigned closest_child(
     struct facts *facts, const struct conversation *c, uint32_t day, uint64_t index, bool is_closed)
 {
     unsigned closest = TIE_OF_NO_CHILD;
     FOR_EACH_CHILD_EVER (ever, facts, c->guardian, day) {
-        const struct guardian_link link =
-            index == 0 ? ever : guardians_link_as_of(facts, c->guardian, ever.pupil, day, index);
-        if (is_closed ? guardians_is_closed(link) : link.state == LINK_OPEN) {
-            const unsigned tie = closeness(facts, c, link.pupil, day);
+        const enum link_state state = state_at(facts, c, ever.pupil, day, index);
+        if (is_closed ? guardians_is_closed(state) : state == LINK_OPEN) {
+            const unsigned tie = closeness(facts, c, ever.pupil, day);
             closest = tie < closest ? tie : closest;
         }
     }
@@ -86,7 +95,7 @@ static bool is_closed_at(
     struct facts *facts, const struct conversation *c, uint32_t day, uint64_t index)
 {
     if (c->about != 0) {
-        return guardians_is_closed(guardians_link_as_of(facts, c->guardian, c->about, day, index));
+        return guardians_is_closed(state_at(facts, c, c->about, day, index));
     }
     const unsigned closed = closest_child(facts, c, day, index, true);
     return closed != TIE_OF_NO_CHILD && closed <= closest_child(facts, c, day, index, false);
@@ -102,16 +111,30 @@ bool conversations_was_closed(struct facts *facts, const struct conversation *c)
     return is_closed_at(facts, c, day_of(facts, c->sent), c->sent->index);
 }
 
+bool conversations_fits_teacher(struct facts *facts, const struct conversation *c, uint32_t today)
+{
+    const unsigned tie = closeness(facts, c, c->about, today);
+    return tie <= closest_child(facts, c, today, 0, false) &&
+        tie <= closest_child(facts, c, today, 0, true);
+}
+
+/* The portal sends its letter just after the answer. */
+enum { AFTER_ANSWER_MS = 24 * 60 * 60 * 1000 };
+
 bool conversations_is_about_request(struct facts *facts, const struct conversation *c)
 {
-    if (c->about != 0 || c->sent->message.author_role != ROLE(HEAD) ||
-        c->sent->message.message != 0) {
+    const struct fact *sent = c->sent;
+    if (c->about != 0 || sent->message.author_role != ROLE(HEAD) || sent->message.message != 0 ||
+        sent->message.is_for_families) {
         return false;
     }
     const struct merges_ids ids = merges_ids_of(facts, c->guardian);
     for (size_t i = 0; i < ids.count; i++) {
         FOR_EACH_FACT (asked, facts, ROW_REQUESTS, ids.at[i], KIND(DATA_REQUESTED)) {
-            if (asked->index <= c->sent->index) {
+            const struct fact *answer = requests_answer(facts, asked);
+            if (asked->index <= sent->index &&
+                (answer == NULL ||
+                    sent->recorded_at_ms - answer->recorded_at_ms < AFTER_ANSWER_MS)) {
                 return true;
             }
         }

@@ -22,11 +22,15 @@ bool conversations_of(struct facts *facts, const struct fact *fact, struct conve
 bool conversations_is_closed(struct facts *facts, const struct conversation *c, uint32_t today);
 /* Whether it was closed when the message was recorded. */
 bool conversations_was_closed(struct facts *facts, const struct conversation *c);
-/* Whether the head writes to a guardian who has asked about his own data, and names no child. */
+/* Whether the head writes to a guardian about his request for his own data: the letter names no
+ * child, and the request was open or had just got its answer. */
 bool conversations_is_about_request(struct facts *facts, const struct conversation *c);
 
-/* The link as it was when the message was recorded. */
-struct guardian_link conversations_link_then(
+/* Whether the child that it names is among those whom it could be about if it named none. */
+bool conversations_fits_teacher(struct facts *facts, const struct conversation *c, uint32_t today);
+
+/* The state of the link when the message was recorded. */
+enum link_state conversations_link_then(
     struct facts *facts, const struct fact *sent, uint64_t person, uint64_t pupil);
 
 /* What a member of the staff has to do with a pupil on a day; the closest first. */

@@ -1,6 +1,7 @@
 #include "journal/facts/guardians.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
 
 static bool is_between(const struct fact *fact, uint64_t guardian, uint64_t pupil)
 {
@@ -17,11 +18,11 @@ enum link_state guardians_state_of(const struct fact *fact)
 }
 
 /* What was said for the latest day holds. Of two for one day, the later one holds. */
-struct guardian_link guardians_link_as_of(
-    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index)
+static struct guardian_link find_link(
+    struct fact_list row, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index)
 {
     struct guardian_link link = {.guardian = person, .pupil = pupil};
-    FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(facts, ROW_PERSON, pupil, 0)) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, row) {
         if (!is_between(fact, person, pupil) || fact->day > day ||
             (index != 0 && fact->index > index)) {
             continue;
@@ -34,6 +35,12 @@ struct guardian_link guardians_link_as_of(
         }
     }
     return link;
+}
+
+struct guardian_link guardians_link_as_of(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index)
+{
+    return find_link(facts_with_history(facts, ROW_PERSON, pupil, 0), person, pupil, day, index);
 }
 
 struct guardian_link guardians_link(
@@ -53,6 +60,48 @@ struct guardian_link guardians_link_by_fact(
     return fact->kind == KIND(GUARDIAN_LINKED) && fact->guardian.pupil != 0
         ? guardians_link(facts, person, fact->guardian.pupil, day)
         : (struct guardian_link){0};
+}
+
+/* ---- before a merge ---- */
+
+static bool is_merged_after(struct facts *facts, struct merges_ids ids, uint64_t index)
+{
+    for (size_t i = 0; i < ids.count; i++) {
+        const struct fact *merge = merges_dropping(facts, ids.at[i]);
+        if (merge != NULL && merge->index > index) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A merge joins the links of two cards as they are at its own time, so the joined row does not show
+ * their past. Before it, a restriction of either card wins, and the end of one link does not end
+ * the other. */
+enum link_state guardians_state_then(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index)
+{
+    static const unsigned rank[] = {[LINK_NONE] = 0,
+        [LINK_VOIDED] = 1,
+        [LINK_ENDED] = 2,
+        [LINK_OPEN] = 3,
+        [LINK_RESTRICTED] = 4};
+    const struct merges_ids persons = merges_ids_of(facts, person);
+    const struct merges_ids pupils = merges_ids_of(facts, pupil);
+    if (!is_merged_after(facts, persons, index) && !is_merged_after(facts, pupils, index)) {
+        return guardians_link_as_of(facts, person, pupil, day, index).state;
+    }
+    enum link_state state = LINK_NONE;
+    for (size_t k = 0; k < pupils.count; k++) {
+        const struct fact_row row = {
+            .school = facts->school, .kind = ROW_PERSON, .a = pupils.at[k]};
+        for (size_t i = 0; i < persons.count; i++) {
+            const enum link_state one =
+                find_link(facts_stored(facts, &row), persons.at[i], row.a, day, index).state;
+            state = rank[one] > rank[state] ? one : state;
+        }
+    }
+    return state;
 }
 
 /* ---- the loops ---- */

@@ -33,6 +33,9 @@ struct guardian_link guardians_link(
 /* The same as it was known after the entry at this index. */
 struct guardian_link guardians_link_as_of(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index);
+/* Its state then, also if cards of these two persons were merged later. */
+enum link_state guardians_state_then(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index);
 
 /* The state that a GuardianLinked or GuardianUnlinked gives, while nothing later has changed it. */
 enum link_state guardians_state_of(const struct fact *fact);
@@ -44,9 +47,9 @@ static inline bool guardians_is_listed(struct guardian_link link)
 }
 
 /* Whether he was linked, and may not know about the child any more. */
-static inline bool guardians_is_closed(struct guardian_link link)
+static inline bool guardians_is_closed(enum link_state state)
 {
-    return link.state != LINK_OPEN && link.state != LINK_NONE;
+    return state != LINK_OPEN && state != LINK_NONE;
 }
 
 /* The zhurnal.v1.GuardianKind of a listed link. */

@@ -41,7 +41,7 @@ static size_t find_children(
     const bool is_closed = conversations_is_closed(access->facts, c, access->today);
     size_t count = 0;
     FOR_EACH_CHILD_EVER (link, access->facts, c->guardian, access->today) {
-        if (is_closed ? !guardians_is_closed(link) : link.state != LINK_OPEN) {
+        if (is_closed ? !guardians_is_closed(link.state) : link.state != LINK_OPEN) {
             continue;
         }
         const enum pupil_tie tie =

@@ -91,8 +91,7 @@ static bool add_guardians(struct search *s, const struct fact *fact)
     struct facts *now = s->reading->access.facts;
     bool ok = true;
     FOR_EACH_GUARDIAN_EVER (link, now, fact->message.of, s->reading->access.today) {
-        const enum link_state then =
-            conversations_link_then(now, fact, link.guardian, link.pupil).state;
+        const enum link_state then = conversations_link_then(now, fact, link.guardian, link.pupil);
         if (then == LINK_OPEN || (then == LINK_NONE && link.state == LINK_OPEN)) {
             ok = ok && add_reader(s, link.guardian, ROLE(GUARDIAN));
         }

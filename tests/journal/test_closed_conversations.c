@@ -183,6 +183,17 @@ static void about_must_fit_the_recipients(void **state)
     const struct rules_event news = STORY(f, TEACHER, MONDAY, TO_CLASS);
     assert_int_equal(TRY(f, FATHER, REPLY, story_ref(news), VERA), RULE_ABOUT_ANOTHER_CHILD);
     STORY(f, FATHER, MONDAY, REPLY, story_ref(news), ANNA);
+    const struct rules_event hers = STORY(f, CLASS_TEACHER, MONDAY, TO_CLASS);
+    assert_int_equal(TRY(f, FATHER, REPLY, story_ref(hers), SON), RULE_ABOUT_ANOTHER_CHILD);
+    const struct rules_event his = STORY(f, FATHER, MONDAY, REPLY, story_ref(hers), 0);
+    assert_int_equal(TRY(f, CLASS_TEACHER, REPLY, story_ref(his), SON), RULE_ABOUT_ANOTHER_CHILD);
+    STORY(f, CLASS_TEACHER, MONDAY, REPLY, story_ref(his), ANNA);
+    /* This deputy teaches only the daughter, and writes to the son's class. */
+    STORY(f, HEAD, MONDAY, "{'teaching_assigned': {'teacher': 12, 'page': 130, 'from_day': %d}}",
+        MONDAY);
+    const struct rules_event other =
+        STORY(f, DEPUTY, MONDAY, "{'message_sent': {'class_id': 111, 'text_part': 1}}");
+    STORY(f, FATHER, MONDAY, REPLY, story_ref(other), SON);
     STORY(f, FATHER, MONDAY, REPLY, story_ref(letter), ANNA);
 }
 
@@ -214,11 +225,13 @@ static void at_level_12_the_texts_are_accepted_and_withheld_for_good(void **stat
 static void a_link_that_was_a_mistake_closes_only_what_was_written_while_it_stood(void **state)
 {
     struct rules_fixture *f = *state;
+    const struct rules_event before = STORY(f, TEACHER, MONDAY, TO_PARENT, GUARDIAN, 0);
     const struct rules_event link =
         STORY(f, SECRETARY, MONDAY, STORY_LINK, GUARDIAN, VERA, "false");
     const struct rules_event during = STORY(f, TEACHER, MONDAY, TO_PARENT, GUARDIAN, 0);
     assert_int_equal(story_void(f, SECRETARY, MONDAY, link), 0);
     const struct rules_event after = STORY(f, TEACHER, MONDAY, TO_PARENT, GUARDIAN, 0);
+    assert_true(seen(f, GUARDIAN, before, true)->may_answer);
     (void)seen(f, GUARDIAN, during, false);
     (void)seen(f, GUARDIAN, after, true);
     assert_int_equal(seen(f, TEACHER, after, true)->n_closed_links, 0);
@@ -236,6 +249,32 @@ static void a_second_card_of_the_father_does_not_open_it(void **state)
     assert_int_equal(TRY(f, TEACHER, REPLY, story_ref(asked), 0), RULE_CONVERSATION_CLOSED);
     assert_int_equal(TRY(f, FATHER, REPLY, story_ref(answer), 0), RULE_CONVERSATION_CLOSED);
     (void)seen(f, FATHER, answer, false);
+}
+
+static void a_merge_closes_nothing_that_was_written_while_he_had_an_open_link(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, SECRETARY, MONDAY, STORY_PERSON "," STORY_LINK, FATHER_AGAIN, FATHER_AGAIN, ANNA,
+        "false");
+    STORY(f, SECRETARY, MONDAY, "{'guardian_unlinked': {'guardian': 34, 'pupil': 41}}");
+    const struct rules_event asked = STORY(f, FATHER, MONDAY, TO_STAFF, TEACHER, ANNA);
+    const struct rules_event news = STORY(f, TEACHER, MONDAY, TO_CLASS);
+    restrict_father(f, true);
+    const struct rules_event hidden = STORY(f, TEACHER, MONDAY, TO_CLASS);
+    STORY(f, HEAD, MONDAY, STORY_MERGE, FATHER, FATHER_AGAIN);
+    assert_true(seen(f, TEACHER, asked, true)->closed);
+    restrict_father(f, false);
+    (void)seen(f, FATHER, news, true);
+    assert_null(find(f, FATHER, hidden));
+}
+
+static void no_refusal_tells_a_mother_that_the_father_is_restricted(void **state)
+{
+    struct rules_fixture *f = *state;
+    restrict_father(f, true);
+    assert_int_equal(TRY(f, GUARDIAN, TO_PARENT, FATHER, ANNA), RULE_NO_RECIPIENT);
+    assert_int_equal(TRY(f, GUARDIAN, TO_PARENT, FATHER, 0), RULE_NO_RECIPIENT);
+    assert_int_equal(TRY(f, ANNA, TO_PARENT, FATHER, 0), RULE_NO_RECIPIENT);
 }
 
 /* ---- his own data ---- */
@@ -310,6 +349,12 @@ static void the_head_can_still_answer_a_request_about_his_own_data(void **state)
     assert_int_equal(TRY(f, FATHER, REPLY, story_ref(letter), 0), RULE_CONVERSATION_CLOSED);
     assert_int_equal(TRY(f, HEAD, TO_PARENT, FATHER, ANNA), RULE_CONVERSATION_CLOSED);
     assert_int_equal(TRY(f, DEPUTY, TO_PARENT, FATHER, 0), RULE_CONVERSATION_CLOSED);
+    assert_int_equal(
+        TRY(f, HEAD, "{'message_sent': {'guardians': [32], 'pupils': [41], 'text_part': 1}}"),
+        RULE_CONVERSATION_CLOSED);
+    rules_wait_until(f, WEDNESDAY, AT(9, 0));
+    assert_int_equal(TRY(f, HEAD, TO_PARENT, FATHER, 0), RULE_CONVERSATION_CLOSED);
+    (void)seen(f, FATHER, letter, true);
 }
 
 static void a_block_of_the_childs_notes_covers_a_letter_that_names_her(void **state)
@@ -423,6 +468,8 @@ int main(void)
             set_up_at_level_12, rules_tear_down),
         TEST(a_link_that_was_a_mistake_closes_only_what_was_written_while_it_stood),
         TEST(a_second_card_of_the_father_does_not_open_it),
+        TEST(a_merge_closes_nothing_that_was_written_while_he_had_an_open_link),
+        TEST(no_refusal_tells_a_mother_that_the_father_is_restricted),
         TEST(his_export_has_his_own_texts_and_not_those_that_are_closed),
         TEST(the_head_can_still_answer_a_request_about_his_own_data),
         TEST(a_block_of_the_childs_notes_covers_a_letter_that_names_her),
