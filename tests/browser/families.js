@@ -108,7 +108,7 @@ const {compose, follow, openRow, rowOf, say, texts} = require('./talk_lib.js');
 				assert.deepEqual(await flaws(head), []);
 				assert.equal(await reads('Завтра карантин'), 1, 'with a child in each class');
 				await openRow(guardian, 'карантин');
-				await follow(guardian, guardian.getByText('Ответить'));
+				await follow(guardian, guardian.getByText('Ответить: Ислам'));
 				await say(guardian, 'До какого дня?');
 				await reload(head);
 				assert.match(plain(await head.textContent('.talk')), /карантин.*До какого дня/);

@@ -131,7 +131,8 @@ async function download(where) {
 				await go(mother, 'privacy');
 				const file = await download(cardOf(mother, 'Умар'));
 				assert.match(file, /Болеет астмой/);
-				assert.doesNotMatch(file, /циркуль|пробирку|Руслан|Школа ответила/);
+				assert.doesNotMatch(file, /циркуль|пробирку|Руслан/);
+				assert.match(file, /Школа ответила/, 'her letter is about this child');
 
 				await go(head, `requests/person/${UMAR}`);
 				await head.getByLabel('Выписка для').selectOption('');
