@@ -140,7 +140,10 @@ async function signOut() {
 	return dialog('Выйти сейчас?', [details(), back], [['Остаться'], ['Выйти', leaveNow]]);
 }
 // What the browser has stored is safe. But on a shared computer it would wait until its author comes back.
-const mayClose = () => !drafts.isAtRisk() && unsent().every(e => (device.isOwn() || proxy.isLeaving()) && !e.isAtRisk);
+const mayClose = () =>
+	!drafts.isAtRisk() &&
+	unsent().every(e => (device.isOwn() || proxy.isLeaving()) && !e.isAtRisk) &&
+	store.having('refused').every(e => e.isAtRisk !== 'failed');
 
 // Each school has its own sign-in. So this is a plain link, and what waits here stays here.
 const schools = () =>

@@ -87,6 +87,16 @@ async function outwait(p) {
 					await elapse(p, STORE_MS);
 					await says(p, /^Хранилище браузера не отвечает\. Новое записано$/);
 					assert.deepEqual(await marks(), [5]);
+					// A refused entry that is only in memory must not leave with the window.
+					const asksToStay = await p.evaluate(async () => {
+						const store = await window.lib('store'),
+							entry = store.append({role: 'ROLE_SUBJECT_TEACHER', what: 'Урок', events: [{attendanceTaken: {lesson: '1'}}]}),
+							asks = () => !dispatchEvent(new Event('beforeunload', {cancelable: true})),
+							before = await entry.done.then(asks);
+						await store.dismiss(entry);
+						return [entry.state, before, asks()];
+					});
+					assert.deepEqual(asksToStay, ['refused', true, false]);
 					await p.evaluate(async () => (await window.lib('checkpoints')).check());
 					assert.ok(await p.evaluate(() => localStorage.checkpoints));
 					await p.click('.state');

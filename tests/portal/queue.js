@@ -226,7 +226,7 @@ const PLANTS = [
 	['a conflict is dropped', 'queue/resend.js', "if (step.outcome !== 'conflict') continue;", 'continue;']
 ];
 // Lives that have shown a bug.
-const FOUND = [95];
+const FOUND = [34, 95, 115];
 async function live(change, hasSilence) {
 	const seeds = Array.from({length: last - first + 1}, (_, i) => +first + i);
 	for (const seed of process.argv[3] ? seeds : [...seeds, ...FOUND])

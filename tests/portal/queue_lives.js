@@ -88,7 +88,7 @@ class Life {
 	hasFailed = () => this.world.tabs.some(tab => tab.store.entries().some(e => e.isAtRisk === 'failed' && e.state !== 'recorded'));
 	// The browser asks before it closes a tab with an entry that it has not stored.
 	close(tab) {
-		if (tab.store.entries().some(e => e.state !== 'recorded' && e.isAtRisk && (e.done || e.isAtRisk === 'failed'))) return;
+		if (tab.store.entries().some(e => e.state !== 'recorded' && e.isAtRisk && (e.done || this.hasSilence || e.isAtRisk === 'failed'))) return;
 		this.world.close(tab);
 		this.closedMs = this.world.ms;
 	}
@@ -118,9 +118,13 @@ class Life {
 
 	isMet = wish =>
 		this.givenUp.has(wish.value) || this.world.journal.facts.some(f => valueOf(f.fact) === wish.value) || wish.nexts.some(this.isMet);
+	// If she answers the same question in two tabs over a silent store, her later corrections of that value follow each answer.
+	isSaidAgain = value =>
+		this.saidAgain.has(value) ||
+		(this.hasSilence && this.wishes.some(w => w.nexts.some(next => next.value === value) && this.isSaidAgain(w.value)));
 	check() {
 		const {world} = this,
-			all = world.journal.facts.map(f => valueOf(f.fact)).filter(value => value && !this.saidAgain.has(value)),
+			all = world.journal.facts.map(f => valueOf(f.fact)).filter(value => value && !this.isSaidAgain(value)),
 			isShared = this.isQuiet() && !this.hasFailed();
 		assert.equal(new Set(all).size, all.length, `recorded twice: ${all}`);
 		for (const tab of world.tabs.filter(t => t.isReady && DONE.test(t.says())))

@@ -205,6 +205,8 @@ async function takeRows(rows, key, isNews) {
 }
 tabs.onmessage = async ({data: {person, ids, index}}) => {
 	if (person !== owner) return;
+	// A late write of this tab may put back a row that the other tab has deleted.
+	ids.filter(find).forEach(deleteRow);
 	if (index) return arrive(ids[0], index);
 	await look(true).catch(() => {});
 	ids.forEach(id => gone.add(id) && drop(find(id)));
