@@ -115,6 +115,9 @@ const TODAY = 20261116,
 				await settled(teacher);
 				assert.equal((await send(teacher, 'Она волнуется'))[0], `Получит только ${HER_NAME}`, 'a draft keeps its boxes');
 				assert.equal(await readers('Она волнуется'), 'mother');
+				const data = {actor: {role: 'ROLE_HEAD'}, person: DAUGHTER, guardian: FATHER},
+					extract = await (await head.request.post(`${school.address}api/export/person`, {data})).text();
+				assert.deepEqual([/Олимпиада/.test(extract), /волнуется|привезёт/.test(extract)], [true, false], "nor is it in the father's extract");
 
 				await read(mother, 'волнуется');
 				assert.match(await line(mother, '.says small'), /Кому: вы, \S+ .\. .\., \S+ .\. .\..*Кому: вы и Кольцова Н\. П\..*Только вам$/);
