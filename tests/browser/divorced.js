@@ -259,7 +259,7 @@ const TODAY = 20261116,
 		[
 			'a draft of 0.4.0 stands in its conversation, and at level 12 no letter names a child',
 			async () => {
-				needs('a father has');
+				needs('when the restriction is lifted');
 				await read(teacher, /Ислам.*(форма|спортивная)/);
 				await teacher.evaluate(async () => {
 					const draft = {value: {text: 'Давнее', answered: ''}, what: 'сообщение', href: location.hash, text: 'Давнее'};
