@@ -67,3 +67,13 @@ uint64_t accounts_day(int64_t ms)
 {
     return ms > 0 ? (uint64_t)(ms / MS_IN_DAY) + 1 : 1;
 }
+
+bool accounts_has_signed_in(struct facts *facts, uint64_t person)
+{
+    FOR_EACH_FACT_WITH_HISTORY (set, facts_with_history(facts, ROW_ACCOUNT, person, 0)) {
+        if (!set->credential.one_time) {
+            return true;
+        }
+    }
+    return false;
+}

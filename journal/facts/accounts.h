@@ -36,4 +36,7 @@ uint64_t accounts_period(int64_t ms);
 /* Sign-ins stand together for one day of UTC each. Never 0. */
 uint64_t accounts_day(int64_t ms);
 
+/* Whether the person has ever chosen a password. */
+bool accounts_has_signed_in(struct facts *facts, uint64_t person);
+
 #endif

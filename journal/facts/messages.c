@@ -1,6 +1,7 @@
 #include "journal/facts/messages.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -251,16 +252,6 @@ bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t 
     return is_read;
 }
 
-bool messages_has_signed_in(struct facts *facts, uint64_t person)
-{
-    FOR_EACH_FACT_WITH_HISTORY (set, facts_with_history(facts, ROW_ACCOUNT, person, 0)) {
-        if (!set->credential.one_time) {
-            return true;
-        }
-    }
-    return false;
-}
-
 enum message_receipt messages_receipt(
     struct facts *facts, const struct fact *sent, uint64_t pupil, uint32_t today)
 {
@@ -269,7 +260,7 @@ enum message_receipt messages_receipt(
         if (link.guardian == sent->author || messages_is_read_by(facts, sent, link.guardian)) {
             return RECEIPT_READ;
         }
-        has_signed_in = has_signed_in || messages_has_signed_in(facts, link.guardian);
+        has_signed_in = has_signed_in || accounts_has_signed_in(facts, link.guardian);
     }
     return has_signed_in ? RECEIPT_UNREAD : RECEIPT_NEVER_SIGNED_IN;
 }

@@ -75,9 +75,6 @@ enum message_receipt { RECEIPT_NEVER_SIGNED_IN, RECEIPT_UNREAD, RECEIPT_READ };
 enum message_receipt messages_receipt(
     struct facts *facts, const struct fact *sent, uint64_t pupil, uint32_t today);
 
-/* Whether the person has ever chosen a password. */
-bool messages_has_signed_in(struct facts *facts, uint64_t person);
-
 /* The pupil's class on the day of the message. 0: he had none. */
 uint64_t messages_class_of(struct facts *facts, const struct fact *sent, uint64_t pupil);
 /* Whether what one writes or gets in this role is a letter of work. */

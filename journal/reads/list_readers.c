@@ -1,7 +1,7 @@
 /* ListReaders: who would read a letter about one pupil today. */
+#include "journal/facts/accounts.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
-#include "journal/facts/messages.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/message_readers.h"
 
@@ -50,7 +50,7 @@ static bool add_guardian(struct reading *reading, struct guardian_link link, boo
         return SOURCE_ADD(source, reader, closed_links, closed) &&
             SOURCE_ADD(source, out, restricted, reader);
     }
-    reader->never_signed_in = is_staff && !messages_has_signed_in(&source->facts, link.guardian);
+    reader->never_signed_in = is_staff && !accounts_has_signed_in(&source->facts, link.guardian);
     return SOURCE_ADD(source, out, readers, reader) &&
         (!is_staff ||
             message_readers_closed_links(
@@ -84,7 +84,7 @@ int reads_list_readers(struct reading *reading, const void *request, void *reply
         Zhurnal__V1__Reader *reader = new_reader(reading, pupil, ROLE(PUPIL));
         ok = SOURCE_ADD(&reading->source, out, readers, reader);
         if (ok) {
-            reader->never_signed_in = is_staff && !messages_has_signed_in(access->facts, pupil);
+            reader->never_signed_in = is_staff && !accounts_has_signed_in(access->facts, pupil);
         }
     }
     return ok ? STATUS_OK : reading_no_memory(reading);

@@ -1,6 +1,7 @@
 #include "journal/rules/records.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -195,18 +196,6 @@ bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
 
 /* ---- the person ---- */
 
-/* Who has chosen a password may have signed a diary, or subscribed to notices. */
-static bool has_signed_in(struct facts *facts, uint64_t person)
-{
-    const struct fact_list list = facts_with_history(facts, ROW_ACCOUNT, person, 0);
-    FOR_EACH_FACT_WITH_HISTORY (fact, list) {
-        if (!fact->credential.one_time) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* While a merge stood, the kept id may have got marks on pages on which it is not by itself. */
 static bool was_ever_kept(struct facts *facts, uint64_t person)
 {
@@ -229,10 +218,11 @@ static bool has_own_records(struct facts *facts, uint64_t person)
     return false;
 }
 
+/* Who has chosen a password may have signed a diary, or subscribed to notices. */
 bool records_keep_person(struct facts *facts, uint64_t person)
 {
     return merges_name(facts, person) || was_ever_kept(facts, person) ||
-        has_signed_in(facts, person) || has_own_records(facts, person) ||
+        accounts_has_signed_in(facts, person) || has_own_records(facts, person) ||
         facts_newest(facts, ROW_PAGES_OF, person, KIND(PAGE_OPENED)) != NULL;
 }
 
