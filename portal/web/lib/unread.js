@@ -25,9 +25,9 @@ let whose = '',
 
 /** @param {Api.EventRef} ref @returns {string} how an address names this message */
 export const idOf = ref => `${ref.entryId.replaceAll('/', '_').replaceAll('+', '-').replaceAll('=', '')}.${ref.event || 0}`;
-/** @param {Record<string, any>} message @param {'open' | 'answer'} [verb] */
+/** @param {Pick<Message, 'ref'>} message @param {'open' | 'answer'} [verb] */
 export const addressOf = ({ref}, verb = 'open') => `#/messages/${verb}/${idOf(ref)}`;
-/** Guardians keep the text of some withdrawn messages, and must not take it for news. @param {Record<string, any>} message */
+/** Guardians keep the text of some withdrawn messages, and must not take it for news. @param {Message} message */
 export const previewOf = ({text = '', withdrawnAtMs, textWithheld}) => (withdrawnAtMs && !textWithheld ? `Отозвано: ${text}` : text);
 /** A withdrawal ends the reminder too. @param {{remindedAtMs?: string, withdrawnAtMs?: string}} m */
 export const remindedMs = m => (m.withdrawnAtMs ? 0 : Number(m.remindedAtMs || 0));

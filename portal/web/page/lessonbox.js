@@ -143,7 +143,7 @@ export function makeLessonBox(page, lessons, host) {
 	}
 	/** Homework for some pupils. @param {Lesson} l @param {boolean} may */
 	function drawSome(l, may) {
-		const given = (l.homework || []).filter((/** @type {Homework} */ x) => x.text && x.pupils?.length),
+		const given = (l.homework || []).filter(x => x.text && x.pupils?.length),
 			// Below level 11 the queue makes no personal text of it.
 			mayGive = may && me.level >= LEVEL_OF_SECOND_YEAR && !page.here.pupil,
 			now = stampOf(given, mayGive);
@@ -158,8 +158,8 @@ export function makeLessonBox(page, lessons, host) {
 	/** @type {(l: Lesson, may: boolean) => Node} */
 	function facts(l, may) {
 		const form = lessons.formOf(l),
-			homework = (l.homework || []).filter((/** @type {Homework} */ x) => x.text && !x.pupils?.length),
-			works = (l.works || []).filter((/** @type {Work} */ w) => !w.isVoided),
+			homework = (l.homework || []).filter(x => x.text && !x.pupils?.length),
+			works = (l.works || []).filter(w => !w.isVoided),
 			draft = !may &&
 				!l.refused &&
 				(isTouched(form) || !!page.pencil.get(l.place)?.size) && [
@@ -184,7 +184,7 @@ export function makeLessonBox(page, lessons, host) {
 			sent(l.by) && h('dd', `Урок ${sent(l.by)}`),
 			said('Тема', l.topic || 'Не записана'),
 			works.length > 0 && said(works.length > 1 ? 'Работы' : 'Работа', works.map(work)),
-			said('Задано', homework.length ? homework.map((/** @type {Homework} */ x) => task(page, host.book(), x)) : 'Не записано'),
+			said('Задано', homework.length ? homework.map(x => task(page, host.book(), x)) : 'Не записано'),
 			h('dd', some),
 			said('Перекличка', l.attendanceTaken ? rollText(host.book(), codesOf(l.attendance)) || 'Все на месте' : 'Не записана'),
 			(l.notes || []).map(n => said('Заметка', n.text)),
