@@ -276,7 +276,9 @@ static void archive_verify_notices_a_false_label(void **state)
     expect_said("differ", "'kind': 'file_missing', 'file': 'drawn'");
     replace(ARCHIVE_DRAWN, "format 2", "format 3");
     expect_said("it says that a later release", "forged");
-    replace(ARCHIVE_DRAWN, "nodes 12", "nodes 10");
+    char newest[sizeof "nodes 99"];
+    (void)snprintf(newest, sizeof newest, "nodes %d", JOURNAL_LEVEL_MAX);
+    replace(ARCHIVE_DRAWN, newest, "nodes 10");
     expect_said("the file drawn was changed", "too old");
     replace(ARCHIVE_DRAWN, "nodes ", "nodes 9");
     replace(MARKS, ";3;1;", ";5;1;");

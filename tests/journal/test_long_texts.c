@@ -240,7 +240,7 @@ static void no_call_fails_in_a_school_with_huge_texts(void **state)
     unsigned with_shortened = 0;
     (void)state;
     ledger_rewrite = make_some_huge;
-    random_school_open(&s, from_environment("ZHURNAL_SEED", 4));
+    random_school_open(&s, from_environment("ZHURNAL_SEED", 5));
     for (unsigned i = 0; i < s.count; i++) { /* Later events are made from these. */
         const ProtobufCMessage *event = &s.accepted[i].event->base;
         struct bytes encoded;
@@ -256,7 +256,9 @@ static void no_call_fails_in_a_school_with_huge_texts(void **state)
         }
         with_shortened += shortened[k] > 0;
     }
-    assert_true(with_shortened >= READ_CALLS / 3); /* Otherwise the school shows too little. */
+    /* Otherwise the school shows too little. A new field changes what a seed gives: take another.
+     */
+    assert_in_range(with_shortened, READ_CALLS / 3, READ_CALLS);
     run_reports(&s);
     random_school_close(&s);
 }
