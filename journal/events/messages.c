@@ -284,7 +284,7 @@ static bool check_answered(struct judgement *j)
     if (is_of_guardian && conversations_is_closed(j->facts, &c, j->today)) {
         return judge_refuse(j, RULE_CONVERSATION_CLOSED);
     }
-    if (about == 0 || c.about != 0 || about == actor(j) || stands_with(j, about) ||
+    if (about == 0 || c.about != 0 || stands_with(j, about) ||
         stands_with(j, class_on(j, about, j->named->day))) {
         return true;
     }
