@@ -311,7 +311,9 @@ struct fact {
             uint32_t message_day;
             union {
                 uint64_t message_author;
-                /* Of a MessageSent: its child, as recorded (conversations.h). 0: none. */
+                /* Of a MessageSent: its child (conversations.h), or 0. Read it by merges_kept(). A
+                 * row is not copied to rename it, because released levels have not counted that
+                 * copy. */
                 uint64_t about;
             };
         } message;

@@ -251,6 +251,23 @@ static void a_second_card_of_the_father_does_not_open_it(void **state)
     (void)seen(f, FATHER, answer, false);
 }
 
+static void a_second_card_of_the_child_does_not_open_it(void **state)
+{
+    enum { ANNA_AGAIN = 45 };
+    struct rules_fixture *f = *state;
+    const struct rules_event letter = STORY(f, TEACHER, MONDAY, TO_FAMILY);
+    const struct rules_event asked = STORY(f, FATHER, MONDAY, REPLY, story_ref(letter), 0);
+    STORY(f, HEAD, MONDAY, STORY_PERSON "," STORY_MERGE, ANNA_AGAIN, ANNA_AGAIN, ANNA);
+    const struct rules_event answer =
+        STORY(f, TEACHER, MONDAY, REPLY, story_ref(asked), ANNA_AGAIN);
+    assert_int_equal(seen(f, TEACHER, asked, true)->about[0]->pupil, ANNA_AGAIN);
+    STORY(f, SECRETARY, MONDAY, STORY_LINK, FATHER, ANNA_AGAIN, "true");
+    assert_true(seen(f, TEACHER, asked, true)->closed);
+    assert_int_equal(TRY(f, TEACHER, REPLY, story_ref(asked), 0), RULE_CONVERSATION_CLOSED);
+    assert_int_equal(TRY(f, FATHER, REPLY, story_ref(letter), 0), RULE_CONVERSATION_CLOSED);
+    (void)seen(f, FATHER, answer, false);
+}
+
 static void a_merge_closes_nothing_that_was_written_while_he_had_an_open_link(void **state)
 {
     struct rules_fixture *f = *state;
@@ -468,6 +485,7 @@ int main(void)
             set_up_at_level_12, rules_tear_down),
         TEST(a_link_that_was_a_mistake_closes_only_what_was_written_while_it_stood),
         TEST(a_second_card_of_the_father_does_not_open_it),
+        TEST(a_second_card_of_the_child_does_not_open_it),
         TEST(a_merge_closes_nothing_that_was_written_while_he_had_an_open_link),
         TEST(no_refusal_tells_a_mother_that_the_father_is_restricted),
         TEST(his_export_has_his_own_texts_and_not_those_that_are_closed),

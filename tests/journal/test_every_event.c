@@ -498,7 +498,10 @@ static bool check_fact(void *arg, uint32_t k, const struct fact *fact)
     for (size_t at = offsetof(struct fact, ids); at < sizeof *fact; at += sizeof(uint64_t)) {
         const uint64_t id = *(const uint64_t *)(const void *)((const char *)fact + at);
         met += id == TWIN;
-        if (id == m->dropped && event_table_tie(fact) != PERSONS_UNMERGED) {
+        /* fact.h says why this one stays. test_closed_conversations.c merges such a child. */
+        const bool is_child =
+            fact->kind == KIND(MESSAGE_SENT) && at == offsetof(struct fact, message.about);
+        if (id == m->dropped && event_table_tie(fact) != PERSONS_UNMERGED && !is_child) {
             planted_fault(m->p, "its fact keeps a dropped id: add PERSON_AT() to .persons");
         }
     }
