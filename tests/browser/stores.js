@@ -71,6 +71,8 @@ async function outwait(p) {
 					await isPrepared(first);
 					await school.go(first, lesson);
 					await context.setOffline(true);
+					// A page outlives close() for a moment. It would send the mark as soon as the network is back.
+					await first.evaluate(() => void (window.fetch = () => Promise.reject(new TypeError('Failed to fetch'))));
 					await mark(first, 'Мусаев Умар', '3');
 					await says(first, /Ждёт 1 запись/);
 					await stored(first);
