@@ -9,9 +9,9 @@
 #include "proto/words/scales.h"
 
 /* False, with the entry refused: the id is taken. */
-static bool check_free(struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t kind)
+static bool check_free(struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t fact_kind)
 {
-    const struct fact *holder = facts_newest(j->facts, row, id, kind);
+    const struct fact *holder = facts_newest(j->facts, row, id, fact_kind);
     return known_value(j, id != 0) &&
         (holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder));
 }

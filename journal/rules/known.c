@@ -7,9 +7,9 @@
 
 /* The newest fact of this kind in the row of this id. */
 static const struct fact *find(
-    struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t kind, enum rule missing)
+    struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t fact_kind, enum rule missing)
 {
-    const struct fact *fact = id != 0 ? facts_newest(j->facts, row, id, kind) : NULL;
+    const struct fact *fact = id != 0 ? facts_newest(j->facts, row, id, fact_kind) : NULL;
     if (fact == NULL) {
         (void)judge_refuse_about(j, missing, id);
     }
