@@ -195,9 +195,8 @@ static const char *part_text(struct making *m, const struct wording_field *row, 
         event->subscription_set->channel != ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS) {
         return ""; /* The address of an app or of a push is a token. */
     }
-    const char *withheld = event->kind_case == KIND(MESSAGE_SENT) && m->said->fact != NULL
-        ? whom_withheld(m->whom, m->said->fact)
-        : NULL;
+    const char *withheld =
+        event->kind_case == KIND(MESSAGE_SENT) ? whom_withheld(m->whom, m->said) : NULL;
     if (withheld != NULL) {
         return withheld;
     }

@@ -33,16 +33,36 @@ bool whom_lists(const struct whom_ids *ids, uint64_t id)
     return has(ids->at, ids->count, id);
 }
 
+/* A refused message has no facts that say what it is about. So any link counts that is closed
+ * today, or was closed then. */
+static bool has_closed_link(const struct message_reader *receiver, uint64_t index)
+{
+    struct facts *now = receiver->facts;
+    FOR_EACH_CHILD_EVER (link, now, receiver->person, receiver->today) {
+        if (guardians_is_closed(link.state) ||
+            guardians_is_closed(
+                guardians_state_then(now, link.guardian, link.pupil, receiver->today, index))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The head prints the export for a guardian, so it must not have what is closed to him. */
-const char *whom_withheld(const struct whom *whom, const struct fact *sent)
+const char *whom_withheld(const struct whom *whom, const struct said *message)
 {
     const struct message_reader receiver = {.facts = whom->reader.facts,
         .person = whom->guardian.count > 0 ? whom->guardian.at[0] : whom->person.at[0],
         .today = whom->reader.today};
-    if (messages_is_closed(&receiver, sent)) {
+    if (message->fact == NULL) {
+        return !whom_is_either(whom, message->author) && has_closed_link(&receiver, message->index)
+            ? MESSAGES_CLOSED_TEXT
+            : NULL;
+    }
+    if (messages_is_closed(&receiver, message->fact)) {
         return MESSAGES_CLOSED_TEXT;
     }
-    return messages_is_withheld(&whom->reader, sent) ? MESSAGES_WITHDRAWN_TEXT : NULL;
+    return messages_is_withheld(&whom->reader, message->fact) ? MESSAGES_WITHDRAWN_TEXT : NULL;
 }
 
 static bool add(struct source *source, struct whom_ids *ids, uint64_t id)

@@ -6,6 +6,7 @@
 
 #include "journal/facts/merges.h"
 #include "journal/facts/messages.h"
+#include "journal/person/said.h"
 #include "journal/reads/shared/source.h"
 
 struct whom_ids {
@@ -36,6 +37,6 @@ bool whom_is_guardian(const struct whom *whom, uint64_t id);
 bool whom_is_either(const struct whom *whom, uint64_t id);
 bool whom_lists(const struct whom_ids *ids, uint64_t id);
 /* What the export has in place of the text of this message. NULL: it has the text. */
-const char *whom_withheld(const struct whom *whom, const struct fact *sent);
+const char *whom_withheld(const struct whom *whom, const struct said *message);
 
 #endif

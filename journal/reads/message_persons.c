@@ -38,6 +38,9 @@ static size_t find_children(
         pupils[0] = c->about;
         return read_rights_to_person(access, READ_RIGHTS_ROSTER, c->about);
     }
+    if (conversations_is_about_request(access->facts, c)) {
+        return 0;
+    }
     const bool is_closed = conversations_is_closed(access->facts, c, access->today);
     size_t count = 0;
     FOR_EACH_CHILD_EVER (link, access->facts, c->guardian, access->today) {

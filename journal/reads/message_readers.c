@@ -120,7 +120,8 @@ static void note_conversation(struct search *s, const struct fact *fact)
         (c.guardian == access->person || c.teacher == access->person)) {
         s->count++;
         s->guardian = c.guardian;
-        s->is_closed = conversations_is_closed(access->facts, &c, access->today);
+        s->is_closed = conversations_is_closed(access->facts, &c, access->today) &&
+            !conversations_is_about_request(access->facts, &c);
     }
 }
 

@@ -322,7 +322,8 @@ static void expect_export(
     assert_int_equal(counts[1], hidden);
 }
 
-static void write_own_text(struct rules_fixture *f, uint64_t author, uint64_t to, uint64_t about)
+static enum rule write_own_text(
+    struct rules_fixture *f, uint64_t author, uint64_t to, uint64_t about)
 {
     const bool is_father = author == FATHER;
     struct school_draft *draft =
@@ -332,21 +333,28 @@ static void write_own_text(struct rules_fixture *f, uint64_t author, uint64_t to
     sent->staff = sent->guardians = &to;
     *(is_father ? &sent->n_staff : &sent->n_guardians) = 1;
     sent->about = about;
-    assert_int_equal(rules_end(f), 0);
+    return rules_end(f);
 }
 
 static void his_export_has_his_own_texts_and_not_those_that_are_closed(void **state)
 {
     struct rules_fixture *f = *state;
     const uint64_t after = f->ledger.last;
-    write_own_text(f, FATHER, TEACHER, ANNA);
-    write_own_text(f, TEACHER, FATHER, ANNA);
-    write_own_text(f, TEACHER, FATHER, SON);
+    assert_int_equal(write_own_text(f, FATHER, TEACHER, ANNA), 0);
+    assert_int_equal(write_own_text(f, TEACHER, FATHER, ANNA), 0);
+    assert_int_equal(write_own_text(f, TEACHER, FATHER, SON), 0);
     expect_export(f, FATHER, after, 3, 0);
     expect_export(f, ANNA, after, 2, 0);
     restrict_father(f, true);
     expect_export(f, FATHER, after, 2, 1);
     expect_export(f, SON, after, 1, 0);
+    /* The export also lists refused entries, such as a letter that had waited for the network. */
+    assert_int_equal(write_own_text(f, TEACHER, FATHER, ANNA), RULE_CONVERSATION_CLOSED);
+    assert_int_equal(write_own_text(f, FATHER, TEACHER, ANNA), RULE_CONVERSATION_CLOSED);
+    expect_export(f, FATHER, after, 3, 2);
+    restrict_father(f, false);
+    expect_export(f, FATHER, after, 4, 1);
+    expect_export(f, ANNA, after, 3, 1);
 }
 
 static void the_head_can_still_answer_a_request_about_his_own_data(void **state)
@@ -362,6 +370,8 @@ static void the_head_can_still_answer_a_request_about_his_own_data(void **state)
         f, HEAD, MONDAY, "{'request_answered': {'request': %s, 'outcome': 1}}", story_ref(request));
     const struct rules_event letter = STORY(f, HEAD, MONDAY, TO_PARENT, FATHER, 0);
     assert_false(seen(f, FATHER, letter, true)->may_answer);
+    assert_false(seen(f, FATHER, letter, true)->closed);
+    assert_int_equal(seen(f, HEAD, letter, true)->n_about, 0);
     (void)seen(f, FATHER, before, false);
     assert_int_equal(TRY(f, FATHER, REPLY, story_ref(letter), 0), RULE_CONVERSATION_CLOSED);
     assert_int_equal(TRY(f, HEAD, TO_PARENT, FATHER, ANNA), RULE_CONVERSATION_CLOSED);
@@ -377,9 +387,9 @@ static void the_head_can_still_answer_a_request_about_his_own_data(void **state)
 static void a_block_of_the_childs_notes_covers_a_letter_that_names_her(void **state)
 {
     struct rules_fixture *f = *state;
-    write_own_text(f, TEACHER, FATHER, ANNA);
+    assert_int_equal(write_own_text(f, TEACHER, FATHER, ANNA), 0);
     const struct rules_event hers = rules_event(f, 1);
-    write_own_text(f, TEACHER, FATHER, SON);
+    assert_int_equal(write_own_text(f, TEACHER, FATHER, SON), 0);
     const struct rules_event his = rules_event(f, 1);
     STORY(f, HEAD, MONDAY, "{'texts_blocked': {'person': 41, 'categories': [3], 'reason': 1}}");
     assert_int_equal(
