@@ -30,8 +30,9 @@ static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
         return NULL;
     }
     *stay = (struct page_stay){.opened = opened, .days = {work->day, work->day}};
-    *line = (struct diary_line){.stay = stay, .day = work->day};
-    Zhurnal__V1__DiaryLesson *lesson = diary_line_read(source, line, 0);
+    const struct diary_line empty = {.stay = stay, .day = work->day};
+    Zhurnal__V1__DiaryLesson *lesson = diary_line_read(source, &empty, 0);
+    *line = empty;
     line->has_due = true; /* Only now, because the day may have homework for other pupils. */
     size_t position = 0;
     while (position < lines->n_at && is_before(lines->at[position], work)) {
