@@ -17,6 +17,12 @@ import {className, classOf, personLink, told} from './names.js';
 
 const OFFERS_MAX = 9,
 	REFUSED = 7;
+const CLOSES =
+		'Родитель не увидит дневник этого ребёнка. Закроется и его переписка со школой об этом ребёнке. ' +
+		'Письма, написанные за это время, останутся для него скрытыми, даже если дневник откроют снова.',
+	OPENS =
+		'Родитель снова увидит дневник этого ребёнка и сможет переписываться о нём со школой. ' +
+		'Письма, написанные, пока дневник был закрыт, останутся для него скрытыми.';
 
 /** @param {string} phone */
 export const phoneLink = phone => h('a.tel', {href: `tel:${fullNumber(phone)}`}, phone);
@@ -45,15 +51,15 @@ export async function readKin({person, guardians = []}, facts) {
 }
 
 /** A parent is one person, however many children he has. @param {Shown} shown */
-function addParent({p, reread}) {
+function addParent({p, kin, reread}) {
 	const input = words(200, {'aria-label': 'Добавить родителя', placeholder: 'Фамилия Имя Отчество родителя'}),
 		known = h('ul.twins');
 	/** @param {string} guardian @param {Api.NewEvent[]} made */
-	const link = (guardian, ...made) => [
-		'Родитель',
-		...made,
-		{guardianLinked: {guardian, pupil: p.person, guardianKind: 'GUARDIAN_KIND_PARENT'}}
-	];
+	function link(guardian, ...made) {
+		// A second link would lift his restriction.
+		if (kin.some(one => one.guardian === guardian && one.pupil === p.person)) throw Error('Этот человек уже есть в списке родителей.');
+		return ['Родитель', ...made, {guardianLinked: {guardian, pupil: p.person, guardianKind: 'GUARDIAN_KIND_PARENT'}}];
+	}
 	function add() {
 		const person = newNumber();
 		return link(person, {personRegistered: named(person, input.value)});
@@ -79,13 +85,24 @@ function addParent({p, reread}) {
 	);
 }
 
+/** A restricted parent is not removed, because whoever adds him again would open the diary unawares. @param {Kin} link @param {Shown} shown */
+function linkButtons({guardian, pupil, guardianKind, restricted, other}, {ask}) {
+	/** @type {(go: string, text: string, event: Api.NewEvent) => HTMLElement} */
+	const act = (go, text, event) => small(go, () => ask(go, {title: `${go}: ${other.name}`, kids: h('p', text), build: () => ['Родитель', event]}));
+	if (restricted) return act('Открыть дневник', OPENS, {guardianLinked: {guardian, pupil, guardianKind}});
+	return [
+		act('Закрыть дневник', CLOSES, {guardianLinked: {guardian, pupil, guardianKind, restricted: true}}),
+		act('Убрать', CLOSES, {guardianUnlinked: {guardian, pupil}})
+	];
+}
+
 /** @param {Kin} link @param {Shown} shown @param {boolean} isChanged the office is changing the family */
-function kinLine({guardian, pupil, restricted, other}, {p, ask, isOffice}, isChanged) {
-	const isParent = pupil === p.person,
+function kinLine(link, shown, isChanged) {
+	const {pupil, restricted, other} = link,
+		{p, isOffice} = shown,
+		isParent = pupil === p.person,
 		{name} = other,
-		signsIn = isOffice && isParent && !bindsNames() && (other.hasPassword ? 'дневник подключён' : 'дневник не подключён'),
-		build = () => ['Родитель', {guardianUnlinked: {guardian, pupil}}],
-		unlink = () => ask('Убрать', {title: `Убрать: ${name}`, kids: h('p', 'Родитель не увидит дневник этого ребёнка.'), build});
+		signsIn = isOffice && isParent && !bindsNames() && (other.hasPassword ? 'дневник подключён' : 'дневник не подключён');
 	return h(
 		'li.pair',
 		h(
@@ -96,7 +113,7 @@ function kinLine({guardian, pupil, restricted, other}, {p, ask, isOffice}, isCha
 		h(
 			'div.links',
 			isParent ? other.phone && phoneLink(other.phone) : classOf(other) && h('span.dim', className(classOf(other))),
-			isChanged && small('Убрать', unlink)
+			isChanged && linkButtons(link, shown)
 		)
 	);
 }
