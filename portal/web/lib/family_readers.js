@@ -42,7 +42,7 @@ const tickedAdults = (family, {guardians}) => adultsOf(family).filter(adult => !
 
 /** @param {string} name of the pupil @param {Ticked} ticked @returns {Sentence} */
 function withoutNames(name, {guardians, forPupils}) {
-	if (guardians) return {name: `${name} – только тем взрослым, кого вы отметили`};
+	if (guardians) return {name: `${name} – только выбранным родителям`, note: 'Вы выбрали их раньше. Без сети их имена не видны.'};
 	if (forPupils) return {name, note: 'Увидят ученик и его родители, кроме тех, кому закрыт дневник.'};
 	return {name: `${name} – родителям`, note: 'Кроме тех, кому закрыт дневник. Сам ученик и другие семьи этого не увидят.'};
 }
@@ -74,8 +74,9 @@ export function familyLetter({pupil, name}, family, ticked) {
 
 /** @param {Api.Reader} reader */
 function aboutReader({role, guardianKind, neverSignedIn}) {
-	const kind = role === 'ROLE_PUPIL' ? 'ученик; тогда получат и все взрослые' : KINDS[guardianKind] || 'родитель';
-	return join([kind, neverSignedIn && 'входа в журнал ещё не было']);
+	const isPupil = role === 'ROLE_PUPIL',
+		who = join([isPupil ? 'ученик' : KINDS[guardianKind] || 'родитель', neverSignedIn && 'входа в журнал ещё не было']);
+	return isPupil ? `${who}. Если отметить, получат и все взрослые` : who;
 }
 /** @param {Api.Reader} parent */
 const restrictedRow = ({name, closedLinks}) =>

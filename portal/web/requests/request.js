@@ -21,7 +21,9 @@ import {SERVERS_AHEAD, caseFacts, caseSteps, step} from './steps.js';
 
 const ANSWER_LENGTH = 2000;
 // A message has a badge, and goes out as a notice. Its text names no child, because it is erased with the guardian.
-const LETTER = 'Школа ответила на ваш запрос о данных. Ответ – в меню, в разделе «Данные ребёнка».';
+const LETTER =
+	'Школа ответила на ваш запрос о данных. Ответы о ваших данных и о данных детей – в меню, в разделе «Данные ребёнка». ' +
+	'Если этого раздела у вас нет, получите ответ у директора.';
 
 /** @param {Request} request */
 export const requestTitle = ({requestKind, personName, className}) =>
