@@ -90,6 +90,7 @@ const TODAY = 20261116,
 			async () => {
 				await begin(teacher, 'Раяна', '5Б');
 				assert.match(await line(teacher, '.addressees li'), /Кольцова Нина Павловна \S+, входа в журнал ещё не было/);
+				assert.match(await line(teacher, '.addressees li'), /ученик[^|]*\. Если отметить, получат и все взрослые( \||$)/);
 				const [sentence, toAll] = await send(teacher, 'Олимпиада в субботу');
 				assert.deepEqual(sentence.replace('Получат ', '').split(', ').sort(), [HIS_NAME, HER_NAME, 'Кольцова Нина Павловна']);
 				assert.deepEqual([toAll, await readers('Олимпиада в субботу')], [{pupils: [DAUGHTER]}, 'mother father']);
@@ -227,7 +228,7 @@ const TODAY = 20261116,
 				await stored(teacher);
 				await cutOff(teacher);
 				await school.reload(teacher);
-				assert.match(await say(teacher, 'Только маме'), /только тем взрослым, кого вы отметили/);
+				assert.match(await say(teacher, 'Только маме'), /только выбранным родителям\. Вы выбрали их раньше/);
 				await begin(teacher, 'Раяна', '5Б');
 				assert.match(await say(teacher, 'Экскурсия в среду'), /родителям\. Кроме тех, кому закрыт дневник/);
 				await reconnect(teacher);
@@ -255,6 +256,72 @@ const TODAY = 20261116,
 				assert.deepEqual((await send(father, 'Что вы писали?'))[1], {staff: ['201'], about: DAUGHTER});
 				await father.unrouteAll({behavior: 'wait'});
 			}
+		],
+		[
+			'the office closes the diary on the card, open forms learn of it, and only its own button opens the diary again',
+			async () => {
+				needs('when the restriction is lifted');
+				const secretary = await school.visit('secretary'),
+					his = secretary.locator('.kin li.pair', {hasText: HIS_NAME}),
+					link = {guardian: FATHER, pupil: DAUGHTER, guardianKind: 'GUARDIAN_KIND_PARENT'};
+				async function change(name) {
+					await his.getByRole('button', {name}).click();
+					assert.match(await line(secretary, '.acts form'), /перепис.*останутся для него скрытыми/);
+					return (await sends(secretary, () => secretary.click('.acts form .go')))[0].guardianLinked;
+				}
+				await begin(teacher, 'Раяна', '5Б');
+				for (const name of [HER_NAME, 'Кольцова']) await box(name).uncheck();
+				await go(head, `person/${DAUGHTER}`);
+				await head.click('text=Написать семье');
+				for (const name of [HER_NAME, 'Кольцова']) await head.getByRole('checkbox', {name}).uncheck();
+				await head.fill('textarea', 'Только отцу');
+				await read(father, 'писали');
+				await father.fill('textarea', 'Заберу её сам');
+
+				await go(secretary, `person/${DAUGHTER}`);
+				assert.deepEqual(await change('Закрыть дневник'), {...link, restricted: true});
+				await shows(secretary, '.kin li.pair', /Руслан.*дневник закрыт/);
+				assert.deepEqual(await his.getByRole('button').allInnerTexts(), ['Открыть дневник']);
+				await look(secretary, 'card');
+				await secretary.fill('.add input', HIS_NAME);
+				await secretary.click('.add button');
+				await secretary.click('.twins >> text=Выбрать');
+				await shows(secretary, '.twins [role=alert]', /уже есть в\sсписке/);
+
+				await head.click('text="Отправить"');
+				for (const p of [teacher, head]) {
+					await shows(p, '.barred', 'Руслан');
+					await shows(p, '.readers-line', 'Отметьте');
+				}
+				await father.dispatchEvent('.talk form .go', 'click');
+				await shows(father, '.talk footer', 'Школа закрыла');
+				const draft = father.locator('.says', {hasText: /Не\sотправлено.*Заберу/});
+				await draft.waitFor();
+				assert.doesNotMatch(await line(father, '.talk'), /Пожалуйста|Скопируйте|Отправить/);
+				await look(father, 'draft');
+				await draft.getByText('Убрать').click();
+				await draft.waitFor({state: 'detached'});
+				assert.deepEqual(await father.evaluate(async () => (await window.lib('drafts')).all()), []);
+
+				// A father who teaches, and has no open link, is no guardian for the portal.
+				await father.evaluate(async () => {
+					(await window.lib('me')).me.roles = ['ROLE_SUBJECT_TEACHER'];
+					document.dispatchEvent(new Event('visibilitychange'));
+				});
+				assert.match(await line(father, '.talk footer'), /заявление на бумаге\.$/);
+				await school.reload(father);
+
+				const mine = {author: await school.person(head), authorName: 'Директор Школы', authorRole: 'ROLE_HEAD', text: 'Ответ на запрос'},
+					answer = ({ref, recordedAtMs}) => ({...mine, ref, recordedAtMs, readAtMs: recordedAtMs, others: [{person: mine.author, name: mine.authorName}]});
+				await alter(father, 'ListMessages', all => ({...all, messages: [answer(all.messages[0])]}));
+				await read(father, /Ответ на\sзапрос/);
+				assert.equal(await father.locator('.talk form, .talk footer *').count(), 0, "the head's letter is neither closed nor answered");
+				await father.unrouteAll({behavior: 'wait'});
+
+				assert.deepEqual(await change('Открыть дневник'), link);
+				await shows(teacher, '.readers-line', HIS_NAME);
+			},
+			'requests fail'
 		],
 		[
 			'a draft of 0.4.0 stands in its conversation, and at level 12 no letter names a child',

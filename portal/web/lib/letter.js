@@ -44,7 +44,7 @@ export function messageEvent({about: child, ...to}, text, subject = to.pupils?.l
 function readersOf(given, name, ticked) {
 	const pupil = given.about || given.pupils?.[0] || '',
 		line = h('span.readers-line', readersLine({name: given.pupils ? `${name} – родителям` : name})),
-		readers = {boxes: h('div'), line, to: ticked.guardians ? undefined : given};
+		readers = {boxes: h('div'), line, to: ticked.guardians ? undefined : given, renew};
 	async function ask() {
 		const {adultsOf, familyLetter, readFamily, readerBoxes, warningsAbout} = await import('./family_readers.js'),
 			family = await readFamily(pupil),
@@ -59,7 +59,10 @@ function readersOf(given, name, ticked) {
 		return show();
 	}
 	// Without a network a shared computer lacks that module.
-	if (pupil) ask().catch(() => {});
+	function renew() {
+		if (pupil) ask().catch(() => {});
+	}
+	renew();
 	return readers;
 }
 
@@ -81,6 +84,11 @@ export function letter(title, to, name, value = '') {
 			readers = readersOf(to, name, ticked),
 			drop = () => drafts.remove(key),
 			keep = () => (text.value.trim() ? drafts.set(key, {value: [text.value, ticked], what: 'сообщение', href: location.hash, text: text.value}) : drop()),
+			// A guardian's link may have closed since the form was opened.
+			refused = () => {
+				keep();
+				readers.renew();
+			},
 			back = () => {
 				drop();
 				close();
@@ -90,7 +98,7 @@ export function letter(title, to, name, value = '') {
 				return ['Сообщение', messageEvent(readers.to, text.value)];
 			},
 			then = () => fill(box, h('p.dim', `Отправлено: «${text.value.trim()}»`), button(title, open)),
-			el = form({kids: [readers.boxes, h('label', readers.line, text)], build, then, go: 'Отправить', back, draft: {drop, keep}});
+			el = form({kids: [readers.boxes, h('label', readers.line, text)], build, then, go: 'Отправить', back, draft: {drop, keep: refused}});
 		el.addEventListener('input', keep);
 		fill(box, el);
 		text.focus();

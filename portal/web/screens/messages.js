@@ -3,6 +3,7 @@ import {inTurn} from '../diary/renew.js';
 import {readerWith} from '../diary/weeks.js';
 import {BACKGROUND, persons, setLink, watch} from '../lib/api.js';
 import {now} from '../lib/dates.js';
+import * as drafts from '../lib/drafts.js';
 import {children} from '../lib/family.js';
 import {readFamily} from '../lib/family_readers.js';
 import {LEVEL_OF_PROMISES} from '../lib/levels.js';
@@ -16,7 +17,7 @@ import {markRead} from '../talk/acts.js';
 import {audienceOf, familyOf, toPerson, writingRoles} from '../talk/audience.js';
 import {begunAt, begunFor, begunIn} from '../talk/begun.js';
 import {circles} from '../talk/circles.js';
-import {closedNotice} from '../talk/closed.js';
+import {closedDraft, closedNotice} from '../talk/closed.js';
 import {readEarlier, readList} from '../talk/reading.js';
 import {CLOSED, findMessage, forChild, isFamily, knowsTalks, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
 import {announcement, conversation, draftKey, heading, inbox, marksOf} from '../talk/views.js';
@@ -26,7 +27,13 @@ import {messageForm, newMessage} from '../talk/writing.js';
 /** @typedef {import('../talk/threads.js').Message} Message */
 /** @typedef {import('../talk/threads.js').Thread} Thread */
 /** @typedef {import('../lib/ahead.js').Read} Read */
-/** What is open beside the list. draw() gives the key of its draft. @typedef {{el: HTMLElement, draw: (all: Message[], threads: Thread[]) => string}} Pane */
+/**
+ * What is open beside the list.
+ * @typedef {object} Pane
+ * @property {HTMLElement} el
+ * @property {(all: Message[], threads: Thread[]) => string} draw gives the key of its draft
+ * @property {() => unknown} [renewReaders] is called when a guardian's link may have changed
+ */
 
 const REST_MS = 2000;
 
@@ -43,8 +50,7 @@ const paneOf = (title, ...kids) => h('section.talk', h('header', h('h1.sr', 'С�
  * The form under a conversation, or why it is closed. The form is made once, so that a new message takes neither the text nor the cursor.
  * @param {HTMLElement} el the pane
  * @param {import('../talk/begun.js').Begun} answers what its draft must remember of the address
- * @param {() => void} redraw is called when the school has named the readers
- * @returns {(key: string, thread?: Thread, answered?: Message) => void} draws it
+ * @param {() => void} redraw is called when the school has named the readers, and when a draft is discarded
  */
 function formBelow(el, answers, redraw) {
 	const notice = el.appendChild(h('footer'));
@@ -62,15 +68,25 @@ function formBelow(el, answers, redraw) {
 		family = await readFamily(pupil);
 		redraw();
 	}
-	return (key, thread, answered) => {
+	/** @param {string} key */
+	function discard(key) {
+		drafts.remove(key);
+		form?.el.remove();
+		form = undefined;
+		redraw();
+	}
+	/** Gives the draft of a closed conversation, to stand among its letters. @param {string} key @param {Thread} [thread] @param {Message} [answered] */
+	function draw(key, thread, answered) {
 		const audience = thread && audienceOf(thread, family, answered),
 			begun = begunIn(key);
 		if (!form && (audience || begun)) el.append((form = messageForm(key, {text: begun?.text, ...answers})).el);
 		form?.address(audience, 'Здесь больше нельзя ответить. Скопируйте текст и нажмите «Написать».');
-		if (form) form.el.hidden = !!thread?.closed && !begun;
+		if (form) form.el.hidden = !!thread?.closed;
 		fill(notice, thread?.closed && closedNotice(thread, family));
 		if (thread) askForReaders(thread);
-	};
+		return thread?.closed && begun && closedDraft(begun.text || '', () => discard(key));
+	}
+	return {draw, forgetReaders: () => (askedFor = '')};
 }
 
 /**
@@ -83,7 +99,7 @@ function threadPane(id, {isAnswer, child}, key = '') {
 	const [title, line, marks] = [h('h2'), h('span'), h('span')],
 		body = h('div', {tabindex: 0, role: 'region', 'aria-label': 'Текст сообщений'}),
 		el = paneOf([title, h('p.dim', line, marks)], body),
-		drawForm = formBelow(el, {answered: isAnswer ? id : '', child}, () => drawAgain()),
+		form = formBelow(el, {answered: isAnswer ? id : '', child}, () => drawAgain()),
 		// A refused MessageRead must not be sent in a loop.
 		marked = new Set();
 	/** @type {Thread | undefined} */
@@ -98,12 +114,12 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		thread = answered ? talkWithAuthor(threads, answered) : threads.find(t => (m ? t.said.includes(m) : t.key === before?.key));
 		drawAgain = () => draw(all, threads);
 		key ||= thread ? draftKey(thread) : '';
-		drawForm(key, thread, answered);
-		const [name, more] = thread ? heading(thread) : ['Сообщения здесь нет', 'Оно не было отправлено, слишком старое или написано не вам.'],
+		const unsent = form.draw(key, thread, answered),
+			[name, more] = thread ? heading(thread) : ['Сообщения здесь нет', 'Оно не было отправлено, слишком старое или написано не вам.'],
 			isTalk = el.classList.toggle('flow', thread?.kind !== 'announcement');
 		fill(title, name);
 		fill(line, more);
-		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads)));
+		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads)), unsent);
 		if (!thread) return key;
 		if (isTalk && wasAtEnd) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
 		const {about, other} = thread;
@@ -114,7 +130,7 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		if (unread.length) markRead(unread);
 		return key;
 	}
-	return {el, draw};
+	return {el, draw, renewReaders: form.forgetReaders};
 }
 
 /** @param {string} key of its draft */
@@ -137,8 +153,9 @@ async function paneAt(path) {
 	if (key === 'talk/head') return {el: paneOf(h('h2', 'Новое сообщение'), await formToHead(key)), draw: () => key};
 	const all = await circles(),
 		child = all.find(c => c.id === first)?.child,
-		begun = kept || (child && (await begunAt(child, path))) || (first === 'family' ? await begunFor(all, path) : {});
-	return {el: paneOf(h('h2', 'Новое сообщение'), await newMessage(all, key, begun)), draw: () => key};
+		begun = kept || (child && (await begunAt(child, path))) || (first === 'family' ? await begunFor(all, path) : {}),
+		{el, renewReaders} = await newMessage(all, key, begun);
+	return {el: paneOf(h('h2', 'Новое сообщение'), el), draw: () => key, renewReaders};
 }
 
 /**
@@ -213,13 +230,17 @@ export default async function messages(root, ...path) {
 		queue = JSON.stringify(store.entries().map(e => [e.id, e.state]));
 		if (queue === before) return;
 		draw();
-		const isNew = store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead);
-		// Not every teacher is told that a link has closed.
-		if (before && (isNew || store.having('refused').some(e => e.rule === CLOSED))) reload();
+		const isNew = store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead),
+			// Not everybody is told that a link has closed.
+			isClosed = store.having('refused').some(e => e.rule === CLOSED);
+		if (before && isClosed) pane?.renewReaders?.();
+		if (before && (isNew || isClosed)) reload();
 	}
 	/** @param {number} _ @param {{kind?: number}[]} [changes] */
 	function followJournal(_, changes) {
-		if (!changes || changes.some(({kind = 0}) => /\*|ListMessages/.test(EVENTS[kind]?.shownBy ?? '*'))) reload(changes && BACKGROUND);
+		const calls = (changes || [{}]).map(({kind = 0}) => EVENTS[kind]?.shownBy ?? '*').join(' ');
+		if (calls.includes('*')) pane?.renewReaders?.();
+		if (/\*|ListMessages/.test(calls)) reload(changes && BACKGROUND);
 	}
 	root.append(h(pane ? 'div.post.opened' : 'div.post', nav, pane?.el));
 	const stops = [store.watch(followQueue), watch({afterIndex: answer.index}, followJournal)];

@@ -1,7 +1,8 @@
 // What stands in the place of the form when the school has closed a conversation with a guardian.
 import {adultsOf, sinceText} from '../lib/family_readers.js';
 import {me} from '../lib/me.js';
-import {h, initials, join} from '../lib/ui.js';
+import {richText} from '../lib/text.js';
+import {button, h, initials, join} from '../lib/ui.js';
 import {closedLinksIn} from './audience.js';
 import {isFamily, shortName} from './threads.js';
 
@@ -36,7 +37,18 @@ const forGuardian = () =>
 		'div',
 		h('p', h('b', 'Школа закрыла эту переписку')),
 		h('p', 'Написать сюда нельзя. Если это ошибка, обратитесь к директору.'),
-		h('p.choice', press('#/privacy', 'Запрос о моих данных'))
+		// Without an open link to any child he has no role of a guardian, and so lacks that screen.
+		me.roles.includes('ROLE_GUARDIAN')
+			? h('p.choice', press('#/privacy', 'Запрос о моих данных'))
+			: h('p', 'Чтобы узнать, что школа хранит о вас, подайте директору заявление на бумаге.')
+	);
+
+/** What was being typed when the conversation closed. @param {string} text @param {() => void} discard */
+export const closedDraft = (text, discard) =>
+	h(
+		'p.says.mine',
+		h('small', h('span.bad', 'Не отправлено: переписку закрыли'), '. ', button('Убрать', discard, 'button.quiet.small')),
+		h('s.bad', richText(text))
 	);
 
 /** @param {Thread} thread @param {import('../lib/family_readers.js').Family} family */

@@ -136,12 +136,15 @@ export async function newMessage(circles, key, begun) {
 		if (chosen?.child) return chosen.role === 'ROLE_PUPIL' ? me.person : undefined;
 		return chosen && memberIn(chosen, members || [], begun.who)?.person;
 	}
-	async function nameReaders() {
-		const pupil = concerned();
+	function nameReaders() {
 		family = undefined;
 		fill(boxes);
 		show();
-		const found = pupil && (await readFamily(pupil));
+		renewReaders();
+	}
+	async function renewReaders() {
+		const pupil = concerned(),
+			found = pupil && (await readFamily(pupil));
 		if (!found || pupil !== concerned()) return;
 		family = found;
 		fill(boxes, !circle()?.child && readerBoxes(found, begun, show));
@@ -170,5 +173,5 @@ export async function newMessage(circles, key, begun) {
 	form.el.append(h('p.kept', KEPT));
 	const offered = offer();
 	if (begun.who) await offered;
-	return form.el;
+	return {el: form.el, renewReaders};
 }
