@@ -3,10 +3,15 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 
-static bool is_between(const struct fact *fact, uint64_t guardian, uint64_t pupil)
+bool guardians_is_link_of(const struct fact *fact, uint64_t guardian)
 {
     return (fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED)) &&
-        fact->guardian.guardian == guardian && fact->guardian.pupil == pupil;
+        fact->guardian.guardian == guardian;
+}
+
+static bool is_between(const struct fact *fact, uint64_t guardian, uint64_t pupil)
+{
+    return guardians_is_link_of(fact, guardian) && fact->guardian.pupil == pupil;
 }
 
 enum link_state guardians_state_of(const struct fact *fact)

@@ -40,6 +40,9 @@ enum link_state guardians_state_then(
 /* The state that a GuardianLinked or GuardianUnlinked gives, while nothing later has changed it. */
 enum link_state guardians_state_of(const struct fact *fact);
 
+/* Whether the fact begins, changes or ends a link of this guardian. */
+bool guardians_is_link_of(const struct fact *fact, uint64_t guardian);
+
 /* Whether the school lists him as a guardian. That gives him no right: he may be restricted. */
 static inline bool guardians_is_listed(struct guardian_link link)
 {

@@ -1,6 +1,7 @@
 #include "journal/reads/watch_changes.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
@@ -177,7 +178,8 @@ static bool add_changes(struct response *r, const struct fact *fact, struct even
     if (is_wanted && may) {
         return add_change(r, fact, 0, about.person);
     }
-    if (changes_stored_lists(r, fact)) {
+    /* A guardian's open screen must drop what his link has shown. */
+    if (changes_stored_lists(r, fact) || (!may && guardians_is_link_of(fact, access->person))) {
         return add_change(r, fact, 0, 0);
     }
     return fact->kind != KIND(SUBSTITUTION_SET) || add_for_pupils(r, fact, &about);

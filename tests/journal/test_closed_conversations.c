@@ -2,6 +2,7 @@
  * and her brother in OTHER_CLASS. CLASS_TEACHER teaches only her, and TEACHER teaches both.
  * test_message_readers.c tries random orders of such events, and test_ended_rights.c all calls. */
 #include "journal/person/export_person.h"
+#include "journal/reads/watch_changes.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -122,6 +123,25 @@ static void a_conversation_closes_in_both_directions_and_the_teacher_sees_why(vo
     restrict_father(f, false);
     assert_true(seen(f, FATHER, answer, true)->may_answer);
     STORY(f, FATHER, MONDAY, REPLY, story_ref(answer), 0);
+}
+
+/* A reading_cb. */
+static int watch_last_entry(struct reading *reading, const void *request, void *reply)
+{
+    return reads_watch_changes(reading, request, source_index(&reading->source), reply);
+}
+
+static void his_open_screen_learns_that_his_link_has_closed(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct reading_call *call = VIEWS_CALL(watch_changes, watch_last_entry);
+    Zhurnal__V1__WatchChangesRequest request = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
+    restrict_father(f, true);
+    const Zhurnal__V1__WatchChangesResponse *heard = views_read_as(f, FATHER, 0, call, &request);
+    assert_true(heard->n_changes == 1 && heard->changes[0]->pupil == 0);
+    STORY(f, SECRETARY, MONDAY, STORY_LINK, AUNT, ANNA, "false");
+    heard = views_read_as(f, FATHER, 0, call, &request);
+    assert_int_equal(heard->n_changes, 0);
 }
 
 static void a_link_that_ends_on_a_later_day_closes_it_on_that_day(void **state)
@@ -487,6 +507,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_conversation_closes_in_both_directions_and_the_teacher_sees_why),
+        TEST(his_open_screen_learns_that_his_link_has_closed),
         TEST(a_link_that_ends_on_a_later_day_closes_it_on_that_day),
         TEST(a_conversation_about_the_other_child_names_him_and_warns_the_teacher),
         TEST(a_teacher_who_does_not_know_the_child_is_warned_without_its_name),
