@@ -24,7 +24,7 @@ MAIL_HOST, MAIL_ADDRESS = "mail.district.example", "10.0.0.200"
 # The machines that fail before the first command under a heading.
 FAILURES = {"1. Find the failed machine": "c", "Two machines are lost": "bd", "All machines are lost": "aef"}
 NAMESPACES = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"]
-CTL, OLDER_LEVEL = "zhurnalctl --tls district", 11
+CTL, OLDER_LEVEL = "zhurnalctl --tls district", 12
 SKIPPED = 77
 
 PROMPT = re.compile(r" {4}([a-z,]+)[#$] (.*)")
