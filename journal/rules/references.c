@@ -16,7 +16,7 @@ bool references_in_row(
     const struct fact_list list = facts_stored(
         j->facts, &(struct fact_row){.school = j->facts->school, .kind = kind, .a = id});
     FOR_EACH_FACT_IN (other, j->facts, list, ANY_KIND) {
-        if (other->kind != KIND(WORK_SET) && is_other_event(other, fact)) {
+        if (other->kind != KIND(WORK_SET) && is_other_event(fact, other)) {
             return true;
         }
     }

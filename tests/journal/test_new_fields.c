@@ -164,6 +164,18 @@ static bool is_older_message(const struct frozen_row *row)
     return false;
 }
 
+static void check_field(const struct frozen_row *row, uint32_t field)
+{
+    const struct trial trial = {row, field, example_with(row->message), 0, false};
+    if (trial.example == NULL) {
+        fail_msg("no example in rights_events.json has a %s: add one", row->message);
+    } else if (field_counts(trial, row->level - 1)) {
+        fail_msg("field %u of %s counts in an older entry", field, row->message);
+    } else if (!field_counts(trial, row->level)) {
+        fail_msg("field %u of %s counts nowhere: let a read show it", field, row->message);
+    }
+}
+
 static void a_new_field_counts_only_in_entries_of_its_level(void **state)
 {
     unsigned walked = 0;
@@ -178,14 +190,7 @@ static void a_new_field_counts_only_in_entries_of_its_level(void **state)
             if (strcmp(row->message, "Event") == 0 && event_table_find(*field) != NULL) {
                 continue; /* test_event_table.c checks the level of a kind. */
             }
-            const struct trial trial = {row, *field, example_with(row->message), 0, false};
-            if (trial.example == NULL) {
-                fail_msg("no example in rights_events.json has a %s: add one", row->message);
-            } else if (field_counts(trial, row->level - 1)) {
-                fail_msg("field %u of %s counts in an older entry", *field, row->message);
-            } else if (!field_counts(trial, row->level)) {
-                fail_msg("field %u of %s counts nowhere: let a read show it", *field, row->message);
-            }
+            check_field(row, *field);
             walked++;
         }
     }
