@@ -119,13 +119,15 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
 }
 
 /* Chance alone seldom names what these events end or answer. */
-static void follow_accepted(struct random_school *s, Zhurnal__V1__Event *event)
+static void follow_accepted(struct random_school *s, struct recorded *next)
 {
+    Zhurnal__V1__Event *event = next->event;
     static const int begins[KINDS_MAX] = {[KIND(GROUP_LEFT)] = KIND(GROUP_JOINED),
         [KIND(WRITTEN_WORK_CHECKED)] = KIND(WORK_SET),
         [KIND(WITNESS_ENDED)] = KIND(WITNESS_RECORDED),
         [KIND(REMARK_ANSWERED)] = KIND(INSPECTION_RECORDED),
         [KIND(ADDRESS_RESTED)] = KIND(SUBSCRIPTION_SET),
+        [KIND(SUBSCRIPTION_ENDED)] = KIND(SUBSCRIPTION_SET),
         [KIND(PUSH_ENDED)] = KIND(SUBSCRIPTION_SET)};
     const struct recorded *recorded = random_school_choose(s, begins[event->kind_case]);
     const Zhurnal__V1__Event *begun = recorded->event;
@@ -146,6 +148,12 @@ static void follow_accepted(struct random_school *s, Zhurnal__V1__Event *event)
         if (begun->inspection_recorded->n_remarks > 0) {
             event->remark_answered->remark = begun->inspection_recorded->remarks[0]->remark;
         }
+        break;
+    case KIND(SUBSCRIPTION_ENDED):
+        next->person = recorded->person;
+        next->by = recorded->by;
+        event->subscription_ended->channel = begun->subscription_set->channel;
+        event->subscription_ended->device = begun->subscription_set->device;
         break;
     case KIND(PUSH_ENDED):
         event->push_ended->person = recorded->person;
@@ -217,7 +225,7 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
         if (event->kind_case == KIND(WORK_PLANNED)) { /* The example's day is soon over. */
             event->work_planned->due_day = s->fields.today;
         }
-        follow_accepted(s, event);
+        follow_accepted(s, &next);
     }
     /* Chance alone seldom gives a push all that it needs. */
     if (event->kind_case == KIND(SUBSCRIPTION_SET) && below(s, 2) == 0) {
