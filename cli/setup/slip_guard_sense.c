@@ -21,19 +21,8 @@ static const char *fault_of_node(
     struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
-    const Zhurnal__V1__StatusResponse *its = leader_ask(cluster, member->address, &answer);
-    const char *fault = NULL;
-    if (its == NULL || its->node != member->node || its->n_groups == 0) {
-        fault = "does not answer";
-    } else if (its->disk_full) {
-        fault = "has no disk space";
-    } else if (its->groups[0]->parked[0] != '\0' || its->groups[0]->crashed_index != 0) {
-        fault = "has stopped applying entries";
-    } else if (its->groups[0]->damaged_index != 0 || its->groups[0]->differs_index != 0) {
-        fault = "has a damaged log";
-    } else if (member->unreachable[0] != '\0' && its->groups[0]->leader == 0) {
-        fault = "is cut off from the leader";
-    }
+    const char *fault =
+        health_fault_of_member(member, leader_ask(cluster, member->address, &answer));
     rpc_answer_deinit(&answer);
     return fault;
 }

@@ -72,6 +72,11 @@ void health_notice(struct health *health, const struct health_node *nodes, unsig
 /* The name of a node for people. The rule is in machine_name.h. */
 struct detail health_node_host(const struct health_node *nodes, unsigned count, uint64_t node);
 
+/* Why a member is failing, as words that follow its name. NULL: it works, or recovers by itself.
+ * member is from the leader's answer, and status is the member's own answer or NULL. */
+const char *health_fault_of_member(
+    const Zhurnal__V1__MemberStatus *member, const Zhurnal__V1__StatusResponse *status);
+
 /* The cluster's setting `language`. */
 enum language health_language(const struct health_node *nodes, unsigned count);
 

@@ -207,6 +207,31 @@ static void judge_log(struct health *health, const struct health_view *view, str
     }
 }
 
+static bool has_stopped(const group_status *group)
+{
+    return group->crashed_index != 0 || (group->parked != NULL && group->parked[0] != '\0');
+}
+
+const char *health_fault_of_member(
+    const Zhurnal__V1__MemberStatus *member, const node_status *status)
+{
+    const group_status *group = group_of(&(struct health_node){.status = status});
+    if (group == NULL || status->node != member->node) {
+        return "does not answer";
+    }
+    if (status->disk_full) {
+        return "has no disk space";
+    }
+    if (has_stopped(group)) {
+        return "has stopped applying entries";
+    }
+    if (group->damaged_index != 0 || group->differs_index != 0) {
+        return "has a damaged log";
+    }
+    return member->unreachable[0] != '\0' && group->leader == 0 ? "is cut off from the leader"
+                                                                : NULL;
+}
+
 void health_judge_progress(struct health *health, const struct health_view *view,
     struct detail name, const group_status *group, uint64_t committed, bool has_slow_disk)
 {
@@ -216,7 +241,7 @@ void health_judge_progress(struct health *health, const struct health_view *view
     } else if (group->crashed_index != 0) {
         critical(health, FINDING_STOPPED_AT, name, detail_number(group->crashed_index),
             detail_sent(group->parked));
-    } else if (group->parked != NULL && group->parked[0] != '\0') {
+    } else if (has_stopped(group)) {
         critical(health, FINDING_STOPPED, name, detail_sent(group->parked));
     } else if (group->pulling_to_index > 0) {
         problem(health, FINDING_CATCHING_UP, name, detail_number(group->pulling_to_index));

@@ -180,6 +180,35 @@ static void a_damaged_log_is_a_problem(void **state)
         "older backup, with zhurnalctl backup mend");
 }
 
+/* The guard against a wrong name must not call a node failing of which `status` says nothing. */
+static void assert_failing(const char *fault)
+{
+    assert_string_equal(
+        health_fault_of_member(&cluster.member[0][1], cluster.nodes[1].status), fault);
+    judge();
+    assert_int_not_equal(cluster.health.problems, 0);
+    (void)set_up(NULL);
+}
+
+static void a_member_is_failing_only_if_it_does_not_recover_by_itself(void **state)
+{
+    (void)state;
+    cluster.group[1].rebuilding = true;
+    assert_null(health_fault_of_member(&cluster.member[0][1], &cluster.status[1]));
+    (void)set_up(NULL);
+    cluster.nodes[1] = (struct health_node){.endpoint = "localhost:7402", .error = "refused"};
+    assert_failing("does not answer");
+    cluster.status[1].disk_full = true;
+    assert_failing("has no disk space");
+    cluster.group[1].crashed_index = 7;
+    assert_failing("has stopped applying entries");
+    cluster.group[1].differs_index = 7;
+    assert_failing("has a damaged log");
+    cluster.group[1].leader = 0;
+    cluster.member[0][1].unreachable = (char *)"no answer";
+    assert_failing("is cut off from the leader");
+}
+
 static void a_disk_that_damaged_records_is_a_warning(void **state)
 {
     (void)state;
@@ -656,6 +685,7 @@ int main(void)
         TEST_WITH_FIXTURE(without_a_leader_the_slow_disk_is_named),
         TEST_WITH_FIXTURE(a_dead_node_is_a_problem),
         TEST_WITH_FIXTURE(a_damaged_log_is_a_problem),
+        TEST_WITH_FIXTURE(a_member_is_failing_only_if_it_does_not_recover_by_itself),
         TEST_WITH_FIXTURE(a_disk_that_damaged_records_is_a_warning),
         TEST_WITH_FIXTURE(the_endpoint_of_a_removed_node_is_only_a_warning),
         TEST_WITH_FIXTURE(an_endpoint_that_is_no_members_is_named),
