@@ -55,6 +55,10 @@ static void add_request(struct request_sums *sums, const struct answered_request
 void request_times_note(
     struct request_times *times, const struct answered_request *request, uint64_t now_ms)
 {
+    /* A person who is over a limit of her own says nothing about the screens of others. */
+    if (request->status == HTTP_TOO_MANY && !request->is_overload) {
+        return;
+    }
     const uint64_t number = now_ms / MS_IN_MINUTE;
     struct request_minute *minute = &times->minutes[number % REQUEST_TIMES_MINUTES];
     if (minute->number != number) {

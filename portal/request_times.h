@@ -42,6 +42,7 @@ struct answered_request {
     uint64_t took_ms;
     unsigned status; /* Of HTTP. */
     bool is_signed_in;
+    bool is_overload; /* It is refused because of the load from other people. */
 };
 
 void request_times_note(

@@ -280,7 +280,8 @@ void site_routes_note_answer(void *arg, const struct http_request *request, unsi
         const uint64_t now_ms = steady_clock_ms();
         const struct answered_request answered = {.took_ms = now_ms - request->came_ms,
             .status = status,
-            .is_signed_in = request->is_signed_in};
+            .is_signed_in = request->is_signed_in,
+            .is_overload = request->is_overload};
         request_times_note(&site->request_times, &answered, now_ms);
     }
 }

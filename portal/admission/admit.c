@@ -52,6 +52,7 @@ static void follow_turn(struct portal_admission *admission, struct admitted *adm
         if (!uv_is_active((uv_handle_t *)&admission->log_timer)) {
             log_refusals(&admission->log_timer);
         }
+        admitted->request->is_overload = !admitted->turn.is_over_own_share;
         answer_overload(admitted->request,
             admitted->turn.kind == READ_IN_BACKGROUND ? BACKGROUND_RETRY_S : ANSWER_OVERLOAD_S);
     }

@@ -59,16 +59,23 @@ static uint64_t limit_of(const struct read_queue *queue, enum read_kind kind, en
     return kind == READ_IN_BACKGROUND ? limit / 2 : limit;
 }
 
-/* state: READ_RUNS or READ_WAITS. A person's own limit is the same for both kinds, or one screen
- * with many reads would have her prefetch refused by a calm portal. */
+/* A person's own limit is the same for both kinds, or one screen with many reads would have her
+ * prefetch refused by a calm portal. */
+static bool has_own_room(
+    const struct read_queue *queue, const struct read_turn *turn, enum read_state state)
+{
+    return count_in(&turn->person->counts, state) <
+        limit_of(queue, READ_OF_SCREEN, state) / READ_QUEUE_SHARE / READ_QUEUE_SHARE;
+}
+
+/* state: READ_RUNS or READ_WAITS. */
 static bool has_room(
     const struct read_queue *queue, const struct read_turn *turn, enum read_state state)
 {
     const uint64_t limit = limit_of(queue, turn->kind, state);
     return count_in(&queue->all, state) < limit &&
         count_in(&turn->school->counts, state) < limit / READ_QUEUE_SHARE &&
-        count_in(&turn->person->counts, state) <
-        limit_of(queue, READ_OF_SCREEN, state) / READ_QUEUE_SHARE / READ_QUEUE_SHARE;
+        has_own_room(queue, turn, state);
 }
 
 /* ---- the states of a turn ---- */
@@ -95,6 +102,8 @@ static void count_turn(struct read_queue *queue, const struct read_turn *turn, b
 static void set_state(
     struct read_queue *queue, struct read_turn *turn, enum read_state state, uint64_t now_ms)
 {
+    turn->is_over_own_share = state == READ_IS_REFUSED && turn->person != NULL &&
+        (!has_own_room(queue, turn, READ_RUNS) || !has_own_room(queue, turn, READ_WAITS));
     if (is_counted(turn->state)) {
         TAILQ_REMOVE(list_of(queue, turn), turn, link);
         count_turn(queue, turn, false);

@@ -44,7 +44,8 @@ struct turn_counts {
 
 struct read_turn {
     enum read_kind kind;
-    enum read_state state; /* The queue sets it. */
+    enum read_state state;  /* The queue sets it, and the next field. */
+    bool is_over_own_share; /* It is refused, and its person has sent too much herself. */
     /* Private. */
     struct read_user *school, *person;
     uint64_t since_ms;

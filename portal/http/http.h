@@ -38,7 +38,7 @@ struct http_request {
     uint64_t epoch;   /* The same: the cluster's when the request came. 0: not known. */
     /* The same, for request_times.h: when it came, by the steady clock. 0: it is not timed. */
     uint64_t came_ms;
-    bool is_signed_in;
+    bool is_signed_in, is_overload;
 };
 
 /* Valid as long as the request; NULL: there is none. */

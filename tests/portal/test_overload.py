@@ -59,6 +59,8 @@ def main():
         count.expect("a screen is told to ask again soon", first_refusal(screens) == (429, "2", 2000, True))
         numbers = metrics_of(metrics_port)
         count.expect("the metrics count both", numbers[REFUSALS % "screen"] and numbers[REFUSALS % "background"])
+        count.expect("but her own excess is no failure of the portal",
+                     numbers["zhurnal_portal_request_failures_total"] == 0, numbers)
         count.expect("the log says it", "overload" in pathlib.Path(portal.errors.name).read_text(encoding="utf-8"))
         waiting = flood(head, 80)
         teacher.ask("GET", "/health")  # The portal has taken the connections before this one.

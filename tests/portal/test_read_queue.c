@@ -119,6 +119,21 @@ static void a_greedy_person_waits_behind_himself(void **state)
     assert_int_equal(add(READ_OF_SCREEN, SCHOOL + 1, BORIS)->state, READ_RUNS);
 }
 
+static void a_refusal_says_whether_its_person_has_sent_too_much(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < OF_PERSON; i++) {
+        (void)add(READ_OF_SCREEN, SCHOOL, BORIS);
+    }
+    while (add(READ_OF_SCREEN, SCHOOL, BORIS)->state != READ_IS_REFUSED) {
+        assert_false(turns[used - 1].is_over_own_share);
+    }
+    assert_true(turns[used - 1].is_over_own_share);
+    add_many(READ_OF_SCREEN, READ_QUEUE_WAITING);
+    const struct read_turn *of_anna = add(READ_OF_SCREEN, SCHOOL, ANNA);
+    assert_true(of_anna->state == READ_IS_REFUSED && !of_anna->is_over_own_share);
+}
+
 static void her_own_screen_has_no_prefetch_refused(void **state)
 {
     (void)state;
@@ -168,6 +183,7 @@ int main(void)
         CASE(the_background_leaves_room_to_screens),
         CASE(the_background_is_refused_first),
         CASE(a_greedy_person_waits_behind_himself),
+        CASE(a_refusal_says_whether_its_person_has_sent_too_much),
         CASE(her_own_screen_has_no_prefetch_refused),
         CASE(a_greedy_school_waits_behind_itself),
         CASE(reads_that_hang_keep_no_place),

@@ -29,8 +29,9 @@ static void answer(unsigned count, uint64_t took_ms, unsigned status, bool is_si
 {
     now_ms += took_ms;
     for (unsigned i = 0; i < count; i++) {
-        request_times_note(
-            &times, &(struct answered_request){took_ms, status, is_signed_in}, now_ms);
+        request_times_note(&times,
+            &(struct answered_request){took_ms, status, is_signed_in, status == OVERLOADED},
+            now_ms);
     }
 }
 
@@ -85,6 +86,18 @@ static void refused_screens_count_and_errors_of_strangers_do_not(void **state)
     assert_int_equal(times.total.failed, SLOW_SCREENS_MOMENTS_MIN);
 }
 
+static void the_limits_of_one_person_do_not_count(void **state)
+{
+    const struct answered_request refused = {
+        .took_ms = 2050, .status = OVERLOADED, .is_signed_in = true};
+    (void)state;
+    for (unsigned i = 0; i < 20; i++, now_ms += REQUEST_TIMES_MOMENT_MS) {
+        answer(1, 1, OK, true);
+        request_times_note(&times, &refused, now_ms);
+    }
+    assert_false(screens_fail(report()) || screens_are_slow(report()));
+}
+
 /* By day a few of many requests are slow or fail. At night and in the summer there may be nothing
  * but one screen that meets a sleeping disk, or an election. */
 static void a_healthy_year_is_silent(void **state)
@@ -116,6 +129,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_stalled_portal_is_slow_for_ten_minutes),
         TEST_WITH_FIXTURE(quick_answers_to_strangers_hide_nothing),
         TEST_WITH_FIXTURE(refused_screens_count_and_errors_of_strangers_do_not),
+        TEST_WITH_FIXTURE(the_limits_of_one_person_do_not_count),
         TEST_WITH_FIXTURE(a_healthy_year_is_silent),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
