@@ -62,6 +62,7 @@ struct notices {
     } servers[PACING_SERVERS];
     struct waiting counted;
     uint64_t counted_ms;
+    unsigned unable_ms; /* The last pause of wait_unable(). 0: a batch was taken over since. */
     /* The rest is shared with the loop's thread. */
     uv_mutex_t trouble_mutex;
     struct notices_trouble trouble;
@@ -98,12 +99,15 @@ static void end_if_finished(struct notices *n, struct batch *batch)
     }
 }
 
-/* Meanwhile no other portal may count on this one. notices_set_registered() may end the wait. */
+/* Meanwhile no other portal may count on this one. notices_set_registered() may end the wait, but
+ * it never hears of a school that was missing only for seconds. So the first pauses are short. */
 static void wait_unable(struct notices *n)
 {
+    const unsigned pause_ms = n->unable_ms == 0 ? PACING_FAILED_PAUSE_MS : 2 * n->unable_ms;
+    n->unable_ms = pause_ms < PACING_PAUSE_MAX_MS ? pause_ms : PACING_PAUSE_MAX_MS;
     atomic_store(&n->cannot_take, true);
     for (unsigned waited_ms = 0;
-         waited_ms < PACING_PAUSE_MAX_MS && atomic_load(&n->cannot_take) && !is_stopped(n);
+         waited_ms < n->unable_ms && atomic_load(&n->cannot_take) && !is_stopped(n);
          waited_ms += POLL_MS) {
         (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
     }
@@ -146,6 +150,7 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool, bool
         }
         return;
     }
+    n->unable_ms = 0;
     struct batch *batch = calloc(1, sizeof *batch);
     if (batch == NULL) {
         return; /* The next start finds it. */

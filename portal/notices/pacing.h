@@ -44,9 +44,10 @@ struct pacing {
         uint64_t accepted_ms;        /* When it last took a message. */
         unsigned refusals;           /* Of new addresses since then, */
         uint64_t refused_ms;         /* and the time of the last one. */
-        uint64_t dropped_ms;         /* When it last refused a message for good, since then. */
-        unsigned unblamed;           /* Addresses that it refuses without blaming them. */
-        uint64_t served[2];          /* The last two addresses whose messages it took. 0: none. */
+        /* When a message was last given up because of its answer. 0: none since accepted_ms. */
+        uint64_t dropped_ms;
+        unsigned unblamed;  /* Addresses that it refuses without blaming them. */
+        uint64_t served[2]; /* The last two addresses whose messages it took. 0: none. */
         uint64_t held_until_ms;
     } servers[PACING_SERVERS];
     struct pacing_address *addresses; /* Those that fail, sorted by their keys. */

@@ -153,6 +153,18 @@ def unusable(node, here):
                      wait_for(lambda: not offers_mail(portal)))
 
 
+def school_comes_back(node, here, without_school):
+    """The portal lists the schools only every ten seconds, so it does not see that this one was missing."""
+    with Portal(node, here, f"orders = {here}/state/orders\n" + settings(here / "spool", GuardedServer())) as portal:
+        index = mark(node, 2)
+        wait_for(lambda: is_taken_over(node, index))
+        restore(node, without_school)
+        wait_for(lambda: "the journal has refused them" in log_of(portal))
+        node.found_school()
+        count.expect("notices go on soon when a missing school is added again at once",
+                     wait_for(lambda: events_of(node, "notice_progress")), log_of(portal))
+
+
 def main():
     mail = GuardedServer()
     with tempfile.TemporaryDirectory() as here, contextlib.ExitStack() as stack:
@@ -160,13 +172,15 @@ def main():
         (here / "state").mkdir()
         (node,) = found(here, ids=("a1",))
         stack.enter_context(node)
-        await_leader([node]).found_school()
+        without_school = save(await_leader([node]), here / "empty")
+        node.found_school()
         register_guardian(node)
         with Portal(node, here, f"orders = {here}/state/orders\n") as portal:
             taken_up(node, portal, mail, here)
             after_a_restore(node, portal, mail, here)
         file_wins(node, here)
         unusable(node, here)
+        school_comes_back(node, here, without_school)
     return count.end()
 
 
