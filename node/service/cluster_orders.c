@@ -3,6 +3,7 @@
 #include "base/time_units.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/cluster_health/health.h"
+#include "rpc/cluster_health/machine_name.h"
 #include "rpc/orders/settings.h"
 #include "storage/members.h"
 
@@ -97,8 +98,18 @@ static bool has_old_portal(const struct filling *f, const struct callers *caller
     return false;
 }
 
-static void look_at_certificate(struct filling *f, const struct certificate *certificate)
+/* The members no longer have the address of a removed node. */
+static void name_host(struct filling *f, caller_status *removed, const struct order *order)
 {
+    char *host = arena_alloc(f->arena, MACHINE_NAME_SIZE);
+    if (host != NULL && certificate_host(order_der(order), 0, host, MACHINE_NAME_SIZE)) {
+        removed->host = host;
+    }
+}
+
+static void look_at_certificate(struct filling *f, const struct order *order)
+{
+    const struct certificate *certificate = &order->certificate;
     const struct identity *identity = &certificate->identity;
     Zhurnal__V1__OrdersStatus *out = f->out;
     const struct order *revocation = orders_revocation(f->orders, identity->kind, identity->name);
@@ -118,6 +129,9 @@ static void look_at_certificate(struct filling *f, const struct certificate *cer
         caller_status *longest = find_or_add(f->arena, out->removed, &out->n_removed, certificate);
         if (longest != NULL && certificate->not_after_s * MS_IN_S > longest->ends_ms) {
             callers_describe(certificate, longest, longest->principal);
+        }
+        if (longest != NULL && longest->host[0] == '\0') {
+            name_host(f, longest, order);
         }
     }
 }
@@ -214,7 +228,7 @@ static void look_at_orders(struct filling *f)
             look_at_portal(f, identity);
         }
         if (order->kind == ORDER_CERTIFICATE) {
-            look_at_certificate(f, &order->certificate);
+            look_at_certificate(f, order);
             look_at_end(f, &order->certificate);
         } else if (order == orders_revocation(f->orders, identity->kind, identity->name)) {
             add_name(f->arena, f->out->revoked, &f->out->n_revoked, identity->kind, identity->name);

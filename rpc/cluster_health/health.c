@@ -99,6 +99,18 @@ static bool is_of_no_member(const struct health_node *nodes, unsigned count, con
 
 /* ---- what nodes say of each other ---- */
 
+/* Such a member has a line of its own, which says that it does not answer. */
+static bool is_silent_endpoint(
+    const struct health_view *view, const Zhurnal__V1__MemberStatus *member)
+{
+    for (const struct health_node *node = view->nodes; node < view->nodes + view->count; node++) {
+        if (node->status == NULL && strcmp(node->endpoint, member->address) == 0) {
+            return health_find(view->nodes, view->count, member->node) == NULL;
+        }
+    }
+    return false;
+}
+
 /* What a node says of another one. Both may say that one refuses the other: it is added once. */
 static void judge_members(struct health *health, const struct health_view *view, struct detail name,
     const group_status *group)
@@ -109,7 +121,7 @@ static void judge_members(struct health *health, const struct health_view *view,
         if (member->refills && health_find(view->nodes, view->count, member->node) == NULL) {
             warning(health, FINDING_MEMBER_REFILLS, name, other);
         }
-        if (member->unreachable[0] != '\0') {
+        if (member->unreachable[0] != '\0' && !is_silent_endpoint(view, member)) {
             problem(health, FINDING_UNREACHABLE, name, other, detail_sent(member->unreachable));
         }
         if (member->refused_by_member[0] != '\0') {

@@ -260,10 +260,16 @@ static void judge_portal(
     } else if (!is_older && can_tell_silence(view) &&
         (silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY || is_paired(view, portal->caller))) {
         const uint64_t waiting = health_count_waiting(portal->report);
-        problem(health, FINDING_PORTAL_SILENT, name_of(view, portal->caller),
-            detail_duration(silent_ms),
-            waiting > 0 ? detail_phrase(PHRASE_UNSENT, detail_number(waiting)) : detail_plain(""),
-            detail_plain(portal->caller->principal->name));
+        const struct detail unsent =
+            waiting > 0 ? detail_phrase(PHRASE_UNSENT, detail_number(waiting)) : detail_plain("");
+        const char *name = portal->caller->principal->name;
+        struct finding *machine = health_silent_machine(health, view, name);
+        if (machine != NULL) {
+            machine->arguments[MACHINE_SILENT_UNSENT] = unsent;
+        } else {
+            problem(health, FINDING_PORTAL_SILENT, name_of(view, portal->caller),
+                detail_duration(silent_ms), unsent, detail_plain(name));
+        }
     }
 }
 
@@ -274,7 +280,8 @@ static void judge_expected(
         const struct sighting portal = {.caller = orders->portals[i]};
         if (portal.caller->principal != NULL &&
             portal.caller->begins_ms < view->now_ms - FIRST_REPORT_MS &&
-            !has_reported(view, &portal, 0) && !is_refused(view, portal.caller)) {
+            !has_reported(view, &portal, 0) && !is_refused(view, portal.caller) &&
+            health_silent_machine(health, view, portal.caller->principal->name) == NULL) {
             const char *name = portal.caller->principal->name;
             problem(
                 health, FINDING_PORTAL_UNHEARD, health_portal_host(view, name), detail_plain(name));

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 
 static const int64_t OLD_MS = COPY_OLD_HOURS * (int64_t)MS_IN_HOUR;
+/* In CopyReport.left these words follow the name of a file. Copies of all versions send them. */
+static const char LOST_ENTRIES[] = " has entries that the log lacks";
 
 /* ---- joining what the nodes know ---- */
 
@@ -112,6 +114,27 @@ static void judge_age(struct health *health, const struct health_copy *copy, int
     }
 }
 
+/* A cluster of an earlier release may have kept such a file for years, and its monitoring must not
+ * change by the upgrade. So there it is only a notice, until `setup` has followed a restore. */
+static bool warns_of_lost_entries(const struct health_view *view, const struct health_copy *copy)
+{
+    bool is_required = health_requires(view, SETTING_REQUIRE_COPY);
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
+        is_required |= orders != NULL &&
+            (orders->created_with_requirements || orders->restored_with_requirements);
+    }
+    return is_required && copy->report != NULL && strstr(copy->report->left, LOST_ENTRIES) != NULL;
+}
+
+static void warn_of_lost_entries(struct health *health, const struct health_copy *copy)
+{
+    char file[HEALTH_LINE_SIZE];
+    const char *left = copy->report->left;
+    (void)snprintf(file, sizeof file, "%.*s", (int)(strstr(left, LOST_ENTRIES) - left), left);
+    warning(health, FINDING_COPY_HAS_MORE, detail_plain(copy->name), detail_plain(file));
+}
+
 void health_judge_copies(struct health *health, const struct health_view *view)
 {
     struct health_copies copies;
@@ -123,6 +146,8 @@ void health_judge_copies(struct health *health, const struct health_view *view)
         if (report != NULL && report->failure[0] != '\0') {
             warning(
                 health, FINDING_COPY_FAILS, detail_plain(copy->name), detail_sent(report->failure));
+        } else if (warns_of_lost_entries(view, copy)) {
+            warn_of_lost_entries(health, copy);
         } else if (report != NULL && report->left[0] != '\0' &&
             copy->clean_index < newest_act(view)) {
             warning(health, FINDING_COPY_DELAYS_ERASURE, detail_plain(copy->name),
@@ -184,7 +209,8 @@ void health_notice_left_in_copies(struct health_notice *notice, const struct hea
     struct health_copies copies;
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < copies.count; i++) {
-        if (copies.at[i].report != NULL && copies.at[i].report->left[0] != '\0') {
+        if (copies.at[i].report != NULL && copies.at[i].report->left[0] != '\0' &&
+            !warns_of_lost_entries(view, &copies.at[i])) {
             notice_add(notice, FINDING_LEFT_IN_COPY,
                 detail_phrase(PHRASE_PAIR, detail_plain(copies.at[i].name),
                     detail_sent(copies.at[i].report->left)));

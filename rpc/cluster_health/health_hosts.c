@@ -43,12 +43,28 @@ static bool has_neighbour(const struct health_view *view, uint64_t node, const c
     return false;
 }
 
-struct detail health_host(const struct health_view *view, uint64_t node)
+static struct detail name_at(const struct health_view *view, uint64_t node, const char *address)
 {
     char id[NODE_NAME_SIZE], name[MACHINE_NAME_SIZE];
-    const char *address = address_of(view->nodes, view->count, node);
     return detail_plain(
         machine_name(address, node_name(node, id), has_neighbour(view, node, address), name));
+}
+
+struct detail health_host(const struct health_view *view, uint64_t node)
+{
+    return name_at(view, node, address_of(view->nodes, view->count, node));
+}
+
+/* A certificate has an IPv6 address without the brackets. */
+struct detail health_removed_host(
+    const struct health_view *view, const Zhurnal__V1__CallerStatus *removed)
+{
+    char address[MACHINE_NAME_SIZE];
+    uint64_t node = 0;
+    (void)hex_parse_id(removed->principal->name, &node);
+    (void)snprintf(
+        address, sizeof address, strchr(removed->host, ':') != NULL ? "[%s]" : "%s", removed->host);
+    return name_at(view, node, address);
 }
 
 struct detail health_node_host(const struct health_node *nodes, unsigned count, uint64_t node)
@@ -74,6 +90,21 @@ static const char *portal_address(const struct health_view *view, const char *na
         address = strcmp(portal.name, name) == 0 ? portal.report->sub_name : "";
     }
     return address;
+}
+
+struct finding *health_silent_machine(
+    struct health *health, const struct health_view *view, const char *portal)
+{
+    const char *address = portal_address(view, portal);
+    for (struct finding *line = health->findings; line < health->findings + health->line_count;
+         line++) {
+        if ((line->key == FINDING_SILENT || line->key == FINDING_MACHINE_SILENT) &&
+            strcmp(line->arguments[0].in[LANGUAGE_ENGLISH], address) == 0) {
+            line->key = FINDING_MACHINE_SILENT;
+            return line;
+        }
+    }
+    return NULL;
 }
 
 struct detail health_portal_host(const struct health_view *view, const char *name)

@@ -99,10 +99,11 @@ void health_judge_orders(struct health *health, const struct health_view *view, 
             continue;
         }
         (void)snprintf(caller, sizeof caller, "node %s", removed->name);
+        const struct detail host = health_removed_host(view, orders->removed[i]);
         if (has_revoked(status, caller)) {
-            warning(health, FINDING_OLD_PORTAL_TRUSTS, detail_plain(caller));
+            warning(health, FINDING_OLD_PORTAL_TRUSTS, host, detail_plain(caller));
         } else if (is_long(orders->removed[i])) {
-            warning(health, still_valid, detail_plain(removed->name));
+            warning(health, still_valid, host, detail_plain(removed->name));
         }
     }
     if (orders->failure[0] != '\0' && orders->unrecorded > 0) {
@@ -224,6 +225,7 @@ void health_notice_removed(struct health_notice *notice, const struct health_vie
         for (size_t j = 0; orders != NULL && j < orders->n_removed; j++) {
             if (orders->removed[j]->principal != NULL && !is_long(orders->removed[j])) {
                 notice_add(notice, FINDING_REMOVED_NODES,
+                    health_removed_host(view, orders->removed[j]),
                     detail_plain(orders->removed[j]->principal->name));
             }
         }

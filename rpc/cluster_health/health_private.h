@@ -66,6 +66,14 @@ void health_notice_add(struct health_notice *notice, const struct finding *findi
 /* name is that in the portal's certificate. */
 struct detail health_portal_host(const struct health_view *view, const char *name);
 struct detail health_host(const struct health_view *view, uint64_t node);
+/* removed has a principal. */
+struct detail health_removed_host(
+    const struct health_view *view, const Zhurnal__V1__CallerStatus *removed);
+/* A silent portal whose node does not answer either has no line of its own. This turns the node's
+ * line into FINDING_MACHINE_SILENT, and returns it. NULL: there is no such line. */
+struct finding *health_silent_machine(
+    struct health *health, const struct health_view *view, const char *portal);
+enum { MACHINE_SILENT_UNSENT = 2, MACHINE_SILENT_RECORD }; /* Its arguments that the caller sets. */
 
 /* health_node.c */
 /* How bad it is that a certificate ends then, and "expires on DATE" or "expired on DATE". */

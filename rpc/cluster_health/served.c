@@ -263,15 +263,23 @@ static bool has_working_sibling(const struct served *served, const struct served
 }
 
 /* Browsers that come for the first time may try the dead address first, and wait for minutes. */
-static void judge_record(
-    struct health *health, const struct served *served, const struct served_portal *portal)
+static void judge_record(struct health *health, const struct health_view *view,
+    const struct served *served, const struct served_portal *portal)
 {
     char name[HEALTH_LINE_SIZE], sub_name[HEALTH_LINE_SIZE];
     const char *ip = served_ip(served, portal);
-    warning(health, ip[0] != '\0' ? FINDING_DEAD_RECORD_OF_IP : FINDING_DEAD_RECORD,
-        detail_plain(served_host(portal->report->sub_name, sub_name)),
-        detail_plain(strchr(ip, ':') != NULL ? "AAAA" : "A"),
-        detail_plain(served_host(portal->report->address, name)), detail_plain(ip));
+    const struct finding *record =
+        FINDING_OF(ip[0] != '\0' ? FINDING_DEAD_RECORD_OF_IP : FINDING_DEAD_RECORD,
+            detail_plain(served_host(portal->report->sub_name, sub_name)),
+            detail_plain(strchr(ip, ':') != NULL ? "AAAA" : "A"),
+            detail_plain(served_host(portal->report->address, name)), detail_plain(ip));
+    struct finding *machine =
+        portal->state == SERVED_SILENT ? health_silent_machine(health, view, portal->name) : NULL;
+    if (machine != NULL) {
+        machine->arguments[MACHINE_SILENT_RECORD] = detail_phrase(PHRASE_AND, detail_of(record));
+    } else {
+        health_add(health, HEALTH_WARNING, record);
+    }
 }
 
 void health_judge_served(struct health *health, const struct health_view *view)
@@ -293,7 +301,7 @@ void health_judge_served(struct health *health, const struct health_view *view)
         if (portal->report != NULL && portal->report->sub_name[0] != '\0' &&
             portal->state != SERVED_REMOVED && (at[0] != '\0' || portal->state == SERVED_SILENT) &&
             !has_heir(&served, portal) && has_working_sibling(&served, portal)) {
-            judge_record(health, &served, portal);
+            judge_record(health, view, &served, portal);
         }
     }
 }

@@ -61,6 +61,8 @@ def go_back(district, first):
     count.says("back at the real cluster, setup names the rehearsal's node",
                district("setup", "--endpoint", first.address), 0, f"setup --lost {bench}", "Keep it offline")
     count.says("  and so does check", district("check"), 1, f"cert revoke node {bench}")
+    removed = json.loads(district("status", "-o", "json").out.splitlines()[0])["status"]["orders"]["removed"]
+    count.expect("  which learns its host from its certificate", removed[0].get("host") == "127.0.0.1", removed)
     listed = district("cert", "list")
     count.expect("no healthy machine is called lost", "ignores" in listed.out and "is lost" not in listed.out, listed)
     count.says("a new school gets the real address", district(*SCHOOL), 0, f"https://{SITE}/")

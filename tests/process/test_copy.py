@@ -232,6 +232,14 @@ def other_histories(d):
     count.expect("  and copy list has the details",
                  "but see below" in listed and "has entries that the log lacks" in listed
                  and "move the file and its chain" in listed, listed)
+    d.must("set", "require_copy", "on")
+    warning = "WARNING: the off-site copy town has entries that the log lacks"
+    count.expect("where a copy is required, check warns", warning in d.check(), d.check())
+    for link in lost:
+        shutil.move(d.backups / link, d.home)
+    d.pulls()
+    count.expect("  until the chain is moved away", "log lacks" not in d.check() + d.run("status").stdout, d.check())
+    d.must("set", "require_copy", "--unset")
 
     newest = max(d.links() - lost)
     report = restores.restore(d.node, newest)

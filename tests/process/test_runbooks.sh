@@ -168,7 +168,8 @@ pass 'the head can sign in at the portal'
 printf '\n---- the network of the leader breaks ----\n'
 leader=$(on office zhurnalctl status | sed -nE 's/^school([0-9])\.example leads.*/a\1/p')
 ip link set "$leader" down
-status_says 'school[0-9]' "cannot reach school${leader#a}"
+status_says "school${leader#a}" 'does not answer'
+status_says "^school[^${leader#a}]" 'example leads'
 sed -i 's/Магомадова/Алиева/' "$office/school.json" # So there is something to record.
 run office 'import school.json --dry-run' 's/ --dry-run//'
 ip link set "$leader" up

@@ -329,6 +329,13 @@ static void a_removed_node_is_a_warning_only_with_a_long_certificate(void **stat
     assert_only_notice("removed-node");
     removed->ends_ms += 10000 * DAY_MS;
     assert_line("cert revoke node 00000000000000a3", HEALTH_WARNING);
+    assert_line("the node a3 was removed", HEALTH_WARNING);
+    removed->host = (char *)"2001:db8::3";
+    assert_line("the node [2001:db8::3] was removed", HEALTH_WARNING);
+    removed->host = (char *)"c.example";
+    assert_line("the node c.example was removed", HEALTH_WARNING);
+    c.member[0].address = (char *)"c.example:7400";
+    assert_line("the node c.example (a3) was removed", HEALTH_WARNING);
     c.group.pulling_to_index = 1;
     health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
     for (unsigned i = 0; i < c.health.line_count; i++) {

@@ -261,6 +261,25 @@ static void check_warns_of_a_copy_that_is_old_or_whose_certificate_ends(void **s
     assert_int_equal(c.health.problems, 1);
 }
 
+static void lost_entries_in_a_copy_are_a_warning_but_not_by_the_upgrade_alone(void **state)
+{
+    static const char WORDS[] = "copy town has entries that the log lacks: 7.backup may be their";
+    (void)state;
+    add_copy();
+    town.report[0].left = (char *)"7.backup has entries that the log lacks: delete its chain";
+    assert_int_equal(count_warnings("copy"), 0);
+    const unsigned notices = c.health.notice_count;
+    town.orders[1].restored_with_requirements = true;
+    assert_int_equal(count_warnings(WORDS), 1);
+    assert_int_equal(count_warnings("delete"), 0);
+    assert_int_equal(c.health.notice_count, notices - 1);
+    town.orders[1].restored_with_requirements = false;
+    town.orders[1].created_with_requirements = true;
+    assert_int_equal(count_warnings(WORDS), 1);
+    town.report[0].left = (char *)"7.backup was saved or renamed by hand";
+    assert_int_equal(count_warnings("copy"), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -275,6 +294,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_report_about_another_epoch_completes_nothing),
         TEST_WITH_FIXTURE(a_silent_copy_counts_until_one_node_knows_that_it_is_retired),
         TEST_WITH_FIXTURE(check_warns_of_a_copy_that_is_old_or_whose_certificate_ends),
+        TEST_WITH_FIXTURE(lost_entries_in_a_copy_are_a_warning_but_not_by_the_upgrade_alone),
     };
     return cmocka_run_group_tests_name("rpc/cluster_health/erasure", tests, NULL, NULL);
 }

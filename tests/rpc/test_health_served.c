@@ -188,6 +188,26 @@ static void schools_are_out_only_with_their_last_portal(void **state)
     assert_false(says("remove its A record"));
 }
 
+static void a_dead_machine_is_one_line(void **state)
+{
+    (void)state;
+    (void)snprintf(c.portal[C].name, SIZE, "portal-00000000000000a3");
+    c.nodes[C].endpoint = c.member[C].address = (char *)"c.example:7400";
+    c.member[C].unreachable = (char *)"no answer";
+    c.nodes[C].status = NULL;
+    assert_true(says("c.example:7400 does not answer: silent. Start its node"));
+    assert_int_equal(c.health.line_count, 1);
+    silence(C);
+    c.portal[C].school[0].waiting_notices = 4;
+    assert_true(
+        says("c.example:7400 does not answer: silent. Its portal is silent too, with 4 of"));
+    assert_true(says("member replace. And until c.journal.example is back, remove its A record"));
+    assert_int_equal(c.health.line_count, 1);
+    assert_int_equal(c.health.problems, 1);
+    silence(B);
+    assert_true(says("the portal b.journal.example has not reported"));
+}
+
 static void a_node_alone_says_it_too(void **state)
 {
     (void)state;
@@ -508,6 +528,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(schools_are_out_only_with_their_last_portal),
+        TEST_WITH_FIXTURE(a_dead_machine_is_one_line),
         TEST_WITH_FIXTURE(a_node_alone_says_it_too),
         TEST_WITH_FIXTURE(a_restart_or_a_new_certificate_is_no_outage),
         TEST_WITH_FIXTURE(the_last_portal_to_end_tells_whether_that_was_meant),
