@@ -11,12 +11,15 @@ static bool is_word(const char *word, size_t size, const char *wanted)
     return size == strlen(wanted) && memcmp(word, wanted, size) == 0;
 }
 
-/* A number, a date or a time, or a unit of duration_text(). An address has dots, and is none. */
+/* A number, a date or a time, or a unit of duration_text(). An address has several dots, and is
+ * none. */
 static bool varies(const char *word, size_t size)
 {
     size -= size > 0 && word[size - 1] == ',';
-    return strspn(word, "0123456789-:+TZ") >= size || is_word(word, size, "s") ||
-        is_word(word, size, "min") || is_word(word, size, "h") || is_word(word, size, "d");
+    const bool is_number = strspn(word, "0123456789-:+TZ.") >= size &&
+        memchr(word, '.', size) == memrchr(word, '.', size);
+    return is_number || is_word(word, size, "s") || is_word(word, size, "min") ||
+        is_word(word, size, "h") || is_word(word, size, "d");
 }
 
 /* FNV-1a of the words between the level and the next colon. Portals compare these hashes, so a
@@ -71,6 +74,18 @@ bool alert_faults_are_in(const struct alert_faults *faults, const struct alert_f
         }
     }
     return true;
+}
+
+struct alert_faults alert_faults_join(
+    const struct alert_faults *first, const struct alert_faults *second)
+{
+    struct alert_faults both = *first;
+    for (unsigned i = 0; i < second->count && both.count < ALERT_FAULTS_MAX; i++) {
+        if (!has(&both, second->hashes[i])) {
+            both.hashes[both.count++] = second->hashes[i];
+        }
+    }
+    return both;
 }
 
 void alert_faults_copy_new(

@@ -36,6 +36,7 @@ void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved,
         .untold_ms = NEVER,
         .good_since_ms = NEVER,
         .new_since_ms = NEVER,
+        .unnamed_since_ms = NEVER,
         .mended_since_ms = NEVER};
     for (size_t level = 0; level < CHECK_LEVELS; level++) {
         plan->at_least_since_ms[level] = NEVER;
@@ -52,6 +53,7 @@ static void take_record(struct alert_plan *plan, const struct alert_record *reco
     if (!is_sign) {
         plan->untold[0] = '\0';
         plan->untold_ms = plan->new_since_ms = plan->mended_since_ms = NEVER;
+        plan->unnamed_since_ms = NEVER;
     }
     plan->record = *record;
     /* Otherwise all portals would send at once what is overdue by the new record. */
@@ -63,11 +65,13 @@ static void see_result(struct alert_plan *plan, int64_t now_ms)
     const enum check_level level = plan->result.level;
     const struct alert_faults faults = alert_faults_of(plan->result.lines);
     const struct alert_faults *told = &plan->record.faults;
+    const struct alert_faults named = alert_faults_join(told, &plan->record.earlier_faults);
     for (size_t each = 0; each < CHECK_LEVELS; each++) {
         track(&plan->at_least_since_ms[each], level >= each, now_ms);
     }
     track(&plan->good_since_ms, level == CHECK_LEVEL_OK, now_ms);
     track(&plan->new_since_ms, !alert_faults_are_in(&faults, told), now_ms);
+    track(&plan->unnamed_since_ms, !alert_faults_are_in(&faults, &named), now_ms);
     track(&plan->mended_since_ms,
         level > CHECK_LEVEL_OK &&
             (level < plan->record.level || !alert_faults_are_in(told, &faults)),
@@ -104,9 +108,14 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
         const unsigned turn = (unsigned)(plan->record.signs % heard->senders);
         plan->sign_place = (heard->rank + heard->senders - turn) % heard->senders;
     }
-    if (heard->result.level != CHECK_LEVEL_UNKNOWN) {
-        plan->result = heard->result;
-    } else if (heard->node == 0) {
+    /* A node checks only while portals ask it. Until it has, the last result may be wrong: after a
+     * start it says that no node answers. */
+    plan->awaits_result = heard->node != 0 && heard->result.level == CHECK_LEVEL_UNKNOWN;
+    if (plan->awaits_result) {
+        return;
+    }
+    plan->result = heard->result;
+    if (heard->result.level == CHECK_LEVEL_UNKNOWN) {
         plan->result = (struct check_result){0};
         health_result_add(&plan->result, CHECK_LEVEL_CRITICAL, FINDING_OF(FINDING_NO_NODE));
     }
@@ -146,7 +155,9 @@ static struct due change_due(const struct alert_plan *plan)
             ALERT_CHANGE, told->level > CHECK_LEVEL_OK ? good_ms : untold_ms, place_for_news(plan)};
     }
     const int64_t from_ms = earlier(plan->untold_ms, plan->mended_since_ms + calm_ms);
-    return (struct due){ALERT_CHANGE, later(from_ms, quiet_end_ms),
+    const int64_t addition_ms =
+        told->additions < ALERT_ADDITIONS_MAX ? plan->unnamed_since_ms + plan->wait_ms : NEVER;
+    return (struct due){ALERT_CHANGE, earlier(addition_ms, later(from_ms, quiet_end_ms)),
         plan->new_since_ms != NEVER ? plan->rank : place_for_news(plan)};
 }
 
@@ -171,6 +182,9 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
         plan->is_failing = false;
         return ALERT_TRY_SERVER;
     }
+    if (plan->awaits_result) {
+        return ALERT_NONE;
+    }
     const struct due due = next_due(plan, now_ms);
     const int64_t from_ms = later(due.from_ms, plan->not_before_ms);
     if (plan->has_failed || now_ms < due.from_ms) {
@@ -194,6 +208,8 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
 static void note_sent(struct alert_plan *plan, enum alert_step step, int64_t now_ms)
 {
     struct alert_record record = plan->record;
+    const bool was_calm = now_ms - record.sent_ms >= ALERT_QUIET_WAITS * plan->wait_ms;
+    const bool is_ok = plan->sending.level == CHECK_LEVEL_OK;
     record.number++;
     record.sender = plan->sender;
     if (step == ALERT_FIRST) {
@@ -203,13 +219,18 @@ static void note_sent(struct alert_plan *plan, enum alert_step step, int64_t now
     } else if (step == ALERT_SIGN) {
         record.signs++;
         record.sign_ms = now_ms;
-    } else if (record.level == CHECK_LEVEL_OK && plan->sending.level > CHECK_LEVEL_OK) {
-        const bool was_calm = now_ms - record.sent_ms >= ALERT_QUIET_WAITS * plan->wait_ms;
+    } else if (record.level == CHECK_LEVEL_OK && !is_ok) {
         record.relapses = was_calm ? 1 : record.relapses + 1;
-    } else if (plan->sending.level == CHECK_LEVEL_OK && record.relapses >= ALERT_RELAPSES_MAX) {
+    } else if (is_ok && record.relapses >= ALERT_RELAPSES_MAX) {
         record.relapses = 0;
     }
     if (step != ALERT_SIGN) {
+        const bool begins_anew = was_calm || step == ALERT_FIRST;
+        const bool is_addition = !is_ok && plan->sending.level <= record.level;
+        record.additions = begins_anew ? 0 : record.additions + is_addition;
+        record.earlier_faults = begins_anew || is_ok
+            ? (struct alert_faults){0}
+            : alert_faults_join(&record.faults, &record.earlier_faults);
         record.level = plan->sending.level;
         record.faults = plan->sending.faults;
         record.sent_ms = now_ms;

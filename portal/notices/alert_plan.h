@@ -16,7 +16,8 @@ enum {
     ALERT_SIGN_WAITS = 5040
 };
 enum {
-    ALERT_RELAPSES_MAX = 6, /* Then OK needs ALERT_QUIET_WAITS without a fault. */
+    ALERT_RELAPSES_MAX = 6,  /* Then OK needs ALERT_QUIET_WAITS without a fault. */
+    ALERT_ADDITIONS_MAX = 6, /* Then a new fault waits for ALERT_QUIET_WAITS without an e-mail. */
     ALERT_UNTOLD_SIZE = 4000,
 };
 
@@ -48,10 +49,12 @@ struct alert_plan {
     /* Private. Each `since` is far in the future while its condition is false. */
     unsigned rank, senders;
     bool has_failed;
+    bool awaits_result; /* Nodes answer, but have not checked the cluster yet. */
     unsigned refusals;
     uint64_t seen_address_order;
     int64_t started_ms, seen_ms, not_before_ms, try_ms, untold_ms;
     int64_t at_least_since_ms[CHECK_LEVELS], good_since_ms, new_since_ms, mended_since_ms;
+    int64_t unnamed_since_ms;    /* A fault is in none of the e-mails that the record knows. */
     struct alert_record sending; /* The level, faults and address of the step under way. */
 };
 

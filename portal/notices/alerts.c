@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { FILE_MAX = 1024, OPEN_AGAIN_MS = 10000, FAILURE_SIZE = 200 };
+enum { FILE_MAX = 1024, OPEN_AGAIN_MS = 10000, FAILURE_SIZE = 300, WHOSE_SIZE = 160 };
 
 /* The pool has it while step is not ALERT_NONE. */
 struct handing {
@@ -24,6 +24,7 @@ struct handing {
     char address[MAIL_SETTING_VALUE_SIZE];
     struct alert_text text;
     struct courier_answer answer; /* The first that is no success, if there is one. */
+    char whose[WHOSE_SIZE];       /* The address that got this answer. Empty: any would have. */
     bool is_accepted;             /* For at least one address. */
 };
 
@@ -146,6 +147,17 @@ static bool has_tried_server(const struct alerts *alerts)
 
 /* ---- handing over ---- */
 
+/* The setting is encrypted, so neither the nodes nor a log may get a whole address. */
+static void name_address(struct handing *handing, unsigned number, const char *address)
+{
+    const enum courier_outcome outcome = handing->answer.outcome;
+    if (handing->step != ALERT_TRY_SERVER && outcome != COURIER_SENT && outcome != COURIER_DOWN &&
+        outcome != COURIER_HELD) {
+        (void)snprintf(handing->whose, sizeof handing->whose,
+            ", for address %u of the setting admin (…%.100s)", number, strrchr(address, '@'));
+    }
+}
+
 /* On the pool. Each address gets its own e-mail, so that a wrong one does not stop the others. */
 static void on_hand_over(uv_work_t *work)
 {
@@ -159,6 +171,7 @@ static void on_hand_over(uv_work_t *work)
         .only_connects = handing->step == ALERT_TRY_SERVER};
     char *rest = NULL;
     handing->is_accepted = false;
+    handing->whose[0] = '\0';
     handing->answer = (struct courier_answer){.outcome = COURIER_DOWN, .reason = "out of memory"};
     struct courier *courier = courier_open(&handing->config, &alerts->is_closed);
     if (courier == NULL) {
@@ -166,8 +179,8 @@ static void on_hand_over(uv_work_t *work)
     }
     handing->answer.outcome = COURIER_SENT;
     message.address = strtok_r(handing->address, " ", &rest);
-    for (; message.address != NULL;
-         message.address = message.only_connects ? NULL : strtok_r(NULL, " ", &rest)) {
+    for (unsigned number = 1; message.address != NULL;
+         number++, message.address = message.only_connects ? NULL : strtok_r(NULL, " ", &rest)) {
         struct courier_answer answer = {0};
         random_bytes(id, sizeof id);
         (void)hex_encode(id, sizeof id, message.id);
@@ -175,6 +188,7 @@ static void on_hand_over(uv_work_t *work)
         handing->is_accepted = handing->is_accepted || answer.outcome == COURIER_SENT;
         if (handing->answer.outcome == COURIER_SENT) {
             handing->answer = answer;
+            name_address(handing, number, message.address);
         }
     }
     courier_close(courier);
@@ -190,8 +204,8 @@ static void on_handed_over(uv_work_t *work, int status)
     alert_plan_done(&alerts->plan, handing->step, handing->is_accepted, now_ms);
     if (answer->outcome != COURIER_SENT) {
         char code[COURIER_CODE_SIZE];
-        (void)snprintf(alerts->failure, sizeof alerts->failure, "%s%s", answer->reason,
-            courier_code_text(answer, code));
+        (void)snprintf(alerts->failure, sizeof alerts->failure, "%s%s%s", answer->reason,
+            courier_code_text(answer, code), handing->whose);
     }
     if (handing->is_accepted && handing->step != ALERT_TRY_SERVER) {
         alerts->has_missed_one = answer->outcome != COURIER_SENT;

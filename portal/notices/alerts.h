@@ -23,7 +23,7 @@ void alerts_free(struct alerts *alerts);
 /* Call it several times a second. Returns whether the nodes should get a report soon. */
 bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard);
 
-/* Why it cannot send, although `admin` is set. Empty: it can. It quotes no address. */
+/* Why it cannot send, although `admin` is set. Empty: it can. It quotes no whole address. */
 const char *alerts_failure(const struct alerts *alerts);
 
 /* Valid until the next call. NULL: this portal sends no alerts. */

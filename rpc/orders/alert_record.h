@@ -18,9 +18,9 @@ struct alert_faults {
 struct alert_record {
     uint64_t number, sender, address_order;
     enum check_level level;
-    struct alert_faults faults;
+    struct alert_faults faults, earlier_faults;
     int64_t sent_ms;
-    uint32_t relapses;
+    uint32_t relapses, additions;
     uint64_t signs;
     int64_t sign_ms;
 };
@@ -28,7 +28,7 @@ struct alert_record {
 /* A message, with the memory that it points to. */
 struct alert_record_message {
     Zhurnal__V1__AlertRecord message;
-    struct alert_faults faults;
+    struct alert_faults faults, earlier_faults;
 };
 
 /* message may be NULL. */

@@ -26,10 +26,15 @@ class Mailbox:
         self.trial, self.server, self.read = trial, MailServer(465, f"{NETWORK}.1", tls), 0
 
     def expect(self, name, level, since=None):
-        """The next mail has this level. So a mail too many fails the next step."""
-        wait_for(f"a mail that says {level}", lambda: len(self.server.messages) > self.read, MAIL_PATIENCE_S)
-        mail = self.server.messages[self.read]
-        self.read += 1
+        """The next mail has this level. So a mail too many fails the next step. But with a short wait, each new line
+        about a machine that goes or comes back has a WARNING of its own."""
+        def unread():
+            return [mail for mail in self.server.messages[self.read:]
+                    if level == "WARNING" or "WARNING" not in mail["Subject"]]
+
+        wait_for(f"a mail that says {level}", unread, MAIL_PATIENCE_S)
+        mail = unread()[0]
+        self.read = self.server.messages.index(mail, self.read) + 1
         after = f", after {time.monotonic() - since:.0f} s" if since else ""
         self.trial.note(f"# Mail{after}: {mail['Subject']}\n" +
                         "".join(f"    {line}\n" for line in mail.text.splitlines()))

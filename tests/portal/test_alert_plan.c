@@ -41,6 +41,8 @@ static struct {
     struct random_stream random;
     int64_t now_ms, tick_ms;
     bool has_warning, is_server_down;
+    bool is_unchecked; /* The nodes answer, but have no result yet. */
+    unsigned crashed;  /* A further warning names the machine with this number. 0: there is none. */
     struct machine at[MACHINES];
     struct mail mails[MAILS_MAX];
     unsigned count;
@@ -98,6 +100,13 @@ static void judge(unsigned node)
     if (world.has_warning) {
         (void)snprintf(line, sizeof line, "a1 has only %u MiB of its disk left", below(999));
         check_result_add(result, CHECK_LEVEL_WARNING, line, NULL, NULL);
+    }
+    if (world.crashed != 0) {
+        (void)snprintf(line, sizeof line, "m%u has crashed", world.crashed);
+        check_result_add(result, CHECK_LEVEL_WARNING, line, NULL, NULL);
+    }
+    if (world.is_unchecked) {
+        *result = (struct check_result){0};
     }
 }
 
@@ -357,7 +366,7 @@ static void a_loss_is_worse_than_a_standing_warning(void **state)
     }
 }
 
-static void a_second_loss_is_told_also_if_it_is_over(void **state)
+static void a_second_loss_is_told_soon(void **state)
 {
     (void)state;
     for (unsigned seed = 0; seed < LIVES; seed++) {
@@ -368,14 +377,54 @@ static void a_second_loss_is_told_also_if_it_is_over(void **state)
         boot(first);
         pass(10 * MINUTE);
         world.at[second].is_off = true;
-        pass(HOUR);
-        if (seed % 2 == 0) {
-            boot(second);
-        }
-        expect(world.count == 1);
-        pass(5 * HOUR);
+        pass(9 * MINUTE);
         expect(world.count == 2 && says(1, "10.0.0.", second));
     }
+}
+
+/* Two faults take turns beside a standing one. */
+static void a_new_fault_is_told_soon_also_while_others_flap(void **state)
+{
+    (void)state;
+    begin(0, true);
+    for (unsigned round = 0; round < 20; round++) {
+        world.crashed = 1 + round % 2;
+        pass(10 * MINUTE);
+    }
+    expect(world.count == 2 && says(0, "WARNING: m", 1) && says(1, "WARNING: m", 2));
+    world.crashed = 3;
+    pass(3 * MINUTE);
+    expect(world.count == 3 && says(2, "WARNING: m", 3));
+}
+
+static void ever_new_faults_cause_no_flood_and_none_is_left_out(void **state)
+{
+    (void)state;
+    begin(0, true);
+    for (world.crashed = 1; world.now_ms < DAY; world.crashed++) {
+        pass(10 * MINUTE);
+    }
+    expect(world.count <= 4 * (ALERT_ADDITIONS_MAX + 1));
+    expect(says(ALERT_ADDITIONS_MAX, "WARNING: m", ALERT_ADDITIONS_MAX + 1));
+    expect(world.mails[ALERT_ADDITIONS_MAX].at_ms > 6 * HOUR);
+}
+
+static void a_new_portal_waits_for_the_first_result_of_the_nodes(void **state)
+{
+    (void)state;
+    begin(0, false);
+    world.is_unchecked = true;
+    for (unsigned i = 0; i < MACHINES; i++) {
+        struct machine *machine = &world.at[i];
+        machine->plan.address_order++;
+        boot(i);
+        alert_plan_see(&machine->plan, &(struct alert_heard){0}, clock_of(machine));
+    }
+    pass(3 * MINUTE);
+    world.is_unchecked = false;
+    pass(10 * MINUTE);
+    expect(world.count == 1 && world.mails[0].level == CHECK_LEVEL_OK);
+    assert_null(strstr(world.mails[0].text.body, "no node answers"));
 }
 
 /* The worst link fails just when OK has been sent. */
@@ -465,6 +514,8 @@ static void a_fault_is_its_subject_and_not_its_numbers(void **state)
     (void)state;
     assert_true(is_same_fault("WARNING: the portal p has not reported for 90 s, with 1 of it: a\n",
         "WARNING: the portal p has not reported for 3 d, with 20 of it: b\n"));
+    assert_true(
+        is_same_fault("WARNING: screens took 4.8 s at a\n", "WARNING: screens took 3.1 s at a\n"));
     assert_false(is_same_fault("WARNING: 1 has no disk space\n", "WARNING: 2 has no disk space\n"));
     assert_false(is_same_fault("CRITICAL: school 7 has none\n", "CRITICAL: school 8 has none\n"));
     assert_false(
@@ -504,7 +555,10 @@ int main(void)
         cmocka_unit_test(the_last_machine_tells_of_the_two_others),
         cmocka_unit_test(a_partition_costs_one_alert_for_each_side),
         cmocka_unit_test(a_loss_is_worse_than_a_standing_warning),
-        cmocka_unit_test(a_second_loss_is_told_also_if_it_is_over),
+        cmocka_unit_test(a_second_loss_is_told_soon),
+        cmocka_unit_test(a_new_fault_is_told_soon_also_while_others_flap),
+        cmocka_unit_test(ever_new_faults_cause_no_flood_and_none_is_left_out),
+        cmocka_unit_test(a_new_portal_waits_for_the_first_result_of_the_nodes),
         cmocka_unit_test(a_flapping_link_causes_no_flood),
         cmocka_unit_test(an_alert_waits_for_the_mail_server),
         cmocka_unit_test(the_sign_of_life_rotates_and_passes_over_broken_mail),

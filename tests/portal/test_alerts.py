@@ -123,7 +123,8 @@ def in_russian(node, mail):
                  and mail.messages[-2].to == "one@district.example" and "(первое письмо)" in subjects(mail)[-1]
                  and re.search("(WARNING|CRITICAL): [а-я]", mail.messages[-1].text), subjects(mail)[sent:])
     count.expect("  and check tells of the wrong one",
-                 wait_for(lambda: "не может писать администратору: почтовый сервер" in operate([node], "check")))
+                 wait_for(lambda: "не может писать администратору: почтовый сервер не принял адрес (ответ 550), это "
+                                  "адрес № 2 в настройке admin (…@district.example)" in operate([node], "check")))
     operate([node], "set", "language", "en")
     operate([node], "set", "admin", ADMIN)
     wait_for(lambda: mail.messages[-1].to == ADMIN)
