@@ -43,6 +43,8 @@ static int open_store(struct daemon *d, struct error *err)
     int status = join_is_due(config) ? join_take(&d->store, config, err)
                                      : single_node_take(&d->store, config, err);
     if (status == STATUS_OK) {
+        /* The node flushes about twenty times before it can answer anybody. */
+        log_info("opening the data, which may take minutes on a slow disk: data=%s", d->store.path);
         open_crash_notes(d);
         status = store_open(&d->store, &options, err);
     }

@@ -48,6 +48,7 @@ def all_disks_are_slow(count, nodes, slow):
     set_flush_ms(nodes, SLOW_MS)
     for node in nodes:
         node.start()
+    count.expect("a node says that its start may take long", slow.said("may take minutes on a slow disk"))
     count.expect("nodes that all start on slow disks elect a leader", save(nodes, PATIENCE_S))
 
 
