@@ -30,7 +30,7 @@ enum {
     /* A flush writes each changed page again. So views that are flushed take pieces with so many
      * times the records and the room, and with more bytes. Such a piece also ends after a time. */
     APPLY_FLUSHED_TIMES = 20,
-    APPLY_FLUSHED_BYTES = 4 << 20,
+    APPLY_FLUSHED_BYTES = 12 << 20,
     APPLY_FLUSHED_MS = 1000,
 };
 
