@@ -1,4 +1,5 @@
 /* Classes, groups, subjects and their pages, with plans and timetables. */
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
@@ -74,6 +75,53 @@ const struct event_row event_class_formed = {
     .is_referred_to = is_class_referred_to,
 };
 
+/* Past days keep their shift, because the hours of pay follow from it. */
+static bool rule_class_shift_set(struct judgement *j)
+{
+    const Zhurnal__V1__ClassShiftSet *set = j->event->class_shift_set;
+    return known_day(j) && known_value(j, set->shift >= 1 && set->shift <= KNOWN_SHIFTS) &&
+        known_class(j, set->class_id, j->event->day) != NULL &&
+        (j->event->day >= j->today || judge_refuse(j, RULE_IN_PAST));
+}
+
+static void derive_class_shift_set(struct derivation *d)
+{
+    d->fact.class_formed.class_id = d->event->class_shift_set->class_id;
+    d->fact.class_formed.shift = derive_byte(d->event->class_shift_set->shift);
+    derive_add(d);
+}
+
+static void rows_of_shift(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_CLASS, fact->class_formed.class_id, 0);
+    fact_rows_add_one(rows, ROW_CALENDAR);
+}
+
+static bool may_void_shift(struct judgement *j)
+{
+    return j->replaced->day >= j->today || judge_refuse(j, RULE_IN_PAST);
+}
+
+const struct event_row event_class_shift_set = {
+    .kind = KIND(CLASS_SHIFT_SET),
+    .level = LEVEL_OF_FAMILIES,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_HAS_NO_LIMIT,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "*",
+    .needs = "the class",
+    .meaning = "the class learns in this shift (смена) from `day` on, which is not in the past",
+    .russian = "Смена класса",
+    .rule = rule_class_shift_set,
+    .derive = derive_class_shift_set,
+    .stored_in = rows_of_shift,
+    .scope = event_scope_of_school,
+    .same_key = event_key_is_row,
+    .may_void = may_void_shift,
+};
+
 static bool rule_class_closed(struct judgement *j)
 {
     uint64_t class_id = j->event->class_closed->class_id;
@@ -110,7 +158,8 @@ static bool rule_subject_defined(struct judgement *j)
 {
     const Zhurnal__V1__SubjectDefined *defined = j->event->subject_defined;
     bool has_scale = scales_find(defined->scale, j->level) != NULL;
-    return known_value(j, known_is_text(defined->name) && (has_scale || !defined->marked)) &&
+    const bool may_be_marked = has_scale && defined->subject_kind == 0;
+    return known_value(j, known_is_text(defined->name) && (may_be_marked || !defined->marked)) &&
         check_free(j, ROW_SUBJECT, defined->subject, KIND(SUBJECT_DEFINED));
 }
 
@@ -120,6 +169,7 @@ static void derive_subject_defined(struct derivation *d)
     d->fact.subject.subject = e->subject;
     d->fact.subject.scale = derive_byte((uint32_t)e->scale);
     d->fact.subject.marked = e->marked;
+    d->fact.subject.subject_kind = derive_byte((uint32_t)e->subject_kind);
     derive_add(d);
 }
 
@@ -454,6 +504,14 @@ const struct event_row event_plan_set = {
     .may_void = may_void_plan,
 };
 
+/* An hour has both of its own times, or neither. */
+static bool are_own_times(const Zhurnal__V1__TimetableHour *hour)
+{
+    return hour->from_minute == 0
+        ? hour->to_minute == 0
+        : hour->from_minute < hour->to_minute && hour->to_minute <= MINUTES_IN_DAY;
+}
+
 /* Without hours the page has no lessons from that day on. */
 static bool rule_timetable_set(struct judgement *j)
 {
@@ -464,7 +522,7 @@ static bool rule_timetable_set(struct judgement *j)
     for (size_t i = 0; i < set->n_hours; i++) {
         const Zhurnal__V1__TimetableHour *hour = set->hours[i];
         if (hour->weekday == 0 || hour->weekday > KNOWN_WEEKDAYS || hour->slot == 0 ||
-            hour->slot > UINT8_MAX || hour->week > 2) {
+            hour->slot > UINT8_MAX || hour->week > 2 || !are_own_times(hour)) {
             return judge_refuse(j, RULE_VALUE_MISSING);
         }
     }

@@ -21,7 +21,6 @@ enum {
     SCHOOL_NAME_MAX = 510, /* Bytes. */
     DAY_REASON_MAX = 400,
     POLICY_DAYS_MAX = 366,
-    SHIFTS_MAX = 3,
 };
 
 /* ---- the school ---- */
@@ -550,8 +549,8 @@ static bool are_bells(const Zhurnal__V1__BellScheduleSet *set)
             return false;
         }
     }
-    return set->n_weekdays > 0 && set->n_bells > 0 && set->shift <= SHIFTS_MAX &&
-        (set->shift == 0 || set->n_class_ids == 0);
+    return set->n_weekdays > 0 && set->n_bells > 0 && set->shift <= KNOWN_SHIFTS &&
+        (set->shift == 0 || set->n_class_ids == 0) && strlen(set->name) <= KNOWN_LABEL_MAX;
 }
 
 static bool rule_bell_schedule_set(struct judgement *j)

@@ -1,4 +1,5 @@
-/* What the office says of lessons that others hold: cancelled, moved, or held by a substitute. */
+/* What the office says of lessons that others hold: cancelled, moved, held in another room or by a
+ * substitute. */
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
@@ -7,6 +8,8 @@
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/references.h"
+
+#include <string.h>
 
 /* ---- cancelled and moved ---- */
 
@@ -54,9 +57,7 @@ static bool is_change_followed(struct judgement *j, const struct fact *change)
                 j->facts, days_on(j->facts, page, to_day), change, to_day, change->change.to_slot));
 }
 
-/* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. From
- * level 12 on only the last change counts, because a lesson may have been moved here since. */
-static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
+static bool check_coming(struct judgement *j, uint64_t page, uint32_t slot)
 {
     if (known_page(j, page) == NULL || !known_day(j)) {
         return false;
@@ -64,8 +65,15 @@ static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
     if (slot == 0 || slot > UINT8_MAX) {
         return judge_refuse(j, RULE_SLOT_MISSING);
     }
-    if (j->event->day < j->today) {
-        return judge_refuse(j, RULE_IN_PAST);
+    return j->event->day >= j->today || judge_refuse(j, RULE_IN_PAST);
+}
+
+/* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. From
+ * level 12 on only the last change counts, because a lesson may have been moved here since. */
+static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
+{
+    if (!check_coming(j, page, slot)) {
+        return false;
     }
     const struct fact_list list = days_on(j->facts, page, j->event->day);
     FOR_EACH_FACT_IN (
@@ -94,7 +102,7 @@ static void derive_lesson_cancelled(struct derivation *d)
     derive_add(d);
 }
 
-static void rows_of_cancelled(struct fact_rows *rows, const struct fact *fact)
+static void rows_of_change(struct fact_rows *rows, const struct fact *fact)
 {
     fact_rows_add_days(rows, fact->day, fact->change.page);
 }
@@ -118,7 +126,7 @@ const struct event_row event_lesson_cancelled = {
     .russian = "Отмена урока",
     .rule = rule_lesson_cancelled,
     .derive = derive_lesson_cancelled,
-    .stored_in = rows_of_cancelled,
+    .stored_in = rows_of_change,
     .scope = scope_of_change,
     .same_key = event_key_is_row,
     .is_referred_to = is_change_followed,
@@ -180,6 +188,50 @@ const struct event_row event_lesson_moved = {
     .scope = scope_of_change,
     .same_key = event_key_is_row,
     .is_referred_to = is_change_followed,
+};
+
+/* ---- another room ---- */
+
+static bool rule_lesson_room_set(struct judgement *j)
+{
+    const Zhurnal__V1__LessonRoomSet *set = j->event->lesson_room_set;
+    return check_coming(j, set->page, set->slot) &&
+        known_value(j, known_is_text(set->room) && strlen(set->room) <= KNOWN_LABEL_MAX);
+}
+
+/* Readers take the room from the log. */
+static void derive_lesson_room_set(struct derivation *d)
+{
+    const Zhurnal__V1__LessonRoomSet *e = d->event->lesson_room_set;
+    d->fact.slot = derive_byte(e->slot);
+    d->fact.change.page = e->page;
+    derive_add(d);
+}
+
+/* A past day keeps its rooms, because they may have been printed. */
+static bool may_void_room(struct judgement *j)
+{
+    return j->replaced->day >= j->today || judge_refuse(j, RULE_IN_PAST);
+}
+
+const struct event_row event_lesson_room_set = {
+    .kind = KIND(LESSON_ROOM_SET),
+    .level = LEVEL_OF_FAMILIES,
+    .by = BY_HEADS,
+    .flags = EVENT_ANY_WRITER_CORRECTS | EVENT_IS_OF_LESSON | EVENT_HAS_NO_LIMIT,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_PAGE,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "GetTimetable GetDiary",
+    .needs = "the page",
+    .meaning = "the planned lesson of `day` is held in another room",
+    .russian = "Другой кабинет",
+    .rule = rule_lesson_room_set,
+    .derive = derive_lesson_room_set,
+    .stored_in = rows_of_change,
+    .scope = scope_of_change,
+    .same_key = event_key_is_row,
+    .may_void = may_void_room,
 };
 
 /* ---- substitutes ---- */

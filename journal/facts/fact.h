@@ -24,7 +24,7 @@
 enum fact_row_kind {
     ROW_SCHOOL = 1,   /* (): registration, UTC offsets, policies, dismissals, extended limits. */
     ROW_YEARS = 2,    /* (): school years and their periods. */
-    ROW_CALENDAR = 3, /* (): days without lessons, bells. */
+    ROW_CALENDAR = 3, /* (): days without lessons, bells, changes of shift. */
     ROW_SUBJECT = 4,  /* (subject) */
     ROW_CLASS = 5,    /* (class): its pupils, class teachers and summary sheets. */
     ROW_GROUP = 6,    /* (group): its pupils. */
@@ -133,6 +133,7 @@ struct fact {
             uint8_t as_weekday;
             bool remote;
         } calendar;
+        /* ClassFormed, ClassShiftSet, ClassClosed. */
         struct {
             uint64_t class_id, year;
             uint8_t grade, shift;
@@ -141,6 +142,7 @@ struct fact {
             uint64_t subject;
             uint8_t scale;
             bool marked;
+            uint8_t subject_kind; /* A zhurnal.v1.SubjectKind. */
         } subject;
         struct {
             uint64_t group, year;
@@ -199,7 +201,7 @@ struct fact {
             uint32_t plan_number;
             uint32_t number; /* With which level 1 recorded it. 0: the page counts it. */
         } lesson;
-        /* LessonCancelled, LessonMoved. */
+        /* LessonCancelled, LessonMoved, LessonRoomSet. */
         struct {
             uint64_t page;
             uint32_t to_day;

@@ -37,7 +37,8 @@ static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t
                                          : 0;
         if (fact != NULL && (year == 0 || (r->year != NULL && year == r->year->year.year))) {
             ok = quote(r, (struct fact_list){.at = fact, .count = 1}, kind) &&
-                (kind != KIND(CLASS_FORMED) || quote(r, list, KIND(CLASS_CLOSED)));
+                (kind != KIND(CLASS_FORMED) ||
+                    (quote(r, list, KIND(CLASS_SHIFT_SET)) && quote(r, list, KIND(CLASS_CLOSED))));
         }
     }
     facts_walk_close(&walk);
