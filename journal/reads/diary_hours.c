@@ -34,6 +34,15 @@ static uint32_t days_later(uint32_t day, int64_t count)
 
 /* ---- one hour ---- */
 
+static bool put_page(struct hours *h, const struct fact *opened, Hour *hour)
+{
+    hour->page = opened->page.page;
+    hour->subject = opened->page.subject;
+    hour->subject_kind = source_subject_kind(h->source, hour->subject);
+    hour->subject_name = source_subject_name(h->source, hour->subject);
+    return hour->subject_name != NULL;
+}
+
 /* NULL: no memory. */
 static Hour *add_hour(struct hours *h, const struct fact *opened, uint32_t day, uint32_t slot)
 {
@@ -43,64 +52,53 @@ static Hour *add_hour(struct hours *h, const struct fact *opened, uint32_t day, 
     }
     hour->day = day;
     hour->slot = slot;
-    hour->page = opened->page.page;
-    hour->subject = opened->page.subject;
-    hour->subject_name = source_subject_name(h->source, opened->page.subject);
-    return hour->subject_name != NULL && bells_find_remote(&h->bells, opened, day, &hour->remote)
-        ? hour
-        : NULL;
+    return put_page(h, opened, hour) ? hour : NULL;
 }
 
-static void put_times(struct hours *h, const struct fact *opened, Hour *hour)
+/* An hour for something that the timetable does not have. NULL: no memory. */
+static Hour *add_unplanned(struct hours *h, const struct fact *opened, uint32_t day, uint32_t slot)
 {
-    Zhurnal__V1__PlannedLesson rung = ZHURNAL__V1__PLANNED_LESSON__INIT;
-    rung.slot = hour->slot;
-    if (civil_day_exists(hour->day)) { /* Level 1 has taken lessons on other days too. */
-        bells_find(&h->bells, opened, hour->day, &rung);
-    }
-    if (rung.to_minute == 0) {
+    Hour *hour = add_hour(h, opened, day, slot);
+    return hour != NULL && bells_find_remote(&h->bells, opened, day, &hour->remote) ? hour : NULL;
+}
+
+static void put_time(struct hours *h, struct lesson_time time, Hour *hour)
+{
+    if (time.to_minute == 0) {
         return;
     }
     int64_t local_ms =
-        (civil_day_number(hour->day) * MINUTES_IN_DAY + rung.from_minute) * MS_IN_MINUTE;
-    hour->from_minute = rung.from_minute;
-    hour->to_minute = rung.to_minute;
+        (civil_day_number(hour->day) * MINUTES_IN_DAY + time.from_minute) * MS_IN_MINUTE;
+    hour->from_minute = time.from_minute;
+    hour->to_minute = time.to_minute;
     hour->begins_at_ms =
         local_ms - (int64_t)deadlines_offset_minutes(&h->source->facts, local_ms) * MS_IN_MINUTE;
 }
 
-static void put_moves(const struct schedule_lesson *lesson, Hour *hour)
+/* A substitute may hold another subject. The hour is then one of that page. */
+static bool put_substitute(struct hours *h, const struct schedule_resolved *resolved, Hour *hour)
 {
-    const struct schedule_moves moves = schedule_moves_of(lesson);
-    hour->moved_from_day = moves.from_day;
-    hour->moved_from_slot = moves.from_slot;
-    hour->moved_to_day = moves.to_day;
-    hour->moved_to_slot = moves.to_slot;
+    hour->substitute_name = source_person_name(h->source, resolved->substitute->person);
+    if (hour->substitute_name == NULL || resolved->page->page.page == hour->page) {
+        return hour->substitute_name != NULL;
+    }
+    hour->replaced_page = hour->page;
+    hour->replaced_subject_name = hour->subject_name;
+    return put_page(h, resolved->page, hour);
 }
 
-/* A substitute may hold another subject. The hour is then one of that page. */
-static bool put_substitute(
-    struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, Hour *hour)
+static bool put_resolved(struct hours *h, const struct schedule_resolved *resolved, Hour *hour)
 {
-    struct page_teachers teachers = {0};
-    struct schedule_holder holder = {0};
-    bool ok = pages_teachers(
-        h->source, schedule->opened, (struct day_span){hour->day, hour->day}, &teachers);
-    for (size_t i = 0; ok && i < teachers.n_at && holder.substitution == NULL; i++) {
-        ok = schedule_find_holder(schedule, lesson, teachers.at[i]->person, &holder);
-    }
-    if (!ok || holder.substitution == NULL) {
-        return ok;
-    }
-    if (holder.page->page.page != hour->page) {
-        hour->replaced_page = hour->page;
-        hour->replaced_subject_name = hour->subject_name;
-        hour->page = holder.page->page.page;
-        hour->subject = holder.page->page.subject;
-        hour->subject_name = source_subject_name(h->source, hour->subject);
-    }
-    hour->substitute_name = source_person_name(h->source, holder.person);
-    return hour->subject_name != NULL && hour->substitute_name != NULL;
+    put_time(h, resolved->time, hour);
+    hour->room = resolved->room;
+    hour->usual_room = resolved->usual_room;
+    hour->room_changed = resolved->room_change != NULL;
+    hour->remote = resolved->remote;
+    hour->moved_from_day = resolved->moves.from_day;
+    hour->moved_from_slot = resolved->moves.from_slot;
+    hour->moved_to_day = resolved->moves.to_day;
+    hour->moved_to_slot = resolved->moves.to_slot;
+    return hour->cancelled || resolved->substitute == NULL || put_substitute(h, resolved, hour);
 }
 
 /* ---- the hours of a page ---- */
@@ -188,7 +186,8 @@ static bool add_planned(
         return true;
     }
     Hour *hour = add_hour(h, schedule->opened, lesson->day, lesson->slot);
-    if (hour == NULL || !schedule_find_room(schedule, lesson, &hour->room)) {
+    struct schedule_resolved resolved;
+    if (hour == NULL || !schedule_resolve(schedule, lesson, &resolved)) {
         return false;
     }
     hour->cancelled = lesson->is_cancelled && lesson->held == 0;
@@ -201,9 +200,7 @@ static bool add_planned(
         }
         *left = (struct left){.is_awaited = hour->homework_awaited};
     }
-    put_times(h, schedule->opened, hour);
-    put_moves(lesson, hour);
-    return hour->cancelled || put_substitute(h, schedule, lesson, hour);
+    return put_resolved(h, &resolved, hour);
 }
 
 /* The limits of a stay need not be in the calendar, so days are counted from one that is. */
@@ -234,8 +231,8 @@ static bool add_stay(struct hours *h, const struct page_stay *stay, uint32_t fro
 
 /* ---- the lines ---- */
 
-/* What has no bell comes last. */
-static int by_time(const void *left, const void *right)
+/* What has no slot comes last. Diaries that were printed below level 13 have this order. */
+static int by_slot(const void *left, const void *right)
 {
     const Hour *a = *(Hour *const *)left;
     const Hour *b = *(Hour *const *)right;
@@ -246,6 +243,18 @@ static int by_time(const void *left, const void *right)
         : a->cancelled != b->cancelled ? b->cancelled - a->cancelled
         : a->page != b->page           ? (a->page > b->page) - (a->page < b->page)
                                        : (a->line > b->line) - (a->line < b->line);
+}
+
+/* A club may meet before the first lesson, although its slot is the last. What has no time comes
+ * after all that has one. */
+static int by_time(const void *left, const void *right)
+{
+    const Hour *a = *(Hour *const *)left;
+    const Hour *b = *(Hour *const *)right;
+    const uint32_t minute_a = a->to_minute != 0 ? a->from_minute : UINT32_MAX;
+    const uint32_t minute_b = b->to_minute != 0 ? b->from_minute : UINT32_MAX;
+    return a->day == b->day && minute_a != minute_b ? (minute_a > minute_b) - (minute_a < minute_b)
+                                                    : by_slot(left, right);
 }
 
 static int64_t roll_call_at_ms(struct hours *h, uint64_t lesson)
@@ -269,11 +278,11 @@ static bool join_lesson(struct hours *h, const struct diary_line *line, uint32_t
         found = is_this ? hour : NULL;
     }
     if (found == NULL) {
-        found = add_hour(h, opened, line->day, line->slot);
+        found = add_unplanned(h, opened, line->day, line->slot);
         if (found == NULL) {
             return false;
         }
-        put_times(h, opened, found);
+        put_time(h, bells_find(&h->bells, opened, line->day, line->slot), found);
     }
     found->line = number;
     found->absence_at_ms = roll_call_at_ms(h, line->lesson);
@@ -305,7 +314,7 @@ static bool join_homework(struct hours *h, const struct diary_line *line, uint32
         hour->homework_awaited = hour->homework_awaited &&
             !planned_works_has_task(h->source, days_on(&h->source->facts, hour->page, hour->day));
     }
-    found = found != NULL ? found : add_hour(h, line->stay->opened, line->day, 0);
+    found = found != NULL ? found : add_unplanned(h, line->stay->opened, line->day, 0);
     if (found != NULL) {
         found->due_line = number;
     }
@@ -356,7 +365,7 @@ static bool join_works(struct hours *h, const struct diary_lines *lines)
         work->slot = hour_of(h, work) != NULL ? work->slot : 0;
         const struct fact *opened =
             hour_of(h, work) == NULL ? pages_find(h->source, work->page) : NULL;
-        if (opened != NULL && add_hour(h, opened, work->day, 0) == NULL) {
+        if (opened != NULL && add_unplanned(h, opened, work->day, 0) == NULL) {
             return false;
         }
         Hour *hour = hour_of(h, work);
@@ -411,7 +420,8 @@ bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span day
     ok = ok && join_lines(&h, lines) && join_works(&h, lines) &&
         (reply->next_day != 0 || find_next_day(&h, days.to));
     if (ok && reply->n_hours > 1) {
-        qsort(reply->hours, reply->n_hours, sizeof *reply->hours, by_time);
+        qsort(reply->hours, reply->n_hours, sizeof *reply->hours,
+            reply->level >= LEVEL_OF_FAMILIES ? by_time : by_slot);
     }
     return ok;
 }

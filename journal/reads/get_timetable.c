@@ -152,8 +152,6 @@ static bool find_pages(struct timetable *t, const Zhurnal__V1__GetTimetableReque
 struct holder {
     struct schedule_holder who;
     bool is_away;
-    Zhurnal__V1__PageTeacher *teacher; /* Of the page: he himself, or the one whom he replaces. */
-    struct page_teachers all;          /* A page with two teachers has two holders. */
 };
 
 static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t day, uint32_t slot)
@@ -183,54 +181,26 @@ static bool is_shown(const struct planned_page *page, const struct fact *substit
             substitution->event == page->substitution->event);
 }
 
-static bool has_person(const struct page_teachers *list, uint64_t person)
-{
-    bool has = false;
-    for (size_t i = 0; i < list->n_at && !has; i++) {
-        has = list->at[i]->person == person;
-    }
-    return has;
-}
-
-static bool add_person(struct timetable *t, struct page_teachers *list, uint64_t person)
-{
-    Zhurnal__V1__PageTeacher *teacher =
-        source_new(t->source, &zhurnal__v1__page_teacher__descriptor);
-    if (!SOURCE_ADD(t->source, list, at, teacher)) {
-        return false;
-    }
-    teacher->person = person;
-    teacher->name = source_stated_name(t->source, person, &teacher->name_state);
-    return teacher->name != NULL;
-}
-
 /* Who is to record the lesson: of two teachers of the page the one who is substituted, or who asks.
  * One of them who is away is not missed. */
-static bool find_holder(struct timetable *t, struct planned_page *page,
-    struct schedule_lesson *lesson, struct holder *holder)
+static struct holder choose_holder(struct timetable *t, const struct planned_page *page,
+    struct schedule_lesson *lesson, const struct schedule_holders *holders)
 {
-    const struct day_span day = {lesson->day, lesson->day};
-    struct page_teachers teachers = {0};
-    bool ok = pages_teachers(t->source, page->opened, day, &teachers);
-    struct page_teachers all = {0};
-    *holder = (struct holder){.who.page = page->opened};
-    for (size_t i = 0; ok && i < teachers.n_at; i++) {
-        struct holder one = {.teacher = teachers.at[i]};
-        const size_t n_changes = lesson->n_changes;
-        ok = schedule_find_holder(&page->schedule, lesson, one.teacher->person, &one.who) &&
-            (has_person(&all, one.who.person) || add_person(t, &all, one.who.person));
-        one.is_away = people_away(&t->source->facts, one.who.person, day.from, day.to);
-        const bool is_chosen =
-            holder->who.substitution != NULL && is_shown(page, holder->who.substitution);
-        if (is_chosen) {
-            lesson->n_changes = n_changes; /* Programs void the last change to end `substitute`. */
-        } else if (i == 0 || one.who.substitution != NULL || holder->is_away ||
-            (one.who.person == t->teacher && !one.is_away)) {
-            *holder = one;
+    struct holder chosen = {.who.page = page->opened};
+    for (size_t i = 0; i < holders->n_at; i++) {
+        const struct schedule_holder *who = holders->at[i];
+        if (chosen.who.substitution != NULL && is_shown(page, chosen.who.substitution)) {
+            /* Programs void the last change to end `substitute`. */
+            lesson->n_changes = chosen.who.n_changes;
+            break;
+        }
+        const bool is_away = people_away(&t->source->facts, who->person, lesson->day, lesson->day);
+        if (i == 0 || who->substitution != NULL || chosen.is_away ||
+            (who->person == t->teacher && !is_away)) {
+            chosen = (struct holder){*who, is_away};
         }
     }
-    holder->all = all;
-    return ok;
+    return chosen;
 }
 
 /* The lesson itself, and then its roll call. */
@@ -277,9 +247,9 @@ static bool put_substitution(struct timetable *t, const struct planned_page *pag
         return true;
     }
     lesson->substitute = holder->who.person;
-    lesson->replaced_teacher = holder->teacher;
+    lesson->replaced_teacher = pages_new_teacher(t->source, holder->who.teacher);
     lesson->substitution = source_ref(t->source, holder->who.substitution);
-    return lesson->substitution != NULL &&
+    return lesson->replaced_teacher != NULL && lesson->substitution != NULL &&
         (holder->who.page->page.page == page->opened->page.page ||
             (put_page(t, page->opened, lesson->day, &lesson->replaced_page) &&
                 put_page(t, holder->who.page, lesson->day, &lesson->held_page)));
@@ -288,30 +258,65 @@ static bool put_substitution(struct timetable *t, const struct planned_page *pag
 /* Whoever has recorded a lesson is paid for it, whatever was planned. Lessons from a former journal
  * are recorded by the office. */
 static bool put_holders(
-    struct timetable *t, const struct holder *holder, Zhurnal__V1__PlannedLesson *lesson)
+    struct timetable *t, const struct schedule_holders *holders, Zhurnal__V1__PlannedLesson *lesson)
 {
     const bool is_recorded =
         lesson->lesson != 0 && lesson->day >= imports_kept_from(&t->source->facts);
     const uint64_t recorder = is_recorded ? schedule_recorder(t->source, lesson->lesson) : 0;
-    const struct page_teachers nobody = {0};
-    struct page_teachers all = lesson->cancelled ? nobody : holder->all;
+    struct page_teachers all = {0};
+    bool is_as_planned = recorder == 0;
     bool ok = true;
-    if (recorder != 0 && !has_person(&all, recorder)) {
-        all = nobody;
-        ok = add_person(t, &all, recorder);
+    for (size_t i = 0; ok && !lesson->cancelled && i < holders->n_at; i++) {
+        ok = pages_add_teacher(t->source, holders->at[i]->person, &all);
+        is_as_planned = is_as_planned || holders->at[i]->person == recorder;
+    }
+    if (ok && !is_as_planned) {
+        all = (struct page_teachers){0};
+        ok = pages_add_teacher(t->source, recorder, &all);
     }
     lesson->holders = all.at;
     lesson->n_holders = all.n_at;
     return ok;
 }
 
-static void put_moves(const struct schedule_lesson *found, Zhurnal__V1__PlannedLesson *lesson)
+static bool put_resolved(struct timetable *t, const struct schedule_resolved *resolved,
+    Zhurnal__V1__PlannedLesson *lesson)
 {
-    const struct schedule_moves moves = schedule_moves_of(found);
-    lesson->moved_from_day = moves.from_day;
-    lesson->moved_from_slot = moves.from_slot;
-    lesson->moved_to_day = moves.to_day;
-    lesson->moved_to_slot = moves.to_slot;
+    lesson->shift = resolved->time.shift;
+    lesson->from_minute = resolved->time.from_minute;
+    lesson->to_minute = resolved->time.to_minute;
+    lesson->room = resolved->room;
+    lesson->usual_room = resolved->usual_room;
+    lesson->remote = resolved->remote;
+    lesson->moved_from_day = resolved->moves.from_day;
+    lesson->moved_from_slot = resolved->moves.from_slot;
+    lesson->moved_to_day = resolved->moves.to_day;
+    lesson->moved_to_slot = resolved->moves.to_slot;
+    if (resolved->room_change != NULL) {
+        lesson->room_change = source_ref(t->source, resolved->room_change);
+    }
+    return (resolved->room_change == NULL || lesson->room_change != NULL) &&
+        put_holders(t, &resolved->holders, lesson);
+}
+
+/* A lesson that has gone to another subject neither offers a topic of the plan, nor uses one up. */
+static bool takes_topic(const struct planned_page *page, const struct schedule_lesson *lesson,
+    const struct schedule_holder *who)
+{
+    return !lesson->is_cancelled && lesson->held == 0 &&
+        who->page->page.page == page->opened->page.page;
+}
+
+static void put_topic(
+    struct timetable *t, struct planned_page *page, Zhurnal__V1__PlannedLesson *lesson)
+{
+    char *topic = lesson->plan_topic;
+    plan_next(&page->plan, lesson->day, &lesson->plan_number, &topic);
+    /* The topics of a pupil's own page are about that pupil. */
+    if (page->opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ||
+        read_rights_to_page(&t->reading->access, page->opened)) {
+        lesson->plan_topic = topic;
+    }
 }
 
 /* A work is not written at a lesson that has gone to another subject. */
@@ -330,7 +335,8 @@ static bool put_works(
 }
 
 static bool add_lesson(struct timetable *t, struct planned_page *page,
-    const struct schedule_lesson *found, const struct holder *holder)
+    const struct schedule_lesson *found, const struct schedule_resolved *resolved,
+    const struct holder *holder)
 {
     const struct schedule_holder *who = &holder->who;
     Zhurnal__V1__PlannedLesson *lesson =
@@ -342,28 +348,19 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
     lesson->slot = found->slot;
     lesson->page = page->summary;
     lesson->cancelled = found->is_cancelled;
-    put_moves(found, lesson);
     lesson->lesson = recorded_lesson(t, page, found, who);
-    bells_find(&t->bells, page->opened, found->day, lesson);
     if (!t->is_whole_school) {
         put_limit(t, lesson, who);
     }
-    if (lesson->lesson == 0 && !lesson->cancelled) {
-        if (holder->is_away && read_rights_to_private(&t->reading->access, who->person)) {
-            lesson->absent = who->person;
-        }
-        char *topic = lesson->plan_topic;
-        plan_next(&page->plan, lesson->day, &lesson->plan_number, &topic);
-        /* The topics of a pupil's own page are about that pupil. */
-        if (page->opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ||
-            read_rights_to_page(&t->reading->access, page->opened)) {
-            lesson->plan_topic = topic;
-        }
+    if (lesson->lesson == 0 && !lesson->cancelled && holder->is_away &&
+        read_rights_to_private(&t->reading->access, who->person)) {
+        lesson->absent = who->person;
     }
-    bool ok = put_substitution(t, page, holder, lesson) && put_holders(t, holder, lesson) &&
-        put_works(t, who, lesson) && schedule_find_room(&page->schedule, found, &lesson->room) &&
-        bells_find_remote(&t->bells, page->opened, found->day, &lesson->remote) &&
-        (!t->with_gaps || lesson_gaps_add(t->source, who, lesson));
+    if (takes_topic(page, found, who)) {
+        put_topic(t, page, lesson);
+    }
+    bool ok = put_resolved(t, resolved, lesson) && put_substitution(t, page, holder, lesson) &&
+        put_works(t, who, lesson) && (!t->with_gaps || lesson_gaps_add(t->source, who, lesson));
     for (size_t i = 0; ok && i < found->n_changes; i++) {
         Zhurnal__V1__EventRef *ref = source_ref(t->source, found->changes[i]);
         ok = SOURCE_ADD(t->source, lesson, changes, ref);
@@ -413,13 +410,16 @@ static bool read_day(struct timetable *t, struct planned_page *page, uint32_t da
     struct schedule_day lessons;
     bool ok = schedule_read_day(&page->schedule, day, &lessons);
     for (size_t i = 0; ok && i < lessons.n_at; i++) {
-        struct holder holder;
+        struct schedule_resolved resolved;
         struct schedule_lesson *lesson = lessons.at[i];
-        ok = schedule_drop_held_instead(&page->schedule, lesson) &&
-            find_holder(t, page, lesson, &holder);
-        if (ok && (lesson->is_planned || lesson->is_cancelled || lesson->held != 0) &&
+        if (!schedule_drop_held_instead(&page->schedule, lesson) ||
+            !schedule_resolve(&page->schedule, lesson, &resolved)) {
+            return false;
+        }
+        const struct holder holder = choose_holder(t, page, lesson, &resolved.holders);
+        if ((lesson->is_planned || lesson->is_cancelled || lesson->held != 0) &&
             is_shown(page, holder.who.substitution)) {
-            ok = add_lesson(t, page, lesson, &holder);
+            ok = add_lesson(t, page, lesson, &resolved, &holder);
         }
     }
     return ok;
@@ -441,11 +441,12 @@ static bool pass_earlier_topics(struct timetable *t, struct planned_page *page)
         ok = schedule_read_day(&page->schedule, civil_day_of_number(day), &lessons);
         for (size_t i = 0; ok && i < lessons.n_at; i++) {
             struct schedule_lesson *lesson = lessons.at[i];
-            struct holder holder;
+            struct schedule_holders holders;
             uint32_t number = 0;
             char *topic = NULL;
-            ok = find_holder(t, page, lesson, &holder);
-            if (ok && !lesson->is_cancelled && recorded_lesson(t, page, lesson, &holder.who) == 0) {
+            ok = schedule_find_holders(&page->schedule, lesson, &holders);
+            const struct holder holder = choose_holder(t, page, lesson, &holders);
+            if (ok && takes_topic(page, lesson, &holder.who)) {
                 plan_next(&page->plan, lesson->day, &number, &topic);
             }
         }

@@ -86,24 +86,17 @@ static bool add_teaching(struct filling *f, uint64_t page)
 /* A row for each teacher of the page, or one without a teacher. */
 static bool add_lesson(struct filling *f, struct schedule *schedule, struct schedule_lesson *lesson)
 {
-    uint64_t page = schedule->opened->page.page;
-    bool has_teacher = false;
-    FOR_EACH_FACT (post, &f->one.facts, ROW_PAGE, page, KIND(TEACHING_ASSIGNED)) {
-        struct schedule_holder holder;
-        if (people_teaching(&f->one.facts, post->post.person, page, lesson->day) != post) {
-            continue;
-        }
-        if (!schedule_find_holder(schedule, lesson, post->post.person, &holder)) {
-            return false;
-        }
-        INSERT(f, lesson->day, lesson->slot, holder.page->page.page, holder.person,
-            holder.substitution != NULL ? post->post.person : 0);
-        has_teacher = true;
+    struct schedule_holders holders;
+    const bool ok = schedule_find_holders(schedule, lesson, &holders);
+    for (size_t i = 0; ok && i < holders.n_at; i++) {
+        const struct schedule_holder *holder = holders.at[i];
+        INSERT(f, lesson->day, lesson->slot, holder->page->page.page, holder->person,
+            holder->substitution != NULL ? holder->teacher : 0);
     }
-    if (!has_teacher) {
-        INSERT(f, lesson->day, lesson->slot, page, 0, 0);
+    if (ok && holders.n_at == 0) {
+        INSERT(f, lesson->day, lesson->slot, schedule->opened->page.page, 0, 0);
     }
-    return true;
+    return ok;
 }
 
 static bool add_day(struct filling *f, struct schedule *schedule, uint32_t day)

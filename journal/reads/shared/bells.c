@@ -4,6 +4,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/pages.h"
+#include "proto/feature_levels.h"
 
 enum { WEEK_DAYS = 7 };
 
@@ -12,6 +13,10 @@ bool bells_open(struct bells *bells, struct source *source)
     *bells = (struct bells){.source = source};
     bool ok = true;
     FOR_EACH_FACT (fact, &source->facts, ROW_CALENDAR, 0, ANY_KIND) {
+        if (fact->kind == KIND(CLASS_SHIFT_SET)) {
+            ok = ok && SOURCE_ADD(source, bells, shifts, fact);
+            continue;
+        }
         struct bells_event *event = arena_alloc(source->arena, sizeof *event);
         if (event != NULL) {
             *event = (struct bells_event){fact, source_event(source, fact)};
@@ -24,14 +29,15 @@ bool bells_open(struct bells *bells, struct source *source)
     return ok;
 }
 
-/* ---- whom a day or a bell is for ---- */
+/* ---- the classes of a page ---- */
 
 /* False: there are too many. */
-static bool add_class(struct bells *bells, uint64_t class_id)
+static bool add_class(struct bells *bells, uint64_t class_id, uint32_t since)
 {
     struct bells_classes *classes = &bells->classes;
     for (size_t i = 0; i < classes->count; i++) {
         if (classes->formed[i]->class_formed.class_id == class_id) {
+            classes->since[i] = since < classes->since[i] ? since : classes->since[i];
             return true;
         }
     }
@@ -41,6 +47,7 @@ static bool add_class(struct bells *bells, uint64_t class_id)
         return false;
     }
     if (formed != NULL) {
+        classes->since[classes->count] = since;
         classes->formed[classes->count++] = formed;
     }
     return true;
@@ -54,7 +61,7 @@ static bool add_class_of(
     const struct fact *year = pages_year(bells->source, opened);
     day = year != NULL && year->year.first_day > day ? year->year.first_day : day;
     const struct fact *enrolled = people_enrolment(&bells->source->facts, pupil, day);
-    return enrolled == NULL || add_class(bells, enrolled->move.to);
+    return enrolled == NULL || add_class(bells, enrolled->move.to, day);
 }
 
 static const struct bells_classes *classes_of(struct bells *bells, const struct fact *opened)
@@ -65,7 +72,7 @@ static const struct bells_classes *classes_of(struct bells *bells, const struct 
     bool fits = true;
     bells->classes = (struct bells_classes){.page = opened->page.page};
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID) {
-        fits = add_class(bells, opened->page.owner);
+        fits = add_class(bells, opened->page.owner, 0);
     } else if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         fits = add_class_of(bells, opened, opened->page.owner, opened->day);
     } else {
@@ -78,43 +85,44 @@ static const struct bells_classes *classes_of(struct bells *bells, const struct 
     return &bells->classes;
 }
 
-/* The classes that an event names. With none of the three it is for the whole school. */
-struct audience {
-    const uint64_t *class_ids;
-    size_t n_class_ids;
-    const uint32_t *grades;
-    size_t n_grades;
-    uint32_t shift;
-};
-
-static bool has_class(const struct audience *audience, const struct fact *formed)
+static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
 {
-    uint32_t shift = formed->class_formed.shift != 0 ? formed->class_formed.shift : 1;
-    bool has = audience->shift == shift;
-    for (size_t i = 0; i < audience->n_class_ids && !has; i++) {
-        has = audience->class_ids[i] == formed->class_formed.class_id;
-    }
-    for (size_t i = 0; i < audience->n_grades && !has; i++) {
-        has = audience->grades[i] == formed->class_formed.grade;
+    bool has = false;
+    for (size_t i = 0; i < count && !has; i++) {
+        has = ids[i] == id;
     }
     return has;
 }
 
-/* The page of a group goes by an event that is for the classes of all its pupils. */
-static bool is_for(struct bells *bells, const struct audience *audience, const struct fact *opened)
+/* ---- days ---- */
+
+static bool has_grade(const Zhurnal__V1__CalendarDaySet *set, uint32_t grade)
 {
-    if (audience->n_class_ids + audience->n_grades + audience->shift == 0) {
+    bool has = false;
+    for (size_t i = 0; i < set->n_grades && !has; i++) {
+        has = set->grades[i] == grade;
+    }
+    return has;
+}
+
+/* The page of a group goes by a day that is set for the classes of all its pupils. */
+static bool is_day_for(
+    struct bells *bells, const Zhurnal__V1__CalendarDaySet *set, const struct fact *opened)
+{
+    if (set->n_class_ids + set->n_grades == 0) {
         return true;
     }
+    const bool ignores_classes = bells->ignores_days_off_of_classes && set->no_lessons;
     const struct bells_classes *classes = classes_of(bells, opened);
     bool is = classes->count > 0;
     for (size_t i = 0; i < classes->count && is; i++) {
-        is = has_class(audience, classes->formed[i]);
+        const struct fact *formed = classes->formed[i];
+        is = has_grade(set, formed->class_formed.grade) ||
+            (!ignores_classes &&
+                has_id(set->class_ids, set->n_class_ids, formed->class_formed.class_id));
     }
     return is;
 }
-
-/* ---- days and bells ---- */
 
 static int64_t week_of(uint32_t day)
 {
@@ -138,15 +146,7 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
             continue;
         }
         const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
-        const bool ignores_classes = bells->ignores_days_off_of_classes && set->no_lessons;
-        if (ignores_classes && set->n_class_ids > 0 && set->n_grades == 0) {
-            continue;
-        }
-        const struct audience audience = {.class_ids = set->class_ids,
-            .n_class_ids = ignores_classes ? 0 : set->n_class_ids,
-            .grades = set->grades,
-            .n_grades = set->n_grades};
-        if (is_for(bells, &audience, opened)) {
+        if (is_day_for(bells, set, opened)) {
             found.weekday = set->no_lessons ? 0 : set->as_weekday;
             found.remote = e->fact->calendar.remote ? set->reason : NULL;
         }
@@ -170,6 +170,85 @@ bool bells_find_remote(
     return *remote != NULL;
 }
 
+/* ---- shifts and bells ---- */
+
+/* A class of the page, as it is on one day. */
+struct class_on_day {
+    uint64_t class_id;
+    uint32_t shift;
+    const struct fact *shift_set; /* NULL: it has the shift with which it was formed. */
+};
+
+struct classes_on_day {
+    struct class_on_day at[BELLS_CLASSES_MAX];
+    size_t count;
+};
+
+static struct class_on_day class_on(
+    const struct bells *bells, const struct fact *formed, uint32_t day)
+{
+    struct class_on_day class = {.class_id = formed->class_formed.class_id};
+    for (size_t i = 0; i < bells->n_shifts; i++) {
+        const struct fact *set = bells->shifts[i];
+        if (set->class_formed.class_id == class.class_id && set->day <= day &&
+            (class.shift_set == NULL || set->day >= class.shift_set->day)) {
+            class.shift_set = set;
+        }
+    }
+    const uint32_t shift = (class.shift_set != NULL ? class.shift_set : formed)->class_formed.shift;
+    class.shift = shift != 0 ? shift : 1;
+    return class;
+}
+
+/* From feature level 13 on, a class counts for a group only after its first pupil has joined.
+ * Otherwise that pupil would change the times and the pay of earlier lessons. */
+static void find_classes_on(
+    struct bells *bells, const struct fact *opened, uint32_t day, struct classes_on_day *found)
+{
+    const struct bells_classes *classes = classes_of(bells, opened);
+    uint32_t first = UINT32_MAX;
+    for (size_t i = 0; i < classes->count; i++) {
+        first = classes->since[i] < first ? classes->since[i] : first;
+    }
+    found->count = 0;
+    for (size_t i = 0; i < classes->count; i++) {
+        if (classes->since[i] <= day || classes->since[i] == first ||
+            source_level(bells->source) < LEVEL_OF_FAMILIES) {
+            found->at[found->count++] = class_on(bells, classes->formed[i], day);
+        }
+    }
+}
+
+/* Of two on one day, the later event counts. */
+static bool is_before(const struct fact *a, const struct fact *b)
+{
+    return a->day != b->day    ? a->day < b->day
+        : a->index != b->index ? a->index < b->index
+                               : a->event < b->event;
+}
+
+static bool rings_for_class(const struct bells_event *e, const struct class_on_day *class)
+{
+    const Zhurnal__V1__BellScheduleSet *set = e->event->bell_schedule_set;
+    const bool has_ended = class->shift_set != NULL && is_before(e->fact, class->shift_set);
+    return set->shift == class->shift ||
+        (!has_ended && has_id(set->class_ids, set->n_class_ids, class->class_id));
+}
+
+/* The page of a group goes by bells that ring for the classes of all its pupils. */
+static bool rings_for(const struct bells_event *e, const struct classes_on_day *classes)
+{
+    const Zhurnal__V1__BellScheduleSet *set = e->event->bell_schedule_set;
+    if (set->n_class_ids + set->shift == 0) {
+        return true;
+    }
+    bool rings = classes->count > 0;
+    for (size_t i = 0; i < classes->count && rings; i++) {
+        rings = rings_for_class(e, &classes->at[i]);
+    }
+    return rings;
+}
+
 static bool rings_on(const Zhurnal__V1__BellScheduleSet *set, uint32_t weekday)
 {
     for (size_t i = 0; i < set->n_weekdays; i++) {
@@ -188,39 +267,52 @@ static int rank_of(const struct bells_event *e)
 }
 
 static const struct bells_event *find_schedule(
-    struct bells *bells, const struct fact *opened, uint32_t day, uint32_t weekday)
+    const struct bells *bells, const struct classes_on_day *classes, uint32_t day, uint32_t weekday)
 {
     const struct bells_event *found = NULL;
     for (size_t i = 0; i < bells->n_events; i++) {
         const struct bells_event *e = bells->events[i];
         if (e->event->kind_case != KIND(BELL_SCHEDULE_SET) || e->fact->day > day ||
-            !rings_on(e->event->bell_schedule_set, weekday)) {
+            !rings_on(e->event->bell_schedule_set, weekday) || !rings_for(e, classes)) {
             continue;
         }
-        const Zhurnal__V1__BellScheduleSet *set = e->event->bell_schedule_set;
-        const struct audience audience = {
-            .class_ids = set->class_ids, .n_class_ids = set->n_class_ids, .shift = set->shift};
-        if (is_for(bells, &audience, opened) &&
-            (found == NULL || rank_of(e) > rank_of(found) ||
-                (rank_of(e) == rank_of(found) && e->fact->day >= found->fact->day))) {
+        if (found == NULL || rank_of(e) > rank_of(found) ||
+            (rank_of(e) == rank_of(found) && e->fact->day >= found->fact->day)) {
             found = e;
         }
     }
     return found;
 }
 
-void bells_find(struct bells *bells, const struct fact *opened, uint32_t day,
-    Zhurnal__V1__PlannedLesson *lesson)
+/* A group from two shifts counts as one of the earlier shift. */
+static uint32_t shift_of(const struct classes_on_day *classes)
 {
-    const struct bells_event *found = find_schedule(bells, opened, day, civil_day_weekday(day));
+    uint32_t shift = classes->count > 0 ? classes->at[0].shift : 1;
+    for (size_t i = 1; i < classes->count; i++) {
+        shift = classes->at[i].shift < shift ? classes->at[i].shift : shift;
+    }
+    return shift;
+}
+
+struct lesson_time bells_find(
+    struct bells *bells, const struct fact *opened, uint32_t day, uint32_t slot)
+{
+    struct classes_on_day classes;
+    find_classes_on(bells, opened, day, &classes);
+    struct lesson_time time = {.slot = slot, .shift = shift_of(&classes)};
+    if (!civil_day_exists(day)) { /* Level 1 has taken lessons on other days too. */
+        return time;
+    }
+    const struct bells_event *found = find_schedule(bells, &classes, day, civil_day_weekday(day));
     if (found == NULL) { /* A working Saturday has the bells of the day that it stands for. */
-        found = find_schedule(bells, opened, day, bells_day(bells, opened, day).weekday);
+        found = find_schedule(bells, &classes, day, bells_day(bells, opened, day).weekday);
     }
     for (size_t i = 0; found != NULL && i < found->event->bell_schedule_set->n_bells; i++) {
         const Zhurnal__V1__Bell *bell = found->event->bell_schedule_set->bells[i];
-        if (bell->slot == lesson->slot) {
-            lesson->from_minute = bell->from_minute;
-            lesson->to_minute = bell->to_minute;
+        if (bell->slot == slot) {
+            time.from_minute = bell->from_minute;
+            time.to_minute = bell->to_minute;
         }
     }
+    return time;
 }

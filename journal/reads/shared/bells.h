@@ -3,6 +3,7 @@
 #ifndef JOURNAL_READS_SHARED_BELLS_H
 #define JOURNAL_READS_SHARED_BELLS_H
 
+#include "journal/reads/shared/lesson_time.h"
 #include "journal/reads/shared/source.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -18,12 +19,15 @@ struct bells_classes {
     uint64_t page;
     size_t count; /* 0: none, or too many. Such a page goes by the whole school's days. */
     const struct fact *formed[BELLS_CLASSES_MAX];
+    uint32_t since[BELLS_CLASSES_MAX]; /* The day on which the first pupil of each has joined. */
 };
 
 struct bells {
     struct source *source;
     struct bells_event **events; /* CalendarDaySet and BellScheduleSet. */
     size_t n_events;
+    const struct fact **shifts; /* ClassShiftSet. */
+    size_t n_shifts;
     struct bells_classes classes; /* Of the page that was asked about last. */
     bool has_remote_days;
     /* Set it after opening, to get the days as if no single class had a day off. */
@@ -45,8 +49,8 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
 bool bells_find_remote(
     struct bells *bells, const struct fact *opened, uint32_t day, Zhurnal__V1__RemoteDay **remote);
 
-/* Sets from_minute and to_minute by the lesson's slot. */
-void bells_find(struct bells *bells, const struct fact *opened, uint32_t day,
-    Zhurnal__V1__PlannedLesson *lesson);
+/* By the bells that the page has on that day. schedule.h also knows an hour's own times. */
+struct lesson_time bells_find(
+    struct bells *bells, const struct fact *opened, uint32_t day, uint32_t slot);
 
 #endif

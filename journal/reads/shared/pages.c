@@ -531,20 +531,26 @@ uint8_t pages_grade(struct source *source, const struct fact *opened)
 
 /* ---- summary ---- */
 
-static bool add_teacher(struct source *source, uint64_t id, struct page_teachers *list)
+Zhurnal__V1__PageTeacher *pages_new_teacher(struct source *source, uint64_t person)
+{
+    Zhurnal__V1__PageTeacher *teacher = source_new(source, &zhurnal__v1__page_teacher__descriptor);
+    if (teacher == NULL) {
+        return NULL;
+    }
+    teacher->person = person;
+    teacher->name = source_stated_name(source, person, &teacher->name_state);
+    return teacher->name != NULL ? teacher : NULL;
+}
+
+bool pages_add_teacher(struct source *source, uint64_t person, struct page_teachers *list)
 {
     for (size_t i = 0; i < list->n_at; i++) {
-        if (list->at[i]->person == id) {
+        if (list->at[i]->person == person) {
             return true;
         }
     }
-    Zhurnal__V1__PageTeacher *teacher = source_new(source, &zhurnal__v1__page_teacher__descriptor);
-    if (!SOURCE_ADD(source, list, at, teacher)) {
-        return false;
-    }
-    teacher->person = id;
-    teacher->name = source_stated_name(source, id, &teacher->name_state);
-    return teacher->name != NULL;
+    Zhurnal__V1__PageTeacher *teacher = pages_new_teacher(source, person);
+    return SOURCE_ADD(source, list, at, teacher);
 }
 
 static bool add_posts(struct source *source, struct fact_list row, uint16_t assigned,
@@ -555,7 +561,7 @@ static bool add_posts(struct source *source, struct fact_list row, uint16_t assi
         if (ok && fact->post.from_day <= days.to &&
             last_day(people_post_end(&source->facts, row, fact)) >= days.from &&
             dismissals_allow(&source->facts, fact, fact->post.from_day)) {
-            ok = add_teacher(source, fact->post.person, list);
+            ok = pages_add_teacher(source, fact->post.person, list);
         }
     }
     return ok;
@@ -604,6 +610,7 @@ Zhurnal__V1__PageSummary *pages_summary(
     page->pupil =
         opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ? opened->page.owner : 0;
     page->subject = opened->page.subject;
+    page->subject_kind = source_subject_kind(source, opened->page.subject);
     page->grade = pages_grade(source, opened);
     page->class_name = pages_owner_name(source, opened);
     page->subject_name = source_subject_name(source, opened->page.subject);

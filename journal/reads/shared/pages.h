@@ -80,6 +80,10 @@ struct page_teachers {
     Zhurnal__V1__PageTeacher **at;
     size_t n_at;
 };
+/* With the name. NULL: no memory. */
+Zhurnal__V1__PageTeacher *pages_new_teacher(struct source *source, uint64_t person);
+/* Unless the list has this person already. */
+bool pages_add_teacher(struct source *source, uint64_t person, struct page_teachers *list);
 /* Who held the page on one of the days. */
 bool pages_teachers(struct source *source, const struct fact *opened, struct day_span days,
     struct page_teachers *list);

@@ -1,5 +1,6 @@
 #include "journal/reads/shared/schedule.h"
 
+#include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
@@ -11,8 +12,9 @@
 #include "journal/rules/rights.h"
 
 #include <stdlib.h>
+#include <string.h>
 
-enum { ROOM_MOVES = 32 }; /* Older levels took moves that form a circle. */
+enum { MOVES_MAX = 32 }; /* Older levels took moves that form a circle. */
 
 /* ---- the lessons of a day ---- */
 
@@ -62,7 +64,7 @@ static bool add_planned(struct schedule *s, uint32_t day, struct schedule_day *l
                 return false;
             }
             lesson->is_planned = true;
-            lesson->room = hour->room;
+            lesson->hour = hour;
         }
     }
     return true;
@@ -98,6 +100,16 @@ static bool apply_change(
     return true;
 }
 
+/* A room alone makes no lesson. */
+static void apply_room(const struct schedule_day *lessons, const struct fact *set)
+{
+    for (size_t i = 0; i < lessons->n_at; i++) {
+        if (lessons->at[i]->slot == set->slot) {
+            lessons->at[i]->room_change = set;
+        }
+    }
+}
+
 static int by_slot(const void *left, const void *right)
 {
     const struct schedule_lesson *a = *(struct schedule_lesson *const *)left;
@@ -123,6 +135,9 @@ bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_
     FOR_EACH_FACT_IN (fact, &source->facts, list, ANY_KIND) {
         ok = ok && apply_change(source, lessons, day, fact);
     }
+    FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(LESSON_ROOM_SET)) {
+        apply_room(lessons, fact);
+    }
     if (ok && lessons->n_at > 1) {
         qsort(lessons->at, lessons->n_at, sizeof *lessons->at, by_slot);
     }
@@ -142,9 +157,9 @@ static bool read_slot(
     return ok;
 }
 
-/* ---- moves ---- */
+/* ---- moves, rooms and times ---- */
 
-struct schedule_moves schedule_moves_of(const struct schedule_lesson *lesson)
+static struct schedule_moves moves_of(const struct schedule_lesson *lesson)
 {
     struct schedule_moves moves = {0};
     for (size_t i = 0; i < lesson->n_changes; i++) {
@@ -163,27 +178,78 @@ struct schedule_moves schedule_moves_of(const struct schedule_lesson *lesson)
     return moves;
 }
 
-bool schedule_find_room(
-    struct schedule *schedule, const struct schedule_lesson *lesson, char **room)
+/* The hour of the timetable that the lesson comes from, or NULL. From feature level 12 on a moved
+ * lesson keeps its hour, and so its room. */
+static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
+    const Zhurnal__V1__TimetableHour **hour)
 {
-    for (int i = 0; i < ROOM_MOVES && lesson != NULL; i++) {
-        if (lesson->room != NULL) {
-            *room = lesson->room;
-            break;
-        }
+    for (int i = 0; i < MOVES_MAX && lesson != NULL && lesson->hour == NULL; i++) {
         /* The timetable has nothing at this bell, so the first change has brought the lesson. */
         const struct fact *move = lesson->n_changes > 0 ? lesson->changes[0] : NULL;
         if (move == NULL || move->kind != KIND(LESSON_MOVED) ||
-            source_level(schedule->source) < LEVEL_OF_SIGNATURES) {
+            source_level(s->source) < LEVEL_OF_SIGNATURES) {
             break;
         }
         struct schedule_lesson *origin;
-        if (!read_slot(schedule, move->day, move->slot, &origin)) {
+        if (!read_slot(s, move->day, move->slot, &origin)) {
             return false;
         }
         lesson = origin;
     }
+    *hour = lesson != NULL ? lesson->hour : NULL;
     return true;
+}
+
+/* A moved lesson keeps the own times of its hour only where it has got no bell. */
+static void use_own_times(const struct schedule_lesson *lesson,
+    const Zhurnal__V1__TimetableHour *hour, struct lesson_time *time)
+{
+    if (hour != NULL && hour->to_minute != 0 && (hour == lesson->hour || time->to_minute == 0)) {
+        time->from_minute = hour->from_minute;
+        time->to_minute = hour->to_minute;
+    }
+}
+
+static bool has_own_times(const Zhurnal__V1__TimetableSet *set)
+{
+    bool has = false;
+    for (size_t i = 0; set != NULL && i < set->n_hours && !has; i++) {
+        has = set->hours[i]->to_minute != 0;
+    }
+    return has;
+}
+
+bool schedule_find_time(
+    struct schedule *schedule, uint32_t day, uint32_t slot, struct lesson_time *time)
+{
+    *time = bells_find(schedule->bells, schedule->opened, day, slot);
+    /* Reports ask for each lesson of a year, so the day is read only if that can matter. */
+    if (!civil_day_exists(day) ||
+        (time->to_minute != 0 && !has_own_times(timetable_on(schedule, day)))) {
+        return true;
+    }
+    struct schedule_lesson *lesson;
+    const Zhurnal__V1__TimetableHour *hour;
+    const bool ok = read_slot(schedule, day, slot, &lesson) && find_hour(schedule, lesson, &hour);
+    if (ok && lesson != NULL) {
+        use_own_times(lesson, hour, time);
+    }
+    return ok;
+}
+
+static void put_room(struct schedule *s, const struct schedule_lesson *lesson,
+    const Zhurnal__V1__TimetableHour *hour, struct schedule_resolved *resolved)
+{
+    resolved->usual_room = (char *)(uintptr_t)protobuf_c_empty_string;
+    resolved->room = hour != NULL ? hour->room : resolved->usual_room;
+    const Zhurnal__V1__Event *event =
+        lesson->room_change != NULL ? source_event(s->source, lesson->room_change) : NULL;
+    if (event != NULL && event->kind_case == KIND(LESSON_ROOM_SET) &&
+        strcmp(event->lesson_room_set->room, resolved->room) != 0) {
+        resolved->room_change = lesson->room_change;
+        resolved->usual_room = resolved->room;
+        resolved->room = event->lesson_room_set->room;
+    }
 }
 
 /* ---- who holds a lesson ---- */
@@ -221,10 +287,11 @@ static const struct fact *find_substitution(const struct schedule *s,
     return found;
 }
 
-bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *lesson,
-    uint64_t teacher, struct schedule_holder *holder)
+static bool find_holder(struct schedule *schedule, struct schedule_lesson *lesson, uint64_t teacher,
+    struct schedule_holder *holder)
 {
-    *holder = (struct schedule_holder){.person = teacher, .page = schedule->opened};
+    *holder =
+        (struct schedule_holder){.person = teacher, .teacher = teacher, .page = schedule->opened};
     for (const struct fact *next = find_substitution(schedule, lesson, holder); next != NULL;
          next = find_substitution(schedule, lesson, holder)) {
         holder->person = next->substitution.substitute;
@@ -240,6 +307,48 @@ bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *les
         ? pages_find(schedule->source, holder->substitution->substitution.held_page)
         : NULL;
     holder->page = held != NULL ? held : schedule->opened;
+    holder->n_changes = lesson->n_changes;
+    return true;
+}
+
+/* It reads no names, because an export has only the facts. */
+bool schedule_find_holders(
+    struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders)
+{
+    struct source *source = schedule->source;
+    const uint64_t page = schedule->opened->page.page;
+    bool ok = true;
+    *holders = (struct schedule_holders){0};
+    FOR_EACH_FACT (post, &source->facts, ROW_PAGE, page, KIND(TEACHING_ASSIGNED)) {
+        if (ok && people_teaching(&source->facts, post->post.person, page, lesson->day) == post) {
+            struct schedule_holder *holder = arena_alloc(source->arena, sizeof *holder);
+            ok = SOURCE_ADD(source, holders, at, holder) &&
+                find_holder(schedule, lesson, post->post.person, holder);
+        }
+    }
+    return ok;
+}
+
+bool schedule_resolve(
+    struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_resolved *resolved)
+{
+    const Zhurnal__V1__TimetableHour *hour;
+    *resolved = (struct schedule_resolved){.page = schedule->opened,
+        .time = bells_find(schedule->bells, schedule->opened, lesson->day, lesson->slot),
+        .moves = moves_of(lesson)};
+    if (!find_hour(schedule, lesson, &hour) ||
+        !bells_find_remote(schedule->bells, schedule->opened, lesson->day, &resolved->remote) ||
+        !schedule_find_holders(schedule, lesson, &resolved->holders)) {
+        return false;
+    }
+    use_own_times(lesson, hour, &resolved->time);
+    put_room(schedule, lesson, hour, resolved);
+    for (size_t i = 0; i < resolved->holders.n_at && resolved->substitute == NULL; i++) {
+        if (resolved->holders.at[i]->substitution != NULL) {
+            resolved->substitute = resolved->holders.at[i];
+            resolved->page = resolved->substitute->page;
+        }
+    }
     return true;
 }
 
@@ -271,17 +380,15 @@ static bool drop_if_replaces(
 {
     struct schedule other = {.source = s->source, .bells = s->bells, .opened = opened};
     struct schedule_lesson *replaced;
-    struct page_teachers teachers = {0};
+    struct schedule_holders holders;
     bool ok = read_slot(&other, lesson->day, lesson->slot, &replaced);
     if (!ok || replaced == NULL || replaced->is_cancelled || replaced->held != 0 ||
         are_of_two_classes(opened, s->opened)) {
         return ok;
     }
-    ok = pages_teachers(s->source, opened, (struct day_span){lesson->day, lesson->day}, &teachers);
-    for (size_t i = 0; ok && i < teachers.n_at; i++) {
-        struct schedule_holder holder;
-        ok = schedule_find_holder(&other, replaced, teachers.at[i]->person, &holder);
-        lesson->held = holder.page->page.page == s->opened->page.page ? 0 : lesson->held;
+    ok = schedule_find_holders(&other, replaced, &holders);
+    for (size_t i = 0; ok && i < holders.n_at; i++) {
+        lesson->held = holders.at[i]->page->page.page == s->opened->page.page ? 0 : lesson->held;
     }
     return ok;
 }

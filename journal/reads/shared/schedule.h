@@ -1,6 +1,6 @@
 /* The lessons of a page on a day: those that its timetable plans, what the office has changed about
- * them, who is to hold them, and until when they are to be recorded. GetTimetable and the reports
- * both ask here.
+ * them, who is to hold them, and until when they are to be recorded. Whatever shows a lesson copies
+ * it from schedule_resolve(), and derives nothing.
  *
  * Threads: the source's. Functions that return bool return false where there is no memory. */
 #ifndef JOURNAL_READS_SHARED_SCHEDULE_H
@@ -19,10 +19,11 @@ struct schedule {
 
 struct schedule_lesson {
     uint32_t day, slot;
-    bool is_planned;   /* The timetable has it, or it was moved here. */
-    bool is_cancelled; /* It was cancelled, or moved away from here. */
-    char *room;        /* NULL: the timetable does not have this lesson. */
-    uint64_t held;     /* The id of its LessonHeld; 0: it is not recorded. */
+    bool is_planned;                        /* The timetable has it, or it was moved here. */
+    bool is_cancelled;                      /* It was cancelled, or moved away from here. */
+    uint64_t held;                          /* The id of its LessonHeld; 0: it is not recorded. */
+    const Zhurnal__V1__TimetableHour *hour; /* NULL: the timetable has nothing at this bell. */
+    const struct fact *room_change;         /* The newest LessonRoomSet, or NULL. */
     /* The cancellations, moves and substitutions that concern it. */
     const struct fact **changes;
     size_t n_changes;
@@ -42,23 +43,46 @@ struct schedule_moves {
     uint32_t from_day, from_slot; /* 0: no lesson was moved here. */
     uint32_t to_day, to_slot;     /* 0: it was not moved away. */
 };
-struct schedule_moves schedule_moves_of(const struct schedule_lesson *lesson);
 
-/* From feature level 12 on a moved lesson keeps its room. Leaves *room as it is if there is none.
- */
-bool schedule_find_room(
-    struct schedule *schedule, const struct schedule_lesson *lesson, char **room);
-
+/* Who holds the lesson for one teacher of the page: he himself, his substitute, or the substitute's
+ * own. */
 struct schedule_holder {
     uint64_t person;
+    uint64_t teacher;                /* Of the page: he himself, or the one whom he replaces. */
     const struct fact *page;         /* On which he writes: a substitute may bring his own. */
     const struct fact *substitution; /* NULL: he is the page's own teacher. */
+    size_t n_changes;                /* Of the lesson, up to his substitution. */
 };
 
-/* Who holds the lesson for this teacher of the page: he himself, his substitute, or the
- * substitute's own. Adds the substitutions to the lesson's changes. */
-bool schedule_find_holder(struct schedule *schedule, struct schedule_lesson *lesson,
-    uint64_t teacher, struct schedule_holder *holder);
+struct schedule_holders {
+    struct schedule_holder **at; /* One for each teacher of the page. */
+    size_t n_at;
+};
+
+/* Call it once for a lesson, because it adds the substitutions to the lesson's changes. */
+bool schedule_find_holders(
+    struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders);
+
+/* The lesson as it will be. */
+struct schedule_resolved {
+    struct schedule_holders holders;
+    const struct schedule_holder *substitute; /* The first holder who is one, or NULL. */
+    const struct fact *page; /* Whose subject is taught: a substitute may bring his own. */
+    struct lesson_time time;
+    char *room;                     /* "": it has none. */
+    char *usual_room;               /* "" unless room_change has replaced it. */
+    const struct fact *room_change; /* NULL: it is in its usual room. */
+    Zhurnal__V1__RemoteDay *remote; /* NULL: it is held at school. */
+    struct schedule_moves moves;
+};
+
+/* It calls schedule_find_holders(). */
+bool schedule_resolve(
+    struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_resolved *resolved);
+
+/* The time alone, of any lesson of the page. */
+bool schedule_find_time(
+    struct schedule *schedule, uint32_t day, uint32_t slot, struct lesson_time *time);
 
 /* Who recorded this lesson first, whoever has corrected it since. */
 uint64_t schedule_recorder(struct source *source, uint64_t lesson);

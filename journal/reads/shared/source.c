@@ -617,6 +617,13 @@ char *source_group_name(struct source *source, uint64_t group)
                                                                    : source_copy(source, "");
 }
 
+Zhurnal__V1__SubjectKind source_subject_kind(struct source *source, uint64_t subject)
+{
+    const struct fact *defined =
+        facts_newest(&source->facts, ROW_SUBJECT, subject, KIND(SUBJECT_DEFINED));
+    return (Zhurnal__V1__SubjectKind)(defined != NULL ? defined->subject.subject_kind : 0);
+}
+
 char *source_subject_name(struct source *source, uint64_t subject)
 {
     const struct fact *defined =

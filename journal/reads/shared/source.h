@@ -148,6 +148,7 @@ char *source_class_name(struct source *source, uint64_t class_id);
 uint8_t source_class_grade(struct source *source, uint64_t class_id);
 char *source_group_name(struct source *source, uint64_t group);
 char *source_subject_name(struct source *source, uint64_t subject);
+Zhurnal__V1__SubjectKind source_subject_kind(struct source *source, uint64_t subject);
 
 /* Parts that many answers need (journal/facts/cache.h). What the source's own answer is made
  * from then includes their rows. */
