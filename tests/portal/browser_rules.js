@@ -24,7 +24,7 @@ function check(name, got, wanted) {
 // The scripts read the school as they do from a portal. The test in C proves that a node answers with these policies.
 async function openSchool({events = [], policies = []}) {
 	const answer = {
-		facts: [{schoolRegistered: {utcOffsetMinutes: 180}}, {schoolYearOpened: cases.year}, ...events].map(event => ({event})),
+		facts: [{schoolRegistered: {utcOffsetMinutes: 180}}, {schoolYearOpened: cases.year}, ...events].map(event => ({event, ref: {}})),
 		policies: [{policy: cases.regulation}, ...policies]
 	};
 	globalThis.fetch = async address => new Response(JSON.stringify(address.endsWith('/GetSchool') ? answer : {}));
@@ -65,6 +65,16 @@ async function checkMeans() {
 	}
 }
 
+async function checkBells() {
+	const {bellsOf, shiftOn} = await load('bells.js'),
+		klass = {classId: '110', grade: 5};
+	for (const each of cases.bells) {
+		await openSchool(each);
+		for (const {day, shift, fromMinute} of each.days)
+			check(`${each.name}, ${day}`, [shiftOn(klass, day), bellsOf(klass, day)?.bells[0].fromMinute], [shift, fromMinute]);
+	}
+}
+
 async function checkGaps() {
 	const {withEntries} = await load('gaps.js'),
 		gaps = ['1', '2'].map(work => ({gapKind: 'GAP_KIND_MARKS', work, pupils: 3})),
@@ -93,6 +103,7 @@ async function main() {
 	globalThis.addEventListener = () => {};
 	await checkLimits();
 	await checkMeans();
+	await checkBells();
 	await checkGaps();
 	await checkStandings();
 	console.log(`${passed} passed, ${failed} failed`);

@@ -36,6 +36,8 @@ export interface School {
 	protection: Api.Protection;
 	isDepartment: boolean;
 	of<K extends Kind>(kind: K): Recorded<K>[];
+	// Where GetSchool has an event that of() has given.
+	position(event: {ref: Api.EventRef}): number;
 }
 export const school: School;
 export function readYear(year: string): Promise<School>;

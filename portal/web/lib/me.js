@@ -191,6 +191,7 @@ function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = 
 		isDepartment: department,
 		name: nameOn(today(), of),
 		of,
+		position: ({ref}) => facts.findIndex(f => f.ref === ref),
 		policies,
 		classes: classList(of('classFormed').filter(c => !year || c.year === year.year)),
 		subjects: of('subjectDefined').sort(byName),

@@ -1,4 +1,5 @@
 // What is done with the ticked pupils of a class. Each form makes one entry, so either all are moved or nobody is.
+import {shiftOn} from '../lib/bells.js';
 import {persons} from '../lib/api.js';
 import {dayText, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
@@ -89,7 +90,8 @@ function moveForm(ticks, year) {
 	/** @param {number} day @param {string} orderNumber */
 	async function build(day, orderNumber) {
 		await checkInClass(ticks, day);
-		const {year: id, grade, shift} = klass,
+		const {year: id, grade} = klass,
+			shift = shiftOn(klass, day),
 			formed = {day: Math.min(school.year.firstDay, today()), classFormed: {classId: newId, year: id, grade, letter, shift}};
 		return [
 			`Перевод в ${targetName()}`,

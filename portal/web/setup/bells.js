@@ -1,7 +1,8 @@
 // The bells: of the whole school, of a shift, or of one class. The timetable and the wizard show them.
 import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {button, dayField, fill, h, select} from '../lib/ui.js';
-import {clock, today, WD, weekday} from '../lib/dates.js';
+import {bellsOnWeekday, shiftOn, weekdayNumber} from '../lib/bells.js';
+import {clock, LAST_DAY, today, WD, weekday} from '../lib/dates.js';
 import {me, refresh, school} from '../lib/me.js';
 import {form, press} from '../lib/form.js';
 
@@ -15,31 +16,11 @@ const SHIFTS = ['', 'первая смена', 'вторая смена'];
 // A second shift may go on counting where the first one ends. No single shift has more lessons than this.
 const SHIFT_LESSONS_MAX = 8;
 
-/** @param {number} day */
-const number = day => weekday(day) || 7;
 /** @param {string} text */
 function minute(text) {
 	const [, hours, rest] = /^(\d{1,2})[:.](\d\d)$/.exec(text) || [];
 	if (!hours) throw Error(`«${text}» – не время. Напишите так: 8:30–9:10`);
 	return +hours * 60 + +rest;
-}
-/** @returns {BellSet[]} */
-const allSets = () =>
-	/** @type {BellSet[]} */ (school.of('bellScheduleSet')).sort((a, b) => a.day - b.day);
-
-/**
- * The bells that hold for a class: its own, or else those of its shift, or else the school's.
- * @param {Class} klass
- * @param {number} day Its weekday is meant.
- * @param {number} [until] Bells that begin later do not count.
- */
-export function bellsOf({classId, shift}, day, until = Infinity) {
-	const sets = allSets().filter(s => s.day <= until && s.weekdays.includes(number(day)));
-	return (
-		sets.findLast(s => s.classIds?.includes(classId)) ||
-		sets.findLast(s => s.shift === (shift || 1)) ||
-		sets.findLast(s => !s.classIds?.length && !s.shift)
-	);
 }
 
 /**
@@ -48,8 +29,8 @@ export function bellsOf({classId, shift}, day, until = Infinity) {
  * @param {number} day
  */
 export function hasBells(klass, day) {
-	const set = bellsOf(klass, day);
-	return !!set && ((klass.shift || 1) < 2 || !!set.shift || !!set.classIds?.length || set.bells.length > SHIFT_LESSONS_MAX);
+	const set = bellsOnWeekday([klass], weekdayNumber(day), LAST_DAY);
+	return !!set && (shiftOn(klass, LAST_DAY) < 2 || !!set.shift || !!set.classIds?.length || set.bells.length > SHIFT_LESSONS_MAX);
 }
 
 /**
@@ -91,7 +72,7 @@ export function bells(klass, days, may, changed = () => {}) {
 					return {slot: i + 1, fromMinute: minute(a), toMinute: minute(b)};
 				}),
 				owner = of === 'class' ? {classIds: [klass.classId]} : of ? {shift: +of} : {};
-			return ['Звонки', {day, bellScheduleSet: {weekdays: (only ? [+only] : list).map(number), bells: set, ...owner}}];
+			return ['Звонки', {day, bellScheduleSet: {weekdays: (only ? [+only] : list).map(weekdayNumber), bells: set, ...owner}}];
 		};
 		const fields = {
 			'Урок в строке': h('textarea', {rows: 8, value, required: true, placeholder: '8:30–9:10'}),
@@ -120,7 +101,7 @@ export function bells(klass, days, may, changed = () => {}) {
 		const groups = new Map();
 		/** @param {number} day */
 		const of = day => {
-			const set = bellsOf(klass, day, days.at(-1)),
+			const set = bellsOnWeekday([klass], weekdayNumber(day), days.at(-1) || day),
 				times = (set?.bells || []).map(b => `${clock(b.fromMinute || 0)}–${clock(b.toMinute)}`);
 			return {set, times, whose: set?.classIds?.length ? 'свои у класса' : SHIFTS[set?.shift || 0]};
 		};

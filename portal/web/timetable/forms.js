@@ -3,7 +3,7 @@ import {addDays, dayText, today, weekday, WEEKDAY} from '../lib/dates.js';
 import {classOf, school} from '../lib/me.js';
 import {absenceOn, employed} from '../lib/staff.js';
 import {byText, choice, dayField, h, select} from '../lib/ui.js';
-import {bellsOf} from '../setup/bells.js';
+import {bellsOf} from '../lib/bells.js';
 import {freeFor, overlap, substituteField, warnOnce} from '../staff/substitute.js';
 import {calendarDay, intoYear, weekdayOfLessons} from './days.js';
 import {changeHour} from './hours.js';
@@ -30,7 +30,7 @@ const classOfPage = page => classOf(page.classIds?.[0]);
 
 /** Shifts have other times at one bell. @param {Page} page @param {number} day @param {number} slot @returns {Lesson} */
 function lessonAt(page, day, slot) {
-	const bell = bellsOf(classOfPage(page), day, day)?.bells.find(b => b.slot === slot);
+	const bell = bellsOf((page.classIds || []).map(classOf), day)?.bells.find(b => b.slot === slot);
 	return /** @type {Lesson} */ ({page, day, slot, fromMinute: bell?.fromMinute, toMinute: bell?.toMinute});
 }
 

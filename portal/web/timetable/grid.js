@@ -1,4 +1,5 @@
 // The grids of the timetable. Lessons go down; across go the classes of one day, or the days of one week.
+import {shiftOn} from '../lib/bells.js';
 import {clock, dayText, WD, weekday} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {h, join, region} from '../lib/ui.js';
@@ -120,8 +121,8 @@ function table(timetable, columns, {isWeek, open}) {
 }
 
 /** The senior classes first, and each shift apart, because it has other times. */
-function bands() {
-	const rank = (/** @type {import('../lib/me.js').Class} */ c) => 2 * (c.shift || 1) + (c.grade < FIRST_SENIOR_GRADE ? 1 : 0);
+function bands(/** @type {number} */ day) {
+	const rank = (/** @type {import('../lib/me.js').Class} */ c) => 2 * shiftOn(c, day) + (c.grade < FIRST_SENIOR_GRADE ? 1 : 0);
 	return [...new Set(school.classes.map(rank))].sort().flatMap(one => {
 		const classes = school.classes.filter(c => rank(c) === one),
 			size = Math.ceil(classes.length / Math.ceil(classes.length / CLASSES_ACROSS));
@@ -131,7 +132,7 @@ function bands() {
 
 /** @param {Timetable} timetable @param {number} day @param {Open} open */
 export const schoolGrid = (timetable, day, open) =>
-	bands().map(classes => {
+	bands(day).map(classes => {
 		const columns = classes.map((c, i) => ({
 				day,
 				view: classView(c.classId),

@@ -1,0 +1,72 @@
+// In which shift a class learns on a day, and by which bells. This follows journal/reads/shared/bells.c. A lesson that the
+// node gives has its minutes already, so only drafts and the bells themselves need it.
+import {weekday} from './dates.js';
+import {school} from './me.js';
+
+/**
+ * @typedef {import('./me.js').Class} Class
+ * @typedef {import('./me.js').Recorded<'bellScheduleSet'> & {weekdays: number[], bells: Api.Bell[]}} BellSet
+ * @typedef {{day: number, ref: Api.EventRef}} Dated
+ */
+
+/** Of two events on one day, the later one counts. @param {Dated} a @param {Dated} b */
+const byDay = (a, b) => a.day - b.day || school.position(a) - school.position(b);
+/** As events count them: Monday is 1, and Sunday is 7. @param {number} day */
+export const weekdayNumber = day => weekday(day) || 7;
+
+/** All bells that were ever set, the oldest first. */
+export const bellSets = () => /** @type {BellSet[]} */ (school.of('bellScheduleSet')).sort(byDay);
+/** The past and the coming changes of the class's shift, the oldest first. @param {Class} klass */
+export const shiftChanges = klass =>
+	school
+		.of('classShiftSet')
+		.filter(change => change.classId === klass.classId)
+		.sort(byDay);
+/** @param {Class} klass @param {number} day */
+const lastChange = (klass, day) => shiftChanges(klass).findLast(change => change.day <= day);
+
+/** From 1. `klass.shift` is only the shift with which the class was formed. @param {Class} klass @param {number} day */
+export const shiftOn = (klass, day) => (lastChange(klass, day) || klass).shift || 1;
+
+/** Whether the set names the class, and no change of its shift has ended that. @param {BellSet} set @param {Class} klass @param {number} day */
+export function isOwnSet(set, klass, day) {
+	const change = lastChange(klass, day);
+	return !!set.classIds?.includes(klass.classId) && !(change && byDay(set, change) < 0);
+}
+
+/** What the calendar says about a day of all these classes. @param {Class[]} classes @param {number} day */
+export const calendarDayOf = (classes, day) =>
+	school.of('calendarDaySet').findLast(({day: its, classIds = [], grades = []}) => {
+		const names = (/** @type {Class} */ c) => classIds.includes(c.classId) || grades.includes(c.grade);
+		return its === day && (classIds.length + grades.length === 0 || (classes.length > 0 && classes.every(names)));
+	});
+
+/**
+ * The own bells of the classes, or else those of their shift, or else the school's.
+ * @param {Class[]} classes One class, or those of a group. A group goes by bells that ring for all of them.
+ * @param {number} number of the weekday
+ * @param {number} day What begins later does not count.
+ */
+export function bellsOnWeekday(classes, number, day) {
+	const sets = bellSets().filter(set => set.day <= day && set.weekdays.includes(number)),
+		ringForAll = (/** @type {(c: Class) => boolean} */ rings) => classes.length > 0 && classes.every(rings);
+	return (
+		sets.findLast(set => ringForAll(c => isOwnSet(set, c, day))) ||
+		sets.findLast(set => ringForAll(c => set.shift === shiftOn(c, day))) ||
+		sets.findLast(set => !set.classIds?.length && !set.shift)
+	);
+}
+
+/**
+ * The bells of one day. A working Saturday without its own has those of the day that it stands for.
+ * @param {Class | Class[]} owner A class, or the classes of a group.
+ * @param {number} day
+ */
+export function bellsOf(owner, day) {
+	const classes = [owner].flat(),
+		special = calendarDayOf(classes, day);
+	return (
+		bellsOnWeekday(classes, weekdayNumber(day), day) ||
+		(special && !special.noLessons ? bellsOnWeekday(classes, special.asWeekday, day) : undefined)
+	);
+}
