@@ -259,7 +259,7 @@ static void write_set_up(struct school *school, enum part part)
     while (school_set_up_next(school, &entry)) {
         bool is_founding = entry.sender == SCHOOL_SENDER_FOUNDER;
         if (part == (is_founding ? PART_FOUNDING : PART_SETUP) ||
-            (part == PART_PLANS && entry.is_plan)) {
+            (part == PART_PLANS && entry.is_beyond_roster)) {
             write_request(entry.request);
         }
     }
@@ -347,7 +347,7 @@ static bool write_year(struct history *history, struct school_options options, u
         return false;
     }
     while (school_set_up_next(school, &entry)) {
-        if (entry.is_plan) {
+        if (entry.is_beyond_roster) {
             write_in_time(history, &entry);
         }
     }

@@ -22,6 +22,7 @@ struct year {
     unsigned number;
     int64_t last_ms;
     unsigned finals, failed;
+    unsigned in_afternoon, clubs; /* Lessons. */
     unsigned planned, written_as_planned;
     unsigned thin; /* Final marks that come from fewer than three marks, as after an illness. */
     struct {
@@ -54,8 +55,16 @@ static void note_lesson(
     unsigned weekday = calendar_weekday(event->day);
     assert_int_equal(
         (entry->at_ms + 180L * MINUTE_MS) / CALENDAR_DAY_MS, calendar_ordinal(event->day));
-    assert_in_range(entry->local_ms / MINUTE_MS, calendar_bell_begin(weekday, held->slot),
-        calendar_bell_end(weekday, held->slot));
+    const unsigned minute = entry->local_ms / MINUTE_MS;
+    if (held->slot > CALENDAR_SLOTS) {
+        year->clubs++;
+    } else if (minute > calendar_bell_end(weekday, held->slot)) {
+        assert_in_range(minute, 14 * 60 + 30, 19 * 60);
+        year->in_afternoon++;
+    } else {
+        assert_in_range(minute, calendar_bell_begin(weekday, held->slot),
+            calendar_bell_end(weekday, held->slot));
+    }
     slot_of(year, held->lesson)->page = held->page;
 }
 
@@ -199,7 +208,8 @@ static void live_through(unsigned number, bool is_last_year)
         }
     }
     assert_true(year->finals > 5000 && year->letter_count > 20);
-    assert_true(year->planned > 100);
+    assert_true(year->planned > 100 && year->in_afternoon > 1000);
+    assert_int_equal(year->clubs > 150, !is_last_year);
     assert_int_equal(year->written_as_planned, year->planned);
     assert_in_range(year->thin, 0, year->finals / 100);
     assert_int_equal(year->failed > 0, is_last_year);

@@ -65,6 +65,8 @@ struct school *school_create(const struct school_options *options)
     if (options->is_last_year) {
         assert(options->whole_day);
         school_go_back_a_year(school);
+    } else if (options->in_good_order) {
+        school_form_clubs(school);
     }
     size_t waiting = (size_t)WAITING_PER_CLASS * school->class_count + WAITING_AT_LEAST;
     if (!queue_init(&school->queue, waiting)) {

@@ -44,7 +44,8 @@ struct school_options {
     bool is_last_year;
     /* The school of `make run`. Teachers record each lesson while it lasts, everybody has enough
      * marks, and final marks follow from them. One family has two children; only the roster's file
-     * registers it. Needs whole_day, all grades, and every day from the first of the year. */
+     * registers it. There are two shifts, own bells for grade 1, a club and a ГПД. Needs whole_day,
+     * all grades, and every day from the first of the year. */
     bool in_good_order;
     /* The index in the log of the school's first entry, if all its entries follow one after
      * another. Who signs off a page names the index that he has seen. 0: nobody signs off pages. */
@@ -66,9 +67,10 @@ struct school_entry {
     /* The number of its page, from 1; 0: it is about no page, or about several. Entries of
      * different pages do not depend on each other. */
     size_t page;
-    bool is_unordered; /* A message or an excuse: no other entry of the day waits for it. */
-    bool is_plan;      /* A teacher's plan of topics. No file for zhurnalctl import has those. */
-    bool is_final;     /* Final marks. They can be recorded without the lessons before them. */
+    bool is_unordered;     /* A message or an excuse: no other entry of the day waits for it. */
+    bool is_beyond_roster; /* A part of the set-up that school_write_roster() leaves out, such as a
+                              plan of topics. */
+    bool is_final;         /* Final marks. They can be recorded without the lessons before them. */
     unsigned events;
     unsigned on_time, grace, late; /* Events that have a time limit, by the regulation. */
     char label[SCHOOL_LABEL_SIZE]; /* Describes the entry for people, without names. */

@@ -155,6 +155,13 @@ struct plan {
     enum habit habits[TEACHERS_MAX];
 };
 
+static struct school_bell bell_of(
+    const struct school *school, const struct school_page *page, unsigned slot)
+{
+    return school_bell(
+        school, school->classes[page->class_number].grade, calendar_weekday(school->today), slot);
+}
+
 /* Two lessons in a hundred are held by somebody who is free then. Works are left to the teacher. */
 static void maybe_substitute(struct plan *plan, struct school_action *lesson)
 {
@@ -175,7 +182,7 @@ static void maybe_substitute(struct plan *plan, struct school_action *lesson)
         school_local_ms(school, school->today, 8 * 60) + draw_below(&plan->stream, 25 * MINUTE_MS);
     call.seed = random_next(&plan->stream);
     queue_add(&school->queue, &call);
-    unsigned end = calendar_bell_end(calendar_weekday(school->today), lesson->slot);
+    unsigned end = bell_of(school, page, lesson->slot).end;
     lesson->at_ms =
         school_local_ms(school, school->today, end) + draw_below(&plan->stream, 10 * MINUTE_MS);
 }
@@ -184,7 +191,7 @@ static void plan_lesson(struct plan *plan, unsigned number, unsigned slot)
 {
     struct school *school = plan->school;
     struct school_page *page = &school->pages[number];
-    unsigned end = calendar_bell_end(calendar_weekday(school->today), slot);
+    unsigned end = bell_of(school, page, slot).end;
     int64_t at_ms = draw_time(school, &plan->stream, plan->habits[page->teacher], end);
     uint64_t seed = random_next(&plan->stream);
     struct school_action lesson = {
@@ -201,7 +208,7 @@ static void plan_lesson(struct plan *plan, unsigned number, unsigned slot)
     draw_absence(school, &plan->stream, page, &lesson);
     maybe_substitute(plan, &lesson);
     if (school->options.in_good_order) {
-        unsigned begin = calendar_bell_begin(calendar_weekday(school->today), slot);
+        unsigned begin = bell_of(school, page, slot).begin;
         lesson.at_ms = school_local_ms(school, school->today, begin + 2) +
             draw_below(&plan->stream, (slot == 1 ? 1 : 8) * MINUTE_MS);
         lesson.split = false;
@@ -284,6 +291,7 @@ static void plan_day(struct school *school)
     school_plan_terms(school, &plan.stream);
     if (school->options.in_good_order) {
         school_plan_letters(school, &plan.stream);
+        school_plan_clubs(school, &plan.ids);
     }
 }
 

@@ -18,6 +18,7 @@ enum {
     PAGES_MAX = CLASSES_MAX * 23 + PUPILS_MAX / 50,
     TEACHERS_MAX = 256,
     KEPT_DAYS = 16,
+    SCHOOL_CLUBS = 2,
     WORK_EVERY = 9, /* Lessons between two written works of a page. */
     NOBODY = -1,
 };
@@ -36,6 +37,7 @@ enum {
     STREAM_GUARDIANS,
     STREAM_CLASHES,
     STREAM_LAST_YEAR,
+    STREAM_CLUBS,
 };
 
 /* The periods that have final marks: four quarters for grades 1 to 9, two half-years for grades 10
@@ -103,6 +105,18 @@ struct school_page {
     uint32_t unmarked_until; /* Its final marks are given, so it gets no marks up to this day. */
 };
 
+/* In minutes from midnight. */
+struct school_bell {
+    unsigned begin, end;
+};
+
+struct school_club {
+    uint64_t subject, group, page;
+    int teacher;
+    unsigned weekdays; /* A bit for each. */
+    struct school_bell times;
+};
+
 /* What a teacher goes by for a pupil's next final mark. */
 struct school_tally {
     unsigned sum, weight;          /* Of the marks since the last one. */
@@ -137,6 +151,8 @@ struct school {
     unsigned pupil_count;
     struct school_page pages[PAGES_MAX];
     unsigned page_count;
+    struct school_club clubs[SCHOOL_CLUBS];
+    unsigned club_count;
 
     struct school_tally tallies[PAGES_MAX][CLASS_PUPILS_MAX];
     uint64_t written;   /* Entries so far. */
@@ -186,6 +202,16 @@ void school_form_family(struct school *school);
 size_t school_family_page(const struct school *school);
 void school_plan_letters(struct school *school, struct random_stream *stream);
 void school_write_letter(struct school *school, const struct school_action *action, char *label);
+
+/* school_shifts.c. Weekdays count from 0, and slots from 1. */
+struct school_bell school_bell(
+    const struct school *school, unsigned grade, unsigned weekday, unsigned slot);
+struct school_bell school_afternoon_bell(unsigned slot);
+
+/* school_clubs.c: only for a school in good order. */
+void school_form_clubs(struct school *school);
+void school_plan_clubs(struct school *school, struct random_stream *ids);
+void school_write_club(struct school *school, const struct school_action *action, char *label);
 
 /* school_set_up.c */
 void school_set_up_begin(struct school *school);

@@ -15,6 +15,7 @@ enum action_kind {
     ACTION_MESSAGE,
     ACTION_LETTER, /* A message of school_family.c. */
     ACTION_READ_LETTER,
+    ACTION_CLUB, /* `page` is the number of the club. */
     ACTION_MOVE, /* To another class, or out of the school. */
     /* Of school_terms.c. */
     ACTION_REGROUP, /* A pupil who has moved joins the groups of the new class. */

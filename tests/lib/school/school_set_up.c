@@ -311,6 +311,16 @@ static void set_individual_plan(struct school *school, unsigned number, char *la
     (void)snprintf(label, SCHOOL_LABEL_SIZE, "индивидуальный учебный план");
 }
 
+static unsigned if_in_good_order(const struct school *school)
+{
+    return school->options.in_good_order ? 1 : 0;
+}
+
+static unsigned each_club(const struct school *school)
+{
+    return school->club_count;
+}
+
 static const struct step steps[] = {
     {one, register_school},
     {one, grant_head},
@@ -331,6 +341,8 @@ static const struct step steps[] = {
     {each_class, open_pages},
     {each_class, set_up_timetable},
     {each_page, set_up_plan},
+    {if_in_good_order, set_up_shifts},
+    {each_club, set_up_club},
 };
 
 enum { STEPS = sizeof(steps) / sizeof(steps[0]), STEP_OF_YEAR = 6 };
@@ -357,7 +369,8 @@ bool school_set_up_next(struct school *school, struct school_entry *entry)
     draft_begin(&school->draft, school->id, school->set_up_ms, random_next(&school->set_up));
     step->write(school, school->step_at, entry->label);
     draft_end(&school->draft, entry);
-    entry->is_plan = step->write == set_up_plan;
+    entry->is_beyond_roster =
+        step->write == set_up_plan || step->write == set_up_shifts || step->write == set_up_club;
     school_entry_time(school, entry);
     school->set_up_ms += ENTRY_EVERY_MS;
     if (++school->step_at == step->entries(school)) {

@@ -74,31 +74,13 @@ void set_up_calendar(struct school *school, unsigned number, char *label)
         label, SCHOOL_LABEL_SIZE, "каникулы и праздники: %u дн.", draft_last_event(&school->draft));
 }
 
-static void ring(struct school *school, unsigned from, unsigned to)
-{
-    struct school_draft *draft = &school->draft;
-    Zhurnal__V1__BellScheduleSet *e = DRAFT_ADD(draft, bell_schedule_set, BELL_SCHEDULE_SET);
-    e->weekdays = draft_alloc(draft, CALENDAR_WEEK_DAYS_MAX * sizeof *e->weekdays);
-    for (unsigned weekday = from; weekday < to; weekday++) {
-        e->weekdays[e->n_weekdays++] = weekday + 1;
-    }
-    e->bells = draft_alloc(draft, CALENDAR_SLOTS * sizeof *e->bells);
-    for (unsigned slot = 1; slot <= CALENDAR_SLOTS; slot++) {
-        Zhurnal__V1__Bell *bell = draft_message(draft, &zhurnal__v1__bell__descriptor);
-        bell->slot = slot;
-        bell->from_minute = calendar_bell_begin(from, slot);
-        bell->to_minute = calendar_bell_end(from, slot);
-        e->bells[e->n_bells++] = bell;
-    }
-}
-
 void set_up_bells(struct school *school, unsigned number, char *label)
 {
     (void)number;
     act_as_deputy(school);
     school->draft.day = calendar_first_day(school->year, school->options.week_days);
-    ring(school, 0, 1);
-    ring(school, 1, school->options.week_days);
+    set_up_add_bells(school, SCHOOL_GRADE_MAX, 0, 1, CALENDAR_SLOTS);
+    set_up_add_bells(school, SCHOOL_GRADE_MAX, 1, school->options.week_days, CALENDAR_SLOTS);
     (void)snprintf(label, SCHOOL_LABEL_SIZE, "расписание звонков");
 }
 

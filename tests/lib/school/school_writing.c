@@ -169,6 +169,8 @@ void school_act(
         write_message(school, action, entry->label);
     } else if (action->kind == ACTION_LETTER || action->kind == ACTION_READ_LETTER) {
         school_write_letter(school, action, entry->label);
+    } else if (action->kind == ACTION_CLUB) {
+        school_write_club(school, action, entry->label);
     } else if (action->kind == ACTION_MOVE) {
         school_write_move(school, action, entry->label);
     } else if (action->kind == ACTION_REGROUP) {
