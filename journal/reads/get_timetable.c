@@ -12,6 +12,7 @@
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/schedule.h"
+#include "journal/reads/shared/whole_school.h"
 #include "journal/rules/imports.h"
 
 #include <inttypes.h>
@@ -29,7 +30,7 @@ struct planned_page {
         *shown; /* Where the lesson is written: a substitute may hold another subject. */
     struct day_span days;
     const struct fact *substitution; /* Only the lessons that it gives to somebody; NULL: all. */
-    Zhurnal__V1__PageSummary *summary;
+    struct whole_school_page listed; /* With the summary of `shown`. */
     struct plan plan;
     struct schedule schedule;
 };
@@ -45,6 +46,7 @@ struct timetable {
     struct planned_page **pages;
     size_t n_pages;
     struct bells bells;
+    struct whole_school school; /* It collects the lessons of any other timetable too. */
     Zhurnal__V1__GetTimetableResponse *reply;
 };
 
@@ -65,11 +67,13 @@ static bool add_page(struct timetable *t, const struct fact *opened, struct day_
         .days = days,
         .substitution = substitution,
         .schedule = {.source = t->source, .bells = &t->bells, .opened = opened}};
-    page->summary = pages_summary(t->source, page->shown, days);
+    page->listed.opened = opened;
+    page->listed.summary = pages_summary(t->source, page->shown, days);
     if (!t->is_whole_school) {
         plan_open(&page->plan, t->source, opened);
     }
-    return page->summary != NULL && SOURCE_ADD(t->source, t, pages, page);
+    return page->listed.summary != NULL && SOURCE_ADD(t->source, t, pages, page) &&
+        SOURCE_ADD(t->source, &t->school, pages, &page->listed);
 }
 
 static bool add_pages(
@@ -341,12 +345,14 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
     const struct schedule_holder *who = &holder->who;
     Zhurnal__V1__PlannedLesson *lesson =
         source_new(t->source, &zhurnal__v1__planned_lesson__descriptor);
-    if (!SOURCE_ADD(t->source, t->reply, lessons, lesson)) {
+    struct whole_school_lesson *listed = arena_alloc(t->source->arena, sizeof *listed);
+    if (lesson == NULL || !SOURCE_ADD(t->source, &t->school, lessons, listed)) {
         return false;
     }
+    *listed = (struct whole_school_lesson){lesson, &page->listed, found, resolved->time};
     lesson->day = found->day;
     lesson->slot = found->slot;
-    lesson->page = page->summary;
+    lesson->page = page->listed.summary;
     lesson->cancelled = found->is_cancelled;
     lesson->lesson = recorded_lesson(t, page, found, who);
     if (!t->is_whole_school) {
@@ -377,8 +383,8 @@ static int compare(uint64_t a, uint64_t b)
 
 static int by_slot(const void *left, const void *right)
 {
-    const Zhurnal__V1__PlannedLesson *a = *(Zhurnal__V1__PlannedLesson *const *)left;
-    const Zhurnal__V1__PlannedLesson *b = *(Zhurnal__V1__PlannedLesson *const *)right;
+    const Zhurnal__V1__PlannedLesson *a = (*(struct whole_school_lesson *const *)left)->shown;
+    const Zhurnal__V1__PlannedLesson *b = (*(struct whole_school_lesson *const *)right)->shown;
     int order = compare(a->day, b->day);
     order = order != 0 ? order : compare(a->slot, b->slot);
     order = order != 0 ? order : compare(a->page->page, b->page->page);
@@ -388,21 +394,22 @@ static int by_slot(const void *left, const void *right)
 
 /* A substitute with a subject of his own writes on a page that may be his anyway: he sees the
  * lesson once, and one that does not take place never hides it. */
-static void sort_lessons(Zhurnal__V1__GetTimetableResponse *reply)
+static void sort_lessons(struct whole_school *school)
 {
     size_t count = 0;
-    if (reply->n_lessons > 1) {
-        qsort(reply->lessons, reply->n_lessons, sizeof *reply->lessons, by_slot);
+    if (school->n_lessons > 1) {
+        qsort(school->lessons, school->n_lessons, sizeof *school->lessons, by_slot);
     }
-    for (size_t i = 0; i < reply->n_lessons; i++) {
-        const Zhurnal__V1__PlannedLesson *lesson = reply->lessons[i];
-        const Zhurnal__V1__PlannedLesson *before = count > 0 ? reply->lessons[count - 1] : NULL;
+    for (size_t i = 0; i < school->n_lessons; i++) {
+        const Zhurnal__V1__PlannedLesson *lesson = school->lessons[i]->shown;
+        const Zhurnal__V1__PlannedLesson *before =
+            count > 0 ? school->lessons[count - 1]->shown : NULL;
         if (before == NULL || before->day != lesson->day || before->slot != lesson->slot ||
             before->page->page != lesson->page->page) {
-            reply->lessons[count++] = reply->lessons[i];
+            school->lessons[count++] = school->lessons[i];
         }
     }
-    reply->n_lessons = count;
+    school->n_lessons = count;
 }
 
 static bool read_day(struct timetable *t, struct planned_page *page, uint32_t day)
@@ -486,56 +493,18 @@ static bool add_hours(struct timetable *t, const struct planned_page *page)
 
 /* ---- the whole school ---- */
 
-static void add_class(Zhurnal__V1__PageSummary *summary, uint64_t class_id)
-{
-    for (size_t i = 0; i < summary->n_class_ids; i++) {
-        if (summary->class_ids[i] == class_id) {
-            return;
-        }
-    }
-    summary->class_ids[summary->n_class_ids++] = class_id;
-}
-
-static bool put_classes(struct timetable *t, const struct planned_page *page)
-{
-    Zhurnal__V1__PageSummary *summary = page->summary;
-    struct pupil_ids pupils = {0};
-    struct page_list stays = {0};
-    bool ok = summary->class_id != 0 || pages_pupils_ever(t->source, page->opened, &pupils);
-    summary->class_ids =
-        arena_alloc(t->source->arena, (pupils.count + 1) * sizeof *summary->class_ids);
-    ok = ok && summary->class_ids != NULL;
-    if (ok && summary->class_id != 0) {
-        add_class(summary, summary->class_id);
-    }
-    for (size_t i = 0; ok && i < pupils.count; i++) {
-        const size_t first = stays.n_at;
-        ok = pages_add_stays(t->source, page->opened, pupils.at[i], t->days, &stays);
-        const struct fact *entered = ok && stays.n_at > first
-            ? people_enrolment(&t->source->facts, pupils.at[i], stays.at[first]->days.from)
-            : NULL;
-        if (entered != NULL) {
-            add_class(summary, entered->move.to);
-        }
-    }
-    return ok;
-}
-
 static bool answer_school(struct timetable *t, const Zhurnal__V1__GetTimetableRequest *asked)
 {
-    struct away_pages pages = {0};
     bool ok = true;
-    for (size_t i = 0; ok && i < t->n_pages; i++) {
-        ok = SOURCE_ADD(t->source, &pages, at, t->pages[i]->summary) &&
-            (!t->is_whole_school || put_classes(t, t->pages[i]));
-    }
     if (t->is_whole_school) {
-        t->reply->pages = pages.at;
-        t->reply->n_pages = pages.n_at;
+        ok = whole_school_put_classes(&t->school);
+        for (size_t i = 0; ok && i < t->n_pages; i++) {
+            ok = SOURCE_ADD(t->source, t->reply, pages, t->pages[i]->listed.summary);
+        }
     }
-    return ok &&
+    return ok && whole_school_put_joined(&t->school) &&
         (!read_rights_to_all(&t->reading->access, READ_RIGHTS_ROSTER) ||
-            away_answer(t->source, &pages, asked, t->reply));
+            away_answer(&t->school, asked, t->reply));
 }
 
 /* ---- the call ---- */
@@ -584,12 +553,18 @@ int reads_get_timetable(struct reading *reading, const void *request, void *repl
             ": name both, as 20261123, and at most %d days at once",
             asked->from_day, asked->to_day, days_max);
     }
+    t.school = (struct whole_school){.source = t.source, .bells = &t.bells, .days = t.days};
     bool ok = bells_open(&t.bells, t.source) && find_pages(&t, asked);
     for (size_t i = 0; ok && i < t.n_pages; i++) {
         ok = read_page(&t, t.pages[i]) &&
             (asked->of_case != OF(CLASS_ID) || add_hours(&t, t.pages[i]));
     }
-    sort_lessons(t.reply);
+    if (ok) {
+        sort_lessons(&t.school);
+    }
+    for (size_t i = 0; ok && i < t.school.n_lessons; i++) {
+        ok = SOURCE_ADD(t.source, t.reply, lessons, t.school.lessons[i]->shown);
+    }
     if (ok && (t.is_whole_school || asked->of_case == OF(AWAY))) {
         ok = answer_school(&t, asked);
     }

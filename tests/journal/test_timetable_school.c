@@ -119,6 +119,30 @@ static void a_group_names_the_classes_of_its_pupils(void **state)
     expect_row(f, "journals", "| 132 | 120 |  |  | 110,111\n");
 }
 
+static void set_other_hour(struct rules_fixture *f, int slot, const char *room)
+{
+    STORY(f, DEPUTY, MONDAY,
+        "{'timetable_set': {'page': 131, 'hours': [{'weekday': 1, 'slot': %d, 'room': '%s'}]}}",
+        slot, room);
+}
+
+static void one_teacher_in_one_room_holds_joined_lessons(void **state)
+{
+    struct rules_fixture *f = *state;
+    set_other_hour(f, 1, "24");
+    assert_int_equal(read_school(f, DEPUTY)->lessons[0]->n_joined_pages, 0);
+    STORY(f, DEPUTY, MONDAY,
+        "{'substitution_set': {'absent': 22, 'substitute': 21, 'from_day': 20261123}}");
+    const Timetable *day = read_school(f, DEPUTY);
+    assert_int_equal(day->lessons[0]->n_joined_pages, 1);
+    assert_int_equal(day->lessons[0]->joined_pages[0], OTHER_PAGE);
+    assert_int_equal(day->lessons[1]->joined_pages[0], PAGE);
+    set_other_hour(f, 1, "25");
+    assert_int_equal(read_school(f, DEPUTY)->lessons[0]->n_joined_pages, 0);
+    set_other_hour(f, 2, "24");
+    assert_int_equal(read_school(f, DEPUTY)->lessons[0]->n_joined_pages, 0);
+}
+
 static void each_of_two_teachers_has_his_substitute(void **state)
 {
     struct rules_fixture *f = *state;
@@ -363,6 +387,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(only_the_office_learns_who_is_away_or_free),
         TEST(a_group_names_the_classes_of_its_pupils),
+        TEST(one_teacher_in_one_room_holds_joined_lessons),
         TEST(each_of_two_teachers_has_his_substitute),
         TEST(a_lesson_that_is_recorded_anew_belongs_to_its_new_author),
         TEST(a_work_is_shown_at_its_lesson_to_the_readers_of_the_page),

@@ -10,12 +10,9 @@
 
 struct response {
     struct source *source;
-    const struct away_pages *pages;
+    const struct whole_school *school;
     struct page_teachers staff;   /* Each teacher of the pages once, by id. */
     struct candidate *candidates; /* One for each of them. */
-    /* Of the whole school. */
-    Zhurnal__V1__PlannedLesson **lessons;
-    size_t n_lessons;
 };
 
 /* ---- who teaches, and when ---- */
@@ -25,14 +22,6 @@ static int by_person(const void *left, const void *right)
     const uint64_t a = (*(Zhurnal__V1__PageTeacher *const *)left)->person;
     const uint64_t b = (*(Zhurnal__V1__PageTeacher *const *)right)->person;
     return (a > b) - (a < b);
-}
-
-/* Classes of two shifts have other times at the same bell. */
-static bool overlaps(const Zhurnal__V1__PlannedLesson *a, const Zhurnal__V1__PlannedLesson *b)
-{
-    return a->to_minute == 0 || b->to_minute == 0
-        ? a->slot == b->slot
-        : a->from_minute < b->to_minute && b->from_minute < a->to_minute;
 }
 
 static bool is_away(const struct response *r, uint64_t person, uint32_t day)
@@ -63,22 +52,24 @@ static void raise_ranks(
 
 /* One pass over the school ranks everybody. A pass for each teacher would cost the square of its
  * size. */
-static void rank_staff(struct response *r, const Zhurnal__V1__PlannedLesson *lesson)
+static void rank_staff(struct response *r, const struct whole_school_lesson *open)
 {
+    const Zhurnal__V1__PlannedLesson *lesson = open->shown;
     for (size_t i = 0; i < r->staff.n_at; i++) {
         const uint64_t person = r->staff.at[i]->person;
         const bool is_out = is_away(r, person, lesson->day) ||
             dismissals_is_gone(&r->source->facts, person, lesson->day);
         r->candidates[i] = (struct candidate){r->staff.at[i], is_out ? BUSY : AT_HOME};
     }
-    for (size_t i = 0; i < r->n_lessons; i++) {
-        const Zhurnal__V1__PlannedLesson *own = r->lessons[i];
-        if (own->day == lesson->day) {
-            raise_ranks(r, own->holders, own->n_holders, overlaps(own, lesson) ? BUSY : AT_SCHOOL);
+    for (size_t i = 0; i < r->school->n_lessons; i++) {
+        const struct whole_school_lesson *own = r->school->lessons[i];
+        if (own->shown->day == lesson->day) {
+            raise_ranks(r, own->shown->holders, own->shown->n_holders,
+                lesson_time_overlaps(own->time, open->time) ? BUSY : AT_SCHOOL);
         }
     }
-    for (size_t i = 0; i < r->pages->n_at; i++) {
-        const Zhurnal__V1__PageSummary *page = r->pages->at[i];
+    for (size_t i = 0; i < r->school->n_pages; i++) {
+        const Zhurnal__V1__PageSummary *page = r->school->pages[i]->summary;
         if (page->subject == lesson->page->subject) {
             raise_ranks(r, page->teachers, page->n_teachers, OF_SUBJECT);
         }
@@ -92,13 +83,14 @@ static int by_rank(const void *left, const void *right)
     return a->rank != b->rank ? b->rank - a->rank : collate(a->teacher->name, b->teacher->name);
 }
 
-static bool add_free(struct response *r, Zhurnal__V1__PlannedLesson *lesson)
+static bool add_free(struct response *r, const struct whole_school_lesson *open)
 {
+    Zhurnal__V1__PlannedLesson *lesson = open->shown;
     size_t count = 0;
     if (r->staff.n_at == 0) {
         return true;
     }
-    rank_staff(r, lesson);
+    rank_staff(r, open);
     for (size_t i = 0; i < r->staff.n_at; i++) {
         if (r->candidates[i].rank != BUSY) {
             r->candidates[count++] = r->candidates[i];
@@ -118,9 +110,10 @@ static bool find_staff(struct response *r)
 {
     struct page_teachers all = {0};
     bool ok = true;
-    for (size_t i = 0; i < r->pages->n_at; i++) {
-        for (size_t k = 0; ok && k < r->pages->at[i]->n_teachers; k++) {
-            ok = SOURCE_ADD(r->source, &all, at, r->pages->at[i]->teachers[k]);
+    for (size_t i = 0; i < r->school->n_pages; i++) {
+        const Zhurnal__V1__PageSummary *page = r->school->pages[i]->summary;
+        for (size_t k = 0; ok && k < page->n_teachers; k++) {
+            ok = SOURCE_ADD(r->source, &all, at, page->teachers[k]);
         }
     }
     if (ok && all.n_at > 1) {
@@ -156,11 +149,10 @@ static bool is_missed(const struct response *r, const Zhurnal__V1__PlannedLesson
     return is && !lesson->cancelled;
 }
 
-bool away_answer(struct source *source, const struct away_pages *pages,
-    const Zhurnal__V1__GetTimetableRequest *asked, Zhurnal__V1__GetTimetableResponse *reply)
+bool away_answer(const struct whole_school *school, const Zhurnal__V1__GetTimetableRequest *asked,
+    Zhurnal__V1__GetTimetableResponse *reply)
 {
-    struct response r = {
-        .source = source, .pages = pages, .lessons = reply->lessons, .n_lessons = reply->n_lessons};
+    struct response r = {.source = school->source, .school = school};
     const bool keeps_all = asked->of_case != ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_AWAY;
     bool ok = find_staff(&r);
     for (size_t i = 0; ok && i < r.staff.n_at; i++) {
@@ -168,12 +160,12 @@ bool away_answer(struct source *source, const struct away_pages *pages,
     }
     reply->lessons = NULL;
     reply->n_lessons = 0;
-    for (size_t i = 0; ok && i < r.n_lessons; i++) {
-        Zhurnal__V1__PlannedLesson *lesson = r.lessons[i];
+    for (size_t i = 0; ok && i < school->n_lessons; i++) {
+        Zhurnal__V1__PlannedLesson *lesson = school->lessons[i]->shown;
         const bool needs_free = lesson->absent != 0 || lesson->page->page == asked->free_for_page;
         if (keeps_all || is_missed(&r, lesson)) {
-            ok =
-                SOURCE_ADD(source, reply, lessons, lesson) && (!needs_free || add_free(&r, lesson));
+            ok = SOURCE_ADD(r.source, reply, lessons, lesson) &&
+                (!needs_free || add_free(&r, school->lessons[i]));
         }
     }
     return ok;

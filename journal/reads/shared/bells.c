@@ -6,7 +6,12 @@
 #include "journal/reads/shared/pages.h"
 #include "proto/feature_levels.h"
 
-enum { WEEK_DAYS = 7 };
+enum {
+    WEEK_DAYS = 7,
+    /* A second shift may go on counting where the first one ends. No single shift has more lessons
+     * than this. */
+    SHIFT_LESSONS_MAX = 8,
+};
 
 bool bells_open(struct bells *bells, struct source *source)
 {
@@ -294,6 +299,44 @@ static uint32_t shift_of(const struct classes_on_day *classes)
     return shift;
 }
 
+/* NULL: these classes have no bells on that day. */
+static const struct bells_event *schedule_on(struct bells *bells, const struct fact *opened,
+    const struct classes_on_day *classes, uint32_t day)
+{
+    const struct bells_event *found = find_schedule(bells, classes, day, civil_day_weekday(day));
+    /* A working Saturday has the bells of the day that it stands for. */
+    return found != NULL
+        ? found
+        : find_schedule(bells, classes, day, bells_day(bells, opened, day).weekday);
+}
+
+/* The schedule may be NULL. NULL: it has no such bell. */
+static const Zhurnal__V1__Bell *bell_of(const struct bells_event *schedule, uint32_t slot)
+{
+    const Zhurnal__V1__Bell *found = NULL;
+    for (size_t i = 0; schedule != NULL && i < schedule->event->bell_schedule_set->n_bells; i++) {
+        const Zhurnal__V1__Bell *bell = schedule->event->bell_schedule_set->bells[i];
+        found = bell->slot == slot ? bell : found;
+    }
+    return found;
+}
+
+/* Whether the classes of a group have this bell, but none of them has it at the group's time. */
+static bool differs_from_classes(struct bells *bells, const struct fact *opened,
+    const struct classes_on_day *classes, uint32_t day, struct lesson_time time)
+{
+    bool differs = false;
+    for (size_t i = 0; i < classes->count; i++) {
+        const struct classes_on_day one = {.at = {classes->at[i]}, .count = 1};
+        const Zhurnal__V1__Bell *bell = bell_of(schedule_on(bells, opened, &one, day), time.slot);
+        if (bell != NULL && bell->from_minute == time.from_minute) {
+            return false;
+        }
+        differs = differs || bell != NULL;
+    }
+    return differs;
+}
+
 struct lesson_time bells_find(
     struct bells *bells, const struct fact *opened, uint32_t day, uint32_t slot)
 {
@@ -303,16 +346,15 @@ struct lesson_time bells_find(
     if (!civil_day_exists(day)) { /* Level 1 has taken lessons on other days too. */
         return time;
     }
-    const struct bells_event *found = find_schedule(bells, &classes, day, civil_day_weekday(day));
-    if (found == NULL) { /* A working Saturday has the bells of the day that it stands for. */
-        found = find_schedule(bells, &classes, day, bells_day(bells, opened, day).weekday);
+    const struct bells_event *found = schedule_on(bells, opened, &classes, day);
+    const Zhurnal__V1__Bell *bell = bell_of(found, slot);
+    if (bell != NULL) {
+        time.from_minute = bell->from_minute;
+        time.to_minute = bell->to_minute;
     }
-    for (size_t i = 0; found != NULL && i < found->event->bell_schedule_set->n_bells; i++) {
-        const Zhurnal__V1__Bell *bell = found->event->bell_schedule_set->bells[i];
-        if (bell->slot == slot) {
-            time.from_minute = bell->from_minute;
-            time.to_minute = bell->to_minute;
-        }
-    }
+    const bool has_morning_bells = found != NULL && rank_of(found) == 0 &&
+        found->event->bell_schedule_set->n_bells <= SHIFT_LESSONS_MAX;
+    time.lacks_own_bells = (time.shift > 1 && has_morning_bells) ||
+        (classes.count > 1 && differs_from_classes(bells, opened, &classes, day, time));
     return time;
 }

@@ -14,3 +14,13 @@ bool lesson_time_is_together(struct lesson_time a, struct lesson_time b)
     const uint32_t shared = to > from ? to - from : 0;
     return 2 * shared > a.to_minute - a.from_minute || 2 * shared > b.to_minute - b.from_minute;
 }
+
+bool lesson_time_overlaps(struct lesson_time a, struct lesson_time b)
+{
+    /* A later shift without bells has the minutes of the morning. They say nothing about when its
+     * lessons are, compared with those of another shift or with real minutes. */
+    if (a.to_minute == 0 || b.to_minute == 0 || a.lacks_own_bells || b.lacks_own_bells) {
+        return a.shift == b.shift && a.slot == b.slot;
+    }
+    return a.from_minute < b.to_minute && b.from_minute < a.to_minute;
+}

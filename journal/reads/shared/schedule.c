@@ -207,6 +207,7 @@ static void use_own_times(const struct schedule_lesson *lesson,
     if (hour != NULL && hour->to_minute != 0 && (hour == lesson->hour || time->to_minute == 0)) {
         time->from_minute = hour->from_minute;
         time->to_minute = hour->to_minute;
+        time->lacks_own_bells = false;
     }
 }
 
