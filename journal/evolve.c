@@ -56,6 +56,7 @@ void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_
     facts->until_level_9 = at->level < LEVEL_OF_PROMISES;
     facts->until_level_10 = at->level < LEVEL_OF_SECOND_YEAR;
     facts->until_level_11 = at->level < LEVEL_OF_SIGNATURES;
+    facts->until_level_12 = at->level < LEVEL_OF_FAMILIES;
     facts->counts_reads = at->level >= LEVEL_OF_PROMISES;
     find_offsets(e);
 }

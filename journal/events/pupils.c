@@ -126,9 +126,10 @@ static bool has_moved_since(struct judgement *j, const Zhurnal__V1__PupilLeft *l
 static bool rule_pupil_left(struct judgement *j)
 {
     const Zhurnal__V1__PupilLeft *left = j->event->pupil_left;
-    return known_day(j) &&
-        known_value(j,
-            (uint32_t)left->leaving_reason <= ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER) &&
+    const uint32_t last_reason = j->level >= LEVEL_OF_FAMILIES
+        ? ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_FAMILY_EDUCATION
+        : ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER;
+    return known_day(j) && known_value(j, (uint32_t)left->leaving_reason <= last_reason) &&
         (has_moved_since(j, left) || check_in_class(j, left->pupil, left->class_id)) &&
         check_later_moves(j, left->pupil);
 }

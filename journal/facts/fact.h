@@ -69,6 +69,7 @@ enum fact_row_kind {
     ROW_RESETS = 43,       /* It holds no facts: see clock_resets.h. */
     ROW_PLANNED = 44,      /* (page): its planned works. */
     ROW_MESSAGE_ACTS = 45, /* (index of an entry): withdrawals and reminders of its messages. */
+    ROW_HALF_YEARS = 46,   /* (year): which subjects are marked by half-years. */
     ROW_KINDS,
 };
 
@@ -266,7 +267,8 @@ struct fact {
             uint8_t number, mark_kind; /* 0 where another school's sheet has no final mark. */
             bool of_lessons;           /* One of the marks that the sheet has beside it. */
         } final;
-        /* A CoursesSet has one fact without a subject, and then one for each course. */
+        /* A CoursesSet or a HalfYearMarksSet has one fact without a subject, and then one for each
+         * subject. */
         struct {
             uint64_t year, subject;
             uint64_t carrier; /* The course whose page carries the overall mark. */

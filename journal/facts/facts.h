@@ -63,7 +63,7 @@ struct facts {
     bool until_level_8;
     bool until_level_9;  /* The same for an entry before feature level 10. */
     bool until_level_10; /* And before level 11. */
-    bool until_level_11;
+    bool until_level_11, until_level_12;
     /* For an entry from feature level 10 on: rows that are read and not kept count against the
      * arena's limit too. So no entry can keep the judge busy for long. */
     bool counts_reads;

@@ -126,6 +126,9 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
         quote_kinds(r.source, facts_with_history(facts, ROW_YEARS, 0, 0), of_years, COUNT(of_years),
             true, &r.facts) &&
         quote_year(&r, ROW_YEARS, KIND(PERIOD_DEFINED)) &&
+        (r.year == NULL ||
+            quote(&r, facts_with_history(facts, ROW_HALF_YEARS, r.year->year.year, 0),
+                KIND(HALF_YEAR_MARKS_SET))) &&
         quote_year(&r, ROW_CALENDAR, KIND(CALENDAR_DAY_SET)) &&
         quote(&r, facts_with_history(facts, ROW_CALENDAR, 0, 0), KIND(BELL_SCHEDULE_SET)) &&
         quote_rows(&r, ROW_SUBJECT, KIND(SUBJECT_DEFINED)) &&
