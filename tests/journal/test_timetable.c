@@ -310,6 +310,49 @@ static void a_lesson_in_another_subject_is_recorded_there(void **state)
     assert_int_equal(week->lessons[0]->substitute, OTHER_TEACHER);
 }
 
+static void a_lesson_in_another_subject_takes_no_topic_of_the_plan(void **state)
+{
+    struct rules_fixture *f = *state;
+    substitute(f, TEACHER, OTHER_TEACHER, MONDAY)->held_page = OTHER_PAGE;
+    assert_int_equal(rules_end_at(f, MONDAY, AT(8, 0)), 0);
+    assert_string_equal(read_week(f, OTHER_TEACHER)->lessons[0]->plan_topic, "");
+    assert_string_equal(read_week(f, TEACHER)->lessons[1]->plan_topic, "Дроби");
+}
+
+static void the_newest_room_of_a_day_applies(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, MONDAY, "{'lesson_room_set': {'page': 130, 'slot': 2, 'room': '41'}}");
+    const struct rules_event newer = STORY(f, DEPUTY, MONDAY,
+        "{'lesson_room_set': {'page': 130, 'slot': 2, 'room': '42'}},"
+        "{'lesson_room_set': {'page': 130, 'slot': 1, 'room': '43'}}");
+    const Zhurnal__V1__GetTimetableResponse *week = read_week(f, TEACHER);
+    assert_int_equal(week->n_lessons, 2);
+    assert_string_equal(week->lessons[0]->room, "42");
+    assert_string_equal(week->lessons[0]->usual_room, "12");
+    assert_int_equal(week->lessons[0]->n_changes, 0);
+    assert_null(week->lessons[1]->room_change);
+    assert_int_equal(story_void(f, DEPUTY, MONDAY, newer), 0);
+    assert_string_equal(read_week(f, TEACHER)->lessons[0]->room, "41");
+}
+
+static void a_shift_begins_on_its_day_and_ends_the_own_bells(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, MONDAY,
+        "{'bell_schedule_set': {'weekdays': [1, 2], 'class_ids': [110], 'bells': ["
+        "{'slot': 2, 'from_minute': 560, 'to_minute': 600},"
+        "{'slot': 3, 'from_minute': 610, 'to_minute': 650}]}},"
+        "{'bell_schedule_set': {'weekdays': [1, 2], 'shift': 2, 'bells': ["
+        "{'slot': 3, 'from_minute': 900, 'to_minute': 940}]}},"
+        "{'day': 20261124, 'class_shift_set': {'class_id': 110, 'shift': 2}}");
+    const Zhurnal__V1__GetTimetableResponse *week = read_week(f, TEACHER);
+    assert_int_equal(week->lessons[0]->shift, 1);
+    assert_int_equal(week->lessons[0]->from_minute, 560);
+    assert_int_equal(week->lessons[1]->shift, 2);
+    assert_int_equal(week->lessons[1]->from_minute, 900);
+}
+
 static void move(struct rules_fixture *f, uint32_t day, uint32_t slot, uint32_t to_day)
 {
     Zhurnal__V1__LessonMoved *moved =
@@ -494,6 +537,9 @@ int main(void)
         TEST(a_substitute_who_was_recorded_late_has_time),
         TEST(a_later_limit_for_one_teacher_is_hers),
         TEST(a_lesson_in_another_subject_is_recorded_there),
+        TEST(a_lesson_in_another_subject_takes_no_topic_of_the_plan),
+        TEST(the_newest_room_of_a_day_applies),
+        TEST(a_shift_begins_on_its_day_and_ends_the_own_bells),
         TEST(a_lesson_can_be_moved_where_another_one_was),
         TEST(the_plan_of_a_pupils_own_page_is_for_its_readers),
         TEST(a_class_without_pupils_has_no_gaps),
