@@ -1,6 +1,7 @@
 // The table of «Журналы»: subjects down, classes across. A cell is a page, or the pages of the groups of a class.
 import {school} from '../lib/me.js';
-import {byText, h, region} from '../lib/ui.js';
+import {h, region} from '../lib/ui.js';
+import {byCurriculum} from '../teaching/usual.js';
 import {shortSubject} from '../timetable/names.js';
 import {pageAddress} from './pages.js';
 
@@ -51,7 +52,7 @@ export function pagesTable(pages, view, choose) {
 	/** @type {Column[]} */
 	const columns = [...school.classes, WITHOUT_PUPILS].filter(c => pagesAt(pages, c).length),
 		ofColumn = new Map(columns.map(c => [c, pagesAt(pages, c)])),
-		subjects = [...new Set(pages.map(rowOf))].sort(byText((/** @type {string} */ name) => (name === AT_HOME ? 'яя' : name))),
+		subjects = [...new Set(pages.map(rowOf))].sort((a, b) => Number(a === AT_HOME) - Number(b === AT_HOME) || byCurriculum(a, b)),
 		/** @type {Map<HTMLElement, Place>} */
 		places = new Map();
 	/** @type {(place: Place, props: object, text: unknown) => HTMLElement} */

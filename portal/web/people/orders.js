@@ -116,7 +116,7 @@ function line(list, {p, facts, ask, put, back, reread}) {
 			h('small', of.orderNumber || f.parts?.[of.documentPart - 1])
 		),
 		mayEnd(kind, of) &&
-			h('div.links', lasts && small('Завершить', end), (!lasts || isOfSubject(kind)) && small('Удалить', remove))
+			h('div.links', lasts && small('Завершить', end), (!lasts || isOfSubject(kind)) && button('Удалить', remove, 'button.small.rare'))
 	);
 }
 

@@ -5,7 +5,7 @@ import {dayText} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
 import {employed} from '../lib/staff.js';
-import {isTurning} from '../lib/years.js';
+import {backToSetup} from '../setup/step.js';
 import {newNumber} from '../lib/store.js';
 import {
 	classesAmong,
@@ -419,7 +419,7 @@ export default async function groups(root, id = '') {
 				: parts.find(p => p.groups.some(g => g.group === shown)) || near.find(p => missingIn(year, p).length) || near[0],
 			carried = () => (before && !isClub ? parts.flatMap(p => carrying(year, p, before)) : []),
 			count = distinct(carried().map(([event]) => event.groupJoined?.pupil)).length;
-		fill(title, h('a', {href: isTurning() ? '#/year' : '#/start'}, '‹ Все шаги'), !part && h('h1', isClub ? 'Новый кружок' : 'Учебные группы'));
+		fill(title, backToSetup(), !part && h('h1', isClub ? 'Новый кружок' : 'Учебные группы'));
 		fill(
 			offer,
 			count > 0 &&

@@ -2,7 +2,7 @@
 import {today} from '../lib/dates.js';
 import {ROLE, school, shownDay} from '../lib/me.js';
 import {allAbsences, dismissalOf, isLongAbsence, officeRoles, staff} from '../lib/staff.js';
-import {column, fill, fullName, h, join, small} from '../lib/ui.js';
+import {button, column, fill, fullName, h, join} from '../lib/ui.js';
 import {daysText, dismissalText, staffActs} from '../staff/dismissal.js';
 import {holdsOn, readPosts, surplus, vacancies, withoutPages} from '../staff/posts.js';
 import {surplusList, vacancyLists} from '../staff/vacancies.js';
@@ -23,7 +23,7 @@ function workOf(p, read, away) {
 function personRow(p, work, then) {
 	const place = h('div.asked'),
 		acts = staffActs(p, {then, back: () => fill(place)}).map(([name, make]) =>
-			small(name, () => fill(place, make()).querySelector('input, button')?.focus())
+			button(name, () => fill(place, make()).querySelector('input, button')?.focus(), 'button.small.rare')
 		);
 	const name = h('a', {href: `#/person/${p.person}`}, fullName(p));
 	return h('li', name, h('span', join([work, p.dismissal && dismissalText(p)], '. ')), h('span.do', acts), place);

@@ -4,7 +4,7 @@ import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
 import {absenceOn, allAbsences, employed, isLongAbsence} from '../lib/staff.js';
-import {isTurning} from '../lib/years.js';
+import {backToSetup} from '../setup/step.js';
 import {told} from '../people/names.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
 import {classNames, subjectBy} from '../teaching/divisions.js';
@@ -59,6 +59,7 @@ export default async function teaching(root, id) {
 		lines = proposed,
 		chosen = /** @type {Line | undefined} */ (undefined),
 		stage = stageOf(year.classes[0].grade),
+		hasSaved = false,
 		lit = '',
 		showsAllSubjects = false,
 		showsAllTeachers = false;
@@ -284,7 +285,7 @@ export default async function teaching(root, id) {
 			summary,
 			h(
 				'b',
-				changed.length ? `Ещё не записано: ${where}. ` : year.pages.length ? 'Нагрузка записана. ' : 'Нагрузки пока нет. '
+				changed.length ? `Ещё не записано: ${where}. ` : restText()
 			),
 			!year.pages.length && !before && 'Часы можно не вписывать: журнал возьмёт их из расписания. ',
 			vacant.length > 0 && [
@@ -301,6 +302,11 @@ export default async function teaching(root, id) {
 		go.hidden = !changed.length;
 	}
 
+	function restText() {
+		if (!year.pages.length) return 'Нагрузки пока нет. ';
+		return hasSaved ? 'Нагрузка записана. ' : 'Чтобы изменить нагрузку, нажмите на клетку. ';
+	}
+
 	/** After a failure too the table shows what is recorded, so the next press sends only the rest. @param {() => Promise<unknown>} act */
 	async function recording(act) {
 		root.toggleAttribute('inert', true);
@@ -314,6 +320,7 @@ export default async function teaching(root, id) {
 	}
 	async function save() {
 		const day = when.hidden ? year.day : checkDay(year, from.day);
+		hasSaved = true;
 		// Somebody else may have recorded a part meanwhile.
 		await take(await readTeaching());
 		const known = new Map(await employed(year.day)),
@@ -331,7 +338,7 @@ export default async function teaching(root, id) {
 			'div.desk.workload',
 			h(
 				'div.title',
-				h('a', {href: isTurning() ? '#/year' : '#/start'}, '‹ Все шаги'),
+				backToSetup(),
 				h('h1', 'Нагрузка', h('span', 'кто что ведёт, часов в неделю')),
 				h(
 					'div.end',

@@ -1,5 +1,6 @@
 // What the steps of «Школа» share.
 import {h} from '../lib/ui.js';
+import {isTurning} from '../lib/years.js';
 
 /**
  * A step. key: its part of an address. done: what there is, or nothing. more: the button that opens its form again.
@@ -18,3 +19,6 @@ export {lackOf} from '../lib/lack.js';
 
 /** @param {string} kind */
 export const loadLink = (kind, text = 'Загрузить список') => h('a', {href: `#/load/${kind}/start`}, text);
+
+/** The link from a step that has a screen of its own. */
+export const backToSetup = () => (isTurning() ? h('a', {href: '#/year'}, '‹ Все шаги') : h('a', {href: '#/start'}, '‹ Школа'));

@@ -1,28 +1,32 @@
 // What a school with a week of five days usually teaches. It is only proposed, where no earlier year tells better.
 
-/** Each subject's first grade, and its hours in a week from there on. 0: schools differ. @type {[RegExp, number, number[]][]} */
+/**
+ * In the order of the curriculum: each subject's first grade, and its hours in a week from there on. 0: schools differ.
+ * @type {[RegExp, number, number[]][]}
+ */
 const SUBJECTS = [
 	[/^Русский язык/, 1, [5, 5, 5, 5, 5, 6, 4, 3, 3, 2, 2]],
 	[/^Литературное чтение$/, 1, [4, 4, 4, 4]],
 	[/^Литературное чтение/, 1, [0, 0, 0, 0]],
-	[/^Окружающий/, 1, [2, 2, 2, 2]],
+	[/^Литература/, 5, [3, 3, 2, 2, 3, 3, 3]],
+	[/^Родной/, 1, [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]],
+	[/^Родная литература/, 5, [0, 0, 0, 0, 0, 0, 0]],
+	[/^Английский/, 2, [2, 2, 2, 3, 3, 3, 3, 3, 3, 3]],
 	[/^Математика/, 1, [4, 4, 4, 4, 5, 5]],
+	[/^Алгебра/, 7, [3, 3, 3, 0, 0]],
+	[/^Геометрия/, 7, [2, 2, 2, 0, 0]],
+	[/^(Вероятность|Информатика)/, 7, [1, 1, 1, 1, 1]],
+	[/^Окружающий/, 1, [2, 2, 2, 2]],
+	[/^История/, 5, [2, 2, 2, 2, 2, 2, 2]],
+	[/^Обществознание/, 6, [1, 1, 1, 1, 2, 2]],
+	[/^География/, 5, [1, 1, 2, 2, 2, 1, 1]],
+	[/^Физика/, 7, [2, 2, 3, 2, 2]],
+	[/^Химия/, 8, [2, 2, 1, 1]],
+	[/^Биология/, 5, [1, 1, 1, 2, 2, 1, 1]],
 	[/^Изо/i, 1, [1, 1, 1, 1, 1, 1, 1, 0]],
 	[/^Музыка/, 1, [1, 1, 1, 1, 1, 1, 1, 1]],
 	[/^Труд/, 1, [1, 1, 1, 1, 2, 2, 2, 1, 1]],
 	[/^Физическая культура|^Физкультура/, 1, [2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2]],
-	[/^Английский/, 2, [2, 2, 2, 3, 3, 3, 3, 3, 3, 3]],
-	[/^Литература/, 5, [3, 3, 2, 2, 3, 3, 3]],
-	[/^Родная литература/, 5, [0, 0, 0, 0, 0, 0, 0]],
-	[/^История/, 5, [2, 2, 2, 2, 2, 2, 2]],
-	[/^География/, 5, [1, 1, 2, 2, 2, 1, 1]],
-	[/^Биология/, 5, [1, 1, 1, 2, 2, 1, 1]],
-	[/^Обществознание/, 6, [1, 1, 1, 1, 2, 2]],
-	[/^Алгебра/, 7, [3, 3, 3, 0, 0]],
-	[/^Геометрия/, 7, [2, 2, 2, 0, 0]],
-	[/^(Вероятность|Информатика)/, 7, [1, 1, 1, 1, 1]],
-	[/^Физика/, 7, [2, 2, 3, 2, 2]],
-	[/^Химия/, 8, [2, 2, 1, 1]],
 	[/^Основы безопасности/, 8, [1, 1, 1, 1]]
 ];
 
@@ -33,3 +37,11 @@ export function usualHours(name, grade) {
 }
 /** A subject that is not listed is offered to all grades. @param {string} name @param {number} grade */
 export const isUsual = (name, grade) => usualHours(name, grade) !== undefined;
+
+/** @param {string} name */
+function placeInCurriculum(name) {
+	const at = SUBJECTS.findIndex(([pattern]) => pattern.test(name));
+	return at < 0 ? SUBJECTS.length : at;
+}
+/** Compares the names of subjects. Those that are not listed come last, by the alphabet. @param {string} a @param {string} b */
+export const byCurriculum = (a, b) => placeInCurriculum(a) - placeInCurriculum(b) || a.localeCompare(b, 'ru', {numeric: true});
