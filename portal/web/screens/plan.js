@@ -12,7 +12,7 @@ import {makeCover} from '../timetable/cover.js';
 import {calendarDay, dayTitle, intoYear, isWorkingDay, weekOf, workingDay} from '../timetable/days.js';
 import {finishOnLeaving, openEditor} from '../timetable/editor.js';
 import {schoolGrid, weekGrid} from '../timetable/grid.js';
-import {holdersOf, isChanged, needsTeacher, readTimetable, withChanges} from '../timetable/lessons.js';
+import {hasOtherRoom, holdersOf, isChanged, needsTeacher, readTimetable, withChanges} from '../timetable/lessons.js';
 import {openCell} from '../timetable/menu.js';
 import {KINDS} from '../timetable/views.js';
 import {wallSheet} from '../timetable/wall.js';
@@ -106,7 +106,7 @@ async function schoolDay(root, day) {
 			ofDay = timetable.lessons.filter(l => l.day === day);
 		fill(cover, drawCover(timetable));
 		drawGrid();
-		wall.classList.toggle('go', ofDay.some(isChanged) && !ofDay.some(needsTeacher));
+		wall.classList.toggle('go', ofDay.some(l => isChanged(l) || hasOtherRoom(l)) && !ofDay.some(needsTeacher));
 	}
 	draw();
 	const days = stepper(dayTitle(day), ['Прошлый день', 'Следующий день'], [before, after], to => go('plan', 'school', to));

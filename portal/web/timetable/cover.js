@@ -55,7 +55,7 @@ function wayCells(timetable, l, acts) {
 	/** @param {any} e */
 	function showFree(e) {
 		const box = popup(e.currentTarget, `${l.page.className}, ${l.slot}-й урок: кто свободен`);
-		box.show(freeList(box, l, free, acts));
+		box.show(freeList(box, timetable, l, free, acts));
 	}
 	const others = free.length - (teacher ? 1 : 0),
 		more = h(

@@ -7,9 +7,10 @@ import {bellsOf} from '../lib/bells.js';
 import {freeFor, overlap, substituteField, warnOnce} from '../staff/substitute.js';
 import {calendarDay, intoYear, weekdayOfLessons} from './days.js';
 import {changeHour} from './hours.js';
-import {haveSamePupils, holdersOf, isOfClass, keyOf, ownTeacherOf, readTimetable, shortName, teachersOf} from './lessons.js';
+import {haveSamePupils, holdersOf, isOfClass, keyOf, ownTeacherOf, readTimetable, shortName, teachersOf, usualRoomOf} from './lessons.js';
 import {lessonName} from './names.js';
 import {popupForm} from './popup.js';
+import {ROOM_LETTERS_MAX} from './room.js';
 import {move, substitution, together} from './ways.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
@@ -24,7 +25,7 @@ const AGAIN = 'Если так и нужно, нажмите ещё раз.';
 /** @param {number} value */
 const slotField = value => h('input', {type: 'number', required: true, min: 1, max: SLOTS_MAX, value});
 /** @param {string} [value] */
-const roomField = value => h('input', {maxlength: 20, value});
+const roomField = value => h('input', {maxlength: ROOM_LETTERS_MAX, value});
 /** @param {Page} page */
 const classOfPage = page => classOf(page.classIds?.[0]);
 
@@ -107,7 +108,7 @@ export function moveForm(box, l, then) {
 		slot = slotField(l.slot);
 	async function build() {
 		if (day.day !== intoYear(day.day)) throw Error('Выберите день этого учебного года.');
-		const to = {...l, ...lessonAt(l.page, day.day, +slot.value)},
+		const to = {...l, ...lessonAt(l.page, day.day, +slot.value), room: usualRoomOf(l)},
 			timetable = await readTimetable(to.day, to.day),
 			others = timetable.lessons.filter(x => !x.cancelled && keyOf(x) !== keyOf(l));
 		if (keyOf(to) === keyOf(l)) throw Error('Выберите другой день или другой урок.');
@@ -176,7 +177,7 @@ export function addForm(box, {day, slot, pages, room}, then) {
 export function hourForm(box, l, then) {
 	const removed = hourOf(l),
 		days = Array.from({length: Math.max(school.year.weekDays || 6, removed.weekday)}, (x, i) => [i + 1, WEEKDAY[(i + 1) % 7]]),
-		fields = {'День недели': select(days, {}, removed.weekday), Урок: slotField(l.slot), Кабинет: roomField(l.room)},
+		fields = {'День недели': select(days, {}, removed.weekday), Урок: slotField(l.slot), Кабинет: roomField(usualRoomOf(l))},
 		warn = warnOnce(),
 		kids = h('p.dim', 'Изменится эта неделя и все следующие. Прошедшие уроки останутся.');
 	let day = l.day;

@@ -4,7 +4,7 @@ import {clock, dayText, WD, weekday} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {h, join, region} from '../lib/ui.js';
 import {calendarDay, weekdayOfLessons} from './days.js';
-import {heldInstead, holdersOf, isChanged, isOwnPage, keyOf, needsTeacher, roomOf, shortName} from './lessons.js';
+import {hasOtherRoom, heldInstead, holdersOf, isChanged, isOwnPage, keyOf, needsTeacher, shortName} from './lessons.js';
 import {holderNames, movedFromText, movedToText, shortSubject, subjectOf, togetherText} from './names.js';
 import {classView} from './views.js';
 
@@ -27,7 +27,8 @@ function noteOf(timetable, l, view) {
 	if (l.heldPage) return h('s', shortSubject(l.page.subjectName));
 	if (+l.substitute && view.teacher) return `замена (${shortName(timetable, l.replacedTeacher.person)})`;
 	if (+l.substitute) return togetherText(timetable, l) || 'замена';
-	return l.movedFromSlot ? movedFromText(l) : isOwnPage(l.page) && 'на дому';
+	if (l.movedFromSlot) return movedFromText(l);
+	return hasOtherRoom(l) ? 'другой каб.' : isOwnPage(l.page) && 'на дому';
 }
 
 /** A lesson in the narrow cell of the school's day. @param {Timetable} timetable @param {Lesson} l */
@@ -36,14 +37,14 @@ function shortLesson(timetable, l) {
 		teacher = needsTeacher(l) ? 's' : +l.substitute ? 'b' : 'i';
 	return [
 		h(l.cancelled ? 's.subject' : 'span.subject', shortSubject(subjectOf(l))),
-		!l.cancelled && h('span.where', h(teacher, surnames), ' ', h('i', roomOf(timetable, l)))
+		!l.cancelled && h('span.where', h(teacher, surnames), ' ', h(hasOtherRoom(l) ? 'b' : 'i', l.room))
 	];
 }
 
 /** A lesson in a week. @param {Timetable} timetable @param {Lesson} l @param {View} view @param {boolean} withTime */
 function longLesson(timetable, l, view, withTime) {
 	const isGone = l.cancelled || (view.teacher && !holdersOf(l).includes(view.teacher)),
-		room = !view.room && roomOf(timetable, l),
+		room = !view.room && l.room,
 		details = [
 			withTime && l.toMinute && clock(l.fromMinute || 0),
 			!view.teacher && holderNames(timetable, l),
@@ -57,7 +58,7 @@ function longLesson(timetable, l, view, withTime) {
 
 /** @param {Lesson} l */
 const looksOf = l =>
-	join([needsTeacher(l) ? '.bare' : isChanged(l) && '.changed', l.isDraft && '.draft', isOwnPage(l.page) && '.at-home'], '');
+	join([needsTeacher(l) ? '.bare' : (isChanged(l) || hasOtherRoom(l)) && '.changed', l.isDraft && '.draft', isOwnPage(l.page) && '.at-home'], '');
 
 /**
  * @param {Timetable} timetable

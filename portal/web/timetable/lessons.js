@@ -65,6 +65,12 @@ export const ownTeacherOf = l => l.replacedTeacher?.person || (+l.absent ? l.abs
 export const needsTeacher = l => +l.absent > 0;
 /** @param {Lesson} l */
 export const isChanged = l => !!(l.cancelled || +l.substitute || l.movedFromSlot);
+/** @param {Lesson} l */
+export const hasOtherRoom = l => !!l.roomChange && !l.cancelled;
+/** The room that the weekly timetable names. @param {Lesson} l */
+export const usualRoomOf = l => (l.roomChange ? l.usualRoom : l.room);
+/** @type {(l: Lesson, room?: string) => boolean} */
+export const isInRoom = (l, room) => !!room && l.room?.toLowerCase() === room.toLowerCase();
 /** A page of one pupil has the child's name, so no paper for the wall shows it. @param {Page} page */
 export const isOwnPage = page => +page.pupil > 0;
 /** @type {(page: Page, classId: string) => boolean} */
@@ -78,14 +84,9 @@ export const areSisterGroups = (a, b) =>
 /** The other lessons that take place at the same time. @param {Timetable} timetable @param {Lesson} l */
 export const lessonsBeside = (timetable, l) =>
 	timetable.lessons.filter(x => !x.cancelled && overlap(x, l) && keyOf(x) !== keyOf(l));
-/** The lesson that a substitute holds together with this one. @param {Timetable} timetable @param {Lesson} l */
-export const heldWith = (timetable, l) =>
-	+l.substitute ? lessonsBeside(timetable, l).find(x => holdersOf(x).includes(l.substitute)) : undefined;
-/** Joined groups sit in the room of the teacher who is there. @param {Timetable} timetable @param {Lesson} l @returns {string} */
-export function roomOf(timetable, l) {
-	const host = heldWith(timetable, l);
-	return (host && !+host.substitute && areSisterGroups(l.page, host.page) && host.room) || l.room || '';
-}
+/** The lessons that the same teacher holds together with this one, in one room. @param {Timetable} timetable @param {Lesson} l */
+export const joinedWith = (timetable, l) =>
+	l.joinedPages ? lessonsBeside(timetable, l).filter(x => l.joinedPages?.includes(x.page.page)) : [];
 /** What the same pupils have at the bell of a lesson that does not take place. @param {Timetable} timetable @param {Lesson} l */
 export const heldInstead = (timetable, l) => lessonsBeside(timetable, l).find(x => haveSamePupils(x.page, l.page));
 

@@ -4,10 +4,11 @@ import {button, h, heads, join} from '../lib/ui.js';
 import {warnOnce} from '../staff/substitute.js';
 import {fullDay} from './days.js';
 import {addForm, hourForm, moveForm, removalForm, substituteForm} from './forms.js';
-import {isChanged, keyOf, needsTeacher, ownTeacherOf, readTimetable} from './lessons.js';
+import {hasOtherRoom, isChanged, keyOf, needsTeacher, ownTeacherOf, readTimetable} from './lessons.js';
 import {holderNames, lessonName, outcomeOf} from './names.js';
 import {popup, popupForm, showLater} from './popup.js';
-import {mayMove, substitution, undoing, waysFor} from './ways.js';
+import {mayChangeRoom, roomForm, roomUndoing} from './room.js';
+import {handOver, mayMove, undoing, waysFor} from './ways.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
@@ -34,12 +35,12 @@ export const otherSubstitute = (box, lessons, acts) =>
 		button('Занятый учитель или новый человек…', () => showLater(box, substituteForm(box, lessons, acts.done)), 'button.link')
 	);
 
-/** @param {Popup} box @param {Lesson} l @param {import('./ways.js').FreeTeacher[]} free @param {Acts} acts */
-export function freeList(box, l, free, acts) {
+/** @param {Popup} box @param {Timetable} timetable @param {Lesson} l @param {import('./ways.js').FreeTeacher[]} free @param {Acts} acts */
+export function freeList(box, timetable, l, free, acts) {
 	/** @param {import('./ways.js').FreeTeacher} teacher */
 	function row({person, name, state, ownPages}) {
 		const pill = (/** @type {import('./lessons.js').Page | undefined} */ page) =>
-			button((page || l.page).subjectName, () => choose(box, acts, substitution(l, person, page)), 'button.small');
+			button((page || l.page).subjectName, () => choose(box, acts, handOver(timetable, l, person, page)), 'button.small');
 		return h('tr', h('th', {scope: 'row'}, name), h('td.dim', state), h('td', pill(undefined), ownPages.map(pill)));
 	}
 	return [
@@ -61,7 +62,7 @@ function waysOfDay(box, timetable, l, acts) {
 		ownTeacherOf(l) && [
 			teacher && wayItem(teacher, `Проведёт ${teacher.text}`),
 			joined && wayItem(joined, `Объединить группы: ${joined.text}`),
-			item('Другой учитель или предмет…', `свободны: ${free.length}`, () => box.show(freeList(box, l, free, acts)))
+			item('Другой учитель или предмет…', `свободны: ${free.length}`, () => box.show(freeList(box, timetable, l, free, acts)))
 		],
 		isMovable && [
 			swaps.length > 0 && item('Поменять местами…', undefined, () => box.show(swaps.map(way => wayItem(way)))),
@@ -76,6 +77,15 @@ function undoForm(box, timetable, l, acts) {
 	const warn = warnOnce(),
 		build = async () => ['Отмена изменения', ...(await undoing(timetable, l, warn))];
 	return popupForm(box, {kids: h('p', outcomeOf(timetable, l)), go: 'Вернуть как было', build, then: acts.done});
+}
+
+/** @param {Popup} box @param {Timetable} timetable @param {Lesson} l @param {Acts} acts */
+function roomItems(box, timetable, l, acts) {
+	const undo = () => choose(box, acts, {events: roomUndoing(timetable, l), drafts: []});
+	return [
+		item('Другой кабинет…', undefined, () => showLater(box, roomForm(box, l, acts.done))),
+		hasOtherRoom(l) && item('Вернуть прежний кабинет', undefined, undo)
+	];
 }
 
 /**
@@ -97,6 +107,7 @@ async function lessonMenu(box, shown, isOffered, acts) {
 		+l.lesson > 0 && h('p.dim', 'Урок уже записан в журнал.'),
 		isChanged(l) && l.changes && item('Вернуть как было…', undefined, () => box.show(undoForm(box, timetable, l, acts))),
 		!+l.lesson && !l.cancelled && waysOfDay(box, timetable, l, acts),
+		!l.cancelled && mayChangeRoom(l) && roomItems(box, timetable, l, acts),
 		h('h3', `Каждую неделю с ${dayText(l.day)}`),
 		isWeekly && [
 			item('Другое время или кабинет…', undefined, () => box.show(hourForm(box, l, acts.done))),

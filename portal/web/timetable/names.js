@@ -1,7 +1,7 @@
 // How the timetable names subjects, lessons and their changes.
 import {dayText} from '../lib/dates.js';
 import {h, inSentence, join, pageName} from '../lib/ui.js';
-import {areSisterGroups, heldInstead, heldWith, holdersOf, roomOf, shortName} from './lessons.js';
+import {areSisterGroups, heldInstead, holdersOf, joinedWith, shortName} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
@@ -39,7 +39,7 @@ export const movedToText = l => (l.movedToDay === l.day ? `на ${l.movedToSlot}
 export const BOTH_GROUPS = 'обе группы';
 /** Empty if the substitute has only this lesson then. @param {Timetable} timetable @param {Lesson} l */
 export function togetherText(timetable, l) {
-	const other = heldWith(timetable, l);
+	const [other] = +l.substitute ? joinedWith(timetable, l) : [];
 	if (!other) return '';
 	return areSisterGroups(l.page, other.page) ? BOTH_GROUPS : 'вместе с другим уроком';
 }
@@ -65,7 +65,7 @@ export function outcomeOf(timetable, l) {
 	if (!+l.substitute) return `Перенесён ${movedFromText(l)}`;
 	const who = holderNames(timetable, l),
 		beside = togetherText(timetable, l),
-		room = roomOf(timetable, l);
-	if (l.heldPage) return ['Другой предмет: ', h('b', inSentence(subjectOf(l))), `, ${who}`];
-	return ['Проведёт ', h('b', who), beside && `: ${join([beside, room && `каб. ${room}`])}`];
+		room = (beside || l.roomChange) && l.room && `каб. ${l.room}`;
+	if (l.heldPage) return ['Другой предмет: ', h('b', inSentence(subjectOf(l))), `, ${join([who, room])}`];
+	return ['Проведёт ', h('b', who), (beside || room) && `: ${join([beside, room])}`];
 }

@@ -1,7 +1,7 @@
 // Whose timetable a grid shows: that of a class, a teacher or a room. Each is a filter on the lessons of the whole school.
 import {classOf, school} from '../lib/me.js';
 import {byText} from '../lib/ui.js';
-import {holdersOf, isOfClass, roomOf, shortName, teachersOf} from './lessons.js';
+import {holdersOf, isInRoom, isOfClass, shortName, teachersOf} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
@@ -42,11 +42,11 @@ const teacherView = (teacher, timetable) => ({
 	offers: page => teachersOf(page).includes(teacher)
 });
 
-/** @param {string} room @param {Timetable} timetable @returns {View} */
-const roomView = (room, timetable) => ({
+/** @param {string} room @returns {View} */
+const roomView = room => ({
 	name: `кабинет ${room}`,
 	room,
-	shows: l => roomOf(timetable, l).toLowerCase() === room.toLowerCase(),
+	shows: l => isInRoom(l, room),
 	offers: () => true
 });
 

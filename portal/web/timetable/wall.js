@@ -5,6 +5,7 @@ import {me, ROLE, school} from '../lib/me.js';
 import {byText, h, heads, join} from '../lib/ui.js';
 import {calendarDay, fullDay} from './days.js';
 import {
+	hasOtherRoom,
 	heldInstead,
 	holdersOf,
 	isChanged,
@@ -12,7 +13,6 @@ import {
 	isOwnPage,
 	needsTeacher,
 	neighboursOf,
-	roomOf,
 	shortName
 } from './lessons.js';
 import {BOTH_GROUPS, holderNames, movedFromText, subjectOf, togetherText} from './names.js';
@@ -48,8 +48,7 @@ function lessonCells(timetable, l) {
 	const gone = timetable.lessons.find(
 			x => x.cancelled && x.day === l.day && x.slot === l.slot && heldInstead(timetable, x) === l
 		),
-		beside = togetherText(timetable, l),
-		room = roomOf(timetable, l);
+		beside = togetherText(timetable, l);
 	return [
 		h('td', l.slot),
 		h(
@@ -58,8 +57,8 @@ function lessonCells(timetable, l) {
 			groupOf(l) && beside !== BOTH_GROUPS && `, ${groupOf(l)}`,
 			beside && [', ', h('b', beside)]
 		),
-		h('td', needsTeacher(l) ? 'Замену объявят' : h('b', holderNames(timetable, l))),
-		h('td', boldIf(l.movedFromSlot || room !== (l.room || ''), room)),
+		h('td', needsTeacher(l) ? 'Замену объявят' : boldIf(isChanged(l), holderNames(timetable, l))),
+		h('td', boldIf(l.movedFromSlot || hasOtherRoom(l), l.room)),
 		h('td.was', l.heldPage ? l.page.subjectName : gone?.page.subjectName)
 	];
 }
@@ -68,7 +67,7 @@ function lessonCells(timetable, l) {
 function classRows(timetable, klass, day) {
 	const {noLessons, asWeekday} = calendarDay(day, klass) || {},
 		lessons = noLessons ? [] : timetable.lessons.filter(l => isOfClass(l.page, klass.classId)),
-		changed = lessons.filter(l => (l.cancelled ? !heldInstead(timetable, l) : isChanged(l) || needsTeacher(l))),
+		changed = lessons.filter(l => (l.cancelled ? !heldInstead(timetable, l) : isChanged(l) || hasOtherRoom(l) || needsTeacher(l))),
 		rows = changed.map(l => lessonCells(timetable, l)),
 		ofAll = join(
 			[

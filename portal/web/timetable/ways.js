@@ -9,13 +9,17 @@ import {
 	haveSamePupils,
 	holdersOf,
 	isChanged,
+	isInRoom,
+	joinedWith,
 	lessonsBeside,
 	needsTeacher,
 	neighboursOf,
 	ownTeacherOf,
 	shortName,
-	teachersOf
+	teachersOf,
+	usualRoomOf
 } from './lessons.js';
+import {lessonInRoom, mayChangeRoom, roomEvent, roomVoid} from './room.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Page} Page */
@@ -26,20 +30,76 @@ import {
 
 // What a free teacher does at that hour, the most convenient first.
 const STATES = ['окно', 'после уроков', 'до уроков', 'без уроков'];
+// These subjects cannot be taught in a usual classroom, and their rooms suit no other subject.
+const WITH_OWN_ROOM = /^(физическая культура|физкультура|информатика|труд|технология)/i;
 
 // ---- changes ----
 
-/** @param {Lesson} l @param {string} substitute @param {Page} [heldPage] of the subject that she holds instead @returns {Change} */
-export function substitution(l, substitute, heldPage) {
+/** A room that came with a substitute goes when that substitute does. @param {Lesson} l @param {Api.EventRef} [set] */
+const hasRoomFrom = (l, set) => !!set && l.roomChange?.entryId === set.entryId && mayChangeRoom(l);
+
+/**
+ * @param {Lesson} l
+ * @param {string} substitute
+ * @param {Page} [heldPage] of the subject that she holds instead
+ * @param {string} [room] in which she holds it. It is left out where the journal would refuse it.
+ * @returns {Change}
+ */
+export function substitution(l, substitute, heldPage, room) {
 	const {day, slot, page} = l,
 		absent = ownTeacherOf(l),
 		set = {absent, substitute, fromDay: day, toDay: day, page: page.page, slot, heldPage: heldPage?.page},
-		holders = [{person: substitute}];
-	return {
-		events: [{day, substitutionSet: set}],
-		drafts: [/** @type {Lesson} */ ({...l, absent: '', substitute, holders, heldPage, replacedTeacher: {person: absent}, isDraft: true})]
-	};
+		/** @type {Api.NewEvent[]} */
+		events = [{day, substitutionSet: set}],
+		holders = [{person: substitute}],
+		draft = /** @type {Lesson} */ ({...l, absent: '', substitute, holders, heldPage, replacedTeacher: {person: absent}, isDraft: true});
+	if (hasRoomFrom(l, l.substitution)) {
+		events.push(roomVoid(l));
+		Object.assign(draft, {room: l.usualRoom, roomChange: undefined, joinedPages: undefined});
+	}
+	if (room && !isInRoom(draft, room) && mayChangeRoom(l)) {
+		events.push(roomEvent(l, room));
+		Object.assign(draft, {room, usualRoom: usualRoomOf(l), roomChange: {}});
+	}
+	return {events, drafts: [draft]};
 }
+
+/** The lessons of a combined class, which one teacher holds at once. @param {Timetable} timetable @param {Lesson} l */
+export const combinedOf = (timetable, l) => [
+	l,
+	...joinedWith(timetable, l).filter(x => ownTeacherOf(x) === ownTeacherOf(l) && !+x.lesson)
+];
+
+/** Where another subject is held, if it cannot be in the lesson's room. @param {Timetable} timetable @param {Lesson} l @param {Page} page */
+function roomFor(timetable, l, page) {
+	if (![page, l.page].some(p => WITH_OWN_ROOM.test(p.subjectName))) return undefined;
+	const [teacher] = teachersOf(page),
+		own = timetable.lessons.filter(x => x.page.subject === page.subject && teachersOf(x.page).includes(teacher));
+	return own.map(usualRoomOf).find(room => room && !lessonInRoom(timetable, l, room));
+}
+
+/**
+ * Gives a lesson to a teacher, together with the other lessons of a combined class.
+ * @param {Timetable} timetable
+ * @param {Lesson} l
+ * @param {string} person
+ * @param {Page} [heldPage] as in substitution()
+ */
+export function handOver(timetable, l, person, heldPage) {
+	const room = heldPage && roomFor(timetable, l, heldPage),
+		ownPageFor = (/** @type {Lesson} */ x) =>
+			timetable.pages.find(p => p.subject === heldPage?.subject && haveSamePupils(p, x.page) && teachersOf(p).includes(person));
+	return together(combinedOf(timetable, l).map(x => substitution(x, person, x === l ? heldPage : ownPageFor(x), room)));
+}
+
+/** The teacher of the sister group takes both groups into her room. @param {Lesson} l @param {Lesson} sister @returns {Change} */
+function joining(l, sister) {
+	const {events, drafts} = substitution(l, holdersOf(sister)[0], undefined, sister.room);
+	return {events, drafts: drafts.map(x => (isInRoom(x, sister.room) ? {...x, joinedPages: [sister.page.page]} : x))};
+}
+/** The room that a change gives, as a hint. @param {Change} change */
+const newRoomText = ({events}) => events.map(e => e.lessonRoomSet && `каб. ${e.lessonRoomSet.room}`).find(Boolean);
+
 /** @param {Lesson} l @returns {Lesson} */
 const withoutLesson = l => ({...l, absent: '', cancelled: true, holders: [], isDraft: true});
 /** @param {Lesson} l @returns {Change} */
@@ -51,6 +111,8 @@ const cancellation = l => ({
 const movedLesson = (l, {day, slot, fromMinute, toMinute}) => ({
 	...l,
 	...{day, slot, fromMinute, toMinute},
+	room: usualRoomOf(l),
+	roomChange: /** @type {never} */ (undefined),
 	movedFromDay: l.day,
 	movedFromSlot: l.slot,
 	isDraft: true
@@ -185,21 +247,22 @@ export function waysFor(timetable, l) {
 		teacher = colleague && {
 			text: colleague.name,
 			hint: `тот же предмет, ${colleague.state}`,
-			...substitution(l, colleague.person)
+			...handOver(timetable, l, colleague.person)
 		},
 		ofClass = free.find(t => t.ownPages.length),
-		subject = ofClass && {
+		held = ofClass && handOver(timetable, l, ofClass.person, ofClass.ownPages[0]),
+		subject = held && {
 			text: ofClass.ownPages[0].subjectName,
-			hint: join([ofClass.name, !ofClass.isAtSchool && ofClass.state]),
-			...substitution(l, ofClass.person, ofClass.ownPages[0])
+			hint: join([ofClass.name, newRoomText(held), !ofClass.isAtSchool && ofClass.state]),
+			...held
 		},
 		sister = lessonsBeside(timetable, l).find(
 			x => areSisterGroups(l.page, x.page) && !needsTeacher(x) && !x.heldPage && x.holders
 		),
 		joined = sister && {
 			text: shortName(timetable, holdersOf(sister)[0]),
-			hint: join(['обе группы', sister.room && `каб. ${sister.room}`]),
-			...substitution(l, holdersOf(sister)[0])
+			hint: join(['обе группы', newRoomText(joining(l, sister))]),
+			...joining(l, sister)
 		},
 		swaps = (mayMove(l) ? timetable.lessons : [])
 			.flatMap(other => (mayChangePlaces(timetable, l, other) && swap(timetable, l, other)) || [])
@@ -226,23 +289,27 @@ async function readChange(ref) {
 }
 
 /**
- * The voids that take back the last change of a lesson. The parts of a swap go together, and any other substitution alone.
+ * The voids that take back the last change of a lesson, with the room that came with it. The parts of a swap go together, and so
+ * do the lessons of a combined class. Any other substitution goes alone.
  * @param {Timetable} timetable
  * @param {Lesson} l
  * @param {(text: string) => void} warn
+ * @returns {Promise<Api.NewEvent[]>}
  */
 export async function undoing(timetable, l, warn) {
 	const own = await Promise.all(/** @type {Api.EventRef[]} */ (l.changes).map(readChange)),
 		last = own.reduce((a, b) => (b.index >= a.index ? b : a)),
 		isMoved = own.some(change => change.index === last.index && !change.event.substitutionSet),
-		ofEntry = timetable.lessons.flatMap(x => x.changes || []).filter(ref => ref.entryId === last.ref.entryId),
-		all = isMoved ? await Promise.all([...new Map(ofEntry.map(ref => [refKey(ref), ref])).values()].map(readChange)) : [last],
+		lessons = isMoved ? timetable.lessons : combinedOf(timetable, l),
+		ofEntry = lessons.flatMap(x => x.changes || []).filter(ref => ref.entryId === last.ref.entryId),
+		all = await Promise.all([...new Map(ofEntry.map(ref => [refKey(ref), ref])).values()].map(readChange)),
 		set = last.event.substitutionSet;
 	if (set && (set.fromDay !== set.toDay || !set.slot || !+set.page)) {
 		const days = set.toDay ? spanText(set.fromDay, set.toDay) : 'без последнего дня';
 		warn(`Эта замена записана сразу на несколько уроков: ${days}. Чтобы отменить её для всех, нажмите ещё раз.`);
 	}
-	return all
+	const voids = all
 		.sort((a, b) => (b.ref.event || 0) - (a.ref.event || 0))
-		.map(({ref, event}) => ({day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_OTHER'}}));
+		.map(({ref, event}) => ({day: event.day, entryVoided: {ref, reason: /** @type {const} */ ('CORRECTION_REASON_OTHER')}}));
+	return [...lessons.filter(x => hasRoomFrom(x, last.ref)).map(roomVoid), ...voids];
 }
