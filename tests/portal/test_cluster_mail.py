@@ -161,8 +161,9 @@ def school_comes_back(node, here, without_school):
         restore(node, without_school)
         wait_for(lambda: "the journal has refused them" in log_of(portal))
         node.found_school()
+        index = mark(node, 3)
         count.expect("notices go on soon when a missing school is added again at once",
-                     wait_for(lambda: events_of(node, "notice_progress")), log_of(portal))
+                     wait_for(lambda: is_taken_over(node, index)), log_of(portal))
 
 
 def main():
