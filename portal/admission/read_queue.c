@@ -68,6 +68,11 @@ static bool has_own_room(
         limit_of(queue, READ_OF_SCREEN, state) / READ_QUEUE_SHARE / READ_QUEUE_SHARE;
 }
 
+static bool is_over_own_share(const struct read_queue *queue, const struct read_turn *turn)
+{
+    return !has_own_room(queue, turn, READ_RUNS) || !has_own_room(queue, turn, READ_WAITS);
+}
+
 /* state: READ_RUNS or READ_WAITS. */
 static bool has_room(
     const struct read_queue *queue, const struct read_turn *turn, enum read_state state)
@@ -102,8 +107,6 @@ static void count_turn(struct read_queue *queue, const struct read_turn *turn, b
 static void set_state(
     struct read_queue *queue, struct read_turn *turn, enum read_state state, uint64_t now_ms)
 {
-    turn->is_over_own_share = state == READ_IS_REFUSED && turn->person != NULL &&
-        (!has_own_room(queue, turn, READ_RUNS) || !has_own_room(queue, turn, READ_WAITS));
     if (is_counted(turn->state)) {
         TAILQ_REMOVE(list_of(queue, turn), turn, link);
         count_turn(queue, turn, false);
@@ -159,6 +162,8 @@ void read_queue_add(struct read_queue *queue, struct read_turn *turn, uint64_t s
     } else if (turn->person != NULL && has_room(queue, turn, READ_WAITS)) {
         state = READ_WAITS;
     }
+    turn->is_over_own_share =
+        state == READ_IS_REFUSED && turn->person != NULL && is_over_own_share(queue, turn);
     set_state(queue, turn, state, now_ms);
 }
 
@@ -173,6 +178,7 @@ struct read_turn *read_queue_next(struct read_queue *queue, uint64_t now_ms)
     for (size_t kind = 0; kind < READ_KINDS; kind++) {
         turn = TAILQ_FIRST(&queue->waiting[kind]);
         if (turn != NULL && now_ms - turn->since_ms >= PATIENCE_MS[kind]) {
+            turn->is_over_own_share = is_over_own_share(queue, turn);
             set_state(queue, turn, READ_IS_REFUSED, now_ms);
             return turn;
         }

@@ -228,9 +228,10 @@ static void note_sent(struct alert_plan *plan, enum alert_step step, int64_t now
         const bool begins_anew = was_calm || step == ALERT_FIRST;
         const bool is_addition = !is_ok && plan->sending.level <= record.level;
         record.additions = begins_anew ? 0 : record.additions + is_addition;
-        record.earlier_faults = begins_anew || is_ok
-            ? (struct alert_faults){0}
-            : alert_faults_join(&record.faults, &record.earlier_faults);
+        record.earlier_faults = alert_faults_join(&record.faults, &record.earlier_faults);
+        if (begins_anew || is_ok) {
+            record.earlier_faults.count = 0;
+        }
         record.level = plan->sending.level;
         record.faults = plan->sending.faults;
         record.sent_ms = now_ms;

@@ -115,7 +115,8 @@ static void judge_age(struct health *health, const struct health_copy *copy, int
 }
 
 /* A cluster of an earlier release may have kept such a file for years, and its monitoring must not
- * change by the upgrade. So there it is only a notice, until `setup` has followed a restore. */
+ * change by the upgrade. So there it is only a notice, until `setup` has followed a restore.
+ * The copy has a report. */
 static bool warns_of_lost_entries(const struct health_view *view, const struct health_copy *copy)
 {
     bool is_required = health_requires(view, SETTING_REQUIRE_COPY);
@@ -124,7 +125,7 @@ static bool warns_of_lost_entries(const struct health_view *view, const struct h
         is_required |= orders != NULL &&
             (orders->created_with_requirements || orders->restored_with_requirements);
     }
-    return is_required && copy->report != NULL && strstr(copy->report->left, LOST_ENTRIES) != NULL;
+    return is_required && strstr(copy->report->left, LOST_ENTRIES) != NULL;
 }
 
 static void warn_of_lost_entries(struct health *health, const struct health_copy *copy)
@@ -146,7 +147,7 @@ void health_judge_copies(struct health *health, const struct health_view *view)
         if (report != NULL && report->failure[0] != '\0') {
             warning(
                 health, FINDING_COPY_FAILS, detail_plain(copy->name), detail_sent(report->failure));
-        } else if (warns_of_lost_entries(view, copy)) {
+        } else if (report != NULL && warns_of_lost_entries(view, copy)) {
             warn_of_lost_entries(health, copy);
         } else if (report != NULL && report->left[0] != '\0' &&
             copy->clean_index < newest_act(view)) {
