@@ -13,6 +13,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { LAST_WEEKDAY = 7, COLUMNS = 5 };
 
@@ -194,6 +195,10 @@ static void write_move(struct html *html, const char *title, uint32_t day, uint3
 
 static void write_changes(struct html *html, const Zhurnal__V1__DiaryHour *hour)
 {
+    const char *kind = words_of(WORDS_SUBJECT_KIND, hour->subject_kind)->paper;
+    if (hour->subject_kind != 0 && strcmp(kind, hour->subject_name) != 0) {
+        html_format(html, "%s. ", kind);
+    }
     if (hour->moved_to_day != 0) {
         write_move(html, "Перенесён на", hour->moved_to_day, hour->moved_to_slot);
     } else if (hour->cancelled) {
@@ -270,7 +275,7 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
     const Zhurnal__V1__DiaryLesson *held = line_at(w, hour->line);
     html_begin(html, "tr", hour->cancelled ? "off" : NULL);
     html_begin(html, "td", "at");
-    if (hour->slot != 0) {
+    if (hour->slot != 0 && (hour->subject_kind == 0 || hour->to_minute == 0)) {
         html_format(html, "%" PRIu32 ".", hour->slot);
     }
     if (hour->to_minute != 0 && !hour->cancelled) {

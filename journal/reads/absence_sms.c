@@ -119,7 +119,8 @@ bool absence_sms_find(struct source *source, const struct fact *absence, bool is
     struct page_list pages = {0};
     bool ok = pages_of_marks(source, all.pupil, (struct day_span){day, day}, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
-        ok = days_results(&source->facts, pages.at[i]->opened->page.page, day, day, collect, &all);
+        ok = !pages_counts_absences(source, pages.at[i]->opened) ||
+            days_results(&source->facts, pages.at[i]->opened->page.page, day, day, collect, &all);
     }
     const struct fact *told = NULL;
     const enum part part = part_of(&all, absence);

@@ -421,7 +421,14 @@ bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span day
         (reply->next_day != 0 || find_next_day(&h, days.to));
     if (ok && reply->n_hours > 1) {
         qsort(reply->hours, reply->n_hours, sizeof *reply->hours,
-            reply->level >= LEVEL_OF_FAMILIES ? by_time : by_slot);
+            source_level(source) >= LEVEL_OF_FAMILIES ? by_time : by_slot);
     }
     return ok;
+}
+
+bool diary_hours_is_required(const Hour *hour)
+{
+    return !hour->cancelled &&
+        (hour->subject_kind == 0 ||
+            hour->subject_kind == ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_EXTRACURRICULAR);
 }

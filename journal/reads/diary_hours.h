@@ -13,4 +13,7 @@ enum { DIARY_HOURS_DAYS_MAX = 366 };
 bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span days,
     const struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply);
 
+/* Whether the pupil must be at school for this hour. Nobody has to attend a club or ГПД. */
+bool diary_hours_is_required(const Zhurnal__V1__DiaryHour *hour);
+
 #endif

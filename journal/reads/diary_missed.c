@@ -11,7 +11,8 @@ static bool read_hours(struct source *source, const struct diary_lines *lines,
         Zhurnal__V1__DiaryHour *hour = reply->hours[i];
         const struct diary_line *line = hour->line != 0 ? lines->at[hour->line - 1] : NULL;
         struct page_teachers teachers = {0};
-        if (hour->day != missed->day || (line == NULL && (hour->cancelled || hour->slot == 0))) {
+        if (hour->day != missed->day || hour->subject_kind != 0 ||
+            (line == NULL && (hour->cancelled || hour->slot == 0))) {
             continue;
         }
         if (line == NULL || !line->is_missed) {
@@ -32,7 +33,8 @@ bool diary_missed_read(struct source *source, uint64_t pupil, const struct diary
     Zhurnal__V1__MissedDay *missed = NULL;
     for (size_t i = 0; i < lines->n_at; i++) {
         const uint32_t day = lines->at[i]->day;
-        if (!lines->at[i]->is_missed) {
+        if (!lines->at[i]->is_missed ||
+            !pages_counts_absences(source, lines->at[i]->stay->opened)) {
             continue;
         }
         if (missed == NULL || missed->day != day) {

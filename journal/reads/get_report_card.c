@@ -174,7 +174,7 @@ static bool add_subject(struct response *r, uint64_t subject)
         if (stay->opened->page.subject == subject && stay->opened->page.year == r->reply->year) {
             is_taught = is_taught || (days.from <= r->day && r->day <= days.to);
             ok = SOURCE_ADD(r->source, &pages, at, stay) &&
-                (days.from > days.to ||
+                (days.from > days.to || !pages_counts_absences(r->source, stay->opened) ||
                     days_results(&r->source->facts, stay->opened->page.page, days.from, days.to,
                         count_absence, r));
         }

@@ -192,6 +192,9 @@ static bool add_roll_calls(struct listing *l, uint64_t pupil)
     bool missed = false;
     bool ok = pages_of_pupil(l->source, pupil, (struct day_span){l->today, l->today}, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
+        if (!pages_counts_absences(l->source, pages.at[i]->opened)) {
+            continue;
+        }
         FOR_EACH_FACT_IN (fact, &l->source->facts,
             days_on(&l->source->facts, pages.at[i]->opened->page.page, l->today),
             KIND(LESSON_HELD)) {

@@ -231,7 +231,7 @@ static bool put_start(struct response *r)
         diary_hours_read(&source, draft->ref->pupil, (struct day_span){draft->day, draft->day},
             &(struct diary_lines){0}, &diary);
     for (size_t i = 0; ok && i < diary.n_hours && first == NULL; i++) {
-        first = diary.hours[i]->cancelled ? NULL : diary.hours[i];
+        first = diary_hours_is_required(diary.hours[i]) ? diary.hours[i] : NULL;
     }
     draft->changes_start = first == NULL || first->slot >= draft->slot;
     draft->first_slot = draft->changes_start && first != NULL ? first->slot : 0;
@@ -529,6 +529,8 @@ static bool find_news(struct response *r, const struct fact *fact)
     if (topic == TOPIC(UNSPECIFIED) || imports_made(fact) || is_past(r, fact) ||
         (!r->asked->with_all_topics && (is_comment || topic == TOPIC(TIMETABLE))) ||
         (!r->asked->with_works_and_substitutions && topic == TOPIC(SUBSTITUTION)) ||
+        (topic == TOPIC(ABSENCE) &&
+            !pages_counts_absences(r->source, pages_find(r->source, page_of(fact)))) ||
         (is_absence && excuses_is_reported(r->source, fact->attendance.pupil, fact->day))) {
         return false;
     }

@@ -115,6 +115,43 @@ static bool is_awaited(struct child *c, const Hour *hour)
         pages_pupil_grade(c->source, c->pupil, hour->day) != 1;
 }
 
+static bool wants_changes(const struct child *c)
+{
+    return HAS(c->subscription->subscription.topics | c->subscription->subscription.digest_topics,
+        TIMETABLE);
+}
+
+static bool add_change(struct child *c, const Hour *hour)
+{
+    const bool has_new_room = hour->room_changed && hour->remote == NULL;
+    if (!wants_changes(c) || (hour->replaced_page == 0 && !has_new_room)) {
+        return true;
+    }
+    Line *change = source_new(c->source, &zhurnal__v1__outlook_line__descriptor);
+    if (!SOURCE_ADD(c->source, c->day, changes, change)) {
+        return false;
+    }
+    change->slot = hour->slot;
+    change->subject_name = hour->subject_name;
+    change->subject_kind = hour->subject_kind;
+    change->replaced_subject_name = hour->replaced_subject_name;
+    change->new_room = has_new_room ? hour->room : change->new_room;
+    return true;
+}
+
+/* The day is at a distance only if nothing brings the pupil to school. */
+static void note_start(Zhurnal__V1__OutlookDay *day, const Hour *hour)
+{
+    if (hour->slot == 0 || !diary_hours_is_required(hour)) {
+        return;
+    }
+    day->remote = hour->remote != NULL && (day->remote || day->first_slot == 0);
+    if (day->first_slot == 0) {
+        day->first_slot = hour->slot;
+        day->first_minute = hour->from_minute;
+    }
+}
+
 static bool add_hour(struct child *c, const Hour *hour)
 {
     const Zhurnal__V1__DiaryLesson *lesson =
@@ -123,18 +160,14 @@ static bool add_hour(struct child *c, const Hour *hour)
     Line line = ZHURNAL__V1__OUTLOOK_LINE__INIT;
     line.slot = hour->slot;
     line.subject_name = hour->subject_name;
+    line.subject_kind = hour->subject_kind;
     if (hour->cancelled) {
-        const unsigned topics =
-            c->subscription->subscription.topics | c->subscription->subscription.digest_topics;
         line.cancelled = true;
         line.moved = hour->moved_to_day != 0;
-        return !HAS(topics, TIMETABLE) || add_line(c, &line);
+        return !wants_changes(c) || add_line(c, &line);
     }
-    if (c->day->first_slot == 0) {
-        c->day->first_slot = hour->slot;
-        c->day->first_minute = hour->from_minute;
-    }
-    bool ok = add_works(c, hour);
+    note_start(c->day, hour);
+    bool ok = add_change(c, hour) && add_works(c, hour);
     bool has_work = ok && c->day->n_lines > first; /* The first task stands in its line. */
     for (size_t i = 0; ok && i < hour->n_carried + (lesson != NULL ? lesson->n_due : 0); i++) {
         const Zhurnal__V1__PageHomework *homework = lesson == NULL || i < hour->n_carried

@@ -147,6 +147,9 @@ static void put_description(struct ical *ical, const Zhurnal__V1__GetDiaryRespon
     const bool has_due = hour->due_line != 0 && hour->due_line <= diary->n_lessons;
     const Zhurnal__V1__DiaryLesson *line = has_due ? diary->lessons[hour->due_line - 1] : NULL;
     ical->paragraphs = 0;
+    if (hour->subject_kind != 0) {
+        put_paragraph(ical, "", words_of(WORDS_SUBJECT_KIND, hour->subject_kind)->paper);
+    }
     put_move(ical, "Перенесён на ", hour->moved_to_day, hour->moved_to_slot);
     put_move(ical, "Перенесён с ", hour->moved_from_day, hour->moved_from_slot);
     if (hour->replaced_page != 0) {
@@ -164,6 +167,11 @@ static void put_description(struct ical *ical, const Zhurnal__V1__GetDiaryRespon
     }
 }
 
+static bool is_remote(const Zhurnal__V1__DiaryHour *hour)
+{
+    return hour->remote != NULL && hour->slot != 0 && !hour->cancelled;
+}
+
 /* Some programs show a cancelled event like any other, so its title says it too. */
 static void put_summary(struct ical *ical, const Zhurnal__V1__DiaryHour *hour)
 {
@@ -179,6 +187,7 @@ static void put_summary(struct ical *ical, const Zhurnal__V1__DiaryHour *hour)
     put_text(ical, hour->slot == 0 ? "Задание: " : "");
     put_text(ical, hour->subject_name);
     put_text(ical, hour->substitute_name[0] != '\0' ? " (замена)" : "");
+    put_text(ical, is_remote(hour) ? " (дистанционно)" : "");
     end(ical);
 }
 
@@ -210,7 +219,7 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
     put_moment(ical, "DTSTAMP", of->now_ms);
     put_time(ical, hour);
     put_summary(ical, hour);
-    if (hour->room[0] != '\0') {
+    if (hour->room[0] != '\0' && !is_remote(hour)) {
         /* A calendar shows the place without a caption, and a bare number would say nothing. */
         begin(ical, "LOCATION");
         put_text(ical, hour->room[0] >= '0' && hour->room[0] <= '9' ? "каб. " : "");

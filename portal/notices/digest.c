@@ -92,6 +92,7 @@ static bool has_news(const struct child *child)
     for (size_t i = 0; i < child->outlook.n_days; i++) {
         const Day *day = child->outlook.days[i];
         last_day = day->day;
+        has = has || ((day->remote || day->n_changes > 0) && days_until(summary, day->day) == 1);
         for (size_t k = 0; !has && k < day->n_lines && days_until(summary, day->day) <= 1; k++) {
             has = has_task(day->lines[k]) || day->lines[k]->work_kind != 0;
         }
@@ -332,21 +333,47 @@ static void add_start(const struct summary *summary, const Day *day, char out[NO
         return;
     }
     if (day->first_minute == 0) {
-        notice_add(out, " приходить на %u-й урок", (unsigned)day->first_slot);
+        notice_add(out, day->remote ? " уроки дистанционно, с %u-го" : " приходить на %u-й урок",
+            (unsigned)day->first_slot);
     } else {
-        notice_add(out, " школа с %u:%02u", (unsigned)day->first_minute / MINUTES_IN_HOUR,
+        notice_add(out, " %s с %u:%02u", day->remote ? "уроки дистанционно," : "школа",
+            (unsigned)day->first_minute / MINUTES_IN_HOUR,
             (unsigned)day->first_minute % MINUTES_IN_HOUR);
     }
     bool is_free = true;
     for (size_t i = 0; i < day->n_lines; i++) {
         const Line *line = day->lines[i];
         is_free = is_free && line->cancelled;
-        if (line->cancelled) {
+        if (line->cancelled && line->subject_kind != 0) {
+            notice_add(out, ", занятие «%s» %s", line->subject_name,
+                line->moved ? "перенесено" : "отменено");
+        } else if (line->cancelled) {
             notice_add(
                 out, ", %u-й урок %s", (unsigned)line->slot, line->moved ? "перенесён" : "отменён");
         }
     }
     notice_add(out, ".%s", is_free ? " Ничего не задано." : "");
+}
+
+/* «2-й урок: Русский язык вместо урока «Алгебра», каб. 42» */
+static void add_changes(const Day *day, struct body *body)
+{
+    for (size_t i = 0; i < day->n_changes; i++) {
+        const Line *change = day->changes[i];
+        const char *room = change->new_room;
+        char text[NOTICE_TEXT_SIZE] = "";
+        if (change->subject_kind == 0) {
+            notice_add(text, "%u-й урок: ", (unsigned)change->slot);
+        }
+        notice_add(text, "%s", change->subject_name);
+        if (change->replaced_subject_name[0] != '\0') {
+            notice_add(text, " вместо урока «%s»", change->replaced_subject_name);
+        }
+        if (room[0] != '\0') {
+            notice_add(text, ", %s%s", room[0] >= '0' && room[0] <= '9' ? "каб. " : "", room);
+        }
+        add_to_body(body, "\r\n  ", text);
+    }
 }
 
 static void add_tasks(const Day *day, bool are_awaited, struct body *body)
@@ -393,6 +420,7 @@ static void add_child(const struct child *child, struct body *body)
         line[0] = '\0';
         add_start(child->summary, outlook->days[i], line);
         add_to_body(body, "\r\n", line);
+        add_changes(outlook->days[i], body);
         add_tasks(outlook->days[i], false, body);
         add_tasks(outlook->days[i], true, body);
     }

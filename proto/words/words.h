@@ -23,6 +23,7 @@ enum words_list {
     WORDS_PERIOD_KIND,
     WORDS_YEAR_DECISION,
     WORDS_LEAVING_REASON,
+    WORDS_SUBJECT_KIND,
     /* These count from 1. The first weekday is Monday. */
     WORDS_PERIOD_NUMBER,
     WORDS_MONTH,

@@ -427,6 +427,56 @@ static void an_outlook_has_the_next_school_day_and_only_its_topics(void **state)
     assert_int_equal(outlooks(f, 18, 1)->n_notices, 0);
 }
 
+/* Anna's Mondays have a club at 7:30, and two lessons. */
+static void open_club(struct rules_fixture *f)
+{
+    report_set_timetable(f, PAGE, MONDAY, 2);
+    STORY(f, DEPUTY, MONDAY,
+        "{'subject_defined': {'subject': 125, 'name': 'Хор', 'subject_kind': 2}},"
+        "{'page_opened': {'page': 135, 'class_id': 110, 'subject': 125, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 21, 'page': 135, 'from_day': 20261123}},"
+        "{'timetable_set': {'page': 135, 'hours': [{'weekday': 1, 'slot': 9, 'from_minute': 450, "
+        "'to_minute': 470}]}}");
+}
+
+static void a_missed_club_is_no_absence(void **state)
+{
+    struct rules_fixture *f = *state;
+    open_club(f);
+    STORY(f, GUARDIAN, MONDAY, BY_SMS("2"));
+    STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON + 1, 135, 9);
+    STORY(f, TEACHER, MONDAY,
+        "{'attendance_taken': {'lesson': 1001, 'exceptions': [{'pupil': 41, 'code': 1}]}}");
+    assert_string_equal(newest(f), "");
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    go_to(f, MONDAY, AT(18, 0));
+    assert_false(outlooks(f, 18, 1)->notices[0]->outlook->lacks_reason);
+    STORY(f, TEACHER, MONDAY, "{" ROLL_CALL(ANNA_IS(1)) "}");
+    assert_string_equal(newest(f), "absence; ");
+}
+
+static void an_outlook_has_the_lessons_as_they_will_be(void **state)
+{
+    struct rules_fixture *f = *state;
+    open_club(f);
+    STORY(f, GUARDIAN, MONDAY, DIGEST, 18);
+    STORY(f, DEPUTY, NEXT_MONDAY,
+        "{'substitution_set': {'absent': 21, 'substitute': 22, 'page': 130, 'held_page': 131, "
+        "'slot': 2, 'from_day': 20261130, 'to_day': 20261130}},"
+        "{'lesson_room_set': {'page': 130, 'slot': 2, 'room': '42'}}");
+    go_to(f, MONDAY, AT(18, 0));
+    const Zhurnal__V1__OutlookDay *day = outlooks(f, 18, 1)->notices[0]->outlook->days[0];
+    assert_int_equal(day->first_slot, 1);
+    assert_false(day->remote);
+    assert_int_equal(day->n_changes, 1);
+    assert_string_not_equal(day->changes[0]->replaced_subject_name, "");
+    assert_string_equal(day->changes[0]->new_room, "42");
+    STORY(f, DEPUTY, NEXT_MONDAY, "{'calendar_day_set': {'as_weekday': 1, 'remote': true}}");
+    day = outlooks(f, 18, 1)->notices[0]->outlook->days[0];
+    assert_true(day->remote);
+    assert_string_equal(day->changes[0]->new_room, "");
+}
+
 static void a_digest_during_lessons_is_too_late_for_its_own_day(void **state)
 {
     struct rules_fixture *f = *state;
@@ -771,6 +821,8 @@ int main(void)
         TEST(what_the_next_digest_would_tell_too_late_is_told_at_once),
         TEST(a_planned_work_is_homework_to_an_older_front_end),
         TEST(an_outlook_has_the_next_school_day_and_only_its_topics),
+        TEST(a_missed_club_is_no_absence),
+        TEST(an_outlook_has_the_lessons_as_they_will_be),
         TEST(a_digest_during_lessons_is_too_late_for_its_own_day),
         TEST(outlooks_come_in_pages_and_each_once),
         TEST(a_missed_day_is_one_sms),

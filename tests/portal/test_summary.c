@@ -124,6 +124,36 @@ static void a_digest_says_what_is_due_next(void **state)
     notice->outlook = NULL;
 }
 
+static void a_digest_says_where_and_how_the_lessons_are_held(void **state)
+{
+    (void)state;
+    static char russian[] = "Русский язык", room[] = "42";
+    Zhurnal__V1__OutlookLine change = ZHURNAL__V1__OUTLOOK_LINE__INIT, *changes[] = {&change};
+    Zhurnal__V1__OutlookDay day = {
+        .day = TUESDAY, .first_slot = 1, .first_minute = 510, .n_changes = 1, .changes = changes};
+    Zhurnal__V1__OutlookDay *days[] = {&day};
+    Zhurnal__V1__Outlook outlook = ZHURNAL__V1__OUTLOOK__INIT;
+    change.slot = 2;
+    change.subject_name = russian;
+    change.replaced_subject_name = algebra;
+    change.new_room = room;
+    outlook.days = days;
+    outlook.n_days = 1;
+    Zhurnal__V1__Notice *notice = add(maya, TOPIC(UNSPECIFIED), MONDAY);
+    notice->outlook = &outlook;
+    summary.digest_day = summary.today = MONDAY;
+    assert_true(digest_has_news(&summary));
+    assert_string_equal(summary_text(&summary, text),
+        "МАЙЯ\r\nЗавтра, во вторник: школа с 8:30. Ничего не задано.\r\n"
+        "  2-й урок: Русский язык вместо урока «Алгебра», каб. 42");
+    day.n_changes = 0;
+    day.remote = true;
+    assert_true(digest_has_news(&summary));
+    assert_string_equal(summary_text(&summary, text),
+        "МАЙЯ\r\nЗавтра, во вторник: уроки дистанционно, с 8:30. Ничего не задано.");
+    notice->outlook = NULL;
+}
+
 static void works_and_substitutions_have_their_words(void **state)
 {
     Zhurnal__V1__Notice *notice = add(maya, TOPIC(HOMEWORK), MONDAY);
@@ -316,6 +346,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_digest_has_all_children),
         TEST(a_digest_says_what_is_due_next),
+        TEST(a_digest_says_where_and_how_the_lessons_are_held),
         TEST(works_and_substitutions_have_their_words),
         TEST(a_single_notice_has_its_fact_in_the_subject),
         TEST(an_sms_says_when_to_come),

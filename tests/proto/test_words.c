@@ -110,6 +110,8 @@ static void every_value_of_the_contract_has_its_row(void **state)
             {COLUMN(screen), COLUMN(report)}},
         {WORDS_LEAVING_REASON, 1, &zhurnal__v1__leaving_reason__descriptor,
             {COLUMN(screen), COLUMN(report)}},
+        {WORDS_SUBJECT_KIND, 1, &zhurnal__v1__subject_kind__descriptor,
+            {COLUMN(screen), COLUMN(paper)}},
         {WORDS_WORK_KIND, 1, &zhurnal__v1__work_kind__descriptor,
             {COLUMN(screen), COLUMN(screen_short), COLUMN(report)}},
         {WORDS_PERIOD_KIND, 1, &zhurnal__v1__period_kind__descriptor,

@@ -15,6 +15,11 @@ const struct fact *pages_find(struct source *source, uint64_t page)
 
 /* ---- days ---- */
 
+bool pages_counts_absences(struct source *source, const struct fact *opened)
+{
+    return opened == NULL || source_subject_kind(source, opened->page.subject) == 0;
+}
+
 uint32_t pages_day_beside(uint32_t day, int step)
 {
     return civil_day_exists(day) ? civil_day_of_number(civil_day_number(day) + step)

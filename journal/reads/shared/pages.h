@@ -24,6 +24,9 @@ struct page_list {
 /* The page's PageOpened; NULL: there is no such page. */
 const struct fact *pages_find(struct source *source, uint64_t page);
 
+/* Whether an absence on this page is a missed lesson. One from a club, for example, is not. */
+bool pages_counts_absences(struct source *source, const struct fact *opened);
+
 /* The day after (step 1) or before (-1). At level 1 an event may name a day that is not in the
  * calendar. Then the neighbouring number does as a limit. */
 uint32_t pages_day_beside(uint32_t day, int step);
