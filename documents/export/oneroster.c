@@ -22,7 +22,7 @@ static const struct {
                "metadata.grades,metadata.weekDays,metadata.yearPeriod"},
     [ONEROSTER_COURSES] = {"courses.csv",
         COMMON "schoolYearSourcedId,title,courseCode,grades,orgSourcedId,subjects,subjectCodes,"
-               "metadata.scale,metadata.homework"},
+               "metadata.scale,metadata.homework,metadata.subjectKind"},
     [ONEROSTER_USERS] = {"users.csv",
         COMMON "enabledUser,orgSourcedIds,role,username,userIds,givenName,familyName,middleName,"
                "identifier,email,sms,phone,agentSourcedIds,grades,password,metadata.role,"
@@ -51,7 +51,8 @@ static const struct {
     [ONEROSTER_HOLIDAYS] = {"holidays.csv", "startDate,endDate,grades,classSourcedIds,asWeekday"},
     [ONEROSTER_BELLS] = {"bells.csv",
         "weekday,slot,startTime,endTime,shift,classSourcedIds,beginDate"},
-    [ONEROSTER_TIMETABLE] = {"timetable.csv", "classSourcedId,weekday,slot,week,room,beginDate"},
+    [ONEROSTER_TIMETABLE] = {"timetable.csv",
+        "classSourcedId,weekday,slot,week,room,beginDate,startTime,endTime"},
     [ONEROSTER_ATTENDANCE] = {"attendance.csv",
         "lineItemSourcedId,studentSourcedId,code,lateMinutes"},
     [ONEROSTER_EXCUSES] = {"excuses.csv", "studentSourcedId,startDate,endDate,reason"},

@@ -63,8 +63,14 @@ static void write_year(struct school_export *x, const Zhurnal__V1__SchoolYearOpe
 
 /* ---- subjects, classes and pages ---- */
 
+static const char *clock_text(struct school_export *x, uint32_t minute)
+{
+    return job_format(x->lists, "%02" PRIu32 ":%02" PRIu32, minute / MINUTES, minute % MINUTES);
+}
+
 static void write_subjects(struct school_export *x)
 {
+    static const char *const kinds[] = {"", "extracurricular", "club", "afterSchool"};
     ONEROSTER_ROW(&x->set, ONEROSTER_COURSES, {"sourcedId", .text = HOMEROOM},
         {"title", .text = "Класс"}, {"orgSourcedId", .number = x->options.school});
     EXPORT_EACH (x, at, SUBJECT_DEFINED, 0, 0) {
@@ -73,7 +79,8 @@ static void write_subjects(struct school_export *x)
         ONEROSTER_ROW(&x->set, ONEROSTER_COURSES, {"sourcedId", .number = subject->subject},
             {"title", .text = subject->name}, {"orgSourcedId", .number = x->options.school},
             {"scale", .text = subject->marked ? scale : "none"},
-            {"homework", .text = subject->homework ? "true" : "false"});
+            {"homework", .text = subject->homework ? "true" : "false"},
+            {"subjectKind", .text = kinds[subject->subject_kind]});
     }
 }
 
@@ -129,7 +136,9 @@ static void write_page(struct school_export *x, const struct export_page *page)
         ONEROSTER_ROW(&x->set, ONEROSTER_TIMETABLE, {"classSourcedId", .text = page->sourced_id},
             {"weekday", .number = hour->weekday}, {"slot", .number = hour->slot},
             {"week", .number = hour->week}, {"room", .text = hour->room},
-            {"beginDate", .day = timetable->day});
+            {"beginDate", .day = timetable->day},
+            {"startTime", .text = hour->to_minute != 0 ? clock_text(x, hour->from_minute) : ""},
+            {"endTime", .text = hour->to_minute != 0 ? clock_text(x, hour->to_minute) : ""});
     }
     x->counts.pages_in_all++;
 }
@@ -192,11 +201,6 @@ static const Zhurnal__V1__Event *newest_bells(
         }
     }
     return newest;
-}
-
-static const char *clock_text(struct school_export *x, uint32_t minute)
-{
-    return job_format(x->lists, "%02" PRIu32 ":%02" PRIu32, minute / MINUTES, minute % MINUTES);
 }
 
 static void write_bells(struct school_export *x, const Zhurnal__V1__Event *event)

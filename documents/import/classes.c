@@ -1,6 +1,7 @@
 /* Subjects and classes. One that the journal has under another id is known by its name. */
 #include "documents/import/steps.h"
 #include "proto/words/scales.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -54,7 +55,10 @@ bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct 
 
 static const char *subject_described(struct lists *l, const Zhurnal__V1__SubjectDefined *s)
 {
-    return job_format(l, SAY(l, "the subject %s%s%s", "предмет «%s»%s%s"), s->name,
+    const char *kind = s->subject_kind != 0
+        ? job_format(l, " (%s)", words_of(WORDS_SUBJECT_KIND, s->subject_kind)->screen)
+        : "";
+    return job_format(l, SAY(l, "the subject %s%s%s%s", "предмет «%s»%s%s%s"), s->name, kind,
         !s->marked ? SAY(l, ", without marks", ", без отметок")
             : s->scale == ZHURNAL__V1__SCALE__SCALE_PASS ? SAY(l, ", pass or fail", ", зачёт")
                                                          : "",
@@ -85,6 +89,25 @@ static void read_scale(
     s->scale = s->marked ? scales[scale].value : ZHURNAL__V1__SCALE__SCALE_UNSPECIFIED;
 }
 
+/* Only lessons have marks. A file without the column keeps the kind that the journal has. */
+static void read_kind(struct lists *l, const struct roster_row *row,
+    const Zhurnal__V1__SubjectDefined *old, Zhurnal__V1__SubjectDefined *s)
+{
+    static const char *const names[] = {"lessons|уроки", "extracurricular|внеурочная деятельность",
+        "club|кружок", "afterSchool|гпд", NULL};
+    if (row->fields[COLUMN_SUBJECT_KIND][0] == '\0') {
+        s->subject_kind = old != NULL ? old->subject_kind : s->subject_kind;
+        return;
+    }
+    s->subject_kind = (Zhurnal__V1__SubjectKind)field_word(l, row, COLUMN_SUBJECT_KIND, names);
+    if (s->subject_kind != 0 && s->marked) {
+        job_fault(l, row->place,
+            SAY(l, "only lessons have marks, so %s needs the scale none",
+                "Отметки ставят только на уроках. Предмету «%s» нужна шкала none"),
+            s->name);
+    }
+}
+
 void subjects_plan_row(struct lists *l, struct roster_row *row)
 {
     struct planned *item =
@@ -112,6 +135,7 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
         s->scale = old->scale;
         s->marked = old->marked;
     }
+    read_kind(l, row, old, s);
     /* With renumbered rows, all marks of one subject would get the name of another. */
     const held_fact *named = MODEL_FIRST(l, MODEL_HELD_SUBJECT, lookup_name(title), 0);
     if (old != NULL && named != NULL && lookup_name(old->name) != lookup_name(title)) {

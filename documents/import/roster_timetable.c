@@ -68,6 +68,20 @@ static struct timetable_page *page_of(
     return page;
 }
 
+static void read_own_times(struct lists *l, const struct roster_row *row, struct listed_hour *hour)
+{
+    if (row->fields[COLUMN_START_TIME][0] == '\0' && row->fields[COLUMN_END_TIME][0] == '\0') {
+        return;
+    }
+    hour->from_minute = field_time(l, row, COLUMN_START_TIME);
+    hour->to_minute = field_time(l, row, COLUMN_END_TIME);
+    if (hour->from_minute >= hour->to_minute) {
+        job_fault(l, row->place, "%s",
+            SAY(l, "a lesson must end after it begins",
+                "Занятие должно кончаться позже, чем начинается"));
+    }
+}
+
 static void read_row(struct timetable_load *load, const struct roster_row *row)
 {
     struct lists *l = load->l;
@@ -79,6 +93,7 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
     }
     hour.slot = field_number(l, row, COLUMN_SLOT, MODEL_SLOT_MAX, 0);
     hour.week = field_number(l, row, COLUMN_WEEK, WEEKS, 0);
+    read_own_times(l, row, &hour);
     /* A row with only a beginDate says that the page has no lessons from then on. */
     const bool is_empty =
         row->fields[COLUMN_BEGIN_DATE][0] != '\0' && hour.weekday + hour.slot == 0;
@@ -99,7 +114,7 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
         } else if (!is_empty) {
             timetable_list_hour(l, page, row->place, &hour);
             timetable_check_hour(load, &hour, named->year->week_days,
-                l->roster->tables[ROSTER_BELLS].count == 0 ||
+                hour.to_minute != 0 || l->roster->tables[ROSTER_BELLS].count == 0 ||
                     bells_in_file(l, named->homeroom, hour.weekday, hour.slot) != NULL);
         }
     }

@@ -74,7 +74,8 @@ static const char *hours_text(
         for (size_t k = 0; other != NULL && k < other->n_hours; k++) {
             const Zhurnal__V1__TimetableHour *at = other->hours[k];
             is_shared |= at->weekday == hour->weekday && at->slot == hour->slot &&
-                at->week == hour->week && strcmp(at->room, hour->room) == 0;
+                at->week == hour->week && at->from_minute == hour->from_minute &&
+                at->to_minute == hour->to_minute && strcmp(at->room, hour->room) == 0;
         }
         if (!is_shared) {
             const char *time = timetable_time_text(l, hour);

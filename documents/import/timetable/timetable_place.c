@@ -208,6 +208,8 @@ void timetable_list_hour(struct lists *l, struct timetable_page *page, struct pl
         added->weekday = hour->weekday;
         added->slot = hour->slot;
         added->week = hour->week;
+        added->from_minute = hour->from_minute;
+        added->to_minute = hour->to_minute;
         added->room = plan_text(hour->room);
     }
 }

@@ -25,7 +25,8 @@ struct listed_hour {
     bool is_double;   /* For the readers: it takes the next slot too. */
     unsigned week;    /* As in TimetableHour. */
     unsigned shift;   /* 0 if neither a heading nor the time of the lesson tells it. */
-    bool is_of_load;  /* It only says who teaches, and has neither weekday nor slot. */
+    unsigned from_minute, to_minute; /* As in TimetableHour. Only a roster has them. */
+    bool is_of_load; /* It only says who teaches, and has neither weekday nor slot. */
     /* As the file writes them. All but the subject may be "". */
     const char *subject, *teacher, *room;
     const char *group;     /* "1", "2", «мальчики»; "" for the whole class. */
