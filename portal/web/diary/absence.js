@@ -1,6 +1,6 @@
 // What a family reads of a missed day. The journal says whether it was the whole day, and what is known of the reason.
 import {isParentOf} from '../lib/family.js';
-import {periodAt} from '../lib/me.js';
+import {countsAbsences, periodAt} from '../lib/me.js';
 import {h, lessonsText} from '../lib/ui.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
@@ -9,8 +9,8 @@ import {ABSENCE_REASON} from '../lib/words.js';
  * @typedef {import('./hours.js').MissedDay} MissedDay
  */
 
-/** @param {{lesson?: import('./hours.js').Lesson}} hour */
-export const isMissed = ({lesson}) => lesson?.attendance?.[0]?.code === 'ATTENDANCE_CODE_ABSENT';
+/** @param {{subject?: string, subjectName?: string, lesson?: import('./hours.js').Lesson}} hour */
+export const isMissed = hour => hour.lesson?.attendance?.[0]?.code === 'ATTENDANCE_CODE_ABSENT' && countsAbsences(hour);
 /** «Опоздание на 5 мин», or '' if the pupil was not late. @param {{lesson?: import('./hours.js').Lesson}} hour */
 export function lateText({lesson}) {
 	const {code, lateMinutes} = lesson?.attendance?.[0] || {};
@@ -32,7 +32,7 @@ function periodLink(day, {child, week}) {
 	const period = periodAt(parseInt(child.className, 10) || 0, day),
 		// A stored week is not read anew after an absence in another week, so its sums may be old.
 		results = (!week?.storedAtMs && week?.results) || [],
-		count = results.filter(result => result.period === period?.period).reduce((sum, result) => sum + (result.absences || 0), 0),
+		count = results.filter(result => result.period === period?.period && countsAbsences(result)).reduce((sum, result) => sum + (result.absences || 0), 0),
 		href = `#/missed/${child.id}/${day}`;
 	return count ? [`За ${period?.name} `, h('a', {href}, lessonsText(count))] : h('a', {href}, 'Все пропуски');
 }

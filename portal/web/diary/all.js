@@ -3,7 +3,7 @@ import {clock, today} from '../lib/dates.js';
 import {h, inSentence, join} from '../lib/ui.js';
 import {dayOfReturn, daySection, daysOffPart, holidayPart, progressOf} from './days.js';
 import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
-import {dueLine, isAwaited} from './lesson.js';
+import {dueLine, isAwaited, offText} from './lesson.js';
 import {specialLine} from './special.js';
 
 /**
@@ -34,7 +34,7 @@ function restText(hours, child) {
 		off = spanOf(hours).isOff ? [] : hours.filter(hour => hour.cancelled);
 	return join(
 		[
-			...off.map(hour => `${hour.slot}-й урок ${hour.movedToDay ? 'перенесён' : 'отменён'}`),
+			...off.map(hour => (hour.subjectKind ? `${hour.subjectName}: ${offText(hour)}` : `${hour.slot}-й ${offText(hour)}`)),
 			awaited.length && `${join([awaited[0], ...awaited.slice(1).map(inSentence)])}: задание ещё не записано`,
 			others.length && `${listed.length + awaited.length ? 'Ещё в' : 'Ничего не задано. В'} расписании: ${join(others.map(inSentence))}`
 		],

@@ -4,7 +4,7 @@ import {addDays, clock, daysBetween, dayText, monday, spanText, today, WD, weekd
 import {dot} from '../lib/family.js';
 import {fill, h, join} from '../lib/ui.js';
 import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
-import {hasTick, isNew, lessonList, startText} from './lesson.js';
+import {hasTick, isNew, lessonList, offText, startText} from './lesson.js';
 import {newsLine} from './news.js';
 import {isDone} from './ticks.js';
 import {specialDay} from './special.js';
@@ -102,7 +102,7 @@ export function laterPart(shown) {
 		.flatMap(week => week.hours.filter(hour => hour.day > after))
 		.flatMap(hour =>
 			hour.cancelled
-				? [item(hour.day, hour.subjectName, h('span.change', hour.movedToDay ? 'урок перенесён' : 'урок отменён'))]
+				? [item(hour.day, hour.subjectName, h('span.change', offText(hour)))]
 				: hour.tests.map(test => item(hour.day, hour.subjectName, testText(test)))
 		);
 	for (const [i, day] of days.entries())

@@ -29,12 +29,15 @@ export const isTask = homework => !homework.isAnnouncement && !isNothing(homewor
 /** What there is to do for this hour. @param {Hour} hour */
 export const tasksOf = hour => hour.due.filter(isTask);
 
+/** Nobody has to attend a club or ГПД. @param {Hour} hour */
+const isRequired = ({subjectKind}) => !subjectKind || subjectKind === 'SUBJECT_KIND_EXTRACURRICULAR';
+
 /**
  * When the school begins and ends on a day. isChanged: the first lesson is not the usual one.
  * @param {Hour[]} hours of one day
  */
 export function spanOf(hours) {
-	const numbered = hours.filter(hour => hour.slot),
+	const numbered = hours.filter(hour => hour.slot && isRequired(hour)),
 		held = numbered.filter(hour => !hour.cancelled),
 		[first] = held,
 		usual = numbered.find(hour => !hour.movedFromDay);
@@ -49,7 +52,7 @@ export function spanOf(hours) {
 
 /** The moment of a day's last bell. @param {number} day @param {Hour[]} hours of that day */
 export function lastBell(day, hours) {
-	const held = hours.filter(hour => !hour.cancelled);
+	const held = hours.filter(hour => !hour.cancelled && isRequired(hour));
 	return moment(day, Math.max(0, ...(held.length ? held : hours).map(hour => hour.toMinute || 0)) || USUAL_END);
 }
 

@@ -8,7 +8,8 @@ import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {me} from '../lib/me.js';
 import {richText} from '../lib/text.js';
-import {h, initials} from '../lib/ui.js';
+import {h, initials, join} from '../lib/ui.js';
+import {SUBJECT_KIND} from '../lib/words.js';
 import {isMissed, lateText, missedPart} from './absence.js';
 import {isTask, spanOf, subjectById, tasksOf} from './hours.js';
 import {specialLine} from './special.js';
@@ -37,19 +38,26 @@ function works(hour) {
 	});
 }
 
+/** @param {Hour} hour of one that does not take place */
+export function offText({subjectKind, movedToDay}) {
+	if (subjectKind) return movedToDay ? 'занятие перенесено' : 'занятие отменено';
+	return movedToDay ? 'урок перенесён' : 'урок отменён';
+}
+
 /** @param {Hour} hour */
 function title(hour) {
 	if (hour.cancelled)
 		return [
 			h('s.subj', hour.subjectName),
 			' ',
-			h('span.change', hour.movedToDay ? 'урок перенесён' : 'урок отменён'),
+			h('span.change', offText(hour)),
 			hour.movedToDay && h('p.aside', `на ${placeText(hour, hour.movedToDay, hour.movedToSlot)}`)
 		];
 	// Whoever has missed a lesson needs its teacher, and no longer its room.
 	const room = /^\d/.test(hour.room || '') ? `каб. ${hour.room}` : hour.room,
 		note = hour.teacherName ? initials(hour.teacherName) : hour.remote ? 'дистанционно' : room;
-	return [h('b.subj', hour.subjectName), ' ', note && h('span.aside', note), works(hour)];
+	const kind = SUBJECT_KIND[hour.subjectKind || '']?.name;
+	return [h('b.subj', hour.subjectName), ' ', h('span.aside', join([kind !== hour.subjectName && kind, note])), works(hour)];
 }
 
 /** @param {Hour} hour */
@@ -57,6 +65,10 @@ const changes = hour => [
 	!hour.cancelled &&
 		hour.movedFromDay &&
 		h('p.aside', h('span.change', 'перенос'), ` раньше: ${placeText(hour, hour.movedFromDay, hour.movedFromSlot)}`),
+	hour.roomChanged &&
+		!hour.cancelled &&
+		!hour.remote &&
+		h('p.aside', h('span.change', 'другой кабинет'), hour.usualRoom && ` обычно: ${hour.usualRoom}`),
 	hour.substituteName &&
 		h(
 			'p.aside',
@@ -91,7 +103,7 @@ export const isAwaited = (hour, child) => isUnsaid(hour, child) && hour.day >= t
 function homework(hour, {child, since}) {
 	if (tasksOf(hour).length) return dueTasks(hour, {child, since});
 	if (isAwaited(hour, child)) return h('p.dim', 'Задание ещё не записано');
-	return !hour.cancelled && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
+	return !hour.cancelled && !hour.subjectKind && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
 }
 
 /** What the child would have copied from the board. @param {Hour} hour */
@@ -113,7 +125,7 @@ function content(hour, view) {
 /** @param {Hour} hour @param {number} since */
 function got(hour, since) {
 	const marks = hour.lesson?.marks || [],
-		[absence] = (!hour.missedDay?.wholeDay && hour.lesson?.attendance) || [],
+		[absence] = ((!hour.missedDay?.wholeDay || hour.subjectKind) && hour.lesson?.attendance) || [],
 		fixed = marks.filter(m => m.corrections),
 		text = marks.map(m => markWord(m.mark)).join(' '),
 		weights = new Set(marks.map(m => m.weight || 1)),
@@ -161,7 +173,7 @@ function line(hour, view) {
 		hour.cancelled ? 'li.hour.off' : 'li.hour',
 		h(
 			'span.bell',
-			hour.slot ? `${hour.slot}-й` : '',
+			hour.slot && !(hour.subjectKind && hour.toMinute) ? `${hour.slot}-й` : '',
 			!hour.cancelled && !!hour.toMinute && [' ', h('time', clock(hour.fromMinute || 0))]
 		),
 		h(

@@ -58,7 +58,7 @@ export function messageNews(messages) {
 
 /** The missed lessons of a day are one item. @param {string} pupil @param {Hour[]} hours @param {IsNews} isNews @returns {Item[]} */
 function absences(pupil, hours, isNews) {
-	const told = hours.filter(hour => hour.lesson?.attendance?.length && isNews(hour.day, hour.absenceAtMs));
+	const told = hours.filter(hour => hour.lesson?.attendance?.length && !hour.subjectKind && isNews(hour.day, hour.absenceAtMs));
 	return told.flatMap(hour => {
 		const {day, subjectName: title, missedDay} = hour,
 			isExcused = isMissed(hour) && /REASON_(ILLNESS|VALID)/.test(missedDay?.absenceReason || ''),

@@ -152,6 +152,8 @@ export async function ownPages() {
 	return pages.map(p => p.page).sort(byText(p => `${p.className} ${p.subjectName}`));
 }
 export const subjectOf = id => school.subjects.find(s => s.subject === id) || {};
+/** An absence from a club or ГПД is no missed lesson. A diary's line has only the name. @param {{subject?: string, subjectName?: string}} of */
+export const countsAbsences = of => !school.subjects.some(s => s.subjectKind && (of.subject ? s.subject === of.subject : s.name === of.subjectName));
 export const classOf = id => school.classes.find(c => c.classId === id) || {name: '', grade: 0};
 // The own class as a heading; of several, one to choose.
 export function ownClass(place, id) {

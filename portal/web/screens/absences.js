@@ -3,7 +3,7 @@ import {chooser, column, fill, go, h, join, many, redirect, select, small} from 
 import {addDays, daysBetween, dayText, spanText, today} from '../lib/dates.js';
 import {call, runReport, whole} from '../lib/api.js';
 import {having} from '../lib/store.js';
-import {classOf, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, periodAt, periodsOf, school} from '../lib/me.js';
+import {classOf, countsAbsences, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, periodAt, periodsOf, school} from '../lib/me.js';
 import {press, shortForm} from '../lib/form.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {letter} from '../lib/letter.js';
@@ -62,7 +62,7 @@ async function readRollCalls(read, classId, pupils, {period, firstDay: fromDay, 
 		const {lessons = []} = await whole('GetDiary', {pupil, fromDay, toDay}, read).catch(ifOpen);
 		return lessons.flatMap(({lesson, subjectName}) => (lesson ? callOf(pupil, lesson, subjectName) : []));
 	};
-	return (await Promise.all([...(areOpen ? pages : []).map(ofPage), ...byDiary.map(ofDiary)])).flat();
+	return (await Promise.all([...(areOpen ? pages : []).map(ofPage), ...byDiary.map(ofDiary)])).flat().filter(countsAbsences);
 }
 
 /** Today's pupils, each with the roll calls of these periods and the reasons that are recorded. @param {Read} read */

@@ -2,7 +2,7 @@
 import {add, byText, fill, h, heads, hundredths, join, redirect} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
 import {call, link, whole} from '../lib/api.js';
-import {classOf, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, paper, periodAt, periodsOf, sessionNotice, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
+import {classOf, countsAbsences, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, paper, periodAt, periodsOf, sessionNotice, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
@@ -50,13 +50,13 @@ export default async function overview(root, id, when) {
 		.map((p, n) => {
 			const results = new Map((answer.results || []).filter(r => r.pupil === p.person).map(r => [r.subject, r])),
 				list = [...results.values()],
-				sum = key => list.reduce((a, r) => a + (r[key] || 0), 0);
+				sum = (key, some = list) => some.reduce((a, r) => a + (r[key] || 0), 0);
 			return {
 				...p,
 				n: n + 1,
 				results,
 				debts: sum('debts'),
-				absences: sum('absences')
+				absences: sum('absences', list.filter(countsAbsences))
 			};
 		});
 	let chosen = null;

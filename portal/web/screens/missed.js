@@ -1,7 +1,7 @@
 // A pupil's absences of one period, for the family: a line for each day, the newest first.
 import {dayText, WD, weekday} from '../lib/dates.js';
 import {children, choose} from '../lib/family.js';
-import {periodTabs} from '../lib/me.js';
+import {countsAbsences, periodTabs} from '../lib/me.js';
 import {h, join, lessonsText, many} from '../lib/ui.js';
 import {isMissed, lateText, missedText, reasonText} from '../diary/absence.js';
 import {kids} from '../diary/kids.js';
@@ -36,7 +36,7 @@ export default async function missed(root, id, day = '') {
 		all = await children(),
 		child = all.find(c => c.id === pupil) || all[0],
 		{period, grade, diary} = await readPeriod(child, +day ? day : ''),
-		lines = (diary.lessons || []).filter(line => line.lesson?.attendance?.length),
+		lines = (diary.lessons || []).filter(line => line.lesson?.attendance?.length && countsAbsences(line)),
 		days = [...new Set(lines.map(line => line.lesson?.day || 0))].reverse();
 	const list = days.map(d =>
 		dayLine(pupil, d, lines.filter(line => line.lesson?.day === d), diary.missedDays?.find(one => one.day === d))

@@ -3,6 +3,7 @@ import {button, field, h, select, words} from '../lib/ui.js';
 import {school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
 import {SCALES} from '../lib/words.js';
+import {hasKinds, kindField} from '../setup/subjects.js';
 import {pick} from './cell.js';
 import {voiding, voidingSpan} from './facts.js';
 import {
@@ -61,9 +62,10 @@ function readClasses(year, text) {
 
 /**
  * The events that give groups a subject. An unused page of the whole class gives way to them, with its timetable.
- * @param {Year} year @param {Group[]} groups @param {string} name @param {string} teacher @param {boolean} isUnmarked
+ * @param {Year} year @param {Group[]} groups @param {string} name @param {string} teacher
+ * @param {{isUnmarked: boolean, subjectKind?: string}} how says how the subject is defined, if the school does not have it
  */
-function opening(year, groups, name, teacher, isUnmarked) {
+function opening(year, groups, name, teacher, {isUnmarked, subjectKind}) {
 	if (!name) return [];
 	const known = subjects().find(s => s.name.toLowerCase() === name.toLowerCase()),
 		subject = known?.subject || newNumber(),
@@ -74,7 +76,7 @@ function opening(year, groups, name, teacher, isUnmarked) {
 		throw Error(`По предмету «${known.name}» ставят отметки. Назовите занятия без отметок иначе.`);
 	if (groups.some(g => subjectsOf(year, g).includes(subject))) throw Error('Этот предмет у группы уже есть.');
 	return [
-		...(known ? [] : [{subjectDefined: {subject, name, scale: SCALES[0].value, marked: !isUnmarked, homework: !isUnmarked}}]),
+		...(known ? [] : [{subjectDefined: {subject, name, scale: SCALES[0].value, marked: !isUnmarked, homework: !isUnmarked, subjectKind}}]),
 		...groups.flatMap(group => {
 			const old = whole.find(p => group.classIds.includes(p.owner)),
 				line = {subject, group, classIds: group.classIds, teachers: teacher ? [teacher] : [], hours: old?.hours || 0};
@@ -95,13 +97,19 @@ export function newDivision(screen) {
 		],
 		[together, apart] = [true, false].map(checked => h('input', {type: 'radio', name: 'together', checked})),
 		[optional, unmarked] = [tick(isClub), tick(isClub)],
+		kind = kindField(isClub ? 'SUBJECT_KIND_CLUB' : ''),
+		kindLine = h('label.pair', {hidden: !isClub}, 'Вид занятий', kind),
 		usual = () => (optional.checked ? 'одна группа' : 'группа 1, группа 2'),
 		labels = h('input', {maxlength: 200, placeholder: usual()});
 	optional.addEventListener('change', () => {
 		labels.placeholder = usual();
 	});
+	unmarked.addEventListener('change', () => {
+		kindLine.hidden = !unmarked.checked;
+	});
 	function create() {
 		const ids = readClasses(year, classes.value),
+			subjectKind = (hasKinds() && unmarked.checked && kind.value) || undefined,
 			[division, divisionName, isOptional] = [newNumber(), name.value.trim(), optional.checked],
 			/** @type {string[]} */
 			typed = labels.value
@@ -119,7 +127,7 @@ export function newDivision(screen) {
 			names.map(label => withName(year, {group: newNumber(), division, divisionName, classIds, isOptional}, label))
 		);
 		return save(
-			[...groups.map(g => forming(year, g)), ...opening(year, groups, taught, teacher.value, unmarked.checked)],
+			[...groups.map(g => forming(year, g)), ...opening(year, groups, taught, teacher.value, {isUnmarked: unmarked.checked, subjectKind})],
 			groups[0].group
 		);
 	}
@@ -136,6 +144,7 @@ export function newDivision(screen) {
 			pick(optional, 'По желанию, не для всех'),
 			pick(unmarked, 'Без отметок')
 		),
+		hasKinds() && kindLine,
 		pair('Группы', labels),
 		pair('Предмет', subject),
 		pair('Учитель', teacher),
@@ -203,7 +212,7 @@ export function groupForm(screen, part, held) {
 		if (!text || siblings.some(g => g !== held && labelOf(g) === text))
 			throw Error('Дайте группе название, которого нет у других.');
 		if (hasDivisions() && !classIds.length) throw Error('Сначала укажите классы: «Изменить деление».');
-		const taught = opening(year, [group], subject.value.trim(), teacher.value, unmarked.checked);
+		const taught = opening(year, [group], subject.value.trim(), teacher.value, {isUnmarked: unmarked.checked});
 		return save([...settling(year, division, group.group), forming(year, group), ...taught], group.group);
 	}
 	const remove = (/** @type {Group} */ group) =>
