@@ -1,7 +1,10 @@
 #include "cli/setup/old_copy.h"
 
+#include "base/wall_clock.h"
+#include "cli/setup/former_members.h"
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
+#include "rpc/cluster_health/served.h"
 
 #include <inttypes.h>
 
@@ -46,21 +49,31 @@ static int check_log_key(struct district_directory *district)
 
 /* ---- the keys of the passwords ---- */
 
-/* If no portal has the school's key either, that key is lost, and a new one is the way on. */
-static bool has_portal_with_key(const struct district_directory *district, uint64_t school)
+static bool reports_wrong_key(const Zhurnal__V1__PortalReport *report, uint64_t school)
 {
-    const Zhurnal__V1__StatusResponse *status = district->cluster.status;
-    for (size_t i = 0; i < status->n_callers; i++) {
-        const Zhurnal__V1__CallerStatus *caller = status->callers[i];
-        const bool counts = caller->portal != NULL && caller->principal != NULL &&
-            orders_revocation(
-                district->orders.orders, IDENTITY_FRONTEND, caller->principal->name) == NULL;
-        for (size_t k = 0; counts && k < caller->portal->n_schools; k++) {
-            const Zhurnal__V1__PortalSchool *at = caller->portal->schools[k];
-            if (at->school == school &&
-                at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED) {
-                return true;
-            }
+    for (size_t i = 0; report != NULL && i < report->n_schools; i++) {
+        if (report->schools[i]->school == school) {
+            return report->schools[i]->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_KEY;
+        }
+    }
+    return false;
+}
+
+/* If no portal has the school's key either, that key is lost, and a new one is the way on. A portal
+ * has it until it says otherwise: its report may be older than the school, or may never have reached
+ * this leader. */
+static bool may_portal_have_key(const struct district_directory *district, uint64_t school)
+{
+    static struct served served;
+    struct health_node leader = {.status = district->cluster.status};
+    served_find(&served, &leader, 1, wall_clock_ms());
+    for (size_t i = 0; i < served.count; i++) {
+        const struct served_portal *portal = &served.portals[i];
+        if (served_next_school(portal, school - 1) == school &&
+            orders_revocation(district->orders.orders, IDENTITY_FRONTEND, portal->name) == NULL &&
+            !former_portal_is_stranger(district, portal->name) &&
+            !reports_wrong_key(portal->report, school)) {
+            return true;
         }
     }
     return false;
@@ -72,11 +85,12 @@ int old_copy_check_school(struct district_directory *district, uint64_t school)
     enum key_fit key = KEY_FIT_UNUSED;
     int code = school_check_key(district, school, &key);
     /* A new authority may be about to end all passwords. takeover_end() checks its keys. */
-    if (key == KEY_FIT_FAILS && has_portal_with_key(district, school) &&
+    if (key == KEY_FIT_FAILS && may_portal_have_key(district, school) &&
         !district_has(district, TAKEOVER_FORMER)) {
         say("%s is an old copy: its key matches no password of school %" PRIu64
             ". Take %s or portal.key from the newest copy, or from /etc/zhurnal/portal on a portal "
-            "for all schools",
+            "for all schools. If the key is lost, and its portals too, first end these by "
+            "zhurnalctl portal remove",
             district->context.tls, school, district_older_key(school, name));
         return EXIT_REFUSED;
     }

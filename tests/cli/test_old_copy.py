@@ -85,6 +85,32 @@ def give_codes(here, portal):
             lambda: Browser(portal.portal_port, "/s/77").sign_in("director2", given["code"])), given)
 
 
+def miss_reports(here, district, machines):
+    """No portal can have told the nodes that it has the key of this school."""
+    for machine in machines:
+        machine.kill("zhurnal-portal")
+    assert district("school", "add", "--name", "Школа № 8", *FACTS).code == 0
+    copy = old(here)
+    (copy.path / "portal.key").write_text("ab" * 32 + "\n")
+    count.says("a wrong key is refused before any portal has reported the school",
+               copy("school", "head", "--school", "8", "--new-code"), 1, "old copy", "portal-8.key")
+    for machine in machines:
+        machine.start("zhurnal-portal", "portal.conf")
+
+
+def lose_key(here):
+    district, machine = District(here / "keyless"), Machine(here / "k")
+    assert district("setup", machine, "--portal", "localhost").code == district("school", "add", SCHOOL_FILE).code == 0
+    portal = district("portal", "list", "-o", "json").json()["portal"]
+    machine.kill("zhurnal-portal")
+    (district.path / "portal.key").write_text("ab" * 32 + "\n")
+    new_code = "school", "head", *SCHOOL, "--new-code"
+    count.says("a portal that is off may have the key", district(*new_code), 1, "portal remove")
+    district("portal", "remove", portal, "--anyway")
+    count.says("  and without it, a new key replaces the lost one", district(*new_code), 0, "code")
+    machine.power_off()
+
+
 def miss_keys(here, district, lost):
     e = Machine(here / "e")
     copy = old(here)
@@ -134,7 +160,9 @@ def main(here):
     d = live(here, district, a)
     walk(here, district)
     give_codes(here, b)
+    miss_reports(here, district, [b, c, d])
     burn(here, district, [b, c, miss_keys(here, district, d)])
+    lose_key(here)
 
 
 # The machines need their files to end their programs, so these go last.
