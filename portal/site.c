@@ -158,7 +158,7 @@ static void take_mail(struct site *site)
     const struct orders *orders = trust_orders(site->shared.trust);
     site->mail = settings_held(orders, SETTING_MAIL);
     site->mail_epoch = district_said(site->district)->epoch;
-    site->is_mail_confirmed = settings_confirm_mail(orders, site->mail_epoch);
+    site->is_mail_confirmed = settings_confirmed(orders, SETTINGS_PREFIX_MAIL, site->mail_epoch);
     site->is_mail_unusable =
         cluster_mail_take(&site->config, orders, site->mail_epoch, &err) != STATUS_OK;
     mailbox_configure(site->mailbox, &site->config, wall_clock_ms());
@@ -180,7 +180,7 @@ static void follow_mail(struct site *site)
     if (site->mail == settings_held(orders, SETTING_MAIL) &&
         (site->mail == NULL ||
             (site->mail_epoch == epoch &&
-                site->is_mail_confirmed == settings_confirm_mail(orders, epoch)))) {
+                site->is_mail_confirmed == settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch)))) {
         return;
     }
     take_mail(site);

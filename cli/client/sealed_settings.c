@@ -78,28 +78,29 @@ int sealed_settings_set_admin(
     return code;
 }
 
-bool sealed_settings_admin(
-    const struct orders *orders, const char *directory, char addresses[MAIL_SETTING_VALUE_SIZE])
+/* One of mail and addresses is NULL. The other one chooses the setting. */
+static bool open_held(
+    const struct orders *orders, const char *directory, struct mail_setting *mail, char *addresses)
 {
-    const struct order *order = settings_held(orders, SETTING_ADMIN);
+    const struct order *order = settings_held(orders, mail != NULL ? SETTING_MAIL : SETTING_ADMIN);
     char path[CLI_PATH_SIZE];
     uint8_t key[KEYS_KEY_SIZE];
     const bool opens = order != NULL && directory != NULL &&
         keys_read_any_mode(key_path(directory, path), key, NULL) == STATUS_OK &&
-        mail_setting_open_admin(addresses, key, order->sealed, NULL) == STATUS_OK;
+        (mail != NULL ? mail_setting_open(mail, key, order->sealed, NULL)
+                      : mail_setting_open_admin(addresses, key, order->sealed, NULL)) == STATUS_OK;
     explicit_bzero(key, sizeof key);
     return opens;
+}
+
+bool sealed_settings_admin(
+    const struct orders *orders, const char *directory, char addresses[MAIL_SETTING_VALUE_SIZE])
+{
+    return open_held(orders, directory, NULL, addresses);
 }
 
 bool sealed_settings_mail(
     const struct orders *orders, const char *directory, struct mail_setting *mail)
 {
-    const struct order *order = settings_held(orders, SETTING_MAIL);
-    char path[CLI_PATH_SIZE];
-    uint8_t key[KEYS_KEY_SIZE];
-    const bool opens = order != NULL && directory != NULL &&
-        keys_read_any_mode(key_path(directory, path), key, NULL) == STATUS_OK &&
-        mail_setting_open(mail, key, order->sealed, NULL) == STATUS_OK;
-    explicit_bzero(key, sizeof key);
-    return opens;
+    return open_held(orders, directory, mail, NULL);
 }

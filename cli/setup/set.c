@@ -172,7 +172,7 @@ static bool waits(enum setting_id id, uint64_t epoch)
 {
     const struct orders *orders = set.round.district.orders;
     return id == SETTING_MAIL && settings_held(orders, id) != NULL &&
-        !settings_confirm_mail(orders, epoch);
+        !settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch);
 }
 
 /* The keys of `mail` that name a server. NULL: this directory cannot open the setting. */
@@ -304,7 +304,7 @@ static int change(uint64_t epoch)
         : orders_set(signer, settings[set.id].key, set.value,
               bytes_of(set.sealed, set.from != NULL ? sizeof set.sealed : 0), &err);
     if (status == STATUS_OK && set.id == SETTING_MAIL && !set.unset) {
-        status = orders_confirm_mail(signer, epoch, &err);
+        status = orders_confirm(signer, SETTINGS_PREFIX_MAIL, epoch, &err);
     }
     return status == STATUS_OK ? order_round_spread(&set.round) : say_error(&err);
 }

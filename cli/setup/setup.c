@@ -186,13 +186,9 @@ static int set_links(void)
 static int sign_requirements(uint64_t epoch)
 {
     struct district_orders *orders = &setup.district.orders;
-    char key[ORDER_KEY_SIZE];
     struct error err;
-    if (settings_have_requirements(orders->orders, epoch)) {
-        return EXIT_OK;
-    }
-    int status = orders_set(district_orders_signer(orders, "zhurnalctl setup"),
-        settings_requirements_key(epoch, key), "yes", bytes_of(NULL, 0), &err);
+    int status = orders_confirm(district_orders_signer(orders, "zhurnalctl setup"),
+        SETTINGS_PREFIX_REQUIREMENTS, epoch, &err);
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
@@ -209,7 +205,7 @@ static int keep_requirements(void)
     int code = EXIT_OK;
     for (size_t i = 0; i < sizeof epochs / sizeof *epochs && code == EXIT_OK; i++) {
         if (setup.takeover.former != NULL &&
-            settings_have_requirements(setup.takeover.former, epochs[i])) {
+            settings_confirmed(setup.takeover.former, SETTINGS_PREFIX_REQUIREMENTS, epochs[i])) {
             code = sign_requirements(epochs[i]);
         }
     }

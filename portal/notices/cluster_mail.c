@@ -76,7 +76,7 @@ int cluster_mail_take(
         put_all(config, &none);
     }
     config->needs_confirmation = true;
-    config->confirmed_epoch = settings_confirm_mail(orders, epoch) ? epoch : 0;
+    config->confirmed_epoch = settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch) ? epoch : 0;
     return status == STATUS_OK || (status == STATUS_DENIED && config->school != 0)
         ? STATUS_OK
         : error_wrap(err, status, "the cluster's setting mail cannot be used");

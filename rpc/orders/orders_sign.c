@@ -172,12 +172,12 @@ int orders_set(const struct orders_signer *signer, const char *key, const char *
     return sign(signer, &statement, err);
 }
 
-int orders_confirm_mail(const struct orders_signer *signer, uint64_t epoch, struct error *err)
+int orders_confirm(const struct orders_signer *signer, const char *prefix, uint64_t epoch, struct error *err)
 {
     char key[ORDER_KEY_SIZE];
-    return settings_confirm_mail(signer->orders, epoch)
+    return settings_confirmed(signer->orders, prefix, epoch)
         ? STATUS_OK
-        : orders_set(signer, settings_confirmation_key(epoch, key), "yes", bytes_of(NULL, 0), err);
+        : orders_set(signer, settings_epoch_key(prefix, epoch, key), "yes", bytes_of(NULL, 0), err);
 }
 
 int orders_take_over(

@@ -50,8 +50,8 @@ int orders_set_recipient(const struct orders_signer *signer,
 int orders_set(const struct orders_signer *signer, const char *key, const char *value,
     struct bytes sealed, struct error *err);
 
-/* Lets notices go by the setting `mail` in this epoch. Does nothing if they do already. */
-int orders_confirm_mail(const struct orders_signer *signer, uint64_t epoch, struct error *err);
+/* Signs a confirmation of settings.h for this epoch. Does nothing if the set has it already. */
+int orders_confirm(const struct orders_signer *signer, const char *prefix, uint64_t epoch, struct error *err);
 
 /* Says that this authority has taken the place of another one. Does nothing if the set says so
  * already. */

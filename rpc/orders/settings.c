@@ -67,26 +67,14 @@ bool settings_overridden(const char *configured, enum setting_id id)
     return found;
 }
 
-const char *settings_confirmation_key(uint64_t epoch, char key[ORDER_KEY_SIZE])
+const char *settings_epoch_key(const char *prefix, uint64_t epoch, char key[ORDER_KEY_SIZE])
 {
-    (void)snprintf(key, ORDER_KEY_SIZE, "mail-in-epoch-%" PRIu64, epoch);
+    (void)snprintf(key, ORDER_KEY_SIZE, "%s-in-epoch-%" PRIu64, prefix, epoch);
     return key;
 }
 
-bool settings_confirm_mail(const struct orders *orders, uint64_t epoch)
+bool settings_confirmed(const struct orders *orders, const char *prefix, uint64_t epoch)
 {
     char key[ORDER_KEY_SIZE];
-    return orders_setting(orders, settings_confirmation_key(epoch, key)) != NULL;
-}
-
-const char *settings_requirements_key(uint64_t epoch, char key[ORDER_KEY_SIZE])
-{
-    (void)snprintf(key, ORDER_KEY_SIZE, "requirements-in-epoch-%" PRIu64, epoch);
-    return key;
-}
-
-bool settings_have_requirements(const struct orders *orders, uint64_t epoch)
-{
-    char key[ORDER_KEY_SIZE];
-    return orders_setting(orders, settings_requirements_key(epoch, key)) != NULL;
+    return orders_setting(orders, settings_epoch_key(prefix, epoch, key)) != NULL;
 }

@@ -47,13 +47,13 @@ bool settings_overridden(const char *configured, enum setting_id id);
 
 /* Each restore and recovery begins an epoch. A confirmation is a setting whose key names the epoch,
  * so that of a rehearsal takes nothing from the real cluster. */
-const char *settings_confirmation_key(uint64_t epoch, char key[ORDER_KEY_SIZE]);
-/* Whether notices may go by the setting `mail` in this epoch. */
-bool settings_confirm_mail(const struct orders *orders, uint64_t epoch);
+const char *settings_epoch_key(const char *prefix, uint64_t epoch, char key[ORDER_KEY_SIZE]);
+bool settings_confirmed(const struct orders *orders, const char *prefix, uint64_t epoch);
 
-/* `setup` signs this key for the epoch in which it creates or restores a cluster. So an upgrade
+/* Notices may go by the setting `mail`. */
+#define SETTINGS_PREFIX_MAIL "mail"
+/* `setup` confirms this for the epoch in which it creates or restores a cluster. So an upgrade
  * alone turns no requirement on, and neither does a rehearsal. */
-const char *settings_requirements_key(uint64_t epoch, char key[ORDER_KEY_SIZE]);
-bool settings_have_requirements(const struct orders *orders, uint64_t epoch);
+#define SETTINGS_PREFIX_REQUIREMENTS "requirements"
 
 #endif

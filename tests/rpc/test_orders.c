@@ -530,11 +530,11 @@ static void the_largest_setting_passes_an_older_node(void **state)
 static void a_confirmation_holds_for_its_epoch_and_ends_no_other(void **state)
 {
     struct fixture *f = *state;
-    assert_int_equal(orders_confirm_mail(&f->signer, 1, NULL), STATUS_OK);
-    assert_false(settings_confirm_mail(f->orders, UINT64_MAX));
-    assert_int_equal(orders_confirm_mail(&f->signer, UINT64_MAX, NULL), STATUS_OK);
+    assert_int_equal(orders_confirm(&f->signer, SETTINGS_PREFIX_MAIL, 1, NULL), STATUS_OK);
+    assert_false(settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, UINT64_MAX));
+    assert_int_equal(orders_confirm(&f->signer, SETTINGS_PREFIX_MAIL, UINT64_MAX, NULL), STATUS_OK);
     assert_true(
-        settings_confirm_mail(f->orders, UINT64_MAX) && settings_confirm_mail(f->orders, 1));
+        settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, UINT64_MAX) && settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, 1));
 }
 
 /* ---- EPOCH, LINEAGE ---- */
