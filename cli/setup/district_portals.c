@@ -108,15 +108,12 @@ static void read_sub_names(const char *configured, struct paired_machine *portal
 static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;
-    const char *dash = strchr(principal->name, '-');
-    struct paired_machine portal = {.state = MACHINE_PAIRED};
+    struct paired_machine portal = {.state = MACHINE_PAIRED, .beside = orders_node_of_portal(principal->name)};
     uint8_t hash[SHA256_SIZE];
-    if (dash == NULL || !identity_name_is_valid(principal->name) ||
-        !hex_parse_id(dash + 1, &portal.beside) ||
+    if (portal.beside == 0 || !identity_name_is_valid(principal->name) ||
         !read_site(caller->configured->keys, portal.site)) {
         return;
     }
-    portal.beside = orders_portal_node(portal.beside);
     static_assert((int)PAIRING_PIN_SIZE <= (int)SHA256_SIZE, "a hash fills a pin");
     sha256_of(bytes_of(principal->name, strlen(principal->name)), hash);
     memcpy(portal.pin, hash, sizeof portal.pin);

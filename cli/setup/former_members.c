@@ -61,9 +61,8 @@ bool former_member_is_trusted(const struct district_directory *district, uint64_
 bool former_portal_is_stranger(const struct district_directory *district, const char *name)
 {
     const Zhurnal__V1__StatusResponse *status = district->cluster.status;
-    const char *dash = strchr(name, '-');
-    uint64_t id;
-    if (status == NULL || dash == NULL || !hex_parse_id(dash + 1, &id)) {
+    const uint64_t node = orders_node_of_portal(name);
+    if (status == NULL || node == 0) {
         return false;
     }
     for (size_t i = 0; i < status->n_callers; i++) {
@@ -72,7 +71,6 @@ bool former_portal_is_stranger(const struct district_directory *district, const 
             return false;
         }
     }
-    const uint64_t node = orders_portal_node(id);
     return former_member_is_trusted(district, node) &&
         leader_member(&district->cluster, node) == NULL;
 }

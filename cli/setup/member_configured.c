@@ -1,9 +1,9 @@
 /* member replace: what the old machine had set in its files, which no new machine gets. */
 #include "base/config/config_keys.h"
-#include "base/directory.h"
 #include "base/hex.h"
 #include "cli/common/text.h"
 #include "cli/setup/member.h"
+#include "cli/setup/pairing/join_machine.h"
 
 #include <stdio.h>
 
@@ -16,30 +16,23 @@ static const char *const USUAL[] = {"[node] data", "[node] listen", "[node] join
     "[cluster] authority", "[cluster] certificate", "[cluster] key", "[cluster] orders",
     "[proxy] address_header = X-Forwarded-For"};
 
-static bool is_usual(const char *line)
+static bool is_row(const char *line, const char *row)
 {
+    return strncmp(line, row, strlen(row)) == 0 && strchr(" \n", line[strlen(row)]) != NULL;
+}
+
+static bool is_usual(const char *keys, const char *line)
+{
+    static const char BACKUPS[] = "[backup] directory = ";
+    char data[JOIN_PATH_SIZE], backups[JOIN_PATH_SIZE];
     for (size_t i = 0; i < sizeof USUAL / sizeof *USUAL; i++) {
-        const size_t size = strlen(USUAL[i]);
-        if (strncmp(line, USUAL[i], size) == 0 && strchr(" \n", line[size]) != NULL) {
+        if (is_row(line, USUAL[i])) {
             return true;
         }
     }
-    return false;
-}
-
-/* join --dir DIR writes DIR/data and DIR/backup. */
-static bool is_of_join_dir(const char *keys, const char *line, size_t size)
-{
-    char data[DIRECTORY_PATH_SIZE];
-    char usual[2 * DIRECTORY_PATH_SIZE];
-    const char *last =
-        config_keys_value(keys, "node", "data", data, sizeof data) ? strrchr(data, '/') : NULL;
-    if (last == NULL || strcmp(last, "/data") != 0) {
-        return false;
-    }
-    (void)snprintf(
-        usual, sizeof usual, "[backup] directory = %.*s/backup", (int)(last - data), data);
-    return strlen(usual) == size && memcmp(usual, line, size) == 0;
+    return strncmp(line, BACKUPS, strlen(BACKUPS)) == 0 &&
+        config_keys_value(keys, "node", "data", data, sizeof data) &&
+        is_row(line + strlen(BACKUPS), join_backups_beside(data, backups));
 }
 
 static void say_keys(const char *file, const char *keys)
@@ -48,7 +41,7 @@ static void say_keys(const char *file, const char *keys)
     bool is_first = true;
     while (line[0] != '\0') {
         const size_t size = strcspn(line, "\n");
-        if (!is_usual(line) && !is_of_join_dir(keys, line, size)) {
+        if (!is_usual(keys, line)) {
             if (is_first) {
                 say("the old machine had these settings in %s. The new one does not get them:",
                     file);

@@ -1,6 +1,5 @@
 /* Whether it makes sense to end what the command names: a slip of one letter names a machine that
  * works, while the one that was meant is failing. */
-#include "base/hex.h"
 #include "base/wall_clock.h"
 #include "cli/client/order_round.h"
 #include "cli/setup/member.h"
@@ -68,9 +67,7 @@ static uint64_t find_silent_portal(
     bool has_working = false;
     for (size_t i = 0; i < served->count; i++) {
         const struct served_portal *portal = &served->portals[i];
-        const char *dash = strchr(portal->name, '-');
-        uint64_t id = 0;
-        id = dash != NULL && hex_parse_id(dash + 1, &id) ? orders_portal_node(id) : 0;
+        const uint64_t id = orders_node_of_portal(portal->name);
         if (id == node) {
             has_working = has_working || portal->state == SERVED_REPORTS;
         } else if (portal->state == SERVED_SILENT && leader_member(cluster, id) != NULL) {

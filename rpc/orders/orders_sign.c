@@ -101,6 +101,13 @@ uint64_t orders_portal_node(uint64_t id)
     return id >> NODE_BITS <= EARLIER_MAX ? id & UINT32_MAX : id;
 }
 
+uint64_t orders_node_of_portal(const char *name)
+{
+    const char *dash = strchr(name, '-');
+    uint64_t id;
+    return dash != NULL && hex_parse_id(dash + 1, &id) ? orders_portal_node(id) : 0;
+}
+
 int orders_revoke(const struct orders_signer *signer, enum identity_kind kind, const char *name,
     struct error *err)
 {

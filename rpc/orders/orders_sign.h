@@ -36,6 +36,8 @@ int orders_revoke_machine(const struct orders_signer *signer, uint64_t node, str
  * portals, their number stands before it, as a ninth digit. 0: there is no such id. */
 uint64_t orders_portal_id(uint64_t node, unsigned earlier);
 uint64_t orders_portal_node(uint64_t id);
+/* The same, for a name such as "portal-ID". 0: the name has no id. */
+uint64_t orders_node_of_portal(const char *name);
 
 /* Revokes a front end, and notes that no portal is expected in its place. It also signs for a name
  * that is revoked already, unless that was noted. */

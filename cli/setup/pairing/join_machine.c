@@ -59,7 +59,6 @@ static int find_system(struct join_machine *machine, struct error *err)
     machine->has_systemd = access("/run/systemd/system", F_OK) == 0;
     place(machine->home, "/etc", "zhurnal");
     place(machine->logs, "/var", "log");
-    place(machine->backups, "/var/lib", "zhurnal-backup");
     place(machine->node.state, "/var/lib", "zhurnal");
     place(machine->portal.state, "/var/lib", "zhurnal-portal");
     int status = find_user(&machine->node, err);
@@ -87,10 +86,20 @@ static int find_directory(struct join_machine *machine, const char *dir, struct 
     }
     (void)snprintf(machine->home, JOIN_PATH_SIZE, "%s", whole);
     (void)snprintf(machine->logs, JOIN_PATH_SIZE, "%s", whole);
-    place(machine->backups, whole, "backup");
     place(machine->node.state, whole, "data");
     place(machine->portal.state, whole, "portal-data");
     return STATUS_OK;
+}
+
+const char *join_backups_beside(const char *data, char path[JOIN_PATH_SIZE])
+{
+    const char *last = strrchr(data, '/');
+    if (last != NULL && strcmp(last, "/data") == 0) {
+        (void)snprintf(path, JOIN_PATH_SIZE, "%.*s/backup", (int)(last - data), data);
+    } else {
+        (void)snprintf(path, JOIN_PATH_SIZE, "/var/lib/zhurnal-backup");
+    }
+    return path;
 }
 
 int join_machine_find(struct join_machine *machine, const char *dir, struct error *err)
@@ -102,6 +111,7 @@ int join_machine_find(struct join_machine *machine, const char *dir, struct erro
     if (status != STATUS_OK) {
         return status;
     }
+    (void)join_backups_beside(machine->node.state, machine->backups);
     place(machine->node.config, machine->home, "zhurnald.conf");
     place(machine->node.keys, machine->home, "tls");
     place(machine->portal.config, machine->home, "portal.conf");

@@ -57,6 +57,8 @@ struct join_machine {
 /* Sets the paths and the users, and makes sure that the files can be written. dir NULL: those of
  * the package. */
 int join_machine_find(struct join_machine *machine, const char *dir, struct error *err);
+/* Where join puts the backups of a node with this data directory. Returns path. */
+const char *join_backups_beside(const char *data, char path[JOIN_PATH_SIZE]);
 /* Fills in whose data the machine holds. Fails if it has something else in the node's place. */
 int join_machine_offer(
     struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer, struct error *err);
