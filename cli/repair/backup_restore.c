@@ -4,6 +4,7 @@
  * records are judged anew and written, in one passage. The node can start only if their digest is
  * that of the backup.
  */
+#include "base/array.h"
 #include "base/directory.h"
 #include "base/duration.h"
 #include "base/file.h"
@@ -20,7 +21,9 @@
 #include "cli/repair/backup.h"
 #include "cli/repair/backup_until.h"
 #include "cli/repair/new_epoch.h"
+#include "cli/setup/pairing/assignment.h"
 #include "journal/entry/entry.h"
+#include "proto/codec/encode.h"
 #include "proto/codec/wire.h"
 #include "rpc/orders/orders_file.h"
 #include "rpc/orders/settings.h"
@@ -377,6 +380,8 @@ static struct {
     struct backup_files files;
     char views[CLI_PATH_SIZE];
     struct founding_site site;
+    Zhurnal__Pairing__V1__Restored content;
+    size_t schools_room;
     struct log_bounds bounds; /* Of what is written. */
     struct new_epoch alone;
     struct new_epoch_restore certainty;
@@ -544,6 +549,29 @@ static int check_terms(const struct record *records, size_t count, struct error 
     return STATUS_OK;
 }
 
+/* False: there is no memory. */
+static bool note_school(const struct record *record)
+{
+    Zhurnal__Pairing__V1__Restored *content = &restore.content;
+    struct bytes draft;
+    if (!record_is_entry(record->kind) || !wire_first(record->payload, ENTRY_DRAFT, &draft)) {
+        return true;
+    }
+    const uint64_t school = wire_scalar(draft, DRAFT_SCHOOL, 0);
+    for (size_t i = 0; i < content->n_schools; i++) {
+        if (content->schools[i] == school) {
+            return true;
+        }
+    }
+    uint64_t *grown =
+        array_grow(content->schools, content->n_schools + 1, sizeof *grown, &restore.schools_room);
+    if (grown != NULL) {
+        content->schools = grown;
+        grown[content->n_schools++] = school;
+    }
+    return grown != NULL;
+}
+
 static int write_records(void *arg, const struct record *records, size_t count, struct error *err)
 {
     struct log_bounds *bounds = &restore.bounds;
@@ -564,6 +592,9 @@ static int write_records(void *arg, const struct record *records, size_t count, 
         bounds->last_stamp_ms = stamp_ms > bounds->last_stamp_ms ? stamp_ms : bounds->last_stamp_ms;
         if (records[i].kind == RECORD_MEMBERSHIP) {
             bounds->membership_index = records[i].index;
+        }
+        if (!note_school(&records[i])) {
+            return no_memory(err);
         }
     }
     bounds->last_index = records[count - 1].index;
@@ -629,6 +660,24 @@ static int mark_as_copy(bool is_copy, struct error *err)
         : error_set(err, STATUS_IO, "cannot remove %s: %s", path, strerrordesc_np(errno));
 }
 
+/* So setup can tell which schools are missing before it starts the node. It may have a newer
+ * directory than this command. */
+static int write_content(struct error *err)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct arena arena;
+    struct bytes encoded;
+    restore.content.epoch = restore.alone.epoch;
+    restore.content.newest_ms = restore.bounds.last_stamp_ms;
+    arena_init(&arena, UNCHECKED_MAX);
+    (void)directory_join(path, restore.options->data, ASSIGNMENT_RESTORED_FILE);
+    const int status = encode_message(&restore.content.base, &arena, &encoded)
+        ? file_replace(path, encoded, FILE_OF_DIRECTORY_OWNER, err)
+        : no_memory(err);
+    arena_reset(&arena);
+    return status;
+}
+
 static int make_site(const struct backup_head *head, struct error *err)
 {
     static char why[2 * TIME_TEXT_SIZE + 64];
@@ -664,7 +713,11 @@ static int make_site(const struct backup_head *head, struct error *err)
         return status;
     }
     backup_files_restore(&restore.files, &restore.chain, options->data);
-    return founding_end(&restore.site, err);
+    status = founding_end(&restore.site, err);
+    if (status == STATUS_OK && write_content(err) != STATUS_OK) {
+        say("warning: %s. setup will name missing schools only at its end", err->text);
+    }
+    return status;
 }
 
 /* Checks before it locks, because the lock is a file: a refused directory must not change. */
@@ -822,6 +875,7 @@ static int restore_chain(void)
     later_state_close(&restore.later);
     restored_orders_close(&restore.orders);
     free(restore.files.list.at);
+    free(restore.content.schools);
     return code;
 }
 
@@ -830,6 +884,7 @@ int backup_restore(
 {
     restore.context = context;
     restore.options = options;
+    zhurnal__pairing__v1__restored__init(&restore.content);
     if (options->data == NULL || options->node == 0) {
         say("where to, and as which node? give --data DIR and --node ID");
         return EXIT_WRONG_USE;

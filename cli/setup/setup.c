@@ -332,7 +332,15 @@ static int confirm_restored(const struct newcomer *restored)
     }
     setup.later = (struct later_state){.what = "the restored data",
         .made_ms = (int64_t)(offer->epoch >> MEMBERS_EPOCH_RANDOM_BITS) + MS_IN_S};
+    const Zhurnal__Pairing__V1__Restored *content = offer->restored;
+    if (content != NULL && content->epoch == offer->epoch) {
+        setup.later.newest_ms = content->newest_ms;
+        setup.later.knows_schools = true;
+    }
     later_state_read_orders(&setup.later, setup.district.orders.orders, false);
+    for (size_t i = 0; content != NULL && i < content->n_schools; i++) {
+        later_state_has(&setup.later, LATER_SCHOOL, content->schools[i]);
+    }
     later_state_has(&setup.later, LATER_MACHINE, offer->node);
     if (later_state_confirm(&setup.later, &setup.district.context)) {
         return EXIT_OK;
@@ -534,8 +542,8 @@ static bool has_school(const Zhurnal__V1__SchoolsStatus *all, uint64_t school)
     return false;
 }
 
-/* confirm_restored() knows when the data was restored, but not how old the backup was. Only the
- * running node tells which schools it has. */
+/* confirm_restored() does not know the schools after a recovery, or if an older version has restored
+ * the data or runs join. The running node always tells them. */
 static void warn_of_lost_schools(void)
 {
     const Zhurnal__V1__StatusResponse *status = setup.district.cluster.status;

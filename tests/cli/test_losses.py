@@ -97,6 +97,17 @@ def restore_stale(here, district, before):
                  at_terminal(district, "нет", *command) == 1 and at_terminal(district, "да", *command) == 0)
 
 
+def set_up_old_backup(here, district, before):
+    """The restore is new, and its directory as old as the backup. So only setup can know of the later schools."""
+    machine = Machine(here / "h", join=False)
+    machine.path.mkdir()
+    restore(before, here / "backups", data="h/data")
+    machine.join()
+    count.expect("setup asks before it starts data that lacks a school",
+                 at_terminal(district, "no", "setup", str(machine)) == 1 and machine.waits())
+    machine.power_off()
+
+
 def set_up_stale(here, district):
     """`last_term` is what a rehearsal has left."""
     machine = Machine(here / "g", join=False)
@@ -107,6 +118,7 @@ def set_up_stale(here, district):
                  and machine.waits())
     told = district("setup", machine)
     count.says("  and a script is told", told, 0, WARNING, "school 3 was added")
+    count.expect("  but not of the schools that the data has", not re.search("school [12] was added", told.said), told)
     count.expect("setup names each school that the restored journal lacks, whenever it was added",
                  re.findall(r"journal lacks school (\d+), which had a cert", told.said) == ["3", "4", "40"], told)
 
@@ -155,6 +167,7 @@ def main():
     for machine in machines:
         machine.power_off()
     restore_stale(here, then, before)
+    set_up_old_backup(here, district, before)
     set_up_stale(here, district)
     return count.end()
 

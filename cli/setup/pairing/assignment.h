@@ -8,6 +8,9 @@
 #include "rpc/orders/orders.h"
 #include <zhurnal/pairing/v1/pairing.pb-c.h>
 
+/* In a data directory: the message Restored, which join offers. */
+#define ASSIGNMENT_RESTORED_FILE "restored"
+
 enum {
     ASSIGNMENT_MEMBERS_MAX = 8,
     ASSIGNMENT_KEY_SIZE = 32, /* Of a portal's key. */

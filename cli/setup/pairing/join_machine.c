@@ -1,8 +1,10 @@
 #include "cli/setup/pairing/join_machine.h"
 
 #include "base/endpoint.h"
+#include "base/file.h"
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/join_door.h"
+#include "cli/setup/pairing/pairing_wire.h"
 #include "rpc/orders/orders_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
@@ -155,6 +157,18 @@ static void offer_address(struct join_machine *machine, Zhurnal__Pairing__V1__Of
     free(payload);
 }
 
+/* The message stays until join ends. */
+static void offer_restored(const char *data, Zhurnal__Pairing__V1__Offer *offer)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct buffer file = {0};
+    if (directory_join(path, data, ASSIGNMENT_RESTORED_FILE) == STATUS_OK &&
+        file_read(path, PAIRING_MESSAGE_MAX / 2, &file, NULL) == STATUS_OK) {
+        offer->restored = zhurnal__pairing__v1__restored__unpack(NULL, file.size, file.bytes);
+    }
+    buffer_deinit(&file);
+}
+
 int join_machine_offer(
     struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer, struct error *err)
 {
@@ -191,6 +205,7 @@ int join_machine_offer(
     offer->epoch = own.epoch;
     offer->node_runs = is_locked(data);
     offer_address(machine, offer);
+    offer_restored(data, offer);
     return STATUS_OK;
 }
 
