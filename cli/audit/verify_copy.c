@@ -33,6 +33,7 @@ static int describe_node(struct verify_copy *copy, struct cli_session *session)
     } else {
         const Zhurnal__V1__GroupStatus *group = status->groups[0];
         copy->node = status->node;
+        (void)session_name_node(session, copy->endpoint, status->node, copy->host);
         copy->group = group->group;
         copy->last = group->applied_index;
         memcpy(copy->cluster, status->cluster.data, UUID_SIZE);

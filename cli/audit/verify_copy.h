@@ -22,6 +22,7 @@ struct verify_copy {
     unsigned endpoint;                    /* Of a node that runs. */
     struct served_comparison *comparison; /* Such a node is added to it. */
     uint64_t node;
+    char host[MACHINE_NAME_SIZE]; /* The name for people of a node that runs. Otherwise empty. */
     uint8_t cluster[UUID_SIZE];
     uint32_t group;
     uint64_t last; /* The last index to read: it is committed, and a running node has applied it. */

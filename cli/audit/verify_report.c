@@ -14,7 +14,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { NODES_SIZE = 512 };
+enum { NODES_SIZE = 2048 };
 
 /* "a1 до 1500, a2 до 1498, резервная копия узла a1 до 900" */
 static void name_nodes(const struct verify_report *report, char text[NODES_SIZE])
@@ -26,7 +26,7 @@ static void name_nodes(const struct verify_report *report, char text[NODES_SIZE]
         const struct verify_copy *copy = &report->copies[i];
         used += (size_t)snprintf(text + used, NODES_SIZE - used, "%s%s%s до %" PRIu64,
             i > 0 ? ", " : "", copy->backup != NULL ? "резервная копия узла " : "",
-            node_name(copy->node, name), copy->last);
+            copy->host[0] != '\0' ? copy->host : node_name(copy->node, name), copy->last);
     }
     for (size_t i = 0; report->trees != NULL && i < report->trees->count && used < NODES_SIZE;
          i++) {
@@ -39,7 +39,8 @@ static void name_nodes(const struct verify_report *report, char text[NODES_SIZE]
 static void put_label(FILE *out, const char *label)
 {
     enum { LABEL_WIDTH = 20 };
-    (void)fprintf(out, "%s%*s", label, LABEL_WIDTH - (int)text_width(label, strlen(label)), "");
+    const int width = (int)text_width(label, strlen(label));
+    (void)fprintf(out, "%s%*s", label, width < LABEL_WIDTH ? LABEL_WIDTH - width : 1, "");
 }
 
 static void put(FILE *out, const char *label, const char *format, ...)

@@ -1,5 +1,6 @@
 #include "cli/client/session.h"
 
+#include "base/node_name.h"
 #include "base/duration.h"
 #include "base/endpoint.h"
 #include "base/links.h"
@@ -378,4 +379,16 @@ bool session_stream(struct cli_session *session, unsigned endpoint, const Protob
         (void)uv_run(&session->loop, UV_RUN_ONCE);
     }
     return true;
+}
+
+const char *session_name_node(
+    const struct cli_session *session, unsigned endpoint, uint64_t node, char out[MACHINE_NAME_SIZE])
+{
+    const struct context *context = session->context;
+    char id[NODE_NAME_SIZE];
+    unsigned on_host = 0;
+    for (unsigned i = 0; i < context->endpoint_count; i++) {
+        on_host += machine_has_same_host(context->endpoints[endpoint], context->endpoints[i]);
+    }
+    return machine_name(context->endpoints[endpoint], node_name(node, id), on_host > 1, out);
 }

@@ -153,7 +153,7 @@ static void a_journal_stays_with_its_cluster_and_its_id(void **state)
     assert_read("holds the data");
     f.node.founds = false;
     f.offer.node_runs = true;
-    assert_read("runs node");
+    assert_read("runs a node");
     f.offer.node_runs = false;
     f.offer.node++;
     assert_read("holds the data");

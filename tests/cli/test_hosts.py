@@ -45,6 +45,8 @@ def main(here):
     printed = {each["name"]: each["address"] for each in done.json().get("records", []) if each["name"] != NAME}
     count.expect("each host keeps its own name", len(printed) == 3 and printed.items() <= ADDRESSES.items(), done)
 
+    count.says("join names its machine by the host", a.joined(), 0, f"This machine is node a.{NAME} of")
+    count.says("so does verify", district("verify"), 0, f"a.{NAME} до ", f"Узел a.{NAME} ")
     count.says("member list needs no options on a server", on_server(a, "member", "list"), 0, b.address)
     count.says("  nor does files", on_server(a, "files"), 0, "No school has files")
     district("copy", "add", "town", "--out", here / "town")

@@ -1,6 +1,5 @@
 #include "cli/audit/compare/comparison.h"
 
-#include "base/node_name.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "base/version.h"
@@ -32,7 +31,7 @@ struct asking {
     struct differences found;
     struct error tables; /* Why the rebuild has no tables of this school. */
     struct error log;    /* A node has sent a wrong record. That ends all. */
-    uint64_t log_node;
+    const char *log_node;
     size_t named; /* Differences of this school. */
 };
 
@@ -150,7 +149,7 @@ static enum uncompared follow_answer(struct asking *a, size_t i, const struct rp
     const uint64_t index = values_named(answer->message, "index");
     if (rebuild_catch_up(rebuild, &node->source, index, &node->why) == STATUS_CORRUPT) {
         a->log = node->why;
-        a->log_node = a->comparison->outcome.nodes[i].node;
+        a->log_node = a->comparison->outcome.nodes[i].name;
     }
     if (rebuild->failure.status != STATUS_OK) {
         node->why = rebuild->failure;
@@ -415,6 +414,7 @@ void comparison_add_node(struct served_comparison *comparison, struct cli_sessio
     struct asked_node *node = &comparison->nodes[i];
     node->source = (struct rebuild_source){session, endpoint, status->epoch};
     comparison->outcome.nodes[i].node = status->node;
+    (void)session_name_node(session, endpoint, status->node, comparison->outcome.nodes[i].name);
     heard_nodes_add(&comparison->outcome.heard, status->node, status->groups[0]->n_members);
     keep_version(&comparison->outcome.nodes[i], status->version);
     node->off = take_status(comparison, i, status);
@@ -440,7 +440,6 @@ int comparison_run(struct served_comparison *comparison)
 {
     static struct asking a; /* It is too large for a stack. */
     const struct rebuild *rebuild = &comparison->rebuild;
-    char name[NODE_NAME_SIZE];
     a = (struct asking){.comparison = comparison};
     a.arena = a.arenas;
     arena_init(&a.arenas[0], READING_ARENA_LIMIT);
@@ -463,7 +462,7 @@ int comparison_run(struct served_comparison *comparison)
     arena_reset(&a.arenas[0]);
     arena_reset(&a.arenas[1]);
     if (a.log.status != STATUS_OK) {
-        say("node %s: %s", node_name(a.log_node, name), a.log.text);
+        say("node %s: %s", a.log_node, a.log.text);
     }
     return a.log.status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
 }

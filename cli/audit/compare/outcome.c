@@ -1,7 +1,6 @@
 #include "cli/audit/compare/outcome.h"
 
 #include "base/civil_day.h"
-#include "base/node_name.h"
 #include "base/version.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
@@ -218,10 +217,9 @@ static void write_difference(const struct comparison_outcome *outcome, const str
     const char *before = language == RUSSIAN ? (is_one ? "узел " : "узлы ")
         : is_one                             ? "node "
                                              : "nodes ";
-    char name[NODE_NAME_SIZE];
     for (size_t i = 0; i < outcome->node_count; i++) {
         if ((d->nodes >> i & 1) != 0) {
-            (void)fprintf(out, "%s%s", before, node_name(outcome->nodes[i].node, name));
+            (void)fprintf(out, "%s%s", before, outcome->nodes[i].name);
             before = ", ";
         }
     }
@@ -245,10 +243,9 @@ static void write_difference(const struct comparison_outcome *outcome, const str
 
 static void say_uncompared(const struct compared_node *node, enum uncompared reason)
 {
-    char name[NODE_NAME_SIZE];
     const char *rows = node->uncompared[reason].answers > 0 ? "some rows" : "all rows";
     const char *detail = node->uncompared[reason].detail;
-    say("warning: not compared: %s of node %s, because %s%s%s%s", rows, node_name(node->node, name),
+    say("warning: not compared: %s of node %s, because %s%s%s%s", rows, node->name,
         reasons[reason].words[ENGLISH], detail[0] != '\0' ? " (" : "", detail,
         detail[0] != '\0' ? ")" : "");
 }
@@ -335,8 +332,7 @@ static void write_scope(const struct comparison_outcome *outcome, FILE *out)
 void comparison_write_report(const struct comparison_outcome *outcome,
     void (*put_label)(FILE *out, const char *label), FILE *out)
 {
-    char name[NODE_NAME_SIZE];
-    char label[WORDS_SIZE];
+    char label[sizeof "Узел " + MACHINE_NAME_SIZE];
     size_t count;
     const struct difference *all = differences_of(outcome, &count);
     put_label(out, "Сверка с узлами");
@@ -346,7 +342,7 @@ void comparison_write_report(const struct comparison_outcome *outcome,
         write_scope(outcome, out);
     }
     for (size_t i = 0; i < outcome->node_count; i++) {
-        (void)snprintf(label, sizeof label, "Узел %s", node_name(outcome->nodes[i].node, name));
+        (void)snprintf(label, sizeof label, "Узел %s", outcome->nodes[i].name);
         put_label(out, label);
         write_node(&outcome->nodes[i], out);
     }

@@ -111,8 +111,8 @@ static int read_node(struct assignment *assignment, const Zhurnal__Pairing__V1__
         return error_set(err, STATUS_INVALID, "the address of the node is not HOST:PORT");
     }
     if (offer->node != 0 && (offer->node != identity.node || offer->node_runs || node->founds)) {
-        return error_set(err, STATUS_EXISTS, "the machine %s node %" PRIx64 " already",
-            offer->node_runs ? "runs" : "holds the data of", offer->node);
+        return error_set(err, STATUS_EXISTS, "the machine %s a node already",
+            offer->node_runs ? "runs" : "holds the data of");
     }
     assignment->node = identity.node;
     return STATUS_OK;

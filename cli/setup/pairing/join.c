@@ -3,6 +3,7 @@
 #include "base/endpoint.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
+#include "rpc/cluster_health/machine_name.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/join_door.h"
@@ -170,7 +171,10 @@ static void report(const struct assignment *assignment, bool json)
             json_pack("{ss so so}", "cluster", cluster, "node", json_out_node(assignment->node),
                 "portal", json_out_text(portal != NULL ? portal->name : "")));
     } else if (assignment->node != 0) {
-        printf("This machine is node %" PRIx64 " of cluster %.8s.\n", assignment->node, cluster);
+        char id[HEX_ID_SIZE], name[MACHINE_NAME_SIZE];
+        (void)snprintf(id, sizeof id, "%" PRIx64, assignment->node);
+        printf("This machine is node %s of cluster %.8s.\n",
+            machine_name(assignment->message->node->address, id, false, name), cluster);
     } else if (portal == NULL) {
         printf("This machine is in cluster %.8s already. Nothing has changed.\n", cluster);
     }
