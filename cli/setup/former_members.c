@@ -75,15 +75,45 @@ bool former_portal_is_stranger(const struct district_directory *district, const 
         leader_member(&district->cluster, node) == NULL;
 }
 
+/* Those of the former authority come second. NULL: there are no more. */
+static const struct order *order_at(const struct former_search *search, size_t i)
+{
+    const struct orders *own = search->district->orders.orders, *former = search->former_orders;
+    const size_t count = own != NULL ? orders_count(own) : 0;
+    if (i < count) {
+        return orders_at(own, i);
+    }
+    return former != NULL && i - count < orders_count(former) ? orders_at(former, i - count) : NULL;
+}
+
+/* Before a new authority reaches the cluster, only the former one knows the members. */
+static bool is_trusted(const struct former_search *search, const struct order *order)
+{
+    return former_member_is_trusted(search->district, node_of(order)) ||
+        (search->former_orders != NULL && !search->district->is_connected &&
+            !orders_revoked(search->former_orders, &order->certificate.identity) &&
+            !orders_revoked(search->district->orders.orders, &order->certificate.identity));
+}
+
 void former_members_trusted(const struct former_search *search, struct former_members *found)
 {
-    const struct orders *orders = search->district->orders.orders;
-    for (size_t i = 0; orders != NULL && i < orders_count(orders); i++) {
-        const uint64_t node = node_of(orders_at(orders, i));
-        if (is_former(search, node) && former_member_is_trusted(search->district, node)) {
-            add(found, node);
+    const struct order *order;
+    for (size_t i = 0; (order = order_at(search, i)) != NULL; i++) {
+        if (is_former(search, node_of(order)) && is_trusted(search, order)) {
+            add(found, node_of(order));
         }
     }
+}
+
+bool former_member_had_portal(const struct orders *orders, uint64_t node)
+{
+    for (size_t i = 0; i < orders_count(orders); i++) {
+        const struct identity *identity = &orders_at(orders, i)->certificate.identity;
+        if (identity->kind == IDENTITY_FRONTEND && orders_node_of_portal(identity->name) == node) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ---- names ---- */
@@ -151,16 +181,13 @@ bool former_member_may_be(
 static bool add_fitting(const struct former_search *search, const char *name, enum fit fit,
     struct former_members *found)
 {
-    const struct orders *const sets[] = {search->district->orders.orders, search->former_orders};
+    const struct order *order;
     bool has_any = false;
-    for (size_t k = 0; k < sizeof sets / sizeof(void *); k++) {
-        for (size_t i = 0; sets[k] != NULL && i < orders_count(sets[k]); i++) {
-            const struct order *order = orders_at(sets[k], i);
-            if (is_former(search, node_of(order)) &&
-                fit_of(&search->district->inventory, order, name) == fit) {
-                add(found, node_of(order));
-                has_any = true;
-            }
+    for (size_t i = 0; (order = order_at(search, i)) != NULL; i++) {
+        if (is_former(search, node_of(order)) &&
+            fit_of(&search->district->inventory, order, name) == fit) {
+            add(found, node_of(order));
+            has_any = true;
         }
     }
     return has_any;
@@ -189,17 +216,17 @@ enum former_match former_members_find(
 }
 
 const char *former_member_address(
-    const struct district_directory *district, uint64_t node, char out[ENDPOINT_SIZE])
+    const struct former_search *search, uint64_t node, char out[ENDPOINT_SIZE])
 {
-    const struct orders *orders = district->orders.orders;
+    const struct district_directory *district = search->district;
+    const struct order *order;
     for (size_t i = district->inventory.machine_count; i-- > 0;) {
         if (district->inventory.machines[i].node == node) {
             (void)snprintf(out, ENDPOINT_SIZE, "%s", district->inventory.machines[i].address);
             return out;
         }
     }
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
+    for (size_t i = 0; (order = order_at(search, i)) != NULL; i++) {
         if (node_of(order) == node && certificate_host(order_der(order), 0, out, ENDPOINT_SIZE)) {
             return out;
         }
@@ -209,17 +236,24 @@ const char *former_member_address(
 }
 
 const char *former_member_name(
-    const struct district_directory *district, uint64_t node, char out[MACHINE_NAME_SIZE])
+    const struct former_search *search, uint64_t node, char out[MACHINE_NAME_SIZE])
 {
-    const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
-    char address[ENDPOINT_SIZE], id[NODE_NAME_SIZE];
+    const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
+    struct former_members others = {0};
+    char address[ENDPOINT_SIZE], other[ENDPOINT_SIZE], id[NODE_NAME_SIZE];
     const bool is_known =
-        strcmp(former_member_address(district, node, address), UNKNOWN_ADDRESS) != 0;
+        strcmp(former_member_address(search, node, address), UNKNOWN_ADDRESS) != 0;
     bool is_shared = false;
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
         is_shared = is_shared ||
             (group->members[i]->node != node &&
                 machine_has_same_host(group->members[i]->address, address));
+    }
+    former_members_trusted(search, &others);
+    for (size_t i = 0; i < others.count; i++) {
+        is_shared = is_shared ||
+            (others.nodes[i] != node &&
+                machine_has_same_host(former_member_address(search, others.nodes[i], other), address));
     }
     return machine_name(is_known ? address : "", node_name(node, id), is_shared, out);
 }

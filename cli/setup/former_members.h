@@ -46,6 +46,13 @@ void former_members_trusted(const struct former_search *search, struct former_me
 /* Whether the node has a certificate of this authority, and is not revoked. */
 bool former_member_is_trusted(const struct district_directory *district, uint64_t node);
 
+/* Whether pairing has put a portal on the machine of this node. */
+bool former_member_had_portal(const struct orders *orders, uint64_t node);
+
+/* For each command that revokes a portal, and cannot name its records. */
+#define FORMER_PORTAL_ADVICE \
+    "remove the DNS records that still lead to a revoked portal: browsers may wait for minutes there"
+
 /* Whether this portal has never called the leader, and the node on its machine is trusted but no
  * member. That is so for the machines of a rehearsal, and in a rehearsal for the real ones. */
 bool former_portal_is_stranger(const struct district_directory *district, const char *name);
@@ -55,10 +62,10 @@ bool former_search_pairs(const struct former_search *search, uint64_t node);
 
 /* The node's address, or else a host that its certificate names. Returns out. */
 const char *former_member_address(
-    const struct district_directory *district, uint64_t node, char out[ENDPOINT_SIZE]);
+    const struct former_search *search, uint64_t node, char out[ENDPOINT_SIZE]);
 
 /* Its name for people. Returns out. */
 const char *former_member_name(
-    const struct district_directory *district, uint64_t node, char out[MACHINE_NAME_SIZE]);
+    const struct former_search *search, uint64_t node, char out[MACHINE_NAME_SIZE]);
 
 #endif

@@ -5,7 +5,6 @@
 #include "cli/setup/member.h"
 #include "storage/members.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <time.h>
 
@@ -77,6 +76,30 @@ static bool may_be_gone(const struct former_search *search)
     return group == NULL || group->n_members < MEMBERS_VOTERS_MIN || !has_unpaired;
 }
 
+/* Names the machine that was probably meant: the only one that may be lost. */
+static void suggest(const struct former_search *search)
+{
+    struct leader_search *cluster = &search->district->cluster;
+    const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
+    struct former_members meant = {0};
+    char name[MACHINE_NAME_SIZE];
+    if (may_be_gone(search)) {
+        former_members_trusted(search, &meant);
+    }
+    size_t count = meant.count;
+    (void)former_member_name(search, meant.nodes[0], name);
+    for (size_t i = 0; group != NULL && i < group->n_members; i++) {
+        const Zhurnal__V1__MemberStatus *member = group->members[i];
+        if (!former_search_pairs(search, member->node) && !member_answers(cluster, member)) {
+            (void)leader_name(cluster, member->node, name);
+            count++;
+        }
+    }
+    if (count == 1) {
+        say("Did you mean %s?", name);
+    }
+}
+
 static void list_names(const struct former_search *search)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
@@ -95,10 +118,10 @@ static void list_names(const struct former_search *search)
         }
     }
     for (size_t i = 0; i < trusted.count; i++) {
-        say("  the former member %" PRIx64 " at %s", trusted.nodes[i],
-            former_member_address(search->district, trusted.nodes[i], address));
+        say("  the former member %s at %s", former_member_name(search, trusted.nodes[i], name),
+            former_member_address(search, trusted.nodes[i], address));
     }
-    say(listed + trusted.count > 0 ? "--lost takes the id, the host or the address of one of "
+    say(listed + trusted.count > 0 ? "--lost takes the host, the address or the id of one of "
                                      "these. The codes are still valid"
                                    : "no machine is known that --lost could name: leave it out. "
                                      "The codes are still valid");
@@ -116,6 +139,7 @@ static int plan_former(struct lost_machines *lost, const char *name)
             ? "no lost machine is called '%s'"
             : "this directory does not know which former member was at '%s': name it by its id",
         name);
+    suggest(&lost->search);
     list_names(&lost->search);
     if (match == FORMER_NONE && !lost->search.district->is_connected) {
         say("if another copy of the directory has paired it after the backup, leave it out now. It "
@@ -140,6 +164,7 @@ static int plan_one(struct lost_machines *lost, const char *name)
         say("%s is not lost: its node answers. zhurnalctl member list shows which one does not. To "
             "replace a machine that runs: zhurnalctl member replace %s --with HOST=CODE",
             name, name);
+        suggest(&lost->search);
     } else {
         lost->vacant = choose_successor(lost, member) ? lost->vacant : member->address;
         return EXIT_OK;
@@ -222,7 +247,7 @@ int lost_machines_replace(struct lost_machines *lost)
         if (code == EXIT_OK) {
             char name[MACHINE_NAME_SIZE];
             say("%s has taken the place of %s. That node and its portal are revoked", machine->name,
-                former_member_name(lost->search.district, lost->replaces[i], name));
+                former_member_name(&lost->search, lost->replaces[i], name));
         }
     }
     return code;
@@ -231,6 +256,7 @@ int lost_machines_replace(struct lost_machines *lost)
 int lost_machines_revoke(struct lost_machines *lost)
 {
     struct district_directory *district = lost->search.district;
+    bool had_portal = false;
     int code = district_share(district);
     for (size_t i = 0; i < lost->former.count && code == EXIT_OK; i++) {
         const uint64_t node = lost->former.nodes[i];
@@ -241,8 +267,15 @@ int lost_machines_revoke(struct lost_machines *lost)
         if (code == EXIT_OK) {
             char name[MACHINE_NAME_SIZE];
             say("%s is no longer a member. Its node and its portal are revoked",
-                former_member_name(district, node, name));
+                former_member_name(&lost->search, node, name));
+            had_portal = had_portal || former_member_had_portal(district->orders.orders, node);
         }
+    }
+    for (size_t i = 0; i < lost->search.count; i++) {
+        had_portal = had_portal || (lost->replaces[i] != 0 && former_member_had_portal(district->orders.orders, lost->replaces[i]));
+    }
+    if (code == EXIT_OK && had_portal) {
+        say("unless this is a rehearsal, " FORMER_PORTAL_ADVICE);
     }
     return code;
 }
@@ -263,23 +296,24 @@ static void add_word(struct buffer *line, const char *word)
 }
 
 /* `cert revoke node` would miss a portal that was paired before the node of its machine. */
-static void print_revoking(const struct context *context, uint64_t node)
+static void print_revoking(const struct context *context, const char *machine)
 {
-    char id[HEX_ID_SIZE];
     struct buffer line = {0};
     add_word(&line, context->tls);
     for (unsigned i = 0; context->own_endpoints && i < context->endpoint_count; i++) {
         text_buffer_add(&line, i == 0 ? " --endpoint " : ",");
         add_word(&line, context->endpoints[i]);
     }
-    (void)fprintf(stderr, "    zhurnalctl --tls %.*s setup --lost %s\n", (int)line.size,
-        (const char *)line.bytes, hex_id(node, id));
+    text_buffer_add(&line, " setup --lost ");
+    add_word(&line, machine);
+    (void)fprintf(stderr, "    zhurnalctl --tls %.*s\n", (int)line.size, (const char *)line.bytes);
     buffer_deinit(&line);
 }
 
 /* The leader names those of which check warns. */
-static void advise_on_former(const struct district_directory *district)
+static void advise_on_former(const struct former_search *search)
 {
+    const struct district_directory *district = search->district;
     const Zhurnal__V1__OrdersStatus *orders = district->cluster.status->orders;
     char address[ENDPOINT_SIZE];
     for (size_t i = 0; orders != NULL && i < orders->n_removed; i++) {
@@ -290,9 +324,11 @@ static void advise_on_former(const struct district_directory *district)
             char name[MACHINE_NAME_SIZE];
             say("the node %s at %s is not a member, but is still trusted. Unless this is a "
                 "rehearsal, revoke it and its portal:",
-                former_member_name(district, node, name),
-                former_member_address(district, node, address));
-            print_revoking(&district->context, node);
+                former_member_name(search, node, name),
+                former_member_address(search, node, address));
+            /* A host that two machines have had would name both. */
+            const bool is_host = member_is_at(address, name);
+            print_revoking(&district->context, is_host ? name : principal->name);
         }
     }
 }
@@ -314,19 +350,21 @@ static bool has_several_keys(const struct orders *orders, uint64_t node)
     return false;
 }
 
-void lost_machines_advise(struct district_directory *district)
+void lost_machines_advise(const struct lost_machines *lost)
 {
+    struct district_directory *district = lost->search.district;
+    char name[MACHINE_NAME_SIZE];
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
     (void)fflush(stdout);
-    advise_on_former(district);
+    advise_on_former(&lost->search);
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         if (district->orders.epoch != 0 &&
             has_several_keys(district->orders.orders, member->node)) {
-            say("an earlier key of node %" PRIx64
-                " stays valid, because %s has the same id. If that key is on a lost machine, "
-                "revoke both keys: zhurnalctl member replace %s --with HOST=CODE",
-                member->node, member->address, member->address);
+            say("an earlier key of node %s stays valid, because it was issued for the same id. If "
+                "that key is on a lost machine, revoke both keys: zhurnalctl member replace %s "
+                "--with HOST=CODE",
+                leader_name(&district->cluster, member->node, name), member->address);
         }
         /* The leader may not have tried a member again that has just come. */
         if (member->unreachable[0] != '\0' && !member_answers(&district->cluster, member)) {

@@ -38,6 +38,6 @@ int lost_machines_revoke(struct lost_machines *lost);
 
 /* Names each member that is off: it counts among the voters, so all would look well. Prints the
  * command that revokes each former member that is still trusted. */
-void lost_machines_advise(struct district_directory *district);
+void lost_machines_advise(const struct lost_machines *lost);
 
 #endif

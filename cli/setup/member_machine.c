@@ -271,6 +271,8 @@ void member_settle(struct leader_search *cluster, uint64_t gone, bool with_porta
     if (code != EXIT_OK ||
         district_orders_exchange(&district.orders, &cluster->session) != EXIT_OK) {
         say("%" PRIx64 " is not revoked yet: zhurnalctl cert revoke node %" PRIx64, gone, gone);
+    } else if (with_portal && former_member_had_portal(district.orders.orders, gone)) {
+        say(FORMER_PORTAL_ADVICE);
     }
     district_leave(&district);
 }

@@ -610,7 +610,7 @@ static int set_up(void)
     code = code == EXIT_OK ? district_share(district) : code;
     if (code == EXIT_OK) {
         report();
-        lost_machines_advise(district);
+        lost_machines_advise(&setup.lost);
         district_advise(district);
         shared_name_advise(district);
         shared_name_check_records(district);

@@ -32,6 +32,20 @@ def on_server(machine, *command):
     return run("unshare", "--mount", "sh", "-c", script, machine.path, *command)
 
 
+def lose_all(here, district, machines):
+    assert district("backup", "save", here / "journal.backup").code == 0
+    for machine in machines:
+        machine.power_off()
+    new = Machine(here / "new", join=False)
+    new.path.mkdir()
+    district("backup", "restore", here / "journal.backup", "--data", new.path / "data", "--node", "d1", "--address",
+             new.address)
+    count.says("a wrong name is answered with the hosts", district("setup", new.join(), "--lost", "x.example"), 2,
+               f"the former member a.{NAME} at")
+    count.says("setup --lost reminds of DNS, and its advice names a host",
+               district("setup", new, "--lost", f"a.{NAME}"), 0, "remove the DNS records", f"setup --lost b.{NAME}\n")
+
+
 def main(here):
     (here / "etc/zhurnal").mkdir(parents=True)
     (here / "etc/hosts").write_text("".join(f"{address} {host}\n" for host, address in ADDRESSES.items()))
@@ -55,16 +69,19 @@ def main(here):
     c.power_off()
     count.says("the guard names the hosts", district("member", "replace", f"b.{NAME}", "--with", d), 1,
                f"b.{NAME} is healthy, and c.{NAME} does not answer. Did you mean c.{NAME}?")
+    count.says("so does setup --lost", district("setup", d, "--lost", f"b.{NAME}"), 2, f"Did you mean c.{NAME}?")
     count.says("recover names them too", run("zhurnalctl", "recover", "--data", c.path / "data", input=""), 1,
                f"data of node c.{NAME}", f"b.{NAME}", f"a.{NAME}")
     replaced = district("member", "replace", f"c.{NAME}", "--with", d)
     count.says("the one that was meant is replaced", replaced, 0)
     count.expect("  and what join wrote is not called a lost setting",
                  "[backup] directory" not in replaced.said, replaced)
-    count.says("cert revoke takes a host", district("cert", "revoke", "node", f"c.{NAME}"), 0, "is revoked")
+    count.says("cert revoke takes a host", district("cert", "revoke", "node", f"c.{NAME}"), 0, "is revoked",
+               "remove the DNS records")
     count.says("member move takes a host", district("member", "move", f"d.example={d.address}"), 0, "call d.example at")
     count.says("portal remove takes a host", district("portal", "remove", "d.example", "--anyway"), 0,
                "The portal d.example is removed")
+    lose_all(here, district, [a, b, d])
     return count.end()
 
 

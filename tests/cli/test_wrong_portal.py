@@ -29,7 +29,8 @@ def name_the_wrong_portal(district, b, c):
     count.says("  nor replaced", district("member", "replace", b.address, "--with", "f1=127.0.0.1:1"),
                1, meant, "portal")
     count.says("cert revoke only warns",
-               district("cert", "revoke", "frontend", portal_of(district, nodes[b.address])["portal"]), 0, meant)
+               district("cert", "revoke", "frontend", portal_of(district, nodes[b.address])["portal"]), 0, meant,
+               "remove the DNS records")
     count.says("the failing one is removed by its address", district("portal", "remove", c.address), 0, "is removed")
     count.says("a host of several is refused", district("cert", "revoke", "node", "127.0.0.1"), 2, "several nodes")
 

@@ -125,6 +125,19 @@ static void print_revoked(const struct order_round *round, const struct identity
     }
 }
 
+static void advise_on_dns(const struct order_round *round, const struct identity *named)
+{
+    static struct served served;
+    bool is_portal = named->kind == IDENTITY_NODE && former_member_had_portal(round->district.orders, named->node);
+    order_round_find_portals(round, &served);
+    for (size_t i = 0; named->kind == IDENTITY_FRONTEND && i < served.count; i++) {
+        is_portal = is_portal || strcmp(served.portals[i].name, named->name) == 0;
+    }
+    if (is_portal) {
+        say(FORMER_PORTAL_ADVICE);
+    }
+}
+
 static int sign_and_spread(
     struct order_round *round, const struct cert_revoking *revoking, const struct identity *named)
 {
@@ -148,6 +161,7 @@ static int sign_and_spread(
     if (round->district.reached > 0) {
         print_revoked(round, named);
         order_round_print(round);
+        advise_on_dns(round, named);
     }
     if (named->kind == IDENTITY_NODE && order_round_has_member(round, named->node)) {
         say("the node is still a member, and gets the whole journal until you remove it: "
