@@ -163,11 +163,14 @@ def lost(here, old, a, b, c, own):
 
 def stolen(here, old, cluster, machines):
     a, b, c, d, e = machines
+    ids = old.members()
     new, fingerprint = successor(here / "third", cluster)
     c.power_off()
     d.join()
     for machine in a, b:
         join(machine, "--new-authority", fingerprint)
+    count.says("a wrong name is answered with the right one", new("setup", a, b, d, "--stolen", "--lost", "x.example"), 2,
+               f"Did you mean {ids[c.address]}?")
     done = new("setup", a, b, d, "--stolen")
     count.says("after a theft, a member that is not named is only shut out", done, 0, f"at {c.address} is locked out",
                "3 of 4 nodes vote", "families subscribe again", "frontend school-", "member remove")
