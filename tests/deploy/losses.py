@@ -7,7 +7,7 @@ import sys
 import time
 
 from machines import NETWORK, ROOT, wait_for
-from three_machines import NAME, NAMES, await_ok, await_service, from_nothing, play
+from three_machines import NAME, NAMES, OK_PATIENCE_S, await_ok, await_service, from_nothing, play
 from trial import CTL, run_trial
 
 sys.path.insert(0, str(ROOT / "tests/lib"))
@@ -16,7 +16,6 @@ from post_office import MailServer  # noqa: E402
 ADMIN = "admin@district.example"
 # The first loss has the usual times. With them, the others would take hours.
 ALERT_WAIT = "[alerts]\nwait = 3 s\n"
-MAIL_PATIENCE_S = 600
 
 
 class Mailbox:
@@ -32,7 +31,7 @@ class Mailbox:
             return [mail for mail in self.server.messages[self.read:]
                     if level == "WARNING" or "WARNING" not in mail["Subject"]]
 
-        wait_for(f"a mail that says {level}", unread, MAIL_PATIENCE_S)
+        wait_for(f"a mail that says {level}", unread, OK_PATIENCE_S)
         mail = unread()[0]
         self.read = self.server.messages.index(mail, self.read) + 1
         after = f", after {time.monotonic() - since:.0f} s" if since else ""

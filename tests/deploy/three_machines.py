@@ -9,6 +9,8 @@ from trial import COMMANDS_MAX, CTL, get
 NAME = "journal.example"
 NAMES = [*((f"{name}.example", NAME, f"{name}.{NAME}") for name in "abc"), ("office.example",), ("far.example",)]
 PEOPLE = ROOT / "tests/deploy/people.js"
+# After a loss, check may warn of slow or failed screens for ten minutes.
+OK_PATIENCE_S = 900
 
 
 def school_of_today():
@@ -46,7 +48,8 @@ def await_service(trial, machine, address):
 
 
 def await_ok(trial):
-    wait_for("a check that says OK", lambda: trial.machines["office"].run(f"{CTL} check").returncode == 0)
+    wait_for("a check that says OK", lambda: trial.machines["office"].run(f"{CTL} check").returncode == 0,
+             OK_PATIENCE_S)
 
 
 def play(trial, scene, address, happen):
