@@ -180,7 +180,8 @@ static void follow_mail(struct site *site)
     if (site->mail == settings_held(orders, SETTING_MAIL) &&
         (site->mail == NULL ||
             (site->mail_epoch == epoch &&
-                site->is_mail_confirmed == settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch)))) {
+                site->is_mail_confirmed ==
+                    settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch)))) {
         return;
     }
     take_mail(site);

@@ -118,8 +118,10 @@ static void note_certificate(struct later_state *later, const struct order *orde
 /* A certificate tells only its second. */
 static bool is_signed_later(const struct later_state *later, const struct order *order)
 {
-    const bool counts_from_entry = later->knows_schools && order->certificate.identity.kind != IDENTITY_NODE;
-    return signed_ms(&order->certificate) + MS_IN_S > (counts_from_entry ? later->newest_ms : later->made_ms);
+    const bool counts_from_entry =
+        later->knows_schools && order->certificate.identity.kind != IDENTITY_NODE;
+    return signed_ms(&order->certificate) + MS_IN_S >
+        (counts_from_entry ? later->newest_ms : later->made_ms);
 }
 
 /* Revocations are no evidence: people sign them after a loss, too. */

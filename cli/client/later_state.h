@@ -33,7 +33,8 @@ struct later_state {
     uint64_t epoch, last_index;
     int64_t newest_ms; /* Of its newest entry. */
     int64_t made_ms;   /* What was signed from then on is later. */
-    /* later_state_has() will be told of all its schools, so each other school since newest_ms counts. */
+    /* later_state_has() will be told of all its schools, so each other school since newest_ms
+     * counts. */
     bool knows_schools;
 
     struct later_sign *signs;

@@ -1,9 +1,9 @@
 #include "cli/client/session.h"
 
-#include "base/node_name.h"
 #include "base/duration.h"
 #include "base/endpoint.h"
 #include "base/links.h"
+#include "base/node_name.h"
 #include "base/time_units.h"
 #include "cli/client/revoked_nodes.h"
 #include "rpc/cluster_health/machine_name.h"
@@ -381,8 +381,8 @@ bool session_stream(struct cli_session *session, unsigned endpoint, const Protob
     return true;
 }
 
-const char *session_name_node(
-    const struct cli_session *session, unsigned endpoint, uint64_t node, char out[MACHINE_NAME_SIZE])
+const char *session_name_node(const struct cli_session *session, unsigned endpoint, uint64_t node,
+    char out[MACHINE_NAME_SIZE])
 {
     const struct context *context = session->context;
     char id[NODE_NAME_SIZE];

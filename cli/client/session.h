@@ -4,8 +4,8 @@
 #ifndef CLI_CLIENT_SESSION_H
 #define CLI_CLIENT_SESSION_H
 
-#include "rpc/cluster_health/machine_name.h"
 #include "cli/client/credentials.h"
+#include "rpc/cluster_health/machine_name.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -110,7 +110,7 @@ bool session_stream(struct cli_session *session, unsigned endpoint, const Protob
 
 /* The name for people of the node at this endpoint. It does not rest on what the node says of its
  * address, because an auditor may doubt the node. Returns out. */
-const char *session_name_node(
-    const struct cli_session *session, unsigned endpoint, uint64_t node, char out[MACHINE_NAME_SIZE]);
+const char *session_name_node(const struct cli_session *session, unsigned endpoint, uint64_t node,
+    char out[MACHINE_NAME_SIZE]);
 
 #endif

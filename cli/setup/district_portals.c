@@ -108,7 +108,8 @@ static void read_sub_names(const char *configured, struct paired_machine *portal
 static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;
-    struct paired_machine portal = {.state = MACHINE_PAIRED, .beside = orders_node_of_portal(principal->name)};
+    struct paired_machine portal = {
+        .state = MACHINE_PAIRED, .beside = orders_node_of_portal(principal->name)};
     uint8_t hash[SHA256_SIZE];
     if (portal.beside == 0 || !identity_name_is_valid(principal->name) ||
         !read_site(caller->configured->keys, portal.site)) {

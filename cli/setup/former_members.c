@@ -253,7 +253,8 @@ const char *former_member_name(
     for (size_t i = 0; i < others.count; i++) {
         is_shared = is_shared ||
             (others.nodes[i] != node &&
-                machine_has_same_host(former_member_address(search, others.nodes[i], other), address));
+                machine_has_same_host(
+                    former_member_address(search, others.nodes[i], other), address));
     }
     return machine_name(is_known ? address : "", node_name(node, id), is_shared, out);
 }

@@ -50,8 +50,9 @@ bool former_member_is_trusted(const struct district_directory *district, uint64_
 bool former_member_had_portal(const struct orders *orders, uint64_t node);
 
 /* For each command that revokes a portal, and cannot name its records. */
-#define FORMER_PORTAL_ADVICE \
-    "remove the DNS records that still lead to a revoked portal: browsers may wait for minutes there"
+#define FORMER_PORTAL_ADVICE                                                                     \
+    "remove the DNS records that still lead to a revoked portal: browsers may wait for minutes " \
+    "there"
 
 /* Whether this portal has never called the leader, and the node on its machine is trusted but no
  * member. That is so for the machines of a rehearsal, and in a rehearsal for the real ones. */

@@ -272,7 +272,9 @@ int lost_machines_revoke(struct lost_machines *lost)
         }
     }
     for (size_t i = 0; i < lost->search.count; i++) {
-        had_portal = had_portal || (lost->replaces[i] != 0 && former_member_had_portal(district->orders.orders, lost->replaces[i]));
+        had_portal = had_portal ||
+            (lost->replaces[i] != 0 &&
+                former_member_had_portal(district->orders.orders, lost->replaces[i]));
     }
     if (code == EXIT_OK && had_portal) {
         say("unless this is a rehearsal, " FORMER_PORTAL_ADVICE);

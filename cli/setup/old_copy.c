@@ -60,8 +60,8 @@ static bool reports_wrong_key(const Zhurnal__V1__PortalReport *report, uint64_t 
 }
 
 /* If no portal has the school's key either, that key is lost, and a new one is the way on. A portal
- * has it until it says otherwise: its report may be older than the school, or may never have reached
- * this leader. */
+ * has it until it says otherwise: its report may be older than the school, or may never have
+ * reached this leader. */
 static bool may_portal_have_key(const struct district_directory *district, uint64_t school)
 {
     static struct served served;

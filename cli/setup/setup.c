@@ -542,8 +542,8 @@ static bool has_school(const Zhurnal__V1__SchoolsStatus *all, uint64_t school)
     return false;
 }
 
-/* confirm_restored() does not know the schools after a recovery, or if an older version has restored
- * the data or runs join. The running node always tells them. */
+/* confirm_restored() does not know the schools after a recovery, or if an older version has
+ * restored the data or runs join. The running node always tells them. */
 static void warn_of_lost_schools(void)
 {
     const Zhurnal__V1__StatusResponse *status = setup.district.cluster.status;

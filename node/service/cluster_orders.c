@@ -284,11 +284,12 @@ static void look_at_settings(struct filling *f, const struct service *service, u
         alert_board_senders(&service->alerts, f->orders, (int64_t)uv_now(service->loop));
     out->alerts = &room->alerts;
     out->needs_restart = service->needs_restart;
-    out->created_with_requirements = settings_confirmed(f->orders, SETTINGS_PREFIX_REQUIREMENTS, MEMBERS_FIRST_EPOCH);
-    out->restored_with_requirements =
-        epoch != MEMBERS_FIRST_EPOCH && settings_confirmed(f->orders, SETTINGS_PREFIX_REQUIREMENTS, epoch);
-    out->mail_waits =
-        settings_held(f->orders, SETTING_MAIL) != NULL && !settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, epoch);
+    out->created_with_requirements =
+        settings_confirmed(f->orders, SETTINGS_PREFIX_REQUIREMENTS, MEMBERS_FIRST_EPOCH);
+    out->restored_with_requirements = epoch != MEMBERS_FIRST_EPOCH &&
+        settings_confirmed(f->orders, SETTINGS_PREFIX_REQUIREMENTS, epoch);
+    out->mail_waits = settings_held(f->orders, SETTING_MAIL) != NULL &&
+        !settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, epoch);
 }
 
 /* Programs count on it that `callers` has no node that only exchanges orders. */

@@ -179,7 +179,8 @@ int orders_set(const struct orders_signer *signer, const char *key, const char *
     return sign(signer, &statement, err);
 }
 
-int orders_confirm(const struct orders_signer *signer, const char *prefix, uint64_t epoch, struct error *err)
+int orders_confirm(
+    const struct orders_signer *signer, const char *prefix, uint64_t epoch, struct error *err)
 {
     char key[ORDER_KEY_SIZE];
     return settings_confirmed(signer->orders, prefix, epoch)

@@ -53,7 +53,8 @@ int orders_set(const struct orders_signer *signer, const char *key, const char *
     struct bytes sealed, struct error *err);
 
 /* Signs a confirmation of settings.h for this epoch. Does nothing if the set has it already. */
-int orders_confirm(const struct orders_signer *signer, const char *prefix, uint64_t epoch, struct error *err);
+int orders_confirm(
+    const struct orders_signer *signer, const char *prefix, uint64_t epoch, struct error *err);
 
 /* Says that this authority has taken the place of another one. Does nothing if the set says so
  * already. */

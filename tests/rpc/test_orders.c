@@ -533,8 +533,8 @@ static void a_confirmation_holds_for_its_epoch_and_ends_no_other(void **state)
     assert_int_equal(orders_confirm(&f->signer, SETTINGS_PREFIX_MAIL, 1, NULL), STATUS_OK);
     assert_false(settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, UINT64_MAX));
     assert_int_equal(orders_confirm(&f->signer, SETTINGS_PREFIX_MAIL, UINT64_MAX, NULL), STATUS_OK);
-    assert_true(
-        settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, UINT64_MAX) && settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, 1));
+    assert_true(settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, UINT64_MAX) &&
+        settings_confirmed(f->orders, SETTINGS_PREFIX_MAIL, 1));
 }
 
 /* ---- EPOCH, LINEAGE ---- */

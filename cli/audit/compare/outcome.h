@@ -43,7 +43,7 @@ enum {
 
 struct compared_node {
     uint64_t node;
-    char name[MACHINE_NAME_SIZE]; /* For people. */
+    char name[MACHINE_NAME_SIZE];        /* For people. */
     char version[COMPARED_VERSION_SIZE]; /* Only letters, digits and punctuation. */
     uint64_t compared, differing;        /* Answers: each has the hash of one piece of rows. */
     uint64_t rows;                       /* In these pieces. */

@@ -128,7 +128,8 @@ static void print_revoked(const struct order_round *round, const struct identity
 static void advise_on_dns(const struct order_round *round, const struct identity *named)
 {
     static struct served served;
-    bool is_portal = named->kind == IDENTITY_NODE && former_member_had_portal(round->district.orders, named->node);
+    bool is_portal = named->kind == IDENTITY_NODE &&
+        former_member_had_portal(round->district.orders, named->node);
     order_round_find_portals(round, &served);
     for (size_t i = 0; named->kind == IDENTITY_FRONTEND && i < served.count; i++) {
         is_portal = is_portal || strcmp(served.portals[i].name, named->name) == 0;

@@ -3,12 +3,12 @@
 #include "base/endpoint.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
-#include "rpc/cluster_health/machine_name.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/join_door.h"
 #include "cli/setup/pairing/join_machine.h"
 #include "proto/codec/guard.h"
+#include "rpc/cluster_health/machine_name.h"
 
 #include <arpa/inet.h>
 #include <inttypes.h>
