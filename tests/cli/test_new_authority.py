@@ -169,7 +169,7 @@ def stolen(here, old, cluster, machines):
     d.join()
     for machine in a, b:
         join(machine, "--new-authority", fingerprint)
-    count.says("a wrong name is answered with the right one", new("setup", a, b, d, "--stolen", "--lost", "x.example"), 2,
+    count.says("a wrong name gets the right one", new("setup", a, b, d, "--stolen", "--lost", "x.example"), 2,
                f"Did you mean {ids[c.address]}?")
     done = new("setup", a, b, d, "--stolen")
     count.says("after a theft, a member that is not named is only shut out", done, 0, f"at {c.address} is locked out",
