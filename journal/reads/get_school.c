@@ -37,8 +37,7 @@ static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t
                                          : 0;
         if (fact != NULL && (year == 0 || (r->year != NULL && year == r->year->year.year))) {
             ok = quote(r, (struct fact_list){.at = fact, .count = 1}, kind) &&
-                (kind != KIND(CLASS_FORMED) ||
-                    (quote(r, list, KIND(CLASS_SHIFT_SET)) && quote(r, list, KIND(CLASS_CLOSED))));
+                (kind != KIND(CLASS_FORMED) || quote(r, list, KIND(CLASS_CLOSED)));
         }
     }
     facts_walk_close(&walk);
@@ -112,6 +111,8 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
     static const uint16_t of_school[] = {
         KIND(SCHOOL_REGISTERED), KIND(SCHOOL_RENAMED), KIND(UTC_OFFSET_SET), KIND(POLICY_ADOPTED)};
     static const uint16_t of_years[] = {KIND(SCHOOL_YEAR_OPENED), KIND(YEAR_CLOSED)};
+    /* These stay in the order of the log, because a shift ends the earlier bells of its class. */
+    static const uint16_t of_bells[] = {KIND(BELL_SCHEDULE_SET), KIND(CLASS_SHIFT_SET)};
     struct response r = {.source = &reading->source};
     if (!read_rights_to_school(&reading->access)) {
         return reading_refuse(reading);
@@ -130,7 +131,8 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
             quote(&r, facts_with_history(facts, ROW_HALF_YEARS, r.year->year.year, 0),
                 KIND(HALF_YEAR_MARKS_SET))) &&
         quote_year(&r, ROW_CALENDAR, KIND(CALENDAR_DAY_SET)) &&
-        quote(&r, facts_with_history(facts, ROW_CALENDAR, 0, 0), KIND(BELL_SCHEDULE_SET)) &&
+        quote_kinds(r.source, facts_with_history(facts, ROW_CALENDAR, 0, 0), of_bells,
+            COUNT(of_bells), true, &r.facts) &&
         quote_rows(&r, ROW_SUBJECT, KIND(SUBJECT_DEFINED)) &&
         quote_rows(&r, ROW_CLASS, KIND(CLASS_FORMED)) &&
         quote_rows(&r, ROW_GROUP, KIND(GROUP_FORMED)) && add_policies(r.source, out) &&

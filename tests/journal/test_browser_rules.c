@@ -240,6 +240,46 @@ static void the_node_has_the_means_of_the_cases(void **state)
     for_each_case("means", check_mean);
 }
 
+/* ---- bells ---- */
+
+/* PAGE, of CLASS, has the first lesson of every day. */
+static void check_bells(struct rules_fixture *f, const json_t *each)
+{
+    const json_t *events = json_object_get(each, "events");
+    const json_t *days = json_object_get(each, "days");
+    record_event(f, json_object_get(cases, "firstLessons"));
+    for (size_t i = 0; i < json_array_size(events); i++) {
+        record_event(f, json_array_get(events, i));
+    }
+    Zhurnal__V1__GetSchoolRequest of_school = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
+    const Zhurnal__V1__GetSchoolResponse *school =
+        views_read_as(f, TEACHER, 0, VIEWS_CALL(get_school, reads_get_school), &of_school);
+    size_t next = 0; /* The browser relies on the order in which GetSchool gives them. */
+    for (size_t i = 0; i < school->n_facts; i++) {
+        json_t *quoted = json_of(&school->facts[i]->event->base);
+        next += json_equal(quoted, json_array_get(events, next)) ? 1 : 0;
+        json_decref(quoted);
+    }
+    assert_int_equal(next, json_array_size(events));
+
+    for (size_t i = 0; i < json_array_size(days); i++) {
+        const json_t *day = json_array_get(days, i);
+        Zhurnal__V1__GetTimetableRequest request = ZHURNAL__V1__GET_TIMETABLE_REQUEST__INIT;
+        request.from_day = request.to_day = number_of(day, "day");
+        const Zhurnal__V1__GetTimetableResponse *week =
+            views_read_as(f, TEACHER, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
+        assert_int_equal(week->n_lessons, 1);
+        assert_int_equal(week->lessons[0]->shift, number_of(day, "shift"));
+        assert_int_equal(week->lessons[0]->from_minute, number_of(day, "fromMinute"));
+    }
+}
+
+static void the_node_has_the_bells_of_the_cases(void **state)
+{
+    (void)state;
+    for_each_case("bells", check_bells);
+}
+
 static int read_cases(void **state)
 {
     json_error_t error;
@@ -263,6 +303,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_node_has_the_time_limits_of_the_cases),
         cmocka_unit_test(the_node_has_the_means_of_the_cases),
+        cmocka_unit_test(the_node_has_the_bells_of_the_cases),
     };
     return cmocka_run_group_tests_name("journal/browser_rules", tests, read_cases, free_cases);
 }

@@ -522,6 +522,27 @@ static void a_class_without_pupils_has_no_gaps(void **state)
     assert_int_equal(report_count(report_of_monday(f, "timeliness"), " | "), teachers + 1);
 }
 
+static void a_club_counts_who_came(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'subject_defined': {'subject': 125, 'name': 'Chess', 'subject_kind': "
+        "'SUBJECT_KIND_CLUB'}},"
+        "{'page_opened': {'page': 132, 'class_id': 110, 'subject': 125, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 21, 'page': 132, 'from_day': 20260901}},"
+        "{'timetable_set': {'page': 130}},"
+        "{'timetable_set': {'page': 132, 'hours': [{'weekday': 1, 'slot': 1}]}}");
+    rules_hold_lesson(f, LESSON + 1, MONDAY, 2); /* The clock is then on that day. */
+    STORY(f, TEACHER, MONDAY, STORY_LESSON, LESSON, 132, 1);
+    assert_int_equal(read_gaps(f, TEACHER)->expected_pupils, 0);
+    STORY(f, TEACHER, MONDAY,
+        "{'attendance_taken': {'lesson': 1000, 'exceptions': ["
+        "{'pupil': 41, 'code': 'ATTENDANCE_CODE_ABSENT'},"
+        "{'pupil': 42, 'code': 'ATTENDANCE_CODE_LATE', 'late_minutes': 5}]}}");
+    assert_int_equal(read_gaps(f, TEACHER)->expected_pupils, 3);
+    assert_int_equal(read_gaps(f, TEACHER)->present_pupils, 2);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -543,6 +564,7 @@ int main(void)
         TEST(a_lesson_can_be_moved_where_another_one_was),
         TEST(the_plan_of_a_pupils_own_page_is_for_its_readers),
         TEST(a_class_without_pupils_has_no_gaps),
+        TEST(a_club_counts_who_came),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/work_checking.h"
@@ -99,6 +100,37 @@ static bool has_pupils(const struct search *s, const struct pupil_ids *ever)
     return false;
 }
 
+static bool was_absent(const struct search *s, uint64_t pupil)
+{
+    bool was = false;
+    FOR_EACH_FACT_IN (fact, &s->source->facts, s->facts, KIND(ATTENDANCE_TAKEN)) {
+        was = was ||
+            (fact->attendance.pupil == pupil &&
+                fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT);
+    }
+    return was;
+}
+
+/* A club has no marks, so its teacher sees in her week how many came. */
+static void count_pupils(struct search *s, const struct pupil_ids *ever)
+{
+    struct facts *facts = &s->source->facts;
+    const struct fact *page = s->holder->page;
+    const struct fact *roll = facts_newest_in(facts, s->facts, KIND(ATTENDANCE_TAKEN));
+    if (roll == NULL ||
+        source_subject_kind(s->source, page->page.subject) ==
+            ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_UNSPECIFIED) {
+        return;
+    }
+    for (size_t i = 0; i < ever->count; i++) {
+        if (people_on_page(facts, page, ever->at[i], s->lesson->day) != NULL &&
+            reading_was_called(s->source, page, roll, ever->at[i])) {
+            s->lesson->expected_pupils++;
+            s->lesson->present_pupils += was_absent(s, ever->at[i]) ? 0 : 1;
+        }
+    }
+}
+
 bool lesson_gaps_add(
     struct source *source, const struct schedule_holder *holder, Zhurnal__V1__PlannedLesson *lesson)
 {
@@ -115,6 +147,7 @@ bool lesson_gaps_add(
     if (lesson->topic == NULL || !pages_pupils_ever(source, holder->page, &ever)) {
         return false;
     }
+    count_pupils(&s, &ever);
     if (lesson->cancelled || lesson->day < imports_kept_from(&source->facts) ||
         !has_pupils(&s, &ever)) {
         return true;

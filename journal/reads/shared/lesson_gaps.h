@@ -6,7 +6,8 @@
 #include "journal/reads/shared/schedule.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* Fills in topic and gaps of the lesson, whose other fields are set. False: no memory. */
+/* Fills in the topic, the gaps and the numbers of pupils of the lesson, whose other fields are set.
+ * False: no memory. */
 bool lesson_gaps_add(struct source *source, const struct schedule_holder *holder,
     Zhurnal__V1__PlannedLesson *lesson);
 
