@@ -91,7 +91,8 @@ static void write_class(struct school_export *x, const Zhurnal__V1__ClassFormed 
         {"grades", .text = job_format(x->lists, "%02" PRIu32, formed->grade)},
         {"courseSourcedId", .text = HOMEROOM}, {"classType", .text = "homeroom"},
         {"schoolSourcedId", .number = x->options.school},
-        {"termSourcedIds", .number = formed->year}, {"shift", .number = formed->shift});
+        {"termSourcedIds", .number = formed->year},
+        {"shift", .number = holdings_shift(x->lists, formed, x->lists->today)});
     x->counts.classes++;
 }
 
@@ -203,10 +204,33 @@ static const Zhurnal__V1__Event *newest_bells(
     return newest;
 }
 
-static void write_bells(struct school_export *x, const Zhurnal__V1__Event *event)
+/* The export has only today's shifts. So it leaves out the own bells that a change of shift has
+ * ended. */
+static const char *list_ringing_classes(struct school_export *x, const held_fact *bells)
 {
+    const Zhurnal__V1__BellScheduleSet *set = held_event(bells)->bell_schedule_set;
+    const uint32_t day = held_event(bells)->day;
+    uint64_t *ids = job_array(x->lists, set->n_class_ids + 1, sizeof *ids);
+    size_t count = 0;
+    for (size_t i = 0; i < set->n_class_ids; i++) {
+        const held_fact *change =
+            holdings_shift_change(x->lists, set->class_ids[i], x->lists->today);
+        if (change == NULL || day > held_event(change)->day ||
+            (day == held_event(change)->day && held_is_after(bells, change))) {
+            ids[count++] = set->class_ids[i];
+        }
+    }
+    return list_ids(x, ids, count);
+}
+
+static void write_bells(struct school_export *x, const held_fact *bells)
+{
+    const Zhurnal__V1__Event *event = held_event(bells);
     const Zhurnal__V1__BellScheduleSet *set = event->bell_schedule_set;
-    const char *classes = list_ids(x, set->class_ids, set->n_class_ids);
+    const char *classes = list_ringing_classes(x, bells);
+    if (set->n_class_ids > 0 && classes[0] == '\0') {
+        return;
+    }
     for (uint32_t weekday = 1; weekday <= WEEKDAYS; weekday++) {
         const size_t count = newest_bells(x, set, weekday) == event ? set->n_bells : 0;
         for (size_t i = 0; i < count; i++) {
@@ -239,7 +263,7 @@ void set_school_write(struct school_export *x)
         write_calendar_day(x, held_event(at->thing));
     }
     EXPORT_EACH (x, at, BELL_SCHEDULE_SET, 0, 0) {
-        write_bells(x, held_event(at->thing));
+        write_bells(x, at->thing);
     }
     for (size_t i = 0; i < sizeof categories / sizeof *categories; i++) {
         ONEROSTER_ROW(&x->set, ONEROSTER_CATEGORIES, {"sourcedId", .text = categories[i][0]},

@@ -111,8 +111,9 @@ static void write_classes(
         const size_t pupils = write_pupils(x, tabs, formed->class_id);
         const char *teachers =
             teachers_of(x, EVENT_KIND(CLASS_TEACHER_ASSIGNED), formed->class_id, teaches);
+        const uint32_t shift = holdings_shift(x->lists, formed, x->lists->today);
         EXPORT_ROW(tabs->classes, TEXT(holdings_class_name(x->lists, formed->class_id)),
-            spreadsheet_number(formed->shift != 0 ? formed->shift : 1), TEXT(teachers),
+            spreadsheet_number(shift != 0 ? shift : 1), TEXT(teachers),
             spreadsheet_number((int64_t)pupils));
     }
 }

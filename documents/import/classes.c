@@ -223,15 +223,18 @@ static void form(
     struct planned *item =
         PLAN_MAKE(l, CLASSES, class->place, class->year->first_day, CLASS_FORMED);
     Zhurnal__V1__ClassFormed *formed = item->event->class_formed;
-    const bool keeps_shift =
-        old != NULL && (class->shift == 0 || (class->shift == 1 && old->shift == 0));
+    /* A file that has today's shift says nothing about the one with which the class was formed. */
+    const uint32_t present = old != NULL ? holdings_shift(l, old, l->today) : 0;
+    const bool keeps_shift = old != NULL &&
+        (class->shift == 0 || class->shift == present || (class->shift == 1 && old->shift == 0));
     formed->class_id = class->id = old != NULL ? old->class_id : class->id;
     formed->year = class->year->id;
     formed->grade = class->grade;
     formed->letter = job_format(l, "%s", letter);
     formed->shift = keeps_shift ? old->shift : class->shift != 0 ? class->shift : 1;
     class->is_homeroom = true;
-    class->shift = formed->shift != 0 ? formed->shift : 1;
+    const uint32_t shift = holdings_shift(l, formed, l->today);
+    class->shift = shift != 0 ? shift : 1;
     class->name = job_format(l, "%u%s", class->grade, letter);
     MODEL_ADD(l, MODEL_CLASS_BY_NAME, class->year->id, name_key(l, class->grade, letter), class);
     MODEL_ADD(l, MODEL_CLASS_BY_ID, class->id, 0, class);

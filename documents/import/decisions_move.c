@@ -120,7 +120,7 @@ static const Zhurnal__V1__ClassFormed *form_class(
     e->year = d->next_year->year;
     e->grade = row->next.grade;
     e->letter = job_format(l, "%s", row->next.letter);
-    e->shift = row->class->shift;
+    e->shift = holdings_shift(l, row->class, d->next_year->first_day);
     (void)plan_add(l, item);
     lookup_add(l, &d->lookup, key_of_next(row), e);
     (void)job_note(l, SECTION_NEW, row->place,

@@ -407,6 +407,7 @@ static const struct listed_kind {
     {KIND(YEAR_DECIDED), THING_DECISIONS, KIND(PUPIL_ENROLLED), 0},
     {KIND(SUBJECT_DEFINED), THING_SUBJECTS, 0, 0},
     {KIND(CLASS_FORMED), THING_CLASSES, 0, 0},
+    {KIND(CLASS_SHIFT_SET), THING_CLASSES, KIND(CLASS_FORMED), 0},
     {KIND(CLASS_CLOSED), THING_YEAR, KIND(CLASS_FORMED), 0},
     {KIND(CLASS_TEACHER_ASSIGNED), THING_CLASSES, KIND(CLASS_FORMED), KIND(PERSON_REGISTERED)},
     {KIND(GROUP_FORMED), THING_GROUPS, 0, 0},
@@ -571,6 +572,9 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
     }
     if (e->kind_case == EVENT_KIND(JOURNAL_STARTED)) {
         return SAY(l, "it can only be set again", "его можно только задать заново");
+    }
+    if (e->kind_case == EVENT_KIND(CLASS_SHIFT_SET) && e->day < l->today) {
+        return SAY(l, "the class has already changed its shift", "класс уже учится в этой смене");
     }
     if (e->replaces != NULL || e->kind_case == EVENT_KIND(PERSON_UPDATED)) {
         return NULL;

@@ -1,13 +1,16 @@
 """zhurnalctl import cuts sheets into tables, and shows each as it will be recorded. A value lands in its true place, or
 is asked about."""
+import csv
 import datetime
 import pathlib
 import random
+import subprocess
 import sys
 import tempfile
+import zipfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import Count, Node, call, journal_pb2  # noqa: E402
+from alone import Count, Node, call, journal_pb2, school_pb2  # noqa: E402
 from lists import School, changed, write_xlsx  # noqa: E402
 
 SUBJECTS = {"history": "История", "maths": "Математика", "russian": "Русский язык"}
@@ -259,6 +262,47 @@ def timetables(count, node):
     count.expect("a question about a subject asks for no date", "=NAME" in said and "DATE" not in said, said)
 
 
+def later_shift(count, node):
+    begin, end, later = (datetime.date.today() + datetime.timedelta(days) for days in (-20, 100, 30))
+    sessions = f"sourcedId,type,title,startDate,endDate\nyear,schoolYear,Год,{begin},{end}\n"
+    school = school_of(node, academicSessions=sessions, holidays=None, timetable=None)
+    six_a = next(formed.class_id for formed in school.events("class_formed") if formed.letter == "А")
+    history = next(defined.subject for defined in school.events("subject_defined") if defined.name == "История")
+    page = next(e.page for e in school.events("page_opened") if (e.class_id, e.subject) == (six_a, history))
+    school.record(school.person("Климов"), school_pb2.ROLE_SUBJECT_TEACHER,
+                  {"day": int(f"{begin:%Y%m%d}"), "lesson_held": {"lesson": 77, "page": page, "slot": 1}})
+
+    def shifts():
+        return ([line.split(" ", 1)[1] for line in school.lines("class_shift_set")],
+                {(e.letter, e.shift) for e in school.events("class_formed")})
+
+    late = "День;Урок;Время;6А;6Б\nПн;1;14:00-14:40;История;Математика\n"
+    result = school.load(late, day=f"{later:%d.%m.%Y}")
+    moved = [f"{later:%Y%m%d} 6А 2"], {("А", 1), ("Б", 2)}
+    count.expect("a class that has had a lesson changes its shift with the timetable, and another is corrected",
+                 shifts() == moved and result.has("changed", "6А", "shift 2"), result, shifts())
+    school.load(late, day=f"{later:%d.%m.%Y}")
+    count.expect("  once", shifts() == moved, shifts())
+    result = school.undo()
+    count.expect("  and it can be taken back", shifts() == ([], {("А", 1), ("Б", 1)}), result, shifts())
+
+    times = [{"slot": 1, "from_minute": 600, "to_minute": 640}]
+    school.as_head({"day": int(f"{begin:%Y%m%d}"),
+                    "bell_schedule_set": {"weekdays": [1], "bells": times, "class_ids": [six_a]}})
+    school.load(late)
+    subprocess.run(["zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "--tls", node.data / "tls", "--as", "auditor",
+                    "export", "--school", str(school.number), "--zip", school.here / "school.zip"],
+                   check=True, capture_output=True)
+    with zipfile.ZipFile(school.here / "school.zip") as exported:
+        classes, bells = (list(csv.DictReader(exported.read(f"{name}.csv").decode("utf-8-sig").splitlines()))
+                          for name in ("classes", "bells"))
+    count.expect("the export has today's shift, and not the own bells that it has ended",
+                 [row["metadata.shift"] for row in classes if row["sourcedId"] == str(six_a)] == ["2"]
+                 and {row["startTime"] for row in bells} == {"08:00", "08:50", "14:00"}, classes, bells)
+    result = school.load({"classes": "sourcedId,classType,title,shift\n6a,homeroom,6А,2\n"})
+    count.expect("a list of classes with today's shift corrects nothing", result.recorded == 0, result)
+
+
 def many_at_once(count, node):
     year = datetime.date.today().year + 1
     sessions = f"sourcedId,type,title,startDate,endDate\nyear,schoolYear,Год,{year}-09-01,{year + 1}-05-26\n"
@@ -417,8 +461,8 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, many_at_once,
-                      one_answer_for_many, pupils_across, any_layout):
+        for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, later_shift,
+                      many_at_once, one_answer_for_many, pupils_across, any_layout):
             check(count, node)
     return count.end()
 

@@ -83,6 +83,8 @@ struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *
         return KEY(SUBJECT_DEFINED, e->subject_defined->subject, 0);
     case EVENT_KIND(CLASS_FORMED):
         return KEY(CLASS_FORMED, e->class_formed->class_id, 0);
+    case EVENT_KIND(CLASS_SHIFT_SET):
+        return KEY(CLASS_SHIFT_SET, e->class_shift_set->class_id, 0);
     case EVENT_KIND(CLASS_CLOSED):
         return KEY(CLASS_CLOSED, e->class_closed->class_id, 0);
     case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
@@ -309,6 +311,24 @@ bool holdings_has_lessons(const struct lists *l, uint64_t owner)
         }
     }
     return false;
+}
+
+const held_fact *holdings_shift_change(const struct lists *l, uint64_t class_id, uint32_t day)
+{
+    const held_fact *found = NULL;
+    IN_FORCE_EACH (at, l, CLASS_SHIFT_SET, class_id, 0) {
+        const uint32_t from = held_event(at->thing)->day;
+        if (from <= day && (found == NULL || from >= held_event(found)->day)) {
+            found = at->thing;
+        }
+    }
+    return found;
+}
+
+uint32_t holdings_shift(const struct lists *l, const Zhurnal__V1__ClassFormed *class, uint32_t day)
+{
+    const held_fact *change = holdings_shift_change(l, class->class_id, day);
+    return change != NULL ? held_event(change)->class_shift_set->shift : class->shift;
 }
 
 bool holdings_was_finished(const struct lists *l, uint64_t load)

@@ -4,6 +4,7 @@
  *
  *     persons, years, periods, subjects, classes, groups, pages    (its id)
  *     RoleGranted, RoleRevoked                                     (person, role)
+ *     ClassShiftSet                                                (class)
  *     CalendarDaySet                                               (day)
  *     ClassTeacherAssigned, ClassTeacherEnded                      (class, teacher)
  *     TeachingAssigned, TeachingEnded                              (page, teacher)
@@ -174,6 +175,10 @@ const char *holdings_destination(const held_fact *left);
  */
 const Zhurnal__V1__Event *holdings_decision(
     const struct lists *l, uint64_t pupil, uint64_t year, bool is_admission);
+/* The ClassShiftSet that applies to the class on this day, or NULL. */
+const held_fact *holdings_shift_change(const struct lists *l, uint64_t class_id, uint32_t day);
+/* The shift of the class on this day. As in ClassFormed, 0 is the first one too. */
+uint32_t holdings_shift(const struct lists *l, const Zhurnal__V1__ClassFormed *class, uint32_t day);
 /* The first day of the school year of a class; 0: there is no such class. */
 uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id);
 

@@ -328,6 +328,23 @@ void timetable_plan_pages(struct timetable_load *load)
     timetable_warn_of_clashes(load);
 }
 
+/* The shift changes with the timetable, so that the days before keep their times and their pay. */
+static void plan_shift_change(const struct timetable_load *load, struct timetable_class *class,
+    unsigned shift, struct place place)
+{
+    struct lists *l = load->l;
+    struct planned *item = PLAN_MAKE(l, CLASSES, place, load->day, CLASS_SHIFT_SET);
+    item->event->class_shift_set->class_id = class->id;
+    item->event->class_shift_set->shift = shift;
+    if (plan_add(l, item)) {
+        class->shift = shift;
+        (void)job_note(l, SECTION_CHANGED, place,
+            SAY(l, "the class %s moves to shift %u with this timetable",
+                "Класс %s переходит в %u-ю смену вместе с этим расписанием"),
+            class->name, shift);
+    }
+}
+
 /* A class that has lessons in both shifts stays in its own. */
 static void plan_shift(
     const struct timetable_load *load, struct timetable_class *class, struct place place)
@@ -341,6 +358,12 @@ static void plan_shift(
     }
     if (held == NULL) {
         class->shift = class->formed->shift = shift;
+        return;
+    }
+    if (holdings_is_of_level(l, LEVEL_OF_FAMILIES) &&
+        (holdings_has_lessons(l, class->id) ||
+            holdings_shift_change(l, class->id, load->day) != NULL)) {
+        plan_shift_change(load, class, shift, place);
         return;
     }
     struct planned *item = PLAN_MAKE(l, CLASSES, place, held_event(held)->day, CLASS_FORMED);

@@ -34,11 +34,12 @@ static const char *usual_answer(struct lists *l, const char *key)
 static void learn_class(struct timetable_load *load, const Zhurnal__V1__ClassFormed *formed)
 {
     struct timetable_class *class = job_array(load->l, 1, sizeof *class);
+    const uint32_t shift = holdings_shift(load->l, formed, load->day);
     *class = (struct timetable_class){.id = formed->class_id,
         .name = holdings_class_name(load->l, formed->class_id),
         .formed = job_copy(load->l, &formed->base),
         .grade = formed->grade,
-        .shift = formed->shift > 0 ? formed->shift : 1};
+        .shift = shift > 0 ? shift : 1};
     keep(load, TIMETABLE_CLASS_BY_ID, class->id, class);
     keep(load, TIMETABLE_CLASS_BY_NAME, lookup_name(class->name), class);
     load->had_classes = true;
