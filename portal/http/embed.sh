@@ -11,6 +11,9 @@ for part in "${@:2}"; do cp -R "$part/." "$directory"; done
 find "$directory" -name '*.d.ts' -delete
 # Comments are a fifth of what a first page would load. Their lines stay, empty, so that an error names the source's line.
 find "$directory" -name '*.js' -exec sed -Ei 's,^\s*(//.*|/\*\*([^*]|\*[^/])*\*/)$,,; \,^\s*/\*\*$,,\,\*/$,s,.*,,' {} +
+# No script has a text of several lines, so indents mean nothing.
+find "$directory" -name '*.js' -exec sed -Ei 's,^\t+,,' {} +
+find "$directory" -name '*.css' -exec sed -Ei 's,\s*/\*([^*]|\*[^/])*\*/$,,' {} +
 version=$(find "$directory" -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
 version=${version:0:16}
 {
