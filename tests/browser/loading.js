@@ -511,7 +511,7 @@ const PASTED = {
 				await go(deputy, `plan/${idOf('5Б')}/20261116`);
 				await school.sends(deputy, () => deputy.click('text=/Во.вторую смену/'));
 				await deputy.waitForSelector('text=/нет своих звонков/');
-				await deputy.click('text=Изменить звонки');
+				await deputy.click('.bell-sets .chosen >> text=Изменить');
 				await deputy.fill('textarea', '13:30–14:10\n14:20–15:00');
 				await look(deputy, 'bells');
 				await school.sends(deputy, () => deputy.click('text=Записать'));

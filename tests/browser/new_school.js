@@ -122,7 +122,7 @@ const {assign} = require('./teaching_lib.js');
 				needs('a list of pupils');
 				const lead = async () => (await head.textContent('.column > p')).replace(/\s/g, ' ');
 				await step('Звонки');
-				await head.click('.now >> text=Изменить звонки');
+				await head.click('.now .bell-sets td >> text=Изменить');
 				await head.fill('.now textarea', '8:30–9:10');
 				await sends('.now .go');
 				await step('Расписание');

@@ -243,13 +243,13 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 			'the bells are written as a list of times',
 			async () => {
 				await go(deputy, 'plan/class');
-				await deputy.click('text=Изменить звонки');
+				await deputy.click('.bell-sets .chosen >> text=Изменить');
 				await deputy.fill('textarea', '8:00–8:40\n8:50–9:3');
 				await deputy.click('text=Записать');
 				await deputy.waitForSelector('text=не время');
 				await deputy.fill('textarea', '8:00–8:40\n8:50–9:30');
 				await deputy.click('text=Записать');
-				await deputy.waitForFunction(() => /8:00–8:40, 8:50–9:30/.test(document.body.textContent.replaceAll('\u2060', '')));
+				await deputy.locator('.bell-sets .chosen td', {hasText: /8:00\D+9:30/}).first().waitFor();
 			}
 		],
 		[

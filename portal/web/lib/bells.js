@@ -4,13 +4,14 @@ import {weekday} from './dates.js';
 import {school} from './me.js';
 
 /**
- * @typedef {import('./me.js').Class} Class
+ * @typedef {{classId: string, grade: number, shift: number}} Class
  * @typedef {import('./me.js').Recorded<'bellScheduleSet'> & {weekdays: number[], bells: Api.Bell[]}} BellSet
- * @typedef {{day: number, ref: Api.EventRef}} Dated
  */
 
-/** Of two events on one day, the later one counts. @param {Dated} a @param {Dated} b */
-const byDay = (a, b) => a.day - b.day || school.position(a) - school.position(b);
+export const SHIFT_NAMES = ['', 'Первая смена', 'Вторая смена', 'Третья смена'];
+
+/** The events of one day stay in the order of the log. @param {{day: number}} a @param {{day: number}} b */
+const byDay = (a, b) => a.day - b.day;
 /** As events count them: Monday is 1, and Sunday is 7. @param {number} day */
 export const weekdayNumber = day => weekday(day) || 7;
 
@@ -30,14 +31,15 @@ export const shiftOn = (klass, day) => (lastChange(klass, day) || klass).shift |
 
 /** Whether the set names the class, and no change of its shift has ended that. @param {BellSet} set @param {Class} klass @param {number} day */
 export function isOwnSet(set, klass, day) {
+	if (!set.classIds?.includes(klass.classId)) return false;
 	const change = lastChange(klass, day);
-	return !!set.classIds?.includes(klass.classId) && !(change && byDay(set, change) < 0);
+	return !change || (byDay(set, change) || school.position(set) - school.position(change)) > 0;
 }
 
-/** What the calendar says about a day of all these classes. @param {Class[]} classes @param {number} day */
+/** What the calendar says about a day of all these classes. @param {Omit<Class, 'shift'>[]} classes @param {number} day */
 export const calendarDayOf = (classes, day) =>
 	school.of('calendarDaySet').findLast(({day: its, classIds = [], grades = []}) => {
-		const names = (/** @type {Class} */ c) => classIds.includes(c.classId) || grades.includes(c.grade);
+		const names = (/** @type {(typeof classes)[0]} */ c) => classIds.includes(c.classId) || grades.includes(c.grade);
 		return its === day && (classIds.length + grades.length === 0 || (classes.length > 0 && classes.every(names)));
 	});
 
@@ -52,7 +54,7 @@ export function bellsOnWeekday(classes, number, day) {
 		ringForAll = (/** @type {(c: Class) => boolean} */ rings) => classes.length > 0 && classes.every(rings);
 	return (
 		sets.findLast(set => ringForAll(c => isOwnSet(set, c, day))) ||
-		sets.findLast(set => ringForAll(c => set.shift === shiftOn(c, day))) ||
+		sets.findLast(set => set.shift && ringForAll(c => set.shift === shiftOn(c, day))) ||
 		sets.findLast(set => !set.classIds?.length && !set.shift)
 	);
 }

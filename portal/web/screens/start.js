@@ -17,7 +17,8 @@ import settings from '../setup/settings.js';
 import {runsOfDays} from '../setup/special_days.js';
 import {lackOf, loadLink} from '../setup/step.js';
 import teachingSteps from '../setup/teaching.js';
-import {bells, hasBells} from '../setup/bells.js';
+import {hasBells} from '../setup/bell_rows.js';
+import {bells} from '../setup/bells.js';
 import {teachingState} from '../teaching/state.js';
 
 // The keys of the steps.

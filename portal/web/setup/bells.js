@@ -1,125 +1,148 @@
-// The bells: of the whole school, of a shift, or of one class. The timetable and the wizard show them.
-import {LEVEL_OF_PROMISES} from '../lib/levels.js';
-import {button, dayField, fill, h, select} from '../lib/ui.js';
-import {bellsOnWeekday, shiftOn, weekdayNumber} from '../lib/bells.js';
-import {clock, LAST_DAY, today, WD, weekday} from '../lib/dates.js';
-import {me, refresh, school} from '../lib/me.js';
-import {form, press} from '../lib/form.js';
+// «Звонки»: the bells of the school, of its shifts and of some classes. The timetable and the wizard show them.
+import {bellSets, SHIFT_NAMES, weekdayNumber} from '../lib/bells.js';
+import {dayText, today} from '../lib/dates.js';
+import {press} from '../lib/form.js';
+import {LEVEL_OF_FAMILIES, LEVEL_OF_PROMISES} from '../lib/levels.js';
+import {me, refresh, school, yearDay} from '../lib/me.js';
+import {button, fill, h, heads, join, region} from '../lib/ui.js';
+import {bellsForm, comingShifts, runText, shiftCorrection, shiftForm} from './bell_forms.js';
+import {bellRows, bellsOfOwner, bellText, daysOfChanges, runsOf} from './bell_rows.js';
+import {voidDay, whoseText} from './special_days.js';
 
 /**
- * @typedef {Api.Bell} Bell
- * @typedef {import('../lib/me.js').Recorded<'bellScheduleSet'> & {weekdays: number[], bells: Bell[]}} BellSet
- * @typedef {import('../lib/me.js').Class} Class
+ * @import {Class} from '../lib/me.js'
+ * @import {Owner, Row} from './bell_rows.js'
  */
 
-const SHIFTS = ['', 'первая смена', 'вторая смена'];
-// A second shift may go on counting where the first one ends. No single shift has more lessons than this.
-const SHIFT_LESSONS_MAX = 8;
+const SHIFTS = ['Вся школа', ...SHIFT_NAMES.slice(1)];
 
-/** @param {string} text */
-function minute(text) {
-	const [, hours, rest] = /^(\d{1,2})[:.](\d\d)$/.exec(text) || [];
-	if (!hours) throw Error(`«${text}» – не время. Напишите так: 8:30–9:10`);
-	return +hours * 60 + +rest;
+/** Beside the bells of a second shift, those of the school are the first shift's. @param {Owner} owner @param {Row[]} rows */
+function titleOf({classIds, name, shift = 0}, rows) {
+	if (classIds?.length) return name || 'Свои звонки';
+	const shifts = rows.map(row => row.owner.shift);
+	return SHIFTS[shift || +(shifts.includes(2) && !shifts.includes(1))];
+}
+/** «8:30–14:40» @param {Api.Bell[]} list */
+const spanOf = list => (list.length ? bellText({...list[0], toMinute: list[list.length - 1].toMinute}) : '');
+/** The small lines of a cell. @param {number[]} days @param {(day: number, before: number) => string} say what changes on a day */
+const laterChanges = (days, say) =>
+	days.slice(1).map((day, i) => say(day, days[i]) && h('small', `с ${dayText(day)}: ${say(day, days[i])}`));
+/** «ещё 7А; без 8А» @param {Class[]} now @param {Class[]} before */
+function movesText(now, before) {
+	const [come, gone] = [now.filter(c => !before.includes(c)), before.filter(c => !now.includes(c))].map(list =>
+		list.map(c => c.name).join(', ')
+	);
+	return join([come && (before.length ? `ещё ${come}` : come), gone && `без ${gone}`], '; ');
 }
 
 /**
- * A class of the second shift does not go by the bells of the morning.
- * @param {Class} klass
- * @param {number} day
+ * @param {Class | undefined} klass Its row is marked.
+ * @param {number[]} weekdays
+ * @param {false | ((row: Parameters<typeof bellsForm>[0]) => void)} edit
  */
-export function hasBells(klass, day) {
-	const set = bellsOnWeekday([klass], weekdayNumber(day), LAST_DAY);
-	return !!set && (shiftOn(klass, LAST_DAY) < 2 || !!set.shift || !!set.classIds?.length || set.bells.length > SHIFT_LESSONS_MAX);
+function table(klass, weekdays, edit) {
+	const days = daysOfChanges(yearDay()),
+		rows = bellRows(weekdays, days),
+		/** @type {(row: Row, number: number, day: number) => string} */
+		timesOf = (row, number, day) => bellsOfOwner(row.owner, number, day).map(bellText).join(', '),
+		runs = runsOf(weekdays, number => rows.map(row => days.map(day => timesOf(row, number, day))).join(';')),
+		columns = runs.map(run => runText(run).replace(/^./, letter => letter.toUpperCase())),
+		isChosen = (/** @type {Class} */ c) => c.classId === klass?.classId;
+	/** @param {Row} row */
+	function line(row) {
+		const {owner} = row,
+			title = titleOf(owner, rows),
+			classesOn = (/** @type {number} */ day) => row.classes.get(day) || [],
+			[first] = days,
+			[firstDay = first] = row.classes.keys(),
+			lack = owner.shift ? 'нет своих звонков' : 'не заданы';
+		/** @type {(run: number[], i: number) => HTMLElement} */
+		function times([number], i) {
+			const spanOn = (/** @type {number} */ day) => spanOf(bellsOfOwner(owner, number, day));
+			return h(
+				'td',
+				{'data-t': columns[i], title: timesOf(row, number, first)},
+				spanOn(first) || (owner.classIds || spanOn(days[days.length - 1]) ? '–' : h('span.warn', lack)),
+				laterChanges(days, (day, before) => (timesOf(row, number, day) === timesOf(row, number, before) ? '' : spanOn(day)))
+			);
+		}
+		return h(
+			classesOn(first).some(isChosen) ? 'tr.chosen' : 'tr',
+			h('th', {scope: 'row'}, title),
+			h(
+				'td.wrap',
+				classesOn(first).map(c => [isChosen(c) ? h('b', c.name) : c.name, ' ']),
+				laterChanges(days, (day, before) => movesText(classesOn(day), classesOn(before)))
+			),
+			runs.map(times),
+			edit &&
+				h(
+					'td',
+					h(
+						'button.quiet',
+						{
+							'aria-label': `Изменить звонки: ${title}`,
+							onclick: () => edit({title, owner, classes: classesOn(firstDay), day: firstDay})
+						},
+						'Изменить'
+					)
+				)
+		);
+	}
+	const head = heads('Чьи', 'Классы', columns, edit ? [h('td')] : []);
+	return region('Таблица звонков', h('table.list', head, h('tbody', rows.map(line))));
 }
 
+/** Bells that have not begun yet, and so can be taken back without changing a past day. @param {() => unknown} then */
+const comingBells = then =>
+	bellSets()
+		.filter(set => set.day > Math.max(today(), school.year.firstDay) && set.day <= school.year.lastDay)
+		.map(set =>
+			h(
+				'div.act',
+				`${set.name || whoseText(set) || SHIFTS[set.shift || 0]}: с ${dayText(set.day)} новые звонки, ${spanOf(set.bells)}.`,
+				press('Отменить', () => ['Звонки', voidDay(set)], then)
+			)
+		);
+
 /**
- * @param {Class} klass
+ * @param {Class | undefined} klass Its shift can be changed.
  * @param {number[]} days The school days of one week.
  * @param {boolean} may Whether this person may change them.
  * @param {() => unknown} [changed]
  */
 export function bells(klass, days, may, changed = () => {}) {
-	const box = h('div'),
-		// Shifts have bells of their own from level 10 on.
-		hasShifts = me.level >= LEVEL_OF_PROMISES;
-	/** @param {number[]} list */
-	const names = list => list.map(d => WD[weekday(d)]).join(', ');
-	const then = async () => {
+	const box = h('div.bell-sets'),
+		weekdays = days.map(weekdayNumber);
+	async function then() {
 		await refresh();
-		klass = school.classes.find((/** @type {Class} */ c) => c.classId === klass.classId) || klass;
+		klass = school.classes.find(c => c.classId === klass?.classId) || klass;
 		draw();
 		await changed();
-	};
-	/**
-	 * @param {number[]} list
-	 * @param {string} value
-	 * @param {BellSet} [now]
-	 */
-	function edit(list, value, now) {
-		const whose = [
-				['', 'Вся школа'],
-				...(hasShifts ? [1, 2].map(n => [String(n), `Вся ${SHIFTS[n]}`]) : []),
-				['class', `Только ${klass.name}`]
-			],
-			usual = now?.classIds?.length ? 'class' : String(now?.shift || (hasShifts && klass.shift === 2 ? 2 : '')),
-			when = [['', names(list)], ...(list.length > 1 ? list.map(d => [String(d), `только ${names([d])}`]) : [])];
-		/** @type {(times: string, of: string, only: string, day: number) => unknown[]} */
-		const build = (times, of, only, day) => {
-			const lines = times.split('\n').filter(x => x.trim()),
-				set = lines.map((x, i) => {
-					const [a, b = ''] = x.trim().split(/\s*[–—-]\s*/);
-					return {slot: i + 1, fromMinute: minute(a), toMinute: minute(b)};
-				}),
-				owner = of === 'class' ? {classIds: [klass.classId]} : of ? {shift: +of} : {};
-			return ['Звонки', {day, bellScheduleSet: {weekdays: (only ? [+only] : list).map(weekdayNumber), bells: set, ...owner}}];
-		};
-		const fields = {
-			'Урок в строке': h('textarea', {rows: 8, value, required: true, placeholder: '8:30–9:10'}),
-			'Для кого': select(whose, {}, usual),
-			'В какие дни': select(when),
-			'С какого дня': dayField(today())
-		};
-		fill(box, form({fields, build, then, back: draw}));
 	}
-	function shiftLine() {
-		const {classId, year, grade, letter, day, ref, name} = klass,
-			shift = klass.shift || 1,
-			other = shift === 1 ? 2 : 1,
-			reason = {replaces: ref, correctionReason: 'CORRECTION_REASON_SLIP'},
-			build = () => ['Смена', {day, ...reason, classFormed: {classId, year, grade, letter, shift: other}}];
-		return h(
-			'div.act',
-			h('b', name),
-			SHIFTS[shift],
-			!hasBells(klass, days[0]) && shift > 1 && h('span.warn', 'у этой смены нет своих звонков'),
-			may && press(other === 2 ? 'Во вторую смену' : 'В первую смену', build, then)
-		);
+	/** @param {Parameters<typeof bellsForm>[0]} row */
+	function edit(row) {
+		const el = bellsForm(row, weekdays, then, draw);
+		fill(box, table(klass, weekdays, edit), el);
+		el.querySelector(/** @type {'textarea'} */ (row.owner.classIds?.length === 0 ? 'input' : 'textarea'))?.focus();
 	}
 	function draw() {
-		/** @type {Map<string, number[]>} */
-		const groups = new Map();
-		/** @param {number} day */
-		const of = day => {
-			const set = bellsOnWeekday([klass], weekdayNumber(day), days.at(-1) || day),
-				times = (set?.bells || []).map(b => `${clock(b.fromMinute || 0)}–${clock(b.toMinute)}`);
-			return {set, times, whose: set?.classIds?.length ? 'свои у класса' : SHIFTS[set?.shift || 0]};
-		};
-		for (const day of days) {
-			const key = of(day).whose + of(day).times;
-			groups.set(key, [...(groups.get(key) || []), day]);
-		}
-		const lines = [...groups.values()].map(list => {
-			const {set, times, whose} = of(list[0]);
-			return h(
-				'p.act',
-				h('b', names(list)),
-				times.join(', ') || 'не заданы',
-				whose && h('span.dim', whose),
-				may && button('Изменить звонки', () => edit(list, times.join('\n'), set))
+		const add = () => edit({title: 'Новые звонки', owner: {classIds: []}, classes: [], day: yearDay()}),
+			mayShift = may && me.level >= LEVEL_OF_PROMISES && school.year.lastDay >= today(),
+			correction = h('div');
+		fill(
+			box,
+			table(klass, weekdays, may && edit),
+			may && [h('p', button('Добавить звонки', add, 'button.quiet')), comingBells(then)],
+			klass && [comingShifts(klass, may, then), mayShift && me.level >= LEVEL_OF_FAMILIES && shiftForm(klass, then)],
+			correction
+		);
+		// Without the answer about its lessons, the correction is not offered.
+		if (klass && mayShift)
+			shiftCorrection(klass, then).then(
+				line => fill(correction, line),
+				() => {}
 			);
-		});
-		fill(box, lines, hasShifts && shiftLine());
 	}
 	draw();
 	return box;

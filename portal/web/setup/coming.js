@@ -6,7 +6,7 @@ import {bindsNames} from '../lib/proxy.js';
 import {allAbsences, staff} from '../lib/staff.js';
 import {fullName, initials, join, many, pupilCount} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
-import {hasBells} from './bells.js';
+import {hasBells} from './bell_rows.js';
 import {lackOf} from './step.js';
 import {readPosts, withoutPages} from '../staff/posts.js';
 import {teachingState} from '../teaching/state.js';
