@@ -133,7 +133,7 @@ function nameOf(request) {
 			async () => {
 				await atSharedComputer('lapina');
 				const ofPage = ['GetControl', 'GetPage', 'GetTimetable', 'GetTimetable'];
-				await inWaves(shared, restart(shared), [START, TEACHER_WAVE], {isDrawn: () => shared.waitForSelector('table.plan'), later: [ofPage]});
+				await inWaves(shared, restart(shared), [START, TEACHER_WAVE], {isDrawn: () => shared.waitForSelector('.plan'), later: [ofPage]});
 				await inWaves(shared, turnTo(shared, 'page'), [['ListAbsences', 'ListMessages', 'ListPages'], ofPage], {later: [['ListAbsences']]});
 			}
 		],

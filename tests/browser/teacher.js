@@ -55,7 +55,7 @@ const plain = text => text.replace(/\s+/g, ' ').trim();
 				assert.match(first, new RegExp(`^${className}, пн 14 дек, 11-й урок перекличка.* до 12:00 18 декабря$`));
 				assert.match(second, /ср 16 дек, 11-й урок контрольная работа: нет отметок у \d+ ученик.* до 23 декабря$/);
 				const cell = teacher.locator(`[data-key="${page}/20261214/11"]`);
-				assert.match(plain(await cell.innerText()), /Забытый урок нет переклички$/);
+				assert.match(plain(await cell.innerText()), /11-й урок нет переклички Забытый урок$/);
 
 				await cell.click();
 				await teacher.waitForSelector('aside .topic');

@@ -166,7 +166,7 @@ const TODAY = 20261116;
 				await record(deputy, 'ROLE_DEPUTY', {teachingAssigned: {teacher: '202', page: pages[1], fromDay: TODAY}});
 				for (const page of pages) await record(deputy, 'ROLE_DEPUTY', {timetableSet: {page, hours: [{weekday: 1, slot: 7}]}});
 				await school.reload(teacher);
-				const both = teacher.locator(`.plan td:has([data-key$="/${TODAY}/7"]) a`);
+				const both = teacher.locator(`.plan [data-key$="/${TODAY}/7"]`);
 				for (const page of pages) {
 					const lesson = teacher.locator(`[data-key="${page}/${TODAY}/7"]`);
 					if (!(await lesson.getAttribute('aria-current'))) await lesson.click();

@@ -1,6 +1,6 @@
 // What a teacher still has to record: the gaps that GetTimetable names, less what is on its way from this browser.
 import {isForSome, workOf} from './book.js';
-import {moment, now, today, until} from './dates.js';
+import {clock, moment, now, today, until} from './dates.js';
 import {isPast, lessonLimit} from './limits.js';
 import {gradeOf, me, subjectOf} from './me.js';
 import {join, many} from './ui.js';
@@ -19,6 +19,8 @@ const WORDS = {
 };
 /** «а, б и в» @param {string[]} words */
 const listed = words => join([words.slice(0, -1).join(', '), words.at(-1)], ' и ');
+/** Lessons without a bell come last. @param {Api.PlannedLesson} l */
+const minuteOf = l => (l.toMinute ? l.fromMinute || 0 : DAY);
 
 /**
  * Gives each lesson the entries that concern it, and takes away the gaps that they close. A lesson that was begun beside the
@@ -68,9 +70,11 @@ export function withEntries(lessons, entries, pages) {
 			}
 			l.gaps = l.gaps.filter(g => !closed.includes(g.gapKind) && g.pupils !== 0);
 		}
-	return all.sort((a, b) => a.day - b.day || a.slot - b.slot);
+	return all.sort((a, b) => a.day - b.day || minuteOf(a) - minuteOf(b) || a.slot - b.slot);
 }
 
+/** «13:30». Each shift has its own first lesson, so a number names only a lesson without a bell. @param {Api.PlannedLesson} l */
+export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : `${l.slot}-й урок`);
 /** Whether this teacher is the one who holds the lesson. @param {Api.PlannedLesson} l */
 export const isMine = l => !l.cancelled && !+l.absent && (!+l.substitute || l.substitute === me.person);
 /** Without bells a lesson of today is over once it is recorded. @param {Api.PlannedLesson} l */

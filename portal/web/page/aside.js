@@ -1,10 +1,20 @@
 // The lesson that is chosen in the teacher's week, with the same form as on its page.
+import {SHIFT_NAMES} from '../lib/bells.js';
 import {shut} from '../lib/book.js';
-import {dayText, weekday, WEEKDAY} from '../lib/dates.js';
-import {dialog, fill, h} from '../lib/ui.js';
+import {clock, dayText, weekday, WEEKDAY} from '../lib/dates.js';
+import {startText} from '../lib/gaps.js';
+import {dialog, fill, h, join} from '../lib/ui.js';
 import {makeLessons} from './lesson.js';
 import {makeLessonBox} from './lessonbox.js';
 import {openPage} from './model.js';
+
+/** «Вторая смена, 1-й урок, до 14:10» @param {Api.PlannedLesson} l */
+function timeText({page, shift, slot, toMinute}) {
+	if (!toMinute) return '';
+	return page.subjectKind
+		? `До ${clock(toMinute)}`
+		: join([shift > 1 && SHIFT_NAMES[shift], `${slot}-й урок`, `до ${clock(toMinute)}`]);
+}
 
 /** @param {() => void} leave takes the focus back to the week */
 export function makeAside(leave) {
@@ -24,9 +34,9 @@ export function makeAside(leave) {
 			head = () =>
 				h(
 					'div.named',
-					h('h2', `${here.className}, ${WEEKDAY[weekday(day)].toLowerCase()}, ${slot}-й урок`),
+					h('h2', `${here.className}, ${WEEKDAY[weekday(day)].toLowerCase()}, ${startText(planned)}`),
 					h('a', {href}, 'Открыть журнал'),
-					h('small', `${here.subjectName}, ${dayText(day)}`)
+					h('small', join([`${here.subjectName}, ${dayText(day)}`, timeText(planned)], '. '))
 				);
 		fill(el, head(), h('p.dim', planned.cancelled ? 'Урок отменён.' : 'Открывается…'));
 		if (planned.cancelled) return;

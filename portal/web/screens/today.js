@@ -1,12 +1,15 @@
 // The teacher's week: what is still to record, the lessons, and beside them the one that is chosen. A phone begins with today.
 import {button, fill, go, h, join, many, words} from '../lib/ui.js';
-import {addDays, clock, dayText, moment, monday, now, shortDay, spanText, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
+import {addDays, clock, dayText, monday, shortDay, spanText, today, weekday, WEEKDAY} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import * as store from '../lib/store.js';
 import {inYear, isOtherYear, me, ofYear, ownPages, school, sessionNotice, shownDay} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
-import {dueText, dutiesOf, isMine, isOver, withEntries} from '../lib/gaps.js';
+import {dueText, dutiesOf, isMine, isOver, startText, withEntries} from '../lib/gaps.js';
+import {SHIFT_NAMES} from '../lib/bells.js';
+import {bellsOfLesson, clockOf, minuteNow} from '../today/clock.js';
+import {holidaysAt, whyOff} from '../today/days_off.js';
 import {retakesOf} from '../year/later.js';
 import {makeAside} from '../page/aside.js';
 import {draftKey} from '../page/lesson.js';
@@ -15,6 +18,8 @@ const NARROW = matchMedia('(max-width: 640px)'),
 	WIDE = matchMedia('(min-width: 1000px)');
 // Lines of «Осталось записать» that stand open.
 const SHOWN = 5;
+// The name «ГПД» needs no word beside it.
+const SUBJECT_KINDS = {SUBJECT_KIND_EXTRACURRICULAR: 'внеурочное', SUBJECT_KIND_CLUB: 'кружок'};
 const keyOf = l => `${l.page.page}/${l.day}/${l.slot}`;
 const read = (fromDay, toDay) => call('GetTimetable', {fromDay, toDay, withGaps: true});
 
@@ -29,8 +34,9 @@ function nextYearLink() {
 }
 
 export default async function teacher(root, asked) {
-	// On Sunday the week to come matters.
-	const first = monday(+asked || addDays(shownDay(), 1)),
+	// On Sunday the week to come matters, and in the holidays the next school week.
+	const holidays = !asked && holidaysAt(today(), school.classes),
+		first = monday(+asked || holidays?.back || addDays(shownDay(), 1)),
 		last = addDays(first, 6),
 		[from, to] = [-21, 13].map(n => addDays(monday(today()), n));
 	let lessons, index;
@@ -89,68 +95,74 @@ export default async function teacher(root, asked) {
 	};
 	// A teacher of one subject need not be told.
 	const subjectOf = l => pages.some(p => p.subject !== l.page.subject) && l.page.subjectName;
-	function entry(l, isLine) {
-		const [look, text] = stateOf(l);
+	// lead: what begins the second line. A phone has the times beside the lesson, and so has room for the state in a third line.
+	/** @param {import('../lib/gaps.js').Lesson} l */
+	function entry(l, lead, times) {
+		const [look, text] = stateOf(l),
+			{className, subjectName, subjectKind} = l.page,
+			isMoved = (l.roomChange || l.usualRoom) && !l.remote && !l.cancelled,
+			room = l.room && !l.remote && `каб. ${l.room}`,
+			more = join([subjectKind ? className : subjectOf(l), !isMoved && room]),
+			came = l.expectedPupils && `Были ${l.presentPupils || 0} из ${l.expectedPupils}`,
+			about = !l.cancelled && (came || l.topic || l.planTopic),
+			how = h('span.how', text, look === 'done' && h('span.sr', ' записан')),
+			isApart = times && look !== 'done',
+			name = subjectKind ? subjectName : className,
+			moved = isMoved && join([room, l.usualRoom && `вместо ${l.usualRoom}`], ' ');
 		return h(
 			'a',
 			{
 				href: `#/page/${keyOf(l)}`,
-				class: join([look, isNow(l) && 'now'], ' '),
+				class: join([look, isNow(l) && 'now', subjectKind && 'extra'], ' '),
+				title: !times && join([join([name, more]), look !== 'done' && text, moved, about], '\n'),
 				'data-key': keyOf(l),
-				'aria-current': !isLine && WIDE.matches && chosen === keyOf(l) && 'true',
+				'aria-current': !times && WIDE.matches && chosen === keyOf(l) && 'true',
 				onclick: pick(l)
 			},
-			isLine && h('span.at', h('b', `${l.slot}-й`), l.fromMinute && clock(l.fromMinute)),
+			times,
 			h(
 				'div',
+				h('p', h(l.cancelled ? 's' : 'b', name), ' ', h('span.dim', more)),
 				h(
-					'p',
-					h(l.cancelled ? 's' : 'b', l.page.className),
-					' ',
-					h('span.dim', join([subjectOf(l), l.room && `каб. ${l.room}`]))
+					'small.about',
+					[lead, times && lead && (moved || about || !isApart) ? '. ' : ' '],
+					!isApart && [how, look === 'done' ? '\u00a0' : ' '],
+					moved && [h('b', moved), about && '. '],
+					about
 				),
-				!l.cancelled && h('small.about', {title: l.topic || l.planTopic}, l.topic || l.planTopic),
-				h('small.how', text)
+				isApart && h('small', how)
 			)
 		);
 	}
-	function table(days, shown) {
-		const slots = shown.map(l => l.slot),
-			lowest = Math.min(...slots),
-			look = day => ({class: day === today() && 'today'}),
-			head = day =>
-				h('th', {scope: 'col', ...look(day)}, `${WD[weekday(day)]} `, h('b', day % 100), day === today() && ', сегодня');
-		const row = slot => {
-			const own = shown.filter(l => l.slot === slot),
-				// Two shifts have two times for one bell.
-				times = [...new Set(own.map(l => l.fromMinute).filter(Boolean))].sort((a, b) => a - b);
-			return h(
-				'tr',
-				h('th', {scope: 'row'}, h('b', slot), times, minute => h('small', clock(minute))),
-				days,
-				day =>
-					h(
-						'td',
-						look(day),
-						own.filter(l => l.day === day),
-						l => entry(l)
-					)
-			);
-		};
-		const rows = Array.from({length: Math.max(...slots) - lowest + 1}, (x, i) => row(lowest + i));
-		return h(
-			'table.plan',
-			{'aria-label': 'Мои уроки'},
-			h('thead', h('tr', h('th', {scope: 'col'}, 'Урок'), days, head)),
-			h('tbody', rows)
-		);
+	const kindOf = l => SUBJECT_KINDS[l.page.subjectKind];
+	function cell(l, isUsual) {
+		const time = isUsual ? h('time', startText(l)) : h('b', `${startText(l)}–${clock(l.toMinute)}`);
+		return entry(l, [time, kindOf(l) && ` ${kindOf(l)}`]);
 	}
-	const hours = list => h('ol.hours', list, l => h('li', entry(l, true)));
+	function hours(list) {
+		const lessons = list.filter(l => !l.page.subjectKind && l.toMinute),
+			opensShift = l => lessons.indexOf(l) > 0 && l.shift !== lessons[lessons.indexOf(l) - 1].shift;
+		return h('ol.hours', list, l => {
+			const lead = l.page.subjectKind
+					? kindOf(l)
+					: l.toMinute && join([`${l.slot}-й урок`, bellsOfLesson(l)?.classIds && 'свои звонки']),
+				times = h('span.at', h('b', l.toMinute ? startText(l) : `${l.slot}-й`), l.toMinute && clock(l.toMinute));
+			return [opensShift(l) && h('li.between', SHIFT_NAMES[l.shift]), h('li', entry(l, lead, times))];
+		});
+	}
+	// What the calendar says about a day.
+	function noteOf(day) {
+		/** @type {Api.PlannedLesson[]} */
+		const own = all.filter(l => l.day === day),
+			remote = [...new Set(own.filter(l => l.remote).map(l => l.page.className))],
+			whose = own.some(l => !l.remote) && remote.join(', ');
+		return join([remote.length > 0 && join(['Дистанционно', whose], ': '), whyOff(day, pages)], '. ');
+	}
 	function drawTodo(duties) {
 		const line = ({l, what, due}) => {
 			const {text, isNear} = dueText(due),
 				onclick = what.includes(':') ? undefined : pick(l), // Marks are put on the page.
-				name = `${l.page.className}, ${shortDay(l.day)}, ${l.slot}-й урок`;
+				name = `${l.page.className}, ${shortDay(l.day)}, ${startText(l)}`;
 			return h(
 				'li',
 				h('a', {href: `#/page/${keyOf(l)}`, onclick}, name),
@@ -187,7 +199,8 @@ export default async function teacher(root, asked) {
 				today(),
 				NARROW.matches,
 				WIDE.matches,
-				shown.map(l => [keyOf(l), stateOf(l), isNow(l), l.topic]),
+				shown.map(l => [keyOf(l), stateOf(l), isNow(l), l.topic, l.fromMinute, l.room, l.presentPupils]),
+				first <= today() && today() <= last && !NARROW.matches && minuteNow(),
 				duties.map(d => [keyOf(d.l), d.what, dueText(d.due)])
 			]);
 		if (next === drawn) return;
@@ -205,12 +218,20 @@ export default async function teacher(root, asked) {
 				h('h1', WEEKDAY[weekday(today())], h('span', dayText(today()))),
 				h('a', {href: `#/today/${today()}`}, 'Вся неделя')
 			);
-			fill(plan, hours(ofToday));
+			fill(plan, h('p.dim', noteOf(today())), hours(ofToday));
 		} else {
 			const turn = (label, sign, by) =>
 					h('button', {'aria-label': label, onclick: () => go('today', addDays(first, by))}, sign),
 				ofDay = day => shown.filter(l => l.day === day),
-				named = day => ofDay(day).length > 0 && [h('h2', `${WEEKDAY[weekday(day)]}, ${dayText(day)}`), hours(ofDay(day))];
+				named = day =>
+					(ofDay(day).length > 0 || noteOf(day)) && [
+						h('h2', `${WEEKDAY[weekday(day)]}, ${dayText(day)}`),
+						h('p.dim', noteOf(day)),
+						ofDay(day).length > 0 && hours(ofDay(day))
+					],
+				// Her pages may have holidays that the rest of the school has not.
+				off = holidays || (!shown.length && holidaysAt(first, pages)),
+				back = off && dayText(off.back);
 			fill(
 				title,
 				h('h1', 'Моя неделя', h('span', spanText(first, days.at(-1)))),
@@ -220,18 +241,26 @@ export default async function teacher(root, asked) {
 			);
 			fill(
 				plan,
+				off &&
+					h(
+						'p.holidays',
+						h('b', off.text),
+						' Уроки начнутся ',
+						off.back > last ? h('a', {href: `#/today/${off.back}`}, back) : back,
+						'.'
+					),
 				!shown.length
-					? h('p', 'На этой неделе уроков по расписанию нет.')
+					? (!off || off.back <= last) && h('p', 'На этой неделе уроков по расписанию нет.')
 					: NARROW.matches
 						? days.map(named)
-						: table(days, shown)
+						: clockOf(days, shown, cell, noteOf)
 			);
 		}
 		fill(
 			coming,
 			substitutions.length > 0 && [
 				h('h2', 'Ваши замены'),
-				h('p.all', substitutions, l => link(l.page, l, `${shortDay(l.day)}, ${l.slot}-й урок`))
+				h('p.all', substitutions, l => link(l.page, l, `${shortDay(l.day)}, ${startText(l)}`))
 			]
 		);
 	}
@@ -282,10 +311,7 @@ const link = (page, lesson, more) =>
 		more && `, ${more}`
 	);
 
-function isNow(l) {
-	const m = (now() - moment(l.day, 0)) / 60000;
-	return isMine(l) && !!l.fromMinute && l.fromMinute - 10 <= m && m < l.toMinute;
-}
+const isNow = l => isMine(l) && l.day === today() && (l.fromMinute || 0) - 10 <= minuteNow() && minuteNow() < l.toMinute;
 // [look, sentence]. Only what a majority has is called recorded.
 function stateOf(l) {
 	const having = state => l.entries.filter(e => e.state === state),
@@ -304,14 +330,18 @@ function stateOf(l) {
 	if (!isMine(l)) return ['', +l.absent ? 'нужна замена' : 'вас заменяют'];
 	const note = l.substitute === me.person && 'замена';
 	if (isLacking) return ['open', join([note, duty.lack])];
-	if (+l.lesson && !duty) return ['', join([note, '✓ записан'])];
-	return ['', join([note, isNow(l) && 'идёт сейчас'])];
+	if (+l.lesson && !duty) return ['done', join([note, '✓'], ' ')];
+	const wait = l.fromMinute - minuteNow();
+	return ['', join([note, isNow(l) && (wait > 0 ? `через ${many(wait, 'минуту', 'минуты', 'минут')}` : 'идёт сейчас')])];
 }
 // The answer stands under the remark; Enter sends it.
 function remark(r) {
 	const item = h('li.remark'),
 		text = words(500, {'aria-label': 'Ответ завучу', placeholder: 'Ответ завучу'});
-	const build = () => ['Ответ на замечание', {remarkAnswered: {remark: r.remark, textPart: store.about(me.person, text.value)}}];
+	const build = () => [
+		'Ответ на замечание',
+		{remarkAnswered: {remark: r.remark, textPart: store.about(me.person, text.value)}}
+	];
 	const then = () => {
 		r.answers = [{text: text.value.trim()}];
 		draw();

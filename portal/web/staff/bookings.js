@@ -1,6 +1,7 @@
 // The double bookings that a teacher would have with further pages.
 import {timetable} from '../lib/api.js';
 import {addDays, monday, WEEKDAY, weekday} from '../lib/dates.js';
+import {startText} from '../lib/gaps.js';
 import {distinct} from '../teaching/facts.js';
 import {overlap} from './substitute.js';
 
@@ -17,7 +18,7 @@ async function lessonsFrom(days) {
 }
 
 /**
- * A line for each weekday and bell at which the teacher would have several lessons.
+ * A line for each weekday and time at which the teacher would have several lessons.
  * @param {import('./posts.js').Posts} posts
  * @param {string} teacher
  * @param {Vacancy[]} vacancies that she is to take
@@ -30,10 +31,10 @@ export async function doubleBookings({year, posts}, teacher, vacancies) {
 		ownDays = posts.flatMap(post => post.spans.filter(s => s.person === teacher).map(s => s.from)),
 		lessons = await lessonsFrom([...given.map(v => v.fromDay), ...ownDays.filter(day => given.some(v => isWithin(v, day)))]),
 		hers = lessons.filter(l => isGiven(l) || l.holders?.some(t => t.person === teacher));
-	hers.sort((a, b) => weekday(a.day) - weekday(b.day) || a.slot - b.slot);
+	hers.sort((a, b) => weekday(a.day) - weekday(b.day) || (a.fromMinute || 0) - (b.fromMinute || 0) || a.slot - b.slot);
 	const lines = hers.filter(isGiven).flatMap(lesson => {
 		const names = hers.filter(l => overlap(l, lesson)).map(l => `${l.page.className}, ${l.page.subjectName}`);
-		return names.length > 1 ? `${WEEKDAY[weekday(lesson.day)]}, ${lesson.slot}-й урок: ${names.sort().join(' и ')}.` : [];
+		return names.length > 1 ? `${WEEKDAY[weekday(lesson.day)]}, ${startText(lesson)}: ${names.sort().join(' и ')}.` : [];
 	});
 	return distinct(lines);
 }
