@@ -4,6 +4,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/conflicts.h"
 #include "journal/reads/shared/away.h"
 #include "journal/reads/shared/bells.h"
 #include "journal/reads/shared/lesson_gaps.h"
@@ -21,7 +22,7 @@
 /* Whose timetable is asked for, by the generated names. */
 #define OF(name) ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_##name
 
-enum { DAYS_MAX = 62, SCHOOL_DAYS_MAX = 7 };
+enum { DAYS_MAX = 62, SCHOOL_DAYS_MAX = 7, CONFLICT_DAYS_MAX = 14 };
 
 /* A page whose lessons are shown. */
 struct planned_page {
@@ -144,6 +145,7 @@ static bool find_pages(struct timetable *t, const Zhurnal__V1__GetTimetableReque
     case OF(TEACHER):
         return add_teacher(t, asked->teacher);
     case OF(AWAY):
+    case OF(CONFLICTS):
     case OF(WHOLE_SCHOOL):
         return add_school(t);
     default:
@@ -509,12 +511,30 @@ static bool answer_school(struct timetable *t, const Zhurnal__V1__GetTimetableRe
 
 /* ---- the call ---- */
 
-/* A timetable has no marks in it: the staff may read each other's. Who is away is for the office.
- */
+static bool answer(struct timetable *t, const Zhurnal__V1__GetTimetableRequest *asked)
+{
+    sort_lessons(&t->school);
+    if (asked->of_case == OF(CONFLICTS)) {
+        return whole_school_put_classes(&t->school) &&
+            conflicts_answer(t->reading, &t->school, t->reply);
+    }
+    bool ok = true;
+    for (size_t i = 0; ok && i < t->school.n_lessons; i++) {
+        ok = SOURCE_ADD(t->source, t->reply, lessons, t->school.lessons[i]->shown);
+    }
+    if (ok && asked->of_case == OF(TEACHER) &&
+        read_rights_to_all(&t->reading->access, READ_RIGHTS_ROSTER)) {
+        return away_add_substitutions(t->source, t->teacher, t->days.from, t->reply);
+    }
+    return ok && ((!t->is_whole_school && asked->of_case != OF(AWAY)) || answer_school(t, asked));
+}
+
+/* A timetable has no marks in it: the staff may read each other's. Who is away is for the office,
+ * and so are conflicts. */
 static bool may_read(
     const struct read_rights *access, const Zhurnal__V1__GetTimetableRequest *request)
 {
-    if (request->of_case == OF(AWAY)) {
+    if (request->of_case == OF(AWAY) || request->of_case == OF(CONFLICTS)) {
         return read_rights_to_all(access, READ_RIGHTS_ROSTER);
     }
     if (read_rights_to_all(access, READ_RIGHTS_STAFF)) {
@@ -539,9 +559,11 @@ int reads_get_timetable(struct reading *reading, const void *request, void *repl
         .source = &reading->source,
         .days = {asked->from_day, asked->to_day},
         .with_gaps = asked->with_gaps && asked->of_case == OF(_NOT_SET),
-        .is_whole_school = asked->of_case == OF(WHOLE_SCHOOL),
+        .is_whole_school = asked->of_case == OF(WHOLE_SCHOOL) || asked->of_case == OF(CONFLICTS),
         .reply = reply};
-    const int days_max = t.is_whole_school ? SCHOOL_DAYS_MAX : DAYS_MAX;
+    const int days_max = asked->of_case == OF(CONFLICTS) ? CONFLICT_DAYS_MAX
+        : t.is_whole_school                              ? SCHOOL_DAYS_MAX
+                                                         : DAYS_MAX;
     if (!may_read(&reading->access, asked)) {
         return reading_refuse(reading);
     }
@@ -559,14 +581,5 @@ int reads_get_timetable(struct reading *reading, const void *request, void *repl
         ok = read_page(&t, t.pages[i]) &&
             (asked->of_case != OF(CLASS_ID) || add_hours(&t, t.pages[i]));
     }
-    if (ok) {
-        sort_lessons(&t.school);
-    }
-    for (size_t i = 0; ok && i < t.school.n_lessons; i++) {
-        ok = SOURCE_ADD(t.source, t.reply, lessons, t.school.lessons[i]->shown);
-    }
-    if (ok && (t.is_whole_school || asked->of_case == OF(AWAY))) {
-        ok = answer_school(&t, asked);
-    }
-    return ok ? STATUS_OK : reading_no_memory(reading);
+    return ok && answer(&t, asked) ? STATUS_OK : reading_no_memory(reading);
 }

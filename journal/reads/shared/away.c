@@ -170,3 +170,17 @@ bool away_answer(const struct whole_school *school, const Zhurnal__V1__GetTimeta
     }
     return ok;
 }
+
+bool away_add_substitutions(struct source *source, uint64_t teacher, uint32_t from_day,
+    Zhurnal__V1__GetTimetableResponse *reply)
+{
+    bool ok = true;
+    FOR_EACH_FACT (fact, &source->facts, ROW_PERSON, teacher, KIND(SUBSTITUTION_SET)) {
+        const uint32_t to_day = fact->substitution.to_day;
+        if (ok && fact->substitution.absent == teacher && (to_day == 0 || to_day >= from_day)) {
+            Zhurnal__V1__Fact *quote = quote_fact(source, fact, false);
+            ok = SOURCE_ADD(source, reply, substitutions, quote);
+        }
+    }
+    return ok;
+}

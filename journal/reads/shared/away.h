@@ -11,4 +11,8 @@
 bool away_answer(const struct whole_school *school, const Zhurnal__V1__GetTimetableRequest *asked,
     Zhurnal__V1__GetTimetableResponse *reply);
 
+/* Adds the substitutions that the office may take back if this teacher returns early. */
+bool away_add_substitutions(struct source *source, uint64_t teacher, uint32_t from_day,
+    Zhurnal__V1__GetTimetableResponse *reply);
+
 #endif

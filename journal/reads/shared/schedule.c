@@ -144,8 +144,7 @@ bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_
     return ok;
 }
 
-/* *lesson is NULL if the page has nothing at this bell. */
-static bool read_slot(
+bool schedule_read_slot(
     struct schedule *s, uint32_t day, uint32_t slot, struct schedule_lesson **lesson)
 {
     struct schedule_day lessons;
@@ -191,7 +190,7 @@ static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
             break;
         }
         struct schedule_lesson *origin;
-        if (!read_slot(s, move->day, move->slot, &origin)) {
+        if (!schedule_read_slot(s, move->day, move->slot, &origin)) {
             return false;
         }
         lesson = origin;
@@ -231,7 +230,8 @@ bool schedule_find_time(
     }
     struct schedule_lesson *lesson;
     const Zhurnal__V1__TimetableHour *hour;
-    const bool ok = read_slot(schedule, day, slot, &lesson) && find_hour(schedule, lesson, &hour);
+    const bool ok =
+        schedule_read_slot(schedule, day, slot, &lesson) && find_hour(schedule, lesson, &hour);
     if (ok && lesson != NULL) {
         use_own_times(lesson, hour, time);
     }
@@ -382,7 +382,7 @@ static bool drop_if_replaces(
     struct schedule other = {.source = s->source, .bells = s->bells, .opened = opened};
     struct schedule_lesson *replaced;
     struct schedule_holders holders;
-    bool ok = read_slot(&other, lesson->day, lesson->slot, &replaced);
+    bool ok = schedule_read_slot(&other, lesson->day, lesson->slot, &replaced);
     if (!ok || replaced == NULL || replaced->is_cancelled || replaced->held != 0 ||
         are_of_two_classes(opened, s->opened)) {
         return ok;

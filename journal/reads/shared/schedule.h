@@ -38,6 +38,9 @@ struct schedule_day {
 bool schedule_read_timetable(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
 /* Every bell of the day at which the page has a lesson that is planned, cancelled or held. */
 bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
+/* *lesson is NULL if the page has nothing at this bell. */
+bool schedule_read_slot(
+    struct schedule *s, uint32_t day, uint32_t slot, struct schedule_lesson **lesson);
 
 struct schedule_moves {
     uint32_t from_day, from_slot; /* 0: no lesson was moved here. */
