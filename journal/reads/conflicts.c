@@ -3,8 +3,6 @@
 #include "journal/facts/people.h"
 #include "journal/reads/stale_changes.h"
 
-#include <string.h>
-
 #define CONFLICT(name) ZHURNAL__V1__CONFLICT_KIND__CONFLICT_KIND_##name
 
 /* A timetable in which everything clashes has a hundred thousand pairs. */
@@ -102,10 +100,8 @@ static Zhurnal__V1__PageTeacher *common_teacher(struct answer *a, struct pair pa
 
 static bool share_room(struct pair pair)
 {
-    const Zhurnal__V1__PlannedLesson *first = pair.first->shown;
-    const Zhurnal__V1__PlannedLesson *second = pair.second->shown;
-    return first->room[0] != '\0' && first->remote == NULL && second->remote == NULL &&
-        strcmp(first->room, second->room) == 0;
+    return pair.first->shown->remote == NULL && pair.second->shown->remote == NULL &&
+        whole_school_share_room(pair.first, pair.second);
 }
 
 /* A pupil leaves a club or the after-school group for a lesson. */

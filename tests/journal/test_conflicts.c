@@ -133,7 +133,9 @@ static void a_teacher_has_two_lessons_unless_they_are_joined(void **state)
 static void a_room_is_free_on_a_distance_day(void **state)
 {
     struct rules_fixture *f = *state;
-    STORY(f, DEPUTY, MONDAY, HOUR "," SUBSTITUTE, SIXTH_PAGE, 1, "24", PAGE, 1, MONDAY, MONDAY);
+    STORY(f, DEPUTY, MONDAY, HOUR "," HOUR, PAGE, 1, "Спортзал", SIXTH_PAGE, 1, "спортзал");
+    EXPECT_TODAY("");
+    STORY(f, DEPUTY, MONDAY, SUBSTITUTE, PAGE, 1, MONDAY, MONDAY);
     EXPECT_TODAY("room 1123-1123: 130 132 +0;");
     STORY(f, DEPUTY, MONDAY,
         "{'calendar_day_set': {'as_weekday': 1, 'remote': true, 'class_ids': [111]}}");

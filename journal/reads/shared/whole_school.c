@@ -1,9 +1,9 @@
 #include "journal/reads/shared/whole_school.h"
 
 #include "journal/facts/people.h"
+#include "proto/words/collate.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 /* ---- the classes of a page ---- */
 
@@ -75,10 +75,17 @@ Zhurnal__V1__SubjectKind whole_school_kind_of(const struct whole_school_lesson *
     return (shown->held_page != NULL ? shown->held_page : shown->page)->subject_kind;
 }
 
-static int compare_places(const struct whole_school_lesson *a, const struct whole_school_lesson *b)
+bool whole_school_share_room(
+    const struct whole_school_lesson *a, const struct whole_school_lesson *b)
 {
-    return a->shown->day != b->shown->day ? (a->shown->day > b->shown->day ? 1 : -1)
-                                          : strcmp(a->shown->room, b->shown->room);
+    return a->shown->room[0] != '\0' && collate_begins(a->shown->room, b->shown->room) &&
+        collate_begins(b->shown->room, a->shown->room);
+}
+
+static bool share_day_and_room(
+    const struct whole_school_lesson *a, const struct whole_school_lesson *b)
+{
+    return a->shown->day == b->shown->day && whole_school_share_room(a, b);
 }
 
 bool whole_school_are_joined(
@@ -89,8 +96,7 @@ bool whole_school_are_joined(
         has_one_teacher = whole_school_is_holder(b, a->shown->holders[i]->person);
     }
     return has_one_teacher && a->page != b->page && lesson_time_is_together(a->time, b->time) &&
-        a->shown->room[0] != '\0' && compare_places(a, b) == 0 &&
-        whole_school_kind_of(a) == whole_school_kind_of(b);
+        share_day_and_room(a, b) && whole_school_kind_of(a) == whole_school_kind_of(b);
 }
 
 static int by_place(const void *left, const void *right)
@@ -99,7 +105,10 @@ static int by_place(const void *left, const void *right)
     const struct whole_school_lesson *b = *(struct whole_school_lesson *const *)right;
     const uint64_t a_page = a->shown->page->page;
     const uint64_t b_page = b->shown->page->page;
-    const int order = compare_places(a, b);
+    if (a->shown->day != b->shown->day) {
+        return a->shown->day > b->shown->day ? 1 : -1;
+    }
+    const int order = collate(a->shown->room, b->shown->room);
     return order != 0 ? order : (a_page > b_page) - (a_page < b_page);
 }
 
@@ -142,7 +151,7 @@ bool whole_school_put_joined(const struct whole_school *school)
     qsort(sorted, count, sizeof *sorted, by_place);
     bool ok = true;
     for (size_t first = 0, end = 0; first < count; first = end) {
-        while (end < count && compare_places(sorted[first], sorted[end]) == 0) {
+        while (end < count && share_day_and_room(sorted[first], sorted[end])) {
             end++;
         }
         for (size_t i = first; ok && i < end; i++) {

@@ -34,6 +34,9 @@ struct whole_school {
 /* Sets `pupils` of each page, and class_ids of its summary. */
 bool whole_school_put_classes(const struct whole_school *school);
 
+/* Whether both name the same room, in upper or lower case. */
+bool whole_school_share_room(
+    const struct whole_school_lesson *a, const struct whole_school_lesson *b);
 /* Whether one teacher holds both together, in one room that has a name, and as one kind of subject.
  * A combined class is recorded in this way. */
 bool whole_school_are_joined(
