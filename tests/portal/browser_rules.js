@@ -99,6 +99,28 @@ async function checkStandings() {
 	check('or none, if the report lacks one of them', standingsByIds(rows.slice(1), answer), {});
 }
 
+async function checkTakingBack() {
+	const {takeDaysBack} = await load('../timetable/take_back.js'),
+		{moment, setServerTime} = await load('dates.js'),
+		fact = (number, event) => ({ref: {entryId: 'a', event: number}, event: {day: 20261123, ...event}}),
+		one = (number, slot) => fact(number, {substitutionSet: {page: '1', slot, fromDay: 20261123, toDay: 20261123}}),
+		room = (number, slot) => fact(number, {lessonRoomSet: {page: '1', slot}}),
+		endless = fact(5, {substitutionSet: {fromDay: 20261120}}),
+		lesson = (fromMinute, change) => ({day: 20261123, fromMinute, toMinute: fromMinute + 40, changes: [change.ref]}),
+		said = ({entryVoided, replaces, substitutionSet: set}) =>
+			entryVoided ? `void ${entryVoided.ref.event}` : `${replaces ? 'correct' : 'add'} ${set.fromDay}-${set.toDay}`,
+		taken = (changes, lessons) =>
+			takeDaysBack(changes, [{fromDay: 20261123, toDay: 20261125}], lessons).flatMap(x => x.events.map(said));
+	setServerTime(moment(20261123, 520));
+	check(
+		'a lesson that has begun keeps its substitute and its room',
+		taken([one(1, 1), room(2, 1), one(3, 2), room(4, 2)], [lesson(510, one(1, 1)), lesson(560, one(3, 2))]),
+		['void 3', 'void 4']
+	);
+	check('a long substitution loses only the days', taken([endless], []), ['correct 20261120-20261122', 'add 20261126-0']);
+	check('but not one with a lesson that has begun', taken([endless], [lesson(510, endless)])[0], 'correct 20261120-20261123');
+}
+
 async function main() {
 	globalThis.addEventListener = () => {};
 	await checkLimits();
@@ -106,6 +128,7 @@ async function main() {
 	await checkBells();
 	await checkGaps();
 	await checkStandings();
+	await checkTakingBack();
 	console.log(`${passed} passed, ${failed} failed`);
 	// The channel between tabs, which the drafts open, would keep Node running.
 	process.exit(failed > 0 ? 1 : 0);

@@ -4,11 +4,14 @@ import {button, fill, h, many} from '../lib/ui.js';
 /**
  * @typedef {object} Task
  * @property {unknown} text
- * @property {unknown} link one link, or the buttons that settle it here
+ * @property {unknown} [link] one link, or the buttons that settle it here. Without it, the text takes the whole line
  * @property {number} [due] a day
  */
 
 const SHOWN = 3;
+
+/** Reads and draws the whole screen anew. */
+export const reopen = () => dispatchEvent(new HashChangeEvent('hashchange'));
 
 /** @returns {{el: HTMLElement, add: (source: Promise<(Task | false)[]>) => Promise<void>}} */
 export default function forYou() {
@@ -39,13 +42,13 @@ export default function forYou() {
 	/** The other lines stay as they are, because one may have a form open. @param {Task} task */
 	function insert({text, link, due = Infinity}) {
 		const later = [...list.children].find(li => +li.dataset.due > due);
-		list.insertBefore(h('li', {'data-due': due}, h('p', text), h('div.links', link)), later || null);
+		const kids = link === undefined ? h('div.whole', text) : [h('p', text), h('div.links', link)];
+		list.insertBefore(h('li', {'data-due': due}, kids), later || null);
 	}
 	/** What was not read may have the nearest time limit, so this line stands first and is never folded. */
 	function tellOfFailure() {
 		if (hasFailed) return;
 		hasFailed = true;
-		const reopen = () => dispatchEvent(new HashChangeEvent('hashchange'));
 		insert({text: h('b', 'Не все дела удалось прочитать.'), link: button('Попробовать снова', reopen, 'button.link'), due: 0});
 	}
 	return {el, add: source => source.then(tasks => tasks.forEach(task => task && insert(task)), tellOfFailure)};

@@ -4,9 +4,10 @@ import {askPortal} from '../lib/attention.js';
 import {addDays, spanText, today} from '../lib/dates.js';
 import {LEVEL_OF_PROMISES, LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {inYear, me, school} from '../lib/me.js';
+import {LONG_DAYS} from '../lib/staff.js';
 import {h, join, many, pageName} from '../lib/ui.js';
 import {isClosed, retakesYear} from '../lib/years.js';
-import {linkTo} from './for_you.js';
+import {linkTo, reopen} from './for_you.js';
 import {grouped, rowsOf, twoNames} from './parts.js';
 import {lackOf} from '../lib/lack.js';
 
@@ -26,6 +27,14 @@ export async function servers() {
 	return [
 		needsAttention && {text: [h('b', 'Серверам журнала нужно внимание.'), ' Скажите администратору.'], link: help, due: today()}
 	];
+}
+
+/** Most days have no conflict, so the module is loaded only on those that have. @returns {Tasks} */
+export async function conflicts() {
+	if (link.state) return [];
+	const answer = await call('GetTimetable', {conflicts: true, fromDay: today(), toDay: addDays(today(), LONG_DAYS - 1)}),
+		list = answer.conflicts && (await import('../timetable/conflicts.js')).conflictList(answer, reopen);
+	return list ? [{text: list.el, due: list.day}] : [];
 }
 
 /** Most heads have no request and no block, so the module is loaded only for those who have. @returns {Tasks} */

@@ -39,8 +39,8 @@ export default async function control(root) {
 			),
 		late = [gapsSection(pages, button('Продлить срок', extend, 'button.link')), extension],
 		closing = closingSections();
-	const {servers, dataRequests, unansweredFamilies, retakes, unusualAccess, cards} = tasks;
-	for (const source of [servers, dataRequests, outages, unansweredFamilies, retakes, unusualAccess, cards])
+	const {servers, conflicts, dataRequests, unansweredFamilies, retakes, unusualAccess, cards} = tasks;
+	for (const source of [servers, conflicts, dataRequests, outages, unansweredFamilies, retakes, unusualAccess, cards])
 		waiting.add(source());
 	for (const source of [tasks.earlierRemarks, tasks.changedPages, tasks.classesWithoutPages]) waiting.add(source(pages));
 	const [teachers] = await Promise.all([away, pages, waiting.add(away.then(uncovered)), waiting.add(tasks.remarks(pages))]);

@@ -2,14 +2,15 @@
 import {call} from '../lib/api.js';
 import {addDays, dayText, spanText, today} from '../lib/dates.js';
 import {press} from '../lib/form.js';
-import {me, teachers} from '../lib/me.js';
+import {isHeadOrDeputy, me, teachers} from '../lib/me.js';
 import {isLongAbsence, LONG_DAYS} from '../lib/staff.js';
-import {button, choice, daySpan, h, heads} from '../lib/ui.js';
+import {button, choice, daySpan, fill, h, heads, initials, join} from '../lib/ui.js';
 import {overlap} from '../staff/substitute.js';
 import {wholeDaysForm} from './forms.js';
 import {needsTeacher, shortName, teachersOf} from './lessons.js';
 import {otherSubstitute} from './menu.js';
 import {popup, popupForm, showLater} from './popup.js';
+import {CHANGES_MAX, eventsOf, lostDaysText, substitutionsText, takeDaysBack, without} from './take_back.js';
 import {substitution, teachersOfSubject, together} from './ways.js';
 
 /** @typedef {import('./lessons.js').Absence} Absence */
@@ -18,6 +19,9 @@ import {substitution, teachersOfSubject, together} from './ways.js';
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 
 const OFFERS_MAX = 12;
+const SUBSTITUTES_NAMED = 4;
+// One GetTimetable has at most so many days.
+const TIMETABLE_DAYS_MAX = 62;
 const CORRECTED = 'CORRECTION_REASON_OTHER';
 
 /** @param {number} fromDay @param {number} toDay */
@@ -48,20 +52,56 @@ export function askWhoIsAway(anchor, {day, absences}, then) {
 	showLater(box, ask());
 }
 
-/** The days on which somebody was away stay. @param {Element} anchor @param {Absence} absence @param {string} name @param {Done} then */
-function changeAbsence(anchor, {ref, day, person, fromDay, toDay}, name, then) {
-	const box = popup(anchor, `Нет учителя: ${name}`),
+/**
+ * Reads the substitutions of an absence. The result says which of them end if the absence keeps only some of its days, or none.
+ * @param {Absence} absence
+ */
+async function readSubstitutions({person, fromDay, toDay}) {
+	const coming = {fromDay: Math.max(fromDay, today()), toDay},
+		asked = {teacher: person, fromDay: coming.fromDay, toDay: addDays(coming.fromDay, TIMETABLE_DAYS_MAX - 1)},
+		{substitutions = [], lessons = []} = await call('GetTimetable', asked),
+		// One that began earlier has another cause.
+		own = substitutions.filter(({event}) => (event.substitutionSet?.fromDay || 0) >= fromDay),
+		rooms = lessons
+			.filter(l => l.roomChange)
+			.map(l => /** @type {Api.Fact} */ ({ref: l.roomChange, event: {day: l.day, lessonRoomSet: {page: l.page.page, slot: l.slot}}}));
+	/** @param {import('./take_back.js').Days} [kept] */
+	return kept => {
+		const taken = takeDaysBack([...own, ...rooms], kept ? without(coming, kept) : [coming], lessons),
+			isLost = (/** @type {Lesson} */ l) => taken.some(one => one.days.some(d => d.fromDay <= l.day && l.day <= d.toDay)),
+			holders = lessons.filter(isLost).flatMap(l => l.holders?.filter(t => t.person === l.substitute && t.person !== person) || []),
+			names = [...new Set(holders.map(t => initials(t.name)))],
+			who = join([...names.slice(0, SUBSTITUTES_NAMED), names.length > SUBSTITUTES_NAMED && 'другие']),
+			what = taken.length > 0 && [h('b', substitutionsText(taken)), `, ${lostDaysText(taken)}`, who && ` (${who})`];
+		if (!isHeadOrDeputy(me.role)) return {events: [], text: what && ['Попросите завуча снять: ', what]};
+		const rest = taken.length > CHANGES_MAX && `. Сразу снимутся первые ${CHANGES_MAX}, остальные будут в списке накладок`;
+		return {events: eventsOf(taken), text: what && ['Будет снято: ', what, rest]};
+	};
+}
+
+/**
+ * The days on which somebody was away stay. The substitutions of the other days end in the same entry.
+ * @param {import('./popup.js').Popup} box
+ * @param {Absence} absence
+ * @param {Done} then
+ */
+async function absenceForm(box, absence, then) {
+	const {ref, day, person, fromDay, toDay} = absence,
+		ending = await readSubstitutions(absence),
 		[from, to] = daySpan(fromDay, toDay),
 		corrected = (/** @type {number} */ first, /** @type {number} */ last) => {
 			checkDays(first, last);
 			return [
 				'Отсутствие учителя',
-				{day, replaces: ref, correctionReason: CORRECTED, staffAway: {person, fromDay: first, toDay: last}}
+				{day, replaces: ref, correctionReason: CORRECTED, staffAway: {person, fromDay: first, toDay: last}},
+				...ending({fromDay: first, toDay: last}).events
 			];
 		},
 		hasBegun = fromDay < today() && today() <= toDay,
 		end = () =>
-			hasBegun ? corrected(fromDay, addDays(today(), -1)) : ['Учитель на месте', {day, entryVoided: {ref, reason: CORRECTED}}],
+			hasBegun
+				? corrected(fromDay, addDays(today(), -1))
+				: ['Учитель на месте', {day, entryVoided: {ref, reason: CORRECTED}}, ...ending().events],
 		// Nothing ends the posts of those who have taken her pages.
 		advice = isLongAbsence({fromDay, toDay}) &&
 			me.role !== 'ROLE_SECRETARY' && [
@@ -73,12 +113,24 @@ function changeAbsence(anchor, {ref, day, person, fromDay, toDay}, name, then) {
 		ended = async () => {
 			await changed();
 			box.close();
-		};
-	box.show(
-		popupForm(box, {fields: {'Первый день': from, 'Последний день': to}, go: 'Записать', build: corrected, then: changed}),
+		},
+		kids = h('p.ending', {role: 'status'}),
+		/** @type {HTMLElement} */
+		days = popupForm(box, {fields: {'Первый день': from, 'Последний день': to}, kids, go: 'Записать', build: corrected, then: changed}),
+		say = () => fill(kids, from.day > 0 && from.day <= to.day && ending({fromDay: from.day, toDay: to.day}).text);
+	// The arrow keys change a day too.
+	for (const kind of ['input', 'change', 'keydown']) days.addEventListener(kind, say);
+	return [
+		days,
 		h('div.apart', press(fromDay <= today() && today() <= toDay ? 'Уже здесь' : 'Отменить отсутствие', end, ended)),
-		h('small', 'Назначенные замены останутся. Чтобы снять замену, нажмите на урок и «Вернуть как было…».')
-	);
+		h('small.ending', ending().text)
+	];
+}
+
+/** @param {Element} anchor @param {Absence} absence @param {string} name @param {Done} then */
+function changeAbsence(anchor, absence, name, then) {
+	const box = popup(anchor, `Нет учителя: ${name}`);
+	showLater(box, absenceForm(box, absence, then));
 }
 
 /** The days of an absence, which open its form. @param {Absence} absence @param {string} name @param {Done} then */
@@ -98,10 +150,12 @@ export function absenceLink(absence, name, then) {
 	];
 }
 
-/** Of two lessons at one time a teacher takes the first. @param {Lesson[]} lessons @param {string} person */
+/** Of two lessons at one time a teacher takes the first, and those that are joined with it. @param {Lesson[]} lessons @param {string} person */
 function lessonsFor(lessons, person) {
-	const free = lessons.filter(l => l.freeTeachers?.includes(person));
-	return free.filter(l => free.find(x => overlap(x, l)) === l);
+	const /** @type {Lesson[]} */ taken = [];
+	for (const l of lessons)
+		if (l.freeTeachers?.includes(person) && taken.every(x => !overlap(x, l) || x.joinedPages?.includes(l.page.page))) taken.push(l);
+	return taken;
 }
 
 /**

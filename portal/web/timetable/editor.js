@@ -3,6 +3,7 @@ import {alert} from '../lib/form.js';
 import {record, sent} from '../lib/store.js';
 import {fill, h} from '../lib/ui.js';
 import {warnOnce} from '../staff/substitute.js';
+import {showConflicts} from './conflicts.js';
 import {keyOf, readTimetable, withChanges} from './lessons.js';
 import {makePencil} from './pencil.js';
 import {undoing} from './ways.js';
@@ -20,21 +21,24 @@ export async function openEditor(fromDay, toDay, draw) {
 	await sent(); // The screen before this one may just have recorded its pencil.
 	let recorded = await readTimetable(fromDay, toDay),
 		[asked, shown] = [0, 0];
-	const [trouble, said] = [alert(), h('output.said')],
+	const [trouble, said, conflicts] = [alert(), h('output.said'), h('div')],
 		warn = warnOnce(),
-		undone = new Set();
+		undone = new Set(),
+		check = () => showConflicts(conflicts, {then: () => done(), day: fromDay});
 	async function load() {
 		const turn = ++asked,
 			timetable = await readTimetable(fromDay, toDay);
 		if (turn > shown) [recorded, shown] = [timetable, turn];
 	}
-	const pencil = makePencil({draw, load, complain: text => fill(trouble, text).isConnected});
+	// A click on a substitute may end a conflict that is shown.
+	const loadAll = () => Promise.all([load(), conflicts.firstChild && check()]);
+	const pencil = makePencil({draw, load: loadAll, complain: text => fill(trouble, text).isConnected});
 	async function finish() {
 		if (!(await pencil.finish())) throw Error(trouble.textContent || 'Нет связи со школой. Прошлое изменение ещё ждёт записи.');
 	}
 	/** @param {unknown[] | string} [text] */
 	async function done(text) {
-		await load();
+		await Promise.all([load(), check()]);
 		fill(said, text);
 		draw();
 	}
@@ -73,7 +77,7 @@ export async function openEditor(fromDay, toDay, draw) {
 		complain,
 		send: pencil.finish,
 		inPencil: pencil.inPencil,
-		messages: h('div.messages', trouble, said)
+		messages: h('div.messages', trouble, said, conflicts)
 	};
 }
 
