@@ -95,7 +95,7 @@ function divider({year, lines, change}, line) {
 					subject,
 					hours,
 					teachers: old[i]?.teachers || [],
-					insteadOf: page?.isUsed ? '' : page?.page || insteadOf
+					insteadOf: page?.page || insteadOf
 				};
 			});
 		change([...made, ...old.filter(l => !made.some(m => keyOf(m) === keyOf(l))).map(l => ({...l, isRemoved: true}))]);

@@ -1,5 +1,6 @@
 // The forms of «Учебные группы»: a new division, its name and classes, and a group with its subjects.
 import {button, field, h, select, words} from '../lib/ui.js';
+import {addDays, dayText} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
 import {SCALES} from '../lib/words.js';
@@ -12,6 +13,7 @@ import {
 	hasDivisions,
 	labelOf,
 	NEEDS_UPGRADE,
+	overlap,
 	pagesOf,
 	settling,
 	subjectBy,
@@ -19,7 +21,7 @@ import {
 	taughtGroups,
 	withName
 } from './divisions.js';
-import {lineEvents} from './lines.js';
+import {leavingTimetable, lineEvents} from './lines.js';
 import {actForm} from './recording.js';
 
 /**
@@ -60,17 +62,38 @@ function readClasses(year, text) {
 	return year.classes.filter(c => found.includes(c)).map(c => c.classId);
 }
 
+/** Today's lessons may be recorded already. @param {Year} year */
+const handingDay = year => Math.min(addDays(year.day, 1), year.lastDay);
+
+/** Asks whether groups take the lessons of a class that has begun the subject undivided. @param {Year} year @param {HTMLInputElement} subject */
+function handingField(year, subject) {
+	const /** @type {HTMLInputElement} */ input = tick(true),
+		/** @type {HTMLElement} */
+		el = pick(input, `Передать группам уроки класса в расписании с ${dayText(handingDay(year))}`),
+		show = () => {
+			const name = subject.value.trim().toLowerCase();
+			el.hidden = !year.pages.some(p => p.isUsed && p.isTimetabled && subjectBy(p.subject).name.toLowerCase() === name);
+		};
+	subject.addEventListener('input', show);
+	show();
+	return {el, input};
+}
+
 /**
- * The events that give groups a subject. An unused page of the whole class gives way to them, with its timetable.
- * @param {Year} year @param {Group[]} groups @param {string} name @param {string} teacher
- * @param {{isUnmarked: boolean, subjectKind?: string}} how says how the subject is defined, if the school does not have it
+ * The events that give groups a subject. An unused page of the whole class gives way to them, with its timetable. One that is in
+ * use stays, and with `takesLessons` it gives them its coming lessons.
+ * @param {Year} year
+ * @param {Group[]} groups
+ * @param {{name: string, teacher: string, isUnmarked: boolean, subjectKind?: string, takesLessons: boolean}} said
+ *   isUnmarked and subjectKind say how the subject is defined, if the school does not have it.
  */
-function opening(year, groups, name, teacher, {isUnmarked, subjectKind}) {
+function opening(year, groups, {name, teacher, isUnmarked, subjectKind, takesLessons}) {
 	if (!name) return [];
 	const known = subjects().find(s => s.name.toLowerCase() === name.toLowerCase()),
 		subject = known?.subject || newNumber(),
-		whole = year.pages.filter(
-			p => p.subject === subject && !p.isUsed && groups.some(g => !g.isOptional && g.classIds.includes(p.owner))
+		ofSubject = year.pages.filter(p => p.subject === subject),
+		whole = ofSubject.filter(
+			p => (!p.isUsed || takesLessons) && groups.some(g => !g.isOptional && g.classIds.includes(p.owner))
 		);
 	if (known?.marked && isUnmarked)
 		throw Error(`По предмету «${known.name}» ставят отметки. Назовите занятия без отметок иначе.`);
@@ -79,10 +102,15 @@ function opening(year, groups, name, teacher, {isUnmarked, subjectKind}) {
 		...(known ? [] : [{subjectDefined: {subject, name, scale: SCALES[0].value, marked: !isUnmarked, homework: !isUnmarked, subjectKind}}]),
 		...groups.flatMap(group => {
 			const old = whole.find(p => group.classIds.includes(p.owner)),
+				sisters = year.groups.filter(g => g.division === group.division && overlap(g.classIds, group.classIds)),
+				// The class may have given its lessons to the first group already.
+				source = old?.isOver ? ofSubject.find(p => sisters.some(g => g.group === p.owner)) : old,
 				line = {subject, group, classIds: group.classIds, teachers: teacher ? [teacher] : [], hours: old?.hours || 0};
-			return lineEvents(year, {...line, insteadOf: old?.page}, year.firstDay);
+			return lineEvents(year, {...line, insteadOf: source?.page}, old?.isUsed ? handingDay(year) : year.firstDay);
 		}),
-		...whole.flatMap(p => p.facts.map(voiding).reverse())
+		...whole
+			.filter(p => !p.isOver)
+			.flatMap(p => (p.isUsed ? leavingTimetable(p, handingDay(year)) : p.facts.map(voiding).reverse()))
 	];
 }
 
@@ -99,6 +127,7 @@ export function newDivision(screen) {
 		[optional, unmarked] = [tick(isClub), tick(isClub)],
 		kind = kindField(isClub ? 'SUBJECT_KIND_CLUB' : ''),
 		kindLine = h('label.pair', {hidden: !isClub}, 'Вид занятий', kind),
+		handing = handingField(year, subject),
 		usual = () => (optional.checked ? 'одна группа' : 'группа 1, группа 2'),
 		labels = h('input', {maxlength: 200, placeholder: usual()});
 	optional.addEventListener('change', () => {
@@ -126,10 +155,8 @@ export function newDivision(screen) {
 		const groups = (together.checked ? [ids] : ids.map(id => [id])).flatMap(classIds =>
 			names.map(label => withName(year, {group: newNumber(), division, divisionName, classIds, isOptional}, label))
 		);
-		return save(
-			[...groups.map(g => forming(year, g)), ...opening(year, groups, taught, teacher.value, {isUnmarked: unmarked.checked, subjectKind})],
-			groups[0].group
-		);
+		const said = {name: taught, teacher: teacher.value, isUnmarked: unmarked.checked, subjectKind, takesLessons: handing.input.checked};
+		return save([...groups.map(g => forming(year, g)), ...opening(year, groups, said)], groups[0].group);
 	}
 	const pair = (/** @type {string} */ text, /** @type {Node} */ input) => h('label.pair', text, input);
 	return actForm(
@@ -148,6 +175,7 @@ export function newDivision(screen) {
 		pair('Группы', labels),
 		pair('Предмет', subject),
 		pair('Учитель', teacher),
+		handing.el,
 		subjectList(),
 		h('button', 'Создать группы')
 	);
@@ -202,6 +230,7 @@ export function groupForm(screen, part, held) {
 		pages = held ? pagesOf(year, held) : [],
 		[usual] = siblings.flatMap(g => subjectsOf(year, g));
 	if (!held && usual) subject.value = subjectBy(usual).name;
+	const handing = handingField(year, subject);
 	function write() {
 		const {division, name: divisionName, classIds, isOptional} = part,
 			text = label.value.trim(),
@@ -212,7 +241,8 @@ export function groupForm(screen, part, held) {
 		if (!text || siblings.some(g => g !== held && labelOf(g) === text))
 			throw Error('Дайте группе название, которого нет у других.');
 		if (hasDivisions() && !classIds.length) throw Error('Сначала укажите классы: «Изменить деление».');
-		const taught = opening(year, [group], subject.value.trim(), teacher.value, {isUnmarked: unmarked.checked});
+		const said = {name: subject.value.trim(), teacher: teacher.value, isUnmarked: unmarked.checked},
+			taught = opening(year, [group], {...said, takesLessons: handing.input.checked});
 		return save([...settling(year, division, group.group), forming(year, group), ...taught], group.group);
 	}
 	const remove = (/** @type {Group} */ group) =>
@@ -230,6 +260,7 @@ export function groupForm(screen, part, held) {
 			field(pages.length ? 'Ещё один предмет' : 'Предмет', subject),
 			field('Его учитель', teacher),
 			pick(unmarked, 'Без отметок'),
+			handing.el,
 			subjectList(),
 			h('p.choice', h('button', 'Записать группу'), button('Отмена', back))
 		),

@@ -16,7 +16,7 @@ import {forming, hasDivisions, settling} from './divisions.js';
  * @property {number} hours in a week
  * @property {import('./facts.js').Page} [page] if the journal has it
  * @property {string[]} [former] last year's teachers, also those who have left
- * @property {string} [insteadOf] the page whose timetable a new page takes
+ * @property {string} [insteadOf] the page whose timetable a new page takes. One that is in use keeps its past weeks
  * @property {boolean} [isRemoved]
  */
 
@@ -111,11 +111,19 @@ export function lineEvents(year, line, day) {
 	const posts = staffing(year, line, id, day);
 	if (page && hasOtherHours(line)) return [{day: page.facts[0].event.day, replaces: page.facts[0].ref, pageOpened}, ...posts];
 	if (postOf(line)) return posts;
-	const timetable = (year.pages.find(p => p.page === line.insteadOf)?.facts || []).flatMap(({event}) =>
-		event.timetableSet ? {day: event.day, timetableSet: {...event.timetableSet, page: id}} : []
-	);
-	return [{pageOpened}, ...posts, ...timetable];
+	const old = year.pages.find(p => p.page === line.insteadOf),
+		weeks = old ? weeksOf(old, old.isUsed ? day : 0) : [];
+	return [{pageOpened}, ...posts, ...weeks.map(([from, hours]) => ({day: from, timetableSet: {page: id, hours}}))];
 }
+
+/** The page's hours on a day, and its later ones, each with its first day. @param {import('./facts.js').Page} page @param {number} day */
+function weeksOf(page, day) {
+	const sets = page.facts.filter(f => f.event.timetableSet).sort((a, b) => a.event.day - b.event.day);
+	return [...new Map(sets.map(({event}) => [Math.max(day, event.day), event.timetableSet?.hours || []]))];
+}
+
+/** A page that is in use leaves the timetable when others take its hours. @param {import('./facts.js').Page} page @param {number} day @returns {Api.NewEvent[]} */
+export const leavingTimetable = (page, day) => weeksOf(page, day).map(([from]) => ({day: from, timetableSet: {page: page.page}}));
 
 /** Whether its class has a load already, so that a change needs a day. @param {Year} year @param {Line} line */
 export const isLater = (year, line) =>
@@ -127,6 +135,7 @@ export const isLater = (year, line) =>
  */
 export function loadEvents(year, lines, day) {
 	const changed = lines.filter(l => isChanged(year, l)),
+		inUse = year.pages.filter(p => p.isUsed),
 		formed = new Set(year.formed.keys()),
 		grown = distinct(changed.flatMap(l => (l.group && !l.page ? l.group.division : []))),
 		emptied = year.groups.filter(({group}) => {
@@ -134,9 +143,10 @@ export function loadEvents(year, lines, day) {
 			return own.length > 0 && own.every(l => l.isRemoved) && !year.spans(group).length;
 		});
 	const eventsOf = (/** @type {Line} */ line) => {
+		const left = inUse.filter(p => changed.findLast(l => !l.page && l.insteadOf === p.page) === line);
 		const first = line.group && !formed.has(line.group.group) ? [forming(year, line.group)] : [];
 		if (line.group) formed.add(line.group.group);
-		return [...first, ...lineEvents(year, line, isLater(year, line) ? day : year.firstDay)];
+		return [...first, ...lineEvents(year, line, isLater(year, line) ? day : year.firstDay), ...left.flatMap(p => leavingTimetable(p, day))];
 	};
 	return [
 		...grown.map(division => settling({...year, groups: year.groups.filter(g => !emptied.includes(g))}, division)),
