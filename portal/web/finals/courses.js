@@ -3,21 +3,16 @@ import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {chooser, h, heads, region, words} from '../lib/ui.js';
 import {shortForm} from '../lib/form.js';
 import {school, subjectOf} from '../lib/me.js';
+import {USUAL_COURSES} from '../teaching/usual.js';
 import {UPGRADE, isSecondary} from './terms.js';
 
 /** @typedef {import('./terms.js').Answer} Answer */
 /** @typedef {import('./terms.js').Course} Course */
 
-// What most schools have. It only fills the form until the school has said its own.
-const USUAL = [
-	{name: 'Математика', courses: /^(алгебра|геометрия|вероятность|математика$)/i, examForAll: true},
-	{name: 'История', courses: /^(история( россии|$)|всеобщая история)/i, examForAll: false},
-	{name: 'Русский язык', courses: /^русский язык$/i, examForAll: true}
-];
-
+// It only fills the form until the school has said its own.
 /** @type {(subjects: Api.SubjectDefined[], taught: Api.SubjectDefined[]) => Course[]} */
 const usualCourses = (subjects, taught) =>
-	USUAL.flatMap(({name, courses, examForAll}) => {
+	USUAL_COURSES.flatMap(({name, courses, examForAll}) => {
 		const carrier = (taught.find(s => s.name === name) || taught.find(s => courses.test(s.name)))?.subject;
 		return subjects
 			.filter(s => carrier && courses.test(s.name))

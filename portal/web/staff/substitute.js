@@ -29,9 +29,14 @@ export async function lessonsOf(teacher, first, last) {
 	return all;
 }
 
-/** Two shifts have other times at the same bell. @param {Api.PlannedLesson} a @param {Api.PlannedLesson} b */
-export const overlap = (a, b) =>
-	a.day === b.day && (a.toMinute && b.toMinute ? a.fromMinute < b.toMinute && b.fromMinute < a.toMinute : a.slot === b.slot);
+/** As lesson_time_overlaps() of the node: by minutes, or else by shift and bell. @param {Api.PlannedLesson} a @param {Api.PlannedLesson} b */
+export function overlap(a, b) {
+	if (a.day !== b.day) return false;
+	// A second shift without bells has the very minutes of the morning, which say nothing.
+	const haveOneBell = a.slot === b.slot && a.fromMinute === b.fromMinute && !a.page.subjectKind;
+	if (!a.toMinute || !b.toMinute || haveOneBell) return a.slot === b.slot && (a.shift || 1) === (b.shift || 1);
+	return a.fromMinute < b.toMinute && b.fromMinute < a.toMinute;
+}
 
 /**
  * Those of the lessons for which the teacher is free. If there are none it warns, and then gives all: one teacher may take

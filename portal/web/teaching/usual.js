@@ -45,3 +45,12 @@ function placeInCurriculum(name) {
 }
 /** Compares the names of subjects. Those that are not listed come last, by the alphabet. @param {string} a @param {string} b */
 export const byCurriculum = (a, b) => placeInCurriculum(a) - placeInCurriculum(b) || a.localeCompare(b, 'ru', {numeric: true});
+
+/** The subjects that most schools teach as several courses, and those with an exam for all. */
+export const USUAL_COURSES = [
+	{name: 'Математика', courses: /^(алгебра|геометрия|вероятность|математика$)/i, examForAll: true},
+	{name: 'История', courses: /^(история( россии|$)|всеобщая история)/i, examForAll: false},
+	{name: 'Русский язык', courses: /^русский язык$/i, examForAll: true}
+];
+/** «Математика» for «Геометрия». Any other subject keeps its name. @param {string} name */
+export const wholeSubjectOf = name => USUAL_COURSES.find(({courses}) => courses.test(name))?.name || name;

@@ -7,11 +7,12 @@ import {isLongAbsence, LONG_DAYS} from '../lib/staff.js';
 import {button, choice, daySpan, fill, h, heads, initials, join} from '../lib/ui.js';
 import {overlap} from '../staff/substitute.js';
 import {wholeDaysForm} from './forms.js';
+import {teachersOfSubject} from './free.js';
 import {needsTeacher, shortName, teachersOf} from './lessons.js';
 import {otherSubstitute} from './menu.js';
 import {popup, popupForm, showLater} from './popup.js';
 import {CHANGES_MAX, eventsOf, lostDaysText, substitutionsText, takeDaysBack, without} from './take_back.js';
-import {substitution, teachersOfSubject, together} from './ways.js';
+import {substitution, together} from './ways.js';
 
 /** @typedef {import('./lessons.js').Absence} Absence */
 /** @typedef {import('./forms.js').Done} Done */

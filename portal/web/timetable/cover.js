@@ -1,14 +1,15 @@
 // The lessons of those who are away. A row is a lesson, a column is a way to settle it, and one click chooses.
-import {clock, dayText} from '../lib/dates.js';
+import {dayText} from '../lib/dates.js';
 import {absenceOn} from '../lib/staff.js';
 import {h, lessonsText, region} from '../lib/ui.js';
 import {absenceLink, allToOneLink} from './absence.js';
+import {isOffBells} from './clashes.js';
 import {fullDay, nearDay} from './days.js';
-import {isChanged, keyOf, needsTeacher, shortName, teachersOf} from './lessons.js';
+import {isChanged, isPrimary, keyOf, needsTeacher, shortName, teachersOf} from './lessons.js';
 import {freeList} from './menu.js';
-import {lessonName, outcomeOf, shortSubject} from './names.js';
+import {classesText, groupText, lessonName, outcomeOf, shortSubject, startText} from './names.js';
 import {popup} from './popup.js';
-import {waysFor} from './ways.js';
+import {LEAVES_GAP, waysFor} from './ways.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
@@ -28,6 +29,19 @@ function missedTeacher(timetable, l) {
 	if (needsTeacher(l)) return l.absent;
 	return isChanged(l) && (l.cancelled || l.movedFromDay !== l.day) ? away : undefined;
 }
+
+/** In a narrow cell the subject is cut, and never the number of a group. @param {Lesson} l */
+const lessonCell = l =>
+	h(
+		'th.what',
+		{scope: 'row', title: lessonName(l)},
+		h(
+			'div',
+			[h('i', !isOffBells(l) && `${l.slot}-й`), ' ', h('time', startText(l)), ' '],
+			h('span', h('b', classesText(l.page)), ` ${shortSubject(l.page.subjectName)}`),
+			groupText(l.page) && h('span.group', `, ${groupText(l.page)}`)
+		)
+	);
 
 /** @param {Timetable} timetable @param {Lesson} l @param {Acts} acts */
 function wayCells(timetable, l, acts) {
@@ -54,7 +68,7 @@ function wayCells(timetable, l, acts) {
 		);
 	/** @param {any} e */
 	function showFree(e) {
-		const box = popup(e.currentTarget, `${l.page.className}, ${l.slot}-й урок: кто свободен`);
+		const box = popup(e.currentTarget, `${classesText(l.page)}, ${isOffBells(l) ? startText(l) : `${l.slot}-й урок`}: кто свободен`);
 		box.show(freeList(box, timetable, l, free, acts));
 	}
 	const others = free.length - (teacher ? 1 : 0),
@@ -69,7 +83,8 @@ function wayCells(timetable, l, acts) {
 			offer(subject, 'subject'),
 			offer(swaps[0], 'swap'),
 			offer(joined, 'joined'),
-			offer(cancel, 'cancel')
+			// Small children are not left alone between two lessons.
+			offer(isPrimary(l.page) && cancel?.hint === LEAVES_GAP ? undefined : cancel, 'cancel')
 		];
 	return cells.map((cell, i) => h('td', {'data-t': cell && COLUMNS[i]}, cell));
 }
@@ -113,12 +128,7 @@ export function makeCover({day, nextDay}, acts, mayChange) {
 			h(
 				needsTeacher(l) ? 'tr.todo' : 'tr',
 				i === 0 && who,
-				h(
-					'th.what',
-					{scope: 'row', title: lessonName(l)},
-					[h('i', `${l.slot}-й`), ' ', h('time', l.toMinute && clock(l.fromMinute || 0)), ' '],
-					[h('b', l.page.className), ` ${shortSubject(l.page.subjectName)}`]
-				),
+				lessonCell(l),
 				mayChange && needsTeacher(l) ? wayCells(timetable, l, acts) : outcomeCells(timetable, l, mayChange ? acts : undefined)
 			);
 		return h('tbody', lessons.map(row));
@@ -163,7 +173,7 @@ export function makeCover({day, nextDay}, acts, mayChange) {
 					h('h2', open ? `Без учителя ${lessonsText(open)} из ${missed.length}` : 'Уроков без учителя нет'),
 					isUnfolded &&
 						mayChange &&
-						h('span.dim', 'Одно нажатие записывает замену. Учитель и семьи увидят её в своём расписании.'),
+						h('span.dim.how', 'Одно нажатие записывает замену. Учитель и семьи увидят её в своём расписании.'),
 					!isUnfolded && missed.length > 0 && h('button.link', {onclick: unfold}, 'Показать замены'),
 					nextDayLink(timetable)
 				),

@@ -1,13 +1,26 @@
 // The forms of the timetable: a busy or new substitute, a move to another day, and the changes of every week.
-import {addDays, dayText, today, weekday, WEEKDAY} from '../lib/dates.js';
-import {classOf, school} from '../lib/me.js';
+import {bellSets} from '../lib/bells.js';
+import {addDays, clock, dayText, today, weekday, WEEKDAY} from '../lib/dates.js';
+import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
+import {classOf, me, school} from '../lib/me.js';
 import {absenceOn, employed} from '../lib/staff.js';
-import {byText, choice, dayField, h, select} from '../lib/ui.js';
-import {bellsOf} from '../lib/bells.js';
-import {freeFor, overlap, substituteField, warnOnce} from '../staff/substitute.js';
+import {byText, choice, dayField, field, h, select} from '../lib/ui.js';
+import {freeFor, substituteField, warnOnce} from '../staff/substitute.js';
+import {clashes, hasOwnTimes, lessonAt, wouldJoin} from './clashes.js';
 import {calendarDay, intoYear, weekdayOfLessons} from './days.js';
 import {changeHour} from './hours.js';
-import {haveSamePupils, holdersOf, isOfClass, keyOf, ownTeacherOf, readTimetable, shortName, teachersOf, usualRoomOf} from './lessons.js';
+import {
+	haveSamePupils,
+	holdersOf,
+	isOfClass,
+	joinedWith,
+	keyOf,
+	ownTeacherOf,
+	readTimetable,
+	shortName,
+	teachersOf,
+	usualRoomOf
+} from './lessons.js';
 import {lessonName} from './names.js';
 import {popupForm} from './popup.js';
 import {ROOM_LETTERS_MAX} from './room.js';
@@ -20,6 +33,8 @@ import {move, substitution, together} from './ways.js';
 /** @typedef {(said?: unknown[] | string) => unknown} Done draws the screen anew, and says what the table may not show */
 
 const SLOTS_MAX = 16;
+/** Where a school has not recorded all its bells, its lessons may still have the numbers up to this one. */
+const LAST_USUAL_SLOT = 8;
 const AGAIN = 'Если так и нужно, нажмите ещё раз.';
 
 /** @param {number} value */
@@ -29,35 +44,23 @@ const roomField = value => h('input', {maxlength: ROOM_LETTERS_MAX, value});
 /** @param {Page} page */
 const classOfPage = page => classOf(page.classIds?.[0]);
 
-/** Shifts have other times at one bell. @param {Page} page @param {number} day @param {number} slot @returns {Lesson} */
-function lessonAt(page, day, slot) {
-	const bell = bellsOf((page.classIds || []).map(classOf), day)?.bells.find(b => b.slot === slot);
-	return /** @type {Lesson} */ ({page, day, slot, fromMinute: bell?.fromMinute, toMinute: bell?.toMinute});
-}
-
 /**
- * Which of the other lessons need the teacher, the room or the pupils of this one.
+ * The clashes of a new lesson. A teacher often has all her lessons in one room, so a class that becomes a combined one is told too.
  * @param {Timetable} timetable
  * @param {Lesson} l
  * @param {Lesson[]} others
- * @param {(x: Lesson) => string[]} whoHolds
+ * @param {import('./clashes.js').WhoHolds} whoHolds
  */
-function clashes(timetable, l, others, whoHolds) {
-	// The groups of one class have their lessons side by side.
-	const sharesPupils = (/** @type {Page} */ page) =>
-		haveSamePupils(page, l.page) ||
-		(!+page.pupil && !+l.page.pupil && (isOfClass(page, l.page.classId) || isOfClass(l.page, page.classId)));
-	const found = others
-		.filter(x => overlap(x, l))
-		.flatMap(x => [
-			...whoHolds(x)
-				.filter(person => whoHolds(l).includes(person))
-				.map(person => `${shortName(timetable, person)} в это время ведёт урок: ${lessonName(x)}`),
-			l.room && x.room?.toLowerCase() === l.room.toLowerCase() && `Кабинет ${l.room} занят: ${lessonName(x)}`,
-			sharesPupils(x.page) && `У учеников уже есть урок: ${lessonName(x)}`
-		]);
-	return [...new Set(found.filter(Boolean))].sort();
+function warningsFor(timetable, l, others, whoHolds) {
+	const partners = timetable.lessons.filter(x => haveSamePupils(x.page, l.page)).flatMap(x => joinedWith(timetable, x)),
+		joined = others.filter(x => wouldJoin(l, x, whoHolds) && !partners.some(y => haveSamePupils(x.page, y.page)));
+	return [
+		...clashes(timetable, l, others, whoHolds),
+		...joined.map(x => `Учитель будет вести в этом кабинете два урока сразу. Второй: ${lessonName(x)}`)
+	];
 }
+/** A name may end with a full stop. @param {unknown[]} sentences */
+const warningText = sentences => `${sentences.join('. ')}. ${AGAIN}`.replaceAll('..', '.');
 
 // ---- one day ----
 
@@ -101,27 +104,35 @@ export async function wholeDaysForm(box, days, then) {
 	});
 }
 
-/** @param {Popup} box @param {Lesson} l @param {Done} then */
-export function moveForm(box, l, then) {
-	const warn = warnOnce(),
+/** A moved lesson has its usual room. It keeps its own times only where it gets no bell. @param {Lesson} l @param {number} day @param {number} slot */
+function movedTo(l, day, slot) {
+	const at = lessonAt(l.page, day, slot),
+		{fromMinute, toMinute} = !at.toMinute && hasOwnTimes(l) ? l : at;
+	return {...l, ...at, fromMinute, toMinute, room: usualRoomOf(l)};
+}
+
+/** @param {Popup} box @param {Lesson[]} lessons one, or those of a combined class @param {Done} then */
+export function moveForm(box, lessons, then) {
+	const [l] = lessons,
+		warn = warnOnce(),
 		day = dayField(l.day),
 		slot = slotField(l.slot);
 	async function build() {
 		if (day.day !== intoYear(day.day)) throw Error('Выберите день этого учебного года.');
-		const to = {...l, ...lessonAt(l.page, day.day, +slot.value), room: usualRoomOf(l)},
-			timetable = await readTimetable(to.day, to.day),
-			others = timetable.lessons.filter(x => !x.cancelled && keyOf(x) !== keyOf(l));
-		if (keyOf(to) === keyOf(l)) throw Error('Выберите другой день или другой урок.');
+		const timetable = await readTimetable(day.day, day.day),
+			others = timetable.lessons.filter(x => !x.cancelled && !lessons.some(y => keyOf(x) === keyOf(y))),
+			places = lessons.map(x => movedTo(x, day.day, +slot.value));
+		if (keyOf(places[0]) === keyOf(l)) throw Error('Выберите другой день или другой урок.');
 		// The journal would make one lesson of the two.
-		if (others.some(x => keyOf(x) === keyOf(to))) throw Error('В это время уже стоит урок того же предмета.');
-		const away = holdersOf(l).filter(person => absenceOn(timetable.absences, person, to.day)),
+		if (others.some(x => places.some(to => keyOf(x) === keyOf(to)))) throw Error('В это время уже стоит урок того же предмета.');
+		const away = holdersOf(l).filter(person => absenceOn(timetable.absences, person, day.day)),
 			found = [
-				...clashes(timetable, to, others, holdersOf),
+				...new Set(places.flatMap(to => warningsFor(timetable, to, others, holdersOf))),
 				...away.map(person => `В этот день учителя нет: ${shortName(timetable, person)}`),
 				!others.some(x => isOfClass(x.page, l.page.classIds?.[0] || '')) && 'Других уроков в этот день у класса нет'
 			].filter(Boolean);
-		if (found.length) warn(`${found.join('. ')}. ${AGAIN}`.replaceAll('..', '.'), keyOf(to));
-		return ['Перенос', ...move(l, to).events];
+		if (found.length) warn(warningText(found), keyOf(places[0]));
+		return ['Перенос', ...together(lessons.map((x, i) => move(x, places[i]))).events];
 	}
 	const said = () => `${lessonName(l)}: урок перенесён на ${dayText(day.day)}, ${slot.value}-й.`;
 	return popupForm(box, {fields: {День: day, Урок: slot}, go: 'Перенести', build, then: () => then(said())});
@@ -147,9 +158,10 @@ async function weeklyEntry({page, day, removed, added}, warn) {
 		const usual = ordinaryDay(day, added.weekday),
 			timetable = await readTimetable(usual, usual),
 			ownPage = timetable.pages.find(p => p.page === page.page) || page,
-			others = timetable.lessons.filter(x => !x.movedFromSlot && x.page.page !== page.page),
-			found = clashes(timetable, /** @type {Lesson} */ ({...lessonAt(ownPage, usual, added.slot), room: added.room}), others, x => teachersOf(x.page));
-		if (found.length) warn(`${found.join('. ')}. ${AGAIN}`, page.page);
+			others = timetable.lessons.filter(x => !x.movedFromSlot && x.page.page !== page.page).map(x => ({...x, room: usualRoomOf(x)})),
+			draft = /** @type {Lesson} */ ({...lessonAt(ownPage, usual, added.slot), ...added}),
+			found = warningsFor(timetable, draft, others, x => teachersOf(x.page));
+		if (found.length) warn(warningText(found), page.page);
 	}
 	return ['Расписание', ...events];
 }
@@ -159,17 +171,52 @@ const hourOf = l => ({weekday: weekdayOfLessons(l.day, classOfPage(l.page)), slo
 /** @param {number} day */
 const changedFrom = day => `Расписание изменено с ${dayText(day)}, на каждую неделю.`;
 
+/** The reports count the lessons of past days by the timetable. @param {number} day from which it changes */
+const pastNote = day =>
+	day < today() &&
+	h('p.warn', `Изменятся и прошедшие дни, с ${dayText(day)}: незаписанные уроки и часы для оплаты. Чтобы их не трогать, откройте следующую неделю.`);
+
+/** @param {Lesson} [l] whose own times it shows @returns {HTMLInputElement} */
+const timesField = l =>
+	h('input', {placeholder: 'по звонку, или 14:00–16:00', value: l && `${clock(l.fromMinute || 0)}–${clock(l.toMinute)}`});
+/** @param {Page} [page] */
+const mayHaveOwnTimes = page => !!page?.subjectKind && me.level >= LEVEL_OF_FAMILIES;
+
+/**
+ * An hour with its own times gets a slot after the last bell, so that it takes the place of no lesson.
+ * @param {string} text from timesField()
+ * @param {number} [slot] that it has had with own times, to which the changes of single days refer
+ */
+function ownTimes(text, slot = 0) {
+	if (!text) return {};
+	const [, ...parts] = /^([01]?\d|2[0-3])[:.]([0-5]\d)\s*[-–—]\s*([01]?\d|2[0-3])[:.]([0-5]\d)$/.exec(text) || [],
+		[fromMinute, toMinute] = [0, 2].map(i => +parts[i] * 60 + +parts[i + 1]),
+		lastBell = Math.max(LAST_USUAL_SLOT, ...bellSets().flatMap(set => set.bells.map(bell => bell.slot)));
+	if (!(fromMinute > 0 && fromMinute < toMinute)) throw Error('Напишите начало и конец так: 14:00–16:00.');
+	return {slot: slot || lastBell + 1, fromMinute, toMinute};
+}
+
 /** @param {Popup} box @param {{day: number, slot: number, pages: Page[], room?: string}} cell @param {Done} then */
 export function addForm(box, {day, slot, pages, room}, then) {
 	const offered = pages.filter(page => page.classIds?.length).sort(byText((/** @type {Page} */ page) => lessonName({page}))),
 		warn = warnOnce();
 	if (!offered.length) return h('p', 'Сначала запишите предметы и учителей: ', h('a', {href: '#/teaching'}, 'Нагрузка'), '.');
-	const fields = {Предмет: choice(offered.map(page => [page.page, lessonName({page})])), Кабинет: roomField(room)},
-		build = (/** @type {string} */ id, /** @type {string} */ where) => {
-			const page = /** @type {Page} */ (offered.find(p => p.page === id));
-			return weeklyEntry({page, day, added: {...hourOf({page, day, slot}), room: where}}, warn);
+	const /** @type {HTMLSelectElement} */ subject = choice(offered.map(page => [page.page, lessonName({page})])),
+		chosen = () => /** @type {Page} */ (offered.find(p => p.page === subject.value)),
+		times = timesField(),
+		/** @type {HTMLElement} */
+		timesLine = field('Своё время', times);
+	timesLine.hidden = true;
+	subject.addEventListener('change', () => {
+		timesLine.hidden = !mayHaveOwnTimes(chosen());
+	});
+	const build = (/** @type {string} */ id, /** @type {string} */ where) => {
+			const page = chosen(),
+				added = {...hourOf({page, day, slot}), room: where, ...ownTimes(timesLine.hidden ? '' : times.value.trim())};
+			return weeklyEntry({page, day, added}, warn);
 		},
-		kids = h('p.dim', `Урок встанет в расписание на каждую неделю с ${dayText(day)}.`);
+		kids = [timesLine, h('p.dim', `Урок встанет в расписание на каждую неделю с ${dayText(day)}.`), pastNote(day)],
+		fields = {Предмет: subject, Кабинет: roomField(room)};
 	return popupForm(box, {fields, kids, go: 'Добавить', build, then: () => then(changedFrom(day))});
 }
 
@@ -177,17 +224,31 @@ export function addForm(box, {day, slot, pages, room}, then) {
 export function hourForm(box, l, then) {
 	const removed = hourOf(l),
 		days = Array.from({length: Math.max(school.year.weekDays || 6, removed.weekday)}, (x, i) => [i + 1, WEEKDAY[(i + 1) % 7]]),
-		fields = {'День недели': select(days, {}, removed.weekday), Урок: slotField(l.slot), Кабинет: roomField(usualRoomOf(l))},
+		isOwn = hasOwnTimes(l),
+		/** @type {HTMLInputElement} */
+		bell = slotField(l.slot),
+		times = timesField(isOwn ? l : undefined),
+		fields = {
+			'День недели': select(days, {}, removed.weekday),
+			Урок: bell,
+			Кабинет: roomField(usualRoomOf(l)),
+			...((isOwn || mayHaveOwnTimes(l.page)) && {'Своё время': times})
+		},
 		warn = warnOnce(),
-		kids = h('p.dim', 'Изменится эта неделя и все следующие. Прошедшие уроки останутся.');
+		kids = pastNote(l.day) || h('p.dim', 'Изменится эта неделя и все следующие. Прошедшие уроки останутся.');
+	bell.disabled = isOwn;
+	times.addEventListener('input', () => {
+		bell.disabled = !!times.value.trim();
+	});
 	let day = l.day;
 	/** @param {string} number @param {string} slot @param {string} room */
 	function build(number, slot, room) {
+		const added = {weekday: +number, slot: +slot, room, ...ownTimes(times.value.trim(), isOwn ? l.slot : 0)};
 		// A lesson that goes to an earlier weekday would be missing in this week.
 		const earlier = addDays(l.day, Math.min(0, +number - (weekday(l.day) || 7)));
 		day = earlier >= intoYear(today()) ? earlier : l.day;
 		if (day > earlier) warn(`${dayText(earlier)} уже прошло, поэтому на этой неделе урока не будет. ${AGAIN}`);
-		return weeklyEntry({page: l.page, day, removed, added: {weekday: +number, slot: +slot, room}}, warn);
+		return weeklyEntry({page: l.page, day, removed, added}, warn);
 	}
 	return popupForm(box, {fields, kids, go: 'Записать', build, then: () => then(changedFrom(day))});
 }
@@ -195,7 +256,7 @@ export function hourForm(box, l, then) {
 /** @param {Popup} box @param {Lesson} l @param {Done} then */
 export const removalForm = (box, l, then) =>
 	popupForm(box, {
-		kids: h('p', `С ${dayText(l.day)} этого урока не будет ни в одну неделю. Прошедшие уроки останутся.`),
+		kids: [h('p', `С ${dayText(l.day)} этого урока не будет ни в одну неделю.`), pastNote(l.day) || h('p.dim', 'Прошедшие уроки останутся.')],
 		go: 'Убрать из расписания',
 		build: () => weeklyEntry({page: l.page, day: l.day, removed: hourOf(l)}, warnOnce()),
 		then: () => then(changedFrom(l.day))

@@ -3,21 +3,33 @@ import {shiftOn} from '../lib/bells.js';
 import {clock, dayText, WD, weekday} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {h, join, region} from '../lib/ui.js';
+import {isOffBells} from './clashes.js';
 import {calendarDay, weekdayOfLessons} from './days.js';
-import {hasOtherRoom, heldInstead, holdersOf, isChanged, isOwnPage, keyOf, needsTeacher, shortName} from './lessons.js';
-import {holderNames, movedFromText, movedToText, shortSubject, subjectOf, togetherText} from './names.js';
+import {hasOtherRoom, heldInstead, holdersOf, isChanged, isOwnPage, isPrimary, keyOf, needsTeacher, shortName, startOf} from './lessons.js';
+import {
+	classesText,
+	groupText,
+	holderNames,
+	movedFromText,
+	movedToText,
+	shortSubject,
+	startText,
+	subjectOf,
+	timesText,
+	togetherText
+} from './names.js';
+import {rowsOf} from './rows.js';
 import {classView} from './views.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 /** @typedef {import('./views.js').View} View */
-/** @typedef {{day: number, slot: number, view: View}} Cell */
+/** @typedef {import('./rows.js').Row} Row */
+/** @typedef {{day: number, slot: number, view: View, shift?: number}} Cell It names its shift if its grid has several. */
 /** @typedef {{day: number, view: View, title: unknown, isFirstOfGrade?: boolean}} Column */
 /** @typedef {((anchor: Element, cell: Cell & {lesson?: Lesson}) => void) | undefined} Open Without it the grid is only read. */
 
 const CLASSES_ACROSS = 14;
-const SLOTS_OF_WEEK = 7;
-const FIRST_SENIOR_GRADE = 5;
 
 /** What is special about a lesson. @param {Timetable} timetable @param {Lesson} l @param {View} view */
 function noteOf(timetable, l, view) {
@@ -31,6 +43,13 @@ function noteOf(timetable, l, view) {
 	return hasOtherRoom(l) ? 'другой каб.' : isOwnPage(l.page) && 'на дому';
 }
 
+/** The time of a lesson, if its row does not tell it. @param {Lesson} l @param {Row} row */
+function timeIn(l, row) {
+	if (isOffBells(l)) return timesText(l);
+	if (!row.slot) return `${startText(l)}, ${l.slot}-й урок`;
+	return startOf(l) === row.minute ? '' : startText(l);
+}
+
 /** A lesson in the narrow cell of the school's day. @param {Timetable} timetable @param {Lesson} l */
 function shortLesson(timetable, l) {
 	const surnames = join(holdersOf(l).map(person => timetable.names.get(person)?.split(' ')[0])),
@@ -41,24 +60,29 @@ function shortLesson(timetable, l) {
 	];
 }
 
-/** A lesson in a week. @param {Timetable} timetable @param {Lesson} l @param {View} view @param {boolean} withTime */
-function longLesson(timetable, l, view, withTime) {
+/** A lesson in a week. @param {Timetable} timetable @param {Lesson} l @param {View} view */
+function longLesson(timetable, l, view) {
 	const isGone = l.cancelled || (view.teacher && !holdersOf(l).includes(view.teacher)),
 		room = !view.room && l.room,
-		details = [
-			withTime && l.toMinute && clock(l.fromMinute || 0),
-			!view.teacher && holderNames(timetable, l),
-			room && `каб. ${room}`
-		];
+		details = [!view.teacher && holderNames(timetable, l), room && `каб. ${room}`],
+		whose = (!view.klass || isOwnPage(l.page)) && [h('b', classesText(l.page)), ' '];
 	return [
-		h(isGone ? 's.subject' : 'span.subject', !(view.klass && +l.page.classId) && [h('b', l.page.className), ' '], subjectOf(l)),
+		h(isGone ? 's.subject' : 'span.subject', whose, join([+l.page.group ? shortSubject(subjectOf(l)) : subjectOf(l), groupText(l.page)])),
 		!isGone && h('span.where', join(details))
 	];
 }
 
 /** @param {Lesson} l */
 const looksOf = l =>
-	join([needsTeacher(l) ? '.bare' : (isChanged(l) || hasOtherRoom(l)) && '.changed', l.isDraft && '.draft', isOwnPage(l.page) && '.at-home'], '');
+	join(
+		[
+			needsTeacher(l) ? '.bare' : (isChanged(l) || hasOtherRoom(l)) && '.changed',
+			l.isDraft && '.draft',
+			l.page.subjectKind && '.activity',
+			isOwnPage(l.page) && '.at-home'
+		],
+		''
+	);
 
 /**
  * @param {Timetable} timetable
@@ -70,37 +94,38 @@ function table(timetable, columns, {isWeek, open}) {
 	const isShown = (/** @type {Lesson} */ l, /** @type {View} */ view) =>
 			isWeek || !l.cancelled || !view.klass || !heldInstead(timetable, l),
 		lessons = columns.map(({day, view}) => timetable.lessons.filter(l => l.day === day && view.shows(l) && isShown(l, view))),
-		slots = lessons.flat().map(l => l.slot),
-		first = isWeek || !slots.length ? 1 : Math.min(...slots),
-		// A week has one more row, in which a further lesson can be added.
-		last = isWeek ? Math.max(SLOTS_OF_WEEK, ...slots.map(slot => slot + (open ? 1 : 0))) : Math.max(1, ...slots);
+		shown = new Set(lessons.flat()),
+		rows = rowsOf(
+			timetable.lessons.filter(l => shown.has(l)),
+			{isWeek, mayAdd: !!open, ofSchool: columns[0].view.klass ? undefined : timetable.lessons}
+		),
+		hasShifts = isWeek && new Set(rows.flatMap(row => row.shift || [])).size > 1;
 
 	/** @param {Cell} cell @param {Lesson | undefined} lesson @param {unknown[]} kids */
 	function item(cell, lesson, kids) {
 		const looks = `.item${lesson ? looksOf(lesson) : ''}`,
-			key = `${cell.view.name}/${lesson ? keyOf(lesson) : `${cell.day}/${cell.slot}`}`,
+			key = `${cell.view.name}/${lesson ? keyOf(lesson) : `${cell.day}/${cell.shift}/${cell.slot}`}`,
 			onclick = (/** @type {any} */ e) => open?.(e.currentTarget, {...cell, lesson}),
 			place = h('span.sr', `${isWeek ? dayText(cell.day) : cell.view.name}, урок ${cell.slot} `);
 		return open ? h(`button${looks}`, {onclick, 'data-key': key}, place, kids) : h(`div${looks}`, kids);
 	}
-	/** @param {number} slot */
-	function row(slot) {
-		const here = lessons.map(ofColumn => ofColumn.filter(l => l.slot === slot)),
-			times = [...new Set(here.flat().flatMap(l => (l.toMinute ? clock(l.fromMinute || 0) : [])))];
+	/** @param {Row} row */
+	function line(row) {
 		const cells = columns.map(({day, view, isFirstOfGrade}, i) => {
-			const cell = {day, slot, view},
-				items = here[i].map(l => {
-					const note = noteOf(timetable, l, view),
-						text = isWeek ? longLesson(timetable, l, view, times.length > 1) : shortLesson(timetable, l);
-					return item(cell, l, [text, note && [' ', h('em', note)]]);
-				});
-			return h(isFirstOfGrade ? 'td.grade' : 'td', items.length ? items : item(cell, undefined, []));
+			const items = lessons[i]
+					.filter(l => row.lessons.includes(l))
+					.map(l => {
+						const [time, note] = [timeIn(l, row), noteOf(timetable, l, view)],
+							text = isWeek ? longLesson(timetable, l, view) : shortLesson(timetable, l);
+						return item({day, slot: l.slot, view}, l, [time && [h('time', time), ' '], text, note && [' ', h('em', note)]]);
+					}),
+				shift = hasShifts && !view.klass ? row.shift : undefined;
+			return h(isFirstOfGrade ? 'td.grade' : 'td', items.length || !row.slot ? items : item({day, slot: row.slot, shift, view}, undefined, []));
 		});
-		return h(
-			here.flat().length ? 'tr' : 'tr.no-lessons',
-			h('th', {scope: 'row'}, h('b', slot), times.length === 1 && h('small', times[0])),
-			cells
-		);
+		const number = row.slot ? h('b', row.slot) : h('span.sr', 'В своё время'),
+			time = row.minute !== undefined && h('small', clock(row.minute)),
+			shift = hasShifts && row.shift && row === rows.find(x => x.shift === row.shift) && h('small', `${row.shift} смена`);
+		return h(join(['tr', !row.lessons.length && '.no-lessons', shift && '.shift'], ''), h('th', {scope: 'row'}, shift, number, time), cells);
 	}
 	/** @param {Column} column @param {number} i */
 	function head({day, view, title, isFirstOfGrade}, i) {
@@ -113,17 +138,16 @@ function table(timetable, columns, {isWeek, open}) {
 			(isOff || isRemote) && [' ', h('i', isOff ? 'нет уроков' : 'дистант')]
 		);
 	}
-	const rows = Array.from({length: last - first + 1}, (x, i) => row(first + i));
 	return h(
 		isWeek ? 'table.lessons-grid.of-week' : 'table.lessons-grid',
 		h('thead', h('tr', h('th', 'Урок'), columns.map(head))),
-		h('tbody', rows)
+		h('tbody', rows.map(line))
 	);
 }
 
 /** The senior classes first, and each shift apart, because it has other times. */
 function bands(/** @type {number} */ day) {
-	const rank = (/** @type {import('../lib/me.js').Class} */ c) => 2 * shiftOn(c, day) + (c.grade < FIRST_SENIOR_GRADE ? 1 : 0);
+	const rank = (/** @type {import('../lib/me.js').Class} */ c) => 2 * shiftOn(c, day) + (isPrimary(c) ? 1 : 0);
 	return [...new Set(school.classes.map(rank))].sort().flatMap(one => {
 		const classes = school.classes.filter(c => rank(c) === one),
 			size = Math.ceil(classes.length / Math.ceil(classes.length / CLASSES_ACROSS));

@@ -2,7 +2,7 @@
 // undo the change unless it is changed too.
 import {fresh} from '../lib/api.js';
 
-/** @typedef {{weekday: number, slot: number, room?: string, week?: number}} Hour */
+/** @typedef {{weekday: number, slot: number, room?: string, week?: number, fromMinute?: number, toMinute?: number}} Hour */
 /** @typedef {{day: number, timetableSet: {page: string, hours?: Hour[]}}} TimetableSet */
 
 /** @type {(a: Hour, b?: Hour) => boolean} */
@@ -28,6 +28,11 @@ export async function changeHour({classId, page, day}, {removed, added}) {
 		if (event.timetableSet?.page === page) weeks.set(Math.max(day, event.day), event.timetableSet.hours || []);
 	const present = /** @type {Hour[]} */ (weeks.get(day));
 	if (removed && !present.some(x => isSameBell(x, removed))) throw Error('В постоянном расписании этого урока нет.');
+	const isTaken = (/** @type {Hour} */ hour) => !isSameBell(hour, removed) && [...weeks.values()].flat().some(x => isSameBell(x, hour));
+	if (present.some(x => x.toMinute && x.weekday === added?.weekday && x.fromMinute === added.fromMinute && !isSameBell(x, removed)))
+		throw Error('Это занятие уже стоит в это время.');
+	// The number of an hour with its own times only tells it from the page's other hours.
+	while (added?.toMinute && isTaken(added)) added = {...added, slot: added.slot + 1};
 	if (added && !isSameBell(added, removed) && present.some(x => isSameBell(x, added)))
 		throw Error('Этот урок уже стоит здесь.');
 	return [...weeks].flatMap(([from, week]) => {

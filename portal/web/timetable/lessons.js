@@ -12,6 +12,14 @@ import {overlap} from '../staff/substitute.js';
 /** @typedef {import('../lib/staff.js').Absence} Absence */
 /** @typedef {{lessons: Lesson[], pages: Page[], absences: Absence[], names: Map<string, string>}} Timetable */
 
+const MINUTES_IN_DAY = 24 * 60;
+const LAST_PRIMARY_GRADE = 4;
+
+/** The minute of the day. A lesson without a bell comes after all others, by its number. @param {Lesson} l */
+export const startOf = l => (l.toMinute ? l.fromMinute || 0 : MINUTES_IN_DAY + l.slot);
+/** Each shift counts its lessons from 1, so numbers give no order. @param {Lesson} a @param {Lesson} b */
+const byTime = (a, b) => a.day - b.day || startOf(a) - startOf(b);
+
 // A node of an earlier release ignores wholeSchool, and its answer would look like a school without lessons.
 async function checkRelease() {
 	if (me.level >= LEVEL_OF_SIGNATURES || !school.classes.length) return;
@@ -39,7 +47,7 @@ export async function readTimetable(fromDay, toDay, freeForPage) {
 		const present = l.holders?.filter(t => !absenceOn(away, t.person, l.day));
 		if (present?.length) l.holders = present;
 	}
-	return {lessons, pages, absences: away, names: new Map(people.map(p => [p.person, p.name || '']))};
+	return {lessons: lessons.sort(byTime), pages, absences: away, names: new Map(people.map(p => [p.person, p.name || '']))};
 }
 
 /** @param {Lesson} l */
@@ -47,7 +55,7 @@ export const keyOf = l => `${l.day}/${l.slot}/${l.page.page}`;
 /** The timetable as it will be with these lessons. @param {Timetable} timetable @param {Lesson[]} changed @returns {Timetable} */
 export function withChanges(timetable, changed) {
 	const all = new Map([...timetable.lessons, ...changed].map(l => [keyOf(l), l]));
-	return {...timetable, lessons: [...all.values()].sort((a, b) => a.day - b.day || a.slot - b.slot)};
+	return {...timetable, lessons: [...all.values()].sort(byTime)};
 }
 
 /** @type {(timetable: Timetable, person: string) => string} */
@@ -71,6 +79,10 @@ export const hasOtherRoom = l => !!l.roomChange && !l.cancelled;
 export const usualRoomOf = l => (l.roomChange ? l.usualRoom : l.room);
 /** @type {(l: Lesson, room?: string) => boolean} */
 export const isInRoom = (l, room) => !!room && l.room?.toLowerCase() === room.toLowerCase();
+/** Nobody has to come to a club, or to stay for ГПД. @param {Lesson} l */
+export const isRequired = l => !l.page.subjectKind || l.page.subjectKind === 'SUBJECT_KIND_EXTRACURRICULAR';
+/** @param {{grade: number}} pupils a class or a page */
+export const isPrimary = ({grade}) => grade <= LAST_PRIMARY_GRADE;
 /** A page of one pupil has the child's name, so no paper for the wall shows it. @param {Page} page */
 export const isOwnPage = page => +page.pupil > 0;
 /** @type {(page: Page, classId: string) => boolean} */
@@ -87,19 +99,24 @@ export const lessonsBeside = (timetable, l) =>
 /** The lessons that the same teacher holds together with this one, in one room. @param {Timetable} timetable @param {Lesson} l */
 export const joinedWith = (timetable, l) =>
 	l.joinedPages ? lessonsBeside(timetable, l).filter(x => l.joinedPages?.includes(x.page.page)) : [];
+/** This lesson, and the others of its combined class that are still to be held. @param {Timetable} timetable @param {Lesson} l */
+export const combinedOf = (timetable, l) => [
+	l,
+	...joinedWith(timetable, l).filter(x => ownTeacherOf(x) === ownTeacherOf(l) && !+x.lesson)
+];
 /** What the same pupils have at the bell of a lesson that does not take place. @param {Timetable} timetable @param {Lesson} l */
-export const heldInstead = (timetable, l) => lessonsBeside(timetable, l).find(x => haveSamePupils(x.page, l.page));
+export const heldInstead = (timetable, l) => lessonsBeside(timetable, l).find(x => haveSamePupils(x.page, l.page) && isRequired(x) === isRequired(l));
 
 /**
- * The nearest lessons of the class before and after this one, among those that take place.
+ * The nearest lessons of the class before and after this one, among those that take place and that it must attend.
  * @param {Timetable} timetable
  * @param {Lesson} l
  */
 export function neighboursOf(timetable, l) {
 	const ofDay = timetable.lessons.filter(
-		x => x.day === l.day && !x.cancelled && !isOwnPage(x.page) && isOfClass(x.page, l.page.classId)
+		x => x.day === l.day && !x.cancelled && isRequired(x) && !isOwnPage(x.page) && isOfClass(x.page, l.page.classId)
 	);
 	// A group that has a lesson at this very bell keeps the class at school.
 	const others = ofDay.filter(x => keyOf(x) !== keyOf(l));
-	return {before: others.findLast(x => x.slot <= l.slot), after: others.find(x => x.slot >= l.slot)};
+	return {before: others.findLast(x => startOf(x) <= startOf(l)), after: others.find(x => startOf(x) >= startOf(l))};
 }

@@ -2,10 +2,11 @@
 import {dayText} from '../lib/dates.js';
 import {button, h, heads, join} from '../lib/ui.js';
 import {warnOnce} from '../staff/substitute.js';
+import {isOffBells, shiftOfPage} from './clashes.js';
 import {fullDay} from './days.js';
 import {addForm, hourForm, moveForm, removalForm, substituteForm} from './forms.js';
-import {hasOtherRoom, isChanged, keyOf, needsTeacher, ownTeacherOf, readTimetable} from './lessons.js';
-import {holderNames, lessonName, outcomeOf} from './names.js';
+import {combinedOf, hasOtherRoom, isChanged, keyOf, needsTeacher, ownTeacherOf, readTimetable} from './lessons.js';
+import {holderNames, lessonName, outcomeOf, timesText} from './names.js';
 import {popup, popupForm, showLater} from './popup.js';
 import {mayChangeRoom, roomForm, roomUndoing} from './room.js';
 import {handOver, mayMove, undoing, waysFor} from './ways.js';
@@ -35,9 +36,9 @@ export const otherSubstitute = (box, lessons, acts) =>
 		button('Занятый учитель или новый человек…', () => showLater(box, substituteForm(box, lessons, acts.done)), 'button.link')
 	);
 
-/** @param {Popup} box @param {Timetable} timetable @param {Lesson} l @param {import('./ways.js').FreeTeacher[]} free @param {Acts} acts */
+/** @param {Popup} box @param {Timetable} timetable @param {Lesson} l @param {import('./free.js').FreeTeacher[]} free @param {Acts} acts */
 export function freeList(box, timetable, l, free, acts) {
-	/** @param {import('./ways.js').FreeTeacher} teacher */
+	/** @param {import('./free.js').FreeTeacher} teacher */
 	function row({person, name, state, ownPages}) {
 		const pill = (/** @type {import('./lessons.js').Page | undefined} */ page) =>
 			button((page || l.page).subjectName, () => choose(box, acts, handOver(timetable, l, person, page)), 'button.small');
@@ -66,7 +67,7 @@ function waysOfDay(box, timetable, l, acts) {
 		],
 		isMovable && [
 			swaps.length > 0 && item('Поменять местами…', undefined, () => box.show(swaps.map(way => wayItem(way)))),
-			item('Перенести на другой день…', undefined, () => box.show(moveForm(box, l, acts.done))),
+			item('Перенести на другой день…', undefined, () => box.show(moveForm(box, combinedOf(timetable, l), acts.done))),
 			cancel && wayItem(cancel, 'Отменить урок')
 		]
 	];
@@ -124,13 +125,14 @@ async function lessonMenu(box, shown, isOffered, acts) {
  * @param {import('./grid.js').Cell & {lesson?: Lesson}} cell
  * @param {Acts} acts
  */
-export function openCell(anchor, timetable, {day, slot, view, lesson: l}, acts) {
-	const when = `${fullDay(day)}, ${slot}-й урок`;
+export function openCell(anchor, timetable, {day, slot, shift, view, lesson: l}, acts) {
+	const when = join([fullDay(day), !(l && isOffBells(l)) && `${slot}-й урок`, l && timesText(l)]);
 	if (l) {
 		const box = popup(anchor, lessonName(l), join([when, l.room && `каб. ${l.room}`, holderNames(timetable, l)]));
 		showLater(box, lessonMenu(box, l, view.offers, acts));
 		return;
 	}
 	const box = popup(anchor, `Добавить урок: ${view.name}`, when);
-	box.show(addForm(box, {day, slot, pages: timetable.pages.filter(view.offers), room: view.room}, acts.done));
+	const pages = timetable.pages.filter(page => view.offers(page) && (!shift || shiftOfPage(page, day) === shift));
+	box.show(addForm(box, {day, slot, pages, room: view.room}, acts.done));
 }

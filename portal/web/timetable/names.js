@@ -1,9 +1,11 @@
 // How the timetable names subjects, lessons and their changes.
-import {dayText} from '../lib/dates.js';
-import {h, inSentence, join, pageName} from '../lib/ui.js';
+import {clock, dayText} from '../lib/dates.js';
+import {classOf} from '../lib/me.js';
+import {byText, h, inSentence, join, pageName} from '../lib/ui.js';
 import {areSisterGroups, heldInstead, holdersOf, joinedWith, shortName} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
+/** @typedef {import('./lessons.js').Page} Page */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 
 /** A cell of the school's day is narrow. The style sheet cuts the names that are not here. @type {[RegExp, string][]} */
@@ -27,11 +29,31 @@ export const shortSubject = name =>
 	SHORT_SUBJECTS.find(([long]) => long.test(name))?.[1] || name.replace(/^(\S+ий) язык$/, '$1');
 /** The subject that is held, which a substitute may have brought. @param {Lesson} l @returns {string} */
 export const subjectOf = l => (l.heldPage || l.page).subjectName;
-/** @param {Pick<Lesson, 'page'>} l */
-export const lessonName = l => pageName(l.page);
+
+/** Whose page it is, in a few letters: «7А», «7А, 7Б», «5-е» or «5–7-е». @param {Page} page */
+export function classesText({group, classIds = [], className}) {
+	if (!+group || !classIds.length) return className;
+	const classes = classIds.map(classOf).sort(byText((/** @type {{name: string}} */ c) => c.name)),
+		grades = new Set([classes[0].grade, classes[classes.length - 1].grade]);
+	return classes.length <= 2 ? join(classes.map(c => c.name)) : `${[...grades].join('–')}-е`;
+}
+/** What tells a group from the others of its subject: «1 гр.» or «мальчики». It may be empty. @param {Page} page */
+export function groupText({group, classIds, className, subjectName}) {
+	if (!+group || !classIds) return '';
+	const [, number] = /группа (\S+)$/i.exec(className) || [],
+		label = className.replace(/^(\d+[А-ЯЁ]( и |[ ,-]+|$))+/, '').replace(/^.*, /, '');
+	return number ? `${number} гр.` : label === subjectName ? '' : label;
+}
+/** «7А, Алгебра», and for a group «7А Английский, 1 гр.». @param {Pick<Lesson, 'page'>} l */
+export const lessonName = ({page}) =>
+	+page.group && page.classIds ? join([`${classesText(page)} ${shortSubject(page.subjectName)}`, groupText(page)]) : pageName(page);
 /** @param {Timetable} timetable @param {Lesson} l */
 export const holderNames = (timetable, l) => join(holdersOf(l).map(person => shortName(timetable, person)));
 
+/** Empty for a lesson without a bell. @param {Lesson} l */
+export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : '');
+/** @param {Lesson} l */
+export const timesText = l => (l.toMinute ? `${startText(l)}–${clock(l.toMinute)}` : '');
 /** @param {Lesson} l */
 export const movedFromText = l => (l.movedFromDay === l.day ? `с ${l.movedFromSlot}-го урока` : `с ${dayText(l.movedFromDay)}`);
 /** @param {Lesson} l */
@@ -41,7 +63,8 @@ export const BOTH_GROUPS = 'обе группы';
 export function togetherText(timetable, l) {
 	const [other] = +l.substitute ? joinedWith(timetable, l) : [];
 	if (!other) return '';
-	return areSisterGroups(l.page, other.page) ? BOTH_GROUPS : 'вместе с другим уроком';
+	if (areSisterGroups(l.page, other.page)) return BOTH_GROUPS;
+	return `вместе с ${+other.page.classId ? other.page.className : 'другим уроком'}`;
 }
 
 /** @param {Timetable} timetable @param {Lesson} l that does not take place at its bell */

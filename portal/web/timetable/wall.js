@@ -3,6 +3,7 @@
 import {clock, dayText, now, today, WD, weekday, when} from '../lib/dates.js';
 import {me, ROLE, school} from '../lib/me.js';
 import {byText, h, heads, join} from '../lib/ui.js';
+import {isOffBells} from './clashes.js';
 import {calendarDay, fullDay} from './days.js';
 import {
 	hasOtherRoom,
@@ -11,25 +12,29 @@ import {
 	isChanged,
 	isOfClass,
 	isOwnPage,
+	isRequired,
 	needsTeacher,
 	neighboursOf,
 	shortName
 } from './lessons.js';
-import {BOTH_GROUPS, holderNames, movedFromText, subjectOf, togetherText} from './names.js';
+import {BOTH_GROUPS, classesText, groupText, holderNames, movedFromText, startText, subjectOf, togetherText} from './names.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 
+/** With more rows the sheet gets smaller letters, so that it stays one page. */
+const ROWS_IN_LARGE_LETTERS = 9;
+
 /** @type {(isNew: unknown, text: string) => unknown} */
 const boldIf = (isNew, text) => (isNew ? h('b', text) : text);
 /** @param {Lesson} l */
-const groupOf = l => !+l.page.classId && l.page.className;
-/** @type {(slot: unknown, text: unknown, was?: string) => HTMLElement[]} */
-const wideCells = (slot, text, was) => [h('td', slot), h('td', {colspan: 3}, text), h('td.was', was)];
+const timeCells = l => [h('td', !isOffBells(l) && l.slot), h('td', startText(l))];
+/** @type {(text: unknown, was?: string) => HTMLElement[]} */
+const wideCells = (text, was) => [h('td', {colspan: 3}, text), h('td.was', was)];
 
 /** The groups of a class have different days, so only a whole class is told when to come or go. @param {Timetable} timetable @param {Lesson} l */
 function adviceFor(timetable, l) {
-	if (groupOf(l)) return '';
+	if (!+l.page.classId || !isRequired(l)) return '';
 	const {before, after} = neighboursOf(timetable, l);
 	if (before?.toMinute && !after) return `Домой в ${clock(before.toMinute)}`;
 	return after?.toMinute && !before ? `Приходить к ${clock(after.fromMinute || 0)}` : '';
@@ -39,22 +44,19 @@ function adviceFor(timetable, l) {
 function lessonCells(timetable, l) {
 	if (l.cancelled) {
 		const moved = l.movedToDay && l.movedToDay !== l.day && `Он будет ${dayText(l.movedToDay)}`;
-		return wideCells(
-			l.slot,
-			h('b', join(['Урока нет', adviceFor(timetable, l), moved], '. ')),
-			join([l.page.subjectName, groupOf(l)])
-		);
+		const text = join([isRequired(l) ? 'Урока нет' : 'Занятия нет', adviceFor(timetable, l), moved], '. ');
+		return [timeCells(l), wideCells(h('b', text), join([l.page.subjectName, groupText(l.page)]))];
 	}
 	const gone = timetable.lessons.find(
 			x => x.cancelled && x.day === l.day && x.slot === l.slot && heldInstead(timetable, x) === l
 		),
 		beside = togetherText(timetable, l);
 	return [
-		h('td', l.slot),
+		timeCells(l),
 		h(
 			'td',
 			boldIf(l.heldPage || l.movedFromSlot, subjectOf(l)),
-			groupOf(l) && beside !== BOTH_GROUPS && `, ${groupOf(l)}`,
+			groupText(l.page) && beside !== BOTH_GROUPS && `, ${groupText(l.page)}`,
 			beside && [', ', h('b', beside)]
 		),
 		h('td', needsTeacher(l) ? 'Замену объявят' : boldIf(isChanged(l), holderNames(timetable, l))),
@@ -77,7 +79,8 @@ function classRows(timetable, klass, day) {
 			],
 			'. '
 		);
-	if (ofAll) rows.unshift(wideCells('все', [h('b', ofAll), !noLessons && !rows.length && ', по расписанию']));
+	if (ofAll)
+		rows.unshift([[h('td', 'все'), h('td')], wideCells([h('b', ofAll), !noLessons && !rows.length && ', по расписанию'])]);
 	const name = h('th', {scope: 'rowgroup', rowspan: rows.length}, klass.name);
 	return (
 		rows.length > 0 &&
@@ -90,9 +93,16 @@ function classRows(timetable, klass, day) {
 
 /** @param {Timetable} timetable */
 function teacherList(timetable) {
-	const changed = timetable.lessons.filter(l => isChanged(l) && !needsTeacher(l)),
+	const changed = timetable.lessons.filter(l => (isChanged(l) || hasOtherRoom(l)) && !needsTeacher(l)),
 		text = (/** @type {Lesson} */ l) =>
-			join([`${l.slot}-й урок`, l.page.className, togetherText(timetable, l), !+l.substitute && movedFromText(l)]),
+			join([
+				startText(l),
+				!isOffBells(l) && `${l.slot}-й`,
+				classesText(l.page),
+				togetherText(timetable, l) || groupText(l.page),
+				!+l.substitute && l.movedFromSlot && movedFromText(l),
+				hasOtherRoom(l) && `каб. ${l.room}`
+			]),
 		people = [...new Set(changed.flatMap(holdersOf))].sort(
 			byText((/** @type {string} */ person) => shortName(timetable, person))
 		),
@@ -101,7 +111,7 @@ function teacherList(timetable) {
 				'li',
 				h('b', shortName(timetable, person)),
 				' ',
-				h('span', join(changed.filter(l => holdersOf(l).includes(person)).map(text), '; '))
+				h('div', changed.filter(l => holdersOf(l).includes(person)).map(l => h('p', text(l), ' ')))
 			);
 	return people.length > 0 && [h('h2', 'Учителям'), h('ul', people.map(line))];
 }
@@ -110,13 +120,14 @@ function teacherList(timetable) {
 export function wallSheet(whole, day) {
 	const timetable = {...whole, lessons: whole.lessons.filter(l => l.day === day && !isOwnPage(l.page))},
 		classes = school.classes.map(klass => classRows(timetable, klass, day)).filter(Boolean),
+		rowCount = classes.reduce((sum, /** @type {HTMLTableSectionElement} */ body) => sum + body.rows.length, 0),
 		role = /** @type {Record<string, string>} */ (ROLE)[me.role];
 	return h(
-		'article.wall',
+		rowCount > ROWS_IN_LARGE_LETTERS ? 'article.wall.long' : 'article.wall',
 		h('p', school.name),
 		h('h1', 'Изменения в расписании'),
 		h('p.day', fullDay(day)),
-		classes.length > 0 && h('table', heads('Класс', 'Урок', 'Что будет', 'Учитель', 'Каб.', 'Было'), classes),
+		classes.length > 0 && h('table', heads('Класс', 'Урок', 'Время', 'Что будет', 'Учитель', 'Каб.', 'Было'), classes),
 		classes.length < school.classes.length &&
 			h('p.others', classes.length ? 'У остальных классов уроки по расписанию.' : 'Изменений нет.'),
 		teacherList(timetable),

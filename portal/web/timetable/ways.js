@@ -2,15 +2,18 @@
 import {call} from '../lib/api.js';
 import {clock, moment, now, spanText, today} from '../lib/dates.js';
 import {refKey} from '../lib/spans.js';
-import {absenceOn} from '../lib/staff.js';
-import {byText, inSentence, join} from '../lib/ui.js';
+import {inSentence, join, lessonsText} from '../lib/ui.js';
+import {hasOwnTimes} from './clashes.js';
+import {freeTeachers, isFree, teachersOfSubject} from './free.js';
 import {
 	areSisterGroups,
+	combinedOf,
 	haveSamePupils,
 	holdersOf,
 	isChanged,
 	isInRoom,
-	joinedWith,
+	isPrimary,
+	isRequired,
 	lessonsBeside,
 	needsTeacher,
 	neighboursOf,
@@ -26,10 +29,9 @@ import {lessonInRoom, mayChangeRoom, roomEvent, roomVoid} from './room.js';
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 /** @typedef {{events: Api.NewEvent[], drafts: Lesson[]}} Change the events of one entry, and the lessons as they will be after it */
 /** @typedef {Change & {text: string, hint: string}} Way */
-/** @typedef {{person: string, name: string, isOfSubject: boolean, isAtSchool: boolean, state: string, ownPages: Page[]}} FreeTeacher */
+/** @typedef {import('./free.js').FreeTeacher} FreeTeacher */
 
-// What a free teacher does at that hour, the most convenient first.
-const STATES = ['окно', 'после уроков', 'до уроков', 'без уроков'];
+export const LEAVES_GAP = 'будет окно';
 // These subjects cannot be taught in a usual classroom, and their rooms suit no other subject.
 const WITH_OWN_ROOM = /^(физическая культура|физкультура|информатика|труд|технология)/i;
 
@@ -64,12 +66,6 @@ export function substitution(l, substitute, heldPage, room) {
 	return {events, drafts: [draft]};
 }
 
-/** The lessons of a combined class, which one teacher holds at once. @param {Timetable} timetable @param {Lesson} l */
-export const combinedOf = (timetable, l) => [
-	l,
-	...joinedWith(timetable, l).filter(x => ownTeacherOf(x) === ownTeacherOf(l) && !+x.lesson)
-];
-
 /** Where another subject is held, if it cannot be in the lesson's room. @param {Timetable} timetable @param {Lesson} l @param {Page} page */
 function roomFor(timetable, l, page) {
 	if (![page, l.page].some(p => WITH_OWN_ROOM.test(p.subjectName))) return undefined;
@@ -92,11 +88,6 @@ export function handOver(timetable, l, person, heldPage) {
 	return together(combinedOf(timetable, l).map(x => substitution(x, person, x === l ? heldPage : ownPageFor(x), room)));
 }
 
-/** The teacher of the sister group takes both groups into her room. @param {Lesson} l @param {Lesson} sister @returns {Change} */
-function joining(l, sister) {
-	const {events, drafts} = substitution(l, holdersOf(sister)[0], undefined, sister.room);
-	return {events, drafts: drafts.map(x => (isInRoom(x, sister.room) ? {...x, joinedPages: [sister.page.page]} : x))};
-}
 /** The room that a change gives, as a hint. @param {Change} change */
 const newRoomText = ({events}) => events.map(e => e.lessonRoomSet && `каб. ${e.lessonRoomSet.room}`).find(Boolean);
 
@@ -108,9 +99,9 @@ const cancellation = l => ({
 	drafts: [withoutLesson(l)]
 });
 /** @param {Lesson} l @param {Lesson} to has the new day, bell and times @returns {Lesson} */
-const movedLesson = (l, {day, slot, fromMinute, toMinute}) => ({
+const movedLesson = (l, {day, slot, shift, fromMinute, toMinute}) => ({
 	...l,
-	...{day, slot, fromMinute, toMinute},
+	...{day, slot, shift, fromMinute, toMinute},
 	room: usualRoomOf(l),
 	roomChange: /** @type {never} */ (undefined),
 	movedFromDay: l.day,
@@ -125,51 +116,6 @@ export const move = (l, to) => ({
 /** @param {Change[]} changes @returns {Change} */
 export const together = changes => ({events: changes.flatMap(c => c.events), drafts: changes.flatMap(c => c.drafts)});
 
-// ---- who is free ----
-
-/** @param {Timetable} timetable @param {string} person @param {Lesson} l */
-const isFree = (timetable, person, l) =>
-	!absenceOn(timetable.absences, person, l.day) && !lessonsBeside(timetable, l).some(x => holdersOf(x).includes(person));
-
-/** @param {Timetable} timetable @param {string} person @param {Lesson} l */
-function stateOf(timetable, person, l) {
-	const own = timetable.lessons.filter(x => x.day === l.day && holdersOf(x).includes(person)),
-		isEarlier = (/** @type {Lesson} */ x) => (x.fromMinute && l.fromMinute ? x.fromMinute < l.fromMinute : x.slot < l.slot),
-		[gap, over, ahead, atHome] = STATES;
-	if (!own.length) return atHome;
-	if (own.every(isEarlier)) return over;
-	return own.some(isEarlier) ? gap : ahead;
-}
-
-/** @param {Timetable} timetable @param {Page} of */
-export const teachersOfSubject = (timetable, of) =>
-	new Set(timetable.pages.filter(page => page.subject === of.subject).flatMap(teachersOf));
-
-/**
- * The node says who is free. A change that it does not know yet may have taken some of them.
- * @param {Timetable} timetable
- * @param {Lesson} l
- * @returns {FreeTeacher[]} those of the subject first
- */
-export function freeTeachers(timetable, l) {
-	const ofSubject = teachersOfSubject(timetable, l.page),
-		otherPages = timetable.pages.filter(page => page.subject !== l.page.subject && haveSamePupils(page, l.page));
-	return /** @type {string[]} */ (l.freeTeachers || [])
-		.filter(person => isFree(timetable, person, l) && !holdersOf(l).includes(person))
-		.map(person => ({person, state: stateOf(timetable, person, l)}))
-		.map(({person, state}) => ({
-			person,
-			name: shortName(timetable, person),
-			isOfSubject: ofSubject.has(person),
-			isAtSchool: state !== STATES.at(-1),
-			state,
-			ownPages: otherPages
-				.filter(page => teachersOf(page).includes(person))
-				.sort(byText((/** @type {Page} */ p) => p.subjectName))
-		}))
-		.sort((a, b) => +b.isOfSubject - +a.isOfSubject || STATES.indexOf(a.state) - STATES.indexOf(b.state));
-}
-
 // ---- the ways ----
 
 /** The journal lets nobody move or cancel a lesson of a past day. @param {Lesson} l */
@@ -178,8 +124,9 @@ export const mayMove = l => l.day >= today();
 /** What a class is left with when this lesson does not take place. @param {Timetable} timetable @param {Lesson} l */
 function withoutIt(timetable, l) {
 	if (!+l.page.classId) return 'только группе';
+	if (!isRequired(l)) return 'занятия не будет';
 	const {before, after} = neighboursOf(timetable, l);
-	if (before && after) return 'будет окно';
+	if (before && after) return LEAVES_GAP;
 	if (before) return before.toMinute ? `уйдут в ${clock(before.toMinute)}` : 'уйдут раньше';
 	if (after) return after.fromMinute ? `придут к ${clock(after.fromMinute)}` : 'придут позже';
 	return 'уроков не останется';
@@ -192,6 +139,8 @@ function mayChangePlaces(timetable, l, other) {
 			timetable.lessons.some(y => y.day === at.day && y.slot === at.slot && y.page.page === x.page.page),
 		isPast = (/** @type {number} */ minute) => minute && moment(l.day, minute) <= now();
 	if (other.day !== l.day || other.slot === l.slot || !haveSamePupils(other.page, l.page)) return false;
+	// Half of a combined class cannot go to another bell.
+	if (other.page.subjectKind !== l.page.subjectKind || [l, other].some(x => x.joinedPages || hasOwnTimes(x))) return false;
 	if (isPast(other.fromMinute) || isPast(l.toMinute)) return false;
 	if (+other.lesson || isChanged(other) || needsTeacher(other) || !other.holders?.length) return false;
 	return !hasLessonAt(l, other) && !hasLessonAt(other, l) && holdersOf(other).every(person => isFree(timetable, person, l));
@@ -209,13 +158,13 @@ function swap(timetable, l, other) {
 	// A moved lesson keeps its room.
 	const roomTaken = (/** @type {Lesson} */ x, /** @type {Lesson} */ at) =>
 		x.room && lessonsBeside(timetable, at).some(y => y.room === x.room) && `каб. ${x.room} занят`;
-	/** @param {string} hint @param {Change[]} changes @param {boolean} [losesLesson] */
-	function way(hint, changes, losesLesson = false) {
+	/** @param {string} hint @param {Change[]} changes @param {{losesLesson?: boolean, isAwkward?: boolean}} [flaws] */
+	function way(hint, changes, {losesLesson = false, isAwkward = false} = {}) {
 		const clash = join([roomTaken(other, l), !losesLesson && roomTaken(l, other)]);
 		return {
 			text: `С ${other.slot}-м: ${inSentence(other.page.subjectName)}`,
 			hint: join([clash, hint]),
-			hasFlaw: losesLesson || !!clash,
+			hasFlaw: losesLesson || isAwkward || !!clash,
 			...together([...changes, move(other, l)])
 		};
 	}
@@ -223,17 +172,76 @@ function swap(timetable, l, other) {
 		return holdersOf(l).every(person => isFree(timetable, person, other))
 			? way('оба учителя свободны', [move(l, other)])
 			: undefined;
-	const colleague = [...teachersOfSubject(timetable, l.page)].find(
-		person => isFree(timetable, person, other) && !holdersOf(other).includes(person)
-	);
-	if (colleague)
-		return way(`${other.slot}-й проведёт ${shortName(timetable, colleague)}`, [
-			move(l, other),
-			substitution(movedLesson(l, other), colleague)
-		]);
+	const moved = movedLesson(l, other),
+		[colleague] = freeTeachers(timetable, moved, [...teachersOfSubject(timetable, l.page)]).filter(
+			({person}) => !holdersOf(other).includes(person)
+		);
+	if (colleague) {
+		const changes = [move(l, other), substitution(moved, colleague.person)];
+		return way(`${other.slot}-й проведёт ${colleague.name}`, changes, {isAwkward: !colleague.isOfStage || !colleague.isNear});
+	}
 	if (+l.page.classId && other.slot > l.slot && !neighboursOf(timetable, other).after)
-		return way(`${other.slot}-й отменится, ${withoutIt(timetable, other)}`, [cancellation(l)], true);
+		return way(`${other.slot}-й отменится, ${withoutIt(timetable, other)}`, [cancellation(l)], {losesLesson: true});
 	return undefined;
+}
+
+/**
+ * Small children need one teacher for their day. So this gives all the lessons that their teacher misses to the teacher of the
+ * primary school who can take most of them. Those that she has taken already count too.
+ * @param {Timetable} timetable
+ * @param {Lesson} l
+ * @param {FreeTeacher[]} free
+ * @returns {Way | undefined}
+ */
+function wholeDayWay(timetable, l, free) {
+	if (!needsTeacher(l) || !isPrimary(l.page) || l.page.subjectKind) return undefined;
+	const ofDay = timetable.lessons.filter(
+			x => x.day === l.day && !x.cancelled && haveSamePupils(x.page, l.page) && ownTeacherOf(x) === ownTeacherOf(l)
+		),
+		offers = free
+			.filter(t => t.isOfStage)
+			.map(({person, name}) => {
+				const taken = ofDay.filter(x => needsTeacher(x) && x.freeTeachers?.includes(person) && isFree(timetable, person, x));
+				return {person, name, taken, count: taken.length + ofDay.filter(x => x.substitute === person).length};
+			}),
+		[best] = offers.sort((a, b) => b.count - a.count);
+	if (!best || best.count < 2) return undefined;
+	return {
+		text: best.name,
+		hint: best.count === ofDay.length ? `весь день, ${lessonsText(best.count)}` : `${lessonsText(best.count)} из ${ofDay.length}`,
+		...together(best.taken.map(x => handOver(timetable, x, best.person)))
+	};
+}
+
+/** @param {Timetable} timetable @param {Lesson} l @param {FreeTeacher} colleague @returns {Way} */
+function teacherWay(timetable, l, {person, name, isOfStage, state}) {
+	const otherStage = isPrimary(l.page) ? 'из старшей школы' : 'из начальной';
+	return {text: name, hint: `${isOfStage ? 'тот же предмет' : otherStage}, ${state}`, ...handOver(timetable, l, person)};
+}
+
+/** @param {Timetable} timetable @param {Lesson} l @param {FreeTeacher} teacher of the class @returns {Way} */
+function subjectWay(timetable, l, {person, name, isNear, state, ownPages: [page]}) {
+	const change = handOver(timetable, l, person, page);
+	return {text: page.subjectName, hint: join([name, !isNear && state, newRoomText(change)]), ...change};
+}
+
+/** The teacher of the sister group takes both groups into her room. @param {Timetable} timetable @param {Lesson} l @returns {Way | undefined} */
+function joinedWay(timetable, l) {
+	const sister = lessonsBeside(timetable, l).find(
+		x => areSisterGroups(l.page, x.page) && !needsTeacher(x) && !x.heldPage && x.holders
+	);
+	if (!sister) return undefined;
+	const [person] = holdersOf(sister),
+		change = substitution(l, person, undefined, sister.room);
+	for (const draft of change.drafts) if (isInRoom(draft, sister.room)) draft.joinedPages = [sister.page.page];
+	return {text: shortName(timetable, person), hint: join(['обе группы', newRoomText(change)]), ...change};
+}
+
+/** @param {Timetable} timetable @param {Lesson} l @returns {Way} */
+function cancelWay(timetable, l) {
+	const lessons = combinedOf(timetable, l),
+		hints = lessons.map(x => withoutIt(timetable, x));
+	return {text: 'Отменить', hint: hints.includes(LEAVES_GAP) ? LEAVES_GAP : hints[0], ...together(lessons.map(cancellation))};
 }
 
 /**
@@ -244,37 +252,25 @@ function swap(timetable, l, other) {
 export function waysFor(timetable, l) {
 	const free = freeTeachers(timetable, l),
 		colleague = free.find(t => t.isOfSubject),
-		teacher = colleague && {
-			text: colleague.name,
-			hint: `тот же предмет, ${colleague.state}`,
-			...handOver(timetable, l, colleague.person)
-		},
-		ofClass = free.find(t => t.ownPages.length),
-		held = ofClass && handOver(timetable, l, ofClass.person, ofClass.ownPages[0]),
-		subject = held && {
-			text: ofClass.ownPages[0].subjectName,
-			hint: join([ofClass.name, newRoomText(held), !ofClass.isAtSchool && ofClass.state]),
-			...held
-		},
-		sister = lessonsBeside(timetable, l).find(
-			x => areSisterGroups(l.page, x.page) && !needsTeacher(x) && !x.heldPage && x.holders
-		),
-		joined = sister && {
-			text: shortName(timetable, holdersOf(sister)[0]),
-			hint: join(['обе группы', newRoomText(joining(l, sister))]),
-			...joining(l, sister)
-		},
+		ofClass = free.find(t => t.ownPages.length && t.isNear) || free.find(t => t.ownPages.length),
+		wholeDay = wholeDayWay(timetable, l, free),
+		teacher = wholeDay || (colleague && teacherWay(timetable, l, colleague)),
+		subject = ofClass && subjectWay(timetable, l, ofClass),
+		joined = joinedWay(timetable, l),
 		swaps = (mayMove(l) ? timetable.lessons : [])
 			.flatMap(other => (mayChangePlaces(timetable, l, other) && swap(timetable, l, other)) || [])
 			.sort((a, b) => +a.hasFlaw - +b.hasFlaw),
-		cancel = mayMove(l) ? {text: 'Отменить', hint: withoutIt(timetable, l), ...cancellation(l)} : undefined;
-	// The proposal keeps the subject if it can, and never costs a lesson or a room. Calling somebody from home comes last.
+		cancel = mayMove(l) ? cancelWay(timetable, l) : undefined;
+	// The proposal keeps the subject if it can. Older pupils rather have a shorter day than a teacher waits for hours, or comes from home.
 	const proposals = [
-		colleague?.isAtSchool && teacher,
+		wholeDay,
+		colleague?.isOfStage && colleague.isNear && teacher,
 		swaps.find(s => !s.hasFlaw),
 		joined,
-		ofClass?.isAtSchool && subject,
-		teacher
+		ofClass?.isNear && subject,
+		colleague?.isNear && teacher,
+		+l.page.classId > 0 && !isPrimary(l.page) && cancel?.hint !== LEAVES_GAP && cancel,
+		colleague?.isOfStage && teacher
 	];
 	return {free, teacher, subject, swaps, joined, cancel, best: proposals.find(Boolean) || subject};
 }
