@@ -4,7 +4,7 @@ const assert = require('node:assert/strict');
 const {byHelp} = require('./by_help.js');
 const {checkScreen, elapse, needs, open, run, settled, PHONE} = require('./lib.js');
 const {plain, texts} = require('./talk_lib.js');
-const {cellOf, inMenu, spaced} = require('./timetable_lib.js');
+const {cellOf, coverRow, hideAttention, inInk, inMenu, sheetsOf, spaced, wallRows} = require('./timetable_lib.js');
 
 const [TODAY, FRIDAY, MONDAY, TUESDAY, WEDNESDAY] = [20261119, 20261120, 20261123, 20261124, 20261125];
 const TEACHERS = Array.from({length: 9}, (x, i) => String(201 + i));
@@ -12,16 +12,9 @@ const [SOKOLOVA, LUNINA, OREKHOVA, TITOV] = TEACHERS;
 const ACTIONS_MAX = 15;
 let school, deputy;
 
-/** The line about the servers' warnings comes at any moment, and would move the screen under the pointer. */
-function hideAttention() {
-	const sheet = new CSSStyleSheet();
-	sheet.replaceSync('.attention { display: none }');
-	document.adoptedStyleSheets = [sheet];
-}
 async function setUp() {
 	deputy = await school.visit('deputy');
-	await deputy.addInitScript(hideAttention);
-	await deputy.evaluate(hideAttention);
+	await hideAttention(deputy);
 }
 async function record(...events) {
 	for (const event of events) {
@@ -34,26 +27,10 @@ const lessonsOf = async (of, day) =>
 	(await school.ask(deputy, 'GetTimetable', {...of, fromDay: day, toDay: day})).body.lessons || [];
 const picture = name =>
 	process.env.PICTURES && deputy.screenshot({path: `${process.env.PICTURES}/${name}.png`, fullPage: true});
-const row = (slot, name) =>
-		deputy.locator('.cover tr', {has: deputy.locator('.what', {hasText: new RegExp(`^${slot}-й.*${name}`)})}),
+const row = (slot, name) => coverRow(deputy, slot, name),
 	offer = (slot, name, text) => row(slot, name).locator('.offer', {hasText: spaced(text)});
-/** How many sheets the screen takes on paper. */
-async function sheetsOf(name) {
-	const pdf = await deputy.pdf({preferCSSPageSize: true, path: process.env.PICTURES && `${process.env.PICTURES}/${name}.pdf`});
-	return pdf.toString('latin1').match(/\/Type \/Page\b/g).length;
-}
-async function inInk() {
-	await elapse(deputy, 3000);
-	await deputy.waitForSelector('.cover .draft', {state: 'detached'});
-	await settled(deputy);
-}
-/** Each row of the sheet as its cells, with its class first. */
-const wallRows = async (p = deputy) =>
-	(
-		await p.$$eval('.wall tbody tr', rows =>
-			rows.map(tr => [tr.parentNode.querySelector('th'), ...tr.querySelectorAll('td')].map(cell => cell.textContent))
-		)
-	).map(cells => cells.map(plain));
+/** The sheet without its times. All classes have the same bells here. */
+const bySlots = async p => (await wallRows(p)).map(cells => cells.filter((x, i) => i !== 2));
 
 async function settlesTheMorning() {
 	const person = byHelp(deputy, 'head');
@@ -98,19 +75,19 @@ async function settlesTheMorning() {
 	await deputy.waitForFunction(() => window.printed);
 	console.log(`     two ill teachers with seven lessons, and the sheet: ${actions} actions`);
 	assert.ok(actions <= ACTIONS_MAX);
-	assert.deepEqual(await wallRows(), [
+	assert.deepEqual(await bySlots(deputy), [
 		['5А', '2', 'История', 'Титов А. Н.', '24', 'Математика'],
 		['6Б', '2', 'Английский язык, обе группы', 'Алиева М. Х.', '31', ''],
 		['7Б', '3', 'Биология', 'Власова Н. П.', '38', 'Математика'],
 		['7Б', '5', 'Урока нет. Домой в 11:30', 'Биология'],
-		['8А', '3', 'Английский язык, 8А, группа 2', 'Ким В. С.', '32', ''],
+		['8А', '3', 'Английский язык, 2 гр.', 'Ким В. С.', '32', ''],
 		['8А', '4', 'История', 'Титов А. Н.', '35', 'Математика'],
 		['8А', '5', 'Математика', 'Орехова Т. И.', '24', 'История'],
 		['9Б', '1', 'Математика', 'Орехова Т. И.', '24', ''],
 		['9Б', '5', 'Урока нет. Домой в 11:30', 'Математика']
 	]);
 	await picture('wall');
-	assert.equal(await sheetsOf('wall'), 1);
+	assert.equal(await sheetsOf(deputy, 'wall'), 1);
 	await checkScreen(deputy, 'wall');
 }
 
@@ -127,7 +104,7 @@ async function showsEachView() {
 		['GetTimetable']
 	);
 	await picture('school');
-	assert.equal(await sheetsOf('school'), 1);
+	assert.equal(await sheetsOf(deputy, 'school'), 1);
 	await deputy.click('text=Показать замены');
 	assert.equal(await deputy.locator('.cover .settled').count(), 7);
 	await checkScreen(deputy, 'school');
@@ -142,11 +119,11 @@ async function showsEachView() {
 	await school.go(deputy, `plan/teacher/${SOKOLOVA}/${TODAY}`);
 	assert.match(await shown(1), /проведёт Орехова/);
 	await school.go(deputy, `plan/room/31/${TODAY}`);
-	assert.match(await shown(2), /группа 1.*Алиева.* \| .*группа 2.*Алиева.*обе группы/);
+	assert.match(await shown(2), /1 гр.*Алиева.* \| .*2 гр.*Алиева.*обе группы/);
 	await school.go(deputy, `plan/51/${TODAY}`);
 	assert.match(await shown(2), /История.*Титов.*Математика/, 'the address of an earlier release opens the class');
 	await picture('class');
-	assert.equal(await sheetsOf('class'), 1);
+	assert.equal(await sheetsOf(deputy, 'class'), 1);
 }
 
 async function rubsOutAndUndoes() {
@@ -163,7 +140,7 @@ async function rubsOutAndUndoes() {
 	await offer(4, '8А', 'Отменить').dblclick();
 	await row(4, '8А').locator('.draft').waitFor();
 	await undo();
-	await inInk();
+	await inInk(deputy);
 	assert.deepEqual(await lessonsOf({wholeSchool: true}, MONDAY), untouched);
 	await offer(4, '8А', 'С 5-м').click();
 	// The answer comes between the press and the release of the next click.
@@ -173,7 +150,7 @@ async function rubsOutAndUndoes() {
 	await settled(deputy);
 	await deputy.mouse.up();
 	await row(5, '9Б').getByText('Вернуть').click();
-	await inInk();
+	await inInk(deputy);
 	const voids = await school.sends(deputy, undo);
 	assert.equal(voids.filter(e => e.entryVoided).length, 3);
 	await offer(4, '8А', 'С 5-м').waitFor();
@@ -190,7 +167,7 @@ async function givesAllToOne() {
 	await deputy.waitForSelector('.popup .offers');
 	await picture('all-to-one');
 	await deputy.locator('.popup tr', {hasText: 'Ким'}).getByText(spaced('2 из 4')).click();
-	await inInk();
+	await inInk(deputy);
 	const given = async day => (await lessonsOf({teacher: TEACHERS[7]}, day)).filter(l => +l.substitute).map(l => l.slot);
 	assert.deepEqual([await given(TUESDAY), await given(WEDNESDAY)], [[3], [3]]);
 	await school.sends(deputy, () => row(3, '8А').getByText('Вернуть').click());
@@ -237,7 +214,7 @@ async function namesNoChild() {
 	await school.go(deputy, `plan/wall/${day}`);
 	assert.doesNotMatch(await deputy.textContent('.wall'), /Дадаев|Титов|Орехова|карантин/);
 	assert.deepEqual(
-		(await wallRows()).map(cells => cells.slice(0, 4).join('|')),
+		(await bySlots(deputy)).map(cells => cells.slice(0, 4).join('|')),
 		['3В|все|Дистанционно, по расписанию|', '5А|3|История|Замену объявят', '6Б|все|Уроков нет|', '8А|5|История|Замену объявят']
 	);
 }
@@ -304,7 +281,7 @@ async function byTeachers(day) {
 function byWall(usual, rows) {
 	const changed = rows.map(([name, slot, what, ...rest]) => {
 		// Only the teacher of the second groups is ill.
-		const group = /групп/.test(`${what} ${rest.at(-1)}`) && `${name}, группа 2`;
+		const group = /обе группы|гр\./.test(`${what} ${rest.at(-1)}`) && `${name}, группа 2`;
 		return [group || name, +slot, !what.startsWith('Урока нет') && what.split(',')[0], rest[0].split(' ')[0]];
 	});
 	return [...usual.filter(([name, slot]) => !changed.some(c => c[0] === name && c[1] === slot)), ...changed.filter(c => c[2])];
@@ -325,12 +302,12 @@ async function agreesAfterRandomChanges() {
 			isUndo = (await button.textContent()) === 'Вернуть';
 		if (isUndo) await school.sends(deputy, () => button.click());
 		else await button.click();
-		await inInk();
+		await inInk(deputy);
 		assert.equal(await deputy.textContent('.messages [role=alert]'), '');
 		await school.go(sheet, `plan/wall/${day}`);
 		const held = await byTeachers(day),
 			times = held.filter(l => l[3] !== 'Замену' && !l[0].includes('группа')).map(l => `${l[1]} ${l[3]}`);
-		assert.deepEqual(sorted(byWall(usual, await wallRows(sheet))), sorted(held), `step ${step} of ZHURNAL_SEED=${seed}`);
+		assert.deepEqual(sorted(byWall(usual, await bySlots(sheet))), sorted(held), `step ${step} of ZHURNAL_SEED=${seed}`);
 		assert.equal(new Set(times).size, times.length, 'no way gives a teacher two classes at once');
 	}
 	await sheet.context().close();

@@ -39,7 +39,7 @@ PAGES = dict(enumerate((
 ), 501))
 
 
-def tables():
+def tables(teachers=TEACHERS, classes=CLASSES, pages=PAGES):
     def user(number, role, name):
         return {"sourcedId": str(number), "role": role,
                 **dict(zip(("familyName", "givenName", "middleName"), name.split()))}
@@ -48,31 +48,31 @@ def tables():
         return {"classSourcedId": str(where), "userSourcedId": str(who), "role": role}
 
     def pupil(title, group):
-        return 1000 + 10 * CLASSES[title] + group
+        return 1000 + 10 * classes[title] + group
 
-    pupils = [(title, group) for title in CLASSES for group in (1, 2)]
+    pupils = [(title, group) for title in classes for group in (1, 2)]
     return {
         **evening_tables(),
-        "courses": [{"sourcedId": name, "title": name} for name in dict.fromkeys(page[2] for page in PAGES.values())],
+        "courses": [{"sourcedId": name, "title": name} for name in dict.fromkeys(page[2] for page in pages.values())],
         "users": [
             *(user(role, role, "Закриева Роза Умаровна") for role in ("head", "deputy", "secretary")),
-            *(user(number, "teacher", name) for number, name in TEACHERS.items()),
+            *(user(number, "teacher", name) for number, name in teachers.items()),
             *(user(pupil(*one), "student", "Дадаев " + ("Имран", "Умар")[one[1] - 1]) for one in pupils),
         ],
         "classes": [
-            *({"sourcedId": str(number), "classType": "homeroom", "title": title} for title, number in CLASSES.items()),
+            *({"sourcedId": str(number), "classType": "homeroom", "title": title} for title, number in classes.items()),
             *({"sourcedId": str(page), "classType": "scheduled", "courseSourcedId": subject,
-               **({"title": f"{title}, группа {group}"} if group else {"classSourcedId": str(CLASSES[title])})}
-              for page, (title, group, subject, *_) in PAGES.items()),
+               **({"title": f"{title}, группа {group}"} if group else {"classSourcedId": str(classes[title])})}
+              for page, (title, group, subject, *_) in pages.items()),
         ],
         "enrollments": [
-            *(member(CLASSES[title], pupil(title, group)) for title, group in pupils),
-            *(member(page, pupil(title, group)) for page, (title, group, *_) in PAGES.items() if group),
-            *(member(page, about[3], "teacher") for page, about in PAGES.items()),
+            *(member(classes[title], pupil(title, group)) for title, group in pupils),
+            *(member(page, pupil(title, group)) for page, (title, group, *_) in pages.items() if group),
+            *(member(page, about[3], "teacher") for page, about in pages.items()),
         ],
         "timetable": [
             {"classSourcedId": str(page), "weekday": weekday, "slot": slot, "room": about[4]}
-            for page, about in PAGES.items() for weekday in range(1, 6) for slot in about[5]
+            for page, about in pages.items() for weekday in range(1, 6) for slot in about[5]
         ],
     }
 

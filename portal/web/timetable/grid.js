@@ -119,8 +119,11 @@ function table(timetable, columns, {isWeek, open}) {
 							text = isWeek ? longLesson(timetable, l, view) : shortLesson(timetable, l);
 						return item({day, slot: l.slot, view}, l, [time && [h('time', time), ' '], text, note && [' ', h('em', note)]]);
 					}),
-				shift = hasShifts && !view.klass ? row.shift : undefined;
-			return h(isFirstOfGrade ? 'td.grade' : 'td', items.length || !row.slot ? items : item({day, slot: row.slot, shift, view}, undefined, []));
+				// In the week in which a class changes its shift, each day has empty cells only in the rows of its own.
+				isOfDay = !hasShifts || !view.klass || shiftOn(view.klass, day) === row.shift,
+				shift = hasShifts && !view.klass ? row.shift : undefined,
+				empty = !items.length && row.slot && isOfDay && item({day, slot: row.slot, shift, view}, undefined, []);
+			return h(isFirstOfGrade ? 'td.grade' : 'td', items, empty || undefined);
 		});
 		const number = row.slot ? h('b', row.slot) : h('span.sr', 'В своё время'),
 			time = row.minute !== undefined && h('small', clock(row.minute)),

@@ -62,15 +62,13 @@ function bellRows(shown, usual, {isWeek, mayAdd}) {
 export function rowsOf(shown, how) {
 	const atBells = shown.filter(l => !isOffBells(l)),
 		bells = bellRows(atBells, how.ofSchool?.filter(l => !l.page.subjectKind) || atBells, how),
-		/** The first is for the lessons before the first bell, and each other for those after one bell. @type {Lesson[][]} */
+		/** The lessons before each bell, and at the end those after the last one. @type {Lesson[][]} */
 		between = [[], ...bells.map(() => [])];
 	for (const l of shown) {
 		const row = atBells.includes(l) && bells.find(({shift, slot}) => shift === shiftOf(l) && slot === l.slot),
 			isFar = row && how.ofSchool && l.toMinute && Math.abs(startOf(l) - (row.minute ?? startOf(l))) > NEAR_BELL_MINUTES;
 		if (row && !isFar) row.lessons.push(l);
-		else between[bells.findLastIndex(({minute}) => minute !== undefined && minute <= startOf(l)) + 1].push(l);
+		else between.at(bells.findIndex(({minute = 0}) => minute > startOf(l)))?.push(l);
 	}
-	// Where no bell has a time, the hours with their own times come after the lessons.
-	if (bells.every(row => row.minute === undefined)) between.reverse();
 	return between.flatMap((lessons, i) => [...(lessons.length ? [{lessons}] : []), ...bells.slice(i, i + 1)]);
 }
