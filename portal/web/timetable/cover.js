@@ -173,7 +173,7 @@ export function makeCover({day, nextDay}, acts, mayChange) {
 					h('h2', open ? `Без учителя ${lessonsText(open)} из ${missed.length}` : 'Уроков без учителя нет'),
 					isUnfolded &&
 						mayChange &&
-						h('span.dim.how', 'Одно нажатие записывает замену. Учитель и семьи увидят её в своём расписании.'),
+						h('span.dim.one-press', 'Одно нажатие записывает замену. Учитель и семьи увидят её в своём расписании.'),
 					!isUnfolded && missed.length > 0 && h('button.link', {onclick: unfold}, 'Показать замены'),
 					nextDayLink(timetable)
 				),

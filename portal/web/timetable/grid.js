@@ -12,6 +12,7 @@ import {
 	holderNames,
 	movedFromText,
 	movedToText,
+	roomText,
 	shortSubject,
 	startText,
 	subjectOf,
@@ -64,7 +65,7 @@ function shortLesson(timetable, l) {
 function longLesson(timetable, l, view) {
 	const isGone = l.cancelled || (view.teacher && !holdersOf(l).includes(view.teacher)),
 		room = !view.room && l.room,
-		details = [!view.teacher && holderNames(timetable, l), room && `каб. ${room}`],
+		details = [!view.teacher && holderNames(timetable, l), room && roomText(room)],
 		whose = (!view.klass || isOwnPage(l.page)) && [h('b', classesText(l.page)), ' '];
 	return [
 		h(isGone ? 's.subject' : 'span.subject', whose, join([+l.page.group ? shortSubject(subjectOf(l)) : subjectOf(l), groupText(l.page)])),
@@ -128,7 +129,7 @@ function table(timetable, columns, {isWeek, open}) {
 		const number = row.slot ? h('b', row.slot) : h('span.sr', 'В своё время'),
 			time = row.minute !== undefined && h('small', clock(row.minute)),
 			shift = hasShifts && row.shift && row === rows.find(x => x.shift === row.shift) && h('small', `${row.shift} смена`);
-		return h(join(['tr', !row.lessons.length && '.no-lessons', shift && '.shift'], ''), h('th', {scope: 'row'}, shift, number, time), cells);
+		return h(join(['tr', !row.lessons.length && '.no-lessons', shift && '.first-of-shift'], ''), h('th', {scope: 'row'}, shift, number, time), cells);
 	}
 	/** @param {Column} column @param {number} i */
 	function head({day, view, title, isFirstOfGrade}, i) {

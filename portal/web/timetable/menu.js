@@ -6,7 +6,7 @@ import {isOffBells, shiftOfPage} from './clashes.js';
 import {fullDay} from './days.js';
 import {addForm, hourForm, moveForm, removalForm, substituteForm} from './forms.js';
 import {combinedOf, hasOtherRoom, isChanged, keyOf, needsTeacher, ownTeacherOf, readTimetable} from './lessons.js';
-import {holderNames, lessonName, outcomeOf, timesText} from './names.js';
+import {holderNames, lessonName, outcomeOf, roomText, timesText} from './names.js';
 import {popup, popupForm, showLater} from './popup.js';
 import {mayChangeRoom, roomForm, roomUndoing} from './room.js';
 import {handOver, mayMove, undoing, waysFor} from './ways.js';
@@ -128,7 +128,7 @@ async function lessonMenu(box, shown, isOffered, acts) {
 export function openCell(anchor, timetable, {day, slot, shift, view, lesson: l}, acts) {
 	const when = join([fullDay(day), !(l && isOffBells(l)) && `${slot}-й урок`, l && timesText(l)]);
 	if (l) {
-		const box = popup(anchor, lessonName(l), join([when, l.room && `каб. ${l.room}`, holderNames(timetable, l)]));
+		const box = popup(anchor, lessonName(l), join([when, roomText(l.room), holderNames(timetable, l)]));
 		showLater(box, lessonMenu(box, l, view.offers, acts));
 		return;
 	}

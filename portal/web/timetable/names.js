@@ -50,6 +50,8 @@ export const lessonName = ({page}) =>
 /** @param {Timetable} timetable @param {Lesson} l */
 export const holderNames = (timetable, l) => join(holdersOf(l).map(person => shortName(timetable, person)));
 
+/** «каб. 42», but «спортзал». @param {string} [room] */
+export const roomText = (room = '') => (/^\p{L}{4}/u.test(room) ? room : room && `каб.\u00a0${room}`);
 /** Empty for a lesson without a bell. @param {Lesson} l */
 export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : '');
 /** @param {Lesson} l */
@@ -88,7 +90,7 @@ export function outcomeOf(timetable, l) {
 	if (!+l.substitute) return `Перенесён ${movedFromText(l)}`;
 	const who = holderNames(timetable, l),
 		beside = togetherText(timetable, l),
-		room = (beside || l.roomChange) && l.room && `каб. ${l.room}`;
+		room = (beside || l.roomChange) && roomText(l.room);
 	if (l.heldPage) return ['Другой предмет: ', h('b', inSentence(subjectOf(l))), `, ${join([who, room])}`];
 	return ['Проведёт ', h('b', who), (beside || room) && `: ${join([beside, room])}`];
 }

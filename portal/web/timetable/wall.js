@@ -17,13 +17,13 @@ import {
 	neighboursOf,
 	shortName
 } from './lessons.js';
-import {BOTH_GROUPS, classesText, groupText, holderNames, movedFromText, startText, subjectOf, togetherText} from './names.js';
+import {BOTH_GROUPS, classesText, groupText, holderNames, movedFromText, roomText, startText, subjectOf, togetherText} from './names.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 
 /** With more rows the sheet gets smaller letters, so that it stays one page. */
-const ROWS_IN_LARGE_LETTERS = 9;
+const ROWS_IN_LARGE_LETTERS = 7;
 
 /** @type {(isNew: unknown, text: string) => unknown} */
 const boldIf = (isNew, text) => (isNew ? h('b', text) : text);
@@ -101,7 +101,7 @@ function teacherList(timetable) {
 				classesText(l.page),
 				togetherText(timetable, l) || groupText(l.page),
 				!+l.substitute && l.movedFromSlot && movedFromText(l),
-				hasOtherRoom(l) && `каб. ${l.room}`
+				hasOtherRoom(l) && roomText(l.room)
 			]),
 		people = [...new Set(changed.flatMap(holdersOf))].sort(
 			byText((/** @type {string} */ person) => shortName(timetable, person))

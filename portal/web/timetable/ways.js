@@ -22,6 +22,7 @@ import {
 	teachersOf,
 	usualRoomOf
 } from './lessons.js';
+import {roomText} from './names.js';
 import {lessonInRoom, mayChangeRoom, roomEvent, roomVoid} from './room.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
@@ -89,7 +90,7 @@ export function handOver(timetable, l, person, heldPage) {
 }
 
 /** The room that a change gives, as a hint. @param {Change} change */
-const newRoomText = ({events}) => events.map(e => e.lessonRoomSet && `каб. ${e.lessonRoomSet.room}`).find(Boolean);
+const newRoomText = ({events}) => events.map(e => roomText(e.lessonRoomSet?.room)).find(Boolean);
 
 /** @param {Lesson} l @returns {Lesson} */
 const withoutLesson = l => ({...l, absent: '', cancelled: true, holders: [], isDraft: true});
@@ -157,7 +158,7 @@ function mayChangePlaces(timetable, l, other) {
 function swap(timetable, l, other) {
 	// A moved lesson keeps its room.
 	const roomTaken = (/** @type {Lesson} */ x, /** @type {Lesson} */ at) =>
-		x.room && lessonsBeside(timetable, at).some(y => y.room === x.room) && `каб. ${x.room} занят`;
+		x.room && lessonsBeside(timetable, at).some(y => y.room === x.room) && `${roomText(x.room)} занят`;
 	/** @param {string} hint @param {Change[]} changes @param {{losesLesson?: boolean, isAwkward?: boolean}} [flaws] */
 	function way(hint, changes, {losesLesson = false, isAwkward = false} = {}) {
 		const clash = join([roomTaken(other, l), !losesLesson && roomTaken(l, other)]);
