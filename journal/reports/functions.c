@@ -502,6 +502,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         result = sqlite3_create_function(
             db, all[i].name, all[i].arguments, flags, functions, all[i].function, NULL, NULL);
     }
+    result = result == SQLITE_OK ? time_functions_add(db, &functions->times, source) : result;
     result = result == SQLITE_OK ? signed_changes_add_functions(db, source) : result;
     return result == SQLITE_OK ? due_texts_add_functions(db, source) : result;
 }
@@ -509,4 +510,5 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
 void functions_deinit(struct functions *functions)
 {
     pupil_means_deinit(&functions->means);
+    time_functions_deinit(&functions->times);
 }

@@ -38,6 +38,16 @@
  *     timetable_days(page, from, to)  in JSON, the day of each lesson. A day off of single classes
  *                                     keeps its lessons here
  *
+ * When a lesson takes place, schedule.h says too. The number of its bell does not say that:
+ *
+ *     lesson_time(page, day, slot)  a number that orders the lessons of a day by the clock. Those
+ *                                   without a bell come last. It is fast if asked page by page
+ *     from_minute(time), to_minute(time)  of such a number; NULL: the lesson has no bell
+ *     slot_of(time), shift_of(time)
+ *     is_hour(time, is_new) OVER (… ROWS UNBOUNDED PRECEDING)  whether the lesson is together with
+ *                                   no earlier hour of the window, as lesson_time.h says. is_new:
+ *                                   it was recorded at feature level 13 or later
+ *
  * The terms for keeping texts are those of rules/retention.h, and a term is named as there:
  *
  *     retention_due(term, day), retention_text(term)  the first day after the term; its words
@@ -70,6 +80,7 @@
 
 #include "journal/reads/shared/bells.h"
 #include "journal/reports/pupil_means.h"
+#include "journal/reports/time_functions.h"
 
 #include <sqlite3.h>
 
@@ -83,6 +94,7 @@ struct functions {
         const char *name;
     } names[FUNCTIONS_NAMES];
     struct pupil_means means;
+    struct time_functions times;
     struct bells bells; /* They are read when timetable_days() is first called. */
 };
 

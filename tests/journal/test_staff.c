@@ -335,7 +335,7 @@ static void two_lessons_at_one_bell_are_one_hour(void **state)
     assert_string_equal(rows_of(f, "substitutions"),
         "Исаева | 23.11.2026 | 1 | 5А | Математика | Магомадов | 1 | 0\n"
         "Исаева | 23.11.2026 | 2 | 5А | Математика | Магомадов | 0 | 1\n");
-    assert_non_null(strstr(rows_of(f, "workload"), "Исаева | 1 | 1 | 1\n"));
+    assert_non_null(strstr(rows_of(f, "workload"), "Исаева | 1 | 1 | 1 | 0 | 0 | 0 | 0\n"));
 }
 
 static void the_same_bell_of_two_shifts_is_two_hours(void **state)
@@ -352,7 +352,7 @@ static void the_same_bell_of_two_shifts_is_two_hours(void **state)
     assert_int_equal(rules_end_at(f, MONDAY, AT(9, 0)), 0);
     assert_int_equal(hold(f, TEACHER, ROLE(SUBJECT_TEACHER), PAGE, MONDAY, 1), 0);
     assert_int_equal(hold(f, TEACHER, ROLE(SUBJECT_TEACHER), 5001, MONDAY, 1), 0);
-    assert_string_equal(rows_of(f, "workload"), "Магомадов | 2 | 0 | 0\n");
+    assert_string_equal(rows_of(f, "workload"), "Магомадов | 2 | 0 | 0 | 0 | 0 | 0 | 0\n");
 }
 
 static void whoever_has_the_page_of_an_absent_teacher_for_a_time_substitutes(void **state)
@@ -367,7 +367,7 @@ static void whoever_has_the_page_of_an_absent_teacher_for_a_time_substitutes(voi
     assert_int_equal(hold(f, OTHER_TEACHER, ROLE(SUBJECT_TEACHER), PAGE, MONDAY, 1), 0);
     assert_string_equal(rows_of(f, "substitutions"),
         "Исаева | 23.11.2026 | 1 | 5А | Математика | Магомадов | 1 | 0\n");
-    assert_string_equal(rows_of(f, "workload"), "Исаева | 0 | 1 | 0\n");
+    assert_string_equal(rows_of(f, "workload"), "Исаева | 0 | 1 | 0 | 0 | 0 | 0 | 0\n");
 }
 
 static void from_level_13_a_voided_post_makes_nobody_staff(void **state)

@@ -367,7 +367,7 @@ static unsigned check_pay_of(const struct week *w, unsigned teacher, const char 
         substituted += all - own;
     }
     char row[80];
-    snprintf(row, sizeof row, "%s | %u | %u | %u\n", names[teacher - TEACHER], own_hours,
+    snprintf(row, sizeof row, "%s | %u | %u | %u |", names[teacher - TEACHER], own_hours,
         hours - own_hours, e.count - hours);
     if (report_count(rows, e.count > 0 ? row : names[teacher - TEACHER]) != (e.count > 0)) {
         fail_msg("expected %s in %s", row, rows);

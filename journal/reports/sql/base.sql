@@ -15,8 +15,9 @@ FROM page_opened p JOIN subject_defined s USING (subject)
 LEFT JOIN class c ON c.class_id = p.class_id LEFT JOIN group_formed g ON g."group" = p."group";
 
 CREATE VIEW optional_page AS    -- nobody has to be on it. A group without a division says so by a subject without marks
-SELECT p.page, s.marked FROM page_opened p JOIN group_formed g USING ("group") JOIN subject_defined s USING (subject)
-WHERE g.is_optional OR g.division = 0 AND NOT s.marked;
+SELECT p.page, s.marked, nullif(s.subject_kind, 'UNSPECIFIED') AS subject_kind -- NULL: lessons
+FROM page_opened p JOIN subject_defined s USING (subject) LEFT JOIN group_formed g USING ("group")
+WHERE g.is_optional OR g.division = 0 AND NOT s.marked OR s.subject_kind <> 'UNSPECIFIED';
 
 -- ---- merged persons: fill_merges.c puts the kept id into every column of a person ----
 

@@ -13,4 +13,4 @@ SELECT name(t.teacher) AS "Кто замещал", date_text(t.day) AS "День
        t.is_hour AS "Отдельных часов", NOT t.is_hour AS "Вместе с другим уроком"
 FROM taught t JOIN page p USING (page)
 WHERE t.is_other
-ORDER BY 1 COLLATE ru, t.teacher, t.day, t.slot, t.id;
+ORDER BY 1 COLLATE ru, t.teacher, t.day, t.time, t.id;

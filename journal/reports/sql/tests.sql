@@ -25,4 +25,4 @@ SELECT class_name AS "Класс", date_text(day) AS "День", nullif(slot, 0)
        CASE WHEN (page, day) IN crowded THEN 'не одна в этот день' WHEN slot = 0 THEN 'урока нет в расписании' ELSE '' END
            AS "Примечание"
 FROM of_class w
-ORDER BY grade, letter COLLATE ru, day, slot, 4 COLLATE ru, work;
+ORDER BY grade, letter COLLATE ru, day, iif(slot, lesson_time(page, day, slot), 0), 4 COLLATE ru, work;

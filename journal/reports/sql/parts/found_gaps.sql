@@ -1,9 +1,12 @@
 -- The gaps and contradictions on the days of `span`.
-last AS MATERIALIZED (SELECT max(recorded) / 1000000 AS day FROM entry), -- later lessons are still to come
+last AS MATERIALIZED (          -- later lessons are still to come
+    SELECT at / 1000000 AS day, at / 10000 % 100 * 60 + at / 100 % 100 AS minute FROM (SELECT max(recorded) AS at FROM entry)),
 -- Days before the journal was kept here count against nobody.
 first AS MATERIALIZED (SELECT max(day, (SELECT from_day FROM span)) AS day FROM kept_from),
--- Today a lesson is missing once somebody has recorded a later one.
-reached AS MATERIALIZED (SELECT day, ifnull((SELECT max(slot) FROM lesson_held l WHERE l.day = last.day), 0) FROM last),
+-- Today a lesson is missing only after its end. One without a bell has ended once its shift has recorded a later one.
+reached AS MATERIALIZED (
+    SELECT shift_of(lesson_time(l.page, l.day, l.slot)) AS shift, max(l.slot) AS slot
+    FROM last CROSS JOIN lesson_held l ON l.day = last.day GROUP BY 1),
 wrong AS MATERIALIZED (
     SELECT l.day, l.slot, l.page, l.teacher, l.topic = '' AND l.topic_part = 0 AS no_topic,
            NOT EXISTS (SELECT 1 FROM attendance_taken a WHERE a.lesson = l.lesson) AS no_roll_call,
@@ -54,8 +57,11 @@ found (day, slot, page, teacher, what, pupil) AS (
     FROM planned p LEFT JOIN staff_away a ON a.id = (
         SELECT max(id) FROM staff_away s WHERE s.person = p.teacher AND p.day BETWEEN s.from_day AND s.to_day)
     WHERE p.day BETWEEN (SELECT day FROM first) AND (SELECT to_day FROM span)
-    AND (p.day, p.slot) < (SELECT * FROM reached)
+    AND p.day <= (SELECT day FROM last)
     AND NOT EXISTS (SELECT 1 FROM lesson_held l WHERE l.day = p.day AND l.slot = p.slot AND l.page = p.page)
+    AND (p.day < (SELECT day FROM last) OR ifnull(
+        to_minute(lesson_time(p.page, p.day, p.slot)) <= (SELECT minute FROM last),
+        p.slot < (SELECT slot FROM reached WHERE shift = shift_of(lesson_time(p.page, p.day, p.slot)))))
     -- Of two teachers one who is away is not missed.
     AND (a.id IS NULL OR NOT EXISTS (
         SELECT 1 FROM planned q WHERE q.day = p.day AND q.slot = p.slot AND q.page = p.page AND q.teacher <> p.teacher
