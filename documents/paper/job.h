@@ -115,6 +115,8 @@ const Zhurnal__V1__SchoolYearOpened *paper_school_year(const struct paper *paper
 /* On which day the class has the pupils of its list. */
 uint32_t paper_school_class_day(const struct paper *paper);
 bool paper_school_is_marked(const struct paper *paper, uint64_t subject);
+/* Below feature level 13 all subjects are lessons. */
+Zhurnal__V1__SubjectKind paper_school_subject_kind(const struct paper *paper, uint64_t subject);
 uint32_t paper_school_week_days(const struct paper *paper);
 /* «7Б», and «2026/27». */
 const char *paper_school_class_name(struct paper *paper, uint64_t class_id);

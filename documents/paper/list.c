@@ -218,8 +218,32 @@ static void write_list(struct paper *paper, const struct work *w)
 
 /* ---- the first sheet of a class journal ---- */
 
+/* Lessons come first, and then each other kind. Pages of one kind keep their order. */
+static void sort_by_kind(const struct paper *paper, Zhurnal__V1__PageSummary **pages, size_t count)
+{
+    for (size_t i = 1; i < count; i++) {
+        Zhurnal__V1__PageSummary *page = pages[i];
+        const Zhurnal__V1__SubjectKind kind = paper_school_subject_kind(paper, page->subject);
+        size_t k = i;
+        for (; k > 0 && paper_school_subject_kind(paper, pages[k - 1]->subject) > kind; k--) {
+            pages[k] = pages[k - 1];
+        }
+        pages[k] = page;
+    }
+}
+
+static void write_kind(struct html *html, Zhurnal__V1__SubjectKind kind)
+{
+    html_begin(html, "tr", NULL);
+    html_begin_wide(html, "th", NULL, (struct html_span){.columns = 3});
+    html_text(html, words_of(WORDS_SUBJECT_KIND, kind)->paper);
+    html_end(html, "th");
+    html_end(html, "tr");
+}
+
 static void write_contents(struct paper *paper, const struct work *w)
 {
+    Zhurnal__V1__SubjectKind last_kind = ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_UNSPECIFIED;
     struct html *html = &paper->html;
     char text[WORDS_NAME_SIZE];
     job_set_title(paper, "Классный журнал", paper_school_class_name(paper, paper->options.id));
@@ -237,6 +261,11 @@ static void write_contents(struct paper *paper, const struct work *w)
     html_begin(html, "tbody", NULL);
     for (size_t i = 0; i < w->class->n_pages; i++) {
         const Zhurnal__V1__PageSummary *page = w->class->pages[i];
+        const Zhurnal__V1__SubjectKind kind = paper_school_subject_kind(paper, page->subject);
+        if (kind != last_kind) {
+            write_kind(html, kind);
+            last_kind = kind;
+        }
         html_begin(html, "tr", NULL);
         html_put(html, "td", "text", page->class_name);
         html_put(html, "td", "text", page->subject_name);
@@ -281,6 +310,7 @@ static int take_persons(struct paper *paper, const ProtobufCMessage *reply, stru
         return job_end_section(paper, (struct document){0}, err);
     }
     if (w->class != NULL) {
+        sort_by_kind(paper, w->class->pages, w->class->n_pages);
         for (size_t i = 0; i < w->class->n_pages; i++) {
             job_add_id(paper, w->class->pages[i]->page);
         }

@@ -628,6 +628,10 @@ static int write_page(struct paper *paper, struct work *w, struct error *err)
     job_set_title(paper, w->parts[0]->class_name, w->parts[0]->subject_name);
     html_begin(html, "section", "page");
     html_put(html, "h1", "school", paper_school_name(paper, paper->period->last_day));
+    const Zhurnal__V1__SubjectKind kind = paper_school_subject_kind(paper, w->parts[0]->subject);
+    if (paper->options.kind == PAPER_JOURNAL && kind != 0) {
+        html_put(html, "h1", NULL, words_of(WORDS_SUBJECT_KIND, kind)->paper);
+    }
     if (w->control != NULL) {
         signature_write(paper, w->control);
     }

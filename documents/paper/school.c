@@ -2,6 +2,7 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "documents/paper/job.h"
+#include "proto/feature_levels.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>
@@ -185,16 +186,31 @@ uint32_t paper_school_class_day(const struct paper *paper)
     return paper->today < year->first_day ? year->first_day : year->last_day;
 }
 
-bool paper_school_is_marked(const struct paper *paper, uint64_t subject)
+/* NULL: there is no such subject. */
+static const Zhurnal__V1__SubjectDefined *find_subject(const struct paper *paper, uint64_t subject)
 {
     for (size_t i = 0; i < paper->school->n_facts; i++) {
         const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
         if (event->kind_case == KIND(SUBJECT_DEFINED) &&
             event->subject_defined->subject == subject) {
-            return event->subject_defined->marked;
+            return event->subject_defined;
         }
     }
-    return true;
+    return NULL;
+}
+
+bool paper_school_is_marked(const struct paper *paper, uint64_t subject)
+{
+    const Zhurnal__V1__SubjectDefined *defined = find_subject(paper, subject);
+    return defined == NULL || defined->marked;
+}
+
+Zhurnal__V1__SubjectKind paper_school_subject_kind(const struct paper *paper, uint64_t subject)
+{
+    const Zhurnal__V1__SubjectDefined *defined = find_subject(paper, subject);
+    return defined != NULL && paper->level >= LEVEL_OF_FAMILIES
+        ? defined->subject_kind
+        : ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_UNSPECIFIED;
 }
 
 uint32_t paper_school_week_days(const struct paper *paper)

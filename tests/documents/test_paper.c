@@ -49,12 +49,15 @@ static const char school[] =
     "{\"event\": {\"periodDefined\": {\"period\": 104, \"year\": 1, \"periodKind\": 3, \"number\": "
     "1,"
     " \"firstDay\": 20260901, \"lastDay\": 20261230, \"firstGrade\": 10, \"lastGrade\": 11}}},"
+    "{\"event\": {\"subjectDefined\": {\"subject\": 121, \"subjectKind\": 3}}},"
+    "{\"event\": {\"subjectDefined\": {\"subject\": 122, \"subjectKind\": 2}}},"
     "{\"event\": {\"classFormed\": {\"classId\": 110, \"year\": 1, \"grade\": 7, \"letter\": "
     "\"Б\"}}}]}";
 
 /* What the nodes answer, and what they were asked. */
 struct nodes {
     char *page;            /* JSON */
+    const char *class;     /* JSON */
     unsigned revision;     /* Of the summary sheets that were issued. */
     const char *printouts; /* JSON */
     int64_t now_ms;
@@ -166,7 +169,7 @@ static const char *answer_to(const struct nodes *nodes, const char *method)
     const struct {
         const char *method, *json;
     } answers[] = {{"GetSchool", school}, {"GetPage", nodes->page}, {"GetHistory", history},
-        {"GetClass", class}, {"GetAccess", "{\"level\": 10}"}, {"ListPersons", persons},
+        {"GetClass", nodes->class}, {"GetAccess", "{\"level\": 10}"}, {"ListPersons", persons},
         {"GetTimetable", timetable}, {"GetDiary", diary}, {"ListPrintouts", nodes->printouts},
         {"GetControl", "{\"pages\": [{}]}"}, {"GetProof", nodes->proof},
         {"Append", "{\"index\": 18342, \"recordedAtMs\": 1797500000000}"}};
@@ -324,6 +327,7 @@ static int set_up(void **state)
 {
     struct nodes *nodes = calloc(1, sizeof *nodes);
     nodes->page = calloc(1, TEXT_MAX);
+    nodes->class = class;
     nodes->printouts = printouts;
     nodes->now_ms = NOW_MS;
     arena_init(&nodes->arena, 64 << 20);
@@ -650,6 +654,27 @@ static void a_journal_has_the_list_and_all_pages(void **state)
     paper_free(paper);
 }
 
+static void from_level_13_on_a_journal_has_lessons_first_and_then_each_kind(void **state)
+{
+    struct nodes *nodes = *state;
+    nodes->class = "{\"pages\": [{\"page\": 131, \"subject\": 121, \"subjectName\": \"ГПД\"},"
+                   "{\"page\": 132, \"subject\": 122, \"subjectName\": \"Лепка\"},"
+                   "{\"page\": 130, \"subject\": 120, \"subjectName\": \"Музыка\"},"
+                   "{\"page\": 133, \"subject\": 122, \"subjectName\": \"Хор\"}]}";
+    /* All four pages get this answer. */
+    (void)snprintf(nodes->page, TEXT_MAX, "{\"subject\": 122}");
+    const char *const contents[] = {"\tГПД\t\t\n\tЛепка\t\t\n\tМузыка\t\t\n\tХор\t\t\n",
+        "\tМузыка\t\t\nКружок\t\n\tЛепка\t\t\n\tХор\t\t\n"
+        "ГПД\t\n\tГПД\t\t\n"};
+    for (uint32_t i = 0; i < 2; i++) {
+        nodes->level = LEVEL_OF_FAMILIES - 1 + i;
+        struct paper *paper = print(nodes, PAPER_JOURNAL, CLASS, false);
+        assert_int_equal(count((const char *)paper_text(paper).data, contents[i]), 1);
+        assert_int_equal(count_in(paper, "<h1>Кружок</h1>"), 4 * i);
+        paper_free(paper);
+    }
+}
+
 #define PROOF(index)                                                                          \
     "{\"index\": " #index ", \"checkpoint\": \"zhurnal/00112233445566778899aabbccddeeff/77/1" \
     "\\n9\\nCsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=\\n\\n— <name> AAAAAAAA\\n\"}"
@@ -707,6 +732,7 @@ int main(void)
         TEST(a_sheet_says_nothing_about_a_quarter_to_come),
         TEST(a_class_is_listed_with_its_parents),
         TEST(a_journal_has_the_list_and_all_pages),
+        TEST(from_level_13_on_a_journal_has_lessons_first_and_then_each_kind),
         TEST(each_document_has_the_qr_code_outside_its_hashed_text),
         TEST(a_checkpoint_must_cover_what_was_read_and_registered),
     };

@@ -184,6 +184,21 @@ static void a_teacher_learns_who_has_missed_a_lesson_of_today(void **state)
     assert_int_equal(list(f, OTHER_TEACHER, OTHER_PAGE)->n_roll_calls, 0);
 }
 
+static void a_missed_club_is_no_missed_lesson(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'subject_defined': {'subject': 122, 'name': 'Хор', 'subject_kind': 2}},"
+        "{'page_opened': {'page': 132, 'class_id': 110, 'subject': 122, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 21, 'page': 132, 'from_day': 20260901}}");
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    STORY(f, TEACHER, MONDAY,
+        STORY_LESSON
+        ", {'attendance_taken': {'lesson': 1000, 'exceptions': [{'pupil': 42, 'code': 1}]}}",
+        LESSON, 132, 1);
+    assert_int_equal(list(f, OTHER_TEACHER, OTHER_PAGE)->n_roll_calls, 0);
+}
+
 static void a_block_hides_the_text_and_its_act_leaves_the_days(void **state)
 {
     struct rules_fixture *f = *state;
@@ -239,6 +254,7 @@ int main(void)
         TEST(it_is_overdue_after_a_whole_school_day),
         TEST(the_longest_one_is_found_on_its_last_day_and_no_later),
         TEST(a_teacher_learns_who_has_missed_a_lesson_of_today),
+        TEST(a_missed_club_is_no_missed_lesson),
         TEST(a_block_hides_the_text_and_its_act_leaves_the_days),
         TEST(it_is_a_change_for_those_who_may_list_it),
         TEST(it_follows_a_pupil_who_is_merged),

@@ -83,6 +83,24 @@ static void test_a_day_has_the_newest_reason_and_the_report_of_the_family(void *
     expect(f, "23: 1, reason 2;24: 1, reason 2, reported;");
 }
 
+static void test_a_club_neither_is_missed_nor_saves_the_day(void **state)
+{
+    enum { CLUB_PAGE = 132, CLUB_LESSON = LESSON + 10 };
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'subject_defined': {'subject': 122, 'name': 'Хор', 'subject_kind': 2}},"
+        "{'page_opened': {'page': 132, 'class_id': 110, 'subject': 122, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': 21, 'page': 132, 'from_day': 20260901}},"
+        "{'timetable_set': {'page': 132, 'hours': [{'weekday': 1, 'slot': 8}]}}");
+    call_roll(f, 1, ANNA, ABSENT);
+    call_roll(f, 2, ANNA, ABSENT);
+    expect(f, "23: 2 all, reason 0;");
+    rules_wait_until(f, TUESDAY, AT(15, 0));
+    STORY(f, TEACHER, TUESDAY, STORY_LESSON "," ROLL, CLUB_LESSON, CLUB_PAGE, 8, CLUB_LESSON, ANNA,
+        ABSENT);
+    expect(f, "23: 2 all, reason 0;");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -91,6 +109,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             test_a_day_has_the_newest_reason_and_the_report_of_the_family, rules_set_up,
             rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            test_a_club_neither_is_missed_nor_saves_the_day, rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
