@@ -34,13 +34,16 @@ $(B)/compare_views: $(B)/tests/process/compare_views.o
 $(B)/erasable_log: $(B)/tests/process/erasable_log.o
 $(B)/bench_load: $(patsubst %,$(B)/tests/bench/%.o,load supply tally)
 # Measure the replay of a school year, and what is read of it.
-BENCH := $(B)/replay_year $(B)/bench_reads $(B)/bench_reports $(B)/bench_office $(B)/bench_proofs $(B)/bench_diaries
+BENCH := $(B)/replay_year $(B)/bench_reads $(B)/bench_reports $(B)/bench_office $(B)/bench_proofs $(B)/bench_diaries \
+    $(B)/counted_reads
 $(B)/bench_diaries: $(B)/tests/bench/diaries.o
 $(B)/bench_proofs: $(B)/tests/bench/proofs.o
 $(B)/replay_year: $(B)/tests/bench/replay_year.o
 $(B)/bench_reads: $(B)/tests/bench/reads.o
 $(B)/bench_reports: $(patsubst %,$(B)/tests/bench/%.o,reports count_rows)
 $(B)/bench_office: $(patsubst %,$(B)/tests/bench/%.o,office count_rows)
+$(B)/counted_reads: $(patsubst %,$(B)/tests/bench/%.o,counted_reads count_rows)
+$(B)/tests/journal/test_reports_large: $(B)/tests/bench/count_rows.o
 $(BENCH): $(LEDGER) $(B)/tests/lib/year.o
 $(TOOLS) $(BENCH): $(SCHOOL) $(call archives,$(USES_node))
 	$(Q)$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) $(filter %.a,$^) $(LIBS)
@@ -356,6 +359,17 @@ bench-release-here: all $(TOOLS) $(B)/replay_year
 	$(Q)/usr/bin/python3 -B tests/bench/instructions.py $(B)/replay_year $(LAST_RELEASE)/build/release/replay_year
 	$(Q)$(WITH_BUILD) exec /usr/bin/python3 -B tests/bench/against_release.py $(O)/bench $(ROUNDS) \
 	    $(LAST_RELEASE)/build/release
+
+# Counts the instructions of three reads, in this tree and at COMMIT. An earlier tree has no rule for counted_reads.c,
+# so there the file takes the place of office.c, which is linked in the same way.
+NEEDED += $(call goal,bench-reads,callgrind)
+.PHONY: bench-reads
+bench-reads: OTHER = $(O)/commits/$(or $(COMMIT),$(error Say with which commit to compare: add COMMIT=HASH))
+bench-reads: $(B)/counted_reads
+	$(Q)mkdir -p $(OTHER) && git archive $(COMMIT) | tar -x -C $(OTHER)
+	$(Q)cp tests/bench/counted_reads.c $(OTHER)/tests/bench/office.c
+	$(Q)MAKEFLAGS= make -C $(OTHER) DEPS=none VARIANT=$(VARIANT) O=build W=-w build/$(VARIANT)/bench_office >/dev/null
+	$(Q)/usr/bin/python3 -B tests/bench/read_instructions.py $(B)/counted_reads $(OTHER)/build/$(VARIANT)/bench_office
 
 # Counts needless elections beside the last release, or beside the programs in the directory BESIDE. Packets are lost
 # for LOSS_SECONDS.

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <time.h>
 
-size_t count_rows(
-    struct year *year, struct journal *journal, const struct report *report, const int64_t *values)
+int count_rows_try(struct year *year, struct journal *journal, const struct report *report,
+    const int64_t *values, size_t *rows, struct error *err)
 {
     Zhurnal__V1__RunReportRequest request = ZHURNAL__V1__RUN_REPORT_REQUEST__INIT;
     Zhurnal__V1__Argument arguments[REPORT_PARAMETERS_MAX];
@@ -12,7 +12,6 @@ size_t count_rows(
     struct query query = {0};
     struct query_answer answer = {0};
     struct arena arena;
-    struct error err = {0};
     struct txn views;
     struct log_reader log;
     request.school = year->schools[0];
@@ -32,20 +31,28 @@ size_t count_rows(
         .caller = &ledger_auditor,
         .now_ms = year->ledger.clock_ms};
     int status = STATUS_OK;
-    size_t rows = 0;
+    *rows = 0;
     arena_init(&arena, READING_ARENA_LIMIT);
     while (status == STATUS_OK && answer.count == 0) {
-        status = reports_run(&reader, &request, &query, &arena, &answer, &err);
-    }
-    if (status != STATUS_OK) {
-        (void)printf("%s: %s\n", report->name, err.text);
+        status = reports_run(&reader, &request, &query, &arena, &answer, err);
     }
     for (size_t i = 0; i < answer.count; i++) {
-        rows += answer.parts[i].n_rows;
+        *rows += answer.parts[i].n_rows;
     }
     arena_reset(&arena);
     (void)log_reader_close(&log);
     txn_abort(&views);
+    return status;
+}
+
+size_t count_rows(
+    struct year *year, struct journal *journal, const struct report *report, const int64_t *values)
+{
+    struct error err = {0};
+    size_t rows;
+    if (count_rows_try(year, journal, report, values, &rows, &err) != STATUS_OK) {
+        (void)printf("%s: %s\n", report->name, err.text);
+    }
     return rows;
 }
 

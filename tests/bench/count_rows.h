@@ -9,6 +9,10 @@
 size_t count_rows(
     struct year *year, struct journal *journal, const struct report *report, const int64_t *values);
 
+/* The same for a test. Returns a status. */
+int count_rows_try(struct year *year, struct journal *journal, const struct report *report,
+    const int64_t *values, size_t *rows, struct error *err);
+
 /* CPU time, because other programs may use the machine too. */
 double cpu_ms(void);
 

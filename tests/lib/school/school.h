@@ -43,8 +43,8 @@ struct school_options {
      * with debtors, a pupil who is kept, graduates, and a teacher who leaves. Needs whole_day. */
     bool is_last_year;
     /* The school of `make run`. Teachers record each lesson while it lasts, everybody has enough
-     * marks, and final marks follow from them. One family has two children; only the roster's file
-     * registers it. There are two shifts, own bells for grade 1, a club and a ГПД. Needs whole_day,
+     * marks, and final marks follow from them. One family has two children.
+     * There are two shifts, own bells for grade 1, a club and a ГПД. Needs whole_day,
      * all grades, and every day from the first of the year. */
     bool in_good_order;
     /* The index in the log of the school's first entry, if all its entries follow one after

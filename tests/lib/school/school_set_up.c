@@ -224,7 +224,9 @@ static unsigned guardian_entries(const struct school *school)
 static void link_guardian(
     struct school *school, const struct school_pupil *pupil, const struct school_guardian *guardian)
 {
-    register_person(school, guardian->id, &guardian->name, 0);
+    if (pupil->sibling == 0) { /* Otherwise the younger child has brought the guardian. */
+        register_person(school, guardian->id, &guardian->name, 0);
+    }
     Zhurnal__V1__GuardianLinked *e = DRAFT_ADD(&school->draft, guardian_linked, GUARDIAN_LINKED);
     e->guardian = guardian->id;
     e->pupil = pupil->id;
