@@ -47,7 +47,7 @@ static int fail(int status, struct error *err)
 static bool is_read_again(const Zhurnal__V1__Event *event)
 {
     return event->kind_case == KIND(TIMETABLE_SET) || event->kind_case == KIND(CALENDAR_DAY_SET) ||
-        event->kind_case == KIND(BELL_SCHEDULE_SET);
+        event->kind_case == KIND(BELL_SCHEDULE_SET) || event->kind_case == KIND(LESSON_ROOM_SET);
 }
 
 static void keep(struct extract *x, const struct record *record)
