@@ -43,6 +43,7 @@ static void the_words_on_paper_never_change(void **state)
     assert_column(
         WORDS_PERIOD_KIND, COLUMN(paper), "четверть|триместр|полугодие|год|экзамен|итог|");
     assert_column(WORDS_PERIOD_KIND, COLUMN(paper_short), "четв.|трим.|пол.|Год|Экз.|Итог|");
+    assert_column(WORDS_SUBJECT_KIND, COLUMN(paper), "Внеурочная деятельность|Кружок|ГПД|");
     /* A seventh period is printed without its number. */
     assert_column(WORDS_PERIOD_NUMBER, COLUMN(paper), "I|II|III|IV|V|VI||");
     assert_column(WORDS_MONTH, COLUMN(paper),
