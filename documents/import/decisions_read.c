@@ -1,5 +1,6 @@
 /* Reads a table of decisions, and finds its school year and its pupils in the journal. */
 #include "documents/import/decisions.h"
+#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
@@ -224,6 +225,13 @@ static const char *check_row(struct decisions *d, struct decision_row *row, cons
     }
     if (row->leaving == 0 && row->destination[0] != '\0') {
         row->leaving = ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER;
+    }
+    if (row->leaving == ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_FAMILY_EDUCATION &&
+        !holdings_is_of_level(l, LEVEL_OF_FAMILIES)) {
+        return SAY(l,
+            "family education needs feature level 13: write OTHER, or have the level raised",
+            "Семейное образование пока не записывается: напишите «Другое» или попросите "
+            "администратора завершить обновление");
     }
     return row->leaving != 0 && row->next.grade != 0
         ? SAY(l, "has a next class and leaves: keep one of the two",

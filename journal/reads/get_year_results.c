@@ -81,6 +81,21 @@ static struct way find_way(const struct response *r, uint64_t pupil)
     return way;
 }
 
+/* The council's screens of release 0.4.0 fail on a reason that their portal does not know. So
+ * family education is given as another reason, and its name stands in place of a missing
+ * destination. */
+static void put_leaving(struct source *source, const struct fact *fact,
+    const Zhurnal__V1__PupilLeft *left, Zhurnal__V1__PupilYear *row)
+{
+    const bool is_family =
+        left->leaving_reason == ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_FAMILY_EDUCATION;
+    row->leaving_reason =
+        is_family ? ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER : left->leaving_reason;
+    row->destination = is_family && left->destination_part == 0
+        ? source_copy(source, words_of(WORDS_LEAVING_REASON, left->leaving_reason)->report)
+        : source_stated_part(source, fact, left->destination_part, &row->destination_state);
+}
+
 static void put_order(struct source *source, const struct fact *fact, Zhurnal__V1__PupilYear *row)
 {
     const Zhurnal__V1__Event *event = source_event(source, fact);
@@ -91,9 +106,7 @@ static void put_order(struct source *source, const struct fact *fact, Zhurnal__V
         row->order_number = event->pupil_enrolled->order_number;
     } else if (event->kind_case == KIND(PUPIL_LEFT)) {
         row->order_number = event->pupil_left->order_number;
-        row->leaving_reason = event->pupil_left->leaving_reason;
-        row->destination = source_stated_part(
-            source, fact, event->pupil_left->destination_part, &row->destination_state);
+        put_leaving(source, fact, event->pupil_left, row);
     }
 }
 

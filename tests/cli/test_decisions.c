@@ -377,6 +377,26 @@ static void level_10_moves_pupils_without_decisions(void **state)
     assert_string_equal(places(f, 46), "- left ;");
 }
 
+static void family_education_is_loaded_from_level_13_on(void **state)
+{
+    struct rules_fixture *f = *state;
+    const char *table = HEADER "41;PROMOTED;;на семейное образование\n";
+    rules_raise_level(f, LEVEL_OF_SIGNATURES);
+    prepare(f);
+    assert_int_equal(run(f, (struct run){.table = table}), -1);
+    assert_non_null(strstr(preview, "Семейное образование пока не записывается"));
+    rules_raise_level(f, LEVEL_OF_FAMILIES);
+    assert_true(run(f, (struct run){.table = table}) > 0);
+    assert_int_equal(run(f, (struct run){.table = table}), 0);
+    const struct report_call left = {"movements_out", DEPUTY, ZHURNAL__V1__ROLE__ROLE_DEPUTY,
+        {{"from", MAY}, {"to", SEPTEMBER}}};
+    assert_int_equal(report_count(report_run(f, &left), "5А | на семейное образование"), 1);
+    /* The screens of release 0.4.0 fail on a later reason. */
+    assert_int_equal(results_of(f, YEAR, ANNA)->pupils[0]->leaving_reason,
+        ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER);
+    assert_string_equal(places(f, ANNA), "PROMOTED left на семейное образование;");
+}
+
 /* ---- any order, any interruption ---- */
 
 struct summer {
@@ -647,6 +667,8 @@ int main(void)
         cmocka_unit_test(a_node_of_an_earlier_release_is_refused),
         cmocka_unit_test_setup_teardown(
             level_10_moves_pupils_without_decisions, rules_set_up_at_level_4, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            family_education_is_loaded_from_level_13_on, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test(any_order_and_any_interruption_lose_no_pupil),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
