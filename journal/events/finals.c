@@ -4,6 +4,7 @@
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/deadlines.h"
+#include "journal/rules/half_years.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
@@ -76,11 +77,12 @@ static bool may_void_final(struct judgement *j)
         lessons_judge_time(j, &place, LIMIT_PERIOD, period->period.last_day);
 }
 
-static void warn(struct judgement *j, const struct fact *subject, const struct fact *period)
+static void warn(
+    struct judgement *j, const struct fact *subject, uint8_t grade, const struct fact *period)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
     const struct deadlines_policy policy = deadlines_policy_of(j->facts, period->period.last_day);
-    const struct mean mean = means_of(j, set->pupil, subject->subject.subject, period);
+    const struct mean mean = means_of(j, set->pupil, grade, subject->subject.subject, period);
     bool is_assessed = set->mark->mark_kind <= ZHURNAL__V1__MARK_KIND__MARK_KIND_FAILED;
     if (is_assessed && mean.of_lessons && mean.count < policy.marks_minimum) {
         j->result->warnings |= WARNING_FEW_MARKS;
@@ -156,13 +158,16 @@ static bool rule_final_mark_set(struct judgement *j)
         (period->period.year != place.page->page.year || !marks_period_serves(period, grade))) {
         return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, set->period);
     }
+    if (!is_known && half_years_skips(j->facts, period, grade, subject->subject.subject)) {
+        return judge_refuse_about(j, RULE_MARKED_BY_HALF_YEARS, subject->subject.subject);
+    }
     if (!marks_check_value(j, subject, grade, set->mark, MARKS_FINAL) ||
         !check_key(j, set->pupil, subject->subject.subject, set->period) ||
         !locks_check_result(j, set->pupil, subject->subject.subject, period)) {
         return false;
     }
     if (!j->is_import) {
-        warn(j, subject, period);
+        warn(j, subject, grade, period);
     }
     const bool is_proposed = j->level >= LEVEL_OF_SECOND_YEAR && !j->is_import &&
         period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL;

@@ -15,6 +15,7 @@
 #include "journal/reports/signed_changes.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
+#include "journal/rules/half_years.h"
 #include "proto/words/collate.h"
 #include "proto/words/scales.h"
 #include "proto/words/words.h"
@@ -451,6 +452,18 @@ static void on_mean(sqlite3_context *context, int count, sqlite3_value **values)
     }
 }
 
+static void on_is_mark_due(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    struct source *source = ((struct functions *)sqlite3_user_data(context))->source;
+    const struct fact *period =
+        results_find_period(source, (uint64_t)sqlite3_value_int64(values[0]));
+    (void)count;
+    sqlite3_result_int(context,
+        period == NULL ||
+            !half_years_skips(&source->facts, period, (uint8_t)sqlite3_value_int(values[1]),
+                (uint64_t)sqlite3_value_int64(values[2])));
+}
+
 static void on_mark_of_mean(sqlite3_context *context, int count, sqlite3_value **values)
 {
     const struct scale *five = &scales[SCALES_ROW_FIVE];
@@ -493,8 +506,9 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
         {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_act}, {"mean", 3, on_mean},
-        {"mark_of_mean", 1, on_mark_of_mean}, {"period_title", 2, on_period_title},
-        {"planned_works", 3, on_planned_works}, {"timetable_days", 3, on_timetable_days}};
+        {"mark_of_mean", 1, on_mark_of_mean}, {"is_mark_due", 3, on_is_mark_due},
+        {"period_title", 2, on_period_title}, {"planned_works", 3, on_planned_works},
+        {"timetable_days", 3, on_timetable_days}};
     *functions = (struct functions){.source = source};
     pupil_means_init(&functions->means, source);
     int result = sqlite3_create_collation(db, "ru", SQLITE_UTF8, NULL, on_collate);

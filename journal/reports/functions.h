@@ -72,6 +72,7 @@
  *     mean(pupil, subject, period)  in hundredths, as pages and diaries have it; NULL: no marks.
  *                                   It is fast if it is asked class by class, and pupil by pupil
  *     mark_of_mean(mean)            the mark of the five-point scale that this mean leads to
+ *     is_mark_due(period, grade, subject)  false where rules/half_years.h skips the quarter
  *
  * Names and texts stand in the log alone. For one that is blocked or erased, name() and text() give
  * a placeholder (reads/shared/source.h). */

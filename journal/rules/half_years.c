@@ -36,11 +36,11 @@ static bool ends_half(const struct fact *period)
     return quarters_ends_half(period->period.period_kind, period->period.number);
 }
 
-uint32_t half_years_first_day(
+const struct fact *half_years_first_part(
     struct facts *facts, const struct fact *period, uint8_t grade, uint64_t subject)
 {
     if (!ends_half(period) || !half_years_has(facts, period->period.year, grade, subject)) {
-        return period->period.first_day;
+        return period;
     }
     FOR_EACH_FACT (before, facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
         if (before->period.year == period->period.year &&
@@ -48,10 +48,10 @@ uint32_t half_years_first_day(
             before->period.number + 1 == period->period.number &&
             before->period.first_day < period->period.first_day &&
             marks_period_serves(before, grade)) {
-            return before->period.first_day;
+            return before;
         }
     }
-    return period->period.first_day;
+    return period;
 }
 
 /* ---- pages ---- */
@@ -98,7 +98,8 @@ uint32_t half_years_first_day_on(struct facts *facts, const struct fact *period,
         ? facts_newest(facts, ROW_PAGE, page, KIND(PAGE_OPENED))
         : NULL;
     for (uint8_t grade = 1; opened != NULL && grade <= KNOWN_GRADE_MAX; grade++) {
-        const uint32_t day = half_years_first_day(facts, period, grade, opened->page.subject);
+        const uint32_t day =
+            half_years_first_part(facts, period, grade, opened->page.subject)->period.first_day;
         if (day < first_day && half_years_is_page_of(facts, opened, grade)) {
             first_day = day;
         }

@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
+#include "journal/rules/half_years.h"
 #include "journal/rules/imports.h"
 
 const struct fact *locks_find_period(struct facts *facts, uint64_t period)
@@ -20,10 +21,12 @@ bool locks_has_lessons(const struct fact *period)
     return period->period.period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
 }
 
-static bool has_lessons_on(const struct fact *period, uint32_t day)
+/* Whether the page's lessons of that day count in the period. */
+static bool has_lessons_on(
+    struct facts *facts, uint64_t page, const struct fact *period, uint32_t day)
 {
-    return period != NULL && locks_has_lessons(period) && period->period.first_day <= day &&
-        day <= period->period.last_day;
+    return period != NULL && locks_has_lessons(period) && day <= period->period.last_day &&
+        (period->period.first_day <= day || half_years_first_day_on(facts, period, page) <= day);
 }
 
 const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
@@ -72,7 +75,7 @@ static enum lock find_lock(
         bool is_sign_off = fact->kind == KIND(PAGE_SIGNED_OFF);
 
         bool concerns = day != 0
-            ? has_lessons_on(locks_find_period(j->facts, fact->control.period), day)
+            ? has_lessons_on(j->facts, page, locks_find_period(j->facts, fact->control.period), day)
             : fact->control.period == period || (!is_sign_off && fact->control.period == part);
         if (concerns && is_sign_off) {
             lock = binds(j, page, fact) ? LOCK_SHUT : lock;
@@ -92,7 +95,8 @@ bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(UNLOCK_GRANTED)) {
         if (j->today <= fact->control.to_day &&
-            has_lessons_on(locks_find_period(j->facts, fact->control.period), day)) {
+            has_lessons_on(
+                j->facts, page, locks_find_period(j->facts, fact->control.period), day)) {
             return true;
         }
     }
@@ -117,15 +121,16 @@ const struct fact *locks_find_signing(struct facts *facts, const struct fact *pa
 /* ---- a pupil's results ---- */
 
 /* Whether marks of the period count in the other one: a quarter's count in its year. */
-static bool counts_in(const struct fact *period, const struct fact *other)
+static bool counts_in(
+    struct facts *facts, uint64_t page, const struct fact *period, const struct fact *other)
 {
     if (period->period.period == other->period.period) {
         return true;
     }
     return locks_has_lessons(period) && other->period.year == period->period.year &&
         (other->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR ||
-            (has_lessons_on(other, period->period.first_day) &&
-                has_lessons_on(other, period->period.last_day)));
+            (has_lessons_on(facts, page, other, period->period.first_day) &&
+                has_lessons_on(facts, page, other, period->period.last_day)));
 }
 
 /* Whether the pupil ends the period on the page, or did so when it was signed. Without the second
@@ -169,8 +174,8 @@ static bool is_shut(const struct result *r, const struct fact *page, uint64_t pe
 static bool is_signed_on(const struct result *r, const struct fact *page)
 {
     FOR_EACH_FACT (other, r->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
-        if (counts_in(r->period, other) && is_shut(r, page, other->period.period) &&
-            ends_on(r->facts, page, r->pupil, other)) {
+        if (counts_in(r->facts, page->page.page, r->period, other) &&
+            is_shut(r, page, other->period.period) && ends_on(r->facts, page, r->pupil, other)) {
             return true;
         }
     }

@@ -4,6 +4,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
+#include "journal/rules/half_years.h"
 
 #include <stdlib.h>
 
@@ -17,7 +18,9 @@ struct question {
     struct means *means;
     struct facts *facts;
     uint64_t pupil, subject;
+    uint8_t grade;
     const struct fact *period;
+    const struct fact *first; /* The period with which the marks of the mean begin. */
     struct tally sum;
     bool of_lessons;
 };
@@ -47,14 +50,14 @@ static struct means_sums **bucket_of(struct question *q, uint64_t page)
     if (q->means->sums == NULL) {
         q->means->sums = allocate(q, BUCKETS, sizeof *q->means->sums, COST_BUCKET);
     }
-    uint64_t hash = (page ^ q->period->period.first_day) * UINT64_C(0x9E3779B97F4A7C15);
+    uint64_t hash = (page ^ q->first->period.first_day) * UINT64_C(0x9E3779B97F4A7C15);
     return q->means->sums != NULL ? &q->means->sums[hash >> HASH_SHIFT] : NULL;
 }
 
 /* NULL: the same. */
 static const struct means_sums *add_up(struct question *q, uint64_t page)
 {
-    uint32_t first_day = q->period->period.first_day;
+    uint32_t first_day = q->first->period.first_day;
     uint32_t last_day = q->period->period.last_day;
     struct means_sums **bucket = bucket_of(q, page);
     struct means_sums *sums = bucket != NULL ? *bucket : NULL;
@@ -180,7 +183,8 @@ static bool is_part_of_year(struct question *q, uint64_t period)
     FOR_EACH_FACT (fact, q->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
         if (fact->period.period == period) {
             return fact->period.year == q->period->period.year &&
-                fact->period.period_kind < PERIOD(YEAR);
+                fact->period.period_kind < PERIOD(YEAR) &&
+                !half_years_skips(q->facts, fact, q->grade, q->subject);
         }
     }
     return false;
@@ -190,7 +194,9 @@ static void count_finals(struct question *q)
 {
     FOR_EACH_FACT_OF_PAIR (fact, q->facts, ROW_FINALS, q->pupil, q->subject, ANY_KIND) {
         bool is_wanted = q->of_lessons
-            ? fact->final.of_lessons && fact->final.period == q->period->period.period
+            ? fact->final.of_lessons &&
+                (fact->final.period == q->period->period.period ||
+                    fact->final.period == q->first->period.period)
             : !fact->final.of_lessons && is_part_of_year(q, fact->final.period);
         if (is_wanted) {
             tally_mark(&q->sum, fact->final.mark_kind, fact->final.number, 1);
@@ -198,14 +204,16 @@ static void count_finals(struct question *q)
     }
 }
 
-struct mean means_of(
-    struct judgement *judgement, uint64_t pupil, uint64_t subject, const struct fact *period)
+struct mean means_of(struct judgement *judgement, uint64_t pupil, uint8_t grade, uint64_t subject,
+    const struct fact *period)
 {
     struct question q = {.means = judgement->means,
         .facts = judgement->facts,
         .pupil = pupil,
         .subject = subject,
+        .grade = grade,
         .period = period,
+        .first = half_years_first_part(judgement->facts, period, grade, subject),
         .of_lessons = period->period.period_kind < PERIOD(YEAR)};
     if (q.of_lessons) {
         count_lessons(&q);

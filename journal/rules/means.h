@@ -41,9 +41,10 @@ struct mean {
 };
 
 /* Of a quarter, trimester or half-year: the marks of its days, on all pages that the pupil has been
- * on, and those brought from elsewhere. Of a year: its final marks. */
-struct mean means_of(
-    struct judgement *judgement, uint64_t pupil, uint64_t subject, const struct fact *period);
+ * on, and those brought from elsewhere. Of a year: its final marks. half_years.h says
+ * where two quarters have one mean. */
+struct mean means_of(struct judgement *judgement, uint64_t pupil, uint8_t grade, uint64_t subject,
+    const struct fact *period);
 
 /* Whether a final mark is farther from the mean than its scale allows without a warning. */
 bool means_is_far(const struct mean *mean, uint32_t number, const struct scale *scale);

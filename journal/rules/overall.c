@@ -3,6 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
+#include "journal/rules/half_years.h"
 #include "journal/rules/marks.h"
 
 /* Enumerators by the generated names. */
@@ -247,12 +248,16 @@ static void add_course(const struct overall_pupil *p, uint64_t subject, uint8_t 
     const bool is_here = year.mark.kind != 0 || overall_page_of(p, subject, grade) != 0;
     struct overall_term part = {.subject = subject, .grade = grade};
     if (with_parts && is_here) {
-        part.period_kind = kind_of_parts(p, subject, grade);
-        for (const struct fact *at = next_period(p, grade, part.period_kind, NULL); at != NULL;
-             at = next_period(p, grade, part.period_kind, at)) {
-            part.period_number = at->period.number;
+        const uint8_t kind = kind_of_parts(p, subject, grade);
+        for (const struct fact *at = next_period(p, grade, kind, NULL); at != NULL;
+             at = next_period(p, grade, kind, at)) {
+            const bool is_half = half_years_first_part(p->facts, at, grade, subject) != at;
+            part.period_kind = is_half ? PERIOD(HALF_YEAR) : kind;
+            part.period_number = is_half ? at->period.number / 2 : at->period.number;
             part.mark = mark_in(p, subject, at);
-            add_term(overall, part, copy);
+            if (!half_years_skips(p->facts, at, grade, subject)) {
+                add_term(overall, part, copy);
+            }
         }
     } else if (with_parts && copy != NULL) {
         part.period_kind = kind_of_count[copy->earlier.count];

@@ -4,6 +4,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/rules/half_years.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 static bool is_after(const struct fact *fact, uint64_t seen_index)
@@ -42,7 +43,8 @@ static bool lessons_changed(
     struct fact_list held;
     uint32_t day;
     bool changed = false;
-    days_open(&days, facts, page, period->period.first_day, period->period.last_day);
+    days_open(
+        &days, facts, page, half_years_first_day_on(facts, period, page), period->period.last_day);
     while (!changed && days_next(&days, &day, &held)) {
         changed = day_changed(facts, held, seen_index);
     }

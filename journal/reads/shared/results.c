@@ -4,6 +4,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/reads/shared/lesson.h"
+#include "journal/rules/half_years.h"
 #include "proto/codec/encode.h"
 
 enum { HUNDREDTHS = 100 };
@@ -135,13 +136,21 @@ const struct fact *results_find_period(struct source *source, uint64_t id)
     return NULL;
 }
 
+/* Which result is added up. */
+struct question {
+    uint64_t pupil, subject;
+    const struct fact *period;
+    uint8_t grade;
+    struct day_span days; /* Whose marks count. They may begin before the period. */
+};
+
 /* A sheet of a quarter counts for its year too. */
-static bool is_within(struct source *source, uint64_t id, const struct fact *period)
+static bool is_within(struct source *source, uint64_t id, const struct question *q)
 {
     const struct fact *part =
-        id != period->period.period ? results_find_period(source, id) : period;
-    return part != NULL && has_marks(part) && has_day(period, part->period.first_day) &&
-        has_day(period, part->period.last_day);
+        id != q->period->period.period ? results_find_period(source, id) : q->period;
+    return part != NULL && has_marks(part) && q->days.from <= part->period.first_day &&
+        part->period.last_day <= q->days.to;
 }
 
 static bool is_year(const struct fact *period)
@@ -150,11 +159,11 @@ static bool is_year(const struct fact *period)
 }
 
 /* As journal/rules/means.h has it. */
-static bool is_part_of_year(struct source *source, uint64_t id, const struct fact *year)
+static bool is_part_of_year(struct source *source, uint64_t id, const struct question *q)
 {
-    const struct fact *part = is_year(year) ? results_find_period(source, id) : NULL;
-    return part != NULL && part->period.year == year->period.year && has_marks(part) &&
-        !is_year(part);
+    const struct fact *part = is_year(q->period) ? results_find_period(source, id) : NULL;
+    return part != NULL && part->period.year == q->period->period.year && has_marks(part) &&
+        !is_year(part) && !half_years_skips(&source->facts, part, q->grade, q->subject);
 }
 
 static bool put_final(
@@ -209,21 +218,20 @@ static struct fact_list finals_of(struct source *source, uint64_t pupil, uint64_
 }
 
 /* Final marks, and the sheets of other schools. parts: final marks of the year's parts. */
-static bool sum_finals(struct source *source, const struct fact *period, struct tally *sum,
+static bool sum_finals(struct source *source, const struct question *q, struct tally *sum,
     struct tally *parts, Zhurnal__V1__SubjectResult *result)
 {
     bool ok = true;
-    FOR_EACH_FACT_IN (
-        fact, &source->facts, finals_of(source, result->pupil, result->subject), ANY_KIND) {
+    FOR_EACH_FACT_IN (fact, &source->facts, finals_of(source, q->pupil, q->subject), ANY_KIND) {
         if (fact->final.of_lessons) {
-            if (has_marks(period) && is_within(source, fact->final.period, period)) {
+            if (has_marks(q->period) && is_within(source, fact->final.period, q)) {
                 tally_mark(sum, fact->final.mark_kind, fact->final.number, 1);
             }
             continue;
         }
-        if (fact->final.period == period->period.period && fact->final.mark_kind != 0) {
+        if (fact->final.period == q->period->period.period && fact->final.mark_kind != 0) {
             ok = ok && put_final(source, fact, result);
-        } else if (is_part_of_year(source, fact->final.period, period)) {
+        } else if (is_part_of_year(source, fact->final.period, q)) {
             tally_mark(parts, fact->final.mark_kind, fact->final.number, 1);
         }
     }
@@ -233,11 +241,12 @@ static bool sum_finals(struct source *source, const struct fact *period, struct 
 /* What the pupil has on one of his pages in the period. A mark counts whenever it was given. An
  * absence does only while he was there: an order may say afterwards that he was elsewhere. */
 static bool sum_page(struct source *source, const struct page_list *pages, size_t i,
-    struct day_span period, uint64_t pupil, struct tally *sum)
+    const struct question *q, struct tally *sum)
 {
+    const struct day_span period = {q->period->period.first_day, q->period->period.last_day};
     uint64_t page = pages->at[i]->opened->page.page;
-    const struct tally_list *all = find_tallies(source, page, period);
-    const struct tally *own = all != NULL ? tally_find(all, pupil) : NULL;
+    const struct tally_list *all = find_tallies(source, page, q->days);
+    const struct tally *own = all != NULL ? tally_find(all, q->pupil) : NULL;
     if (own == NULL) {
         return all != NULL;
     }
@@ -249,7 +258,7 @@ static bool sum_page(struct source *source, const struct page_list *pages, size_
     const struct day_span stay = day_span_common(pages->at[i]->days, period);
     if (own->absences > 0 && stay.from <= stay.to) {
         all = find_tallies(source, page, stay);
-        own = all != NULL ? tally_find(all, pupil) : NULL;
+        own = all != NULL ? tally_find(all, q->pupil) : NULL;
         counted.absences = own != NULL ? own->absences : 0;
     }
     tally_add(sum, &counted);
@@ -259,18 +268,21 @@ static bool sum_page(struct source *source, const struct page_list *pages, size_
 static bool add_result(struct source *source, const struct fact *period,
     const struct page_list *pages, Zhurnal__V1__SubjectResult wanted, struct result_list *list)
 {
-    const struct day_span days = {period->period.first_day, period->period.last_day};
+    const uint8_t grade = pages_pupil_grade(source, wanted.pupil, period->period.last_day);
+    const struct fact *first = half_years_first_part(&source->facts, period, grade, wanted.subject);
+    const struct question q = {wanted.pupil, wanted.subject, period, grade,
+        {first->period.first_day, period->period.last_day}};
     struct tally sum = {0};
     struct tally parts = {0};
     const struct tally *mean = is_year(period) ? &parts : &sum;
     for (size_t i = 0; has_marks(period) && i < pages->n_at; i++) {
         if (pages->at[i]->opened->page.subject == wanted.subject &&
-            !sum_page(source, pages, i, days, wanted.pupil, &sum)) {
+            !sum_page(source, pages, i, &q, &sum)) {
             return false;
         }
     }
     wanted.period = period->period.period;
-    if (!sum_finals(source, period, &sum, &parts, &wanted)) {
+    if (!sum_finals(source, &q, &sum, &parts, &wanted)) {
         return false;
     }
     /* portal/web/lib/mean.js rounds alike; tests/portal/browser_rules.json tests both. */

@@ -1,7 +1,8 @@
 /* What a pupil has reached in a subject and a period: the mean, debts, absences, the final mark.
  *
  * Marks count wherever they were given: on the page of a former class or group too, and those that
- * another school's sheet names. Threads: the source's. */
+ * another school's sheet names. Two quarters may have one mean (rules/half_years.h).
+ * Threads: the source's. */
 #ifndef JOURNAL_READS_SHARED_RESULTS_H
 #define JOURNAL_READS_SHARED_RESULTS_H
 

@@ -2,7 +2,7 @@
 -- period before it.
 -- A pupil counts in the class in which he is on the period's list_day(). Grade 1 has no marks.
 scope AS MATERIALIZED (         -- the period before is of the same kind and year, and may differ by grade
-    SELECT c.class_id, p.period, p.first_day, p.last_day, list_day(p.period) AS list_day, p.period = :period AS is_now
+    SELECT c.class_id, c.grade, p.period, p.first_day, p.last_day, list_day(p.period) AS list_day, p.period = :period AS is_now
     FROM period_defined n JOIN class c ON c.year = n.year AND c.grade > 1
         AND c.grade >= n.first_grade AND (n.last_grade = 0 OR c.grade <= n.last_grade)
     JOIN period_defined p ON p.period IN (n.period, (
@@ -18,7 +18,8 @@ claim AS (                      -- a final mark comes before a page without one,
     SELECT l.*, o.subject, -o.id AS rank, o.page, NULL AS mark_kind, NULL AS number
     FROM listed l CROSS JOIN on_page r ON r.pupil = l.pupil AND l.list_day >= r.from_day AND l.list_day < r.until
     CROSS JOIN page_opened o USING (page) WHERE o.subject IN (SELECT subject FROM subject_defined WHERE marked)
-        AND (l.class_id, o.subject) NOT IN (SELECT class_id, subject FROM joined_course JOIN class USING (grade) WHERE period = :period)
+        AND (l.grade, o.subject) NOT IN (SELECT grade, subject FROM joined_course WHERE period = :period)
+        AND is_mark_due(l.period, l.grade, o.subject)
     UNION ALL SELECT l.*, o.subject, f.id, f.page, f.mark_kind, f.number
     FROM listed l CROSS JOIN final_mark_set f ON f.pupil = l.pupil AND f.period = l.period CROSS JOIN page_opened o USING (page)
     UNION ALL SELECT l.*, b.subject, b.id, NULL, b.mark_kind, b.number

@@ -11,6 +11,7 @@ lacking AS MATERIALIZED (
     JOIN page_opened o USING (page) JOIN subject_defined s ON s.subject = o.subject AND s.marked
     LEFT JOIN given g ON g.pupil = r.pupil AND g.subject = o.subject
     WHERE g.pupil IS NULL AND (r.grade, o.subject) NOT IN (SELECT grade, subject FROM joined_course WHERE period = :period)
+      AND is_mark_due(:period, r.grade, o.subject)
     GROUP BY r.page),
 signed AS MATERIALIZED (        -- an unlock of any period opens the page's year, too
     SELECT s.page FROM p JOIN page_signed_off_all s USING (period) GROUP BY s.page
