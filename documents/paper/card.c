@@ -94,7 +94,7 @@ static size_t write_current_marks(
     struct html *html, struct work *w, const Zhurnal__V1__CardSubject *subject, uint64_t period)
 {
     size_t count = 0;
-    for (size_t i = 0; i < subject->n_marks && final_of(subject, period) == NULL; i++) {
+    for (size_t i = 0; i < subject->n_marks; i++) {
         const Zhurnal__V1__BroughtMark *mark = subject->marks[i];
         count += mark->period == period;
         if (mark->period == period && html != NULL) {
@@ -108,14 +108,29 @@ static size_t write_current_marks(
     return count;
 }
 
-static void write_current(
-    struct html *html, struct work *w, const Zhurnal__V1__PeriodDefined *period)
+/* Whether a final mark covers the period with this position. That of a half-year stands in the next
+ * quarter. */
+static bool is_settled(const struct paper *paper, const struct work *w,
+    const Zhurnal__V1__CardSubject *subject, size_t at)
 {
+    const Zhurnal__V1__PeriodDefined *period = w->card->periods[at]->period;
+    const Zhurnal__V1__PeriodDefined *next =
+        at + 1 < w->card->n_periods ? w->card->periods[at + 1]->period : NULL;
+    return final_of(subject, period->period) != NULL ||
+        (next != NULL && final_of(subject, next->period) != NULL &&
+            paper_school_skips_mark(paper, period, w->card->grade, subject->subject));
+}
+
+static void write_current(struct paper *paper, struct work *w, size_t at)
+{
+    struct html *html = &paper->html;
+    const Zhurnal__V1__PeriodDefined *period = w->card->periods[at]->period;
     char text[WORDS_SIZE];
     bool has_begun = false;
     for (size_t i = 0; period != NULL && i < w->card->n_subjects; i++) {
         const Zhurnal__V1__CardSubject *subject = w->card->subjects[i];
-        if (write_current_marks(NULL, w, subject, period->period) == 0) {
+        if (is_settled(paper, w, subject, at) ||
+            write_current_marks(NULL, w, subject, period->period) == 0) {
             continue;
         }
         if (!has_begun) {
@@ -137,8 +152,9 @@ static void write_current(
     }
 }
 
-static void write_marks(struct html *html, struct work *w)
+static void write_marks(struct paper *paper, struct work *w)
 {
+    struct html *html = &paper->html;
     const char *before = "";
     char text[WORDS_SIZE];
     if (w->card->grade == 1) {
@@ -150,8 +166,9 @@ static void write_marks(struct html *html, struct work *w)
         write_subject(html, w, w->card->subjects[i]);
     }
     html_end(html, "table");
+    paper_school_write_half_years(paper, w->card->grade, 0);
     for (size_t i = 0; i < w->card->n_periods; i++) {
-        write_current(html, w, w->card->periods[i]->period);
+        write_current(paper, w, i);
     }
     html_begin(html, "p", "key");
     for (uint32_t kind = MARK(PASSED); kind <= MARK(EXEMPT); kind++) {
@@ -258,7 +275,7 @@ static int take_decision(struct paper *paper, const ProtobufCMessage *reply, str
     html_begin(html, "section", paper->options.kind == PAPER_LEAVER ? "card leaver" : "card");
     html_put(html, "p", "school", paper_school_name(paper, to_day));
     write_heading(paper, w, year->label);
-    write_marks(html, w);
+    write_marks(paper, w);
     write_absences(html, w, to_day < paper->today ? to_day : paper->today);
     if (results->n_pupils > 0) {
         write_decision(html, results->pupils[0]);

@@ -114,6 +114,11 @@ const Zhurnal__V1__PeriodDefined *paper_school_find_period(
 const Zhurnal__V1__SchoolYearOpened *paper_school_year(const struct paper *paper, uint64_t id);
 /* On which day the class has the pupils of its list. */
 uint32_t paper_school_class_day(const struct paper *paper);
+/* Whether the subject is marked by half-years in that grade, and the period is quarter I or III. */
+bool paper_school_skips_mark(const struct paper *paper, const Zhurnal__V1__PeriodDefined *period,
+    uint32_t grade, uint64_t subject);
+/* Writes which subjects of the grade are marked by half-years, if any are. subject 0: of all. */
+void paper_school_write_half_years(struct paper *paper, uint32_t grade, uint64_t subject);
 bool paper_school_is_marked(const struct paper *paper, uint64_t subject);
 /* Below feature level 13 all subjects are lessons. */
 Zhurnal__V1__SubjectKind paper_school_subject_kind(const struct paper *paper, uint64_t subject);

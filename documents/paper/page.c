@@ -453,6 +453,7 @@ static void write_marks(struct paper *paper, struct work *w)
         done += count;
     }
     write_key(&paper->html, w);
+    paper_school_write_half_years(paper, w->parts[0]->grade, w->parts[0]->subject);
 }
 
 /* ---- topics ---- */

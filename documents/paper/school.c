@@ -3,6 +3,7 @@
 #include "base/time_units.h"
 #include "documents/paper/job.h"
 #include "proto/feature_levels.h"
+#include "proto/words/quarters.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>
@@ -225,6 +226,68 @@ bool paper_school_has_period(const Zhurnal__V1__PeriodDefined *period, uint32_t 
 {
     return grade == 0 || period->first_grade == 0 ||
         (period->first_grade <= grade && grade <= period->last_grade);
+}
+
+/* GetSchool gives only the lists of the paper's year, and the newest comes last. */
+static bool is_listed_for_half_years(const struct paper *paper, uint32_t grade, uint64_t subject)
+{
+    bool is_listed = false;
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        const Zhurnal__V1__HalfYearMarksSet *set = event->half_year_marks_set;
+        if (event->kind_case == KIND(HALF_YEAR_MARKS_SET) && set->grade == grade) {
+            is_listed = false;
+            for (size_t k = 0; k < set->n_subjects; k++) {
+                is_listed = is_listed || set->subjects[k] == subject;
+            }
+        }
+    }
+    return is_listed;
+}
+
+bool paper_school_skips_mark(const struct paper *paper, const Zhurnal__V1__PeriodDefined *period,
+    uint32_t grade, uint64_t subject)
+{
+    return quarters_begins_half(period->period_kind, period->number) &&
+        is_listed_for_half_years(paper, grade, subject);
+}
+
+static bool has_quarters(const struct paper *paper, uint32_t grade)
+{
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        if (event->kind_case == KIND(PERIOD_DEFINED) &&
+            event->period_defined->period_kind == PERIOD(QUARTER) &&
+            paper_school_has_period(event->period_defined, grade)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void paper_school_write_half_years(struct paper *paper, uint32_t grade, uint64_t subject)
+{
+    struct html *html = &paper->html;
+    const bool applies = has_quarters(paper, grade);
+    size_t count = 0;
+    for (size_t i = 0; applies && i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        const Zhurnal__V1__SubjectDefined *defined = event->subject_defined;
+        if (event->kind_case != KIND(SUBJECT_DEFINED) ||
+            (subject != 0 && defined->subject != subject) ||
+            !is_listed_for_half_years(paper, grade, defined->subject)) {
+            continue;
+        }
+        if (count++ == 0) {
+            html_begin(html, "p", "key");
+        }
+        html_text(html, count == 1 ? "Оценивание по полугодиям: " : ", ");
+        html_text(html, defined->name);
+    }
+    if (count > 0) {
+        html_text(html, ". За I и III четверти отметку не ставят, за II и IV ставят полугодовую.");
+        html_end(html, "p");
+    }
 }
 
 const Zhurnal__V1__PeriodDefined *paper_school_find_period(

@@ -26,6 +26,7 @@ struct pages {
 };
 
 struct work {
+    uint32_t grade;
     const Zhurnal__V1__PeriodDefined *periods[PERIODS_MAX];
     size_t period_count;
     struct subject subjects[SUBJECTS_MAX];
@@ -47,7 +48,7 @@ static int by_order(const void *left, const void *right)
         : (a->number > b->number) - (a->number < b->number);
 }
 
-static void choose_periods(const struct paper *paper, struct work *w, uint32_t grade)
+static void choose_periods(const struct paper *paper, struct work *w)
 {
     const Zhurnal__V1__PeriodDefined *whole = paper->period;
     bool is_year = whole->period_kind == PERIOD(YEAR);
@@ -56,7 +57,7 @@ static void choose_periods(const struct paper *paper, struct work *w, uint32_t g
         const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
         const Zhurnal__V1__PeriodDefined *period = event->period_defined;
         if (event->kind_case == KIND(PERIOD_DEFINED) && is_year && period != whole &&
-            paper_school_has_period(period, grade)) {
+            paper_school_has_period(period, w->grade)) {
             w->periods[w->period_count++] = period;
         }
     }
@@ -236,6 +237,9 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
         write_pupil(paper, w, i);
     }
     html_end(html, "table");
+    if (paper->period->period_kind <= PERIOD(YEAR)) {
+        paper_school_write_half_years(paper, w->grade, 0);
+    }
     write_pages(html, "Страницы журнала, которые ещё не подписаны: ", &w->open);
     write_pages(html, "Страницы с пометкой «Изменена после подписи»: ", &w->changed);
     html_begin(html, "div", "signs");
@@ -354,7 +358,8 @@ int sheet_ask(struct paper *paper, struct error *err)
     if (status != STATUS_OK) {
         return status;
     }
-    choose_periods(paper, w, formed->grade);
+    w->grade = formed->grade;
+    choose_periods(paper, w);
     paper->work = w;
     Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);
     if (request != NULL) {

@@ -121,6 +121,41 @@ static const char *expect_archive_to_verify(const char *keep_in)
     return drawn;
 }
 
+static const char *print_for_leaver(void)
+{
+    return print_with((struct paper_options){.kind = PAPER_LEAVER, .id = ANNA});
+}
+
+static void papers_say_which_subjects_are_marked_by_half_years(void **state)
+{
+    struct rules_fixture *f = *state;
+    const char *note =
+        "Оценивание по полугодиям: Математика. За I и III четверти отметку не ставят";
+    archive_fixture_init(&maker, f);
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'period_defined': {'period': 104, 'year': 100, 'period_kind': 1, 'number': 1, "
+        "'first_day': 20260901, 'last_day': 20261026}},"
+        "{'period_defined': {'period': 105, 'year': 100, 'period_kind': 4, 'number': 1, "
+        "'first_day': 20260901, 'last_day': 20270526}}");
+    rules_hold_lesson(f, LESSON, 20261012, 1);
+    STORY(f, TEACHER, 20261012, STORY_MARK, ANNA, LESSON, 4);
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    const uint64_t before = f->ledger.last;
+    STORY(
+        f, DEPUTY, MONDAY, "{'half_year_marks_set': {'year': 100, 'grade': 5, 'subjects': [120]}}");
+    expect_text(print_again(PAPER_SHEET, 104, before), "по полугодиям", false);
+    expect_text(print(PAPER_SHEET, 104), note, true);
+    expect_text(print(PAPER_PAGE, 104), note, true);
+    expect_text(
+        print_with((struct paper_options){.kind = PAPER_PAGE, .id = OTHER_PAGE, .period = 104}),
+        "по полугодиям", false);
+    expect_text(print_for_leaver(), note, true);
+    expect_text(print_for_leaver(), "Текущие отметки", true);
+    STORY(f, TEACHER, MONDAY, STORY_FINAL, ANNA, QUARTER, 4);
+    expect_text(print_for_leaver(), "Текущие отметки", false);
+    (void)expect_archive_to_verify(NULL);
+}
+
 /* The hashes are those that this case gets at commit d136e7ea. With ZHURNAL_SAMPLE=DIR it has also
  * made the sample archive 0.3.0-late-move there. */
 static void below_level_12_papers_are_those_of_the_release(void **state)
@@ -287,6 +322,7 @@ static void a_paper_is_made_again_after_later_changes(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        TEST(papers_say_which_subjects_are_marked_by_half_years),
         cmocka_unit_test_setup_teardown(below_level_12_papers_are_those_of_the_release,
             rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(
