@@ -65,6 +65,42 @@ async function checkMeans() {
 	}
 }
 
+async function checkHalfYears() {
+	const {makeBook, mean, isShort} = await load('book.js'),
+		{earlierQuarter, skipsMark} = await load('mean.js'),
+		{school} = await load('me.js'),
+		quarters = [1, 2, 3, 4].map(number => ({period: `${number}`, periodKind: 'PERIOD_KIND_QUARTER', number, firstDay: number})),
+		lists = [[5, ['8']], [5, ['7']], [6, ['8']]].map(([grade, subjects]) => ({halfYearMarksSet: {grade, subjects}}));
+	await openSchool({events: [...quarters.map(periodDefined => ({periodDefined})), ...lists]});
+	const ofSubject = subject => school.periods.map(p => [skipsMark(p, 5, subject), earlierQuarter(p, 5, subject)?.number]);
+	check('a half-year has two quarters', ofSubject('7'), [[true, undefined], [false, 1], [true, undefined], [false, 3]]);
+	check('the newest list of the grade applies', ofSubject('8'), Array(4).fill([false, undefined]));
+	const earlier = {period: QUARTER, answer: pageOf({marks: [{number: 2, weight: 2}], brought: [{number: 3}]})},
+		page = () => pageOf({marks: [{number: 5}]}),
+		book = makeBook(page(), {period: {...QUARTER, period: '102'}, earlier});
+	check('the mean covers both', [mean(book, 0), isShort(book, 0)], [300, false]);
+	check('the first needs no number of marks', isShort(makeBook(page(), {period: QUARTER, isSkipped: true}), 0), false);
+}
+
+async function checkStages() {
+	const {holidaysBetween, termsOfStages} = await load('../setup/stages.js'),
+		days = {
+			QUARTER: [[20260901, 20261027], [20261030, 20261230]],
+			TRIMESTER: [[20260901, 20261028], [20261031, 20270213]],
+			HALF_YEAR: [[20260901, 20261230], [20270101, 20270526]]
+		},
+		gradesOf = kinds => termsOfStages(kinds, days).flatMap(term => (term.number === 1 ? `${term.firstGrade}-${term.lastGrade}` : []));
+	check('neighbouring stages share their periods', gradesOf(['QUARTER', 'QUARTER', 'HALF_YEAR']), ['1-9', '10-11']);
+	check('others do not', gradesOf(['QUARTER', 'TRIMESTER', 'QUARTER']), ['1-4', '5-9', '10-11']);
+	const holidays = holidaysBetween(termsOfStages(['QUARTER', 'TRIMESTER', 'HALF_YEAR'], days), 5).sort((a, b) => a.day - b.day);
+	check('each stage rests between its own periods, and half-years with the nearest stage', holidays, [
+		{day: 20261028, grades: [1, 2, 3, 4]},
+		{day: 20261029},
+		{day: 20261030, grades: [5, 6, 7, 8, 9, 10, 11]},
+		{day: 20261231}
+	]);
+}
+
 async function checkBells() {
 	const {bellsOf, shiftOn} = await load('bells.js'),
 		klass = {classId: '110', grade: 5};
@@ -125,6 +161,8 @@ async function main() {
 	globalThis.addEventListener = () => {};
 	await checkLimits();
 	await checkMeans();
+	await checkHalfYears();
+	await checkStages();
 	await checkBells();
 	await checkGaps();
 	await checkStandings();

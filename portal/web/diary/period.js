@@ -4,6 +4,7 @@ import {nameOf} from '../lib/book.js';
 import {monday, addDays, today} from '../lib/dates.js';
 import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {endsOf, isEnd, me, periodFor, school} from '../lib/me.js';
+import {earlierQuarter, halfYearSubjects} from '../lib/mean.js';
 import {byText} from '../lib/ui.js';
 import {subjectById} from './hours.js';
 
@@ -48,9 +49,15 @@ function marksAt({day, marks = [], works = [], comments = []}) {
  */
 export async function readPeriod(child, day) {
 	const found = periodRequest(child, day),
-		{period, isYear, request} = found;
+		{grade, period, isYear, request} = found,
+		// Subjects that are marked by half-years also get the marks of the quarter before.
+		halves = halfYearSubjects(grade),
+		before = earlierQuarter(period, grade, halves[0]);
 	// A year needs only final marks, and the first portion has them all.
-	const diary = await (isYear ? call('GetDiary', request) : whole('GetDiary', request));
+	const [diary, earlier] = await Promise.all([
+		isYear ? call('GetDiary', request) : whole('GetDiary', request),
+		before && whole('GetDiary', periodRequest(child, before.firstDay).request)
+	]);
 	/** @type {Map<string, Subject>} */
 	const subjects = new Map();
 	/** @param {string} name */
@@ -62,10 +69,13 @@ export async function readPeriod(child, day) {
 	}
 	// The sheet of another school names no days.
 	for (const brought of child.brought) {
-		const {name} = subjectById(brought.subject);
-		if (name && brought.period === period?.period && brought.marks)
+		const {name} = subjectById(brought.subject),
+			counts = brought.period === period?.period || (brought.period === before?.period && halves.includes(brought.subject));
+		if (name && counts && brought.marks)
 			subject(name).marks.push(...brought.marks.map(mark => ({mark, day: 0, what: 'Из другой школы'})));
 	}
+	for (const {subjectName, lesson} of earlier?.lessons || [])
+		if (lesson && halves.some(id => subjectById(id).name === subjectName)) subject(subjectName).marks.push(...marksAt(lesson));
 	for (const {subjectName, lesson, due = []} of diary.lessons || []) {
 		const one = subject(subjectName);
 		if (lesson && lesson.day >= today() && !diary.plannedWorks) one.tests.push(...due.filter(homework => homework.isAnnouncement));

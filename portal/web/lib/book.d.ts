@@ -40,6 +40,8 @@ export interface Book {
 	end: number;
 	isYear: boolean;
 	isMarked: boolean;
+	isSkipped?: boolean;
+	earlierPeriod?: Period;
 }
 export function isOnPage(answer: Api.GetPageResponse, pupil: string, day: number): boolean;
 export function workOf(kind: string | undefined): any[];

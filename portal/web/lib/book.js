@@ -3,7 +3,7 @@ import {addDays, dayInput, dayText, today} from './dates.js';
 import {marksMinimum} from './limits.js';
 import {holds} from './me.js';
 import {ATT, markText, markWord} from './marks.js';
-import {meanOf} from './mean.js';
+import {BY_HALF_YEARS, meanOf} from './mean.js';
 import {WORK_KIND} from './words.js';
 
 // What a teacher may choose for a lesson: kind, weight, marks that a pupil gets for it, name, short name, recorded names.
@@ -43,16 +43,26 @@ export const isForSome = event => event.homeworkSet?.pupils?.length > 0;
 
 export const isOnPage = ({pupils = []}, id, day) => pupils.some(p => p.person === id && onPage({away: awayOf(p)}, day));
 
+const withTexts = marks => marks.map(m => ({...m, text: markWord(m.mark)}));
+// An entry on its way may be of another period.
+function earlierMarks({period, answer: {pupils = [], lessons = []}}, id) {
+	const brought = pupils.find(p => p.person === id)?.brought || [],
+		given = lessons.filter(l => period.firstDay <= l.day && l.day <= period.lastDay).flatMap(l => l.marks || []);
+	return [...brought.filter(m => m.period === period.period), ...given.filter(m => m.pupil === id && m.mark)];
+}
+
 // answer: of GetPage, overlaid. planned: lessons of the timetable. pencil: of roll calls, by day and slot.
 // periods: those whose final marks have a column. A year has no lessons here: its quarters stand in their place.
 // idOf(key): the id for the column of an announced work. Only who writes on the page gives it.
-export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map(), isMarked = true, idOf}) {
+// isSkipped: the period gets no final mark. earlier: {period, answer} of the quarter before, if its marks count in the mean too.
+export function makeBook(answer, {planned = [], period = null, periods = [period], pencil = new Map(), isMarked = true, idOf, isSkipped, earlier}) {
 	const pupils = (answer.pupils || []).map(p => ({
 		id: p.person,
 		name: p.name || 'Без имени', // The journal takes a person without one.
 		isHidden: !!p.nameState,
 		away: awayOf(p),
-		brought: (p.brought || []).filter(m => m.period === period?.period).map(m => ({...m, text: markWord(m.mark)}))
+		brought: withTexts((p.brought || []).filter(m => m.period === period?.period)),
+		earlier: earlier ? withTexts(earlierMarks(earlier, p.person)) : []
 	}));
 	const isYear = periods.length > 1,
 		lessons = (isYear ? [] : answer.lessons).map(l => ({
@@ -86,6 +96,8 @@ export function makeBook(answer, {planned = [], period = null, periods = [period
 		minimum: marksMinimum(period?.lastDay || today()),
 		isYear,
 		isMarked,
+		isSkipped,
+		earlierPeriod: earlier?.period,
 		// What stands before it makes the mean.
 		end: isMarked ? cols.findIndex(c => c.period === period) : cols.length,
 		cells: pupils.map(() => cols.map(() => ({marks: []}))),
@@ -171,17 +183,17 @@ export const cellText = c =>
 const given = (b, i) => b.cells[i].slice(0, b.end);
 // A debt is no mark.
 const marksOf = (b, i) =>
-	[...given(b, i).flatMap(c => c.marks), ...b.pupils[i].brought].filter(m => m?.mark && m.mark.markKind !== 'MARK_KIND_DEBT');
+	[...given(b, i).flatMap(c => c.marks), ...b.pupils[i].brought, ...b.pupils[i].earlier].filter(m => m?.mark && m.mark.markKind !== 'MARK_KIND_DEBT');
 const numbers = (b, i) => marksOf(b, i).filter(m => +m.text);
 // Weighted, in hundredths, rounded as the journal does. Of what is recorded or on its way; debts do not count.
 export function mean(b, i, j = b.end) {
 	const known = b.cells[i][j].mean;
-	if (j !== b.end || (known !== undefined && !given(b, i).some(c => c.by))) return known || 0;
+	if (j !== b.end || (known !== undefined && ![...given(b, i), ...b.pupils[i].earlier].some(c => c.by))) return known || 0;
 	return meanOf(numbers(b, i).map(m => ({number: +m.text, weight: m.weight || 1})));
 }
 // The overall mark that the journal proposes. There is none while a mark that it counts is on its way.
 export const proposal = (b, i, j) => (!b.cells[i].slice(0, j).some(c => c.by) && b.cells[i][j].proposal) || '';
-export const isShort = (b, i) => b.isMarked && !b.isYear && marksOf(b, i).length < b.minimum;
+export const isShort = (b, i) => b.isMarked && !b.isYear && !b.isSkipped && marksOf(b, i).length < b.minimum;
 
 // Surname and given name; the patronymic too where two have both in common.
 export const called = (all, p) => {
@@ -203,6 +215,7 @@ export function shut(b, may, j) {
 	if (locked) return locked;
 	if (!lesson) {
 		if (!b.isMarked) return NO_MARKS;
+		if (b.isSkipped) return BY_HALF_YEARS;
 		if (!period) return 'Четверти ещё не заданы.';
 		if (may.role !== 'ROLE_SUBJECT_TEACHER') return 'Отметки за четверть ставит учитель страницы.';
 		// Exams have no lessons to wait for.

@@ -76,7 +76,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 		for (let j = works.length; j <= last(); j++) {
 			if (j === b.end)
 				dayRow.append(
-					h('th.avg', {rowspan, title: b.isYear ? 'Средняя отметок за четверти' : 'Средняя с учётом веса работ'}, h('b', 'Ср.'))
+					h('th.avg', {rowspan, title: b.isYear ? 'Средняя отметок за четверти' : `Средняя ${b.earlierPeriod ? 'за полугодие ' : ''}с учётом веса работ`}, h('b', 'Ср.'))
 				);
 			heads.push(h('th.final', {rowspan, onclick: () => go(at.i, j)}, h('b', b.isMarked ? b.cols[j].period?.short || 'Итог' : 'Уроков нет')));
 			dayRow.append(heads[j]);

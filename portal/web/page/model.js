@@ -6,6 +6,7 @@ import {addDays, today, when} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {scaleOf} from '../lib/marks.js';
 import {endsOf, gradeOf, grantsOf, holds, isEnd, isOtherYear, periodFor, periodsOf, school, subjectOf} from '../lib/me.js';
+import {earlierQuarter, skipsMark} from '../lib/mean.js';
 import {overlay} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
 import {isClosed} from '../lib/years.js';
@@ -54,6 +55,14 @@ async function readPlan(here, period, isSubstitute) {
 	return [own, theirs || own, ofClass];
 }
 
+/** A device may not have stored an earlier quarter. The page then shows the means that the journal gave. @param {string} page @param {Period} [quarter] */
+const readQuarter = (page, quarter) =>
+	quarter &&
+	whole('GetPage', {page, fromDay: quarter.firstDay, toDay: quarter.lastDay}).catch(error => (error.offline ? undefined : Promise.reject(error)));
+
+/** The periods whose final marks have a column in the page's year. @param {number} grade @param {string} subject */
+export const markedPeriods = (grade, subject) => periodsOf(grade).filter(p => !skipsMark(p, grade, subject));
+
 /**
  * @param {Api.PageSummary} here the page's summary
  * @param {number | string} [day] of the period to open, or the word for the year
@@ -71,15 +80,17 @@ export async function openPage(here, day) {
 		shown = day || (+here.pupil && lastTaught < today() && lastTaught) || undefined,
 		period = periodFor(grade, isMarked ? shown : Number(shown)),
 		isYear = !!period && isEnd(period),
+		before = earlierQuarter(period, grade, here.subject),
 		isHere = (/** @type {Api.PlannedLesson} */ l) => l.page?.page === id,
 		entries = () => store.entries().filter(e => e.page === id);
-	let answer = /** @type {Api.GetPageResponse} */ ({});
+	let answer = /** @type {Api.GetPageResponse} */ ({}),
+		/** @type {Api.GetPageResponse | undefined} */ answerBefore;
 	async function load() {
 		const fromDay = period ? period.firstDay : school.year?.firstDay || 0,
 			toDay = period && !isYear ? period.lastDay : 0,
 			request = {page: id, fromDay, toDay};
 		// The first portion has all final marks.
-		answer = await (isYear ? call('GetPage', request) : whole('GetPage', request));
+		[answer, answerBefore] = await Promise.all([isYear ? call('GetPage', request) : whole('GetPage', request), readQuarter(id, before)]);
 		store.settle(id, answer.index);
 	}
 	const [, [own, theirs, ofClass], control] = await Promise.all([
@@ -123,7 +134,9 @@ export async function openPage(here, day) {
 		const how = {
 			planned: planned.filter(l => isShown(l.day)),
 			period,
-			periods: isYear ? [...periodsOf(grade), ...endsOf(grade)] : [period],
+			periods: isYear ? [...markedPeriods(grade, here.subject), ...endsOf(grade)] : [period],
+			isSkipped: skipsMark(period, grade, here.subject),
+			earlier: answerBefore && {period: before, answer: overlay(structuredClone(answerBefore), entries())},
 			pencil,
 			isMarked,
 			idOf: may && ((/** @type {string} */ key) => idOf(`${id}/${key}`))

@@ -114,6 +114,7 @@ export function makePanel(page, lessons, grid, write, host) {
 		if (final && isShort(b, i)) warn(`В этом периоде отметок меньше ${b.minimum}`);
 		if (isOverall(b.cols[j].period)) line(proposal(b, i, j) ? `По расчёту ${proposal(b, i, j)}` : 'Расчёта нет');
 		else if (b.isYear) line(`Средняя ${hundredths(mean(b, i, Math.min(j, b.end)))}`);
+		if (p.earlier.length) line(`В средней и ${b.earlierPeriod.name}: ${p.earlier.map(m => m.text).join(' ')}`);
 		for (const [from, marks] of [
 			['С прежней страницы', p.brought.filter(m => m.day)],
 			['Из другой школы', p.brought.filter(m => !m.day)]
@@ -227,11 +228,11 @@ export function makePanel(page, lessons, grid, write, host) {
 			far = b.cols[j].period?.periodKind === 'PERIOD_KIND_EXAM' ? '' : ` Если отметка ${other}, журнал спросит причину.`,
 			no = grid.shut();
 		return [
-			h('h2', b.cols[j].period?.name || 'Итог'),
+			h('h2', b.cols[j].period?.name || 'Итог', b.earlierPeriod && ', за полугодие'),
 			h('p', no || `Н – ${WORDS[NOT_ASSESSED]}, О – ${WORDS[EXEMPT]}.${scale.far ? far : ''}`),
 			h(
 				'dl',
-				said('Отметки стоят', `у ${put} из ${due.length}`),
+				!b.isSkipped && said('Отметки стоят', `у ${put} из ${due.length}`),
 				short.length > 0 && said(`Отметок меньше ${b.minimum}`, names(short)),
 				owe.length > 0 && said('Есть долг', names(owe))
 			)

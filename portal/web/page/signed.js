@@ -3,9 +3,11 @@ import {call, whole} from '../lib/api.js';
 import {makeBook} from '../lib/book.js';
 import {dayOf, dayText, spanText, today, when} from '../lib/dates.js';
 import {markText, scaleOf} from '../lib/marks.js';
-import {endsOf, gradeOf, isEnd, isHeadOrDeputy, me, periodsOf, school, subjectOf, WHOLE} from '../lib/me.js';
+import {endsOf, gradeOf, isEnd, isHeadOrDeputy, me, school, subjectOf, WHOLE} from '../lib/me.js';
+import {earlierQuarter, skipsMark} from '../lib/mean.js';
 import {empty, fill, h, hundredths, initials, join} from '../lib/ui.js';
 import {makeGrid} from './grid.js';
+import {markedPeriods} from './model.js';
 import {said} from './lessonbox.js';
 import {CHANGED} from './signature.js';
 import {task} from './tasks.js';
@@ -69,12 +71,14 @@ export default async function signedPage(root, here, id) {
 		back = h('a', {href: `#/page/${page}/${isYear ? WHOLE : period?.lastDay || ''}`}, 'Страница сегодня');
 	if (!lock) return root.append(empty('Подписи нет', 'За этот период страница не подписана.', back));
 	const grade = gradeOf(here),
-		read = (/** @type {string=} */ asOfIndex) => whole('GetPage', {page, fromDay: period.firstDay, toDay: period.lastDay, asOfIndex}),
+		// The signature of a half-year is for the lessons of both its quarters.
+		before = earlierQuarter(period, grade, here.subject),
+		read = (/** @type {string=} */ asOfIndex) => whole('GetPage', {page, fromDay: (before || period).firstDay, toDay: period.lastDay, asOfIndex}),
 		// A page may have been opened after the closing of its year.
 		[signed, now] = await Promise.all([read(lock.index).catch(error => (error.code === 5 ? {} : Promise.reject(error))), read(undefined)]),
 		title = `${now.className}, ${now.subjectName}`,
 		ends = period.periodKind === 'PERIOD_KIND_YEAR' ? [period] : endsOf(grade),
-		how = {period, periods: isYear ? [...periodsOf(grade), ...ends] : [period]},
+		how = {period, periods: isYear ? [...markedPeriods(grade, here.subject), ...ends] : [period], isSkipped: skipsMark(period, grade, here.subject)},
 		book = {...makeBook({lessons: [], results: [], ...signed}, how), title},
 		lesson = h('section.lessonbox'),
 		changes = [...changedPupils(signed, now, period), ...changedLessons(signed, now)];

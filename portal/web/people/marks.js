@@ -7,6 +7,7 @@ import {letter} from '../lib/letter.js';
 import {marksMinimum} from '../lib/limits.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
 import {me, periodsOf, periodTabs} from '../lib/me.js';
+import {skipsMark} from '../lib/mean.js';
 import {byText, h, heads, hundredths, initials, join, region} from '../lib/ui.js';
 
 /**
@@ -64,11 +65,11 @@ function unfolded({marks: given}, pages, {period, isYear}) {
 
 /** @param {Subject} subject @param {Marks} marks */
 function subjectRows(subject, marks) {
-	const {period, isYear, earlier, finals} = marks,
+	const {period, grade, isYear, earlier, finals} = marks,
 		{mean, absences, finalMark} = resultOf(subject, period),
 		pages = marks.pages.filter(page => page.subject === subject.id),
 		count = counted(subject.marks).length,
-		isFew = !isYear && !finalMark && count > 0 && count < marksMinimum(today()),
+		isFew = !isYear && !finalMark && !skipsMark(period, grade, subject.id) && count > 0 && count < marksMinimum(today()),
 		final = (/** @type {{period: string}} */ p) => markText(resultOf(subject, p).finalMark),
 		each = h('tr.unfolded', {hidden: true});
 	function unfold() {

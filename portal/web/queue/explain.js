@@ -1,5 +1,6 @@
 // The journal's sentence for a refusal knows no names. This adds what a person needs in order to go on.
 import * as api from '../lib/api.js';
+import {subjectOf} from '../lib/me.js';
 
 /** @import {Entry} from '../lib/store.js' */
 
@@ -31,6 +32,8 @@ export async function explainRefusal(entry, refusal) {
 		if (name) refusal.message += ` (${name})`;
 	} else if (rule === 'RULE_PAGE_LOCKED' && result && result.page !== about) {
 		refusal.message += ` (закрыта ${await nameOfPage(result.pupil, about)})`;
+	} else if (rule === 'RULE_SUBJECT_HAS_RESULTS' && subjectOf(about).name) {
+		refusal.message += ` (${subjectOf(about).name})`;
 	} else if (rule === 'RULE_STANDS_ALREADY' && events.every(e => e.pupilEnrolled || e.pupilMoved || e.pupilLeft)) {
 		refusal.message = 'у ученика есть приказ от более позднего дня: удалите его и запишите приказы по порядку';
 	} else if (rule === 'RULE_DAY_MISSING' && events.some(e => e.schoolRenamed || e.utcOffsetSet)) {

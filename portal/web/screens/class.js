@@ -7,6 +7,7 @@ import {letter} from '../lib/letter.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
 import {DEBT, FAILING, FAIR, WORDS, markText, markWord, rankOf, scaleOf} from '../lib/marks.js';
+import {earlierQuarter} from '../lib/mean.js';
 import {readStandings} from '../lib/standings.js';
 
 // As in the standings, a final mark takes the place of the mean. In hundredths; 0 if it is no number.
@@ -65,20 +66,22 @@ export default async function overview(root, id, when) {
 		panel = h('aside.panel', {'aria-label': 'Отметки', 'aria-live': 'polite'}, hint);
 
 	// Her former pupils' diaries are closed to a class teacher, but the pages of their class are not. An own device stores these.
-	const days = {fromDay: period?.firstDay || 0, toDay: period?.lastDay || 0},
-		diaries = new Map();
-	async function lessonsOf(pupil, subject, name) {
+	const diaries = new Map();
+	async function lessonsOf(pupil, subject, name, part) {
+		const days = {fromDay: part?.firstDay || 0, toDay: part?.lastDay || 0},
+			key = `${pupil}/${days.fromDay}`;
 		if (isOtherYear() || link.state) {
 			const read = pages.filter(p => p.subject === subject).map(({page}) => whole('GetPage', {page, ...days}));
 			return (await Promise.all(read)).flatMap(page => page.lessons || []).map(l => ({...l, marks: l.marks?.filter(m => m.pupil === pupil)}));
 		}
-		if (!diaries.has(pupil)) diaries.set(pupil, whole('GetDiary', {pupil, ...days}));
-		return ((await diaries.get(pupil)).lessons || []).flatMap(l => (l.subjectName === name && l.lesson) || []);
+		if (!diaries.has(key)) diaries.set(key, whole('GetDiary', {pupil, ...days}));
+		return ((await diaries.get(key)).lessons || []).flatMap(l => (l.subjectName === name && l.lesson) || []);
 	}
 	async function show(o, [subject, name]) {
 		const box = h('section', h('h2', h('span', o.name)), h('p', name));
 		fill(panel, box);
-		const lessons = await lessonsOf(o.person, subject, name),
+		const before = earlierQuarter(period, grade, subject),
+			lessons = (await Promise.all((before ? [before, period] : [period]).map(part => lessonsOf(o.person, subject, name, part)))).flat(),
 			r = o.results.get(subject) || {},
 			marks = lessons.flatMap(l => (l.marks || []).map(m => ({...m, day: l.day})));
 		add(box, [

@@ -4,13 +4,15 @@ import {addDays, dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {about, newNumber} from '../lib/store.js';
 import {classes, classOf as schoolClass, holds, isOtherYear, me, ROLE, school, subjectOf, teachers} from '../lib/me.js';
+import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {LEAVING_REASON} from '../lib/words.js';
 import {classOf, ENROLLED, followClass, takePupils} from '../people/names.js';
 
 const ALL = ['', 'Все предметы'];
 export const orderField = () => words(60, {placeholder: 'Приказ № 140 от 17.12.2026'});
+const leavingReasons = () => Object.entries(LEAVING_REASON).filter(([key]) => me.level >= LEVEL_OF_FAMILIES || key !== 'LEAVING_REASON_FAMILY_EDUCATION');
 const whereTo = () => ({
-	Причина: select([['', 'не указана'], ...Object.entries(LEAVING_REASON).map(([key, {name}]) => [key, name])]),
+	Причина: select([['', 'не указана'], ...leavingReasons().map(([key, {name}]) => [key, name])]),
 	Куда: h('input', {maxlength: 200})
 });
 

@@ -11,6 +11,7 @@ import {isTurning} from '../lib/years.js';
 import calendar from '../setup/calendar.js';
 import classSteps from '../setup/classes.js';
 import firstDaySteps from '../setup/first_day.js';
+import halfYearSteps from '../setup/half_years.js';
 import nameAndZoneSteps from '../setup/name_and_zone.js';
 import periodSteps from '../setup/periods.js';
 import settings from '../setup/settings.js';
@@ -23,7 +24,7 @@ import {teachingState} from '../teaching/state.js';
 
 // The keys of the steps.
 const ORDER =
-	'year periods kept days exams self subjects classes teachers pupils bells timetable groups codes parents lesson limits cards name zone'.split(' ');
+	'year periods kept days exams self subjects classes teachers pupils bells timetable groups halves codes parents lesson limits cards name zone'.split(' ');
 // The school's own limits: of PolicyAdopted, in words, and in what unit.
 const LIMITS = [
 	['dayEndMinutes', 'Отметки и пропуски: до какого часа в день урока', 60],
@@ -80,7 +81,7 @@ export default async function start(root, asked) {
 			sum = key => there.reduce((n, c) => n + +c[key], 0),
 			inside = teachers.filter(p => p.hasPassword && staff.has(p.person)).length,
 			setup = {before, there, draw, toChecklist, teaching},
-			parts = await Promise.all([periodSteps, firstDaySteps, classSteps, teachingSteps, nameAndZoneSteps].map(part => part(setup)));
+			parts = await Promise.all([periodSteps, halfYearSteps, firstDaySteps, classSteps, teachingSteps, nameAndZoneSteps].map(part => part(setup)));
 		const own = [
 			{key: 'days', title: 'Особые дни', done: school.year && (join(runsOfDays().map(run => spanText(run[0].day, run.at(-1).day))) || 'нет'), form: () => h('div.desk', calendar(draw)), more: 'Изменить'},
 			!me.name && {key: 'self', title: 'Как вас зовут', form: ownNameForm},

@@ -4,7 +4,7 @@ import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
 import {LEVEL_OF_PROMISES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {markWord, scaleOf, WORDS} from '../lib/marks.js';
 import {me, periodAt} from '../lib/me.js';
-import {meanOf, sumsOf} from '../lib/mean.js';
+import {BY_HALF_YEARS, earlierQuarter, meanOf, skipsMark, sumsOf} from '../lib/mean.js';
 import {richText} from '../lib/text.js';
 import {empty, h, heads, hundredths, many} from '../lib/ui.js';
 import {call} from '../lib/api.js';
@@ -105,16 +105,19 @@ export default async function subject(root, id, subjectId, day = '') {
 		numbers = counted(marks),
 		scale = scaleOf(subjectById(subjectId)),
 		hasTrend = numbers.length >= ENOUGH && scale.top > 0,
+		isSkipped = skipsMark(period, grade, subjectId),
+		before = earlierQuarter(period, grade, subjectId),
+		span = before ? 'за полугодие' : period ? forPeriod(period) : '',
 		isOpen = !finalMark && (!period || today() <= period.lastDay);
 	const [left, former] = await Promise.all([
-		period && isOpen && hasTrend ? lessonsLeft(pupil, name, period) : null,
-		period && formerText(pupil, subjectId, periodAt(grade, addDays(period.firstDay, -1)))
+		period && isOpen && hasTrend && !isSkipped ? lessonsLeft(pupil, name, period) : null,
+		period && formerText(pupil, subjectId, periodAt(grade, addDays((before || period).firstDay, -1)))
 	]);
 	const {level = 0} = /** @type {{role: string, level?: number}} */ (me);
 	const verdict = finalMark
-		? h('h2', `Итог${period ? ` ${forPeriod(period)}` : ''}: ${WORDS[markWord(finalMark)] || markWord(finalMark)}`)
+		? h('h2', `Итог${span && ` ${span}`}: ${WORDS[markWord(finalMark)] || markWord(finalMark)}`)
 		: !isOpen
-			? h('p', 'Итоговая отметка ещё не поставлена.')
+			? !isSkipped && h('p', 'Итоговая отметка ещё не поставлена.')
 			: hasTrend
 				? advice(numbers, scale, left)
 				: h(
@@ -141,7 +144,7 @@ export default async function subject(root, id, subjectId, day = '') {
 					h(
 						'p.big',
 						h('b', hundredths(mean || meanOf(numbers))),
-						h('span', ` средняя ${period ? forPeriod(period) : ''}`, former && h('small', former))
+						h('span', ` средняя ${span}`, former && h('small', former))
 					),
 					hasTrend &&
 						trendChart(
@@ -151,7 +154,7 @@ export default async function subject(root, id, subjectId, day = '') {
 							isOpen
 						)
 				),
-			h('section.calm.goal', verdict),
+			h('section.calm.goal', verdict, isSkipped && h('p.aside', BY_HALF_YEARS)),
 			marks.length > 0 && markTable(marks, visitOf(pupil).since),
 			numbers.length > 1 && h('p.calm.aside', sumText(numbers)),
 			level >= (isParentOf(pupil) ? LEVEL_OF_PROMISES : LEVEL_OF_SIGNATURES) &&

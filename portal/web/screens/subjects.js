@@ -5,6 +5,7 @@ import {inYear, periodsOf, periodTabs, paper, school} from '../lib/me.js';
 import {table} from '../lib/table.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
+import {halfYearSubjects} from '../lib/mean.js';
 import {sparkline} from '../diary/chart.js';
 import {kids} from '../diary/kids.js';
 import {counted, readPeriod, resultOf} from '../diary/period.js';
@@ -28,7 +29,7 @@ function yearTable({subjects, grade, period, finals}) {
 	return table(columns, rows, 'Предметы');
 }
 
-function line(subject, period, href, since) {
+function line(subject, {period, grade}, href, since) {
 	const {mean, finalMark} = resultOf(subject, period),
 		numbers = counted(subject.marks),
 		[brought, own] = [subject.marks.filter(m => !m.day), subject.marks.filter(m => m.day && markText(m.mark) !== DEBT)],
@@ -52,6 +53,7 @@ function line(subject, period, href, since) {
 						: numbers.length > 0 && numbers.length < ENOUGH && !finalMark && 'мало отметок ',
 					subject.marks.some(m => +m.recordedAtMs > since) && dot('новое')
 				),
+				halfYearSubjects(grade).includes(subject.id) && h('small', 'оценивают по полугодиям'),
 				subject.tests.map(test => h('em', `${test.text}, ${dayText(test.dueDay)}`))
 			),
 			numbers.length >= ENOUGH ? sparkline(numbers) : h('span'),
@@ -73,7 +75,7 @@ export default async function subjects(root, id, day = '') {
 		found = await readPeriod(child, day),
 		{period, grade, isYear} = found,
 		{since} = visitOf(pupil);
-	const list = found.subjects.map(s => line(s, period, `#/subject/${pupil}/${s.id}/${day}`, since));
+	const list = found.subjects.map(s => line(s, found, `#/subject/${pupil}/${s.id}/${day}`, since));
 	root.append(
 		h(
 			'div.diary',

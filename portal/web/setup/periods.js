@@ -1,11 +1,13 @@
 // The steps of «Школа» for the year, its periods and its exams.
 import {addDays, spanText, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
-import {inYear, isEnd, isFor, periodText, refresh, school} from '../lib/me.js';
+import {LEVEL_OF_PROMISES} from '../lib/levels.js';
+import {inYear, isEnd, isFor, me, periodsOf, periodText, refresh, school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
 import {dayField, fill, go, h, join, select, words} from '../lib/ui.js';
 import {publicHolidays} from './holidays.js';
 import {calendarDays, checkLength, noLessons, readClassNames, voidDay, weekdaysIn, whoseText} from './special_days.js';
+import {holidaysBetween, nextTerm, STAGES, termsOfStages} from './stages.js';
 
 /** @typedef {import('../lib/me.js').Period} Period */
 
@@ -22,8 +24,14 @@ const TERMS = {
 		[901, 1114],
 		[1123, 10213],
 		[10222, 10526]
+	],
+	HALF_YEAR: [
+		[901, 1230],
+		[10111, 10526]
 	]
 };
+/** @type {Record<string, string>} */
+const KINDS = {QUARTER: 'четверти', TRIMESTER: 'триместры', HALF_YEAR: 'полугодия'};
 // The winter holidays, which lie within the second trimester.
 const WINTER = [1231, 10110];
 // Who ends a school gets an overall mark.
@@ -36,53 +44,83 @@ const newPeriod = (year, kind, number, [firstDay, lastDay], [firstGrade, lastGra
 /** @param {string} kind */
 const periodsOfKind = kind => school.periods.filter(p => p.periodKind === `PERIOD_KIND_${kind}`);
 
+/** A stage usually divides its year as it did before. @param {number[]} stage its first and last grade */
+function usualKind([first, last]) {
+	const had = school.classes.filter(c => first <= c.grade && c.grade <= last).flatMap(c => periodsOf(c.grade)),
+		ofSchool = periodsOfKind('TRIMESTER').length ? 'TRIMESTER' : 'QUARTER';
+	return Object.keys(KINDS).find(kind => had.some(p => p.periodKind === `PERIOD_KIND_${kind}`)) || (first >= 10 ? 'HALF_YEAR' : ofSchool);
+}
+
+/**
+ * The kind of periods of each stage, and the days of the kinds that are chosen.
+ * @param {number} y the calendar year in which the school year begins
+ * @param {number} [weekDays] of the year before
+ */
+function termFields(y, weekDays) {
+	/** @type {(day: number) => number} */
+	const schoolDayUpTo = day => (weekDays ? weekdaysIn(addDays(day, -2), day, weekDays).at(-1) : 0) || day,
+		fieldsOf = (/** @type {number[]} */ [first, last]) => [y * 10000 + first, schoolDayUpTo(y * 10000 + last)].map(d => dayField(d)),
+		fields = Object.fromEntries(Object.entries(TERMS).map(([kind, spans]) => [kind, spans.map(fieldsOf)])),
+		winter = WINTER.map(d => dayField(y * 10000 + d)),
+		choices = STAGES.map(stage => select(Object.entries(KINDS), {onchange: drawDays}, usualKind(stage))),
+		dates = h('div');
+	// Half-years beside shorter periods take their days from those.
+	function typedKinds() {
+		const shorter = ['QUARTER', 'TRIMESTER'].filter(kind => choices.some(choice => choice.value === kind));
+		return shorter.length ? shorter : ['HALF_YEAR'];
+	}
+	function drawDays() {
+		const kinds = typedKinds();
+		fill(
+			dates,
+			kinds.map(kind => [
+				h('p.term', `Даты, ${KINDS[kind]}:`),
+				fields[kind].map(([a, b], i) => h('p.line.term', h('b', ['I', 'II', 'III', 'IV'][i]), a.el, '–', b.el))
+			]),
+			kinds[0] === 'TRIMESTER' && [h('p.term', 'Зимние каникулы:'), h('p.line.term', h('b'), winter[0].el, '–', winter[1].el)],
+			kinds[0] !== 'HALF_YEAR' && choices.some(choice => choice.value === 'HALF_YEAR') && h('p.term.dim', 'Полугодия разделяют зимние каникулы.')
+		);
+	}
+	drawDays();
+	/** halves: the half-years, also if no stage has them. */
+	function read() {
+		const days = Object.fromEntries(typedKinds().map(kind => [kind, fields[kind].map(pair => pair.map(f => f.day))])),
+			first = Math.min(...Object.values(days).map(spans => spans[0][0])),
+			last = Math.max(...Object.values(days).map(spans => spans[spans.length - 1][1])),
+			[before, after] = days.QUARTER ? [days.QUARTER[1][1], days.QUARTER[2][0]] : [addDays(winter[0].day, -1), addDays(winter[1].day, 1)],
+			all = {HALF_YEAR: [[first, before], [after, last]], ...days};
+		return {first, last, terms: termsOfStages(choices.map(choice => choice.value), all), halves: termsOfStages(STAGES.map(() => 'HALF_YEAR'), all)};
+	}
+	return {kids: [STAGES.map((stage, i) => h('label.line.term.stage', h('span', `${join(stage, '–')} классы`), choices[i])), dates], read};
+}
+
 /** Opens the year after the last, unless the chosen one has no periods yet. @param {import('./step.js').Setup} setup */
 function yearForm({draw, toChecklist}) {
 	const isOpen = !school.periods.length && school.year?.lastDay >= today(),
 		newest = isOpen ? school.year : school.years.at(-1),
 		id = isOpen ? school.year.year : newNumber(),
 		y = newest ? Math.floor(newest.firstDay / 10000) + +!isOpen : Math.floor(today() / 10000) - +(today() % 10000 < 600),
-		terms = h('div'),
-		winter = WINTER.map(d => dayField(y * 10000 + d)),
+		stages = termFields(y, newest?.weekDays),
 		holidays = h('input', {type: 'checkbox', checked: true}),
-		// A school usually divides its year and its week as it did before.
-		usual = periodsOfKind('TRIMESTER').length ? 'TRIMESTER' : 'QUARTER',
-		hasHalves = !school.classes.some(c => c.grade >= 10 && periodsOfKind(usual).some(p => isFor(p, c.grade))),
-		kind = select(Object.entries({QUARTER: 'четверти', TRIMESTER: 'триместры'}), {onchange: drawTerms}, usual),
 		week = select(Object.entries({5: 'пять дней', 6: 'шесть дней'}), {}, String(newest?.weekDays));
-	/** @type {ReturnType<typeof dayField>[][]} */
-	let days = [];
-	/** @type {(day: number) => number} */
-	const schoolDayUpTo = day => (newest ? weekdaysIn(addDays(day, -2), day, newest.weekDays).at(-1) : 0) || day;
-	function drawTerms() {
-		days = TERMS[kind.value].map(([first, last]) => [y * 10000 + first, schoolDayUpTo(y * 10000 + last)].map(d => dayField(d)));
-		fill(
-			terms,
-			days.map(([a, b], i) => h('p.line.term', h('b', ['I', 'II', 'III', 'IV'][i]), a.el, '–', b.el)),
-			days.length === 3 && [h('p', 'Зимние каникулы:'), h('p.line.term', h('b'), winter[0].el, '–', winter[1].el)]
-		);
-	}
-	drawTerms();
 	function build() {
-		const at = days.map(pair => pair.map(f => f.day)),
-			[first, last] = [at[0][0], at[at.length - 1][1]],
+		const {first, last, terms, halves} = stages.read(),
 			weekDays = +week.value;
 		checkLength(first, last);
 		const opened = {year: id, label: `${y}/${(y + 1) % 100}`, firstDay: first, lastDay: last, weekDays},
-			[before, after] = at.length === 4 ? [at[1][1], at[2][0]] : [addDays(winter[0].day, -1), addDays(winter[1].day, 1)],
-			breaks = [...at.slice(1).map(([next], i) => [at[i][1], next]), [before, after]],
-			free = breaks.flatMap(([a, b]) => weekdaysIn(addDays(a, 1), addDays(b, -1), weekDays)),
-			halves = [newPeriod(id, 'HALF_YEAR', 1, [first, before], [10, 11]), newPeriod(id, 'HALF_YEAR', 2, [after, last], [10, 11])],
+			ofState = holidays.checked ? publicHolidays(opened) : [],
+			breaks = holidaysBetween([...terms, ...halves], weekDays).filter(({day}) => !ofState.includes(day)),
 			events = [
 				...(isOpen ? [] : [{schoolYearOpened: opened}]),
-				...at.map((span, i) => newPeriod(id, kind.value, i + 1, span, [1, hasHalves ? 9 : 11])),
-				...(hasHalves ? halves : []),
+				...terms.map(term => ({periodDefined: {period: newNumber(), year: id, ...term}})),
 				newPeriod(id, 'YEAR', 1, [first, last])
 			];
+		if (me.level < LEVEL_OF_PROMISES && breaks.some(day => day.grades))
+			throw Error('Разные каникулы по классам пока не записываются. Попросите администратора завершить обновление журнала.');
 		return [
 			'Учебный год',
 			...events.map(event => ({day: Math.min(first, today()), ...event})),
-			...[...new Set([...free, ...(holidays.checked ? publicHolidays(opened) : [])])].map(day => noLessons(day))
+			...[...breaks, ...ofState.map(day => ({day}))].map(noLessons)
 		];
 	}
 	async function showYear() {
@@ -93,14 +131,8 @@ function yearForm({draw, toChecklist}) {
 	}
 	return form({
 		kids: [
-			h(
-				'p',
-				hasHalves
-					? 'Учебные периоды 1–9 классов. У 10–11 классов полугодия: их разделяют зимние каникулы.'
-					: 'Учебные периоды общие для всех классов, как и прежде.'
-			),
-			h('label.line', 'Год делится на', kind),
-			terms,
+			h('p', 'Выберите, на какие периоды делится год.'),
+			stages.kids,
 			!isOpen && h('label.line.term', 'Учебная неделя', week),
 			h('label.line.term', holidays, 'Нет уроков в государственные праздники: 4 ноября, 23 февраля, 8 марта, 1 и 9 мая')
 		],
@@ -116,25 +148,26 @@ function correction(kind, {day, ref, ...fields}) {
 	return {day, replaces: ref, correctionReason: 'CORRECTION_REASON_SLIP', [kind]: said};
 }
 
-/** The weekdays that lie between two periods of one kind. @param {Period[]} periods */
+/** @param {Period[]} periods */
 function breakDays(periods) {
 	const terms = periods.filter(p => !isEnd(p));
-	return terms.flatMap(p => {
-		const next = terms.find(q => q.periodKind === p.periodKind && q.firstGrade === p.firstGrade && q.number === p.number + 1);
+	for (const p of terms) {
+		const next = nextTerm(terms, p);
 		if (next && next.firstDay <= p.lastDay) throw Error(`${p.name} и ${next.name} пересекаются. Проверьте даты.`);
-		return next ? weekdaysIn(addDays(p.lastDay, 1), addDays(next.firstDay, -1), school.year.weekDays) : [];
-	});
+	}
+	return holidaysBetween(terms, school.year.weekDays);
 }
 
 /** The holidays follow the periods. @param {Period[]} periods with their new days */
 function movedHolidays(periods) {
-	const [before, after] = [school.periods, periods].map(list => new Set(breakDays(list))),
-		free = calendarDays().filter(set => set.noLessons && !whoseText(set)),
-		stay = new Set([...after, ...publicHolidays(school.year)]);
-	return [
-		...free.filter(set => before.has(set.day) && !stay.has(set.day)).map(voidDay),
-		...[...after].filter(day => !before.has(day) && !free.some(set => set.day === day)).map(day => noLessons(day))
-	];
+	const [before, after] = [school.periods, periods].map(breakDays),
+		free = calendarDays().filter(set => set.noLessons),
+		stay = [...after, ...publicHolidays(school.year).map(day => ({day}))],
+		/** @type {(list: import('./stages.js').Holiday[], one: import('./stages.js').Holiday) => boolean} */
+		has = (list, one) => list.some(other => other.day === one.day && whoseText(other) === whoseText(one)),
+		ended = free.filter(set => has(before, set) && !has(stay, set)),
+		kept = free.filter(set => !ended.includes(set));
+	return [...ended.map(voidDay), ...after.filter(one => !has(before, one) && !has(kept, one) && !has(kept, {day: one.day})).map(noLessons)];
 }
 
 /** @param {Period[]} periods those of school.periods, with their new days */

@@ -9,7 +9,7 @@ import calendar from './calendar.js';
 
 /** The keys of the steps under each heading. The other steps show only while they lack something. */
 const SECTIONS = {
-	'Учебный год': ['year', 'periods', 'bells', 'classes', 'subjects', 'teachers', 'groups', 'exams', 'turn'],
+	'Учебный год': ['year', 'periods', 'bells', 'classes', 'subjects', 'teachers', 'groups', 'halves', 'exams', 'turn'],
 	'Правила журнала': ['limits', 'kept', 'name', 'zone'],
 	'Доступ и данные': ['roles', 'cards', 'requests', 'files', 'genuine', 'export']
 };

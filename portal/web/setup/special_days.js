@@ -22,7 +22,7 @@ import {refKey} from '../lib/spans.js';
  * @property {Day[]} replaced the line of the list that is being changed
  */
 
-const GRADES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
+export const GRADES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
 /** Sunday is 7. @param {number} day */
 const numberOf = day => weekday(day) || 7;
 
@@ -37,8 +37,8 @@ export function weekdaysIn(from, to, weekDays) {
 	const days = Array.from({length: daysBetween(from, to) + 1}, (x, i) => addDays(from, i));
 	return days.filter(day => numberOf(day) <= weekDays);
 }
-/** @param {number} day */
-export const noLessons = day => ({day, calendarDaySet: {noLessons: true}});
+/** @param {import('./stages.js').Holiday} holiday */
+export const noLessons = ({day, ...whose}) => ({day, calendarDaySet: {noLessons: true, ...whose}});
 /** @param {Pick<Day, 'day' | 'ref'>} set */
 export const voidDay = ({day, ref}) => ({day, entryVoided: {ref, reason: 'CORRECTION_REASON_OTHER'}});
 /** Those of the chosen year, by day. @returns {Day[]} */

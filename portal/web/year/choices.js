@@ -1,6 +1,7 @@
 // For each pupil: what is recorded, what is proposed, and what the deputy has chosen instead. Her choices are a draft.
 import * as drafts from '../lib/drafts.js';
-import {inYear, readYear, school} from '../lib/me.js';
+import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
+import {inYear, me, readYear, school} from '../lib/me.js';
 import {gradeIn, letterIn, successors} from './classes.js';
 import {
 	ADMITTED,
@@ -33,6 +34,8 @@ export const TO_COLLEGE = 'LEAVING_REASON_COLLEGE',
 	TO_SCHOOL = 'LEAVING_REASON_OTHER_SCHOOL',
 	ELSEWHERE = 'LEAVING_REASON_OTHER',
 	FINISHED = 'LEAVING_REASON_GRADUATED';
+/** Where a pupil of any grade may leave for. */
+export const waysOut = () => [TO_SCHOOL, ...(me.level >= LEVEL_OF_FAMILIES ? ['LEAVING_REASON_FAMILY_EDUCATION'] : []), ELSEWHERE];
 /** @param {string} next */
 export const isLeaving = next => next.startsWith('LEAVING_REASON_');
 

@@ -6,7 +6,7 @@ import {LEAVING_REASON, YEAR_DECISION} from '../lib/words.js';
 import {summerDay} from '../lib/years.js';
 import {twoNames} from '../desk/parts.js';
 import {loadTable} from '../load/list.js';
-import {ADMISSION, ELSEWHERE, FINISHED, isLeaving, readChoices, RETAKES, tableOf, TENTH, TO_SCHOOL} from './choices.js';
+import {ADMISSION, ELSEWHERE, FINISHED, isLeaving, readChoices, RETAKES, tableOf, TENTH, TO_SCHOOL, waysOut} from './choices.js';
 import {CONDITIONAL, keepsDecisions, KEPT, MOVED, PARENTS_CHOICES, readPaper, READY_BY} from './results.js';
 
 /**
@@ -124,7 +124,7 @@ export function nextField(m, p) {
 					m.coming?.classes.length && !m.coming.classes.some(c => c.name === to) && 'новый класс'
 				]);
 	return [
-		picker(m, p, 'next', [...m.classesIn(p.grade + +(decision !== KEPT)), usual, TO_SCHOOL, ELSEWHERE], textOf),
+		picker(m, p, 'next', [...m.classesIn(p.grade + +(decision !== KEPT)), usual, ...waysOut()], textOf),
 		destinationField(m, p)
 	];
 }

@@ -2,7 +2,7 @@
 import {dayText} from '../lib/dates.js';
 import {button, h, heads, join, pupilCount, region} from '../lib/ui.js';
 import {caption, grouped, twoNames} from '../desk/parts.js';
-import {ELSEWHERE, isLeaving, TO_COLLEGE, TO_SCHOOL} from './choices.js';
+import {isLeaving, TO_COLLEGE, waysOut} from './choices.js';
 import {gradeIn, LETTERS} from './classes.js';
 import {allSteps, decisionText, destinationField, levelLine, nextText, pastButton, picker, recordBar} from './meeting.js';
 import {allOpenDebts, debtText, GRADUATED, IN_SEPTEMBER, keepsDecisions, lackText, namesOf} from './results.js';
@@ -46,7 +46,7 @@ function row(m, p, tenths) {
 			'data-key': `tick${p.pupil}`,
 			onchange: () => send(m, [p], goesOn(m, p) ? unticked : tenths[0])
 		}),
-		places = [unticked, ...(hasTick ? [] : tenths), TO_COLLEGE, TO_SCHOOL, ELSEWHERE],
+		places = [unticked, ...(hasTick ? [] : tenths), TO_COLLEGE, ...waysOut()],
 		from = next === was.next && p.day;
 	return h(
 		next ? 'tr' : 'tr.open',
