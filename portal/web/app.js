@@ -47,7 +47,7 @@ const SCREENS = {
 	papers: ['Табели и справки', 'desk', 'overall'],
 	journals: ['Журналы', 'office', 'desk', 'journals'],
 	report: ['Отчёты', 'office'],
-	start: ['Школа', 'office', 'desk', 'school'],
+	start: ['Школа', 'office', 'desk', 'popup', 'school'],
 	year: ['Конец года → новый год', 'desk', 'year'],
 	council: ['Итоги года', 'desk', 'load', 'year'],
 	debts: ['Задолженности', 'desk', 'load', 'year'],

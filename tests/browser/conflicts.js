@@ -58,10 +58,10 @@ async function endsEachConflict() {
 	await picture('conflicts');
 	const found = await rows();
 	assert.equal(found.length, 4, found.join('\n'));
-	assert.match(found[0], /^пт 27 ноября 3В, Литературное чтение: урок перенесён с 20 ноября.* Снять перенос$/);
-	assert.match(found[1], /^23–25 ноября 3 замены .*Титов А\. Н\. Снять все 3$/);
-	assert.match(found[2], /^по понедельникам 23 и 30 ноября Орехова Т\. И\. ведёт два урока сразу .* Открыть день$/);
-	assert.match(found[3], /^вт 24 ноября Каб\. 24 занят дважды .* Другой кабинет$/);
+	assert.match(found[0], /^23–25 ноября 3 замены .*Титов А\. Н\. Снять все 3$/);
+	assert.match(found[1], /^по понедельникам 23 и 30 ноября Орехова Т\. И\. ведёт два урока сразу .* Открыть день$/);
+	assert.match(found[2], /^вт 24 ноября Каб\. 24 занят дважды .* Другой кабинет$/);
+	assert.match(found[3], /^пт 27 ноября 3В, Литературное чтение: урок перенесён с 20 ноября.* Снять перенос$/);
 	await checkScreen(deputy, 'conflicts');
 	const usual = deputy.viewportSize();
 	await deputy.setViewportSize(PHONE.viewport);
@@ -131,13 +131,31 @@ async function givesACombinedClassToOne() {
 	assert.equal(conflicts, undefined);
 }
 
+async function tellsAfterNewBells() {
+	await record({classShiftSet: {classId: '33', shift: 2}});
+	await school.go(deputy, 'control');
+	await school.reload(deputy);
+	await deputy.waitForSelector('.conflicts');
+	assert.deepEqual(await rows(), ['19 ноября – 2 декабря Нет своих звонков, поэтому время уроков неверно 3В Задать звонки']);
+	await deputy.click('text=Задать звонки');
+	await deputy.waitForSelector('.bell-sets');
+	for (const place of ['plan/class/33', 'start/bells']) {
+		await school.go(deputy, place);
+		await deputy.locator('.bell-sets tbody button').first().click();
+		await school.sends(deputy, () => deputy.click('.bell-sets form .go'));
+		await deputy.waitForSelector('.conflicts >> text=Нет своих звонков');
+	}
+	await picture('conflicts-school');
+}
+
 (async () => {
 	school = await open(process.argv[2]);
 	const tests = [
 		['«Ждёт вас» has each conflict with the button that ends it', endsEachConflict],
 		['the form of an hour shows the change that it has left without a lesson', tellsAfterAnHourIsChanged],
 		['a shorter absence takes its later substitutions back in the same entry', takesBackWithTheAbsence],
-		['one teacher takes all lessons of a combined class', givesACombinedClassToOne]
+		['one teacher takes all lessons of a combined class', givesACombinedClassToOne],
+		['a second shift lacks bells, and both forms of bells show the list', tellsAfterNewBells]
 	];
 	const good = await run(tests, school.windows, setUp);
 	await school.close();

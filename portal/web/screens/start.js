@@ -89,7 +89,7 @@ export default async function start(root, asked) {
 				key: 'bells',
 				title: 'Звонки',
 				done: sum('hasBells') && 'заданы',
-				form: () => bells(there.find(c => !c.hasBells) || there[0], schoolDays(monday(day)), true, draw),
+				form: () => bells(there.find(c => !c.hasBells) || there[0], schoolDays(monday(day)), true, drawWithConflicts),
 				more: 'Изменить',
 				lack: without('Нет звонков', 'hasBells')
 			},
@@ -155,6 +155,12 @@ export default async function start(root, asked) {
 		if (hasBegun) fill(root, settings(all, asked));
 		else checklist(all);
 		asked = '';
+	}
+	async function drawWithConflicts() {
+		const [{showConflicts}] = await Promise.all([import('../timetable/conflicts.js'), draw()]),
+			conflicts = h('div');
+		root.querySelector('.title, h1')?.after(conflicts);
+		await showConflicts(conflicts, {day: yearDay()});
 	}
 	function checklist(all) {
 		const list = h('ol.steps'),

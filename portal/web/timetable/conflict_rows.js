@@ -121,15 +121,15 @@ function goneRow(conflicts) {
 		kinds = CHANGES.filter(([kind]) => changes.some(change => change.event[kind])),
 		left = `Осталось: ${join(kinds.map(([, name]) => name))}`,
 		row = {
-			day: conflicts[0].fromDay,
+			day: l.movedToDay || l.day,
 			when: dayName(l.movedToDay || l.day),
 			subject: pageName(l.page),
 			action: takingLabel(changes.length, kinds[0][2]),
 			events: eventsOf(changes.map(change => ({events: [voidOf(change)]})))
 		};
 	if (l.movedToDay) {
-		const from = l.movedToDay === l.day ? `${l.slot}-го урока` : dayText(l.day);
-		return {...row, text: `: урок перенесён с ${from}, но там его уже нет`, details: changes.length > 1 ? left : ''};
+		const from = l.movedToDay === l.day ? `${l.slot}-го, но в это время` : `${dayText(l.day)}, но в тот день`;
+		return {...row, text: `: урок перенесён с ${from} его уже нет`, details: changes.length > 1 ? left : ''};
 	}
 	if (lessons.length === 1) return {...row, text: `: ${l.slot}-го урока уже нет`, details: left};
 	return {

@@ -21,7 +21,9 @@ export async function openEditor(fromDay, toDay, draw) {
 	await sent(); // The screen before this one may just have recorded its pencil.
 	let recorded = await readTimetable(fromDay, toDay),
 		[asked, shown] = [0, 0];
-	const [trouble, said, conflicts] = [alert(), h('output.said'), h('div')],
+	const [trouble, said] = [alert(), h('output.said')],
+		/** @type {HTMLElement} */
+		conflicts = h('div'),
 		warn = warnOnce(),
 		undone = new Set(),
 		check = () => showConflicts(conflicts, {then: () => done(), day: fromDay});
@@ -38,9 +40,12 @@ export async function openEditor(fromDay, toDay, draw) {
 	}
 	/** @param {unknown[] | string} [text] */
 	async function done(text) {
+		const known = conflicts.textContent;
 		await Promise.all([load(), check()]);
 		fill(said, text);
 		draw();
+		// The list may stand below a long week.
+		if (conflicts.textContent && conflicts.textContent !== known) conflicts.scrollIntoView({block: 'nearest'});
 	}
 	/** @param {Error} error */
 	const complain = error => fill(trouble, error.message);
