@@ -254,7 +254,8 @@ static void print_left(const struct health_copies *copies)
     if (has_left) {
         puts("The file is on the backup machine, usually in " HOME "/" COPY_BACKUPS ".\n"
              "If the journal is as you want it, move the file and its chain to another directory.\n"
-             "The notice ends with the next copy pull. No erasure reaches the moved files.");
+             "After the next copy pull, check no longer names it.\n"
+             "No erasure reaches the moved files.");
     }
 }
 

@@ -540,12 +540,32 @@ static void name_left(struct copy_run *run, const char *name, const char *why)
     }
 }
 
+static bool stays(const struct running *r, const struct backup_retention *retention,
+    const struct own_chain *chain)
+{
+    return r->agreed_ms == 0 || backup_retention_goes(retention, chain) == NULL;
+}
+
+/* The report names only one file, so this most urgent kind is looked for first. */
+static void name_lost_entries(const struct running *r, const struct backup_retention *retention)
+{
+    for (size_t i = 0; i < r->chains.count; i++) {
+        const struct own_chain *chain = &r->chains.at[i];
+        if (chain->history == HISTORY_OTHER && stays(r, retention, chain)) {
+            name_left(r->run, strrchr(last_of(r, chain)->path, '/') + 1,
+                "has entries that the log lacks. Keep its chain: it may be their only copy. If an "
+                "older backup was restored by mistake, restore this one");
+        }
+    }
+}
+
 /* The list of this run has emptied the files that the node had deleted before it. */
 static void conclude(const struct running *r)
 {
     struct copy_run *run = r->run;
     const struct backup_retention retention = retention_of(r);
     uint64_t clean = run->node->erasure != NULL ? run->node->erasure->files_index : 0;
+    name_lost_entries(r, &retention);
     if (r->chains.unknown[0] != '\0') {
         clean = 0;
         name_left(run, r->chains.unknown, "cannot be read as a backup: move it away");
@@ -553,16 +573,12 @@ static void conclude(const struct running *r)
     for (size_t i = 0; i < r->chains.count; i++) {
         const struct own_chain *chain = &r->chains.at[i];
         const char *name = strrchr(last_of(r, chain)->path, '/') + 1;
-        if (r->agreed_ms != 0 && backup_retention_goes(&retention, chain) != NULL) {
+        if (!stays(r, &retention, chain)) {
             continue;
         }
         const uint64_t mark = chain->history == HISTORY_CONTINUED ? chain->scrubbed : 0;
         clean = mark < clean ? mark : clean;
-        if (chain->history == HISTORY_OTHER) {
-            name_left(run, name,
-                "has entries that the log lacks. Keep its chain: it may be their only copy. If an "
-                "older backup was restored by mistake, restore this one");
-        } else if (chain->has_former_key) {
+        if (chain->has_former_key) {
             name_left(run, name,
                 "is unusable without the backup.key of the former CA: delete its chain when nobody "
                 "needs it");

@@ -234,7 +234,11 @@ def other_histories(d):
                  and "move the file and its chain" in listed, listed)
     d.must("set", "require_copy", "on")
     warning = "WARNING: the off-site copy town has entries that the log lacks"
-    count.expect("where a copy is required, check warns", warning in d.check(), d.check())
+    stray = d.backups / "stray.backup"
+    stray.write_text("no backup")
+    d.pulls()
+    count.expect("where a copy is required, check warns, also beside a stray file", warning in d.check(), d.check())
+    stray.unlink()
     for link in lost:
         shutil.move(d.backups / link, d.home)
     d.pulls()
