@@ -280,6 +280,51 @@ static void the_node_has_the_bells_of_the_cases(void **state)
     for_each_case("bells", check_bells);
 }
 
+/* ---- clashes ---- */
+
+static void record_events(struct rules_fixture *f, const json_t *events)
+{
+    for (size_t i = 0; i < json_array_size(events); i++) {
+        record_event(f, json_array_get(events, i));
+    }
+}
+
+static void check_clashes(struct rules_fixture *f, const json_t *each)
+{
+    static const struct {
+        const char *name;
+        Zhurnal__V1__ConflictKind kind;
+    } kinds[] = {{"PUPILS", ZHURNAL__V1__CONFLICT_KIND__CONFLICT_KIND_PUPILS_TWICE},
+        {"ROOM", ZHURNAL__V1__CONFLICT_KIND__CONFLICT_KIND_ROOM_TWICE},
+        {"TEACHER", ZHURNAL__V1__CONFLICT_KIND__CONFLICT_KIND_TEACHER_TWICE}};
+    Zhurnal__V1__GetTimetableRequest request = ZHURNAL__V1__GET_TIMETABLE_REQUEST__INIT;
+    request.from_day = request.to_day = MONDAY;
+    request.of_case = ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_CONFLICTS;
+    request.conflicts = true;
+    record_events(f, json_object_get(cases, "clashingPages"));
+    record_events(f, json_object_get(each, "events"));
+    const Zhurnal__V1__GetTimetableResponse *reply =
+        views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_timetable, reads_get_timetable), &request);
+    json_t *found = json_array();
+    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+        for (size_t i = 0; i < reply->n_conflicts; i++) {
+            if (reply->conflicts[i]->kind == kinds[k].kind) {
+                assert_int_equal(json_array_append_new(found, json_string(kinds[k].name)), 0);
+            }
+        }
+    }
+    if (!json_equal(found, json_object_get(each, "twice"))) {
+        fail_msg("the node finds %s", json_dumps(found, 0));
+    }
+    json_decref(found);
+}
+
+static void the_node_has_the_clashes_of_the_cases(void **state)
+{
+    (void)state;
+    for_each_case("clashes", check_clashes);
+}
+
 static int read_cases(void **state)
 {
     json_error_t error;
@@ -304,6 +349,7 @@ int main(void)
         cmocka_unit_test(the_node_has_the_time_limits_of_the_cases),
         cmocka_unit_test(the_node_has_the_means_of_the_cases),
         cmocka_unit_test(the_node_has_the_bells_of_the_cases),
+        cmocka_unit_test(the_node_has_the_clashes_of_the_cases),
     };
     return cmocka_run_group_tests_name("journal/browser_rules", tests, read_cases, free_cases);
 }

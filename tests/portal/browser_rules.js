@@ -111,6 +111,26 @@ async function checkBells() {
 	}
 }
 
+// Each case has two hours on Mondays. The browser gets both as drafts, and the node as its timetable.
+async function checkClashes() {
+	const {clashes, lessonAt} = await load('../timetable/clashes.js'),
+		WORDS = {PUPILS: /^У учеников/, ROOM: /^Кабинет/, TEACHER: /ведёт урок/},
+		classes = ['110', '111'].map(classId => ({classFormed: {classId, year: cases.year.year, grade: 5}})),
+		said = (kind, key, id) => cases.clashingPages.find(event => event[kind]?.[key] === id)[kind];
+	function draftOf({page, hours: [hour]}) {
+		const {classId, subject} = said('pageOpened', 'page', page),
+			{subjectKind} = said('subjectDefined', 'subject', subject);
+		return {...lessonAt({page, classId, classIds: [classId], subjectKind}, 20261123, hour.slot), ...hour};
+	}
+	for (const each of cases.clashes) {
+		await openSchool({events: [...classes, ...cases.clashingPages, ...each.events]});
+		const [a, b] = each.events.flatMap(event => event.timetableSet || []).map(draftOf),
+			texts = clashes({names: new Map()}, a, [b], l => [said('teachingAssigned', 'page', l.page.page).teacher]),
+			kinds = Object.keys(WORDS).filter(kind => texts.some(text => WORDS[kind].test(text)));
+		check(each.name, kinds, each.twice);
+	}
+}
+
 async function checkGaps() {
 	const {withEntries} = await load('gaps.js'),
 		gaps = ['1', '2'].map(work => ({gapKind: 'GAP_KIND_MARKS', work, pupils: 3})),
@@ -164,6 +184,7 @@ async function main() {
 	await checkHalfYears();
 	await checkStages();
 	await checkBells();
+	await checkClashes();
 	await checkGaps();
 	await checkStandings();
 	await checkTakingBack();
