@@ -33,7 +33,9 @@ import {actForm} from './recording.js';
  */
 
 const subjects = () => /** @type {{subject: string, name: string, marked?: boolean}[]} */ (school.subjects);
+/** @returns {HTMLInputElement} */
 const tick = (checked = false) => h('input', {type: 'checkbox', checked});
+/** @returns {HTMLInputElement} */
 const subjectField = () => h('input', {list: 'subjects', maxlength: 100});
 const subjectList = () =>
 	h(
@@ -67,7 +69,7 @@ const handingDay = year => Math.min(addDays(year.day, 1), year.lastDay);
 
 /** Asks whether groups take the lessons of a class that has begun the subject undivided. @param {Year} year @param {HTMLInputElement} subject */
 function handingField(year, subject) {
-	const /** @type {HTMLInputElement} */ input = tick(true),
+	const input = tick(true),
 		/** @type {HTMLElement} */
 		el = pick(input, `Передать группам уроки класса в расписании с ${dayText(handingDay(year))}`),
 		show = () => {

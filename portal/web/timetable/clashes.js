@@ -63,7 +63,7 @@ export function clashes(timetable, l, others, whoHolds) {
 			...whoHolds(x)
 				.filter(person => whoHolds(l).includes(person))
 				.map(person => `${shortName(timetable, person)} в это время ведёт урок: ${lessonName(x)}`),
-			isInRoom(x, l.room) ? `Кабинет ${l.room} занят: ${lessonName(x)}` : '',
+			!x.remote && isInRoom(x, l.room) ? `Кабинет ${l.room} занят: ${lessonName(x)}` : '',
 			[x, l].every(isRequired) && sharePupils(x.page, l.page) ? `У учеников уже есть урок: ${lessonName(x)}` : ''
 		]);
 	return [...new Set(found.filter(Boolean))].sort();

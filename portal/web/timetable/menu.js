@@ -48,7 +48,7 @@ export function freeList(box, timetable, l, free, acts) {
 		free.length
 			? h('table.offers', heads('Учитель', 'В этот час', 'Что проведёт'), h('tbody', free.map(row)))
 			: h('p', 'В этот час все учителя заняты.'),
-		otherSubstitute(box, [l], acts)
+		otherSubstitute(box, combinedOf(timetable, l), acts)
 	];
 }
 

@@ -24,7 +24,7 @@ export const roomEvent = (l, room) => ({day: l.day, lessonRoomSet: {page: l.page
 export const roomVoid = l => ({day: l.day, entryVoided: {ref: l.roomChange, reason: 'CORRECTION_REASON_OTHER'}});
 
 /** @param {Timetable} timetable @param {Lesson} l @param {string} room */
-export const lessonInRoom = (timetable, l, room) => lessonsBeside(timetable, l).find(x => isInRoom(x, room));
+export const lessonInRoom = (timetable, l, room) => lessonsBeside(timetable, l).find(x => !x.remote && isInRoom(x, room));
 
 /**
  * The school has no list of its rooms, so these are the rooms that the timetable names.
@@ -36,7 +36,7 @@ export function freeRooms(timetable, l) {
 	const {subject} = l.heldPage || l.page,
 		rank = (/** @type {Lesson} */ x) => (x.page.subject === subject ? 0 : haveSamePupils(x.page, l.page) ? 1 : 2),
 		byRoom = byText((/** @type {Lesson} */ x) => x.room),
-		taken = [l, ...lessonsBeside(timetable, l)],
+		taken = [l, ...lessonsBeside(timetable, l).filter(x => !x.remote)],
 		free = timetable.lessons
 			.filter(x => x.room && !+x.page.pupil && !taken.some(y => isInRoom(y, x.room)))
 			.sort((a, b) => rank(a) - rank(b) || byRoom(a, b));
