@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A deputy's morning in a school of two shifts, on the day of test_morning.py. substitutes.js gives it its shifts and bells."""
+"""A deputy's morning in a school of two shifts. substitutes.js records the shifts and the bells."""
 import sys
 import tempfile
 

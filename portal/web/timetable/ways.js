@@ -90,7 +90,7 @@ export function handOver(timetable, l, person, heldPage) {
 }
 
 /** The room that a change gives, as a hint. @param {Change} change */
-const newRoomText = ({events}) => events.map(e => roomText(e.lessonRoomSet?.room)).find(Boolean);
+const newRoomText = ({events}) => events.map(e => roomText(String(e.lessonRoomSet?.room ?? ''))).find(Boolean);
 
 /** @param {Lesson} l @returns {Lesson} */
 const withoutLesson = l => ({...l, absent: '', cancelled: true, holders: [], isDraft: true});
