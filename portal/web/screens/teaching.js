@@ -7,6 +7,7 @@ import {absenceOn, allAbsences, employed, isLongAbsence} from '../lib/staff.js';
 import {backToSetup} from '../setup/step.js';
 import {told} from '../people/names.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
+import {readCombinedHours} from '../teaching/combined.js';
 import {classNames, subjectBy} from '../teaching/divisions.js';
 import {distinct, groupBy, readTeaching, readYearBefore} from '../teaching/facts.js';
 import {isChanged, isLater, isVacant, keyOf, LEADER, loadEvents, mergeLines, postOf} from '../teaching/lines.js';
@@ -43,7 +44,13 @@ export default async function teaching(root, id) {
 		root.append(empty('Нагрузка', 'В этом году ещё нет классов.', h('a', {href: '#/start/classes'}, 'Добавить классы')));
 		return;
 	}
-	const [first, before, people, away] = await Promise.all([readTeaching(), readYearBefore(), employed(yearDay()), allAbsences()]),
+	const [first, before, people, away, combined] = await Promise.all([
+			readTeaching(),
+			readYearBefore(),
+			employed(yearDay()),
+			allAbsences(),
+			readCombinedHours()
+		]),
 		isAway = (/** @type {string} */ person) => !!absenceOn(away.filter(isLongAbsence), person, first.day),
 		staff = /** @type {Map<string, string>} */ (new Map(people)),
 		names = new Map(staff),
@@ -85,6 +92,7 @@ export default async function teaching(root, id) {
 	}
 	async function take(/** @type {typeof first} */ read) {
 		year = read;
+		for (const page of year.pages) page.combinedHours = combined.get(page.page);
 		proposed = before ? propose(year, before, new Set([...staff.keys()].filter(person => !isAway(person)))) : [];
 		merge();
 		const unnamed = distinct(

@@ -17,7 +17,7 @@ const NO_HOMEWORK = /^(Изо|Музыка|Труд|Физическая)/;
 const UNMARKED = /, *без отметок$/i;
 
 export const hasKinds = () => me.level >= LEVEL_OF_FAMILIES;
-/** Its value is '' for lessons. @param {string} [chosen] */
+/** Its value is '' for lessons. @param {string} [chosen] @returns {HTMLSelectElement} */
 export const kindField = chosen =>
 	select([['', 'уроки'], ...Object.entries(SUBJECT_KIND).map(([kind, {name}]) => [kind, name])], {}, chosen || '');
 
@@ -40,6 +40,7 @@ function defining(line) {
 /** @param {() => unknown} then */
 function newSubjectsForm(then) {
 	const value = school.subjects.length ? '' : SUBJECTS.replaceAll(', ', '\n'),
+		/** @type {HTMLTextAreaElement} */
 		text = h('textarea', {rows: value ? 12 : 3, required: true, value, 'aria-label': 'Предметы'}),
 		others = [...SCALES.slice(1).map(s => `«Проект, ${s.word}»`), '«Шахматы, без отметок»'];
 	function build() {

@@ -28,9 +28,11 @@ const OFFERED_MAX = 6,
 	OTHER = 'other';
 /** @param {number} hours */
 export const hoursText = hours => String(hours).replace('.', ',');
+/** @param {Line} line */
+const ownHours = ({hours, page}) => Math.max(0, hours - (page?.combinedHours || 0));
 /** @param {Line[]} lines @param {string} person */
 export const hoursOf = (lines, person) =>
-	lines.reduce((sum, l) => sum + (!l.isRemoved && !l.page?.isOver && l.teachers.includes(person) ? l.hours : 0), 0);
+	lines.reduce((sum, l) => sum + (!l.isRemoved && !l.page?.isOver && l.teachers.includes(person) ? ownHours(l) : 0), 0);
 /** @param {string} subject */
 export const rowName = subject => (subject === LEADER ? 'Классный руководитель' : subjectBy(subject).name);
 /** @param {import('./facts.js').Year} year @param {Line} line @returns {string} */

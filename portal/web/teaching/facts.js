@@ -20,6 +20,7 @@ import {completeGroups} from './divisions.js';
  * @property {string} owner a class, a group or a pupil
  * @property {string} subject
  * @property {number} hours in a week
+ * @property {number} [combinedHours] of those, the ones that its teacher holds together with another page
  * @property {boolean} isTimetabled it has, or had, lessons in the timetable
  * @property {boolean} isTaught it has a lesson
  * @property {boolean} isUsed it has lessons or a signature

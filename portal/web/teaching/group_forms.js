@@ -34,7 +34,9 @@ import {actForm} from './recording.js';
 
 const subjects = () => /** @type {{subject: string, name: string, marked?: boolean}[]} */ (school.subjects);
 /** @returns {HTMLInputElement} */
+/** @returns {HTMLInputElement} */
 const tick = (checked = false) => h('input', {type: 'checkbox', checked});
+/** @returns {HTMLInputElement} */
 /** @returns {HTMLInputElement} */
 const subjectField = () => h('input', {list: 'subjects', maxlength: 100});
 const subjectList = () =>
@@ -43,7 +45,7 @@ const subjectList = () =>
 		{id: 'subjects'},
 		subjects().map(s => h('option', {value: s.name}))
 	);
-/** @param {Screen} screen */
+/** @param {Screen} screen @returns {HTMLSelectElement} */
 const teacherField = ({staff}) => select([['', 'Пока вакансия'], ...staff]);
 
 /** @param {Year} year @param {string} text «7А, 7Б», «8» or «5–7» */
