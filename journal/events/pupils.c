@@ -244,6 +244,7 @@ static void derive_group_joined(struct derivation *d)
     const Zhurnal__V1__GroupJoined *e = d->event->group_joined;
     d->fact.move.pupil = e->pupil;
     d->fact.move.to = e->group;
+    d->fact.move.is_from_level_13 = !d->facts->until_level_12;
     derive_add(d);
 }
 

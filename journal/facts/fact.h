@@ -155,6 +155,7 @@ struct fact {
             uint64_t from, to; /* Classes or groups; 0: none. */
             /* PupilLeft from feature level 9 on: he does not come to what was planned for later. */
             bool for_good;
+            bool is_from_level_13; /* Of GroupJoined: see classes_of() of bells.c. */
         } move;
         struct {
             uint64_t page, owner, subject, year;

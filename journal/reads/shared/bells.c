@@ -4,7 +4,6 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/pages.h"
-#include "proto/feature_levels.h"
 
 enum {
     WEEK_DAYS = 7,
@@ -61,14 +60,16 @@ static bool add_class(struct bells *bells, uint64_t class_id, uint32_t since)
 /* Groups are formed in August too, when their pupils are still in the classes of the year before.
  */
 static bool add_class_of(
-    struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day)
+    struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day, bool is_dated)
 {
     const struct fact *year = pages_year(bells->source, opened);
     day = year != NULL && year->year.first_day > day ? year->year.first_day : day;
     const struct fact *enrolled = people_enrolment(&bells->source->facts, pupil, day);
-    return enrolled == NULL || add_class(bells, enrolled->move.to, day);
+    return enrolled == NULL || add_class(bells, enrolled->move.to, is_dated ? day : 0);
 }
 
+/* A pupil who joins a group at feature level 13 or later brings his class only from that day on.
+ * Otherwise he would change the days off, the times and the pay of earlier lessons. */
 static const struct bells_classes *classes_of(struct bells *bells, const struct fact *opened)
 {
     if (bells->classes.page == opened->page.page) {
@@ -79,15 +80,27 @@ static const struct bells_classes *classes_of(struct bells *bells, const struct 
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID) {
         fits = add_class(bells, opened->page.owner, 0);
     } else if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
-        fits = add_class_of(bells, opened, opened->page.owner, opened->day);
+        fits = add_class_of(bells, opened, opened->page.owner, opened->day, false);
     } else {
         FOR_EACH_FACT (
             fact, &bells->source->facts, ROW_GROUP, opened->page.owner, KIND(GROUP_JOINED)) {
-            fits = fits && add_class_of(bells, opened, fact->move.pupil, fact->day);
+            fits = fits &&
+                add_class_of(
+                    bells, opened, fact->move.pupil, fact->day, fact->move.is_from_level_13);
         }
     }
     bells->classes.count = fits ? bells->classes.count : 0;
     return &bells->classes;
+}
+
+/* The group's first classes also count for the days before it had pupils. */
+static bool counts_on(const struct bells_classes *classes, size_t i, uint32_t day)
+{
+    bool is_first = true;
+    for (size_t k = 0; k < classes->count; k++) {
+        is_first = is_first && classes->since[i] <= classes->since[k];
+    }
+    return is_first || classes->since[i] <= day;
 }
 
 static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
@@ -111,9 +124,9 @@ static bool has_grade(const Zhurnal__V1__CalendarDaySet *set, uint32_t grade)
 }
 
 /* The page of a group goes by a day that is set for the classes of all its pupils. */
-static bool is_day_for(
-    struct bells *bells, const Zhurnal__V1__CalendarDaySet *set, const struct fact *opened)
+static bool is_day_for(struct bells *bells, const struct bells_event *e, const struct fact *opened)
 {
+    const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
     if (set->n_class_ids + set->n_grades == 0) {
         return true;
     }
@@ -122,7 +135,7 @@ static bool is_day_for(
     bool is = classes->count > 0;
     for (size_t i = 0; i < classes->count && is; i++) {
         const struct fact *formed = classes->formed[i];
-        is = has_grade(set, formed->class_formed.grade) ||
+        is = !counts_on(classes, i, e->fact->day) || has_grade(set, formed->class_formed.grade) ||
             (!ignores_classes &&
                 has_id(set->class_ids, set->n_class_ids, formed->class_formed.class_id));
     }
@@ -147,11 +160,12 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
     /* The later of two that speak of the same day holds. */
     for (size_t i = 0; i < bells->n_events; i++) {
         const struct bells_event *e = bells->events[i];
-        if (e->fact->day != day || e->event->kind_case != KIND(CALENDAR_DAY_SET)) {
+        if (e->fact->day != day || e->event->kind_case != KIND(CALENDAR_DAY_SET) ||
+            !facts_in_force(&bells->source->facts, e->fact)) { /* A reader may look back. */
             continue;
         }
         const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
-        if (is_day_for(bells, set, opened)) {
+        if (is_day_for(bells, e, opened)) {
             found.weekday = set->no_lessons ? 0 : set->as_weekday;
             found.remote = e->fact->calendar.remote ? set->reason : NULL;
         }
@@ -205,20 +219,13 @@ static struct class_on_day class_on(
     return class;
 }
 
-/* From feature level 13 on, a class counts for a group only after its first pupil has joined.
- * Otherwise that pupil would change the times and the pay of earlier lessons. */
 static void find_classes_on(
     struct bells *bells, const struct fact *opened, uint32_t day, struct classes_on_day *found)
 {
     const struct bells_classes *classes = classes_of(bells, opened);
-    uint32_t first = UINT32_MAX;
-    for (size_t i = 0; i < classes->count; i++) {
-        first = classes->since[i] < first ? classes->since[i] : first;
-    }
     found->count = 0;
     for (size_t i = 0; i < classes->count; i++) {
-        if (classes->since[i] <= day || classes->since[i] == first ||
-            source_level(bells->source) < LEVEL_OF_FAMILIES) {
+        if (counts_on(classes, i, day)) {
             found->at[found->count++] = class_on(bells, classes->formed[i], day);
         }
     }

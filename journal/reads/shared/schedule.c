@@ -177,26 +177,51 @@ static struct schedule_moves moves_of(const struct schedule_lesson *lesson)
     return moves;
 }
 
+/* The last move to this bell before the change `until`, which may be NULL. NULL: there is none. */
+static const struct fact *last_arrival(
+    const struct schedule_lesson *lesson, const struct fact *until)
+{
+    const struct fact *found = NULL;
+    for (size_t i = 0; i < lesson->n_changes; i++) {
+        const struct fact *fact = lesson->changes[i];
+        if (until != NULL && fact->index == until->index && fact->event == until->event) {
+            break;
+        }
+        if (fact->kind == KIND(LESSON_MOVED) && fact->change.to_day == lesson->day &&
+            fact->change.to_slot == lesson->slot) {
+            found = fact;
+        }
+    }
+    return found;
+}
+
 /* The hour of the timetable that the lesson comes from, or NULL. From feature level 12 on a moved
- * lesson keeps its hour, and so its room. */
+ * lesson keeps its hour, and so its room. From level 13 on that is the hour as it was at the move.
+ * Otherwise a new timetable would change a lesson that was held before its day. */
 static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
     const Zhurnal__V1__TimetableHour **hour)
 {
-    for (int i = 0; i < MOVES_MAX && lesson != NULL && lesson->hour == NULL; i++) {
-        /* The timetable has nothing at this bell, so the first change has brought the lesson. */
-        const struct fact *move = lesson->n_changes > 0 ? lesson->changes[0] : NULL;
-        if (move == NULL || move->kind != KIND(LESSON_MOVED) ||
-            source_level(s->source) < LEVEL_OF_SIGNATURES) {
+    struct facts *facts = &s->source->facts;
+    const uint64_t as_of = facts->as_of;
+    const bool is_elsewhere = lesson != NULL && lesson->hour == NULL && lesson->n_changes > 0;
+    const uint32_t level = is_elsewhere ? source_level(s->source) : 0;
+    const struct fact *move = NULL;
+    bool ok = true;
+    for (int i = 0; ok && i < MOVES_MAX && lesson != NULL && lesson->hour == NULL; i++) {
+        move = level >= LEVEL_OF_FAMILIES                           ? last_arrival(lesson, move)
+            : level >= LEVEL_OF_SIGNATURES && lesson->n_changes > 0 ? lesson->changes[0]
+                                                                    : NULL;
+        if (move == NULL || move->kind != KIND(LESSON_MOVED)) {
             break;
         }
         struct schedule_lesson *origin;
-        if (!schedule_read_slot(s, move->day, move->slot, &origin)) {
-            return false;
-        }
+        facts->as_of = level >= LEVEL_OF_FAMILIES ? move->index : as_of;
+        ok = schedule_read_slot(s, move->day, move->slot, &origin);
         lesson = origin;
     }
+    facts->as_of = as_of;
     *hour = lesson != NULL ? lesson->hour : NULL;
-    return true;
+    return ok;
 }
 
 /* A moved lesson keeps the own times of its hour only where it has got no bell. */
