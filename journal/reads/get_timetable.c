@@ -414,6 +414,17 @@ static void sort_lessons(struct whole_school *school)
     school->n_lessons = count;
 }
 
+/* A lesson that the answer leaves out takes its topic too. */
+static void pass_topic(struct planned_page *page, const struct schedule_lesson *lesson,
+    const struct schedule_holder *who)
+{
+    uint32_t number = 0;
+    char *topic = NULL;
+    if (takes_topic(page, lesson, who)) {
+        plan_next(&page->plan, lesson->day, &number, &topic);
+    }
+}
+
 static bool read_day(struct timetable *t, struct planned_page *page, uint32_t day)
 {
     struct schedule_day lessons;
@@ -426,9 +437,13 @@ static bool read_day(struct timetable *t, struct planned_page *page, uint32_t da
             return false;
         }
         const struct holder holder = choose_holder(t, page, lesson, &resolved.holders);
-        if ((lesson->is_planned || lesson->is_cancelled || lesson->held != 0) &&
-            is_shown(page, holder.who.substitution)) {
+        if (!lesson->is_planned && !lesson->is_cancelled && lesson->held == 0) {
+            continue;
+        }
+        if (is_shown(page, holder.who.substitution)) {
             ok = add_lesson(t, page, lesson, &resolved, &holder);
+        } else {
+            pass_topic(page, lesson, &holder.who);
         }
     }
     return ok;
@@ -451,13 +466,9 @@ static bool pass_earlier_topics(struct timetable *t, struct planned_page *page)
         for (size_t i = 0; ok && i < lessons.n_at; i++) {
             struct schedule_lesson *lesson = lessons.at[i];
             struct schedule_holders holders;
-            uint32_t number = 0;
-            char *topic = NULL;
             ok = schedule_find_holders(&page->schedule, lesson, &holders);
             const struct holder holder = choose_holder(t, page, lesson, &holders);
-            if (ok && takes_topic(page, lesson, &holder.who)) {
-                plan_next(&page->plan, lesson->day, &number, &topic);
-            }
+            pass_topic(page, lesson, &holder.who);
         }
     }
     return ok;

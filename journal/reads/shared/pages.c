@@ -336,14 +336,19 @@ bool pages_of_pupil(
     return ok;
 }
 
-static bool has_page(const struct page_list *list, uint64_t page)
+static struct page_stay *find_stay(const struct page_list *list, uint64_t page)
 {
     for (size_t i = 0; i < list->n_at; i++) {
         if (list->at[i]->opened->page.page == page) {
-            return true;
+            return list->at[i];
         }
     }
-    return false;
+    return NULL;
+}
+
+static bool has_page(const struct page_list *list, uint64_t page)
+{
+    return find_stay(list, page) != NULL;
 }
 
 static struct day_span with_whole_years(struct source *source, struct day_span days)
@@ -429,7 +434,8 @@ bool pages_pupils_ever(struct source *source, const struct fact *opened, struct 
     }
 }
 
-/* Those on which the pupil was while in the class, unless they are in the list already. */
+/* Those on which the pupil was while in the class. A page that is in the list already gets his
+ * days too. */
 static bool add_pages_of_member(struct source *source, uint64_t pupil, uint64_t class_id,
     struct day_span days, struct page_list *list)
 {
@@ -443,8 +449,14 @@ static bool add_pages_of_member(struct source *source, uint64_t pupil, uint64_t 
         }
     }
     for (size_t i = 0; ok && i < own.n_at; i++) {
-        ok =
-            has_page(list, own.at[i]->opened->page.page) || SOURCE_ADD(source, list, at, own.at[i]);
+        const struct day_span his = own.at[i]->days;
+        struct page_stay *stay = find_stay(list, own.at[i]->opened->page.page);
+        if (stay == NULL) {
+            ok = SOURCE_ADD(source, list, at, own.at[i]);
+        } else {
+            stay->days.from = his.from < stay->days.from ? his.from : stay->days.from;
+            stay->days.to = his.to > stay->days.to ? his.to : stay->days.to;
+        }
     }
     return ok;
 }
