@@ -113,6 +113,9 @@ test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 	$(Q)V=$(or $(V),$(if $(filter browser,$(1)),,1)) $(call run_tests,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
+# It also reads the journal through papers, digests and calendars. The linker needs what they use once more after them.
+$(B)/tests/journal/test_timetable_random: $(call archives,$(USES_portal))
+$(B)/tests/journal/test_timetable_random: private TEST_LIBS += $(call archives,$(USES_portal)) $(LIBS)
 # A browser computes more than it waits, and so does a node under a sanitizer. So fewer of these tests run at a time.
 test-browser test-system test-long test-all test-release asan tsan: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
 
