@@ -52,7 +52,7 @@ expected AS (
     UNION ALL SELECT h.*, d.subject, d.page FROM here h JOIN divided d USING (class_id)
     WHERE (h.pupil, d.division, d.year) NOT IN placed),
 found (day, slot, page, teacher, what, pupil) AS (
-    SELECT p.day, p.slot, p.page, iif(a.id, NULL, p.teacher),
+    SELECT DISTINCT p.day, p.slot, p.page, iif(a.id, NULL, p.teacher), -- one substitute may come for both teachers
         iif(a.id, 'не было ни учителя, ни замены', 'урок не записан'), NULL
     FROM planned p LEFT JOIN staff_away a ON a.id = (
         SELECT max(id) FROM staff_away s WHERE s.person = p.teacher AND p.day BETWEEN s.from_day AND s.to_day)
