@@ -32,9 +32,17 @@ static const struct check {
     {"a teacher's timetable", MORNING, seeded_check_teachers, NULL},
     {"the plans' topics", MORNING, seeded_check_topics, NULL},
     {"joined lessons", MORNING, seeded_check_joined, NULL},
+    {"clashes and missing bells", MORNING, seeded_check_clashes, NULL},
+    {"changes without a cause", MORNING, seeded_check_stale_changes, NULL},
     {"the diary", MORNING | WEEKEND, seeded_check_diaries, NULL},
     {"the calendar feed", MIDDAY, seeded_check_calendars, NULL},
     {"the printed diary", MIDDAY, seeded_check_printed_diaries, NULL},
+    {"the digest's outlook", EVENING, seeded_check_outlooks, NULL},
+    {"the digest's text", EVENING, seeded_check_digests, NULL},
+    {"pay", WEEKEND, seeded_check_pay, NULL},
+    {"substituted lessons", WEEKEND, seeded_check_substitutions, NULL},
+    {"absences", WEEKEND, seeded_check_absences, NULL},
+    {"gaps", MIDDAY, seeded_check_gaps, NULL},
     {"signatures", WEEKEND, seeded_check_signatures, NULL},
     {"past pay", NEXT_WEEKEND, NULL, seeded_check_past_pay},
     {"past weeks printed anew", NEXT_WEEKEND, NULL, seeded_check_printed_anew},
@@ -96,6 +104,13 @@ static void live_day(struct life *life, unsigned day)
     seeded_begin_day(s, day);
     for (unsigned i = 0; i < CHANGES_A_DAY; i++) {
         seeded_change(s);
+    }
+    if (draw_one_in(&s->draw, 3)) {
+        struct seeded_comparison c = {0};
+        seeded_end_conflict(s, &c);
+        if (!seeded_agree(&c)) {
+            fail_msg("ZHURNAL_SEED=%" PRIu64 ", day %u: a conflict has not ended", s->seed, day);
+        }
     }
     check_at(life, MORNING);
     if (day % MODEL_WEEK == (s->seed + day / MODEL_WEEK) % s->draw.weekdays) {

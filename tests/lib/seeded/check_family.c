@@ -109,7 +109,7 @@ void seeded_check_diaries(const struct seeded *s, struct seeded_comparison *c)
 
 /* ---- the calendar feed ---- */
 
-#define EVENT "%s to %s: %s, room %.0u, substitute %d, off %d"
+#define EVENT "%s to %s: %s, room %.0u, substitute %d, remote %d, off %d"
 
 /* What follows the name up to the end of its line, or "". */
 static const char *property(const char *event, const char *name, char out[TEXT_SIZE])
@@ -138,7 +138,8 @@ static void show_event(struct seeded_comparison *c, const char *event)
     SEEDED_SHOWN(c, EVENT, property(event, "\nDTSTART", start), property(event, "\nDTEND", end),
         find_name(title, seeded_subjects, MODEL_PAGES),
         (unsigned)strtoul(place + strcspn(place, "0123456789"), NULL, 10),
-        strstr(title, "замена") != NULL, strstr(event, "STATUS:CANCELLED") != NULL);
+        strstr(title, "замена") != NULL, strstr(title, "дистанционно") != NULL,
+        strstr(event, "STATUS:CANCELLED") != NULL);
 }
 
 /* minute 0: the whole day. */
@@ -169,9 +170,10 @@ void seeded_check_calendars(const struct seeded *s, struct seeded_comparison *c)
         EACH_LESSON_OF_WEEK (l, s, pupil) {
             char start[TEXT_SIZE];
             char end[TEXT_SIZE];
+            const bool is_remote = l->is_remote && !l->is_cancelled;
             SEEDED_EXPECT(c, EVENT, moment(day, l->time.from, start),
-                moment(day + (l->time.to == 0), l->time.to, end), subject_of(l), l->room,
-                substitute_of(l)[0] != '\0', l->is_cancelled);
+                moment(day + (l->time.to == 0), l->time.to, end), subject_of(l),
+                is_remote ? 0 : l->room, substitute_of(l)[0] != '\0', is_remote, l->is_cancelled);
         }
     }
 }
@@ -206,8 +208,9 @@ static void show_rows(struct seeded_comparison *c, char *text)
     for (char *row; (row = strsep(&text, "\n")) != NULL;) {
         if (strstr(row, "\tОтм.") != NULL) {
             date = (unsigned)strtoul(strchr(row, ',') + 1, NULL, 10);
-        } else if (row[0] >= '1' && row[0] <= '9') {
+        } else if (date != 0 && find_name(row, seeded_subjects, MODEL_PAGES)[0] != '\0') {
             const char *at = strsep(&row, "\t");
+            at += strspn(at, " ");
             const char *subject = strsep(&row, "\t");
             const char *room = strsep(&row, "\t");
             const char *changes = strsep(&row, "\t");
@@ -218,14 +221,17 @@ static void show_rows(struct seeded_comparison *c, char *text)
     }
 }
 
-static void expect_row(struct seeded_comparison *c, const struct model_lesson *l, unsigned pupil)
+/* Only lessons have a number, unless the hour has no time. */
+static void expect_row(const struct model *m, struct seeded_comparison *c,
+    const struct model_lesson *l, unsigned pupil)
 {
-    char at[TEXT_SIZE];
+    char at[TEXT_SIZE] = "";
     const bool is_on = !l->is_cancelled;
-    const int used = snprintf(at, sizeof at, "%u.", l->slot);
+    const bool has_number = model_kind_of(m, l->page) == MODEL_LESSON || l->time.to == 0;
+    const int used = has_number ? snprintf(at, sizeof at, "%u.", l->slot) : 0;
     if (is_on && l->time.to != 0) {
-        snprintf(
-            at + used, sizeof at - (size_t)used, " %u:%02u", l->time.from / 60, l->time.from % 60);
+        snprintf(at + used, sizeof at - (size_t)used, "%s%u:%02u", has_number ? " " : "",
+            l->time.from / 60, l->time.from % 60);
     }
     SEEDED_EXPECT(c, ROW, seeded_date(l->day) % 100, at, subject_of(l), is_on ? l->room : 0,
         is_on && l->is_remote, substitute_of(l), MODEL_HAS(l->record.absent, pupil));
@@ -241,7 +247,7 @@ void seeded_check_printed_diaries(const struct seeded *s, struct seeded_comparis
         show_rows(c, text);
         free(text);
         EACH_LESSON_OF_WEEK (l, s, pupil) {
-            expect_row(c, l, pupil);
+            expect_row(&s->model, c, l, pupil);
         }
     }
 }

@@ -1,13 +1,14 @@
 /* The reports on pay, absences and gaps. */
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/seeded/checks.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { CELLS_MAX = 12, ROW_SIZE = 400, DATE_SIZE = 16 };
+enum { CELLS_MAX = 12, ROW_SIZE = 400, DATE_SIZE = 16, STRANGER = 100000 };
 
 #define EACH_LESSON_SO_FAR(lesson, s)                     \
     for (unsigned day = 0; day <= (s)->draw.today; day++) \
@@ -64,44 +65,80 @@ static bool is_held_by(const struct model_lesson *l, unsigned teacher)
     return l->record.number != 0 && l->record.teacher == teacher;
 }
 
-/* His own lessons are paid first. */
-static bool is_paid_before(const struct model_record *a, const struct model_record *b)
+/* His own lessons are paid first, and otherwise the earlier ones. One without a time is the last.
+ */
+static bool is_paid_before(const struct model_lesson *a, const struct model_lesson *b)
 {
-    return a->is_substitute != b->is_substitute ? b->is_substitute : a->number < b->number;
+    return a->record.is_substitute != b->record.is_substitute ? b->record.is_substitute
+        : (a->time.to == 0) != (b->time.to == 0)              ? b->time.to == 0
+        : a->time.from != b->time.from                        ? a->time.from < b->time.from
+        : a->slot != b->slot                                  ? a->slot < b->slot
+        : a->time.to != b->time.to                            ? a->time.to < b->time.to
+                                                              : a->record.number < b->record.number;
 }
 
 /* What was recorded below level 13 is together only at one slot, as it was paid then. */
 static bool is_paid(const struct model *m, const struct model_lesson *l)
 {
     MODEL_EACH_LESSON (other, m, l->day) {
-        if (is_held_by(other, l->record.teacher) && is_paid_before(&other->record, &l->record) &&
+        if (is_held_by(other, l->record.teacher) && is_paid_before(other, l) &&
             model_are_together(m, l, other) &&
-            (other->slot == l->slot || (other->record.is_new && l->record.is_new))) {
+            (other->slot == l->slot || (other->record.is_new && l->record.is_new)) &&
+            is_paid(m, other)) {
             return false;
         }
     }
     return true;
 }
 
+static unsigned minutes_after_school(const struct seeded *s, unsigned teacher)
+{
+    unsigned minutes = 0;
+    for (unsigned day = 0; day <= s->draw.today; day++) {
+        bool is_counted[24 * 60] = {0};
+        MODEL_EACH_LESSON (l, &s->model, day) {
+            const bool counts =
+                is_held_by(l, teacher) && model_kind_of(&s->model, l->page) == MODEL_AFTER_SCHOOL;
+            for (unsigned minute = l->time.from; counts && minute < l->time.to; minute++) {
+                minutes += !is_counted[minute];
+                is_counted[minute] = true;
+            }
+        }
+    }
+    return minutes;
+}
+
+static void expect_pay(const struct seeded *s, struct seeded_comparison *c, unsigned teacher)
+{
+    unsigned own = 0;
+    unsigned other = 0;
+    unsigned joint = 0;
+    unsigned of_kind[MODEL_AFTER_SCHOOL + 1] = {0};
+    EACH_LESSON_SO_FAR (l, s) {
+        if (is_held_by(l, teacher) && is_paid(&s->model, l)) {
+            own += !l->record.is_substitute;
+            other += l->record.is_substitute;
+            of_kind[model_kind_of(&s->model, l->taught_page)]++;
+        } else {
+            joint += is_held_by(l, teacher);
+        }
+    }
+    if (own + other > 0) {
+        SEEDED_EXPECT(c, "%s: own %u, other %u, joint %u; of kinds %u, %u, %u; minutes %u",
+            seeded_teachers[teacher], own, other, joint, of_kind[MODEL_EXTRACURRICULAR],
+            of_kind[MODEL_CLUB], of_kind[MODEL_AFTER_SCHOOL], minutes_after_school(s, teacher));
+    }
+}
+
 void seeded_check_pay(const struct seeded *s, struct seeded_comparison *c)
 {
     for (struct rows r = run(s, "workload", 0); next_row(&r);) {
-        SEEDED_SHOWN(
-            c, "%s: own %s, other %s, joint %s", r.cells[0], r.cells[1], r.cells[2], r.cells[3]);
+        SEEDED_SHOWN(c, "%s: own %s, other %s, joint %s; of kinds %s, %s, %s; minutes %s",
+            r.cells[0], r.cells[1], r.cells[2], r.cells[3], r.cells[4], r.cells[5], r.cells[6],
+            r.cells[7]);
     }
     for (unsigned teacher = 0; teacher < s->model.n_teachers; teacher++) {
-        unsigned own = 0;
-        unsigned other = 0;
-        unsigned joint = 0;
-        EACH_LESSON_SO_FAR (l, s) {
-            if (is_held_by(l, teacher)) {
-                ++*(!is_paid(&s->model, l) ? &joint : l->record.is_substitute ? &other : &own);
-            }
-        }
-        if (own + other > 0) {
-            SEEDED_EXPECT(
-                c, "%s: own %u, other %u, joint %u", seeded_teachers[teacher], own, other, joint);
-        }
+        expect_pay(s, c, teacher);
     }
 }
 
@@ -169,8 +206,25 @@ static void expect_gap(
     }
 }
 
+/* A lesson without a time has ended once its shift has recorded a later one. */
+static bool has_ended(const struct seeded *s, const struct model_lesson *l)
+{
+    if (l->day < s->draw.today || l->time.to != 0) {
+        return l->day < s->draw.today || l->time.to <= s->minute;
+    }
+    bool has = false;
+    MODEL_EACH_LESSON (later, &s->model, l->day) {
+        has =
+            has || (later->record.number != 0 && later->shift == l->shift && later->slot > l->slot);
+    }
+    return has;
+}
+
 void seeded_check_gaps(const struct seeded *s, struct seeded_comparison *c)
 {
+    /* A report knows the time only from the last entry. */
+    STORY(s->f, SECRETARY, seeded_date(s->draw.today), STORY_PERSON,
+        STRANGER + (int)s->f->ledger.last);
     for (struct rows r = run(s, "gaps", 0); next_row(&r);) {
         if (strcmp(r.cells[5], "ученик не в группе") != 0) {
             SEEDED_SHOWN(c, "%s, slot %s, %s: %s %s", r.cells[0], r.cells[1], r.cells[3],
@@ -178,8 +232,7 @@ void seeded_check_gaps(const struct seeded *s, struct seeded_comparison *c)
         }
     }
     EACH_LESSON_SO_FAR (l, s) {
-        const bool has_ended = day < s->draw.today || (l->time.to != 0 && l->time.to <= s->minute);
-        if (model_takes_place(l) && l->record.number == 0 && has_ended) {
+        if (model_takes_place(l) && l->record.number == 0 && has_ended(s, l)) {
             expect_gap(s, c, l);
         }
     }

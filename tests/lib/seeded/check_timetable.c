@@ -169,14 +169,6 @@ void seeded_check_topics(const struct seeded *s, struct seeded_comparison *c)
 
 /* ---- lessons at one time ---- */
 
-static bool are_joined(
-    const struct model *m, const struct model_lesson *a, const struct model_lesson *b)
-{
-    return a->page != b->page && model_takes_place(a) && model_takes_place(b) &&
-        (a->holders & b->holders) != 0 && a->room != 0 && a->room == b->room &&
-        model_are_together(m, a, b);
-}
-
 void seeded_check_joined(const struct seeded *s, struct seeded_comparison *c)
 {
     const Reply *reply = read_school(s);
@@ -191,7 +183,7 @@ void seeded_check_joined(const struct seeded *s, struct seeded_comparison *c)
     EACH_SHOWN_LESSON (l, s) {
         unsigned pages = 0;
         MODEL_EACH_LESSON (other, &s->model, day) {
-            pages |= are_joined(&s->model, l, other) ? MODEL_BIT(other->page) : 0;
+            pages |= model_are_joined(&s->model, l, other) ? MODEL_BIT(other->page) : 0;
         }
         SEEDED_EXPECT(c, PLACE ": with %x", l->day, l->slot, l->page, pages);
     }

@@ -15,6 +15,13 @@ void seeded_check_teachers(const struct seeded *s, struct seeded_comparison *c);
 void seeded_check_topics(const struct seeded *s, struct seeded_comparison *c);
 void seeded_check_joined(const struct seeded *s, struct seeded_comparison *c);
 
+/* ---- check_conflicts.c: before today's first lesson ---- */
+
+void seeded_check_clashes(const struct seeded *s, struct seeded_comparison *c);
+void seeded_check_stale_changes(const struct seeded *s, struct seeded_comparison *c);
+/* Takes back the changes that one conflict names. The model must not have that conflict then. */
+void seeded_end_conflict(struct seeded *s, struct seeded_comparison *c);
+
 /* ---- check_family.c: this week ---- */
 
 void seeded_check_diaries(const struct seeded *s, struct seeded_comparison *c);
@@ -23,6 +30,11 @@ void seeded_check_printed_diaries(const struct seeded *s, struct seeded_comparis
 
 /* What the paper's hash is taken of. The head prints it. The caller frees the text. */
 char *seeded_print(const struct seeded *s, struct paper_options options);
+
+/* ---- check_digests.c: at the hour of the digest ---- */
+
+void seeded_check_outlooks(const struct seeded *s, struct seeded_comparison *c);
+void seeded_check_digests(const struct seeded *s, struct seeded_comparison *c);
 
 /* ---- check_reports.c: all days so far ---- */
 

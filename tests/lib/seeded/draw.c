@@ -4,7 +4,7 @@
 
 enum {
     SHIFT_SLOTS = 4,
-    LATE_SLOT = 2 * SHIFT_SLOTS + 1, /* After the last bell. */
+    LATE_SLOT = 2 * SHIFT_SLOTS + 2, /* After the last bell. */
     MORNING = 8 * 60,
     AFTERNOON = 13 * 60,
     FIRST_ROOM = 11,
@@ -63,9 +63,10 @@ static unsigned first_slot_of(const struct draw *d, unsigned shift)
 static struct model_bells bells_of(struct draw *d, unsigned shift)
 {
     const unsigned first = first_slot_of(d, shift);
+    const unsigned last = (shift == 0 ? first_slot_of(d, 2) : first) + SHIFT_SLOTS - 1;
     return (struct model_bells){.weekdays = ALL_WEEK,
         .first_slot = first,
-        .last_slot = (shift == 0 ? first_slot_of(d, 2) : first) + SHIFT_SLOTS - 1,
+        .last_slot = last + between(d, 0, 1),
         .start = (shift > 1 ? AFTERNOON : MORNING) + 10 * between(d, 0, 8),
         .length = 5 * between(d, 7, 9),
         .pause = 5 * between(d, 1, 3)};

@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <stddef.h>
 
-enum { CHAIN_MAX = 32 };
+enum { CHAIN_MAX = 32, BELLS_OF_ONE_SHIFT = 8 };
 
 /* ---- the school on a day ---- */
 
@@ -25,6 +25,12 @@ unsigned model_classes_of(unsigned pupils)
 enum model_kind model_kind_of(const struct model *m, unsigned page)
 {
     return m->has_kinds ? m->pages[page].kind : MODEL_LESSON;
+}
+
+bool model_must_attend(const struct model *m, const struct model_lesson *lesson)
+{
+    const enum model_kind kind = model_kind_of(m, lesson->page);
+    return kind == MODEL_LESSON || kind == MODEL_EXTRACURRICULAR;
 }
 
 static bool lasts_on(const struct model_change *c, unsigned day)
@@ -141,6 +147,17 @@ struct model_time model_bell(const struct model_bells *bells, unsigned slot)
     return (struct model_time){from, from + bells->length};
 }
 
+/* ---- lessons at one time ---- */
+
+static unsigned shared_minutes(struct model_time a, struct model_time b)
+{
+    unsigned shared = 0;
+    for (unsigned minute = a.from; minute < a.to; minute++) {
+        shared += b.from <= minute && minute < b.to;
+    }
+    return shared;
+}
+
 bool model_are_together(
     const struct model *m, const struct model_lesson *a, const struct model_lesson *b)
 {
@@ -151,11 +168,27 @@ bool model_are_together(
     if (a->time.to == 0 || b->time.to == 0) {
         return a->slot == b->slot;
     }
-    unsigned shared = 0;
-    for (unsigned minute = a->time.from; minute < a->time.to; minute++) {
-        shared += b->time.from <= minute && minute < b->time.to;
-    }
+    const unsigned shared = shared_minutes(a->time, b->time);
     return 2 * shared > a->time.to - a->time.from || 2 * shared > b->time.to - b->time.from;
+}
+
+bool model_overlap(const struct model_lesson *a, const struct model_lesson *b)
+{
+    if (!model_takes_place(a) || !model_takes_place(b)) {
+        return false;
+    }
+    if (a->time.to == 0 || b->time.to == 0 || a->lacks_bells || b->lacks_bells) {
+        return a->shift == b->shift && a->slot == b->slot;
+    }
+    return shared_minutes(a->time, b->time) > 0;
+}
+
+bool model_are_joined(
+    const struct model *m, const struct model_lesson *a, const struct model_lesson *b)
+{
+    return a->page != b->page && model_takes_place(a) && model_takes_place(b) &&
+        (a->holders & b->holders) != 0 && a->room != 0 && a->room == b->room &&
+        model_are_together(m, a, b);
 }
 
 /* ---- which lessons there are ---- */
@@ -216,6 +249,7 @@ static void cancel_or_move(struct model *m, const struct model_change *c)
 {
     struct model_lesson *l = put(m, c->day, c->page, c->slot);
     const struct model_hour *hour = l->hour;
+    l->found_nothing = l->is_planned ? l->found_nothing : c;
     l->is_cancelled = true;
     l->moved_to = c->kind == MODEL_MOVE ? c : NULL;
     if (c->kind == MODEL_MOVE) {
@@ -240,13 +274,30 @@ static bool concerns(const struct model_change *c, const struct model_lesson *l)
         (c->slot == 0 || c->slot == l->slot) && (c->page == l->page || c->page == MODEL_ALL_PAGES);
 }
 
+/* Whether the substitution began in an absence, and the day has been taken from an absence since.
+ */
+static bool is_in_vain(const struct model *m, const struct model_change *set, unsigned day)
+{
+    bool has_begun_in_one = false;
+    bool has_lost_day = false;
+    for (const struct model_change *c = m->changes; c < m->changes + m->n_changes; c++) {
+        if (c->kind == MODEL_AWAY && c->person == set->person) {
+            const unsigned last_day = c->ended_at != 0 ? c->former_last_day : c->last_day;
+            has_begun_in_one = has_begun_in_one || (c->day <= set->day && set->day <= last_day);
+            has_lost_day = has_lost_day ||
+                (set < m->changes + c->ended_at && c->day <= day && day <= last_day);
+        }
+    }
+    return has_begun_in_one && has_lost_day && !MODEL_HAS(model_away(m, day), set->person);
+}
+
 /* The chain has the teacher, his substitute, that one's substitute, and so on. A substitution for
  * all pages of a person means only his own pages. */
 static void add_holder(const struct model *m, struct model_lesson *l, unsigned teacher)
 {
     unsigned chain[CHAIN_MAX] = {teacher};
+    const struct model_change *calls[CHAIN_MAX] = {0};
     unsigned last = 0;
-    bool brings_subject = false;
     MODEL_EACH_CHANGE (c, m) {
         const unsigned reach = c->page == MODEL_ALL_PAGES ? 0 : last;
         for (unsigned i = 0; concerns(c, l) && i <= reach; i++) {
@@ -254,29 +305,62 @@ static void add_holder(const struct model *m, struct model_lesson *l, unsigned t
                 last = i + 1;
                 assert(last < CHAIN_MAX);
                 chain[last] = c->substitute;
-                brings_subject = c->brings_subject;
+                calls[last] = c;
                 break;
             }
         }
+    }
+    for (unsigned i = 0; i < last; i++) {
+        l->replaced_in_vain |= is_in_vain(m, calls[i + 1], l->day) ? MODEL_BIT(chain[i]) : 0;
     }
     l->holders |= MODEL_BIT(chain[last]);
     if (chain[last] == teacher) {
         l->own_holders |= MODEL_BIT(teacher);
     } else if (l->substitute == 0) {
         l->substitute = MODEL_BIT(chain[last]);
-        l->taught_page = brings_subject ? m->pages[l->page].sister : l->page;
+        l->taught_page = calls[last]->brings_subject ? m->pages[l->page].sister : l->page;
     }
 }
 
-/* A moved lesson keeps its own time only where no bell rings. */
-static struct model_time time_of(
+static struct model_time bell_for(
     const struct model *m, const struct page_day *p, const struct model_lesson *l)
 {
     const struct model_change *bells = bells_on(m, p, l->day);
-    const struct model_time bell =
-        bells != NULL ? model_bell(&bells->bells, l->slot) : (struct model_time){0};
-    const bool has_own = l->hour != NULL && l->hour->own_time.to != 0;
-    return has_own && (l->is_at_own_hour || bell.to == 0) ? l->hour->own_time : bell;
+    return bells != NULL ? model_bell(&bells->bells, l->slot) : (struct model_time){0};
+}
+
+/* A second shift has got the bells of the morning, or a group begins when none of its classes does.
+ */
+static bool lacks_bells(
+    const struct model *m, const struct page_day *p, const struct model_lesson *l)
+{
+    const struct model_change *bells = bells_on(m, p, l->day);
+    if (l->shift > 1 && bells != NULL && bells->classes == 0 && bells->shift == 0 &&
+        bells->bells.last_slot <= BELLS_OF_ONE_SHIFT) {
+        return true;
+    }
+    bool has_bell = false;
+    for (unsigned set = p->classes; set != 0; set &= set - 1) {
+        struct page_day one = *p;
+        one.classes = MODEL_BIT(model_first(set));
+        const struct model_time bell = bell_for(m, &one, l);
+        if (bell.to != 0 && bell.from == l->time.from) {
+            return false;
+        }
+        has_bell = has_bell || bell.to != 0;
+    }
+    return has_bell;
+}
+
+/* A moved lesson keeps its own time only where no bell rings. */
+static void find_time(const struct model *m, const struct page_day *p, struct model_lesson *l)
+{
+    l->time = bell_for(m, p, l);
+    if (l->hour != NULL && l->hour->own_time.to != 0 && (l->is_at_own_hour || l->time.to == 0)) {
+        l->time = l->hour->own_time;
+    } else {
+        l->lacks_bells = lacks_bells(m, p, l);
+    }
 }
 
 static void resolve(const struct model *m, struct model_lesson *l)
@@ -284,7 +368,7 @@ static void resolve(const struct model *m, struct model_lesson *l)
     const struct page_day p = page_on(m, l->page, l->day);
     l->pupils = p.pupils;
     l->shift = earliest_shift(m, &p);
-    l->time = time_of(m, &p, l);
+    find_time(m, &p, l);
     l->is_remote = p.calendar != NULL && p.calendar->kind == MODEL_DISTANCE;
     l->room = l->usual_room = l->hour != NULL ? l->hour->room : 0;
     MODEL_EACH_CHANGE (c, m) {

@@ -79,7 +79,8 @@ struct model_change {
     unsigned n_hours;
     struct model_hour moved_hour; /* Of a move: the lesson's hour at that time. */
     bool is_undone;
-    unsigned planned_last_day; /* last_day, before it was shortened. */
+    /* Of one that is undone or shortened: its former last_day, and n_changes at that time. */
+    unsigned former_last_day, ended_at;
 };
 
 /* What a teacher has recorded of a lesson. */
@@ -98,6 +99,8 @@ struct model_lesson {
     const struct model_change *moved_from, *moved_to;
     const struct model_hour *hour; /* From which it comes, or NULL. */
     bool is_at_own_hour;
+    const struct model_change *found_nothing; /* It has cancelled or moved no lesson here. */
+    bool lacks_bells; /* It has the school's minutes, which were not meant for it. */
     unsigned shift;
     struct model_time time;
     unsigned room, usual_room;
@@ -105,6 +108,7 @@ struct model_lesson {
     unsigned pupils;
     unsigned holders, own_holders; /* All who teach it; those who are no substitutes. */
     unsigned substitute;           /* For the first teacher who has one. 0 or one bit. */
+    unsigned replaced_in_vain;     /* Who has a substitute, although his absence has ended early. */
     unsigned taught_page;
     bool has_sure_topic; /* Before a page's first record, each answer begins its plan anew. */
     unsigned topic;      /* That the plan offers, from 1. 0: none. */
@@ -146,6 +150,8 @@ const struct model_lesson *model_find(
     const struct model *m, unsigned day, unsigned page, unsigned slot);
 bool model_takes_place(const struct model_lesson *lesson);
 enum model_kind model_kind_of(const struct model *m, unsigned page);
+/* Nobody has to attend a club or ГПД. */
+bool model_must_attend(const struct model *m, const struct model_lesson *lesson);
 unsigned model_classes_of(unsigned pupils);
 /* The teachers who are away. */
 unsigned model_away(const struct model *m, unsigned day);
@@ -155,6 +161,11 @@ struct model_time model_bell(const struct model_bells *bells, unsigned slot);
 
 /* Whether they are one paid hour if one teacher holds both. */
 bool model_are_together(
+    const struct model *m, const struct model_lesson *a, const struct model_lesson *b);
+/* These two are false unless both take place. */
+bool model_overlap(const struct model_lesson *a, const struct model_lesson *b);
+/* One teacher holds both in one room. */
+bool model_are_joined(
     const struct model *m, const struct model_lesson *a, const struct model_lesson *b);
 
 #endif

@@ -38,7 +38,6 @@ static void record_from(struct seeded *s, unsigned first)
     struct model *m = &s->model;
     seeded_record_changes(s, first, m->n_changes - first);
     for (struct model_change *c = m->changes + first; c < m->changes + m->n_changes; c++) {
-        c->planned_last_day = c->last_day;
         for (unsigned i = 0; !s->model.is_new && i < c->n_hours; i++) {
             c->hours[i].own_time = (struct model_time){0};
         }
@@ -115,38 +114,45 @@ static bool is_followed(const struct model *m, const struct model_change *c)
     return is;
 }
 
-static void try_void(struct seeded *s, unsigned change)
-{
-    struct model_change *c = &s->model.changes[change];
-    const bool is_refused = is_followed(&s->model, c);
-    c->is_undone = true;
-    if (is_refused || can_be_recorded(&s->model)) {
-        assert_int_equal(story_void(s->f, DEPUTY, seeded_date(c->day), s->events[change]),
-            is_refused ? RULE_REFERRED_TO : 0);
-        c->is_undone = !is_refused;
-    } else {
-        c->is_undone = false;
-    }
-    model_update(&s->model);
-}
-
-/* A teacher returns early, or the office ends her substitution. */
-static void try_shorten(struct seeded *s, unsigned change)
-{
-    struct model_change *c = &s->model.changes[change];
-    const unsigned last_day = c->last_day;
-    c->last_day = s->draw.today - 1;
-    if (can_be_recorded(&s->model)) {
-        seeded_record_correction(s, change);
-    } else {
-        c->last_day = last_day;
-        model_update(&s->model);
-    }
-}
-
 static bool is_to_come(const struct model_change *c, unsigned today)
 {
     return c->day >= today && (c->kind != MODEL_MOVE || c->to_day >= today);
+}
+
+static bool goes_on(const struct model_change *c, unsigned today)
+{
+    return (c->kind == MODEL_AWAY || c->kind == MODEL_SUBSTITUTE) && c->last_day >= today;
+}
+
+bool seeded_take_back(struct seeded *s, unsigned change)
+{
+    struct model *m = &s->model;
+    struct model_change *c = &m->changes[change];
+    const struct model_change before = *c;
+    const unsigned today = s->draw.today;
+    if (!is_to_come(c, today) && !goes_on(c, today)) {
+        return false;
+    }
+    if (is_followed(m, c)) {
+        assert_int_equal(
+            story_void(s->f, DEPUTY, seeded_date(c->day), s->events[change]), RULE_REFERRED_TO);
+        return false;
+    }
+    c->former_last_day = c->last_day;
+    c->ended_at = m->n_changes;
+    c->is_undone = is_to_come(c, today);
+    c->last_day = c->is_undone ? c->last_day : today - 1;
+    if (!can_be_recorded(m)) {
+        *c = before;
+        model_update(m);
+        return false;
+    }
+    if (c->is_undone) {
+        assert_int_equal(story_void(s->f, DEPUTY, seeded_date(c->day), s->events[change]), 0);
+    } else {
+        seeded_record_correction(s, change);
+    }
+    return true;
 }
 
 static void undo_any(struct seeded *s)
@@ -156,16 +162,16 @@ static void undo_any(struct seeded *s)
     const struct model_change *chosen = NULL;
     unsigned count = 0;
     MODEL_EACH_CHANGE (c, m) {
-        const bool goes_on =
-            (c->kind == MODEL_AWAY || c->kind == MODEL_SUBSTITUTE) && c->last_day >= today;
-        if (c->day > 0 && (is_to_come(c, today) || goes_on) && draw_one_in(&s->draw, ++count)) {
-            chosen = c;
+        /* Teachers return early more often than other changes are taken back. */
+        for (unsigned i = 0; i < (c->kind == MODEL_AWAY ? 3U : 1U); i++) {
+            if (c->day > 0 && (is_to_come(c, today) || goes_on(c, today)) &&
+                draw_one_in(&s->draw, ++count)) {
+                chosen = c;
+            }
         }
     }
-    if (chosen != NULL && is_to_come(chosen, today)) {
-        try_void(s, (unsigned)(chosen - m->changes));
-    } else if (chosen != NULL) {
-        try_shorten(s, (unsigned)(chosen - m->changes));
+    if (chosen != NULL) {
+        (void)seeded_take_back(s, (unsigned)(chosen - m->changes));
     }
 }
 

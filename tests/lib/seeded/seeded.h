@@ -53,6 +53,9 @@ void seeded_begin_day(struct seeded *s, unsigned day);
 /* The office changes something of today or later, or takes a change back. Call it before today's
  * first lesson. */
 void seeded_change(struct seeded *s);
+/* Voids a change of the model, or ends it yesterday if it has begun. False: it stays, because it is
+ * past, or a later change needs it. */
+bool seeded_take_back(struct seeded *s, unsigned change);
 /* Teachers record most of the lessons that have ended, and some pupils are absent. Lessons without
  * a time end at the hour of the digest. */
 void seeded_teach_until(struct seeded *s, unsigned minute);
