@@ -44,6 +44,7 @@ struct response {
     uint64_t index;            /* The entry that is read now, */
     size_t first;              /* and its first notice in the reply. */
     Zhurnal__V1__Notice draft; /* What all notices of a fact have in common. */
+    uint64_t page;             /* Of that fact, or 0. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
     bool knows_start;          /* The draft says when its pupil comes to school. */
     struct fact absence; /* That the fact says, or turns into a delay. Otherwise it is zeroed. */
@@ -215,6 +216,22 @@ static uint32_t last_day_of(const struct fact *fact)
         : civil_day_of_number(civil_day_number(fact->day) + WEEK_DAYS);
 }
 
+/* Whether the hour begins before the lesson that the draft is about. The slots do not always say
+ * that, because an hour may have its own times. */
+static bool comes_earlier(const struct response *r, const Zhurnal__V1__GetDiaryResponse *diary,
+    const Zhurnal__V1__DiaryHour *hour)
+{
+    for (size_t i = 0; i < diary->n_hours; i++) {
+        const Zhurnal__V1__DiaryHour *changed = diary->hours[i];
+        const uint64_t page = changed->replaced_page != 0 ? changed->replaced_page : changed->page;
+        if (page == r->page && changed->slot == r->draft.slot && changed->to_minute != 0 &&
+            hour->to_minute != 0) {
+            return hour->from_minute < changed->from_minute;
+        }
+    }
+    return hour->slot < r->draft.slot;
+}
+
 /* When the draft's pupil comes to school on its day. A whole school's lessons may be cancelled at
  * once, so the pupil's hours are read in an arena of their own. */
 static bool put_start(struct response *r)
@@ -233,7 +250,7 @@ static bool put_start(struct response *r)
     for (size_t i = 0; ok && i < diary.n_hours && first == NULL; i++) {
         first = diary_hours_is_required(diary.hours[i]) ? diary.hours[i] : NULL;
     }
-    draft->changes_start = first == NULL || first->slot >= draft->slot;
+    draft->changes_start = first == NULL || !comes_earlier(r, &diary, first);
     draft->first_slot = draft->changes_start && first != NULL ? first->slot : 0;
     draft->first_minute = draft->changes_start && first != NULL ? first->from_minute : 0;
     r->knows_start = true;
@@ -255,7 +272,8 @@ static bool put_fact(struct response *r, const struct fact *fact)
     r->draft.recorded_at_ms = r->draft.taken_back ? 0 : fact->recorded_at_ms;
     r->draft.is_comment = fact->kind == KIND(COMMENT_ADDED);
     r->draft.is_reminder = fact->kind == KIND(REMINDER_SENT);
-    r->draft.subject_name = subject_of(r, page_of(fact));
+    r->page = page_of(fact);
+    r->draft.subject_name = subject_of(r, r->page);
     switch (fact->kind) {
     case KIND(MARK_SET):
         put_work_of_mark(r, fact);

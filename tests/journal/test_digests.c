@@ -289,6 +289,26 @@ static void a_cancelled_lesson_says_when_to_come(void **state)
     assert_int_equal(notice->first_minute, 480);
 }
 
+/* Such an hour has a slot after the last bell, although it may begin the day. */
+static void an_hour_with_its_own_times_begins_the_day_by_the_clock(void **state)
+{
+    struct rules_fixture *f = *state;
+    report_set_timetable(f, PAGE, MONDAY, 2);
+    STORY(f, DEPUTY, MONDAY,
+        "{'bell_schedule_set': {'weekdays': [1], 'bells': [{'slot': 1, 'from_minute': 840, "
+        "'to_minute': 880}, {'slot': 2, 'from_minute': 890, 'to_minute': 930}]}},"
+        "{'timetable_set': {'page': 131, 'hours': [{'weekday': 1, 'slot': 9, 'from_minute': 780, "
+        "'to_minute': 820}]}}");
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
+    assert_false(list_after(f, f->ledger.last - 1, true)->notices[0]->changes_start);
+
+    STORY(f, DEPUTY, NEXT_MONDAY, "{'lesson_cancelled': {'page': 131, 'slot': 9}}");
+    const Zhurnal__V1__Notice *notice = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_true(notice->changes_start);
+    assert_int_equal(notice->first_minute, 890);
+}
+
 static void an_old_front_end_gets_only_what_it_knows(void **state)
 {
     struct rules_fixture *f = *state;
@@ -814,6 +834,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             level_10_knows_no_digest_and_no_new_topic, rules_set_up_at_level_4, rules_tear_down),
         TEST(a_cancelled_lesson_says_when_to_come),
+        TEST(an_hour_with_its_own_times_begins_the_day_by_the_clock),
         TEST(an_old_front_end_gets_only_what_it_knows),
         TEST(a_reported_absence_is_not_told_back),
         TEST(past_homework_is_no_news),
