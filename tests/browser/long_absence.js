@@ -59,11 +59,11 @@ const [TEACHER, OTHER, CLASS] = ['201', '202', '51'];
 				await record({timetableSet: {page: '512', hours: [{weekday: 1, slot: 1}]}});
 				await record({day: 20261123, timetableSet: {page: '513', hours: [{weekday: 3, slot: 2}]}});
 				const all = deputy.locator('.whole form'),
-					together = 'Понедельник, 1-й урок: 5А, Математика и 5Б, Математика.';
+					together = 'Понедельник, 8:30 – 5А, Математика и 5Б, Математика.';
 				await all.locator('select').selectOption(OTHER);
 				assert.deepEqual(await warning(all), [
 					together,
-					'Среда, 2-й урок: 5 классы, английский, группа 1, Английский язык и 5А, Математика.'
+					'Среда, 9:15 – 5 классы, английский, группа 1, Английский язык и 5А, Математика.'
 				]);
 				await checkScreen(deputy, 'long absence');
 				await picture(deputy, 'absence-warning');

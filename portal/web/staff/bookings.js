@@ -34,7 +34,7 @@ export async function doubleBookings({year, posts}, teacher, vacancies) {
 	hers.sort((a, b) => weekday(a.day) - weekday(b.day) || (a.fromMinute || 0) - (b.fromMinute || 0) || a.slot - b.slot);
 	const lines = hers.filter(isGiven).flatMap(lesson => {
 		const names = hers.filter(l => overlap(l, lesson)).map(l => `${l.page.className}, ${l.page.subjectName}`);
-		return names.length > 1 ? `${WEEKDAY[weekday(lesson.day)]}, ${startText(lesson)}: ${names.sort().join(' и ')}.` : [];
+		return names.length > 1 ? `${WEEKDAY[weekday(lesson.day)]}, ${startText(lesson)} – ${names.sort().join(' и ')}.` : [];
 	});
 	return distinct(lines);
 }
