@@ -49,7 +49,7 @@ const {assign} = require('./teaching_lib.js');
 		[
 			'the year is opened, with trimesters and the public holidays',
 			async () => {
-				for (const stage of ['1–4', '5–9']) await head.getByLabel(`${stage} классы`).selectOption({label: 'триместры'});
+				for (const stage of [0, 1]) await head.selectOption(`.now .stage select >> nth=${stage}`, {label: 'триместры'});
 				assert.deepEqual(await flaws(head), []);
 				const events = await sends('text=Открыть год'),
 					kinds = events.flatMap(e => e.periodDefined?.periodKind.replace('PERIOD_KIND_', '') || []),

@@ -5,7 +5,7 @@ import {inYear, periodsOf, periodTabs, paper, school} from '../lib/me.js';
 import {table} from '../lib/table.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
-import {halfYearSubjects} from '../lib/mean.js';
+import {halfYearSubjects, skipsMark} from '../lib/mean.js';
 import {sparkline} from '../diary/chart.js';
 import {kids} from '../diary/kids.js';
 import {counted, readPeriod, resultOf} from '../diary/period.js';
@@ -50,7 +50,7 @@ function line(subject, {period, grade}, href, since) {
 					debts > 0 && [h('span.change', debts > 1 ? many(debts, 'долг', 'долга', 'долгов') : 'долг'), ' '],
 					!subject.marks.length
 						? 'отметок пока нет'
-						: numbers.length > 0 && numbers.length < ENOUGH && !finalMark && 'мало отметок ',
+						: numbers.length > 0 && numbers.length < ENOUGH && !finalMark && !skipsMark(period, grade, subject.id) && 'мало отметок ',
 					subject.marks.some(m => +m.recordedAtMs > since) && dot('новое')
 				),
 				halfYearSubjects(grade).includes(subject.id) && h('small', 'оценивают по полугодиям'),

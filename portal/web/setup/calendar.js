@@ -177,7 +177,7 @@ function daysList(change) {
 function holidaysOffer(then) {
 	const taken = calendarDays().flatMap(set => (whoseText(set) ? [] : set.day)),
 		days = publicHolidays(school.year).filter(day => day >= today() && !taken.includes(day)),
-		build = () => ['Праздники', ...days.map(noLessons)];
+		build = () => ['Праздники', ...days.map(day => noLessons({day}))];
 	return (
 		days.length > 0 && h('div.act', `Праздники с уроками: ${join(days.map(dayText))}`, press('Сделать выходными', build, then))
 	);

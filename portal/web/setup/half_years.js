@@ -40,7 +40,7 @@ function halfYearsForm({before, draw, teaching}) {
 		if (!events.length) throw Error('Ничего не изменилось.');
 		return ['Оценивание по полугодиям', ...events];
 	}
-	const titles = heads('Предмет', grades.map(grade => h('th.c', grade))),
+	const titles = heads('Предмет', grades.map(grade => h('th.c', `${grade} кл.`))),
 		rows = subjects.map(s => h('tr', h('th', {scope: 'row'}, s.name), grades.map(grade => cell(s, grade))));
 	return form({
 		kids: [

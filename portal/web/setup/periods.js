@@ -57,8 +57,7 @@ function usualKind([first, last]) {
  * @param {number} [weekDays] of the year before
  */
 function termFields(y, weekDays) {
-	/** @type {(day: number) => number} */
-	const schoolDayUpTo = day => (weekDays ? weekdaysIn(addDays(day, -2), day, weekDays).at(-1) : 0) || day,
+	const schoolDayUpTo = (/** @type {number} */ day) => (weekDays ? weekdaysIn(addDays(day, -2), day, weekDays).at(-1) : 0) || day,
 		fieldsOf = (/** @type {number[]} */ [first, last]) => [y * 10000 + first, schoolDayUpTo(y * 10000 + last)].map(d => dayField(d)),
 		fields = Object.fromEntries(Object.entries(TERMS).map(([kind, spans]) => [kind, spans.map(fieldsOf)])),
 		winter = WINTER.map(d => dayField(y * 10000 + d)),
