@@ -171,7 +171,7 @@ async function wednesday() {
 	network.turn('up');
 	await teacher.p.evaluate(() => dispatchEvent(new Event('online')));
 	await school.state(teacher.p, 'Всё записано');
-	await teacher.sees('.plan .today', /✓ записан/);
+	await teacher.sees('.plan .today .timed', /✓ записан/);
 
 	await arrive(mother, '3-mother', '.fresh');
 	await mother.pick('.fresh a', /Умар.*пропуск.*Причина.неизвестна/);
