@@ -1,5 +1,6 @@
 /* Subjects and classes. One that the journal has under another id is known by its name. */
 #include "documents/import/steps.h"
+#include "proto/feature_levels.h"
 #include "proto/words/scales.h"
 #include "proto/words/words.h"
 
@@ -105,6 +106,10 @@ static void read_kind(struct lists *l, const struct roster_row *row,
             SAY(l, "only lessons have marks, so %s needs the scale none",
                 "Отметки ставят только на уроках. Предмету «%s» нужна шкала none"),
             s->name);
+    } else if (s->subject_kind != 0 &&
+        !plan_can_keep(
+            l, LEVEL_OF_FAMILIES, row->place, SAY(l, "the kind of the subject", "Вид занятий"))) {
+        s->subject_kind = ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_UNSPECIFIED;
     }
 }
 

@@ -2,6 +2,7 @@
  * ask. It replaces the hours of these pages only, and a row may give its own first day. */
 #include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
+#include "proto/feature_levels.h"
 
 enum { WEEKDAYS = 7, WEEKS = 2, HOURS_MAX = WEEKDAYS * MODEL_SLOT_MAX * WEEKS };
 
@@ -70,7 +71,9 @@ static struct timetable_page *page_of(
 
 static void read_own_times(struct lists *l, const struct roster_row *row, struct listed_hour *hour)
 {
-    if (row->fields[COLUMN_START_TIME][0] == '\0' && row->fields[COLUMN_END_TIME][0] == '\0') {
+    if ((row->fields[COLUMN_START_TIME][0] == '\0' && row->fields[COLUMN_END_TIME][0] == '\0') ||
+        !plan_can_keep(
+            l, LEVEL_OF_FAMILIES, row->place, SAY(l, "the hour's own time", "Время занятия"))) {
         return;
     }
     hour->from_minute = field_time(l, row, COLUMN_START_TIME);

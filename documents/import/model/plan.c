@@ -238,6 +238,21 @@ bool plan_needs_level(struct lists *l, struct place place, const char *what)
     return false;
 }
 
+bool plan_can_keep(struct lists *l, uint32_t level, struct place place, const char *what)
+{
+    if (l->options.founds || holdings_is_of_level(l, level)) {
+        return true;
+    }
+    job_warn(l, place,
+        SAY(l,
+            "%s is left out, because it needs feature level %u: ask the operator for "
+            "'zhurnalctl level raise', and load the file again",
+            "%s не запишется: нужен уровень возможностей %u. Попросите администратора поднять его "
+            "и загрузите файл ещё раз"),
+        what, (unsigned)level);
+    return false;
+}
+
 const char *plan_thing_name(const struct lists *l, enum plan_thing thing)
 {
 #define NAMES(name, english, russian) {english, russian},

@@ -94,6 +94,8 @@ bool plan_define(
 bool plan_says_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b);
 /* Returns false after a fault if the cluster's feature level does not know `what` yet. */
 bool plan_needs_level(struct lists *l, struct place place, const char *what);
+/* Returns false after a warning if the cluster would drop `what`, a field of that feature level. */
+bool plan_can_keep(struct lists *l, uint32_t level, struct place place, const char *what);
 
 /* A page that a timetable or a list needs. It is of the class, or of a new group for that class. */
 struct new_page {
