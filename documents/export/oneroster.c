@@ -52,7 +52,7 @@ static const struct {
     [ONEROSTER_BELLS] = {"bells.csv",
         "weekday,slot,startTime,endTime,shift,classSourcedIds,beginDate"},
     [ONEROSTER_TIMETABLE] = {"timetable.csv",
-        "classSourcedId,weekday,slot,week,room,beginDate,startTime,endTime"},
+        "classSourcedId,weekday,slot,week,room,beginDate,ownStartTime,ownEndTime"},
     [ONEROSTER_ATTENDANCE] = {"attendance.csv",
         "lineItemSourcedId,studentSourcedId,code,lateMinutes"},
     [ONEROSTER_EXCUSES] = {"excuses.csv", "studentSourcedId,startDate,endDate,reason"},

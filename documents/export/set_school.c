@@ -138,8 +138,8 @@ static void write_page(struct school_export *x, const struct export_page *page)
             {"weekday", .number = hour->weekday}, {"slot", .number = hour->slot},
             {"week", .number = hour->week}, {"room", .text = hour->room},
             {"beginDate", .day = timetable->day},
-            {"startTime", .text = hour->to_minute != 0 ? clock_text(x, hour->from_minute) : ""},
-            {"endTime", .text = hour->to_minute != 0 ? clock_text(x, hour->to_minute) : ""});
+            {"ownStartTime", .text = hour->to_minute != 0 ? clock_text(x, hour->from_minute) : ""},
+            {"ownEndTime", .text = hour->to_minute != 0 ? clock_text(x, hour->to_minute) : ""});
     }
     x->counts.pages_in_all++;
 }

@@ -71,13 +71,13 @@ static struct timetable_page *page_of(
 
 static void read_own_times(struct lists *l, const struct roster_row *row, struct listed_hour *hour)
 {
-    if ((row->fields[COLUMN_START_TIME][0] == '\0' && row->fields[COLUMN_END_TIME][0] == '\0') ||
+    if ((row->fields[COLUMN_OWN_START][0] == '\0' && row->fields[COLUMN_OWN_END][0] == '\0') ||
         !plan_can_keep(
             l, LEVEL_OF_FAMILIES, row->place, SAY(l, "the hour's own time", "Время занятия"))) {
         return;
     }
-    hour->from_minute = field_time(l, row, COLUMN_START_TIME);
-    hour->to_minute = field_time(l, row, COLUMN_END_TIME);
+    hour->from_minute = field_time(l, row, COLUMN_OWN_START);
+    hour->to_minute = field_time(l, row, COLUMN_OWN_END);
     if (hour->from_minute >= hour->to_minute) {
         job_fault(l, row->place, "%s",
             SAY(l, "a lesson must end after it begins",

@@ -12,7 +12,10 @@ static const char *const tables[][2] = {
     {"classes.csv",
         "sourcedId,classType,title,courseSourcedId,classSourcedId\n"
         "110,homeroom,5А,,\n901,scheduled,Шахматы,900,110\n"},
-    {"timetable.csv", "classSourcedId,weekday,slot,startTime,endTime\n901,1,9,15:00,15:40\n"}};
+    /* Files that were made for release 0.4.0 may have a startTime, which only informs. */
+    {"timetable.csv",
+        "classSourcedId,weekday,slot,startTime,ownStartTime,ownEndTime\n"
+        "901,1,9,14:00,15:00,15:40\n"}};
 enum { TABLES = sizeof tables / sizeof *tables, CLUB_PAGE = 901 };
 
 struct loaded {
