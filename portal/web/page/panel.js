@@ -114,7 +114,7 @@ export function makePanel(page, lessons, grid, write, host) {
 		if (final && isShort(b, i)) warn(`В этом периоде отметок меньше ${b.minimum}`);
 		if (isOverall(b.cols[j].period)) line(proposal(b, i, j) ? `По расчёту ${proposal(b, i, j)}` : 'Расчёта нет');
 		else if (b.isYear) line(`Средняя ${hundredths(mean(b, i, Math.min(j, b.end)))}`);
-		if (p.earlier.length) line(`В средней и ${b.earlierPeriod.name}: ${p.earlier.map(m => m.text).join(' ')}`);
+		if (p.earlier.length) line(`В среднюю входит и ${b.earlierPeriod.name}: ${p.earlier.map(m => m.text).join(' ')}`);
 		for (const [from, marks] of [
 			['С прежней страницы', p.brought.filter(m => m.day)],
 			['Из другой школы', p.brought.filter(m => !m.day)]

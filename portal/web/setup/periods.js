@@ -226,7 +226,7 @@ function datesForm(draw) {
 			[...rows]
 				.sort((a, b) => rank(a.p) - rank(b.p))
 				.map(row => h('p.line.term.dates', h('span', periodText(row.p)), row.firstDay.el, '–', row.lastDay.el)),
-			h('label.line.term', holidays, 'Сдвинуть и каникулы всей школы между ними')
+			h('label.line.term', holidays, 'Сдвинуть и каникулы между ними')
 		],
 		build,
 		then: draw
