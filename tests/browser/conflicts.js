@@ -1,6 +1,6 @@
 // node conflicts.js OUTPUT: «Накладки», in the school of test_conflicts.py. PICTURES=DIR saves the screens.
 const assert = require('node:assert/strict');
-const {checkScreen, elapse, open, run, settled, PHONE} = require('./lib.js');
+const {checkScreen, elapse, open, run, settled} = require('./lib.js');
 const {plain} = require('./talk_lib.js');
 const {cellOf, inMenu, spaced} = require('./timetable_lib.js');
 
@@ -64,7 +64,7 @@ async function endsEachConflict() {
 	assert.match(found[3], /^пт 27 ноября 3В, Литературное чтение: урок перенесён с 20 ноября.* Снять перенос$/);
 	await checkScreen(deputy, 'conflicts');
 	const usual = deputy.viewportSize();
-	await deputy.setViewportSize(PHONE.viewport);
+	await deputy.setViewportSize({width: 390, height: 844});
 	await picture('conflicts-phone');
 	await deputy.setViewportSize(usual);
 
@@ -145,7 +145,6 @@ async function tellsAfterNewBells() {
 		await school.sends(deputy, () => deputy.click('.bell-sets form .go'));
 		await deputy.waitForSelector('.conflicts >> text=Нет своих звонков');
 	}
-	await picture('conflicts-school');
 }
 
 (async () => {

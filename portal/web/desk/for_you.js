@@ -15,13 +15,15 @@ export const reopen = () => dispatchEvent(new HashChangeEvent('hashchange'));
 
 /** @returns {{el: HTMLElement, add: (source: Promise<(Task | false)[]>) => Promise<void>}} */
 export default function forYou() {
-	const list = h('ul'),
+	const /** @type {HTMLElement} */ list = h('ul'),
 		more = h('p.folded'),
+		/** @type {HTMLElement} */
 		el = h('section.for-you', {hidden: true}, h('h2', 'Ждёт вас'), h('div', list, more));
+	const allLines = () => /** @type {HTMLElement[]} */ ([...list.children]);
 	let isUnfolded = false,
 		hasFailed = false;
 	function fold() {
-		const lines = [...list.children],
+		const lines = allLines(),
 			// One line would take as much room as the line that offers it.
 			hidden = isUnfolded || lines.length <= SHOWN + 1 ? [] : lines.slice(SHOWN);
 		for (const li of lines) li.hidden = hidden.includes(li);
@@ -41,7 +43,7 @@ export default function forYou() {
 	new MutationObserver(fold).observe(list, {childList: true});
 	/** The other lines stay as they are, because one may have a form open. @param {Task} task */
 	function insert({text, link, due = Infinity}) {
-		const later = [...list.children].find(li => +li.dataset.due > due);
+		const later = allLines().find(li => Number(li.dataset.due) > due);
 		const kids = link === undefined ? h('div.whole', text) : [h('p', text), h('div.links', link)];
 		list.insertBefore(h('li', {'data-due': due}, kids), later || null);
 	}

@@ -161,6 +161,7 @@ export default async function start(root, asked) {
 			conflicts = h('div');
 		root.querySelector('.title, h1')?.after(conflicts);
 		await showConflicts(conflicts, {day: yearDay()});
+		if (conflicts.textContent) conflicts.scrollIntoView({block: 'nearest'});
 	}
 	function checklist(all) {
 		const list = h('ol.steps'),

@@ -48,7 +48,7 @@ export function conflictList({conflicts = [], hasMoreConflicts}, then, days = '�
 		const isFolded = !isUnfolded && rows.length > SHOWN + 1;
 		fill(
 			el,
-			h('h3', `Накладки ${days}: ${hasMoreConflicts ? 'не меньше ' : ''}${rows.length}`),
+			h('b', `Накладки ${days}: ${hasMoreConflicts ? 'не меньше ' : ''}${rows.length}`),
 			h('table', heads('Когда', 'Что не так', h('span.sr', 'Действие')), h('tbody', (isFolded ? rows.slice(0, SHOWN) : rows).map(line))),
 			isFolded && h('p', button(`Показать ещё ${rows.length - SHOWN}`, unfold, 'button.link')),
 			conflicts.some(conflict => conflict.kind === 'CONFLICT_KIND_TEACHER_TWICE') &&

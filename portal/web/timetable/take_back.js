@@ -57,9 +57,10 @@ export function takeDaysBack(changes, spans, lessons) {
 				.reduce((left, lost) => left.flatMap(part => without(part, lost)), [all])
 				.map(({fromDay, toDay}) => ({...set, fromDay, toDay: toDay === LAST_DAY ? 0 : toDay}));
 		if (!days.length) return [];
+		/** @type {Api.NewEvent[]} */
 		const events = first
 			? [
-					{day: event.day, replaces: ref, correctionReason: /** @type {const} */ (CORRECTED), substitutionSet: first},
+					{day: event.day, replaces: ref, correctionReason: CORRECTED, substitutionSet: first},
 					...others.map(part => ({day: part.fromDay, substitutionSet: part}))
 				]
 			: [change, ...changes.filter(room => isRoomOf(room, change)).slice(-1)].map(voidOf);
