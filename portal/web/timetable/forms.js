@@ -56,7 +56,11 @@ function warningsFor(timetable, l, others, whoHolds) {
 		joined = others.filter(x => wouldJoin(l, x, whoHolds) && !partners.some(y => haveSamePupils(x.page, y.page)));
 	return [
 		...clashes(timetable, l, others, whoHolds),
-		...joined.map(x => `Учитель будет вести в этом кабинете два урока сразу. Второй: ${lessonName(x)}`)
+		...joined.map(x =>
+			haveSamePupils(x.page, l.page)
+				? `У учеников уже есть урок: ${lessonName(x)}`
+				: `Учитель будет вести в этом кабинете два урока сразу. Второй: ${lessonName(x)}`
+		)
 	];
 }
 /** A name may end with a full stop. @param {unknown[]} sentences */
