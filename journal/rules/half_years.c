@@ -8,8 +8,8 @@
 /* Older levels must not read the row, because the limit of an entry counts each one. */
 static struct fact_list list_of(struct facts *facts, uint64_t year)
 {
-    return facts->until_level_12 ? (struct fact_list){0}
-                                 : facts_with_history(facts, ROW_HALF_YEARS, year, 0);
+    const struct fact_list none = {0};
+    return facts->until_level_12 ? none : facts_with_history(facts, ROW_HALF_YEARS, year, 0);
 }
 
 /* The fact without a subject begins a newer list. */
