@@ -138,7 +138,8 @@ IS_QUICK := $(if $(T)$(filter-out quick,$(TIERS)),,yes)
 NEEDED += $(call goal,test,$(call groups_for,$(CHOSEN)))
 test: $(call needed_by,$(CHOSEN))
 	$(if $(CASE),$(if $(T),,$(error CASE chooses among the cases of one test: add T=NAME)))
-	$(Q)V=$(or $(V),$(if $(T),1)) $(if $(IS_QUICK),ZHURNAL_SIM_LIVES=$(or $(ZHURNAL_SIM_LIVES),25) ZHURNAL_WALK_REPORTS=0) \
+	$(Q)V=$(or $(V),$(if $(T),1)) $(if $(IS_QUICK),ZHURNAL_SIM_LIVES=$(or $(ZHURNAL_SIM_LIVES),25) ZHURNAL_WALK_REPORTS=0 \
+	    ZHURNAL_SHAPES=6) \
 	    $(call run_tests,$(filter-out $(ONE_THREAD),$(CHOSEN)),$(if $(IS_QUICK),--quick))
 
 # The later tiers. Each step is one call of make. All packages are installed before the first step.
@@ -158,7 +159,7 @@ test-all: deps
 # LEFT_OUT counts here too. `make asan` runs all tests so, but those in a browser.
 test-programs: $(filter-out $(call runnable,$(LEFT_OUT)),$(TESTS))
 sanitize:
-	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 ZHURNAL_WALK_REPORTS=0 \
+	$(Q)ZHURNAL_SIM_LIVES=125 ZHURNAL_BACKUP_LIVES=2 ZHURNAL_LOG_LIVES=60 ZHURNAL_WALK_REPORTS=0 ZHURNAL_SHAPES=6 \
 	    $(MAKE) --no-print-directory VARIANT=asan V=$(V) sanitize-here
 .PHONY: sanitize-here
 sanitize-here: $(filter-out $(call runnable,$(LEFT_OUT)),$(TESTS))
@@ -236,6 +237,7 @@ campaign-life: all $(PRELOADS)
 	    tests/run $(B) tests/process/test_long_life.py
 
 # Schools that record random events of all kinds, with absurd values; and others that do so after their pages were signed.
+# Then schools of many shapes, whose lessons are compared with a model.
 SCHOOLS ?= 1000
 .PHONY: campaign-events
 campaign-events: $(B)/tests/journal/test_random_events $(B)/tests/journal/test_signed_pages $(B)/tests/journal/test_reports_updates \

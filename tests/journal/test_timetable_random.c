@@ -1,8 +1,9 @@
 /* Schools of many shapes live three weeks, with random changes and undoing. All that shows a lesson
  * must agree with the model, and what was paid, printed or signed must stay as it was.
  *
- * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. The last lines say in how many schools each
- * check has failed. */
+ * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. The quick tier asks for few schools by
+ * ZHURNAL_SHAPES, because other tests read ZHURNAL_SCHOOLS too. The last lines say in how many
+ * schools each check has failed. */
 #include "tests/lib/environment.h"
 #include "tests/lib/seeded/checks.h"
 #include "tests/lib/test.h"
@@ -10,7 +11,7 @@
 
 #include <inttypes.h>
 
-enum { SCHOOLS = 4, CHANGES_A_DAY = 7, SUNDAY = MODEL_WEEK - 1 };
+enum { SCHOOLS = 200, CHANGES_A_DAY = 7, SUNDAY = MODEL_WEEK - 1 };
 
 enum moment {
     MORNING = 1, /* The office has made its changes. */
@@ -127,7 +128,8 @@ static void live_day(struct life *life, unsigned day)
 
 static void all_readers_agree_with_the_model(void **state)
 {
-    const uint64_t schools = from_environment("ZHURNAL_SCHOOLS", SCHOOLS);
+    const uint64_t schools =
+        from_environment("ZHURNAL_SCHOOLS", from_environment("ZHURNAL_SHAPES", SCHOOLS));
     unsigned failures[CHECKS] = {0};
     unsigned all = 0;
     (void)state;

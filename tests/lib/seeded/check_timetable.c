@@ -11,6 +11,7 @@
 #define TAKES_PLACE                                                                             \
     PLACE ": page %u, kind %u, shift %u, %u-%u, room %u for %u, remote %d, by %x, from %u/%u, " \
           "held %d"
+#define REPLACES     PLACE ": in place of teacher %u"
 #define IS_CANCELLED PLACE ": cancelled, to %u/%u"
 
 typedef Zhurnal__V1__PlannedLesson Lesson;
@@ -64,13 +65,23 @@ static unsigned holders_of(const Lesson *l)
 
 /* ---- the lessons ---- */
 
-static void show(struct seeded_comparison *c, const Lesson *l)
+/* Of two teachers, each reader may be shown another one as replaced. */
+static bool has_one_teacher(const struct model *m, unsigned page)
+{
+    return __builtin_popcount(m->pages[page].teachers) == 1;
+}
+
+static void show(struct seeded_comparison *c, const struct model *m, const Lesson *l)
 {
     const Zhurnal__V1__PageSummary *taught = l->held_page != NULL ? l->held_page : l->page;
     if (l->cancelled) {
         SEEDED_SHOWN(c, IS_CANCELLED, seeded_day(l->day), l->slot, page_of(l), l->moved_to_day,
             l->moved_to_slot);
         return;
+    }
+    if (l->replaced_teacher != NULL && has_one_teacher(m, page_of(l))) {
+        SEEDED_SHOWN(c, REPLACES, seeded_day(l->day), l->slot, page_of(l),
+            (unsigned)l->replaced_teacher->person - SEEDED_TEACHER);
     }
     SEEDED_SHOWN(c, TAKES_PLACE, seeded_day(l->day), l->slot, page_of(l),
         (unsigned)taught->page - SEEDED_PAGE, taught->subject_kind, l->shift, l->from_minute,
@@ -88,6 +99,10 @@ static void expect(struct seeded_comparison *c, const struct model *m, const str
             to != NULL ? seeded_date(to->to_day) : 0, to != NULL ? to->to_slot : 0);
         return;
     }
+    if (l->substitute != 0 && has_one_teacher(m, l->page)) {
+        SEEDED_EXPECT(
+            c, REPLACES, l->day, l->slot, l->page, model_first(m->pages[l->page].teachers));
+    }
     SEEDED_EXPECT(c, TAKES_PLACE, l->day, l->slot, l->page, l->taught_page,
         model_kind_of(m, l->taught_page), l->shift, l->time.from, l->time.to, l->room,
         l->usual_room, l->is_remote, l->holders, from != NULL ? seeded_date(from->day) : 0,
@@ -98,7 +113,7 @@ void seeded_check_school(const struct seeded *s, struct seeded_comparison *c)
 {
     const Reply *reply = read_school(s);
     for (size_t i = 0; i < reply->n_lessons; i++) {
-        show(c, reply->lessons[i]);
+        show(c, &s->model, reply->lessons[i]);
     }
     EACH_SHOWN_LESSON (l, s) {
         expect(c, &s->model, l);
@@ -114,7 +129,7 @@ void seeded_check_classes(const struct seeded *s, struct seeded_comparison *c)
         const Reply *reply = read_as(s, DEPUTY, &request);
         seeded_set_whose(c, "class", number);
         for (size_t i = 0; i < reply->n_lessons; i++) {
-            show(c, reply->lessons[i]);
+            show(c, &s->model, reply->lessons[i]);
         }
         EACH_SHOWN_LESSON (l, s) {
             if (MODEL_HAS(model_classes_of(l->pupils), number)) {
@@ -132,7 +147,7 @@ void seeded_check_teachers(const struct seeded *s, struct seeded_comparison *c)
         seeded_set_whose(c, "teacher", teacher);
         for (size_t i = 0; i < reply->n_lessons; i++) {
             if (MODEL_HAS(holders_of(reply->lessons[i]), teacher)) {
-                show(c, reply->lessons[i]);
+                show(c, &s->model, reply->lessons[i]);
             }
         }
         EACH_SHOWN_LESSON (l, s) {
