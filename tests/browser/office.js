@@ -202,7 +202,7 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 				}
 				// Nobody signs in again, also not who had no lesson before.
 				await go(secretary, 'today');
-				await secretary.waitForSelector('tr >> text=замена');
+				await secretary.waitForSelector('.lesson >> text=замена');
 				await go(deputy, `plan/school/${day}`);
 				const [surname] = page.teachers[0].name.split(' '),
 					own = deputy.locator('.cover tbody', {has: deputy.locator('.whose-day', {hasText: surname})});
