@@ -46,9 +46,10 @@ static bool is_part(const ProtobufCFieldDescriptor *field)
 /* The ids of things. Every other id is taken for that of a person, until it is listed here. */
 static bool is_person(const ProtobufCFieldDescriptor *field)
 {
-    static const char things[] = " school year period class_id class_ids from_class to_class group "
-                                 "subject page pages held_page lesson due_lesson work remark node "
-                                 "session browser nonce deliverer division carrier ";
+    static const char things[] =
+        " school year period class_id class_ids from_class to_class group "
+        "subject subjects page pages held_page lesson due_lesson work remark node "
+        "session browser nonce deliverer division carrier ";
     char word[NAME_SIZE];
     snprintf(word, sizeof word, " %s ", field->name);
     return field->type == PROTOBUF_C_TYPE_FIXED64 && strstr(things, word) == NULL;
