@@ -52,6 +52,9 @@ static void expect_pair(const struct model *m, struct seeded_comparison *c,
 {
     const unsigned first = place_of(a->slot, a->page);
     const unsigned second = place_of(b->slot, b->page);
+    if (a >= b || !model_overlap(a, b) || model_are_joined(m, a, b)) {
+        return;
+    }
     if ((a->holders & b->holders & ~model_away(m, a->day)) != 0) {
         add_pair(&c->expected, a->day, "teacher", first, second);
     }
@@ -94,9 +97,7 @@ void seeded_check_clashes(const struct seeded *s, struct seeded_comparison *c)
         MODEL_EACH_LESSON (a, m, day) {
             without_bells |= model_takes_place(a) && a->lacks_bells ? MODEL_BIT(a->page) : 0;
             MODEL_EACH_LESSON (b, m, day) {
-                if (a < b && model_overlap(a, b) && !model_are_joined(m, a, b)) {
-                    expect_pair(m, c, a, b);
-                }
+                expect_pair(m, c, a, b);
             }
         }
     }

@@ -133,6 +133,7 @@ struct model {
     struct model_day days[MODEL_DAYS]; /* model_update() computes them from all above. */
 };
 
+// NOLINTBEGIN(bugprone-macro-parentheses): the first argument names a new variable
 #define MODEL_EACH_LESSON(lesson, model, day)                       \
     for (const struct model_lesson *lesson = (model)->days[day].at; \
          lesson < (model)->days[day].at + (model)->days[day].count; lesson++)
@@ -142,6 +143,7 @@ struct model {
     for (const struct model_change *change = (model)->changes;     \
          change < (model)->changes + (model)->n_changes; change++) \
         if (!change->is_undone)
+// NOLINTEND(bugprone-macro-parentheses)
 
 void model_update(struct model *m);
 
