@@ -499,7 +499,7 @@ const PASTED = {
 				await deputy.waitForSelector('.popup [role=alert]:not(:empty)');
 				assert.match(
 					await text(deputy, '.popup [role=alert]'),
-					/Кабинет 12 занят: 5А, Математика\. Магомадова Л\. А\. в это время ведёт урок: 5А, Математика/
+					/Учитель будет вести в этом кабинете два урока сразу\. Второй: 5А, Математика/
 				);
 				const [{timetableSet}] = await school.sends(deputy, () => deputy.click('.popup .go'));
 				assert.deepEqual(timetableSet.hours.at(-1), {weekday: 3, slot: 2, room: '12'});
