@@ -162,6 +162,7 @@ static const struct wording_field FIELDS[] = {
     FIELD("device", NUMBER, "Номер устройства"),
     FIELD("slot", NUMBER, "Номер урока"),
     FIELD("to_slot", NUMBER, "На урок номер"),
+    FIELD("room", STRING, "Кабинет"),
     FIELD("hours", NUMBER, "Часов"),
     FIELD("two_week_hours", NUMBER, "Уроков за две недели"),
     FIELD("digest_hour", NUMBER, "Час сводки"),

@@ -123,7 +123,7 @@ async function signsAndReopens() {
 	await person.press('Отправить');
 	await person.sees('.remarks', /Пробелов в журнале: \d+.*Ответа ждём/);
 	await pageCell(deputy, '7Б, Русский язык').focus();
-	await person.type('↑');
+	await person.type('↓');
 	await person.sees('.side h2', /^7Б, Математика/);
 	await signPage(school, deputy, '7Б, Математика');
 	await person.sees('.side', /Подписана сегодня.*Закриева/);

@@ -56,9 +56,10 @@ function newSubjectsForm(then) {
 function kindsForm(unmarked, then) {
 	const fields = unmarked.map(s => kindField(s.subjectKind));
 	function build() {
-		const events = unmarked.flatMap((s, i) =>
-			fields[i].value === (s.subjectKind || '') ? [] : correcting(s, {subjectKind: fields[i].value || undefined})
-		);
+		const events = unmarked.flatMap((s, i) => {
+			const subjectKind = /** @type {Subject['subjectKind']} */ (fields[i].value || undefined);
+			return subjectKind === s.subjectKind ? [] : correcting(s, {subjectKind});
+		});
 		if (!events.length) throw Error('Выберите другой вид хотя бы у одного предмета.');
 		return ['Виды занятий', ...events];
 	}
