@@ -166,19 +166,20 @@ static bool add_pair(struct answer *a, Zhurnal__V1__ConflictKind kind, struct pa
     return SOURCE_ADD(a->source, conflict, lessons, pair.second->shown) && add(a, conflict);
 }
 
+/* Joined lessons share their teacher and their room, but no pupil can attend both. */
 static bool check_pair(struct answer *a, struct pair pair)
 {
     if (!lesson_time_overlaps(pair.first->time, pair.second->time) ||
-        pair.first->shown->cancelled || pair.second->shown->cancelled ||
-        whole_school_are_joined(pair.first, pair.second)) {
+        pair.first->shown->cancelled || pair.second->shown->cancelled) {
         return true;
     }
-    Zhurnal__V1__PageTeacher *teacher = common_teacher(a, pair);
+    const bool are_joined = whole_school_are_joined(pair.first, pair.second);
+    Zhurnal__V1__PageTeacher *teacher = are_joined ? NULL : common_teacher(a, pair);
     bool has_pupil;
     return find_common_pupil(a, pair, &has_pupil) &&
         (teacher == NULL || add_pair(a, CONFLICT(TEACHER_TWICE), pair, teacher)) &&
         (!has_pupil || add_pair(a, CONFLICT(PUPILS_TWICE), pair, NULL)) &&
-        (!share_room(pair) || add_pair(a, CONFLICT(ROOM_TWICE), pair, NULL));
+        (are_joined || !share_room(pair) || add_pair(a, CONFLICT(ROOM_TWICE), pair, NULL));
 }
 
 static bool find_pairs(struct answer *a)

@@ -68,7 +68,7 @@ export async function roomForm(box, shown, then) {
 	function offer(room) {
 		const onclick = () => {
 			field.value = room;
-			field.form?.requestSubmit();
+			/** @type {HTMLElement | null | undefined} */ (field.form?.querySelector('button.go'))?.click();
 		};
 		return h('button.small', {onclick}, room);
 	}

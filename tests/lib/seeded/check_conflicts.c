@@ -52,13 +52,14 @@ static void expect_pair(const struct model *m, struct seeded_comparison *c,
 {
     const unsigned first = place_of(a->slot, a->page);
     const unsigned second = place_of(b->slot, b->page);
-    if (a >= b || !model_overlap(a, b) || model_are_joined(m, a, b)) {
+    if (a >= b || !model_overlap(a, b)) {
         return;
     }
-    if ((a->holders & b->holders & ~model_away(m, a->day)) != 0) {
+    const bool is_apart = !model_are_joined(m, a, b);
+    if (is_apart && (a->holders & b->holders & ~model_away(m, a->day)) != 0) {
         add_pair(&c->expected, a->day, "teacher", first, second);
     }
-    if (a->room != 0 && a->room == b->room && !a->is_remote && !b->is_remote) {
+    if (is_apart && a->room != 0 && a->room == b->room && !a->is_remote && !b->is_remote) {
         add_pair(&c->expected, a->day, "room", first, second);
     }
     if ((a->pupils & b->pupils) != 0 && model_must_attend(m, a) && model_must_attend(m, b)) {
