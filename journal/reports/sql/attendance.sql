@@ -9,7 +9,8 @@ WITH span (from_day, to_day) AS (SELECT :from, :to),
 taught AS MATERIALIZED (        -- the classes that have lessons
     SELECT DISTINCT p.day, ifnull(o.class_id, 0) AS class_id, iif(o.class_id > 0, 0, p.page) AS page
     FROM (SELECT day, page FROM planned WHERE day BETWEEN :from AND :to
-          UNION SELECT day, page FROM lesson_held WHERE day BETWEEN :from AND :to) p JOIN page_opened o USING (page)),
+          UNION SELECT day, page FROM lesson_held WHERE day BETWEEN :from AND :to) p JOIN page_opened o USING (page)
+    WHERE p.page NOT IN (SELECT page FROM optional_page WHERE NOT marked)),
 busy AS MATERIALIZED (
     SELECT day, class_id FROM taught WHERE class_id > 0
     UNION SELECT t.day, m.class_id

@@ -1,6 +1,6 @@
 // «Школа сегодня»: how many pupils each class lacks, and whose absence nobody has explained.
 import {button, dialog, go, h, initials, join, many, region, fullName} from '../lib/ui.js';
-import {addDays, dayInput, dayText, moment, now, parseDay, today} from '../lib/dates.js';
+import {addDays, clock, dayInput, dayText, moment, now, parseDay, today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
 import {hasLessons} from '../lib/limits.js';
 import {holds, school} from '../lib/me.js';
@@ -55,6 +55,32 @@ const unexplained = pupil => {
 		(days || since) && [' ', h('b', days || since)]
 	);
 };
+
+/**
+ * When the lessons of a class begin, if the first one is not over yet. No roll call of a second shift is late in the morning.
+ * @param {string} name @param {Api.PlannedLesson[]} lessons of today
+ */
+function laterStart(name, lessons) {
+	const classId = classNamed(name)?.classId || '',
+		[first] = lessons
+			.filter(l => l.page.classIds?.includes(classId) && l.toMinute && !l.cancelled && !l.page.subjectKind)
+			.sort((a, b) => a.fromMinute - b.fromMinute);
+	return first && now() < moment(today(), first.toMinute) ? clock(first.fromMinute) : '';
+}
+
+/** @type {(row: Row, chart: Element, start: string) => HTMLElement} */
+const laterRow = (row, chart, start) =>
+	h(
+		'tr',
+		h('th', {scope: 'row'}, h('a', {href: `#/absences/${classNamed(row.Класс)?.classId}`}, row.Класс)),
+		h('td.n'),
+		h('td.d', `из ${row.Учеников}`),
+		h('td.chart', chart),
+		h('td.n'),
+		h('td.n'),
+		h('td.cut.rest.dim', `Уроки с ${start}`),
+		h('td.whom')
+	);
 
 /** @type {(row: Row, chart: Element, absent: Row[], teachers: Api.Person[]) => HTMLElement} */
 function classRow(row, chart, absent, teachers) {
@@ -125,8 +151,8 @@ function foldedRow(classes) {
 	);
 }
 
-/** @type {(rows: Row[], day: number, absent: Row[], teachers: Api.Person[]) => unknown[]} */
-function table(rows, day, absent, teachers) {
+/** @type {(rows: Row[], day: number, absent: Row[], teachers: Api.Person[], lessons: Api.PlannedLesson[]) => unknown[]} */
+function table(rows, day, absent, teachers, lessons) {
 	const ofDay = rows.filter(row => row.День === dayInput(day)),
 		classes = ofDay.filter(row => row.Класс !== TOTAL),
 		total = /** @type {Row} */ (ofDay.at(-1)),
@@ -160,7 +186,10 @@ function table(rows, day, absent, teachers) {
 			h('td.cut', total['Причина неизвестна'] ?? '?'),
 			h('td.whom')
 		),
-		body = classes.map(row => classRow(row, chart(row), absent, teachers)),
+		body = classes.map(row => {
+			const start = row.Нет === null && day === today() && laterStart(row.Класс, lessons);
+			return start ? laterRow(row, chart(row), start) : classRow(row, chart(row), absent, teachers);
+		}),
 		explained = classes.filter((row, i) => body[i].matches('.explained')),
 		folds = classes.length > ROWS_UNFOLDED && explained.length > 1;
 	return [
@@ -201,6 +230,6 @@ export default away =>
 			return [caption('Кого из учеников нет'), h('p', isAwaited ? `${reason}.` : 'За последние две недели уроков не было.')];
 		return [
 			day !== today() && h('p.lead', `${reason}. Вот последний учебный день, ${dayText(day)}.`),
-			table(rows, day, (day === today() && ofToday) || (await rowsOf('absent', {day})), teachers)
+			table(rows, day, (day === today() && ofToday) || (await rowsOf('absent', {day})), teachers, (await away).ofToday)
 		];
 	});

@@ -29,6 +29,7 @@ export async function readAway() {
 		isMissed = (/** @type {Lesson} */ l) => lessons.some(x => x.day === l.day && x.slot === l.slot && x.page.page === l.page.page);
 	return {
 		lessons: [...lessons, ...ofToday.filter(l => +l.substitute && !isMissed(l))].sort((a, b) => a.day - b.day || a.slot - b.slot),
+		ofToday,
 		absences: absencesOf(absences),
 		nameOf: (/** @type {string} */ person) => initials(names.get(person) || 'Учитель')
 	};
