@@ -82,18 +82,17 @@ static struct way find_way(const struct response *r, uint64_t pupil)
 }
 
 /* The council's screens of release 0.4.0 fail on a reason that their portal does not know. So
- * family education is given as another reason, and its name stands in place of a missing
- * destination. */
+ * family education is given as another reason, and has a field of its own. */
 static void put_leaving(struct source *source, const struct fact *fact,
     const Zhurnal__V1__PupilLeft *left, Zhurnal__V1__PupilYear *row)
 {
-    const bool is_family =
+    row->to_family_education =
         left->leaving_reason == ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_FAMILY_EDUCATION;
-    row->leaving_reason =
-        is_family ? ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER : left->leaving_reason;
-    row->destination = is_family && left->destination_part == 0
-        ? source_copy(source, words_of(WORDS_LEAVING_REASON, left->leaving_reason)->report)
-        : source_stated_part(source, fact, left->destination_part, &row->destination_state);
+    row->leaving_reason = row->to_family_education
+        ? ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER
+        : left->leaving_reason;
+    row->destination =
+        source_stated_part(source, fact, left->destination_part, &row->destination_state);
 }
 
 static void put_order(struct source *source, const struct fact *fact, Zhurnal__V1__PupilYear *row)

@@ -232,6 +232,21 @@ const LAST_DAY = 20270526,
 			}
 		],
 		[
+			'family education is shown by its name',
+			async () => {
+				needs('two ninths');
+				const atHome = {leavingReason: 'LEAVING_REASON_OTHER', toFamilyEducation: true},
+					stop = await alter(head, 'GetYearResults', all => ({
+						...all,
+						pupils: all.pupils.map(p => (p.pupil === '913' ? {...p, ...atHome} : p))
+					}));
+				await school.reload(head);
+				await go(head, 'council/tenth');
+				await stop();
+				assert.match(await chosen(head, 'Куда: Демина'), /семейное образование/);
+			}
+		],
+		[
 			'only decisions can be undone here, and each record is named by its step and papers',
 			async () => {
 				needs('all classes are decided');

@@ -394,7 +394,8 @@ static void family_education_is_loaded_from_level_13_on(void **state)
     /* The screens of release 0.4.0 fail on a later reason. */
     assert_int_equal(results_of(f, YEAR, ANNA)->pupils[0]->leaving_reason,
         ZHURNAL__V1__LEAVING_REASON__LEAVING_REASON_OTHER);
-    assert_string_equal(places(f, ANNA), "PROMOTED left на семейное образование;");
+    assert_true(results_of(f, YEAR, ANNA)->pupils[0]->to_family_education);
+    assert_string_equal(places(f, ANNA), "PROMOTED left ;");
 }
 
 /* ---- any order, any interruption ---- */

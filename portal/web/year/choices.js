@@ -32,10 +32,11 @@ import {
 export const LAST_PRIMARY_GRADE = 4;
 export const TO_COLLEGE = 'LEAVING_REASON_COLLEGE',
 	TO_SCHOOL = 'LEAVING_REASON_OTHER_SCHOOL',
+	TO_FAMILY = 'LEAVING_REASON_FAMILY_EDUCATION',
 	ELSEWHERE = 'LEAVING_REASON_OTHER',
 	FINISHED = 'LEAVING_REASON_GRADUATED';
 /** Where a pupil of any grade may leave for. */
-export const waysOut = () => [TO_SCHOOL, ...(me.level >= LEVEL_OF_FAMILIES ? ['LEAVING_REASON_FAMILY_EDUCATION'] : []), ELSEWHERE];
+export const waysOut = () => [TO_SCHOOL, ...(me.level >= LEVEL_OF_FAMILIES ? [TO_FAMILY] : []), ELSEWHERE];
 /** @param {string} next */
 export const isLeaving = next => next.startsWith('LEAVING_REASON_');
 
@@ -80,8 +81,9 @@ export const RETAKES = {
 /** @param {Stage} stage @param {Pupil} p @returns {Choice} */
 function recordedIn(stage, p) {
 	if (stage === ADMISSION) return {decision: p.admission?.decision || '', next: ''};
+	const wayOut = p.toFamilyEducation ? TO_FAMILY : p.leavingReason || ELSEWHERE;
 	/** @type {Partial<Record<Api.PupilPlace, string>>} */
-	const byPlace = {[MOVED]: p.nextClassName, [LEFT]: p.leavingReason || ELSEWHERE, [WAITING]: p.decided?.nextClass},
+	const byPlace = {[MOVED]: p.nextClassName, [LEFT]: wayOut, [WAITING]: p.decided?.nextClass},
 		next = byPlace[p.place] || '';
 	// A journal that keeps no decisions has all that it can get when the pupil has a place.
 	return {decision: p.decided?.decision || (next && !keepsDecisions() && stage.propose(p)) || '', next};
