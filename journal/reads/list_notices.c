@@ -258,10 +258,10 @@ static bool put_start(struct response *r)
     return ok;
 }
 
-static char *subject_of(const struct response *r, uint64_t page)
+static uint64_t subject_of(const struct response *r, uint64_t page)
 {
     const struct fact *opened = pages_find(r->source, page);
-    return source_subject_name(r->source, opened != NULL ? opened->page.subject : 0);
+    return opened != NULL ? opened->page.subject : 0;
 }
 
 static bool put_fact(struct response *r, const struct fact *fact)
@@ -273,7 +273,7 @@ static bool put_fact(struct response *r, const struct fact *fact)
     r->draft.is_comment = fact->kind == KIND(COMMENT_ADDED);
     r->draft.is_reminder = fact->kind == KIND(REMINDER_SENT);
     r->page = page_of(fact);
-    r->draft.subject_name = subject_of(r, r->page);
+    r->draft.subject_name = source_subject_name(r->source, subject_of(r, r->page));
     switch (fact->kind) {
     case KIND(MARK_SET):
         put_work_of_mark(r, fact);
@@ -293,6 +293,7 @@ static bool put_fact(struct response *r, const struct fact *fact)
         return put_substitution(r, fact, pages_find(r->source, page_of(fact)));
     case KIND(LESSON_CANCELLED):
     case KIND(LESSON_MOVED):
+        r->draft.subject_kind = source_subject_kind(r->source, subject_of(r, r->page));
         r->draft.slot = fact->slot;
         r->draft.moved_to_day = fact->change.to_day;
         r->draft.moved_to_slot = fact->change.to_slot;
@@ -406,7 +407,7 @@ static bool add_notice(void *arg, const struct fact *subscription)
     }
     notice->corrected = !notice->taken_back && knows_origin(r, subscription);
     notice->subject_name = is_of_day && (int)notice->absence == r->absence.attendance.code
-        ? subject_of(r, page)
+        ? source_subject_name(r->source, subject_of(r, page))
         : notice->subject_name;
     /* Of what went with a voided lesson, a pupil's mark is told in place of the rest. */
     Zhurnal__V1__Notice *other = find_notice(r, notice->ref);

@@ -184,6 +184,21 @@ void notice_add_start(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SI
     }
 }
 
+/* The slot of a club says nothing to a family. */
+static void add_change_of_club(
+    const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
+{
+    char day[NOTICE_DATE_SIZE];
+    if (notice->taken_back || notice->moved_to_day == 0) {
+        notice_add(out, "занятие %s", notice->taken_back ? "всё же будет" : "отменено");
+    } else if (notice->moved_to_day == notice->day) {
+        notice_add(out, "занятие будет в другое время");
+    } else {
+        notice_add(out, "занятие будет %s", notice_date(notice->moved_to_day, is_short, day));
+    }
+    notice_add_start(notice, out);
+}
+
 static void add_change(const Zhurnal__V1__Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
 {
     char day[NOTICE_DATE_SIZE];
@@ -213,6 +228,8 @@ void notice_add_fact(const Zhurnal__V1__Notice *notice, bool is_short, char out[
         add_plan(notice, is_short, out);
     } else if (notice->topic == TOPIC(HOMEWORK)) {
         add_homework(notice, is_short, out);
+    } else if (notice->topic == TOPIC(TIMETABLE) && notice->subject_kind != 0) {
+        add_change_of_club(notice, is_short, out);
     } else if (notice->topic == TOPIC(TIMETABLE)) {
         add_change(notice, is_short, out);
     } else {

@@ -15,6 +15,7 @@ typedef Zhurnal__V1__Notice Notice;
 enum heading {
     SUBSTITUTIONS,
     CHANGES,
+    CHANGES_OF_CLUBS,
     MARKS,
     ABSENCES,
     DELAYS,
@@ -31,6 +32,7 @@ static const struct {
 } words[HEADINGS] = {
     [SUBSTITUTIONS] = {"замена", "замены", "замен"},
     [CHANGES] = {"изменение уроков", "изменения уроков", "изменений уроков"},
+    [CHANGES_OF_CLUBS] = {"изменение занятий", "изменения занятий", "изменений занятий"},
     [MARKS] = {"отметка", "отметки", "отметок"},
     [ABSENCES] = {"пропуск", "пропуска", "пропусков"},
     [DELAYS] = {"опоздание", "опоздания", "опозданий"},
@@ -44,7 +46,7 @@ static const struct {
 static enum heading heading_of(const Notice *notice)
 {
     if (notice->topic == TOPIC(TIMETABLE)) {
-        return CHANGES;
+        return notice->subject_kind != 0 ? CHANGES_OF_CLUBS : CHANGES;
     }
     if (notice->is_reminder) {
         return REMINDERS;
@@ -137,7 +139,8 @@ static bool is_single(const struct summary *summary)
 
 static bool is_of_changes(const struct summary *summary)
 {
-    return summary->digest_day == 0 && count_under(summary, CHANGES) == summary->count;
+    return summary->digest_day == 0 &&
+        count_under(summary, CHANGES) + count_under(summary, CHANGES_OF_CLUBS) == summary->count;
 }
 
 /* ---- e-mail ---- */
@@ -244,7 +247,7 @@ static void add_single_sms(const Notice *notice, char out[NOTICE_TEXT_SIZE])
     }
     size_t room = room_beside(out, letters_of(fact) + strlen(", "));
     room = is_homework && room > BEFORE_HOMEWORK ? BEFORE_HOMEWORK : room;
-    if (!notice->changes_start && room >= SUBJECT_MIN) {
+    if ((!notice->changes_start || notice->subject_kind != 0) && room >= SUBJECT_MIN) {
         add_cut(notice_lesson(notice), room, out);
         notice_add(out, ", ");
     }

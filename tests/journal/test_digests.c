@@ -475,6 +475,18 @@ static void a_missed_club_is_no_absence(void **state)
     assert_string_equal(newest(f), "absence; ");
 }
 
+static void a_cancelled_club_has_its_kind(void **state)
+{
+    struct rules_fixture *f = *state;
+    open_club(f);
+    STORY(f, GUARDIAN, MONDAY, AT_ONCE);
+    STORY(f, DEPUTY, NEXT_MONDAY, "{'lesson_cancelled': {'page': 135, 'slot': 9}}");
+    assert_int_equal(list_after(f, f->ledger.last - 1, true)->notices[0]->subject_kind,
+        ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_CLUB);
+    STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
+    assert_int_equal(list_after(f, f->ledger.last - 1, true)->notices[0]->subject_kind, 0);
+}
+
 static void an_outlook_has_the_lessons_as_they_will_be(void **state)
 {
     struct rules_fixture *f = *state;
@@ -843,6 +855,7 @@ int main(void)
         TEST(a_planned_work_is_homework_to_an_older_front_end),
         TEST(an_outlook_has_the_next_school_day_and_only_its_topics),
         TEST(a_missed_club_is_no_absence),
+        TEST(a_cancelled_club_has_its_kind),
         TEST(an_outlook_has_the_lessons_as_they_will_be),
         TEST(a_digest_during_lessons_is_too_late_for_its_own_day),
         TEST(outlooks_come_in_pages_and_each_once),

@@ -187,6 +187,30 @@ static void a_single_notice_has_its_fact_in_the_subject(void **state)
     assert_string_equal(summary_sms(&summary, "Лицей", text), "Майя: 12.10 Алгебра, отметка 4");
 }
 
+static void a_club_is_not_called_a_lesson(void **state)
+{
+    static char choir[] = "Хор";
+    (void)state;
+    Zhurnal__V1__Notice *club = add(lev, TOPIC(TIMETABLE), TUESDAY);
+    club->subject_name = choir;
+    club->subject_kind = ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_CLUB;
+    assert_string_equal(summary_text(&summary, text), "Лев. Хор, 13 октября: занятие отменено");
+    club->moved_to_day = TUESDAY;
+    assert_string_equal(
+        summary_text(&summary, text), "Лев. Хор, 13 октября: занятие будет в другое время");
+    club->moved_to_day = TUESDAY + 1;
+    assert_string_equal(
+        summary_text(&summary, text), "Лев. Хор, 13 октября: занятие будет 14 октября");
+    club->taken_back = club->changes_start = true;
+    club->first_slot = 1;
+    club->first_minute = 510;
+    assert_string_equal(summary_sms(&summary, SCHOOL, text),
+        "Школа 38. Лев: 13.10 Хор, занятие всё же будет, приходить к 8:30");
+    cancel_first_lesson();
+    assert_string_equal(summary_subject(&summary, text),
+        "Расписание на 13 октября. Лев: 1 изменение уроков, 1 изменение занятий");
+}
+
 static void an_sms_says_when_to_come(void **state)
 {
     (void)state;
@@ -349,6 +373,7 @@ int main(void)
         TEST(a_digest_says_where_and_how_the_lessons_are_held),
         TEST(works_and_substitutions_have_their_words),
         TEST(a_single_notice_has_its_fact_in_the_subject),
+        TEST(a_club_is_not_called_a_lesson),
         TEST(an_sms_says_when_to_come),
         TEST(an_sms_says_when_to_come_if_that_holds_for_all_children),
         TEST(a_backlog_is_counted),
