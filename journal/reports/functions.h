@@ -46,7 +46,9 @@
  *     slot_of(time), shift_of(time)
  *     is_hour(time, is_new) OVER (… ROWS UNBOUNDED PRECEDING)  whether the lesson is together with
  *                                   no earlier hour of the window, as lesson_time.h says. is_new:
- *                                   it was recorded at feature level 13 or later
+ *                                   it was recorded at feature level 13 or later. A lesson
+ *                                   whose time is NULL is together with nothing
+ *     level_of_families()           LEVEL_OF_FAMILIES, to compare with entry.level
  *
  * The terms for keeping texts are those of rules/retention.h, and a term is named as there:
  *

@@ -1,6 +1,7 @@
 #include "journal/reports/time_functions.h"
 
 #include "journal/reads/shared/pages.h"
+#include "proto/feature_levels.h"
 
 enum { KEPT_BYTES = 2 << 20 };
 
@@ -114,6 +115,13 @@ struct hours {
     bool is_last_an_hour;
 };
 
+static void on_level_of_families(sqlite3_context *context, int count, sqlite3_value **values)
+{
+    (void)count;
+    (void)values;
+    sqlite3_result_int(context, LEVEL_OF_FAMILIES);
+}
+
 /* Lessons that were recorded below feature level 13 were paid by their slots, and lose nothing. */
 static bool is_one_hour(struct hour a, struct hour b)
 {
@@ -178,7 +186,8 @@ int time_functions_add(sqlite3 *db, struct time_functions *times, struct source 
         int arguments;
         void (*function)(sqlite3_context *, int, sqlite3_value **);
     } all[] = {{"lesson_time", 3, on_lesson_time}, {"from_minute", 1, on_from_minute},
-        {"to_minute", 1, on_to_minute}, {"slot_of", 1, on_slot_of}, {"shift_of", 1, on_shift_of}};
+        {"to_minute", 1, on_to_minute}, {"slot_of", 1, on_slot_of}, {"shift_of", 1, on_shift_of},
+        {"level_of_families", 0, on_level_of_families}};
     *times = (struct time_functions){.of_query = of_query};
     arena_init(&times->arena, JOURNAL_ARENA_LIMIT);
     int result = sqlite3_create_window_function(db, "is_hour", 2, flags, NULL, on_hour_step,

@@ -8,6 +8,7 @@
 
 /* TEACHER holds PAGE of 5А, and these. The last four are pages of 5А too. */
 enum { PAGE_OF_5B = 140, EXTRA_PAGE, CLUB_PAGE, AFTER_SCHOOL_PAGE, OTHER_AFTER_SCHOOL_PAGE };
+enum { LATE_CLASS = 160, MIXED_GROUP, MIXED_PAGE };
 enum { EXTRACURRICULAR = 1, CLUB, AFTER_SCHOOL };
 enum { DAY = SET_UP_DAY + 1, NEXT_MONDAY = 20261130 };
 
@@ -132,6 +133,54 @@ static void lessons_of_level_12_are_together_only_at_one_slot(void **state)
     assert_string_equal(rows_of(f, "workload", MONDAY), "Магомадов | 2 | 0 | 0 | 0 | 0 | 0 | 0\n");
 }
 
+/* A lesson of 5Б, and one of the group of Anna and Boris. LATE_CLASS is of the second shift. */
+static void hold_with_a_group(struct rules_fixture *f, bool moves_before_joining)
+{
+    STORY(f, DEPUTY, DAY,
+        "{'class_formed': {'class_id': %d, 'year': 100, 'grade': 5, 'letter': 'В', 'shift': 2}},"
+        "{'group_formed': {'group': %d, 'year': 100, 'name': 'Сборная'}},"
+        "{'page_opened': {'page': %d, 'group': %d, 'subject': %d, 'year': 100}},"
+        "{'teaching_assigned': {'teacher': %d, 'page': %d, 'from_day': %d}}",
+        LATE_CLASS, MIXED_GROUP, MIXED_PAGE, MIXED_GROUP, SUBJECT, TEACHER, MIXED_PAGE, DAY);
+    if (moves_before_joining) {
+        rules_move_pupil(f, ANNA, CLASS, LATE_CLASS, DAY);
+    }
+    STORY(f, DEPUTY, DAY,
+        "{'group_joined': {'group': %d, 'pupil': %d}}, {'group_joined': {'group': %d, 'pupil': "
+        "%d}}",
+        MIXED_GROUP, ANNA, MIXED_GROUP, BORIS);
+    rules_wait_until(f, MONDAY, AT(18, 0));
+    hold(f, PAGE_OF_5B, MONDAY, 1, 0);
+    hold(f, MIXED_PAGE, MONDAY, 1, 0);
+}
+
+static void at_level_12_a_group_of_two_shifts_is_an_hour_of_its_own(void **state)
+{
+    struct rules_fixture *f = *state;
+    hold_with_a_group(f, true);
+    rules_raise_level(f, LEVEL_OF_FAMILIES);
+    assert_string_equal(rows_of(f, "workload", MONDAY), "Магомадов | 2 | 0 | 0 | 0 | 0 | 0 | 0\n");
+}
+
+/* Release 0.4.0 took the last class of the group's first pupil. */
+static void at_level_12_a_pupil_who_moves_gives_the_group_two_shifts(void **state)
+{
+    struct rules_fixture *f = *state;
+    hold_with_a_group(f, false);
+    assert_string_equal(rows_of(f, "workload", MONDAY), "Магомадов | 1 | 0 | 1 | 0 | 0 | 0 | 0\n");
+    rules_move_pupil(f, ANNA, CLASS, LATE_CLASS, TUESDAY);
+    assert_string_equal(rows_of(f, "workload", MONDAY), "Магомадов | 2 | 0 | 0 | 0 | 0 | 0 | 0\n");
+}
+
+static void a_move_at_level_13_leaves_the_pay_of_a_group(void **state)
+{
+    struct rules_fixture *f = *state;
+    hold_with_a_group(f, false);
+    rules_raise_level(f, LEVEL_OF_FAMILIES);
+    rules_move_pupil(f, ANNA, CLASS, LATE_CLASS, TUESDAY);
+    assert_string_equal(rows_of(f, "workload", MONDAY), "Магомадов | 1 | 0 | 1 | 0 | 0 | 0 | 0\n");
+}
+
 static void a_later_change_of_shift_leaves_the_pay_of_a_past_day(void **state)
 {
     struct rules_fixture *f = *state;
@@ -245,14 +294,17 @@ static void only_lessons_can_be_missed(void **state)
         "Бакаев | 1 | 1 | 0 | 0 | 0 | 1 | 0 |  | \n");
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
+#define TEST(name)       cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
+#define TEST_AT_12(name) cmocka_unit_test_setup_teardown(name, set_up_at_level_12, rules_tear_down)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {TEST(the_same_bell_at_two_times_is_two_hours),
         TEST(lessons_that_share_half_of_their_time_are_two_hours),
-        cmocka_unit_test_setup_teardown(
-            lessons_of_level_12_are_together_only_at_one_slot, set_up_at_level_12, rules_tear_down),
+        TEST_AT_12(lessons_of_level_12_are_together_only_at_one_slot),
+        TEST_AT_12(at_level_12_a_group_of_two_shifts_is_an_hour_of_its_own),
+        TEST_AT_12(at_level_12_a_pupil_who_moves_gives_the_group_two_shifts),
+        TEST_AT_12(a_move_at_level_13_leaves_the_pay_of_a_group),
         TEST(a_later_change_of_shift_leaves_the_pay_of_a_past_day),
         TEST(each_kind_is_paid_apart_and_a_minute_of_two_groups_counts_once),
         TEST(a_lesson_is_missing_only_after_its_end),

@@ -77,12 +77,24 @@ static bool is_paid_before(const struct model_lesson *a, const struct model_less
                                                               : a->record.number < b->record.number;
 }
 
+/* Below level 13 a lesson is an hour of its own, unless all its classes were formed in its shift.
+ */
+static bool is_alone(const struct model *m, const struct model_lesson *l)
+{
+    const unsigned classes = model_classes_of(m->pages[l->taught_page].pupils);
+    bool differs = classes == 0;
+    for (unsigned i = 0; i < m->n_classes; i++) {
+        differs = differs || (MODEL_HAS(classes, i) && m->shifts[i] != l->shift);
+    }
+    return differs && !l->record.is_new;
+}
+
 /* What was recorded below level 13 is together only at one slot, as it was paid then. */
 static bool is_paid(const struct model *m, const struct model_lesson *l)
 {
     MODEL_EACH_LESSON (other, m, l->day) {
         if (is_held_by(other, l->record.teacher) && is_paid_before(other, l) &&
-            model_are_together(m, l, other) &&
+            model_are_together(m, l, other) && !is_alone(m, l) && !is_alone(m, other) &&
             (other->slot == l->slot || (other->record.is_new && l->record.is_new)) &&
             is_paid(m, other)) {
             return false;

@@ -12,9 +12,25 @@ lesson_by AS MATERIALIZED (     -- it is grouped by pages first, so that lesson_
     FROM held l LEFT JOIN teaching t ON t.page = l.page AND t.teacher = l.teacher AND l.day BETWEEN t.from_day AND t.to_day
     WHERE l.day BETWEEN :from AND :to AND NOT l.is_imported GROUP BY +l.page, l.id),
 other_kind AS MATERIALIZED (SELECT page, subject_kind FROM optional_page WHERE subject_kind IS NOT NULL),
+-- Release 0.4.0 took a page's shift from the last class of its first pupil. So that a lesson of that time loses no hour, it is
+-- together with nothing, unless all classes that its pupils had then were formed in its shift.
+old_shift AS MATERIALIZED (
+    SELECT DISTINCT m.pupil, c.year, max(c.shift, 1) AS shift
+    FROM (SELECT id, pupil, class_id FROM pupil_enrolled UNION ALL SELECT id, pupil, to_class FROM pupil_moved) m
+    JOIN class_formed c USING (class_id) JOIN entry e ON e.entry = m.id >> 10 WHERE e.level < level_of_families()),
+only_shift AS MATERIALIZED (
+    SELECT page, min(shift) AS shift FROM (
+        SELECT p.page, max(c.shift, 1) AS shift FROM page_opened p JOIN class_formed c USING (class_id)
+        UNION ALL SELECT p.page, s.shift FROM page_opened p JOIN old_shift s USING (pupil, year)
+        UNION ALL SELECT p.page, s.shift FROM page_opened p JOIN group_joined j USING ("group")
+        JOIN entry e ON e.entry = j.id >> 10 JOIN old_shift s ON s.pupil = j.pupil AND s.year = p.year
+        WHERE e.level < level_of_families())
+    GROUP BY page HAVING min(shift) = max(shift)),
 taught AS (
     SELECT l.*, k.subject_kind, is_guest OR on_leave IS NOT NULL AS is_other,
-           is_hour(l.time, (SELECT e.level >= 13 FROM entry e WHERE e.entry = l.place >> 10)) OVER (
+           is_hour(iif(e.level >= level_of_families() OR s.shift = shift_of(l.time), l.time, NULL),
+                   e.level >= level_of_families()) OVER (
                PARTITION BY l.teacher, l.day, k.subject_kind ORDER BY is_guest OR on_leave IS NOT NULL, l.time, l.place
                ROWS UNBOUNDED PRECEDING) AS is_hour
-    FROM lesson_by l LEFT JOIN other_kind k USING (page))
+    FROM lesson_by l LEFT JOIN other_kind k USING (page) LEFT JOIN only_shift s USING (page)
+    LEFT JOIN entry e ON e.entry = l.place >> 10)
