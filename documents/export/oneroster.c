@@ -36,7 +36,7 @@ static const struct {
         COMMON "title,grades,courseSourcedId,classCode,classType,location,schoolSourcedId,"
                "termSourcedIds,subjects,subjectCodes,periods,metadata.shift,"
                "metadata.classSourcedId,metadata.groupSourcedId,metadata.userSourcedId,"
-               "metadata.beginDate,metadata.endDate"},
+               "metadata.beginDate,metadata.endDate,metadata.halfYearCourseSourcedIds"},
     [ONEROSTER_ENROLLMENTS] = {"enrollments.csv",
         COMMON "classSourcedId,schoolSourcedId,userSourcedId,role,primary,beginDate,endDate"},
     [ONEROSTER_CATEGORIES] = {"categories.csv", COMMON "title"},

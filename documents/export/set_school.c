@@ -84,6 +84,20 @@ static void write_subjects(struct school_export *x)
     }
 }
 
+static const char *list_half_years(struct school_export *x, const Zhurnal__V1__ClassFormed *formed)
+{
+    const held_fact *held =
+        holdings_find(x->lists, EVENT_KIND(HALF_YEAR_MARKS_SET), formed->year, formed->grade);
+    const char *text = "";
+    for (size_t i = 0; held != NULL && i < held_event(held)->half_year_marks_set->n_subjects; i++) {
+        const uint64_t subject = held_event(held)->half_year_marks_set->subjects[i];
+        if (holdings_subject(x->lists, subject) != NULL) {
+            text = job_format(x->lists, "%s%s%" PRIu64, text, text[0] != '\0' ? "," : "", subject);
+        }
+    }
+    return text;
+}
+
 static void write_class(struct school_export *x, const Zhurnal__V1__ClassFormed *formed)
 {
     ONEROSTER_ROW(&x->set, ONEROSTER_CLASSES, {"sourcedId", .number = formed->class_id},
@@ -92,7 +106,8 @@ static void write_class(struct school_export *x, const Zhurnal__V1__ClassFormed 
         {"courseSourcedId", .text = HOMEROOM}, {"classType", .text = "homeroom"},
         {"schoolSourcedId", .number = x->options.school},
         {"termSourcedIds", .number = formed->year},
-        {"shift", .number = holdings_shift(x->lists, formed, x->lists->today)});
+        {"shift", .number = holdings_shift(x->lists, formed, x->lists->today)},
+        {"halfYearCourseSourcedIds", .text = list_half_years(x, formed)});
     x->counts.classes++;
 }
 

@@ -164,7 +164,7 @@ static void read_files(struct lists *l, const void *arg)
         l->is_unreadable = job_has_faults(l);
         roster_prepare(l);
     }
-    l->holdings->request.with_old_marks = marks_are_in_files(l);
+    l->holdings->request.with_old_marks = marks_are_in_files(l) || half_years_are_in_files(l);
 }
 
 int lists_read(struct lists *l, const struct lists_file *files, size_t count)
@@ -215,6 +215,7 @@ static void plan_school(struct lists *l)
     periods_plan(l);
     subjects_plan(l);
     classes_plan(l);
+    half_years_plan(l);
     if (l->roster->is_set) {
         people_read_roster(l);
     } else {

@@ -11,6 +11,7 @@ void years_plan(struct lists *l);
 void periods_plan(struct lists *l);
 void subjects_plan(struct lists *l);
 void classes_plan(struct lists *l);
+void half_years_plan(struct lists *l);
 void people_read_roster(struct lists *l);
 void people_read_lists(struct lists *l);
 void calendar_plan(struct lists *l);
@@ -71,6 +72,11 @@ bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct 
 bool classes_check_year(struct lists *l, struct place place, uint64_t held, uint64_t wanted);
 /* The first grade that a field such as "09,10" names; 0: none from 1 to 12. */
 unsigned classes_grade_of(struct lists *l, const char *text);
+
+/* ---- half_years.c ---- */
+
+/* If so, half_years_plan() needs the final marks of the journal. */
+bool half_years_are_in_files(const struct lists *l);
 
 /* ---- people.c ---- */
 

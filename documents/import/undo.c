@@ -405,6 +405,7 @@ static const struct listed_kind {
     {KIND(PUPIL_ENROLLED), THING_PUPILS, KIND(PERSON_REGISTERED), 0},
     {KIND(GUARDIAN_LINKED), THING_PUPILS, KIND(PERSON_REGISTERED), KIND(PERSON_REGISTERED)},
     {KIND(YEAR_DECIDED), THING_DECISIONS, KIND(PUPIL_ENROLLED), 0},
+    {KIND(HALF_YEAR_MARKS_SET), THING_YEAR, KIND(SCHOOL_YEAR_OPENED), 0},
     {KIND(SUBJECT_DEFINED), THING_SUBJECTS, 0, 0},
     {KIND(CLASS_FORMED), THING_CLASSES, 0, 0},
     {KIND(CLASS_SHIFT_SET), THING_CLASSES, KIND(CLASS_FORMED), 0},
@@ -447,6 +448,11 @@ static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
         break;
     case EVENT_KIND(PERIOD_DEFINED):
         NEED(SCHOOL_YEAR_OPENED, e->period_defined->year);
+        break;
+    case EVENT_KIND(HALF_YEAR_MARKS_SET):
+        for (size_t i = 0; i < e->half_year_marks_set->n_subjects; i++) {
+            NEED(SUBJECT_DEFINED, e->half_year_marks_set->subjects[i]);
+        }
         break;
     case EVENT_KIND(CLASS_FORMED):
         NEED(SCHOOL_YEAR_OPENED, e->class_formed->year);
@@ -570,7 +576,8 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
         return SAY(l, "only the pupil's card in the portal can restore the access",
             "вернуть доступ можно в карточке ученика");
     }
-    if (e->kind_case == EVENT_KIND(JOURNAL_STARTED)) {
+    if (e->kind_case == EVENT_KIND(JOURNAL_STARTED) ||
+        e->kind_case == EVENT_KIND(HALF_YEAR_MARKS_SET)) {
         return SAY(l, "it can only be set again", "его можно только задать заново");
     }
     if (e->kind_case == EVENT_KIND(CLASS_SHIFT_SET) && e->day < l->today) {
@@ -665,6 +672,9 @@ static const char *describe(struct lists *l, const Zhurnal__V1__Event *e, uint64
     case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
         return job_format(l, SAY(l, "leading the class %s", "классное руководство в %s"),
             holdings_class_name(l, key.a));
+    case EVENT_KIND(HALF_YEAR_MARKS_SET):
+        *person = 0;
+        return SAY(l, "marking by half-years", "оценивание по полугодиям");
     case EVENT_KIND(JOURNAL_STARTED):
         return SAY(l, "the first day of the journal", "первый день журнала");
     default:

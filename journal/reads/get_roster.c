@@ -52,6 +52,8 @@ static const struct part {
     /* These two are read only for old marks. */
     {ROW_LESSON, {0}},
     {ROW_FINALS, {0}},
+    /* A token has the number of its part, so new parts go at the end. */
+    {ROW_HALF_YEARS, {KIND(HALF_YEAR_MARKS_SET)}},
 };
 
 struct roster_answer {
@@ -127,6 +129,9 @@ static bool is_wanted(
     }
     if (fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED)) {
         return is_listed && fact->guardian.pupil == id;
+    }
+    if (fact->kind == KIND(HALF_YEAR_MARKS_SET)) { /* It also has a fact for each subject. */
+        return is_listed && fact->course.subject == 0;
     }
     if (fact->kind == KIND(PERSON_REGISTERED) || fact->kind == KIND(PERSON_UPDATED)) {
         const struct fact_row own = {

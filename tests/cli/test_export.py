@@ -111,6 +111,14 @@ def make_it_untidy(school, chance):
         if school.record(*words, **others):
             taken.add(name)
 
+    eldest = max(classes.values(), key=lambda formed: formed.grade)
+    record("half-year subject", school_pb2.ROLE_HEAD, LAST_DAY, subject_defined={"subject": 9001, "name": "Астрономия"})
+    record(
+        "half-year choice",
+        school_pb2.ROLE_HEAD,
+        school.read("GetRoster", journal_pb2).today,
+        half_year_marks_set={"year": eldest.year, "grade": eldest.grade, "subjects": [9001]},
+    )
     for who in enrolled[:2]:
         other = next(
             c for c in classes.values() if c.grade == classes[who.class_id].grade and c.class_id != who.class_id
@@ -198,6 +206,9 @@ def view(school):
         for grant in person.grants:
             if grant.role == school_pb2.ROLE_GUARDIAN:
                 seen["parents"][names[person.person], names[grant.pupil]] += 1
+    subjects = {defined.subject: defined.name for defined in school.events("subject_defined")}
+    for chosen in school.events("half_year_marks_set"):
+        seen["half-years"].update((chosen.grade, subjects[subject]) for subject in chosen.subjects)
     for page in school.pages():
         where = (page.class_name, page.subject_name)
         seen["teachers"][where, tuple(sorted(teacher.name for teacher in page.teachers))] += 1
@@ -414,6 +425,7 @@ def main():
         "restriction",
         "text",
         "brought",
+        "half-years",
         "marks",
         "means",
         "final marks",

@@ -77,6 +77,9 @@ struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *
         return KEY(SCHOOL_YEAR_OPENED, e->school_year_opened->year, 0);
     case EVENT_KIND(PERIOD_DEFINED):
         return KEY(PERIOD_DEFINED, e->period_defined->period, 0);
+    case EVENT_KIND(HALF_YEAR_MARKS_SET):
+        return KEY(
+            HALF_YEAR_MARKS_SET, e->half_year_marks_set->year, e->half_year_marks_set->grade);
     case EVENT_KIND(CALENDAR_DAY_SET):
         return KEY(CALENDAR_DAY_SET, e->day, 0);
     case EVENT_KIND(SUBJECT_DEFINED):

@@ -5,6 +5,7 @@
  *     persons, years, periods, subjects, classes, groups, pages    (its id)
  *     RoleGranted, RoleRevoked                                     (person, role)
  *     ClassShiftSet                                                (class)
+ *     HalfYearMarksSet                                             (year, grade)
  *     CalendarDaySet                                               (day)
  *     ClassTeacherAssigned, ClassTeacherEnded                      (class, teacher)
  *     TeachingAssigned, TeachingEnded                              (page, teacher)
