@@ -17,14 +17,14 @@ other_kind AS MATERIALIZED (SELECT page, subject_kind FROM optional_page WHERE s
 old_shift AS MATERIALIZED (
     SELECT DISTINCT m.pupil, c.year, max(c.shift, 1) AS shift
     FROM (SELECT id, pupil, class_id FROM pupil_enrolled UNION ALL SELECT id, pupil, to_class FROM pupil_moved) m
-    JOIN class_formed c USING (class_id) JOIN entry e ON e.entry = m.id >> 10 WHERE e.level < level_of_families()),
+    JOIN class_formed c USING (class_id) WHERE (SELECT level FROM entry WHERE entry = m.id >> 10) < level_of_families()),
 only_shift AS MATERIALIZED (
     SELECT page, min(shift) AS shift FROM (
         SELECT p.page, max(c.shift, 1) AS shift FROM page_opened p JOIN class_formed c USING (class_id)
         UNION ALL SELECT p.page, s.shift FROM page_opened p JOIN old_shift s USING (pupil, year)
         UNION ALL SELECT p.page, s.shift FROM page_opened p JOIN group_joined j USING ("group")
-        JOIN entry e ON e.entry = j.id >> 10 JOIN old_shift s ON s.pupil = j.pupil AND s.year = p.year
-        WHERE e.level < level_of_families())
+        JOIN old_shift s ON s.pupil = j.pupil AND s.year = p.year
+        WHERE (SELECT level FROM entry WHERE entry = j.id >> 10) < level_of_families())
     GROUP BY page HAVING min(shift) = max(shift)),
 taught AS (
     SELECT l.*, k.subject_kind, is_guest OR on_leave IS NOT NULL AS is_other,
