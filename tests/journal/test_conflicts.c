@@ -15,7 +15,14 @@
 #define MOVE      "{'lesson_moved': {'page': 130, 'slot': %d, 'to_day': %d, 'to_slot': %d}}"
 #define ROOM      "{'lesson_room_set': {'page': 130, 'slot': 1, 'room': '42'}}"
 #define BELL      "{'slot': %d, 'from_minute': %d, 'to_minute': %d}"
-#define BELLS     "{'bell_schedule_set': {'weekdays': [1], %s 'bells': [" BELL "]}}"
+#define BELLS     "{'bell_schedule_set': {'weekdays': [1], %s 'bells': [" BELL "," LATER_BELLS "]}}"
+#define LATER_BELLS                                      \
+    "{'slot': 2, 'from_minute': 610, 'to_minute': 650}," \
+    "{'slot': 3, 'from_minute': 660, 'to_minute': 700}," \
+    "{'slot': 4, 'from_minute': 710, 'to_minute': 750}," \
+    "{'slot': 5, 'from_minute': 760, 'to_minute': 800}," \
+    "{'slot': 6, 'from_minute': 810, 'to_minute': 850}," \
+    "{'slot': 7, 'from_minute': 860, 'to_minute': 900}"
 #define SUBSTITUTE                                                                   \
     "{'substitution_set': {'absent': 21, 'substitute': 22, 'page': %d, 'slot': %d, " \
     "'from_day': %d, 'to_day': %d}}"
@@ -173,6 +180,15 @@ static void a_second_shift_without_bells_is_not_booked_twice(void **state)
     EXPECT("bells 1123-1130: 132 +0;");
     STORY(f, DEPUTY, NEXT_MONDAY, BELLS, "'shift': 2,", 1, 540, 580);
     EXPECT("bells 1123-1123: 132 +0;teacher 1130-1130: 130 132 +0;room 1130-1130: 130 132 +0;");
+}
+
+static void a_lesson_after_the_last_bell_has_no_time(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, MONDAY, HOUR, SIXTH_PAGE, 7, "24");
+    EXPECT("");
+    STORY(f, DEPUTY, NEXT_MONDAY, HOUR, SIXTH_PAGE, 8, "24");
+    EXPECT("bells 1130-1130: 132 +0;");
 }
 
 static void bells_may_count_on_through_both_shifts(void **state)
@@ -372,6 +388,7 @@ int main(void)
         TEST(a_room_is_free_on_a_distance_day),
         TEST(pupils_have_two_lessons_but_may_leave_a_club),
         TEST(a_second_shift_without_bells_is_not_booked_twice),
+        TEST(a_lesson_after_the_last_bell_has_no_time),
         TEST(bells_may_count_on_through_both_shifts),
         TEST(a_group_lacks_bells_if_none_of_its_classes_has_its_time),
         TEST(substitutions_stay_when_a_teacher_returns_early),

@@ -361,7 +361,8 @@ struct lesson_time bells_find(
     }
     const bool has_morning_bells = found != NULL && rank_of(found) == 0 &&
         found->event->bell_schedule_set->n_bells <= SHIFT_LESSONS_MAX;
-    time.lacks_own_bells = (time.shift > 1 && has_morning_bells) ||
+    time.lacks_own_bells = (found != NULL && bell == NULL) ||
+        (time.shift > 1 && has_morning_bells) ||
         (classes.count > 1 && differs_from_classes(bells, opened, &classes, day, time));
     return time;
 }

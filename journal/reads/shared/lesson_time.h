@@ -10,7 +10,8 @@ struct lesson_time {
     uint32_t slot;
     uint32_t shift;                  /* From 1. */
     uint32_t from_minute, to_minute; /* Both are 0 if it has no bell. */
-    bool lacks_own_bells; /* Its minutes are those of other classes, and are probably wrong. */
+    /* Its minutes are those of other classes and probably wrong, or its bells end before it. */
+    bool lacks_own_bells;
 };
 
 /* Whether two lessons of one day are held at once: they are of one shift, and share more than half

@@ -329,12 +329,15 @@ static struct model_time bell_for(
     return bells != NULL ? model_bell(&bells->bells, l->slot) : (struct model_time){0};
 }
 
-/* A second shift has got the bells of the morning, or a group begins when none of its classes does.
- */
+/* Its bells do not have its number, a second shift has got the bells of the morning, or a group
+ * begins when none of its classes does. */
 static bool lacks_bells(
     const struct model *m, const struct page_day *p, const struct model_lesson *l)
 {
     const struct model_change *bells = bells_on(m, p, l->day);
+    if (bells != NULL && l->time.to == 0) {
+        return true;
+    }
     if (l->shift > 1 && bells != NULL && bells->classes == 0 && bells->shift == 0 &&
         bells->bells.last_slot <= BELLS_OF_ONE_SHIFT) {
         return true;

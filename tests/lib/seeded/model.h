@@ -100,7 +100,7 @@ struct model_lesson {
     const struct model_hour *hour; /* From which it comes, or NULL. */
     bool is_at_own_hour;
     const struct model_change *found_nothing; /* It has cancelled or moved no lesson here. */
-    bool lacks_bells; /* It has the school's minutes, which were not meant for it. */
+    bool lacks_bells; /* It has no minutes, or the school's, which were not meant for it. */
     unsigned shift;
     struct model_time time;
     unsigned room, usual_room;
