@@ -72,6 +72,11 @@ def keeps_rows(old, new):
     return all(any(has_grown(row["values"], other["values"]) for other in rest) for row in old)
 
 
+def gains_only_today(old, new):
+    """The first cell of a row is its day. The recorded journals end on 22 December."""
+    return old == [row for row in new if row in old or row["values"][0]["text"] != "22.12.2023"]
+
+
 # Corrected results that may differ in one way only: the path, and what must hold of the old and the new value.
 # The erased pupil of format 3 has an own page, whose plan stands in a draft. It is hidden now, and the act says that it stays.
 ONLY_SO = {
@@ -82,4 +87,9 @@ ONLY_SO = {
     # The register of corrections named no class and no subject, and lacked most changes of signed results.
     **{f"RunReport corrections.messages.{field}": has_grown for field in ("columns", "columnNames", "rows.values")},
     "RunReport corrections.messages.rows": keeps_rows,
+    # A lesson of today that had ended was no gap until somebody recorded a later one.
+    "RunReport gaps.messages.rows": gains_only_today,
+    # The pay sheet has further columns at its end, for clubs and other kinds of subjects.
+    **{f"RunReport workload.messages.{field}": has_grown for field in ("columns", "columnNames", "rows.values")},
+    "ListReports.messages.reports.summedColumns": has_grown,
 }
