@@ -7,7 +7,7 @@ const {follow, plain, texts} = require('./talk_lib.js');
 
 const FOR_EVERYONE = ['README', 'offline'];
 // The tests type on an English keyboard.
-const KEYS = {Н: 'y', '↑': 'ArrowUp'};
+const KEYS = {Н: 'y', '↓': 'ArrowDown'};
 
 /**
  * @param {import('playwright-core').Page} p

@@ -106,7 +106,7 @@ const STUBS = {
 			return answer;
 		}
 		export const send = (path, request) => fresh('Append', request);`,
-	'lib/me.js': `export const me = {person: '1', session: host.session, short: 'У.', level: 11, role: 'ROLE_SUBJECT_TEACHER', roles: []}, school = {}, holds = () => true;`,
+	'lib/me.js': `export const me = {person: '1', session: host.session, short: 'У.', level: 11, role: 'ROLE_SUBJECT_TEACHER', roles: []}, school = {}, holds = () => true, periodsOf = () => [], subjectOf = () => ({});`,
 	'lib/device.js': `export const isOwn = () => host.isOwn, onOwn = () => {}, keep = async () => {}, find = async () => [];`,
 	'lib/files.js': `export const upload = async () => {};`,
 	'lib/drafts.js': `export const watch = () => {}, turnTo = async () => {}, all = () => [], hasFailed = () => false;`
