@@ -34,6 +34,8 @@ async function openAbsence(p, day) {
 }
 
 async function endsEachConflict() {
+	const bells = Array.from({length: 6}, (x, i) => ({slot: i + 1, fromMinute: 510 + 45 * i, toMinute: 550 + 45 * i}));
+	await record({bellScheduleSet: {weekdays: [1, 2, 3, 4, 5], bells}});
 	await record(away(TITOV, MONDAY, WEDNESDAY));
 	for (const day of [MONDAY, TUESDAY, WEDNESDAY])
 		await record({day, substitutionSet: {absent: TITOV, substitute: AGEEVA, page: '507', slot: 3, fromDay: day, toDay: day}});
@@ -78,6 +80,9 @@ async function endsEachConflict() {
 	await deputy.waitForSelector('.conflicts >> text=/недели: 1$/');
 	await deputy.click('.conflicts >> text=Открыть день');
 	await deputy.waitForURL(new RegExp(`plan/school/${MONDAY}`));
+	await deputy.waitForSelector('.sought');
+	await picture('conflicts-day');
+	assert.deepEqual(await deputy.$$eval('.sought', items => items.map(item => item.dataset.key.slice(-5)).sort()), ['4/505', '4/506']);
 	await record({timetableSet: {page: '506', hours: hours(() => 2, '25')}});
 	assert.equal((await timetable({conflicts: true})).conflicts, undefined);
 }

@@ -195,6 +195,51 @@ async function undoesWhatGoesTogether() {
 	assert.deepEqual(await given(), [1, 1, 3, 3]);
 }
 
+async function joinsTwoClassesForALesson() {
+	needs('a room goes with');
+	await school.go(deputy, `plan/school/${MONDAY}`);
+	await row(2, '5А').getByText('ещё').click();
+	await deputy.click('.popup >> text=/Занятый.учитель/');
+	await deputy.locator('.popup select').selectOption(OTHER_ENGLISH);
+	await deputy.click('.popup .go');
+	await deputy.waitForSelector('.popup .bad >> text=/занят.*9А.*в.своём.кабинете/');
+	await school.sends(deputy, () => deputy.click('.popup .go'));
+	const given = (await lessonsOf({wholeSchool: true}, MONDAY)).find(l => l.substitute === OTHER_ENGLISH);
+	assert.deepEqual([given.room, given.joinedPages.length], ['42', 1]);
+}
+
+async function namesWhatNewBellsHaveCombined() {
+	needs('a club');
+	await school.go(deputy, `plan/class/91/${TODAY}`);
+	await deputy.click('text=/Добавить.звонки/');
+	assert.equal(await deputy.getByLabel('В какие дни').inputValue(), '1,2,3,4,5');
+	await deputy.getByLabel('Название').fill('Выпускники');
+	await deputy.getByLabel('Классы').fill('9А');
+	await deputy.getByLabel('Урок в строке').fill('8:30-9:10\n9:15-9:55\n10:05-10:45');
+	await deputy.getByLabel('С какого дня').fill('07.12.2026');
+	await school.sends(deputy, () => deputy.click('.bell-sets form .go'));
+	await deputy.waitForSelector('.combined');
+	await picture('combined');
+	assert.deepEqual(await texts(deputy, '.combined li'), [
+		'Магомадова М. М., 2А и 4А: 15 уроков в неделю',
+		'Хамидова М. Х., 8А и 9А: 5 уроков в неделю'
+	]);
+	await deputy.click('.bell-sets .act >> text=Отменить');
+	await deputy.waitForSelector('.combined li >> text=Хамидова', {state: 'detached'});
+}
+
+async function warnsOfALessonAfterTheLastBell() {
+	needs('a club');
+	await school.go(deputy, `plan/teacher/${HISTORY}/${FRIDAY}`);
+	await inMenu(deputy, cellOf(deputy, FRIDAY, 5).filter({hasText: 'История'}), 'Перенести');
+	await deputy.getByLabel('Урок', {exact: true}).fill('7');
+	await deputy.click('.popup .go');
+	await deputy.waitForSelector('.popup .bad >> text=/На.7-й.урок.нет.звонка/');
+	await school.sends(deputy, () => deputy.click('.popup .go'));
+	await deputy.waitForSelector('.conflicts >> text=/Нет.звонка.*/');
+	assert.match((await texts(deputy, '.conflicts tbody tr')).join('\n'), /нет времени\s*6А, 7-й урок/);
+}
+
 async function dividesInMidYear() {
 	const teacher = await school.visit('teacher'),
 		lessonHeld = {lesson: 1, page: HISTORY_PAGE, slot: 4, topic: 'Крестовые походы'},
@@ -224,6 +269,9 @@ async function dividesInMidYear() {
 		["a teacher's week of two shifts is in the order of the clock", ordersByTheClock],
 		['a lesson goes to a free room for one day, and back', changesTheRoom],
 		['a room goes with its substitute, and a combined class stays together', undoesWhatGoesTogether],
+		['a busy teacher takes another class into her own room', joinsTwoClassesForALesson],
+		['new bells name the lessons that they have combined, also in a later week', namesWhatNewBellsHaveCombined],
+		['a lesson after the last bell is warned of, and then is a conflict', warnsOfALessonAfterTheLastBell],
 		['groups that are formed in mid-year take the coming lessons of their class', dividesInMidYear]
 	];
 	const good = await run(tests, school.windows, setUp);

@@ -8,6 +8,7 @@ import {isOtherYear, me, school, schoolDays, yearDay} from '../lib/me.js';
 import {button, empty, fill, go, h, many, select, tabs} from '../lib/ui.js';
 import {bells} from '../setup/bells.js';
 import {askWhoIsAway} from '../timetable/absence.js';
+import {soughtLessons} from '../timetable/conflicts.js';
 import {makeCover} from '../timetable/cover.js';
 import {calendarDay, dayTitle, intoYear, isWorkingDay, weekOf, workingDay} from '../timetable/days.js';
 import {finishOnLeaving, openEditor} from '../timetable/editor.js';
@@ -83,6 +84,8 @@ const loadLink = () =>
 async function schoolDay(root, day) {
 	const [before, after] = [workingDay(addDays(day, -1), -1), workingDay(addDays(day, 1))],
 		[cover, grid] = [h('section.uncovered'), h('div')],
+		/** @type {string[]} */
+		sought = [],
 		editor = await openEditor(day, intoYear(after), draw),
 		drawCover = makeCover({day, nextDay: after}, {...editor, preview: drawGrid}, mayChange()),
 		wall = button('Лист замен', () => editor.finish().then(printWall, editor.complain));
@@ -98,12 +101,13 @@ async function schoolDay(root, day) {
 			hasLessons = timetable.lessons.some(l => l.day === day);
 		fill(grid, [
 			!hasLessons && h('p.lead', 'В этот день уроков нет.', off?.noLessons ? ` ${off.reason || ''}` : hint),
-			schoolGrid(timetable, day, cellOpener(editor))
+			schoolGrid(timetable, day, cellOpener(editor), sought)
 		]);
 	}
 	function draw() {
 		const timetable = editor.timetable(),
 			ofDay = timetable.lessons.filter(l => l.day === day);
+		if (soughtLessons.length) sought.splice(0, sought.length, ...soughtLessons.splice(0));
 		fill(cover, drawCover(timetable));
 		drawGrid();
 		wall.classList.toggle('go', ofDay.some(l => isChanged(l) || hasOtherRoom(l)) && !ofDay.some(needsTeacher));
@@ -111,6 +115,7 @@ async function schoolDay(root, day) {
 	draw();
 	const days = stepper(dayTitle(day), ['Прошлый день', 'Следующий день'], [before, after], to => go('plan', 'school', to));
 	desk(root, titleOf(editor, {kind: 'school', day}, [days], wall), cover, editor.messages, grid, loadLink());
+	grid.querySelector('.sought')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
 	return finishOnLeaving(editor);
 }
 
@@ -160,7 +165,7 @@ async function week(root, kind, asked, day) {
 		grid,
 		editor.messages,
 		loadLink(),
-		klass && h('section.bells', h('h2', 'Звонки'), bells(klass, schoolDays(monday(day)), mayChange(), editor.done))
+		klass && h('section.bells', h('h2', 'Звонки'), bells(klass, schoolDays(monday(day)), mayChange(), editor.afterBells))
 	);
 	return finishOnLeaving(editor);
 }

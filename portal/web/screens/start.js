@@ -156,11 +156,12 @@ export default async function start(root, asked) {
 		else checklist(all);
 		asked = '';
 	}
-	async function drawWithConflicts() {
+	/** @param {number} day on which the new bells begin */
+	async function drawWithConflicts(day) {
 		const [{showConflicts}] = await Promise.all([import('../timetable/conflicts.js'), draw()]),
 			conflicts = h('div');
 		root.querySelector('.title, h1')?.after(conflicts);
-		await showConflicts(conflicts, {day: yearDay()});
+		await showConflicts(conflicts, {day, hasNewBells: true});
 		if (conflicts.textContent) conflicts.scrollIntoView({block: 'nearest'});
 	}
 	function checklist(all) {

@@ -12,6 +12,7 @@ import {readWhose, voidDay} from './special_days.js';
 /**
  * @import {Class} from '../lib/me.js'
  * @import {Owner} from './bell_rows.js'
+ * @typedef {(day: number) => unknown} Then gets the day from which the recorded change applies
  */
 
 // The journal takes 80 bytes, and a Russian letter has two.
@@ -57,7 +58,8 @@ function timeFields(owner, weekdays, day) {
 	const bellsOn = (/** @type {number} */ number) => bellsOfOwner(owner, number, day),
 		textOn = (/** @type {number} */ number) => bellsOn(number).map(bellText).join('\n'),
 		runs = runsOf(weekdays, textOn).sort((a, b) => +!textOn(a[0]) - +!textOn(b[0]) || b.length - a.length),
-		options = new Map([...runs, weekdays, ...weekdays.map(number => [number])].map(run => [run.join(), runText(run)])),
+		proposed = owner.classIds?.length === 0 ? weekdays : runs[0],
+		options = new Map([proposed, ...runs, weekdays, ...weekdays.map(number => [number])].map(run => [run.join(), runText(run)])),
 		/** @type {HTMLTextAreaElement} */
 		times = h('textarea', {rows: 8, required: true, placeholder: '8:30–9:10'}),
 		/** @type {HTMLInputElement} */
@@ -67,7 +69,7 @@ function timeFields(owner, weekdays, day) {
 	let shown = '';
 	function show() {
 		if (times.value !== shown) return;
-		const number = parseInt(when.value, 10);
+		const number = when.value === proposed.join() ? runs[0][0] : parseInt(when.value, 10);
 		times.value = shown = textOn(number);
 		firstSlot.value = String(bellsOn(number)[0]?.slot || 1);
 	}
@@ -79,7 +81,7 @@ function timeFields(owner, weekdays, day) {
  * @param {{title: string, owner: Owner, classes: Class[], day: number}} row what it has from that day on. An owner with an empty
  *   list of classes is a new one.
  * @param {number[]} weekdays
- * @param {() => unknown} then
+ * @param {Then} then
  * @param {() => unknown} back
  */
 export function bellsForm({title, owner, classes, day: shownDay}, weekdays, then, back) {
@@ -94,7 +96,10 @@ export function bellsForm({title, owner, classes, day: shownDay}, weekdays, then
 		const isPast = from.day > 0 && from.day < today();
 		fill(
 			warning,
-			isPast && 'Этот день уже прошёл. Изменится время прошедших уроков, а с ним могут измениться и часы для оплаты.'
+			isPast && [
+				'Этот день уже прошёл. Изменится время прошедших уроков, а с ним могут измениться и часы для оплаты: ',
+				'два урока одного учителя, которые совпадут по времени, станут одним часом. Если звонки меняются только теперь, укажите завтрашний день.'
+			]
 		);
 	}
 	/** @type {(when: string, times: string, firstSlot: string, day: number) => unknown[]} */
@@ -119,12 +124,12 @@ export function bellsForm({title, owner, classes, day: shownDay}, weekdays, then
 		kids: warning,
 		build: (/** @type {[string, string, string, number]} */ ...values) =>
 			build(.../** @type {typeof values} */ (values.slice(Object.keys(ofOwner).length))),
-		then,
+		then: () => then(from.day),
 		back
 	});
 }
 
-/** «7А переходит: в первую смену с …» @param {Class} klass @param {() => unknown} then */
+/** «7А переходит: в первую смену с …» @param {Class} klass @param {Then} then */
 export function shiftForm(klass, then) {
 	const first = Math.min(Math.max(addDays(today(), 1), yearDay()), school.year.lastDay),
 		options = [1, 2].map(shift => [String(shift), INTO_SHIFT[shift]]),
@@ -144,7 +149,7 @@ export function shiftForm(klass, then) {
 		shortForm(
 			'form.add',
 			build,
-			then,
+			() => then(from.day),
 			h('span', h('b', klass.name), ' переходит:'),
 			into,
 			'с',
@@ -160,7 +165,7 @@ export function shiftForm(klass, then) {
 	];
 }
 
-/** The changes of shift that can still be taken back. @param {Class} klass @param {boolean} may @param {() => unknown} then */
+/** The changes of shift that can still be taken back. @param {Class} klass @param {boolean} may @param {Then} then */
 export const comingShifts = (klass, may, then) =>
 	shiftChanges(klass)
 		.filter(change => change.day >= today())
@@ -170,7 +175,7 @@ export const comingShifts = (klass, may, then) =>
 			return h(
 				'div.act',
 				h('span', h('b', klass.name), text),
-				may && press('Отменить', () => ['Смена', voidDay(change)], then)
+				may && press('Отменить', () => ['Смена', voidDay(change)], () => then(change.day))
 			);
 		});
 
@@ -186,7 +191,7 @@ async function hasHadLessons(klass) {
 	return taught.has(klass.classId);
 }
 
-/** A correction changes the whole year, so it is offered only before the first lesson. @param {Class} klass @param {() => unknown} then */
+/** A correction changes the whole year, so it is offered only before the first lesson. @param {Class} klass @param {Then} then */
 export async function shiftCorrection(klass, then) {
 	if (shiftChanges(klass).length || (await hasHadLessons(klass))) return false;
 	const {classId, year, grade, letter, day, ref, name} = klass,
@@ -196,6 +201,6 @@ export async function shiftCorrection(klass, then) {
 	return h(
 		'div.act',
 		`У ${name} ещё не было уроков, поэтому смену можно исправить на весь год:`,
-		press(shift === 2 ? 'Во вторую смену' : 'В первую смену', build, then)
+		press(shift === 2 ? 'Во вторую смену' : 'В первую смену', build, () => then(day))
 	);
 }

@@ -93,7 +93,7 @@ function table(klass, weekdays, edit) {
 	return region('Таблица звонков', h('table.list', head, h('tbody', rows.map(line))));
 }
 
-/** Bells that have not begun yet, and so can be taken back without changing a past day. @param {() => unknown} then */
+/** Bells that have not begun yet, and so can be taken back without changing a past day. @param {(day: number) => unknown} then */
 const comingBells = then =>
 	bellSets()
 		.filter(set => set.day > Math.max(today(), school.year.firstDay) && set.day <= school.year.lastDay)
@@ -101,7 +101,7 @@ const comingBells = then =>
 			h(
 				'div.act',
 				`${set.name || whoseText(set) || SHIFTS[set.shift || 0]}: с ${dayText(set.day)} новые звонки, ${spanOf(set.bells)}.`,
-				press('Отменить', () => ['Звонки', voidDay(set)], then)
+				press('Отменить', () => ['Звонки', voidDay(set)], () => then(set.day))
 			)
 		);
 
@@ -109,16 +109,17 @@ const comingBells = then =>
  * @param {Class | undefined} klass Its shift can be changed.
  * @param {number[]} days The school days of one week.
  * @param {boolean} may Whether this person may change them.
- * @param {() => unknown} [changed]
+ * @param {(day: number) => unknown} changed gets the first day with other times, from today on
  */
-export function bells(klass, days, may, changed = () => {}) {
+export function bells(klass, days, may, changed) {
 	const box = h('div.bell-sets'),
 		weekdays = days.map(weekdayNumber);
-	async function then() {
+	/** @param {number} day */
+	async function then(day) {
 		await refresh();
 		klass = school.classes.find(c => c.classId === klass?.classId) || klass;
 		draw();
-		await changed();
+		await changed(Math.max(day, yearDay()));
 	}
 	/** @param {Parameters<typeof bellsForm>[0]} row */
 	function edit(row) {

@@ -1,6 +1,6 @@
 // The choice of a substitute, and whether she is free.
 import {call, persons, timetable} from '../lib/api.js';
-import {addDays, dayText} from '../lib/dates.js';
+import {addDays} from '../lib/dates.js';
 import {named} from '../lib/form.js';
 import {newNumber} from '../lib/store.js';
 import {choice, fullName, h, join, words} from '../lib/ui.js';
@@ -39,20 +39,14 @@ export function overlap(a, b) {
 }
 
 /**
- * Those of the lessons for which the teacher is free. If there are none it warns, and then gives all: one teacher may take
- * two groups or two grades together.
  * @param {string} teacher
  * @param {Api.PlannedLesson[]} lessons by their days
- * @param {ReturnType<typeof warnOnce>} warn
+ * @returns {Promise<(Api.PlannedLesson | undefined)[]>} for each of them, the lesson that the teacher holds at that time
  */
-export async function freeFor(teacher, lessons, warn) {
+export async function lessonsAtOnce(teacher, lessons) {
 	const all = await lessonsOf(teacher, lessons[0].day, lessons[lessons.length - 1].day),
-		own = all.filter(x => (!+x.substitute || x.substitute === teacher) && lessons.some(l => overlap(l, x))),
-		free = lessons.filter(l => !own.some(x => overlap(l, x)));
-	if (free.length) return free;
-	const names = new Set(own.map(x => `${x.page.className}, ${x.page.subjectName}`));
-	warn(`Учитель занят: ${dayText(own[0].day)}, ${join([...names], '; ')}. Чтобы он вёл уроки вместе, нажмите ещё раз.`, teacher);
-	return lessons;
+		held = all.filter(x => !x.cancelled && (!+x.substitute || x.substitute === teacher));
+	return lessons.map(l => held.find(x => overlap(l, x)));
 }
 
 /** Two may have one name: a child says who it is. @param {Api.Person} p */

@@ -34,9 +34,7 @@ import {actForm} from './recording.js';
 
 const subjects = () => /** @type {{subject: string, name: string, marked?: boolean}[]} */ (school.subjects);
 /** @returns {HTMLInputElement} */
-/** @returns {HTMLInputElement} */
 const tick = (checked = false) => h('input', {type: 'checkbox', checked});
-/** @returns {HTMLInputElement} */
 /** @returns {HTMLInputElement} */
 const subjectField = () => h('input', {list: 'subjects', maxlength: 100});
 const subjectList = () =>
@@ -134,12 +132,12 @@ export function newDivision(screen) {
 		handing = handingField(year, subject),
 		usual = () => (optional.checked ? 'одна группа' : 'группа 1, группа 2'),
 		labels = h('input', {maxlength: 200, placeholder: usual()});
-	optional.addEventListener('change', () => {
-		labels.placeholder = usual();
-	});
-	unmarked.addEventListener('change', () => {
-		kindLine.hidden = !unmarked.checked;
-	});
+	for (const box of [optional, unmarked])
+		box.addEventListener('change', () => {
+			labels.placeholder = usual();
+			kindLine.hidden = !unmarked.checked;
+			if (optional.checked && unmarked.checked) kind.value ||= 'SUBJECT_KIND_CLUB';
+		});
 	function create() {
 		const ids = readClasses(year, classes.value),
 			subjectKind = (hasKinds() && unmarked.checked && kind.value) || undefined,

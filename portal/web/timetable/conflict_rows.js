@@ -21,6 +21,7 @@ import {CHANGES_MAX, eventsOf, lostDaysText, substitutionsText, takeDaysBack, vo
  * @property {Api.NewEvent[]} [events] that the button records
  * @property {Lesson} [roomOf] the lesson for which the button asks for a room
  * @property {string} [classId] whose week the button opens. Without all three, it opens the school's day
+ * @property {Lesson[]} [pair] that the school's day then marks
  */
 
 const NAMED_MAX = 3;
@@ -74,7 +75,8 @@ function pairRow(weeks) {
 		[a, b] = lessonsOf(conflict),
 		[subject, text] = whoIsTwice(conflict),
 		next = weeks[1]?.fromDay,
-		row = {day: a.day, when: dayName(a.day), subject, text, details: join([a, b].map(lessonText), ' · '), action: 'Открыть день'};
+		details = join([a, b].map(lessonText), ' · '),
+		row = {day: a.day, when: dayName(a.day), subject, text, details, action: 'Открыть день', pair: [a, b]};
 	if (next) {
 		const dates = `${month(next) === month(a.day) ? a.day % 100 : dayText(a.day)} и ${dayText(next)}`;
 		return {...row, when: `по ${EACH_WEEK[weekday(a.day)]}`, dates};
@@ -142,21 +144,24 @@ function goneRow(conflicts) {
 
 // ---- missing bells ----
 
-/** @param {Conflict} conflict @returns {Row} */
-function bellsRow(conflict) {
-	const lessons = lessonsOf(conflict),
-		// A group of the first shift lacks them because its classes have different ones.
-		names = lessons.flatMap(({shift, page}) => (shift > 1 ? (page.classIds || []).map(id => classOf(id).name) : page.className));
-	return {
-		day: conflict.fromDay,
-		when: spanText(conflict.fromDay, conflict.toDay),
-		subject: 'Нет своих звонков',
-		text: ', поэтому время уроков неверно',
-		details: firstNames([...new Set(names)].sort((a, b) => a.localeCompare(b, 'ru', {numeric: true}))),
-		action: 'Задать звонки',
-		classId: lessons[0].page.classIds?.[0]
-	};
-}
+/** A group of the first shift lacks bells because its classes have different ones. @param {Lesson} l */
+const whoLacksBells = ({shift, page}) => (shift > 1 ? (page.classIds || []).map(id => classOf(id).name) : page.className);
+
+/** One row is for the lessons with a wrong time, and one for those without a time. @param {Conflict} conflict @returns {Row[]} */
+const bellsRows = conflict =>
+	grouped(lessonsOf(conflict), l => !l.toMinute).map(lessons => {
+		const [{day, page, toMinute}] = lessons,
+			names = lessons.flatMap(l => (toMinute ? whoLacksBells(l) : `${l.page.className}, ${l.slot}-й урок`));
+		return {
+			day,
+			when: spanText(day, conflict.toDay),
+			subject: toMinute ? 'Нет своих звонков' : 'Нет звонка',
+			text: toMinute ? ', поэтому время уроков неверно' : ' на эти уроки, поэтому у них нет времени',
+			details: firstNames([...new Set(names)].sort((a, b) => a.localeCompare(b, 'ru', {numeric: true}))),
+			action: 'Задать звонки',
+			classId: page.classIds?.[0]
+		};
+	});
 
 /** @param {Conflict[]} conflicts @returns {Row[]} by their first days */
 export function conflictRows(conflicts) {
@@ -164,7 +169,7 @@ export function conflictRows(conflicts) {
 		goneKey = (/** @type {Conflict} */ conflict) => lessonsOf(conflict).map(l => (l.movedToDay ? keyOf(l) : l.day)).join();
 	return [
 		...ofKind('TEACHER_IS_BACK').flatMap(teacherRows),
-		...ofKind('NO_BELLS').map(bellsRow),
+		...ofKind('NO_BELLS').flatMap(bellsRows),
 		...pairRows(ofKind('TWICE')),
 		...grouped(ofKind('LESSON_IS_GONE'), goneKey).map(goneRow)
 	].sort((a, b) => a.day - b.day);

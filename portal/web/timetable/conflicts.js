@@ -5,7 +5,9 @@ import {press} from '../lib/form.js';
 import {isHeadOrDeputy, me} from '../lib/me.js';
 import {LONG_DAYS} from '../lib/staff.js';
 import {button, fill, go, h, heads, small} from '../lib/ui.js';
+import {combinedNote} from '../teaching/combined.js';
 import {conflictRows} from './conflict_rows.js';
+import {isInRoom, keyOf} from './lessons.js';
 import {chooseRoom} from './room.js';
 
 /** @typedef {import('./conflict_rows.js').Row} Row */
@@ -13,13 +15,24 @@ import {chooseRoom} from './room.js';
 const [SHOWN, WEEK_DAYS] = [4, 7];
 // The list is drawn anew after each button, and must not fold then.
 let isUnfolded = false;
+/** The keys of the lessons for which a button has just opened their day. That screen takes them out. @type {string[]} */
+export const soughtLessons = [];
+
+/** @param {Api.Conflict} conflict */
+const isTeacherInTwoRooms = ({kind, lessons: [a, b] = []}) => kind === 'CONFLICT_KIND_TEACHER_TWICE' && !isInRoom(a, b.room);
 
 /** @param {Row} row @param {() => unknown} then */
-function actionOf({day, action, events, roomOf, classId}, then) {
+function actionOf({day, action, events, roomOf, classId, pair = []}, then) {
 	if (!isHeadOrDeputy(me.role)) return null;
 	if (events) return press(action, () => ['Отмена изменения', ...events], then);
 	if (roomOf) return small(action, (/** @type {{currentTarget: Element}} */ e) => chooseRoom(e.currentTarget, roomOf, then));
-	return small(action, () => (classId ? go('plan', 'class', classId, day) : go('plan', 'school', day)));
+	if (classId) return small(action, () => go('plan', 'class', classId, day));
+	return small(action, () => {
+		const shown = location.hash;
+		soughtLessons.push(...pair.map(keyOf));
+		go('plan', 'school', day);
+		if (location.hash === shown) then();
+	});
 }
 
 /**
@@ -51,8 +64,8 @@ export function conflictList({conflicts = [], hasMoreConflicts}, then, days = '�
 			h('b', `Накладки ${days}: ${hasMoreConflicts ? 'не меньше ' : ''}${rows.length}`),
 			h('table', heads('Когда', 'Что не так', h('span.sr', 'Действие')), h('tbody', (isFolded ? rows.slice(0, SHOWN) : rows).map(line))),
 			isFolded && h('p', button(`Показать ещё ${rows.length - SHOWN}`, unfold, 'button.link')),
-			conflicts.some(conflict => conflict.kind === 'CONFLICT_KIND_TEACHER_TWICE') &&
-				h('small', 'Уроки одного учителя в одном кабинете – не накладка: так записывают класс-комплект и объединённые группы.')
+			conflicts.some(isTeacherInTwoRooms) &&
+				h('small', 'Если учитель ведёт два класса вместе, как в классе-комплекте, запишите обоим урокам один кабинет.')
 		);
 	}
 	draw();
@@ -63,17 +76,21 @@ export function conflictList({conflicts = [], hasMoreConflicts}, then, days = '�
  * Reads the conflicts, and draws them in the element. It is empty if there are none. This never fails, because it follows a form
  * that has recorded its entry.
  * @param {HTMLElement} element
- * @param {{then?: () => unknown, day?: number}} [how] `then` draws the screen anew, with this list. If `day` is more than a
- *   week ahead, the list begins there
+ * @param {{then?: () => unknown, day?: number, hasNewBells?: boolean}} [how] `then` draws the screen anew, with this list. If
+ *   `day` is more than a week ahead, the list begins there. New bells may have made combined classes by accident, so those are
+ *   named too
  */
-export async function showConflicts(element, {then, day = today()} = {}) {
+export async function showConflicts(element, {then, day = today(), hasNewBells} = {}) {
 	const isNear = day <= addDays(today(), WEEK_DAYS),
 		fromDay = isNear ? today() : day,
 		toDay = addDays(fromDay, LONG_DAYS - 1),
-		again = then || (() => showConflicts(element, {day}));
+		again = then || (() => showConflicts(element, {day, hasNewBells}));
 	try {
-		const answer = await call('GetTimetable', {conflicts: true, fromDay, toDay});
-		fill(element, conflictList(answer, again, isNear ? undefined : spanText(fromDay, toDay))?.el);
+		const [answer, combined] = await Promise.all([
+			call('GetTimetable', {conflicts: true, fromDay, toDay}),
+			hasNewBells && combinedNote(day)
+		]);
+		fill(element, conflictList(answer, again, isNear ? undefined : spanText(fromDay, toDay))?.el, combined);
 	} catch (error) {
 		fill(element, h('p.warn', `Накладки не удалось проверить. ${/** @type {Error} */ (error).message}`));
 	}

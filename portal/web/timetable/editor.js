@@ -20,13 +20,13 @@ import {undoing} from './ways.js';
 export async function openEditor(fromDay, toDay, draw) {
 	await sent(); // The screen before this one may just have recorded its pencil.
 	let recorded = await readTimetable(fromDay, toDay),
-		[asked, shown] = [0, 0];
+		[asked, shown, dayOfNewBells] = [0, 0, 0];
 	const [trouble, said] = [alert(), h('output.said')],
 		/** @type {HTMLElement} */
 		conflicts = h('div'),
 		warn = warnOnce(),
 		undone = new Set(),
-		check = () => showConflicts(conflicts, {then: () => done(), day: fromDay});
+		check = () => showConflicts(conflicts, {then: () => done(), day: dayOfNewBells || fromDay, hasNewBells: dayOfNewBells > 0});
 	async function load() {
 		const turn = ++asked,
 			timetable = await readTimetable(fromDay, toDay);
@@ -46,6 +46,11 @@ export async function openEditor(fromDay, toDay, draw) {
 		draw();
 		// The list may stand below a long week.
 		if (conflicts.textContent && conflicts.textContent !== known) conflicts.scrollIntoView({block: 'nearest'});
+	}
+	/** New bells may begin in another week than the open one. @param {number} day */
+	function afterBells(day) {
+		dayOfNewBells = day;
+		return done();
 	}
 	/** @param {Error} error */
 	const complain = error => fill(trouble, error.message);
@@ -77,6 +82,7 @@ export async function openEditor(fromDay, toDay, draw) {
 		choose,
 		undo,
 		done,
+		afterBells,
 		draw,
 		finish,
 		complain,

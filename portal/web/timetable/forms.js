@@ -4,8 +4,8 @@ import {addDays, clock, dayText, today, weekday, WEEKDAY} from '../lib/dates.js'
 import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {classOf, me, school} from '../lib/me.js';
 import {absenceOn, employed} from '../lib/staff.js';
-import {byText, choice, dayField, field, h, select} from '../lib/ui.js';
-import {freeFor, substituteField, warnOnce} from '../staff/substitute.js';
+import {byText, choice, dayField, field, h, join, pageName, select} from '../lib/ui.js';
+import {lessonsAtOnce, substituteField, warnOnce} from '../staff/substitute.js';
 import {clashes, hasOwnTimes, lessonAt, wouldJoin} from './clashes.js';
 import {calendarDay, intoYear, weekdayOfLessons} from './days.js';
 import {changeHour} from './hours.js';
@@ -55,6 +55,7 @@ function warningsFor(timetable, l, others, whoHolds) {
 	const partners = timetable.lessons.filter(x => haveSamePupils(x.page, l.page)).flatMap(x => joinedWith(timetable, x)),
 		joined = others.filter(x => wouldJoin(l, x, whoHolds) && !partners.some(y => haveSamePupils(x.page, y.page)));
 	return [
+		...(!l.toMinute && lessonAt(l.page, l.day, 1).toMinute ? [`На ${l.slot}-й урок нет звонка, поэтому у него не будет времени`] : []),
 		...clashes(timetable, l, others, whoHolds),
 		...joined.map(x =>
 			haveSamePupils(x.page, l.page)
@@ -75,10 +76,16 @@ export async function substituteForm(box, lessons, then) {
 		warn = warnOnce();
 	async function build() {
 		const [person, ...registration] = await who.read(),
-			busy = lessons.length - (await freeFor(person, lessons, warn)).length;
-		if (busy)
-			warn(`Учитель занят в ${busy} из ${lessons.length} уроков. Чтобы он вёл их вместе со своими, нажмите ещё раз.`, person);
-		return ['Замена', ...registration, ...together(lessons.map(l => substitution(l, person))).events];
+			atOnce = await lessonsAtOnce(person, lessons),
+			busy = atOnce.flatMap(x => x || []),
+			changes = lessons.map((l, i) => substitution(l, person, undefined, atOnce[i]?.room));
+		if (busy.length) {
+			const names = join([...new Set(busy.map(x => pageName(x.page)))], '; '),
+				when = busy.length < lessons.length ? ` в ${busy.length} из ${lessons.length} уроков` : `: ${dayText(busy[0].day)}, ${names}`,
+				where = changes.some(({events}) => events.some(event => event.lessonRoomSet)) ? ' в своём кабинете' : '';
+			warn(`Учитель занят${when}. Чтобы он вёл уроки вместе${where}, нажмите ещё раз.`, person);
+		}
+		return ['Замена', ...registration, ...together(changes).events];
 	}
 	return popupForm(box, {fields: {'Кто ведёт урок': who.el}, go: 'Назначить', build, then});
 }

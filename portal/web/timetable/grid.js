@@ -88,9 +88,9 @@ const looksOf = l =>
 /**
  * @param {Timetable} timetable
  * @param {Column[]} columns
- * @param {{isWeek: boolean, open: Open}} how
+ * @param {{isWeek: boolean, open: Open, sought?: string[]}} how `sought` has the keys of the lessons to mark
  */
-function table(timetable, columns, {isWeek, open}) {
+function table(timetable, columns, {isWeek, open, sought = []}) {
 	// A lesson that has given its bell to another one is told there.
 	const isShown = (/** @type {Lesson} */ l, /** @type {View} */ view) =>
 			isWeek || !l.cancelled || !view.klass || !heldInstead(timetable, l),
@@ -104,7 +104,7 @@ function table(timetable, columns, {isWeek, open}) {
 
 	/** @param {Cell} cell @param {Lesson | undefined} lesson @param {unknown[]} kids */
 	function item(cell, lesson, kids) {
-		const looks = `.item${lesson ? looksOf(lesson) : ''}`,
+		const looks = `.item${lesson ? looksOf(lesson) : ''}${lesson && sought.includes(keyOf(lesson)) ? '.sought' : ''}`,
 			key = `${cell.view.name}/${lesson ? keyOf(lesson) : `${cell.day}/${cell.shift}/${cell.slot}`}`,
 			onclick = (/** @type {any} */ e) => open?.(e.currentTarget, {...cell, lesson}),
 			place = h('span.sr', `${isWeek ? dayText(cell.day) : cell.view.name}, урок ${cell.slot} `);
@@ -159,8 +159,8 @@ function bands(/** @type {number} */ day) {
 	});
 }
 
-/** @param {Timetable} timetable @param {number} day @param {Open} open */
-export const schoolGrid = (timetable, day, open) =>
+/** @param {Timetable} timetable @param {number} day @param {Open} open @param {string[]} sought as in table() */
+export const schoolGrid = (timetable, day, open, sought) =>
 	bands(day).map(classes => {
 		const columns = classes.map((c, i) => ({
 				day,
@@ -168,7 +168,7 @@ export const schoolGrid = (timetable, day, open) =>
 				title: c.name,
 				isFirstOfGrade: c.grade !== classes[i - 1]?.grade
 			})),
-			band = region(`Уроки: ${classes[0].name} – ${classes.at(-1)?.name}`, table(timetable, columns, {isWeek: false, open}));
+			band = region(`Уроки: ${classes[0].name} – ${classes.at(-1)?.name}`, table(timetable, columns, {isWeek: false, open, sought}));
 		band.classList.add('classes-band');
 		band.style.setProperty('--classes', classes.length);
 		return band;

@@ -60,7 +60,7 @@ function lessonCells(timetable, l) {
 			beside && [', ', h('b', beside)]
 		),
 		h('td', needsTeacher(l) ? 'Замену объявят' : boldIf(isChanged(l), holderNames(timetable, l))),
-		h('td', boldIf(l.movedFromSlot || hasOtherRoom(l), l.room)),
+		h('td', boldIf(l.movedFromSlot || hasOtherRoom(l), l.remote ? '' : l.room)),
 		h('td.was', l.heldPage ? l.page.subjectName : gone?.page.subjectName)
 	];
 }
@@ -101,7 +101,7 @@ function teacherList(timetable) {
 				classesText(l.page),
 				togetherText(timetable, l) || groupText(l.page),
 				!+l.substitute && l.movedFromSlot && movedFromText(l),
-				hasOtherRoom(l) && roomText(l.room)
+				hasOtherRoom(l) && !l.remote && roomText(l.room)
 			]),
 		people = [...new Set(changed.flatMap(holdersOf))].sort(
 			byText((/** @type {string} */ person) => shortName(timetable, person))
