@@ -87,6 +87,23 @@ async function bells() {
 	await press('Записать');
 	assert.ok((await rows()).includes('Седьмые классы 7А 8:00–9:30 Изменить'));
 
+	// Named bells keep their row with other classes, and the whole change is taken back at once.
+	const named = await rows();
+	await deputy.click('.bell-sets .chosen >> text=Изменить');
+	await deputy.getByLabel('Классы', {exact: true}).fill('3Б');
+	await deputy.fill('.bell-sets .dayfield', '23.11.2026');
+	await press('Записать');
+	assert.deepEqual(
+		(await rows()).filter(row => row.startsWith('Седьмые')),
+		['Седьмые классы 7А с 23 ноября: ещё 3Б; без 7А 8:00–9:30 Изменить']
+	);
+	await school.go(deputy, 'plan/class/71/20261123');
+	assert.match(await deputy.innerText('.bell-sets .chosen'), /^Первая.смена/);
+	await school.go(deputy, 'plan/class/71/20261118');
+	await school.sends(deputy, () => deputy.locator('.bell-sets .act', {hasText: 'новые'}).getByText('Отменить').click());
+	await settled(deputy);
+	assert.deepEqual(await rows(), named);
+
 	// A class that is taken off the list goes back to the bells of its shift.
 	await deputy.click('.bell-sets .chosen >> text=Изменить');
 	await deputy.getByLabel('Классы', {exact: true}).fill('');

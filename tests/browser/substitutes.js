@@ -208,6 +208,33 @@ async function joinsTwoClassesForALesson() {
 	assert.deepEqual([given.room, given.joinedPages.length], ['42', 1]);
 }
 
+async function respectsBellsThatDiffer() {
+	needs('a club');
+	const day = 20261125,
+		bells = (classId, starts) => ({
+			day,
+			bellScheduleSet: {classIds: [classId], weekdays: [3], bells: starts.map((fromMinute, i) => ({slot: i + 1, fromMinute, toMinute: fromMinute + 40}))}
+		});
+	// The lesson of 2А ends at 9:10, that of 4А at 9:25, and Белова begins her own at 9:15.
+	await record(bells('41', [525, 570, 615]), bells('91', [490, 555, 660]), away(COMBINED, day), away(ENGLISH, day));
+	await school.go(deputy, `plan/school/${day}`);
+	const combined = row(1, '2А');
+	assert.equal(plain(await combined.locator('.what small').innerText()).trim(), 'вместе с 4А');
+	await picture('combined-rows', false);
+	await combined.getByText('ещё').click();
+	const free = await texts(deputy, '.popup .offers tbody th');
+	assert.ok(free.some(name => /Титов/.test(name)) && !free.some(name => /Белова/.test(name)), free.join());
+	await deputy.keyboard.press('Escape');
+	await record(bells('91', [530, 575, 660]));
+	await school.reload(deputy);
+	await row(2, '5А').getByText('ещё').click();
+	await deputy.click('.popup >> text=/Занятый.учитель/');
+	await deputy.locator('.popup select').selectOption(OTHER_ENGLISH);
+	await deputy.click('.popup .go');
+	await deputy.waitForSelector('.popup .bad >> text=/8:50.9А.*не.совпадает/');
+	await deputy.keyboard.press('Escape');
+}
+
 async function namesWhatNewBellsHaveCombined() {
 	needs('a club');
 	await school.go(deputy, `plan/class/91/${TODAY}`);
@@ -271,6 +298,7 @@ async function dividesInMidYear() {
 		['a room goes with its substitute, and a combined class stays together', undoesWhatGoesTogether],
 		['a busy teacher takes another class into her own room', joinsTwoClassesForALesson],
 		['new bells name the lessons that they have combined, also in a later week', namesWhatNewBellsHaveCombined],
+		['a substitute must be free for all of a combined class, and lessons that hardly overlap are not joined', respectsBellsThatDiffer],
 		['a lesson after the last bell is warned of, and then is a conflict', warnsOfALessonAfterTheLastBell],
 		['groups that are formed in mid-year take the coming lessons of their class', dividesInMidYear]
 	];

@@ -33,7 +33,7 @@ async function hideAttention(p) {
 	await p.evaluate(hide);
 }
 /** The row of a lesson without a teacher. */
-const coverRow = (p, slot, name) => p.locator('.cover tr', {has: p.locator('.what', {hasText: spaced(`^${slot}-й.*${name}`)})});
+const coverRow = (p, slot, name) => p.locator('.cover tr', {has: p.locator('.what > div', {hasText: spaced(`^${slot}-й.*${name}`)})});
 async function inInk(p) {
 	await elapse(p, 3000);
 	await p.waitForSelector('.cover .draft', {state: 'detached'});

@@ -110,7 +110,8 @@ export const initials = name => {
 // What there is of a list.
 export const join = (list, by = ', ') => list.filter(Boolean).join(by);
 /** @param {Record<string, any>} page */
-export const pageName = page => (page.className === page.subjectName ? page.className : `${page.className}, ${page.subjectName}`);
+export const pageName = ({className, subjectName, subjectKind}) =>
+	subjectKind && className.split(', ').includes(subjectName) ? className : `${className}, ${subjectName}`;
 export const fullName = p => join([p.surname, p.givenName, p.patronymic], ' ');
 
 // answers: [text, act]; the first is the one to expect. first() comes before each act.

@@ -126,8 +126,9 @@ export default async function teacher(root, asked) {
 				h(
 					'small.about',
 					[lead, times && lead && (moved || about || !isApart) ? '. ' : ' '],
+					// A narrow cell is cut at its end, and the room must not be lost.
+					moved && [h('b', moved), (about || (text && !isApart)) && '. '],
 					!isApart && [how, look === 'done' ? '\u00a0' : ' '],
-					moved && [h('b', moved), about && '. '],
 					about
 				),
 				isApart && h('small', how)

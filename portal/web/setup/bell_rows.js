@@ -1,5 +1,5 @@
 // The table of bells: a row for the school, for each shift and for each set of classes, as it is today and as it will be.
-import {bellSets, bellsOnWeekday, shiftOn, weekdayNumber} from '../lib/bells.js';
+import {bellSets, bellsOnWeekday, isOwnSet, shiftOn, weekdayNumber} from '../lib/bells.js';
 import {clock, LAST_DAY} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 
@@ -15,6 +15,19 @@ const SHIFT_LESSONS_MAX = 8;
 
 /** @param {Owner} set @returns {Owner} */
 const ownerOf = ({classIds = [], shift, name}) => (classIds.length ? {classIds: [...classIds].sort(), name} : {shift});
+
+/** Whether these are the same named bells with other classes: no class is left with the earlier ones. @param {BellSet} set @param {BellSet} earlier */
+const continues = (set, earlier) =>
+	set.name === earlier.name &&
+	school.classes.every(c => set.classIds?.includes(c.classId) || !isOwnSet(earlier, c, set.day));
+
+/** Named bells keep their row when classes come and go. @param {BellSet} set @returns {Owner} */
+function rowOwnerOf(set) {
+	const sets = set.name ? bellSets() : [],
+		place = sets.findIndex(other => school.position(other) === school.position(set)),
+		before = sets.slice(0, place).findLast(earlier => continues(set, earlier));
+	return before ? rowOwnerOf(before) : ownerOf(set);
+}
 /** @param {Owner} set */
 const keyOf = set => JSON.stringify(ownerOf(set));
 /** A later shift does not go by the bells of the morning. @param {BellSet | undefined} set @param {number} shift */
@@ -28,7 +41,7 @@ export const hasBells = (klass, day) => fits(bellsOnWeekday([klass], weekdayNumb
 export const bellText = bell => `${clock(bell.fromMinute || 0)}–${clock(bell.toMinute)}`;
 /** The bells of an owner on a weekday. @param {Owner} owner @param {number} number @param {number} day */
 export const bellsOfOwner = (owner, number, day) =>
-	bellSets().findLast(set => set.day <= day && set.weekdays.includes(number) && keyOf(set) === keyOf(owner))?.bells || [];
+	bellSets().findLast(set => set.day <= day && set.weekdays.includes(number) && keyOf(rowOwnerOf(set)) === keyOf(owner))?.bells || [];
 
 /** The day itself, and the later days of the year on which bells or shifts change. @param {number} first */
 export function daysOfChanges(first) {
@@ -40,7 +53,7 @@ export function daysOfChanges(first) {
 function ownersOf(klass, weekdays, day) {
 	const shift = shiftOn(klass, day),
 		sets = weekdays.flatMap(number => bellsOnWeekday([klass], number, day) || []).filter(set => fits(set, shift));
-	return sets.length ? sets.map(ownerOf) : [shift > 1 ? {shift} : {}];
+	return sets.length ? sets.map(rowOwnerOf) : [shift > 1 ? {shift} : {}];
 }
 
 /** The school's bells come first, then those of shifts. @param {number[]} weekdays @param {number[]} days of changes @returns {Row[]} */

@@ -37,11 +37,13 @@ function movesText(now, before) {
 
 /**
  * @param {Class | undefined} klass Its row is marked.
- * @param {number[]} weekdays
+ * @param {number[]} week The school days for which it is marked.
  * @param {false | ((row: Parameters<typeof bellsForm>[0]) => void)} edit
  */
-function table(klass, weekdays, edit) {
-	const days = daysOfChanges(yearDay()),
+function table(klass, week, edit) {
+	const weekdays = week.map(weekdayNumber),
+		days = daysOfChanges(yearDay()),
+		markedDay = days.findLast(day => day <= week[week.length - 1]) || days[0],
 		rows = bellRows(weekdays, days),
 		/** @type {(row: Row, number: number, day: number) => string} */
 		timesOf = (row, number, day) => bellsOfOwner(row.owner, number, day).map(bellText).join(', '),
@@ -67,7 +69,7 @@ function table(klass, weekdays, edit) {
 			);
 		}
 		return h(
-			classesOn(first).some(isChosen) ? 'tr.chosen' : 'tr',
+			classesOn(markedDay).some(isChosen) ? 'tr.chosen' : 'tr',
 			h('th', {scope: 'row'}, title),
 			h(
 				'td.wrap',
@@ -93,6 +95,10 @@ function table(klass, weekdays, edit) {
 	return region('Таблица звонков', h('table.list', head, h('tbody', rows.map(line))));
 }
 
+/** The classes that were taken off the list by the same entry. @param {import('../lib/bells.js').BellSet} set */
+const leavingWith = set =>
+	school.of('classShiftSet').filter(change => set.classIds && change.day === set.day && change.ref.entryId === set.ref.entryId);
+
 /** Bells that have not begun yet, and so can be taken back without changing a past day. @param {(day: number) => unknown} then */
 const comingBells = then =>
 	bellSets()
@@ -101,7 +107,7 @@ const comingBells = then =>
 			h(
 				'div.act',
 				`${set.name || whoseText(set) || SHIFTS[set.shift || 0]}: с ${dayText(set.day)} новые звонки, ${spanOf(set.bells)}.`,
-				press('Отменить', () => ['Звонки', voidDay(set)], () => then(set.day))
+				press('Отменить', () => ['Звонки', ...[set, ...leavingWith(set)].map(voidDay)], () => then(set.day))
 			)
 		);
 
@@ -124,7 +130,7 @@ export function bells(klass, days, may, changed) {
 	/** @param {Parameters<typeof bellsForm>[0]} row */
 	function edit(row) {
 		const el = bellsForm(row, weekdays, then, draw);
-		fill(box, table(klass, weekdays, edit), el);
+		fill(box, table(klass, days, edit), el);
 		el.querySelector(/** @type {'textarea'} */ (row.owner.classIds?.length === 0 ? 'input' : 'textarea'))?.focus();
 	}
 	function draw() {
@@ -133,7 +139,7 @@ export function bells(klass, days, may, changed) {
 			correction = h('div');
 		fill(
 			box,
-			table(klass, weekdays, may && edit),
+			table(klass, days, may && edit),
 			may && [h('p', button('Добавить звонки', add, 'button.quiet')), comingBells(then)],
 			klass && [comingShifts(klass, may, then), mayShift && me.level >= LEVEL_OF_FAMILIES && shiftForm(klass, then)],
 			correction

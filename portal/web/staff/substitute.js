@@ -41,12 +41,12 @@ export function overlap(a, b) {
 /**
  * @param {string} teacher
  * @param {Api.PlannedLesson[]} lessons by their days
- * @returns {Promise<(Api.PlannedLesson | undefined)[]>} for each of them, the lesson that the teacher holds at that time
+ * @returns {Promise<Api.PlannedLesson[][]>} for each of them, the lessons that the teacher holds at that time
  */
 export async function lessonsAtOnce(teacher, lessons) {
 	const all = await lessonsOf(teacher, lessons[0].day, lessons[lessons.length - 1].day),
 		held = all.filter(x => !x.cancelled && (!+x.substitute || x.substitute === teacher));
-	return lessons.map(l => held.find(x => overlap(l, x)));
+	return lessons.map(l => held.filter(x => overlap(l, x)));
 }
 
 /** Two may have one name: a child says who it is. @param {Api.Person} p */

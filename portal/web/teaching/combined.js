@@ -1,7 +1,7 @@
 // The lessons that a teacher holds with two classes at once every week. They count only once in her load and in her pay.
 import {grouped} from '../desk/parts.js';
 import {call} from '../lib/api.js';
-import {addDays, WD, weekday} from '../lib/dates.js';
+import {addDays, dayText, WD, weekday} from '../lib/dates.js';
 import {school, yearDay} from '../lib/me.js';
 import {h, initials, join, lessonsText} from '../lib/ui.js';
 import {calendarDay} from '../timetable/days.js';
@@ -42,7 +42,8 @@ export async function readCombinedHours() {
 export async function combinedNote(from) {
 	const whoOf = (/** @type {Lesson[]} */ pair) =>
 			`${initials(pair[0].holders?.[0]?.name || '')}, ${pair.map(l => l.page.className).sort().join(' и ')}`,
-		timeOf = (/** @type {Lesson[]} */ [l]) => `${WD[weekday(l.day)]} ${startText(l) || `${l.slot}-й урок`}`,
+		timeOf = (/** @type {Lesson[]} */ [l, other]) =>
+			`${l.movedFromSlot || other.movedFromSlot ? dayText(l.day) : WD[weekday(l.day)]} ${startText(l) || `${l.slot}-й урок`}`,
 		lines = grouped(await readPairs(from), whoOf).map(pairs =>
 			h('li', `${whoOf(pairs[0])}: ${pairs.length > TIMES_NAMED_MAX ? `${lessonsText(pairs.length)} в неделю` : join(pairs.map(timeOf))}`)
 		);

@@ -30,7 +30,7 @@ export function hasOwnTimes(l) {
 export const isOffBells = l => !!l.page.subjectKind && hasOwnTimes(l);
 
 /** As lesson_time_is_together() of the node. @param {Lesson} a @param {Lesson} b */
-function areTogether(a, b) {
+export function areTogether(a, b) {
 	if (a.shift !== b.shift) return false;
 	if (!a.toMinute || !b.toMinute) return a.slot === b.slot;
 	const shared = Math.min(a.toMinute, b.toMinute) - Math.max(a.fromMinute, b.fromMinute);

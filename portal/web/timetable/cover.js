@@ -5,7 +5,7 @@ import {h, lessonsText, region} from '../lib/ui.js';
 import {absenceLink, allToOneLink} from './absence.js';
 import {isOffBells} from './clashes.js';
 import {fullDay, nearDay} from './days.js';
-import {isChanged, isPrimary, keyOf, needsTeacher, shortName, teachersOf} from './lessons.js';
+import {combinedOf, isChanged, isPrimary, keyOf, needsTeacher, shortName, teachersOf} from './lessons.js';
 import {freeList} from './menu.js';
 import {classesText, groupText, lessonName, outcomeOf, shortSubject, startText} from './names.js';
 import {popup} from './popup.js';
@@ -30,8 +30,8 @@ function missedTeacher(timetable, l) {
 	return isChanged(l) && (l.cancelled || l.movedFromDay !== l.day) ? away : undefined;
 }
 
-/** In a narrow cell the subject is cut, and never the number of a group. @param {Lesson} l */
-const lessonCell = l =>
+/** In a narrow cell the subject is cut, and never the number of a group. @param {Timetable} timetable @param {Lesson} l */
+const lessonCell = (timetable, l) =>
 	h(
 		'th.what',
 		{scope: 'row', title: lessonName(l)},
@@ -40,7 +40,11 @@ const lessonCell = l =>
 			[h('i', !isOffBells(l) && `${l.slot}-й`), ' ', h('time', startText(l)), ' '],
 			h('span', h('b', classesText(l.page)), ` ${shortSubject(l.page.subjectName)}`),
 			groupText(l.page) && h('span.group', `, ${groupText(l.page)}`)
-		)
+		),
+		// One press settles all lessons of a combined class.
+		combinedOf(timetable, l)
+			.slice(1)
+			.map(x => h('small', ` вместе с ${classesText(x.page)}`))
 	);
 
 /** @param {Timetable} timetable @param {Lesson} l @param {Acts} acts */
@@ -128,7 +132,7 @@ export function makeCover({day, nextDay}, acts, mayChange) {
 			h(
 				needsTeacher(l) ? 'tr.todo' : 'tr',
 				i === 0 && who,
-				lessonCell(l),
+				lessonCell(timetable, l),
 				mayChange && needsTeacher(l) ? wayCells(timetable, l, acts) : outcomeCells(timetable, l, mayChange ? acts : undefined)
 			);
 		return h('tbody', lessons.map(row));

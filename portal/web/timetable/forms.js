@@ -6,7 +6,7 @@ import {classOf, me, school} from '../lib/me.js';
 import {absenceOn, employed} from '../lib/staff.js';
 import {byText, choice, dayField, field, h, join, pageName, select} from '../lib/ui.js';
 import {lessonsAtOnce, substituteField, warnOnce} from '../staff/substitute.js';
-import {clashes, hasOwnTimes, lessonAt, wouldJoin} from './clashes.js';
+import {areTogether, clashes, hasOwnTimes, lessonAt, wouldJoin} from './clashes.js';
 import {calendarDay, intoYear, weekdayOfLessons} from './days.js';
 import {changeHour} from './hours.js';
 import {
@@ -21,7 +21,7 @@ import {
 	teachersOf,
 	usualRoomOf
 } from './lessons.js';
-import {lessonName} from './names.js';
+import {lessonName, startText} from './names.js';
 import {popupForm} from './popup.js';
 import {ROOM_LETTERS_MAX} from './room.js';
 import {move, substitution, together} from './ways.js';
@@ -69,6 +69,14 @@ const warningText = sentences => `${sentences.join('. ')}. ${AGAIN}`.replaceAll(
 
 // ---- one day ----
 
+/** @param {Lesson[][]} atOnce for each lesson that a teacher is to take, her own ones at that time */
+function busyText(atOnce) {
+	const busy = atOnce.filter(own => own.length),
+		names = new Set(busy.flat().map(x => join([startText(x), pageName(x.page)], ' ')));
+	if (busy.length < atOnce.length) return `Учитель занят в ${busy.length} из ${atOnce.length} уроков`;
+	return `Учитель занят: ${dayText(busy[0][0].day)}, ${join([...names], '; ')}`;
+}
+
 /** One of the whole staff, or a new person, takes these lessons. @param {Popup} box @param {Lesson[]} lessons @param {Done} then */
 export async function substituteForm(box, lessons, then) {
 	const own = lessons.flatMap(l => [ownTeacherOf(l), ...holdersOf(l)]),
@@ -77,13 +85,14 @@ export async function substituteForm(box, lessons, then) {
 	async function build() {
 		const [person, ...registration] = await who.read(),
 			atOnce = await lessonsAtOnce(person, lessons),
-			busy = atOnce.flatMap(x => x || []),
-			changes = lessons.map((l, i) => substitution(l, person, undefined, atOnce[i]?.room));
-		if (busy.length) {
-			const names = join([...new Set(busy.map(x => pageName(x.page)))], '; '),
-				when = busy.length < lessons.length ? ` в ${busy.length} из ${lessons.length} уроков` : `: ${dayText(busy[0].day)}, ${names}`,
-				where = changes.some(({events}) => events.some(event => event.lessonRoomSet)) ? ' в своём кабинете' : '';
-			warn(`Учитель занят${when}. Чтобы он вёл уроки вместе${where}, нажмите ещё раз.`, person);
+			canJoin = lessons.map((l, i) => atOnce[i].every(x => areTogether(l, x))),
+			changes = lessons.map((l, i) => substitution(l, person, undefined, canJoin[i] ? atOnce[i][0]?.room : undefined));
+		if (atOnce.flat().length) {
+			const where = changes.some(({events}) => events.some(event => event.lessonRoomSet)) ? ' в своём кабинете' : '',
+				outcome = canJoin.includes(false)
+					? `Время уроков не совпадает, поэтому объединить их нельзя, и будет накладка. ${AGAIN}`
+					: `Чтобы он вёл уроки вместе${where}, нажмите ещё раз.`;
+			warn(`${busyText(atOnce)}. ${outcome}`, person);
 		}
 		return ['Замена', ...registration, ...together(changes).events];
 	}

@@ -2,7 +2,7 @@
 import {absenceOn} from '../lib/staff.js';
 import {byText} from '../lib/ui.js';
 import {wholeSubjectOf} from '../teaching/usual.js';
-import {haveSamePupils, holdersOf, isPrimary, lessonsBeside, shortName, startOf, teachersOf} from './lessons.js';
+import {combinedOf, haveSamePupils, holdersOf, isPrimary, lessonsBeside, shortName, startOf, teachersOf} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Page} Page */
@@ -29,6 +29,9 @@ const SLOT_MINUTES = 50;
 /** @param {Timetable} timetable @param {string} person @param {Lesson} l */
 export const isFree = (timetable, person, l) =>
 	!absenceOn(timetable.absences, person, l.day) && !lessonsBeside(timetable, l).some(x => holdersOf(x).includes(person));
+
+/** She gets all lessons of a combined class, and their times may differ. @param {Timetable} timetable @param {string} person @param {Lesson} l */
+export const canTake = (timetable, person, l) => combinedOf(timetable, l).every(x => isFree(timetable, person, x));
 
 /** The courses of one subject, such as algebra and geometry, count as one. @param {Timetable} timetable @param {Page} of */
 export function teachersOfSubject(timetable, of) {
@@ -73,7 +76,7 @@ export function freeTeachers(timetable, l, people = l.freeTeachers || []) {
 			.filter(page => page.subject !== l.page.subject && haveSamePupils(page, l.page))
 			.sort(byText((/** @type {Page} */ p) => p.subjectName));
 	return people
-		.filter(person => isFree(timetable, person, l) && !holdersOf(l).includes(person))
+		.filter(person => canTake(timetable, person, l) && !holdersOf(l).includes(person))
 		.map(person => ({person, ...waitOf(timetable, person, l)}))
 		.map(teacher => ({
 			...teacher,

@@ -56,8 +56,10 @@ export const roomText = (room = '') => (/^\p{L}{4}/u.test(room) ? room : room &&
 export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : '');
 /** @param {Lesson} l */
 export const timesText = l => (l.toMinute ? `${startText(l)}–${clock(l.toMinute)}` : '');
+/** Russian says «со второго», but «с третьего». @param {number} slot */
+export const withSlot = slot => (slot === 2 ? 'со 2' : `с ${slot}`);
 /** @param {Lesson} l */
-export const movedFromText = l => (l.movedFromDay === l.day ? `с ${l.movedFromSlot}-го урока` : `с ${dayText(l.movedFromDay)}`);
+export const movedFromText = l => (l.movedFromDay === l.day ? `${withSlot(l.movedFromSlot)}-го урока` : `с ${dayText(l.movedFromDay)}`);
 /** @param {Lesson} l */
 export const movedToText = l => (l.movedToDay === l.day ? `на ${l.movedToSlot}-й урок` : `на ${dayText(l.movedToDay)}`);
 export const BOTH_GROUPS = 'обе группы';

@@ -4,7 +4,7 @@ import {clock, moment, now, spanText, today} from '../lib/dates.js';
 import {refKey} from '../lib/spans.js';
 import {inSentence, join, lessonsText} from '../lib/ui.js';
 import {hasOwnTimes} from './clashes.js';
-import {freeTeachers, isFree, teachersOfSubject} from './free.js';
+import {canTake, freeTeachers, isFree, teachersOfSubject} from './free.js';
 import {
 	areSisterGroups,
 	combinedOf,
@@ -22,7 +22,7 @@ import {
 	teachersOf,
 	usualRoomOf
 } from './lessons.js';
-import {roomText} from './names.js';
+import {roomText, withSlot} from './names.js';
 import {lessonInRoom, mayChangeRoom, roomEvent, roomVoid} from './room.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
@@ -163,7 +163,7 @@ function swap(timetable, l, other) {
 	function way(hint, changes, {losesLesson = false, isAwkward = false} = {}) {
 		const clash = join([roomTaken(other, l), !losesLesson && roomTaken(l, other)]);
 		return {
-			text: `С ${other.slot}-м: ${inSentence(other.page.subjectName)}`,
+			text: `${withSlot(other.slot).replace('с', 'С')}-м: ${inSentence(other.page.subjectName)}`,
 			hint: join([clash, hint]),
 			hasFlaw: losesLesson || isAwkward || !!clash,
 			...together([...changes, move(other, l)])
@@ -202,7 +202,7 @@ function wholeDayWay(timetable, l, free) {
 		offers = free
 			.filter(t => t.isOfStage)
 			.map(({person, name}) => {
-				const taken = ofDay.filter(x => needsTeacher(x) && x.freeTeachers?.includes(person) && isFree(timetable, person, x));
+				const taken = ofDay.filter(x => needsTeacher(x) && x.freeTeachers?.includes(person) && canTake(timetable, person, x));
 				return {person, name, taken, count: taken.length + ofDay.filter(x => x.substitute === person).length};
 			}),
 		[best] = offers.sort((a, b) => b.count - a.count);
