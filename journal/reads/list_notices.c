@@ -238,7 +238,6 @@ static bool put_start(struct response *r)
 {
     Zhurnal__V1__Notice *draft = &r->draft;
     Zhurnal__V1__GetDiaryResponse diary = ZHURNAL__V1__GET_DIARY_RESPONSE__INIT;
-    const Zhurnal__V1__DiaryHour *first = NULL;
     struct source source;
     struct arena arena;
     arena_init(&arena, READING_ARENA_LIMIT);
@@ -247,12 +246,14 @@ static bool put_start(struct response *r)
     const bool ok = !civil_day_exists(draft->day) ||
         diary_hours_read(&source, draft->ref->pupil, (struct day_span){draft->day, draft->day},
             &(struct diary_lines){0}, &diary);
-    for (size_t i = 0; ok && i < diary.n_hours && first == NULL; i++) {
-        first = diary_hours_is_required(diary.hours[i]) ? diary.hours[i] : NULL;
+    size_t first = 0;
+    while (ok && first < diary.n_hours && !diary_hours_is_required(diary.hours[first])) {
+        first++;
     }
-    draft->changes_start = first == NULL || !comes_earlier(r, &diary, first);
-    draft->first_slot = draft->changes_start && first != NULL ? first->slot : 0;
-    draft->first_minute = draft->changes_start && first != NULL ? first->from_minute : 0;
+    const bool has_hour = ok && first < diary.n_hours;
+    draft->changes_start = !has_hour || !comes_earlier(r, &diary, diary.hours[first]);
+    draft->first_slot = draft->changes_start && has_hour ? diary.hours[first]->slot : 0;
+    draft->first_minute = draft->changes_start && has_hour ? diary.hours[first]->from_minute : 0;
     r->knows_start = true;
     arena_reset(&arena);
     return ok;
