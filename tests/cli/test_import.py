@@ -13,8 +13,9 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import PAGE, ROOT, WAIT_S, Count, Node, append, call
-from alone import entry_pb2, journal_pb2, lesson_pb2, page_pb2, school_pb2
+from alone import cluster_pb2, entry_pb2, journal_pb2, lesson_pb2, page_pb2, school_pb2
 from relay import kill_after_appends
+from waits import wait_for
 from zhurnal.v1 import report_pb2
 
 EXAMPLE = ROOT / "deploy" / "school.json"
@@ -73,6 +74,9 @@ def write_csv(tables, directory):
 
 
 def faults(count, importer, tables):
+    # The node has just been started again, and adds a record of its own when it begins to lead.
+    wait_for(lambda: importer.node.status().groups[0].role == cluster_pb2.NODE_ROLE_LEADER)
+    importer.node.await_applied()
     before = importer.node.last_index()
     wrong = copy.deepcopy(tables)
     wrong["users"][1]["birthDate"] = "2015-02-30"
@@ -114,7 +118,7 @@ def faults(count, importer, tables):
     user, formed = (next(i for i, line in enumerate(lines, 1) if text in line) for text in ("Умаров", "7А"))
     count.expect("a person and a class of one number are a fault, with both lines",
                  code == 1 and f":{formed}: a person and a class have" in said and f":{user}\n" in said, said)
-    count.expect("faulty files change nothing", importer.node.last_index() == before)
+    count.expect("faulty files change nothing", importer.node.last_index() == before, before)
 
 
 def first_run(count, importer, tables):
