@@ -160,8 +160,6 @@ const {cellOf, inMenu, staffFor} = require('./timetable_lib.js');
 				await deputy.locator('.lessons-grid tr:last-child button').nth(1).click();
 				await deputy.selectOption('.popup select', {index: 1});
 				await deputy.fill('.popup input', 'зал 12');
-				await deputy.click('.popup .go');
-				await deputy.waitForSelector('.popup .bad >> text=/нет.звонка/');
 				await sends(deputy, () => deputy.click('.popup .go'));
 				await deputy.waitForSelector('.lessons-grid tr:nth-last-child(2) >> text=/зал.12/');
 			},

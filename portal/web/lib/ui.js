@@ -111,7 +111,7 @@ export const initials = name => {
 export const join = (list, by = ', ') => list.filter(Boolean).join(by);
 /** @param {Record<string, any>} page */
 export const pageName = ({className, subjectName, subjectKind}) =>
-	subjectKind && className.split(', ').includes(subjectName) ? className : `${className}, ${subjectName}`;
+	subjectKind && className?.split(', ').includes(subjectName) ? className : `${className}, ${subjectName}`;
 export const fullName = p => join([p.surname, p.givenName, p.patronymic], ' ');
 
 // answers: [text, act]; the first is the one to expect. first() comes before each act.

@@ -55,7 +55,6 @@ function warningsFor(timetable, l, others, whoHolds) {
 	const partners = timetable.lessons.filter(x => haveSamePupils(x.page, l.page)).flatMap(x => joinedWith(timetable, x)),
 		joined = others.filter(x => wouldJoin(l, x, whoHolds) && !partners.some(y => haveSamePupils(x.page, y.page)));
 	return [
-		...(!l.toMinute && lessonAt(l.page, l.day, 1).toMinute ? [`На ${l.slot}-й урок нет звонка, поэтому у него не будет времени`] : []),
 		...clashes(timetable, l, others, whoHolds),
 		...joined.map(x =>
 			haveSamePupils(x.page, l.page)
@@ -148,6 +147,7 @@ export function moveForm(box, lessons, then) {
 		const away = holdersOf(l).filter(person => absenceOn(timetable.absences, person, day.day)),
 			found = [
 				...new Set(places.flatMap(to => warningsFor(timetable, to, others, holdersOf))),
+				l.toMinute && !places[0].toMinute && `На ${slot.value}-й урок нет звонка, поэтому у него не будет времени`,
 				...away.map(person => `В этот день учителя нет: ${shortName(timetable, person)}`),
 				!others.some(x => isOfClass(x.page, l.page.classIds?.[0] || '')) && 'Других уроков в этот день у класса нет'
 			].filter(Boolean);
