@@ -147,7 +147,7 @@ export function moveForm(box, lessons, then) {
 		const away = holdersOf(l).filter(person => absenceOn(timetable.absences, person, day.day)),
 			found = [
 				...new Set(places.flatMap(to => warningsFor(timetable, to, others, holdersOf))),
-				l.toMinute && !places[0].toMinute && `На ${slot.value}-й урок нет звонка, поэтому у него не будет времени`,
+				l.toMinute && !places[0].toMinute && `На ${places[0].slot}-й урок нет звонка, поэтому у него не будет времени`,
 				...away.map(person => `В этот день учителя нет: ${shortName(timetable, person)}`),
 				!others.some(x => isOfClass(x.page, l.page.classIds?.[0] || '')) && 'Других уроков в этот день у класса нет'
 			].filter(Boolean);
