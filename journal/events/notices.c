@@ -101,6 +101,7 @@ static void derive_subscription_set(struct derivation *d)
     d->fact.subscription.digest_hour = (uint8_t)e->digest_hour;
     d->fact.subscription.device = (uint8_t)e->device;
     d->fact.subscription.session = e->session;
+    d->fact.subscription.with_day_texts = e->with_day_texts;
     add_subscription(d, (uint32_t)e->channel);
 }
 
@@ -343,6 +344,89 @@ const struct event_row event_digest_progress = {
     .rule = rule_digest_progress,
     .derive = derive_digest_progress,
     .stored_in = rows_of_digests,
+    .scope = event_scope_of_school,
+};
+
+static bool rule_days_progress(struct judgement *j)
+{
+    const Zhurnal__V1__DaysProgress *progress = j->event->days_progress;
+    if (j->event->day > j->today) {
+        return judge_refuse(j, RULE_IN_FUTURE);
+    }
+    return check_progress(
+        j, notices_days_through(j->facts), progress->from_index, progress->through_index);
+}
+
+static void derive_days_progress(struct derivation *d)
+{
+    const struct fact *before = notices_days(d->facts);
+    d->fact.notices.through_index = d->event->days_progress->through_index;
+    d->fact.notices.first_index =
+        before != NULL ? before->notices.first_index : d->fact.notices.through_index;
+    derive_add(d);
+}
+
+static void rows_of_days(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_DAYS_TOLD);
+}
+
+const struct event_row event_days_progress = {
+    .kind = KIND(DAYS_PROGRESS),
+    .level = LEVEL_OF_FAMILIES,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_IS_UNWATCHED,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "*",
+    .needs = "the previous DaysProgress",
+    .meaning =
+        "a front end claims the notifications about changed school days, before it sends them",
+    .russian = "Рассылка изменений дня",
+    .rule = rule_days_progress,
+    .derive = derive_days_progress,
+    .stored_in = rows_of_days,
+    .scope = event_scope_of_school,
+};
+
+static bool rule_families_unreached(struct judgement *j)
+{
+    const Zhurnal__V1__FamiliesUnreached *e = j->event->families_unreached;
+    return known_days(j, e->changed_day, e->changed_day) &&
+        known_value(j,
+            e->through_index != 0 && e->through_index < j->index &&
+                (uint64_t)e->unsubscribed + e->unreached <= e->families);
+}
+
+static void derive_families_unreached(struct derivation *d)
+{
+    d->fact.notices.through_index = d->event->families_unreached->through_index;
+    d->fact.notices.changed_day = d->event->families_unreached->changed_day;
+    derive_add(d);
+}
+
+static void rows_of_unreached(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_DAYS_TOLD, fact->notices.changed_day, fact->notices.through_index);
+}
+
+const struct event_row event_families_unreached = {
+    .kind = KIND(FAMILIES_UNREACHED),
+    .level = LEVEL_OF_FAMILIES,
+    .by = BY_SYSTEM,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_IS_UNWATCHED,
+    .persons = {PERSONS_NONE},
+    .texts = TEXTS_OF_NOBODY,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "*",
+    .needs = "",
+    .meaning = "a front end says how many families it has not told of a changed school day yet",
+    .russian = "Семьи без уведомления",
+    .rule = rule_families_unreached,
+    .derive = derive_families_unreached,
+    .stored_in = rows_of_unreached,
     .scope = event_scope_of_school,
 };
 

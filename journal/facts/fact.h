@@ -70,6 +70,8 @@ enum fact_row_kind {
     ROW_PLANNED = 44,      /* (page): its planned works. */
     ROW_MESSAGE_ACTS = 45, /* (index of an entry): withdrawals and reminders of its messages. */
     ROW_HALF_YEARS = 46,   /* (year): which subjects are marked by half-years. */
+    /* (): the newest DaysProgress. (changed day, through_index): the newest FamiliesUnreached. */
+    ROW_DAYS_TOLD = 47,
     ROW_KINDS,
 };
 
@@ -352,7 +354,8 @@ struct fact {
             uint8_t channel;
             uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
             uint8_t digest_topics, digest_hour;
-            uint8_t device;        /* This and the session are of a push. */
+            uint8_t device; /* This, with_day_texts and the session are of a push. */
+            bool with_day_texts;
             uint64_t digest_index; /* Its first digest begins after this entry. */
             uint64_t session;
         } subscription;
@@ -365,10 +368,12 @@ struct fact {
             uint64_t person, pupil;
             bool ended;
         } calendar_address;
-        /* NoticeProgress, DigestProgress. */
+        /* NoticeProgress, DigestProgress, DaysProgress, FamiliesUnreached. */
         struct {
             uint64_t through_index;
             uint8_t hour;
+            uint32_t changed_day;
+            uint64_t first_index; /* The through_index of the school's first DaysProgress. */
         } notices;
         /* PrintoutRequested, PrintoutEnded, and the PrintoutIssued of a diary that was asked for.
          */
@@ -459,7 +464,7 @@ static inline bool fact_row_is_single(enum fact_row_kind kind)
 {
     return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTICES ||
         kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK || kind == ROW_LAST_LOAD ||
-        kind == ROW_DIGESTS;
+        kind == ROW_DIGESTS || kind == ROW_DAYS_TOLD;
 }
 
 /* Whether rows of this kind are told apart by a and b, and not by a alone. */

@@ -70,6 +70,17 @@ const struct fact *notices_digests(struct facts *facts, uint32_t hour)
     return find(facts_with_history(facts, ROW_DIGESTS, hour, 0), KIND(DIGEST_PROGRESS));
 }
 
+const struct fact *notices_days(struct facts *facts)
+{
+    return find(facts_with_history(facts, ROW_DAYS_TOLD, 0, 0), KIND(DAYS_PROGRESS));
+}
+
+uint64_t notices_days_through(struct facts *facts)
+{
+    const struct fact *newest = notices_days(facts);
+    return newest != NULL ? newest->notices.through_index : 0;
+}
+
 uint64_t notices_digest_start(const struct fact *subscription, uint64_t through_index)
 {
     return through_index >= subscription->index ? through_index

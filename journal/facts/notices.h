@@ -37,6 +37,9 @@ const struct fact *notices_calendar(
 uint64_t notices_through(struct facts *facts);
 /* The newest DigestProgress of this hour; NULL: there is none. */
 const struct fact *notices_digests(struct facts *facts, uint32_t hour);
+/* The newest DaysProgress, and its through_index. NULL and 0: there is none. */
+const struct fact *notices_days(struct facts *facts);
+uint64_t notices_days_through(struct facts *facts);
 /* The entry after which the subscription's next digest begins, if those of its hour are taken over
  * up to through_index. So a subscriber who changes the hour misses nothing, and gets nothing twice.
  */
