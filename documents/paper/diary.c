@@ -206,6 +206,9 @@ static void write_changes(struct html *html, const Zhurnal__V1__DiaryHour *hour)
     } else if (hour->moved_from_day != 0) {
         write_move(html, "Перенесён с", hour->moved_from_day, hour->moved_from_slot);
     }
+    if (hour->lesson_is_off) {
+        html_put(html, "b", NULL, "Этого урока нет. ");
+    }
     if (hour->remote != NULL && hour->slot != 0 && !hour->cancelled) {
         html_put(html, "b", NULL, "Дистанционно. ");
     }
@@ -304,6 +307,24 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
     html_end(html, "tr");
 }
 
+/* Returns whether it has written one. Papers of earlier levels have no reason. */
+static bool write_day_off(struct html *html, const struct work *w, uint32_t date)
+{
+    for (size_t i = 0; w->diary->level >= LEVEL_OF_FAMILIES && i < w->diary->n_days; i++) {
+        const Zhurnal__V1__PupilDay *day = w->diary->days[i];
+        if (day->day == date && day->is_day_off && day->begin_slot == 0) {
+            html_begin(html, "tr", NULL);
+            html_begin_wide(html, "td", "text", (struct html_span){.columns = COLUMNS});
+            html_text(html, day->reason[0] != '\0' ? "Уроков нет: " : "Уроков нет");
+            html_text(html, day->reason);
+            html_end(html, "td");
+            html_end(html, "tr");
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A day off is written only if it has a lesson. */
 static void write_day(struct html *html, const struct work *w, uint32_t day)
 {
@@ -315,6 +336,7 @@ static void write_day(struct html *html, const struct work *w, uint32_t day)
         return;
     }
     write_head(html, day, COLUMNS);
+    is_free = !write_day_off(html, w, day) && is_free;
     for (size_t i = 0; i < w->diary->n_hours; i++) {
         if (w->diary->hours[i]->day == day) {
             write_hour(html, w, w->diary->hours[i]);

@@ -5,6 +5,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
+#include "journal/reads/pupil_day.h"
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/schedule.h"
@@ -23,6 +24,7 @@ typedef Zhurnal__V1__DiaryHour Hour;
 struct hours {
     struct source *source;
     uint64_t pupil;
+    uint32_t level;
     struct bells bells;
     Zhurnal__V1__GetDiaryResponse *reply;
 };
@@ -30,6 +32,12 @@ struct hours {
 static uint32_t days_later(uint32_t day, int64_t count)
 {
     return civil_day_of_number(civil_day_number(day) + count);
+}
+
+static struct schedule schedule_of(struct hours *h, const struct fact *opened)
+{
+    return (struct schedule){
+        .source = h->source, .bells = &h->bells, .opened = opened, .pupil = h->pupil};
 }
 
 /* ---- one hour ---- */
@@ -59,7 +67,9 @@ static Hour *add_hour(struct hours *h, const struct fact *opened, uint32_t day, 
 static Hour *add_unplanned(struct hours *h, const struct fact *opened, uint32_t day, uint32_t slot)
 {
     Hour *hour = add_hour(h, opened, day, slot);
-    return hour != NULL && bells_find_remote(&h->bells, opened, day, &hour->remote) ? hour : NULL;
+    return hour != NULL && bells_find_remote(&h->bells, opened, h->pupil, day, &hour->remote)
+        ? hour
+        : NULL;
 }
 
 static void put_time(struct hours *h, struct lesson_time time, Hour *hour)
@@ -120,55 +130,97 @@ struct left {
 };
 
 /* NULL: no lesson of the day takes place. */
-static const struct schedule_lesson *last_of(const struct schedule_day *lessons)
+static const struct schedule_lesson *last_of(
+    struct schedule *schedule, const struct schedule_day *lessons)
 {
     for (size_t i = lessons->n_at; i > 0; i--) {
-        if (!lessons->at[i - 1]->is_cancelled || lessons->at[i - 1]->held != 0) {
+        if (schedule_takes_place(schedule, lessons->at[i - 1])) {
             return lessons->at[i - 1];
         }
     }
     return NULL;
 }
 
-static bool carry_homework(
-    struct hours *h, const struct fact *opened, uint32_t day, struct left *left)
+/* Whether a substitute teaches this page's subject to the pupil, in place of another lesson. */
+static bool find_extra_lesson(struct hours *h, uint64_t page, uint32_t day, bool *is_found)
 {
-    bool ok = true;
-    FOR_EACH_FACT_IN (fact, &h->source->facts, days_on(&h->source->facts, opened->page.page, day),
-        KIND(HOMEWORK_SET)) {
-        if (!ok || people_on_page(&h->source->facts, opened, h->pupil, day) == NULL) {
-            continue;
+    struct page_list pages = {0};
+    bool ok = pages_of_pupil(h->source, h->pupil, (struct day_span){day, day}, &pages);
+    for (size_t i = 0; ok && i < pages.n_at; i++) {
+        struct schedule schedule = schedule_of(h, pages.at[i]->opened);
+        struct schedule_day lessons;
+        ok = schedule_read_day(&schedule, day, &lessons);
+        for (size_t k = 0; ok && k < lessons.n_at; k++) {
+            struct schedule_resolved resolved;
+            ok = schedule_resolve(&schedule, lessons.at[k], &resolved);
+            *is_found = *is_found ||
+                (ok && !lessons.at[k]->is_cancelled && resolved.page->page.page == page);
         }
-        Zhurnal__V1__PageHomework *homework = reading_homework(h->source, fact);
-        ok = homework != NULL &&
-            (!reading_homework_narrow(homework, h->pupil) ||
-                SOURCE_ADD(h->source, left, carried, homework));
     }
     return ok;
 }
 
-static bool note_day(struct hours *h, const struct fact *opened, const struct schedule_day *lessons,
-    struct left *left)
+/* Of a day on which no lesson of the page takes place. Without a timetable the lesson may merely be
+ * not recorded yet. */
+static bool find_moves_on(
+    struct hours *h, struct schedule *schedule, uint32_t day, uint64_t index, bool *moves_on)
 {
-    const struct schedule_lesson *last = last_of(lessons);
+    bool has_extra = false;
+    bool has_lost = false;
+    const bool ok = find_extra_lesson(h, schedule->opened->page.page, day, &has_extra) &&
+        schedule_has_lost_lesson(schedule, day, index, &has_lost);
+    *moves_on = !has_extra && (has_lost || schedule_has_timetable(schedule, day));
+    return ok;
+}
+
+static bool carry_homework(
+    struct hours *h, struct schedule *schedule, uint32_t day, struct left *left)
+{
+    struct facts *facts = &h->source->facts;
+    const struct fact *opened = schedule->opened;
+    FOR_EACH_FACT_IN (fact, facts, days_on(facts, opened->page.page, day), KIND(HOMEWORK_SET)) {
+        bool moves_on = people_on_page(facts, opened, h->pupil, day) != NULL;
+        if (moves_on && h->level >= LEVEL_OF_FAMILIES &&
+            !find_moves_on(h, schedule, day, fact->index, &moves_on)) {
+            return false;
+        }
+        Zhurnal__V1__PageHomework *homework = moves_on ? reading_homework(h->source, fact) : NULL;
+        if (moves_on &&
+            (homework == NULL ||
+                (reading_homework_narrow(homework, h->pupil) &&
+                    !SOURCE_ADD(h->source, left, carried, homework)))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Below level 13 only a cancelled lesson hands its homework on. Printed diaries have that text. */
+static bool note_day(struct hours *h, struct schedule *schedule, uint32_t day,
+    const struct schedule_day *lessons, struct left *left)
+{
+    const struct schedule_lesson *last = last_of(schedule, lessons);
     if (last != NULL) {
         *left = (struct left){.is_awaited = may_give_homework(h, last)};
         return true;
     }
-    return lessons->n_at == 0 || carry_homework(h, opened, lessons->at[0]->day, left);
+    return (lessons->n_at == 0 && h->level < LEVEL_OF_FAMILIES) ||
+        carry_homework(h, schedule, day, left);
 }
 
 /* Notes the days before this one, from the last lesson that took place on. */
 static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, struct left *left)
 {
     struct schedule_day before[BACK_DAYS];
+    const struct schedule_lesson *first = NULL;
     int count = 0;
     bool ok = true;
-    do {
-        ok = schedule_read_day(schedule, days_later(day, -count - 1), &before[count]);
-    } while (ok && last_of(&before[count++]) == NULL && count < BACK_DAYS);
-    while (ok && count > 0) {
-        ok = note_day(h, schedule->opened, &before[--count], left);
+    for (; ok && first == NULL && count < BACK_DAYS; count++) {
+        ok = schedule_read_day(schedule, days_later(day, -count - 1), &before[count]) &&
+            schedule_find_first(schedule, &before[count], &first);
+    }
+    for (; ok && count > 0; count--) {
+        ok = note_day(h, schedule, days_later(day, -count), &before[count - 1], left);
     }
     return ok;
 }
@@ -191,8 +243,9 @@ static bool add_planned(
         return false;
     }
     hour->cancelled = lesson->is_cancelled && lesson->held == 0;
-    hour->homework_awaited = left->is_awaited && !hour->cancelled;
-    if (!hour->cancelled && left->n_carried > 0) {
+    const bool takes_place = schedule_takes_place(schedule, lesson);
+    hour->homework_awaited = left->is_awaited && takes_place;
+    if (takes_place && left->n_carried > 0) {
         hour->carried = left->carried;
         hour->n_carried = left->n_carried;
         for (size_t i = 0; i < left->n_carried; i++) {
@@ -214,7 +267,7 @@ static uint32_t first_day_of(const struct page_stay *stay, uint32_t from)
 
 static bool add_stay(struct hours *h, const struct page_stay *stay, uint32_t from)
 {
-    struct schedule schedule = {.source = h->source, .bells = &h->bells, .opened = stay->opened};
+    struct schedule schedule = schedule_of(h, stay->opened);
     struct left left = {0};
     uint32_t day = first_day_of(stay, from);
     bool ok = look_back(h, &schedule, day, &left);
@@ -224,7 +277,7 @@ static bool add_stay(struct hours *h, const struct page_stay *stay, uint32_t fro
         for (size_t i = 0; ok && i < lessons.n_at; i++) {
             ok = add_planned(h, &schedule, lessons.at[i], &left);
         }
-        ok = ok && note_day(h, stay->opened, &lessons, &left);
+        ok = ok && note_day(h, &schedule, day, &lessons, &left);
     }
     return ok;
 }
@@ -289,12 +342,28 @@ static bool join_lesson(struct hours *h, const struct diary_line *line, uint32_t
     return true;
 }
 
-static bool has_homework(struct hours *h, const struct diary_line *line)
+/* The newest homework that is due at this line, or NULL. */
+static const struct fact *homework_of(struct hours *h, const struct diary_line *line)
 {
-    return line->has_due &&
-        facts_newest_in(&h->source->facts,
-            days_on(&h->source->facts, line->stay->opened->page.page, line->day),
-            KIND(HOMEWORK_SET)) != NULL;
+    struct facts *facts = &h->source->facts;
+    const uint64_t page = line->stay->opened->page.page;
+    return line->has_due
+        ? facts_newest_in(facts, days_on(facts, page, line->day), KIND(HOMEWORK_SET))
+        : NULL;
+}
+
+/* NULL: no memory. */
+static Hour *add_hour_of_homework(struct hours *h, const struct diary_line *line)
+{
+    struct schedule schedule = schedule_of(h, line->stay->opened);
+    Hour *hour = add_unplanned(h, schedule.opened, line->day, 0);
+    bool is_off = false;
+    if (hour == NULL ||
+        !schedule_has_lost_lesson(&schedule, line->day, homework_of(h, line)->index, &is_off)) {
+        return NULL;
+    }
+    hour->lesson_is_off = is_off;
+    return hour;
 }
 
 /* Homework stands at the page's first lesson of the day that takes place, or else at one that does
@@ -314,7 +383,7 @@ static bool join_homework(struct hours *h, const struct diary_line *line, uint32
         hour->homework_awaited = hour->homework_awaited &&
             !planned_works_has_task(h->source, days_on(&h->source->facts, hour->page, hour->day));
     }
-    found = found != NULL ? found : add_unplanned(h, line->stay->opened, line->day, 0);
+    found = found != NULL ? found : add_hour_of_homework(h, line);
     if (found != NULL) {
         found->due_line = number;
     }
@@ -328,7 +397,8 @@ static bool join_lines(struct hours *h, const struct diary_lines *lines)
         ok = lines->at[i]->lesson == 0 || join_lesson(h, lines->at[i], (uint32_t)i + 1);
     }
     for (size_t i = 0; ok && i < lines->n_at; i++) {
-        ok = !has_homework(h, lines->at[i]) || join_homework(h, lines->at[i], (uint32_t)i + 1);
+        ok =
+            homework_of(h, lines->at[i]) == NULL || join_homework(h, lines->at[i], (uint32_t)i + 1);
     }
     return ok;
 }
@@ -350,7 +420,7 @@ static void join_work_as_homework(struct hours *h, const struct diary_lines *lin
 {
     const size_t number = diary_line_number_of_due(lines, hour->page, hour->day);
     if (number != 0 && h->reply->lessons[number - 1]->n_due > 0 &&
-        !has_homework(h, lines->at[number - 1])) {
+        homework_of(h, lines->at[number - 1]) == NULL) {
         hour->due_line = (uint32_t)number;
     }
 }
@@ -370,6 +440,7 @@ static bool join_works(struct hours *h, const struct diary_lines *lines)
         }
         Hour *hour = hour_of(h, work);
         if (hour != NULL) {
+            hour->lesson_is_off = opened != NULL ? work->lesson_is_off : hour->lesson_is_off;
             join_work_as_homework(h, lines, hour);
         }
     }
@@ -395,8 +466,7 @@ static bool find_next_day(struct hours *h, uint32_t after)
     bool ok = pages_of_pupil(h->source, h->pupil, days, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         const struct page_stay *stay = pages.at[i];
-        struct schedule schedule = {
-            .source = h->source, .bells = &h->bells, .opened = stay->opened};
+        struct schedule schedule = schedule_of(h, stay->opened);
         for (uint32_t day = first_day_of(stay, days.from);
              ok && day <= stay->days.to && day < first; day = days_later(day, 1)) {
             struct schedule_day lessons;
@@ -408,27 +478,67 @@ static bool find_next_day(struct hours *h, uint32_t after)
     return ok;
 }
 
+/* ---- the days ---- */
+
+static void sort_hours(struct hours *h)
+{
+    if (h->reply->n_hours > 1) {
+        qsort(h->reply->hours, h->reply->n_hours, sizeof *h->reply->hours,
+            h->level >= LEVEL_OF_FAMILIES ? by_time : by_slot);
+    }
+}
+
+static void count_hour(Zhurnal__V1__PupilDay *day, const Hour *hour)
+{
+    pupil_day_count(day,
+        &(Zhurnal__V1__DayLesson){.slot = hour->slot,
+            .from_minute = hour->from_minute,
+            .to_minute = hour->to_minute,
+            .subject_kind = hour->subject_kind,
+            .remote = hour->remote != NULL,
+            .cancelled = hour->cancelled,
+            .is_moved_here = hour->moved_from_day != 0});
+    if (hour->remote != NULL && day->reason[0] == '\0') {
+        day->reason = hour->remote->reason;
+    }
+}
+
+/* Call it while the reply has only the hours of the timetable. A lesson that a shared group has
+ * held without the pupil's class must not make his day off a school day. */
+static bool add_days(struct hours *h, struct day_span days)
+{
+    size_t next = 0;
+    sort_hours(h);
+    for (uint32_t date = days.from; date <= days.to; date = days_later(date, 1)) {
+        Zhurnal__V1__PupilDay *day = source_new(h->source, &zhurnal__v1__pupil_day__descriptor);
+        if (day == NULL) {
+            return false;
+        }
+        pupil_day_begin(day, &h->bells, h->pupil, date);
+        for (; next < h->reply->n_hours && h->reply->hours[next]->day == date; next++) {
+            count_hour(day, h->reply->hours[next]);
+        }
+        if (!pupil_day_is_blank(day) && !SOURCE_ADD(h->source, h->reply, days, day)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span days,
     const struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply)
 {
     struct page_list pages = {0};
-    struct hours h = {.source = source, .pupil = pupil, .reply = reply};
+    struct hours h = {
+        .source = source, .pupil = pupil, .level = source_level(source), .reply = reply};
     bool ok = bells_open(&h.bells, source) && pages_of_pupil(source, pupil, days, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         ok = add_stay(&h, pages.at[i], days.from);
     }
-    ok = ok && join_lines(&h, lines) && join_works(&h, lines) &&
+    ok = ok && add_days(&h, days) && join_lines(&h, lines) && join_works(&h, lines) &&
         (reply->next_day != 0 || find_next_day(&h, days.to));
-    if (ok && reply->n_hours > 1) {
-        qsort(reply->hours, reply->n_hours, sizeof *reply->hours,
-            source_level(source) >= LEVEL_OF_FAMILIES ? by_time : by_slot);
+    if (ok) {
+        sort_hours(&h);
     }
     return ok;
-}
-
-bool diary_hours_is_required(const Hour *hour)
-{
-    return !hour->cancelled &&
-        (hour->subject_kind == 0 ||
-            hour->subject_kind == ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_EXTRACURRICULAR);
 }

@@ -7,13 +7,10 @@
 
 enum { DIARY_HOURS_DAYS_MAX = 366 };
 
-/* Fills `hours` and `next_school_day`. lines: one for each of the reply's lessons, in their order.
- * The first day must be in the calendar, and the last one too unless the reply has a next_day.
- * False: no memory. */
+/* Fills `hours`, `days` and `next_school_day`. lines: one for each of the reply's lessons, in their
+ * order. The first day must be in the calendar, and the last one too unless the reply has a
+ * next_day. False: no memory. */
 bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span days,
     const struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply);
-
-/* Whether the pupil must be at school for this hour. Nobody has to attend a club or ГПД. */
-bool diary_hours_is_required(const Zhurnal__V1__DiaryHour *hour);
 
 #endif

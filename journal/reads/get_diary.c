@@ -155,7 +155,7 @@ static int read_planned_works(
     struct diary *d, const struct page_list *pages, const Zhurnal__V1__GetDiaryRequest *asked)
 {
     const bool is_listed = asked->with_hours || asked->with_planned_works;
-    struct planned_works works = {.skips_homework = !is_listed};
+    struct planned_works works = {.skips_homework = !is_listed, .pupil = d->pupil};
     struct day_span days = d->days;
     days.to = d->reply->next_day != 0 ? d->reply->next_day - 1 : days.to;
     bool ok = true;

@@ -442,7 +442,7 @@ static int read_remote_days(struct response *r)
     bool ok = day > days.to || bells_open(&bells, r->source);
     for (; ok && day <= days.to; day = next_remote_day(r, day + 1)) {
         Zhurnal__V1__RemoteDay *remote = NULL;
-        ok = bells_find_remote(&bells, r->opened, day, &remote) &&
+        ok = bells_find_remote(&bells, r->opened, 0, day, &remote) &&
             (remote == NULL || SOURCE_ADD(r->source, r->page, remote_days, remote));
     }
     return ok ? STATUS_OK : reading_no_memory(r->reading);

@@ -589,6 +589,7 @@ int reads_get_timetable(struct reading *reading, const void *request, void *repl
     t.school = (struct whole_school){.source = t.source, .bells = &t.bells, .days = t.days};
     bool ok = bells_open(&t.bells, t.source) && find_pages(&t, asked);
     for (size_t i = 0; ok && i < t.n_pages; i++) {
+        t.pages[i]->schedule.pupil = asked->of_case == OF(PUPIL) ? asked->pupil : 0;
         ok = read_page(&t, t.pages[i]) &&
             (asked->of_case != OF(CLASS_ID) || add_hours(&t, t.pages[i]));
     }

@@ -216,20 +216,20 @@ static uint32_t last_day_of(const struct fact *fact)
         : civil_day_of_number(civil_day_number(fact->day) + WEEK_DAYS);
 }
 
-/* Whether the hour begins before the lesson that the draft is about. The slots do not always say
+/* Whether the day begins before the lesson that the draft is about. The slots do not always say
  * that, because an hour may have its own times. */
 static bool comes_earlier(const struct response *r, const Zhurnal__V1__GetDiaryResponse *diary,
-    const Zhurnal__V1__DiaryHour *hour)
+    const Zhurnal__V1__PupilDay *day)
 {
     for (size_t i = 0; i < diary->n_hours; i++) {
         const Zhurnal__V1__DiaryHour *changed = diary->hours[i];
         const uint64_t page = changed->replaced_page != 0 ? changed->replaced_page : changed->page;
         if (page == r->page && changed->slot == r->draft.slot && changed->to_minute != 0 &&
-            hour->to_minute != 0) {
-            return hour->from_minute < changed->from_minute;
+            day->begin_minute != 0) {
+            return day->begin_minute < changed->from_minute;
         }
     }
-    return hour->slot < r->draft.slot;
+    return day->begin_slot < r->draft.slot;
 }
 
 /* When the draft's pupil comes to school on its day. A whole school's lessons may be cancelled at
@@ -246,14 +246,11 @@ static bool put_start(struct response *r)
     const bool ok = !civil_day_exists(draft->day) ||
         diary_hours_read(&source, draft->ref->pupil, (struct day_span){draft->day, draft->day},
             &(struct diary_lines){0}, &diary);
-    size_t first = 0;
-    while (ok && first < diary.n_hours && !diary_hours_is_required(diary.hours[first])) {
-        first++;
-    }
-    const bool has_hour = ok && first < diary.n_hours;
-    draft->changes_start = !has_hour || !comes_earlier(r, &diary, diary.hours[first]);
-    draft->first_slot = draft->changes_start && has_hour ? diary.hours[first]->slot : 0;
-    draft->first_minute = draft->changes_start && has_hour ? diary.hours[first]->from_minute : 0;
+    const Zhurnal__V1__PupilDay *day = ok && diary.n_days > 0 ? diary.days[0] : NULL;
+    const bool has_lesson = day != NULL && day->begin_slot != 0;
+    draft->changes_start = !has_lesson || !comes_earlier(r, &diary, day);
+    draft->first_slot = draft->changes_start && has_lesson ? day->begin_slot : 0;
+    draft->first_minute = draft->changes_start && has_lesson ? day->begin_minute : 0;
     r->knows_start = true;
     arena_reset(&arena);
     return ok;

@@ -8,6 +8,7 @@
 #include "journal/facts/people.h"
 #include "journal/reads/diary_hours.h"
 #include "journal/reads/diary_missed.h"
+#include "journal/reads/pupil_day.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/diary_cache.h"
 #include "journal/reads/shared/planned_works.h"
@@ -21,6 +22,7 @@ enum {
     OUTLOOKS_MAX = 20,
     ARENA_MAX = 8 << 20,
     DAYS_WITHOUT_TIMETABLE = 7, /* So far homework is sought if no lesson is planned. */
+    CARRIED_DAYS = 7,           /* So far the lesson is sought to which homework has moved on. */
 };
 
 #define HAS(topics, name) (((topics) >> ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name & 1) != 0)
@@ -30,8 +32,8 @@ typedef Zhurnal__V1__OutlookLine Line;
 
 struct child {
     struct source *source;
-    const struct fact *subscription;
     uint64_t pupil;
+    bool wants_changes, wants_day_off;
     Zhurnal__V1__GetDiaryResponse diary;
     struct planned_works works;
     Zhurnal__V1__OutlookDay *day; /* The one that is being filled. */
@@ -78,7 +80,7 @@ static bool add_works(struct child *c, const Hour *hour)
     bool ok = true;
     for (size_t i = 0; ok && i < c->works.n_at; i++) {
         const Zhurnal__V1__PlannedWork *work = c->works.at[i];
-        if (work != NULL && work->day == c->day->day &&
+        if (work != NULL && work->day == c->day->day && !work->lesson_is_off &&
             (hour == NULL || (work->page == hour->page && work->slot == hour->slot))) {
             Line line = ZHURNAL__V1__OUTLOOK_LINE__INIT;
             line.slot = work->slot;
@@ -115,16 +117,10 @@ static bool is_awaited(struct child *c, const Hour *hour)
         pages_pupil_grade(c->source, c->pupil, hour->day) != 1;
 }
 
-static bool wants_changes(const struct child *c)
-{
-    return HAS(c->subscription->subscription.topics | c->subscription->subscription.digest_topics,
-        TIMETABLE);
-}
-
 static bool add_change(struct child *c, const Hour *hour)
 {
     const bool has_new_room = hour->room_changed && hour->remote == NULL;
-    if (!wants_changes(c) || (hour->replaced_page == 0 && !has_new_room)) {
+    if (!c->wants_changes || (hour->replaced_page == 0 && !has_new_room)) {
         return true;
     }
     Line *change = source_new(c->source, &zhurnal__v1__outlook_line__descriptor);
@@ -139,19 +135,6 @@ static bool add_change(struct child *c, const Hour *hour)
     return true;
 }
 
-/* The day is at a distance only if nothing brings the pupil to school. */
-static void note_start(Zhurnal__V1__OutlookDay *day, const Hour *hour)
-{
-    if (hour->slot == 0 || !diary_hours_is_required(hour)) {
-        return;
-    }
-    day->remote = hour->remote != NULL && (day->remote || day->first_slot == 0);
-    if (day->first_slot == 0) {
-        day->first_slot = hour->slot;
-        day->first_minute = hour->from_minute;
-    }
-}
-
 static bool add_hour(struct child *c, const Hour *hour)
 {
     const Zhurnal__V1__DiaryLesson *lesson =
@@ -164,9 +147,11 @@ static bool add_hour(struct child *c, const Hour *hour)
     if (hour->cancelled) {
         line.cancelled = true;
         line.moved = hour->moved_to_day != 0;
-        return !wants_changes(c) || add_line(c, &line);
+        return !c->wants_changes || add_line(c, &line);
     }
-    note_start(c->day, hour);
+    if (hour->lesson_is_off) {
+        return true;
+    }
     bool ok = add_change(c, hour) && add_works(c, hour);
     bool has_work = ok && c->day->n_lines > first; /* The first task stands in its line. */
     for (size_t i = 0; ok && i < hour->n_carried + (lesson != NULL ? lesson->n_due : 0); i++) {
@@ -190,27 +175,95 @@ static bool add_hour(struct child *c, const Hour *hour)
     return ok && (!line.homework_awaited || add_line(c, &line));
 }
 
+/* NULL: neither the timetable nor the calendar says anything of that day. */
+static const Zhurnal__V1__PupilDay *find_day(const struct child *c, uint32_t day)
+{
+    for (size_t i = 0; i < c->diary.n_days; i++) {
+        if (c->diary.days[i]->day == day) {
+            return c->diary.days[i];
+        }
+    }
+    return NULL;
+}
+
+/* Makes c->day from the diary and the works. */
+static bool read_day(struct child *c, uint32_t day)
+{
+    const Zhurnal__V1__PupilDay *planned = find_day(c, day);
+    c->day = source_new(c->source, &zhurnal__v1__outlook_day__descriptor);
+    if (c->day == NULL) {
+        return false;
+    }
+    c->day->day = day;
+    if (planned != NULL) {
+        c->day->state = planned->state;
+        c->day->reason = planned->reason;
+        c->day->first_slot = planned->begin_slot;
+        c->day->first_minute = planned->begin_minute;
+        c->day->remote = planned->state == DAY_STATE(DISTANT);
+    }
+    bool ok = true;
+    for (size_t i = 0; ok && i < c->diary.n_hours; i++) {
+        ok = c->diary.hours[i]->day != day || add_hour(c, c->diary.hours[i]);
+    }
+    return ok && add_works(c, NULL);
+}
+
+static bool is_day_off(const struct child *c, uint32_t day)
+{
+    return find_day(c, day) != NULL && find_day(c, day)->is_day_off;
+}
+
+/* Days off in a row are named once, on the eve of the first. c->diary has the day `after`. */
 static bool add_days(struct child *c, uint32_t after, Zhurnal__V1__Outlook *outlook)
 {
     const uint32_t school_day = c->diary.next_school_day;
+    const bool names_day_off = c->wants_day_off && !is_day_off(c, after);
     const struct day_span days = {pages_day_beside(after, 1),
         school_day != 0 ? school_day
                         : civil_day_of_number(civil_day_number(after) + DAYS_WITHOUT_TIMETABLE)};
     bool ok =
         read_diary(c, days, false) && planned_works_of_pupil(c->source, c->pupil, days, &c->works);
     for (uint32_t day = days.from; ok && day <= days.to; day = pages_day_beside(day, 1)) {
-        c->day = source_new(c->source, &zhurnal__v1__outlook_day__descriptor);
-        if (c->day == NULL) {
-            return false;
-        }
-        c->day->day = day;
-        for (size_t i = 0; ok && i < c->diary.n_hours; i++) {
-            ok = c->diary.hours[i]->day != day || add_hour(c, c->diary.hours[i]);
-        }
-        ok = ok && add_works(c, NULL) &&
-            ((c->day->n_lines == 0 && day != school_day) ||
-                SOURCE_ADD(c->source, outlook, days, c->day));
+        const bool is_named =
+            day == school_day || (day == days.from && names_day_off && is_day_off(c, day));
+        ok = read_day(c, day) &&
+            ((c->day->n_lines == 0 && !is_named) || SOURCE_ADD(c->source, outlook, days, c->day));
     }
+    return ok;
+}
+
+/* ---- the tasks of a changed day ---- */
+
+static bool add_moved_on(struct child *c, const Hour *hour)
+{
+    bool ok = true;
+    for (size_t i = 0; ok && i < hour->n_carried; i++) {
+        Line line = ZHURNAL__V1__OUTLOOK_LINE__INIT;
+        if (hour->carried[i]->due_day == c->day->day && is_task(hour->carried[i])) {
+            line.subject_name = hour->subject_name;
+            line.homework = subscribers_shorten(c->source, hour->carried[i]->text);
+            line.files = (uint32_t)hour->carried[i]->n_attachments;
+            line.carried_to_day = hour->day;
+            ok = add_line(c, &line);
+        }
+    }
+    return ok;
+}
+
+bool outlooks_put_tasks(struct source *source, uint64_t pupil, Zhurnal__V1__DayChange *change)
+{
+    struct child c = {.source = source, .pupil = pupil};
+    const uint32_t day = change->after->day;
+    const struct day_span days = {day, civil_day_of_number(civil_day_number(day) + CARRIED_DAYS)};
+    bool ok = read_diary(&c, days, false) &&
+        planned_works_of_pupil(source, pupil, (struct day_span){day, day}, &c.works) &&
+        read_day(&c, day);
+    for (size_t i = 0; ok && i < c.diary.n_hours; i++) {
+        ok = add_moved_on(&c, c.diary.hours[i]);
+    }
+    change->tasks = ok ? c.day->lines : NULL;
+    change->n_tasks = ok ? c.day->n_lines : 0;
     return ok;
 }
 
@@ -222,9 +275,9 @@ static bool ends_with(struct bytes text, const char *end)
     return text.size > size && memcmp(text.data + text.size - size, end, size) == 0;
 }
 
-static bool fill(struct child *c, uint64_t class_id, Zhurnal__V1__Notice *notice)
+static bool fill(
+    struct child *c, uint64_t class_id, Zhurnal__V1__Notice *notice, const unsigned topics)
 {
-    const unsigned topics = c->subscription->subscription.digest_topics;
     Zhurnal__V1__Outlook *outlook = source_new(c->source, &zhurnal__v1__outlook__descriptor);
     struct source_name name;
     if (outlook == NULL ||
@@ -249,6 +302,8 @@ static bool fill(struct child *c, uint64_t class_id, Zhurnal__V1__Notice *notice
 
 struct response {
     struct source *source;
+    struct source *diaries; /* As of the index that the outlooks are of. */
+    bool with_days;
     Zhurnal__V1__ListNoticesResponse *reply;
     Zhurnal__V1__Notice draft;
     uint32_t today;
@@ -257,13 +312,19 @@ struct response {
 static bool add_child(struct response *r, const struct fact *subscription, uint64_t pupil)
 {
     const struct fact *enrolment = people_enrolment(&r->source->facts, pupil, r->today);
-    struct child c = {.source = r->source, .subscription = subscription, .pupil = pupil};
+    const unsigned digest_topics = subscription->subscription.digest_topics;
+    const bool wants_changes = HAS(subscription->subscription.topics | digest_topics, TIMETABLE);
+    struct child c = {.source = r->diaries,
+        .pupil = pupil,
+        .wants_changes = wants_changes,
+        .wants_day_off = r->with_days};
     if (enrolment == NULL) {
         return true;
     }
     r->draft.ref->pupil = pupil;
     Zhurnal__V1__Notice *notice = subscribers_notice(r->source, subscription, &r->draft);
-    return SOURCE_ADD(r->source, r->reply, notices, notice) && fill(&c, enrolment->move.to, notice);
+    return SOURCE_ADD(r->source, r->reply, notices, notice) &&
+        fill(&c, enrolment->move.to, notice, digest_topics);
 }
 
 static bool add_children(struct response *r, const struct fact *subscription)
@@ -299,13 +360,22 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
     Zhurnal__V1__ListNoticesResponse *reply)
 {
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
-    struct response r = {.source = source, .reply = reply, .draft = ZHURNAL__V1__NOTICE__INIT};
+    const uint64_t days_index = asked->with_days ? notices_days_through(&source->facts) : 0;
+    struct source diaries;
+    struct response r = {.source = source,
+        .diaries = days_index != 0 ? &diaries : source,
+        .with_days = asked->with_days,
+        .reply = reply,
+        .draft = ZHURNAL__V1__NOTICE__INIT};
     struct facts_walk walk;
     const struct fact *subscription;
     uint64_t last = 0;
     bool ok = true;
     ref.index = asked->digest->through_index;
     ref.event = UINT16_MAX;
+    /* A change that no DaysProgress has taken over may be undone, and nobody would be told that. */
+    source_init(&diaries, source->reader, source->facts.school,
+        days_index > ref.index ? days_index : ref.index, source->arena);
     r.today = civil_day_of_number(reply->school_time_ms / MS_IN_DAY);
     r.draft.ref = &ref;
     r.draft.day = day_told(asked->digest->hour, reply->school_time_ms);

@@ -14,5 +14,7 @@ enum { OUTLOOKS_SCHOOL_HOUR = 8 };
  * memory. */
 bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
+/* Fills in the tasks of the change. False: no memory. */
+bool outlooks_put_tasks(struct source *source, uint64_t pupil, Zhurnal__V1__DayChange *change);
 
 #endif

@@ -231,6 +231,24 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
     put_line(ical, "END", "VEVENT");
 }
 
+/* Lessons that only vanish would look like a fault of the calendar. */
+static void put_day_off(
+    struct ical *ical, const Zhurnal__V1__PupilDay *day, const struct ical_of *of)
+{
+    char uid[TEXT_SIZE];
+    snprintf(uid, sizeof uid, "%" PRIu32 "-off-%" PRIx64 "-%" PRIx64 "@zhurnal", day->day,
+        of->pupil, of->school);
+    put_line(ical, "BEGIN", "VEVENT");
+    put_line(ical, "UID", uid);
+    put_moment(ical, "DTSTAMP", of->now_ms);
+    put_time(ical, &(Zhurnal__V1__DiaryHour){.day = day->day});
+    begin(ical, "SUMMARY");
+    put_text(ical, day->reason[0] != '\0' ? "Уроков нет: " : "Уроков нет");
+    put_text(ical, day->reason);
+    end(ical);
+    put_line(ical, "END", "VEVENT");
+}
+
 /* ---- the calendar ---- */
 
 static void put_name(struct ical *ical, const char *property, const char *class_name)
@@ -268,8 +286,16 @@ char *ical_write(const Zhurnal__V1__GetDiaryResponse *diary, const struct ical_o
     put_line(&ical, "REFRESH-INTERVAL;VALUE=DURATION", "PT1H");
     put_line(&ical, "X-PUBLISHED-TTL", "PT1H");
     for (size_t i = 0; i < diary->n_hours; i++) {
-        if (civil_day_exists(diary->hours[i]->day)) { /* Level 1 has taken other days too. */
+        /* Level 1 has taken other days too. Homework without its lesson is at the next one. */
+        if (civil_day_exists(diary->hours[i]->day) && !diary->hours[i]->lesson_is_off) {
             put_event(&ical, diary, diary->hours[i], of);
+            events++;
+        }
+    }
+    for (size_t i = 0; i < diary->n_days; i++) {
+        if (diary->days[i]->is_day_off && !diary->days[i]->is_holiday &&
+            diary->days[i]->come_slot == 0) {
+            put_day_off(&ical, diary->days[i], of);
             events++;
         }
     }

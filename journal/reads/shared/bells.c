@@ -4,6 +4,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/pages.h"
+#include "proto/feature_levels.h"
 
 enum {
     WEEK_DAYS = 7,
@@ -147,6 +148,12 @@ static int64_t week_of(uint32_t day)
     return (civil_day_number(day) - (int64_t)civil_day_weekday(day) + 1) / WEEK_DAYS;
 }
 
+static bool speaks_of(struct bells *bells, const struct bells_event *e, uint32_t day)
+{
+    return e->fact->day == day && e->event->kind_case == KIND(CALENDAR_DAY_SET) &&
+        facts_in_force(&bells->source->facts, e->fact); /* A reader may look back. */
+}
+
 struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint32_t day)
 {
     struct bells_day found = {.weekday = civil_day_weekday(day), .week = 1};
@@ -160,24 +167,52 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
     /* The later of two that speak of the same day holds. */
     for (size_t i = 0; i < bells->n_events; i++) {
         const struct bells_event *e = bells->events[i];
-        if (e->fact->day != day || e->event->kind_case != KIND(CALENDAR_DAY_SET) ||
-            !facts_in_force(&bells->source->facts, e->fact)) { /* A reader may look back. */
-            continue;
-        }
-        const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
-        if (is_day_for(bells, e, opened)) {
+        if (speaks_of(bells, e, day) && is_day_for(bells, e, opened)) {
+            const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
             found.weekday = set->no_lessons ? 0 : set->as_weekday;
             found.remote = e->fact->calendar.remote ? set->reason : NULL;
+            found.set = e;
         }
     }
     return found;
 }
 
-bool bells_find_remote(
-    struct bells *bells, const struct fact *opened, uint32_t day, Zhurnal__V1__RemoteDay **remote)
+static bool is_day_of_pupil(struct bells *bells, const struct bells_event *e, uint64_t pupil)
 {
-    const bool may_be_remote = bells->has_remote_days && civil_day_exists(day);
-    char *reason = may_be_remote ? bells_day(bells, opened, day).remote : NULL;
+    const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
+    if (set->n_class_ids + set->n_grades == 0) {
+        return true;
+    }
+    const struct fact *enrolled = people_enrolment(&bells->source->facts, pupil, e->fact->day);
+    return enrolled != NULL &&
+        (has_id(set->class_ids, set->n_class_ids, enrolled->move.to) ||
+            has_grade(set, source_class_grade(bells->source, enrolled->move.to)));
+}
+
+const struct bells_event *bells_day_of_pupil(struct bells *bells, uint64_t pupil, uint32_t day)
+{
+    for (size_t i = bells->n_events; i > 0; i--) {
+        const struct bells_event *e = bells->events[i - 1];
+        if (speaks_of(bells, e, day) && is_day_of_pupil(bells, e, pupil)) {
+            return e;
+        }
+    }
+    return NULL;
+}
+
+bool bells_find_remote(struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day,
+    Zhurnal__V1__RemoteDay **remote)
+{
+    if (!bells->has_remote_days || !civil_day_exists(day)) {
+        return true;
+    }
+    char *reason = bells_day(bells, opened, day).remote;
+    const struct bells_event *own =
+        reason == NULL && pupil != 0 ? bells_day_of_pupil(bells, pupil, day) : NULL;
+    if (own != NULL && own->fact->calendar.remote &&
+        source_level(bells->source) >= LEVEL_OF_FAMILIES) {
+        reason = own->event->calendar_day_set->reason;
+    }
     if (reason == NULL) {
         return true;
     }

@@ -41,13 +41,17 @@ struct bells_day {
     uint32_t weekday; /* By whose timetable there are lessons, 1 … 7; 0: there are none. */
     uint32_t week;    /* Of the school year: 1 is odd, 2 is even. */
     char *remote;     /* The reason of a distance day, which may be "". NULL: it is none. */
+    const struct bells_event *set; /* The CalendarDaySet that holds; NULL: it is a usual day. */
 };
 /* A day of this page. */
 struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint32_t day);
+/* The CalendarDaySet that holds for the class which the pupil is in on that day, or NULL. */
+const struct bells_event *bells_day_of_pupil(struct bells *bells, uint64_t pupil, uint32_t day);
 
-/* Leaves *remote as it is unless this is a distance day of the page. False: no memory. */
-bool bells_find_remote(
-    struct bells *bells, const struct fact *opened, uint32_t day, Zhurnal__V1__RemoteDay **remote);
+/* Leaves *remote as it is unless this is a distance day of the page, or from feature level 13 on of
+ * the pupil's class. The pupil may be 0. False: no memory. */
+bool bells_find_remote(struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day,
+    Zhurnal__V1__RemoteDay **remote);
 
 /* By the bells that the page has on that day. schedule.h also knows an hour's own times. */
 struct lesson_time bells_find(

@@ -107,13 +107,14 @@ static bool find_lesson(struct schedule *schedule, uint32_t day, Zhurnal__V1__Pl
     bool ok = schedule->bells->source != NULL || bells_open(schedule->bells, schedule->source);
     for (int moves = 0; ok && day != 0 && work->slot == 0 && moves <= MOVES_MAX; moves++) {
         struct schedule_day lessons;
-        ok = schedule_read_day(schedule, day, &lessons);
+        const struct schedule_lesson *first = NULL;
+        ok = schedule_read_day(schedule, day, &lessons) &&
+            schedule_find_first(schedule, &lessons, &first);
         work->day = day;
+        work->slot = first != NULL ? first->slot : 0;
         day = 0;
-        for (size_t i = 0; ok && i < lessons.n_at && work->slot == 0; i++) {
-            const struct schedule_lesson *lesson = lessons.at[i];
-            work->slot = !lesson->is_cancelled || lesson->held != 0 ? lesson->slot : 0;
-            day = day != 0 ? day : moved_to(lesson);
+        for (size_t i = 0; ok && i < lessons.n_at && day == 0; i++) {
+            day = moved_to(lessons.at[i]);
         }
     }
     return ok;
@@ -148,6 +149,12 @@ static bool add_work(
     if (work->day < s->days.from || work->day > s->days.to) {
         return true;
     }
+    bool is_off = false;
+    if (work->slot == 0 &&
+        !schedule_has_lost_lesson(&s->schedule, work->day, fact->index, &is_off)) {
+        return false;
+    }
+    work->lesson_is_off = is_off;
     const Zhurnal__V1__Event *event = source_event(source, fact);
     if (event->kind_case == KIND(WORK_PLANNED)) {
         work->title = event->work_planned->title;
@@ -209,7 +216,9 @@ bool planned_works_add(struct source *source, const struct fact *opened, struct 
     if (works->skips_homework && list.count == 0) {
         return true;
     }
-    struct search s = {{.source = source, .bells = &works->bells, .opened = opened}, days, works};
+    struct search s = {
+        {.source = source, .bells = &works->bells, .opened = opened, .pupil = works->pupil}, days,
+        works};
     struct day_span due;
     struct day_span before;
     days_of_year(&source->facts, opened->page.year, &due.from, &due.to);
@@ -234,6 +243,7 @@ bool planned_works_of_pupil(
 {
     struct page_list pages = {0};
     bool ok = pages_of_pupil(source, pupil, days, &pages);
+    works->pupil = pupil;
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         ok = planned_works_add(source, pages.at[i]->opened, pages.at[i]->days, works);
     }

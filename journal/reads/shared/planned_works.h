@@ -23,6 +23,7 @@ struct planned_works {
     Zhurnal__V1__PlannedWork **at; /* By day and slot. */
     size_t n_at;
     bool skips_homework; /* The caller wants no work that homework has announced. */
+    uint64_t pupil;      /* As in struct schedule. */
     struct bells bells;  /* Private: they are read when the first work is found. */
 };
 

@@ -49,6 +49,12 @@ static const Zhurnal__V1__TimetableSet *timetable_on(struct schedule *s, uint32_
         : NULL;
 }
 
+bool schedule_has_timetable(struct schedule *schedule, uint32_t day)
+{
+    const Zhurnal__V1__TimetableSet *set = timetable_on(schedule, day);
+    return set != NULL && set->n_hours > 0;
+}
+
 static bool add_planned(struct schedule *s, uint32_t day, struct schedule_day *lessons)
 {
     const Zhurnal__V1__TimetableSet *set = timetable_on(s, day);
@@ -110,6 +116,59 @@ static void apply_room(const struct schedule_day *lessons, const struct fact *se
     }
 }
 
+/* The last move to this bell before the change `until`, which may be NULL. NULL: there is none. */
+static const struct fact *last_arrival(
+    const struct schedule_lesson *lesson, const struct fact *until)
+{
+    const struct fact *found = NULL;
+    for (size_t i = 0; i < lesson->n_changes; i++) {
+        const struct fact *fact = lesson->changes[i];
+        if (until != NULL && fact->index == until->index && fact->event == until->event) {
+            break;
+        }
+        if (fact->kind == KIND(LESSON_MOVED) && fact->change.to_day == lesson->day &&
+            fact->change.to_slot == lesson->slot) {
+            found = fact;
+        }
+    }
+    return found;
+}
+
+static bool is_day_off(const struct bells_event *set)
+{
+    return set != NULL && set->event->calendar_day_set->no_lessons;
+}
+
+/* Whether the pupil's class is off, although the page is not. */
+static bool is_off_for_pupil(struct schedule *s, uint32_t day)
+{
+    return s->pupil != 0 &&
+        s->opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID &&
+        is_day_off(bells_day_of_pupil(s->bells, s->pupil, day)) &&
+        !is_day_off(bells_day(s->bells, s->opened, day).set) &&
+        source_level(s->source) >= LEVEL_OF_FAMILIES;
+}
+
+/* Only a lesson that the office has moved to a day off on purpose stays in the plan. */
+static void drop_moved_to_day_off(struct schedule *s, uint32_t day, struct schedule_day *lessons)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < lessons->n_at; i++) {
+        struct schedule_lesson *lesson = lessons->at[i];
+        const struct fact *move = last_arrival(lesson, NULL);
+        const struct bells_event *set =
+            move != NULL ? bells_day(s->bells, s->opened, day).set : NULL;
+        if (is_day_off(set) && move->index < set->fact->index &&
+            source_level(s->source) >= LEVEL_OF_FAMILIES) {
+            lesson->is_planned = false;
+        }
+        if (lesson->is_planned || lesson->is_cancelled || lesson->held != 0) {
+            lessons->at[kept++] = lesson;
+        }
+    }
+    lessons->n_at = kept;
+}
+
 static int by_slot(const void *left, const void *right)
 {
     const struct schedule_lesson *a = *(struct schedule_lesson *const *)left;
@@ -137,6 +196,10 @@ bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_
     }
     FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(LESSON_ROOM_SET)) {
         apply_room(lessons, fact);
+    }
+    drop_moved_to_day_off(schedule, day, lessons);
+    if (lessons->n_at > 0 && is_off_for_pupil(schedule, day)) {
+        lessons->n_at = 0;
     }
     if (ok && lessons->n_at > 1) {
         qsort(lessons->at, lessons->n_at, sizeof *lessons->at, by_slot);
@@ -177,24 +240,6 @@ static struct schedule_moves moves_of(const struct schedule_lesson *lesson)
     return moves;
 }
 
-/* The last move to this bell before the change `until`, which may be NULL. NULL: there is none. */
-static const struct fact *last_arrival(
-    const struct schedule_lesson *lesson, const struct fact *until)
-{
-    const struct fact *found = NULL;
-    for (size_t i = 0; i < lesson->n_changes; i++) {
-        const struct fact *fact = lesson->changes[i];
-        if (until != NULL && fact->index == until->index && fact->event == until->event) {
-            break;
-        }
-        if (fact->kind == KIND(LESSON_MOVED) && fact->change.to_day == lesson->day &&
-            fact->change.to_slot == lesson->slot) {
-            found = fact;
-        }
-    }
-    return found;
-}
-
 /* The hour of the timetable that the lesson comes from, or NULL. From feature level 12 on a moved
  * lesson keeps its hour, and so its room. From level 13 on that is the hour as it was at the move.
  * Otherwise a new timetable would change a lesson that was held before its day. */
@@ -203,6 +248,7 @@ static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
 {
     struct facts *facts = &s->source->facts;
     const uint64_t as_of = facts->as_of;
+    struct schedule of_page = {.source = s->source, .bells = s->bells, .opened = s->opened};
     const bool is_elsewhere = lesson != NULL && lesson->hour == NULL && lesson->n_changes > 0;
     const uint32_t level = is_elsewhere ? source_level(s->source) : 0;
     const struct fact *move = NULL;
@@ -216,7 +262,7 @@ static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
         }
         struct schedule_lesson *origin;
         facts->as_of = level >= LEVEL_OF_FAMILIES ? move->index : as_of;
-        ok = schedule_read_slot(s, move->day, move->slot, &origin);
+        ok = schedule_read_slot(&of_page, move->day, move->slot, &origin);
         lesson = origin;
     }
     facts->as_of = as_of;
@@ -337,6 +383,16 @@ static bool find_holder(struct schedule *schedule, struct schedule_lesson *lesso
     return true;
 }
 
+static const struct schedule_holder *first_substitute(const struct schedule_holders *holders)
+{
+    for (size_t i = 0; i < holders->n_at; i++) {
+        if (holders->at[i]->substitution != NULL) {
+            return holders->at[i];
+        }
+    }
+    return NULL;
+}
+
 /* It reads no names, because an export has only the facts. */
 bool schedule_find_holders(
     struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders)
@@ -352,6 +408,8 @@ bool schedule_find_holders(
                 find_holder(schedule, lesson, post->post.person, holder);
         }
     }
+    const struct schedule_holder *substitute = ok ? first_substitute(holders) : NULL;
+    lesson->is_replaced = substitute != NULL && substitute->page->page.page != page;
     return ok;
 }
 
@@ -363,19 +421,64 @@ bool schedule_resolve(
         .time = bells_find(schedule->bells, schedule->opened, lesson->day, lesson->slot),
         .moves = moves_of(lesson)};
     if (!find_hour(schedule, lesson, &hour) ||
-        !bells_find_remote(schedule->bells, schedule->opened, lesson->day, &resolved->remote) ||
+        !bells_find_remote(
+            schedule->bells, schedule->opened, schedule->pupil, lesson->day, &resolved->remote) ||
         !schedule_find_holders(schedule, lesson, &resolved->holders)) {
         return false;
     }
     use_own_times(lesson, hour, &resolved->time);
     put_room(schedule, lesson, hour, resolved);
-    for (size_t i = 0; i < resolved->holders.n_at && resolved->substitute == NULL; i++) {
-        if (resolved->holders.at[i]->substitution != NULL) {
-            resolved->substitute = resolved->holders.at[i];
-            resolved->page = resolved->substitute->page;
+    resolved->substitute = first_substitute(&resolved->holders);
+    resolved->page = resolved->substitute != NULL ? resolved->substitute->page : resolved->page;
+    return true;
+}
+
+/* ---- whether a lesson takes place ---- */
+
+bool schedule_takes_place(struct schedule *schedule, const struct schedule_lesson *lesson)
+{
+    const bool is_replaced = lesson->is_planned && lesson->is_replaced &&
+        source_level(schedule->source) >= LEVEL_OF_FAMILIES;
+    return lesson->held != 0 || (!lesson->is_cancelled && !is_replaced);
+}
+
+bool schedule_find_first(struct schedule *schedule, const struct schedule_day *lessons,
+    const struct schedule_lesson **first)
+{
+    *first = NULL;
+    for (size_t i = 0; i < lessons->n_at && *first == NULL; i++) {
+        struct schedule_lesson copy = *lessons->at[i]; /* The lesson keeps its list of changes. */
+        struct schedule_holders holders;
+        copy.changes = NULL;
+        copy.n_changes = 0;
+        if (copy.held == 0 && !schedule_find_holders(schedule, &copy, &holders)) {
+            return false;
         }
+        lessons->at[i]->is_replaced = copy.is_replaced;
+        *first = schedule_takes_place(schedule, &copy) ? lessons->at[i] : NULL;
     }
     return true;
+}
+
+bool schedule_has_lost_lesson(
+    struct schedule *schedule, uint32_t day, uint64_t index, bool *has_lost)
+{
+    struct facts *facts = &schedule->source->facts;
+    const uint64_t as_of = facts->as_of;
+    struct schedule_day now;
+    struct schedule_day then;
+    *has_lost = false;
+    if (!civil_day_exists(day) || source_level(schedule->source) < LEVEL_OF_FAMILIES) {
+        return true;
+    }
+    bool ok = schedule_read_day(schedule, day, &now);
+    facts->as_of = index;
+    ok = ok && schedule_read_day(schedule, day, &then);
+    facts->as_of = as_of;
+    *has_lost = ok &&
+        (now.n_at > 0 || then.n_at > 0 || is_off_for_pupil(schedule, day) ||
+            is_day_off(bells_day(schedule->bells, schedule->opened, day).set));
+    return ok;
 }
 
 /* A lesson that was voided may be recorded anew, with the same id. */

@@ -12,6 +12,9 @@ struct schedule {
     struct source *source;
     struct bells *bells;
     const struct fact *opened; /* The page's PageOpened. */
+    /* 0, or the pupil whose lessons these are. From feature level 13 on, a day off or a distance
+     * day of his class also holds for him in a group that is shared with another class. */
+    uint64_t pupil;
     /* Private: the TimetableSet that was read last, because the next day mostly has the same. */
     const struct fact *set;
     const Zhurnal__V1__Event *set_event;
@@ -19,9 +22,10 @@ struct schedule {
 
 struct schedule_lesson {
     uint32_t day, slot;
-    bool is_planned;                        /* The timetable has it, or it was moved here. */
-    bool is_cancelled;                      /* It was cancelled, or moved away from here. */
-    uint64_t held;                          /* The id of its LessonHeld; 0: it is not recorded. */
+    bool is_planned;   /* The timetable has it, or it was moved here. */
+    bool is_cancelled; /* It was cancelled, or moved away from here. */
+    bool is_replaced;  /* A substitute teaches another subject. schedule_find_holders() sets it. */
+    uint64_t held;     /* The id of its LessonHeld; 0: it is not recorded. */
     const Zhurnal__V1__TimetableHour *hour; /* NULL: the timetable has nothing at this bell. */
     const struct fact *room_change;         /* The newest LessonRoomSet, or NULL. */
     /* The cancellations, moves and substitutions that concern it. */
@@ -36,7 +40,8 @@ struct schedule_day {
 
 /* Only what the timetable and the calendar plan, in no order. */
 bool schedule_read_timetable(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
-/* Every bell of the day at which the page has a lesson that is planned, cancelled or held. */
+/* Every bell of the day at which the page has a lesson that is planned, cancelled or held. From
+ * feature level 13 on, a day off also ends the lessons that had been moved to that day. */
 bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
 /* *lesson is NULL if the page has nothing at this bell. */
 bool schedule_read_slot(
@@ -65,6 +70,20 @@ struct schedule_holders {
 /* Call it once for a lesson, because it adds the substitutions to the lesson's changes. */
 bool schedule_find_holders(
     struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders);
+
+/* Whether the page's own subject is taught in this lesson. One that is not recorded yet counts.
+ * Below feature level 13 a replaced lesson counts too. Call schedule_find_holders() first. */
+bool schedule_takes_place(struct schedule *schedule, const struct schedule_lesson *lesson);
+/* The first lesson of the day that takes place; NULL: none does. It finds the holders itself. */
+bool schedule_find_first(struct schedule *schedule, const struct schedule_day *lessons,
+    const struct schedule_lesson **first);
+/* Of a day on which no lesson of the page takes place: whether the homework or work of this entry
+ * was meant for one. Otherwise the teacher has chosen a day without a lesson. Below feature level
+ * 13 it is always false. */
+bool schedule_has_lost_lesson(
+    struct schedule *schedule, uint32_t day, uint64_t index, bool *has_lost);
+/* Whether a timetable with any hours holds for the page on that day. */
+bool schedule_has_timetable(struct schedule *schedule, uint32_t day);
 
 /* The lesson as it will be. */
 struct schedule_resolved {

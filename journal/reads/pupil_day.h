@@ -1,0 +1,26 @@
+/* A pupil's day: at school, distant or off, and when to come and leave. The diary, the digest and
+ * the notices of changed days all get it from here. Threads: the source's. */
+#ifndef JOURNAL_READS_PUPIL_DAY_H
+#define JOURNAL_READS_PUPIL_DAY_H
+
+#include "journal/reads/shared/bells.h"
+
+#define DAY_STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
+
+/* A day without lessons, with what the calendar says of the pupil's class. */
+void pupil_day_begin(
+    Zhurnal__V1__PupilDay *day, struct bells *bells, uint64_t pupil, uint32_t date);
+/* Counts the next lesson, in the order of the clock. It does not add it to day->lessons. */
+void pupil_day_count(Zhurnal__V1__PupilDay *day, const Zhurnal__V1__DayLesson *lesson);
+/* Whether neither the timetable nor the calendar says anything of it. */
+bool pupil_day_is_blank(const Zhurnal__V1__PupilDay *day);
+
+/* Whether the pupil must attend such a subject. Nobody has to attend a club or ГПД. */
+bool pupil_day_is_required(Zhurnal__V1__SubjectKind kind);
+
+/* The state, and when the pupil begins and comes. */
+bool pupil_day_has_same_start(const Zhurnal__V1__PupilDay *a, const Zhurnal__V1__PupilDay *b);
+/* When he leaves the school. */
+bool pupil_day_has_same_end(const Zhurnal__V1__PupilDay *a, const Zhurnal__V1__PupilDay *b);
+
+#endif
