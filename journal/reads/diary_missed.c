@@ -44,7 +44,7 @@ bool diary_missed_read(struct source *source, uint64_t pupil, const struct diary
             }
             missed->day = day;
             missed->absence_reason = (Zhurnal__V1__AbsenceReason)excuses_reason(source, pupil, day);
-            missed->reported = excuses_is_reported(source, pupil, day);
+            missed->reported = excuses_is_reported(source, pupil, day, 0);
         }
         missed->lessons++;
     }

@@ -5,12 +5,15 @@
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
 #include "journal/reads/absence_sms.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/day_notices.h"
 #include "journal/reads/diary_hours.h"
 #include "journal/reads/outlooks.h"
+#include "journal/reads/pending_days.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/excuses.h"
 #include "journal/reads/shared/pages.h"
@@ -22,13 +25,14 @@
 #include "journal/rules/lessons.h"
 #include "proto/words/words.h"
 
+#include <stdio.h>
+
 enum {
     /* An answer ends after so many entries or notices, or so much memory. */
     ENTRIES_MAX = 500,
     NOTICES_MAX = 200,
     ARENA_MAX = 16 << 20,
-    /* Whoever records so much at once imports old records: further notices of the entry are left
-     * out. */
+    /* An entry with more notices is read in parts, each for some of the subscribers. */
     NOTICES_OF_ENTRY_MAX = 2000,
     /* If no digest could be sent for so long, the next one leaves out what was recorded earlier. */
     DIGEST_DAYS_MAX = 7,
@@ -43,11 +47,13 @@ struct response {
     Zhurnal__V1__ListNoticesResponse *reply;
     uint64_t index;            /* The entry that is read now, */
     size_t first;              /* and its first notice in the reply. */
+    size_t left_out;           /* So many of its notices did not fit. */
     Zhurnal__V1__Notice draft; /* What all notices of a fact have in common. */
     uint64_t page;             /* Of that fact, or 0. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
     bool knows_start;          /* The draft says when its pupil comes to school. */
     struct fact absence; /* That the fact says, or turns into a delay. Otherwise it is zeroed. */
+    bool is_reported;    /* Somebody of the family has told the school of that absence. */
     bool is_news;        /* Otherwise the fact is an absence that only an SMS may tell of. */
 };
 
@@ -341,7 +347,7 @@ static bool misses_digest(const struct response *r, uint32_t hour)
     const uint32_t first_day = is_substitution && r->draft.day < today ? today : r->draft.day;
     const uint32_t days[] = {is_homework ? r->draft.due_day : first_day,
         is_homework ? r->draft.former_due_day : r->draft.moved_to_day};
-    const int64_t digest_ms = at_ms + MS_IN_DAY - (at_ms - (int64_t)hour * MS_IN_HOUR) % MS_IN_DAY;
+    const int64_t digest_ms = subscribers_next_digest_ms(at_ms, hour);
     /* Homework that is written down after its lesson helps nobody. */
     const int64_t useful_ms = is_homework ? OUTLOOKS_NOON_MS : MS_IN_DAY;
     bool misses = false;
@@ -378,12 +384,32 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
         !misses_digest(r, digest->hour);
 }
 
+/* An absence is no news to the parent who has reported it, nor to the pupil. */
+static bool knows_absence(const struct response *r, uint64_t person)
+{
+    const uint64_t pupil = r->absence.attendance.pupil;
+    return r->is_reported &&
+        (person == pupil || excuses_is_reported(r->source, pupil, r->absence.day, person));
+}
+
+/* Parts go by person, so a subscription that changes between two of them moves no other one. */
+static bool has_room(struct response *r, uint64_t person)
+{
+    const uint64_t SPREAD = UINT64_C(0x9E3779B97F4A7C15); /* Ids may count in steps. */
+    if (r->asked->parts != 0) {
+        return (person * SPREAD >> 32) % r->asked->parts + 1 == r->asked->part;
+    }
+    r->left_out += r->reply->n_notices - r->first >= NOTICES_OF_ENTRY_MAX;
+    return r->left_out == 0;
+}
+
 /* Of subscribers_cb. */
 static bool add_notice(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
     uint64_t page = 0;
-    if (!is_wanted(r, subscription) || r->reply->n_notices - r->first >= NOTICES_OF_ENTRY_MAX) {
+    const uint64_t person = subscription->subscription.person;
+    if (!is_wanted(r, subscription) || knows_absence(r, person) || !has_room(r, person)) {
         return true;
     }
     const bool is_of_day = r->asked->digest == NULL && absence_sms_covers(&r->absence) &&
@@ -418,6 +444,27 @@ static bool add_notice(void *arg, const struct fact *subscription)
 
 /* ---- whom a fact concerns ---- */
 
+/* A parent who is restricted now is not named. */
+static bool put_reporter(struct response *r, uint64_t pupil)
+{
+    FOR_EACH_GUARDIAN (link, r->reading->access.facts, pupil, r->reading->access.today) {
+        if (!excuses_is_reported(r->source, pupil, r->absence.day, link.guardian)) {
+            continue;
+        }
+        struct source_name name;
+        source_name_of(r->source, link.guardian, &name);
+        const size_t size = name.given_name.size + name.patronymic.size + sizeof " ";
+        r->draft.reported_by = arena_alloc(r->source->arena, size);
+        if (r->draft.reported_by != NULL) {
+            snprintf(r->draft.reported_by, size, "%.*s%s%.*s", (int)name.given_name.size,
+                (const char *)name.given_name.data, name.patronymic.size > 0 ? " " : "",
+                (int)name.patronymic.size, (const char *)name.patronymic.data);
+        }
+        return r->draft.reported_by != NULL;
+    }
+    return true;
+}
+
 static bool add_for_pupil(struct response *r, uint64_t pupil)
 {
     struct source_name name;
@@ -425,7 +472,8 @@ static bool add_for_pupil(struct response *r, uint64_t pupil)
     r->draft.ref->pupil = pupil;
     r->knows_start = false;
     r->draft.given_name = source_text(r->source, name.given_name);
-    return r->draft.given_name != NULL && subscribers_of_pupil(r->reading, pupil, add_notice, r);
+    return r->draft.given_name != NULL && (!r->is_reported || put_reporter(r, pupil)) &&
+        subscribers_of_pupil(r->reading, pupil, add_notice, r);
 }
 
 static bool add_for_page(struct response *r, const struct fact *fact)
@@ -536,8 +584,17 @@ static bool is_past(const struct response *r, const struct fact *fact)
         (last_day != 0 && (last_day < today || (last_day == today && is_afternoon)));
 }
 
+/* Whether the notices of changed days tell of this cancellation or move. */
+static bool is_left_to_days(const struct response *r, const struct fact *fact)
+{
+    const struct fact *claim = notices_days(&r->source->facts);
+    return r->asked->with_days && r->asked->digest == NULL && claim != NULL &&
+        r->index > claim->notices.first_index &&
+        last_day_of(fact) < civil_day_of_number(entry_time_ms(r) / MS_IN_DAY + DAY_NOTICES_DAYS);
+}
+
 /* False: there is nothing to tell. What was corrected since tells of itself. Families know what
- * the office copies from the former journal, and the absences that they have reported. */
+ * the office copies from the former journal. */
 static bool find_news(struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__NoticeTopic topic = topic_of(fact);
@@ -548,9 +605,11 @@ static bool find_news(struct response *r, const struct fact *fact)
         (!r->asked->with_works_and_substitutions && topic == TOPIC(SUBSTITUTION)) ||
         (topic == TOPIC(ABSENCE) &&
             !pages_counts_absences(r->source, pages_find(r->source, page_of(fact)))) ||
-        (is_absence && excuses_is_reported(r->source, fact->attendance.pupil, fact->day))) {
+        (topic == TOPIC(TIMETABLE) && is_left_to_days(r, fact))) {
         return false;
     }
+    r->is_reported =
+        is_absence && excuses_is_reported(r->source, fact->attendance.pupil, fact->day, 0);
     r->absence = is_absence ? *fact : (struct fact){0};
     if (fact->index != r->index) {
         r->draft.taken_back = r->is_news = true;
@@ -607,6 +666,24 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     return ok;
 }
 
+/* The first DaysProgress begins at 0, and has no notices: a source would take 0 for now. */
+static int read_days(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
+    Zhurnal__V1__ListNoticesResponse *reply)
+{
+    const Zhurnal__V1__ChangedDaysQuery *query = asked->changed_days;
+    if (query != NULL &&
+        (query->from_index == 0 || query->from_index >= query->through_index ||
+            query->through_index > reply->index || query->day < RANGES_FIRST_DAY ||
+            query->day > RANGES_LAST_DAY || !civil_day_exists(query->day))) {
+        return error_set(reading->err, STATUS_INVALID,
+            "changed_days needs a day, as 20261123, and 0 < from_index < through_index. Ask with "
+            "min_index, so that the node has through_index");
+    }
+    const bool ok = asked->asks_pending_days ? pending_days_read(&reading->source, asked, reply)
+                                             : day_notices_read(reading, asked, reply);
+    return ok ? STATUS_OK : reading_no_memory(reading);
+}
+
 int reads_list_notices(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__ListNoticesRequest *asked = request;
@@ -626,7 +703,10 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
     if (digest != NULL && asked->outlooks_from_person != 0) {
         return outlooks_read(source, asked, out) ? STATUS_OK : reading_no_memory(reading);
     }
-    const size_t entries = asked->only != NULL ? 1 : ENTRIES_MAX;
+    if (asked->asks_pending_days || asked->changed_days != NULL) {
+        return read_days(reading, asked, out);
+    }
+    const size_t entries = asked->only != NULL || asked->parts != 0 ? 1 : ENTRIES_MAX;
     bool ok = !asked->with_due_digest || subscribers_put_due_digest(source, out);
     for (size_t i = 0; ok && i < entries && out->through_index < last &&
          out->n_notices < NOTICES_MAX && source->arena->used < ARENA_MAX;
@@ -634,6 +714,9 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
         r.index = ++out->through_index;
         r.first = out->n_notices;
         ok = recorded_each(source, r.index, add_fact, &r);
+    }
+    if (r.left_out > 0) { /* Parts are half as large as they may be, because they are not even. */
+        out->parts = (uint32_t)(2 * r.left_out / NOTICES_OF_ENTRY_MAX + 3);
     }
     return ok ? STATUS_OK : reading_no_memory(reading);
 }

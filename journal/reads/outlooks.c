@@ -337,14 +337,25 @@ static bool add_children(struct response *r, const struct fact *subscription)
     return ok;
 }
 
+static bool has_text(const struct fact *subscription)
+{
+    const uint8_t channel = subscription->subscription.channel;
+    return channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL ||
+        channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP;
+}
+
 static bool has_outlooks(
     const struct fact *subscription, const Zhurnal__V1__DigestProgress *digests)
 {
-    const uint8_t channel = subscription->subscription.channel;
-    return subscription->subscription.digest_hour == digests->hour &&
-        notices_digest_start(subscription, digests->from_index) <= digests->through_index &&
-        (channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL ||
-            channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP);
+    return subscription->subscription.digest_hour == digests->hour && has_text(subscription) &&
+        notices_digest_start(subscription, digests->from_index) <= digests->through_index;
+}
+
+bool outlooks_come_in_time(const struct fact *subscription, int64_t school_ms, uint32_t day)
+{
+    return has_text(subscription) && HAS(subscription->subscription.digest_topics, HOMEWORK) &&
+        subscribers_next_digest_ms(school_ms, subscription->subscription.digest_hour) <
+        civil_day_number(day) * MS_IN_DAY + (int64_t)OUTLOOKS_SCHOOL_HOUR * MS_IN_HOUR;
 }
 
 /* The day after which an outlook begins. A digest that is delayed keeps its day until noon. */
@@ -384,6 +395,9 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
         const uint64_t person = subscription->subscription.person;
         if (person < asked->outlooks_from_person || !has_outlooks(subscription, asked->digest)) {
             continue;
+        }
+        if (asked->only != NULL && person != asked->only->person) {
+            break;
         }
         if (last != 0 && person != last &&
             (reply->n_notices >= OUTLOOKS_MAX || source->arena->used >= ARENA_MAX)) {

@@ -14,6 +14,9 @@ enum { OUTLOOKS_SCHOOL_HOUR = 8 };
  * memory. */
 bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
+/* Whether a digest after this moment will tell the subscriber of that day's lessons before they
+ * begin. */
+bool outlooks_come_in_time(const struct fact *subscription, int64_t school_ms, uint32_t day);
 /* Fills in the tasks of the change. False: no memory. */
 bool outlooks_put_tasks(struct source *source, uint64_t pupil, Zhurnal__V1__DayChange *change);
 

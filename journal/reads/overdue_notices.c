@@ -78,7 +78,7 @@ static int64_t digest_due_ms(
     at_ms = delivery->subscribed_ms > at_ms ? delivery->subscribed_ms : at_ms;
     at_ms = delivery->taken_ms > at_ms ? delivery->taken_ms : at_ms;
     const int64_t school_ms = subscribers_school_time_ms(&source->facts, at_ms);
-    return at_ms + MS_IN_DAY - (school_ms - (int64_t)hour * MS_IN_HOUR) % MS_IN_DAY;
+    return at_ms + subscribers_next_digest_ms(school_ms, hour) - school_ms;
 }
 
 /* A front end takes a digest over also if its news has become stale, so a digest is asked for as of

@@ -59,7 +59,9 @@ void pupil_day_count(Day *day, const Zhurnal__V1__DayLesson *lesson)
         day->begin_minute = lesson->from_minute;
     }
     day->state = day->state == state ? state : DAY_STATE(MIXED);
-    day->end_minute = lesson->to_minute;
+    if (lesson->to_minute == 0 || lesson->to_minute > day->end_minute) {
+        day->end_minute = lesson->to_minute;
+    }
 }
 
 bool pupil_day_is_blank(const Day *day)

@@ -121,6 +121,11 @@ int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms)
     return at_ms + (int64_t)deadlines_offset_minutes(facts, at_ms) * MS_IN_MINUTE;
 }
 
+int64_t subscribers_next_digest_ms(int64_t school_ms, uint32_t hour)
+{
+    return school_ms + MS_IN_DAY - (school_ms - (int64_t)hour * MS_IN_HOUR) % MS_IN_DAY;
+}
+
 const struct fact *subscribers_next_with_digest(struct facts_walk *walk)
 {
     struct fact_row row;
@@ -227,6 +232,7 @@ static bool add(void *arg, const struct fact *fact)
     own->n_digest_topics = fact->subscription.digest_hour != 0 ? set->n_digest_topics : 0;
     own->digest_topics = set->digest_topics;
     own->digest_hour = fact->subscription.digest_hour;
+    own->with_day_texts = fact->subscription.with_day_texts;
     own->code = set->code;
     own->address = source_part(r->source, fact, set->address_part);
     own->before_code =
@@ -245,6 +251,7 @@ int reads_list_subscriptions(struct reading *reading, const void *request, void 
     struct response r = {
         .source = &reading->source, .today = reading->access.today, .reply = reply};
     r.reply->school_time_ms = subscribers_school_time_ms(facts, now_ms);
+    r.reply->days_progress_index = notices_days_through(facts);
     reading->with_push = asked->with_push;
     return subscribers_person(reading, asked->person, add, &r) ? STATUS_OK
                                                                : reading_no_memory(reading);

@@ -19,6 +19,8 @@ bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb
 
 /* What the school's clocks show at that moment, in milliseconds since 1970. */
 int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms);
+/* When the next digest of this hour comes after that moment. Both are by the school's clocks. */
+int64_t subscribers_next_digest_ms(int64_t school_ms, uint32_t hour);
 /* The next subscription of a walk through ROW_SUBSCRIPTION that has a digest; NULL: none. */
 const struct fact *subscribers_next_with_digest(struct facts_walk *walk);
 /* Fills in due_digest and its day, if there is one. False: no memory. */

@@ -7,7 +7,7 @@
 /* The AbsenceReason of the newest AbsenceExcused for that day, as in the reports. 0: none holds. */
 uint8_t excuses_reason(struct source *source, uint64_t pupil, uint32_t day);
 
-/* Whether the family itself has told the school, by an AbsenceReported. */
-bool excuses_is_reported(struct source *source, uint64_t pupil, uint32_t day);
+/* Whether this person has told the school by an AbsenceReported, or (0) anybody of the family. */
+bool excuses_is_reported(struct source *source, uint64_t pupil, uint32_t day, uint64_t author);
 
 #endif

@@ -329,6 +329,9 @@ uint32_t source_index_level(struct source *source)
 /* A reader without a log has only one school's entries, so it may lack the one at the index. */
 uint32_t source_level(struct source *source)
 {
+    if (source->level != 0) {
+        return source->level;
+    }
     return source->facts.as_of == 0 || source->reader->log == NULL
         ? journal_progress(source->reader->views, source->reader->journal).level
         : source_index_level(source);

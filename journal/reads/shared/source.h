@@ -70,6 +70,7 @@ struct source {
     bool hides_reasons; /* The actor is not of the staff: see quote.h. */
     const struct journal_reader *reader;
     struct facts facts; /* facts.as_of is the index that the answer is as of; 0: now. */
+    uint32_t level;     /* Not 0: source_level() gives this, whatever the index is. */
     struct arena *arena;
     struct source_entry *entry; /* The one that was opened last. */
     struct source_entry *buckets[SOURCE_BUCKETS];

@@ -1,0 +1,46 @@
+/* How the coming days of pupils differ between two indexes, whatever the events were. Teachers,
+ * reasons and homework make no difference.
+ *
+ * Threads: the source's. Functions that return bool return false where there is no memory. */
+#ifndef JOURNAL_READS_DAY_DIFFERENCES_H
+#define JOURNAL_READS_DAY_DIFFERENCES_H
+
+#include "journal/reads/pupil_plans.h"
+
+/* Do not move it. */
+struct day_differences {
+    struct pupil_plans before, after;
+    int64_t now_ms;     /* By the school's clocks, as is the next. */
+    int64_t changed_ms; /* When the entry at the later index was recorded. */
+};
+
+struct day_difference {
+    Zhurnal__V1__PupilDay *before, *after; /* NULL: the day is the same, or it is over. */
+    bool has_timetables;                   /* On both sides. */
+    bool changes_start;                    /* Of a day that has begun, only another state counts. */
+    bool changes_end;
+};
+
+struct pupil_difference {
+    struct day_difference days[PUPIL_PLANS_DAYS];
+    struct pupil_plan *plan; /* At the later index. */
+};
+
+bool day_differences_open(
+    struct day_differences *all, struct source *now, const Zhurnal__V1__ChangedDaysQuery *query);
+bool day_differences_of(
+    struct day_differences *all, uint64_t pupil, struct pupil_difference *found);
+
+struct class_pupil {
+    uint64_t pupil, class_id;
+};
+struct class_pupils {
+    struct class_pupil **at;
+    size_t n_at;
+};
+/* The pupils of those days at the later index, class by class, and always in the same order. */
+bool day_differences_list_pupils(struct day_differences *all, struct class_pupils *pupils);
+/* The class that the pupil enters last on those days, or 0. */
+uint64_t day_differences_class_of(struct day_differences *all, uint64_t pupil);
+
+#endif

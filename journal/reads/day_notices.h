@@ -1,0 +1,20 @@
+/* The notices of changed days: ListNotices with changed_days. Each subscription gets one for each
+ * child, with the days that it is to hear of at once.
+ *
+ * Threads: the source's. Functions that return bool return false where there is no memory. */
+#ifndef JOURNAL_READS_DAY_NOTICES_H
+#define JOURNAL_READS_DAY_NOTICES_H
+
+#include "journal/reads/shared/reading.h"
+
+enum { DAY_NOTICES_DAYS = 14 };
+
+/* The query is checked. */
+bool day_notices_read(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
+    Zhurnal__V1__ListNoticesResponse *reply);
+
+/* Adds the newest FamiliesUnreached of each claim of these days, if it has any such family. */
+bool day_notices_add_unreached(
+    struct source *source, struct day_span days, Zhurnal__V1__GetTimetableResponse *reply);
+
+#endif

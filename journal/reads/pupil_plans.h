@@ -1,0 +1,44 @@
+/* The coming days of pupils as they were planned at one index, with their lessons. It does not look
+ * at what teachers have recorded. Pupils of one class share their pages, so each page is resolved
+ * once for a class.
+ *
+ * Threads: the source's. Functions that return bool return false where there is no memory. */
+#ifndef JOURNAL_READS_PUPIL_PLANS_H
+#define JOURNAL_READS_PUPIL_PLANS_H
+
+#include "journal/reads/pupil_day.h"
+#include "journal/reads/shared/pages.h"
+
+/* One day more than notices tell of: pending_days.c says why. */
+enum { PUPIL_PLANS_DAYS = 15 };
+
+/* Do not move it. */
+struct pupil_plans {
+    struct source source;
+    /* Private. */
+    struct bells bells;
+    uint32_t dates[PUPIL_PLANS_DAYS];
+    uint64_t class_id; /* For which `pages` are resolved. */
+    struct page_plan **pages;
+    size_t n_pages;
+};
+
+struct pupil_plan {
+    struct page_list stays;
+    struct pupil_plan_day {
+        Zhurnal__V1__PupilDay value;
+        bool is_enrolled, has_timetable;
+    } days[PUPIL_PLANS_DAYS];
+};
+
+/* `now` gives the reader, the school and the arena. The index is not 0. */
+bool pupil_plans_open(
+    struct pupil_plans *plans, const struct source *now, uint64_t index, uint32_t first_day);
+struct day_span pupil_plans_days(const struct pupil_plans *plans);
+
+/* If the pupil has no pages at this index, he gets those of `later`, which may be NULL. So a new
+ * pupil has had the days of his class. NULL: no memory. */
+struct pupil_plan *pupil_plans_read(
+    struct pupil_plans *plans, uint64_t pupil, const struct pupil_plan *later);
+
+#endif
