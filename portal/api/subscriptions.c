@@ -56,13 +56,14 @@ static json_t *describe(const Zhurnal__V1__Subscription *subscription)
 {
     const ProtobufCEnumValue *channel =
         protobuf_c_enum_descriptor_get_value(channels, subscription->channel);
-    return json_pack("{s:s, s:s, s:s, s:o, s:o, s:i, s:o*, s:o*}", "channel",
+    return json_pack("{s:s, s:s, s:s, s:o, s:o, s:i, s:o*, s:o*, s:o*}", "channel",
         channel != NULL ? channel->name : "", "address", subscription->address, "code",
         subscription->code, "topics", list_topics(subscription->topics, subscription->n_topics),
         "digestTopics", list_topics(subscription->digest_topics, subscription->n_digest_topics),
         "digestHour", (int)subscription->digest_hour, "beforeCode",
         subscription->before_code ? json_true() : NULL, "restsUntilDay",
-        subscription->rests_until_day != 0 ? json_integer(subscription->rests_until_day) : NULL);
+        subscription->rests_until_day != 0 ? json_integer(subscription->rests_until_day) : NULL,
+        "withDayTexts", subscription->with_day_texts ? json_true() : NULL);
 }
 
 struct listing {

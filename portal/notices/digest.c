@@ -75,6 +75,11 @@ static bool is_missed(const struct child *child, const Notice *notice)
         notice->absence == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
 }
 
+static bool is_off(const Day *day)
+{
+    return day->state == ZHURNAL__V1__DAY_STATE__DAY_STATE_OFF;
+}
+
 static size_t count_missed(const struct child *child)
 {
     size_t count = 0;
@@ -92,7 +97,9 @@ static bool has_news(const struct child *child)
     for (size_t i = 0; i < child->outlook.n_days; i++) {
         const Day *day = child->outlook.days[i];
         last_day = day->day;
-        has = has || ((day->remote || day->n_changes > 0) && days_until(summary, day->day) == 1);
+        has = has ||
+            ((day->remote || is_off(day) || day->n_changes > 0) &&
+                days_until(summary, day->day) == 1);
         for (size_t k = 0; !has && k < day->n_lines && days_until(summary, day->day) <= 1; k++) {
             has = has_task(day->lines[k]) || day->lines[k]->work_kind != 0;
         }
@@ -135,6 +142,11 @@ static void add_headlines(const struct child *child, char out[NOTICE_TEXT_SIZE])
         const char *neutral = is_one ? ": пропущен" : ": пропущены";
         notice_add(out, "%s%s%s %s%s", full_stop(out), child->name, has_gender ? verb : neutral,
             outlook->missed_whole_day ? "день" : "урок", is_one ? "" : "и");
+    }
+    if (outlook->n_days > 0 && is_off(outlook->days[0]) &&
+        days_until(child->summary, outlook->days[0]->day) <= 1) {
+        notice_add(out, "%s%s: %s уроков нет", full_stop(out), child->name,
+            day_name(child->summary, outlook->days[0]->day, date));
     }
     const Day *day = outlook->n_days > 0 ? outlook->days[outlook->n_days - 1] : NULL;
     for (size_t i = 0; day != NULL && i < day->n_lines; i++) {
@@ -180,24 +192,6 @@ const char *digest_subject(const struct summary *summary, char out[NOTICE_TEXT_S
 
 /* ---- what has happened ---- */
 
-struct body {
-    char *text;
-    size_t size;
-    bool is_full;
-};
-
-static void add_to_body(struct body *body, const char *before, const char *line)
-{
-    static const char rest[] = "\r\n\r\nОстальное смотрите в дневнике.";
-    const size_t room = SUMMARY_TEXT_SIZE - body->size;
-    before = body->size > 0 ? before : "";
-    if (!body->is_full) {
-        body->is_full = strlen(before) + strlen(line) + sizeof rest > room;
-        body->size += (size_t)snprintf(body->text + body->size, room, "%s%s",
-            body->is_full ? rest : before, body->is_full ? "" : line);
-    }
-}
-
 /* Whether an outlook says it. Homework for a later day stands in a later digest. */
 static bool is_left_to_outlook(const struct child *child, const Notice *notice)
 {
@@ -240,15 +234,22 @@ static bool begins_line(const struct child *child, size_t i)
 static void add_missed(const struct child *child, char out[NOTICE_TEXT_SIZE])
 {
     const char *before = count_missed(child) == 1 ? "пропущен урок (" : "пропущены уроки (";
-    for (size_t i = 0; i < child->summary->count && !child->outlook.missed_whole_day; i++) {
-        if (is_missed(child, child->summary->notices[i])) {
+    const char *reported_by = "";
+    for (size_t i = 0; i < child->summary->count; i++) {
+        const Notice *notice = child->summary->notices[i];
+        reported_by = is_missed(child, notice) ? notice->reported_by : reported_by;
+        if (is_missed(child, notice) && !child->outlook.missed_whole_day) {
             notice_add(out, "%s", before);
-            notice_add_as(child->summary->notices[i]->subject_name, NOTICE_SMALL, out);
+            notice_add_as(notice->subject_name, NOTICE_SMALL, out);
             before = ", ";
         }
     }
-    notice_add(out, "%s%s", child->outlook.missed_whole_day ? "пропущен весь день" : ")",
-        child->outlook.lacks_reason ? ", причина неизвестна" : "");
+    notice_add(out, "%s", child->outlook.missed_whole_day ? "пропущен весь день" : ")");
+    if (reported_by[0] != '\0') {
+        notice_add(out, ". Предупредили: %s", reported_by);
+    } else if (child->outlook.lacks_reason) {
+        notice_add(out, ", причина неизвестна");
+    }
 }
 
 /* «Русский язык, диктант: 2/4» */
@@ -271,7 +272,7 @@ static void add_marks(const struct child *child, const Notice *notice, char out[
 }
 
 /* A single fact stands behind its day, and several stand under it. */
-static void add_past_day(const struct child *child, uint32_t day, struct body *body)
+static void add_past_day(const struct child *child, uint32_t day, struct summary_body *body)
 {
     const struct summary *summary = child->summary;
     char date[NOTICE_DATE_SIZE];
@@ -287,7 +288,7 @@ static void add_past_day(const struct child *child, uint32_t day, struct body *b
     }
     notice_add_as(day_name(summary, day, date), NOTICE_CAPITAL, line);
     notice_add(line, "%s:", has_only_works ? " объявлено" : "");
-    add_to_body(body, "\r\n", line);
+    summary_add_to_body(body, "\r\n", line);
     for (size_t i = 0; i < summary->count; i++) {
         const Notice *notice = summary->notices[i];
         if (notice->day != day || !begins_line(child, i)) {
@@ -305,7 +306,7 @@ static void add_past_day(const struct child *child, uint32_t day, struct body *b
         notice_add_as(fact, count == 1 ? NOTICE_SMALL : NOTICE_CAPITAL, line);
         const char *stop = strrchr(line, '.');
         notice_add(line, "%s", count == 1 && (stop == NULL || stop[1] != '\0') ? "." : "");
-        add_to_body(body, count == 1 ? " " : "\r\n  ", line);
+        summary_add_to_body(body, count == 1 ? " " : "\r\n  ", line);
     }
 }
 
@@ -329,7 +330,11 @@ static void add_start(const struct summary *summary, const Day *day, char out[NO
     notice_add_as(day_name(summary, day->day, date), NOTICE_CAPITAL, out);
     notice_add(out, ", %s:", words_of(WORDS_WEEKDAY, civil_day_weekday(day->day))->notice);
     if (day->first_slot == 0) {
-        notice_add(out, "%s", day->n_lines == 0 || day->lines[0]->cancelled ? " уроков нет." : "");
+        if (is_off(day) && day->reason[0] != '\0') {
+            notice_add(out, " уроков нет (%s).", day->reason);
+        } else if (is_off(day) || day->n_lines == 0 || day->lines[0]->cancelled) {
+            notice_add(out, " уроков нет.");
+        }
         return;
     }
     if (day->first_minute == 0) {
@@ -356,7 +361,7 @@ static void add_start(const struct summary *summary, const Day *day, char out[NO
 }
 
 /* «2-й урок: Русский язык вместо урока «Алгебра», каб. 42» */
-static void add_changes(const Day *day, struct body *body)
+static void add_changes(const Day *day, struct summary_body *body)
 {
     for (size_t i = 0; i < day->n_changes; i++) {
         const Line *change = day->changes[i];
@@ -370,16 +375,17 @@ static void add_changes(const Day *day, struct body *body)
             notice_add(text, " вместо урока «%s»", change->replaced_subject_name);
         }
         if (room[0] != '\0') {
-            notice_add(text, ", %s%s", room[0] >= '0' && room[0] <= '9' ? "каб. " : "", room);
+            notice_add(text, ", %s%s", notice_room_word(room), room);
         }
-        add_to_body(body, "\r\n  ", text);
+        summary_add_to_body(body, "\r\n  ", text);
     }
 }
 
-static void add_tasks(const Day *day, bool are_awaited, struct body *body)
+static void add_tasks(Line *const *lines, size_t count, bool are_awaited, struct summary_body *body)
 {
-    for (size_t i = 0; i < day->n_lines; i++) {
-        const Line *line = day->lines[i];
+    char date[NOTICE_DATE_SIZE];
+    for (size_t i = 0; i < count; i++) {
+        const Line *line = lines[i];
         if (line->cancelled || (bool)line->homework_awaited != are_awaited) {
             continue;
         }
@@ -397,11 +403,20 @@ static void add_tasks(const Day *day, bool are_awaited, struct body *body)
         if (line->files != 0) {
             notice_add(text, " (%s в дневнике)", line->files == 1 ? "файл" : "файлы");
         }
-        add_to_body(body, "\r\n  ", text);
+        if (line->carried_to_day != 0) {
+            notice_add(text, " (перенесено на %s)", notice_date(line->carried_to_day, false, date));
+        }
+        summary_add_to_body(body, "\r\n  ", text);
     }
 }
 
-static void add_child(const struct child *child, struct body *body)
+void digest_add_tasks(Line *const *lines, size_t count, struct summary_body *body)
+{
+    add_tasks(lines, count, false, body);
+    add_tasks(lines, count, true, body);
+}
+
+static void add_child(const struct child *child, struct summary_body *body)
 {
     const Zhurnal__V1__Outlook *outlook = &child->outlook;
     char line[NOTICE_TEXT_SIZE] = "";
@@ -412,24 +427,23 @@ static void add_child(const struct child *child, struct body *body)
     notice_add_as(child->pupil != 0 ? child->name : "Ваши замены", NOTICE_ALL_CAPITALS, line);
     notice_add(line, "%s%s", line[0] != '\0' && outlook->class_name[0] != '\0' ? ", " : "",
         outlook->class_name);
-    add_to_body(body, "\r\n\r\n", line);
+    summary_add_to_body(body, "\r\n\r\n", line);
     for (; day != 0; day = day_after(child, day)) {
         add_past_day(child, day, body);
     }
     for (size_t i = 0; i < outlook->n_days; i++) {
         line[0] = '\0';
         add_start(child->summary, outlook->days[i], line);
-        add_to_body(body, "\r\n", line);
+        summary_add_to_body(body, "\r\n", line);
         add_changes(outlook->days[i], body);
-        add_tasks(outlook->days[i], false, body);
-        add_tasks(outlook->days[i], true, body);
+        digest_add_tasks(outlook->days[i]->lines, outlook->days[i]->n_lines, body);
     }
 }
 
 const char *digest_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE])
 {
     char letters[NOTICE_TEXT_SIZE] = "";
-    struct body body = {.text = out};
+    struct summary_body body = {.text = out};
     struct child child;
     out[0] = '\0';
     for (size_t i = 0; i < summary->count; i++) {
@@ -438,6 +452,6 @@ const char *digest_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZ
         }
     }
     summary_add_letters(summary, letters);
-    add_to_body(&body, letters[0] != '\0' ? "\r\n\r\n" : "", letters);
+    summary_add_to_body(&body, letters[0] != '\0' ? "\r\n\r\n" : "", letters);
     return out;
 }

@@ -12,5 +12,8 @@ bool digest_has_news(const struct summary *summary);
 const char *digest_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE]);
 /* What does not fit is left to the diary. Returns out. */
 const char *digest_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE]);
+/* A line for each homework and work. */
+void digest_add_tasks(
+    Zhurnal__V1__OutlookLine *const *lines, size_t count, struct summary_body *body);
 
 #endif

@@ -17,10 +17,29 @@ static bool is_change(const struct item *item)
         item->notice->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_SUBSTITUTION;
 }
 
+/* A device that has subscribed to pushes without texts gets none. */
+static bool tells_days(const struct item *item)
+{
+    return item->batch->spool.is_of_days &&
+        (item->key.channel != COURIER_PUSH || item->notice->with_day_texts);
+}
+
 /* It has no text of its own, so it stands for all that waits. */
 static bool is_push(const struct item *item)
 {
-    return item->key.channel == COURIER_PUSH;
+    return item->key.channel == COURIER_PUSH && !tells_days(item);
+}
+
+static bool are_of_one_kind(const struct item *item, const struct item *due)
+{
+    if (tells_days(item) || tells_days(due)) {
+        const bool is_short = due->key.channel == COURIER_SMS || due->key.channel == COURIER_PUSH;
+        return tells_days(item) == tells_days(due) && item->chain == due->chain &&
+            (!is_short || item->notice->ref->pupil == due->notice->ref->pupil);
+    }
+    return is_push(due) ||
+        (is_in_digest(item) == is_in_digest(due) &&
+            (is_in_digest(due) || is_change(item) == is_change(due)));
 }
 
 static bool may_join(const struct item *item, const struct item *due)
@@ -28,10 +47,7 @@ static bool may_join(const struct item *item, const struct item *due)
     return !item->is_done && !item->is_under_way &&
         item->notice->ref->person == due->notice->ref->person &&
         item->notice->ref->channel == due->notice->ref->channel &&
-        item->notice->ref->device == due->notice->ref->device &&
-        (is_push(due) ||
-            (is_in_digest(item) == is_in_digest(due) &&
-                (is_in_digest(due) || is_change(item) == is_change(due)))) &&
+        item->notice->ref->device == due->notice->ref->device && are_of_one_kind(item, due) &&
         strcmp(item->notice->address, due->notice->address) == 0;
 }
 
@@ -71,7 +87,9 @@ void message_gather(
 {
     struct summary *summary = &message->summary;
     struct batch *batch;
-    *summary = (struct summary){.notices = message->notices};
+    *summary = (struct summary){.notices = message->notices, .is_of_days = tells_days(due)};
+    arena_reset(&message->renewed);
+    arena_init(&message->renewed, UNSENT_ARENA_LIMIT);
     if (batches == NULL) {
         add_batch(message, due->batch, due);
     } else {
@@ -100,8 +118,10 @@ void message_find(struct message *message, struct batch_list *batches, struct pa
 
 bool message_note_unclear(struct message *message)
 {
+    const uint64_t chain = random_id(); /* No later change can cancel out what may have arrived. */
     size_t spent = 0;
     for (size_t i = 0; i < message->summary.count; i++) {
+        message->items[i]->chain = chain;
         if (++message->items[i]->unclear >= PACING_UNCLEAR_ATTEMPTS_MAX) {
             message->items[spent] = message->items[i];
             message->notices[spent++] = message->notices[i];

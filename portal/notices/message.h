@@ -1,5 +1,6 @@
 /* Which of the waiting notices go out together, in one message: those of a digest, of a backlog, or
- * the changes of a timetable. Every other notice is a message of its own.
+ * the changes of a timetable. Changed days share an e-mail, but each child has his own SMS and
+ * push. Every other notice is a message of its own.
  *
  * A message is gathered anew for each attempt. So whatever has piled up for an address meanwhile,
  * in any batch, goes with it. Threads: that of the notices. */
@@ -21,6 +22,7 @@ struct message {
     struct item *items[MESSAGE_NOTICES_MAX]; /* Those of one batch stand together. */
     const Zhurnal__V1__Notice *notices[MESSAGE_NOTICES_MAX];
     struct summary summary; /* Its count is that of both lists. */
+    struct arena renewed;   /* Has the notices that were read anew. Reset it at the end. */
 };
 
 /* The message that goes to the address of the item that is due. If batches is NULL, it has only

@@ -8,8 +8,6 @@
 #include <string.h>
 #include <utf8proc.h>
 
-enum { MONTH = 100 };
-
 #define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
 #define CODE(name)  ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 
@@ -30,7 +28,7 @@ void notice_add(char out[NOTICE_TEXT_SIZE], const char *format, ...)
     out[end > used ? end : used] = '\0';
 }
 
-void notice_add_as(const char *text, enum notice_letters letters, char out[NOTICE_TEXT_SIZE])
+void notice_add_as(const char *text, enum notice_case letters, char out[NOTICE_TEXT_SIZE])
 {
     const uint8_t *at = (const uint8_t *)text;
     int32_t letter = 0, next = 0;
@@ -52,13 +50,53 @@ void notice_add_as(const char *text, enum notice_letters letters, char out[NOTIC
     notice_add(out, "%s", (const char *)at);
 }
 
+/* What this byte of UTF-8 adds to the letters of an SMS. */
+static size_t letters_of_byte(char byte)
+{
+    enum { FIRST_OF_FOUR = 0xF0 };
+    const unsigned char value = (unsigned char)byte;
+    return (value & 0xC0) == 0x80 ? 0 : value >= FIRST_OF_FOUR ? 2 : 1;
+}
+
+size_t notice_letters(const char *text)
+{
+    size_t letters = 0;
+    for (const char *at = text; *at != '\0'; at++) {
+        letters += letters_of_byte(*at);
+    }
+    return letters;
+}
+
+void notice_add_cut(const char *text, size_t room, char out[NOTICE_TEXT_SIZE])
+{
+    if (notice_letters(text) <= room) {
+        notice_add(out, "%s", text);
+    } else if (room > 0) {
+        int size = 0;
+        for (size_t letters = 0; (letters += letters_of_byte(text[size])) < room;) {
+            size++;
+        }
+        notice_add(out, "%.*s…", size, text);
+    }
+}
+
+const char *notice_with(uint32_t number)
+{
+    return number == 2 ? "со" : "с";
+}
+
+const char *notice_room_word(const char *room)
+{
+    return room[0] >= '0' && room[0] <= '9' ? "каб. " : "";
+}
+
 const char *notice_date(uint32_t day, bool is_short, char out[NOTICE_DATE_SIZE])
 {
-    const unsigned month = day / MONTH % MONTH;
+    const unsigned month = day / NOTICE_MONTH % NOTICE_MONTH;
     if (is_short) {
-        snprintf(out, NOTICE_DATE_SIZE, "%u.%02u", (unsigned)(day % MONTH), month);
+        snprintf(out, NOTICE_DATE_SIZE, "%u.%02u", (unsigned)(day % NOTICE_MONTH), month);
     } else {
-        snprintf(out, NOTICE_DATE_SIZE, "%u %s", (unsigned)(day % MONTH),
+        snprintf(out, NOTICE_DATE_SIZE, "%u %s", (unsigned)(day % NOTICE_MONTH),
             words_of(WORDS_MONTH_IN_DATE, month)->notice);
     }
     return out;
@@ -148,6 +186,9 @@ static void add_absence(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_
     notice_add(out, "%s%s", notice->corrected ? "запись исправлена: " : "", what);
     if (is_late && notice->late_minutes != 0) {
         notice_add(out, ", %u мин.", (unsigned)notice->late_minutes);
+    }
+    if (notice->reported_by[0] != '\0') { /* This form needs no gender. */
+        notice_add(out, ". Предупредили: %s", notice->reported_by);
     }
 }
 

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 
 enum { NOTICE_TEXT_SIZE = 1600, NOTICE_DATE_SIZE = 32 };
+enum { NOTICE_MONTH = 100 }; /* A day, as 20261123, has its month above so much. */
 
 #define NOTICE_REMINDER "Школа напоминает: у вас есть непрочитанное сообщение."
 
@@ -25,8 +26,10 @@ const char *notice_footer(const char *portal, bool is_for_staff, const char *sch
 __attribute__((format(printf, 2, 3))) void notice_add(
     char out[NOTICE_TEXT_SIZE], const char *format, ...);
 /* The first two change only the first letter. «ОБЖ» does not become small. */
-enum notice_letters { NOTICE_SMALL, NOTICE_CAPITAL, NOTICE_ALL_CAPITALS };
-void notice_add_as(const char *text, enum notice_letters letters, char out[NOTICE_TEXT_SIZE]);
+enum notice_case { NOTICE_SMALL, NOTICE_CAPITAL, NOTICE_ALL_CAPITALS };
+void notice_add_as(const char *text, enum notice_case letters, char out[NOTICE_TEXT_SIZE]);
+/* Adds at most `room` letters. A text that is cut ends with «…». */
+void notice_add_cut(const char *text, size_t room, char out[NOTICE_TEXT_SIZE]);
 /* «4» or «зачёт», behind `before`. */
 void notice_add_mark(const char *before, const Zhurnal__V1__Mark *mark, char out[NOTICE_TEXT_SIZE]);
 /* «контрольная работа (Дроби)» The title may be "". */
@@ -39,6 +42,12 @@ void notice_add_fact(const Zhurnal__V1__Notice *notice, bool is_short, char out[
 /* «, приходить к 8:50», if the notice changes when the pupil comes. */
 void notice_add_start(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE]);
 
+/* As an SMS counts them. */
+size_t notice_letters(const char *text);
+/* «с» or «со», before this number as an ordinal. */
+const char *notice_with(uint32_t number);
+/* «каб. » before a number, or else "". */
+const char *notice_room_word(const char *room);
 /* «23 ноября», or if it is short «23.11». Returns out. */
 const char *notice_date(uint32_t day, bool is_short, char out[NOTICE_DATE_SIZE]);
 /* The name of its subject. A substitution may be for all subjects of a colleague. */

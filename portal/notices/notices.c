@@ -1,15 +1,15 @@
 #include "portal/notices/notices.h"
 
+#include "base/civil_day.h"
 #include "base/integer.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "portal/notices/attempts.h"
 #include "portal/notices/backlog.h"
-#include "portal/notices/digest.h"
 #include "portal/notices/message.h"
 #include "portal/notices/pacing.h"
-#include "portal/notices/unsent.h"
+#include "portal/notices/unsent_days.h"
 #include "portal/notices/unsubscribe_link.h"
 #include "portal/notices/weekly.h"
 
@@ -31,6 +31,7 @@ enum {
     /* So many are taken over and wait for their turn. The others stay in the journal. */
     OPEN_OF_ALL_MAX = 10000,
     QUIET_ENTRIES = 20000, /* Progress is recorded after so many entries without a notice. */
+    DAYS_LOOKS_IN_MINUTE = 4,
 };
 
 /* What waits, as it was last counted. */
@@ -54,6 +55,8 @@ struct notices {
     uint64_t seen_index;    /* The journal is read up to here. */
     struct backlog backlog; /* What was found there, and is not taken over yet. */
     uint64_t looked_ms;     /* When the journal last had nothing more. */
+    struct days_wait days;
+    uint64_t days_looked_ms;
     struct pacing pacing;
     bool is_mailbox_closed; /* It is blocked, or has no room for notices. */
     struct {
@@ -93,7 +96,8 @@ static void drop_all(struct notices *n)
 
 static void end_if_finished(struct notices *n, struct batch *batch)
 {
-    if (batch->open == 0 && unsent_report(&n->unsent, batch)) {
+    if (batch->open == 0 && unsent_days_report(&n->unsent, batch, false) &&
+        unsent_report(&n->unsent, batch)) {
         spool_remove(&batch->spool);
         drop(n, batch);
     }
@@ -135,6 +139,20 @@ static uint64_t age_of(const struct spool_batch *spool)
     return age_ms > 0 ? (uint64_t)age_ms : 0;
 }
 
+/* Changed days go first, so they get what is left of a daily limit. */
+static void insert_batch(struct notices *n, struct batch *batch)
+{
+    struct batch *other = TAILQ_FIRST(&n->batches);
+    while (other != NULL && other->spool.is_of_days) {
+        other = TAILQ_NEXT(other, next);
+    }
+    if (batch->spool.is_of_days && other != NULL) {
+        TAILQ_INSERT_BEFORE(other, batch, next);
+    } else {
+        TAILQ_INSERT_TAIL(&n->batches, batch, next);
+    }
+}
+
 /* Takes the batch over, also where that was begun before a restart, and reads what is to be sent.
  */
 static void begin_batch(struct notices *n, const struct spool_batch *spool, bool is_again)
@@ -156,11 +174,11 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool, bool
         return; /* The next start finds it. */
     }
     batch->spool = *spool;
-    batch->taken_ms = steady_clock_ms();
+    batch->taken_ms = batch->reported_ms = steady_clock_ms();
     batch->earlier_ms = is_again ? age_of(spool) : 0;
     arena_init(&batch->arena, UNSENT_BATCH_LIMIT);
-    TAILQ_INSERT_TAIL(&n->batches, batch, next);
-    if (unsent_read(&n->unsent, batch)) {
+    insert_batch(n, batch);
+    if (unsent_read(&n->unsent, batch, is_again)) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
             item->key = pacing_key_of(
@@ -307,15 +325,70 @@ static void take(struct notices *n, struct spool_batch spool)
 
 /* A batch has notices of all channels, so one pause is enough to leave it to another portal. A push
  * service would refuse that one too. */
-static bool may_take(const struct notices *n)
+static bool leaves_to_other(const struct notices *n)
 {
     for (unsigned i = COURIER_EMAIL; i < COURIER_PUSH; i++) {
         if (n->counted.at_server[i] > 0 && atomic_load(&n->has_other_sender) &&
             pacing_is_avoided(&n->pacing, i, steady_clock_ms())) {
-            return false;
+            return true;
         }
     }
-    return n->counted.in_line < OPEN_OF_ALL_MAX;
+    return false;
+}
+
+static bool may_take(const struct notices *n)
+{
+    return !leaves_to_other(n) && n->counted.in_line < OPEN_OF_ALL_MAX;
+}
+
+/* Claims the changed days if they have waited enough, or if is_now and they differ. A long queue
+ * does not hold them back. False: the nodes have not answered. */
+static bool take_days(struct notices *n, bool is_now)
+{
+    const struct days_wait *wait = &n->days;
+    if (!unsent_days_look(&n->unsent, &n->days)) {
+        return false;
+    }
+    const bool is_first = wait->seen_index != 0 && wait->progress_index == 0;
+    if (is_first || (is_now && days_wait_has_difference(wait)) ||
+        days_wait_is_over(wait, (int64_t)steady_clock_ms(), unsent_days_minute_ms(&n->unsent))) {
+        take(n,
+            (struct spool_batch){.from_index = wait->progress_index,
+                .through_index = is_first ? wait->seen_index : wait->index,
+                .is_of_days = true,
+                .day = is_first ? unsent_school_day(&n->unsent) : wait->hashed_day});
+        n->days = (struct days_wait){0};
+    }
+    return true;
+}
+
+/* A closed mailbox is reported at the first look, because it may stay so for hours. */
+static void report_unreached(struct notices *n)
+{
+    const int64_t period_ms = UNSENT_DAYS_REPORT_MINUTES * unsent_days_minute_ms(&n->unsent);
+    struct batch *batch;
+    TAILQ_FOREACH (batch, &n->batches, next) {
+        if ((int64_t)(steady_clock_ms() - batch->reported_ms) >= period_ms ||
+            (n->is_mailbox_closed && batch->reported_unreached == 0)) {
+            (void)unsent_days_report(&n->unsent, batch, n->is_mailbox_closed);
+        }
+    }
+}
+
+static bool must_look_at_days(const struct notices *n)
+{
+    return n->days_looked_ms == 0 ||
+        (int64_t)(steady_clock_ms() - n->days_looked_ms) >=
+        unsent_days_minute_ms(&n->unsent) / DAYS_LOOKS_IN_MINUTE;
+}
+
+static void look_at_days(struct notices *n)
+{
+    report_unreached(n);
+    if (!leaves_to_other(n)) {
+        (void)take_days(n, false);
+    }
+    n->days_looked_ms = steady_clock_ms();
 }
 
 /* The next answer begins after the newest NoticeProgress. */
@@ -358,7 +431,11 @@ static bool look_for_more(struct notices *n)
     bool is_more =
         may_take(n) && unsent_list(&n->unsent, n->seen_index, &arena, &message) == GRPC_OK;
     const Zhurnal__V1__ListNoticesResponse *reply = is_more ? message : NULL;
-    if (reply != NULL && reply->due_digest != NULL) {
+    /* A digest may only name a change that is claimed. Otherwise nobody would tell of its undoing.
+     */
+    if (reply != NULL && reply->due_digest != NULL && !take_days(n, true)) {
+        is_more = false;
+    } else if (reply != NULL && reply->due_digest != NULL) {
         take(n,
             (struct spool_batch){.from_index = reply->due_digest->from_index,
                 .through_index = reply->due_digest->through_index,
@@ -386,11 +463,24 @@ static bool are_quiet_hours(const struct notices *n)
         sms_setting_is_quiet(&n->config->of_sms, unsent_school_time_ms(&n->unsent));
 }
 
-/* When the quiet hours end, a child may have left for a first lesson that is cancelled. */
-static bool keeps_quiet_hours(const struct item *item)
+/* When the quiet hours end, a child may have left for a school that is closed. From noon on, the
+ * coming morning is tomorrow's. */
+static bool changes_coming_morning(const struct notices *n, const Zhurnal__V1__Notice *notice)
+{
+    const uint32_t day =
+        civil_day_of_number((unsent_school_time_ms(&n->unsent) + MS_IN_DAY / 2) / MS_IN_DAY);
+    bool changes = notice->changes_start && notice->day == day;
+    for (size_t i = 0; i < notice->n_day_changes; i++) {
+        changes = changes ||
+            (notice->day_changes[i]->changes_start && notice->day_changes[i]->after->day == day);
+    }
+    return changes;
+}
+
+static bool keeps_quiet_hours(const struct notices *n, const struct item *item)
 {
     return item->key.channel == COURIER_SMS &&
-        (!item->notice->changes_start || item->batch->spool.digest_hour != 0);
+        (item->batch->spool.digest_hour != 0 || !changes_coming_morning(n, item->notice));
 }
 
 /* Addresses that work come first. Of the others, what was tried last comes last: a server may fail
@@ -407,7 +497,7 @@ static struct item *find_due(struct notices *n)
             if (item->is_done || item->is_under_way) {
                 continue;
             }
-            const bool waits = (is_quiet && keeps_quiet_hours(item)) || !is_due(n, item, now);
+            const bool waits = (is_quiet && keeps_quiet_hours(n, item)) || !is_due(n, item, now);
             if (waits && !pacing_is_late(batch->taken_ms, now)) {
                 continue;
             }
@@ -456,6 +546,9 @@ static void finish_message(struct notices *n, const struct courier_answer *answe
     result->has_failed = answer->outcome != COURIER_SENT;
     result->code = answer->code;
     memcpy(result->provider_id, answer->provider_id, sizeof answer->provider_id);
+    for (size_t i = 0; i < n->message.summary.count; i++) {
+        n->message.items[i]->has_failed = result->has_failed;
+    }
     finish(n, n->message.items, n->message.summary.count);
 }
 
@@ -544,7 +637,11 @@ static bool is_wanted_still(struct notices *n, struct message *message)
             return false;
         }
     }
-    if (unwanted == 0 && !digest_has_news(&message->summary)) {
+    if (unwanted == 0 && unsent_days_renew(&n->unsent, message) != GRPC_OK) {
+        (void)nodes_blocking_wait(&n->unsent.caller, POLL_MS);
+        return false;
+    }
+    if (unwanted == 0 && !summary_has_news(&message->summary)) {
         unwanted = message->summary.count;
     }
     finish(n, message->items, unwanted);
@@ -587,9 +684,7 @@ static bool begin_message(struct notices *n)
     struct courier_message message = {.channel = first->key.channel,
         .address = first->notice->address,
         .subject = summary_subject(summary, subject)};
-    const char *push =
-        first->notice->is_for_staff ? "В журнале есть новое" : "В дневнике есть новое";
-    message.text = message.channel == COURIER_PUSH ? push
+    message.text = message.channel == COURIER_PUSH ? summary_push(summary, text)
         : message.channel == COURIER_SMS ? summary_sms(summary, n->unsent.school_name, text)
                                          : summary_text(summary, text);
     message_id(&n->message, message.id);
@@ -650,6 +745,7 @@ static void begin_anew(struct notices *n)
     drop_all(n);
     unsent_renew(&n->unsent);
     look_anew(n);
+    n->days = (struct days_wait){0};
     spool_each(&n->spool, resume, n);
 }
 
@@ -690,6 +786,8 @@ static void run(void *arg)
         publish(n);
         if (unsent_is_outdated(&n->unsent)) {
             begin_anew(n);
+        } else if (!is_held_back(n) && must_look_at_days(n)) {
+            look_at_days(n);
         } else if (item != NULL && !is_held_back(n) && must_look_first(n, item)) {
             (void)look_for_more(n);
         } else if (item != NULL && !is_held_back(n)) {
@@ -702,6 +800,7 @@ static void run(void *arg)
         wait_for_answer(n, POLL_MS);
     }
     drop_all(n);
+    arena_reset(&n->message.renewed);
 }
 
 /* The notices of a channel that is off are taken over too, or the nodes would find them overdue. */

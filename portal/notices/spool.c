@@ -54,9 +54,10 @@ void spool_close(struct spool *spool)
     }
 }
 
-/* ---- a batch: its file is named [digests-HOUR-]FROM-THROUGH-DAY-DELIVERER-ENTRY ---- */
+/* ---- a batch: its file is named [digests-HOUR-|days-]FROM-THROUGH-DAY-DELIVERER-ENTRY ---- */
 
 static const char DIGESTS[] = "digests-";
+static const char DAYS[] = "days-";
 
 static int open_file(const struct spool_batch *batch, int flags)
 {
@@ -72,8 +73,8 @@ bool spool_create(struct spool *spool, struct spool_batch *batch)
         snprintf(hour, sizeof hour, "%s%" PRIu32 "-", DIGESTS, batch->digest_hour);
     }
     snprintf(batch->name, sizeof batch->name,
-        "%s%" PRIu64 "-%" PRIu64 "-%" PRIu32 "-%" PRIu64 "-%s", hour, batch->from_index,
-        batch->through_index, batch->day, batch->deliverer,
+        "%s%" PRIu64 "-%" PRIu64 "-%" PRIu32 "-%" PRIu64 "-%s", batch->is_of_days ? DAYS : hour,
+        batch->from_index, batch->through_index, batch->day, batch->deliverer,
         hex_encode(batch->entry_id, UUID_SIZE, id));
     batch->directory = spool->directory;
     int file = open_file(batch, O_CREAT | O_EXCL);
@@ -123,7 +124,11 @@ static bool read_name(const char *name, struct spool_batch *batch)
     uint64_t day = 0;
     uint64_t hour = 0;
     const bool is_of_digests = strncmp(name, DIGESTS, strlen(DIGESTS)) == 0;
-    const char *at = is_of_digests ? name + strlen(DIGESTS) : name;
+    batch->is_of_days = strncmp(name, DAYS, strlen(DAYS)) == 0;
+    const char *at = name +
+        (is_of_digests              ? strlen(DIGESTS)
+                : batch->is_of_days ? strlen(DAYS)
+                                    : 0);
     bool is_ours = (!is_of_digests || read_number(&at, &hour)) &&
         read_number(&at, &batch->from_index) && read_number(&at, &batch->through_index) &&
         read_number(&at, &day) && read_number(&at, &batch->deliverer) &&

@@ -22,6 +22,7 @@ struct spool_batch {
     uint8_t entry_id[UUID_SIZE];        /* Of the NoticeProgress that takes them over. */
     uint32_t day;                       /* Of its event. */
     uint32_t digest_hour;               /* If it is not 0, that event is a DigestProgress. */
+    bool is_of_days;                    /* That event is a DaysProgress. */
     uint64_t deliverer;
     char name[SPOOL_NAME_SIZE];
     int directory; /* The spool's. The file is open only while it is used: there may be thousands.

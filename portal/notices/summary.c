@@ -1,5 +1,6 @@
 #include "portal/notices/summary.h"
 
+#include "portal/notices/day_text.h"
 #include "portal/notices/digest.h"
 
 #include <stdio.h>
@@ -145,6 +146,18 @@ static bool is_of_changes(const struct summary *summary)
 
 /* ---- e-mail ---- */
 
+void summary_add_to_body(struct summary_body *body, const char *before, const char *line)
+{
+    static const char rest[] = "\r\n\r\nОстальное смотрите в дневнике.";
+    const size_t room = SUMMARY_TEXT_SIZE - body->size;
+    before = body->size > 0 ? before : "";
+    if (!body->is_full) {
+        body->is_full = strlen(before) + strlen(line) + sizeof rest > room;
+        body->size += (size_t)snprintf(body->text + body->size, room, "%s%s",
+            body->is_full ? rest : before, body->is_full ? "" : line);
+    }
+}
+
 void summary_add_counts(
     const struct summary *summary, bool with_homework, char out[NOTICE_TEXT_SIZE])
 {
@@ -176,6 +189,9 @@ void summary_add_letters(const struct summary *summary, char out[NOTICE_TEXT_SIZ
 
 const char *summary_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
 {
+    if (summary->is_of_days) {
+        return day_text_subject(summary, out);
+    }
     if (is_single(summary)) {
         return notice_subject(summary->notices[0], out);
     }
@@ -191,47 +207,34 @@ const char *summary_subject(const struct summary *summary, char out[NOTICE_TEXT_
 
 const char *summary_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE])
 {
+    if (summary->is_of_days) {
+        return day_text_email(summary, out);
+    }
     return is_single(summary) ? notice_text(summary->notices[0], out) : digest_text(summary, out);
+}
+
+const char *summary_push(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
+{
+    return summary->is_of_days              ? day_text_push(summary, out)
+        : summary->notices[0]->is_for_staff ? "В журнале есть новое"
+                                            : "В дневнике есть новое";
+}
+
+bool summary_has_news(const struct summary *summary)
+{
+    bool has_days = false;
+    for (size_t i = 0; i < summary->count; i++) {
+        has_days = has_days || summary->notices[i]->n_day_changes > 0;
+    }
+    return summary->is_of_days ? has_days : digest_has_news(summary);
 }
 
 /* ---- SMS ---- */
 
-/* What this byte of UTF-8 adds to the letters of an SMS. */
-static size_t letters_of_byte(char byte)
+size_t summary_sms_room(const char *text, size_t kept)
 {
-    enum { FIRST_OF_FOUR = 0xF0 };
-    const unsigned char value = (unsigned char)byte;
-    return (value & 0xC0) == 0x80 ? 0 : value >= FIRST_OF_FOUR ? 2 : 1;
-}
-
-static size_t letters_of(const char *text)
-{
-    size_t letters = 0;
-    for (const char *at = text; *at != '\0'; at++) {
-        letters += letters_of_byte(*at);
-    }
-    return letters;
-}
-
-/* How many letters an SMS has left beside this text and `kept` more. */
-static size_t room_beside(const char *text, size_t kept)
-{
-    const size_t used = letters_of(text) + kept;
+    const size_t used = notice_letters(text) + kept;
     return used < SUMMARY_SMS_LETTERS ? SUMMARY_SMS_LETTERS - used : 0;
-}
-
-/* Adds at most `room` letters. A text that is cut ends with «…». */
-static void add_cut(const char *text, size_t room, char out[NOTICE_TEXT_SIZE])
-{
-    if (letters_of(text) <= room) {
-        notice_add(out, "%s", text);
-    } else if (room > 0) {
-        int size = 0;
-        for (size_t letters = 0; (letters += letters_of_byte(text[size])) < room;) {
-            size++;
-        }
-        notice_add(out, "%.*s…", size, text);
-    }
 }
 
 /* The fact is what counts, so the name of the subject gives way to it. */
@@ -245,17 +248,17 @@ static void add_single_sms(const Notice *notice, char out[NOTICE_TEXT_SIZE])
     if (!is_homework || (notice->taken_back && notice->work_kind == 0)) {
         notice_add(out, "%s ", notice_date(notice->day, true, date));
     }
-    size_t room = room_beside(out, letters_of(fact) + strlen(", "));
+    size_t room = summary_sms_room(out, notice_letters(fact) + strlen(", "));
     room = is_homework && room > BEFORE_HOMEWORK ? BEFORE_HOMEWORK : room;
     if ((!notice->changes_start || notice->subject_kind != 0) && room >= SUBJECT_MIN) {
-        add_cut(notice_lesson(notice), room, out);
+        notice_add_cut(notice_lesson(notice), room, out);
         notice_add(out, ", ");
     }
-    add_cut(fact, room_beside(out, 0), out);
+    notice_add_cut(fact, summary_sms_room(out, 0), out);
     if (is_homework && !notice->taken_back && notice->homework[0] != '\0' &&
-        room_beside(out, 0) >= HOMEWORK_MIN) {
+        summary_sms_room(out, 0) >= HOMEWORK_MIN) {
         notice_add(out, ": ");
-        add_cut(notice->homework, room_beside(out, 0), out);
+        notice_add_cut(notice->homework, summary_sms_room(out, 0), out);
     }
 }
 
@@ -295,7 +298,7 @@ static void add_counts_sms(const struct summary *summary, char out[NOTICE_TEXT_S
     for (enum heading heading = 0; heading < HEADINGS; heading++) {
         const size_t count = count_under(summary, heading);
         snprintf(more, sizeof more, "%s%s %zu", before, words[heading].many, count);
-        if (count > 0 && letters_of(more) <= room_beside(out, letters_of(end))) {
+        if (count > 0 && notice_letters(more) <= summary_sms_room(out, notice_letters(end))) {
             notice_add(out, "%s", more);
             before = ", ";
         }
@@ -304,29 +307,33 @@ static void add_counts_sms(const struct summary *summary, char out[NOTICE_TEXT_S
     if (start != NULL) {
         notice_add_start(start, more);
     }
-    notice_add(out, "%s", start != NULL && letters_of(more) <= room_beside(out, 0) ? more : end);
+    notice_add(
+        out, "%s", start != NULL && notice_letters(more) <= summary_sms_room(out, 0) ? more : end);
 }
 
 const char *summary_sms(
     const struct summary *summary, const char *school, char out[NOTICE_TEXT_SIZE])
 {
-    enum { NAMES_MAX = 16 };
     char names[NOTICE_TEXT_SIZE];
     char text[NOTICE_TEXT_SIZE] = "";
-    add_cut(names_of(summary, names), NAMES_MAX, text);
+    /* The whole name of a school is longer than an SMS, and families know it by its number. */
+    const char *number = school + strcspn(school, "0123456789");
+    out[0] = '\0';
+    if (number[0] != '\0') {
+        notice_add(out, "Школа %.*s. ", (int)strspn(number, "0123456789"), number);
+    }
+    notice_add_cut(names_of(summary, names), SUMMARY_SMS_NAME_MAX, text);
     notice_add(text, "%s", text[0] != '\0' ? ": " : "");
-    if (summary->count > 1) {
+    if (summary->is_of_days) {
+        day_text_sms(summary, notice_letters(out), text);
+    } else if (summary->count > 1) {
         add_counts_sms(summary, text);
     } else if (notice_is_letter(summary->notices[0])) {
         notice_text(summary->notices[0], text);
     } else {
         add_single_sms(summary->notices[0], text);
     }
-    /* The whole name of a school is longer than an SMS, and families know it by its number. */
-    const char *number = school + strcspn(school, "0123456789");
-    out[0] = '\0';
-    notice_add(out, "Школа %.*s. ", (int)strspn(number, "0123456789"), number);
-    if (number[0] == '\0' || letters_of(out) > room_beside(text, 0)) {
+    if (notice_letters(out) > summary_sms_room(text, 0)) {
         out[0] = '\0';
     }
     notice_add(out, "%s", text);

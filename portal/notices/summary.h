@@ -9,6 +9,7 @@ enum {
     SUMMARY_TEXT_SIZE = 24000,
     /* One SMS with Cyrillic letters holds so many. It counts an emoji as two. */
     SUMMARY_SMS_LETTERS = 70,
+    SUMMARY_SMS_NAME_MAX = 16,
 };
 
 /* The notices of one subscriber, in the order of the journal. There is at least one. */
@@ -17,6 +18,7 @@ struct summary {
     size_t count;
     uint32_t digest_day; /* 0: it is no digest. */
     uint32_t today;      /* By the school's clocks. 0: it is not known. */
+    bool is_of_days;     /* All notices are of changed days. Some may have lost all their days. */
 };
 
 /* Each returns out. */
@@ -27,8 +29,22 @@ const char *summary_text(const struct summary *summary, char out[SUMMARY_TEXT_SI
 /* «Школа 38. Майя: за 1-12.10 отметок 14, пропусков 2. См. дневник» The school's name may be "". */
 const char *summary_sms(
     const struct summary *summary, const char *school, char out[NOTICE_TEXT_SIZE]);
+const char *summary_push(const struct summary *summary, char out[NOTICE_TEXT_SIZE]);
+/* Whether it is worth sending. */
+bool summary_has_news(const struct summary *summary);
 
-/* ---- pieces, for digest.h ---- */
+/* ---- pieces, for digest.h and day_text.h ---- */
+
+/* The text of an e-mail, of SUMMARY_TEXT_SIZE. */
+struct summary_body {
+    char *text;
+    size_t size;
+    bool is_full;
+};
+/* The first line gets no `before`. A text that is full ends with a pointer to the diary. */
+void summary_add_to_body(struct summary_body *body, const char *before, const char *line);
+/* How many letters an SMS has left beside this text and `kept` more. */
+size_t summary_sms_room(const char *text, size_t kept);
 
 /* Whether notice i is the first one about its pupil, or the first one about none. */
 bool summary_begins_pupil(const struct summary *summary, size_t i);

@@ -31,6 +31,8 @@ void unsent_renew(struct unsent *unsent)
     unsent->epoch = nodes_epoch(unsent->caller.cluster);
     unsent->min_index = 0;
     unsent->digests_hour = 0;
+    unsent->days_index = 0;
+    unsent->last_days = (struct spool_batch){0};
 }
 
 /* ---- recording ---- */
@@ -93,7 +95,24 @@ static enum grpc_code record(struct unsent *unsent, const uint8_t entry_id[UUID_
     return must_repeat ? GRPC_CANCELLED : code;
 }
 
-static Zhurnal__V1__DigestProgress digests_of(const struct spool_batch *spool)
+enum grpc_code unsent_record_now(struct unsent *unsent, Zhurnal__V1__Event *event)
+{
+    uint8_t entry_id[UUID_SIZE];
+    uuid7(wall_clock_ms(), entry_id);
+    event->day = unsent->knows_time ? unsent_school_day(unsent) : unsent_today();
+    return record(unsent, entry_id, &event, 1, false, &unsent->min_index);
+}
+
+Zhurnal__V1__ChangedDaysQuery unsent_query_of(const struct spool_batch *spool)
+{
+    Zhurnal__V1__ChangedDaysQuery query = ZHURNAL__V1__CHANGED_DAYS_QUERY__INIT;
+    query.from_index = spool->from_index;
+    query.through_index = spool->through_index;
+    query.day = spool->day;
+    return query;
+}
+
+Zhurnal__V1__DigestProgress unsent_digests_of(const struct spool_batch *spool)
 {
     Zhurnal__V1__DigestProgress digests = ZHURNAL__V1__DIGEST_PROGRESS__INIT;
     digests.deliverer = spool->deliverer;
@@ -108,17 +127,21 @@ enum grpc_code unsent_take_over(
 {
     Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
     Zhurnal__V1__NoticeProgress progress = ZHURNAL__V1__NOTICE_PROGRESS__INIT;
-    Zhurnal__V1__DigestProgress digests = digests_of(spool);
+    Zhurnal__V1__DigestProgress digests = unsent_digests_of(spool);
+    Zhurnal__V1__DaysProgress days = ZHURNAL__V1__DAYS_PROGRESS__INIT;
     Zhurnal__V1__Event *events[] = {&event};
     event.day = spool->day;
     event.kind_case = ZHURNAL__V1__EVENT__KIND_NOTICE_PROGRESS;
     event.notice_progress = &progress;
-    progress.deliverer = spool->deliverer;
-    progress.from_index = spool->from_index;
-    progress.through_index = spool->through_index;
+    progress.deliverer = days.deliverer = spool->deliverer;
+    progress.from_index = days.from_index = spool->from_index;
+    progress.through_index = days.through_index = spool->through_index;
     if (spool->digest_hour != 0) {
         event.kind_case = ZHURNAL__V1__EVENT__KIND_DIGEST_PROGRESS;
         event.digest_progress = &digests;
+    } else if (spool->is_of_days) {
+        event.kind_case = ZHURNAL__V1__EVENT__KIND_DAYS_PROGRESS;
+        event.days_progress = &days;
     }
     return record(unsent, spool->entry_id, events, 1, is_again, &unsent->min_index);
 }
@@ -224,7 +247,8 @@ static bool add_items(
         const Zhurnal__V1__Notice *notice = reply->notices[i];
         const bool is_off =
             courier_is_off(unsent->config, (enum courier_channel)notice->ref->channel);
-        if (is_off || notice->ref->index > batch->spool.through_index ||
+        const bool comes_in_parts = reply->parts != 0 && notice->ref->index == reply->through_index;
+        if (is_off || comes_in_parts || notice->ref->index > batch->spool.through_index ||
             !is_proved(unsent, notice)) {
             continue;
         }
@@ -236,6 +260,24 @@ static bool add_items(
         batch->items = items;
         items[batch->count] = (struct item){.notice = notice, .batch = batch};
         make_id(unsent, notice->ref, items[batch->count++].result.id);
+    }
+    return true;
+}
+
+static bool add_families(struct batch *batch, const Zhurnal__V1__ListNoticesResponse *reply)
+{
+    for (size_t i = 0; i < reply->n_families; i++) {
+        struct family *all = arena_grow(&batch->arena, batch->families, batch->n_families,
+            sizeof *all, &batch->room_of_families);
+        if (all == NULL) {
+            return false;
+        }
+        batch->families = all;
+        all[batch->n_families++] = (struct family){.number = reply->families[i]};
+    }
+    if (reply->n_families > 0 &&
+        (batch->changed_day == 0 || reply->changed_day < batch->changed_day)) {
+        batch->changed_day = reply->changed_day;
     }
     return true;
 }
@@ -264,6 +306,7 @@ static void note_done(void *arg, const struct spool_line *line)
         struct item *item = &batch->items[i];
         if (strcmp(item->result.id, line->id) == 0 && !item->is_done) {
             item->is_done = true;
+            item->has_failed = line->has_failed;
             item->result = *line;
             batch->open--;
             if (line->has_failed || line->code / CODES_OF_CLASS == ACCEPTED) {
@@ -273,11 +316,13 @@ static void note_done(void *arg, const struct spool_line *line)
     }
 }
 
-static enum grpc_code list_notices(struct unsent *unsent, Zhurnal__V1__ListNoticesRequest *request,
+enum grpc_code unsent_list_notices(struct unsent *unsent, Zhurnal__V1__ListNoticesRequest *request,
     struct arena *arena, const void **reply)
 {
     request->school = unsent->config->school;
-    request->min_index = unsent->min_index;
+    request->min_index =
+        unsent->min_index > request->min_index ? unsent->min_index : request->min_index;
+    request->with_days = true;
     request->with_all_topics = true;
     request->with_works_and_substitutions = true;
     request->with_push = true;
@@ -298,7 +343,7 @@ enum grpc_code unsent_list(
     request.after_index = after;
     request.with_due_digest =
         !unsent->knows_time || unsent_school_time_ms(unsent) / MS_IN_HOUR != unsent->digests_hour;
-    enum grpc_code code = list_notices(unsent, &request, arena, reply);
+    enum grpc_code code = unsent_list_notices(unsent, &request, arena, reply);
     const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
     if (answer != NULL && request.with_due_digest && answer->due_digest == NULL) {
         unsent->digests_hour = answer->school_time_ms / MS_IN_HOUR;
@@ -325,38 +370,109 @@ static void read_school_name(struct unsent *unsent)
     arena_reset(&arena);
 }
 
-/* Those of the first batch of all are not sent: they are older than the delivery. */
-bool unsent_read(struct unsent *unsent, struct batch *batch)
+/* Adds the notices of one answer. It asks until it gets one. NULL: the caller was stopped, or the
+ * cluster was restored, so that its log may never come to these indexes. */
+static const Zhurnal__V1__ListNoticesResponse *read_answer(
+    struct unsent *unsent, struct batch *batch, Zhurnal__V1__ListNoticesRequest *request)
 {
-    Zhurnal__V1__DigestProgress digests = digests_of(&batch->spool);
-    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
-    request.digest = batch->spool.digest_hour != 0 ? &digests : NULL;
-    request.after_index = request.digest != NULL ? 0 : batch->spool.from_index;
-    const bool is_first = request.digest == NULL && request.after_index == 0;
-    uint64_t next_person = request.digest != NULL ? 1 : 0; /* Whose outlooks come next. */
-    while (!is_first && (request.after_index < batch->spool.through_index || next_person != 0)) {
-        const void *message;
-        request.outlooks_from_person =
-            request.after_index < batch->spool.through_index ? 0 : next_person;
-        if (unsent_is_outdated(unsent)) {
-            return false; /* The log may never come to these indexes. */
-        }
-        enum grpc_code code = list_notices(unsent, &request, &batch->arena, &message);
-        const Zhurnal__V1__ListNoticesResponse *reply = message;
-        const size_t before = batch->count;
-        if (code == GRPC_OK && add_items(unsent, batch, reply)) {
-            request.after_index = reply->through_index;
-            next_person = request.outlooks_from_person != 0 ? reply->next_person : next_person;
-            continue;
+    const size_t before = batch->count;
+    while (!unsent_is_outdated(unsent)) {
+        const void *reply;
+        if (unsent_list_notices(unsent, request, &batch->arena, &reply) == GRPC_OK &&
+            add_items(unsent, batch, reply) && add_families(batch, reply)) {
+            return reply;
         }
         batch->count = before;
         if (!nodes_blocking_wait(&unsent->caller, UNSENT_PAUSE_MS)) {
+            break;
+        }
+    }
+    return NULL;
+}
+
+static bool read_entries(
+    struct unsent *unsent, struct batch *batch, Zhurnal__V1__ListNoticesRequest *request)
+{
+    while (request->after_index < batch->spool.through_index) {
+        const Zhurnal__V1__ListNoticesResponse *reply = read_answer(unsent, batch, request);
+        if (reply == NULL) {
             return false;
         }
+        Zhurnal__V1__ListNoticesRequest of_part = *request;
+        of_part.after_index = reply->through_index - 1;
+        of_part.parts = reply->through_index <= batch->spool.through_index ? reply->parts : 0;
+        for (of_part.part = 1; of_part.part <= of_part.parts; of_part.part++) {
+            if (read_answer(unsent, batch, &of_part) == NULL) {
+                return false;
+            }
+        }
+        request->after_index = reply->through_index;
+    }
+    return true;
+}
+
+static bool read_digests(struct unsent *unsent, struct batch *batch)
+{
+    Zhurnal__V1__DigestProgress digests = unsent_digests_of(&batch->spool);
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    request.digest = &digests;
+    bool ok = read_entries(unsent, batch, &request);
+    for (request.outlooks_from_person = 1; ok && request.outlooks_from_person != 0;) {
+        const Zhurnal__V1__ListNoticesResponse *reply = read_answer(unsent, batch, &request);
+        ok = reply != NULL;
+        request.outlooks_from_person = ok ? reply->next_person : 0;
+    }
+    return ok;
+}
+
+static bool read_days(struct unsent *unsent, struct batch *batch)
+{
+    Zhurnal__V1__ChangedDaysQuery query = unsent_query_of(&batch->spool);
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    const Zhurnal__V1__ListNoticesResponse *reply;
+    request.changed_days = &query;
+    do {
+        reply = read_answer(unsent, batch, &request);
+        query.position = reply != NULL ? reply->next_position : 0;
+    } while (query.position != 0);
+    return reply != NULL;
+}
+
+/* A chain goes on while no other portal has claimed days. After a restart a message may have been
+ * cut off, and the next morning has other days. */
+static uint64_t chain_of(struct unsent *unsent, const struct spool_batch *spool, bool is_again)
+{
+    if (!spool->is_of_days || is_again) {
+        return spool->through_index;
+    }
+    if (unsent->last_days.through_index != spool->from_index ||
+        unsent->last_days.day != spool->day) {
+        unsent->chain = spool->through_index;
+    }
+    unsent->last_days = *spool;
+    return unsent->chain;
+}
+
+/* Those of the first batch of all are not sent: they are older than the delivery. */
+bool unsent_read(struct unsent *unsent, struct batch *batch, bool is_again)
+{
+    Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    request.after_index = batch->spool.from_index;
+    const bool is_read = batch->spool.digest_hour != 0 ? read_digests(unsent, batch)
+        : batch->spool.from_index == 0                 ? true
+        : batch->spool.is_of_days                      ? read_days(unsent, batch)
+                                                       : read_entries(unsent, batch, &request);
+    if (!is_read) {
+        return false;
     }
     if (batch->count > 0) { /* The school may have been renamed since the last batch. */
         read_school_name(unsent);
     }
+    const uint64_t chain = chain_of(unsent, &batch->spool, is_again);
+    for (size_t i = 0; i < batch->count; i++) {
+        batch->items[i].chain = chain;
+    }
+    batch->reported_unreached = is_again ? UINT32_MAX : 0;
     batch->open = batch->count;
     spool_read(&batch->spool, note_done, batch);
     return true;
@@ -378,6 +494,9 @@ static enum grpc_code check_subscription(
     enum grpc_code code = nodes_blocking_call(&unsent->caller, &request.base, &arena, &message);
     const Zhurnal__V1__ListSubscriptionsResponse *reply = message;
     bool holds = false;
+    if (code == GRPC_OK && reply->days_progress_index > unsent->days_index) {
+        unsent->days_index = reply->days_progress_index;
+    }
     for (size_t i = 0; code == GRPC_OK && i < reply->n_subscriptions && !holds; i++) {
         holds = reply->subscriptions[i]->channel == notice->ref->channel &&
             reply->subscriptions[i]->device == notice->ref->device &&
@@ -422,7 +541,7 @@ static enum grpc_code check_listed(struct unsent *unsent, Zhurnal__V1__NoticeRef
     request.only = ref;
     request.after_index = ref->index - 1;
     arena_init(&arena, UNSENT_ARENA_LIMIT);
-    enum grpc_code code = list_notices(unsent, &request, &arena, &message);
+    enum grpc_code code = unsent_list_notices(unsent, &request, &arena, &message);
     const Zhurnal__V1__ListNoticesResponse *reply = message;
     const bool is_gone =
         code == GRPC_OK && reply->n_notices == 0 && reply->through_index == ref->index;
@@ -446,10 +565,6 @@ bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notic
     Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
     Zhurnal__V1__AddressRested rest = ZHURNAL__V1__ADDRESS_RESTED__INIT;
     Zhurnal__V1__PushEnded ended = ZHURNAL__V1__PUSH_ENDED__INIT;
-    Zhurnal__V1__Event *events[] = {&event};
-    uint8_t entry_id[UUID_SIZE];
-    uuid7(wall_clock_ms(), entry_id);
-    event.day = unsent->knows_time ? unsent_school_day(unsent) : unsent_today();
     event.kind_case = ZHURNAL__V1__EVENT__KIND_ADDRESS_RESTED;
     event.address_rested = &rest;
     rest.person = notice->ref->person;
@@ -462,5 +577,5 @@ bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notic
         ended.device = notice->ref->device;
     }
     return check_subscription(unsent, notice, &rest.subscription_index) == GRPC_OK &&
-        record(unsent, entry_id, events, 1, false, &unsent->min_index) == GRPC_OK;
+        unsent_record_now(unsent, &event) == GRPC_OK;
 }

@@ -8,7 +8,7 @@
 #include "portal/notices/pacing.h"
 #include "portal/notices/spool.h"
 #include "proto/credentials/keys.h"
-#include <zhurnal/v1/notice.pb-c.h>
+#include <zhurnal/v1/entry.pb-c.h>
 
 #include <sys/queue.h>
 
@@ -24,6 +24,9 @@ struct unsent {
     int64_t unsure_ms;       /* So much of that may be a wrong jump (ListNoticesResponse). */
     bool knows_time;         /* An older node does not tell that. */
     int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
+    uint64_t days_index; /* The through_index of the newest DaysProgress that a node has named. */
+    struct spool_batch last_days; /* This portal's newest claim of days since its start, */
+    uint64_t chain;               /* and the chain of its items. */
     char school_name[UNSENT_SCHOOL_NAME_SIZE]; /* "": not known. unsent_read() asks for it. */
 };
 
@@ -31,11 +34,21 @@ struct item {
     const Zhurnal__V1__Notice *notice; /* In the arena of its batch. */
     struct batch *batch;
     bool is_done, is_under_way;
+    bool has_failed; /* Its message has. `result` says that only of the message's first notice. */
+    /* Notices of changed days with the same number may cancel out, because the subscriber cannot
+     * have been told anything between them. */
+    uint64_t chain;
     bool has_checkpoint;      /* Its e-mail that is under way has one (weekly.h). */
     unsigned unclear;         /* How often it may have gone out. */
     struct spool_line result; /* With the notice's id from the beginning. */
     struct pacing_key key;
     uint64_t tried_ms; /* When it last failed. 0: never. */
+};
+
+/* Of a child who is to come at another time, or not at all. */
+struct family {
+    uint64_t number;
+    bool has_notice, is_reached;
 };
 
 struct batch {
@@ -46,6 +59,12 @@ struct batch {
     size_t count, room, open;
     uint64_t taken_ms;   /* When it was read, by the steady clock. */
     uint64_t earlier_ms; /* How long it had waited in the spool before. */
+    /* The rest is of changed days. */
+    struct family *families;
+    size_t n_families, room_of_families;
+    uint32_t changed_day;
+    uint32_t reported_unreached; /* UINT32_MAX: an earlier start of the portal may have said any. */
+    uint64_t reported_ms;
 };
 TAILQ_HEAD(batch_list, batch);
 
@@ -65,15 +84,15 @@ void unsent_renew(struct unsent *unsent);
 enum grpc_code unsent_list(
     struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply);
 
-/* Records the batch's NoticeProgress or DigestProgress. is_again: an attempt before a restart may
- * have done it. GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody knows, since
- * the caller was stopped. */
+/* Records the batch's NoticeProgress, DigestProgress or DaysProgress. is_again: an attempt before a
+ * restart may have done it. GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody
+ * knows, since the caller was stopped. */
 enum grpc_code unsent_take_over(
     struct unsent *unsent, const struct spool_batch *spool, bool is_again);
 
 /* Fills in the items of a batch that was taken over, without those that the spool has as done.
  * False: the caller was stopped, or the outbox is outdated. */
-bool unsent_read(struct unsent *unsent, struct batch *batch);
+bool unsent_read(struct unsent *unsent, struct batch *batch, bool is_again);
 
 /* Whether the notice is still to be sent: the subscription holds with this address, which does not
  * rest, and the subscriber may read about the pupil, or the message. GRPC_NOT_FOUND: no. */
@@ -85,6 +104,13 @@ bool unsent_rest_address(struct unsent *unsent, const Zhurnal__V1__Notice *notic
 
 /* Records failures, and ids that providers gave. False: the caller was stopped. */
 bool unsent_report(struct unsent *unsent, const struct batch *batch);
+
+/* For unsent_days.h: the calls that both files make. */
+enum grpc_code unsent_list_notices(struct unsent *unsent, Zhurnal__V1__ListNoticesRequest *request,
+    struct arena *arena, const void **reply);
+enum grpc_code unsent_record_now(struct unsent *unsent, Zhurnal__V1__Event *event);
+Zhurnal__V1__DigestProgress unsent_digests_of(const struct spool_batch *spool);
+Zhurnal__V1__ChangedDaysQuery unsent_query_of(const struct spool_batch *spool);
 
 /* UTC's: nothing is judged by the day of these events. */
 uint32_t unsent_today(void);

@@ -114,14 +114,15 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 
 /**
  * Browsers end a subscription whose push shows nothing, so at night it only has no sound. It replaces the notification before it,
- * and would do so without a sound unless it has `renotify`.
+ * and would do so without a sound unless it has `renotify`. One about a changed day has three lines, and replaces only that about
+ * the same class and day.
  * @param {any} event
  */
 function showPush(event) {
-	const title = event.data?.text() || 'В дневнике есть новое',
+	const [title, body, about = ''] = (event.data?.text() || 'В дневнике есть новое').split('\n'),
 		hour = new Date().getHours(),
 		silent = hour >= 21 || hour < 7;
-	return worker.registration.showNotification(title, {tag: SCOPE, renotify: !silent, lang: 'ru', silent, icon: `${SCOPE}${FOLDER}icons/192.png`});
+	return worker.registration.showNotification(title, {body, tag: SCOPE + about, renotify: !silent, lang: 'ru', silent, icon: `${SCOPE}${FOLDER}icons/192.png`});
 }
 
 /**

@@ -1,7 +1,7 @@
 // What waits for the head and the deputies, besides lessons without a teacher and outages. Each function gives some tasks.
 import {BACKGROUND, call, link} from '../lib/api.js';
 import {askPortal} from '../lib/attention.js';
-import {addDays, spanText, today} from '../lib/dates.js';
+import {addDays, dayText, spanText, today} from '../lib/dates.js';
 import {LEVEL_OF_PROMISES, LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {inYear, me, school} from '../lib/me.js';
 import {LONG_DAYS} from '../lib/staff.js';
@@ -29,12 +29,24 @@ export async function servers() {
 	];
 }
 
+/** The school must telephone those families. @param {Api.FamiliesUnreached} counts */
+const unreachedTask = ({changedDay, families, unreached, unsubscribed, isMailboxClosed}) => ({
+	text: [
+		h('b', `Изменение на ${dayText(changedDay)} дошло не до всех. `),
+		`Не получили уведомления: ${many(unreached, 'семья', 'семьи', 'семей')} из ${families}. `,
+		isMailboxClosed && 'Почта школы сегодня больше не отправляет письма. ',
+		unsubscribed > 0 && `Ещё без подписки: ${unsubscribed}. `,
+		'Предупредите семьи через классных руководителей.'
+	],
+	due: today()
+});
+
 /** Most days have no conflict, so the module is loaded only on those that have. @returns {Tasks} */
 export async function conflicts() {
 	if (link.state) return [];
 	const answer = await call('GetTimetable', {conflicts: true, fromDay: today(), toDay: addDays(today(), LONG_DAYS - 1)}),
 		list = answer.conflicts && (await import('../timetable/conflicts.js')).conflictList(answer, reopen);
-	return list ? [{text: list.el, due: list.day}] : [];
+	return [...(answer.unreached || []).map(unreachedTask), list && {text: list.el, due: list.day}];
 }
 
 /** Most heads have no request and no block, so the module is loaded only for those who have. @returns {Tasks} */

@@ -1,5 +1,5 @@
 // Notifications on this device, by Web Push: the browser's subscription, and its part of «Уведомления».
-import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
+import {LEVEL_OF_FAMILIES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {button, fill, h} from '../lib/ui.js';
 import {notices, send} from '../lib/api.js';
 import {about, append} from '../lib/store.js';
@@ -8,7 +8,7 @@ import {alert, attempt} from '../lib/form.js';
 import {storeName} from '../lib/place.js';
 import {inTime} from '../lib/vault.js';
 
-/** @typedef {{address: string, code: string, device: number}} Device */
+/** @typedef {{address: string, code: string, device: number, withDayTexts?: boolean}} Device */
 /** @typedef {{topics: string[], digestTopics: string[], digestHour: number}} Wishes */
 /** @typedef {Device & Wishes & {isOfSession: boolean}} Subscription */
 /** @typedef {{key: string, devices: Subscription[], nextDevice: number}} Pushes As GET /api/notices has them. */
@@ -21,6 +21,8 @@ const heldOf = roles => roles.find(role => me.roles.includes(role));
 /** The roles in which this person may subscribe. */
 export const familyRole = () => heldOf(FAMILY),
 	staffRole = () => (me.level >= LEVEL_OF_SIGNATURES ? heldOf(STAFF) : undefined);
+/** Whether a push may say how a child's day has changed. The person reads that before switching pushes on. */
+const hasDayTexts = () => me.level >= LEVEL_OF_FAMILIES && !!familyRole();
 // By this app.js knows whether a sign-in concerns this module. It holds what remember() has noted.
 const MARK = storeName('push');
 
@@ -43,17 +45,17 @@ export async function unsubscribe() {
 
 /**
  * The journal ends a subscription that the push service knows no more. So this device notes what the person has chosen.
- * @param {Wishes & {address: string}} subscription
+ * @param {Wishes & {address: string, withDayTexts?: boolean}} subscription
  */
-export function remember({address, topics, digestTopics, digestHour}) {
-	localStorage[MARK] = JSON.stringify({person: me.person, address, topics, digestTopics, digestHour});
+export function remember({address, topics, digestTopics, digestHour, withDayTexts}) {
+	localStorage[MARK] = JSON.stringify({person: me.person, address, topics, digestTopics, digestHour, withDayTexts});
 }
 
 /** @param {Device & Wishes} subscription */
-function record({address, device, topics, digestTopics, digestHour, code}) {
+function record({address, device, topics, digestTopics, digestHour, code, withDayTexts}) {
 	const role = familyRole() ?? staffRole(),
 		addressPart = about(me.person, address, 'BASIS_CONSENT');
-	if (role) append({role, what: 'Уведомления', events: [{subscriptionSet: {channel: PUSH, device, topics, digestTopics, digestHour, code, addressPart}}]});
+	if (role) append({role, what: 'Уведомления', events: [{subscriptionSet: {channel: PUSH, device, topics, digestTopics, digestHour, code, withDayTexts, addressPart}}]});
 }
 
 /**
@@ -112,7 +114,7 @@ async function subscribe() {
 		}),
 		address = addressOf(subscription);
 	localStorage[MARK] = 1;
-	return {address, device: nextDevice, code: (await send('notices/push', {address})).code};
+	return {address, device: nextDevice, code: (await send('notices/push', {address})).code, withDayTexts: hasDayTexts() || undefined};
 }
 
 /** Why this browser cannot subscribe, as a title and a text. @returns {string[] | undefined} */
@@ -127,9 +129,14 @@ function obstacle() {
 		: ['На iPhone нужен ещё один шаг', 'Нажмите «Поделиться», затем «На экран „Домой“» и откройте дневник оттуда. Нужна iOS 16.4 или новее.'];
 }
 
+const wording = () =>
+	hasDayTexts()
+		? 'Если день изменится, придёт класс и что изменилось: «3А: в среду уроков нет». В остальных случаях только «В дневнике есть новое». Имён и отметок там нет.'
+		: `Придёт только «${familyRole() ? 'В дневнике есть новое' : 'В журнале есть новое'}», без имён и отметок.`;
+
 /**
  * Switches this device on and off.
- * @param {{now?: {address: string}, say: HTMLElement}} way
+ * @param {{now?: {address: string, withDayTexts?: boolean}, say: HTMLElement}} way
  * @param {(to?: Device) => Promise<void>} put records the subscription or its end, and sets way.now
  */
 export function deviceBox(way, put) {
@@ -162,7 +169,8 @@ export function deviceBox(way, put) {
 				'form',
 				{onsubmit: turn},
 				h('div.pair', h('div', h('h2', title), h('small', state)), h(way.now ? 'button.quiet' : 'button.go', {type: 'submit'}, way.now ? 'Выключить' : 'Включить')),
-				!way.now && h('small', `Придёт только «${familyRole() ? 'В дневнике есть новое' : 'В журнале есть новое'}», без имён и отметок. Это сообщение идёт через зарубежный сервер браузера.`),
+				!way.now && h('small', wording(), ' Это сообщение идёт через зарубежный сервер браузера.'),
+				way.now && !way.now.withDayTexts && hasDayTexts() && h('small', 'Выключите и включите снова, чтобы уведомление называло класс и то, как изменился его день.'),
 				alert()
 			)
 		);

@@ -9,7 +9,7 @@ import {fullNumber, readable} from '../lib/phone.js';
 import {PUSH, deviceBox, familyRole, ownSubscription, remember, staffRole} from '../diary/push.js';
 
 /** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
-/** @typedef {{address: string, code: string, device?: number, beforeCode?: boolean, restsUntilDay?: number}} Address */
+/** @typedef {{address: string, code: string, device?: number, withDayTexts?: boolean, beforeCode?: boolean, restsUntilDay?: number}} Address */
 /** @typedef {Wishes & {channel: string, now?: Address, say: HTMLElement}} Way `now`: where the subscription in force sends. */
 
 const EMAIL = 'NOTICE_CHANNEL_EMAIL',
@@ -87,12 +87,12 @@ async function onPaper() {
 }
 
 /** @param {Way} way @param {Address} to @param {number} hour */
-function subscriptionSet({channel, topics, digestTopics}, {address, code, device}, hour) {
+function subscriptionSet({channel, topics, digestTopics}, {address, code, device, withDayTexts}, hour) {
 	if (!topics.length && !digestTopics.length)
 		throw Error(`Выберите, о чём сообщать. Чтобы не получать ничего, нажмите «${device ? 'Выключить' : 'Отписаться'}».`);
 	const digest = digestTopics.length > 0 && {digestTopics, digestHour: hour};
-	if (device) remember({address, topics, digestTopics, digestHour: digest ? hour : 0});
-	return {subscriptionSet: {channel, device, topics, ...digest, addressPart: about(me.person, address, 'BASIS_CONSENT'), code}};
+	if (device) remember({address, topics, digestTopics, digestHour: digest ? hour : 0, withDayTexts});
+	return {subscriptionSet: {channel, device, withDayTexts, topics, ...digest, addressPart: about(me.person, address, 'BASIS_CONSENT'), code}};
 }
 
 /**
@@ -237,7 +237,7 @@ async function recordChange(say, build, undo) {
 /** @param {string} hours As the school has set them: 21:00-07:30. */
 function quietHours(hours) {
 	const [from, to] = hours.split('-').map(time => time.replace(/^0/, ''));
-	return h('p', h('small', `С ${from} до ${to} SMS не приходят: их пришлют позже.`, isOffered(TIMETABLE) && ' Об отмене первого урока сообщат сразу.'));
+	return h('p', h('small', `С ${from} до ${to} SMS не приходят: их пришлют позже.`, isOffered(TIMETABLE) && ' Если изменится начало ближайшего утра, сообщат сразу.'));
 }
 
 /** @param {Way} way @param {() => number} hour @param {string} [smsQuiet] */
