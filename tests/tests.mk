@@ -35,13 +35,14 @@ $(B)/erasable_log: $(B)/tests/process/erasable_log.o
 $(B)/bench_load: $(patsubst %,$(B)/tests/bench/%.o,load supply tally)
 # Measure the replay of a school year, and what is read of it.
 BENCH := $(B)/replay_year $(B)/bench_reads $(B)/bench_reports $(B)/bench_office $(B)/bench_proofs $(B)/bench_diaries \
-    $(B)/counted_reads
+    $(B)/bench_frost $(B)/counted_reads
 $(B)/bench_diaries: $(B)/tests/bench/diaries.o
 $(B)/bench_proofs: $(B)/tests/bench/proofs.o
 $(B)/replay_year: $(B)/tests/bench/replay_year.o
 $(B)/bench_reads: $(B)/tests/bench/reads.o
 $(B)/bench_reports: $(patsubst %,$(B)/tests/bench/%.o,reports count_rows)
 $(B)/bench_office: $(patsubst %,$(B)/tests/bench/%.o,office count_rows)
+$(B)/bench_frost: $(patsubst %,$(B)/tests/bench/%.o,frost count_rows)
 $(B)/counted_reads: $(patsubst %,$(B)/tests/bench/%.o,counted_reads count_rows)
 $(B)/tests/journal/test_reports_large: $(B)/tests/bench/count_rows.o
 $(BENCH): $(LEDGER) $(B)/tests/lib/year.o
@@ -114,8 +115,9 @@ test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
 # It also reads the journal through papers, digests and calendars. The linker needs what they use once more after them.
-$(B)/tests/journal/test_timetable_random: $(call archives,$(USES_portal))
-$(B)/tests/journal/test_timetable_random: private TEST_LIBS += $(call archives,$(USES_portal)) $(LIBS)
+WITH_PORTAL := $(addprefix $(B)/tests/journal/test_,timetable_random days_random day_notices)
+$(WITH_PORTAL): $(call archives,$(USES_portal))
+$(WITH_PORTAL): private TEST_LIBS += $(call archives,$(USES_portal)) $(LIBS)
 # A browser computes more than it waits, and so does a node under a sanitizer. So fewer of these tests run at a time.
 test-browser test-system test-long test-all test-release asan tsan: export JOBS ?= $(shell echo $$((2 * $$(nproc))))
 
@@ -241,7 +243,7 @@ campaign-life: all $(PRELOADS)
 SCHOOLS ?= 1000
 .PHONY: campaign-events
 campaign-events: $(B)/tests/journal/test_random_events $(B)/tests/journal/test_signed_pages $(B)/tests/journal/test_reports_updates \
-    $(B)/tests/journal/test_timetable_random
+    $(B)/tests/journal/test_timetable_random $(B)/tests/journal/test_days_random
 	$(Q)seed=$(or $(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); \
 	    echo "make campaign-events SEED=$$seed SCHOOLS=$(SCHOOLS)"; \
 	    for test in $^; do ZHURNAL_SEED=$$seed ZHURNAL_SCHOOLS=$(SCHOOLS) $$test || exit 1; done

@@ -4,7 +4,6 @@
  *     bench_office */
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
-#include "proto/codec/json.h"
 #include "tests/bench/count_rows.h"
 
 #include <assert.h>
@@ -21,7 +20,6 @@ enum {
     FIRST_DAY = 20260901,
     LAST_DAY = 20261216,
     MORNING = 20261217,
-    TEXT_SIZE = 512
 };
 
 struct bench {
@@ -60,24 +58,12 @@ static const Zhurnal__V1__GetTimetableResponse *read_day(struct bench *b, struct
     return (const void *)reply;
 }
 
-static void record_illness(struct bench *b, uint64_t teacher, unsigned number, struct arena *arena)
+static void record_illness(struct bench *b, uint64_t teacher)
 {
-    char text[TEXT_SIZE];
-    ProtobufCMessage *request = NULL;
-    int size = snprintf(text, sizeof text,
-        "{\"draft\": {\"entryId\": \"%uAAAAAAAAAAAAAAAAAAAAA==\", \"school\": \"%" PRIu64 "\", "
-        "\"actor\": {\"person\": \"%" PRIu64 "\", \"role\": \"ROLE_HEAD\"}, \"events\": [{\"day\": "
-        "%d, \"staffAway\": {\"person\": \"%" PRIu64 "\", \"fromDay\": %d, \"toDay\": %d}}]}}",
-        number, b->year.schools[0], school_head(b->year.school), MORNING, teacher, MORNING,
-        MORNING);
-    int status = json_decode(
-        &zhurnal__v1__append_request__descriptor, text, (size_t)size, arena, &request, NULL);
-    assert(status == STATUS_OK);
-    (void)status;
-    uint8_t *packed = arena_alloc(arena, protobuf_c_message_get_packed_size(request));
-    assert(packed != NULL);
-    (void)ledger_append(&b->year.ledger, bytes_of(packed, protobuf_c_message_pack(request, packed)),
-        &b->year.portal);
+    year_append(&b->year, school_head(b->year.school), "ROLE_HEAD",
+        "[{\"day\": %d, \"staffAway\": {\"person\": \"%" PRIu64
+        "\", \"fromDay\": %d, \"toDay\": %d}}]}",
+        MORNING, teacher, MORNING, MORNING);
 }
 
 static int64_t find_quarter(struct bench *b, struct arena *arena)
@@ -114,7 +100,7 @@ static void set_up(struct bench *b, unsigned parallels, struct arena *arena)
         const Zhurnal__V1__PlannedLesson *lesson =
             day->lessons[day->n_lessons * (i + 1) / (ILL_TEACHERS + 1)];
         assert(lesson->n_holders > 0);
-        record_illness(b, lesson->holders[0]->person, i, arena);
+        record_illness(b, lesson->holders[0]->person);
     }
     apply(b);
     day = read_day(b, arena);

@@ -58,6 +58,8 @@ async function endsEachConflict() {
 	await school.reload(deputy);
 	await deputy.waitForSelector('.for-you .conflicts');
 	await picture('conflicts');
+	const tasks = (await deputy.textContent('.for-you')).replace(/\s/g, ' ');
+	assert.ok(tasks.includes('Изменение на 24 ноября дошло не до всех. Не получили уведомления: 37 семей из 420.'), tasks);
 	const found = await rows();
 	assert.equal(found.length, 4, found.join('\n'));
 	assert.match(found[0], /^23–25 ноября 3 замены .*Титов А\. Н\. Снять все 3$/);

@@ -89,6 +89,7 @@ function replacePushService({endpoint, keys: own}) {
 				await says('Записано.');
 				await school.reload(parent);
 				await says('Включены');
+				assert.equal(await parent.locator('text=Выключите и включите снова').count(), 0, 'the device keeps its consent to texts');
 			}
 		],
 		[
@@ -117,6 +118,9 @@ function replacePushService({endpoint, keys: own}) {
 				await parent.waitForURL(`${school.address}#/home`);
 				await until(() => worker.evaluate(async () => !(await self.registration.getNotifications()).length), 'the notification to close');
 				await deliver('', 'В дневнике есть новое');
+				await deliver('3А: уроков нет\nВ школу идти не нужно.\n202612163А', '3А: уроков нет');
+				const shown = await deliver('3А: уроки всё же будут\nПриходить к 8:30.\n202612163А', '3А: уроки всё же будут');
+				assert.deepEqual(shown.sort(), ['3А: уроки всё же будут', 'В дневнике есть новое'], 'a changed day replaces only its own');
 			}
 		],
 		[

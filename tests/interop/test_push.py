@@ -3,6 +3,7 @@
 import base64
 import json
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -12,7 +13,7 @@ import uuid
 
 here = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(here.parent / "lib"), str(here.parent / "portal")]
-from alone import FIRST_DAY, Count, Node, append_surely  # noqa: E402
+from alone import DEPUTY, FIRST_DAY, PAGE_ID, Count, Node, append_surely, day_in, school_pb2  # noqa: E402
 from npm import skip_without_package  # noqa: E402
 from post_office import PushService  # noqa: E402
 from test_notices import await_rest, events_of, mark  # noqa: E402
@@ -140,6 +141,26 @@ def many_devices(count, portal, service):
     count.expect("a new password ends all", wait_for(lambda: not listed(last)["devices"]))
 
 
+def changed_day(count, node, portal, service):
+    def record(day, **event):
+        request = node.request(DEPUTY, school_pb2.ROLE_DEPUTY)
+        request.draft.events.add(day=day, **event)
+        return append_surely(node.channel("frontend"), request).index
+
+    hours = [{"weekday": day, "slot": 1} for day in range(1, 8)]
+    index = record(day_in(2), timetable_set={"page": PAGE_ID, "hours": hours})
+    wait_for(lambda: any(progress.through_index >= index for progress in events_of(node, "days_progress")))
+    subscribe(portal, f"http://{service.host}/old", topics=["NOTICE_TOPIC_TIMETABLE"])
+    subscribe(portal, f"http://{service.host}/new", topics=["NOTICE_TOPIC_TIMETABLE"], withDayTexts=True)
+    record(day_in(2), calendar_day_set={"no_lessons": True, "reason": "карантин"})
+    wait_for(lambda: len(service.requests) == 2)
+    old, new = (read(request)["text"] for request in sorted(service.requests, key=lambda each: each.path, reverse=True))
+    count.expect("a device of the old wording hears nothing of the day", old == "В дневнике есть новое", old)
+    count.expect("a new one hears the class and the change, and no reason",
+                 re.match(r"5А: во? \w+, \d+ \w+, уроков нет\nВ школу идти не нужно\.\n", new)
+                 and "арантин" not in new, new)
+
+
 def main():
     skip_without_package("http_ece")
     count, service, unlisted = Count(), PushService(), PushService()
@@ -163,6 +184,13 @@ def main():
             count.expect("a host that is listed no more gets nothing, also not what has waited", not service.requests)
         with Portal(node, directory, settings + service.setting) as portal:
             many_devices(count, portal, service)
+    # Here a minute of the wait for further changes lasts a second.
+    service = PushService()
+    with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data") as node:
+        register_guardian(node)
+        with Portal(node, directory, f"[notices]\nspool = {directory}/spool\nretry = 1\n{service.setting}") as portal:
+            portal.signed_in(GUARDIAN, "parent")
+            changed_day(count, node, portal, service)
     return count.end()
 
 

@@ -1,8 +1,12 @@
 #include "tests/lib/year.h"
 
+#include "proto/codec/json.h"
 #include "tests/lib/school/school_calendar.h"
 
 #include <assert.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
 
 static void append(struct year *year, const struct school_entry *entry)
 {
@@ -53,6 +57,33 @@ void year_write_until(
         append(year, &entry);
     }
     write_days(year, options->day, last_day, options->week_days != 0 ? options->week_days : 5);
+}
+
+void year_append(struct year *year, uint64_t person, const char *role, const char *format, ...)
+{
+    enum { TEXT_SIZE = 1000, ARENA_LIMIT = 1 << 20 };
+    char rest[TEXT_SIZE];
+    char text[2 * TEXT_SIZE];
+    ProtobufCMessage *request = NULL;
+    struct arena arena;
+    va_list values;
+    va_start(values, format);
+    (void)vsnprintf(rest, sizeof rest, format, values);
+    va_end(values);
+    const int size = snprintf(text, sizeof text,
+        "{\"draft\": {\"entryId\": \"%021" PRIu64 "A==\", \"school\": \"%" PRIu64 "\", \"actor\": "
+        "{\"person\": \"%" PRIu64 "\", \"role\": \"%s\"}, \"events\": %s}",
+        year->ledger.last, year->schools[0], person, role, rest);
+    arena_init(&arena, ARENA_LIMIT);
+    const int status = json_decode(
+        &zhurnal__v1__append_request__descriptor, text, (size_t)size, &arena, &request, NULL);
+    assert(status == STATUS_OK);
+    (void)status;
+    uint8_t *packed = arena_alloc(&arena, protobuf_c_message_get_packed_size(request));
+    assert(packed != NULL);
+    (void)ledger_append(
+        &year->ledger, bytes_of(packed, protobuf_c_message_pack(request, packed)), &year->portal);
+    arena_reset(&arena);
 }
 
 void year_close(struct year *year)

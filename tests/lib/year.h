@@ -21,6 +21,10 @@ void year_write(struct year *year, const struct school_options *options, uint32_
 /* The same, but only up to this day. */
 void year_write_until(
     struct year *year, const struct school_options *options, uint32_t level, uint32_t last_day);
+/* Appends an entry of this person. The format gives the JSON of an AppendRequest from its events
+ * on, without the request's last brace. */
+__attribute__((format(printf, 4, 5))) void year_append(
+    struct year *year, uint64_t person, const char *role, const char *format, ...);
 void year_close(struct year *year);
 
 /* Counts the events of the accepted entries by their timeliness, in a journal that has applied the

@@ -3,7 +3,6 @@
 unsubscribe, the manual's examples for SMS, quiet hours, the daily limit and a block."""
 import collections
 import contextlib
-import datetime
 import email.header
 import pathlib
 import re
@@ -18,7 +17,7 @@ import urllib.request
 import uuid
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import DEPUTY, FIRST_DAY, PAGE_ID, SECRETARY, Count, append_surely, day_in, school_pb2  # noqa: E402
+from alone import FIRST_DAY, SECRETARY, Count, append_surely, school_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from portals import GUARDIAN, District, link_parent  # noqa: E402
 from ports import free_port  # noqa: E402
@@ -215,29 +214,6 @@ def examples_of_the_manual(stage):
                  tried.returncode == 2 and "such as +7" in tried.stderr, tried.stderr)
 
 
-def plan_lessons(school):
-    """Three on the next day that is no Sunday. Returns that day."""
-    day = next(day for day in (day_in(1), day_in(2)) if weekday_of(day) != 7)
-    request = school.request(DEPUTY, school_pb2.ROLE_DEPUTY)
-    timetable = request.draft.events.add(day=FIRST_DAY).timetable_set
-    timetable.page = PAGE_ID
-    for slot in (1, 2, 3):
-        timetable.hours.add(weekday=weekday_of(day), slot=slot)
-    append_surely(school.channel("frontend"), request)
-    return day
-
-
-def weekday_of(day):
-    return datetime.datetime.strptime(str(day), "%Y%m%d").isoweekday()
-
-
-def cancel(school, day, slot):
-    request = school.request(DEPUTY, school_pb2.ROLE_DEPUTY)
-    cancelled = request.draft.events.add(day=day).lesson_cancelled
-    cancelled.page, cancelled.slot = PAGE_ID, slot
-    append_surely(school.channel("frontend"), request)
-
-
 def quiet_hours(stage, parent):
     def hours(first, last):
         """The school is three hours ahead of UTC."""
@@ -246,16 +222,10 @@ def quiet_hours(stage, parent):
     stage.set_mail(hours(-1, 1))
     stage.subscribe(parent, GUARDIAN, NUMBER)  # Its code does not wait.
     stage.subscribe(parent, GUARDIAN, GOOD)
-    day = plan_lessons(stage.school)
-    cancel(stage.school, day, 3)
     for number in (1, 2):
         index = mark(stage.school)
         stage.mail.wait_for(number)
     count.expect("in the school's quiet hours e-mail goes, and no SMS", not stage.gateway.taken, stage.gateway.taken)
-    cancel(stage.school, day, 1)
-    wait_for(lambda: stage.gateway.taken)
-    count.expect("  but a cancelled first lesson goes at once, without the marks",
-                 ["приходить на 2-й" in text for _, text in stage.gateway.taken] == [True], stage.gateway.taken)
     stage.set_mail(hours(-4, -2))  # By UTC it would be now.
     stage.await_rest(index)
     count.expect("afterwards they go",

@@ -10,11 +10,11 @@ import threading
 
 tests = pathlib.Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(tests / "lib"), str(tests / "interop")]
-from alone import Count  # noqa: E402
+from alone import DEPUTY, PAGE_ID, Count, append_surely, day_in, school_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
 from portals import DAY, District  # noqa: E402
 from post_office import MailServer, PushService, SmsGateway  # noqa: E402
-from test_delivery import Stage, cancel, examples, plan_lessons, record  # noqa: E402
+from test_delivery import Stage, examples, record  # noqa: E402
 from test_digests import Clock  # noqa: E402
 from test_notices import events_of, mark, settings  # noqa: E402
 from test_push import KEYS  # noqa: E402
@@ -159,9 +159,18 @@ def channels_are_switched_off(stage):
     stage.expect_all("  and the subscriptions work again afterwards", 1)
 
 
+def cancel_far_lesson(school):
+    """Beyond two weeks it is told at once, without a wait for further changes."""
+    request = school.request(DEPUTY, school_pb2.ROLE_DEPUTY)
+    hours = [{"weekday": day, "slot": 1} for day in range(1, 8)]
+    request.draft.events.add(day=day_in(20), timetable_set={"page": PAGE_ID, "hours": hours})
+    request.draft.events.add(day=day_in(20), lesson_cancelled={"page": PAGE_ID, "slot": 1})
+    append_surely(school.channel("frontend"), request)
+
+
 def clocks_are_wrong(stage, clock):
     refused = stage.refuse_sms(220, NUMBERS)
-    cancel(stage.school, plan_lessons(stage.school), 1)
+    cancel_far_lesson(stage.school)
     wait_for(lambda: refused)
     clock.move(60 * DAY)
     for step in (lambda: None, stage.portals[0].restart):
@@ -169,7 +178,7 @@ def clocks_are_wrong(stage, clock):
         refused.clear()
         wait_for(lambda: len(refused) >= 2 * len(NUMBERS) or not stage.has_waiting())
     clock.move(0)
-    stage.expect_all("tomorrow's cancelled lesson is told, although all clocks were 60 days ahead", 1)
+    stage.expect_all("a cancelled lesson is told, although all clocks were 60 days ahead", 1)
 
 
 def servers_hang_at_many_addresses(stage):

@@ -22,11 +22,6 @@ struct school_day {
     bool is_remote;
 };
 
-static bool is_his(const struct model_lesson *l, unsigned pupil)
-{
-    return l->is_planned && MODEL_HAS(l->pupils, pupil);
-}
-
 /* Level 12 goes by slots. */
 static bool begins_before(
     const struct model *m, const struct model_lesson *a, const struct model_lesson *b)
@@ -44,9 +39,10 @@ static struct school_day next_school_day(const struct seeded *s, unsigned pupil)
     for (bool is_found = false; !is_found;) {
         assert_true(++next.day < MODEL_DAYS);
         MODEL_EACH_LESSON (l, &s->model, next.day) {
-            is_found = is_found || is_his(l, pupil);
-            if (is_his(l, pupil) && !l->is_cancelled && model_must_attend(&s->model, l)) {
-                next.is_remote = next.is_remote && l->is_remote;
+            is_found = is_found || model_is_of_pupil(l, pupil);
+            if (model_is_of_pupil(l, pupil) && !l->is_cancelled &&
+                model_must_attend(&s->model, l)) {
+                next.is_remote = next.is_remote && model_is_remote_for(l, pupil);
                 next.first =
                     next.first == NULL || begins_before(&s->model, l, next.first) ? l : next.first;
             }
@@ -57,9 +53,9 @@ static struct school_day next_school_day(const struct seeded *s, unsigned pupil)
 }
 
 /* 0: it has none, or nobody goes there. */
-static unsigned new_room_of(const struct model_lesson *l)
+static unsigned new_room_of(const struct model_lesson *l, unsigned pupil)
 {
-    return l->room != l->usual_room && !l->is_remote ? l->room : 0;
+    return l->room != l->usual_room && !model_is_remote_for(l, pupil) ? l->room : 0;
 }
 
 /* ---- the outlook ---- */
@@ -99,11 +95,12 @@ static void expect_day(const struct seeded *s, struct seeded_comparison *c, unsi
     SEEDED_EXPECT(c, START, next.day, next.first != NULL ? next.first->slot : 0,
         next.first != NULL ? next.first->time.from : 0, next.is_remote);
     MODEL_EACH_LESSON (l, &s->model, next.day) {
-        if (is_his(l, pupil) && l->is_cancelled) {
+        if (model_is_of_pupil(l, pupil) && l->is_cancelled) {
             SEEDED_EXPECT(c, CANCELLED, l->slot, seeded_subjects[l->page], l->moved_to != NULL);
-        } else if (is_his(l, pupil) && (l->taught_page != l->page || new_room_of(l) != 0)) {
+        } else if (model_is_of_pupil(l, pupil) &&
+            (l->taught_page != l->page || new_room_of(l, pupil) != 0)) {
             SEEDED_EXPECT(c, CHANGED, l->slot, seeded_subjects[l->taught_page],
-                l->taught_page != l->page ? seeded_subjects[l->page] : "", new_room_of(l));
+                l->taught_page != l->page ? seeded_subjects[l->page] : "", new_room_of(l, pupil));
         }
     }
 }
@@ -156,10 +153,10 @@ static void expect_changes(const struct seeded *s, struct seeded_comparison *c, 
     unsigned replaced = 0;
     unsigned rooms = 0;
     MODEL_EACH_LESSON (l, &s->model, next.day) {
-        const bool takes_place = is_his(l, pupil) && !l->is_cancelled;
-        cancelled += is_his(l, pupil) && l->is_cancelled && l->moved_to == NULL;
+        const bool takes_place = model_is_of_pupil(l, pupil) && !l->is_cancelled;
+        cancelled += model_is_of_pupil(l, pupil) && l->is_cancelled && l->moved_to == NULL;
         replaced += takes_place && l->taught_page != l->page;
-        rooms += takes_place && new_room_of(l) != 0;
+        rooms += takes_place && new_room_of(l, pupil) != 0;
     }
     expect_count(c, text, "вместо урока", replaced);
     expect_count(c, text, "каб. ", rooms);
@@ -177,7 +174,7 @@ void seeded_check_digests(const struct seeded *s, struct seeded_comparison *c)
         const Zhurnal__V1__Notice *notice = reply->notices[i];
         const unsigned pupil = (unsigned)notice->ref->pupil - SEEDED_PUPIL;
         const struct school_day next = next_school_day(s, pupil);
-        (void)digest_text(&(struct summary){&notice, 1, today, today}, text);
+        (void)digest_text(&(struct summary){&notice, 1, today, today, false}, text);
         seeded_set_whose(c, "pupil", pupil);
         expect_start(c, text, next);
         expect_changes(s, c, text, pupil, next);

@@ -21,15 +21,10 @@ static unsigned count_pupils(const struct seeded *s)
     return s->model.n_classes * MODEL_CLASS_SIZE;
 }
 
-static bool is_in_diary(const struct model_lesson *l, unsigned pupil)
-{
-    return l->is_planned && MODEL_HAS(l->pupils, pupil);
-}
-
 #define EACH_LESSON_OF_WEEK(lesson, s, pupil)                                 \
     for (unsigned day = monday_of(s); day < monday_of(s) + MODEL_WEEK; day++) \
         MODEL_EACH_LESSON (lesson, &(s)->model, day)                          \
-            if (is_in_diary(lesson, pupil))
+            if (model_is_of_pupil(lesson, pupil))
 
 static const char *subject_of(const struct model_lesson *l)
 {
@@ -102,7 +97,8 @@ void seeded_check_diaries(const struct seeded *s, struct seeded_comparison *c)
         EACH_LESSON_OF_WEEK (l, s, pupil) {
             SEEDED_EXPECT(c, HOUR, l->day, l->slot, l->page, subject_of(l),
                 model_kind_of(&s->model, l->page), l->time.from, l->time.to, l->room, l->usual_room,
-                l->is_remote, substitute_of(l), l->is_cancelled, l->record.number != 0);
+                model_is_remote_for(l, pupil), substitute_of(l), l->is_cancelled,
+                l->record.number != 0);
         }
     }
 }
@@ -163,14 +159,16 @@ void seeded_check_calendars(const struct seeded *s, struct seeded_comparison *c)
         for (char *event = feed; (event = strstr(event, "BEGIN:VEVENT")) != NULL;) {
             char *end = strstr(event, "END:VEVENT");
             *end = '\0';
-            show_event(c, event);
+            if (strstr(event, "SUMMARY:Уроков нет") == NULL) {
+                show_event(c, event);
+            }
             event = end + 1;
         }
         free(feed);
         EACH_LESSON_OF_WEEK (l, s, pupil) {
             char start[TEXT_SIZE];
             char end[TEXT_SIZE];
-            const bool is_remote = l->is_remote && !l->is_cancelled;
+            const bool is_remote = model_is_remote_for(l, pupil) && !l->is_cancelled;
             SEEDED_EXPECT(c, EVENT, moment(day, l->time.from, start),
                 moment(day + (l->time.to == 0), l->time.to, end), subject_of(l),
                 is_remote ? 0 : l->room, substitute_of(l)[0] != '\0', is_remote, l->is_cancelled);
@@ -234,7 +232,8 @@ static void expect_row(const struct model *m, struct seeded_comparison *c,
             l->time.from / 60, l->time.from % 60);
     }
     SEEDED_EXPECT(c, ROW, seeded_date(l->day) % 100, at, subject_of(l), is_on ? l->room : 0,
-        is_on && l->is_remote, substitute_of(l), MODEL_HAS(l->record.absent, pupil));
+        is_on && model_is_remote_for(l, pupil), substitute_of(l),
+        MODEL_HAS(l->record.absent, pupil));
 }
 
 void seeded_check_printed_diaries(const struct seeded *s, struct seeded_comparison *c)

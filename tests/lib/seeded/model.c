@@ -366,10 +366,57 @@ static void find_time(const struct model *m, const struct page_day *p, struct mo
     }
 }
 
+/* From level 13 on, the day of a pupil's class also holds in a group with other classes. */
+static void note_own_days(const struct model *m, const struct page_day *p, struct model_lesson *l)
+{
+    const bool is_off = p->calendar != NULL && p->calendar->kind == MODEL_DAY_OFF;
+    MODEL_EACH_CHANGE (c, m) {
+        const bool is_of_day = c->kind == MODEL_DISTANCE || c->kind == MODEL_DAY_OFF;
+        for (unsigned pupil = 0; m->is_new && is_of_day && c->day == l->day && pupil < MODEL_PUPILS;
+             pupil++) {
+            const unsigned bit = MODEL_BIT(pupil) & l->pupils;
+            if (c->classes == 0 || MODEL_HAS(c->classes, pupil / MODEL_CLASS_SIZE)) {
+                l->off_pupils &= ~bit;
+                l->remote_pupils &= ~bit;
+                l->off_pupils |= c->kind == MODEL_DAY_OFF && !is_off ? bit : 0;
+                l->remote_pupils |= c->kind == MODEL_DISTANCE ? bit : 0;
+            }
+        }
+    }
+}
+
+bool model_is_of_pupil(const struct model_lesson *l, unsigned pupil)
+{
+    return l->is_planned && MODEL_HAS(l->pupils & ~l->off_pupils, pupil);
+}
+
+bool model_is_remote_for(const struct model_lesson *l, unsigned pupil)
+{
+    return l->is_remote || MODEL_HAS(l->remote_pupils, pupil);
+}
+
+/* From level 13 on, a day off ends a lesson that had been moved to it before. */
+static void drop_moved_to_day_off(const struct model *m, struct model_day *day)
+{
+    unsigned kept = 0;
+    for (struct model_lesson *l = day->at; l < day->at + day->count; l++) {
+        const struct model_change *set = page_on(m, l->page, l->day).calendar;
+        if (m->is_new && set != NULL && set->kind == MODEL_DAY_OFF && l->moved_from != NULL &&
+            l->moved_from < set) {
+            l->is_planned = false;
+        }
+        if (l->is_planned || l->is_cancelled || l->record.number != 0) {
+            day->at[kept++] = *l;
+        }
+    }
+    day->count = kept;
+}
+
 static void resolve(const struct model *m, struct model_lesson *l)
 {
     const struct page_day p = page_on(m, l->page, l->day);
     l->pupils = p.pupils;
+    note_own_days(m, &p, l);
     l->shift = earliest_shift(m, &p);
     find_time(m, &p, l);
     l->is_remote = p.calendar != NULL && p.calendar->kind == MODEL_DISTANCE;
@@ -430,6 +477,7 @@ void model_update(struct model *m)
         put(m, r->day, r->page, r->slot)->record = *r;
     }
     for (unsigned day = 0; day < MODEL_DAYS; day++) {
+        drop_moved_to_day_off(m, &m->days[day]);
         for (unsigned i = 0; i < m->days[day].count; i++) {
             resolve(m, &m->days[day].at[i]);
         }

@@ -106,9 +106,10 @@ struct model_lesson {
     unsigned room, usual_room;
     bool is_remote;
     unsigned pupils;
-    unsigned holders, own_holders; /* All who teach it; those who are no substitutes. */
-    unsigned substitute;           /* For the first teacher who has one. 0 or one bit. */
-    unsigned replaced_in_vain;     /* Who has a substitute, although his absence has ended early. */
+    unsigned off_pupils, remote_pupils; /* Their own class is off, or learns at a distance. */
+    unsigned holders, own_holders;      /* All who teach it; those who are no substitutes. */
+    unsigned substitute;                /* For the first teacher who has one. 0 or one bit. */
+    unsigned replaced_in_vain; /* Who has a substitute, although his absence has ended early. */
     unsigned taught_page;
     bool has_sure_topic; /* Before a page's first record, each answer begins its plan anew. */
     unsigned topic;      /* That the plan offers, from 1. 0: none. */
@@ -150,6 +151,9 @@ void model_update(struct model *m);
 /* NULL: the page has nothing at this bell. */
 const struct model_lesson *model_find(
     const struct model *m, unsigned day, unsigned page, unsigned slot);
+/* Whether the pupil's diary has it, and whether he has it at a distance. */
+bool model_is_of_pupil(const struct model_lesson *lesson, unsigned pupil);
+bool model_is_remote_for(const struct model_lesson *lesson, unsigned pupil);
 bool model_takes_place(const struct model_lesson *lesson);
 enum model_kind model_kind_of(const struct model *m, unsigned page);
 /* Nobody has to attend a club or ГПД. */

@@ -227,8 +227,9 @@ void seeded_teach_until(struct seeded *s, unsigned minute)
     MODEL_EACH_LESSON (l, &s->model, today) {
         const unsigned end = l->time.to != 0 ? l->time.to : EVENING;
         const unsigned there = l->holders & ~model_away(&s->model, today);
-        if (model_takes_place(l) && s->minute < end && end <= minute && there != 0 &&
-            !draw_one_in(&s->draw, 8)) {
+        /* The model does not know how a diary shows a lesson that the pupil's class has missed. */
+        if (model_takes_place(l) && l->off_pupils == 0 && s->minute < end && end <= minute &&
+            there != 0 && !draw_one_in(&s->draw, 8)) {
             teach(s, l, there);
         }
     }
