@@ -473,7 +473,7 @@ static inline bool fact_row_has_two_ids(enum fact_row_kind kind)
     return kind == ROW_DAYS || kind == ROW_FINALS || kind == ROW_MESSAGES || kind == ROW_LOGIN ||
         kind == ROW_ENDED_SESSIONS || kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT ||
         kind == ROW_CALENDAR_ADDRESS || kind == ROW_BLOCKS || kind == ROW_DRAWS ||
-        kind == ROW_SESSIONS;
+        kind == ROW_SESSIONS || kind == ROW_DAYS_TOLD;
 }
 
 /* Adds a row that has ids. It adds nothing if a is 0, or if the row is listed already: a teacher

@@ -58,7 +58,7 @@ struct notices {
     struct days_wait days;
     uint64_t days_looked_ms;
     struct pacing pacing;
-    bool is_mailbox_closed; /* It is blocked, or has no room for notices. */
+    enum mailbox_state mailbox; /* As it has last answered for a notice. */
     struct {
         uint64_t paused_at_ms; /* Since when notices wait because it takes none. 0: none do. */
         char service[COURIER_SERVICE_SIZE]; /* Of its last answer after which a message waits. */
@@ -232,7 +232,7 @@ static bool is_paused(const struct notices *n, unsigned server)
     return pacing_drops_all(&n->pacing, server, n->counted_ms) ||
         (n->counted.at_server[server] > 0 &&
             (pacing_is_failing(&n->pacing, server) ||
-                (server == COURIER_EMAIL && n->is_mailbox_closed)));
+                (server == COURIER_EMAIL && n->mailbox != MAILBOX_OPEN)));
 }
 
 static void name_service(struct notices_trouble *trouble, const char *service)
@@ -366,11 +366,12 @@ static bool take_days(struct notices *n, bool is_now)
 static void report_unreached(struct notices *n)
 {
     const int64_t period_ms = UNSENT_DAYS_REPORT_MINUTES * unsent_days_minute_ms(&n->unsent);
+    const bool is_closed = n->mailbox == MAILBOX_FULL || n->mailbox == MAILBOX_BLOCKED;
     struct batch *batch;
     TAILQ_FOREACH (batch, &n->batches, next) {
         if ((int64_t)(steady_clock_ms() - batch->reported_ms) >= period_ms ||
-            (n->is_mailbox_closed && batch->reported_unreached == 0)) {
-            (void)unsent_days_report(&n->unsent, batch, n->is_mailbox_closed);
+            (is_closed && batch->reported_unreached == 0)) {
+            (void)unsent_days_report(&n->unsent, batch, is_closed);
         }
     }
 }
@@ -513,11 +514,11 @@ static struct item *find_due(struct notices *n)
 /* False: it holds all e-mails back, and is asked again soon. */
 static bool is_mailbox_open(struct notices *n)
 {
-    n->is_mailbox_closed = mailbox_ask(n->config->mailbox, wall_clock_ms()) != MAILBOX_OPEN;
-    if (n->is_mailbox_closed) {
+    n->mailbox = mailbox_ask(n->config->mailbox, wall_clock_ms());
+    if (n->mailbox != MAILBOX_OPEN) {
         pacing_hold(&n->pacing, COURIER_EMAIL, steady_clock_ms() + POLL_MS / 2);
     }
-    return !n->is_mailbox_closed;
+    return n->mailbox == MAILBOX_OPEN;
 }
 
 /* Those of one batch stand together. The items may be freed. */
