@@ -166,6 +166,7 @@ static const struct wording_field FIELDS[] = {
     FIELD("hours", NUMBER, "Часов"),
     FIELD("two_week_hours", NUMBER, "Уроков за две недели"),
     FIELD("digest_hour", NUMBER, "Час сводки"),
+    FIELD("with_day_texts", FLAG, "уведомление называет класс и изменение дня"),
     FIELD("weight", NUMBER, "Вес"),
     FIELD("late_minutes", NUMBER, "Минут"),
     FIELD_OF("FileStored", "size", NUMBER, "Размер в байтах"),

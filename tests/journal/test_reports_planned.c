@@ -113,7 +113,8 @@ static void each_change_of_the_timetable_shows_in_the_next_report(void **state)
         DRAFT_ADD(rules_begin(f, DEPUTY, ROLE(DEPUTY), MONDAY), calendar_day_set, CALENDAR_DAY_SET);
     holiday->no_lessons = true;
     assert_int_equal(rules_end(f), 0);
-    assert_int_equal(report_count(report_run(f, &call), "Магомадов | урок не записан"), 1);
+    /* The lesson that was moved to that day goes too. */
+    assert_int_equal(report_count(report_run(f, &call), "Магомадов | урок не записан"), 0);
 }
 
 static unsigned count_missing(struct rules_fixture *f, uint32_t slot)

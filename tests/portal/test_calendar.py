@@ -205,7 +205,8 @@ def planned_works(count, node, portal, browser, path):
     for after, slot in ((0, 2), (1, 0), (3, 0)):
         text = f"По плану: Диктант. <Дроби {after}>"
         places = [uid.split("-")[:2] for uid, event in events.items() if text in event.get("DESCRIPTION", "")]
-        count.expect("a planned work stands once in the calendar", places == [[str(day(after)), str(slot)]], places)
+        count.expect("a planned work stands once in the calendar, unless it has lost its lesson",
+                     places == [[str(day(after)), str(slot)]] * (after != 1), places)
         count.expect("and once on paper", page.count(f"По плану: диктант. &lt;Дроби {after}&gt;") == 1)
 
 
