@@ -1,5 +1,6 @@
 #include "base/mail_address.h"
 
+#include <ctype.h>
 #include <idn2.h>
 #include <stdio.h>
 #include <string.h>
@@ -37,6 +38,27 @@ bool mail_address_to_ascii(const char *address, char out[MAIL_ADDRESS_SIZE])
         host_to_ascii(address + local + 1, strlen(address + local + 1), host) &&
         strchr(host, '.') != NULL &&
         snprintf(out, MAIL_ADDRESS_SIZE, "%.*s@%s", (int)local, address, host) < MAIL_ADDRESS_SIZE;
+}
+
+void mail_address_drop_spaces(char *typed)
+{
+    for (char *space = typed; (space = strchr(space, ' ')) != NULL;) {
+        memmove(space, space + 1, strlen(space));
+    }
+}
+
+bool mail_address_to_plain(const char *typed, char out[MAIL_ADDRESS_SIZE])
+{
+    char address[MAIL_ADDRESS_SIZE];
+    const bool fits = snprintf(address, sizeof address, "%s", typed) < MAIL_ADDRESS_SIZE;
+    mail_address_drop_spaces(address);
+    if (!fits || !mail_address_to_ascii(address, out)) {
+        out[0] = '\0';
+    }
+    for (char *at = out; *at != '\0'; at++) {
+        *at = (char)tolower((unsigned char)*at);
+    }
+    return out[0] != '\0';
 }
 
 bool mail_link_to_ascii(const char *link, char out[MAIL_LINK_SIZE])

@@ -17,9 +17,13 @@ enum { MAIL_ADDRESS_SIZE = 255, MAIL_LINK_SIZE = 900 };
  * before the @ must be ASCII already: few servers take anything else. */
 bool mail_address_to_ascii(const char *address, char out[MAIL_ADDRESS_SIZE]);
 
-/* The same for a link such as https://журнал.рф/s/77/. Returns false if it cannot stand in a
- * header.
- */
+/* The form in which two spellings of one address are equal: as above, in lower case, and without
+ * the spaces that a phone puts after a full stop. If it is no address, out is empty. */
+bool mail_address_to_plain(const char *typed, char out[MAIL_ADDRESS_SIZE]);
+void mail_address_drop_spaces(char *typed);
+
+/* The ASCII form of a link such as https://журнал.рф/s/77/. Returns false if it cannot stand in a
+ * header. */
 bool mail_link_to_ascii(const char *link, char out[MAIL_LINK_SIZE]);
 
 #endif

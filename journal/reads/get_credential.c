@@ -1,5 +1,7 @@
 /* GetCredential and SampleCredentials: by which password or code a person may sign in. */
+#include "base/mail_address.h"
 #include "journal/facts/accounts.h"
+#include "journal/facts/notices.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
 #include "journal/reads/shared/contacts.h"
@@ -76,6 +78,73 @@ static bool list_ended(
     return has_memory;
 }
 
+/* False: out of memory. */
+static bool describe(struct reading *reading, const struct fact *fact, uint64_t session,
+    Zhurnal__V1__GetCredentialResponse *credential)
+{
+    const struct journal_reader *reader = reading->source.reader;
+    const struct journal_progress progress = journal_progress(reader->views, reader->journal);
+    credential->person = fact->credential.person;
+    credential->secret = secret_of(reading, fact);
+    credential->one_time = fact->credential.one_time;
+    credential->expires_ms = expiry_of(reading, fact);
+    credential->epoch = progress.epoch;
+    credential->level = progress.level;
+    return list_ended(&reading->source, fact, credential) &&
+        card_answers_credential(reading, fact, session, credential);
+}
+
+/* Adds the person to the holders if he has an account, and gets e-mails at the address. False: out
+ * of memory. */
+static bool add_holder(struct reading *reading, uint64_t person, const char *address,
+    const Zhurnal__V1__GetCredentialRequest *asked, Zhurnal__V1__GetCredentialResponse *reply)
+{
+    char plain[MAIL_ADDRESS_SIZE];
+    struct source *source = &reading->source;
+    const struct fact *account = accounts_of_person(&source->facts, person);
+    const struct fact *fact = notices_subscription(
+        &source->facts, person, ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL);
+    const Zhurnal__V1__Event *event = fact != NULL ? source_event(source, fact) : NULL;
+    if (account == NULL || event == NULL ||
+        event->kind_case != ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET) {
+        return true;
+    }
+    char *own = source_part(source, fact, event->subscription_set->address_part);
+    if (own == NULL || !mail_address_to_plain(own, plain) || strcmp(plain, address) != 0 ||
+        contacts_is_hidden(source, fact) || contacts_is_hidden(source, account)) {
+        return own != NULL;
+    }
+    Zhurnal__V1__AddressHolder *holder =
+        source_new(source, &zhurnal__v1__address_holder__descriptor);
+    if (!SOURCE_ADD(source, reply, holders, holder)) {
+        return false;
+    }
+    holder->address = own;
+    holder->code = event->subscription_set->code;
+    holder->credential = source_new(source, &zhurnal__v1__get_credential_response__descriptor);
+    return holder->credential != NULL &&
+        describe(reading, account, asked->session, holder->credential);
+}
+
+/* It reads all addresses of the school, so an unknown one takes as long as a known one. */
+static int list_holders(struct reading *reading, const Zhurnal__V1__GetCredentialRequest *asked,
+    Zhurnal__V1__GetCredentialResponse *reply)
+{
+    char address[MAIL_ADDRESS_SIZE];
+    struct facts_walk walk;
+    struct fact_row row;
+    struct fact_list list;
+    bool has_memory = true;
+    (void)mail_address_to_plain(asked->address, address);
+    facts_walk_open(&walk, &reading->source.facts, ROW_SUBSCRIPTION, 0, 0);
+    while (has_memory && facts_walk_next(&walk, &row, &list)) {
+        has_memory = row.b != ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL ||
+            add_holder(reading, row.a, address, asked, reply);
+    }
+    facts_walk_close(&walk);
+    return has_memory ? STATUS_OK : reading_no_memory(reading);
+}
+
 int reads_get_credential(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__GetCredentialRequest *asked = request;
@@ -88,20 +157,12 @@ int reads_get_credential(struct reading *reading, const void *request, void *rep
     accounts_login(bytes_of(asked->login_hmac.data, asked->login_hmac.len), login);
     const struct fact *fact = accounts_of_login(&reading->source.facts, login);
     if (fact == NULL || contacts_is_hidden(&reading->source, fact)) {
-        return error_set(reading->err, STATUS_NOT_FOUND, "nobody has this login");
+        return asked->address[0] != '\0'
+            ? list_holders(reading, asked, credential)
+            : error_set(reading->err, STATUS_NOT_FOUND, "nobody has this login");
     }
-    const struct journal_reader *reader = reading->source.reader;
-    const struct journal_progress progress = journal_progress(reader->views, reader->journal);
-    credential->person = fact->credential.person;
-    credential->secret = secret_of(reading, fact);
-    credential->one_time = fact->credential.one_time;
-    credential->expires_ms = expiry_of(reading, fact);
-    credential->epoch = progress.epoch;
-    credential->level = progress.level;
-    return list_ended(&reading->source, fact, credential) &&
-            card_answers_credential(reading, fact, asked->session, credential)
-        ? STATUS_OK
-        : reading_no_memory(reading);
+    return describe(reading, fact, asked->session, credential) ? STATUS_OK
+                                                               : reading_no_memory(reading);
 }
 
 /* ---- SampleCredentials ---- */

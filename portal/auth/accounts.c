@@ -1,6 +1,8 @@
 #include "portal/auth/accounts.h"
 
+#include "base/mail_address.h"
 #include "base/wall_clock.h"
+#include "portal/api/subscriptions.h"
 #include "proto/credentials/credential_entry.h"
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/journal.pb-c.h>
@@ -51,6 +53,7 @@ struct check {
     uv_work_t work;
     struct portal *portal;
     uint8_t login[KEYS_LOGIN_SIZE];
+    char address[MAIL_ADDRESS_SIZE]; /* The login in its plain form, if it is an e-mail address. */
     struct origin origin;
     struct place place;
     char typed[KEYS_SECRET_MAX + 1];
@@ -58,7 +61,7 @@ struct check {
     bool has_secret;
     bool is_newest; /* No node knows a newer credential. */
     bool has_age;   /* The node that answered knew how old its data is, so no other knows better. */
-    bool may_be_expired, takes_mail_code;
+    bool may_be_expired, takes_mail_code, takes_address;
     uint64_t session, device;
     bool is_known; /* Somebody has signed in by this login in this browser, or at this address. */
     char hash[KEYS_HASH_SIZE];
@@ -86,6 +89,9 @@ static struct place at_address(const struct check *check)
 {
     struct place place = {0};
     memcpy(place.login, check->login, sizeof place.login);
+    if (check->address[0] != '\0') { /* Another spelling gives no more guesses. */
+        keys_login(&check->portal->keys, check->portal->config.school, check->address, place.login);
+    }
     memcpy(place.where, check->origin.bytes, check->origin.size);
     return place;
 }
@@ -217,6 +223,7 @@ static bool take_credential(
         keys_is_mail_code(
             &check->portal->keys, &owner, found.credential, wall_clock_ms(), check->typed);
     if ((is_over && !check->may_be_expired && !found.by_mail) ||
+        (found.by_address && check->has_secret && !found.by_mail) ||
         !keys_unseal(&check->portal->keys, &owner, credential->secret, check->hash)) {
         return false;
     }
@@ -243,6 +250,27 @@ static bool take_credential(
     return true;
 }
 
+/* The credential of the one account that has confirmed the address. NULL: none has, or several. */
+static const Zhurnal__V1__GetCredentialResponse *of_sole_holder(
+    const struct portal *portal, const Zhurnal__V1__GetCredentialResponse *reply)
+{
+    const Zhurnal__V1__GetCredentialResponse *credential = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < reply->n_holders; i++) {
+        const Zhurnal__V1__AddressHolder *holder = reply->holders[i];
+        const Zhurnal__V1__Subscription subscription = {
+            .channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL,
+            .address = holder->address,
+            .code = holder->code};
+        if (holder->credential != NULL &&
+            subscriptions_is_proved(portal, holder->credential->person, &subscription)) {
+            credential = holder->credential;
+            count++;
+        }
+    }
+    return count == 1 ? credential : NULL;
+}
+
 static void on_credential(void *arg, const struct nodes_answer *answer)
 {
     struct check *check = arg;
@@ -253,7 +281,12 @@ static void on_credential(void *arg, const struct nodes_answer *answer)
     }
     check->found = (struct accounts_found){.as_of_ms = answer->as_of_ms};
     check->has_age = answer->has_age;
-    if (answer->message == NULL || !take_credential(check, answer->message)) {
+    const Zhurnal__V1__GetCredentialResponse *credential = answer->message;
+    if (credential != NULL && credential->person == 0) {
+        check->found.by_address = true;
+        credential = of_sole_holder(check->portal, credential);
+    }
+    if (credential == NULL || !take_credential(check, credential)) {
         /* An unknown login takes as long as a known one. */
         memcpy(check->hash, check->portal->keys.nobodys_hash, KEYS_HASH_SIZE);
     }
@@ -277,6 +310,9 @@ static void ask(struct check *check, uint64_t min_index)
     request.login_hmac.len = sizeof check->login;
     request.min_index = min_index;
     request.session = check->session;
+    if (check->takes_address) {
+        request.address = check->address;
+    }
     nodes_call(check->portal->cluster, &request.base, on_credential, check);
 }
 
@@ -302,6 +338,8 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
     /* A binding expires when its holder gets a role for which its giver could not make it. */
     check->may_be_expired = attempt->may_be_expired && !keys_is_bound(attempt->login);
     check->takes_mail_code = attempt->takes_mail_code;
+    check->takes_address =
+        mail_address_to_plain(attempt->login, check->address) && attempt->takes_address;
     check->session = attempt->session;
     check->device = attempt->device;
     keys_login(&portal->keys, portal->config.school, attempt->login, check->login);

@@ -28,9 +28,10 @@ struct accounts_found {
     uint64_t person;
     bool one_time;
     uint8_t credential[SHA256_SIZE]; /* Another one after each change. */
-    bool by_mail;  /* The secret is the code of keys_mail_code(). The caller decides whether it
-                      counts. */
-    bool is_ended; /* The journal has a SessionEnded for the attempt's session or device. */
+    bool by_mail;    /* The secret is the code of keys_mail_code(). The caller decides whether it
+                        counts. */
+    bool by_address; /* Nobody has the login. It is the person's confirmed e-mail address. */
+    bool is_ended;   /* The journal has a SessionEnded for the attempt's session or device. */
     struct accounts_card card;
     /* The cluster's. 0: the node is of an older version. */
     uint64_t epoch;
@@ -51,6 +52,9 @@ struct accounts_attempt {
     uint64_t device;     /* The id of an own device that needs no code; 0: none. */
     uint64_t min_index;  /* 0: that of the last change at this portal. */
     bool takes_mail_code;
+    /* The login may be an e-mail address that one account alone has confirmed. No other secret than
+     * the code by e-mail is right then. */
+    bool takes_address;
     bool may_be_expired; /* Nobody asks for the credential's own code. */
 };
 /* done is called once, perhaps at once. */

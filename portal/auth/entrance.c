@@ -1,5 +1,6 @@
 #include "portal/auth/entrance.h"
 
+#include "base/mail_address.h"
 #include "base/wall_clock.h"
 #include "portal/auth/accounts.h"
 #include "portal/auth/card_proof.h"
@@ -95,6 +96,9 @@ static void fill_session(struct entrance *entrance)
     const struct portal *portal = entrance->portal;
     const struct accounts_found *found = &entrance->found;
     uint8_t login[KEYS_LOGIN_SIZE];
+    if (found->by_address) { /* It becomes the login: the journal cannot tell the forgotten one. */
+        mail_address_drop_spaces(entrance->session.login);
+    }
     entrance->session.id = sessions_new_id();
     keys_login(&portal->keys, portal->config.school, entrance->session.login, login);
     entrance->session.browser =
@@ -198,6 +202,7 @@ static void sign_in(struct portal *portal, struct http_request *request, const c
         .mark = cookies_get(portal, request, COOKIE_MARK),
         .device = card_signin_device(portal, request),
         .takes_mail_code = true,
+        .takes_address = secret != NULL,
         .may_be_expired = entrance->session.by_proxy};
     accounts_check(portal, &attempt, on_checked, entrance);
 }

@@ -17,6 +17,9 @@
 
 enum { TEXT_SIZE = 4096, BUSY_S = 60 };
 
+static const char OF_ADDRESS[] = "\n\nВместо имени для входа введите адрес этой почты. С новым "
+                                 "паролем он станет вашим именем для входа.";
+
 /* ---- limits. They count logins that exist and others alike. ---- */
 
 struct turn {
@@ -40,12 +43,9 @@ static unsigned until_end_s(uint64_t now_ms, uint64_t period_ms)
 }
 
 /* 0: the login has got a turn. Otherwise it must wait so many seconds. */
-static unsigned take_turn(struct portal *portal, const char *name)
+static unsigned take_turn(
+    struct login_limits *limits, const uint8_t login[KEYS_LOGIN_SIZE], uint64_t now_ms)
 {
-    uint8_t login[KEYS_LOGIN_SIZE];
-    struct login_limits *limits = &portal->login_limits;
-    uint64_t now_ms = uv_now(portal->loop);
-    keys_login(&portal->keys, portal->config.school, name, login);
     const struct turn pause = turn_of(login, 0, now_ms / MAIL_CODE_PAUSE_MS);
     const struct turn before = turn_of(login, 0, now_ms / MAIL_CODE_PAUSE_MS - 1);
     if (login_limits_remember(limits, &pause, sizeof pause)) {
@@ -65,8 +65,9 @@ static unsigned take_turn(struct portal *portal, const char *name)
     return until_end_s(now_ms, MS_IN_DAY);
 }
 
-static unsigned count_request(struct portal *portal, const char *address, const char *login)
+static unsigned count_request(struct portal *portal, const char *address, const char *name)
 {
+    uint8_t login[KEYS_LOGIN_SIZE];
     struct {
         char what[sizeof "mail"];
         uint8_t origin[SESSION_ADDRESS_SIZE];
@@ -79,13 +80,15 @@ static unsigned count_request(struct portal *portal, const char *address, const 
         return wait_s > 0 ? wait_s : BUSY_S;
     }
     login_limits_begin(&portal->login_limits, &key, sizeof key, MAIL_CODES_OF_ADDRESS, now_ms);
-    return take_turn(portal, login);
+    keys_login(&portal->keys, portal->config.school, name, login);
+    return take_turn(&portal->login_limits, login, now_ms);
 }
 
 /* ---- after the answer ---- */
 
 struct wish {
     struct portal *portal;
+    uint64_t asked_ms; /* By the loop's clock. */
     struct accounts_found account;
 };
 
@@ -116,9 +119,9 @@ static void on_family(void *arg, const struct family_found *found)
     keys_mail_code(&portal->keys, &owner, wish->account.credential, wall_clock_ms(), code);
     (void)snprintf(text, sizeof text,
         "Код для входа в школьный журнал: %s\n\nВведите его вместо пароля и придумайте новый "
-        "пароль. Код действует полчаса. Никому его не сообщайте.\n\nЕсли вы не просили код, ничего "
-        "делать не нужно: ваш пароль остаётся прежним.\n\n%s\n%s",
-        code, portal->name, portal->config.address);
+        "пароль. Код действует полчаса. Никому его не сообщайте.%s\n\nЕсли вы не просили код, "
+        "ничего делать не нужно: ваш пароль остаётся прежним.\n\n%s\n%s",
+        code, wish->account.by_address ? OF_ADDRESS : "", portal->name, portal->config.address);
     const struct courier_message message = {.channel = COURIER_EMAIL,
         .address = found->address,
         .subject = "Код для входа",
@@ -127,11 +130,16 @@ static void on_family(void *arg, const struct family_found *found)
     explicit_bzero(text, sizeof text);
 }
 
+/* The login and all spellings of the address share the person's turns. That limit is silent,
+ * because a refusal would tell that they belong together. */
 static void on_account(void *arg, const struct accounts_found *found)
 {
     struct wish *wish = arg;
+    uint8_t person[KEYS_LOGIN_SIZE] = {0};
+    memcpy(person, &found->person, sizeof found->person);
     wish->account = *found;
-    if (found->code == GRPC_OK) {
+    if (found->code == GRPC_OK &&
+        take_turn(&wish->portal->login_limits, person, wish->asked_ms) == 0) {
         family_find(wish->portal, found->person, on_family, wish);
     } else {
         end(wish);
@@ -151,11 +159,12 @@ static void begin(struct portal *portal, struct http_request *request, const cha
                 .retry_after_s = wait_s});
         return;
     }
-    *wish = (struct wish){.portal = portal};
+    *wish = (struct wish){.portal = portal, .asked_ms = uv_now(portal->loop)};
     portal->mail_codes++;
     answer_json(request, json_object());
-    accounts_check(portal, &(struct accounts_attempt){.login = login, .may_be_expired = true},
-        on_account, wish);
+    const struct accounts_attempt attempt = {
+        .login = login, .takes_address = true, .may_be_expired = true};
+    accounts_check(portal, &attempt, on_account, wish);
 }
 
 void mail_code_take(struct portal *portal, struct http_request *request)
@@ -170,7 +179,7 @@ void mail_code_take(struct portal *portal, struct http_request *request)
             .russian = "Школа не отправляет писем. Новый код напечатает секретарь."};
     } else if (login == NULL) {
         error = (struct answer_error){
-            .code = GRPC_INVALID_ARGUMENT, .russian = "Введите имя для входа."};
+            .code = GRPC_INVALID_ARGUMENT, .russian = "Введите имя для входа или почту."};
     } else if (nodes_reach(portal->cluster, why) < NODES_UNKNOWN) {
         error.code = GRPC_UNAVAILABLE; /* The new password could not be recorded. */
     }

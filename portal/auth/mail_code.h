@@ -1,4 +1,5 @@
-/* POST /api/session/code: a parent who has forgotten the password asks for a code by e-mail.
+/* POST /api/session/code: a parent who has forgotten the password asks for a code by e-mail. One
+ * who has forgotten the login too gives the e-mail address instead.
  *
  * The code follows from the school's key, the person's credential and the time (keys_mail_code()).
  * So asking records nothing, every portal of the school takes the code, and a new password ends it.

@@ -167,6 +167,7 @@ void session_check_begin(
     const struct accounts_attempt attempt = {.login = check->of.login,
         .session = session->id,
         .device = session->card.device,
+        .takes_address = session->by_mail,
         .may_be_expired = session->by_proxy || session->by_mail};
     accounts_check(portal, &attempt, on_checked, check);
 }

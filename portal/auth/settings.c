@@ -188,6 +188,7 @@ void settings_take_password(struct portal *portal, struct http_request *request)
             .secret = session->needs_password ? NULL : old,
             .address = renewal->of.address,
             .mark = cookies_get(portal, request, COOKIE_MARK),
+            .takes_address = session->by_mail,
             .may_be_expired = session->by_mail};
         accounts_check(portal, &attempt, on_old_checked, renewal);
     }

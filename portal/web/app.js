@@ -235,7 +235,7 @@ async function show() {
 			const session = await api.session.get();
 			if (session.person && session.needsPassword) {
 				document.body.className = 'at-signin';
-				fill(main, ownPassword(enter));
+				fill(main, ownPassword(enter, null, session.login));
 				return;
 			}
 			if (session.person && isFromProxy && !session.isResumed) {

@@ -1,7 +1,7 @@
-// node notices.js OUTPUT ADDRESS: a parent subscribes to e-mails and SMS. Prints «code» or «sms», and reads the code that has arrived.
+// node notices.js OUTPUT ADDRESS: a parent subscribes to e-mails and SMS. Prints «code», «sms» or «sign-in», and reads the code.
 const assert = require('node:assert/strict');
 const {createInterface} = require('node:readline');
-const {alter, open, flaws, run, needs, PHONE} = require('./lib.js');
+const {alter, open, flaws, run, needs, PASSWORD, PHONE} = require('./lib.js');
 
 const [, , output, address] = process.argv;
 const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
@@ -95,6 +95,30 @@ const lines = createInterface({input: process.stdin})[Symbol.asyncIterator]();
 				await school.reload(parent);
 				await says(`${address}, подтверждён`);
 				assert.doesNotMatch(await parent.textContent('main'), /сводк|перенос/i);
+			}
+		],
+		[
+			'a parent who has forgotten the login signs in by the address, and is told that it is the login now',
+			async () => {
+				needs('a parent types an address');
+				const p = await school.windows.open(PHONE),
+					picture = name => process.env.PICTURES && p.screenshot({path: `${process.env.PICTURES}/${name}.png`});
+				await p.goto(school.address);
+				await p.fill('#n', 'Parent@Почта. рф');
+				await p.click('text=/Получить.код/');
+				await p.waitForSelector('.sent >> text=/эта.почта/');
+				await picture('forgotten');
+				console.log('sign-in');
+				await p.fill('#s', (await lines.next()).value);
+				await p.click('button[type=submit]');
+				assert.equal(await p.innerText('.login'), 'Parent@Почта.рф');
+				await p.goto(school.address);
+				assert.equal(await p.innerText('.login'), 'Parent@Почта.рф');
+				await picture('forgotten-password');
+				assert.deepEqual(await flaws(p), []);
+				for (const field of ['#s', '#a']) await p.fill(field, PASSWORD);
+				await p.click('button[type=submit]');
+				await p.waitForSelector('header.bar nav a');
 			}
 		]
 	];

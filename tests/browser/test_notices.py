@@ -33,6 +33,8 @@ def browse(count, node, portal, directory, mail, provider):
         if line == "code\n":
             code = mail.wait_for(1) and re.search(r"\d{6}", mail.messages.pop().text)[0]
             print(code, file=browser.stdin, flush=True)
+        elif line == "sign-in\n":
+            print(mail.wait_for(1) and re.search(r"\d{4}-\d{4}-\d{4}", mail.messages.pop().text)[0], file=browser.stdin, flush=True)
         elif line == "sms\n":
             sms = provider.requests.pop()
             count.expect("the code is one SMS, to the number with +7", sms["to"] == NUMBER and len(sms["text"]) <= 70, sms)

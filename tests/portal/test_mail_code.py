@@ -13,6 +13,7 @@ from portals import DAY, GUARDIAN, HOUR, MINUTE, PASSWORD, Browser, District, li
 from post_office import MailServer  # noqa: E402
 
 EMAIL = "NOTICE_CHANNEL_EMAIL"
+FATHER = 33
 CHEAT = 32  # A parent who records an address without its code.
 count = Count()
 
@@ -125,11 +126,11 @@ def found_session(portal, mail):
     subscribe(phone, GUARDIAN, there["address"], re.search(r"\d{6}", mail.messages.pop().text)[0])
 
 
-def gets_mail(portal, mail):
+def gets_mail(portal, mail, login="parent"):
     """The portal looks the login up after its answer. Two sign-ins take longer than that and the e-mail."""
     portal.move_clock(10 * MINUTE)
     portal.await_health()
-    assert ask(portal, "parent", "192.0.2.4")[0][0] == 200
+    assert ask(portal, login, "192.0.2.4")[0][0] == 200
     portal.sign_in(77, "teacher")
     portal.sign_in(77, "teacher")
     messages = list(mail.messages)
@@ -143,6 +144,9 @@ def code_of_office(portal, mail):
     printed = portal.sign_in(77, "secretary").api("POST", "codes", {"person": str(GUARDIAN), "login": "parent"})[1]
     count.expect("after a code of the office, the address gets no code, and its last one has ended",
                  not gets_mail(portal, mail) and Browser(portal, 77).sign_in("parent", strangers)[0] == 401)
+    count.expect("the address in place of the login fares no better",
+                 not gets_mail(portal, mail, "finder@example.org") and
+                 Browser(portal, 77).sign_in("finder@example.org", strangers)[0] == 401)
     parent = Browser(portal, 77)
     parent.sign_in("parent", printed["code"])
     assert parent.api("POST", "session/password", {"password": PASSWORD})[0] == 200
@@ -154,6 +158,50 @@ def code_of_office(portal, mail):
     confirm(parent, mail, GUARDIAN, "parent@example.org")
     count.expect("an address that is confirmed afterwards gets one",
                  Browser(portal, 77).sign_in("parent", new_code(portal, mail))[0] == 200)
+
+
+def forgotten_login(portal, mail):
+    pass_day(portal)
+    confirm(portal.give_password(77, FATHER, "father"), mail, FATHER, "Papa@почта.рф")
+    # An address that is not confirmed takes nobody's away.
+    subscribe(portal.sign_in(77, "cheat"), CHEAT, "papa@почта.рф", "000000")
+    typed = " PAPA@Почта. РФ"
+    others = [f"{name}@example.org" for name in ("nobody", "teacher", "pupil")]
+    answers = [ask(portal, address, "192.0.2.5") for address in (*others, typed)]
+    count.expect("every address gets the same answer", answers == [answers[0]] * 4 and answers[0][0] == (200, {}),
+                 answers)
+    mail.wait_for(1)
+    names = (others[0], typed, "father", "papa@xn--80a1acny.xn--p1ai")
+    again = [ask(portal, name, "192.0.2.5")[0][0] for name in names]
+    portal.sign_in(77, "teacher")
+    portal.sign_in(77, "teacher")
+    count.expect("only the parent gets an e-mail, and his other names give no more and do not show that they are his",
+                 ([each.to for each in mail.messages], again) == (["Papa@xn--80a1acny.xn--p1ai"], [429, 429, 200, 200]),
+                 ([each.to for each in mail.messages], again))
+    code = re.search(r"\d{4}-\d{4}-\d{4}", mail.messages.pop().text)[0]
+    wrong = [Browser(portal, 77).sign_in(address, PASSWORD) for address in (typed, others[0])]
+    count.expect("the address takes no password, and is refused like an unknown one",
+                 wrong[0] == wrong[1] and wrong[0][0] == 401, wrong)
+    guesses = [Browser(portal, 77).sign_in(f"{others[1][:cut]} {others[1][cut:]}", code)[0] for cut in range(1, 9)]
+    count.expect("other spellings of an address give no more guesses", 429 in guesses, guesses)
+    father = Browser(portal, 77)
+    status, session = father.sign_in(typed, code)
+    count.expect("the address and the code sign in, and open only the password",
+                 status == 200 and session["person"] == str(FATHER) and father.status() == 403, session)
+    portal.restart()
+    status, session = father.api("POST", "session/password", {"password": PASSWORD + "!"})
+    count.expect("with the new password the address becomes his login, also after a restart",
+                 status == 200 and session["login"] == "PAPA@Почта.РФ" and father.status() == 200 and
+                 [Browser(portal, 77).sign_in(login, secret)[0] for login, secret in
+                  (("papa@почта.рф", PASSWORD + "!"), ("father", PASSWORD + "!"), (typed, code))] == [200, 401, 401],
+                 session)
+    count.expect("a login that looks like an address gets its code", gets_mail(portal, mail, "papa@почта.рф"))
+
+    code = new_code(portal, mail)
+    confirm(father, mail, FATHER, "PARENT@example.org")
+    count.expect("an address that two accounts share gets nothing, and opens neither",
+                 not gets_mail(portal, mail, "parent@example.org") and
+                 Browser(portal, 77).sign_in("parent@example.org", code)[0] == 401)
 
 
 def promotion_to_staff(school, portal, mail):
@@ -173,8 +221,8 @@ def main():
         with await_leader(nodes):
             district = District(here, nodes)
             school = district.found_school(77, "Первая")
-            append(school.channel("frontend"), school.persons([CHEAT]))
-            for person in (TEACHER, CHEAT):
+            append(school.channel("frontend"), school.persons([CHEAT, FATHER]))
+            for person in (TEACHER, CHEAT, FATHER):
                 link_parent(school, person)
             settings = ("[portal]\naddress = https://journal.example\n[proxy]\naddress_header = X-Forwarded-For\n"
                         f"[notices]\nsmtp = smtp://127.0.0.1:{mail.port}\nsender = journal@school.example\n"
@@ -195,6 +243,7 @@ def main():
                 limits(portal, mail)
                 found_session(portal, mail)
                 code_of_office(portal, mail)
+                forgotten_login(portal, mail)
                 promotion_to_staff(school, portal, mail)
     return count.end()
 

@@ -68,7 +68,7 @@ export default async function signin(root, done, viaProxy) {
 			alert(),
 			go,
 			sent,
-			about.byProxy ? [!about.needsProxy && other, h('p.dim', help('proxy.html'))] : [about.codeByMail && [h('p.dim', 'Вы родитель и забыли пароль?'), mail], forgot]
+			about.byProxy ? [!about.needsProxy && other, h('p.dim', help('proxy.html'))] : [about.codeByMail && [h('p.dim', 'Вы родитель и забыли пароль? Если забыли и имя, введите вместо него свою почту.'), mail], forgot]
 		)
 	);
 	if (about.byProxy) fill(root.querySelector('[role=alert]'), viaProxy.refusal);
@@ -88,7 +88,7 @@ export default async function signin(root, done, viaProxy) {
 			error = root.querySelector('[role=alert]');
 		fill(sent);
 		if (!login) {
-			fill(error, 'Сначала введите имя для входа.');
+			fill(error, 'Сначала введите имя для входа или почту.');
 			name.focus();
 			return;
 		}
@@ -99,7 +99,8 @@ export default async function signin(root, done, viaProxy) {
 			fill(error, offline ? 'Нет связи со школой. Попробуйте ещё раз.' : ru);
 			return;
 		}
-		fill(sent, 'Если у родителя с этим именем есть почта в «Уведомлениях», код уже отправлен. Введите его вместо пароля.');
+		const who = login.includes('@') ? 'эта почта есть в «Уведомлениях» только у одного родителя' : 'у родителя с этим именем есть почта в «Уведомлениях»';
+		fill(sent, `Если ${who}, код уже отправлен. Введите его вместо пароля.`);
 		secret.value = '';
 		secret.focus();
 	}
@@ -108,7 +109,7 @@ export default async function signin(root, done, viaProxy) {
 		// Whoever has only seen a password, or a reserve code too, must not make a shared computer her own device.
 		if (!session.lacksCode && !session.onlyReads && (own.checked || isOwner())) mark(session.person, own.checked);
 		if (!session.needsPassword) return done(session);
-		return fill(root, ownPassword(done)).querySelector('input').focus();
+		return fill(root, ownPassword(done, null, session.login)).querySelector('input').focus();
 	}
 	// card: what the portal asks for, or why it cannot.
 	async function askForCard({card, hasFamily}) {
@@ -152,12 +153,17 @@ export default async function signin(root, done, viaProxy) {
 	}
 }
 
-// A one-time code opens this and nothing else. Later the old password is asked for too.
-export function ownPassword(done, old) {
+/**
+ * A one-time code opens this and nothing else. Later the old password is asked for too.
+ * @param {(session: object) => unknown} done
+ * @param {HTMLInputElement | null} old
+ * @param {string} [login] It is shown after a code, because an e-mail address may take the place of a forgotten one.
+ */
+export function ownPassword(done, old, login) {
 	const secret = password('s', true),
 		again = password('a', true),
 		warning = h('div', {role: 'status'}),
-		asked = old ? field('Прежний пароль', old) : h('p', 'Код с листка или из письма больше не нужен.');
+		asked = old ? field('Прежний пароль', old) : h('p', 'Код с листка или из письма больше не нужен. Ваше имя для входа: ', h('b.login', login));
 	// A weak password is saved too. It is the old one for the next attempt.
 	let saved;
 	const finish = async changed => {
