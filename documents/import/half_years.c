@@ -2,8 +2,7 @@
  * adds such subjects. */
 #include "documents/import/steps.h"
 #include "proto/feature_levels.h"
-
-enum { SUBJECTS_MAX = 60 }; /* Of a HalfYearMarksSet. */
+#include "proto/words/quarters.h"
 
 bool half_years_are_in_files(const struct lists *l)
 {
@@ -74,11 +73,11 @@ static void add_subject(struct lists *l, const struct list_class *class,
             return;
         }
     }
-    if (set->grade == 1 || set->n_subjects == SUBJECTS_MAX) {
+    if (set->grade == 1 || set->n_subjects == QUARTERS_HALF_YEAR_SUBJECTS_MAX) {
         job_fault(l, class->place,
             SAY(l, "grade 1 has no marks by half-years, and any other at most %d such subjects",
                 "В 1-м классе нет отметок по полугодиям, а в других таких предметов не больше %d"),
-            (int)SUBJECTS_MAX);
+            (int)QUARTERS_HALF_YEAR_SUBJECTS_MAX);
     } else if (has_results(l, set, course->id)) {
         (void)job_note(l, SECTION_KEPT, class->place,
             SAY(l, "%s stays marked by quarters in %s, because the year has its results already",
@@ -123,8 +122,8 @@ static void plan_grade(struct lists *l, const struct list_year *year, unsigned g
     const size_t before = held != NULL ? held_event(held)->half_year_marks_set->n_subjects : 0;
     set->year = year->id;
     set->grade = grade;
-    set->subjects = job_array(l, SUBJECTS_MAX, sizeof *set->subjects);
-    for (size_t i = 0; i < before && i < SUBJECTS_MAX; i++) {
+    set->subjects = job_array(l, QUARTERS_HALF_YEAR_SUBJECTS_MAX, sizeof *set->subjects);
+    for (size_t i = 0; i < before && i < QUARTERS_HALF_YEAR_SUBJECTS_MAX; i++) {
         const uint64_t subject = held_event(held)->half_year_marks_set->subjects[i];
         if (holdings_subject(l, subject) != NULL) {
             set->subjects[set->n_subjects++] = subject;

@@ -6,8 +6,7 @@
 #include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
-
-enum { SUBJECTS_MAX = 60 };
+#include "proto/words/quarters.h"
 
 /* A subject in the year and grade of the event. */
 struct taught {
@@ -83,8 +82,9 @@ static bool rule_half_year_marks_set(struct judgement *j)
 {
     const Zhurnal__V1__HalfYearMarksSet *set = j->event->half_year_marks_set;
     bool ok = known_year(j, set->year) != NULL &&
-        known_value(
-            j, set->grade > 1 && set->grade <= KNOWN_GRADE_MAX && set->n_subjects <= SUBJECTS_MAX);
+        known_value(j,
+            set->grade > 1 && set->grade <= KNOWN_GRADE_MAX &&
+                set->n_subjects <= QUARTERS_HALF_YEAR_SUBJECTS_MAX);
     if (ok && locks_find_closing(j->facts, set->year) != NULL) {
         return judge_refuse_about(j, RULE_YEAR_CLOSED, set->year);
     }

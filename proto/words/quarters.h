@@ -7,6 +7,8 @@
 
 #include <stdbool.h>
 
+enum { QUARTERS_HALF_YEAR_SUBJECTS_MAX = 60 }; /* Of a HalfYearMarksSet. */
+
 static inline bool quarters_begins_half(uint32_t kind, uint32_t number)
 {
     return kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_QUARTER && (number == 1 || number == 3);
