@@ -13,11 +13,15 @@ lesson_by AS MATERIALIZED (     -- it is grouped by pages first, so that lesson_
     WHERE l.day BETWEEN :from AND :to AND NOT l.is_imported GROUP BY +l.page, l.id),
 other_kind AS MATERIALIZED (SELECT page, subject_kind FROM optional_page WHERE subject_kind IS NOT NULL),
 -- Release 0.4.0 took a page's shift from the last class of its first pupil. So that a lesson of that time loses no hour, it is
--- together with nothing, unless all classes that its pupils had then were formed in its shift.
+-- together with nothing, unless all classes that its pupils had then were formed in its shift. Without such a lesson, no
+-- shift is looked for.
+old_lesson AS MATERIALIZED (
+    SELECT 1 FROM lesson_by l JOIN entry e ON e.entry = l.place >> 10 WHERE e.level < level_of_families() LIMIT 1),
 old_shift AS MATERIALIZED (
     SELECT DISTINCT m.pupil, c.year, max(c.shift, 1) AS shift
     FROM (SELECT id, pupil, class_id FROM pupil_enrolled UNION ALL SELECT id, pupil, to_class FROM pupil_moved) m
-    JOIN class_formed c USING (class_id) WHERE (SELECT level FROM entry WHERE entry = m.id >> 10) < level_of_families()),
+    JOIN class_formed c USING (class_id)
+    WHERE EXISTS (SELECT 1 FROM old_lesson) AND (SELECT level FROM entry WHERE entry = m.id >> 10) < level_of_families()),
 only_shift AS MATERIALIZED (
     SELECT page, min(shift) AS shift FROM (
         SELECT p.page, max(c.shift, 1) AS shift FROM page_opened p JOIN class_formed c USING (class_id)
@@ -25,7 +29,7 @@ only_shift AS MATERIALIZED (
         UNION ALL SELECT p.page, s.shift FROM page_opened p JOIN group_joined j USING ("group")
         JOIN old_shift s ON s.pupil = j.pupil AND s.year = p.year
         WHERE (SELECT level FROM entry WHERE entry = j.id >> 10) < level_of_families())
-    GROUP BY page HAVING min(shift) = max(shift)),
+    WHERE EXISTS (SELECT 1 FROM old_lesson) GROUP BY page HAVING min(shift) = max(shift)),
 taught AS (
     SELECT l.*, k.subject_kind, is_guest OR on_leave IS NOT NULL AS is_other,
            is_hour(iif(e.level >= level_of_families() OR s.shift = shift_of(l.time), l.time, NULL),
