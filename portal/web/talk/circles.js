@@ -13,7 +13,7 @@ import {isFamily, knowsTalks} from './threads.js';
  * @property {string} id
  * @property {string} name
  * @property {string} role in which she writes there
- * @property {() => Promise<Json[]>} members its pupils, or the child's teachers: {person, name}, a teacher with {id, label}
+ * @property {() => Promise<Json[]>} members its pupils, or the child's teachers: {person, name}, a teacher with {id, ids, label}
  * @property {string[]} [classes] whom an announcement is for. That of a group names its members instead.
  * @property {{pupil: string, name: string}} [child]
  */
@@ -68,18 +68,22 @@ async function families() {
 	return [...all.values()];
 }
 
-/** The class teacher is first. @param {Json} child of children() */
+/** Each teacher stands once, with the ids of all her posts. The class teacher is first. @param {Json} child of children() */
 async function teachersOf(child) {
 	/** @type {Record<string, Json[]>} */
 	const {pages = [], classTeachers} = me.level >= LEVEL_OF_PROMISES ? await call('ListPages', {pupil: child.id}).catch(() => ({})) : {},
-		/** @type {(t: Json, id: string, post: string) => Json} */
-		one = ({person, name = ''}, id, post) => ({person, name: name || post, id: `${person}/${id}`, label: join([post, initials(name)], ': ')}),
 		// A node of an earlier release does not tell her name.
-		leading = classTeachers || (child.teacher ? [{person: child.teacher}] : []);
-	return [
-		...leading.map(t => one(t, 'class', 'Классный руководитель')),
-		...pages.flatMap(p => (p.teachers || []).map((/** @type {Json} */ t) => one(t, p.subject, p.subjectName)))
-	];
+		leading = classTeachers || (child.teacher ? [{person: child.teacher}] : []),
+		/** @type {{person: string, name?: string, id: string, post: string}[]} */
+		posts = [{subject: 'class', subjectName: 'Классный руководитель', teachers: leading}, ...pages].flatMap(p =>
+			(p.teachers || []).map((/** @type {Json} */ t) => ({...t, id: `${t.person}/${p.subject}`, post: p.subjectName}))
+		);
+	return [...new Set(posts.map(t => t.person))].map(person => {
+		const own = posts.filter(t => t.person === person),
+			name = own.find(t => t.name)?.name || '',
+			what = join([...new Set(own.map(t => t.post))]);
+		return {person, name: name || what, id: own[0].id, ids: own.map(t => t.id), label: join([what, initials(name)], ': ')};
+	});
 }
 
 /** @returns {Promise<Circle[]>} */

@@ -104,7 +104,7 @@ function audienceIn(circle, members, family, begun) {
  * @param {import('./circles.js').Circle[]} circles @param {string} key of its draft @param {Begun} begun
  */
 export async function newMessage(circles, key, begun) {
-	for (const c of circles) if (!begun.circle && begun.who && c.child && (await c.members()).some(m => m.id === begun.who)) begun.circle = c.id;
+	for (const c of circles) if (!begun.circle && begun.who && c.child && (await c.members()).some(m => m.ids.includes(begun.who))) begun.circle = c.id;
 	// The office says each time which class it means.
 	if (!isHeadOrDeputy(me.role)) begun.circle ??= circles[0]?.id;
 	const where = choice(circles.map(c => [c.id, c.name]), begun.circle),
@@ -159,8 +159,10 @@ export async function newMessage(circles, key, begun) {
 		const found = chosen ? await chosen.members().catch(() => undefined) : [];
 		if (chosen !== circle()) return;
 		members = found;
-		if (begun.who?.startsWith('/')) begun.who = found?.find(m => m.id?.endsWith(begun.who))?.id;
-		if (begun.who?.endsWith('/')) begun.who = found?.find(m => m.id?.startsWith(begun.who))?.id;
+		// A link names a teacher or a post, and a draft names both.
+		const wanted = begun.who || '',
+			isWanted = (/** @type {string} */ id) => (wanted.endsWith('/') ? id.startsWith(wanted) : id.endsWith(wanted));
+		if (wanted.includes('/')) begun.who = found?.find(m => m.ids?.some(isWanted))?.id;
 		if (found?.length && !chosen?.classes && !chosen?.child) who.append(option(ALL, 'Всем: объявление'));
 		who.append(...(found || []).map(m => option(m.id || m.person, m.label || m.name)));
 		nameReaders();
