@@ -1,41 +1,83 @@
 // Beside a pupil's name, until the roll call: that the family has told of an absence, or that he missed the lesson before.
-// Neither sets «н»: only the teacher does.
+// Neither sets «н»: only the teacher does, for each pupil or by «Нет тех же» for all who missed that lesson.
 import {fresh, link} from '../lib/api.js';
+import {cellText, onPage, surname} from '../lib/book.js';
 import {today} from '../lib/dates.js';
 import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
+import {ABSENT, ATT, DEBT} from '../lib/marks.js';
 import {me} from '../lib/me.js';
 import {h, join} from '../lib/ui.js';
 
 // Other teachers' roll calls are no change of this page, so nothing tells of them.
 const AGAIN_MS = 60000;
 
-/** @param {import('./model.js').Page} page @param {import('./model.js').Grid} grid */
-export function makeHints(page, grid) {
+/** @import {Lesson} from '../lib/book.js' */
+/** @typedef {ReturnType<typeof makeHints>} Hints */
+
+/** @param {import('./model.js').Page} page @param {import('./model.js').Grid} grid @param {() => void} changed draws the page anew */
+export function makeHints(page, grid, changed) {
 	/** @type {Partial<Api.ListAbsencesResponse>} */
 	let known = {};
 	let askedMs = 0;
-	/** @type {(pupil: string, lesson: import('../lib/book.js').Lesson) => string} */
-	function hintOf(pupil, {day, slot}) {
-		const [before] = (known.rollCalls || [])
+	// The lessons and pupils of which the teacher has said «Здесь».
+	const here = new Set();
+	/** The lesson at the cursor, while it waits for its roll call. */
+	function openLesson() {
+		const lesson = grid.book().cols[grid.at.j]?.lesson;
+		return page.may && lesson && lesson.day >= today() && !lesson.attendanceTaken ? lesson : undefined;
+	}
+	/** The pupil's latest roll call before this lesson, if he was absent at it. @param {string} pupil @param {Lesson} lesson */
+	function missed(pupil, {day, slot, place}) {
+		// This page knows its own roll calls sooner than the answer does.
+		const own = grid
+			.book()
+			.lessons.filter(l => l.day === day && l.attendanceTaken)
+			.map(l => ({pupil, day, slot: l.slot, absent: l.attendance?.some(a => a.pupil === pupil && ATT[a.code] === ABSENT)}));
+		const [before] = [...own, ...(known.rollCalls || [])]
 			.filter(call => call.pupil === pupil && call.day === day && call.slot < slot)
 			.sort((a, b) => b.slot - a.slot);
+		return before?.absent && !here.has(`${place}/${pupil}`) ? before : undefined;
+	}
+	/** «Нет тех же», for those who missed the lesson before and of whom the teacher has said nothing yet. */
+	function offer() {
+		const book = grid.book(),
+			lesson = openLesson();
+		if (!lesson || grid.shut()) return undefined;
+		const pencil = page.pencil.get(lesson.place) || new Map(),
+			/** @type {(i: number, j: number) => string} */
+			textAt = (i, j) => (i === grid.at.i && j === grid.at.j && grid.at.draft) || cellText(book.cells[i][j]),
+			hasMark = (/** @type {number} */ i) => book.cols.some((c, j) => c.lesson === lesson && ![DEBT, ''].includes(textAt(i, j))),
+			pupils = book.pupils.filter((p, i) => missed(p.id, lesson) && onPage(p, lesson.day) && !pencil.has(p.id) && !hasMark(i)),
+			chosen = book.pupils[grid.at.i];
+		if (!pupils.length) return undefined;
+		return {
+			press: `Нет тех же: ${pupils.length}`,
+			names: join(pupils.map(p => surname(book, p))),
+			pencilIn: () => page.pencil.set(lesson.place, new Map([...pencil, ...pupils.map(p => /** @type {const} */ ([p.id, ABSENT]))])),
+			// It is there only while the cursor is at one of them.
+			sayHere: pupils.includes(chosen) ? () => here.add(`${lesson.place}/${chosen.id}`) && changed() : undefined
+		};
+	}
+	/** @type {(pupil: string, lesson: Lesson) => string} */
+	function hintOf(pupil, lesson) {
+		const {day} = lesson,
+			before = missed(pupil, lesson);
 		return join([
 			known.reports?.some(report => report.pupil === pupil && report.fromDay <= day && day <= report.toDay) && 'семья предупредила',
-			before?.absent && `на ${before.slot}-м уроке «н»`
+			before && `на ${before.slot}-м уроке «н»`
 		]);
 	}
 	async function ask() {
 		askedMs = Date.now();
 		known = await fresh('ListAbsences', {page: page.id}).catch(() => known);
-		if (grid.el.isConnected) draw();
+		if (grid.el.isConnected) changed();
 	}
 	function draw() {
-		const {pupils, cols} = grid.book(),
-			lesson = cols[grid.at.j]?.lesson,
-			isWanted = !!page.may && lesson && lesson.day >= today() && !lesson.attendanceTaken;
-		if (isWanted && me.level >= LEVEL_OF_SECOND_YEAR && !link.state && Date.now() - askedMs > AGAIN_MS) ask();
+		const {pupils} = grid.book(),
+			lesson = openLesson();
+		if (lesson && me.level >= LEVEL_OF_SECOND_YEAR && !link.state && Date.now() - askedMs > AGAIN_MS) ask();
 		for (const [i, name] of [...grid.el.querySelectorAll('tbody .who')].entries()) {
-			const text = isWanted ? hintOf(pupils[i].id, lesson) : '',
+			const text = lesson ? hintOf(pupils[i].id, lesson) : '',
 				old = name.querySelector('.hint');
 			if ((old?.dataset.text || '') === text) continue;
 			old?.remove();
@@ -44,5 +86,5 @@ export function makeHints(page, grid) {
 	}
 	// The table makes its rows anew when a phone turns to another view.
 	new MutationObserver(draw).observe(grid.el.querySelector('tbody'), {childList: true});
-	return {draw};
+	return {draw, offer};
 }

@@ -28,6 +28,7 @@ import {makeDue, stampOf, task} from './tasks.js';
  * @property {() => void} changed draws everything anew
  * @property {() => void} leave takes the focus out of the box
  * @property {() => void} [saved]
+ * @property {import('./absent.js').Hints['offer']} [offer]
  * @property {(lesson: Lesson) => unknown} [toPupils] leads to where the absent are marked
  * @property {(lesson: Lesson, isOpen: boolean) => unknown} [more] stands at the end
  */
@@ -43,7 +44,7 @@ export const said = (title, text) => [h('dt', title), [text].flat().map(x => h('
  * @param {Book} book
  * @param {[string, string][]} codes pupils with «Н» or «ОП»
  */
-function rollText(book, codes) {
+export function rollText(book, codes) {
 	/** @type {(title: string, code: string) => string} */
 	const names = (title, code) => {
 		const found = book.pupils.filter(p => codes.some(([id, c]) => id === p.id && c === code));
@@ -87,7 +88,9 @@ export function makeLessonBox(page, lessons, host) {
 		drawnTop = '',
 		drawnSome = '';
 
-	function takeRoll() {
+	/** @param {{pencilIn: () => unknown}} [offer] It is the one that the pressed button has shown. */
+	function takeRoll(offer) {
+		offer?.pencilIn();
 		lessons.takeRoll(host.lesson());
 		host.leave();
 		host.changed();
@@ -102,8 +105,12 @@ export function makeLessonBox(page, lessons, host) {
 		const l = host.lesson();
 		if (open && !open.isReady()) return;
 		if (!l.attendanceTaken && !page.pencil.get(l.place)?.size && areAllThere === undefined) {
-			const n = host.book().pupils.filter(p => onPage(p, l.day)).length;
-			host.ask(n > 1 ? `На уроке были все ${n}?` : 'Ученик был на уроке?', [
+			const n = host.book().pupils.filter(p => onPage(p, l.day)).length,
+				offer = host.offer?.(),
+				/** @type {[string, () => void][]} */
+				same = offer ? [[offer.press, () => offer.pencilIn() && save()]] : [];
+			host.ask(join([n > 1 ? `На уроке были все ${n}?` : 'Ученик был на уроке?', offer && `До этого не было: ${offer.names}`], ' '), [
+				...same,
 				[n > 1 ? 'Да, все' : 'Да', () => save(true)],
 				['Отмечу позже', () => save(false)]
 			]);
@@ -196,15 +203,18 @@ export function makeLessonBox(page, lessons, host) {
 	/** @param {Lesson} l */
 	function drawRoll(l) {
 		const {isTaken, codes, state, press} = rollOf(page, l),
-			names = rollText(host.book(), codes);
+			names = rollText(host.book(), codes),
+			offer = host.offer?.();
 		fill(
 			roll,
 			h(
 				'span',
 				h('span.dim', `${state === 'записана' ? '✓ ' : ''}Перекличка ${state}`),
-				(names || isTaken) && h('b', names || 'Все на месте')
+				(names || isTaken) && h('b', names || 'Все на месте'),
+				offer && h('b', h('span.dim', 'Не было: '), offer.names)
 			),
-			!isTaken && h('button', {onclick: takeRoll}, press),
+			offer && button(offer.press, () => takeRoll(offer)),
+			!isTaken && button(press, () => takeRoll()),
 			host.toPupils?.(l)
 		);
 	}

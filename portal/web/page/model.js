@@ -12,7 +12,7 @@ import * as store from '../lib/store.js';
 import {isClosed} from '../lib/years.js';
 
 /** @import {Period} from '../lib/me.js' */
-/** @typedef {{book: Page['book'], [part: string]: any}} Grid The table of grid.js. */
+/** @typedef {{book: Page['book'], at: {i: number, j: number, draft?: string}, [part: string]: any}} Grid The table of grid.js. */
 /** @typedef {Awaited<ReturnType<typeof openPage>>} Page */
 
 export const CLOSED = ['Год закрыт.', 'Открыть страницу может директор, а для пересдачи – завуч.'];

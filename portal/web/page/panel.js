@@ -22,7 +22,7 @@ const KEYS = {
 	'Ctrl Z': 'отменить'
 };
 
-// host: {ask, changed, saved, toPupils} as lessonbox.js needs them, and begin(day, slot, then).
+// host: {offer, ask, changed, saved, toPupils} as lessonbox.js needs them, and begin(day, slot, then).
 export function makePanel(page, lessons, grid, write, host) {
 	const isTouch = matchMedia('(pointer: coarse)').matches,
 		{scale} = page,
@@ -99,6 +99,8 @@ export function makePanel(page, lessons, grid, write, host) {
 		else if (text) line(first.recordedAtMs ? `Записано ${when(+first.recordedAtMs)}` : 'Записано');
 		else if (grid.shut()) line(grid.shut());
 		else line(c.att ? WORDS[c.att] : whyAway(p, dayOf(b.cols[j])) || 'Отметки нет');
+		const sayHere = host.offer()?.sayHere;
+		if (sayHere) line(small('Здесь', sayHere), ' уже в классе');
 		if (first?.timeliness === 'TIMELINESS_LATE' && !first.extendedLater) warn('Позже срока');
 		if (first?.timeliness === 'TIMELINESS_IMPORTED') line('Перенесено из прежнего журнала');
 		if (text && roll.att === ABSENT && !final) warn('Пропуск урока, а отметка есть: завуч это увидит');

@@ -1,6 +1,6 @@
 // The journal page on a phone. It has three views: the pupils of one lesson, the form of that lesson, and the whole period.
 // The keys and the main button always stand at the bottom.
-import {isFinal} from '../lib/book.js';
+import {cellText, isFinal} from '../lib/book.js';
 import {today, WD, weekday} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {isMine} from '../lib/gaps.js';
@@ -8,7 +8,7 @@ import {ABSENT, DEBT, FAILED, LATE, PASSED, WORDS, numbersOf} from '../lib/marks
 import {subjectOf} from '../lib/me.js';
 import {button, fill, go, h, keepYear} from '../lib/ui.js';
 import {draftKey} from './lesson.js';
-import {rollOf, sent} from './lessonbox.js';
+import {rollOf, rollText, sent} from './lessonbox.js';
 import {makeDue} from './tasks.js';
 
 /** @import {Lesson} from '../lib/book.js' */
@@ -25,26 +25,29 @@ const CAPTIONS = {[ABSENT]: 'нет на уроке', [LATE]: 'опоздани�
  * @param {import('./model.js').Grid} grid
  * @param {Record<string, any>} write
  * @param {Record<string, any>} panel
+ * @param {import('./absent.js').Hints['offer']} offerOf
  */
-export function makePhone(page, grid, write, panel) {
+export function makePhone(page, grid, write, panel, offerOf) {
 	const {body} = document,
 		head = h('div.lessonhead'),
 		due = makeDue(page),
+		named = h('p.named'),
 		dock = h('div.dock');
 	/** @type {View} */
 	let view = 'period';
 	const lesson = () => /** @type {Lesson} */ (grid.book().cols[grid.at.j].lesson);
-	/** @type {(text: string, onclick: () => void, more?: object) => Node} */
+	/** @type {(text: string, onclick: () => void, more?: object) => HTMLElement} */
 	const key = (text, onclick, more) =>
 		h('button', {onclick, onmousedown: (/** @type {Event} */ e) => e.preventDefault(), ...more}, text);
 	const marks = [...numbersOf(page.scale).reverse(), ...(page.scale.hasPass ? [PASSED, FAILED] : [])],
 		/** @type {(k: string) => Node} */
 		mark = k => key(k === DEBT ? '•' : k, () => write.touch(k), {'data-t': CAPTIONS[k], 'aria-label': k === DEBT && 'Долг'}),
+		lastKeys = [key('Стереть', write.erase), key('Здесь', () => offerOf()?.sayHere?.(), {'data-t': 'уже в классе'})],
 		pad = h(
 			'div.pad',
 			{role: 'group', 'aria-label': 'Отметки'},
 			page.isMarked && h('div.digits', marks.map(mark)),
-			h('div', [ABSENT, LATE, ...(page.isMarked ? [DEBT] : [])].map(mark), key('Стереть', write.erase))
+			h('div', [ABSENT, LATE, ...(page.isMarked ? [DEBT] : [])].map(mark), lastKeys)
 		);
 
 	/** @param {View} to */
@@ -92,14 +95,21 @@ export function makePhone(page, grid, write, panel) {
 		const l = isFinal(grid.book(), grid.at.j) ? null : lesson(),
 			may = !grid.shut(),
 			roll = l && rollOf(page, l),
+			offer = offerOf(),
 			done = l && roll?.isTaken && stateOf(l);
 		if (l && NARROW.matches && view === 'pupils') due.draw(grid.book(), l);
 		pad.hidden = !page.may || (view === 'pupils' && !!l && l.day > today());
 		dock.hidden = !l;
+		// A pupil who may be told «Здесь» has nothing to erase, except a debt.
+		lastKeys[0].hidden = !!offer?.sayHere && !grid.at.draft && !cellText(grid.cell());
+		lastKeys[1].hidden = !offer?.sayHere;
+		// One press concerns also the pupils who are out of view.
+		fill(named, offer ? [h('span.dim', 'Не было: '), offer.names] : roll?.isTaken && !done && rollText(grid.book(), roll.codes));
 		if (!l || !roll) return;
 		const when = `${WD[weekday(l.day)]} ${l.day % 100}${l.slot ? `, ${l.slot}-й урок` : ''}`,
 			isRemote = grid.book().remoteDays.some(remote => remote.day === l.day),
 			absent = roll.codes.filter((/** @type {string[]} */ [, code]) => code === ABSENT).length,
+			toRoll = (/** @type {string} */ look) => button(roll.press, () => panel.takeRoll(), look),
 			toForm = (/** @type {string} */ look) => button('Тема и задание', () => turn('form'), look);
 		fill(
 			head,
@@ -119,7 +129,9 @@ export function makePhone(page, grid, write, panel) {
 				button(`Открыть урок: ${l.day === today() ? `сегодня, ${l.slot}-й` : when}`, () => turn('pupils'), 'button.go')
 			);
 		else if (l.day > today()) fill(dock, toForm('button.go'));
-		else if (may && !roll.isTaken) fill(dock, button(roll.press, panel.takeRoll, 'button.go'), toForm('button'));
+		else if (offer)
+			fill(dock, button(offer.press, () => panel.takeRoll(offer), 'button.go'), toRoll('button.wraps'), button('Тема', () => turn('form')));
+		else if (may && !roll.isTaken) fill(dock, toRoll('button.go'), toForm('button'));
 		else if (may && done) fill(dock, h('p', h('button.quiet', {onclick: () => turn('form')}, done, h('small', 'Тема и задание'))), onward(l));
 		else
 			fill(
@@ -158,7 +170,7 @@ export function makePhone(page, grid, write, panel) {
 	return {
 		head,
 		due: due.el,
-		parts: [pad, dock],
+		parts: [pad, named, dock],
 		draw,
 		show,
 		turn,

@@ -68,7 +68,7 @@ export default async function page(root, id, day, slot) {
 			key: e => write.key(e)
 		});
 	const beside = makeBeside(grid.td),
-		hints = makeHints(me, grid);
+		hints = makeHints(me, grid, draw);
 	const changed = turned => {
 		if (turned) grid.show(me.book());
 		signature.update();
@@ -92,12 +92,13 @@ export default async function page(root, id, day, slot) {
 	const toPupils = () => phone.turn('pupils');
 	panel = makePanel(me, lessons, grid, write, {
 		begin,
+		offer: hints.offer,
 		ask: beside.choose,
 		changed: () => changed(true),
 		saved: toPupils,
 		toPupils: () => button('Изменить', toPupils, 'button.phone')
 	});
-	phone = makePhone(me, grid, write, panel);
+	phone = makePhone(me, grid, write, panel, hints.offer);
 
 	// The mark that is typed in the cursor's cell is a draft like any other.
 	const markKey = `mark/${id}`,
