@@ -244,13 +244,12 @@ async function bytes(p) {
 }
 
 // What is wrong for people with a screen reader, a keyboard alone or weak eyes; and what is wider than the screen.
-async function flaws(p) {
+// tags: other tags of axe-core, such as 'wcag22aa' for the size of targets.
+async function flaws(p, ...tags) {
 	await p.waitForLoadState();
 	await settled(p);
 	if (!(await p.evaluate(() => 'axe' in window))) await p.evaluate(axe);
-	const found = await p.evaluate(() =>
-		window.axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'best-practice']})
-	);
+	const found = await p.evaluate(more => window.axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'best-practice', ...more]}), tags);
 	const wide = await p.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 	return [
 		...found.violations.map(

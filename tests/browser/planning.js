@@ -17,7 +17,7 @@ const kinds = events => events.map(e => Object.keys(e).at(-1));
 	}
 	async function look(p, name) {
 		if (process.env.PICTURES) await p.screenshot({path: `${process.env.PICTURES}/${name}.png`});
-		assert.deepEqual(await flaws(p), [], name);
+		assert.deepEqual(await flaws(p, 'wcag22aa'), [], name);
 	}
 	async function record(p, role, event) {
 		const {status, body} = await school.record(p, role, {day: TODAY, ...event});
