@@ -26,7 +26,7 @@ export async function openEditor(fromDay, toDay, draw) {
 		conflicts = h('div'),
 		warn = warnOnce(),
 		undone = new Set(),
-		check = () => showConflicts(conflicts, {then: () => done(), day: dayOfNewBells || fromDay, hasNewBells: dayOfNewBells > 0});
+		check = () => showConflicts(conflicts, {then: () => renew(), day: dayOfNewBells || fromDay, hasNewBells: dayOfNewBells > 0});
 	async function load() {
 		const turn = ++asked,
 			timetable = await readTimetable(fromDay, toDay);
@@ -39,7 +39,7 @@ export async function openEditor(fromDay, toDay, draw) {
 		if (!(await pencil.finish())) throw Error(trouble.textContent || 'Нет связи со школой. Прошлое изменение ещё ждёт записи.');
 	}
 	/** @param {unknown[] | string} [text] */
-	async function done(text) {
+	async function renew(text) {
 		const known = conflicts.textContent;
 		await Promise.all([load(), check()]);
 		fill(said, text);
@@ -47,10 +47,15 @@ export async function openEditor(fromDay, toDay, draw) {
 		// The list may stand below a long week.
 		if (conflicts.textContent && conflicts.textContent !== known) conflicts.scrollIntoView({block: 'nearest'});
 	}
-	/** New bells may begin in another week than the open one. @param {number} day */
+	/** @param {unknown[] | string} [text] */
+	function done(text) {
+		dayOfNewBells = 0;
+		return renew(text);
+	}
+	/** New bells may begin in another week than the open one. The list stays there until the next form. @param {number} day */
 	function afterBells(day) {
 		dayOfNewBells = day;
-		return done();
+		return renew();
 	}
 	/** @param {Error} error */
 	const complain = error => fill(trouble, error.message);
