@@ -8,7 +8,7 @@ import {button, choice, daySpan, fill, h, heads, initials, join} from '../lib/ui
 import {overlap} from '../staff/substitute.js';
 import {wholeDaysForm} from './forms.js';
 import {teachersOfSubject} from './free.js';
-import {needsTeacher, shortName, teachersOf} from './lessons.js';
+import {combinedOf, needsTeacher, shortName, teachersOf} from './lessons.js';
 import {otherSubstitute} from './menu.js';
 import {popup, popupForm, showLater} from './popup.js';
 import {CHANGES_MAX, eventsOf, lostDaysText, substitutionsText, takeDaysBack, without} from './take_back.js';
@@ -151,11 +151,16 @@ export function absenceLink(absence, name, then) {
 	];
 }
 
-/** Of two lessons at one time a teacher takes the first, and those that are joined with it. @param {Lesson[]} lessons @param {string} person */
+/**
+ * Of two lessons at one time a teacher takes the first, and those that are joined with it. She takes a combined class whole or
+ * not at all. The screen's timetable lacks the later days, so the node's `freeTeachers` decides, and not canTake().
+ * @param {Lesson[]} lessons @param {string} person
+ */
 function lessonsFor(lessons, person) {
 	const /** @type {Lesson[]} */ taken = [];
-	for (const l of lessons)
-		if (l.freeTeachers?.includes(person) && taken.every(x => !overlap(x, l) || x.joinedPages?.includes(l.page.page))) taken.push(l);
+	const fits = (/** @type {Lesson} */ l) =>
+		l.freeTeachers?.includes(person) && taken.every(x => x === l || !overlap(x, l) || x.joinedPages?.includes(l.page.page));
+	for (const l of lessons) if (combinedOf({lessons}, l).every(fits)) taken.push(l);
 	return taken;
 }
 

@@ -93,13 +93,13 @@ export const haveSamePupils = (a, b) => /** @type {const} */ (['classId', 'group
 export const areSisterGroups = (a, b) =>
 	+a.group > 0 && +b.group > 0 && a.subject === b.subject && !!a.classIds?.some((/** @type {string} */ id) => isOfClass(b, id));
 
-/** The other lessons that take place at the same time. @param {Timetable} timetable @param {Lesson} l */
+/** The other lessons that take place at the same time. @param {Pick<Timetable, 'lessons'>} timetable @param {Lesson} l */
 export const lessonsBeside = (timetable, l) =>
 	timetable.lessons.filter(x => !x.cancelled && overlap(x, l) && keyOf(x) !== keyOf(l));
-/** The lessons that the same teacher holds together with this one, in one room. @param {Timetable} timetable @param {Lesson} l */
+/** The lessons that the same teacher holds together with this one, in one room. @param {Pick<Timetable, 'lessons'>} timetable @param {Lesson} l */
 export const joinedWith = (timetable, l) =>
 	l.joinedPages ? lessonsBeside(timetable, l).filter(x => l.joinedPages?.includes(x.page.page)) : [];
-/** This lesson, and the others of its combined class that are still to be held. @param {Timetable} timetable @param {Lesson} l */
+/** This lesson, and the others of its combined class that are still to be held. @param {Pick<Timetable, 'lessons'>} timetable @param {Lesson} l */
 export const combinedOf = (timetable, l) => [
 	l,
 	...joinedWith(timetable, l).filter(x => ownTeacherOf(x) === ownTeacherOf(l) && !+x.lesson)
