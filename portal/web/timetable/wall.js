@@ -1,10 +1,11 @@
 // The sheet for the wall: what differs from the timetable on one day. Everybody reads it, so it names no child, nobody who is
 // away, and no reason.
-import {clock, dayText, now, today, WD, weekday, when} from '../lib/dates.js';
+import {SHIFT_NAMES, shiftOn} from '../lib/bells.js';
+import {addDays, clock, dayText, now, today, WD, weekday, when} from '../lib/dates.js';
 import {me, ROLE, school} from '../lib/me.js';
 import {byText, h, heads, join} from '../lib/ui.js';
 import {isOffBells} from './clashes.js';
-import {calendarDay, fullDay} from './days.js';
+import {calendarDay, fullDay, weekdayOfLessons} from './days.js';
 import {
 	hasOtherRoom,
 	heldInstead,
@@ -15,7 +16,8 @@ import {
 	isRequired,
 	needsTeacher,
 	neighboursOf,
-	shortName
+	shortName,
+	startOf
 } from './lessons.js';
 import {BOTH_GROUPS, classesText, groupText, holderNames, movedFromText, roomText, startText, subjectOf, togetherText} from './names.js';
 
@@ -65,6 +67,16 @@ function lessonCells(timetable, l) {
 	];
 }
 
+/** A change of shift may be dated in the holidays, so it is told on the first school day. @param {import('../lib/me.js').Class} klass @param {number} day @param {Lesson[]} lessons */
+function shiftText(klass, day, lessons) {
+	const isOff = (/** @type {number} */ d) => calendarDay(d, klass)?.noLessons || weekdayOfLessons(d, klass) > (school.year.weekDays || 6),
+		[first] = lessons.filter(l => !l.cancelled && isRequired(l)).sort((a, b) => startOf(a) - startOf(b));
+	let before = addDays(day, -1);
+	while (isOff(before)) before = addDays(before, -1);
+	if (isOff(day) || before < school.year.firstDay || shiftOn(klass, before) === shiftOn(klass, day)) return '';
+	return join([`Теперь ${SHIFT_NAMES[shiftOn(klass, day)].toLowerCase()}`, first?.toMinute && `Уроки с ${startText(first)}`], '. ');
+}
+
 /** @param {Timetable} timetable @param {import('../lib/me.js').Class} klass @param {number} day */
 function classRows(timetable, klass, day) {
 	const {noLessons, asWeekday} = calendarDay(day, klass) || {},
@@ -74,6 +86,7 @@ function classRows(timetable, klass, day) {
 		ofAll = join(
 			[
 				noLessons && 'Уроков нет',
+				shiftText(klass, day, lessons),
 				lessons.some(l => l.remote) && 'Дистанционно',
 				asWeekday && asWeekday % 7 !== weekday(day) && `Уроки за ${WD[asWeekday % 7]}`
 			],
