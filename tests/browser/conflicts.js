@@ -102,6 +102,23 @@ async function tellsAfterAnHourIsChanged() {
 	await deputy.waitForSelector('.conflicts', {state: 'detached'});
 }
 
+async function saysFromTheSecondLesson() {
+	const {lessons} = await timetable({teacher: SOKOLOVA}),
+		second = lessons.find(l => l.day === FRIDAY && l.slot === 2),
+		hours = slot => [1, 2, 3, 4, 5].map(weekday => ({weekday, slot, room: second.room}));
+	await record({day: FRIDAY, lessonMoved: {page: second.page.page, slot: 2, toDay: FRIDAY, toSlot: 6}});
+	await school.go(deputy, `plan/wall/${FRIDAY}`);
+	await school.reload(deputy);
+	assert.match(plain(await deputy.innerText('.wall li')), /со 2-го урока/);
+	await record({timetableSet: {page: second.page.page, hours: hours(2).slice(0, 4)}});
+	await school.go(deputy, 'control');
+	await school.reload(deputy);
+	await deputy.waitForSelector('.conflicts');
+	assert.match((await rows()).join('\n'), /урок перенесён со 2-го, но в это время/);
+	await pressInList('Снять перенос');
+	await record({timetableSet: {page: second.page.page, hours: hours(2)}});
+}
+
 async function takesBackWithTheAbsence() {
 	const set = {absent: SOKOLOVA, substitute: AGEEVA, page: '502'};
 	await record(
@@ -159,6 +176,7 @@ async function tellsAfterNewBells() {
 	const tests = [
 		['«Ждёт вас» has each conflict with the button that ends it', endsEachConflict],
 		['the form of an hour shows the change that it has left without a lesson', tellsAfterAnHourIsChanged],
+		['a lesson is moved «со 2-го», on the wall and in the list', saysFromTheSecondLesson],
 		['a shorter absence takes its later substitutions back in the same entry', takesBackWithTheAbsence],
 		['one teacher takes all lessons of a combined class', givesACombinedClassToOne],
 		['a second shift lacks bells, and both forms of bells show the list', tellsAfterNewBells]

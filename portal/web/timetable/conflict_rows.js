@@ -5,6 +5,7 @@ import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {classOf, me} from '../lib/me.js';
 import {initials, join, many, pageName} from '../lib/ui.js';
 import {areSisterGroups, keyOf} from './lessons.js';
+import {withSlot} from './names.js';
 import {CHANGES_MAX, eventsOf, lostDaysText, substitutionsText, takeDaysBack, voidOf} from './take_back.js';
 
 /**
@@ -130,8 +131,8 @@ function goneRow(conflicts) {
 			events: eventsOf(changes.map(change => ({events: [voidOf(change)]})))
 		};
 	if (l.movedToDay) {
-		const from = l.movedToDay === l.day ? `${l.slot}-го, но в это время` : `${dayText(l.day)}, но в тот день`;
-		return {...row, text: `: урок перенесён с ${from} его уже нет`, details: changes.length > 1 ? left : ''};
+		const from = l.movedToDay === l.day ? `${withSlot(l.slot)}-го, но в это время` : `с ${dayText(l.day)}, но в тот день`;
+		return {...row, text: `: урок перенесён ${from} его уже нет`, details: changes.length > 1 ? left : ''};
 	}
 	if (lessons.length === 1) return {...row, text: `: ${l.slot}-го урока уже нет`, details: left};
 	return {
