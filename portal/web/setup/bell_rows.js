@@ -21,8 +21,17 @@ const continues = (set, earlier) =>
 	set.name === earlier.name &&
 	school.classes.every(c => set.classIds?.includes(c.classId) || !isOwnSet(earlier, c, set.day));
 
-/** Named bells keep their row when classes come and go. @param {BellSet} set @returns {Owner} */
+// Each cell of the table asks for owners. They hold until the school is read anew, or shown in another year.
+let known = {of: school.of, owners: /** @type {Map<Api.EventRef, Owner>} */ (new Map())};
+/** @param {BellSet} set @returns {Owner} */
 function rowOwnerOf(set) {
+	if (known.of !== school.of) known = {of: school.of, owners: new Map()};
+	const owner = known.owners.get(set.ref) || findRowOwner(set);
+	known.owners.set(set.ref, owner);
+	return owner;
+}
+/** Named bells keep their row when classes come and go. @param {BellSet} set @returns {Owner} */
+function findRowOwner(set) {
 	const sets = set.name ? bellSets() : [],
 		place = sets.findIndex(other => school.position(other) === school.position(set)),
 		before = sets.slice(0, place).findLast(earlier => continues(set, earlier));
