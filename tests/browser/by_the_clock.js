@@ -33,6 +33,8 @@ async function week() {
 	assert.deepEqual(await texts(lesson(CHEMISTRY, 16, 3).locator('.about b')), ['10:25–11:05']);
 	assert.match(await says(CLUB, 16, 10), /^Шахматы 7А, каб\. 8 15:30–17:00 кружок ✓ записан Были 1 из 2$/);
 	assert.match(await says(HISTORY, 19, 5), /каб\. 42 вместо 17/);
+	// A narrow cell is cut at its end, so another room stands before the state.
+	assert.match(await says(READING, 18, 1), /13:30 каб\. 5 вместо 3\. \p{L}/u);
 	assert.match(await says(HISTORY, 20, 9), /9-й урок/);
 	assert.match(await says(ALGEBRA, 18, 2), /9:15 не записан/);
 	assert.match(await says(READING, 18, 2), /14:20$/);

@@ -171,6 +171,31 @@ async function changesTheRoom() {
 	assert.equal(await rooms(HISTORY), '35,35');
 }
 
+async function tellsOfShiftsAndDistanceOnTheWall() {
+	needs('a club');
+	const [saturday, monday, tuesday] = [20261212, 20261214, 20261215],
+		wall = async day => {
+			await school.go(deputy, `plan/wall/${day}`);
+			return (await wallRows(deputy)).map(cells => cells.join('|'));
+		};
+	await record(
+		{day: saturday, classShiftSet: {classId: '51', shift: 2}},
+		{day: tuesday, calendarDaySet: {asWeekday: 2, remote: true, classIds: ['61']}},
+		{day: tuesday, lessonRoomSet: {page: HISTORY_PAGE, slot: 4, room: '77'}}
+	);
+	await school.reload(deputy);
+	assert.deepEqual(await wall(monday), ['5А|все||Теперь вторая смена. Уроки с 13:30, по расписанию|']);
+	await picture('wall-shift');
+	assert.deepEqual(await wall(tuesday), ['6А|все||Дистанционно|', '6А|4|15:45|История|Титов А. Н.||']);
+	assert.doesNotMatch(await deputy.textContent('.wall'), /каб\./);
+}
+
+async function countsACombinedClassOnce() {
+	await school.go(deputy, 'teaching');
+	// She has three subjects of five hours in each of two classes.
+	assert.match((await texts(deputy, '.lines .pair')).join('\n'), /Магомадова М\. М\.\s*15\b/);
+}
+
 async function undoesWhatGoesTogether() {
 	needs('a club');
 	await record(away(ENGLISH, MONDAY), away(COMBINED, MONDAY), away(MATHS, MONDAY));
@@ -225,6 +250,11 @@ async function respectsBellsThatDiffer() {
 	const free = await texts(deputy, '.popup .offers tbody th');
 	assert.ok(free.some(name => /Титов/.test(name)) && !free.some(name => /Белова/.test(name)), free.join());
 	await deputy.keyboard.press('Escape');
+	// She is free for three of the six lessons, but one of them is half of a combined class.
+	await deputy.click(`[data-key="all/${COMBINED}"]`);
+	await deputy.waitForSelector('.popup .offers');
+	assert.match(plain(await deputy.locator('.popup .offers tr', {hasText: 'Белова'}).innerText()), /2 из 6/);
+	await deputy.keyboard.press('Escape');
 	await record(bells('91', [530, 575, 660]));
 	await school.reload(deputy);
 	await row(2, '5А').getByText('ещё').click();
@@ -253,6 +283,13 @@ async function namesWhatNewBellsHaveCombined() {
 	]);
 	await deputy.click('.bell-sets .act >> text=Отменить');
 	await deputy.waitForSelector('.combined li >> text=Хамидова', {state: 'detached'});
+	// A later form is about the open week again.
+	await inMenu(deputy, cellOf(deputy, FRIDAY, 2), 'Другой кабинет');
+	await deputy.getByLabel('Кабинет на этот день').fill('77');
+	const asked = deputy.waitForRequest(r => r.url().endsWith('/GetTimetable') && r.postDataJSON().conflicts);
+	await school.sends(deputy, () => deputy.click('.popup .go'));
+	assert.equal((await asked).postDataJSON().fromDay, TODAY);
+	await deputy.waitForSelector('.combined', {state: 'detached'});
 }
 
 async function warnsOfALessonAfterTheLastBell() {
@@ -300,6 +337,8 @@ async function dividesInMidYear() {
 		['new bells name the lessons that they have combined, also in a later week', namesWhatNewBellsHaveCombined],
 		['a substitute must be free for all of a combined class, and lessons that hardly overlap are not joined', respectsBellsThatDiffer],
 		['a lesson after the last bell is warned of, and then is a conflict', warnsOfALessonAfterTheLastBell],
+		['the wall tells of a new shift on its first school day, and of no room at a distance', tellsOfShiftsAndDistanceOnTheWall],
+		['«Нагрузка» counts the hours of a combined class once', countsACombinedClassOnce],
 		['groups that are formed in mid-year take the coming lessons of their class', dividesInMidYear]
 	];
 	const good = await run(tests, school.windows, setUp);

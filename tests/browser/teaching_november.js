@@ -103,6 +103,9 @@ const TODAY = 20261116;
 			'a club misses nobody, has no marks, makes nobody absent, and keeps a pupil who changes the class',
 			async () => {
 				needs('after the first lesson');
+				await school.go(deputy, 'groups');
+				await fillIn(deputy, {'По желанию': true, 'Без отметок': true});
+				assert.equal(await deputy.getByLabel('Вид занятий').inputValue(), 'SUBJECT_KIND_CLUB');
 				await school.go(deputy, 'groups/club');
 				assert.equal(await deputy.innerText('h1'), 'Новый кружок');
 				await fillIn(deputy, {Название: 'Шахматы', Классы: '5-7', Учитель: 'Котова Женя'});
@@ -121,6 +124,16 @@ const TODAY = 20261116;
 				await record(deputy, 'ROLE_DEPUTY', {day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}});
 				await record(deputy, 'ROLE_DEPUTY', {day: 20261117, pupilMoved: {pupil: 105, fromClass: 20266, toClass: 20267}});
 				assert.ok(await pageOf(105, 'Шахматы', 20261118));
+
+				// A cancellation that has lost its lesson makes the list of conflicts name the club.
+				const {page} = await pageOf(105, 'Шахматы'),
+					onWeekday = weekday => ({timetableSet: {page, hours: [{weekday, slot: 9, fromMinute: 900, toMinute: 960}]}});
+				for (const change of [onWeekday(4), {day: 20261119, lessonCancelled: {page, slot: 9}}, onWeekday(5)])
+					await record(deputy, 'ROLE_DEPUTY', change);
+				await school.go(deputy, 'control');
+				await school.reload(deputy);
+				const name = await deputy.locator('.conflicts td b', {hasText: 'Шахматы'}).innerText();
+				assert.equal(name.split('Шахматы').length, 2, name);
 			}
 		],
 		[

@@ -58,6 +58,7 @@ def fill(node, deputy):
            {"calendarDaySet": {"asWeekday": 1, "remote": True, "classIds": [32]}})
     record(node, deputy, "DEPUTY", 20261117, {"calendarDaySet": {"noLessons": True, "reason": "мороз"}})
     record(node, deputy, "DEPUTY", 20261119, {"lessonRoomSet": {"page": HISTORY, "slot": 5, "room": "42"}})
+    record(node, deputy, "DEPUTY", 20261118, {"lessonRoomSet": {"page": READING, "slot": 1, "room": "5"}})
     for page, slot, topic in ((ALGEBRA, 1, "Степени"), (CHEMISTRY, 3, "Соли"), (CLUB, 10, "Ладья")):
         absent = [{"pupil": UMAR, "code": "ATTENDANCE_CODE_ABSENT"}] if page == CLUB else []
         record(node, LAPINA, "SUBJECT_TEACHER", 20261116,
