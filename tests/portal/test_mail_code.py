@@ -47,10 +47,10 @@ def pass_day(portal):
     wait_for(lambda: Browser(portal, 77).sign_in("teacher")[0] == 200)
 
 
-def new_code(portal, mail):
+def new_code(portal, mail, login="Parent"):
     portal.move_clock(10 * MINUTE)
     portal.await_health()
-    assert ask(portal, "Parent")[0][0] == 200 and mail.wait_for(1)
+    assert ask(portal, login)[0][0] == 200 and mail.wait_for(1)
     return re.search(r"\d{4}-\d{4}-\d{4}", mail.messages.pop().text)[0]
 
 
@@ -195,13 +195,17 @@ def forgotten_login(portal, mail):
                  [Browser(portal, 77).sign_in(login, secret)[0] for login, secret in
                   (("papa@почта.рф", PASSWORD + "!"), ("father", PASSWORD + "!"), (typed, code))] == [200, 401, 401],
                  session)
-    count.expect("a login that looks like an address gets its code", gets_mail(portal, mail, "papa@почта.рф"))
+    count.expect("a login that looks like an address gets its code",
+                 Browser(portal, 77).sign_in("papa@почта.рф", new_code(portal, mail, "papa@почта.рф"))[0] == 200)
 
-    code = new_code(portal, mail)
     confirm(father, mail, FATHER, "PARENT@example.org")
-    count.expect("an address that two accounts share gets nothing, and opens neither",
-                 not gets_mail(portal, mail, "parent@example.org") and
-                 Browser(portal, 77).sign_in("parent@example.org", code)[0] == 401)
+    is_sent = gets_mail(portal, mail, "parent@example.org")
+    # An e-mail that is late still comes before those that are asked for later.
+    codes = [new_code(portal, mail, login) for login in ("parent", "papa@почта.рф")]
+    statuses = [Browser(portal, 77).sign_in(login, code)[0]
+                for own, code in zip(("parent", "papa@почта.рф"), codes) for login in ("parent@example.org", own)]
+    count.expect("an address that two accounts share gets nothing and opens neither, but their logins do",
+                 not is_sent and not mail.messages and statuses == [401, 200] * 2, (is_sent, statuses))
 
 
 def promotion_to_staff(school, portal, mail):
