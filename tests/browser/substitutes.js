@@ -329,6 +329,7 @@ async function dividesInMidYear() {
 	school = await open(process.argv[2]);
 	const tests = [
 		['a club gets its own times, and a change of past days is told', shapesTheSchool],
+		['«Нагрузка» counts the hours of a combined class once', countsACombinedClassOnce],
 		['three ill teachers with 13 lessons are settled by the proposals, on one sheet', settlesTheMorning],
 		["a teacher's week of two shifts is in the order of the clock", ordersByTheClock],
 		['a lesson goes to a free room for one day, and back', changesTheRoom],
@@ -338,7 +339,6 @@ async function dividesInMidYear() {
 		['a substitute must be free for all of a combined class, and lessons that hardly overlap are not joined', respectsBellsThatDiffer],
 		['a lesson after the last bell is warned of, and then is a conflict', warnsOfALessonAfterTheLastBell],
 		['the wall tells of a new shift on its first school day, and of no room at a distance', tellsOfShiftsAndDistanceOnTheWall],
-		['«Нагрузка» counts the hours of a combined class once', countsACombinedClassOnce],
 		['groups that are formed in mid-year take the coming lessons of their class', dividesInMidYear]
 	];
 	const good = await run(tests, school.windows, setUp);
