@@ -50,10 +50,13 @@ export function makeHints(page, grid, changed) {
 			pupils = book.pupils.filter((p, i) => missed(p.id, lesson) && onPage(p, lesson.day) && !pencil.has(p.id) && !hasMark(i)),
 			chosen = book.pupils[grid.at.i];
 		if (!pupils.length) return undefined;
+		const names = join(pupils.map(p => surname(book, p))),
+			pencilIn = () => page.pencil.set(lesson.place, new Map([...pencil, ...pupils.map(p => /** @type {const} */ ([p.id, ABSENT]))]));
 		return {
-			press: `Нет тех же: ${pupils.length}`,
-			names: join(pupils.map(p => surname(book, p))),
-			pencilIn: () => page.pencil.set(lesson.place, new Map([...pencil, ...pupils.map(p => /** @type {const} */ ([p.id, ABSENT]))])),
+			line: () => [h('span.dim', 'Не было: '), names],
+			remark: `До этого не было: ${names}`,
+			/** The text of the button, and its act. @type {(record: () => void) => [string, () => void]} */
+			answer: record => [`Нет тех же: ${pupils.length}`, () => pencilIn() && record()],
 			// It is there only while the cursor is at one of them.
 			sayHere: pupils.includes(chosen) ? () => here.add(`${lesson.place}/${chosen.id}`) && changed() : undefined
 		};

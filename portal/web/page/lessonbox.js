@@ -88,9 +88,7 @@ export function makeLessonBox(page, lessons, host) {
 		drawnTop = '',
 		drawnSome = '';
 
-	/** @param {{pencilIn: () => unknown}} [offer] It is the one that the pressed button has shown. */
-	function takeRoll(offer) {
-		offer?.pencilIn();
+	function takeRoll() {
 		lessons.takeRoll(host.lesson());
 		host.leave();
 		host.changed();
@@ -106,11 +104,9 @@ export function makeLessonBox(page, lessons, host) {
 		if (open && !open.isReady()) return;
 		if (!l.attendanceTaken && !page.pencil.get(l.place)?.size && areAllThere === undefined) {
 			const n = host.book().pupils.filter(p => onPage(p, l.day)).length,
-				offer = host.offer?.(),
-				/** @type {[string, () => void][]} */
-				same = offer ? [[offer.press, () => offer.pencilIn() && save()]] : [];
-			host.ask(join([n > 1 ? `На уроке были все ${n}?` : 'Ученик был на уроке?', offer && `До этого не было: ${offer.names}`], ' '), [
-				...same,
+				offer = host.offer?.();
+			host.ask(join([n > 1 ? `На уроке были все ${n}?` : 'Ученик был на уроке?', offer?.remark], ' '), [
+				...(offer ? [offer.answer(save)] : []),
 				[n > 1 ? 'Да, все' : 'Да', () => save(true)],
 				['Отмечу позже', () => save(false)]
 			]);
@@ -211,10 +207,10 @@ export function makeLessonBox(page, lessons, host) {
 				'span',
 				h('span.dim', `${state === 'записана' ? '✓ ' : ''}Перекличка ${state}`),
 				(names || isTaken) && h('b', names || 'Все на месте'),
-				offer && h('b', h('span.dim', 'Не было: '), offer.names)
+				offer && h('b', offer.line())
 			),
-			offer && button(offer.press, () => takeRoll(offer)),
-			!isTaken && button(press, () => takeRoll()),
+			offer && button(...offer.answer(takeRoll)),
+			!isTaken && h('button', {onclick: takeRoll}, press),
 			host.toPupils?.(l)
 		);
 	}

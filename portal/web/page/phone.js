@@ -104,12 +104,12 @@ export function makePhone(page, grid, write, panel, offerOf) {
 		lastKeys[0].hidden = !!offer?.sayHere && !grid.at.draft && !cellText(grid.cell());
 		lastKeys[1].hidden = !offer?.sayHere;
 		// One press concerns also the pupils who are out of view.
-		fill(named, offer ? [h('span.dim', 'Не было: '), offer.names] : roll?.isTaken && !done && rollText(grid.book(), roll.codes));
+		fill(named, offer ? offer.line() : roll?.isTaken && !done && rollText(grid.book(), roll.codes));
 		if (!l || !roll) return;
 		const when = `${WD[weekday(l.day)]} ${l.day % 100}${l.slot ? `, ${l.slot}-й урок` : ''}`,
 			isRemote = grid.book().remoteDays.some(remote => remote.day === l.day),
 			absent = roll.codes.filter((/** @type {string[]} */ [, code]) => code === ABSENT).length,
-			toRoll = (/** @type {string} */ look) => button(roll.press, () => panel.takeRoll(), look),
+			toRoll = (/** @type {string} */ look) => button(roll.press, panel.takeRoll, look),
 			toForm = (/** @type {string} */ look) => button('Тема и задание', () => turn('form'), look);
 		fill(
 			head,
@@ -130,7 +130,7 @@ export function makePhone(page, grid, write, panel, offerOf) {
 			);
 		else if (l.day > today()) fill(dock, toForm('button.go'));
 		else if (offer)
-			fill(dock, button(offer.press, () => panel.takeRoll(offer), 'button.go'), toRoll('button.wraps'), button('Тема', () => turn('form')));
+			fill(dock, button(...offer.answer(panel.takeRoll), 'button.go'), toRoll('button.wraps'), button('Тема', () => turn('form')));
 		else if (may && !roll.isTaken) fill(dock, toRoll('button.go'), toForm('button'));
 		else if (may && done) fill(dock, h('p', h('button.quiet', {onclick: () => turn('form')}, done, h('small', 'Тема и задание'))), onward(l));
 		else
