@@ -210,6 +210,14 @@ def planned_works(count, node, portal, browser, path):
         count.expect("and once on paper", page.count(f"По плану: диктант. &lt;Дроби {after}&gt;") == 1)
 
 
+def day_off(count, node, portal, browser, path):
+    record(node, DEPUTY, "DEPUTY", {"day": day(), "calendarDaySet": {"noLessons": True, "reason": "мороз <30>"}})
+    titles = [event["SUMMARY"] for uid, event in week_of(fetch(portal, path)[1]).items() if f"{day()}-off" in uid]
+    count.expect("the calendar names a day off", titles == ["Уроков нет: мороз <30>"], titles)
+    page = browser.ask("GET", f"/paper/diary/{PUPIL}/{day()}/ROLE_GUARDIAN")[1].decode()
+    count.expect("and so does the paper", page.count("Уроков нет: мороз &lt;30&gt;") == 1)
+
+
 def endings(count, node, portal, mother, path):
     def link(**more):
         linked = {"guardian": GUARDIAN, "pupil": PUPIL, "guardianKind": "GUARDIAN_KIND_PARENT", **more}
@@ -266,6 +274,7 @@ def main():
             contents(count, node, portal, path)
             on_paper(count, mother)
             planned_works(count, node, portal, mother, path)
+            day_off(count, node, portal, mother, path)
         with Portal(node, directory) as portal:
             count.expect("another portal of the school takes the address", fetch(portal, path)[0] == 200)
             endings(count, node, portal, portal.signed_in(GUARDIAN, "мать"), path)

@@ -29,6 +29,8 @@ LATER_EVENTS = {
     "half_year_marks_set": "the means of the half-year in quarters II and IV, and no final mark in I and III",
     "class_shift_set": "the new times of the lessons; ClassFormed stays as it was recorded",
     "lesson_room_set": "the new room of the lesson",
+    "days_progress": "nothing: an older portal goes on with the notices of cancelled and moved lessons",
+    "families_unreached": "nothing: it is only about notices that an older portal does not send",
 }
 
 
