@@ -6,6 +6,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/notices.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/diary_changes.h"
 #include "journal/reads/diary_hours.h"
 #include "journal/reads/diary_missed.h"
 #include "journal/reads/diary_works.h"
@@ -208,7 +209,8 @@ static int read_hours(struct diary *d)
     d->reply->was_conditional = was_conditional(d);
     d->reply->calendar_made_at_ms =
         address != NULL && !contacts_is_hidden(d->source, address) ? address->recorded_at_ms : 0;
-    return diary_hours_read(d->source, d->pupil, days, &d->lines, d->reply)
+    return diary_hours_read(d->source, d->pupil, days, &d->lines, d->reply) &&
+            diary_changes_read(d->source, d->pupil, days, d->reply)
         ? STATUS_OK
         : reading_no_memory(d->reading);
 }

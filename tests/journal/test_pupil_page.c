@@ -121,6 +121,38 @@ static void a_voided_mark_is_told_to_those_who_ask(void **state)
         diary->voided_marks[0]->voided_at_ms > diary->voided_marks[0]->mark->recorded_at_ms);
 }
 
+static const Zhurnal__V1__GetDiaryResponse *week_of_anna(struct rules_fixture *f, uint64_t as_of)
+{
+    Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
+    request.pupil = ANNA;
+    request.from_day = MONDAY;
+    request.to_day = MONDAY + 6;
+    request.with_hours = true;
+    request.as_of_index = as_of;
+    return views_read_as(f, GUARDIAN, 0, VIEWS_CALL(get_diary, reads_get_diary), &request);
+}
+
+static void a_diary_lists_only_its_own_marks_that_were_taken_back(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    const struct rules_event lesson = STORY(f, TEACHER, MONDAY,
+        "{'lesson_held': {'lesson': %d, 'page': %d, 'slot': 1, 'topic': 'Дроби'}}", LESSON, PAGE);
+    STORY(f, TEACHER, MONDAY, STORY_MARK, BORIS, LESSON, 5);
+    const struct rules_event hers = STORY(f, TEACHER, MONDAY, STORY_MARK, ANNA, LESSON, 2);
+    STORY(f, TEACHER, MONDAY,
+        "{'entry_corrected': {'ref': %s, 'reason': 1, 'mark': {'mark_kind': 1, 'number': 3}}}",
+        story_ref(hers));
+    const uint64_t before = f->ledger.last;
+    assert_int_equal(week_of_anna(f, 0)->n_changes, 0);
+    assert_int_equal(story_void(f, TEACHER, MONDAY, lesson), 0);
+    assert_int_equal(week_of_anna(f, before)->n_changes, 0);
+    const Zhurnal__V1__GetDiaryResponse *diary = week_of_anna(f, 0);
+    assert_int_equal(diary->n_changes, 1);
+    assert_int_equal(diary->changes[0]->day, MONDAY);
+    assert_int_equal(diary->changes[0]->mark->number, 3);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -132,6 +164,8 @@ int main(void)
             the_heads_record_a_reason_from_level_12_on, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_voided_mark_is_told_to_those_who_ask, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            a_diary_lists_only_its_own_marks_that_were_taken_back, rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
