@@ -217,7 +217,7 @@ async function wrongCopies() {
 				needs('later one request');
 				await cut(mother, 20.5, `home/${UMAR}`);
 				assert.match(await mainText(mother), /Сегодня, среда 9 декабря.*Алгебра/);
-				for (const [place, text] of [[`week/${UMAR}`, /Физика/], [`subjects/${UMAR}`, /III/], [`subjects/${UMAR}/${TODAY}`, /Английский/], [`missed/${UMAR}/${TODAY}`, /18 ноября пропущен 1 урок/], ['home', /Завтра, четверг 10 декабря Умар.*Амина/], ['messages', /Добрый день/]]) {
+				for (const [place, text] of [[`week/${UMAR}`, /Физика/], [`subjects/${UMAR}`, /III/], [`subjects/${UMAR}/${TODAY}`, /Английский/], [`missed/${UMAR}/${TODAY}`, /18 ноября пропущен 1 урок/], ['home', /Умар на завтра.*Амина на завтра/], ['messages', /Добрый день/]]) {
 					await go(mother, place);
 					assert.match(await mainText(mother), text);
 				}

@@ -62,21 +62,25 @@ async function crossedCaptions() {
 				await record(lapina, {workPlanned: {page: HISTORY, dueDay: TOMORROW, workKind: 'WORK_KIND_TEST', title: 'Смута'}});
 				await record(lapina, {homeworkSet: {lesson: `${ALGEBRA}18`, dueDay: TOMORROW, text: 'Сочинение'}});
 				await record(deputy, {day: TOMORROW, lessonCancelled: {page: SPORT, slot: 1}}, 'DEPUTY');
-				await mother.waitForSelector('.child .warn');
+				await mother.waitForSelector('.changed .warn');
 				await mother.check('[aria-label="Сделано: Алгебра"]');
-				assert.deepEqual((await texts('.dday h2, .child')).slice(0, 7), [
+				assert.deepEqual(await texts('.dday h2, .dday li > div'), [
 					'Сегодня, среда 18 ноября',
-					'Амина 18:00–19:40',
+					'Амина до 19:40',
 					'Завтра, четверг 19 ноября',
-					'Умар с 9:15 до 12:20 сделано 1 из 2',
-					'Амина 18:00–18:40',
-					'В пятницу 20 ноября',
-					'Хава сделано 0 из 1'
+					'Умар к 9:15 До 12:20. 1-й урок отменён. История: контрольная работа.',
+					'Хава'
 				]);
-				assert.deepEqual((await texts(`#d${TOMORROW} li`)).slice(1, 4).map(line => line.replaceAll(' новое', '')), [
+				assert.deepEqual((await texts('.child')).slice(0, 4), [
+					'Амина на сегодня',
+					'Умар на завтра сделано 1 из 2',
+					'Амина на завтра',
+					'Хава на пятницу сделано 0 из 1'
+				]);
+				assert.deepEqual((await texts('.tasks:has-text("Умар") li')).slice(1, 4).map(line => line.replaceAll(' новое', '')), [
 					'Алгебра № 498, 505 (а, б) Сочинение',
 					'История Контрольная работа Смута',
-					'1-й урок отменён. Физика: задание ещё не записано'
+					'Физика: задание ещё не записано'
 				]);
 				await show(`subjects/${UMAR}`);
 				assert.ok((await texts('.subjects em')).includes('Контрольная работа: Смута, 19 ноября'));
@@ -107,7 +111,11 @@ async function crossedCaptions() {
 				for (const slot of [2, 1])
 					await record(lapina, {day: YESTERDAY, markSet: {pupil: UMAR, work: '9002', slot, mark: {markKind: 'MARK_KIND_NUMBER', number: 2 * slot}}});
 				await show('home');
-				assert.deepEqual(await texts('.fresh li'), ['Н Умар пропуск, весь день. Причина неизвестна', '2/4 Умар история, диктант, вчера']);
+				assert.deepEqual(await texts('.fresh li'), [
+					'Н Умар пропуск, весь день. Причина неизвестна',
+					'чт 19 Умар физкультура, урок отменён',
+					'2/4 Умар история, диктант, вчера'
+				]);
 				await look('all');
 			}
 		],
@@ -117,13 +125,13 @@ async function crossedCaptions() {
 				needs('a held lesson');
 				const exceptions = [{pupil: UMAR, code: 'ATTENDANCE_CODE_LATE', lateMinutes: 5}];
 				await record(lapina, {day: YESTERDAY, attendanceTaken: {lesson: `${HISTORY}17`, exceptions}});
-				await show('home');
-				await mother.click('text=Ребёнок заболел');
+				await show('home/all/ill');
 				await mother.waitForSelector('.ill');
 				assert.equal(await mother.locator('.ill input:checked').count(), 0);
 				await mother.getByLabel('Умар').check();
 				await school.sends(mother, () => mother.click('.ill .go'));
 				await mother.waitForSelector('.home:has(.child) .reported');
+				assert.deepEqual(await texts('.reported div > p'), ['Умар пропуск'], 'his lessons are over');
 				await show(`week/${UMAR}`);
 				assert.deepEqual(await texts('.missed:not(.asks)'), ['Пропущен весь день За II четверть 3 урока Семья сообщила причину']);
 				await record(lapina, {absenceExcused: {pupil: UMAR, fromDay: TODAY, absenceReason: 'ABSENCE_REASON_ILLNESS'}}, 'CLASS_TEACHER');
@@ -139,7 +147,7 @@ async function crossedCaptions() {
 			}
 		],
 		[
-			'an excuse calms the absences of its day, and a lateness stays amber',
+			'neither an excused absence nor a lateness is amber',
 			async () => {
 				needs('the list of absences');
 				const exceptions = [{pupil: UMAR, code: 'ATTENDANCE_CODE_LATE'}];
@@ -147,7 +155,7 @@ async function crossedCaptions() {
 				await record(lapina, {attendanceTaken: {lesson: '9003', exceptions}});
 				await show(`home/${UMAR}`);
 				assert.deepEqual(await texts(`.fresh [href$="${TODAY}"] b.aside`), ['Н', 'ОП']);
-				assert.deepEqual(await texts(`.fresh [href$="${TODAY}"] .warn`), ['ОП']);
+				assert.deepEqual(await texts(`.fresh [href$="${TODAY}"] .warn`), []);
 			}
 		],
 		[
@@ -160,7 +168,7 @@ async function crossedCaptions() {
 			}
 		],
 		[
-			'a test at a cancelled lesson is shown once, also at level 11, where the node gives it no hour',
+			'a test at a cancelled lesson is named once, and not as due, also at level 11, where the node gives it no hour',
 			async () => {
 				const day = 20261125,
 					withoutHour = diary => ({...diary, hours: diary.hours?.filter(hour => hour.slot)});
@@ -169,7 +177,7 @@ async function crossedCaptions() {
 					const restore = await alter(mother, 'GetDiary', change);
 					await show(`week/${UMAR}/${day}`);
 					await restore();
-					assert.deepEqual(await texts(`#d${day} .what:has(.test)`), ['Алгебра Контрольная работа']);
+					assert.deepEqual(await texts(`#d${day} .what:has-text("Контрольная")`), ['Алгебра урока нет Контрольная работа: в этот день не состоится']);
 				}
 			}
 		],

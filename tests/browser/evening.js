@@ -51,9 +51,10 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			async () => {
 				assert.ok((await bytes(mother)) <= 100000);
 				await go(mother, `home/${UMAR}`);
-				assert.deepEqual(await texts(mother, '.dday h2, .dday .times'), [
+				assert.deepEqual(await texts(mother, '.dday h2, .dday li, .child'), [
 					'Завтра, четверг 19 ноября',
-					'Школа с 8:30 до 12:20 сделано 0 из 2'
+					'Умар к 8:30 До 12:20. Не придёт',
+					'Уроки на завтра сделано 0 из 2'
 				]);
 				const [sport, english, ...rest] = await texts(mother, '.hour');
 				assert.match(sport, /^1-й 8:30 Физкультура спортзал /);
@@ -84,7 +85,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await go(mother, `home/${UMAR}`);
 				const substitutionSet = {absent: LAPINA, substitute: SUBSTITUTE, fromDay: TOMORROW, toDay: TOMORROW, page: ALGEBRA};
 				await record(deputy, 'DEPUTY', {day: TOMORROW, lessonCancelled: {page: SPORT, slot: 1}});
-				await mother.waitForSelector('.times .warn >> text=9:15');
+				await mother.waitForSelector('.changed .warn >> text=9:15');
 				await record(deputy, 'DEPUTY', {day: TOMORROW, lessonMoved: {page: HISTORY, slot: 4, toDay: 20261121, toSlot: 1}});
 				await mother.waitForSelector('.hour >> text=урок перенесён');
 				await record(deputy, 'DEPUTY', {day: TOMORROW, substitutionSet});
@@ -113,15 +114,15 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 					note = request => request.url().endsWith('/Append') && sent.push(request.url());
 				mother.on('request', note);
 				await mother.check('[aria-label="Сделано: Алгебра"]');
-				assert.deepEqual(await texts(mother, '.times output'), ['сделано 1 из 2']);
+				assert.deepEqual(await texts(mother, '.child output'), ['сделано 1 из 2']);
 				await reload(mother);
 				await go(mother, 'week');
 				assert.ok(await mother.isChecked('[aria-label="Сделано: Алгебра"]'));
 				mother.off('request', note);
 				assert.deepEqual(sent, []);
 				const pupil = await visit('pupil', PHONE);
-				assert.deepEqual(await texts(pupil, '.kids, .times output'), ['Умар, 7А', 'сделано 0 из 2']);
-				assert.equal(await pupil.locator('text=Подписать дневник').count(), 0);
+				assert.deepEqual(await texts(pupil, '.kids, .child output'), ['Умар, 7А', 'сделано 0 из 2']);
+				assert.equal(await pupil.locator('text=/Подписать|Не.придёт/').count(), 0);
 				await pupil.context().close();
 			}
 		],
@@ -129,13 +130,13 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			'a late shift sees today until its last bell, and a class without a timetable its homework',
 			async () => {
 				await go(mother, `home/${AMINA}`);
-				assert.deepEqual(await texts(mother, '.dday h2, .dday .times'), ['Сегодня, среда 18 ноября', 'Школа с 18:00 до 19:40']);
+				assert.deepEqual(await texts(mother, '.dday h2, .dday li p'), ['Сегодня, среда 18 ноября', 'Амина до 19:40']);
 				await mother.click('.other >> text=Хава');
 				await mother.waitForSelector('text=Формулы');
-				assert.deepEqual(await texts(mother, '.dday h2, .hour'), [
-					'В пятницу 20 ноября',
+				assert.deepEqual(await texts(mother, '.child .dim, .hour'), [
+					'на пятницу',
 					'Химия Формулы',
-					'В понедельник 23 ноября',
+					'на понедельник',
 					'Химия Задача 3'
 				]);
 				await check(mother, 'home-without-timetable');
@@ -169,6 +170,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await mother.waitForSelector('.other:has-text("Умар") .dot');
 				await anew(`home/${UMAR}`);
 				await mother.waitForSelector('.fresh .envelope');
+				await mother.click('.fresh button');
 				assert.deepEqual((await texts(mother, '.fresh li')).slice(0, 4), [
 					'Лапина В. С. В пятницу едем в музей.',
 					'долг Алгебра ответ на уроке',
@@ -177,7 +179,6 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				]);
 				assert.deepEqual(await texts(mother, '.bar nav .unread'), ['1 не прочитано']);
 				await check(mother, 'home-with-news');
-				await mother.click('.fresh button');
 				await mother.waitForSelector('.fresh >> text=Путает формы');
 				await mother.click('.fresh >> text=музей');
 				await mother.waitForSelector('.says >> text=музей');
@@ -264,7 +265,8 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 					await tick.hover();
 					await press.down();
 					await redrawn(tick, () => write('Зайдите в школу.'));
-					assert.ok(await tick.evaluate(el => el === document.activeElement));
+					// A message redraws the screen twice, so the focus is read in one step.
+					assert.equal(await mother.evaluate(() => document.activeElement.getAttribute('aria-label')), 'Сделано: Английский язык');
 					await press.up();
 					assert.equal(await tick.isChecked(), !before);
 				}
@@ -372,13 +374,14 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			async () => {
 				const lapina = await visit('lapina', PHONE);
 				await go(mother, `home/${UMAR}`);
-				await mother.click('text=Ребёнок заболел');
+				await mother.click('.day-rows button');
+				await mother.click('dialog >> text=Другие дни');
 				await mother.click('text=/До.конца недели/');
 				await mother.fill('main textarea', 'Вызвали <b>врача</b>.');
 				await check(mother, 'ill');
 				await school.sends(mother, () => mother.click('text=/Сообщить в.школу/'));
 				await mother.locator('.reported', {hasText: /не.подтвердил/}).waitFor();
-				assert.deepEqual(await texts(mother, '.reported h2'), ['Умар болеет, 18–20 ноября']);
+				assert.deepEqual(await texts(mother, '.reported div > p, .reported p + small'), ['Умар не придёт', '18–20 ноября, болезнь']);
 				await check(mother, 'ill-sent');
 
 				const exceptions = [{pupil: UMAR, code: 'ATTENDANCE_CODE_ABSENT'}];
@@ -477,7 +480,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				for (let day = 20261118; day <= 20261204; day = day === 20261130 ? 20261201 : day + 1)
 					await record(deputy, 'DEPUTY', {day, calendarDaySet: {noLessons: true, classIds: ['32']}});
 				await go(mother, `home/${AMINA}`);
-				assert.deepEqual(await texts(mother, '.ahead > .calm, .dday h2'), [
+				assert.deepEqual(await texts(mother, '.day-rows > .calm, .dday h2'), [
 					'Каникулы. В школу 9 декабря.',
 					'В среду 9 декабря'
 				]);

@@ -59,7 +59,7 @@ const texts = async (p, selector) => (await p.locator(selector).allInnerTexts())
 				await look(lapina, 'changing');
 				await sends(lapina, () => lapina.click('.reported >> text=Записать'));
 				await mother.waitForSelector('.reported >> text=/записала иначе/');
-				assert.match((await texts(mother, '.reported'))[0], /^Умар: болезнь, 17 ноября.*Ещё болеет/);
+				assert.match((await texts(mother, '.reported'))[0], /^Умар пропуск 17 ноября, болезнь.*Ещё болеет/);
 			}
 		],
 		[
@@ -69,7 +69,8 @@ const texts = async (p, selector) => (await p.locator(selector).allInnerTexts())
 				await callRoll(await visit('isaeva'), TODAY, ENGLISH_TODAY, []);
 				await callRoll(lapina, TODAY, ALGEBRA_TODAY, ABSENT);
 				await go(mother, `home/${UMAR}`);
-				await mother.click('text=Ребёнок заболел');
+				await mother.click('.day-rows button');
+				await mother.click('dialog >> text=Другие дни');
 				await report('18.11.2026', '19.11.2026', 'Вызвали врача, справку принесём.');
 				await go(lapina, 'absences');
 				assert.match((await texts(lapina, '.reported'))[0], /«н» на 2-м уроке.*Но на 1-м уроке ученик отмечен на месте/);

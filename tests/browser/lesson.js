@@ -243,7 +243,7 @@ async function pretendDepartment(p) {
 			'with all warnings raised, the first screen of each role has one amber area, and the next one follows it',
 			async () => {
 				const COMMON = ['.old', '.access-notes', '.state.warn'],
-					accessNotes = [{act: 'UNUSUAL_ACT_PARENT_ADDED', recordedAtMs: '1794990000000', personName: 'Умар', otherName: 'Гость', authorName: 'Секретарь'}],
+					accessNotes = [{act: 'UNUSUAL_ACT_LINK_VOIDED', recordedAtMs: '1794990000000', personName: 'Умар', otherName: 'Гость', authorName: 'Секретарь'}],
 					sessions = ['7', '8'].map(id => ({session: id, browser: id, device: 'iPhone, Safari', entries: 1, lastAtMs: '1794990000000'}));
 				for (const [who, place, areas] of [
 					['lapina', 'today', ['.traces .behind', ...COMMON, '.due', '.plan']],

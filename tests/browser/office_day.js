@@ -243,7 +243,7 @@ async function setsSpecialDays() {
 	await setDays(school, deputy, {kind: 'Уроков нет', from: '20.11.2026', whose: '7Б', reason: 'Нет отопления'});
 	await school.go(pupil, 'home');
 	await school.reload(pupil);
-	assert.match(await textOf(pupil), /20 ноября: уроков нет\. Нет отопления.*Уроки дистанционно.*Дальше.*Уроков нет.*Выборы/);
+	assert.match(await textOf(pupil), /20 ноября.*Уроков нет\. Нет отопления.*Уроки дистанционно.*Дальше.*Уроков нет.*Выборы/);
 	await look(pupil, '7-home');
 	await pupil.context().close();
 }

@@ -164,7 +164,7 @@ function nameOf(request) {
 				await school.catchUp(deputy);
 				const fiveWeeks = 'GetDiary 1102–1206';
 				await inWaves(phone, restart(phone), [START, familyWave(fiveWeeks)]);
-				assert.match(await phone.innerText('main'), /В\sпонедельник\s30\sноября/);
+				assert.match(await phone.innerText('main'), /Умар\sна\s30\sноября/);
 			}
 		]
 	];

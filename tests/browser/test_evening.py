@@ -150,17 +150,17 @@ def fill(node, deputy):
     )
 
 
-def main(script="evening.js"):
+def main(script="evening.js", moment=EVENING, make_tables=tables, **people):
     if not has_browser():
         return SKIPPED
-    set_clock(EVENING)
+    set_clock(moment)
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
-        bring_in(node, directory, tables())
+        bring_in(node, directory, make_tables())
         staff = office(node, "deputy", "secretary")
         fill(node, staff["deputy"])
         with Portal(node, directory) as portal:
             return run(
-                script, directory, portal, mother=MOTHER, pupil=UMAR, lapina=LAPINA, isaeva=ISAEVA, **staff
+                script, directory, portal, mother=MOTHER, pupil=UMAR, lapina=LAPINA, isaeva=ISAEVA, **staff, **people
             )
 
 

@@ -109,7 +109,7 @@ async function monday() {
 	await send(teacher, /7А – всем родителям и ученикам/, 'В субботу идём в музей');
 
 	await arrive(mother, '1-mother');
-	await mother.sees('.dday', /^Завтра, вторник.* Умар .*№ 401.*Карточка 1\D* Амина .*Басня наизусть/);
+	await mother.sees('.dday h2, .tasks', /^Завтра, вторник.* Умар .*№ 401.*Карточка 1\D* Амина .*Басня наизусть/);
 	await mother.pick('.kids a', 'Умар');
 	await mother.sees('.later li', /чт 19 Алгебра Контрольная работа: Одночлены/);
 	await mother.look('1-child');
@@ -178,11 +178,11 @@ async function wednesday() {
 	await mother.sees('#d20261118', /Пропущен 1 урок.*Тема Деление степеней Задали № 428 к чт 19.*К уроку № 415/);
 	await mother.look('3-missed');
 	await section(mother, 'Главная');
-	await mother.press('Ребёнок заболел');
-	await mother.pick('.ill label', 'Умар');
+	await mother.press('Не придёт', '.dday li:has-text("Умар")');
+	await mother.press('Другие дни');
 	await mother.look('3-ill');
 	await mother.press('Сообщить в школу');
-	await mother.sees('.reported', /^Умар болеет, 18 ноября/);
+	await mother.sees('.reported', /^Умар пропуск 18 ноября, болезнь/);
 }
 
 async function thursday() {
@@ -237,7 +237,7 @@ async function friday() {
 
 	await arrive(mother, '5-mother');
 	await mother.sees('.fresh li', /5 Умар алгебра, контрольная/);
-	await mother.sees('.dday', /понедельник 23 ноября.*Повторить правила/);
+	await mother.sees('.dday h2, .tasks', /понедельник 23 ноября.*Повторить правила/);
 	await section(mother, 'Дневник');
 	await mother.press('Неделя просмотрена');
 	await mother.sees('.sign', /Неделя подписана/);

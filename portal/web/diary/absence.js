@@ -11,6 +11,8 @@ import {ABSENCE_REASON} from '../lib/words.js';
 
 /** @param {{subject?: string, subjectName?: string, lesson?: import('./hours.js').Lesson}} hour */
 export const isMissed = hour => hour.lesson?.attendance?.[0]?.code === 'ATTENDANCE_CODE_ABSENT' && countsAbsences(hour);
+/** Whether neither the school nor the family has given a reason for the day. @param {Hour} hour */
+export const isUnexplained = ({missedDay}) => !!missedDay && !missedDay.absenceReason && !missedDay.reported;
 /** «Опоздание на 5 мин», or '' if the pupil was not late. @param {{lesson?: import('./hours.js').Lesson}} hour */
 export function lateText({lesson}) {
 	const {code, lateMinutes} = lesson?.attendance?.[0] || {};

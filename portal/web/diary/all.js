@@ -1,10 +1,9 @@
 // «Все»: the next school day of each child, with only the lessons for which there is something to do.
-import {clock, today} from '../lib/dates.js';
+import {today} from '../lib/dates.js';
 import {h, inSentence, join} from '../lib/ui.js';
-import {dayOfReturn, daySection, daysOffPart, holidayPart, progressOf} from './days.js';
-import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
+import {daysOffPart, tasksPart} from './days.js';
+import {daysAhead, hoursOn, isLost, tasksOf} from './hours.js';
 import {dueLine, isAwaited, offText} from './lesson.js';
-import {specialLine} from './special.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour
@@ -12,26 +11,16 @@ import {specialLine} from './special.js';
  */
 
 /** @param {Hour} hour */
-const hasWork = hour => !hour.cancelled && tasksOf(hour).length + hour.tests.length > 0;
+const hasWork = hour => !isLost(hour) && tasksOf(hour).length + hour.tests.length > 0;
 /** @param {Hour[]} hours */
 const namesOf = hours => [...new Set(hours.map(hour => hour.subjectName))];
 
-/** @param {Hour[]} hours of one day */
-function times(hours) {
-	const {first, isOff, isChanged, toMinute} = spanOf(hours);
-	if (isOff) return h('b.warn', 'все уроки отменены');
-	if (!first?.toMinute) return isChanged && h('b.warn', `с ${first.slot}-го урока`);
-	const from = clock(first.fromMinute || 0);
-	if (isChanged) return [h('b.warn', `с ${from}`), toMinute > 0 && ` до ${clock(toMinute)}`];
-	return toMinute ? `${from}–${clock(toMinute)}` : `с ${from}`;
-}
-
-/** What is left to say of the day. @param {Hour[]} hours @param {import('./kids.js').Child} child */
-function restText(hours, child) {
+/** What is left to say of the day. @param {Hour[]} hours @param {Shown} shown */
+function restText(hours, {child, day}) {
 	const listed = namesOf(hours.filter(hasWork)),
 		awaited = namesOf(hours.filter(hour => isAwaited(hour, child))).filter(name => !listed.includes(name)),
 		others = namesOf(hours.filter(hour => hour.slot && !hour.cancelled)).filter(name => ![...listed, ...awaited].includes(name)),
-		off = spanOf(hours).isOff ? [] : hours.filter(hour => hour.cancelled);
+		off = hours.filter(hour => hour.cancelled && hour.day !== day);
 	return join(
 		[
 			...off.map(hour => (hour.subjectKind ? `${hour.subjectName}: ${offText(hour)}` : `${hour.slot}-й ${offText(hour)}`)),
@@ -43,15 +32,12 @@ function restText(hours, child) {
 }
 
 /** @param {Shown} shown @param {Hour[]} hours of one day */
-function childPart({child, visit}, hours) {
-	const {progress, onTick} = progressOf(child, hours),
-		lines = hours.filter(hasWork).map(hour => dueLine(hour, {child, since: visit.since, onTick})),
-		rest = restText(hours, child);
-	return [
-		h('h3.child', h('b', child.given), ' ', h('span', times(hours)), ' ', progress),
-		hours.length > 0 && specialLine(hours[0].day, child, hours),
-		(lines.length > 0 || rest) && h('ol.sheet', lines, rest && h('li.rest-line', rest))
-	];
+function dayPart(shown, hours) {
+	const due = hours.filter(hasWork),
+		rest = restText(hours, shown);
+	/** @param {import('./lesson.js').View} view */
+	const list = view => h('ol.sheet', due.map(hour => dueLine(hour, view)), rest && h('li.rest-line', rest));
+	return (due.length > 0 || !!rest) && tasksPart(shown, shown.child.given, hours, list);
 }
 
 /** The next school day is always there, and today comes before it until the child's last bell. @param {Shown[]} all */
@@ -60,9 +46,7 @@ export function allDays(all) {
 			const hours = shown.weeks.flatMap(week => week.hours).filter(hour => hour.slot || hasWork(hour));
 			return {shown, hours, days: [...daysAhead(hours), ...daysAhead(hours.filter(hour => hour.day > today()))]};
 		}),
-		days = [...new Set(plans.flatMap(plan => plan.days))].sort(),
-		// Holidays are named if all children have them. They end with the first child's return.
-		returns = plans.filter(plan => plan.days.length).map(plan => dayOfReturn(plan.shown.weeks, plan.days));
+		days = [...new Set(plans.flatMap(plan => plan.days))].sort();
 	/** @param {Shown} shown */
 	const withoutDays = ({child, weeks}) =>
 		h(
@@ -72,9 +56,8 @@ export function allDays(all) {
 			weeks.length ? 'в ближайшие дни уроков и заданий нет.' : h('a', {href: `#/home/${child.id}`}, 'дневник не открылся, попробуйте ещё раз')
 		);
 	return [
-		returns.length > 0 && holidayPart(Math.min(...returns)),
 		plans.map(plan => daysOffPart(plan.shown, days[days.length - 1], plan.days, true)),
-		days.map(day => daySection(day, plans.map(plan => plan.days.includes(day) && childPart(plan.shown, hoursOn(plan.hours, day))))),
+		days.map(day => plans.map(plan => plan.days.includes(day) && dayPart(plan.shown, hoursOn(plan.hours, day)))),
 		plans.map(plan => !plan.days.length && withoutDays(plan.shown))
 	];
 }

@@ -1,50 +1,72 @@
-// The days on «Главная»: the one to prepare for, holidays, and what comes later.
+// The days on «Главная»: which one the child's row is about, the lessons to prepare for, holidays, and what comes later.
 import {nameOf} from '../lib/book.js';
-import {addDays, clock, daysBetween, dayText, monday, spanText, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
+import {addDays, daysBetween, dayText, monday, now, spanText, today, weekday} from '../lib/dates.js';
 import {dot} from '../lib/family.js';
+import {hasLessons} from '../lib/limits.js';
+import {school} from '../lib/me.js';
 import {fill, h, join} from '../lib/ui.js';
-import {daysAhead, hoursOn, spanOf, tasksOf} from './hours.js';
-import {hasTick, isNew, lessonList, offText, startText} from './lesson.js';
-import {newsLine} from './news.js';
+import {daysAhead, hoursOn, lastBell, pupilDays, tasksOf} from './hours.js';
+import {hasTick, isNew, lessonList, offText} from './lesson.js';
+import {daySign, newsLine} from './news.js';
 import {isDone} from './ticks.js';
-import {specialDay} from './special.js';
+import {specialDay, specialLine, startPart} from './special.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour
  * @typedef {import('./hours.js').Week} Week
  * @typedef {import('./kids.js').Child} Child
- * @typedef {{child: Child, visit: {since: number, isFirst: boolean, began: number}, weeks: Week[], readMs: number}} Shown
+ * @typedef {object} Shown
+ * @property {Child} child
+ * @property {{since: number, isFirst: boolean, began: number}} visit
+ * @property {Week[]} weeks
+ * @property {number} readMs
+ * @property {number} day of the child's row
+ * @property {Api.AbsenceReport[]} reports
+ * @property {() => unknown} loadReports
  */
 
 // More days without a lesson are holidays, and not a long weekend or a short timetable.
 const HOLIDAY_DAYS = 7,
-	ON_DAY = ['В воскресенье', 'В понедельник', 'Во вторник', 'В среду', 'В четверг', 'В пятницу', 'В субботу'];
+	SUMMER_DAYS = 120,
+	FOR_DAY = ['воскресенье', 'понедельник', 'вторник', 'среду', 'четверг', 'пятницу', 'субботу'];
 
-/** @param {number} day @param {unknown[]} content */
-export function daySection(day, ...content) {
-	const name = WEEKDAY[weekday(day)].toLowerCase(),
-		title = [`Сегодня, ${name}`, `Завтра, ${name}`][daysBetween(today(), day)] || ON_DAY[weekday(day)];
-	return h(day === today() ? 'section.dday.is' : 'section.dday', {id: `d${day}`}, h('h2', title, ' ', h('span', dayText(day))), content);
+/** By the school's calendar, which may not be that of the pupil's class. @param {number} from */
+export function nextSchoolDay(from) {
+	for (let n = 0; n < SUMMER_DAYS; n++) {
+		const day = addDays(from, n);
+		if (school.years.some(year => year.firstDay <= day && day <= year.lastDay) && hasLessons(day)) return day;
+	}
+	return from;
 }
 
-/** «сделано 1 из 3», and the function that counts anew. @param {Child} child @param {Hour[]} hours of one day */
-export function progressOf(child, hours) {
-	const tasks = hours.filter(hasTick).map(tasksOf),
-		progress = h('output.aside.end');
-	const onTick = () => fill(progress, tasks.length > 0 && `сделано ${tasks.filter(x => isDone(child.id, x)).length} из ${tasks.length}`);
+/** Today until its last bell, or else the next day with lessons or without them. Holidays have a line of their own. @param {Week[]} weeks */
+export function dayOfRow(weeks) {
+	const hours = weeks.flatMap(week => week.hours),
+		first = addDays(today(), now() < lastBell(today(), hoursOn(hours, today())) ? 0 : 1),
+		back = dayOfReturn(weeks),
+		found = pupilDays(weeks).find(({day, reason}) => day >= first && (day >= back || reason));
+	// A class without a timetable has only its days off listed.
+	return Math.min(found?.day || Infinity, schoolDaysOf(weeks).find(day => day >= first) || nextSchoolDay(first));
+}
+
+/**
+ * The tasks of a day under «на завтра» and «сделано 1 из 3». It says when the day begins, unless the child's row does.
+ * @param {Shown} shown @param {string} title @param {Hour[]} hours of one day
+ * @param {(view: import('./lesson.js').View) => unknown} list
+ */
+export function tasksPart({child, visit, weeks, day: told}, title, hours, list) {
+	const [{day, pupilDay}] = hours,
+		ahead = daysBetween(today(), day),
+		tasks = hours.filter(hasTick).map(tasksOf),
+		progress = h('output.aside.end'),
+		onTick = () => fill(progress, tasks.length > 0 && `сделано ${tasks.filter(x => isDone(child.id, x)).length} из ${tasks.length}`),
+		name = ['сегодня', 'завтра'][ahead] || (ahead < 7 ? FOR_DAY[weekday(day)] : dayText(day));
 	onTick();
-	return {progress, onTick};
-}
-
-/** @param {number} day @param {Hour[]} hours @param {Shown} shown */
-function dayPart(day, hours, {child, visit, weeks}) {
-	const {isOff, isChanged, toMinute} = spanOf(hours),
-		start = startText(hours),
-		{progress, onTick} = progressOf(child, hours);
-	return daySection(
-		day,
-		h('p.times', start && h(isOff || isChanged ? 'b.warn' : 'b', start), toMinute > 0 && h('span', ` до ${clock(toMinute)}`), progress),
-		lessonList(hours, {child, since: visit.since, week: weeks.find(week => week.monday === monday(day)), onTick})
+	return h(
+		'section.tasks',
+		h('h2.child', h('b', title), ' ', h('span.dim', `на ${name}`), ' ', progress),
+		day !== told && [startPart(pupilDay) && h('p.times', startPart(pupilDay)), specialLine(pupilDay)],
+		list({child, since: visit.since, week: weeks.find(week => week.monday === monday(day)), onTick})
 	);
 }
 
@@ -58,14 +80,14 @@ const schoolDaysOf = weeks =>
 	].filter(Boolean);
 
 /** Like special days in a row are one. Plain holidays have a line of their own. @param {Shown} shown @param {number} from */
-function specialDays({child, weeks}, from) {
-	const hours = weeks.flatMap(week => week.hours),
-		/** @type {{from: number, to: number, title: string, reason?: string}[]} */
-		runs = [];
-	for (let day = from; weeks.some(week => day < addDays(week.monday, 7)); day = addDays(day, 1)) {
-		const found = specialDay(day, child, hoursOn(hours, day)),
+function specialDays({weeks}, from) {
+	/** @type {{from: number, to: number, title: string, reason?: string}[]} */
+	const runs = [];
+	for (const pupilDay of pupilDays(weeks)) {
+		const {day, isHoliday} = pupilDay,
+			found = specialDay(pupilDay),
 			last = runs.at(-1);
-		if (!found || found.isHoliday) continue;
+		if (day < from || !found || isHoliday) continue;
 		if (last?.title === found.title && last.reason === found.reason && daysBetween(last.to, day) <= (weekday(day) === 1 ? 3 : 1)) last.to = day;
 		else runs.push({from: day, to: day, ...found});
 	}
@@ -73,12 +95,12 @@ function specialDays({child, weeks}, from) {
 }
 
 /**
- * The first screen leaves out a day without lessons, so it must say that the school is closed.
+ * The first screen leaves out a day without lessons, so it must say that the school is closed, unless the child's row says all of it.
  * @param {Shown} shown @param {number} last of the days that it shows @param {number[]} days of this child @param {boolean} [isNamed]
  */
 export const daysOffPart = (shown, last, days, isNamed) =>
 	specialDays(shown, today())
-		.filter(run => run.from <= last && !days.includes(run.from))
+		.filter(run => run.from <= last && (run.from !== shown.day || run.to !== shown.day) && !days.includes(run.from))
 		.map(({from, to, title, reason}) =>
 			h('p.calm.special-day', h('b', `${isNamed ? `${shown.child.given}, ` : ''}${spanText(from, to)}: ${title.toLowerCase()}.`), ' ', reason)
 		);
@@ -94,7 +116,7 @@ export function laterPart(shown) {
 		title,
 		text,
 		href: `#/week/${child.id}/${opens}`,
-		sign: () => h('i.aside', `${WD[weekday(day)]} ${day % 100}`)
+		sign: daySign(day)
 	});
 	/** A work that was moved is new too. @param {import('./hours.js').PlannedWork} test */
 	const testText = test => [nameOf(test), !visit.isFirst && isNew(test, visit.since) && [' ', dot('новое')]];
@@ -114,15 +136,20 @@ export function laterPart(shown) {
 	return items.length > 0 && h('section.later', h('h2.over-line', 'Дальше'), h('ul.sheet.news', items.map(newsLine)));
 }
 
-/** The first school day after today's holidays, or 0 outside holidays. @param {Week[]} weeks @param {number[]} shown */
-export function dayOfReturn(weeks, shown) {
+/** The first school day after today's holidays, or 0 outside holidays. @param {Week[]} weeks */
+function dayOfReturn(weeks) {
 	const days = schoolDaysOf(weeks),
-		next = days.find(day => day >= (shown[0] || today())) || 0,
-		last = days.findLast(day => day < next) || weeks[0].monday;
+		next = days.find(day => day >= today()) || 0,
+		last = days.findLast(day => day < next) || weeks[0]?.monday;
 	return next > today() && last < today() && daysBetween(last, next) > HOLIDAY_DAYS ? next : 0;
 }
-/** @param {number} day of return */
-export const holidayPart = day => day > 0 && h('p.calm', h('b', 'Каникулы.'), ` В школу ${dayText(day)}.`);
+
+/** Holidays are named if all children have them. They end with the first child's return. @param {Shown[]} all */
+export function holidayPart(all) {
+	const returns = all.flatMap(({weeks}) => (schoolDaysOf(weeks).some(day => day >= today()) ? dayOfReturn(weeks) : [])),
+		day = returns.length && Math.min(...returns);
+	return day > 0 && h('p.calm', h('b', 'Каникулы.'), ` В школу ${dayText(day)}.`);
+}
 
 /** One child's days to prepare for, with all their lessons. @param {Shown} shown */
 export function ownDays(shown) {
@@ -132,9 +159,8 @@ export function ownDays(shown) {
 		next = days.at(-1) === today() && schoolDaysOf(weeks).find(day => day > today());
 	return [
 		!days.length && schoolDaysOf(weeks).every(day => day < today()) && h('p.calm', 'В ближайшие дни уроков и заданий нет.'),
-		holidayPart(dayOfReturn(weeks, days)),
 		daysOffPart(shown, days.at(-1) || today(), days),
-		days.map(day => dayPart(day, hoursOn(hours, day), shown)),
+		days.map(day => tasksPart(shown, 'Уроки', hoursOn(hours, day), view => lessonList(hoursOn(hours, day), view))),
 		next && h('p.calm', h('a.press', {href: `#/week/${child.id}/${next}`}, `Задания на ${dayText(next)}`))
 	];
 }

@@ -10,7 +10,8 @@ import {subjectOf} from '../lib/me.js';
  * @typedef {Pick<Api.DiaryHour, 'day' | 'page' | 'subject' | 'subjectName'> & Partial<Api.DiaryHour>} Planned
  * @typedef {Api.MissedDay} MissedDay
  * @typedef {Api.DiaryLesson} Line
- * @typedef {Planned & {lesson?: Lesson, missedDay?: MissedDay, due: Homework[], tests: PlannedWork[]}} Hour
+ * @typedef {Planned & {lesson?: Lesson, missedDay?: MissedDay, pupilDay?: Api.PupilDay, due: Homework[], tests: PlannedWork[],
+ *   lostTests: PlannedWork[]}} Hour lostTests: those whose lesson does not take place
  * @typedef {Omit<Api.Answer<'GetDiary'>, 'hours'> & {hours?: Planned[]}} Diary
  * @typedef {Omit<Diary, 'hours'> & {hours: Hour[], monday: number}} Week
  * @typedef {Api.Read} Read
@@ -29,32 +30,15 @@ export const isTask = homework => !homework.isAnnouncement && !isNothing(homewor
 /** What there is to do for this hour. @param {Hour} hour */
 export const tasksOf = hour => hour.due.filter(isTask);
 
-/** Nobody has to attend a club or ГПД. @param {Hour} hour */
-const isRequired = ({subjectKind}) => !subjectKind || subjectKind === 'SUBJECT_KIND_EXTRACURRICULAR';
+/** Whether nothing is to be done for this hour, because its lesson does not take place. @param {Hour} hour */
+export const isLost = hour => !!(hour.cancelled || hour.lessonIsOff);
 
-/**
- * When the school begins and ends on a day. isChanged: the first lesson is not the usual one.
- * @param {Hour[]} hours of one day
- */
-export function spanOf(hours) {
-	const numbered = hours.filter(hour => hour.slot && isRequired(hour)),
-		held = numbered.filter(hour => !hour.cancelled),
-		[first] = held,
-		usual = numbered.find(hour => !hour.movedFromDay);
-	return {
-		first,
-		isOff: numbered.length > 0 && !first,
-		isChanged: !!first && first.slot !== usual?.slot,
-		isRemote: !!first && held.every(hour => hour.remote),
-		toMinute: held.at(-1)?.toMinute || 0
-	};
-}
+/** @param {Week[]} weeks */
+export const pupilDays = weeks => weeks.flatMap(week => week.days || []);
 
 /** The moment of a day's last bell. @param {number} day @param {Hour[]} hours of that day */
-export function lastBell(day, hours) {
-	const held = hours.filter(hour => !hour.cancelled && isRequired(hour));
-	return moment(day, Math.max(0, ...(held.length ? held : hours).map(hour => hour.toMinute || 0)) || USUAL_END);
-}
+export const lastBell = (day, hours) =>
+	moment(day, hours[0]?.pupilDay?.endMinute || Math.max(0, ...hours.map(hour => hour.toMinute || 0)) || USUAL_END);
 
 /** @param {Hour[]} hours @param {number} day */
 export const hoursOn = (hours, day) => hours.filter(hour => hour.day === day);
@@ -65,9 +49,9 @@ export const hoursOn = (hours, day) => hours.filter(hour => hour.day === day);
  * @param {Hour[]} hours by day
  */
 export function daysAhead(hours) {
-	const days = [...new Set(hours.map(hour => hour.day))].filter(
+	const days = [...new Set(hours.filter(hour => !hour.lessonIsOff).map(hour => hour.day))].filter(
 			day => day >= today() && now() < lastBell(day, hoursOn(hours, day))
 		),
-		first = days.findIndex(day => hoursOn(hours, day).some(hour => hour.slot));
+		first = days.findIndex(day => hoursOn(hours, day).some(hour => hour.slot && !hour.cancelled));
 	return first < 0 ? days : days.slice(0, first + 1);
 }

@@ -12,7 +12,7 @@ import {shortName} from './kids.js';
 // As the journal's rule has them.
 const BACK_DAYS = 31,
 	AHEAD_DAYS = 92;
-const REASONS = [
+export const REASONS = [
 	[ILLNESS, 'Болезнь'],
 	['ABSENCE_REASON_VALID', 'Другая причина']
 ];
@@ -29,6 +29,23 @@ const REASONS = [
  * @property {typeof spanButtons} [shortcuts]
  * @property {string} [back] the screen to return to, if that is not «Главная»
  */
+
+/**
+ * Without a network the entry waits, and «Главная» says so.
+ * @param {Child[]} chosen @param {{fromDay: number, toDay: number, absenceReason: string, text: string}} said @param {Occasion['old']} [old]
+ */
+export async function sendReport(chosen, {text, ...said}, old) {
+	const day = old?.day || today();
+	if (said.toDay < said.fromDay) throw Error('Последний день не может быть раньше первого.');
+	if (said.fromDay < addDays(day, -BACK_DAYS) || said.toDay > addDays(day, AHEAD_DAYS))
+		throw Error(`Можно назвать дни с ${dayText(addDays(day, -BACK_DAYS))} по ${dayText(addDays(day, AHEAD_DAYS))}.`);
+	const events = chosen.map(({id}) => ({day, replaces: old?.ref, absenceReported: {pupil: id, ...said, textPart: store.about(id, text)}})),
+		entry = store.append({role: 'ROLE_GUARDIAN', what: 'Сообщение о пропуске', events});
+	await store.sent();
+	if (entry.state !== 'refused') return entry;
+	store.dismiss(entry);
+	throw Error(entry.why);
+}
 
 /** @param {DayField} from @param {DayField} to @param {boolean} isNew false: a report is being changed */
 function spanButtons(from, to, isNew) {
@@ -65,26 +82,10 @@ function showForm(root, id, {title, who, offered, firstDay, old, shortcuts, back
 		text = h('textarea', {rows: 2, maxlength: 500, value: old?.textState ? '' : old?.text || ''});
 
 	async function send() {
-		const chosen = offered.filter((child, i) => ticks[i].checked),
-			day = old?.day || today(),
-			[fromDay, toDay] = [from.day, to.day];
+		const chosen = offered.filter((child, i) => ticks[i].checked);
 		if (!chosen.length) throw Error(`Отметьте, ${who.toLowerCase()}.`);
-		if (toDay < fromDay) throw Error('Последний день не может быть раньше первого.');
-		if (fromDay < addDays(day, -BACK_DAYS) || toDay > addDays(day, AHEAD_DAYS))
-			throw Error(`Можно назвать дни с ${dayText(addDays(day, -BACK_DAYS))} по ${dayText(addDays(day, AHEAD_DAYS))}.`);
-		const events = chosen.map(child => ({
-				day,
-				replaces: old?.ref,
-				absenceReported: {pupil: child.id, fromDay, toDay, absenceReason: reason.value, textPart: store.about(child.id, text.value)}
-			})),
-				entry = store.append({role: 'ROLE_GUARDIAN', what: 'Сообщение о пропуске', events});
-		// Without a network it waits, and «Главная» says so.
-		await store.sent();
+		const entry = await sendReport(chosen, {fromDay: from.day, toDay: to.day, absenceReason: reason.value, text: text.value}, old);
 		if (!root.isConnected) return;
-		if (entry.state === 'refused') {
-			store.dismiss(entry);
-			throw Error(entry.why);
-		}
 		if (back && entry.state !== 'waiting') go(back);
 		else go('home', offered.some(child => child.id === id) ? chosen[0].id : id);
 	}
@@ -127,5 +128,5 @@ export default async function illForm(root, id, {sentAtMs, missedDay}) {
 		return showForm(root, id, {title: 'Причина пропуска', who: 'Кого не было', offered: own, firstDay: missedDay, back});
 	}
 	const offered = old ? own : all.filter(child => isParentOf(child.id));
-	return showForm(root, id, {title: 'Ребёнок заболел', who: 'Кто не придёт', offered, firstDay: today(), old, shortcuts: spanButtons});
+	return showForm(root, id, {title: 'Сообщить о пропуске', who: 'Кто не придёт', offered, firstDay: today(), old, shortcuts: spanButtons});
 }

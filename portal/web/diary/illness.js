@@ -1,13 +1,13 @@
-// «Главная»: whether «Ребёнок заболел» is offered, and what has become of the family's reports.
+// «Главная»: what has become of the family's reports of absences.
 import {call} from '../lib/api.js';
 import {addDays, spanText, today, when} from '../lib/dates.js';
 import {isParentOf} from '../lib/family.js';
 import {press} from '../lib/form.js';
-import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
+import {LEVEL_OF_FAMILIES, LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {me} from '../lib/me.js';
 import {entries} from '../lib/store.js';
 import {richText} from '../lib/text.js';
-import {h, initials} from '../lib/ui.js';
+import {h, initials, join} from '../lib/ui.js';
 import {reportsFrom} from '../lib/unread.js';
 import {ABSENCE_REASON} from '../lib/words.js';
 
@@ -33,54 +33,53 @@ function stateOf({answer, fromDay, toDay, absenceReason}) {
 	return `Школа записала иначе: ${reason}, ${spanText(answer.fromDay, answer.toDay || toDay)}. Записано ${who}`;
 }
 
-/** @param {import('./kids.js').Child} child @param {Report[]} reports @param {() => unknown} changed */
-export function illnessPart(child, reports, changed) {
-	if (!(me.level >= LEVEL_OF_SECOND_YEAR)) return {};
+/** @param {import('./kids.js').Child} child */
+export const mayReport = child => me.level >= LEVEL_OF_SECOND_YEAR && isParentOf(child.id);
+
+/** A row for each report, also for one that waits for the network. isReported: one is for the day of the child's row. @param {import('./days.js').Shown} shown */
+export function reportRows({child, day, reports, loadReports}) {
 	/** @param {{absenceReason?: string, fromDay: number, toDay: number}} report */
-	const title = ({absenceReason, fromDay, toDay}) => {
+	const head = ({absenceReason, fromDay, toDay}) => {
+		const span = spanText(fromDay, toDay),
+			isIll = absenceReason === ILLNESS;
 		// A verb of the past would need the child's sex.
-		const [coming, past] = absenceReason === ILLNESS ? [' болеет', ': болезнь'] : [' не придёт', ': пропуск'];
-		return h('h2', `${child.given}${toDay < today() ? past : coming}, ${spanText(fromDay, toDay)}`);
+		return [
+			h('p', h('b', child.given), ' ', toDay < day ? 'пропуск' : 'не придёт'),
+			h('small', h('a', {href: `#/week/${child.id}/${fromDay}`, title: 'Задания за эти дни'}, span), isIll && ', болезнь')
+		];
 	};
 	/** @param {Report} report */
-	const changeText = ({answer, toDay, absenceReason}) =>
-		absenceReason === ILLNESS && toDay <= today() && answer ? 'Ещё болеет' : answer ? 'Продлить' : 'Изменить';
+	const ownActs = report => {
+		const {answer, toDay, absenceReason} = report,
+			text = absenceReason === ILLNESS && toDay <= today() && answer ? 'Ещё болеет' : answer ? 'Продлить' : 'Изменить',
+			withdrawal = () => ['Отзыв сообщения о пропуске', {day: report.day, replaces: report.ref, absenceReported: {pupil: child.id}}];
+		return [h('a.press', {href: `#/home/${child.id}/ill/${report.recordedAtMs}`}, text), !answer && press('Отозвать', withdrawal, loadReports)];
+	};
 	/** @param {Report} report */
-	const card = report =>
-		h(
-			'section.reported',
-			title(report),
-			report.text && h('p.dim', richText(report.text)),
-			h('p', `Отправлено ${when(+report.recordedAtMs)}.`, h('br'), stateOf(report)),
+	const row = report => {
+		const isOwn = report.author === me.person,
+			// A node of an older release gives the name of a restricted parent too.
+			author = !isOwn && me.level >= LEVEL_OF_FAMILIES && report.authorName && initials(report.authorName);
+		return h(
+			'li.reported',
 			h(
-				'div.choice',
-				report.author === me.person && [
-					h('a.press', {href: `#/home/${child.id}/ill/${report.recordedAtMs}`}, changeText(report)),
-					!report.answer &&
-						press(
-							'Отозвать',
-							() => ['Отзыв сообщения о пропуске', {day: report.day, replaces: report.ref, absenceReported: {pupil: child.id}}],
-							changed
-						)
-				],
-				h('a', {href: `#/week/${child.id}/${report.fromDay}`}, 'Задания за эти дни')
-			)
+				'div',
+				head(report),
+				report.text && h('small', richText(report.text)),
+				h('small', join([`Отправлено ${when(+report.recordedAtMs)}`, author])),
+				h('small', stateOf(report))
+			),
+			h('div', isOwn ? ownActs(report) : mayReport(child) && h('a.press', {href: `#/home/${child.id}/ill`}, 'Другие дни'))
 		);
+	};
 	const unsent = entries()
-		.filter(entry => entry.state === 'waiting')
-		.flatMap(entry => entry.events)
-		.flatMap(event => event.absenceReported || [])
-		.filter(report => report.pupil === child.id && report.toDay);
-	const cards = [
-		unsent.map(report =>
-			h(
-				'section.reported.due',
-				title(report),
-				h('p', h('b', 'Нет сети: школа ещё не знает.'), ' Отправим, когда появится сеть. Если срочно, позвоните в школу.')
-			)
-		),
-		reports.map(card)
-	];
-	const mayTell = isParentOf(child.id) && !unsent.length && !reports.some(r => r.author === me.person && r.toDay >= today());
-	return {cards, mayTell};
+			.filter(entry => entry.state === 'waiting')
+			.flatMap(entry => entry.events)
+			.flatMap(event => event.absenceReported || [])
+			.filter(report => report.pupil === child.id && report.toDay),
+		noNetwork = () => h('small', h('b', 'Нет сети: школа ещё не знает.'), ' Отправим, когда появится сеть. Если срочно, позвоните в школу.');
+	return {
+		rows: [...unsent.map(report => h('li.reported.due', h('div', head(report), noNetwork()))), ...[...reports].sort((a, b) => b.toDay - a.toDay).map(row)],
+		isReported: [...unsent, ...reports].some(report => report.fromDay <= day && day <= report.toDay)
+	};
 }

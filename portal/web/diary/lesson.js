@@ -11,8 +11,7 @@ import {richText} from '../lib/text.js';
 import {h, initials, join} from '../lib/ui.js';
 import {SUBJECT_KIND} from '../lib/words.js';
 import {isMissed, lateText, missedPart} from './absence.js';
-import {isTask, spanOf, subjectById, tasksOf} from './hours.js';
-import {specialLine} from './special.js';
+import {isLost, isTask, subjectById, tasksOf} from './hours.js';
 import {isDone, setDone} from './ticks.js';
 
 /**
@@ -26,6 +25,9 @@ export const isNew = (fact, since) => +(fact.recordedAtMs || 0) > since;
 
 /** @param {Hour} hour @param {number} day @param {number} [slot] */
 const placeText = (hour, day, slot) => `${day === hour.day ? '' : `${dayText(day)}, `}${slot}-\u2060й урок`;
+
+/** The name of a work without its title. @param {{workKind: string}} work @returns {string} */
+export const kindName = ({workKind}) => nameOf({workKind});
 
 /** The works that were held, and those that are still only planned. @param {Hour} hour */
 function works(hour) {
@@ -46,6 +48,7 @@ export function offText({subjectKind, movedToDay}) {
 
 /** @param {Hour} hour */
 function title(hour) {
+	if (hour.lessonIsOff) return [h('s.subj', hour.subjectName), ' ', h('span.aside', 'урока нет')];
 	if (hour.cancelled)
 		return [
 			h('s.subj', hour.subjectName),
@@ -62,6 +65,8 @@ function title(hour) {
 
 /** @param {Hour} hour */
 const changes = hour => [
+	hour.lostTests.map(test => h('p.aside', `${kindName(test)}: в этот день не состоится`)),
+	isLost(hour) && tasksOf(hour).length > 0 && h('p.aside', 'Задание перенесено на следующий урок:'),
 	!hour.cancelled &&
 		hour.movedFromDay &&
 		h('p.aside', h('span.change', 'перенос'), ` раньше: ${placeText(hour, hour.movedFromDay, hour.movedFromSlot)}`),
@@ -103,7 +108,7 @@ export const isAwaited = (hour, child) => isUnsaid(hour, child) && hour.day >= t
 function homework(hour, {child, since}) {
 	if (tasksOf(hour).length) return dueTasks(hour, {child, since});
 	if (isAwaited(hour, child)) return h('p.dim', 'Задание ещё не записано');
-	return !hour.cancelled && !hour.subjectKind && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
+	return !isLost(hour) && !hour.subjectKind && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
 }
 
 /** What the child would have copied from the board. @param {Hour} hour */
@@ -148,7 +153,7 @@ function got(hour, since) {
 }
 
 /** Whether the hour has homework that can still be done. @param {Hour} hour */
-export const hasTick = hour => hour.day >= today() && !hour.cancelled && tasksOf(hour).length > 0;
+export const hasTick = hour => hour.day >= today() && !isLost(hour) && tasksOf(hour).length > 0;
 
 /** @param {Hour} hour @param {View} view */
 function tick(hour, {child, onTick}) {
@@ -170,7 +175,7 @@ function tick(hour, {child, onTick}) {
 function line(hour, view) {
 	const comments = (hour.lesson?.comments || []).filter(comment => comment.text);
 	return h(
-		hour.cancelled ? 'li.hour.off' : 'li.hour',
+		isLost(hour) ? 'li.hour.off' : 'li.hour',
 		h(
 			'span.bell',
 			hour.slot && !(hour.subjectKind && hour.toMinute) ? `${hour.slot}-й` : '',
@@ -197,13 +202,4 @@ export const dueLine = (hour, view) =>
 	);
 
 /** @param {Hour[]} hours of one day @param {View} view */
-export const lessonList = (hours, view) => [hours.length > 0 && specialLine(hours[0].day, view.child, hours), missedPart(hours, view), h('ol.sheet', ...hours.map(hour => line(hour, view)))];
-
-/** «Школа с 9:15», or '' if neither the time nor a change is known. @param {Hour[]} hours of one day */
-export function startText(hours) {
-	const {first, isOff, isChanged, isRemote} = spanOf(hours),
-		where = isRemote ? 'Уроки' : 'Школа';
-	if (isOff) return 'Все уроки отменены';
-	if (first?.toMinute) return `${where} с ${clock(first.fromMinute || 0)}`;
-	return isChanged ? `${where} с ${first.slot}-го урока` : '';
-}
+export const lessonList = (hours, view) => [missedPart(hours, view), h('ol.sheet', ...hours.map(hour => line(hour, view)))];

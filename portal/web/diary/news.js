@@ -1,12 +1,13 @@
-// What is new in a diary: messages first, then absences and debts, then marks and comments.
+// What is new in a diary: messages first, then absences and debts, then corrections, then marks and comments.
 import {nameOf} from '../lib/book.js';
-import {addDays, dayText, moment, today} from '../lib/dates.js';
+import {addDays, dayOf, dayText, moment, today, WD, weekday} from '../lib/dates.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {school} from '../lib/me.js';
 import {h, initials, inSentence, join, lessonsText, many} from '../lib/ui.js';
 import {addressOf, previewOf, remindedMs} from '../lib/unread.js';
 import {svg} from '../lib/svg.js';
-import {isMissed, lateText, reasonText} from './absence.js';
+import {isMissed, isUnexplained, lateText, reasonText} from './absence.js';
+import {changeWords, stillNews} from './changes.js';
 import {hoursOn, subjectById} from './hours.js';
 
 /**
@@ -18,8 +19,9 @@ import {hoursOn, subjectById} from './hours.js';
 
 const MESSAGE = 0,
 	TROUBLE = 1,
-	FINAL = 2,
-	MARK = 3;
+	CORRECTION = 2,
+	FINAL = 3,
+	MARK = 4;
 
 const envelope = () =>
 	svg(
@@ -29,8 +31,10 @@ const envelope = () =>
 	);
 /** A mark stands in a cell, so that it is not read as a lesson's number. @param {string} text */
 const cell = text => () => h('b.cell', text);
-/** @param {string} text @param {unknown} [isSettled] then it is not amber */
-const warning = (text, isSettled) => () => h(isSettled ? 'b.aside' : 'b.warn.aside', text);
+/** @param {string} text @param {boolean} [isAmber] */
+const warning = (text, isAmber) => () => h(isAmber ? 'b.warn.aside' : 'b.aside', text);
+/** @param {number} day */
+export const daySign = day => () => h('i.aside', `${WD[weekday(day)]} ${day % 100}`);
 /** @param {number} day */
 const whenText = day => (day === today() ? '' : day === addDays(today(), -1) ? 'вчера' : dayText(day));
 
@@ -61,8 +65,7 @@ function absences(pupil, hours, isNews) {
 	const told = hours.filter(hour => hour.lesson?.attendance?.length && !hour.subjectKind && isNews(hour.day, hour.absenceAtMs));
 	return told.flatMap(hour => {
 		const {day, subjectName: title, missedDay} = hour,
-			isExcused = isMissed(hour) && /REASON_(ILLNESS|VALID)/.test(missedDay?.absenceReason || ''),
-			sign = warning(ATT[hour.lesson?.attendance?.[0].code || ''], isExcused),
+			sign = warning(ATT[hour.lesson?.attendance?.[0].code || ''], isMissed(hour) && isUnexplained(hour)),
 			item = {rank: TROUBLE, day, href: `#/week/${pupil}/${day}`, sign};
 		if (!isMissed(hour)) return {...item, title, text: join([inSentence(lateText(hour)), whenText(day)])};
 		if (hoursOn(told, day).find(isMissed) !== hour) return [];
@@ -89,15 +92,16 @@ function marks(pupil, {day, subject, subjectName: title, lesson}, isNews) {
 				sign = cell(ofWork.map(m => markWord(m.mark)).join('/')),
 				work = lesson?.works?.find(w => w.work === id),
 				name = work ? nameOf(work) : 'ответ на уроке',
+				isCorrected = ofWork.some(m => m.corrections),
 				text = join([
 					inSentence(name),
 					weight > 1 && `вес\u00a0${weight}`,
-					ofWork.some(m => m.corrections) && 'исправлена',
+					isCorrected && 'исправлена',
 					whenText(day)
 				]);
 			return markText(mark) === DEBT
 				? {rank: TROUBLE, day, href: inDiary, sign: warning(markWord(mark)), title, text}
-				: {rank: MARK, day, href: `#/subject/${pupil}/${subject}/${day}`, sign, title, text};
+				: {rank: isCorrected ? CORRECTION : MARK, day, href: `#/subject/${pupil}/${subject}/${day}`, sign, title, text};
 		});
 	return [
 		...given,
@@ -131,6 +135,17 @@ function finals(pupil, weeks, isNews) {
 	});
 }
 
+/** @param {string} pupil @param {Week[]} weeks @param {IsNews} isNews @returns {Item[]} */
+const corrections = (pupil, weeks, isNews) =>
+	stillNews(weeks.flatMap(week => week.changes || []))
+		.filter(({recordedAtMs}) => isNews(dayOf(+recordedAtMs), recordedAtMs))
+		.map(change => {
+			const {former, text} = changeWords(change),
+				day = change.toDay || change.day,
+				sign = former ? () => h('b.cell', h('s', former)) : daySign(day);
+			return {rank: CORRECTION, day, href: `#/week/${pupil}/${day}`, sign, title: change.subjectName, text};
+		});
+
 /** @param {Item} a @param {Item} b */
 export const byImportance = (a, b) => a.rank - b.rank || b.day - a.day;
 
@@ -144,6 +159,7 @@ export function diaryNews(pupil, weeks, isNews) {
 	const hours = weeks.flatMap(week => week.hours),
 		items = [
 			...absences(pupil, hours, isNews),
+			...corrections(pupil, weeks, isNews),
 			...finals(pupil, weeks, isNews),
 			...hours.flatMap(hour => marks(pupil, hour, isNews))
 		];

@@ -82,7 +82,7 @@ export async function readPeriod(child, day) {
 		if (lesson && !isYear) one.marks.push(...marksAt(lesson));
 	}
 	for (const work of diary.plannedWorks || [])
-		if (work.day >= today()) subject(work.subjectName).tests.push({text: nameOf(work), dueDay: work.day});
+		if (work.day >= today() && !work.lessonIsOff) subject(work.subjectName).tests.push({text: nameOf(work), dueDay: work.day});
 	for (const result of diary.results || []) subject(subjectById(result.subject).name || '').results.push(result);
 	return {...found, diary, subjects: [...subjects.values()].sort(byText((/** @type {Subject} */ s) => s.name))};
 }

@@ -1,30 +1,44 @@
-// What the school's calendar says of a pupil's day: no lessons, distance lessons, or those of another weekday.
-import {WEEKDAY, weekday} from '../lib/dates.js';
-import {school} from '../lib/me.js';
+// The words for a pupil's day, which the journal has computed. An older node or an older stored week has none, and gets no words.
+import {clock, WEEKDAY, withSlot} from '../lib/dates.js';
 import {h} from '../lib/ui.js';
-import {calendarDay} from '../timetable/days.js';
-import {spanOf} from './hours.js';
 
-/**
- * @param {number} day
- * @param {import('./kids.js').Child} child
- * @param {import('./hours.js').Hour[]} hours of that day. They may be newer than the calendar that this window has read.
- * @returns {{title: string, reason?: string, isHoliday?: boolean} | undefined} isHoliday: the whole school is off, for no special reason
- */
-export function specialDay(day, child, hours) {
-	const lessons = hours.filter(hour => hour.slot && !hour.cancelled),
-		remote = lessons.find(hour => hour.remote)?.remote,
-		{noLessons, asWeekday, reason, classIds, grades} =
-			calendarDay(day, school.classes.find(c => c.name === child.className) || {classId: '', grade: 0}) || {};
-	if (remote)
-		return {title: spanOf(hours).isRemote ? 'Уроки дистанционно' : 'Часть уроков дистанционно', reason: remote.reason};
-	if (noLessons && !lessons.length) return {title: 'Уроков нет', reason, isHoliday: !reason && !classIds && !grades};
-	if (!lessons.length || !asWeekday || asWeekday % 7 === weekday(day)) return undefined;
-	return {title: `Расписание дня «${WEEKDAY[asWeekday % 7].toLowerCase()}»`, reason};
+/** @typedef {Api.PupilDay} Day */
+
+/** @param {Day} [day] */
+export const isOff = day => day?.state === 'DAY_STATE_OFF';
+/** @param {Day} [day] */
+export const isDistant = day => day?.state === 'DAY_STATE_DISTANT';
+/** Whether the day does not begin with its usual lesson, or has lost all of them. @param {Day} [day] */
+export const beginsOtherwise = day => day?.beginSlot !== day?.usualSlot;
+
+/** «Уроков нет» and the like, with the reason as a sentence. @param {Day} [day] @returns {{title: string, reason: string} | undefined} */
+export function specialDay(day) {
+	if (!day) return undefined;
+	const {state, isDayOff, asWeekday, reason = ''} = day,
+		title = isOff(day)
+			? isDayOff && 'Уроков нет'
+			: state !== 'DAY_STATE_AT_SCHOOL'
+				? (isDistant(day) ? 'Уроки дистанционно' : 'Часть уроков дистанционно')
+				: asWeekday && `Расписание дня «${WEEKDAY[asWeekday % 7].toLowerCase()}»`;
+	return title ? {title, reason: reason.replace(/^./, letter => letter.toUpperCase())} : undefined;
 }
 
-/** @type {(day: number, child: import('./kids.js').Child, hours: import('./hours.js').Hour[]) => HTMLElement | undefined} */
-export function specialLine(day, child, hours) {
-	const found = specialDay(day, child, hours);
+/** @param {Day} [day] */
+export function specialLine(day) {
+	const found = specialDay(day);
 	return found && h('p.calm.special-day', h('b', `${found.title}.`), ' ', found.reason);
+}
+
+/** «к 9:15», or '' if neither the time nor a change is known. @param {Day} day */
+export function comeText(day) {
+	const [slot, minute, word] = isDistant(day) ? [day.beginSlot, day.beginMinute, 'с'] : [day.comeSlot, day.comeMinute, 'к'];
+	if (minute) return `${word} ${clock(minute)}`;
+	return slot && slot !== day.usualSlot ? `${withSlot(slot)}-го урока` : '';
+}
+
+/** «В школу к 9:15», amber if that is a change. @param {Day} [day] */
+export function startPart(day) {
+	if (!day || (isOff(day) && !day.usualSlot)) return false;
+	const text = isOff(day) ? 'Все уроки отменены' : comeText(day) && `${isDistant(day) ? 'Уроки' : 'В школу'} ${comeText(day)}`;
+	return text && h(beginsOtherwise(day) ? 'b.warn.start' : 'span.start', text);
 }

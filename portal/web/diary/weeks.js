@@ -4,6 +4,7 @@ import {answerOf, call, freshOrStored, onRestore, showsNewest, whole} from '../l
 import {addDays} from '../lib/dates.js';
 import * as device from '../lib/device.js';
 import {me, school} from '../lib/me.js';
+import {isTask} from './hours.js';
 import {orElse} from './renew.js';
 
 /**
@@ -43,13 +44,23 @@ function weekOf(pupil, monday, diary) {
 		all = [...planned];
 	for (const work of works) if (!all.some(hour => isAt(work, hour))) all.push(work);
 	all.sort((a, b) => a.day - b.day);
-	const hours = all.map(hour => ({
-		...hour,
-		lesson: lines[(hour.line || 0) - 1]?.lesson,
-		tests: works.filter(work => isAt(work, hour)),
-		missedDay: diary.missedDays?.find(missed => missed.day === hour.day),
-		due: [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])]
-	}));
+	// Below level 13 the node does not say that the lesson of a work is cancelled.
+	/** @param {import('./hours.js').PlannedWork} work */
+	const isLost = work => work.lessonIsOff || (!work.slot && planned.some(hour => hour.cancelled && hour.page === work.page && hour.day === work.day));
+	const hours = all.map(hour => {
+		const own = works.filter(work => isAt(work, hour)),
+			due = [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])];
+		return {
+			...hour,
+			lessonIsOff: hour.lessonIsOff || (own.some(isLost) && !due.some(isTask)),
+			lesson: lines[(hour.line || 0) - 1]?.lesson,
+			tests: own.filter(work => !isLost(work)),
+			lostTests: own.filter(isLost),
+			missedDay: diary.missedDays?.find(missed => missed.day === hour.day),
+			pupilDay: diary.days?.find(({day}) => day === hour.day),
+			due
+		};
+	});
 	if (!diary.storedAtMs) recent.set(recentKey(pupil, monday), {index: diary.index, readAt: Date.now(), ms: newestMs(hours)});
 	return {...diary, monday, hours};
 }
@@ -82,6 +93,8 @@ function cutWeek(diary, monday) {
 			.map(hour => ({...hour, line: hour.line && hour.line - first, dueLine: hour.dueLine && hour.dueLine - first})),
 		missedDays: diary.missedDays?.filter(isInWeek),
 		plannedWorks: diary.plannedWorks?.filter(isInWeek),
+		days: diary.days?.filter(isInWeek),
+		changes: diary.changes?.filter(isInWeek),
 		nextSchoolDay: diary.hours?.find(hour => hour.day > sunday && hour.slot)?.day || diary.nextSchoolDay
 	};
 }

@@ -1,7 +1,8 @@
 // What was unusual about the person or her children in the last 30 days. It cannot be dismissed: whoever has taken the account
-// would do so first.
+// would do so first. Only a new parent can be recognised, as new_parents.js says.
 import {when} from './dates.js';
 import {me} from './me.js';
+import {isOfNewParent, newParents} from './new_parents.js';
 import {fill, h} from './ui.js';
 
 /** @type {(note: Api.AccessNote, own: string, other: string) => string} */
@@ -35,7 +36,11 @@ const box = h('aside.access-notes', {'aria-label': 'Изменения дост�
 addEventListener('hashchange', () => box.remove());
 
 /** Draws the notes until the next screen opens. @param {HTMLElement} main @param {Api.AccessNote[]} notes the newest first */
-export default function drawNotes(main, [newest, ...older]) {
+export default function drawNotes(main, notes) {
+	// The family's first screen has a new parent in «Ждёт вас». A parent who works at the school may never open that screen.
+	const unknown = document.body.matches('.at-home') ? [] : newParents(),
+		[newest, ...older] = notes.filter(note => !isOfNewParent(note) || unknown.includes(note));
+	if (!newest) return;
 	fill(
 		box,
 		h('ul', line(newest)),

@@ -2,7 +2,7 @@
 // So a warning that is not listed here stays grey.
 
 /** The gravest first: a stranger in her account, the journal's own trouble, changed rights, unsent work, and what is left to do. */
-const AREAS = ['.traces .behind', '.old', '.attention', '.access-notes', '.state.warn', '.for-you', '.due', '.missed.asks'];
+const AREAS = ['.traces .behind', '.old', '.attention', '.access-notes', '.state.warn', '.for-you', '.day-rows.is-changed', '.due', '.missed.asks'];
 // Without any of those, the first table or section with such a sign is the area. «Мой класс» is one table with its legend.
 const SIGNS = 'main :is(.warn, .open, .flag, .change, .asks, .alarming, td.fail)';
 const AROUND_SIGNS = '.at-class main, table:not(.over), section';

@@ -1,20 +1,21 @@
-// The family's first screen: what is new, and then the day to prepare for. Without a child in its address it is about all.
+// The family's first screen: the day, what waits, what is new, and the tasks. Without a child in its address it is about all.
 import {BACKGROUND, watch, whole} from '../lib/api.js';
-import {addDays, monday, now, spanText, today, when} from '../lib/dates.js';
-import {childIds, children, choose, dot, isParentOf, lastSeen, noteVisit, visitOf} from '../lib/family.js';
-import {hasLessons} from '../lib/limits.js';
-import {me, school, schoolDays} from '../lib/me.js';
+import {addDays, moment, monday, now, today, when} from '../lib/dates.js';
+import {childIds, children, choose, dot, lastSeen, noteVisit, visitOf} from '../lib/family.js';
+import {me} from '../lib/me.js';
 import {having, watch as watchEntries} from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
 import {lookForUnread, unread} from '../lib/unread.js';
 import {allDays} from '../diary/all.js';
-import {laterPart, ownDays} from '../diary/days.js';
+import {dayRows} from '../diary/day_rows.js';
+import {dayOfRow, holidayPart, laterPart, nextSchoolDay, ownDays} from '../diary/days.js';
 import {hoursOn, lastBell} from '../diary/hours.js';
-import {illnessPart, readReports} from '../diary/illness.js';
+import {readReports} from '../diary/illness.js';
 import {kids} from '../diary/kids.js';
 import {byImportance, diaryNews, messageNews, newsLine} from '../diary/news.js';
 import {periodRequest} from '../diary/period.js';
 import {inTurn, orElse} from '../diary/renew.js';
+import {waitsPart} from '../diary/waits.js';
 import {readerWith, readWeek, readWeeks} from '../diary/weeks.js';
 import {retakesOf} from '../year/later.js';
 
@@ -26,19 +27,9 @@ import {retakesOf} from '../year/later.js';
 
 // A test is checked within ten days, and its marks stand at the day on which it was written.
 const WEEKS_BACK = [-14, -7],
-	NEWS_SHOWN = 4,
-	SUMMER_DAYS = 120,
+	NEWS_SHOWN = 3,
 	// The kinds of a lesson, its roll call, homework, works and marks. They change no message and no report of an absence.
 	ONLY_IN_DIARY = [123, 126, 129, 130, 131, 132];
-
-/** By the school's calendar, which may not be that of the pupil's class. */
-function nextSchoolDay() {
-	for (let n = 1; n <= SUMMER_DAYS; n++) {
-		const day = addDays(today(), n);
-		if (school.years.some(year => year.firstDay <= day && day <= year.lastDay) && hasLessons(day)) return day;
-	}
-	return today();
-}
 
 /**
  * The weeks around today, and after holidays the first week of school. Without a network some may be missing.
@@ -50,7 +41,7 @@ async function weeksAround(pupil, {read, more} = {}) {
 	const first = monday(today()),
 		usual = [...WEEKS_BACK, 0, 7].map(days => addDays(first, days)),
 		// Only the answer says when the pupil's lessons go on. A guess saves waiting for it.
-		guess = monday(nextSchoolDay()),
+		guess = monday(nextSchoolDay(addDays(today(), 1))),
 		mondays = guess > addDays(first, 7) ? [...usual, guess] : usual,
 		all = await (read ? Promise.all(usual.map(day => readWeek(pupil, day, read))) : readWeeks(pupil, mondays, first, more)),
 		weeks = all.filter(week => usual.includes(week.monday)),
@@ -78,14 +69,6 @@ export async function ahead(read, {days, periodsOf}) {
 	}
 }
 
-/** The last week that is over, if a parent has not signed it. @param {Shown} shown @param {boolean} isNamed */
-function signPart({child: {id: pupil, given}, weeks}, isNamed) {
-	const week = weeks.findLast(w => schoolDays(w.monday).at(-1) <= today() && w.hours.some(hour => hour.lesson));
-	if (!week || !isParentOf(pupil) || week.acknowledgedWeeks?.includes(week.monday)) return null;
-	const text = `${isNamed ? `${given}: подписать` : 'Подписать'} дневник за ${spanText(week.monday, schoolDays(week.monday).at(-1))}`;
-	return h('p.calm', h('a.press', {href: `#/week/${pupil}/${week.monday}/sign`}, text));
-}
-
 /** @param {Shown[]} shown @param {(() => void) | false} unfold shows all items; false if they are shown */
 function newsPart(shown, unfold) {
 	const ofDiaries = shown.flatMap(({child, visit, weeks}) => {
@@ -97,7 +80,7 @@ function newsPart(shown, unfold) {
 		rest = unfold ? items.splice(NEWS_SHOWN).length : 0,
 		visits = shown.map(one => one.visit),
 		since = visits.some(visit => visit.isFirst) ? 'за неделю' : `с прошлого раза (${when(Math.min(...visits.map(visit => visit.since)))})`;
-	if (!items.length) return h('p.over-line.fresh', `Ничего нового ${since}`);
+	if (!items.length) return null;
 	return h(
 		'section.fresh',
 		h('h2.over-line', dot(''), ` Новое ${since}`),
@@ -122,8 +105,8 @@ export default async function home(root, id, part, which) {
 		visits = pupils.map(visitOf),
 		askedMs = now(),
 		box = h('div.diary.home'),
-		illness = h('div'),
-		illnessOffer = h('div');
+		/** @type {HTMLElement} */
+		rows = h('div.day-rows');
 	const messages = lookForUnread();
 	/** @type {import('../lib/reported.js').Report[][]} */
 	const reports = pupils.map(() => []);
@@ -133,7 +116,7 @@ export default async function home(root, id, part, which) {
 		inTurn(async more => {
 			if (isLeft) return;
 			reports[i] = await readReports(pupil, readerWith(more));
-			if (box.isConnected) drawIllness();
+			if (box.isConnected) drawReports();
 		})
 	);
 	const opening = Promise.all([children(), openDiaries(pupils)]);
@@ -141,21 +124,30 @@ export default async function home(root, id, part, which) {
 	/** @type {[Child[], Week[][]]} */
 	const [all, opened] = await opening;
 	/** @type {Shown[]} */
-	const shown = pupils.map((pupil, i) => ({child: all.find(c => c.id === pupil) || all[0], visit: visits[i], weeks: opened[i], readMs: now()})),
+	const shown = pupils.map((pupil, i) => ({
+			child: all.find(c => c.id === pupil) || all[0],
+			visit: visits[i],
+			weeks: opened[i],
+			readMs: now(),
+			day: 0,
+			reports: [],
+			loadReports: reportLoaders[i]
+		})),
 		debts = shown.map(({child, weeks}) => weeks.some(week => week.wasConditional) && retakesOf('forFamily', undefined, child.id));
 	let isUnfolded = false,
 		timer = 0;
 	/** @type {string[]} */
 	const withNews = [];
-	let drawnIllness = '';
-	function drawIllness() {
-		const state = JSON.stringify([reports, having('waiting').length]);
-		if (state === drawnIllness) return;
-		drawnIllness = state;
-		const parts = shown.map(({child}, i) => illnessPart(child, reports[i], reportLoaders[i])),
-			href = `#/home/${isAll ? 'all' : pupils[0]}/ill`;
-		fill(illness, parts.map(one => one.cards));
-		fill(illnessOffer, parts.some(one => one.mayTell) && h('p.calm', h('a.press', {href}, 'Ребёнок заболел')));
+	let drawnReports = '';
+	const stateOfReports = () => JSON.stringify([reports, having('waiting').length]);
+	function drawRows() {
+		drawnReports = stateOfReports();
+		for (const [i, one] of shown.entries()) Object.assign(one, {day: dayOfRow(one.weeks), reports: reports[i]});
+		fill(rows, holidayPart(shown), dayRows(shown));
+		rows.classList.toggle('is-changed', !!rows.querySelector('.changed'));
+	}
+	function drawReports() {
+		if (stateOfReports() !== drawnReports) drawRows();
 	}
 
 	function unfold() {
@@ -169,18 +161,23 @@ export default async function home(root, id, part, which) {
 		return kids(all, isAll ? null : shown[0].child, c => `#/home/${c.id}`, {note, withNews, hrefOfAll: '#/home'});
 	}
 	function draw() {
+		drawRows();
 		fill(
 			box,
 			header(),
 			me.lacksRoles && h('p.calm', 'Этот вход открывает только дневник. ', h('a', {href: '#/signin'}, 'Войти для работы')),
-			newsPart(shown, !isUnfolded && unfold),
-			h('div.ahead', illness, debts, isAll ? allDays(shown) : ownDays(shown[0]), illnessOffer),
-			h('div.rest', !isAll && laterPart(shown[0]), shown.map(one => signPart(one, isAll)))
+			rows,
+			h('div.side', waitsPart(shown, all, draw), debts, newsPart(shown, !isUnfolded && unfold)),
+			h('div.ahead', isAll ? allDays(shown) : ownDays(shown[0])),
+			h('div.rest', !isAll && laterPart(shown[0]))
 		);
-		// At a child's last bell the screen turns to the next day.
-		const bells = shown.map(({weeks}) => lastBell(today(), hoursOn(weeks.flatMap(week => week.hours), today()))).filter(ms => ms > now());
+		// A child's row changes at the first bell and at midnight, and turns to the next day at the last bell.
+		const bells = shown
+			.map(({weeks}) => hoursOn(weeks.flatMap(week => week.hours), today()))
+			.flatMap(hours => [moment(today(), hours[0]?.pupilDay?.comeMinute || 0), lastBell(today(), hours), moment(today(), 1440)])
+			.filter(ms => ms > now());
 		clearTimeout(timer);
-		if (bells.length && !isLeft) timer = window.setTimeout(draw, Math.min(...bells) - now() + 1000);
+		if (!isLeft) timer = window.setTimeout(draw, Math.min(...bells) - now() + 1000);
 	}
 	const lookAtOthers = inTurn(async more => {
 		for (const {id: other} of all.filter(c => !pupils.includes(c.id) && !withNews.includes(c.id))) {
@@ -218,7 +215,7 @@ export default async function home(root, id, part, which) {
 
 	draw();
 	root.append(box);
-	const unwatch = watchEntries(drawIllness);
+	const unwatch = watchEntries(drawReports);
 	for (const {child, weeks} of shown) if (weeks.length && !weeks.some(week => week.storedAtMs)) noteVisit(child.id, askedMs);
 	const told = JSON.stringify(unread());
 	messages.then(() => JSON.stringify(unread()) === told || draw());

@@ -5,12 +5,12 @@ import {BACKGROUND, watch} from '../lib/api.js';
 import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
-import {daysAhead, hoursOn, spanOf} from '../diary/hours.js';
+import {daysAhead, hoursOn} from '../diary/hours.js';
 import {kids} from '../diary/kids.js';
-import {lessonList, startText} from '../diary/lesson.js';
+import {lessonList} from '../diary/lesson.js';
 import {inTurn} from '../diary/renew.js';
 import {newestMs, newestMsOfWeek, readerWith, readWeek} from '../diary/weeks.js';
-import {specialDay} from '../diary/special.js';
+import {beginsOtherwise, specialDay, specialLine, startPart} from '../diary/special.js';
 
 // Without a day in its address it opens at today, or else at the next school day.
 async function firstWeek(pupil, day) {
@@ -54,7 +54,7 @@ export default async function week(root, id, day, part) {
 		);
 	function dayPart(d) {
 		const hours = hoursOn(diary.hours, d),
-			{isOff, isChanged} = spanOf(hours);
+			found = diary.days?.find(one => one.day === d);
 		return h(
 			d === today() ? 'section.dday.is' : 'section.dday',
 			{id: `d${d}`},
@@ -63,9 +63,11 @@ export default async function week(root, id, day, part) {
 				WEEKDAY[weekday(d)],
 				' ',
 				h('span', dayText(d), d === today() && ', сегодня'),
-				(isOff || isChanged) && [' ', h('b.warn.end', startText(hours))]
+				beginsOtherwise(found) && [' ', startPart(found)]
 			),
-			hours.length ? lessonList(hours, {child, since, week: diary}) : h('p.sheet.calm.dim', join(['Уроков нет', specialDay(d, child, hours)?.reason], '. '))
+			hours.length
+				? [specialLine(found), lessonList(hours, {child, since, week: diary})]
+				: h('p.sheet.calm.dim', join(['Уроков нет', specialDay(found)?.reason], '. '))
 		);
 	}
 	function draw() {

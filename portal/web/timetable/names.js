@@ -1,5 +1,5 @@
 // How the timetable names subjects, lessons and their changes.
-import {clock, dayText} from '../lib/dates.js';
+import {clock, dayText, withSlot} from '../lib/dates.js';
 import {classOf} from '../lib/me.js';
 import {byText, h, inSentence, join, pageName} from '../lib/ui.js';
 import {areSisterGroups, heldInstead, holdersOf, joinedWith, shortName} from './lessons.js';
@@ -56,8 +56,7 @@ export const roomText = (room = '') => (/^\p{L}{4}/u.test(room) ? room : room &&
 export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : '');
 /** @param {Lesson} l */
 export const timesText = l => (l.toMinute ? `${startText(l)}–${clock(l.toMinute)}` : '');
-/** Russian says «со второго», but «с третьего». @param {number} slot */
-export const withSlot = slot => (slot === 2 ? 'со 2' : `с ${slot}`);
+export {withSlot};
 /** @param {Lesson} l */
 export const movedFromText = l => (l.movedFromDay === l.day ? `${withSlot(l.movedFromSlot)}-го урока` : `с ${dayText(l.movedFromDay)}`);
 /** @param {Lesson} l */
