@@ -1,5 +1,6 @@
 // The words for a pupil's day, which the journal has computed. An older node or an older stored week has none, and gets no words.
-import {clock, WEEKDAY, withSlot} from '../lib/dates.js';
+import {clock, WEEKDAY} from '../lib/dates.js';
+import {withSlot} from '../lib/slots.js';
 import {h} from '../lib/ui.js';
 
 /** @typedef {Api.PupilDay} Day */

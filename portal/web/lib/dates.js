@@ -46,8 +46,6 @@ export const spanText = (a, b) =>
 	a === b ? dayText(a) : month(a) === month(b) ? `${a % 100}–${dayText(b)}` : `${dayText(a)} – ${dayText(b)}`;
 export const shortDay = day => `${WD[weekday(day)]}${NB}${day % 100}${NB}${monthIn(day).short}`;
 export const clock = minute => `${Math.floor(minute / 60)}:${String(minute % 60).padStart(2, '0')}`;
-/** Russian says «со второго», but «с третьего». @param {number} slot */
-export const withSlot = slot => (slot === 2 ? 'со 2' : `с ${slot}`);
 export function when(ms) {
 	const d = local(ms),
 		day = toDay(d),

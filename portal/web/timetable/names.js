@@ -1,6 +1,7 @@
 // How the timetable names subjects, lessons and their changes.
-import {clock, dayText, withSlot} from '../lib/dates.js';
+import {clock, dayText} from '../lib/dates.js';
 import {classOf} from '../lib/me.js';
+import {withSlot} from '../lib/slots.js';
 import {byText, h, inSentence, join, pageName} from '../lib/ui.js';
 import {areSisterGroups, heldInstead, holdersOf, joinedWith, shortName} from './lessons.js';
 
