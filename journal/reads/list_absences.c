@@ -7,6 +7,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
@@ -111,6 +112,15 @@ static bool put_health(struct listing *l, const struct fact *fact, Zhurnal__V1__
     return out->text != NULL;
 }
 
+/* A family does not learn the name of a parent whose link has closed. */
+static bool names_author(struct listing *l, const struct fact *fact)
+{
+    const struct read_rights *access = &l->reading->access;
+    return !read_rights_as_family(access, fact->excuse.pupil) ||
+        !guardians_is_closed(
+            guardians_link(access->facts, fact->author, fact->excuse.pupil, access->today).state);
+}
+
 static bool add_report(struct listing *l, const struct fact *fact)
 {
     struct source *source = l->source;
@@ -134,8 +144,10 @@ static bool add_report(struct listing *l, const struct fact *fact)
     out->ref = source_ref(source, fact);
     out->day = fact->day;
     out->recorded_at_ms = fact->recorded_at_ms;
-    out->author = fact->author;
-    out->author_name = source_person_name(source, fact->author);
+    if (names_author(l, fact)) {
+        out->author = fact->author;
+        out->author_name = source_person_name(source, fact->author);
+    }
     return out->class_name != NULL && out->pupil_name != NULL && out->ref != NULL &&
         out->author_name != NULL && put_health(l, fact, out) &&
         (answer != NULL ? put_answer(l, answer, out) : put_overdue(l, fact, out));

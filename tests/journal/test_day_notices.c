@@ -465,12 +465,25 @@ static void report_absence(struct rules_fixture *f)
         MONDAY);
 }
 
+static const char *reporter_shown_to(struct rules_fixture *f, uint64_t reader)
+{
+    Zhurnal__V1__ListAbsencesRequest request = ZHURNAL__V1__LIST_ABSENCES_REQUEST__INIT;
+    request.of_case = reader == DEPUTY ? 0 : ZHURNAL__V1__LIST_ABSENCES_REQUEST__OF_PUPIL;
+    request.pupil = reader == DEPUTY ? 0 : ANNA;
+    request.from_day = MONDAY;
+    const Zhurnal__V1__ListAbsencesResponse *reply =
+        views_read_as(f, reader, 0, VIEWS_CALL(list_absences, reads_list_absences), &request);
+    assert_int_equal(reply->n_reports, 1);
+    return reply->reports[0]->author_name;
+}
+
 static void the_other_parent_hears_who_has_reported_an_absence(void **state)
 {
     report_absence(*state);
     const Reply *reply = miss_lesson(*state);
     assert_int_equal(reply->n_notices, 1);
     assert_non_null(strstr(sms_to(reply, FATHER), ". Предупредили: Мария"));
+    assert_non_null(strstr(reporter_shown_to(*state, FATHER), "Мария"));
 }
 
 static void a_restricted_parent_is_neither_named_nor_reached(void **state)
@@ -482,6 +495,8 @@ static void a_restricted_parent_is_neither_named_nor_reached(void **state)
     assert_int_equal(reply->n_notices, 1);
     assert_int_equal(reply->notices[0]->ref->person, FATHER);
     assert_string_equal(reply->notices[0]->reported_by, "");
+    assert_string_equal(reporter_shown_to(f, FATHER), "");
+    assert_non_null(strstr(reporter_shown_to(f, DEPUTY), "Мария"));
 }
 
 /* ---- homework and works ---- */
