@@ -116,7 +116,7 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
  * Browsers end a subscription whose push shows nothing, so at night it only has no sound. It replaces the notification before it,
  * and would do so without a sound unless it has `renotify`. One about a changed day has three lines, and replaces only that about
  * the same class and day.
- * @param {any} event
+ * @param {{data?: {text: () => string}}} event
  */
 function showPush(event) {
 	const [title, body, about = ''] = (event.data?.text() || 'В дневнике есть новое').split('\n'),

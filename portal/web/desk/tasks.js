@@ -46,7 +46,7 @@ export async function conflicts() {
 	if (link.state) return [];
 	const answer = await call('GetTimetable', {conflicts: true, fromDay: today(), toDay: addDays(today(), LONG_DAYS - 1)}),
 		list = answer.conflicts && (await import('../timetable/conflicts.js')).conflictList(answer, reopen);
-	return [...(answer.unreached || []).map(unreachedTask), list && {text: list.el, due: list.day}];
+	return [...(answer.unreached || []).map(unreachedTask), !!list && {text: list.el, due: list.day}];
 }
 
 /** Most heads have no request and no block, so the module is loaded only for those who have. @returns {Tasks} */
