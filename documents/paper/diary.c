@@ -202,12 +202,14 @@ static void write_changes(struct html *html, const Zhurnal__V1__DiaryHour *hour)
     if (hour->moved_to_day != 0) {
         write_move(html, "Перенесён на", hour->moved_to_day, hour->moved_to_slot);
     } else if (hour->cancelled) {
-        html_put(html, "b", NULL, "Урок отменён. ");
+        html_put(
+            html, "b", NULL, hour->subject_kind != 0 ? "Занятие отменено. " : "Урок отменён. ");
     } else if (hour->moved_from_day != 0) {
         write_move(html, "Перенесён с", hour->moved_from_day, hour->moved_from_slot);
     }
     if (hour->lesson_is_off) {
-        html_put(html, "b", NULL, "Этого урока нет. ");
+        html_put(html, "b", NULL,
+            hour->due_line != 0 ? "Урока нет, задание перенесено. " : "Урока нет. ");
     }
     if (hour->remote != NULL && hour->slot != 0 && !hour->cancelled) {
         html_put(html, "b", NULL, "Дистанционно. ");
@@ -240,7 +242,8 @@ static void write_works(struct html *html, const struct work *w, const Zhurnal__
         const Zhurnal__V1__PlannedWork *work = w->diary->planned_works[i];
         if (work->page == hour->page && work->day == hour->day && work->slot == hour->slot) {
             html_begin(html, "b", NULL);
-            html_format(html, "По плану: %s", words_of(WORDS_WORK_KIND, work->work_kind)->report);
+            html_format(html, "%s: %s", work->lesson_is_off ? "Не состоится" : "По плану",
+                words_of(WORDS_WORK_KIND, work->work_kind)->report);
             html_text(html, work->title[0] != '\0' ? ". " : "");
             html_text(html, work->title);
             html_text(html, "\n");

@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+enum { DAYS_IN_WEEK = 7 };
 enum { END_WITHOUT_BELLS = 19 * MINUTES_IN_HOUR }; /* A second shift is over by then too. */
 
 typedef Zhurnal__V1__PupilDay Day;
@@ -89,6 +90,31 @@ static struct day_difference compare(
         .has_timetables = then->has_timetable && now->has_timetable,
         .changes_start = has_begun ? before->state != after->state : !has_same_start,
         .changes_end = !pupil_day_has_same_end(before, after)};
+}
+
+/* Whether the calendar or the office has made an exception for this day. */
+static bool has_exception(const Day *day)
+{
+    bool has = day->is_day_off || day->as_weekday != 0;
+    for (size_t i = 0; i < day->n_lessons && !has; i++) {
+        const Lesson *lesson = day->lessons[i];
+        has = lesson->cancelled || lesson->is_moved_here || lesson->is_replacement ||
+            lesson->remote || lesson->room_changed;
+    }
+    return has;
+}
+
+/* Bells may be shortened for one day. Then the same day of the next two weeks is as it was. */
+bool day_differences_lasts(const struct pupil_difference *found, int i)
+{
+    const struct day_difference *day = &found->days[i];
+    if (day->after == NULL || has_exception(day->before) || has_exception(day->after)) {
+        return false;
+    }
+    const int next = i + DAYS_IN_WEEK, second = next + DAYS_IN_WEEK;
+    return next >= PUPIL_PLANS_DAYS || found->days[next].after != NULL ||
+        has_exception(&found->plan->days[next].value) ||
+        (second < PUPIL_PLANS_DAYS && found->days[second].after != NULL);
 }
 
 bool day_differences_of(struct day_differences *all, uint64_t pupil, struct pupil_difference *found)

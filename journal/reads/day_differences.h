@@ -30,6 +30,8 @@ bool day_differences_open(
     struct day_differences *all, struct source *now, const Zhurnal__V1__ChangedDaysQuery *query);
 bool day_differences_of(
     struct day_differences *all, uint64_t pupil, struct pupil_difference *found);
+/* Whether the change of the i-th day seems to hold for later weeks too, as a new timetable does. */
+bool day_differences_lasts(const struct pupil_difference *found, int i);
 
 struct class_pupil {
     uint64_t pupil, class_id;

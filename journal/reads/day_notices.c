@@ -144,6 +144,9 @@ static bool add_notice(void *arg, const struct fact *subscription)
         change->changes_start = day.changes_start;
         draft.day = draft.day != 0 ? draft.day : day.after->day;
         draft.last_day = day.after->day;
+        if (draft.lasting_from_day == 0 && day_differences_lasts(&r->found, i)) {
+            draft.lasting_from_day = day.after->day;
+        }
     }
     if (draft.n_day_changes == 0) {
         return true;

@@ -62,6 +62,7 @@ static Change *add(
     change->change_kind = kind;
     change->day = day;
     change->recorded_at_ms = changed_at_ms(s, fact);
+    change->subject_kind = source_subject_kind(s->source, s->opened->page.subject);
     change->subject_name = source_subject_name(s->source, s->opened->page.subject);
     return change->subject_name != NULL ? change : NULL;
 }

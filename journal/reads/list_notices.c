@@ -254,7 +254,8 @@ static bool put_start(struct response *r)
             &(struct diary_lines){0}, &diary);
     const Zhurnal__V1__PupilDay *day = ok && diary.n_days > 0 ? diary.days[0] : NULL;
     const bool has_lesson = day != NULL && day->begin_slot != 0;
-    draft->changes_start = !has_lesson || !comes_earlier(r, &diary, day);
+    /* Front ends word it as the time to come to school. */
+    draft->changes_start = !has_lesson || (day->come_slot != 0 && !comes_earlier(r, &diary, day));
     draft->first_slot = draft->changes_start && has_lesson ? day->begin_slot : 0;
     draft->first_minute = draft->changes_start && has_lesson ? day->begin_minute : 0;
     r->knows_start = true;

@@ -33,7 +33,7 @@ typedef Zhurnal__V1__OutlookLine Line;
 struct child {
     struct source *source;
     uint64_t pupil;
-    bool wants_changes, wants_day_off;
+    bool wants_changes, wants_day_off, wants_lost_works;
     Zhurnal__V1__GetDiaryResponse diary;
     struct planned_works works;
     Zhurnal__V1__OutlookDay *day; /* The one that is being filled. */
@@ -80,13 +80,15 @@ static bool add_works(struct child *c, const Hour *hour)
     bool ok = true;
     for (size_t i = 0; ok && i < c->works.n_at; i++) {
         const Zhurnal__V1__PlannedWork *work = c->works.at[i];
-        if (work != NULL && work->day == c->day->day && !work->lesson_is_off &&
+        if (work != NULL && work->day == c->day->day &&
+            (!work->lesson_is_off || c->wants_lost_works) &&
             (hour == NULL || (work->page == hour->page && work->slot == hour->slot))) {
             Line line = ZHURNAL__V1__OUTLOOK_LINE__INIT;
             line.slot = work->slot;
             line.subject_name = work->subject_name;
             line.work_kind = work->work_kind;
             line.work_title = work->title;
+            line.cancelled = work->lesson_is_off;
             c->works.at[i] = NULL;
             ok = add_line(c, &line);
         }
@@ -198,6 +200,8 @@ static bool read_day(struct child *c, uint32_t day)
     if (planned != NULL) {
         c->day->state = planned->state;
         c->day->reason = planned->reason;
+        c->day->has_lost_lessons =
+            planned->state == DAY_STATE(OFF) && (planned->is_day_off || planned->usual_slot != 0);
         c->day->first_slot = planned->begin_slot;
         c->day->first_minute = planned->begin_minute;
         c->day->remote = planned->state == DAY_STATE(DISTANT);
@@ -253,7 +257,7 @@ static bool add_moved_on(struct child *c, const Hour *hour)
 
 bool outlooks_put_tasks(struct source *source, uint64_t pupil, Zhurnal__V1__DayChange *change)
 {
-    struct child c = {.source = source, .pupil = pupil};
+    struct child c = {.source = source, .pupil = pupil, .wants_lost_works = true};
     const uint32_t day = change->after->day;
     const struct day_span days = {day, civil_day_of_number(civil_day_number(day) + CARRIED_DAYS)};
     bool ok = read_diary(&c, days, false) &&
@@ -292,7 +296,8 @@ static bool fill(
     outlook->class_name = source_class_name(c->source, class_id);
     if (HAS(topics, ABSENCE) && c->diary.n_missed_days > 0) {
         outlook->missed_whole_day = c->diary.missed_days[0]->whole_day;
-        outlook->lacks_reason = c->diary.missed_days[0]->absence_reason == 0;
+        outlook->lacks_reason =
+            c->diary.missed_days[0]->absence_reason == 0 && !c->diary.missed_days[0]->reported;
     }
     return notice->given_name != NULL && outlook->class_name != NULL &&
         (!HAS(topics, HOMEWORK) || add_days(c, notice->day, outlook));

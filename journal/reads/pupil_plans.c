@@ -56,6 +56,7 @@ static bool add_lesson(
     lesson->subject_name = source_subject_name(source, lesson->subject);
     lesson->remote = resolved.remote != NULL;
     lesson->room = lesson->remote ? lesson->room : resolved.room;
+    lesson->room_changed = resolved.room_change != NULL;
     lesson->moved_to_day = resolved.moves.to_day;
     lesson->is_moved_here = resolved.moves.from_day != 0;
     return lesson->subject_name != NULL;

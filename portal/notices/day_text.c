@@ -42,7 +42,11 @@ static struct run run_from(const Notice *notice, size_t first)
         char next[NOTICE_TEXT_SIZE] = "";
         const Change *change = notice->day_changes[run.end];
         day_words_add_frame(change, next);
-        if (own[0] == '\0' || strcmp(own, next) != 0 || !follows(change->after->day, run.to)) {
+        /* A last day would say that a new timetable ends there. */
+        const bool lasts =
+            notice->lasting_from_day != 0 && change->after->day >= notice->lasting_from_day;
+        if (own[0] == '\0' || lasts || strcmp(own, next) != 0 ||
+            !follows(change->after->day, run.to)) {
             break;
         }
         run.to = change->after->day;
@@ -60,6 +64,9 @@ static void add_dates(struct run run, enum date_form form, char out[NOTICE_TEXT_
     const struct words_row *weekday = words_of(WORDS_WEEKDAY, civil_day_weekday(run.from));
     (void)notice_date(run.from, form == SHORT, from);
     if (run.to != run.from) {
+        if (form != SHORT && run.from / NOTICE_MONTH == run.to / NOTICE_MONTH) {
+            from[strcspn(from, " ")] = '\0';
+        }
         notice_add(out, "%s %s по %s", notice_with(run.from % NOTICE_MONTH), from,
             notice_date(run.to, form == SHORT, to));
     } else if (form == WITH_WEEKDAY) {
@@ -68,6 +75,24 @@ static void add_dates(struct run run, enum date_form form, char out[NOTICE_TEXT_
         notice_add(out, "%s%s%s", form == SHORT ? weekday->screen_short : "",
             form == SHORT ? " " : "", from);
     }
+}
+
+/* «с 26 ноября новое расписание» */
+static void add_lasting(const Notice *notice, bool is_short, char out[NOTICE_TEXT_SIZE])
+{
+    char date[NOTICE_DATE_SIZE];
+    notice_add(out, "%s %s новое расписание", notice_with(notice->lasting_from_day % NOTICE_MONTH),
+        notice_date(notice->lasting_from_day, is_short, date));
+}
+
+static bool begins_lasting(const Notice *notice)
+{
+    return notice->lasting_from_day == notice->day_changes[0]->after->day;
+}
+
+static bool has_more(const Notice *notice, struct run first)
+{
+    return first.end < notice->n_day_changes || notice->lasting_from_day != 0;
 }
 
 static const Notice *first_notice(const struct summary *summary)
@@ -85,12 +110,18 @@ const char *day_text_sms(const struct summary *summary, size_t kept, char out[NO
 {
     const Notice *notice = first_notice(summary);
     const struct run run = run_from(notice, 0);
-    const char *more = run.end < notice->n_day_changes ? ". См. дневник" : "";
+    const char *more = has_more(notice, run) ? ". См. дневник" : "";
     char name[NOTICE_TEXT_SIZE] = "";
     char text[NOTICE_TEXT_SIZE] = "";
     char reason[NOTICE_TEXT_SIZE] = ". ";
     notice_add_cut(notice->given_name, SUMMARY_SMS_NAME_MAX, name);
-    add_dates(run, SHORT, text);
+    if (begins_lasting(notice)) {
+        add_lasting(notice, true, text);
+        notice_add(
+            text, ": %s", words_of(WORDS_WEEKDAY, civil_day_weekday(run.from))->screen_short);
+    } else {
+        add_dates(run, SHORT, text);
+    }
     notice_add(text, " ");
     const size_t begun = strlen(text);
     day_words_add_frame(run.change, text);
@@ -128,8 +159,9 @@ const char *day_text_push(const struct summary *summary, char out[NOTICE_TEXT_SI
     if (day_words_count_lesson_changes(run.change) == 1 && run.from == run.to) {
         day_words_add_lesson_changes(run.change, text[0] != '\0' ? " " : "", text);
     }
-    if (run.end < notice->n_day_changes) {
-        notice_add(text, "%sИзменились и другие дни.", text[0] != '\0' ? " " : "");
+    if (has_more(notice, run)) {
+        notice_add(text, "%s%s", text[0] != '\0' ? " " : "",
+            begins_lasting(notice) ? "Это новое расписание." : "Изменились и другие дни.");
     }
     out[0] = '\0';
     notice_add_cut(title, TITLE_MAX, out);
@@ -149,7 +181,8 @@ static bool have_same_days(const struct summary *summary, struct run first)
     for (size_t i = 0; i < summary->count && have; i++) {
         if (summary->notices[i]->n_day_changes > 0) {
             const struct run run = run_from(summary->notices[i], 0);
-            have = run.from == first.from && run.to == first.to;
+            have = run.from == first.from && run.to == first.to &&
+                !begins_lasting(summary->notices[i]);
         }
     }
     return have;
@@ -174,7 +207,11 @@ const char *day_text_subject(const struct summary *summary, char out[NOTICE_TEXT
         }
         const struct run run = run_from(notice, 0);
         notice_add(text, "%s%s%s ", text[0] != '\0' ? ". " : "", notice->given_name,
-            children > 1 || run.from != run.to ? ":" : ".");
+            children > 1 || run.from != run.to || begins_lasting(notice) ? ":" : ".");
+        if (begins_lasting(notice)) {
+            add_lasting(notice, false, text);
+            continue;
+        }
         if (!shares_days) {
             add_dates(run, DATE, text);
             notice_add(text, " ");
@@ -221,6 +258,15 @@ static void add_run(struct run run, const char *before, struct summary_body *bod
     }
 }
 
+static size_t count_lessons(const Day *day)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < day->n_lessons; i++) {
+        count += !day->lessons[i]->cancelled && day->lessons[i]->subject_kind == 0;
+    }
+    return count;
+}
+
 static void add_child(const Notice *notice, struct summary_body *body)
 {
     char line[NOTICE_TEXT_SIZE] = "";
@@ -228,6 +274,11 @@ static void add_child(const Notice *notice, struct summary_body *body)
     bool has_lost_lessons = false;
     notice_add(line, "%s, %s", notice->given_name, notice->class_name);
     add_line(body, "\r\n\r\n", line);
+    if (notice->lasting_from_day != 0) {
+        add_lasting(notice, false, line);
+        notice_add(line, ". Ниже названы ближайшие дни, остальные смотрите в дневнике.\r\n");
+        add_line(body, "\r\n", line);
+    }
     for (size_t i = 0; i < notice->n_day_changes;) {
         struct run run = run_from(notice, i);
         const Change *change = run.change;
@@ -236,7 +287,7 @@ static void add_child(const Notice *notice, struct summary_body *body)
             run.end = i + 1;
         }
         has_lost_lessons = has_lost_lessons ||
-            (change->after->state == STATE(OFF) && change->before->state != STATE(OFF));
+            (change->n_tasks == 0 && count_lessons(change->after) < count_lessons(change->before));
         add_run(run, i == 0 ? "\r\n" : "\r\n\r\n", body);
         i = run.end;
     }
@@ -247,7 +298,7 @@ static void add_child(const Notice *notice, struct summary_body *body)
     }
     if (has_lost_lessons) {
         summary_add_to_body(body, next != NULL ? "\r\n" : "\r\n\r\n",
-            "Задания перенесены на следующие уроки этих предметов.");
+            "Если к отменённым урокам были задания, они перенесены на следующие уроки.");
     }
 }
 

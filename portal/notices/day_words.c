@@ -154,14 +154,17 @@ static void add_gone(const Day *after, const Lesson *gone, char out[NOTICE_TEXT_
 {
     char date[NOTICE_DATE_SIZE];
     const bool is_lesson = gone->subject_kind == 0;
-    uint32_t to_day = 0;
+    const Lesson *cancelled = NULL;
     for (size_t i = 0; i < after->n_lessons; i++) {
         if (after->lessons[i]->slot == gone->slot && after->lessons[i]->subject == gone->subject) {
-            to_day = after->lessons[i]->moved_to_day;
+            cancelled = after->lessons[i];
         }
     }
+    const uint32_t to_day = cancelled != NULL ? cancelled->moved_to_day : 0;
     add_name(gone, out);
-    if (to_day == 0) {
+    if (cancelled == NULL) {
+        notice_add(out, " больше не стоит в расписании.");
+    } else if (to_day == 0) {
         notice_add(out, " %s.", is_lesson ? "отменён" : "отменено");
     } else {
         notice_add(out, " %s на %s.", is_lesson ? "перенесён" : "перенесено",
@@ -245,8 +248,10 @@ void day_words_add_lessons(const Day *day, char out[NOTICE_TEXT_SIZE])
         if (lesson->room[0] != '\0') {
             notice_add(out, " (%s%s)", notice_room_word(lesson->room), lesson->room);
         }
-        notice_add(
-            out, "%s", lesson->remote && day->state == STATE(MIXED) ? " (дистанционно)" : "");
+        notice_add(out, "%s",
+            lesson->remote && (day->state != STATE(DISTANT) || lesson->subject_kind != 0)
+                ? " (дистанционно)"
+                : "");
         before = ", ";
     }
     notice_add(out, "%s", before[0] == ',' ? "." : "");

@@ -75,11 +75,6 @@ static bool is_missed(const struct child *child, const Notice *notice)
         notice->absence == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
 }
 
-static bool is_off(const Day *day)
-{
-    return day->state == ZHURNAL__V1__DAY_STATE__DAY_STATE_OFF;
-}
-
 static size_t count_missed(const struct child *child)
 {
     size_t count = 0;
@@ -98,7 +93,7 @@ static bool has_news(const struct child *child)
         const Day *day = child->outlook.days[i];
         last_day = day->day;
         has = has ||
-            ((day->remote || is_off(day) || day->n_changes > 0) &&
+            ((day->remote || day->has_lost_lessons || day->n_changes > 0) &&
                 days_until(summary, day->day) == 1);
         for (size_t k = 0; !has && k < day->n_lines && days_until(summary, day->day) <= 1; k++) {
             has = has_task(day->lines[k]) || day->lines[k]->work_kind != 0;
@@ -143,7 +138,7 @@ static void add_headlines(const struct child *child, char out[NOTICE_TEXT_SIZE])
         notice_add(out, "%s%s%s %s%s", full_stop(out), child->name, has_gender ? verb : neutral,
             outlook->missed_whole_day ? "день" : "урок", is_one ? "" : "и");
     }
-    if (outlook->n_days > 0 && is_off(outlook->days[0]) &&
+    if (outlook->n_days > 0 && outlook->days[0]->has_lost_lessons &&
         days_until(child->summary, outlook->days[0]->day) <= 1) {
         notice_add(out, "%s%s: %s уроков нет", full_stop(out), child->name,
             day_name(child->summary, outlook->days[0]->day, date));
@@ -246,7 +241,7 @@ static void add_missed(const struct child *child, char out[NOTICE_TEXT_SIZE])
     }
     notice_add(out, "%s", child->outlook.missed_whole_day ? "пропущен весь день" : ")");
     if (reported_by[0] != '\0') {
-        notice_add(out, ". Предупредили: %s", reported_by);
+        notice_add(out, ". Сообщил(а): %s", reported_by);
     } else if (child->outlook.lacks_reason) {
         notice_add(out, ", причина неизвестна");
     }
@@ -330,9 +325,9 @@ static void add_start(const struct summary *summary, const Day *day, char out[NO
     notice_add_as(day_name(summary, day->day, date), NOTICE_CAPITAL, out);
     notice_add(out, ", %s:", words_of(WORDS_WEEKDAY, civil_day_weekday(day->day))->notice);
     if (day->first_slot == 0) {
-        if (is_off(day) && day->reason[0] != '\0') {
+        if (day->has_lost_lessons && day->reason[0] != '\0') {
             notice_add(out, " уроков нет (%s).", day->reason);
-        } else if (is_off(day) || day->n_lines == 0 || day->lines[0]->cancelled) {
+        } else if (day->has_lost_lessons || day->n_lines == 0 || day->lines[0]->cancelled) {
             notice_add(out, " уроков нет.");
         }
         return;
@@ -386,7 +381,8 @@ static void add_tasks(Line *const *lines, size_t count, bool are_awaited, struct
     char date[NOTICE_DATE_SIZE];
     for (size_t i = 0; i < count; i++) {
         const Line *line = lines[i];
-        if (line->cancelled || (bool)line->homework_awaited != are_awaited) {
+        if ((line->cancelled && line->work_kind == 0) ||
+            (bool)line->homework_awaited != are_awaited) {
             continue;
         }
         char text[NOTICE_TEXT_SIZE] = "";
@@ -394,6 +390,7 @@ static void add_tasks(Line *const *lines, size_t count, bool are_awaited, struct
         if (line->work_kind != 0) {
             notice_add(text, "%s", has_task(line) ? ", " : ": ");
             notice_add_work(line->work_kind, line->work_title, text);
+            notice_add(text, "%s", line->cancelled ? " в этот день не состоится" : "");
         }
         if (are_awaited) {
             notice_add(text, ": задание ещё не записано");

@@ -187,8 +187,8 @@ static void add_absence(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_
     if (is_late && notice->late_minutes != 0) {
         notice_add(out, ", %u мин.", (unsigned)notice->late_minutes);
     }
-    if (notice->reported_by[0] != '\0') { /* This form needs no gender. */
-        notice_add(out, ". Предупредили: %s", notice->reported_by);
+    if (notice->reported_by[0] != '\0') {
+        notice_add(out, ". Сообщил(а): %s", notice->reported_by);
     }
 }
 

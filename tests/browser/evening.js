@@ -359,7 +359,7 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 			async () => {
 				await record(deputy, 'DEPUTY', {day: TOMORROW, lessonCancelled: {page: ALGEBRA, slot: 3}});
 				await go(mother, `week/${UMAR}`);
-				assert.match((await texts(mother, '#d20261120 .hour'))[0], /Алгебра .*Задано на 19 ноября, но урока не было: № 498/);
+				assert.match((await texts(mother, '#d20261120 .hour'))[0], /Алгебра .*Было задано на 19 ноября, перенесено: № 498/);
 				await check(mother, 'carried');
 				await go(mother, 'calendar');
 				const part = mother.locator('section', {hasText: 'Умар'});

@@ -117,7 +117,7 @@ const ROWS = '.day-rows li';
 				assert.deepEqual(await amberIn('.day-rows'), {hasAmber: true, outside: []});
 				assert.deepEqual(await texts(mother, '.tasks:has-text("Умар") :is(h2, .due-line)'), [
 					'Умар на завтра сделано 0 из 1',
-					'Алгебра Задано на 19 ноября, но урока не было: № 498, 505 (а, б)'
+					'Алгебра Было задано на 19 ноября, перенесено: № 498, 505 (а, б)'
 				]);
 				await look('frost');
 				await show(`home/${UMAR}`);

@@ -169,7 +169,7 @@ static void a_closed_school_is_told_and_taken_back(void **state)
         "Анна, 5А\r\nВо вторник, 24 ноября, уроков нет. В школу идти не нужно.\r\nПричина: "
         "мороз.\r\n\r\n"
         "Следующий учебный день: среда, 25 ноября, к 8:30.\r\n"
-        "Задания перенесены на следующие уроки этих предметов.");
+        "Если к отменённым урокам были задания, они перенесены на следующие уроки.");
     assert_int_equal(reply->n_families, 3);
     assert_int_equal(reply->changed_day, TUESDAY);
     assert_int_equal(story_void(f, DEPUTY, TUESDAY, frost), 0);
@@ -220,10 +220,20 @@ static void a_distance_day_never_says_come(void **state)
         sms(told(f)), "Школа 12. Анна: вт 24.11 уроки дистанционно с 9:20, а не с 8:30");
 }
 
+static void nor_does_the_notice_of_a_far_lesson(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, 20261215, DISTANCE "," CANCEL_FIRST);
+    const Reply *reply =
+        ask(f, (Zhurnal__V1__ListNoticesRequest){.after_index = f->ledger.last - 1});
+    assert_string_equal(sms(reply), "Школа 12. Анна: 15.12 Математика, 1-й урок отменён");
+}
+
 static void another_subject_costs_no_sms_and_names_the_homework(void **state)
 {
     struct rules_fixture *f = *state;
     give_homework(f, TUESDAY);
+    STORY(f, TEACHER, MONDAY, "{'work_planned':{'page':130,'due_day':%d,'work_kind':2}}", TUESDAY);
     STORY(f, DEPUTY, TUESDAY, OTHER_SUBJECT_FIRST);
     const Reply *reply = told(f);
     assert_string_equal(sms(reply), "");
@@ -231,6 +241,27 @@ static void another_subject_costs_no_sms_and_names_the_homework(void **state)
     assert_non_null(
         strstr(word(reply, summary_text), "Математика: № 412 (перенесено на 25 ноября)"));
     assert_non_null(strstr(text, "Расписание: 8:30 "));
+    assert_non_null(strstr(text, "Математика: контрольная работа в этот день не состоится"));
+}
+
+#define BELLS(first)                                                                           \
+    "{'bell_schedule_set':{'weekdays':[1,2,3,4,5],'bells':[{'slot':1,'from_minute':" first "," \
+    "'to_minute':550},{'slot':2,'from_minute':560,'to_minute':600},"                           \
+    "{'slot':3,'from_minute':615,'to_minute':655}]}}"
+
+static void a_new_timetable_is_not_told_as_a_change_of_some_days(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, TUESDAY, BELLS("520"));
+    STORY(f, DEPUTY, WEDNESDAY, BELLS("510"));
+    assert_string_equal(sms(told(f)), "Школа 12. Анна: вт 24.11 приходить к 8:40, а не к 8:30");
+    STORY(f, DEPUTY, THURSDAY, BELLS("480"));
+    const Reply *reply = told(f);
+    assert_string_equal(
+        sms(reply), "Анна: с 26.11 новое расписание: чт в школу к 8:00. См. дневник");
+    assert_string_equal(word(reply, summary_subject), "Анна: с 26 ноября новое расписание");
+    assert_non_null(strstr(word(reply, summary_text), "С 26 ноября новое расписание."));
+    assert_non_null(strstr(word(reply, summary_push), "Это новое расписание."));
 }
 
 static void days_in_a_row_share_one_sms_of_70_letters(void **state)
@@ -482,7 +513,7 @@ static void the_other_parent_hears_who_has_reported_an_absence(void **state)
     report_absence(*state);
     const Reply *reply = miss_lesson(*state);
     assert_int_equal(reply->n_notices, 1);
-    assert_non_null(strstr(sms_to(reply, FATHER), ". Предупредили: Мария"));
+    assert_non_null(strstr(sms_to(reply, FATHER), ". Сообщил(а): Мария"));
     assert_non_null(strstr(reporter_shown_to(*state, FATHER), "Мария"));
 }
 
@@ -559,6 +590,19 @@ static void homework_moves_on_and_a_test_is_not_announced_without_their_lesson(v
     }
 }
 
+static void a_day_that_has_only_a_club_is_no_headline(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, SUBSCRIBE(1, "'digest_topics':[3,5],'digest_hour':18"));
+    STORY(f, DEPUTY, TUESDAY,
+        "{'timetable_set':{'page':130}},{'timetable_set':{'page':131}},{'timetable_set':{'page':"
+        "133}},"
+        "{'subject_defined':{'subject':123,'name':'Шахматы','scale':1,'subject_kind':2}},"
+        "{'page_opened':{'page':134,'class_id':110,'subject':123,'year':100}},"
+        "{'timetable_set':{'page':134,'hours':" WEEK("4") "}}");
+    assert_null(strstr(digest_subject_of(f), "уроков нет"));
+}
+
 static void homework_stays_at_a_lesson_that_is_only_not_recorded(void **state)
 {
     struct rules_fixture *f = *state;
@@ -603,7 +647,10 @@ int main(void)
         TEST(a_closed_school_is_told_and_taken_back),
         TEST(each_kind_of_change_has_its_words),
         TEST(a_distance_day_never_says_come),
+        TEST(nor_does_the_notice_of_a_far_lesson),
+        TEST(a_day_that_has_only_a_club_is_no_headline),
         TEST(another_subject_costs_no_sms_and_names_the_homework),
+        TEST(a_new_timetable_is_not_told_as_a_change_of_some_days),
         TEST(days_in_a_row_share_one_sms_of_70_letters),
         TEST(only_the_net_difference_is_told),
         TEST(a_day_off_holds_in_a_shared_group_and_for_a_moved_lesson),

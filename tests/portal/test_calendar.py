@@ -207,7 +207,8 @@ def planned_works(count, node, portal, browser, path):
         places = [uid.split("-")[:2] for uid, event in events.items() if text in event.get("DESCRIPTION", "")]
         count.expect("a planned work stands once in the calendar, unless it has lost its lesson",
                      places == [[str(day(after)), str(slot)]] * (after != 1), places)
-        count.expect("and once on paper", page.count(f"По плану: диктант. &lt;Дроби {after}&gt;") == 1)
+        title = "Не состоится" if after == 1 else "По плану"
+        count.expect("and once on paper", page.count(f"{title}: диктант. &lt;Дроби {after}&gt;") == 1)
 
 
 def day_off(count, node, portal, browser, path):

@@ -3,6 +3,7 @@ import {nameOf} from '../lib/book.js';
 import {dayText, today} from '../lib/dates.js';
 import {ATT, markWord} from '../lib/marks.js';
 import {inSentence, join} from '../lib/ui.js';
+import {offText} from './lesson.js';
 
 /** @typedef {Api.DiaryChange} Change */
 
@@ -20,8 +21,8 @@ export function changeWords(change) {
 			DELAY: () => [ATT.ATTENDANCE_CODE_LATE, 'опоздание отменено'],
 			HOMEWORK: () => ['', toDay ? 'задание перенесено' : 'задание отменено'],
 			WORK: () => ['', `${toDay ? 'перенос' : 'отмена'}: ${inSentence(nameOf({workKind}))}`],
-			LESSON: () => ['', toDay ? 'урок перенесён' : 'урок отменён'],
-			LESSON_RESTORED: () => ['', 'урок всё же будет']
+			LESSON: () => ['', offText({subjectKind: change.subjectKind, movedToDay: toDay})],
+			LESSON_RESTORED: () => ['', `${change.subjectKind ? 'занятие' : 'урок'} всё же будет`]
 		},
 		[former, text] = words[kindOf(change)]?.() || ['', 'исправление'];
 	// A line without a former mark has its day as its sign.

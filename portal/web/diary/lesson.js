@@ -40,7 +40,7 @@ function works(hour) {
 	});
 }
 
-/** @param {Hour} hour of one that does not take place */
+/** @param {Pick<Hour, 'subjectKind' | 'movedToDay'>} hour of one that does not take place */
 export function offText({subjectKind, movedToDay}) {
 	if (subjectKind) return movedToDay ? 'занятие перенесено' : 'занятие отменено';
 	return movedToDay ? 'урок перенесён' : 'урок отменён';
@@ -94,7 +94,7 @@ const personal = () => h('span.aside', 'Личное задание: ');
 /** @param {Hour} hour @param {View} view */
 const dueTasks = (hour, {child, since}) =>
 	tasksOf(hour).map(task => [
-		hour.carried?.includes(task) && h('p.aside', `Задано на ${dayText(task.dueDay || 0)}, но урока не было:`),
+		hour.carried?.includes(task) && h('p.aside', `Было задано на ${dayText(task.dueDay || 0)}, перенесено:`),
 		h('p.hw', task.pupils && personal(), richText(task.text), isNew(task, since) && [' ', dot('новое')], askLink(hour, child)),
 		showFiles(task.attachments)
 	]);
