@@ -34,7 +34,7 @@ static bool are_of_one_kind(const struct item *item, const struct item *due)
 {
     if (tells_days(item) || tells_days(due)) {
         const bool is_short = due->key.channel == COURIER_SMS || due->key.channel == COURIER_PUSH;
-        return tells_days(item) == tells_days(due) && item->chain == due->chain &&
+        return item->batch == due->batch &&
             (!is_short || item->notice->ref->pupil == due->notice->ref->pupil);
     }
     return is_push(due) ||
@@ -118,10 +118,8 @@ void message_find(struct message *message, struct batch_list *batches, struct pa
 
 bool message_note_unclear(struct message *message)
 {
-    const uint64_t chain = random_id(); /* No later change can cancel out what may have arrived. */
     size_t spent = 0;
     for (size_t i = 0; i < message->summary.count; i++) {
-        message->items[i]->chain = chain;
         if (++message->items[i]->unclear >= PACING_UNCLEAR_ATTEMPTS_MAX) {
             message->items[spent] = message->items[i];
             message->notices[spent++] = message->notices[i];

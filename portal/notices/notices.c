@@ -175,10 +175,11 @@ static void begin_batch(struct notices *n, const struct spool_batch *spool, bool
     }
     batch->spool = *spool;
     batch->taken_ms = batch->reported_ms = steady_clock_ms();
+    batch->reported_unreached = is_again ? UINT32_MAX : 0;
     batch->earlier_ms = is_again ? age_of(spool) : 0;
     arena_init(&batch->arena, UNSENT_BATCH_LIMIT);
     insert_batch(n, batch);
-    if (unsent_read(&n->unsent, batch, is_again)) {
+    if (unsent_read(&n->unsent, batch)) {
         for (size_t i = 0; i < batch->count; i++) {
             struct item *item = &batch->items[i];
             item->key = pacing_key_of(

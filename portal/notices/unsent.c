@@ -32,7 +32,6 @@ void unsent_renew(struct unsent *unsent)
     unsent->min_index = 0;
     unsent->digests_hour = 0;
     unsent->days_index = 0;
-    unsent->last_days = (struct spool_batch){0};
 }
 
 /* ---- recording ---- */
@@ -438,23 +437,8 @@ static bool read_days(struct unsent *unsent, struct batch *batch)
     return reply != NULL;
 }
 
-/* A chain goes on while no other portal has claimed days. After a restart a message may have been
- * cut off, and the next morning has other days. */
-static uint64_t chain_of(struct unsent *unsent, const struct spool_batch *spool, bool is_again)
-{
-    if (!spool->is_of_days || is_again) {
-        return spool->through_index;
-    }
-    if (unsent->last_days.through_index != spool->from_index ||
-        unsent->last_days.day != spool->day) {
-        unsent->chain = spool->through_index;
-    }
-    unsent->last_days = *spool;
-    return unsent->chain;
-}
-
 /* Those of the first batch of all are not sent: they are older than the delivery. */
-bool unsent_read(struct unsent *unsent, struct batch *batch, bool is_again)
+bool unsent_read(struct unsent *unsent, struct batch *batch)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     request.after_index = batch->spool.from_index;
@@ -468,11 +452,6 @@ bool unsent_read(struct unsent *unsent, struct batch *batch, bool is_again)
     if (batch->count > 0) { /* The school may have been renamed since the last batch. */
         read_school_name(unsent);
     }
-    const uint64_t chain = chain_of(unsent, &batch->spool, is_again);
-    for (size_t i = 0; i < batch->count; i++) {
-        batch->items[i].chain = chain;
-    }
-    batch->reported_unreached = is_again ? UINT32_MAX : 0;
     batch->open = batch->count;
     spool_read(&batch->spool, note_done, batch);
     return true;

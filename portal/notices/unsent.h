@@ -25,8 +25,6 @@ struct unsent {
     bool knows_time;         /* An older node does not tell that. */
     int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
     uint64_t days_index; /* The through_index of the newest DaysProgress that a node has named. */
-    struct spool_batch last_days; /* This portal's newest claim of days since its start, */
-    uint64_t chain;               /* and the chain of its items. */
     char school_name[UNSENT_SCHOOL_NAME_SIZE]; /* "": not known. unsent_read() asks for it. */
 };
 
@@ -35,9 +33,6 @@ struct item {
     struct batch *batch;
     bool is_done, is_under_way;
     bool has_failed; /* Its message has. `result` says that only of the message's first notice. */
-    /* Notices of changed days with the same number may cancel out, because the subscriber cannot
-     * have been told anything between them. */
-    uint64_t chain;
     bool has_checkpoint;      /* Its e-mail that is under way has one (weekly.h). */
     unsigned unclear;         /* How often it may have gone out. */
     struct spool_line result; /* With the notice's id from the beginning. */
@@ -92,7 +87,7 @@ enum grpc_code unsent_take_over(
 
 /* Fills in the items of a batch that was taken over, without those that the spool has as done.
  * False: the caller was stopped, or the outbox is outdated. */
-bool unsent_read(struct unsent *unsent, struct batch *batch, bool is_again);
+bool unsent_read(struct unsent *unsent, struct batch *batch);
 
 /* Whether the notice is still to be sent: the subscription holds with this address, which does not
  * rest, and the subscriber may read about the pupil, or the message. GRPC_NOT_FOUND: no. */

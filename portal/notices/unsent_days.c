@@ -106,33 +106,22 @@ static enum grpc_code renew_outlook(struct unsent *unsent, struct message *messa
     return code;
 }
 
-/* The message's notices of one child are of claims that follow one another (message.c). */
 static enum grpc_code renew_days(struct unsent *unsent, struct message *message, size_t i)
 {
     const struct item *item = message->items[i];
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     Zhurnal__V1__ChangedDaysQuery query = unsent_query_of(&item->batch->spool);
-    const Notice *found = NULL;
-    bool is_newest = true;
-    for (size_t k = 0; k < message->summary.count; k++) {
-        const struct spool_batch *other = &message->items[k]->batch->spool;
-        if (message->notices[k]->ref->pupil == item->notice->ref->pupil) {
-            is_newest = is_newest && other->through_index <= query.through_index;
-            query.from_index =
-                other->from_index < query.from_index ? other->from_index : query.from_index;
-        }
-    }
+    const Notice *found;
     /* Meanwhile its first day may have begun or ended. */
     const bool has_aged = item->notice->day <= unsent_school_day(unsent) &&
         (int64_t)(steady_clock_ms() - item->batch->taken_ms) >= unsent_days_minute_ms(unsent);
-    if (is_newest && query.from_index == item->batch->spool.from_index &&
-        unsent->days_index <= query.through_index && !has_aged) {
+    if (unsent->days_index <= query.through_index && !has_aged) {
         return GRPC_OK;
     }
     request.changed_days = &query;
     request.only = item->notice->ref;
     request.min_index = unsent->days_index;
-    const enum grpc_code code = is_newest ? find_anew(unsent, message, &request, &found) : GRPC_OK;
+    const enum grpc_code code = find_anew(unsent, message, &request, &found);
     Notice *empty = arena_alloc(&message->renewed, sizeof *empty);
     if (empty == NULL) {
         return GRPC_RESOURCE_EXHAUSTED;

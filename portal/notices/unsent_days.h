@@ -16,9 +16,8 @@ int64_t unsent_days_minute_ms(const struct unsent *unsent);
  * no changed days. False: they have not answered. */
 bool unsent_days_look(struct unsent *unsent, struct days_wait *wait);
 
-/* Reads the days of the message anew, in place of those that may be out of date. Its notices of one
- * child become one, so a change and its undoing cancel out. The others then have no days. Call it
- * after unsent_check(). */
+/* Reads the days of the message anew, in place of those that may be out of date. A notice may lose
+ * all its days. Call it after unsent_check(). */
 enum grpc_code unsent_days_renew(struct unsent *unsent, struct message *message);
 
 /* Records a FamiliesUnreached if the batch is of changed days, and the number is news. False: the

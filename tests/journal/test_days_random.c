@@ -20,9 +20,8 @@ enum { SCHOOLS = 100, CHANGES_A_DAY = 7, DAYS = 14, PORTALS = 2 };
 
 #define CHANNEL(name) ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_##name
 
-/* Only in the last one may a family hear something twice: a portal does not know what the other
- * has sent. */
-enum life { AT_ONCE, ONE_SLOW_PORTAL, SLOW_PORTALS, LIVES };
+/* A slow portal drops what a later claim tells anew. That one may then repeat an older belief. */
+enum life { AT_ONCE, SLOW_PORTALS, LIVES };
 
 /* The pupil gets e-mails at once. His guardian gets SMS, and has the timetable in a digest. */
 enum reader { BY_EMAIL, BY_SMS, BY_DIGEST, READERS };
@@ -47,7 +46,7 @@ static struct world {
 } w;
 
 static struct {
-    unsigned claims, days, repeated, cancelled_out;
+    unsigned claims, days, repeated, dropped;
 } counts;
 
 static struct keys keys;
@@ -236,14 +235,14 @@ static void hear(const Zhurnal__V1__Notice *notice)
 
 /* ---- the portals ---- */
 
-static void read_batch(struct portal *portal, const struct spool_batch *spool, bool is_again)
+static void read_batch(struct portal *portal, const struct spool_batch *spool)
 {
     struct batch *batch = calloc(1, sizeof *batch);
     assert_non_null(batch);
     batch->spool = *spool;
     arena_init(&batch->arena, UNSENT_BATCH_LIMIT);
     TAILQ_INSERT_TAIL(&portal->batches, batch, next);
-    assert_true(unsent_read(&portal->unsent, batch, is_again));
+    assert_true(unsent_read(&portal->unsent, batch));
     for (size_t i = 0; i < batch->count; i++) {
         batch->items[i].key.channel = (enum courier_channel)batch->items[i].notice->ref->channel;
     }
@@ -251,7 +250,7 @@ static void read_batch(struct portal *portal, const struct spool_batch *spool, b
 
 static void resume(void *arg, const struct spool_batch *spool)
 {
-    read_batch(arg, spool, true);
+    read_batch(arg, spool);
 }
 
 static void drop_batches(struct portal *portal, bool only_finished)
@@ -298,7 +297,7 @@ static void claim(struct portal *portal)
         spool.from_index, spool.through_index);
     CHECK(story_end_as(w.s->f, &ledger_front_end, spool.day, event) == 0);
     assert_true(spool_create(&portal->spool, &spool));
-    read_batch(portal, &spool, false);
+    read_batch(portal, &spool);
     CHECK(days_wait_has_difference(wait) || TAILQ_LAST(&portal->batches, batch_list)->count == 0);
     counts.claims++;
 }
@@ -312,7 +311,7 @@ static void send_message(struct portal *portal, struct item *due, bool is_noted)
     (void)unsent_check(&portal->unsent, due);
     assert_int_equal(unsent_days_renew(&portal->unsent, message), GRPC_OK);
     if (!summary_has_news(&message->summary)) {
-        counts.cancelled_out++;
+        counts.dropped++;
     } else if (due->key.channel == COURIER_SMS) {
         CHECK(notice_letters(summary_sms(&message->summary, "Школа 12", text)) <=
             SUMMARY_SMS_LETTERS);
@@ -335,7 +334,7 @@ static void send_some(struct portal *portal, bool is_all)
     TAILQ_FOREACH (batch, &portal->batches, next) {
         for (struct item *item = batch->items; item < batch->items + batch->count; item++) {
             if (!item->is_done && (is_all || draw_one_in(&w.s->draw, 3))) {
-                send_message(portal, item, !is_all && w.life != ONE_SLOW_PORTAL);
+                send_message(portal, item, !is_all);
             }
         }
     }
@@ -352,10 +351,10 @@ static void send_all(void)
 
 static void claim_and_send(void)
 {
-    struct portal *portal = &w.portals[w.life != ONE_SLOW_PORTAL && draw_one_in(&w.s->draw, 2)];
+    struct portal *portal = &w.portals[draw_one_in(&w.s->draw, 2)];
     claim(portal);
     send_some(portal, false);
-    if (w.life != ONE_SLOW_PORTAL && draw_one_in(&w.s->draw, 3)) {
+    if (draw_one_in(&w.s->draw, 3)) {
         restart(portal);
     }
     if (w.life == AT_ONCE) {
@@ -469,7 +468,7 @@ static void what_was_told_last_is_in_the_diary(void **state)
     }
     print_message(
         "%u claims told %u days, %u of them twice; %u messages were not needed any more\n",
-        counts.claims, counts.days, counts.repeated, counts.cancelled_out);
+        counts.claims, counts.days, counts.repeated, counts.dropped);
     assert_true(counts.days > counts.claims / 2);
 }
 

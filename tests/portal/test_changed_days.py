@@ -134,8 +134,8 @@ def a_later_day_in_the_quiet_hours(school):
     count.expect("a later day keeps the quiet hours", not school.provider.requests, school.provider.requests)
     school.at(4, 8)
     subjects, texts = school.await_told(5)
-    count.expect("a change that is undone before its SMS has gone costs none", not texts and "всё же" in subjects[1],
-                 subjects, texts)
+    count.expect("an SMS that is no longer true is dropped",
+                 ["всё же будут" in text for text in (*texts, subjects[1])] == [True] * 3, subjects, texts)
 
 
 def before_a_digest(school, portal):

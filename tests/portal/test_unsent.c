@@ -102,7 +102,7 @@ static void a_large_entry_is_read_in_all_its_parts(void **state)
         .spool = {.from_index = INDEX - 1, .through_index = INDEX, .directory = -1}};
     (void)state;
     arena_init(&batch.arena, UNSENT_ARENA_LIMIT);
-    assert_true(unsent_read(&(struct unsent){.config = &config, .keys = &keys}, &batch, false));
+    assert_true(unsent_read(&(struct unsent){.config = &config, .keys = &keys}, &batch));
     assert_int_equal(batch.count, 3);
     for (size_t i = 0; i < batch.count; i++) {
         assert_int_equal(batch.items[i].notice->ref->person, MOTHER + 1 + i);
