@@ -504,6 +504,7 @@ static void derive_calendar_day_set(struct derivation *d)
     d->fact.calendar.whole_school = e->n_class_ids == 0 && e->n_grades == 0;
     d->fact.calendar.no_lessons = e->no_lessons;
     d->fact.calendar.remote = e->remote;
+    d->fact.calendar.is_from_level_13 = !d->facts->until_level_12;
     d->fact.calendar.as_weekday = derive_byte(e->as_weekday);
     derive_add(d);
 }

@@ -135,6 +135,7 @@ struct fact {
             bool whole_school, no_lessons;
             uint8_t as_weekday;
             bool remote;
+            bool is_from_level_13; /* It also holds in shared groups, and for moved lessons. */
         } calendar;
         /* ClassFormed, ClassShiftSet, ClassClosed. */
         struct {

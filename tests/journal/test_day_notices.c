@@ -407,7 +407,11 @@ static void the_upgrade_sends_nothing(void **state)
     assert_int_equal(rules_set_up_at(state, LEVEL_OF_SIGNATURES), 0);
     struct rules_fixture *f = *state;
     form_school(f);
-    STORY(f, DEPUTY, TUESDAY, "{'calendar_day_set':{'no_lessons':true,'class_ids':[110]}}");
+    /* The two levels give this moved lesson different rooms. */
+    STORY(f, DEPUTY, WEDNESDAY,
+        "{'lesson_moved':{'page':130,'slot':1,'to_day':20261124,'to_slot':4}}");
+    STORY(f, DEPUTY, TUESDAY,
+        "{'timetable_set':{'page':130,'hours':[{'weekday':3,'slot':1,'room':'7'}]}}");
     assert_null(ask(f, (Zhurnal__V1__ListNoticesRequest){.asks_pending_days = true})->pending_days);
     rules_raise_level(f, LEVEL_OF_FAMILIES);
     claimed = 0;
@@ -626,7 +630,8 @@ static void a_diary_below_level_13_keeps_its_hours(void **state)
     assert_int_equal(read_week(f, TUESDAY)->hours[0]->page, SHARED_PAGE);
     rules_raise_level(f, LEVEL_OF_FAMILIES);
     assert_int_equal(day_of_carried(f), WEDNESDAY);
-    assert_true(read_week(f, TUESDAY)->hours[0]->lesson_is_off);
+    assert_int_equal(read_week(f, TUESDAY)->hours[0]->page, SHARED_PAGE);
+    assert_true(read_week(f, TUESDAY)->hours[1]->lesson_is_off);
 }
 
 static void a_lesson_that_the_group_has_held_leaves_the_day_off(void **state)

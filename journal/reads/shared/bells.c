@@ -4,7 +4,6 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/pages.h"
-#include "proto/feature_levels.h"
 
 enum {
     WEEK_DAYS = 7,
@@ -209,8 +208,7 @@ bool bells_find_remote(struct bells *bells, const struct fact *opened, uint64_t 
     char *reason = bells_day(bells, opened, day).remote;
     const struct bells_event *own =
         reason == NULL && pupil != 0 ? bells_day_of_pupil(bells, pupil, day) : NULL;
-    if (own != NULL && own->fact->calendar.remote &&
-        source_level(bells->source) >= LEVEL_OF_FAMILIES) {
+    if (own != NULL && own->fact->calendar.remote && own->fact->calendar.is_from_level_13) {
         reason = own->event->calendar_day_set->reason;
     }
     if (reason == NULL) {

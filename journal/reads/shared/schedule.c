@@ -139,14 +139,19 @@ static bool is_day_off(const struct bells_event *set)
     return set != NULL && set->event->calendar_day_set->no_lessons;
 }
 
+/* One that was recorded below level 13 ends only what the page's own timetable plans. */
+static bool ends_all_lessons(const struct bells_event *set)
+{
+    return is_day_off(set) && set->fact->calendar.is_from_level_13;
+}
+
 /* Whether the pupil's class is off, although the page is not. */
 static bool is_off_for_pupil(struct schedule *s, uint32_t day)
 {
     return s->pupil != 0 &&
         s->opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID &&
-        is_day_off(bells_day_of_pupil(s->bells, s->pupil, day)) &&
-        !is_day_off(bells_day(s->bells, s->opened, day).set) &&
-        source_level(s->source) >= LEVEL_OF_FAMILIES;
+        ends_all_lessons(bells_day_of_pupil(s->bells, s->pupil, day)) &&
+        !is_day_off(bells_day(s->bells, s->opened, day).set);
 }
 
 /* Only a lesson that the office has moved to a day off on purpose stays in the plan. */
@@ -158,8 +163,7 @@ static void drop_moved_to_day_off(struct schedule *s, uint32_t day, struct sched
         const struct fact *move = last_arrival(lesson, NULL);
         const struct bells_event *set =
             move != NULL ? bells_day(s->bells, s->opened, day).set : NULL;
-        if (is_day_off(set) && move->index < set->fact->index &&
-            source_level(s->source) >= LEVEL_OF_FAMILIES) {
+        if (ends_all_lessons(set) && move->index < set->fact->index) {
             lesson->is_planned = false;
         }
         if (lesson->is_planned || lesson->is_cancelled || lesson->held != 0) {

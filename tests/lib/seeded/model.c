@@ -372,14 +372,13 @@ static void note_own_days(const struct model *m, const struct page_day *p, struc
     const bool is_off = p->calendar != NULL && p->calendar->kind == MODEL_DAY_OFF;
     MODEL_EACH_CHANGE (c, m) {
         const bool is_of_day = c->kind == MODEL_DISTANCE || c->kind == MODEL_DAY_OFF;
-        for (unsigned pupil = 0; m->is_new && is_of_day && c->day == l->day && pupil < MODEL_PUPILS;
-             pupil++) {
+        for (unsigned pupil = 0; is_of_day && c->day == l->day && pupil < MODEL_PUPILS; pupil++) {
             const unsigned bit = MODEL_BIT(pupil) & l->pupils;
             if (c->classes == 0 || MODEL_HAS(c->classes, pupil / MODEL_CLASS_SIZE)) {
                 l->off_pupils &= ~bit;
                 l->remote_pupils &= ~bit;
-                l->off_pupils |= c->kind == MODEL_DAY_OFF && !is_off ? bit : 0;
-                l->remote_pupils |= c->kind == MODEL_DISTANCE ? bit : 0;
+                l->off_pupils |= c->is_new && c->kind == MODEL_DAY_OFF && !is_off ? bit : 0;
+                l->remote_pupils |= c->is_new && c->kind == MODEL_DISTANCE ? bit : 0;
             }
         }
     }
@@ -401,7 +400,7 @@ static void drop_moved_to_day_off(const struct model *m, struct model_day *day)
     unsigned kept = 0;
     for (struct model_lesson *l = day->at; l < day->at + day->count; l++) {
         const struct model_change *set = page_on(m, l->page, l->day).calendar;
-        if (m->is_new && set != NULL && set->kind == MODEL_DAY_OFF && l->moved_from != NULL &&
+        if (set != NULL && set->is_new && set->kind == MODEL_DAY_OFF && l->moved_from != NULL &&
             l->moved_from < set) {
             l->is_planned = false;
         }

@@ -78,6 +78,7 @@ struct model_change {
     struct model_hour hours[MODEL_HOURS];
     unsigned n_hours;
     struct model_hour moved_hour; /* Of a move: the lesson's hour at that time. */
+    bool is_new;                  /* It was recorded at level 13. */
     bool is_undone;
     /* Of one that is undone or shortened: its former last_day, and n_changes at that time. */
     unsigned former_last_day, ended_at;

@@ -38,6 +38,7 @@ static void record_from(struct seeded *s, unsigned first)
     struct model *m = &s->model;
     seeded_record_changes(s, first, m->n_changes - first);
     for (struct model_change *c = m->changes + first; c < m->changes + m->n_changes; c++) {
+        c->is_new = m->is_new;
         for (unsigned i = 0; !s->model.is_new && i < c->n_hours; i++) {
             c->hours[i].own_time = (struct model_time){0};
         }
@@ -75,6 +76,7 @@ static void try_step(struct seeded *s, const struct draw_step *step)
     for (unsigned i = 0; i < step->count; i++) {
         struct model_change *c = &m->changes[m->n_changes++];
         *c = step->changes[i];
+        c->is_new = m->is_new;
         if (c->kind == MODEL_MOVE) {
             note_moved_hour(m, c);
         }
