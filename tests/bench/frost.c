@@ -121,7 +121,7 @@ static void measure(const char *name, const char *event)
 int main(void)
 {
     const struct school_options options = {
-        .seed = 1, .grade_to = 10, .parallels = 4, .day = FIRST_DAY, .utc_offset_minutes = 180};
+        .seed = 1, .grade_to = 11, .parallels = 4, .day = FIRST_DAY, .utc_offset_minutes = 180};
     arena_init(&arena, READING_ARENA_LIMIT);
     year_write_until(&year, &options, JOURNAL_LEVEL_MAX, EVE);
     (void)ledger_open_journal(&year.ledger, &journal, "views");

@@ -469,7 +469,7 @@ static void a_large_entry_is_read_in_parts(void **state)
     for (int i = 0; i < LESSONS; i++) {
         snprintf(events + strlen(events), sizeof events - strlen(events),
             "%s{'day':%u,'lesson_cancelled':{'page':130,'slot':1}}", i > 0 ? "," : "",
-            civil_day_of_number(civil_day_number(20261207) + i / 5 * 7 + i % 5));
+            civil_day_of_number(civil_day_number(20261207) + (int64_t)i / 5 * 7 + i % 5));
     }
     STORY(f, DEPUTY, MONDAY, "%s", events);
     Zhurnal__V1__ListNoticesRequest request = {.after_index = f->ledger.last - 1};

@@ -52,13 +52,14 @@ static struct {
 static struct keys keys;
 static struct portal_config config = {.school = LEDGER_SCHOOL, .retry_s = 60};
 
-#define CHECK(condition)                                                                         \
-    do {                                                                                         \
-        if (!(condition)) {                                                                      \
-            fail_msg(                                                                            \
-                "ZHURNAL_SEED=%" PRIu64 ", day %u: %s", w.s->seed, w.s->draw.today, #condition); \
-        }                                                                                        \
-    } while (0)
+static void check(bool holds, const char *condition)
+{
+    if (!holds) {
+        fail_msg("ZHURNAL_SEED=%" PRIu64 ", day %u: %s", w.s->seed, w.s->draw.today, condition);
+    }
+}
+
+#define CHECK(condition) check(condition, #condition)
 
 /* ---- in place of the cluster ---- */
 
@@ -116,9 +117,9 @@ bool nodes_blocking_wait(struct nodes_blocking *caller, uint64_t ms)
     return false;
 }
 
-uint64_t nodes_epoch(const struct nodes *nodes)
+uint64_t nodes_epoch(const struct nodes *cluster)
 {
-    (void)nodes;
+    (void)cluster;
     return 1;
 }
 
