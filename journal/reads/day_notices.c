@@ -48,8 +48,8 @@ static bool is_told(const struct day_differences *all, const struct day_differen
         !outlooks_come_in_time(subscription, all->changed_ms, day->after->day);
 }
 
-/* A notice that has waited leaves a day to the later one. But an SMS about another start does not
- * say when the day ends, so the end is still told. */
+/* A notice that has waited leaves a day to the later one. But an SMS names only the start or the
+ * end that has changed, so the other one is still told. */
 static struct day_difference difference_for(
     const struct response *r, int i, const struct fact *subscription)
 {
@@ -61,9 +61,10 @@ static struct day_difference difference_for(
     if (!r->has_later || !is_told(&r->later, later, subscription)) {
         return day;
     }
-    const bool keeps_end = subscription->subscription.channel == CHANNEL(SMS) && day.changes_end &&
-        !later->changes_end && later->before->state == later->after->state;
-    day.after = keeps_end ? later->after : NULL;
+    const bool says_more = (day.changes_start && !later->changes_start) ||
+        (day.changes_end && !later->changes_end && later->before->state == later->after->state);
+    day.after =
+        says_more && subscription->subscription.channel == CHANNEL(SMS) ? later->after : NULL;
     return day;
 }
 

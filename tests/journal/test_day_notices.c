@@ -378,6 +378,11 @@ static void an_sms_that_has_waited_keeps_only_what_no_later_one_says(void **stat
     assert_int_equal(ask(f, again)->n_notices, 1);
     (void)claim(f);
     assert_int_equal(ask(f, again)->n_notices, 0);
+    STORY(f, DEPUTY, WEDNESDAY, CANCEL_FIRST);
+    query = claim(f);
+    STORY(f, DEPUTY, WEDNESDAY, CANCEL_LAST);
+    (void)claim(f);
+    assert_non_null(strstr(sms(ask(f, again)), "приходить к 9:20, домой в 10:00"));
 }
 
 /* ---- claims, and older portals ---- */
