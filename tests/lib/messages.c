@@ -9,7 +9,11 @@
 #include <stdbool.h>
 #include <string.h>
 
-enum { ELEMENTS = 2 };
+enum { ELEMENTS = 2, DEPTH_MAX = 32 };
+
+/* The messages that are being filled, from the outermost one on. */
+static const ProtobufCMessageDescriptor *around[DEPTH_MAX];
+static size_t depth;
 
 /* Collects a type and the types of its fields. */
 static void collect(struct message_types *types, const ProtobufCMessageDescriptor *type)
@@ -121,15 +125,30 @@ static void fill_field(ProtobufCMessage *message, const ProtobufCFieldDescriptor
     fill_value(field, variant, arena, base + field->offset);
 }
 
+/* A message that can contain itself does so once. */
+static bool would_repeat(const ProtobufCFieldDescriptor *field)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < depth; i++) {
+        count += around[i] == field->descriptor;
+    }
+    return count > 1;
+}
+
 const ProtobufCMessage *message_fill(
     const ProtobufCMessageDescriptor *type, unsigned variant, struct arena *arena)
 {
     ProtobufCMessage *message = arena_alloc(arena, type->sizeof_message);
     assert_non_null(message);
     protobuf_c_message_init(type, message);
+    assert_true(depth < DEPTH_MAX);
+    around[depth++] = type;
     for (unsigned i = 0; i < type->n_fields; i++) {
-        fill_field(message, &type->fields[i], variant, arena);
+        if (!would_repeat(&type->fields[i])) {
+            fill_field(message, &type->fields[i], variant, arena);
+        }
     }
+    depth--;
     return message;
 }
 
