@@ -490,14 +490,14 @@ static void sort_hours(struct hours *h)
 
 static void count_hour(Zhurnal__V1__PupilDay *day, const Hour *hour)
 {
-    pupil_day_count(day,
-        &(Zhurnal__V1__DayLesson){.slot = hour->slot,
-            .from_minute = hour->from_minute,
-            .to_minute = hour->to_minute,
-            .subject_kind = hour->subject_kind,
-            .remote = hour->remote != NULL,
-            .cancelled = hour->cancelled,
-            .is_moved_here = hour->moved_from_day != 0});
+    const Zhurnal__V1__DayLesson lesson = {.slot = hour->slot,
+        .from_minute = hour->from_minute,
+        .to_minute = hour->to_minute,
+        .subject_kind = hour->subject_kind,
+        .remote = hour->remote != NULL,
+        .cancelled = hour->cancelled,
+        .is_moved_here = hour->moved_from_day != 0};
+    pupil_day_count(day, &lesson);
     if (hour->remote != NULL && day->reason[0] == '\0') {
         day->reason = hour->remote->reason;
     }

@@ -377,7 +377,7 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
 {
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
     const uint64_t days_index = asked->with_days ? notices_days_through(&source->facts) : 0;
-    struct source diaries;
+    struct source diaries = {0};
     struct response r = {.source = source,
         .diaries = days_index != 0 ? &diaries : source,
         .with_days = asked->with_days,

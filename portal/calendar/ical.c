@@ -235,13 +235,14 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
 static void put_day_off(
     struct ical *ical, const Zhurnal__V1__PupilDay *day, const struct ical_of *of)
 {
+    const Zhurnal__V1__DiaryHour whole_day = {.day = day->day};
     char uid[TEXT_SIZE];
     snprintf(uid, sizeof uid, "%" PRIu32 "-off-%" PRIx64 "-%" PRIx64 "@zhurnal", day->day,
         of->pupil, of->school);
     put_line(ical, "BEGIN", "VEVENT");
     put_line(ical, "UID", uid);
     put_moment(ical, "DTSTAMP", of->now_ms);
-    put_time(ical, &(Zhurnal__V1__DiaryHour){.day = day->day});
+    put_time(ical, &whole_day);
     begin(ical, "SUMMARY");
     put_text(ical, day->reason[0] != '\0' ? "Уроков нет: " : "Уроков нет");
     put_text(ical, day->reason);
