@@ -9,7 +9,6 @@
 
 #include <string.h>
 
-enum { DAYS_IN_WEEK = 7 };
 enum { END_WITHOUT_BELLS = 19 * MINUTES_IN_HOUR }; /* A second shift is over by then too. */
 
 typedef Zhurnal__V1__PupilDay Day;
@@ -104,17 +103,9 @@ static bool has_exception(const Day *day)
     return has;
 }
 
-/* Bells may be shortened for one day. Then the same day of the next two weeks is as it was. */
-bool day_differences_lasts(const struct pupil_difference *found, int i)
+bool day_differences_is_of_timetable(const struct day_difference *day)
 {
-    const struct day_difference *day = &found->days[i];
-    if (day->after == NULL || has_exception(day->before) || has_exception(day->after)) {
-        return false;
-    }
-    const int next = i + DAYS_IN_WEEK, second = next + DAYS_IN_WEEK;
-    return next >= PUPIL_PLANS_DAYS || found->days[next].after != NULL ||
-        has_exception(&found->plan->days[next].value) ||
-        (second < PUPIL_PLANS_DAYS && found->days[second].after != NULL);
+    return day->after != NULL && !has_exception(day->before) && !has_exception(day->after);
 }
 
 bool day_differences_of(struct day_differences *all, uint64_t pupil, struct pupil_difference *found)

@@ -30,8 +30,9 @@ bool day_differences_open(
     struct day_differences *all, struct source *now, const Zhurnal__V1__ChangedDaysQuery *query);
 bool day_differences_of(
     struct day_differences *all, uint64_t pupil, struct pupil_difference *found);
-/* Whether the change of the i-th day seems to hold for later weeks too, as a new timetable does. */
-bool day_differences_lasts(const struct pupil_difference *found, int i);
+/* Whether the day has changed, and has no exception on either side: so the timetable or the bells
+ * have changed. */
+bool day_differences_is_of_timetable(const struct day_difference *day);
 
 struct class_pupil {
     uint64_t pupil, class_id;

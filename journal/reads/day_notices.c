@@ -13,22 +13,26 @@ enum {
     CHANGES_MAX = 600,
     ARENA_MAX = 24 << 20,
     EVENT_OF_DAYS = UINT16_MAX - 1,
+    DAYS_IN_WEEK = 7,
 };
 
-#define CHANNEL(name)     ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_##name
-#define HAS(topics, name) (((topics) >> ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name & 1) != 0)
+#define CHANNEL(name) ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_##name
 
 struct response {
     struct reading *reading;
+    const Zhurnal__V1__ChangedDaysQuery *query;
     const Zhurnal__V1__NoticeRef *only;
     Zhurnal__V1__ListNoticesResponse *reply;
     struct day_differences claimed;
     struct day_differences later; /* From there to the newest DaysProgress, with has_later. */
     bool has_later;
+    struct day_differences beyond; /* As `claimed`, for the days after its last one. */
+    bool has_beyond;
     size_t changes;
     /* The rest is of one pupil. */
     Zhurnal__V1__Notice draft;
     struct pupil_difference found, found_later;
+    bool lasts[DAY_NOTICES_DAYS];      /* The change of this day holds for later weeks too. */
     Zhurnal__V1__DayChange with_tasks; /* His subscribers share these tasks. */
 };
 
@@ -44,7 +48,7 @@ static bool is_told(const struct day_differences *all, const struct day_differen
     if (subscription->subscription.channel == CHANNEL(SMS)) {
         return changes_frame && day->has_timetables;
     }
-    return changes_frame || HAS(subscription->subscription.topics, TIMETABLE) ||
+    return changes_frame || HAS_TOPIC(subscription->subscription.topics, TIMETABLE) ||
         !outlooks_come_in_time(subscription, all->changed_ms, day->after->day);
 }
 
@@ -73,14 +77,12 @@ static struct day_difference difference_for(
 static bool put_tasks(
     struct response *r, const struct fact *subscription, Zhurnal__V1__Notice *notice)
 {
-    const unsigned topics =
-        subscription->subscription.topics | subscription->subscription.digest_topics;
     size_t i = 0;
     while (i < notice->n_day_changes && notice->day_changes[i]->after->state == DAY_STATE(OFF)) {
         i++;
     }
-    if (i == notice->n_day_changes || !HAS(topics, HOMEWORK) ||
-        (notice->ref->channel != CHANNEL(EMAIL) && notice->ref->channel != CHANNEL(APP))) {
+    if (i == notice->n_day_changes || !HAS_TOPIC(subscribers_all_topics(subscription), HOMEWORK) ||
+        !subscribers_gets_long_texts(subscription)) {
         return true;
     }
     Zhurnal__V1__DayChange *change = notice->day_changes[i];
@@ -116,13 +118,9 @@ static bool put_next_school_day(struct response *r, Zhurnal__V1__Notice *notice)
 
 static bool is_asked_for(const struct response *r, const struct fact *subscription)
 {
-    const unsigned topics =
-        subscription->subscription.topics | subscription->subscription.digest_topics;
-    return HAS(topics, TIMETABLE) && subscription->subscription.since_index < r->draft.ref->index &&
-        (r->only == NULL ||
-            (r->only->person == subscription->subscription.person &&
-                r->only->channel == subscription->subscription.channel &&
-                r->only->device == subscription->subscription.device));
+    return HAS_TOPIC(subscribers_all_topics(subscription), TIMETABLE) &&
+        subscription->subscription.since_index < r->draft.ref->index &&
+        (r->only == NULL || subscribers_is_named_by(subscription, r->only));
 }
 
 /* Of subscribers_cb. */
@@ -130,8 +128,11 @@ static bool add_notice(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
     struct source *source = &r->reading->source;
+    if (!is_asked_for(r, subscription)) {
+        return true;
+    }
     Zhurnal__V1__Notice draft = r->draft;
-    for (int i = 0; i < DAY_NOTICES_DAYS && is_asked_for(r, subscription); i++) {
+    for (int i = 0; i < DAY_NOTICES_DAYS; i++) {
         const struct day_difference day = difference_for(r, i, subscription);
         if (day.after == NULL) {
             continue;
@@ -145,7 +146,7 @@ static bool add_notice(void *arg, const struct fact *subscription)
         change->changes_start = day.changes_start;
         draft.day = draft.day != 0 ? draft.day : day.after->day;
         draft.last_day = day.after->day;
-        if (draft.lasting_from_day == 0 && day_differences_lasts(&r->found, i)) {
+        if (draft.lasting_from_day == 0 && r->lasts[i]) {
             draft.lasting_from_day = day.after->day;
         }
     }
@@ -186,6 +187,36 @@ static void note_family(struct response *r)
     }
 }
 
+static bool read_beyond(struct response *r, uint64_t pupil, struct pupil_difference *found)
+{
+    Zhurnal__V1__ChangedDaysQuery query = *r->query;
+    query.day = civil_day_of_number(civil_day_number(query.day) + PUPIL_PLANS_DAYS);
+    r->has_beyond = r->has_beyond || day_differences_open(&r->beyond, &r->reading->source, &query);
+    return r->has_beyond && day_differences_of(&r->beyond, pupil, found);
+}
+
+/* Bells may be shortened for one day. So a change lasts only if the same day of one of the next two
+ * weeks has changed too. A timetable may differ between odd and even weeks. */
+static bool note_lasting(struct response *r, uint64_t pupil)
+{
+    struct pupil_difference beyond = {0};
+    for (int i = 0; i < DAY_NOTICES_DAYS; i++) {
+        const bool may_last = day_differences_is_of_timetable(&r->found.days[i]);
+        r->lasts[i] = false;
+        for (int week = 1; may_last && week <= 2 && !r->lasts[i]; week++) {
+            const int next = i + week * DAYS_IN_WEEK;
+            if (next >= PUPIL_PLANS_DAYS && beyond.plan == NULL &&
+                !read_beyond(r, pupil, &beyond)) {
+                return false;
+            }
+            r->lasts[i] = day_differences_is_of_timetable(next < PUPIL_PLANS_DAYS
+                    ? &r->found.days[next]
+                    : &beyond.days[next - PUPIL_PLANS_DAYS]);
+        }
+    }
+    return true;
+}
+
 /* Names and rights are those of now. An old index would bring a restricted parent back. */
 static bool add_pupil(struct response *r, struct class_pupil whose)
 {
@@ -211,13 +242,14 @@ static bool add_pupil(struct response *r, struct class_pupil whose)
         note_family(r);
     }
     return r->draft.given_name != NULL && r->draft.class_name != NULL &&
+        note_lasting(r, whose.pupil) &&
         subscribers_of_pupil(r->reading, whose.pupil, add_notice, r);
 }
 
-static bool add_only(struct response *r, const Zhurnal__V1__ChangedDaysQuery *query)
+static bool add_only(struct response *r)
 {
-    Zhurnal__V1__ChangedDaysQuery later = *query;
-    later.from_index = query->through_index;
+    Zhurnal__V1__ChangedDaysQuery later = *r->query;
+    later.from_index = r->query->through_index;
     later.through_index = notices_days_through(&r->reading->source.facts);
     r->has_later = later.through_index > later.from_index;
     const uint64_t class_id = day_differences_class_of(&r->claimed, r->only->pupil);
@@ -247,6 +279,7 @@ bool day_notices_read(struct reading *reading, const Zhurnal__V1__ListNoticesReq
     const Zhurnal__V1__ChangedDaysQuery *query = asked->changed_days;
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
     struct response r = {.reading = reading,
+        .query = query,
         .only = asked->only,
         .reply = reply,
         .draft = ZHURNAL__V1__NOTICE__INIT};
@@ -255,7 +288,7 @@ bool day_notices_read(struct reading *reading, const Zhurnal__V1__ListNoticesReq
     r.draft.ref = &ref;
     r.draft.topic = ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE;
     return day_differences_open(&r.claimed, &reading->source, query) &&
-        (r.only != NULL ? add_only(&r, query) : add_from(&r, query->position));
+        (r.only != NULL ? add_only(&r) : add_from(&r, query->position));
 }
 
 /* ---- who was not reached ---- */

@@ -5,9 +5,8 @@
 #ifndef JOURNAL_READS_DAY_NOTICES_H
 #define JOURNAL_READS_DAY_NOTICES_H
 
+#include "journal/reads/pupil_day.h"
 #include "journal/reads/shared/reading.h"
-
-enum { DAY_NOTICES_DAYS = 14 };
 
 /* The query is checked. */
 bool day_notices_read(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,

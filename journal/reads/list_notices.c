@@ -368,9 +368,7 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
     const bool is_in_digest = (subscription->subscription.digest_topics >> r->draft.topic & 1) != 0;
     const Zhurnal__V1__NoticeRef *only = r->asked->only;
     if (only != NULL) { /* It is taken over, so a new hour of the digest must not drop it. */
-        return only->person == subscription->subscription.person &&
-            only->channel == subscription->subscription.channel &&
-            only->device == subscription->subscription.device && (is_at_once || is_in_digest);
+        return subscribers_is_named_by(subscription, only) && (is_at_once || is_in_digest);
     }
     if (r->draft.taken_back && !knows_origin(r, subscription)) {
         return false;

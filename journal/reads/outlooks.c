@@ -25,15 +25,14 @@ enum {
     CARRIED_DAYS = 7,           /* So far the lesson is sought to which homework has moved on. */
 };
 
-#define HAS(topics, name) (((topics) >> ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name & 1) != 0)
-
 typedef Zhurnal__V1__DiaryHour Hour;
 typedef Zhurnal__V1__OutlookLine Line;
 
 struct child {
     struct source *source;
     uint64_t pupil;
-    bool wants_changes, wants_day_off, wants_lost_works;
+    bool wants_changes, wants_lost_works;
+    bool with_days; /* As in ListNoticesRequest. */
     Zhurnal__V1__GetDiaryResponse diary;
     struct planned_works works;
     Zhurnal__V1__OutlookDay *day; /* The one that is being filled. */
@@ -222,7 +221,7 @@ static bool is_day_off(const struct child *c, uint32_t day)
 static bool add_days(struct child *c, uint32_t after, Zhurnal__V1__Outlook *outlook)
 {
     const uint32_t school_day = c->diary.next_school_day;
-    const bool names_day_off = c->wants_day_off && !is_day_off(c, after);
+    const bool names_day_off = c->with_days && !is_day_off(c, after);
     const struct day_span days = {pages_day_beside(after, 1),
         school_day != 0 ? school_day
                         : civil_day_of_number(civil_day_number(after) + DAYS_WITHOUT_TIMETABLE)};
@@ -285,7 +284,7 @@ static bool fill(
     Zhurnal__V1__Outlook *outlook = source_new(c->source, &zhurnal__v1__outlook__descriptor);
     struct source_name name;
     if (outlook == NULL ||
-        !read_diary(c, (struct day_span){notice->day, notice->day}, HAS(topics, HOMEWORK))) {
+        !read_diary(c, (struct day_span){notice->day, notice->day}, HAS_TOPIC(topics, HOMEWORK))) {
         return false;
     }
     source_name_of(c->source, c->pupil, &name);
@@ -294,13 +293,13 @@ static bool fill(
     outlook->is_boy = ends_with(name.patronymic, "ич");
     outlook->is_girl = ends_with(name.patronymic, "вна") || ends_with(name.patronymic, "чна");
     outlook->class_name = source_class_name(c->source, class_id);
-    if (HAS(topics, ABSENCE) && c->diary.n_missed_days > 0) {
+    if (HAS_TOPIC(topics, ABSENCE) && c->diary.n_missed_days > 0) {
         outlook->missed_whole_day = c->diary.missed_days[0]->whole_day;
-        outlook->lacks_reason =
-            c->diary.missed_days[0]->absence_reason == 0 && !c->diary.missed_days[0]->reported;
+        outlook->lacks_reason = c->diary.missed_days[0]->absence_reason == 0 &&
+            !(c->with_days && c->diary.missed_days[0]->reported);
     }
     return notice->given_name != NULL && outlook->class_name != NULL &&
-        (!HAS(topics, HOMEWORK) || add_days(c, notice->day, outlook));
+        (!HAS_TOPIC(topics, HOMEWORK) || add_days(c, notice->day, outlook));
 }
 
 /* ---- the subscribers ---- */
@@ -317,19 +316,17 @@ struct response {
 static bool add_child(struct response *r, const struct fact *subscription, uint64_t pupil)
 {
     const struct fact *enrolment = people_enrolment(&r->source->facts, pupil, r->today);
-    const unsigned digest_topics = subscription->subscription.digest_topics;
-    const bool wants_changes = HAS(subscription->subscription.topics | digest_topics, TIMETABLE);
     struct child c = {.source = r->diaries,
         .pupil = pupil,
-        .wants_changes = wants_changes,
-        .wants_day_off = r->with_days};
+        .wants_changes = HAS_TOPIC(subscribers_all_topics(subscription), TIMETABLE),
+        .with_days = r->with_days};
     if (enrolment == NULL) {
         return true;
     }
     r->draft.ref->pupil = pupil;
     Zhurnal__V1__Notice *notice = subscribers_notice(r->source, subscription, &r->draft);
     return SOURCE_ADD(r->source, r->reply, notices, notice) &&
-        fill(&c, enrolment->move.to, notice, digest_topics);
+        fill(&c, enrolment->move.to, notice, subscription->subscription.digest_topics);
 }
 
 static bool add_children(struct response *r, const struct fact *subscription)
@@ -342,23 +339,18 @@ static bool add_children(struct response *r, const struct fact *subscription)
     return ok;
 }
 
-static bool has_text(const struct fact *subscription)
-{
-    const uint8_t channel = subscription->subscription.channel;
-    return channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL ||
-        channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP;
-}
-
 static bool has_outlooks(
     const struct fact *subscription, const Zhurnal__V1__DigestProgress *digests)
 {
-    return subscription->subscription.digest_hour == digests->hour && has_text(subscription) &&
+    return subscription->subscription.digest_hour == digests->hour &&
+        subscribers_gets_long_texts(subscription) &&
         notices_digest_start(subscription, digests->from_index) <= digests->through_index;
 }
 
 bool outlooks_come_in_time(const struct fact *subscription, int64_t school_ms, uint32_t day)
 {
-    return has_text(subscription) && HAS(subscription->subscription.digest_topics, HOMEWORK) &&
+    return subscribers_gets_long_texts(subscription) &&
+        HAS_TOPIC(subscription->subscription.digest_topics, HOMEWORK) &&
         subscribers_next_digest_ms(school_ms, subscription->subscription.digest_hour) <
         civil_day_number(day) * MS_IN_DAY + (int64_t)OUTLOOKS_SCHOOL_HOUR * MS_IN_HOUR;
 }

@@ -1,8 +1,17 @@
 #include "journal/reads/pupil_day.h"
 
 #include "base/civil_day.h"
+#include "journal/rules/deadlines.h"
 
 typedef Zhurnal__V1__PupilDay Day;
+
+/* Whether families were told of it, as of any change of the coming days. */
+static bool is_short_notice(struct bells *bells, const struct fact *set)
+{
+    const uint32_t recorded = deadlines_day_at(&bells->source->facts, set->recorded_at_ms);
+    const int64_t days_ahead = civil_day_number(set->day) - civil_day_number(recorded);
+    return days_ahead >= 0 && days_ahead < DAY_NOTICES_DAYS;
+}
 
 void pupil_day_begin(Day *day, struct bells *bells, uint64_t pupil, uint32_t date)
 {
@@ -15,13 +24,15 @@ void pupil_day_begin(Day *day, struct bells *bells, uint64_t pupil, uint32_t dat
         const bool is_for_all = set->n_class_ids + set->n_grades == 0;
         day->reason = set->reason;
         day->is_day_off = set->no_lessons;
-        day->is_holiday = set->no_lessons && is_for_all && set->reason[0] == '\0';
+        day->is_holiday = set->no_lessons && is_for_all && set->reason[0] == '\0' &&
+            !is_short_notice(bells, found->fact);
         day->as_weekday =
             set->no_lessons || set->as_weekday == civil_day_weekday(date) ? 0 : set->as_weekday;
     }
 }
 
-bool pupil_day_is_required(Zhurnal__V1__SubjectKind kind)
+/* Nobody has to attend a club or ГПД. */
+static bool must_attend(Zhurnal__V1__SubjectKind kind)
 {
     return kind == 0 || kind == ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_EXTRACURRICULAR;
 }
@@ -42,7 +53,7 @@ static void count_at_school(Day *day, const Zhurnal__V1__DayLesson *lesson, bool
 
 void pupil_day_count(Day *day, const Zhurnal__V1__DayLesson *lesson)
 {
-    const bool is_required = pupil_day_is_required(lesson->subject_kind);
+    const bool is_required = must_attend(lesson->subject_kind);
     if (is_required && day->usual_slot == 0 && !lesson->is_moved_here) {
         day->usual_slot = lesson->slot;
     }

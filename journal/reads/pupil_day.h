@@ -7,6 +7,8 @@
 
 #define DAY_STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 
+enum { DAY_NOTICES_DAYS = 14 }; /* Families are told when one of so many coming days changes. */
+
 /* A day without lessons, with what the calendar says of the pupil's class. */
 void pupil_day_begin(
     Zhurnal__V1__PupilDay *day, struct bells *bells, uint64_t pupil, uint32_t date);
@@ -14,9 +16,6 @@ void pupil_day_begin(
 void pupil_day_count(Zhurnal__V1__PupilDay *day, const Zhurnal__V1__DayLesson *lesson);
 /* Whether neither the timetable nor the calendar says anything of it. */
 bool pupil_day_is_blank(const Zhurnal__V1__PupilDay *day);
-
-/* Whether the pupil must attend such a subject. Nobody has to attend a club or ГПД. */
-bool pupil_day_is_required(Zhurnal__V1__SubjectKind kind);
 
 /* The state, and when the pupil begins and comes. */
 bool pupil_day_has_same_start(const Zhurnal__V1__PupilDay *a, const Zhurnal__V1__PupilDay *b);

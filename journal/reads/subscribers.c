@@ -23,6 +23,25 @@ static const Zhurnal__V1__SubscriptionSet *event_of(
     return event->kind_case == KIND(SUBSCRIPTION_SET) ? event->subscription_set : &erased;
 }
 
+unsigned subscribers_all_topics(const struct fact *subscription)
+{
+    return subscription->subscription.topics | subscription->subscription.digest_topics;
+}
+
+bool subscribers_gets_long_texts(const struct fact *subscription)
+{
+    const uint8_t channel = subscription->subscription.channel;
+    return channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL ||
+        channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP;
+}
+
+bool subscribers_is_named_by(const struct fact *subscription, const Zhurnal__V1__NoticeRef *ref)
+{
+    return ref->person == subscription->subscription.person &&
+        ref->channel == subscription->subscription.channel &&
+        ref->device == subscription->subscription.device;
+}
+
 Zhurnal__V1__Notice *subscribers_notice(
     struct source *source, const struct fact *subscription, const Zhurnal__V1__Notice *draft)
 {

@@ -4,6 +4,15 @@
 
 #include "journal/reads/shared/reading.h"
 
+#define HAS_TOPIC(topics, name) \
+    (((topics) >> ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name & 1) != 0)
+
+/* Those that it gets at once, and those of its digest. */
+unsigned subscribers_all_topics(const struct fact *subscription);
+/* Whether it is by e-mail or for an app. An SMS or a push has no room for homework. */
+bool subscribers_gets_long_texts(const struct fact *subscription);
+bool subscribers_is_named_by(const struct fact *subscription, const Zhurnal__V1__NoticeRef *ref);
+
 /* A copy of the draft, addressed to this subscription. NULL: no memory. */
 Zhurnal__V1__Notice *subscribers_notice(
     struct source *source, const struct fact *subscription, const Zhurnal__V1__Notice *draft);

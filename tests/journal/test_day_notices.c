@@ -264,6 +264,21 @@ static void a_new_timetable_is_not_told_as_a_change_of_some_days(void **state)
     assert_non_null(strstr(word(reply, summary_push), "Это новое расписание."));
 }
 
+static void bells_of_one_day_are_no_new_timetable(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, 20261203, BELLS("520")); /* Its next week is beyond the 14 days. */
+    STORY(f, DEPUTY, 20261204, BELLS("510"));
+    assert_string_equal(sms(told(f)), "Школа 12. Анна: чт 3.12 приходить к 8:40, а не к 8:30");
+    STORY(f, DEPUTY, 20261201, FROST);
+    (void)claim(f);
+    STORY(f, DEPUTY, TUESDAY, BELLS("520")); /* Its next week is off. */
+    STORY(f, DEPUTY, WEDNESDAY, BELLS("510"));
+    assert_string_equal(sms(told(f)), "Школа 12. Анна: вт 24.11 приходить к 8:40, а не к 8:30");
+    STORY(f, DEPUTY, 20261204, BELLS("480"));
+    assert_non_null(strstr(sms(told(f)), "с 4.12 новое расписание"));
+}
+
 static void days_in_a_row_share_one_sms_of_70_letters(void **state)
 {
     struct rules_fixture *f = *state;
@@ -526,6 +541,26 @@ static void the_other_parent_hears_who_has_reported_an_absence(void **state)
     assert_non_null(strstr(reporter_shown_to(*state, FATHER), "Мария"));
 }
 
+static bool lacks_reason(struct rules_fixture *f, bool with_days)
+{
+    Zhurnal__V1__DigestProgress digests = ZHURNAL__V1__DIGEST_PROGRESS__INIT;
+    digests.hour = 18;
+    digests.through_index = f->ledger.last;
+    const Zhurnal__V1__ListNoticesRequest request = {
+        .digest = &digests, .outlooks_from_person = 1, .with_days = with_days};
+    return ask(f, request)->notices[0]->outlook->lacks_reason;
+}
+
+static void a_report_is_a_reason_only_for_a_caller_that_knows_days(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, GUARDIAN, MONDAY, SUBSCRIBE(1, "'digest_topics':[2],'digest_hour':18"));
+    report_absence(f);
+    (void)miss_lesson(f);
+    assert_true(lacks_reason(f, false));
+    assert_false(lacks_reason(f, true));
+}
+
 static void a_restricted_parent_is_neither_named_nor_reached(void **state)
 {
     struct rules_fixture *f = *state;
@@ -649,6 +684,22 @@ static void a_lesson_that_the_group_has_held_leaves_the_day_off(void **state)
     assert_true(day->day == TUESDAY && day->is_day_off && day->come_slot == 0);
 }
 
+static void a_day_off_at_short_notice_is_no_holiday(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, TUESDAY, "{'calendar_day_set':{'no_lessons':true}}");
+    STORY(f, DEPUTY, 20261207, "{'calendar_day_set':{'no_lessons':true}}"); /* The fifteenth day. */
+    const Zhurnal__V1__PupilDay *day = read_week(f, TUESDAY)->days[0];
+    assert_true(day->is_day_off && !day->is_holiday);
+    Zhurnal__V1__GetDiaryRequest request = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
+    request.pupil = ANNA;
+    request.from_day = request.to_day = 20261207;
+    request.with_hours = true;
+    const Zhurnal__V1__GetDiaryResponse *diary =
+        views_read_as(f, GUARDIAN, 0, VIEWS_CALL(get_diary, reads_get_diary), &request);
+    assert_true(diary->days[0]->is_holiday);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
 
 int main(void)
@@ -661,6 +712,7 @@ int main(void)
         TEST(a_day_that_has_only_a_club_is_no_headline),
         TEST(another_subject_costs_no_sms_and_names_the_homework),
         TEST(a_new_timetable_is_not_told_as_a_change_of_some_days),
+        TEST(bells_of_one_day_are_no_new_timetable),
         TEST(days_in_a_row_share_one_sms_of_70_letters),
         TEST(only_the_net_difference_is_told),
         TEST(a_day_off_holds_in_a_shared_group_and_for_a_moved_lesson),
@@ -674,11 +726,13 @@ int main(void)
         TEST(the_hashes_follow_the_difference),
         TEST(a_large_entry_is_read_in_parts),
         TEST(the_other_parent_hears_who_has_reported_an_absence),
+        TEST(a_report_is_a_reason_only_for_a_caller_that_knows_days),
         TEST(a_restricted_parent_is_neither_named_nor_reached),
         TEST(homework_moves_on_and_a_test_is_not_announced_without_their_lesson),
         TEST(homework_stays_at_a_lesson_that_is_only_not_recorded),
         cmocka_unit_test_teardown(a_diary_below_level_13_keeps_its_hours, rules_tear_down),
         TEST(a_lesson_that_the_group_has_held_leaves_the_day_off),
+        TEST(a_day_off_at_short_notice_is_no_holiday),
     };
     tmpdir_use_memory();
     return cmocka_run_group_tests(tests, NULL, NULL);
