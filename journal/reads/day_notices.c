@@ -234,6 +234,7 @@ static bool add_pupil(struct response *r, struct class_pupil whose)
         return true;
     }
     source_name_of(source, whose.pupil, &name);
+    r->with_tasks.after = NULL; /* Classmates share a day, but not all of its homework. */
     r->draft.ref->pupil = whose.pupil;
     r->draft.given_name = source_text(source, name.given_name);
     r->draft.class_name = source_class_name(source, whose.class_id);

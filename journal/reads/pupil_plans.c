@@ -138,44 +138,43 @@ static bool add_stay(struct pupil_plans *plans, uint64_t pupil, const struct pag
     return ok;
 }
 
-/* Sets is_enrolled. Returns the class that the pupil is in on all the days, or else 0. */
-static uint64_t note_classes(struct pupil_plans *plans, uint64_t pupil, struct pupil_plan *plan)
+/* The class that the pupil is in on all the days, or else 0. */
+static uint64_t only_class_of(struct pupil_plans *plans, uint64_t pupil)
 {
     const struct day_span days = pupil_plans_days(plans);
-    const struct fact *entered;
     struct day_span stay;
-    uint64_t class_id = 0;
-    for (size_t at = 0; (entered = pages_next_class(&plans->source, pupil, &at, days, &stay));) {
-        class_id = stay.from == days.from && stay.to == days.to ? entered->move.to : 0;
+    size_t at = 0;
+    const struct fact *entered = pages_next_class(&plans->source, pupil, &at, days, &stay);
+    return entered != NULL && stay.from == days.from && stay.to == days.to ? entered->move.to : 0;
+}
+
+static void note_enrolment(struct pupil_plans *plans, uint64_t pupil, struct pupil_plan *plan)
+{
+    struct day_span stay;
+    for (size_t at = 0;
+         pages_next_class(&plans->source, pupil, &at, pupil_plans_days(plans), &stay) != NULL;) {
         for (int i = 0; i < PUPIL_PLANS_DAYS; i++) {
             plan->days[i].is_enrolled |= stay.from <= plans->dates[i] && plans->dates[i] <= stay.to;
         }
     }
-    return class_id;
 }
 
-struct pupil_plan *pupil_plans_read(
-    struct pupil_plans *plans, uint64_t pupil, const struct pupil_plan *later)
+/* NULL: no memory. */
+static struct pupil_plan *make_plan(
+    struct pupil_plans *plans, uint64_t pupil, struct page_list stays, bool is_new)
 {
     struct pupil_plan *plan = arena_alloc(plans->source.arena, sizeof *plan);
-    if (plan == NULL) {
+    if (!SOURCE_ADD(&plans->source, plans, made, plan)) {
         return NULL;
     }
-    *plan = (struct pupil_plan){0};
-    const uint64_t class_id = note_classes(plans, pupil, plan);
-    if (class_id == 0 || class_id != plans->class_id) { /* Another class has another calendar. */
-        plans->pages = NULL;
-        plans->n_pages = 0;
-    }
-    plans->class_id = class_id;
+    *plan = (struct pupil_plan){.stays = stays};
+    note_enrolment(plans, pupil, plan);
     for (int i = 0; i < PUPIL_PLANS_DAYS; i++) {
         pupil_day_begin(&plan->days[i].value, &plans->bells, pupil, plans->dates[i]);
     }
-    bool ok = pages_of_pupil(&plans->source, pupil, pupil_plans_days(plans), &plan->stays);
-    const bool is_new = plan->stays.n_at == 0 && later != NULL;
-    plan->stays = is_new ? later->stays : plan->stays;
-    for (size_t i = 0; ok && i < plan->stays.n_at; i++) {
-        ok = add_stay(plans, pupil, plan->stays.at[i], plan);
+    bool ok = true;
+    for (size_t i = 0; ok && i < stays.n_at; i++) {
+        ok = add_stay(plans, pupil, stays.at[i], plan);
     }
     for (struct pupil_plan_day *day = plan->days; day < plan->days + PUPIL_PLANS_DAYS; day++) {
         day->is_enrolled = day->is_enrolled || (is_new && day->has_timetable);
@@ -184,4 +183,38 @@ struct pupil_plan *pupil_plans_read(
         }
     }
     return ok ? plan : NULL;
+}
+
+static bool are_same_stays(struct page_list a, struct page_list b)
+{
+    bool are = a.n_at == b.n_at;
+    for (size_t i = 0; i < a.n_at && are; i++) {
+        are = a.at[i]->opened->page.page == b.at[i]->opened->page.page &&
+            a.at[i]->days.from == b.at[i]->days.from && a.at[i]->days.to == b.at[i]->days.to;
+    }
+    return are;
+}
+
+struct pupil_plan *pupil_plans_read(
+    struct pupil_plans *plans, uint64_t pupil, const struct pupil_plan *later)
+{
+    const uint64_t class_id = only_class_of(plans, pupil);
+    if (class_id == 0 || class_id != plans->class_id) { /* Another class has another calendar. */
+        plans->pages = NULL;
+        plans->made = NULL;
+        plans->n_pages = plans->n_made = 0;
+    }
+    plans->class_id = class_id;
+    struct page_list stays = {0};
+    if (!pages_of_pupil(&plans->source, pupil, pupil_plans_days(plans), &stays)) {
+        return NULL;
+    }
+    const bool is_new = stays.n_at == 0 && later != NULL;
+    stays = is_new ? later->stays : stays;
+    for (size_t i = 0; i < plans->n_made; i++) {
+        if (are_same_stays(plans->made[i]->stays, stays)) {
+            return plans->made[i];
+        }
+    }
+    return make_plan(plans, pupil, stays, is_new);
 }

@@ -1,6 +1,6 @@
 /* The coming days of pupils as they were planned at one index, with their lessons. It does not look
  * at what teachers have recorded. Pupils of one class share their pages, so each page is resolved
- * once for a class.
+ * once for a class, and those who have the same pages get the same plan.
  *
  * Threads: the source's. Functions that return bool return false where there is no memory. */
 #ifndef JOURNAL_READS_PUPIL_PLANS_H
@@ -18,9 +18,10 @@ struct pupil_plans {
     /* Private. */
     struct bells bells;
     uint32_t dates[PUPIL_PLANS_DAYS];
-    uint64_t class_id; /* For which `pages` are resolved. */
+    uint64_t class_id; /* Whose `pages` and plans are kept. */
     struct page_plan **pages;
-    size_t n_pages;
+    struct pupil_plan **made;
+    size_t n_pages, n_made;
 };
 
 struct pupil_plan {

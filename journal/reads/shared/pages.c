@@ -284,6 +284,9 @@ static struct fact_list pages_of(struct source *source, uint64_t owner)
     struct cache_rows rows = {0};
     struct source part;
     struct bytes kept;
+    if (source->facts.as_of != 0) { /* The cache has no past, and a part would read the row anew. */
+        return facts_with_history(&source->facts, ROW_PAGES_OF, owner, 0);
+    }
     if (source_find_part(source, &key, &kept)) {
         return (struct fact_list){(const void *)kept.data, kept.size / sizeof(struct fact)};
     }
