@@ -158,17 +158,15 @@ static bool add_of_stay(struct search *s, struct day_span span)
 {
     struct facts *facts = &s->source->facts;
     const uint64_t page = s->opened->page.page;
-    struct days days;
     struct fact_list list;
-    uint32_t day;
     bool ok = true;
-    days_open(&days, facts, page, span.from, span.to);
-    while (ok && days_next(&days, &day, &list)) {
+    /* The hours have just read these rows, and a search by days would read them again. */
+    for (uint32_t day = span.from; ok && day <= span.to; day = pages_day_beside(day, 1)) {
+        list = days_on(facts, page, day);
         FOR_EACH_FACT_WITH_HISTORY (fact, list) {
             ok = ok && add_of_day(s, fact, day);
         }
     }
-    days_close(&days);
     list = facts_with_history(facts, ROW_PLANNED, page, 0);
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (fact->kind == KIND(WORK_PLANNED) && is_gone(s, fact) && span.from <= due_day_of(fact) &&
@@ -180,7 +178,7 @@ static bool add_of_stay(struct search *s, struct day_span span)
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (fact->kind == KIND(FINAL_MARK_SET) && fact->final.page == page &&
             is_taken_back(s, fact)) {
-            day = deadlines_day_at(facts, changed_at_ms(s, fact));
+            const uint32_t day = deadlines_day_at(facts, changed_at_ms(s, fact));
             ok = ok && (day < span.from || day > span.to || add_mark(s, fact, day));
         }
     }
