@@ -222,7 +222,7 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
     if (hour->room[0] != '\0' && !is_remote(hour)) {
         /* A calendar shows the place without a caption, and a bare number would say nothing. */
         begin(ical, "LOCATION");
-        put_text(ical, hour->room[0] >= '0' && hour->room[0] <= '9' ? "каб. " : "");
+        put_text(ical, words_before_room(hour->room));
         put_text(ical, hour->room);
         end(ical);
     }

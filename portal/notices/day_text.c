@@ -21,7 +21,7 @@ typedef Zhurnal__V1__PupilDay Day;
 
 /* Days in a row. */
 struct run {
-    const Change *change; /* The first. */
+    struct day_change change; /* The first. */
     uint32_t from, to;
     size_t end; /* The notice's next change after them. */
 };
@@ -32,24 +32,34 @@ static bool follows(uint32_t day, uint32_t before)
     return days == 1 || (days == 2 && civil_day_weekday(before) + 1 == SUNDAY);
 }
 
-static struct run run_from(const Notice *notice, size_t first)
+static struct day_change as_told(const struct summary *summary, const Change *change)
+{
+    const Day *before = change->before;
+    return (struct day_change){.before = before,
+        .after = change->after,
+        .changes_start = change->changes_start,
+        .has_begun = before->day == summary->today && before->come_minute != 0 &&
+            before->come_minute <= summary->minute};
+}
+
+static struct run run_from(const struct summary *summary, const Notice *notice, size_t first)
 {
     char own[NOTICE_TEXT_SIZE] = "";
-    struct run run = {.change = notice->day_changes[first], .end = first + 1};
-    run.from = run.to = run.change->after->day;
-    day_words_add_frame(run.change, own);
+    struct run run = {.change = as_told(summary, notice->day_changes[first]), .end = first + 1};
+    run.from = run.to = run.change.after->day;
+    day_words_add_frame(&run.change, own);
     for (; run.end < notice->n_day_changes; run.end++) {
         char next[NOTICE_TEXT_SIZE] = "";
-        const Change *change = notice->day_changes[run.end];
-        day_words_add_frame(change, next);
+        const struct day_change change = as_told(summary, notice->day_changes[run.end]);
+        day_words_add_frame(&change, next);
         /* A last day would say that a new timetable ends there. */
         const bool lasts =
-            notice->lasting_from_day != 0 && change->after->day >= notice->lasting_from_day;
+            notice->lasting_from_day != 0 && change.after->day >= notice->lasting_from_day;
         if (own[0] == '\0' || lasts || strcmp(own, next) != 0 ||
-            !follows(change->after->day, run.to)) {
+            !follows(change.after->day, run.to)) {
             break;
         }
-        run.to = change->after->day;
+        run.to = change.after->day;
     }
     return run;
 }
@@ -109,7 +119,7 @@ static const Notice *first_notice(const struct summary *summary)
 const char *day_text_sms(const struct summary *summary, size_t kept, char out[NOTICE_TEXT_SIZE])
 {
     const Notice *notice = first_notice(summary);
-    const struct run run = run_from(notice, 0);
+    const struct run run = run_from(summary, notice, 0);
     const char *more = has_more(notice, run) ? ". См. дневник" : "";
     char name[NOTICE_TEXT_SIZE] = "";
     char text[NOTICE_TEXT_SIZE] = "";
@@ -124,18 +134,18 @@ const char *day_text_sms(const struct summary *summary, size_t kept, char out[NO
     }
     notice_add(text, " ");
     const size_t begun = strlen(text);
-    day_words_add_frame(run.change, text);
+    day_words_add_frame(&run.change, text);
     if (notice_letters(name) + notice_letters(text) + notice_letters(more) + 2 >
         SUMMARY_SMS_LETTERS) {
         text[begun] = '\0';
-        day_words_add_headline(run.change, text);
+        day_words_add_headline(&run.change, text);
     }
     notice_add(text, "%s", more);
     out[0] = '\0';
     notice_add_cut(name, summary_sms_room(text, strlen(": ")), out);
     notice_add(out, "%s%s", out[0] != '\0' ? ": " : "", text);
-    notice_add_as(day_words_reason(run.change), NOTICE_CAPITAL, reason);
-    if (more[0] == '\0' && day_words_reason(run.change)[0] != '\0' &&
+    notice_add_as(day_words_reason(&run.change), NOTICE_CAPITAL, reason);
+    if (more[0] == '\0' && day_words_reason(&run.change)[0] != '\0' &&
         notice_letters(reason) <= summary_sms_room(out, kept)) {
         notice_add(out, "%s", reason);
     }
@@ -148,16 +158,16 @@ const char *day_text_push(const struct summary *summary, char out[NOTICE_TEXT_SI
     static_assert(3 * (TITLE_MAX + TEXT_MAX + CLASS_MAX) + NOTICE_DATE_SIZE <= PUSH_TEXT_MAX,
         "the longest push fits");
     const Notice *notice = first_notice(summary);
-    const struct run run = run_from(notice, 0);
+    const struct run run = run_from(summary, notice, 0);
     char title[NOTICE_TEXT_SIZE] = "";
     char text[NOTICE_TEXT_SIZE] = "";
     notice_add(title, "%s: ", notice->class_name);
     add_dates(run, WITH_WEEKDAY, title);
     notice_add(title, " ");
-    day_words_add_headline(run.change, title);
-    day_words_add_advice(run.change, text);
-    if (day_words_count_lesson_changes(run.change) == 1 && run.from == run.to) {
-        day_words_add_lesson_changes(run.change, text[0] != '\0' ? " " : "", text);
+    day_words_add_headline(&run.change, title);
+    day_words_add_advice(&run.change, text);
+    if (day_words_count_lesson_changes(&run.change) == 1 && run.from == run.to) {
+        day_words_add_lesson_changes(&run.change, text[0] != '\0' ? " " : "", text);
     }
     if (has_more(notice, run)) {
         notice_add(text, "%s%s", text[0] != '\0' ? " " : "",
@@ -180,7 +190,7 @@ static bool have_same_days(const struct summary *summary, struct run first)
     bool have = true;
     for (size_t i = 0; i < summary->count && have; i++) {
         if (summary->notices[i]->n_day_changes > 0) {
-            const struct run run = run_from(summary->notices[i], 0);
+            const struct run run = run_from(summary, summary->notices[i], 0);
             have = run.from == first.from && run.to == first.to &&
                 !begins_lasting(summary->notices[i]);
         }
@@ -190,7 +200,7 @@ static bool have_same_days(const struct summary *summary, struct run first)
 
 const char *day_text_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
 {
-    const struct run first = run_from(first_notice(summary), 0);
+    const struct run first = run_from(summary, first_notice(summary), 0);
     size_t children = 0;
     for (size_t i = 0; i < summary->count; i++) {
         children += summary->notices[i]->n_day_changes > 0;
@@ -205,7 +215,7 @@ const char *day_text_subject(const struct summary *summary, char out[NOTICE_TEXT
         if (notice->n_day_changes == 0) {
             continue;
         }
-        const struct run run = run_from(notice, 0);
+        const struct run run = run_from(summary, notice, 0);
         notice_add(text, "%s%s%s ", text[0] != '\0' ? ". " : "", notice->given_name,
             children > 1 || run.from != run.to || begins_lasting(notice) ? ":" : ".");
         if (begins_lasting(notice)) {
@@ -216,7 +226,7 @@ const char *day_text_subject(const struct summary *summary, char out[NOTICE_TEXT
             add_dates(run, DATE, text);
             notice_add(text, " ");
         }
-        day_words_add_headline(run.change, text);
+        day_words_add_headline(&run.change, text);
         notice_add(text, "%s", run.end < notice->n_day_changes ? ", и другие изменения" : "");
     }
     out[0] = '\0';
@@ -235,7 +245,7 @@ static void add_line(struct summary_body *body, const char *before, char line[NO
 static void add_run(struct run run, const char *before, struct summary_body *body)
 {
     char line[NOTICE_TEXT_SIZE] = "";
-    const Change *change = run.change;
+    const struct day_change *change = &run.change;
     const char *reason = day_words_reason(change);
     add_dates(run, WITH_WEEKDAY, line);
     notice_add(line, " ");
@@ -252,10 +262,6 @@ static void add_run(struct run run, const char *before, struct summary_body *bod
     }
     day_words_add_lessons(change->after, line);
     add_line(body, "\r\n", line);
-    if (change->n_tasks > 0) {
-        summary_add_to_body(body, "\r\n", "");
-        digest_add_tasks(change->tasks, change->n_tasks, body);
-    }
 }
 
 static size_t count_lessons(const Day *day)
@@ -267,7 +273,8 @@ static size_t count_lessons(const Day *day)
     return count;
 }
 
-static void add_child(const Notice *notice, struct summary_body *body)
+static void add_child(
+    const struct summary *summary, const Notice *notice, struct summary_body *body)
 {
     char line[NOTICE_TEXT_SIZE] = "";
     const Day *next = notice->next_school_day;
@@ -280,8 +287,8 @@ static void add_child(const Notice *notice, struct summary_body *body)
         add_line(body, "\r\n", line);
     }
     for (size_t i = 0; i < notice->n_day_changes;) {
-        struct run run = run_from(notice, i);
-        const Change *change = run.change;
+        struct run run = run_from(summary, notice, i);
+        const Change *change = notice->day_changes[i];
         if (change->after->state != STATE(OFF) || change->after->come_slot != 0) {
             run.to = run.from; /* Each such day has lessons of its own. */
             run.end = i + 1;
@@ -289,6 +296,10 @@ static void add_child(const Notice *notice, struct summary_body *body)
         has_lost_lessons = has_lost_lessons ||
             (change->n_tasks == 0 && count_lessons(change->after) < count_lessons(change->before));
         add_run(run, i == 0 ? "\r\n" : "\r\n\r\n", body);
+        if (change->n_tasks > 0) {
+            summary_add_to_body(body, "\r\n", "");
+            digest_add_tasks(change->tasks, change->n_tasks, body);
+        }
         i = run.end;
     }
     if (next != NULL) {
@@ -308,7 +319,7 @@ const char *day_text_email(const struct summary *summary, char out[SUMMARY_TEXT_
     out[0] = '\0';
     for (size_t i = 0; i < summary->count; i++) {
         if (summary->notices[i]->n_day_changes > 0) {
-            add_child(summary->notices[i], &body);
+            add_child(summary, summary->notices[i], &body);
         }
     }
     return out;

@@ -7,9 +7,11 @@
 #include <stdio.h>
 #include <string.h>
 
+enum { CLUB_LETTERS_MAX = 14 }; /* So its name fits into an SMS. */
+
 #define STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 
-typedef Zhurnal__V1__DayChange Change;
+typedef struct day_change Change;
 typedef Zhurnal__V1__PupilDay Day;
 typedef Zhurnal__V1__DayLesson Lesson;
 
@@ -58,6 +60,7 @@ static struct phrase leave(const Day *day)
 
 enum kind {
     CLOSED,
+    CLOSED_EARLY,
     ONLY_CLUB,
     DISTANT,
     DISTANT_START,
@@ -84,7 +87,7 @@ static enum kind kind_of(const Change *change)
         return OTHER_LESSONS; /* A club at a distance has changed. */
     }
     if (after->state == STATE(OFF)) {
-        return after->come_slot == 0 ? CLOSED : ONLY_CLUB;
+        return after->come_slot != 0 ? ONLY_CLUB : change->has_begun ? CLOSED_EARLY : CLOSED;
     }
     if (before->state != after->state) {
         const bool was_planned = before->is_day_off || before->usual_slot != 0;
@@ -108,7 +111,7 @@ static enum kind kind_of(const Change *change)
 const char *day_words_reason(const Change *change)
 {
     const enum kind kind = kind_of(change);
-    return kind == CLOSED || kind == DISTANT ? change->after->reason : "";
+    return kind == CLOSED || kind == CLOSED_EARLY || kind == DISTANT ? change->after->reason : "";
 }
 
 /* ---- single lessons ---- */
@@ -188,7 +191,7 @@ static void add_new(const Day *before, const Lesson *lesson, char out[NOTICE_TEX
             lesson->to_minute != 0 ? at_minute("в ", lesson->from_minute).text : "");
     } else if (strcmp(same->room, room) != 0 && room[0] != '\0') {
         add_name(lesson, out);
-        notice_add(out, ": %s%s.", notice_room_word(room), room);
+        notice_add(out, ": %s%s.", words_before_room(room), room);
     }
 }
 
@@ -246,7 +249,7 @@ void day_words_add_lessons(const Day *day, char out[NOTICE_TEXT_SIZE])
         }
         notice_add_as(lesson->subject_name, NOTICE_SMALL, out);
         if (lesson->room[0] != '\0') {
-            notice_add(out, " (%s%s)", notice_room_word(lesson->room), lesson->room);
+            notice_add(out, " (%s%s)", words_before_room(lesson->room), lesson->room);
         }
         notice_add(out, "%s",
             lesson->remote && (day->state != STATE(DISTANT) || lesson->subject_kind != 0)
@@ -280,7 +283,7 @@ static void add_other_lessons(const Change *change, char out[NOTICE_TEXT_SIZE])
 void day_words_add_headline(const Change *change, char out[NOTICE_TEXT_SIZE])
 {
     static const char *const fixed[OTHER_LESSONS + 1] = {
-        [ONLY_CLUB] = "уроков нет, есть занятие",
+        [CLOSED_EARLY] = "занятий больше не будет",
         [DISTANT] = "уроки дистанционно",
         [PARTLY_DISTANT] = "часть уроков дистанционно",
         [AT_SCHOOL_AGAIN] = "уроки всё же в школе",
@@ -292,6 +295,10 @@ void day_words_add_headline(const Change *change, char out[NOTICE_TEXT_SIZE])
         notice_add(out, "%s", fixed[kind]);
     } else if (kind == CLOSED) {
         notice_add(out, "%s нет", change->before->state == STATE(OFF) ? "занятий" : "уроков");
+    } else if (kind == ONLY_CLUB) {
+        const Lesson *club = find_lesson(change->after, change->after->come_slot, 0);
+        notice_add(out, "уроков нет, только ");
+        notice_add_cut(club != NULL ? club->subject_name : "занятие", CLUB_LETTERS_MAX, out);
     } else if (kind == DISTANT_START) {
         notice_add(out, "уроки дистанционно %s", begin(change->after).text);
     } else if (kind == END) {
@@ -303,15 +310,20 @@ void day_words_add_headline(const Change *change, char out[NOTICE_TEXT_SIZE])
     }
 }
 
+static bool stays_at_home(const Change *change)
+{
+    return change->after->come_slot == 0 && kind_of(change) != CLOSED_EARLY;
+}
+
 void day_words_add_advice(const Change *change, char out[NOTICE_TEXT_SIZE])
 {
     const Day *after = change->after;
     const enum kind kind = kind_of(change);
-    if (after->come_slot == 0 && kind != OTHER_LESSONS) {
+    if (stays_at_home(change) && kind != OTHER_LESSONS) {
         notice_add(out, "В школу идти не нужно.");
     } else if (kind == START || kind == END) {
         notice_add(out, "А не %s.", (kind == START ? come : leave)(change->before).text);
-    } else if (kind != START_AGAIN && kind != OTHER_LESSONS) {
+    } else if (after->come_slot != 0 && kind != START_AGAIN && kind != OTHER_LESSONS) {
         notice_add(out, "Приходить %s.", come(after).text);
     }
     if (kind == DISTANT) {
@@ -335,9 +347,9 @@ void day_words_add_frame(const Change *change, char out[NOTICE_TEXT_SIZE])
     } else if (kind == END || kind == DISTANT_START) {
         day_words_add_headline(change, out);
         notice_add(out, ", а не %s", (kind == END ? leave : begin)(before).text);
-    } else if (kind == CLOSED) {
+    } else if (kind == CLOSED || kind == CLOSED_EARLY) {
         day_words_add_headline(change, out);
-        notice_add(out, ", в школу не идти");
+        notice_add(out, "%s", kind == CLOSED ? ", в школу не идти" : "");
     } else if (kind != OTHER_LESSONS) {
         day_words_add_headline(change, out);
         notice_add(out, ", приходить %s", come(after).text);
@@ -358,7 +370,7 @@ void day_words_add_sentence(const Change *change, char out[NOTICE_TEXT_SIZE])
     } else {
         day_words_add_frame(change, out);
     }
-    notice_add(out, ".%s", after->come_slot == 0 ? " В школу идти не нужно." : "");
+    notice_add(out, ".%s", stays_at_home(change) ? " В школу идти не нужно." : "");
 }
 
 void day_words_add_next_day(const Day *day, char out[NOTICE_TEXT_SIZE])

@@ -370,7 +370,7 @@ static void add_changes(const Day *day, struct summary_body *body)
             notice_add(text, " вместо урока «%s»", change->replaced_subject_name);
         }
         if (room[0] != '\0') {
-            notice_add(text, ", %s%s", notice_room_word(room), room);
+            notice_add(text, ", %s%s", words_before_room(room), room);
         }
         summary_add_to_body(body, "\r\n  ", text);
     }

@@ -85,11 +85,6 @@ const char *notice_with(uint32_t number)
     return number == 2 ? "со" : "с";
 }
 
-const char *notice_room_word(const char *room)
-{
-    return room[0] >= '0' && room[0] <= '9' ? "каб. " : "";
-}
-
 const char *notice_date(uint32_t day, bool is_short, char out[NOTICE_DATE_SIZE])
 {
     const unsigned month = day / NOTICE_MONTH % NOTICE_MONTH;

@@ -46,8 +46,6 @@ void notice_add_start(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SI
 size_t notice_letters(const char *text);
 /* «с» or «со», before this number as an ordinal. */
 const char *notice_with(uint32_t number);
-/* «каб. » before a number, or else "". */
-const char *notice_room_word(const char *room);
 /* «23 ноября», or if it is short «23.11». Returns out. */
 const char *notice_date(uint32_t day, bool is_short, char out[NOTICE_DATE_SIZE]);
 /* The name of its subject. A substitution may be for all subjects of a colleague. */

@@ -168,3 +168,8 @@ const char *words_first(const char *name, unsigned count, char out[WORDS_NAME_SI
     snprintf(out, WORDS_NAME_SIZE, "%.*s", (int)size, name);
     return words_cut(out);
 }
+
+const char *words_before_room(const char *room)
+{
+    return room[0] >= '0' && room[0] <= '9' ? "каб. " : "";
+}

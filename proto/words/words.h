@@ -75,6 +75,8 @@ const char *words_mean(uint32_t mean, char out[WORDS_SIZE]);
 const char *words_initials(const char *name, char out[WORDS_NAME_SIZE]);
 /* "Магомадов Ислам": the first `count` words. */
 const char *words_first(const char *name, unsigned count, char out[WORDS_NAME_SIZE]);
+/* "каб. " before a number, or else "". */
+const char *words_before_room(const char *room);
 /* Where the buffer was too small: without the beginning of a character at its end. */
 const char *words_cut(char out[WORDS_NAME_SIZE]);
 

@@ -30,7 +30,7 @@ enum { THURSDAY = 20261126, FRIDAY = 20261127, FATHER = 32, SHARED_PAGE = 133, G
 typedef Zhurnal__V1__ListNoticesResponse Reply;
 
 static uint64_t claimed; /* The through_index of the newest DaysProgress. */
-static uint32_t today;
+static uint32_t today, minute;
 
 static void record_as_portal(struct rules_fixture *f, const char *event, enum rule expected)
 {
@@ -95,7 +95,7 @@ static int set_up(void **state)
 {
     const int status = rules_set_up(state);
     form_school(*state);
-    claimed = 0;
+    claimed = minute = 0;
     (void)claim(*state);
     return status;
 }
@@ -117,7 +117,7 @@ static const Reply *told(struct rules_fixture *f)
 static struct summary message_to(const Reply *reply, uint64_t person, unsigned channel)
 {
     static const Zhurnal__V1__Notice *found[4];
-    struct summary summary = {.notices = found, .today = today};
+    struct summary summary = {.notices = found, .today = today, .minute = minute};
     for (size_t i = 0; i < reply->n_notices; i++) {
         const Zhurnal__V1__Notice *notice = reply->notices[i];
         if (notice->ref->person == person && notice->ref->channel == channel) {
@@ -242,6 +242,26 @@ static void another_subject_costs_no_sms_and_names_the_homework(void **state)
         strstr(word(reply, summary_text), "Математика: № 412 (перенесено на 25 ноября)"));
     assert_non_null(strstr(text, "Расписание: 8:30 "));
     assert_non_null(strstr(text, "Математика: контрольная работа в этот день не состоится"));
+}
+
+static void classmates_share_a_day_but_not_their_own_homework(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, MONDAY, "{'group_joined':{'group':140,'pupil':42}}");
+    STORY(f, SECRETARY, MONDAY, STORY_PERSON "," STORY_LINK, FATHER, FATHER, BORIS, "false");
+    STORY(f, FATHER, MONDAY, SUBSCRIBE(1, "'topics':[3,5]"));
+    STORY(f, TEACHER, MONDAY,
+        STORY_LESSON ",{'homework_set':{'lesson':%d,'text_part':1,'pupils':[41],'due_day':%d}}",
+        LESSON, PAGE, 1, LESSON, TUESDAY);
+    (void)claim(f);
+    STORY(f, DEPUTY, TUESDAY, CANCEL_MIDDLE);
+    const Reply *reply = told(f);
+    const Zhurnal__V1__OutlookLine *of_anna =
+        message_to(reply, GUARDIAN, CHANNEL(EMAIL)).notices[0]->day_changes[0]->tasks[0];
+    const Zhurnal__V1__OutlookLine *of_boris =
+        message_to(reply, FATHER, CHANNEL(EMAIL)).notices[0]->day_changes[0]->tasks[0];
+    assert_string_not_equal(of_anna->homework, "");
+    assert_string_equal(of_boris->homework, "");
 }
 
 #define BELLS(first)                                                                           \
@@ -374,6 +394,32 @@ static void a_day_that_has_begun_counts_less(void **state)
     rules_wait_until(f, TUESDAY, AT(10, 0));
     STORY(f, DEPUTY, TUESDAY, CANCEL_MIDDLE);
     assert_int_equal(told(f)->n_notices, 0);
+}
+
+static void a_child_who_is_at_school_is_not_told_to_stay_at_home(void **state)
+{
+    struct rules_fixture *f = *state;
+    today = TUESDAY;
+    minute = 9 * 60;
+    rules_wait_until(f, TUESDAY, AT(9, 0));
+    STORY(f, DEPUTY, TUESDAY, FROST);
+    const Reply *reply = told(f);
+    assert_string_equal(sms(reply), "Школа 12. Анна: вт 24.11 занятий больше не будет. Мороз");
+    assert_null(strstr(word(reply, summary_push), "идти"));
+    assert_non_null(strstr(word(reply, summary_text), "занятий больше не будет.\r\nПричина"));
+}
+
+static void what_is_left_of_a_day_is_named(void **state)
+{
+    struct rules_fixture *f = *state;
+    STORY(f, DEPUTY, TUESDAY,
+        "{'subject_defined':{'subject':123,'name':'ГПД','scale':1,'subject_kind':2}},"
+        "{'page_opened':{'page':134,'class_id':110,'subject':123,'year':100}},"
+        "{'timetable_set':{'page':134,'hours':" WEEK("4") "}}");
+    (void)claim(f);
+    STORY(f, DEPUTY, TUESDAY, CANCEL_FIRST "," CANCEL_MIDDLE "," CANCEL_LAST);
+    assert_string_equal(
+        sms(told(f)), "Школа 12. Анна: вт 24.11 уроков нет, только ГПД, приходить к 11:10");
 }
 
 static void an_sms_that_has_waited_keeps_only_what_no_later_one_says(void **state)
@@ -711,6 +757,7 @@ int main(void)
         TEST(nor_does_the_notice_of_a_far_lesson),
         TEST(a_day_that_has_only_a_club_is_no_headline),
         TEST(another_subject_costs_no_sms_and_names_the_homework),
+        TEST(classmates_share_a_day_but_not_their_own_homework),
         TEST(a_new_timetable_is_not_told_as_a_change_of_some_days),
         TEST(bells_of_one_day_are_no_new_timetable),
         TEST(days_in_a_row_share_one_sms_of_70_letters),
@@ -720,6 +767,8 @@ int main(void)
         TEST(a_parent_who_is_restricted_now_gets_nothing),
         TEST(a_digest_keeps_lessons_that_it_can_tell_in_time),
         TEST(a_day_that_has_begun_counts_less),
+        TEST(a_child_who_is_at_school_is_not_told_to_stay_at_home),
+        TEST(what_is_left_of_a_day_is_named),
         TEST(an_sms_that_has_waited_keeps_only_what_no_later_one_says),
         TEST(a_cancellation_is_never_lost_between_old_and_new_portals),
         cmocka_unit_test_teardown(the_upgrade_sends_nothing, rules_tear_down),

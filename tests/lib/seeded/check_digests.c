@@ -174,7 +174,9 @@ void seeded_check_digests(const struct seeded *s, struct seeded_comparison *c)
         const Zhurnal__V1__Notice *notice = reply->notices[i];
         const unsigned pupil = (unsigned)notice->ref->pupil - SEEDED_PUPIL;
         const struct school_day next = next_school_day(s, pupil);
-        (void)digest_text(&(struct summary){&notice, 1, today, today, false}, text);
+        (void)digest_text(
+            &(struct summary){.notices = &notice, .count = 1, .digest_day = today, .today = today},
+            text);
         seeded_set_whose(c, "pupil", pupil);
         expect_start(c, text, next);
         expect_changes(s, c, text, pupil, next);
