@@ -424,6 +424,24 @@ static bool read_digests(struct unsent *unsent, struct batch *batch)
     return ok;
 }
 
+/* A daily limit may not have room for all e-mails. Those go first whose subscriber hears of the day
+ * in no other way. The journal lists his other channels right behind his e-mail. */
+static void put_only_emails_first(struct batch *batch)
+{
+    size_t first = 0;
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct item item = batch->items[i];
+        const Zhurnal__V1__NoticeRef *ref = item.notice->ref;
+        const Zhurnal__V1__NoticeRef *next =
+            i + 1 < batch->count ? batch->items[i + 1].notice->ref : NULL;
+        if (ref->channel == ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL &&
+            (next == NULL || next->person != ref->person || next->pupil != ref->pupil)) {
+            batch->items[i] = batch->items[first];
+            batch->items[first++] = item;
+        }
+    }
+}
+
 static bool read_days(struct unsent *unsent, struct batch *batch)
 {
     Zhurnal__V1__ChangedDaysQuery query = unsent_query_of(&batch->spool);
@@ -434,6 +452,7 @@ static bool read_days(struct unsent *unsent, struct batch *batch)
         reply = read_answer(unsent, batch, &request);
         query.position = reply != NULL ? reply->next_position : 0;
     } while (query.position != 0);
+    put_only_emails_first(batch);
     return reply != NULL;
 }
 
