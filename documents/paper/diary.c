@@ -290,7 +290,8 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
     }
     html_end(html, "td");
     html_put(html, "td", "subject", hour->subject_name);
-    html_put(html, "td", "room", hour->cancelled ? "" : hour->room);
+    const bool is_at_home = hour->remote != NULL && w->diary->level >= LEVEL_OF_FAMILIES;
+    html_put(html, "td", "room", hour->cancelled || is_at_home ? "" : hour->room);
     html_begin(html, "td", "text");
     write_changes(html, hour);
     write_works(html, w, hour);

@@ -219,6 +219,17 @@ def day_off(count, node, portal, browser, path):
     count.expect("and so does the paper", page.count("Уроков нет: мороз &lt;30&gt;") == 1)
 
 
+def distance_day(count, node, browser):
+    def paper():
+        return browser.ask("GET", f"/paper/diary/{PUPIL}/{day()}/ROLE_GUARDIAN")[1].decode()
+    room = {"page": PAGE_ID, "slot": 2, "room": "Актовый зал"}
+    record(node, DEPUTY, "DEPUTY", {"day": day(), "calendarDaySet": {"asWeekday": 1}},
+           {"day": day(), "lessonRoomSet": room})
+    before = paper()
+    record(node, DEPUTY, "DEPUTY", {"day": day(), "calendarDaySet": {"asWeekday": 1, "remote": True}})
+    count.expect("on paper a lesson at a distance has no room", "Актовый зал" in before and "Актовый зал" not in paper())
+
+
 def endings(count, node, portal, mother, path):
     def link(**more):
         linked = {"guardian": GUARDIAN, "pupil": PUPIL, "guardianKind": "GUARDIAN_KIND_PARENT", **more}
@@ -276,6 +287,7 @@ def main():
             on_paper(count, mother)
             planned_works(count, node, portal, mother, path)
             day_off(count, node, portal, mother, path)
+            distance_day(count, node, mother)
         with Portal(node, directory) as portal:
             count.expect("another portal of the school takes the address", fetch(portal, path)[0] == 200)
             endings(count, node, portal, portal.signed_in(GUARDIAN, "мать"), path)
