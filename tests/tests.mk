@@ -171,7 +171,8 @@ sanitize-here: $(filter-out $(call runnable,$(LEFT_OUT)),$(TESTS))
 .PHONY: test-upgrade
 test-upgrade: all $(PRELOADS) deps-test
 	$(Q)tests/releases/build.sh $(O)/releases
-	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py
+	$(Q)V=1 ZHURNAL_RELEASES=$(abspath $(O)/releases) tests/run $(B) tests/releases/upgrade.py \
+	    tests/releases/mixed_portals.py
 
 # What CI has no time for. It must pass before a release, and needs root.
 .PHONY: test-release
