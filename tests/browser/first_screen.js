@@ -133,6 +133,28 @@ const ROWS = '.day-rows li';
 			}
 		],
 		[
+			'«Не придёт» offers the last day of the week on which the child has school',
+			async () => {
+				const offered = async name => {
+					await show('home');
+					await mother.tap(`${ROWS}:has-text("${name}") button`);
+					await mother.waitForSelector('dialog');
+					const [when] = await texts(mother, 'dialog .picks');
+					await look('away-until');
+					await mother.click('dialog >> text=Отмена');
+					return when;
+				};
+				const undo = [await record(deputy, {day: 20261120, calendarDaySet: {noLessons: true, classIds: ['71', '93']}})];
+				for (const name of ['Умар', 'Хава']) assert.equal(await offered(name), 'Сегодня Другие дни', name);
+				undo.push(await record(deputy, {calendarDaySet: {noLessons: true, classIds: ['32']}}));
+				const nextWeek = diary => ({...diary, days: diary.days?.filter(({day}) => day > TODAY)}),
+					restore = await alter(mother, 'GetDiary', nextWeek);
+				assert.equal(await offered('Амина'), '25 ноября До четверга Другие дни');
+				await restore();
+				for (const takeBack of undo) await takeBack();
+			}
+		],
+		[
 			'a later start is amber, and a test of a cancelled lesson is not due',
 			async () => {
 				await record(lapina, {workPlanned: {page: PHYSICS, dueDay: TODAY, workKind: 'WORK_KIND_TEST'}});

@@ -3,7 +3,11 @@ import {dayText, daysBetween, monday, today, weekday} from '../lib/dates.js';
 import {alert, attempt} from '../lib/form.js';
 import {schoolDays} from '../lib/me.js';
 import {button, field, h} from '../lib/ui.js';
+import {pupilDays} from './hours.js';
 import {REASONS, sendReport} from './ill_form.js';
+import {isOff} from './special.js';
+
+const UNTIL = ['воскресенья', 'понедельника', 'вторника', 'среды', 'четверга', 'пятницы', 'субботы'];
 
 /** @param {string} name @param {(string | number)[][]} options values and texts. The first is chosen. */
 const picks = (name, options) =>
@@ -11,18 +15,27 @@ const picks = (name, options) =>
 /** @param {string} title @param {unknown[]} kids */
 const group = (title, ...kids) => h('fieldset', h('legend', title), h('div.picks', kids));
 
+/** The child's last school day in the week of his row. @param {import('./days.js').Shown} shown */
+function lastOfWeek({weeks, day}) {
+	const listed = pupilDays(weeks).filter(one => monday(one.day) === monday(day)),
+		// A class without a timetable has only its days off listed.
+		usual = schoolDays(monday(day)).filter(other => !listed.some(one => one.day === other));
+	return listed.findLast(one => !isOff(one))?.day || usual.at(-1) || day;
+}
+
 /** @param {import('./days.js').Shown} shown @param {string} label of the button that has opened it */
-export default function askAway({child, day, loadReports}, label) {
+export default function askAway(shown, label) {
 	if (document.querySelector('dialog.away')) return;
-	const title = `${child.given} ${label.toLowerCase()}`,
-		last = schoolDays(monday(day)).at(-1) || day,
+	const {child, day, loadReports} = shown,
+		title = `${child.given} ${label.toLowerCase()}`,
+		last = lastOfWeek(shown),
 		spans = [[day, ['Сегодня', 'Завтра'][daysBetween(today(), day)] || dayText(day)]],
 		/** @type {HTMLTextAreaElement} */
 		text = h('textarea', {rows: 2, maxlength: 500}),
 		/** @type {HTMLElement} */
 		note = h('p', button('Добавить записку', openNote, 'button.quiet')),
 		close = () => el.close();
-	if (last > day) spans.push([last, weekday(last) === 6 ? 'До субботы' : 'До пятницы']);
+	if (last > day) spans.push([last, `До ${UNTIL[weekday(last)]}`]);
 	function openNote() {
 		note.replaceWith(field('Классному руководителю', text));
 		text.focus();
