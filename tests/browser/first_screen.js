@@ -155,6 +155,22 @@ const ROWS = '.day-rows li';
 			}
 		],
 		[
+			'a day off without a reason is amber too, and its words end with a full stop',
+			async () => {
+				const undo = [];
+				for (const day of [TODAY, 20261124]) undo.push(await record(deputy, {day, calendarDaySet: {noLessons: true, classIds: ['71']}}));
+				await show(`home/${UMAR}`);
+				assert.deepEqual(await texts(mother, '.changed'), ['Умар в школу не идёт Уроков нет. В пятницу в школу к 8:30.']);
+				assert.ok((await texts(mother, '.later li')).includes('вт 24 Уроков нет'));
+				await look('no-reason');
+				await show(`week/${UMAR}`);
+				assert.deepEqual(await texts(mother, `#d${TODAY} .special-day`), ['Уроков нет.']);
+				await show(`week/${UMAR}/20261124`);
+				assert.deepEqual(await texts(mother, '#d20261124 p'), ['Уроков нет']);
+				for (const takeBack of undo) await takeBack();
+			}
+		],
+		[
 			'a later start is amber, and a test of a cancelled lesson is not due',
 			async () => {
 				await record(lapina, {workPlanned: {page: PHYSICS, dueDay: TODAY, workKind: 'WORK_KIND_TEST'}});
